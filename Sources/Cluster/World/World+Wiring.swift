@@ -2,6 +2,7 @@ import Machines
 import Resources
 import Simulation
 import Store
+import Tree
 import Wire
 
 // A cluster's machines and their links, built on the first look: a world that nobody looks into has none.
@@ -95,10 +96,30 @@ extension World {
           }
         }
       }
+      if !pod.usesHostNetwork { pod.portMap = portMap(of: worker) }
       pods.append(pod)
     }
     // A dictionary's order is no order.
     return pods.sorted { $0.uid.precedes($1.uid) }
+  }
+
+  /// What the plugin portmap is told of a pod; nil for the many that have no `hostPort`.
+  private func portMap(of worker: PodWorker) -> PortMap? {
+    let ports = worker.pod.spec.containers.flatMap(\.ports).filter { $0.hostPort != 0 }
+    guard !ports.isEmpty, let address = IPv4Address(parsing: worker.address) else { return nil }
+    let sandbox = sandboxID(of: worker.uid)
+    return PortMap(
+      sandbox: sandbox,
+      chain: "CNI-DN-" + SHA256.hex(of: PortMap.network + sandbox).prefix(21),
+      address: address,
+      ports: ports.compactMap { port in
+        guard let outer = UInt16(exactly: port.hostPort),
+          let inner = UInt16(exactly: port.containerPort)
+        else { return nil }
+        return PortMap.Port(
+          transport: port.protocol == "UDP" ? "udp" : "tcp",
+          address: port.hostIP == "0.0.0.0" ? "" : port.hostIP, outer: outer, inner: inner)
+      })
   }
 }
 
@@ -195,5 +216,7 @@ extension Fabric {
     if own != before.filter(\.usesHostNetwork).flatMap(\.servers) {
       setServices(own.flatMap(services), of: node)
     }
+    let maps = wanted.compactMap(\.portMap)
+    if maps != before.compactMap(\.portMap) { mapPorts(maps, on: machine) }
   }
 }

@@ -53,6 +53,8 @@ struct WiredPod: Hashable, Sendable {
   /// Its device on the node, where Calico's plugin made it; nil on flannel's bridge.
   let device: String?
   var servers: [Server] = []
+  /// Ports of the node that lead to it.
+  var portMap: PortMap?
 
   /// A port on which a container's program listens.
   struct Server: Hashable, Sendable {

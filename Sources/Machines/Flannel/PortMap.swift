@@ -1,0 +1,119 @@
+import Wire
+
+/// The ports of a machine that lead to a pod's (`hostPort`), as the CNI plugin portmap is told them.
+package struct PortMap: Hashable, Sendable {
+  package struct Port: Hashable, Sendable {
+    /// `tcp` or `udp`.
+    package let transport: String
+    /// The machine's address that it is open on; empty for all.
+    package let address: String
+    package let outer: UInt16
+    package let inner: UInt16
+
+    package init(transport: String, address: String, outer: UInt16, inner: UInt16) {
+      self.transport = transport
+      self.address = address
+      self.outer = outer
+      self.inner = inner
+    }
+  }
+
+  /// The name of flannel's network in its CNI configuration.
+  package static let network = "cbr0"
+
+  package let sandbox: String
+  /// Its own chain: `CNI-DN-` and 21 digits that tell network and sandbox.
+  package let chain: String
+  package let address: IPv4Address
+  package let ports: [Port]
+
+  package init(sandbox: String, chain: String, address: IPv4Address, ports: [Port]) {
+    self.sandbox = sandbox
+    self.chain = chain
+    self.address = address
+    self.ports = ports
+  }
+
+  /// What leads into the chain, and what stands in it (plugins/meta/portmap/portmap_iptables.go).
+  fileprivate func lines(_ subnet: CIDR) -> [String] {
+    let name = "dnat name: \\\"\(Self.network)\\\" id: \\\"\(sandbox)\\\""
+    var lines: [String] = []
+    for transport in ["tcp", "udp"] {
+      let numbers = ports.filter { $0.transport == transport }.map { String($0.outer) }
+      if numbers.isEmpty { continue }
+      lines.append(
+        "-A CNI-HOSTPORT-DNAT -p \(transport) -m comment --comment \"\(name)\" -m multiport --dports \(numbers.joined(separator: ",")) -j \(chain)"
+      )
+    }
+    for port in ports {
+      let place = port.address.isEmpty ? "" : "-d \(port.address)/32 "
+      let match = "-p \(port.transport) -m \(port.transport) --dport \(port.outer)"
+      lines += [
+        "-A \(chain) -s \(subnet) \(place)\(match) -j CNI-HOSTPORT-SETMARK",
+        "-A \(chain) -s 127.0.0.1/32 \(place)\(match) -j CNI-HOSTPORT-SETMARK",
+        "-A \(chain) \(place)\(match) -j DNAT --to-destination \(address):\(port.inner)",
+      ]
+    }
+    return lines
+  }
+
+  /// All chains of the plugin on a machine, with the jumps out of the built-in ones.
+  fileprivate static func text(_ maps: [PortMap], _ subnet: CIDR) -> String {
+    let own = ["CNI-HOSTPORT-DNAT", "CNI-HOSTPORT-MASQ", "CNI-HOSTPORT-SETMARK"] + maps.map(\.chain)
+    return
+      (["*nat"] + own.map { ":\($0) - [0:0]" } + [
+        "-A PREROUTING -m addrtype --dst-type LOCAL -j CNI-HOSTPORT-DNAT",
+        "-A OUTPUT -m addrtype --dst-type LOCAL -j CNI-HOSTPORT-DNAT",
+        "-A POSTROUTING -m comment --comment \"CNI portfwd requiring masquerade\" -j CNI-HOSTPORT-MASQ",
+        "-A CNI-HOSTPORT-MASQ -m mark --mark 0x2000/0x2000 -j MASQUERADE",
+        "-A CNI-HOSTPORT-SETMARK -m comment --comment \"CNI portfwd masquerade mark\" -j MARK --set-xmark 0x2000/0x2000",
+      ] + maps.flatMap { $0.lines(subnet) } + ["COMMIT"]).joined(separator: "\n") + "\n"
+  }
+}
+
+extension Fabric {
+  /// Opens the ports of a machine that lead to its pods, and closes those of pods that have gone.
+  package mutating func mapPorts(_ maps: [PortMap], on machine: MachineID) {
+    let here = machines[machine.index].namespace
+    guard let subnet = podNetworks[machine.index]?.subnet else { return }
+    writeProxyRules(here)
+    guard let wanted = Netfilter(parsing: PortMap.text(maps, subnet)) else {
+      return assertionFailure("rules of portmap that iptables-restore would refuse")
+    }
+    var netfilter = self[here].netfilter ?? Netfilter()
+    netfilter.take(wanted)
+    self[here].netfilter = netfilter
+  }
+}
+
+extension Netfilter {
+  /// Brings the plugin's own chains to what is wanted; its jumps are added where they are missing.
+  fileprivate mutating func take(_ wanted: Netfilter) {
+    let nat = place("nat")
+    guard let table = wanted.table("nat") else { return }
+    tables[nat].removeAll(
+      tables[nat].chains.map(\.name).filter {
+        $0.hasPrefix("CNI-DN-") && table.position($0) == nil
+      })
+    for chain in table.chains {
+      guard let own = tables[nat].position(chain.name) else {
+        tables[nat].add(chain)
+        continue
+      }
+      if chain.policy == nil {
+        tables[nat].chains[own].rules = chain.rules
+        continue
+      }
+      let missing = chain.rules.filter { rule in
+        !tables[nat].chains[own].rules.contains { $0.isSame(as: rule) }
+      }
+      // Only what hides addresses has to come before others' rules.
+      if chain.name == "POSTROUTING" {
+        tables[nat].chains[own].rules.insert(contentsOf: missing, at: 0)
+      } else {
+        tables[nat].chains[own].rules += missing
+      }
+    }
+    settle()
+  }
+}

@@ -13,7 +13,7 @@
 
 #include "State.h"
 
-// Whose lines are edited. A conversation may open another one in its midst; then one is back.
+// A session that uses the editor. Sessions can nest; the outer one resumes when the inner one ends.
 struct sitter {
   History *past;
   ce_complete_fn complete;

@@ -9,7 +9,7 @@
 
 extern char **environ;
 
-// What a program at the terminal finds: nothing ignored, nothing blocked.
+// The spawn attributes of a foreground program: no signal ignored, none blocked.
 static void attributes(posix_spawnattr_t *attributes) {
   static const int keys[] = {SIGINT, SIGQUIT, SIGTSTP, SIGTTIN, SIGTTOU, SIGWINCH, SIGPIPE};
   sigset_t none, standard;

@@ -40,7 +40,7 @@ int ce_input_fill(void) {
   }
   size_t room = sizeof bytes - end;
   ssize_t count = read(STDIN_FILENO, bytes + end, (size_t)length < room ? (size_t)length : room);
-  // What was typed before ^C, if that has come by now, goes with the rest.
+  // If ^C has come by now, the bytes typed before it are dropped with the rest.
   if (count > 0) end += (size_t)count;
   return (int)count;
 }
@@ -51,7 +51,7 @@ static void owe(const char *keys) {
   memcpy(owed, keys, owed_end);
 }
 
-// What libedit has bound for a function key; NULL for keys that do nothing here.
+// The sequence that libedit has bound for a function key; NULL for keys that do nothing here.
 static const char *meaning(const unsigned char *body, size_t length) {
   static const struct {
     const char *body, *keys;

@@ -17,7 +17,7 @@
 
 static const uintptr_t large_page = 2 << 20;
 static const int mebibyte = 1 << 20;
-/// What the heap grows by at once, and the most that is filled and never used.
+/// The step by which the heap grows, and the most memory that is filled but never used.
 static const int stride = 32 << 20;
 
 #if defined(MADV_HUGEPAGE) && defined(MADV_POPULATE_WRITE)

@@ -6,7 +6,7 @@ import Resources
 import Shell
 
 extension Console {
-  /// What could stand at the cursor: verbs, programs, kinds and the names that exist right now.
+  /// The completions at the cursor: verbs, programs, kinds and the names that exist right now.
   package mutating func completions(
     _ line: String, cursor: Int
   ) -> [(text: String, summary: String)] {
@@ -23,14 +23,14 @@ extension Console {
       .sorted { $0.text.precedes($1.text) }
   }
 
-  /// Whether a word is the name of a program, of something that the learner has defined, or the debugger's own.
+  /// True when the word names a program, an alias or function of the learner's, or a debugger verb.
   package func has(command word: String) -> Bool {
     let memory = world.memory(at: visited.last.map { .host($0) } ?? .workstation)
     return Verbs.words.contains(word) || memory.aliases[word] != nil
       || memory.functions[word] != nil || Console.shell.names.contains(word)
   }
 
-  /// Whether a line that begins with this word is meant for a program or the debugger, perhaps misspelt.
+  /// True when a line that begins with this word is meant for a program or the debugger, even if misspelt.
   package func knows(command word: String) -> Bool {
     word.contains("/") || has(command: word)
       || word.count > 3 && Spelling.nearest(to: word, among: Console.shell.names) != nil
@@ -71,7 +71,7 @@ extension Console {
     flags.filter { !$0.help[language].isEmpty }.map { ("--" + $0.name, $0.help[language]) }
   }
 
-  /// What `-o` takes.
+  /// The values of `-o`.
   private static let formats = [
     "custom-columns=", "json", "jsonpath=", "name", "wide", "yaml",
   ]

@@ -2,7 +2,7 @@ import Cluster
 import Resources
 import Simulation
 
-/// What a world had done when a line was taken in.
+/// The world's clock and counters at the moment when a line was submitted.
 struct LineStart: Sendable {
   var at = Instant.zero
   var events = 0
@@ -17,12 +17,12 @@ struct LineStart: Sendable {
   }
 }
 
-// How much one line may take: it is counted in the model, so that a line ends at the same place in every replay.
+// The budget of one line. It is counted in the model, so that a line ends at the same point in every replay.
 extension Console {
   /// Model time: a day.
   private static let longest = Milliseconds.seconds(86_400)
   private static let mostEvents = 10_000_000
-  /// Steps of programs, about a second. A command that goes over many pods one by one is run again for each.
+  /// The limit on program steps, about a second's worth. A command that handles many pods one by one is rerun for each.
   private var mostLabour: Int {
     let pods = world.api.store.tables[Catalog.pods].count
     return 20_000_000 + 100 * pods * pods
@@ -31,7 +31,7 @@ extension Console {
   /// Work after which `advance` comes back, whatever it was asked for: Ctrl-C is taken between two calls.
   static let slice = 500_000
 
-  /// Ends the program in the foreground when it has used up what a line has; gives back whether it did.
+  /// Ends the foreground program when it has used up the line's budget; returns true if it did.
   mutating func endOverdue(_ pid: Int) -> Bool {
     let time = world.now - lineStart.at
     let events = world.journal.count - lineStart.events

@@ -2,7 +2,7 @@ import Cluster
 import Resources
 import Simulation
 
-// How a line is carried on with: programs, the cluster that settles, journeys in time.
+// Advances a submitted line: runs programs, lets the cluster settle, travels in time.
 extension Console {
   /// Carries on with what is under way, for so many events at most.
   package mutating func advance(events limit: Int = 2_000) -> Advance {
@@ -88,7 +88,7 @@ extension Console {
     }
     if endOverdue(pid) { return nil }
     if isEndless(process), !isManual {
-      // Nobody can press Ctrl-C here in the model's time: the sandbox does.
+      // The learner cannot press Ctrl-C in model time, so the sandbox interrupts the program.
       timeline.inject(.interrupt(process: pid))
       take(pid)
       exit = 0
@@ -103,7 +103,7 @@ extension Console {
     return nil
   }
 
-  /// A job that `fg` has seen end is told of no more.
+  /// Forgets a job that ended under `fg`, so that it is not reported again.
   private mutating func forget(job pid: Int) {
     let place = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
     var session = world.memory(at: place)
@@ -111,7 +111,7 @@ extension Console {
     timeline.inject(.remember(session, place))
   }
 
-  /// Gives the world a file of the disk; one that has not been read yet is to be.
+  /// Supplies a disk file to the world; asks the driver for it if it has not been read yet.
   private mutating func give(_ path: String) -> Advance? {
     guard let file = filesRead.first(where: { $0.path == path }) else { return .wantsFile(path) }
     timeline.inject(.file(path: path, text: file.text, problem: file.problem))
@@ -130,10 +130,10 @@ extension Console {
   /// How long a watch goes on that nobody stops, in microseconds.
   private static let longestWatch: Int64 = 600_000_000
 
-  /// The most events that a verb goes over within itself; more of them are worth telling of on the way.
+  /// The most events that a verb replays in one call; longer jumps report their progress.
   private static let shortJourney = 50_000
 
-  /// Goes to a place of the branch, at once or, where it is far, with whoever drives the console telling how far it has got.
+  /// Goes to a point on the branch: at once if it is near, else in slices so that the driver can show progress.
   mutating func travel(to target: Place, _ arrival: Arrival) -> Outcome {
     timeline.turn(to: target)
     guard target.events - world.journal.count <= Self.shortJourney else {
@@ -153,7 +153,7 @@ extension Console {
     }
   }
 
-  /// Whether a program of a machine would go on for ever: nothing more comes, or a quarter of a minute has passed.
+  /// True when a machine's program would run for ever: nothing more will arrive, or 15 seconds have passed.
   private func isEndless(_ process: Process) -> Bool {
     guard process.isUsingTool, let tool = process.tool else { return false }
     return world.isEndless(tool: tool)
@@ -170,7 +170,7 @@ extension Console {
     }
     stop(at: entry, atBreaks: atBreaks)
     if !entry.signal.isBackground { traffic = entry.signal.isTraffic ? traffic + 1 : 0 }
-    // A container that asks another one for ever never rests, and is not waited for.
+    // A container that keeps sending requests to another never settles, so it is not waited for.
     if traffic > Self.mostTraffic, case .settling = activity { activity = .idle }
     if case .idle = activity { traffic = 0 }
   }
@@ -191,7 +191,7 @@ extension Console {
     }
   }
 
-  /// Whether time has stopped at `pause` and not gone on since.
+  /// True when time has stopped at `pause` and not resumed since.
   package var isPaused: Bool { paused != nil }
 
   /// Goes on from where `pause` stopped time; with nothing to go on with, the cluster settles.

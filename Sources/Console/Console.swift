@@ -11,10 +11,10 @@ import Simulation
 /// `submit` takes a line, `advance` carries it on in slices, and `drain` gives what has been printed; whoever
 /// drives it reads files for it and decides when to stop.
 package struct Console: Sendable {
-  /// What is under way.
+  /// The console's current activity.
   enum Activity: Sendable {
     case idle
-    /// A line that may only look.
+    /// A line is being tried on a copy, in case it is read-only.
     indirect case looking(Look)
     /// A program in the foreground.
     case program(Int)
@@ -24,30 +24,30 @@ package struct Console: Sendable {
     case finishing(latest: Instant)
     /// So many events forward, of as many as were asked for.
     case stepping(left: Int, of: Int)
-    /// A far place in time is on its way; then something is said.
+    /// A long jump in time is in progress; the `Arrival` is printed at its end.
     case travelling(Place, Arrival)
   }
 
-  /// What is said at the end of a journey in time.
+  /// The message to print after a jump in time.
   enum Arrival: Sendable {
-    /// The place.
+    /// The position in time.
     case whereabouts
-    /// The event that one is back at.
+    /// The event that the jump went back to.
     case event
   }
 
   package var timeline: Timeline
   package var language: Language
-  /// What the world's chance began with.
+  /// The seed of the world's random numbers.
   package let seed: UInt64
-  /// Whether the prompt returns as soon as a command ends, with the cascade still to come.
+  /// True when the prompt returns as soon as a command ends, with the cascade still to come.
   package var isManual: Bool
   /// Model time that passes before a line is taken in, as it does while somebody types it; none in lessons,
   /// where time belongs to the learner.
   package var typingTime = Milliseconds.zero
-  /// Whether a line that only looks takes no model time wherever time stands still: in lessons, at breakpoints, in the past.
+  /// True when read-only lines take no model time while time stands still: in lessons, at breakpoints, in the past.
   package var isLookingFree = false
-  /// Whether output goes to a terminal.
+  /// True when output goes to a terminal.
   package var isTerminal = false
   package var columns = 80
   /// Sentences in place of boxes.
@@ -67,14 +67,14 @@ package struct Console: Sendable {
   package internal(set) var rounds = 0
   /// How many events in a row were nothing but programs at work and their packets.
   var traffic = 0
-  /// Where time also stops: what a lesson waits for.
+  /// An extra breakpoint: the event that a lesson waits for.
   package var pause: EventPattern?
-  /// What was under way when time stopped at `pause`, with how much of its output had been taken.
+  /// The activity that `pause` suspended, and how much of its output had been taken.
   var paused: (activity: Activity, taken: Int)?
   var undone: [Undone] = []
   /// The event that a verb of time has shown last.
   var shownEvent: EventID?
-  /// Where what the learner has done begins: `undo` takes back nothing before it.
+  /// The start of the learner's own actions: `undo` takes back nothing before it.
   var ground = Place(events: 0, injections: 0)
   /// The files that the line under way has read from the disk while it was tried.
   var filesRead: [DiskFile] = []
@@ -82,17 +82,17 @@ package struct Console: Sendable {
   package var typed: [String] = []
   /// The machines that the learner has gone to with ssh, the last one last.
   var visited: [String] = []
-  /// What is being captured, and for whom it is.
+  /// The packet capture in progress: its file, and whether it belongs to a single line.
   var capture: CaptureRun?
   /// The packet that is being followed, and how far the learner has got.
   package var traceWalk: TraceWalk?
-  /// The output of lines that only look, as it was last shown.
+  /// The last output of each read-only line.
   var recollection = Recollection()
-  /// Whether the learner has gone to an event, forward or back, and done nothing since.
+  /// True when the learner has moved to an event, forward or back, and done nothing since.
   private(set) var isAtEvent = false
   /// The maps as they were last seen.
   var glances: [Glance] = []
-  /// Whether each hop of it shows the packet's bytes too.
+  /// True when each hop of a trace also shows the packet's bytes.
   var showsTraceBytes = false
   private var filesToWrite: [(path: String, bytes: [UInt8])] = []
 
@@ -192,7 +192,7 @@ package struct Console: Sendable {
     perform("cat <<'\(end)' \(rest)\n\(outcome.out)\(end)\n")
   }
 
-  /// Whether time stands still, so that a line that only looks takes none.
+  /// True when time stands still, so that a read-only line takes no model time.
   private var isStill: Bool {
     if traceWalk != nil { return true }
     return isLookingFree && (typingTime == .zero || timeline.isInPast || !world.isSettled)
@@ -216,7 +216,8 @@ package struct Console: Sendable {
     ground = min(ground, timeline.place)
     guard let pid = timeline.inject(.line(line, context)) else { return }
     taken = 0
-    // Those that have ended have shown everything; on another branch of time the number may have been another program's.
+    // Drop ended programs, whose output is all shown, and this pid, which another branch may have
+    // used for another program.
     left = left.filter { $0.pid != pid && world.process($0.pid)?.isRunning == true }
     activity = .program(pid)
   }
@@ -246,7 +247,7 @@ package struct Console: Sendable {
     exit = outcome.exit
   }
 
-  /// What has been printed since the last call, in order.
+  /// Returns the output since the last call, in order.
   package mutating func drain() -> [(isError: Bool, text: String)] {
     defer { pieces = [] }
     return pieces

@@ -14,7 +14,7 @@ package struct EventPattern: Hashable, Sendable {
   /// With `*` for any letters.
   package var name: String?
   package var path: String?
-  /// What the field at `path` becomes; `-` where it goes.
+  /// The new value of the field at `path`; `-` when the field is removed.
   package var value: String?
   /// A part of the sentence that the actor notes in English.
   package var note: String?
@@ -46,7 +46,7 @@ package struct EventPattern: Hashable, Sendable {
 }
 
 extension Resource {
-  /// Whether kubectl would take a word for this kind.
+  /// True when kubectl accepts the word as a name of this kind.
   package func isCalled(_ word: String) -> Bool {
     let word = word.lowercased()
     return [plural, singular, groupResource].contains(word) || shortNames.contains(word)
@@ -54,7 +54,7 @@ extension Resource {
 }
 
 extension String {
-  /// Whether the text fits a pattern in which `*` stands for any letters.
+  /// True when the text matches a pattern in which `*` stands for any characters.
   package func isLike(_ pattern: String) -> Bool {
     let parts = pattern.split(separator: "*", omittingEmptySubsequences: false)
     guard parts.count > 1, let first = parts.first, let last = parts.last else {

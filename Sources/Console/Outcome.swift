@@ -1,6 +1,6 @@
 import Cluster
 
-/// What a line came to.
+/// The result of a line: output, error output and exit status.
 package struct Outcome: Hashable, Sendable {
   package var out = ""
   package var err = ""
@@ -18,7 +18,7 @@ package struct Outcome: Hashable, Sendable {
   }
 }
 
-/// What the console needs next, or has come to.
+/// The console's state after `advance`: still running, in need of input, or finished.
 package enum Advance: Sendable {
   /// There is more to do; output may have come.
   case running

@@ -32,6 +32,6 @@ package struct ScoredItem: Hashable, Sendable {
     self.maximum = maximum
   }
 
-  /// Whether nothing has been done about it yet.
+  /// True when the item is open, with no attempts and no hints yet.
   package var isUntouched: Bool { outcome == .open && attempts == 0 && hints == 0 }
 }

@@ -6,28 +6,28 @@ import Shell
 /// A session is its inputs: the same lines, files, edits, interrupts, surroundings and times give the same output and
 /// the same points in every process. That is what recordings, grades and resuming are made of.
 package protocol Session: Sendable {
-  /// What stands before the cursor.
+  /// The prompt text before the cursor.
   var prompt: String { get }
-  /// Whether `exit` leaves a machine rather than the conversation.
+  /// True when `exit` leaves a machine rather than the session.
   var isElsewhere: Bool { get }
-  /// Whether the learner has gone back in time to look; `exit` comes back from there.
+  /// True when the learner has gone back in time; `exit` returns to the present.
   var isLookingBack: Bool { get }
   /// The files that were finished since the last call, for whoever may write the disk.
   mutating func drainFiles() -> [(path: String, bytes: [UInt8])]
-  /// Whether the conversation is over.
+  /// True when the session is over.
   var isOver: Bool { get }
   /// The exit status of the last line.
   var exit: Int32 { get }
   var surroundings: Surroundings { get set }
-  /// What points can be earned with, in order, and what has been; a sandbox has nothing.
+  /// The scored items in order, with the points earned so far; a sandbox has none.
   var items: [ScoredItem] { get }
-  /// Whether everything was done that was to be done.
+  /// True when the learner has done everything that the session asks for.
   var isComplete: Bool { get }
-  /// Whether a line can be taken as it is, or a quote or here-document goes on on the next.
+  /// True when the line is complete; false when a quote or here-document continues on the next line.
   func isWhole(_ line: String) -> Bool
   /// How many events have happened.
   var eventCount: Int { get }
-  /// In how many rounds `advance` has carried on the line under way: where an interrupt stands.
+  /// The number of `advance` rounds spent on the current line; it fixes the position of an interrupt.
   var rounds: Int { get }
   /// Says how long the session has lasted, in milliseconds, when it asks for a line and when it gets one: for what has a
   /// time limit.
@@ -41,7 +41,7 @@ package protocol Session: Sendable {
   mutating func interrupt()
   /// The line that Ctrl-C at an empty prompt stands for: it ends what would have kept the prompt on a real machine.
   var lineForInterrupt: String? { get }
-  /// What could stand at the end of a line, with a word about each.
+  /// The completions at the end of a line, each with a short summary.
   mutating func completions(_ line: String, cursor: Int) -> [(text: String, summary: String)]
 }
 
@@ -76,7 +76,7 @@ extension Console: Session {
     return visited.last.map { "root@\($0)\(past)\(due):~# " } ?? "kubestep\(past)\(due)> "
   }
 
-  /// What the program prints that waits for a line; nil where none does.
+  /// The prompt of the program that waits for input; nil when no program does.
   package var shellPrompt: String? { world.reader.flatMap { world.process($0)?.inputPrompt } }
 
   /// The prompt of the shell or program that lines go to; nil at the learner's own machine.

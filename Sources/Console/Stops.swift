@@ -5,7 +5,7 @@ import Tree
 
 /// Breakpoints and watchpoints: where time is to stop.
 package struct Stops: Sendable {
-  /// What a breakpoint waits for.
+  /// The condition of a breakpoint.
   package enum Break: Hashable, Sendable {
     case actor(String)
     case kind(Int)

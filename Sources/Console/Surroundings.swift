@@ -1,12 +1,12 @@
 import Resources
 
-/// What stands around a session and shapes what it prints: the terminal, the language, what the learner has done before.
+/// The settings that shape a session's output: the terminal, the language, the learner's earlier progress.
 package struct Surroundings: Hashable, Sendable {
   package var language = Language.english
   package var columns = 80
-  /// Whether output goes to a terminal.
+  /// True when output goes to a terminal.
   package var isTerminal = false
-  /// Whether styles will be seen.
+  /// True when the output can show styles.
   package var isStyled = false
   /// Sentences in place of boxes.
   package var isAccessible = false

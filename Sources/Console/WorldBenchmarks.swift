@@ -54,7 +54,7 @@ package enum WorldBenchmarks {
 
   // MARK: Single acts
 
-  /// What one step, one step back and one `get` cost: median, 99th percentile and worst of so many.
+  /// The latency of one step, one step back and one `get`: median, 99th percentile and worst of `count` runs.
   package static func latencies(_ world: World, _ name: String, count: Int = 200) -> [String] {
     var world = world
     let clock = ContinuousClock()

@@ -13,10 +13,10 @@ struct EtcdFlags: Sendable {
   ]
 
   private let flags: ParsedFlags
-  /// What stands behind the command's own words.
+  /// The positional arguments after the command's name.
   let arguments: [String]
 
-  /// What etcdctl ends with when nobody answers in time.
+  /// The error with which etcdctl exits when a request times out.
   static let silence = Halt.exit(1, "Error: context deadline exceeded")
 
   init(_ line: [String], for command: any EtcdCommand) throws(Halt) {

@@ -48,7 +48,7 @@ package struct Etcdctl: Command {
     return commands.first { words.starts(with: $0.path) }
   }
 
-  /// A store that asks for a certificate does not speak to those who show none.
+  /// A store that requires a client certificate refuses clients without one.
   private func identify(_ flags: EtcdFlags, _ system: inout System) throws(Halt) {
     guard system.storeAsksForCertificate else { return }
     let isKnown = ["cacert", "cert", "key"].allSatisfy { name in
@@ -97,7 +97,7 @@ protocol EtcdCommand: Sendable {
   var usage: String { get }
   /// Its own flags.
   var flags: [FlagSpec] { get }
-  /// Whether it speaks to the members at all.
+  /// True when the command contacts the etcd members.
   var asksMembers: Bool { get }
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32
 }

@@ -1,4 +1,4 @@
-/// What stands at a path: a file, a folder or a symbolic link, with its owner and mode.
+/// A file, a folder or a symbolic link, with its owner and mode.
 package struct FileNode: Hashable, Sendable {
   package enum Content: Hashable, Sendable {
     case text(String)
@@ -60,7 +60,7 @@ package struct FileUser: Hashable, Sendable {
   package let groups: [Int64]
   /// The group that new files get.
   package let group: Int64
-  /// Whether nothing is refused to it, whatever its number (`sudo` without its name).
+  /// True when the user has root's rights, whatever the user ID (an implicit `sudo`).
   private let mayAll: Bool
 
   package init(user: Int64, group: Int64, groups: [Int64] = [], mayAll: Bool = false) {
@@ -81,10 +81,10 @@ package struct FileUser: Hashable, Sendable {
     case pass = 1
   }
 
-  /// Whether it may do what only the owner may, such as to change the mode.
+  /// True when the user has the owner's rights, such as changing the mode.
   package func owns(_ node: FileNode) -> Bool { mayAll || node.user == user }
 
-  /// Whether the mode allows something; root may do all but run what nobody may.
+  /// True when the mode allows an access; root may do anything except run a file without any execute bit.
   package func may(_ access: Access, _ node: FileNode) -> Bool {
     if mayAll { return access != .pass || node.isFolder || node.mode & 0o111 != 0 }
     let shift: UInt16 =

@@ -19,7 +19,7 @@ package enum FilePath {
     return (String(path[..<slash]), String(path[path.utf8.index(after: slash)...]))
   }
 
-  /// Whether a path is a folder or lies below it; both are absolute.
+  /// True when `path` is `folder` or lies below it; both are absolute.
   package static func isWithin(_ path: String, _ folder: String) -> Bool {
     folder == "/" || path == folder || path.hasPrefix(folder + "/")
   }

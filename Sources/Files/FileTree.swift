@@ -1,7 +1,7 @@
 import HashTreeCollections
 import Tree
 
-/// What a layer has at a path.
+/// A layer's entry at a path.
 package enum FileEntry: Hashable, Sendable {
   case node(FileNode)
   /// Removed here, whatever lies in the layers below.

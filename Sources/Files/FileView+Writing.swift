@@ -1,4 +1,4 @@
-// What programs change, as changes of disks: whoever asks makes them when the program has come that far.
+// Write operations, returned as disk changes: the caller applies them when the program has come that far.
 extension FileView {
   /// Writes a file anew; a new one belongs to its writer, or to the group of a set-group-ID folder.
   package func write(
@@ -31,7 +31,7 @@ extension FileView {
     let place = try place(for: path, disks, as: who, followsLast: false)
     guard let old = place.old else { throw .missing }
     guard who.may(.write, place.folder) else { throw .denied }
-    // Of a sticky folder one removes only what is one's own.
+    // In a sticky folder only the owner of an entry or of the folder may remove the entry.
     if place.folder.mode & 0o1000 != 0, !who.owns(old), !who.owns(place.folder) {
       throw .notAllowed
     }

@@ -1,6 +1,6 @@
 import Tree
 
-/// The one file tree that the programs of a place see: what is mounted, over one another.
+/// The file tree that the programs of a machine or container see: its mounts, stacked over one another.
 package struct FileView: Sendable {
   /// In the order in which they were mounted; the first is the root.
   package private(set) var mounts: [Mount]
@@ -18,7 +18,7 @@ package struct FileView: Sendable {
     mounts.append(mount)
   }
 
-  /// What was found, and its path without links.
+  /// The node that a lookup found, and its path with links resolved.
   package struct Found: Sendable {
     package let path: String
     package let node: FileNode
@@ -35,7 +35,7 @@ package struct FileView: Sendable {
     return best
   }
 
-  /// What stands at a path that has no links on its way.
+  /// The node at a path that has no links on its way.
   package func node(at path: String, _ disks: Disks) -> FileNode? {
     guard let mount = mount(of: path) else { return nil }
     let inside = mount.inside(path)
@@ -66,7 +66,7 @@ package struct FileView: Sendable {
       .filter { node(at: prefix + $0, disks) != nil }
   }
 
-  /// Whether a path, or a folder on its way, was removed here.
+  /// True when a path, or a folder on its way, was removed here.
   package func isHidden(_ path: String, _ disks: Disks) -> Bool {
     guard let mount = mount(of: path), let disk = mount.disk else { return false }
     var inside = mount.inside(path)
@@ -79,7 +79,7 @@ package struct FileView: Sendable {
 
   // MARK: As programs ask
 
-  /// What stands at an absolute path, as path_resolution(7) has it.
+  /// Finds the node at an absolute path, as path_resolution(7) has it.
   package func find(
     _ path: String, _ disks: Disks, as who: FileUser = .root, followsLast: Bool = true
   ) throws(FileProblem) -> Found {
@@ -135,7 +135,7 @@ package struct FileView: Sendable {
     return (whole, FileSpot(disk: disk, path: mount.inside(whole)), old, parent.node)
   }
 
-  /// What a folder holds, in byte order.
+  /// The names in a folder, in byte order.
   package func list(
     _ path: String, _ disks: Disks, as who: FileUser = .root
   ) throws(FileProblem) -> [String] {

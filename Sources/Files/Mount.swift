@@ -8,7 +8,7 @@ package struct Mount: Sendable {
   package var disk: String?
   /// The folder or file of the disk and its layers that is mounted; empty for all of it.
   package var folder = ""
-  /// What lies below the disk, the uppermost first.
+  /// The layers below the disk, the uppermost first.
   package var layers: [any FileLayer] = []
   /// The folder at the mount's root, where neither disk nor layers say more of it.
   package var root = FileNode.folder

@@ -1,9 +1,9 @@
-/// The files of a place as one program sees and changes them.
+/// The files of a machine or container as one program sees and changes them.
 package struct ProgramFiles: Sendable {
   package let view: FileView
   package let user: FileUser
   package private(set) var disks: Disks
-  /// What it has changed, in order.
+  /// The program's changes, in order.
   package private(set) var changes: [FileChange] = []
   private let time: Int64
 
@@ -14,7 +14,7 @@ package struct ProgramFiles: Sendable {
     self.time = time
   }
 
-  /// A machine of nobody's with these files, to try a program with.
+  /// A standalone file tree with these files, for testing a program.
   package init(_ texts: KeyValuePairs<String, String> = [:]) {
     var root = Mount("/", source: "overlay", type: "overlay")
     root.disk = "root"

@@ -72,7 +72,7 @@ package struct ParsedFlags: Sendable {
 package enum DryRun: Hashable, Sendable {
   case none, client, server
 
-  /// What follows the verb in `pod/x created (dry run)`.
+  /// The suffix after the verb in `pod/x created (dry run)`.
   package var suffix: String {
     switch self {
     case .none: ""

@@ -53,7 +53,7 @@ package struct Kubectl: Command {
       system.printError(
         "Flag --record has been deprecated, --record will be removed in the future")
     }
-    // A program that stops for an answer must keep what it asked.
+    // A program that suspends for a response must keep its requests: the `defer` below copies `system` back.
     let configuration = try Configuration.read(&system, flags)
     var credentials: Credentials?
     if verb.path[0] != "config" {

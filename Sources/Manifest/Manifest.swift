@@ -1,6 +1,6 @@
 import Tree
 
-/// What kubectl reads from a file or from standard input: one object after the other, in YAML or JSON.
+/// The input that kubectl reads from a file or from standard input: one object after the other, in YAML or JSON.
 package struct Manifest: Sendable {
   package var documents: [ManifestDocument]
 

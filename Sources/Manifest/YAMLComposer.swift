@@ -135,8 +135,8 @@ struct YAMLComposer {
     pointer.map { String(cString: $0) }
   }
 
-  /// What go-yaml says where a flow collection does not go on, which ends plain scalars at a
-  /// question mark, other than libyaml today.
+  /// go-yaml's error for a flow collection that does not continue. Unlike today's libyaml, go-yaml ends
+  /// plain scalars there at a question mark.
   private func unexpected(before closing: Character, line: Int) -> YAMLError {
     YAMLError(
       "did not find expected ',' or '\(closing)'", goLine: line == 0 ? nil : line, line: line + 1)

@@ -10,7 +10,7 @@ struct YAMLResolver {
   private var decodeCount = 0
   private var aliasCount = 0
 
-  /// Whether `yes`, `n` and the like are texts, as they are from YAML 1.2 on.
+  /// True when `yes`, `n` and the like are texts, as they are from YAML 1.2 on.
   private let keepsWords: Bool
 
   private init(_ tree: YAMLTree, keepsWords: Bool) {
@@ -104,7 +104,7 @@ struct YAMLResolver {
   /// A key as JSON needs it: numbers and booleans become text.
   private enum Name {
     case text(String)
-    /// What sigs.k8s.io/yaml has no text for; it complains after it has read the value.
+    /// A key that sigs.k8s.io/yaml cannot convert to a string; it complains after it has read the value.
     case impossible(type: String, key: String)
   }
 
@@ -165,7 +165,7 @@ struct YAMLResolver {
     }
   }
 
-  /// What is left of a number in 64-bit floating point, which is all that kubectl keeps of it.
+  /// A number rounded to 64-bit floating point, which is all that kubectl keeps of it.
   static func float64(_ text: String) -> String {
     guard let exact = DecimalText(text.utf8), exact.precision > 15, let number = Double(text)
     else { return text }

@@ -11,7 +11,7 @@ extension OracleRunner {
       guard let feature = oneCase["feature"]?.string, var tree = table["ingresses"]?[feature] else {
         return "no Ingress in \(oneCase.json())"
       }
-      // One is given by its spec alone.
+      // An Ingress may be given by its spec alone.
       if tree["spec"] == nil { tree = ["metadata": ["name": "given"], "spec": tree] }
       guard let ingress = object(tree, Ingress.self) else { return "unreadable: \(tree.json())" }
       let isOurs =

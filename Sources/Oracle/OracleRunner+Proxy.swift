@@ -56,7 +56,7 @@ extension OracleRunner {
   }
 }
 
-/// Every end that the rules may have for a new packet: at a rule that holds by chance, both ways are gone.
+/// Every possible outcome of the rules for a new packet: at a probabilistic rule, both branches are followed.
 struct RuleTrace {
   private(set) var ends: [String] = []
   private(set) var isMarked = false

@@ -18,11 +18,11 @@ package struct OracleRunner {
     quantityTables + durationTables + selectorTables + pathTables + workloadTables
     + patchTables + schedulingTables + ingressTables + proxyTables
 
-  /// What a run found.
+  /// The results of a run.
   package struct Report: Sendable {
     /// `FILE N of M`, a table a line, in the order of their names.
     package var lines: [String] = []
-    /// Whether any table fell under the share that is claimed for it, or could not be read.
+    /// True when any table fell below its claimed share of agreement, or could not be read.
     package var failed = false
   }
 

@@ -6,7 +6,7 @@ package struct OracleTable: Sendable {
   package var name: String
   /// The share of its cases, in percent, that the project claims to agree with.
   package var share: Int
-  /// What is wrong with our answer to one case; nil when it agrees.
+  /// Describes how our answer to one case differs; nil when it agrees.
   package var disagreement: @Sendable (_ oneCase: Value, _ table: Value) -> String?
 
   package init(

@@ -1,4 +1,4 @@
-/// What stands between square brackets: single characters, ranges and named classes.
+/// A bracket expression: single characters, ranges and named classes.
 package struct CharacterClass: Hashable, Sendable {
   package private(set) var ranges: [ClosedRange<Unicode.Scalar>] = []
   package var isNegated = false

@@ -3,11 +3,12 @@
 /// A run is part of one event, and Ctrl-C is taken between events: so a run may take less than a tenth of a second, and
 /// since it is counted and not timed, a line ends at the same place on every machine.
 package struct Effort: Hashable, Sendable {
-  /// What a run may do before the program is ended. A world of many pods has more to print and to go over.
+  /// The number of steps that a run may take before the program is ended. A world of many pods has more to
+  /// print and to go over.
   package let limit: Int
   private static let least = 1_000_000
   private static let morePerPod = 200
-  /// What it costs to begin a command or to ask the world something.
+  /// The cost in steps of starting a command or making a call to the world.
   private static let costOfCommand = 40
   private static let bytesPerStep = 8
 

@@ -9,12 +9,12 @@ package indirect enum Expression: Sendable {
   case group(Int, Expression)
   /// Without a maximum when nil; a lazy one takes as little as it can.
   case repeated(Expression, min: Int, max: Int?, isLazy: Bool = false)
-  /// What must follow, or must not, without being taken.
+  /// A lookahead: an expression that must follow, or must not, and is not consumed.
   case ahead(Expression, isNegated: Bool)
 
   package enum WordEdge: Hashable, Sendable { case any, none, start, end }
 
-  /// Why a pattern is none, as GNU says it.
+  /// The error for an invalid pattern, in GNU's words.
   package struct Failure: Error { package let message: String }
 
   /// Basic and extended expressions of POSIX, and Perl's, which take the first way that fits instead of the longest.
@@ -54,7 +54,7 @@ struct ExpressionReader {
     return Expression.Failure(message: "Unmatched \(sign)\(isExtended ? "" : " or \\\(sign)")")
   }
 
-  /// Whether an operator stands here: bare in extended expressions, behind a backslash in basic ones.
+  /// True when an operator stands here: bare in extended expressions, behind a backslash in basic ones.
   private func isAt(_ sign: Unicode.Scalar, distance: Int = 0) -> Bool {
     let place = position + distance
     if isExtended { return place < text.count && text[place] == sign }

@@ -1,4 +1,4 @@
-/// What Perl's expressions have beyond POSIX's.
+/// Perl's extensions to POSIX regular expressions.
 extension ExpressionReader {
   enum GroupExtension {
     case name(String)
@@ -6,7 +6,7 @@ extension ExpressionReader {
     case whole(Expression?)
   }
 
-  /// What follows `(?`.
+  /// Reads the group extension after `(?`.
   mutating func extensionOfGroup() throws(Expression.Failure) -> GroupExtension {
     func next() -> Unicode.Scalar? { position < text.count ? text[position] : nil }
     if next() == "P" { position += 1 }
@@ -49,7 +49,7 @@ extension ExpressionReader {
 
   private static let digit = CharacterClass(["0"..."9"])
 
-  /// What an escaped letter stands for; nil where POSIX's meaning holds.
+  /// The Perl meaning of an escaped letter; nil where POSIX's meaning holds.
   mutating func perlEscape(_ scalar: Unicode.Scalar) -> Expression? {
     switch scalar {
     case "d": return .set(Self.digit)

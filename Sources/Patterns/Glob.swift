@@ -8,7 +8,7 @@ package struct Glob: Sendable {
   }
 
   private var pieces: [Piece] = []
-  /// Whether anything in it is more than a plain letter.
+  /// True when the pattern contains anything but literal characters.
   package private(set) var isPattern = false
 
   package init(_ text: String) { self.init(Array(text.unicodeScalars)) }
@@ -41,7 +41,7 @@ package struct Glob: Sendable {
     }
   }
 
-  /// Whether the whole text fits.
+  /// True when the whole text matches.
   package func matches(_ text: [Unicode.Scalar]) -> Bool {
     var effort = Effort()
     return matches(text[...], &effort)

@@ -19,7 +19,7 @@ package struct Regex: Sendable {
   /// The groups that have names.
   package let names: [(name: String, group: Int)]
   private let takesFirst: Bool
-  /// What lookahead tries.
+  /// The compiled lookahead expressions.
   private var inner: [Regex] = []
   private static let limit = 20_000
 
@@ -47,7 +47,7 @@ package struct Regex: Sendable {
     code.append(.match)
   }
 
-  /// A text that means itself.
+  /// An expression that matches a text literally.
   package init(literal text: String, foldsCase: Bool) throws(Expression.Failure) {
     var escaped = String.UnicodeScalarView()
     for scalar in text.unicodeScalars {
@@ -162,7 +162,7 @@ package struct Regex: Sendable {
         for thread in current {
           if let best, thread.saves[0] > best[0] { continue }
           if case .set(let set) = code[thread.place], set.contains(text[position]) {
-            // Ways of lesser rank than one that has arrived are given up.
+            // Once a thread has matched, threads of lower priority are dropped.
             if add(thread.place + 1, thread.saves, text, position + 1, &next, &seen, &best, &effort)
             {
               break

@@ -37,7 +37,7 @@ public enum Catalog {
   private static let indexes = Dictionary(
     uniqueKeysWithValues: builtIn.enumerated().map { ($1.resource.groupResource, $0) })
 
-  /// Where a kind stands in `builtIn`, which is also its table's place in the store.
+  /// A kind's index in `builtIn`, which is also its table's index in the store.
   public static func index(_ groupResource: String) -> Int? { indexes[groupResource] }
 
   private static let indexesByType = Dictionary(

@@ -2,11 +2,11 @@ import Tree
 
 /// The complaints about one object, in the words of `k8s.io/apimachinery/pkg/util/validation/field`.
 public struct FieldErrors: Sendable {
-  /// One complaint: the place, the reason that machines read, and the whole text.
+  /// One validation error: the field path, the machine-readable reason, and the whole message.
   public struct Complaint: Hashable, Sendable {
     public let field: String
     public let reason: String
-    /// The text without the place in front.
+    /// The message without the field path in front.
     public let detail: String
     public var message: String { field + ": " + detail }
   }

@@ -6,19 +6,20 @@ public protocol Kind: Modeled {
   static var resource: Resource { get }
   /// Fills in what the writer left out, as the API server's defaulting does.
   mutating func setDefaults(_ metadata: inout Metadata)
-  /// What the server writes of its own accord into a new or changed object (`PrepareForCreate`, `PrepareForUpdate`).
+  /// Sets the fields that the server itself writes into a new or changed object (`PrepareForCreate`,
+  /// `PrepareForUpdate`).
   mutating func prepare(_ metadata: inout Metadata, old: Object<Self>?)
-  /// What is wrong with a new or changed object, in the order in which the API server reports it.
+  /// Reports the errors of a new or changed object, in the order in which the API server reports it.
   func validate(_ metadata: Metadata, _ errors: inout FieldErrors)
-  /// What keeps Go from reading the object at all, beyond the types of its fields (bytes that are none).
+  /// An error other than a field's type that keeps Go from decoding the object, such as invalid Base64.
   var decodingProblem: String? { get }
-  /// What may not change, checked after `validate` on an update.
+  /// Reports changes to immutable fields; runs after `validate` on an update.
   func validateUpdate(from old: Self, _ metadata: Metadata, _ errors: inout FieldErrors)
   /// Takes over what a write of the main resource may not change (the status), or drops it on creation.
   mutating func keepStatus(of old: Self?)
   /// Takes over everything that a write of the status subresource may not change.
   mutating func keepSpec(of old: Self)
-  /// Whether the part that `generation` counts differs.
+  /// True when the part that `generation` counts differs.
   func specDiffers(from old: Self) -> Bool
   /// Fields beyond metadata.name and metadata.namespace that a field selector may name.
   func selectableField(_ path: String) -> String?
@@ -26,9 +27,9 @@ public protocol Kind: Modeled {
   /// How the server prints the kind in a table.
   static var columns: [Column<Self>] { get }
   static var nameRule: NameRule { get }
-  /// Whether the server writes nothing of its own into objects of the kind: no defaults, no status.
+  /// True when the server writes nothing of its own into objects of the kind: no defaults, no status.
   static var isPlain: Bool { get }
-  /// What the server warns of whoever uses the kind, where it is on its way out (`APILifecycleDeprecated`).
+  /// The warning that the server sends to clients of a deprecated kind (`APILifecycleDeprecated`).
   static var deprecationWarning: String? { get }
 }
 
@@ -49,7 +50,7 @@ extension Kind {
   public static var isPlain: Bool { false }
 }
 
-/// What a name may look like; most kinds take a DNS subdomain.
+/// The format of a kind's object names; most kinds take a DNS subdomain.
 public enum NameRule: Sendable {
   case subdomain
   case label
@@ -58,7 +59,7 @@ public enum NameRule: Sendable {
   case pathSegment
 }
 
-/// A kind with the usual two halves: what is wished for and what is so.
+/// A kind with a spec (the desired state) and a status (the observed state).
 public protocol SpecStatusKind: Kind {
   associatedtype Spec: Modeled
   associatedtype Status: Modeled

@@ -1,7 +1,7 @@
 import Simulation
 import Tree
 
-/// What the API server can do with objects of a kind without knowing which kind it is.
+/// The operations that the API server performs on objects without knowing their kind.
 public protocol KindType: Sendable {
   var resource: Resource { get }
   /// The Swift type of the kind.
@@ -10,7 +10,7 @@ public protocol KindType: Sendable {
   var columnNames: [(name: String, priority: Int)] { get }
   var selectableFields: [String] { get }
   var nameRule: NameRule { get }
-  /// What the server warns of whoever uses the kind, where it is on its way out.
+  /// The warning that the server sends to clients of a deprecated kind.
   var deprecationWarning: String? { get }
   func decode(_ tree: Value) throws(DecodingFailure) -> any Record
   func withDefaults(_ record: any Record) -> any Record
@@ -21,7 +21,7 @@ public protocol KindType: Sendable {
   func preparedForStatusUpdate(_ record: any Record, old: any Record) -> any Record
   func validate(_ record: any Record, _ errors: inout FieldErrors)
   func validateUpdate(_ record: any Record, old: any Record, _ errors: inout FieldErrors)
-  /// Whether two versions differ in nothing but their resourceVersion.
+  /// True when two versions differ in nothing but their resourceVersion.
   func isSame(_ record: any Record, _ other: any Record) -> Bool
 }
 
@@ -79,7 +79,7 @@ public struct Typed<K: Kind>: KindType {
     K.isPlain ? record : prepared(record)
   }
 
-  /// Apart: what it has to know of the kind's types is looked up on the way in.
+  /// A separate function, because the kind's type metadata is looked up on entry.
   private func prepared(_ record: any Record) -> any Record {
     let object = object(record)
     var body = object.body

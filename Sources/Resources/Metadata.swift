@@ -58,7 +58,7 @@ public struct ManagedFieldsEntry: Modeled {
   }
 }
 
-/// What every object has (`metav1.ObjectMeta`).
+/// The metadata that every object has (`metav1.ObjectMeta`).
 ///
 /// Nearly all of it stands behind one reference, which copies share until one of them is changed: metadata is passed on
 /// far more often than it is written.
@@ -155,7 +155,7 @@ public struct Metadata: Modeled {
 
   public init(name: String, namespace: String = "", labels: StringMap = [:]) {
     contents = Shared(wrappedValue: Contents())
-    // In place: what is made first and put there then is copied on the way.
+    // Set in place: building the contents first and then storing them would copy them.
     contents.wrappedValue.name(name, in: namespace, labels)
   }
 
@@ -168,13 +168,13 @@ public struct Metadata: Modeled {
     controllerPlace.map { (ownerReferences[$0].kind, ownerReferences[$0].name) }
   }
 
-  // By place: a search by value would copy each reference.
+  // The index of the controller's reference: a search by value would copy each reference.
   private var controllerPlace: Int? {
     ownerReferences.indices.first { ownerReferences[$0].controller == true }
   }
   public var isBeingDeleted: Bool { deletionTimestamp != nil }
 
-  /// Whether both differ in nothing but the version and who manages what.
+  /// True when the two differ at most in resourceVersion and managedFields.
   func isSame(_ other: Metadata) -> Bool {
     if isIdentical(to: other) { return true }
     var mine = self
@@ -183,7 +183,7 @@ public struct Metadata: Modeled {
     return mine == other
   }
 
-  /// Whether both are one in memory, but for the version: then they are equal too.
+  /// True when the two share their storage, and so are equal apart from resourceVersion.
   public func isIdentical(to other: Metadata) -> Bool {
     contents.isIdentical(to: other.contents)
   }

@@ -5,7 +5,7 @@ import Tree
 public protocol Record: AnyObject, Sendable {
   var resource: Resource { get }
   var metadata: Metadata { get }
-  // Asked for often: a copy of all metadata for one of these would cost more than most of what is done with it.
+  // Shortcuts to frequently read fields: copying all metadata would cost more than most uses of the field.
   var name: String { get }
   var namespace: String { get }
   var uid: String { get }
@@ -117,14 +117,14 @@ public struct ObjectKey: Hashable, Sendable, Comparable {
   public var text: String { namespace.isEmpty ? name : namespace + "/" + name }
 }
 
-// The two halves without a key path, which costs more than what is read through it; in place, without a copy.
+// Spec and status, read in place: without a copy, and without a key path, which costs more than the read.
 extension Object where K: SpecStatusKind {
   public var spec: K.Spec { body.spec }
   public var status: K.Status { body.status }
 }
 
 extension Object where K == Pod {
-  /// Whether the condition Ready is true.
+  /// True when the pod's Ready condition is True.
   public var isReady: Bool { PodStatus.isReady(body.sharedStatus.wrappedValue.conditions) }
   @inlinable public var spec: PodSpec { _read { yield body.sharedSpec.wrappedValue } }
   @inlinable public var status: PodStatus { _read { yield body.sharedStatus.wrappedValue } }

@@ -15,7 +15,7 @@ public struct Shared<Part: Sendable>: Sendable {
     _modify { yield &storage[0] }
   }
 
-  /// Whether both are one and the same part in memory, not only equal ones.
+  /// True when both values share the same storage, rather than only being equal.
   public func isIdentical(to other: Shared) -> Bool {
     storage.withUnsafeBufferPointer { mine in
       other.storage.withUnsafeBufferPointer { mine.baseAddress == $0.baseAddress }

@@ -3,7 +3,7 @@ import Files
 /// A file or a folder, as its server sees it.
 package struct ServerFile: Sendable {
   package let node: FileNode
-  /// Whether the server's user may read a file, or list a folder.
+  /// True when the server's user may read a file, or list a folder.
   package let isReadable: Bool
 
   package var isFolder: Bool { node.isFolder }
@@ -14,10 +14,10 @@ package struct ServerFile: Sendable {
 }
 
 extension ProgramFiles {
-  /// What stands at an absolute path; nil where there is nothing, or nothing that the user can reach.
+  /// The file or folder at an absolute path; nil if it is missing or the user cannot reach it.
   func entry(at path: String) -> ServerFile? {
     guard let found = try? view.find(path, disks, as: user) else { return nil }
-    // What ends in a slash is a folder.
+    // A path that ends in a slash must be a folder.
     if path.hasSuffix("/"), !found.node.isFolder { return nil }
     return ServerFile(node: found.node, isReadable: user.may(.read, found.node))
   }

@@ -14,7 +14,7 @@ package protocol Server: Sendable {
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer
 
-  /// What it says on a port to who begins to encrypt.
+  /// The server's response to a client that begins a TLS handshake on a port.
   mutating func greet(
     _ hello: ClientHello, on port: UInt16, _ host: inout ServerHost
   ) -> SecureGreeting
@@ -25,16 +25,16 @@ package protocol Server: Sendable {
   /// The command lines of its processes as `ps` shows them, the first one first: `nginx: master process nginx`.
   func titles(_ arguments: [String]) -> [String]
 
-  /// Whether an answer can change what it answers later: redis does, nginx does not.
+  /// True when a request can change the server's later responses: true for redis, false for nginx.
   static var remembers: Bool { get }
 
-  /// Whether its answers need the container's files; to put those together costs more than most answers.
+  /// True when the server's responses need the container's files, which cost more to assemble than most responses.
   static var opensFiles: Bool { get }
 
-  /// Whether the cluster itself counts on it: it acts on what the API server has.
+  /// True when the cluster itself depends on this program, which acts on the API server's objects.
   static var servesCluster: Bool { get }
 
-  /// Bytes of memory that it uses where nobody asks anything of it.
+  /// The bytes of memory that the server uses when idle.
   static var memory: Int64 { get }
 }
 
@@ -70,7 +70,7 @@ package struct ServerRequest: Hashable, Sendable {
   /// The address of the client.
   package let peer: String
   package let bytes: [UInt8]
-  /// What both sides agreed upon where the connection is encrypted.
+  /// The TLS session, if the connection is encrypted.
   package let session: SecureSession?
 
   /// The port of the client: another one for each connection.

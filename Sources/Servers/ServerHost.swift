@@ -5,7 +5,7 @@ import Tree
 package struct ServerHost: Sendable {
   /// The words that it was started with; the first is its own name.
   package let arguments: [String]
-  /// Its environment; only a start has it, what is needed later is kept.
+  /// The environment variables, available only at start; a server must keep those that it needs later.
   package let variables: [String: String]
   package let hostName: String
   /// The container's address.
@@ -25,7 +25,7 @@ package struct ServerHost: Sendable {
   package private(set) var isDetached = false
   /// Signals for the program of its own name that runs in the container already (`nginx -s reload`), and for no other.
   package private(set) var signals: [String] = []
-  /// What it has printed in this call, in order: its container's log.
+  /// The server's output in this call, in order: its container's log.
   package private(set) var log: [LogPiece] = []
   /// The processor time that it has used in this call, in microseconds.
   package private(set) var work: Int64 = 0
@@ -34,7 +34,7 @@ package struct ServerHost: Sendable {
   /// Answers of other machines that are known already, in the order of the questions.
   private let answers: [OtherAnswer]
   private var asked = 0
-  /// What it waits for.
+  /// The request to another machine that the server is waiting on.
   package private(set) var question: OtherQuestion?
 
   package struct LogPiece: Hashable, Sendable {
@@ -143,7 +143,7 @@ package struct ServerHost: Sendable {
   }
 }
 
-/// What a server asks of other machines.
+/// A server's request to another machine.
 package enum OtherQuestion: Hashable, Sendable {
   case connection(host: String, port: UInt16, [UInt8], isSecure: Bool)
   case name(String)

@@ -4,7 +4,7 @@ import Tree
 /// A program that the shell can run: kubectl, ip, grep.
 package protocol Command: Sendable {
   var name: String { get }
-  /// Whether images have it beside their own program.
+  /// True when images have this command beside their own program.
   var isInContainers: Bool { get }
   /// The words that can follow those of a line: `status` after `rollout`.
   func words(after path: [String]) -> [String]

@@ -13,7 +13,7 @@ package struct Shell: Interpreter {
     self.verbs = verbs
   }
 
-  /// What `clear` prints on a terminal.
+  /// The escape sequence that `clear` prints on a terminal.
   package static let clearing = "\u{1B}[H\u{1B}[2J"
 
   package func command(_ name: String) -> (any Command)? { commands.first { $0.name == name } }
@@ -61,7 +61,7 @@ package struct Shell: Interpreter {
     return system.session.status
   }
 
-  /// Whether a text is a whole one: no open quote, bracket or here-document, no line that goes on.
+  /// True when a text is complete: no open quote, bracket or here-document, no line that goes on.
   package static func isComplete(_ text: String) -> Bool {
     var backslashes = 0
     let scalars = text.unicodeScalars
@@ -78,8 +78,8 @@ package struct Shell: Interpreter {
     }
   }
 
-  /// What somebody means who types an unknown word: `kubectl get` for `get`, else the known name that it is most like; nil
-  /// when none is near.
+  /// A suggestion for an unknown word: `kubectl get` for `get`, else the most similar known name; nil when
+  /// none is near.
   package func nearest(to word: String) -> String? {
     if let program = commands.first(where: { $0.words(after: []).contains(word) }) {
       return program.name + " " + word

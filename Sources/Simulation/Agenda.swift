@@ -25,7 +25,7 @@ public struct Agenda: Sendable {
   private var line = Line()
   /// The others.
   private var foreground = Heap<Entry>()
-  /// What only repeats or waits out a deadline: a queue of its own, so that one can ask what else is due.
+  /// Periodic events and timeouts, in a separate queue so that callers can ask whether anything else is due.
   private var background = Calendar()
   private var freeSlots = PagedArray<Int32>()
   private var slotCount: Int32 = 0

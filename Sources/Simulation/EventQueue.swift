@@ -1,4 +1,4 @@
-/// What will happen, in a total order: by time, then by the order of scheduling.
+/// The scheduled events, in a total order: by time, then by the order of scheduling.
 public struct EventQueue<Signal: Sendable>: Sendable {
   public var agenda = Agenda()
   /// The events themselves, each at its entry's slot.
@@ -52,7 +52,7 @@ public struct EventQueue<Signal: Sendable>: Sendable {
     return event
   }
 
-  /// Takes back what was scheduled and will not be, now that whom it was for is gone; O(n).
+  /// Cancels scheduled events whose recipient is gone; O(n).
   @inlinable public mutating func cancel(where isMeant: (Signal) -> Bool) {
     let gone = slots.indices.filter { place in slots[place].map { isMeant($0.signal) } ?? false }
     if gone.isEmpty { return }

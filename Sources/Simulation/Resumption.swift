@@ -57,7 +57,7 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
     position += 1
   }
 
-  /// Whether this run has used any answer.
+  /// True when this run has used any answer.
   public var hasUsed: Bool { position > 0 }
 
   /// Answers the pending call.

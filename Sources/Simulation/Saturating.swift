@@ -1,4 +1,4 @@
-// Sums of numbers that somebody typed: at the end of their range they stay there, where `+` would end the program.
+// Saturating arithmetic for numbers from user input: results stop at the end of the range, where `+` would trap.
 infix operator +| : AdditionPrecedence
 infix operator -| : AdditionPrecedence
 infix operator *| : MultiplicationPrecedence

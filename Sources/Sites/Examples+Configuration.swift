@@ -1,5 +1,6 @@
 extension Sites {
-  /// What the pages about ConfigMaps use: manifests of pods that see a change (`deployments/`), and files to make them of.
+  /// The examples of the pages about ConfigMaps: manifests of pods that see a change (`deployments/`), and
+  /// files to make them of.
   static let configuration = #"""
     === deployments/deployment-with-configmap-as-volume.yaml
     apiVersion: apps/v1

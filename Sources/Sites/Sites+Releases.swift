@@ -84,7 +84,8 @@ extension Sites {
 
   // MARK: Kustomizations
 
-  /// What a folder of somebody's repository builds, as `kubectl kustomize` and `-k` take it by its address; nil for others.
+  /// The build output of a folder in a remote repository, as `kubectl kustomize` and `-k` take it by its
+  /// address; nil for others.
   package static func kustomization(_ address: String) -> String? {
     let parts = address.split(separator: "?ref=", maxSplits: 1).map(String.init)
     var place = parts.first ?? ""
@@ -100,7 +101,7 @@ extension Sites {
     }
   }
 
-  /// A manifest or a folder of somebody else's that a kustomization builds on; nil for a path of one's own.
+  /// A remote manifest or folder that a kustomization builds on; nil for a local path.
   package static func resource(_ address: String) -> String? {
     if let text = kustomization(address) { return text }
     guard address.hasPrefix("https://") || address.hasPrefix("http://"),

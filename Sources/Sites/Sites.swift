@@ -1,6 +1,6 @@
 /// The pages of the outside world that the model has: the documentation's examples, under the addresses that its tasks name.
 package enum Sites {
-  /// What a URL leads to.
+  /// The response for a URL.
   package enum Answer: Hashable, Sendable {
     case page(String)
     /// The site is known and has no such page.

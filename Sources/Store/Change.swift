@@ -7,7 +7,7 @@ public struct Change: Sendable {
   public let at: Instant
   /// The event that committed it; nil for the world's first objects.
   public let cause: EventID?
-  /// The kind's place in the store.
+  /// The kind's index in the store.
   public let kind: Int
   public let old: (any Record)?
   public let new: (any Record)?

@@ -1,6 +1,6 @@
 import Simulation
 
-/// Writes in order, each at a place that it keeps; of very long histories only the newest part is kept.
+/// Writes in order, each at a stable index; of very long histories only the newest part is kept.
 public struct History: Sendable {
   /// Changes that a generation holds before the one before it is forgotten: etcd's own limit is five minutes. 150,000 pods
   /// take 1,350,000 to come up, which are to be explained.
@@ -8,7 +8,7 @@ public struct History: Sendable {
 
   private var older = PagedArray<Change>()
   private var newer = PagedArray<Change>()
-  /// The place of the first change that is kept.
+  /// The index of the first change that is kept.
   public private(set) var startIndex = 0
 
   public init(generationSize: Int = 1_400_000) { self.generationSize = generationSize }
@@ -26,7 +26,7 @@ public struct History: Sendable {
     return forgotten
   }
 
-  /// Forgets what stands before a place.
+  /// Drops the changes before an index.
   mutating func removeAll(before place: Int) {
     var kept = PagedArray<Change>()
     for index in place..<endIndex { kept.append(self[index]) }

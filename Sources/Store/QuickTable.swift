@@ -61,7 +61,7 @@ public struct QuickTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     slot(key, key._rawHashValue(seed: 0)) != nil
   }
 
-  /// The value of a key, which is entered with a first one where it is not there.
+  /// The value of a key; a missing key is first inserted with the default.
   @inlinable public subscript(key: Key, default first: @autoclosure () -> Value) -> Value {
     get { self[key] ?? first() }
     _modify {

@@ -8,7 +8,7 @@ import Simulation
   @usableFromInline init() {}
 
   @usableFromInline static var free: UInt64 { 0 }
-  /// What was there is gone; searches go on behind it.
+  /// The tombstone of a removed entry; searches continue past it.
   @usableFromInline static var left: UInt64 { 1 }
   /// Slots are kept with this added.
   @usableFromInline static var firstSlot: UInt64 { 2 }
@@ -23,7 +23,7 @@ import Simulation
     count == 0 ? 0 : Int(Self.fragment(hash)) & (cells.count - 1)
   }
 
-  /// The next slot that may be that of a key with a hash; the place then stands behind it.
+  /// The next candidate slot for a hash; advances `place` past its cell.
   ///
   /// Without a closure that says whether it is: that would have to hold what it looks at.
   @inlinable func next(_ hash: Int, _ place: inout Int) -> Int? {

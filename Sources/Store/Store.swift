@@ -5,10 +5,10 @@ import Simulation
 public struct Store: Sendable {
   /// The revision of the last write; etcd starts at 1.
   public private(set) var revision: Int64 = 1
-  /// A table a kind, at the kind's place.
+  /// One table per kind, at the kind's index.
   public private(set) var tables: [Table]
   public private(set) var history = History()
-  /// The last revision that wrote an object of a kind, at the kind's place.
+  /// The last revision that wrote an object of a kind, at the kind's index.
   private var latest: [Int64]
   /// Revisions up to this one can no longer be watched from.
   public private(set) var compactedRevision: Int64 = 1
@@ -18,7 +18,7 @@ public struct Store: Sendable {
     latest = Array(repeating: 0, count: kinds)
   }
 
-  /// Makes room for one more kind, and gives its place.
+  /// Makes room for one more kind, and returns its index.
   public mutating func addKind() -> Int {
     tables.append(Table())
     latest.append(0)
@@ -94,7 +94,7 @@ public struct Store: Sendable {
     return place < history.endIndex && history[place].revision == revision ? history[place] : nil
   }
 
-  /// What was written after a revision, oldest first.
+  /// The changes after a revision, oldest first.
   public func changes(since revision: Int64) throws(Compacted) -> Slice<History> {
     guard revision >= compactedRevision else {
       throw Compacted(asked: revision, oldest: compactedRevision)

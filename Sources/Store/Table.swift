@@ -12,7 +12,7 @@ public struct Table: Sendable {
 
   public subscript(key: ObjectKey) -> (any Record)? { slot(key, key.hash).flatMap { rows[$0] } }
 
-  /// What stands at a slot; nil where it is gone.
+  /// The object in a slot; nil if it was deleted.
   public subscript(slot slot: Int) -> (any Record)? { rows[slot] }
 
   private func slot(_ key: ObjectKey, _ hash: Int) -> Int? {

@@ -2,9 +2,9 @@ import Typography
 
 /// One way to complete the word before the cursor.
 package struct Completion: Equatable, Sendable {
-  /// What stands for the whole word.
+  /// The text that replaces the whole word.
   package var text: String
-  /// What it is, shown beside it in the listing.
+  /// A description, shown beside the text in the listing.
   package var summary: String?
   /// How many UTF-8 bytes before the cursor it stands for; nil: back to the last blank.
   package var replacedBytes: Int?
@@ -16,7 +16,7 @@ package struct Completion: Equatable, Sendable {
   }
 }
 
-/// What one TAB does: what it inserts, or what it could list.
+/// The effect of one TAB: the text to insert, or the candidates to list.
 struct CompletionStep {
   struct Insertion: Equatable {
     var replaced: String

@@ -5,9 +5,9 @@ package enum Interrupts {
   /// Makes SIGINT set the flag. A second call changes nothing.
   package static func install() { ce_interrupts_install() }
 
-  /// Whether Ctrl-C came since the last call. What was typed or pasted ahead goes with it.
+  /// True when Ctrl-C came since the last call. Input typed or pasted ahead is then dropped.
   package static func take() -> Bool { ce_interrupt_take() }
 
-  /// Whether Ctrl-C came, without taking it.
+  /// True when Ctrl-C came; does not clear the flag.
   package static var isPending: Bool { ce_interrupt_pending() }
 }

@@ -1,4 +1,4 @@
-/// What came of asking for a line.
+/// The result of reading a line.
 package enum LineRead: Equatable, Sendable {
   /// A line without its newline.
   case line(String)
@@ -10,11 +10,11 @@ package enum LineRead: Equatable, Sendable {
 
 /// Where lines come from: a person at a terminal, or a file or pipe.
 @MainActor package protocol LineSource: AnyObject {
-  /// Whether a person may be typing, so that prompts and hints make sense.
+  /// True when a person may be typing, so that prompts and hints make sense.
   var isInteractive: Bool { get }
-  /// Whether the last line was pasted, in whole or in part.
+  /// True when the last line was pasted, in whole or in part.
   var lastLineWasPasted: Bool { get }
-  /// Whether nothing had been typed when Ctrl-C came.
+  /// True when nothing had been typed before Ctrl-C came.
   var lastLineWasEmpty: Bool { get }
   /// Waits for the next line; the prompt is drawn only where someone sees it.
   func readLine(prompt: StyledText) -> LineRead

@@ -53,12 +53,12 @@ package enum Output {
   }
 
   private static func send(_ text: String, to file: Int32) {
-    // What others printed through stdio comes first.
+    // Output that other code has buffered in stdio goes first.
     if file == STDOUT_FILENO { fflush(nil) }
     if writeAll(text.utf8, to: file) { return }
     guard file == STDOUT_FILENO else { return }
     if errno == EPIPE { exit(128 + SIGPIPE) }
-    // A disk that is full: what should have been written is not there, and whoever asked for it must know.
+    // A full disk, for example: output was lost, and the user must be told.
     send("kubestep: standard output: \(String(cString: strerror(errno)))\n", to: STDERR_FILENO)
     exit(2)
   }

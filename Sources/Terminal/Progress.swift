@@ -33,7 +33,7 @@ package struct Progress {
   }
 }
 
-/// Milliseconds on a clock that no one sets.
+/// Milliseconds on the monotonic clock.
 private func monotonicMilliseconds() -> Int {
   var now = timespec()
   clock_gettime(CLOCK_MONOTONIC, &now)

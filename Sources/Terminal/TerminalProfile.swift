@@ -1,7 +1,7 @@
 import CEditShim
 import Glibc
 
-/// What can be shown where this process runs, found out once from its environment.
+/// The terminal's capabilities, detected once from the process's environment.
 package struct TerminalProfile: Sendable {
   package var isInputTerminal: Bool
   package var isOutputTerminal: Bool
@@ -12,7 +12,7 @@ package struct TerminalProfile: Sendable {
   package var hasColor: Bool
   /// ACCESSIBLE=1: for a screen reader, so no boxes, no colour, nothing redrawn.
   package var isAccessible: Bool
-  /// Whether lines are drawn with box-drawing characters, or else with ASCII.
+  /// True when lines are drawn with box-drawing characters; false for ASCII.
   package var drawsBoxes: Bool
   /// A width that holds whatever the terminal says.
   package var fixedColumns: Int?

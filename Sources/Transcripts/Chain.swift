@@ -7,7 +7,7 @@ import Tree
 /// anew does not: against that only a signature helps, with a secret that is not on the learner's machine.
 struct Chain: Hashable, Sendable {
   private(set) var digest: String
-  /// What has appeared since the last record; how a terminal's line ends were sent does not matter.
+  /// The screen output since the last record; the form of the terminal's line ends does not matter.
   private var screen: [UInt8] = []
 
   init(_ header: CastHeader) { digest = SHA256.hex(of: header.line) }
@@ -31,7 +31,7 @@ struct Chain: Hashable, Sendable {
     var bare = record
     bare["digest"] = nil
     let sealed = seal(bare)
-    // What follows is held against the digest that the file has, so that one change is found at one place.
+    // Later records are checked against the file's digest, so that one change is reported only once.
     digest = record["digest"]?.string ?? ""
     return (seen, sealed["digest"] == record["digest"])
   }

@@ -2,9 +2,9 @@ import Console
 import Lessons
 import Tree
 
-/// What a replay shows of a transcript: whether it came out as recorded, and what was earned.
+/// The result of replaying a transcript: whether it came out as recorded, and the points earned.
 ///
-/// It is a plain value that can be written down and read back, since each transcript is graded in a process of its own.
+/// It is a plain value that can be written and read back, since each transcript is graded in a process of its own.
 package struct Grade: Hashable, Sendable {
   /// The file, as it was named.
   package var file: String
@@ -25,9 +25,9 @@ package struct Grade: Hashable, Sendable {
   package var time: Int64 = 0
   package var items: [ScoredItem] = []
   package var isCompleted = false
-  /// Whether the last line of the file is torn.
+  /// True when the file's last line is truncated.
   package var isTorn = false
-  /// Whether the recording has its end.
+  /// True when the recording was ended properly.
   package var isEnded = false
   /// The first line of the file that is not as it was recorded.
   package var changedAt: Int?
@@ -58,10 +58,10 @@ package struct Grade: Hashable, Sendable {
 
   package var score: Int { items.reduce(0) { $0 + $1.score } }
   package var maximum: Int { items.reduce(0) { $0 + $1.maximum } }
-  /// Whether it is what was recorded.
+  /// True when the transcript is unchanged and replays as recorded.
   package var isGenuine: Bool { problem == nil && divergence == nil && changedAt == nil }
 
-  /// Whether the mark was reached; nil where there is nothing to reach, as in a sandbox.
+  /// True when the pass mark was reached; nil when there is none, as in a sandbox.
   package var hasPassed: Bool? {
     guard isGenuine, lines > 0 else { return false }
     guard !items.isEmpty else { return nil }

@@ -10,7 +10,7 @@ package struct LineRecord: Hashable, Sendable {
     package var problem: String
   }
 
-  /// What the learner's editor made of a text; none where it failed, with what went wrong.
+  /// The text that the learner's editor returned; if the editor failed, no text and the problem.
   package struct Edit: Hashable, Sendable {
     package var text: String?
     package var problem: String
@@ -28,9 +28,9 @@ package struct LineRecord: Hashable, Sendable {
   /// The round of `advance` after which Ctrl-C came; nil when it did not.
   package var interrupted: Int?
   package var exit: Int32 = 0
-  /// What has changed of the items since the line before.
+  /// The scored items that have changed since the previous line.
   package var items: [ScoredItem] = []
-  /// Whether with this line everything is done that can be done for points.
+  /// True when everything that earns points is done after this line.
   package var isComplete = false
 
   package init(line: String, asked: Int64, time: Int64) {

@@ -46,7 +46,7 @@ package struct Recorder: Sendable {
     event("k", chain.seal(record).json(escapingHTML: false), at: now)
   }
 
-  /// What appeared on the screen; line ends become those of a terminal.
+  /// Records screen output, with a terminal's line ends.
   package mutating func output(_ text: String, at now: Int64) -> [String] {
     guard !text.isEmpty else { return [] }
     chain.show(text)
@@ -86,7 +86,7 @@ package struct Recorder: Sendable {
 
   package mutating func interrupted(after rounds: Int) { record?.interrupted = rounds }
 
-  /// The line is done: what it came to.
+  /// Records the result of the finished line.
   package mutating func finished(_ session: any Session, at now: Int64) -> [String] {
     guard var record else { return [] }
     self.record = nil
@@ -112,7 +112,7 @@ package struct Recorder: Sendable {
 }
 
 extension LineRecord {
-  /// What the line has come to.
+  /// Stores the line's result: exit status, changed items and completion.
   mutating func take(_ session: any Session, _ tally: inout Tally) {
     exit = session.exit
     items = tally.changes(session.items)

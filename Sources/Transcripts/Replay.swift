@@ -17,7 +17,7 @@ package struct Replay: Sendable {
   package private(set) var played = 0
   private let lines: [Transcript.Line]
   private var tally = Tally()
-  /// What has appeared since the line before the last one: its prompt, the line and its output.
+  /// The screen output of the last line played: its prompt, the line and its output.
   package private(set) var screen: String
 
   package init(_ transcript: Transcript, session: any Session) {
@@ -43,7 +43,7 @@ package struct Replay: Sendable {
       played -= 1
       return nil
     }
-    // What a transcript names is never written.
+    // Files that a transcript names are never written to disk.
     _ = session.drainFiles()
     screen += text
     compare(line)

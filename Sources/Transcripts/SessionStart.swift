@@ -2,14 +2,14 @@ import Console
 import Resources
 import Tree
 
-/// What a session began with: enough to begin it again on another machine, without opening any file but the course's.
+/// The start parameters of a session: enough to restart it on another machine with only the course's files.
 package struct SessionStart: Hashable, Sendable {
   package static let format: Int64 = 2
 
   package var engine = Engine.version
   /// `sandbox`, `lesson`, `quiz`, `interview` or `exam`.
   package var kind: String
-  /// What this kind of session needs: a sandbox its whole world, a lesson its name and version.
+  /// The setup for this kind of session: a sandbox's whole world, or a lesson's name and version.
   package var setup: Value
   package var surroundings: Surroundings
   package var seed: UInt64

@@ -14,7 +14,7 @@ package struct Transcript: Sendable {
   /// A line that was typed.
   package struct Line: Sendable {
     package let record: LineRecord
-    /// What had appeared on the screen since the line before, prompt and output, without carriage returns.
+    /// The screen output since the previous line, prompt included, without carriage returns.
     package let screen: String
   }
 
@@ -23,9 +23,9 @@ package struct Transcript: Sendable {
   /// nil for a recording that is not kubestep's.
   package private(set) var start: SessionStart?
   package private(set) var lines: [Line] = []
-  /// Whether the last line of the file was torn off, as when the machine went down.
+  /// True when the file's last line is truncated, as after a machine crash.
   package private(set) var isTorn = false
-  /// Whether the session was ended and not cut off.
+  /// True when the session was ended and not cut off.
   package private(set) var isComplete = false
   /// The first place in the file that is not as it was recorded, counted from 1.
   package private(set) var changedAt: Int?
@@ -121,7 +121,7 @@ package struct Transcript: Sendable {
     problem = TranscriptError(line: place, problem: text)
   }
 
-  /// What had been earned at the end, as it was written down.
+  /// The scored items at the end of the session, as recorded.
   package var items: [ScoredItem] {
     var items: [ScoredItem] = []
     for item in lines.flatMap(\.record.items) {

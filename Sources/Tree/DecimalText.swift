@@ -77,7 +77,7 @@ public struct DecimalText: Hashable, Sendable {
       isNegative: isNegative, magnitude: Magnitude(digits: digits), scale: digits.count - point)
   }
 
-  /// How many digits say something.
+  /// The number of significant digits.
   public var precision: Int { digits.count }
 
   /// So many digits after the point (`%.2f`), halves to the even digit.

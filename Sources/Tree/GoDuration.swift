@@ -1,4 +1,4 @@
-/// What `time.ParseDuration` says.
+/// An error of `time.ParseDuration`.
 public struct GoDurationError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String
 }

@@ -53,7 +53,7 @@ enum GoPrintf {
     return text
   }
 
-  /// What stands between the percent sign and the verb, and the verb.
+  /// A format verb, with the flags between it and the percent sign.
   private struct Flags {
     var verb: Unicode.Scalar = "v"
     var minus = false
@@ -64,7 +64,7 @@ enum GoPrintf {
     var width: Int?
     var precision: Int?
 
-    /// Wider fields than this are nobody's intention.
+    /// The maximum field width; anything wider is taken to be unintended.
     static let maximumWidth = 1_000
 
     init(_ rest: inout ArraySlice<Unicode.Scalar>, _ values: [Datum], _ next: inout Int) {

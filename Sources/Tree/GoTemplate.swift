@@ -1,4 +1,4 @@
-/// What Go's text/template says, with the template's name and the place in it.
+/// An error of Go's text/template, with the template's name and the position in it.
 public struct GoTemplateError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String
 
@@ -11,7 +11,7 @@ public struct GoTemplate: Hashable, Sendable {
   let name: String
   let text: String
   let nodes: [GoTemplateNode]
-  /// What `define` and `block` give names to.
+  /// The templates named by `define` and `block`.
   let definitions: [GoTemplateDefinition]
 
   /// - Parameter name: what messages call the template; kubectl's is `output`.
@@ -27,7 +27,7 @@ public struct GoTemplate: Hashable, Sendable {
     definitions = parser.definitions
   }
 
-  /// What the template makes of a document.
+  /// The template's output for a document.
   /// - Parameter allowingMissingKeys: whether a member that is not there is `<no value>`; else it is
   ///   an error.
   public func output(
@@ -58,7 +58,7 @@ indirect enum GoTemplateNode: Hashable, Sendable {
 struct GoTemplatePipe: Hashable, Sendable {
   var position: Int
   var variables: [String] = []
-  /// Whether the variables are there already (`=`, not `:=`).
+  /// True when the pipeline assigns to existing variables (`=`, not `:=`).
   var isAssignment = false
   var commands: [GoTemplateCommand] = []
 

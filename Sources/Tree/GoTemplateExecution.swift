@@ -1,11 +1,11 @@
 /// Runs a template over a document as text/template does.
 struct GoTemplateExecution {
-  /// What an operand is: nil for what is not there at all.
+  /// An operand's value, which is nil when missing altogether.
   struct Datum {
     var value: Value?
-    /// Whether Go still sees an `interface {}` and not what is in it.
+    /// True when Go still sees an `interface {}` and not the value inside.
     var isInterface = false
-    /// Whether a number is an `int`, as those written in a template, and not an `int64`.
+    /// True when a number is an `int`, as those written in a template, and not an `int64`.
     var isNative = false
 
     /// The Go type of the thing inside.
@@ -19,7 +19,7 @@ struct GoTemplateExecution {
   private let allowsMissingKeys: Bool
   private(set) var output = ""
   private var variables: [(name: String, datum: Datum)] = []
-  /// What is being evaluated, for messages.
+  /// The position and source of the node being evaluated, for error messages.
   private var place: (position: Int, source: String) = (0, "")
   private var depth = 0
   private var steps = 0

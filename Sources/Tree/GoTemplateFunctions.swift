@@ -29,7 +29,7 @@ enum GoTemplateFunctions {
     return count != wanted ? "wrong number of args for \(name): want \(wanted) got \(count)" : nil
   }
 
-  /// What is wrong with the first argument of a function that takes text.
+  /// The type error, if any, in the first argument of a function that takes text.
   static func typeProblem(
     _ name: String, _ datum: Datum, _ operand: GoTemplateOperand
   ) -> String? {

@@ -105,7 +105,7 @@ struct GoTemplateLexer {
     return trims  // Upstream does not count the lines of a comment.
   }
 
-  /// Whether a closing delimiter stands here, and whether it trims.
+  /// Checks for a closing delimiter here: true if it trims white space, false if not, nil if there is none.
   private func rightDelimiter() -> Bool? {
     if position + 1 < input.count, isSpace(input[position]), input[position + 1] == "-",
       starts(with: "}}", at: position + 2)

@@ -1,4 +1,4 @@
-/// What `GetScaledValueFromIntOrPercent` says about text that is no percentage.
+/// The error of `GetScaledValueFromIntOrPercent` for text that is not a percentage.
 public struct IntOrStringError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String
 }

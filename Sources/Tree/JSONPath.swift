@@ -1,4 +1,4 @@
-/// What client-go's jsonpath package says about a template.
+/// The error of client-go's jsonpath package for a template.
 public struct JSONPathError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String
 
@@ -21,12 +21,12 @@ public struct JSONPath: Hashable, Sendable {
     case identifier(String)
   }
 
-  /// What stands in brackets: `start:end:step`.
+  /// The slice bounds in brackets: `start:end:step`.
   struct Bounds: Hashable, Sendable {
     var start: Int?
     var end: Int?
     var step: Int?
-    /// Whether the end follows from a single index.
+    /// True when the end follows from a single index.
     var isSingle = false
   }
 
@@ -53,7 +53,7 @@ public struct JSONPath: Hashable, Sendable {
     return "{.\(inner)}"
   }
 
-  /// What each part of the template finds.
+  /// The values that each part of the template finds.
   public func results(
     in document: Value, allowingMissingKeys: Bool = true
   ) throws(JSONPathError) -> [[Value]] {

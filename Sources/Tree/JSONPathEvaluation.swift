@@ -134,7 +134,7 @@ struct JSONPathEvaluation {
     return results
   }
 
-  /// What a value holds; the bytes of a text, as upstream has it.
+  /// A value's children; for a string its bytes, as upstream has it.
   private func children(of value: Value) -> [Value?] {
     switch value {
     case .object(let fields): fields.values

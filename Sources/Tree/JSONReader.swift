@@ -1,4 +1,4 @@
-/// What Go's `encoding/json` says about text that is no JSON.
+/// The error of Go's `encoding/json` for invalid JSON.
 public struct JSONError: Error, Hashable, Sendable, CustomStringConvertible {
   public var message: String
   /// Bytes read up to and including the one that does not fit.
@@ -280,7 +280,7 @@ public func isDigit(_ byte: UInt8) -> Bool {
   byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9")
 }
 
-/// What a digit of base 16 stands for.
+/// The value of a hexadecimal digit.
 public func hexadecimalDigit(_ byte: UInt8) -> UInt8? {
   switch byte {
   case UInt8(ascii: "0")...UInt8(ascii: "9"): byte - UInt8(ascii: "0")

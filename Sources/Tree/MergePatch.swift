@@ -38,9 +38,9 @@ public enum MergePatch {
     return .object(patch)
   }
 
-  /// What `kubectl apply` sends for kinds without a schema, after
-  /// `jsonmergepatch.CreateThreeWayJSONMergePatch`: additions and changes against the live object,
-  /// deletions against what was applied last.
+  /// The patch that `kubectl apply` sends for kinds without a schema, after
+  /// `jsonmergepatch.CreateThreeWayJSONMergePatch`: additions and changes against the live object, deletions against
+  /// what was applied last.
   public static func threeWay(
     lastApplied: Value, modified: Value, current: Value
   ) throws(PatchError) -> Value {
@@ -80,7 +80,7 @@ public enum MergePatch {
     return .object(kept)
   }
 
-  /// Whether two patches want different things of one member.
+  /// True when two patches set the same member to different values.
   private static func conflicts(_ left: Value, _ right: Value) -> Bool {
     switch (left, right) {
     case (.object(let a), .object(let b)):

@@ -14,16 +14,16 @@ extension MergeShape {
 
 /// How one member is merged.
 public struct MergeField: Sendable {
-  /// What `patchStrategy` may say, besides `retainKeys`.
+  /// The values of `patchStrategy`, besides `retainKeys`.
   public enum Strategy: Hashable, Sendable { case merge, replace }
 
   /// Of the member itself; of its elements when it is a list, of its values when it is a map.
   public var shape: (any MergeShape)?
   /// nil for the default: objects are merged, lists replaced.
   public var strategy: Strategy?
-  /// Whether members that the patch does not name are cleared.
+  /// True when members that the patch does not name are cleared.
   public var retainsKeys: Bool
-  /// What tells the elements of a merged list apart; nil for a list of scalars.
+  /// The key that tells the elements of a merged list apart; nil for a list of scalars.
   public var mergeKey: String?
 
   public init(

@@ -23,7 +23,7 @@ extension Quantity {
     }
   }
 
-  /// What fits 64 bits; nil when it does not.
+  /// The fast path for a quantity that fits 64 bits; nil when it does not.
   private static func fast(
     _ parts: QuantityParts, _ suffix: QuantitySuffix, _ text: String
   ) throws(QuantityError) -> Quantity? {
@@ -69,7 +69,7 @@ extension Quantity {
     } else {
       number.scale -= suffix.exponent
     }
-    // Whoever asks for something is to get something: nothing is rounded to zero.
+    // Round away from zero, so that a non-zero request never becomes zero.
     if !number.magnitude.isZero { _ = number.round(toScale: 9) }
     if format == .binarySI {
       var size = number
@@ -93,7 +93,7 @@ private struct QuantityParts {
   var whole: [UInt8] = []
   var fraction: [UInt8] = []
   var suffix: [UInt8] = []
-  /// Whether any digit was written, leading zeros included.
+  /// True when any digit was written, leading zeros included.
   var hasDigits = false
 
   init(_ text: [UInt8]) throws(QuantityError) {

@@ -8,7 +8,7 @@ public enum QuantityFormat: String, Hashable, Sendable {
   case decimalSI = "DecimalSI"
 }
 
-/// What `resource.ParseQuantity` says about text that is no quantity.
+/// The error of `resource.ParseQuantity` for an invalid quantity.
 public enum QuantityError: Error, Hashable, Sendable, CustomStringConvertible {
   case format, numeric, suffix
 

@@ -1,8 +1,8 @@
 /// Applies strategic merge patches (`mergeMap`, `mergeSlice`), to objects and to other patches.
 struct StrategicApplication {
-  /// Whether `$deleteFromPrimitiveList` and `$setElementOrder` are obeyed; else they are handed on.
+  /// True when `$deleteFromPrimitiveList` and `$setElementOrder` are obeyed; else they are handed on.
   var mergesParallelLists: Bool
-  /// Whether a null for what is not there is forgotten.
+  /// True when a null for a missing member is dropped.
   var ignoresUnmatchedNulls: Bool
 
   func merged(
@@ -71,7 +71,7 @@ struct StrategicApplication {
       "unknown patch type: \(directive.goPrinted) in map: \(Value.object(patch).goPrinted)")
   }
 
-  /// A value without what says how to merge it; nil when that is all it is.
+  /// A value without its merge directives; nil when it is nothing but a directive.
   private func withoutDirectives(_ value: Value) -> Value? {
     switch value {
     case .object(let fields):
@@ -154,7 +154,7 @@ struct StrategicApplication {
     }
   }
 
-  /// Whether the patch's elements stand in the order that it asks for.
+  /// Checks that the patch's elements are in the order that `$setElementOrder` gives.
   private func checkOrder(
     _ patch: [Value], _ order: [Value], _ mergeKey: String?
   ) throws(PatchError) {

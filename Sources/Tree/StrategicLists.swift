@@ -1,6 +1,6 @@
 /// Lists of a strategic merge: how elements are found, ordered and told apart.
 enum StrategicLists {
-  /// What all elements of some lists are: maps, or scalars of one type.
+  /// True when the lists hold maps, false for scalars; throws if the element types differ or lists are nested.
   static func holdMaps(_ lists: [Value]...) throws(PatchError) -> Bool {
     var type: String?
     for item in lists.joined() {
@@ -18,7 +18,7 @@ enum StrategicLists {
     return type == Value.emptyObject.goType
   }
 
-  /// What tells an element apart: the value of its merge key, or the scalar itself.
+  /// An element's identity: the value of its merge key, or the scalar itself.
   static func identity(_ item: Value, _ mergeKey: String?) -> Value {
     guard let mergeKey else { return item }
     return item[mergeKey] ?? .null

@@ -26,8 +26,8 @@ public enum StrategicMerge {
     return .object(try StrategicDifference().of(old, new, shape))
   }
 
-  /// What `kubectl apply` sends (`CreateThreeWayMergePatch` with overwrite): additions and changes
-  /// against the live object, deletions against what was applied last.
+  /// The patch that `kubectl apply` sends (`CreateThreeWayMergePatch` with overwrite): additions and
+  /// changes against the live object, deletions against what was applied last.
   public static func threeWay(
     lastApplied: Value, modified: Value, current: Value, shape: any MergeShape
   ) throws(PatchError) -> Value {

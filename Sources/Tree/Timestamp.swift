@@ -1,4 +1,4 @@
-/// What `time.Parse` says about text that is no RFC 3339 time.
+/// The error of `time.Parse` for text that is not an RFC 3339 time.
 public struct TimestampError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String
 }

@@ -1,4 +1,4 @@
-/// What an untagged plain scalar of YAML means to sigs.k8s.io/yaml (go-yaml v2): YAML 1.1 without
+/// The meaning of an untagged plain YAML scalar to sigs.k8s.io/yaml (go-yaml v2): YAML 1.1 without
 /// sexagesimal numbers; a time stays the string it was.
 public enum YAMLScalar: Hashable, Sendable {
   case null

@@ -1,9 +1,9 @@
-/// What a string looks like to libyaml's emitter (`yaml_emitter_analyze_scalar`), and what style follows.
+/// A string as libyaml's emitter analyses it (`yaml_emitter_analyze_scalar`), and the resulting style.
 struct ScalarShape {
   enum Style { case plain, singleQuoted, doubleQuoted, literal }
 
   private let isEmpty: Bool
-  /// Whether it means a string when it stands without quotes.
+  /// True when the text is still read as a string without quotes.
   private let isPlainString: Bool
   private let hasNewLine: Bool
   private(set) var isMultiline = false
@@ -109,7 +109,7 @@ public func isSexagesimal(_ text: String) -> Bool {
 }
 
 extension Unicode.Scalar {
-  /// What libyaml takes for a line break.
+  /// True when libyaml treats this character as a line break.
   var isYAMLBreak: Bool {
     switch self {
     case "\n", "\r", "\u{85}", "\u{2028}", "\u{2029}": true
@@ -117,7 +117,7 @@ extension Unicode.Scalar {
     }
   }
 
-  /// What go-yaml v2 takes for printable: nothing beyond 16 bits, and no tab.
+  /// True when go-yaml v2 treats this character as printable: nothing beyond 16 bits, and no tab.
   var isYAMLPrintable: Bool {
     switch value {
     case 0x0A, 0x20...0x7E, 0xA0...0xD7FF, 0xE000...0xFFFD: value != 0xFEFF

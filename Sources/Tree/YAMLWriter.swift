@@ -4,9 +4,9 @@ struct YAMLWriter {
   /// Characters in the line so far.
   private var column = 0
   private var indent = -1
-  /// Whether the last character separates tokens.
+  /// True when the last character separates tokens.
   private var isAfterSpace = true
-  /// Whether the line holds nothing but indentation and indicators.
+  /// True when the line holds nothing but indentation and indicators.
   private var isIndentation = true
 
   private static let width = 80

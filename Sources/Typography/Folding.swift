@@ -34,7 +34,7 @@ extension StringProtocol {
 }
 
 extension Wrapping {
-  /// Whether a line may end between two neighbours.
+  /// True when a line may break between the two characters.
   static func canBreak(_ left: Character, _ right: Character) -> Bool {
     if left == " " || right == " " { return right != " " }
     return !holds(left, right)

@@ -46,7 +46,7 @@ package enum Harmless {
       .replacing("\t", with: " ")
   }
 
-  /// Whether a byte may belong to one of those characters: most text has none and is passed on as it is.
+  /// True when a byte may belong to a control or bidi character: most text has none and is passed on unchanged.
   private static func isSuspicious(_ byte: UInt8) -> Bool {
     byte < 0x20 && byte != 10 && byte != 9 || byte == 0x7F || byte == 0xC2 || byte == 0xD8
       || byte == 0xE2

@@ -1,10 +1,10 @@
-/// What programs print, at a terminal's width: a table is broken between its columns, in each row at the same places, and
-/// other lines between words. A word that is wider than the screen stays whole, so that it can be copied.
+/// Folds program output to a terminal's width: a table breaks between columns, at the same ones in each row, and other
+/// lines between words. A word wider than the screen stays whole, so that it can be copied.
 package struct RowFolding: Sendable {
   /// Of the last table; rows that come later are broken as the first ones were.
   private var columns: [Int] = []
   private var breaks: [Int] = []
-  /// Whether what was printed last has no newline yet: the terminal goes on there.
+  /// True when the last output did not end in a newline, so that the terminal continues that line.
   private var isWithinLine = false
 
   package init() {}
@@ -37,7 +37,7 @@ package struct RowFolding: Sendable {
     return rows.flatMap { folded($0, width) }
   }
 
-  /// Whether a line has its cells where the last table had them.
+  /// True when a line's cells start at the last table's columns.
   private func isRow(_ line: [Character]) -> Bool {
     columns.allSatisfy { $0 < line.count && line[$0] != " " && Self.isGap(before: $0, line) }
   }
@@ -76,9 +76,9 @@ package struct RowFolding: Sendable {
     return breaks
   }
 
-  /// How far further lines stand in.
+  /// The indent of continuation lines.
   private static let hanging = 4
-  /// So many columns hold words that are read with ease.
+  /// The least width at which wrapped words are easy to read.
   private static let leastWords = 28
 
   private func folded(_ row: [Character], _ width: Int) -> [String] {

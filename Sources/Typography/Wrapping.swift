@@ -1,13 +1,13 @@
 /// Breaks paragraphs of Chinese and Latin text into lines: kinsoku shori as in GB/T 15834 and
 /// JIS X 4051, kept to the rules that can be held by moving a character to the next line.
 struct Wrapping {
-  /// What may not stand at the beginning of a line, as single characters.
+  /// Characters that may not begin a line.
   static let closing = Set<Character>(
     "\u{3}，。、！？；：）】」』》〉〕〗〙〛”’％‰℃°·・…—～々ー〜〟｝］!?,.;:)]}%»ゝゞヽヾぁぃぅぇぉっゃゅょァィゥェォッャュョ")
-  /// What may not stand at the end of a line.
+  /// Characters that may not end a line.
   static let opening = Set<Character>("\u{1}\u{2}（【「『《〈〔〖〘〚“‘｛［〝([{«￥＄")
 
-  /// What is not broken, and whether a blank stands before it.
+  /// An unbreakable piece of text, and whether a blank precedes it.
   struct Piece {
     var text: String
     var width: Int
@@ -100,7 +100,7 @@ struct Wrapping {
     return pieces
   }
 
-  /// Whether no line may end between two neighbours.
+  /// True when a line may not break between the two characters.
   static func holds(_ left: Character, _ right: Character) -> Bool {
     if closing.contains(right) || opening.contains(left) { return true }
     if opening.contains(right) && !right.isASCII { return false }

@@ -4,7 +4,7 @@ public enum ARP {
   public static let reply: UInt16 = 2
   public static let length = 28
 
-  /// A checked look at a packet within `bytes`.
+  /// A validated view of a packet within `bytes`.
   public struct View: Sendable {
     public let bytes: [UInt8]
     public let start: Int

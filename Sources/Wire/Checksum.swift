@@ -23,14 +23,14 @@ public enum Checksum {
     return UInt16(truncatingIfNeeded: total)
   }
 
-  /// What belongs into a checksum field that is zero within `range`.
+  /// The value for a checksum field that is zero within `range`.
   @inlinable public static func of(
     _ bytes: [UInt8], _ range: Range<Int>, start: UInt64 = 0
   ) -> UInt16 {
     ~fold(sum(bytes, range, start: start))
   }
 
-  /// Whether a range that includes its checksum field adds up.
+  /// True when a range that includes its checksum field adds up.
   @inlinable public static func holds(
     _ bytes: [UInt8], _ range: Range<Int>, start: UInt64 = 0
   ) -> Bool {

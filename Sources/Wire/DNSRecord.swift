@@ -8,7 +8,7 @@ extension DNS {
   public static let service: UInt16 = 33
   static let extensions: UInt16 = 41
 
-  /// What a name stands for.
+  /// A DNS resource record.
   public struct Record: Hashable, Sendable {
     public var name: String
     public var data: RecordData

@@ -4,7 +4,7 @@ public enum Ethernet {
   public static let ipv4: UInt16 = 0x0800
   public static let arp: UInt16 = 0x0806
 
-  /// A checked look at a frame within `bytes`.
+  /// A validated view of a frame within `bytes`.
   public struct View: Sendable {
     public let bytes: [UInt8]
     public let start: Int

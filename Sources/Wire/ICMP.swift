@@ -11,7 +11,7 @@ public enum ICMP {
   public static let fragmentationNeeded: UInt8 = 4
   public static let adminProhibited: UInt8 = 13
 
-  /// A checked look at a message within `bytes`.
+  /// A validated view of a message within `bytes`.
   public struct View: Sendable {
     public let bytes: [UInt8]
     public let start: Int
@@ -33,7 +33,7 @@ public enum ICMP {
     public var mtu: UInt16 { sequence }
     public var payload: Range<Int> { start + 8..<end }
     public var isChecksumValid: Bool { Checksum.holds(bytes, start..<end) }
-    /// Whether it is an error about a packet that it quotes.
+    /// True when the message is an error about a packet that it quotes.
     public var isError: Bool { [3, 4, 5, 11, 12].contains(type) }
     public var isEcho: Bool { type == 0 || type == 8 }
   }

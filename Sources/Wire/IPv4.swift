@@ -4,7 +4,7 @@ public enum IPv4 {
   public static let tcp: UInt8 = 6
   public static let udp: UInt8 = 17
 
-  /// A checked look at a packet within `bytes`; what lies behind its total length is padding.
+  /// A validated view of a packet within `bytes`; what lies behind its total length is padding.
   public struct View: Sendable {
     public let bytes: [UInt8]
     public let start: Int

@@ -20,7 +20,7 @@ public enum TCP {
     case other(kind: UInt8, length: Int)
   }
 
-  /// A checked look at a segment within `bytes`.
+  /// A validated view of a segment within `bytes`.
   public struct View: Sendable {
     public let bytes: [UInt8]
     public let start: Int

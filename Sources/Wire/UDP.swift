@@ -1,6 +1,6 @@
 /// UDP (RFC 768).
 public enum UDP {
-  /// A checked look at a datagram within `bytes`.
+  /// A validated view of a datagram within `bytes`.
   public struct View: Sendable {
     public let bytes: [UInt8]
     public let start: Int

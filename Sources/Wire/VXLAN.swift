@@ -5,7 +5,7 @@ public enum VXLAN {
   /// Outer IPv4, UDP and VXLAN headers and the inner Ethernet header.
   public static let overhead = 50
 
-  /// A checked look at a header and the frame behind it.
+  /// A validated view of a header and the frame behind it.
   public struct View: Sendable {
     public let bytes: [UInt8]
     public let start: Int

@@ -31,7 +31,7 @@ enum Disk {
     }
   }
 
-  /// Whether a path below a folder stays there, wherever its symbolic links lead.
+  /// True when a path below a folder is still inside it after symbolic links are resolved.
   static func isInside(_ folder: String, _ path: String) -> Bool {
     guard let root = realPath(folder), let file = realPath(folder + "/" + path) else {
       return false
@@ -60,7 +60,7 @@ enum Disk {
     return mkdir(path, 0o700) == 0 || errno == EEXIST ? nil : reason(errno)
   }
 
-  /// Makes a new file, never in another one's place; gives back the system's reason against it.
+  /// Creates a file and never overwrites one; returns the system's error on failure.
   static func put(_ path: String, _ bytes: [UInt8]) -> String? {
     let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0o644)
     guard file >= 0 else { return reason(errno) }
@@ -68,7 +68,7 @@ enum Disk {
     return Output.writeAll(bytes, to: file) ? nil : reason(errno)
   }
 
-  /// Puts a file in place whole or not at all, whatever happens meanwhile; gives back the system's reason against it.
+  /// Writes a file atomically; returns the system's error on failure.
   static func writeWhole(_ path: String, _ text: String) -> String? {
     var status = stat()
     if lstat(path, &status) == 0, status.st_mode & S_IFMT != S_IFREG {
@@ -98,7 +98,7 @@ enum Disk {
     return nil
   }
 
-  /// Waits until a folder's new names are on the disk: a file that nobody can find is lost too.
+  /// Syncs a folder to disk: a file whose directory entry is lost is lost too.
   static func syncFolder(of path: String) {
     let parent = folder(of: path)
     let folder = open(parent.isEmpty ? "." : parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
@@ -134,6 +134,6 @@ enum Disk {
     return slash == path.startIndex ? "/" : String(path[..<slash])
   }
 
-  /// Where it stands.
+  /// The folder of the running binary.
   static var binaryFolder: String { folder(of: binaryPath) }
 }

@@ -29,14 +29,14 @@ struct Kubestep: ParsableCommand {
 
 @main
 enum Main {
-  /// What lives until the process ends: to take a world of 150,000 pods apart lasts seconds, and nobody needs it done.
+  /// Values kept until the process exits: freeing a world of 150,000 pods takes seconds and is needless.
   @MainActor private static var kept: [Any] = []
 
   @MainActor static func keep(_ thing: Any) { kept.append(thing) }
 
   @MainActor static func main() {
     Output.ignoreBrokenPipes()
-    // Where one of the first three is closed, the next file that is opened would be taken for it.
+    // If descriptor 0, 1 or 2 is closed, the next file opened would be mistaken for that standard stream.
     for file in Int32(0)...2 where fcntl(file, F_GETFD) < 0 { _ = open("/dev/null", O_RDWR) }
     do {
       var command = try Kubestep.parseAsRoot()
@@ -55,7 +55,7 @@ enum Main {
         exit(0)
       }
       if !text.isEmpty { Output.message(text + "\n") }
-      // What the argument parser calls 64 is 2 here: a wrong use.
+      // A usage error exits with 2 here, not with the argument parser's 64.
       exit(code.rawValue == 64 ? 2 : code.rawValue)
     }
   }

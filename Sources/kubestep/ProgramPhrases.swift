@@ -1,6 +1,6 @@
 import Console
 
-/// What commands say of themselves and of mistakes, in Chinese; `%` stands for what is filled in.
+/// The commands' help and error messages in Chinese; `%` is a placeholder.
 enum ProgramPhrases {
   /// Words at the beginning of a line, with the rest to be said by itself.
   static let heads: [(english: String, chinese: String)] = [
@@ -19,7 +19,7 @@ enum ProgramPhrases {
     ("% unexpected arguments: %", "% 个多余的参数：%"),
     ("Missing value for '%'", "% 后面缺少值。"), ("Missing expected argument '%'", "缺少参数 %。"),
     ("The value '%' is invalid for '%'", "值 % 不能用于 %。"),
-    // What the commands are.
+    // Command summaries.
     (
       "Learn Docker and Kubernetes by stopping the machine and looking inside.",
       "停下机器，看看里面：学习 Docker 与 Kubernetes。"

@@ -4,7 +4,7 @@ import Terminal
 
 /// Proves several parts of the course at once, each in a process of its own: no part depends on another.
 struct Proving {
-  /// What `kubestep check` takes: lessons by their ids, or `practice`.
+  /// The arguments of `kubestep check`: lesson ids, or `practice`.
   let names: [String]
   let options: [String]
 

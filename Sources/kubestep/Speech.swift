@@ -5,7 +5,7 @@ import Resources
 import Terminal
 import Typography
 
-/// What the program itself says, in the language that it is asked for: `--lang`, else the locale's.
+/// The program's own messages, in the requested language: `--lang`, else the locale's.
 enum Speech {
   static let language: Language = {
     let words = CommandLine.arguments

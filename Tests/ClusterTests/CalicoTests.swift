@@ -7,7 +7,7 @@ import Testing
 
 /// NetworkPolicies as Calico's agent writes them into a node's packet filter.
 @Suite struct CalicoTests {
-  /// What a real node with Calico v3.30 shows.
+  /// The expected values come from a real node with Calico v3.30.
   @Test func namesFollowFromTheirContent() {
     let forward = CalicoName.marks(of: "FORWARD", ["-A FORWARD HASH --jump cali-FORWARD"])
     #expect(forward == ["wUHhoiAYhphO9Mso"])

@@ -27,7 +27,7 @@ struct ClusterCertificatesTests {
     #expect(found.path == [own, authority])
   }
 
-  /// It is kept beside the code: where the certificate has changed, this test prints the new one.
+  /// The signature is stored with the code: if the certificate has changed, this test prints the new one.
   @Test func theKnownSignatureIsTheKeys() throws {
     let authority = try #require(CertificateAuthority.cluster)
     let signed = try #require(authority.certificate(serial: [0x4B]))

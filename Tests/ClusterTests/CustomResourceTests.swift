@@ -63,7 +63,7 @@ import Testing
         + complaint)
   }
 
-  /// Whatever the answer, a version on its way out warns of itself; one that is not, does not.
+  /// A deprecated version adds a warning to every response; other versions do not.
   @Test(arguments: [
     ("", []), (#""deprecated":true,"#, ["learn.example.com/v1 Lesson is deprecated"]),
     (#""deprecated":true,"deprecationWarning":"gone soon","#, ["gone soon"]),

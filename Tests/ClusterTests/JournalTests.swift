@@ -4,7 +4,7 @@ import Testing
 @testable import Cluster
 
 @Suite struct JournalTests {
-  /// What is forgotten can still be led back: the causes are kept of every event.
+  /// An event dropped from the journal can still be traced back: every event's cause is kept.
   @Test func causesOutliveEntries() {
     var journal = Journal(generationSize: 4)
     for number in 1...20 {

@@ -28,7 +28,7 @@ struct Laboratory {
     if settling { world.settle() }
   }
 
-  /// What the API server would answer now.
+  /// The response that the API server would give now.
   func answer(_ request: Request) -> Response {
     var copy = world
     return copy.api.handle(request, at: world.now, cause: nil)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Cluster
 
-/// What the API server answers to manifests that are wrong, as real ones were recorded to answer.
+/// The API server's responses to invalid manifests, as recorded from real servers.
 @Suite struct ValidationTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let manifest: String

@@ -83,7 +83,7 @@ import Testing
     #expect(throws: WorldFileError.self) { try WorldSetup(parsing: text) }
   }
 
-  /// A program is run again at each answer: one that kept an answer for each object would take their square.
+  /// A program is rerun at each response, so keeping a response per object would take quadratic time.
   @Test func aLineOfManyNamesKeepsNoMoreAnswersThanOneOfFew() {
     func answersKept(_ count: Int) -> Int? {
       var console = Console(.standard)

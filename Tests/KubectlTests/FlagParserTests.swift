@@ -4,7 +4,7 @@ import Tree
 
 @testable import Kubectl
 
-/// What pflag v1.0.5 makes of a line: values and words, or its complaint.
+/// Command lines as pflag v1.0.5 parses them: values and words, or its error.
 @Suite struct FlagParserTests {
   private static let specs: [FlagSpec] = [
     FlagSpec("all", "A", .bool), FlagSpec("watch", "w", .bool), FlagSpec("namespace", "n"),

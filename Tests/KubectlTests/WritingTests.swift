@@ -26,7 +26,7 @@ import Testing
   private static func play(_ text: String) -> String {
     var console = Console(.standard)
     var result = ""
-    // What a command printed may begin with # too.
+    // A command's output may begin with # too.
     var isOutput = false
     for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
       if line.isEmpty { isOutput = false }

@@ -2,7 +2,7 @@ import Foundation
 import Lessons
 import Testing
 
-/// What is wrong with a file is said with its place and the way out.
+/// An error in a file is reported with its location and a remedy.
 @Suite struct DecodingTests {
   @Test func aGoodLessonIsRead() throws {
     let lesson = try SmallLesson.lesson()

@@ -36,7 +36,7 @@ import Testing
     #expect(!walkthrough.typed("kubectl get pods -o name").contains("pod/a1"))
   }
 
-  /// A packet stands where it stands, whatever one looks at meanwhile; back and Enter lead to the same stop.
+  /// Read-only commands do not move a traced packet; back and Enter lead to the same stop.
   @Test func atEveryHop() throws {
     let course = try Course(SmallLesson.course)
     let flannel = try course.lesson(try #require(course.find("flannel")), SmallLesson.course)

@@ -109,7 +109,7 @@ import Testing
     #expect(exam.results?.map(\.share) == [1_000, 0])
   }
 
-  /// What a question's author gave no hint for, the answer itself gives away a piece at a time.
+  /// A question without written hints gets hints that reveal its answer a piece at a time.
   @Test(arguments: [
     ("which-command", " is wrong."), ("order-of-birth", " comes first."), ("pairs", "1 goes with "),
     ("make-a-pod", "kubectl run web"),

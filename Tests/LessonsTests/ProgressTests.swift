@@ -2,7 +2,7 @@ import Console
 import Lessons
 import Testing
 
-/// What was done in one version of a lesson, in the next.
+/// Progress carried over from one version of a lesson to the next.
 @Suite struct ProgressTests {
   private func halfway() throws -> Walkthrough {
     var walkthrough = Walkthrough(try SmallLesson.lesson())
@@ -25,7 +25,7 @@ import Testing
     #expect(after.score.steps[1].state == .right)
   }
 
-  /// For the learner they stay; a grade is for what is played.
+  /// Earlier results stay for the learner, but a grade counts only the steps that are played.
   @Test func whatWasDoneBeforeEarnsNothing() throws {
     let before = try halfway()
     #expect(before.items.contains { $0.outcome == .passed })

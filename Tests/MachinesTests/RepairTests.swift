@@ -2,7 +2,7 @@ import Testing
 
 @testable import Machines
 
-/// What somebody has changed by hand, and what puts it right again; as measured on Linux 6.18.
+/// Manual changes to the network and how they are repaired, as measured on Linux 6.18.
 @Suite struct RepairTests {
   private static func lines(_ lab: inout Lab, _ host: String, _ line: String) -> [String] {
     let words = line.split(separator: " ").map(String.init)

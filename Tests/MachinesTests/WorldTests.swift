@@ -4,7 +4,7 @@ import Wire
 
 @testable import Machines
 
-/// What a larger world does with a fabric.
+/// The operations that a larger world performs on a fabric.
 @Suite struct WorldTests {
   @Test func aWallStopsFrames() throws {
     var lab = Lab(Netlab.fabric(.hostGateway))

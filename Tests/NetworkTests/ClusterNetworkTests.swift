@@ -12,7 +12,7 @@ import Wire
     console.run(line) { _ in (nil, "no such file") }.out
   }
 
-  /// What is wrong with a frame: a layer that is malformed, or a sum that does not hold.
+  /// A frame's defect: a malformed layer or a wrong checksum.
   private static func problem(_ frame: FrameObservation) -> String? {
     let found = Dissection(frame.bytes, link: frame.link)
     for layer in found.layers {

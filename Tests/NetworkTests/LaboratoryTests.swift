@@ -53,7 +53,7 @@ import Testing
     #expect(try Self.recorded(name) == found)
   }
 
-  /// What `ip` and `bridge` show through `on HOST`, line by line where no timer is in it.
+  /// Compares the output of `ip` and `bridge` through `on HOST`, line by line except for timers.
   @Test(arguments: ["udp", "vxlan", "host-gw"]) func showsItsState(_ backend: String) throws {
     var console = try Self.console("netlab-" + backend)
     let url = Self.fixtures.appendingPathComponent("\(backend)-ping-remote-before.txt")

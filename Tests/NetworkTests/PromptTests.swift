@@ -81,7 +81,7 @@ import Testing
     #expect(console.isIdle)
   }
 
-  /// A cluster that nobody looks into has no machines, and one that is looked into keeps up with its pods.
+  /// A cluster's machines are built only when first inspected, and from then on keep up with its pods.
   @Test func clustersAreBuiltWhenLookedAt() throws {
     var console = Console(.standard)
     _ = Self.run("kubectl create deployment web --image=nginx --replicas=3", &console)

@@ -2,7 +2,7 @@ import Resources
 import Testing
 
 @Suite struct CatalogTests {
-  /// What `kubectl api-resources` lists in a cluster of 1.32: name, short names, API version, scope, kind.
+  /// The output of `kubectl api-resources` in a 1.32 cluster: name, short names, API version, scope, kind.
   static let recorded = """
     bindings  v1 true Binding
     componentstatuses cs v1 false ComponentStatus

@@ -38,7 +38,7 @@ import Testing
     do throws(NginxProblem) {
       let configuration = try NginxConfiguration(path, files: files)
       lines = configuration.warnings.map { "nginx: " + $0.line }
-      // Nobody has a name that ends in .invalid.
+      // Names that end in .invalid never resolve.
       if let (_, problem) = configuration.hosts.first { throw problem }
       lines += [
         "nginx: the configuration file \(path) syntax is ok",

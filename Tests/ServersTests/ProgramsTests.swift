@@ -5,7 +5,7 @@ import Testing
 
 /// The other servers, each by a conversation.
 @Suite struct ProgramsTests {
-  /// What a server says when it starts, and its status where it ends at once.
+  /// Starts a server; returns its start-up output, and its exit status if it ends at once.
   private func start(
     _ arguments: [String], _ variables: [String: String] = [:],
     _ files: KeyValuePairs<String, String> = [:]

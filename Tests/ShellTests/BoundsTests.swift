@@ -16,7 +16,7 @@ import Testing
     #expect(
       result.err.contains("ended: ") || result.err.contains("too big")
         || result.err.contains("Out of space"))
-    // The next one has its own.
+    // The next line has its own budget.
     #expect(bench.run("echo next").out == "next\n")
   }
 

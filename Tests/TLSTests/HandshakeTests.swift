@@ -13,7 +13,7 @@ struct HandshakeTests {
     return try? KeyPair(certificate: certificate?.pem ?? "", key: key.pem)
   }()
 
-  /// What both sides write comes out on the other one, and nobody reads it on the way.
+  /// Data written by either side reaches the other, and is unreadable in transit.
   @Test(arguments: [SecureVersion.tls12, .tls13])
   func conversation(version: SecureVersion) throws {
     let identity = SecureIdentity(try #require(Self.pair), protocols: ["h2", "http/1.1"])

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Terminal
 
-/// A file that goes with the test.
+/// A temporary file that is removed when the test ends.
 struct ScratchFile: ~Copyable {
   let path: String
 

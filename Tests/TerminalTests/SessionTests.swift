@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// What people do at the prompt, on a pseudo-terminal: the scripts beside this file drive the probe.
+/// User interaction at the prompt, on a pseudo-terminal: the scripts beside this file drive the probe.
 @Suite(.serialized) struct SessionTests {
   static let isRunnable = Python.run(["-c", "import pexpect"])?.status == 0
   static let missing: Comment = "python3 with pexpect is missing: apt-get install python3-pexpect"

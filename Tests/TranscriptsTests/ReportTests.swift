@@ -3,7 +3,7 @@ import Testing
 import Transcripts
 import Tree
 
-/// What a file says of itself stays in its place, whatever the report's format.
+/// Text taken from a transcript cannot break out of its field, in any report format.
 @Suite struct ReportTests {
   private static let grade: Grade = {
     var grade = Grade("a,b.cast", problem: "", status: 2)
@@ -44,7 +44,7 @@ import Tree
     #expect(Grade(problem.tree) == problem && problem.exitStatus == 4)
   }
 
-  /// A sandbox has nothing to pass, and nothing that was typed is nothing that was passed.
+  /// A sandbox has no pass mark, and a session without typed lines does not pass.
   @Test func anEmptySessionDoesNotPass() {
     var grade = Self.grade
     grade.items = []

@@ -52,7 +52,7 @@ import Typography
     var folding = RowFolding()
     #expect(folding.text("one two three four\n", width: 12) == "one two\n    three\n    four\n")
     #expect(folding.text("token: abcdefghijklmnop\n", width: 12) == "token: abcdefghijklmnop\n")
-    // What a program prints piece by piece stands where the terminal has it.
+    // A line that a program prints piece by piece is left to the terminal to wrap.
     #expect(folding.text("one ", width: 12) == "one ")
     #expect(folding.text("two three four\nfive\n", width: 12) == "two three four\nfive\n")
   }

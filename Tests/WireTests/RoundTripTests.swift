@@ -3,7 +3,7 @@ import Testing
 
 @testable import Wire
 
-/// What is emitted reads back as the same value, with checksums that hold.
+/// Emitted bytes parse back to the same value, with valid checksums.
 @Suite struct RoundTripTests {
   private static func bytes(_ count: Int, _ random: inout Random) -> [UInt8] {
     (0..<count).map { _ in UInt8(random.below(256)) }

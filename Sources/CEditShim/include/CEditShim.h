@@ -24,9 +24,9 @@ void ce_close(void *context);
 
 /// Reads one line behind a prompt (escape sequences between \1 and \1); valid until the next call.
 const char *ce_read(const char *prompt, int *status);
-/// Whether any of the last line came out of a paste.
+/// True when any part of the last line was pasted.
 bool ce_line_was_pasted(void);
-/// Whether nothing had been typed when an interrupt ended the last line.
+/// True when nothing had been typed before an interrupt ended the last line.
 bool ce_line_was_empty(void);
 /// Puts a line into the editor's own history.
 void ce_history_add(const char *line);
@@ -41,7 +41,7 @@ void ce_write_below(const char *text, size_t length);
 /// Makes SIGINT set a flag instead of ending the process. Idempotent.
 void ce_interrupts_install(void);
 bool ce_interrupts_installed(void);
-/// Whether an interrupt came since the last call; typed-ahead input is dropped with it.
+/// True when an interrupt came since the last call; typed-ahead input is dropped with it.
 bool ce_interrupt_take(void);
 bool ce_interrupt_pending(void);
 /// Waits until `descriptor` can be read: 1, or 0 when an interrupt is pending, or -1.

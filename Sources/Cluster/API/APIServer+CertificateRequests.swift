@@ -6,7 +6,7 @@ import Tree
 
 // Requests for certificates: who asks, and who may decide (`pkg/registry/certificates/certificates`).
 extension APIServer {
-  /// Notes who asks: what the sender says of that does not count. What is no request is refused.
+  /// Records the authenticated user in the spec, overriding what the client sent. Rejects an invalid signing request.
   func asked(_ record: any Record, by user: User) throws(Status) -> any Record {
     guard let request = record as? Object<CertificateSigningRequest> else { return record }
     try Self.check(request)

@@ -49,7 +49,7 @@ extension APIServer {
     return response
   }
 
-  /// What is wrong with a new object; a pod's spec that was found valid before is not looked at again.
+  /// Validates a new object; a pod spec that passed before is not validated again.
   private mutating func validateBody(
     _ record: any Record, _ type: any KindType, _ errors: inout FieldErrors
   ) {

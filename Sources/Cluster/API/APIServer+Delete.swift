@@ -35,7 +35,7 @@ extension APIServer {
     return Response(.record(markForDeletion(old, metadata, grace, request, moment)))
   }
 
-  /// Sets the time by which the object is to be gone; it only ever comes nearer.
+  /// Sets the deletion timestamp, which can only move earlier.
   private mutating func markForDeletion(
     _ old: any Record, _ wanted: Metadata, _ grace: Int64, _ request: Request, _ moment: Moment
   ) -> any Record {

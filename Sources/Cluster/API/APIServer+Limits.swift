@@ -5,7 +5,7 @@ import Tree
 extension APIServer {
   /// Bytes of a request's body.
   private static let largestRequest = 3 * 1024 * 1024
-  /// Bytes of what etcd takes in one write.
+  /// The most bytes that etcd accepts in one write.
   private static let largestObject = 1_572_864
 
   func checkSize(of request: Request) throws(Status) {

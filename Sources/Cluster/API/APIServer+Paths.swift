@@ -1,7 +1,7 @@
 import Resources
 import Tree
 
-// Paths that are no object's.
+// Non-resource paths.
 extension APIServer {
   func answer(path: String) -> Response {
     if let health = HealthPath(path) {
@@ -47,7 +47,7 @@ extension APIServer {
     return paths.sorted { $0.precedes($1) }
   }
 
-  /// Whether a request needs the store: reviews are worked out from what the API server has in memory.
+  /// True when a request needs the store; reviews are computed from the API server's memory.
   func isStored(_ request: Request) -> Bool {
     if !request.path.isEmpty || request.kind == Catalog.componentStatuses { return false }
     let group = types[request.kind].resource.group

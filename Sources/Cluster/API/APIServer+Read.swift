@@ -36,7 +36,7 @@ extension APIServer {
     return shown(found(selection, request), request, moment)
   }
 
-  /// One object of a kind that another server has; metrics-server asks first whether there is what it is about.
+  /// Gets one object of an aggregated kind; metrics-server first checks that the measured object exists.
   private func found(
     _ request: Request, _ records: [any Record]
   ) throws(Status) -> any Record {
@@ -52,7 +52,7 @@ extension APIServer {
     throw status
   }
 
-  /// What there is of a selection, in order; one that names its object costs no look at the others.
+  /// The objects that match a selection, in order; a selection by name needs no scan.
   private func found(_ selection: Selection, _ request: Request) -> [any Record] {
     let table = store.tables[request.kind]
     let isNamespaced = types[request.kind].resource.isNamespaced
@@ -71,7 +71,7 @@ extension APIServer {
     _ records: [any Record], _ request: Request, _ moment: Moment, single: Bool = false
   ) -> Response {
     let type = types[request.kind]
-    // What is not stored has no version.
+    // Kinds that are not stored have no resource version.
     let isStored = request.kind != Catalog.componentStatuses && aggregated(request.kind) == nil
     let version = isStored ? String(store.revision) : ""
     if request.wantsTable {
@@ -89,7 +89,7 @@ extension APIServer {
           kind: request.kind, resource: type.resource, records: records, resourceVersion: version)))
   }
 
-  /// What the selectors of a request choose; the API server refuses fields that the kind cannot be chosen by.
+  /// Parses a request's selectors; rejects field selectors that the kind does not support.
   package func selection(of request: Request) throws(Status) -> Selection {
     let type = types[request.kind]
     var selection = Selection()
@@ -121,7 +121,7 @@ extension APIServer {
     return Response(.watching(id))
   }
 
-  /// What a new watch tells first: everything there is, or what came after the revision that it names.
+  /// The initial events of a new watch: all existing objects, or the changes after the requested revision.
   package func backlog(
     of request: Request
   ) throws(Status) -> [(type: WatchEventType, record: any Record, revision: Int64)] {

@@ -3,7 +3,8 @@ import Store
 
 /// How many pods a world holds: Kubernetes has no such limit of its own, but the machine that the model runs on has.
 extension APIServer {
-  /// All that its nodes take and three thousand that wait, at most somewhat more than Kubernetes is made for (150,000).
+  /// The pod limit: the nodes' capacity plus 3,000 pending pods, capped somewhat above the 150,000 that Kubernetes is
+  /// designed for.
   package var podRoom: Int { min(200_000, 3_000 + 110 * store.tables[Catalog.nodes].count) }
 
   func checkRoom() throws(Status) {
@@ -15,7 +16,7 @@ extension APIServer {
     )
   }
 
-  /// Says of an owner that wishes for more pods than there is room for how many will come.
+  /// The warning for a workload whose desired replicas exceed the pod limit; it says how many pods will be created.
   func roomWarning(_ request: Request, _ response: Response) -> String? {
     guard !request.client.isProgramOfCluster, request.verb != .get, request.verb != .delete,
       response.failure == nil, Self.owners.contains(request.kind)

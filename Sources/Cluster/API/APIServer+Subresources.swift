@@ -104,7 +104,7 @@ extension APIServer {
     return Response(.tree(try Scale.tree(of: record)))
   }
 
-  /// What Go's decoder says to a number that does not fit into 32 bits.
+  /// The error of Go's decoder for a number that does not fit into 32 bits.
   private static func tooWide(_ number: Int64, _ tree: Value, isPatch: Bool) -> Status {
     let detail =
       "json: cannot unmarshal number \(number) into Go struct field ScaleSpec.spec.replicas of type int32"

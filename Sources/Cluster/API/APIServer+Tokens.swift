@@ -3,7 +3,7 @@ import Simulation
 import Store
 import Tree
 
-// Tokens that somebody asks for: `serviceaccounts/NAME/token`, and what is behind one that is shown.
+// Token requests (`serviceaccounts/NAME/token`) and token reviews.
 extension APIServer {
   func issueToken(_ request: Request, _ moment: Moment) throws(Status) -> Response {
     let resource = types[request.kind].resource
@@ -53,7 +53,7 @@ extension APIServer {
     }
   }
 
-  /// The object that the token is to end with.
+  /// The object that the token is bound to and expires with.
   private func bound(
     _ wish: Value?, _ request: Request
   ) throws(Status) -> ServiceAccountToken.Bound? {

@@ -13,7 +13,7 @@ extension APIServer {
     return response
   }
 
-  /// Puts a new version in the place of the old, whatever the road that it came by.
+  /// Replaces the old version of an object, whichever kind of write produced the new one.
   mutating func replace(
     _ record: any Record, _ request: Request, _ moment: Moment
   ) throws(Status) -> Response {
@@ -55,7 +55,7 @@ extension APIServer {
     return Response(.record(written))
   }
 
-  /// Whether a write changes nothing of who manages what; the times do not count.
+  /// True when a write leaves `managedFields` unchanged, ignoring timestamps.
   private func hasSameManagers(_ new: any Record, _ old: any Record) -> Bool {
     if new.metadata.isIdentical(to: old.metadata) { return true }
     let after = new.metadata.managedFields

@@ -9,7 +9,7 @@ import Tree
 /// admission, commit. Watches are told by the world, from what the store's history gained.
 package struct APIServer: Sendable {
   package internal(set) var store: Store
-  /// What is known of each kind, at the kind's place in the store.
+  /// The type of each kind, at the kind's index in the store.
   package internal(set) var types: [any KindType]
   package internal(set) var watches: Watches
   package internal(set) var services: ServiceAllocator
@@ -23,7 +23,7 @@ package struct APIServer: Sendable {
   var sharedSpecs = SharedSpecs()
   var admissions = AdmissionMemory()
   var random: Random
-  /// What its program was built from.
+  /// The Kubernetes release that the API server runs.
   var release = Release.usual
 
   package init(seed: UInt64, serviceRange: String = "10.96.0.0/12") {
@@ -78,7 +78,7 @@ package struct APIServer: Sendable {
     return response
   }
 
-  /// What the security labels of a namespace say of a new object, or of what is in it already.
+  /// The Pod Security warnings that a namespace's labels cause for a new object, or for its existing pods.
   private func warnings(for record: any Record, before: Object<Namespace>?) -> [String] {
     if let namespace = record as? Object<Namespace> {
       return PodSecurityAdmission.warnings(for: namespace, before: before, store)
@@ -86,7 +86,7 @@ package struct APIServer: Sendable {
     return PodSecurityAdmission.warnings(for: record, store)
   }
 
-  /// What the kind's own handler says, be it no.
+  /// The response of the kind's own handler, which may be a failure.
   private mutating func answer(_ request: Request, _ moment: Moment) -> Response {
     do throws(Status) {
       switch request.verb {
@@ -104,7 +104,7 @@ package struct APIServer: Sendable {
     }
   }
 
-  /// The answer to a rehearsal: the object keeps the version that it has in the store, if any.
+  /// The response to a dry run: the object keeps its stored resource version, if any.
   private func unwritten(_ response: Response, _ request: Request) -> Response {
     guard let record = response.record else { return response }
     var metadata = record.metadata

@@ -2,18 +2,18 @@ import Resources
 import Simulation
 import Tree
 
-/// What the API server finds when it asks the other parts of the control plane how they are: no stored objects, but the
-/// answers of their health checks at the time (pkg/registry/core/componentstatus).
+/// The health of the other control plane components as the API server sees it: not stored objects, but the current
+/// results of their health checks (pkg/registry/core/componentstatus).
 struct ControlPlaneHealth: Sendable {
-  /// Who listens at the port of its health check, in the order in which they are asked.
+  /// The components and their health check ports, in the order in which they are checked.
   private static let parts: [(name: String, component: Component, port: Int)] = [
     ("scheduler", .scheduler, 10259), ("controller-manager", .controllerManager, 10257),
   ]
   static let store = "etcd-0"
   private var silent: [Component] = []
-  /// Those that are held still: their port takes connections, and nobody says anything.
+  /// Hung components: their port accepts connections but never responds.
   private var hung: [Component] = []
-  /// Whether the store answers.
+  /// True when the store responds.
   var hasStore = true
 
   mutating func set(_ component: Component, listens: Bool) {
@@ -27,7 +27,7 @@ struct ControlPlaneHealth: Sendable {
     if isHung { hung.append(component) }
   }
 
-  /// How many microseconds pass until it is known how a part is, or all of them where none is named.
+  /// The duration of a component's health check in microseconds; of all checks when no name is given.
   func patience(with name: String) -> Int64 {
     if !hasStore, name.isEmpty || name == Self.store { return 20_000_000 }
     let waits = Self.parts.contains { hung.contains($0.component) && [$0.name, ""].contains(name) }

@@ -57,10 +57,10 @@ struct HealthPath {
     return asked.filter { $0 == "etcd" || $0 == "etcd-readiness" }
   }
 
-  /// Microseconds until it is clear that the store says nothing.
+  /// The time in microseconds until the checks of an unresponsive store have timed out.
   var patience: Int64 { Int64(asksStore.count) * 2_000_000 }
 
-  /// What is answered, and whether all is well.
+  /// The response text, and whether all checks passed.
   func answer(hasStore: Bool) -> (text: String, isWell: Bool) {
     let failed = hasStore ? [] : asksStore
     if !check.isEmpty {

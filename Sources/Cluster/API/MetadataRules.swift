@@ -69,7 +69,7 @@ enum MetadataRules {
 }
 
 extension NameRule {
-  /// What is wrong with a name under this rule.
+  /// The validation errors of a name under this rule.
   package func problems(_ name: String) -> [String] {
     switch self {
     case .subdomain: NameRules.dns1123Subdomain(name)

@@ -29,7 +29,7 @@ package struct User: Hashable, Sendable {
   }
 }
 
-/// What a request wants to do, in the words of RBAC.
+/// The action of a request, in RBAC terms.
 package enum Verb: String, Hashable, Sendable {
   case get, list, watch, create, update, patch, delete, deletecollection
 }
@@ -39,7 +39,7 @@ package enum PatchType: String, Hashable, Sendable {
   case json, merge, strategic, apply
 }
 
-/// What happens to what an object owns when it is deleted.
+/// The policy for an object's dependents when the object is deleted.
 package enum Propagation: String, Hashable, Sendable {
   case background = "Background"
   case foreground = "Foreground"
@@ -56,7 +56,7 @@ package enum FieldValidation: String, Hashable, Sendable {
 /// One request to the API server: the same value whoever sends it.
 @dynamicMemberLookup
 package struct Request: Sendable {
-  /// What the request carries.
+  /// The payload of the request.
   package enum Body: Sendable {
     case none
     /// JSON as it came over the wire.
@@ -80,7 +80,7 @@ package struct Request: Sendable {
   /// The field manager, taken from the program's name.
   package var manager = "kubectl"
 
-  /// What few requests say; apart, since requests are passed on more often than they are read.
+  /// Rarely used options, stored separately because requests are passed on more often than they are read.
   private var details: Shared<RequestDetails>?
 
   package init(_ verb: Verb, _ kind: Int, namespace: String = "", name: String = "") {
@@ -112,9 +112,9 @@ package struct RequestDetails: Hashable, Sendable {
   package var preconditionVersion = ""
   /// Ask for the table that the server prints instead of the objects.
   package var wantsTable = false
-  /// How long the sender waits for an answer; zero where the server's own patience decides.
+  /// The client's timeout; zero when the server's own timeout applies.
   package var timeout = Milliseconds.zero
-  /// A path that is no object's, such as `/readyz`.
+  /// A non-resource path, such as `/readyz`.
   package var path = ""
   /// The sender's proof of who it is; nil for those that the model vouches for: components, and the administrator.
   package var credentials: Credentials?

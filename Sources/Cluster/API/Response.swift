@@ -1,11 +1,11 @@
 import Resources
 import Tree
 
-/// What the API server answers.
+/// A response of the API server.
 package struct Response: Sendable {
   package enum Body: Sendable {
     case record(any Record)
-    // Apart: an answer is passed on by several hands, and most are one object.
+    // Indirect, because a response is passed on several times and most hold a single object.
     indirect case list(ObjectList)
     indirect case table(ObjectTable)
     indirect case tree(Value)
@@ -17,7 +17,7 @@ package struct Response: Sendable {
   package var body: Body
   /// Texts of `Warning` headers, in order.
   package var warnings: [String] = []
-  /// Whether a write made a new object.
+  /// True when the write created a new object.
   package var isCreated = false
 
   package init(_ body: Body, warnings: [String] = []) {
@@ -45,7 +45,7 @@ package struct ObjectList: Sendable {
   }
 }
 
-/// What the server prints for a kind (`metav1.Table`).
+/// The table that the server prints for a kind (`metav1.Table`).
 package struct ObjectTable: Sendable {
   package struct Row: Sendable {
     package let cells: [String]
@@ -69,7 +69,7 @@ package struct WatchID: Hashable, Sendable {
   package init(_ number: Int) { self.number = number }
 }
 
-/// What a watch tells.
+/// The type of a watch event.
 package enum WatchEventType: String, Hashable, Sendable {
   case added = "ADDED"
   case modified = "MODIFIED"

@@ -30,7 +30,7 @@ package struct ServiceAllocator: Sendable {
   /// The address at which pods ask for names: kubeadm keeps the tenth for CoreDNS (`GetDNSIP`).
   var nameServer: String { IPv4Text.text(base &+ 10) }
 
-  /// The Service with what it still lacked, or why it cannot have what it asks for.
+  /// The Service with its missing addresses and ports allocated; throws when a requested one is not available.
   mutating func allocate(for record: any Record, old: (any Record)?) throws(Status) -> any Record {
     guard let service = record as? Object<Service> else { return record }
     var body = service.body
@@ -115,7 +115,7 @@ package struct ServiceAllocator: Sendable {
     return free
   }
 
-  /// So often a number is drawn before the range is gone through in order.
+  /// The number of random tries before the range is searched in order.
   private static let tries = 64
 
   private static func full(_ what: String) -> Status {
@@ -192,7 +192,7 @@ package struct ServiceAllocator: Sendable {
 }
 
 extension ServiceSpec {
-  /// What an update that leaves it out does not take away.
+  /// Keeps the old spec's allocated values when an update omits them.
   fileprivate mutating func inherit(from old: ServiceSpec) {
     guard type != "ExternalName" else { return }
     if clusterIP.isEmpty, clusterIPs.isEmpty {

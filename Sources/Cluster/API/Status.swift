@@ -21,7 +21,7 @@ package struct Status: Error, Hashable, Sendable {
   /// How the client's transport words it that there was no answer; empty where there was one.
   package var transport = ""
 
-  /// What stands in the middle of other words.
+  /// The error text to embed in another message.
   package var words: String { transport.isEmpty ? message : transport }
 
   package init(_ code: Int, _ reason: String, _ message: String) {

@@ -1,7 +1,7 @@
 import Resources
 
 extension Resource {
-  /// Whether the API server serves a part of the kind's objects under a path of its own.
+  /// True when the API server serves this subresource for the kind.
   func has(subresource name: String) -> Bool {
     switch name {
     case "": true

@@ -20,7 +20,7 @@ package struct Selection: Sendable {
   }
 }
 
-/// One open watch: who it tells of what.
+/// One open watch: its client and its selection.
 package final class Watch: Sendable {
   package let id: WatchID
   package let kind: Int
@@ -46,7 +46,7 @@ package final class Watch: Sendable {
       && selection.labels == nil && selection.fields?.terms.count == 1
   }
 
-  /// What a change looks like through the selection; nil when it shows nothing.
+  /// The event type of a change as seen through the selection; nil when the watch does not see the change.
   package func view(of change: Change) -> WatchEventType? {
     if isEverything {
       return change.new == nil ? .deleted : change.old == nil ? .added : .modified

@@ -36,7 +36,7 @@ struct CalicoChain: Sendable {
 enum CalicoMark {
   static let accept = "0x10000"
   static let pass = "0x20000"
-  /// Whether all parts of a rule that takes several lines hold so far, and whether the part at hand does.
+  /// Mark bits for a multi-line rule: `all` means all parts match so far; `both` adds the bit for the current part.
   static let all = "0x80000"
   static let both = "0x180000"
 

@@ -70,7 +70,7 @@ struct CalicoTable {
     input.add("--goto cali-wl-to-host", when: "--in-interface cali+")
     var output = CalicoChain("cali-OUTPUT")
     output.add("--jump ACCEPT", when: CalicoMark.isSet(CalicoMark.accept))
-    // What the node itself sends to its pods is free.
+    // Traffic from the node itself to its pods is always allowed.
     output.add("--jump RETURN", when: "--out-interface cali+")
     input.add("--jump ACCEPT", when: CalicoMark.isSet(CalicoMark.accept))
     input.addHost("", "cali-from-host-endpoint")
@@ -115,7 +115,8 @@ struct CalicoTable {
     chains.append(root)
   }
 
-  /// What a pod may get or send: the policies that select it, one after the other; without any, everything.
+  /// The chain for a pod's ingress or egress: the policies that select the pod, in order. Without any, all traffic is
+  /// allowed.
   private static func endpointChain(
     _ device: String, _ pod: Object<Pod>, _ policies: [CalicoPolicy],
     _ direction: CalicoRule.Direction

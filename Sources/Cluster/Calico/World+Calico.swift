@@ -3,7 +3,7 @@ import Resources
 import Simulation
 import Tree
 
-/// What Calico has left on a node. It stays there when the agent ends, as files and rules do.
+/// Calico's state on a node. It outlives the agent, as files and rules do.
 struct CalicoNode: Sendable {
   /// Pods that came before are on flannel's bridge, where Calico's rules do not see them.
   let since: Instant
@@ -18,19 +18,19 @@ extension World {
     if calico[node] == nil { calico[node] = CalicoNode(since: now) }
   }
 
-  /// Whether a pod was wired by Calico's plugin.
+  /// True when Calico's plugin set up the pod's network.
   package func isRouted(_ pod: Object<Pod>) -> Bool {
     guard let node = calico[pod.spec.nodeName] else { return false }
     return node.since == .zero
       || pod.metadata.creationTimestamp.map { $0 >= Time(node.since) } ?? false
   }
 
-  /// Whether an agent on the pod's node holds it to NetworkPolicies.
+  /// True when an agent on the pod's node enforces NetworkPolicies for the pod.
   package func isPoliced(_ pod: Object<Pod>) -> Bool {
     isRouted(pod) && calico[pod.spec.nodeName]?.rules != nil
   }
 
-  /// Whether any node has an agent that enforces NetworkPolicies.
+  /// True when any node has an agent that enforces NetworkPolicies.
   package var enforcesPolicies: Bool { calico.values.contains { $0.rules != nil } }
 
   /// The name of a pod's device on its node, where Calico's plugin made it.

@@ -18,7 +18,7 @@ struct BalancerController: Sendable {
   mutating func reconcile(_ look: inout Reconciliation) {
     guard hasCloud, let service = look.cache.get(Service.self, look.key) else { return }
     let isOrdered = service.metadata.finalizers.contains(Self.finalizer)
-    // One of another class is somebody else's.
+    // A Service of another load balancer class belongs to another controller.
     let isWanted =
       service.spec.type == "LoadBalancer" && !service.metadata.isBeingDeleted
       && service.spec.rest["loadBalancerClass"] == nil

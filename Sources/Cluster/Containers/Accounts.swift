@@ -76,7 +76,7 @@ package struct Accounts: Sendable {
   }
 }
 
-/// Why nobody is meant by a text.
+/// The error for a user or group that cannot be resolved.
 package struct AccountProblem: Error, Hashable, Sendable { package let text: String }
 
 extension System {

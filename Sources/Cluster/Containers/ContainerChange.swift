@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-/// What a kubelet has the runtime do with a container's files and log.
+/// A kubelet's instruction to the runtime about a container's files and log.
 enum ContainerChange: Sendable {
   /// A new run: an empty layer over the image, and a log of its own.
   case renew(ProcessContext.Place)
@@ -22,7 +22,7 @@ extension World {
       if !files.isEmpty, case .container(let node, let uid, let name) = place {
         files.remove(Self.podFolder(uid) + "/containers/" + name, of: Self.hostDisk(node))
       }
-      // What a shell starts with there is worked out when one starts (`freshSession`).
+      // The container's shell session is built on demand, when a shell starts (`freshSession`).
       sessions[place] = nil
       containerLogs[place]?.rotate()
     case .serve(let place):

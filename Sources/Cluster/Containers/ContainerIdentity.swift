@@ -9,9 +9,9 @@ package struct ContainerIdentity: Sendable {
   package let group: Int64
   /// All of its groups, in order.
   package let groups: [Int64]
-  /// Whether nothing but what is mounted can be written.
+  /// True when the root file system is read-only, so that only mounts can be written.
   let hasReadOnlyRoot: Bool
-  /// Whether it must not run as root; and whether the context itself says as whom it runs.
+  /// The security context's `runAsNonRoot`, and whether it sets `runAsUser`.
   private let (mustNotBeRoot, hasUser): (Bool, Bool)
 
   init(_ spec: Container, _ pod: PodSpec) {

@@ -26,7 +26,7 @@ struct ContainerLine: Hashable, Sendable {
       return
     }
     let rest = Array(words.dropFirst())
-    // nginx's does not: `exec` then takes the option for its own.
+    // nginx's entrypoint script does not prepend the program, so `exec` takes the option for its own.
     let own = image?.command.first
     let program = own == "nginx" ? nil : own
     self.words =

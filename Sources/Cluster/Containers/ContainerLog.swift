@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-/// What a container has printed, in its present run and the one before.
+/// A container's output, from its current run and the previous one.
 package struct ContainerLog: Sendable {
   package private(set) var current = PagedArray<Process.Piece>()
   package private(set) var previous: PagedArray<Process.Piece>?
@@ -51,7 +51,7 @@ package struct ContainerLog: Sendable {
 }
 
 extension World {
-  /// What a container has printed; nil when it never ran.
+  /// A container's log; nil when it never ran.
   package func log(
     node: String, pod: String, container: String
   ) -> ContainerLog? {

@@ -1,7 +1,7 @@
 import Resources
 import Tree
 
-/// What a pod can be told about itself (`fieldRef`, `resourceFieldRef`).
+/// The values that a pod can read about itself (`fieldRef`, `resourceFieldRef`).
 enum DownwardAPI {
   static func field(
     _ path: String, _ worker: PodWorker, node: String, nodeAddress: String

@@ -4,7 +4,7 @@ import Tree
 
 /// The ConfigMaps and Secrets that a pod refers to, as its kubelet last read them.
 package struct PodConfiguration: Sendable {
-  /// What may be referred to.
+  /// The kinds of object that a pod can refer to.
   package enum Source: Hashable, Sendable {
     case configMap, secret
 
@@ -65,7 +65,7 @@ package struct PodConfiguration: Sendable {
     if outstanding == 0 { isFresh = true }
   }
 
-  /// What a ConfigMap or a Secret holds, as texts.
+  /// The data of a ConfigMap or a Secret, as text.
   static func texts(of record: any Record) -> StringMap {
     func decoded(_ map: StringMap) -> StringMap {
       StringMap(

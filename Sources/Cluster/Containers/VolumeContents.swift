@@ -1,7 +1,7 @@
 import Resources
 import Tree
 
-/// What the volumes of a pod hold that come from objects: names of files with their texts.
+/// The contents of a pod's volumes that are made from objects: file names with their texts.
 enum VolumeContents {
   typealias Reference = (source: PodConfiguration.Source, name: String, isOptional: Bool)
   typealias Lookup = (PodConfiguration.Source, String) -> StringMap?
@@ -45,7 +45,7 @@ enum VolumeContents {
     return nil
   }
 
-  /// Whether a volume is made from objects; programs can write to any other.
+  /// True when a volume is made from objects; programs can write to any other.
   static func comesFromObjects(_ volume: Volume) -> Bool {
     !volume.configMap.isNull || !volume.secret.isNull || volume.rest["downwardAPI"] != nil
       || volume.projected["sources"]?.array != nil

@@ -21,7 +21,7 @@ struct ContainerView: Sendable {
     return name
   }
 
-  /// Whether nothing in its spec tells its server from that of others of its image.
+  /// True when nothing in the spec makes the container's server differ from others of the same image.
   var isCommon: Bool {
     spec.command.isEmpty && spec.args.isEmpty && spec.env.isEmpty && spec.rest["envFrom"] == nil
       && spec.rest["securityContext"] == nil
@@ -30,7 +30,7 @@ struct ContainerView: Sendable {
       && !pod.spec.hostNetwork && pod.spec.securityContext["runAsUser"] == nil
   }
 
-  /// What follows the name in full; empty for a pod that has no subdomain.
+  /// The domain part of the fully qualified host name; empty for a pod that has no subdomain.
   var hostDomain: String {
     let subdomain = pod.spec.rest["subdomain"]?.string ?? ""
     return subdomain.isEmpty ? "" : "\(subdomain).\(pod.namespace).svc.cluster.local"
@@ -66,7 +66,7 @@ extension World {
     }
   }
 
-  /// What a shell remembers when it starts at a place.
+  /// The session that a shell starts with on a machine or in a container.
   func session(at place: ProcessContext.Place) -> ShellSession {
     sessions[place] ?? freshSession(at: place)
   }
@@ -116,7 +116,7 @@ extension World {
     return result.merging(givenVariables(of: view))
   }
 
-  /// What the kubelet gives a container: the Services' variables, and the pod's own over them.
+  /// The environment that the kubelet gives a container: the Services' variables, and the pod's own over them.
   private func givenVariables(of view: ContainerView) -> StringMap {
     // The Services that there were when the container started.
     let started = view.worker[container: view.spec.name]?.startedAt.map { Time($0) }

@@ -2,7 +2,7 @@ import Files
 import Resources
 import Tree
 
-// What the runtime mounts for a container: its layer over the image, the kernel's file systems, the pod's volumes.
+// The mounts of a container: its layer over the image, the kernel's file systems, the pod's volumes.
 extension World {
   func containerView(_ container: ContainerView, _ place: ProcessContext.Place) -> FileView {
     let disk = Self.layerDisk(place)
@@ -51,7 +51,7 @@ extension World {
     }
   }
 
-  /// The files that the kubelet and the runtime write for each pod, and the one that a container leaves its last words in.
+  /// The files that the kubelet and the runtime write for each pod, and the container's termination log.
   private func podFiles(
     _ container: ContainerView, _ world: Shared<World>, isReadOnly: Bool
   ) -> [Mount] {

@@ -3,7 +3,7 @@ import Simulation
 import Tree
 
 extension Ticket {
-  /// For what a program asks of the Lease by which a leader is chosen.
+  /// The ticket of requests for the leader election Lease.
   static let election = Ticket(-5)
 }
 
@@ -59,7 +59,7 @@ package struct Elector: Sendable {
     if let failure = response.failure {
       switch (errand, failure.code) {
       case (.read, 404): write(.create, Lease(), Metadata(name: component.name), &effects)
-      // Somebody else has written, or the Lease is gone: a leader looks before it gives up.
+      // The write conflicted, or the Lease is gone: a leader reads it again before giving up.
       case (.write, 404): read(&effects)
       case (.write, 409) where isLeading: read(&effects)
       default: retry(&effects)
@@ -91,7 +91,7 @@ package struct Elector: Sendable {
     body.spec.leaseDurationSeconds = 1
     body.spec.renewTime = MicroTime(now)
     body.spec.acquireTime = MicroTime(now)
-    // Whatever renewal is still on its way.
+    // Update unconditionally, since a renewal may still be in flight.
     var metadata = observed.metadata
     metadata.resourceVersion = ""
     return request(.update, Object(metadata, body))
@@ -105,7 +105,7 @@ package struct Elector: Sendable {
     observedAt = now
   }
 
-  /// What counts is when the last change was seen, by the own clock.
+  /// True when the Lease can be taken. Expiry counts from when its last change was seen, by the local clock.
   private func isFree(_ now: Instant) -> Bool {
     guard let spec = observed?.body.spec, let holder = spec.holderIdentity, !holder.isEmpty,
       holder != identity
@@ -168,7 +168,7 @@ package struct Elector: Sendable {
     effects.send(wish, .election, background: isLeading)
   }
 
-  /// Those that wait are spread over a little more than twice the time (`JitterFactor`).
+  /// Schedules a retry; non-leaders add jitter, up to a little more than twice the period (`JitterFactor`).
   private mutating func retry(_ effects: inout Effects) {
     var delay = Self.retryTime
     if isLeading, let renewalBegan {
@@ -181,7 +181,7 @@ package struct Elector: Sendable {
     effects.wake(component, .elect, after: delay, background: true)
   }
 
-  /// It may not go on working, since another one may by now: it ends itself.
+  /// Exits after losing the Lease, since another instance may be the leader by now.
   private mutating func lose(_ effects: inout Effects) {
     isLeading = false
     effects.note(

@@ -1,6 +1,6 @@
 import Simulation
 
-/// What is done to a program of the cluster from outside.
+/// A fault that is injected into a cluster component.
 package enum ComponentFault: Hashable, Sendable {
   /// SIGTERM by whoever supervises it: down until start.
   case stop
@@ -14,7 +14,7 @@ package enum ComponentFault: Hashable, Sendable {
   case slow(Int64)
 }
 
-/// What is broken: programs that are down, held still or slow for the time being, and which have been down and live anew.
+/// The current faults: components that are down, hung or slow, and those that have restarted after being down.
 package struct Faults: Sendable {
   private var down: [Component] = []
   /// The event with which a program began that had been down.
@@ -30,7 +30,7 @@ package struct Faults: Sendable {
 
   package func isDown(_ component: Component) -> Bool { !down.isEmpty && down.contains(component) }
 
-  /// Whether what was set in motion by an event was meant for a process that has ended.
+  /// True when the process for which an event started some work has ended since that event.
   func hasEnded(_ component: Component, since event: EventID) -> Bool {
     isDown(component)
       || !starts.isEmpty && starts.contains { $0.component == component && event < $0.event }
@@ -52,7 +52,7 @@ package struct Faults: Sendable {
     !held.isEmpty && held.contains { $0.component == component }
   }
 
-  /// Whether any program is held still.
+  /// True when any component is hung.
   var holdsAny: Bool { !held.isEmpty }
 
   mutating func hold(_ component: Component) {
@@ -68,7 +68,7 @@ package struct Faults: Sendable {
     return true
   }
 
-  /// What a program that goes on finds waiting for it, in order.
+  /// Resumes a hung component and returns the signals that were queued for it, in order.
   mutating func release(_ component: Component) -> [Signal] {
     guard let place = held.firstIndex(where: { $0.component == component }) else { return [] }
     return held.remove(at: place).signals

@@ -9,7 +9,7 @@ struct StoreAccess: Sendable {
     let request: Request
     let ticket: Ticket
     let isBackground: Bool
-    /// What its sender is told when it has waited for too long.
+    /// The error that the client gets when the request times out.
     let failure: Status
   }
 
@@ -52,10 +52,10 @@ struct StoreAccess: Sendable {
 }
 
 extension Status {
-  /// What a client says whose own time for a request is over.
+  /// The error of a client whose own request timeout has expired.
   static let deadlineExceeded = Status(
     0, unreachableReason, "Unable to connect to the server: context deadline exceeded")
-  /// What a client says that reaches the port and nobody there.
+  /// The error of a client that connects to the port but gets no response.
   static let handshakeTimeout = Status(
     0, unreachableReason, "Unable to connect to the server: net/http: TLS handshake timeout")
 
@@ -73,19 +73,19 @@ extension Status {
     504, "Timeout",
     "Timeout: request did not complete within requested timeout - context deadline exceeded")
 
-  /// Whether it says that there was no answer, rather than what the answer was.
+  /// True when the status reports a missing response rather than the server's answer.
   package var isSilence: Bool { code == 0 || code == 504 }
 }
 
 extension World {
-  /// Whether the API server reaches a store that can write.
+  /// True when the API server reaches a store that can write.
   package var hasStore: Bool { etcd.leader != nil && storeAccess.lostAt == nil }
   package var waitingRequests: Int { storeAccess.waiting.count }
 }
 
-// What the API server cannot answer waits: for the store, or for the API server itself while it is held still.
+// Requests that the API server cannot answer wait: for the store, or for the API server itself while it is hung.
 extension World {
-  /// How long a request waits before its sender gives up, and with which words; nil where it can be answered.
+  /// A request's timeout and the resulting error; nil when the request can be answered now.
   private func patience(with request: Request) -> (time: Milliseconds, failure: Status)? {
     if faults.isHung(.apiServer) {
       return request.client.isProgramOfCluster
@@ -117,7 +117,7 @@ extension World {
     return true
   }
 
-  /// Somebody has waited for long enough.
+  /// Times out a waiting request.
   mutating func giveUp(_ number: Int, cause: EventID) {
     guard let item = storeAccess.take(number) else { return }
     schedule(

@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-// What can be done to the cluster's own programs, and what follows.
+// Fault injection into the cluster's own components, and its consequences.
 extension World {
   /// How long systemd waits before it starts a program that has ended by itself (`RestartSec`).
   fileprivate static func restartTime(of component: Component) -> Int64 {
@@ -15,7 +15,7 @@ extension World {
     case .stop:
       if movesManifest(of: component, away: true) { return }
       if !faults.isDown(component) { giveUpLease(of: component) }
-      // A restart that was to come is off.
+      // Cancel any pending restart.
       cancelTimers(of: component)
       set(component, down: true)
     case .start:
@@ -103,7 +103,7 @@ extension World {
     switch component {
     case .apiServer: answerWaiting(cause: nil)
     case .etcd(let member): setMember(member, up: true, cause: nil)
-    // Another one may lead by now: it ends itself, and begins anew.
+    // Another instance may be the leader by now, so this one exits and restarts.
     case .standby: _ = killContainer(of: component, status: 1)
     default: break
     }

@@ -1,7 +1,7 @@
 import Servers
 import Tree
 
-// What the parts of the control plane print while they work.
+// The log output of running control plane components.
 extension World {
   /// A part writes that it leads from now on, where it runs in a container.
   mutating func logLead(of component: Component) {

@@ -5,7 +5,7 @@ import Simulation
 extension World {
   private static let workers: [Component] = [.apiServer, .controllerManager, .scheduler]
 
-  /// Sees to it that each program that works is one that can.
+  /// Fails over to a standby wherever the active instance cannot work.
   mutating func chooseWorkers(cause: EventID?) {
     for component in Self.workers { chooseWorker(component, cause: cause) }
   }
@@ -35,7 +35,7 @@ extension World {
     set(component, down: false, cause: cause)
   }
 
-  /// Whether a program can do its work: it runs, it is reached, and whatever it asks on its own machine answers.
+  /// True when a component can work: it runs, it is reachable, and its dependencies on the same machine respond.
   private func isFit(_ part: ControlPlane.Part) -> Bool {
     guard part.isUp, !faults.isHung(part.component),
       controlPlane?.isolated.contains(part.node) == false
@@ -61,7 +61,7 @@ extension World {
   /// The machines of the control plane; none where it runs out of sight.
   package var controlPlaneNodes: [String] { controlPlane?.nodes ?? [] }
 
-  /// What runs of the control plane on a machine, in the order of its start.
+  /// The control plane components on a machine, in start order.
   package func controlPlaneParts(on node: String) -> [(name: String, component: Component)] {
     (controlPlane?.parts ?? []).filter { $0.node == node }.map { ($0.container, $0.component) }
   }

@@ -4,7 +4,7 @@ import Simulation
 import Store
 import Tree
 
-/// What a component has seen of the cluster through its watches: always a little behind the store.
+/// A component's cache of the cluster, filled by its watches: always a little behind the store.
 package struct ClusterCache: Sendable {
   private struct Owned: Hashable {
     let owner: TextKey
@@ -85,7 +85,7 @@ package struct ClusterCache: Sendable {
     tables[Catalog.index(of: kind)].records.compactMap { $0 as? Object<K> }
   }
 
-  /// What an owner manages, in the order of creation.
+  /// The objects that an owner manages, in the order of creation.
   package func managed<K: Kind>(_ kind: K.Type, by owner: String) -> [Object<K>] {
     let index = Catalog.index(of: kind)
     guard let slots = owned[Owned(owner, index)] else { return [] }

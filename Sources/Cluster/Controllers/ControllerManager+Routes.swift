@@ -85,7 +85,7 @@ extension ControllerManager {
     }
   }
 
-  /// Whether a change of a pod leaves its spec and node alone.
+  /// True when a pod update leaves its spec and node unchanged.
   private func isStatusOnly(_ old: Object<Pod>?, _ new: Object<Pod>?) -> Bool {
     guard let old, let new else { return false }
     if old.metadata.isIdentical(to: new.metadata),

@@ -49,7 +49,7 @@ extension ControllerManager {
 
   private func autoscalerRoutes(_ old: (any Record)?, _ new: (any Record)?) -> [Route] {
     guard let scaler = new as? Object<HorizontalPodAutoscaler> else { return [] }
-    // The controller writes its own status; only a change of the wish is news.
+    // The controller writes its own status; only a change of the spec needs a reconcile.
     if let before = old as? Object<HorizontalPodAutoscaler>, before.body.spec == scaler.body.spec {
       return []
     }

@@ -6,16 +6,16 @@ import Tree
 
 /// kube-controller-manager: one process, one set of watch caches, many controllers with a work queue each.
 package struct ControllerManager: Sendable {
-  /// What a request was sent for.
+  /// A request in flight, with the controller and key that it was sent for.
   private struct Errand: Sendable {
     let controller: ControllerName
     let key: ObjectKey
     let request: Request
-    /// What is told of it once it has been carried out.
+    /// The events to record once the request has succeeded.
     let events: [EventDraft]
   }
 
-  /// How the requests of one look at a key are getting on.
+  /// The progress of the requests from one reconcile of a key.
   private struct Round: Sendable {
     var outstanding = 0
     var hasFailed = false
@@ -58,7 +58,7 @@ package struct ControllerManager: Sendable {
     queues = ControllerName.allCases.map { _ in WorkQueue() }
   }
 
-  // MARK: What comes in
+  // MARK: Inputs
 
   /// Starts the watches that fill the caches.
   mutating func start(_ effects: inout Effects, kinds: Int) {
@@ -215,7 +215,7 @@ package struct ControllerManager: Sendable {
     if queues[place].done(key) { awaitWork(controller, &effects) }
   }
 
-  /// What was to go and is gone, or was to be there and is, needs no second try.
+  /// True when a failure needs no retry: the object to delete is gone, or the one to create already exists.
   private func isHarmless(_ failure: Status, _ request: Request) -> Bool {
     switch request.verb {
     case .delete: failure.code == 404

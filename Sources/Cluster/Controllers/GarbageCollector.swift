@@ -150,7 +150,7 @@ package struct GarbageCollector: Sendable {
     if !isBlocked { removeFinalizer("foregroundDeletion", record, kind, &look) }
   }
 
-  /// What the object owns loses its reference and stays.
+  /// Orphans the object's dependents: they lose their owner reference and are kept.
   private func orphan(_ record: any Record, _ kind: Int, _ look: inout Reconciliation) {
     for node in dependents[TextKey(record.uid)]?.all ?? [] {
       guard let dependent = look.cache.table(node.kind)[node.key] else { continue }

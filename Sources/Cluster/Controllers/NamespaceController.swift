@@ -6,7 +6,7 @@ import Tree
 ///
 /// Creating a namespace needs no controller; ending one does (`pkg/controller/namespace`).
 enum NamespaceController {
-  /// What is still in a namespace: how many objects of each kind, and how many each finalizer holds up.
+  /// The remaining content of a namespace: how many objects of each kind, and how many each finalizer holds up.
   private struct Remains {
     var kinds: [(name: String, count: Int)] = []
     var finalizers: [(name: String, count: Int)] = []

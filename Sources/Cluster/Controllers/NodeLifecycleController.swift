@@ -10,7 +10,7 @@ import Tree
 package struct NodeLifecycleController: Sendable {
   /// `--node-monitor-grace-period`, 50 s since v1.32.
   private static let grace = Milliseconds.seconds(50)
-  /// What `--node-startup-grace-period` gives beyond that.
+  /// The time that `--node-startup-grace-period` adds to `grace`.
   private static let startupGrace = Milliseconds.seconds(10)
   /// One node in ten seconds is given over to eviction (`--node-eviction-rate`, 0.1 a second).
   private static let evictionInterval = Milliseconds.seconds(10)
@@ -21,11 +21,12 @@ package struct NodeLifecycleController: Sendable {
 
   /// When each node was last heard of.
   private var signs = TreeDictionary<String, Instant>()
-  /// No node that is not known to be silent was last heard of before this: until it is old, nobody needs to be looked at.
+  /// A lower bound on the last heartbeat of all nodes not yet known to be silent; until it expires, no node needs a
+  /// check.
   private var earliest = Instant(microseconds: .max)
   /// Nodes that are not ready, or that carry a taint from the time when they were not.
   private var unwell = TreeSet<String>()
-  /// What the last look came to for each of them: whether its pods are to be moved away, or may stay again.
+  /// The last verdict for each unwell node: true to evict its pods, false to let them stay again.
   private var verdicts = TreeDictionary<String, Bool>()
   private var nextEviction = Instant.zero
 
@@ -47,7 +48,7 @@ package struct NodeLifecycleController: Sendable {
       return
     }
     let ready = new.status.condition("Ready")
-    // A status that the kubelet posts is a sign of life as well; a node that has never given any is allowed some more.
+    // A status update from the kubelet also counts as a heartbeat; a node that never sent one gets extra time.
     if ready?.lastHeartbeatTime != old?.status.condition("Ready")?.lastHeartbeatTime {
       signs[new.name] = now
     } else if signs[new.name] == nil {
@@ -65,7 +66,7 @@ package struct NodeLifecycleController: Sendable {
     }
   }
 
-  /// The nodes that the regular look finds something to do for; the others are told of by their watch.
+  /// The nodes for which the periodic check finds work; the watch covers the others.
   mutating func monitor(_ cache: ClusterCache, _ now: Instant) -> [ObjectKey] {
     let judged = unwell.isEmpty ? [] : judge(unwell.sorted { $0.precedes($1) }, cache, now)
     return judged + silent(cache, now)
@@ -118,7 +119,7 @@ package struct NodeLifecycleController: Sendable {
     node.status.condition("Ready")?.status == "True"
   }
 
-  /// Whether its silence has not been noticed yet.
+  /// True when the node's Ready condition has not been set to Unknown yet.
   private func isListenedTo(_ node: Object<Node>) -> Bool {
     node.status.condition("Ready")?.status != "Unknown"
   }
@@ -163,7 +164,7 @@ package struct NodeLifecycleController: Sendable {
     for key in pods { markNotReady(key, &look) }
   }
 
-  /// Nobody knows how its pods are: they are taken out of their Services (`MarkPodsNotReady`).
+  /// Marks a pod whose state is unknown as not ready, which removes it from its Services (`MarkPodsNotReady`).
   private func markNotReady(_ key: ObjectKey, _ look: inout Reconciliation) {
     guard let pod = look.cache.get(Pod.self, key),
       let place = pod.status.conditions.firstIndex(where: { $0.type == "Ready" }),

@@ -27,13 +27,13 @@ package struct PodTally: Hashable, Sendable {
   }
 }
 
-/// What a tally needs to know of an owner; when it changes, the tally is made anew.
+/// The fields of an owner that a tally depends on; when they change, the tally is rebuilt.
 struct TalliedOwner: Hashable, Sendable {
   let uid: String
   /// Ready to match with; nothing where the owner's selector is not valid.
   let selector: Selector
   let templateLabels: StringMap
-  /// Whether the selector matches the template's labels, as it should.
+  /// True when the selector matches the template's labels, as it should.
   let matchesTemplate: Bool
 
   init(uid: String, selector: Selector, templateLabels: StringMap) {

@@ -2,7 +2,7 @@ import Resources
 import Simulation
 import Tree
 
-/// One look of a controller at one key: what it sees, and what it wants done about it.
+/// One reconcile of one key: the state that the controller sees, and the actions that it requests.
 package struct Reconciliation: Sendable {
   package let controller: ControllerName
   package let key: ObjectKey
@@ -79,7 +79,7 @@ package struct Reconciliation: Sendable {
     promised.append((requests.count - 1, draft))
   }
 
-  /// Looks at the key again after a while.
+  /// Requeues the key after a delay.
   package mutating func again(after delay: Milliseconds) { later.append(delay) }
 
   mutating func note(_ note: Note) { notes.append(note) }
@@ -91,7 +91,7 @@ package struct Reconciliation: Sendable {
 
 /// An event before the recorder has counted it.
 package struct EventDraft: Sendable {
-  /// What it is about, and which part of that.
+  /// The object that the event is about; `fieldPath` names the part of it.
   package let object: any Record
   package var fieldPath = ""
   package let reason: String

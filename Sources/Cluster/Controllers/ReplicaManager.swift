@@ -4,11 +4,11 @@ import Simulation
 import Store
 import Tree
 
-/// Keeps as many pods of an owner as it wishes for: what ReplicaSet and ReplicationController share.
+/// Keeps an owner's pods at its desired replicas; shared by ReplicaSet and ReplicationController.
 ///
 /// After `pkg/controller/replicaset/replica_set.go`, which serves both kinds too.
 package struct ReplicaManager: Sendable {
-  /// What the manager needs to know of the owner, whatever its kind.
+  /// The fields of the owner that the manager needs, whatever the owner's kind.
   struct Owner {
     let record: any Record
     let kind: Int
@@ -25,11 +25,11 @@ package struct ReplicaManager: Sendable {
     var deletions: [String] = []
   }
 
-  /// Creations of one look at most; more would flood the API server.
+  /// The most creations per reconcile; more would flood the API server.
   private static let burst: Int32 = 500
 
   private var expectations = QuickTable<ObjectKey, Expectations>()
-  /// What the server said to a creation or deletion since the last one that it carried out.
+  /// By owner: the error of the last failed creation or deletion; cleared by the next success.
   private var refusals = QuickTable<ObjectKey, String>()
   private var batches = QuickTable<ObjectKey, Int32>()
   private var tallies = QuickTable<TextKey, Tally>()
@@ -49,7 +49,7 @@ package struct ReplicaManager: Sendable {
     batches[key] = nil
   }
 
-  // MARK: What comes in
+  // MARK: Inputs
 
   mutating func observe(_ old: Object<Pod>?, _ new: Object<Pod>?) {
     if tallies.isEmpty, expectations.isEmpty { return }
@@ -74,7 +74,7 @@ package struct ReplicaManager: Sendable {
     }
   }
 
-  /// Whether two versions of a pod count the same; most changes of a pod's status do.
+  /// True when two versions of a pod count the same in a tally, as after most status changes.
   private static func areAlike(_ old: Object<Pod>, _ new: Object<Pod>) -> Bool {
     (old.metadata.isIdentical(to: new.metadata)
       || old.metadata.labels == new.metadata.labels

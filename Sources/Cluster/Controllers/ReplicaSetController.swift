@@ -2,7 +2,7 @@ import Resources
 import Simulation
 import Tree
 
-/// Keeps each ReplicaSet's pods at the number that it wishes for.
+/// Keeps each ReplicaSet's pods at its desired replicas.
 package struct ReplicaSetController: Sendable {
   private var replicas = ReplicaManager()
 

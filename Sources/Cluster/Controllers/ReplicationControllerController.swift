@@ -2,7 +2,7 @@ import Resources
 import Simulation
 import Tree
 
-/// Keeps each ReplicationController's pods at the number that it wishes for.
+/// Keeps each ReplicationController's pods at its desired replicas.
 package struct ReplicationControllerController: Sendable {
   private var replicas = ReplicaManager()
 

@@ -8,7 +8,7 @@ import Tree
 /// After `pkg/controller/tainteviction`: the time that a pod is given counts from when the controller saw the taint.
 package struct TaintEvictionController: Sendable {
   private var podsByNode = QuickTable<TextKey, [ObjectKey]>()
-  /// Since when a pod's time is running; until then it was on a node that it bears.
+  /// The start of each pod's toleration period; before that, the pod tolerated its node.
   private var running = QuickTable<ObjectKey, Instant>()
 
   package init() {}
@@ -50,7 +50,7 @@ package struct TaintEvictionController: Sendable {
     if left <= .zero { evict(pod, &look) } else { look.again(after: left) }
   }
 
-  /// Nothing drives the pod away any more.
+  /// Cancels the eviction of a pod.
   private mutating func callOff(_ pod: Object<Pod>, _ look: inout Reconciliation) {
     guard running[look.key] != nil else { return }
     running[look.key] = nil

@@ -2,7 +2,7 @@ import HashTreeCollections
 import Resources
 import Tree
 
-/// When what changed an endpoint object last came about, by Service (client-go's `TriggerTimeTracker`).
+/// The time of the last change that triggered an endpoints update, by Service (client-go's `TriggerTimeTracker`).
 ///
 /// The network's latency is measured from it: kube-proxy compares it with the moment at which its rules stand.
 struct TriggerTimes: Sendable {

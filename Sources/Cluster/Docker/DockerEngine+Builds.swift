@@ -3,7 +3,7 @@ import Simulation
 
 /// A request to the BuildKit in an engine: what builds leave behind for later ones, which is no image and in no list of them.
 package enum BuildRequest: Sendable {
-  /// What earlier builds have left.
+  /// Reads the cache of earlier builds.
   case look
   /// Says whether a registry has an image, without fetching it.
   case resolve(String)

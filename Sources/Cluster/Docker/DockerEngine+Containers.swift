@@ -26,7 +26,7 @@ extension DockerEngine {
     case .restart(_, let ending):
       containers[place].wasStopped = false
       guard container.isRunning else { return start(place, at: now, &effects) }
-      // What waits for the end is answered by the start that follows it.
+      // The client that waits for the container's exit gets its response from the start that follows.
       waiting.append(Waiting(pid: pid, container: container.id, wantsStatus: false))
       containers[place].state = .restarting
       containers[place].delay = -1
@@ -118,7 +118,7 @@ extension DockerEngine {
     let container = containers[place]
     containers[place].wasStopped = false
     containers[place].problem = ""
-    // Ports first: what somebody else holds cannot be had.
+    // Ports first: a port that is in use cannot be published.
     var ports = container.order.ports
     if container.order.publishesAll {
       ports += container.configuration.exposedPorts.compactMap { text in

@@ -28,11 +28,11 @@ package enum DockerWake: Hashable, Sendable {
   case pulled(String, pid: Int)
   /// The same for the layers that a build begins with.
   case fetched(String, pid: Int)
-  /// A container that was asked to end has had its time.
+  /// The grace period of a stopping container has expired.
   case kill(container: String, startedAt: Instant)
   case restart(container: String)
   case check(container: String, startedAt: Instant)
-  /// A check has had its time: the program that still makes it, by the world's number.
+  /// A health check has timed out; `program` is the world's ID of the process that still runs it.
   case endCheck(container: String, program: Int)
   case swarm(SwarmWake)
   /// A container that goes when it has ended, after those who are attached to it have seen its last words (`--rm`).

@@ -15,7 +15,7 @@ package struct DockerNetwork: Hashable, Sendable {
   package var created = Instant.zero
   /// The number of the tunnels that join it to the same network on other machines; 0 for a network of one machine.
   var tunnel: UInt32 = 0
-  /// Whether containers may join it that are no tasks of a swarm.
+  /// True when containers that are not swarm tasks may join the network.
   var isAttachable = true
   /// Which part of its addresses this machine gives out.
   var share = 0

@@ -126,7 +126,7 @@ package struct DockerEnding: Hashable, Sendable {
   }
 }
 
-/// What becomes of a container when the program that shows its output gets a signal.
+/// The effect on a container when the program that shows its output gets a signal.
 package enum DockerAttachmentEnd: Hashable, Sendable {
   /// It gets the same signal (`docker run --sig-proxy`).
   case signal

@@ -14,12 +14,12 @@ extension World {
     }
   }
 
-  /// Whether a program shows what running containers print, and would end with them.
+  /// True when a program shows the output of running containers, and would end with them.
   package func showsContainers(_ pid: Int) -> Bool {
     !dockers.isEmpty && !foregroundContainers(of: pid).isEmpty
   }
 
-  /// Whether a program shows containers of which no end is in sight: a person would wait for it until Ctrl-C.
+  /// True when a program is attached to containers with no end in sight: a user would wait until Ctrl-C.
   package func isHeldByContainers(_ pid: Int, patience: Milliseconds) -> Bool {
     guard !dockers.isEmpty, isWatching(pid) else { return false }
     let starts = foregroundContainers(of: pid).compactMap(\.container.startedAt)

@@ -88,7 +88,7 @@ extension World {
         let here = fabric.machines[machine.index].namespace
         let space = fabric.namespace(named: name) ?? fabric.addNamespace(name, on: machine)
         let number = fabric.space(space).devices.count - 1
-        // What goes through a tunnel needs room for its headers.
+        // Tunnelled packets need room for the tunnel's headers.
         let mtu = network.tunnel > 0 ? 1450 : 1500
         var outer = Device(end, .dummy, mac: MACAddress(mac.bits ^ 0x4000_0000), mtu: mtu)
         var inner = Device("eth\(number)", .dummy, mac: mac, mtu: mtu)

@@ -2,7 +2,7 @@ import Files
 
 /// The Debian packages of Kubernetes on a machine, as `/var/lib/dpkg/status` lists them.
 ///
-/// What a program of a machine says of its version follows from this file.
+/// The version that a machine's program reports comes from this file.
 package struct InstalledPackages: Hashable, Sendable {
   package struct Item: Hashable, Sendable {
     package let name: String
@@ -15,7 +15,7 @@ package struct InstalledPackages: Hashable, Sendable {
   package static let path = "/var/lib/dpkg/status"
   package private(set) var items: [Item]
 
-  /// What a node has that was made with a release.
+  /// The packages of a node that was set up with a release.
   init(_ release: Release) {
     items = ["kubeadm", "kubectl", "kubelet"].map {
       Item(name: $0, version: Self.version(release), isHeld: true)

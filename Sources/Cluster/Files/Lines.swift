@@ -1,6 +1,6 @@
 /// Text as lines; only the newline ends one, whatever Swift takes for a character.
 package enum Lines {
-  /// What stands between newlines: one more part than there are newlines.
+  /// Splits text at newlines: one more part than there are newlines.
   package static func parts(_ text: String) -> [String] {
     text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map {
       String(decoding: $0, as: UTF8.self)

@@ -33,7 +33,7 @@ struct LateFiles: FileLayer {
   func names(in folder: String) -> [String] { tree().names(in: folder) }
 }
 
-/// What a machine of the byte-level network has written, such as flanneld's `subnet.env`.
+/// Files that a machine of the byte-level network has written, such as flanneld's `subnet.env`.
 struct NetworkFiles: FileLayer {
   let texts: TreeDictionary<String, String>
 

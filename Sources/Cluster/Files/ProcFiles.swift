@@ -2,7 +2,7 @@ import Files
 import Resources
 import Tree
 
-/// What the kernel tells of each process through `/proc` (proc(5)), made when somebody reads it.
+/// The per-process files of `/proc` (proc(5)), generated when they are read.
 struct ProcFiles: FileLayer {
   let shared: Shared<World>
   let place: ProcessContext.Place
@@ -33,7 +33,7 @@ struct ProcFiles: FileLayer {
 
   /// The files of the container that a process runs in, as a process beside it sees them.
   private func root(_ parts: [Substring]) -> FileEntry? {
-    // A process that looks at its own would find itself again there, and so on.
+    // Limit the depth: a process's own root contains that root again, without end.
     guard parts.count < 40, let target = container(of: parts[1]) else { return nil }
     if parts.count == 3 { return .node(.folder) }
     let path = "/" + parts.dropFirst(3).joined(separator: "/")

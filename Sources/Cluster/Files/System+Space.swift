@@ -26,7 +26,7 @@ extension System {
     return 1
   }
 
-  /// Whether the program may do something with a file.
+  /// True when the program has this kind of access to a file.
   package mutating func may(
     _ access: FileUser.Access, _ node: FileNode, at path: String
   ) -> Bool {

@@ -135,7 +135,7 @@ extension World {
       + kubelets.names.map { "\(kubelets[$0]?.address ?? "") \($0)\n" }.joined()
   }
 
-  /// What the kernel tells through files.
+  /// The kernel's information files, such as `/proc/uptime`.
   var procFiles: MadeFiles {
     let now = now
     return MadeFiles([

@@ -79,7 +79,7 @@ struct GatewayGraph: Sendable {
         return section.map { $0 == listener.name } ?? true
           && port.map { $0 == listener.port } ?? true
       }
-      // One listener is named, be it by itself.
+      // When only one listener applies, name it even though the route did not.
       if section == nil, port == nil, wanted.count == 1 {
         parent.listener = gateways[gateway].listeners[wanted[0]].name
       }

@@ -8,7 +8,7 @@ struct GatewayRoute: Sendable {
     let matches: [Match]
     let filters: [Value]
     let backends: [Backend]
-    /// Whether its backends speak gRPC.
+    /// True when the rule's backends speak gRPC.
     var isGRPC = false
   }
 

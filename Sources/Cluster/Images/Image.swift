@@ -28,14 +28,14 @@ package struct Image: Sendable {
   package var user: Int64 { row.user }
   package var ports: [Int32] { row.ports }
 
-  /// What runs before a container's arguments: a script that prepares it, or the program itself.
+  /// The command that precedes a container's arguments: a setup script, or the program itself.
   package var entrypoint: [String] { row.entrypoint }
   /// The arguments of a container that names none.
   package var command: [String] { row.command }
   /// The program that it is made for; empty for one that has none.
   package var program: String { ContainerLine(entrypoint + command, self).words.first ?? "" }
 
-  /// Whether it holds a server of this name or path.
+  /// True when the image contains a server of this name or path.
   func serves(_ program: String) -> Bool {
     let (name, own) = (FilePath.split(program).name, FilePath.split(self.program).name)
     // `python` is `python3`.
@@ -62,13 +62,13 @@ package struct Image: Sendable {
   /// Its own files over those of its base.
   package var layer: FileTree { match.isAlpine ? row.alpineLayer ?? row.layer : row.layer }
 
-  /// What its program logs when it starts.
+  /// The lines that the image's program logs at startup.
   package var greeting: String { row.greeting }
 
-  /// Whether its program runs until it is stopped.
+  /// True when the image's program runs until it is stopped.
   package var isServer: Bool { row.isServer }
 
-  /// What its program answers over HTTP on a port: paths with bodies; none for a bare open port, nil where nothing listens.
+  /// The HTTP pages served on a port, as bodies by path; empty for a bare open port, nil when nothing listens.
   package func pages(on number: Int32) -> [String: String]? {
     row.ports.contains(number) && number > 0 ? row.pages[number] ?? [:] : nil
   }

@@ -8,7 +8,7 @@ package enum ImageBase: Hashable, Sendable {
 
   package var hasShell: Bool { self != .distroless }
 
-  /// Whether its tools are busybox's, with busybox's words.
+  /// True when the base uses busybox's tools, with busybox's messages.
   package var isBusybox: Bool { self == .alpine || self == .busybox }
 
   /// `/etc/os-release` of the systems that have Debian's folders.

@@ -27,11 +27,11 @@ struct ImageRecipe: Sendable {
   let pages: [Int32: [String: String]]
   /// Whole lines that its program logs when it starts.
   let greeting: String
-  /// Whether its program runs until it is stopped.
+  /// True when the image's program runs until it is stopped.
   let isServer: Bool
   /// Packages that it adds to its base (`SystemPackage`), separated by spaces; `*` for all.
   let tools: String
-  /// Whether its usual tags are built on `buildpack-deps`, which has more of them.
+  /// True when the usual tags are built on `buildpack-deps`, which has more packages.
   let isForBuilding: Bool
 
   init(
@@ -113,7 +113,7 @@ struct ImageRecipe: Sendable {
   }
 }
 
-/// Somebody whom an image adds to its `/etc/passwd`.
+/// A user that an image adds to its `/etc/passwd`.
 struct ImageUser: Sendable {
   let name: String
   let number: Int64

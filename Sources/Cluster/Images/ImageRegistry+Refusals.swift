@@ -38,7 +38,7 @@ extension ImageRegistry {
     }
   }
 
-  /// Registries that say of what they have not got that it is not there.
+  /// Registries that report a missing image plainly as not found.
   private static let tellsPlainly = [
     "registry.k8s.io", "k8s.gcr.io", "gcr.io", "mcr.microsoft.com",
   ]

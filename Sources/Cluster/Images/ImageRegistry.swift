@@ -6,7 +6,7 @@ package struct ImageRegistry: Sendable {
   private let recipes: [String: Shared<ImageRecipe>]
   /// Images that somebody has pushed, by their names in full.
   private var builds: [String: (image: DockerImage, recipe: Shared<ImageRecipe>)] = [:]
-  /// What runs the programs that come with a shell; nil where nothing does.
+  /// The interpreter for the programs that come with a shell; nil when there is none.
   var interpreter: (any Interpreter)?
 
   package init() {
@@ -31,7 +31,7 @@ package struct ImageRegistry: Sendable {
     return users
   }()
 
-  /// The same with what runs the programs of its images.
+  /// A copy of the registry with an interpreter for its images' programs.
   func running(_ interpreter: any Interpreter) -> ImageRegistry {
     var registry = self
     registry.interpreter = interpreter
@@ -81,7 +81,7 @@ package struct ImageRegistry: Sendable {
     builds[name.repository + ":" + name.tag] = (image, Shared(wrappedValue: recipe))
   }
 
-  /// Whether a container of an image can start a program: the image's own, or one that comes with its shell.
+  /// True when a container of an image can start a program: the image's own, or one that comes with its shell.
   func canStart(_ program: String, in reference: String) -> Bool {
     canStart(program, find(reference))
   }

@@ -26,7 +26,7 @@ struct ImageTags: Sendable {
     let isSlim: Bool
   }
 
-  /// What a tag stands for; nil where there is none such.
+  /// Resolves a tag to its version and variant; nil when there is no such tag.
   func match(_ tag: String) -> Match? {
     if tag == "latest" {
       return hasLatest ? Match(version: series.last, isAlpine: false, isSlim: false) : nil
@@ -97,7 +97,7 @@ extension ImageTags {
       (hasLetter, self.parts) = (letter, parts)
     }
 
-    /// Whether a tag names this series: its beginning, or any release up to its last.
+    /// True when a tag names this series: a prefix of its version, or any release up to its last.
     func covers(_ tag: Version) -> Bool {
       guard tag.hasLetter == hasLetter, tag.parts.count <= parts.count, let last = tag.parts.last
       else { return false }

@@ -5,7 +5,7 @@ package struct Release: Hashable, Comparable, Sendable {
   package let minor: Int
   package let patch: Int
 
-  /// What the built-in worlds run.
+  /// The release that the built-in worlds run.
   package static let usual = Release(minor: 32, patch: 13)
   /// The last release of each series, oldest first.
   package static let last: [Release] = [

@@ -44,7 +44,7 @@ package struct SystemPackage: Sendable {
   private static let ofProgram = Dictionary(
     all.flatMap { package in package.programs.map { ($0, package) } }, uniquingKeysWith: { $1 })
 
-  /// Whether every system has a program: what these packages do not bring is never missing.
+  /// True when every system has the program, which holds for any program outside these packages.
   static func isEverywhere(_ program: String) -> Bool { ofProgram[program] == nil }
 
   /// Names under which the same programs can be asked for.
@@ -55,7 +55,7 @@ package struct SystemPackage: Sendable {
     "vim-tiny": "vim", "inetutils-ping": "iputils-ping", "openssh": "openssh-client",
   ]
 
-  /// What is behind a package's name on a system.
+  /// The packages that a name refers to on a base system.
   package static func find(_ name: String, on base: ImageBase) -> [SystemPackage] {
     if base == .alpine {
       let found = all.filter { $0.alpine == name }
@@ -65,10 +65,10 @@ package struct SystemPackage: Sendable {
     return all.filter { $0.name == plain }
   }
 
-  /// What images built on `buildpack-deps` have: the usual tags of the languages.
+  /// The packages of images built on `buildpack-deps`, as the usual tags of the language images are.
   static let forBuilding = "curl wget git openssh-client openssl procps"
 
-  /// Whether a program is missing where only these packages were added to a base.
+  /// True when a program is missing from a base to which only these packages were added.
   static func isMissing(_ program: String, on base: ImageBase, with added: String) -> Bool {
     guard added != "*", base != .redhat, let package = ofProgram[program] else { return false }
     switch base {
@@ -85,7 +85,7 @@ package struct SystemPackage: Sendable {
 }
 
 extension Image {
-  /// Whether it was built with a program that not every image has.
+  /// True when the image was built with a program that not every image has.
   package func brings(_ program: String) -> Bool {
     !SystemPackage.isMissing(program, on: base, with: tools)
       || layer[SystemPackage.path(of: program)] != nil

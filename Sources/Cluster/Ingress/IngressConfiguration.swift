@@ -1,7 +1,7 @@
 import Resources
 import Servers
 
-/// What ingress-nginx makes of Ingresses: the configuration that its nginx reads.
+/// The nginx configuration that ingress-nginx generates from Ingresses.
 ///
 /// A Prefix becomes two locations, `= /foo` and `/foo/`, so that `/foobar` is no match; an Exact one wins over both.
 package struct IngressConfiguration: Sendable {
@@ -23,7 +23,7 @@ package struct IngressConfiguration: Sendable {
     let ingress: String
     let backend: String
     var rewrite = ""
-    /// Whether the rule names the path exactly, and not what begins with it.
+    /// True when the rule matches the path exactly, not as a prefix.
     var isExact = false
   }
 
@@ -31,7 +31,7 @@ package struct IngressConfiguration: Sendable {
     let host: String
     var locations: [Location] = []
     var certificate: IngressCertificate?
-    /// Whether every path is an expression, as one rewrite or `use-regex` makes it for the whole host.
+    /// True when every path is a regular expression; one rewrite or `use-regex` turns this on for the whole host.
     var usesExpressions = false
     var redirectsToTLS = false
   }
@@ -58,7 +58,7 @@ package struct IngressConfiguration: Sendable {
 
   private static let prefix = "nginx.ingress.kubernetes.io/"
 
-  /// Whether an Ingress is one of the controller's: it names a class of its, by field or by the older annotation.
+  /// True when an Ingress names one of the controller's classes, by field or by the older annotation.
   package static func selects(_ ingress: Object<Ingress>, classes: [String]) -> Bool {
     let old = ingress.metadata.annotations["kubernetes.io/ingress.class"]
     return (ingress.spec.ingressClassName ?? old).map(classes.contains) ?? false
@@ -71,7 +71,7 @@ package struct IngressConfiguration: Sendable {
     let usesExpressions = !rewrite.isEmpty || annotation("use-regex") == "true"
     if let service = spec.defaultBackend?.service {
       let name = keep(find(service, namespace))
-      // It answers what no host and no path of any Ingress does.
+      // The default backend serves requests that match no host and no path of any Ingress.
       put(Location(place: "/", path: "/", ingress: ingress.name, backend: name), on: "_")
     }
     for rule in spec.rules {
@@ -121,7 +121,7 @@ package struct IngressConfiguration: Sendable {
     let server = place(of: host)
     guard let old = servers[server].locations.firstIndex(where: { $0.place == location.place })
     else { return servers[server].locations.append(location) }
-    // What names a path exactly takes the place of what only begins with it.
+    // An exact match replaces a prefix match of the same path.
     if location.isExact, !servers[server].locations[old].isExact {
       servers[server].locations[old] = location
     }
@@ -197,7 +197,7 @@ package struct IngressConfiguration: Sendable {
       write(location, at: place, &text)
     }
     if server.locations.contains(where: { $0.place == "/" }) { return }
-    // What no path of a host answers goes to the default backend, and is not found without one.
+    // A request that matches no path of the host goes to the default backend, or gets 404 without one.
     let usual = server.host == "_" ? nil : servers[0].locations.first { $0.place == "/" }
     if let usual {
       write(usual, at: "/", &text)

@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-/// What a kubelet says of a container, the same for all pods of a template: made once for all of them.
+/// The texts that a kubelet reports about a container, built once and shared by all pods of a template.
 struct ContainerTexts: Hashable, Sendable {
   let name: String
   /// The part of the pod that an event is about.

@@ -48,7 +48,7 @@ package struct ContainerWorker: Sendable {
   /// Its definition has changed while it ran: it runs again, however it ends.
   var isRedefined = false
   package var probes = Probes()
-  /// The hook that runs, and that nothing else may come before the end of.
+  /// The running hook; nothing else may proceed until it ends.
   var hook: HookKind?
   /// Seconds that a container which is being stopped may take in all.
   var grace: Int64 = 0
@@ -60,7 +60,7 @@ package struct ContainerWorker: Sendable {
       package var failures: Int32 = 0
       package var successes: Int32 = 0
       package var hasAnswered = false
-      /// When the check is due that is next or under way: any other date is that of a run or a process before.
+      /// The due time of the next or running check; a timer with any other time is from an earlier run or process.
       var due = Instant.zero
     }
 
@@ -99,7 +99,7 @@ package struct ContainerWorker: Sendable {
     probes = Probes()
   }
 
-  /// What is to run again counts its runs, and waits longer each time.
+  /// Prepares a restart: counts it and increases the back-off.
   mutating func beginAnew() {
     let hasCrashedBefore = restarts > 0 || backOff > 0
     backOff = hasCrashedBefore ? min(300, max(10, backOff * 2)) : 10
@@ -108,7 +108,7 @@ package struct ContainerWorker: Sendable {
     restarts += 1
   }
 
-  /// Whether a pull or a start that failed may not be tried again yet.
+  /// True when a failed pull or start may not be retried yet.
   func isHeldBack(at now: Instant) -> Bool {
     guard let notBefore, notBefore > now else { return false }
     return reason == "CreateContainerConfigError" || reason.hasPrefix("Image")

@@ -1,9 +1,9 @@
 import Resources
 import Simulation
 
-// What keeps a pod waiting because an object that it refers to is not there.
+// Checks that keep a pod waiting while an object that it refers to is missing.
 extension Kubelet {
-  /// Whether every volume can be mounted; tries again later where one cannot (`nestedpendingoperations`).
+  /// Returns true when every volume can be mounted; otherwise retries later (`nestedpendingoperations`).
   mutating func mountVolumes(_ worker: inout PodWorker, _ effects: inout Effects) -> Bool {
     if let instant = worker.configuration.notBefore, instant > effects.now { return false }
     var canMount = true
@@ -26,7 +26,8 @@ extension Kubelet {
     return false
   }
 
-  /// Whether the container's variables can be made and it runs as who it may; else it waits with CreateContainerConfigError.
+  /// True when the container's variables can be resolved and its user is allowed; otherwise the container waits with
+  /// CreateContainerConfigError.
   mutating func isConfigured(_ worker: inout PodWorker, _ spec: Container, _ effects: inout Effects)
     -> Bool
   {

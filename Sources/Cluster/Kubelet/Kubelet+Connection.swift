@@ -3,17 +3,17 @@ import Simulation
 import Tree
 
 extension Ticket {
-  /// For what must reach the API server: it is written again when it was lost.
+  /// The ticket of writes that must reach the API server: they are retried when lost.
   static let report = Ticket(-1)
   /// The list with which a watch begins anew.
   static let list = Ticket(-2)
-  /// How a kubelet's own node is.
+  /// The ticket of a request for the kubelet's own node.
   static let node = Ticket(-3)
   /// The renewal of its lease.
   static let lease = Ticket(-4)
 }
 
-/// What a kubelet does about a connection that breaks: the status manager and the reflector of client-go.
+/// A kubelet's state for recovering from a broken connection: the status manager and the reflector of client-go.
 struct KubeletConnection: Sendable {
   /// A status or the end of a pod did not get through.
   var hasLostReports = false
@@ -61,7 +61,7 @@ extension Kubelet {
     effects.send(request, .list)
   }
 
-  /// The list after a break: what is not in it has gone, the rest is as it is there.
+  /// Applies the list after a reconnect: pods that are not in it are gone, the others are updated from it.
   private mutating func replace(_ list: ObjectList, _ effects: inout Effects) {
     let pods = list.records.compactMap { $0 as? Object<Pod> }
     let names = pods.map(\.runtimeUID)

@@ -6,7 +6,7 @@ extension Kubelet {
   static let deadlineReason = "DeadlineExceeded"
   static let deadlineMessage = "Pod was active on the node longer than the specified deadline"
 
-  /// Has a pod fail whose time is over, and looks at another one again when it will be.
+  /// Fails a pod that is past its deadline; otherwise schedules a sync for the deadline.
   mutating func keepDeadline(_ worker: inout PodWorker, _ effects: inout Effects) {
     guard let seconds = worker.pod.spec.activeDeadlineSeconds, let start = worker.startTime,
       !worker.isStopping, !worker.pod.body.isTerminal

@@ -13,7 +13,7 @@ struct NetworkCheck: Hashable, Sendable {
 }
 
 extension Kubelet {
-  /// What a probe that is due now would ask over the network; nil where it asks nothing, or something else.
+  /// The network check of a probe that is due now; nil when none is due or the probe does not use the network.
   func networkCheck(
     _ uid: String, _ name: String, _ kind: ProbeKind, at now: Instant
   ) -> NetworkCheck? {
@@ -27,7 +27,7 @@ extension Kubelet {
     return networkCheck(probe, spec, worker.address)
   }
 
-  /// What a probe or a hook asks over the network.
+  /// The network check that a probe or a hook makes.
   func networkCheck(_ probe: Probe, _ spec: Container, _ address: String) -> NetworkCheck? {
     let seconds = max(1, probe.timeoutSeconds)
     if let get = probe.httpGet {

@@ -2,7 +2,7 @@ import Resources
 import Simulation
 import Tree
 
-/// What `lifecycle.postStart` and `preStop` ask for (`pkg/kubelet/lifecycle/handlers.go`).
+/// The action of `lifecycle.postStart` or `preStop` (`pkg/kubelet/lifecycle/handlers.go`).
 enum LifecycleHook {
   case exec([String])
   case get(Probe)
@@ -70,7 +70,7 @@ extension Kubelet {
         startProbes(&worker, spec, &effects)
         return sync(&worker, registry, &effects)
       }
-      // What the hook said may hold secrets, and is kept out of the events.
+      // The hook's output may hold secrets, and is kept out of the events.
       event(
         worker, "FailedPostStartHook", "PostStartHook failed", container: spec.name,
         isWarning: true, &effects)

@@ -1,6 +1,6 @@
 import Resources
 
-// What a kubelet leaves about its node.
+// Events that a kubelet records about its node.
 extension Kubelet {
   mutating func tellOfSchedulability(_ node: Object<Node>, _ effects: inout Effects) {
     guard node.spec.unschedulable != reports.wasUnschedulable else { return }
@@ -25,7 +25,7 @@ extension Kubelet {
     }
   }
 
-  /// What a kubelet's process says of its node when it begins.
+  /// Records the node events of a kubelet's startup.
   mutating func tellOfStart(_ effects: inout Effects) {
     guard let node = reports.machine else { return }
     tell("Starting", "Starting kubelet.", node, &effects)

@@ -18,7 +18,7 @@ extension Kubelet {
     postNodeStatus(background: true, &effects)
   }
 
-  /// What the runtime has, the largest first.
+  /// Lists the runtime's images, the largest first.
   mutating func listImages(_ registry: ImageRegistry, _ now: Instant) {
     reports.imagesAt = now
     if images.count == reports.imageCount { return }
@@ -45,7 +45,7 @@ extension Kubelet {
     return Array(sorted.prefix(Self.mostImages))
   }
 
-  /// Writes what differs from what the API server has, and the time of the look.
+  /// Posts the status fields that differ from the API server's copy, and the heartbeat time.
   mutating func postNodeStatus(background: Bool = false, _ effects: inout Effects) {
     let isDue = effects.now >= reports.due
     reports.isStale = false
@@ -72,7 +72,7 @@ extension Kubelet {
     reports.due = effects.now + Self.reportTime + (isDue ? .zero : spread(effects.now))
   }
 
-  /// What it says of the node: the machine's own, extended resources as somebody has written them, its images.
+  /// The node status to report: the machine's own values, extended resources as others wrote them, and the images.
   func status(of node: Object<Node>, _ machine: Object<Node>, _ now: Instant) -> NodeStatus {
     var status = node.status
     let own = machine.status

@@ -44,7 +44,7 @@ extension Kubelet {
         // The next check is set when this one has ended.
         return runProbe(command, worker.uid, spec, kind, &effects)
       }
-      // What asks over the network is answered by the world (`World+Probes.swift`).
+      // Network probes are answered by the world (`World+Probes.swift`).
       if conclude(&worker, spec, kind, probe, nil, registry, &effects) { return }
     }
     scheduleNext(&worker, spec, kind, probe, isHeldBack: isHeldBack, &effects)

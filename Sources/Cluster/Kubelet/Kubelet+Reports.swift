@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-// What it tells the API server of its pods.
+// The kubelet's reports to the API server about its pods.
 extension Kubelet {
   mutating func event(
     _ worker: PodWorker, _ reason: String, _ message: String, container: String? = nil,

@@ -62,8 +62,8 @@ extension Kubelet {
 }
 
 extension ContainerWorker {
-  /// As the runtime has it when a new kubelet asks: what the old one had asked for was broken off with the connection,
-  /// and how long to back off was known to its process alone.
+  /// Resets the container to the state that a restarted kubelet finds in the runtime: pending operations were cancelled
+  /// with the old connection, and the back-off was lost with the old process.
   fileprivate mutating func takeUp() {
     hook = nil
     notBefore = nil

@@ -100,7 +100,7 @@ extension Kubelet {
     scheduleSync(&worker, after: worker.isStopping ? Milliseconds(50) : Self.relistTime, &effects)
   }
 
-  /// What the runtime does where a container's program has ended; false where it has none that runs.
+  /// Handles the exit of a container's program in the runtime; false when no such container is running.
   @discardableResult
   func end(
     _ worker: inout PodWorker, _ name: String, _ exit: ContainerExit, _ effects: inout Effects

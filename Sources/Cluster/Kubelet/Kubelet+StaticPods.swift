@@ -30,7 +30,7 @@ extension Kubelet {
 
   mutating func startStaticPods(_ effects: inout Effects) {
     for uid in staticNames where workers[uid] == nil {
-      // One of the same name has to have ended first.
+      // An earlier pod of the same name has to end first.
       guard let pod = statics[uid]?.pod,
         !workers.values.contains(where: { $0.pod.name == pod.name && $0.isGone })
       else { continue }
@@ -54,7 +54,7 @@ extension Kubelet {
     }
     removeOrphans(&effects)
     startStaticPods(&effects)
-    // One that comes back while its old containers still end has to wait for them.
+    // A static pod that comes back while its old containers still end has to wait for them.
     let isWaiting = staticNames.contains { workers[$0]?.isGone ?? true }
     if isWaiting { effects.wake(component, .manifests, after: .seconds(1)) }
   }

@@ -47,7 +47,7 @@ extension Kubelet {
     return status
   }
 
-  /// By place: a copy of a container would cost more than what is read of it.
+  /// Builds the container statuses by index: copying a container would cost more than reading its fields.
   private func statuses(
     of workers: [ContainerWorker], _ specs: [Container], isInit: Bool, isBlocked: Bool
   ) -> [ContainerStatus] {
@@ -194,7 +194,7 @@ private struct Conditions {
     all.reserveCapacity(5)
   }
 
-  /// Filled in where it lies, and compared by place: a condition is a page of fields, and every pod has five.
+  /// Adds a condition, filled in place and compared by index: conditions are large, and every pod has five.
   mutating func add(_ type: String, _ holds: Bool, _ reason: String = "", _ message: String = "") {
     let status = holds ? "True" : "False"
     all.append(PodCondition())

@@ -12,7 +12,7 @@ extension Kubelet {
   /// Bytes a second that a registry gives.
   private static let pullRate: Int64 = 40_000_000
 
-  /// Brings one pod a step closer to what is wished for.
+  /// Brings one pod a step closer to its desired state.
   mutating func sync(_ worker: inout PodWorker, _ registry: ImageRegistry, _ effects: inout Effects)
   {
     // Without its runtime a kubelet can neither start nor stop anything ("skipping pod synchronization").
@@ -35,7 +35,7 @@ extension Kubelet {
       }
       return
     }
-    // What has ended is told before it is started again.
+    // Report an exited container before restarting it.
     if worker.has(where: { $0.phase == .ended }) {
       report(&worker, &effects)
     }
@@ -133,7 +133,7 @@ extension Kubelet {
       worker, "Killing", "Container \(spec.name) definition changed, will be restarted",
       container: spec.name, &effects)
     worker[spot].isRedefined = true
-    // The new one is not held back for what the old one did.
+    // The new container does not inherit the old one's back-off.
     worker[spot].backOff = 0
     worker[spot].phase = .stopping(since: effects.now)
     endContainer(

@@ -5,8 +5,8 @@ import Tree
 
 /// The agent of one node: runs the pods that are bound to it and reports how they are.
 ///
-/// After `pkg/kubelet`: it watches pods with its node's name, brings each towards what is wished for, and writes
-/// their status. It knows the API server and the container runtime, and nobody else.
+/// After `pkg/kubelet`: it watches pods with its node's name, brings each towards its desired state, and writes their
+/// status. It knows the API server and the container runtime, and nobody else.
 package struct Kubelet: Sendable {
   package let node: String
   package let address: String
@@ -20,7 +20,7 @@ package struct Kubelet: Sendable {
   private var hostsInUse = AddressSet()
   var images: TreeSet<String>
   var workers = PodWorkers()
-  /// Questions about ConfigMaps and Secrets that were not answered yet, by ticket: whose, and which.
+  /// Pending reads of ConfigMaps and Secrets, by ticket: the pod's UID and the index of the reference.
   var reads = TreeDictionary<Int, (uid: String, place: Int)>()
   private var tickets = 0
   var recorder: EventRecorder
@@ -68,7 +68,7 @@ package struct Kubelet: Sendable {
     hostsInUse.remove(number - podNetwork)
   }
 
-  // MARK: What comes in
+  // MARK: Inputs
 
   private mutating func start(_ effects: inout Effects) {
     if connection.hasStarted { return startAgain(&effects) }

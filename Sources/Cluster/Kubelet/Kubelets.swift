@@ -75,7 +75,7 @@ package struct Kubelets: Sendable {
     }
   }
 
-  /// What the runtime does while its kubelet is down.
+  /// Handles a runtime event while the node's kubelet is down.
   mutating func miss(_ wake: Wake, node: String, _ effects: inout Effects) {
     guard let place = places[TextKey(node)] else { return }
     all[place].wrappedValue.miss(wake, &effects)

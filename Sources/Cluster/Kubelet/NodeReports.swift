@@ -1,15 +1,15 @@
 import Resources
 import Simulation
 
-/// What a kubelet knows of its own node, and when it next speaks of it (`pkg/kubelet/kubelet_node_status.go`).
+/// A kubelet's view of its own node, and the time of its next status report (`pkg/kubelet/kubelet_node_status.go`).
 struct NodeReports: Sendable {
   /// The node as the API server last told it; nil while there is none.
   private(set) var node: Object<Node>?
   /// The machine as it is: what the kubelet says of it whatever has been written since.
   private(set) var machine: Object<Node>?
-  /// Whether the node, or what there is to say of it, has changed since the last look.
+  /// True when the node, or the status to report, has changed since the last sync.
   var isStale = false
-  /// When it is told of although nothing has changed.
+  /// The time of the next report if nothing changes.
   var due = Instant.zero
   /// When the runtime was last asked for its images.
   var imagesAt = Instant.zero
@@ -45,7 +45,7 @@ struct NodeReports: Sendable {
 }
 
 extension NodeCondition {
-  /// What a kubelet says whose machine lacks nothing.
+  /// The conditions that a kubelet reports for a healthy machine.
   static let wellBeing: [NodeCondition] = [
     (
       "MemoryPressure", "False", "KubeletHasSufficientMemory",

@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-/// What a kubelet knows of one pod: what is wished for, and how far it has got.
+/// A kubelet's record of one pod: the desired state and the progress towards it.
 package struct PodWorker: Sendable {
   /// The newest version that the watch has told of.
   package var pod: Object<Pod>
@@ -22,13 +22,13 @@ package struct PodWorker: Sendable {
   /// The ConfigMaps and Secrets that it refers to.
   package var configuration: PodConfiguration
   let texts: Shared<[ContainerTexts]>
-  /// When it is looked at because it may run no longer; nil where it may run for ever.
+  /// The time of the sync that enforces the pod's deadline; nil when the pod has none.
   var deadline: Instant?
   /// It has run for longer than it may: it is stopped, and stays as one that has failed.
   var hasPassedDeadline = false
-  /// A look at the pod is already due.
+  /// True when a sync of the pod is already scheduled.
   package var isSyncDue = false
-  /// Its kubelet is not to keep it.
+  /// True when the kubelet is to discard this worker.
   var isForgotten = false
 
   init(_ pod: Object<Pod>) {
@@ -40,7 +40,7 @@ package struct PodWorker: Sendable {
     ephemeralContainers = pod.spec.ephemeralContainers.map { ContainerWorker($0.name) }
   }
 
-  /// What one begins with for a pod that has the spec of another's.
+  /// Creates a worker from the fresh worker of another pod with the same spec.
   init(_ pod: Object<Pod>, like fresh: PodWorker) {
     self = fresh
     self.pod = pod
@@ -51,12 +51,12 @@ package struct PodWorker: Sendable {
 
   var isStopping: Bool { stoppingSince != nil }
 
-  /// Whether the runtime is at work on what it was told: only then does the kubelet look at the pod again, and report.
+  /// True while the runtime is starting a container; the kubelet continues with the pod, and reports, only afterwards.
   ///
   /// In `podWorkerLoop` one call of SyncPod lasts until images are pulled and containers started.
   var isBusy: Bool { has(where: \.isBeingStarted) }
 
-  /// Whether something holds for any container, of whichever list.
+  /// True when the predicate holds for any regular, init or ephemeral container.
   func has(where holds: (ContainerWorker) -> Bool) -> Bool {
     containers.contains(where: holds) || initContainers.contains(where: holds)
       || ephemeralContainers.contains(where: holds)
@@ -68,7 +68,7 @@ package struct PodWorker: Sendable {
       ? containers : containers + initContainers + ephemeralContainers
   }
 
-  /// Whether a newer version asks for something: a change of the status alone is not news to its writer
+  /// True when a newer version of the pod needs a sync; a change of the status, which the kubelet writes, does not
   /// (`podsDifferSemantically` of pkg/kubelet/config).
   func isNews(_ new: Object<Pod>) -> Bool {
     if !new.body.sharedSpec.isIdentical(to: pod.body.sharedSpec), new.body.spec != pod.body.spec {
@@ -84,7 +84,7 @@ package struct PodWorker: Sendable {
       || new.body.isTerminal != pod.body.isTerminal
   }
 
-  /// Whether nothing of the pod runs any more.
+  /// True when none of the pod's containers is running any more.
   var isQuiet: Bool {
     !has(where: \.isAlive)
   }

@@ -4,7 +4,7 @@ import Simulation
 import Store
 import Tree
 
-/// One look of a pod's controller at the cluster: what it sees, and what it wants done about it.
+/// One reconcile of a controller that runs in a pod: the state that it sees, and the actions that it requests.
 struct ControllerLook: Sendable {
   let home: ControllerHome
   let cache: ClusterCache
@@ -31,7 +31,7 @@ struct ControllerLook: Sendable {
     self.now = now
   }
 
-  // MARK: What it sees
+  // MARK: Reading the cache
 
   /// All objects of a kind, or those of a namespace, in byte order of namespace and name.
   func all<K: Kind>(_ kind: K.Type, in namespace: String? = nil) -> [Object<K>] {
@@ -57,7 +57,7 @@ struct ControllerLook: Sendable {
     return others.first.map { $0.uid == home.pod.uid } ?? true
   }
 
-  // MARK: What it wants
+  // MARK: Actions
 
   mutating func create(_ tree: Value, _ kind: Int) {
     var request = Request(
@@ -105,7 +105,7 @@ struct ControllerLook: Sendable {
   /// Writes a line to the log of its container.
   mutating func log(_ line: String) { lines.append(line) }
 
-  /// Looks again after a while even where nothing has changed.
+  /// Reconciles again after a delay, even when nothing has changed.
   mutating func again(after delay: Milliseconds) {
     self.delay = min(self.delay ?? delay, delay)
   }

@@ -11,10 +11,10 @@ protocol ControllerProgram: Sendable {
 
   init(_ home: ControllerHome)
 
-  /// True where a change of this object is a reason to look; other changes are seen with the next look.
+  /// True when a change of this object triggers a reconcile; other changes are seen by the next one.
   func isConcerned(by record: any Record) -> Bool
 
-  /// Looks at all that it has seen, and says what it wants done.
+  /// Examines the cached objects and requests the actions that are needed.
   mutating func reconcile(_ look: inout ControllerLook)
 }
 

@@ -14,9 +14,9 @@ struct PodController: Sendable {
   private var cache: ClusterCache
   private var reflectors: Reflectors
   private var recorder: EventRecorder
-  /// True while a look is due.
+  /// True while a reconcile is due.
   private var isAwaited = false
-  /// Requests of the last look that have no answer yet.
+  /// The number of requests from the last reconcile that have no response yet.
   private var outstanding = 0
   private var hasFailed = false
   /// Tickets up to here belong to whoever ran in the pod before.
@@ -60,13 +60,13 @@ struct PodController: Sendable {
     if program.isConcerned(by: notice.record) { awaitLook(&effects) }
   }
 
-  /// Takes in an answer; gives back what it has to say of it.
+  /// Handles a response; returns the error to log, if any.
   mutating func receive(
     _ response: Response, _ ticket: Ticket, _ effects: inout Effects
   ) -> String? {
     let problem = response.failure.map { "\"error\": \"\($0.message)\"" }
     if let kind = ticket.watchedKind, let failure = response.failure, !failure.isSilence {
-      // What may not be watched is tried again: a role may come.
+      // Retry a refused watch: a role may allow it later.
       effects.wake(component, .reflect(kind: kind), after: .seconds(5), background: true)
       return problem
     }
@@ -89,7 +89,7 @@ struct PodController: Sendable {
     switch wake {
     case .reflect(let kind): reflectors.watch(kind, &effects)
     case .reconcile:
-      // The last look's requests are to be answered first; the look that is due now follows.
+      // The last reconcile's requests must be answered first; the reconcile that is due now follows.
       isAwaited = outstanding > 0
       if isAwaited { return nil }
       return look(&effects)

@@ -54,7 +54,7 @@ extension World {
     podControllers.remove(at: index)
   }
 
-  // MARK: What reaches it
+  // MARK: Inputs
 
   mutating func controllerReceives(_ notice: WatchNotice, _ effects: inout Effects) {
     guard let place = place(ofController: effects.sender) else { return }
@@ -78,7 +78,7 @@ extension World {
     for configuration in look.configurations { configure(configuration, cause: effects.event) }
   }
 
-  // MARK: What it does to containers
+  // MARK: Effects on containers
 
   /// Gives the nginx of a container its files, and has it read them where they have changed.
   private mutating func configure(_ configuration: ContainerConfiguration, cause: EventID) {

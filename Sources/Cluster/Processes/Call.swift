@@ -3,7 +3,7 @@ import Resources
 import Simulation
 import Store
 
-/// A question or wish of a program to the world.
+/// A program's request to the world, like a system call.
 package enum Call: Sendable {
   case request(Request)
   /// The next event of a watch; `until` is when waiting ends.
@@ -39,17 +39,17 @@ package enum Call: Sendable {
   case clearRuntime(host: String)
   /// The program uses so much memory, and so many thousandths of a processor, from now on.
   case use(memory: Int64, cpu: Int64)
-  /// A file is written to; where that cannot be known, never.
+  /// Waits for a write to a file; waits for ever when the file's location is unknown.
   case fileChange(FileSpot?)
   /// Starts a server in a container; answered when it ends, or goes into the background.
   case serve([String], ProcessContext.Place, ShellSession)
-  /// What such a program has printed beyond so many bytes, or its end.
+  /// The output of a machine's program after the first `seen` bytes, or its exit.
   case toolOutput(Int, seen: Int)
   /// The store itself, past the API server.
   case store(StoreQuery)
   /// Opens a port behind which the API server answers.
   case open(APIDoor)
-  /// Nothing: the program is there until it is ended.
+  /// Waits until the program is killed.
   case stay
   /// A request to a machine's Docker engine.
   case docker(DockerRequest, host: String)
@@ -70,7 +70,7 @@ package enum Answer: Sendable {
   /// The line without its end; nil at the end of input.
   case input(String?)
   case attached(AttachedNews)
-  /// What the world knew at the moment.
+  /// Values that were read from the world at the time of the call.
   case instant(Instant)
   case text(String?)
   case flag(Bool)
@@ -86,7 +86,7 @@ package enum Answer: Sendable {
   case units([MachineUnit])
   case runtime(RuntimeListing)
   case numbers([Int64])
-  /// What a machine's program has printed since, and its exit status when it is over.
+  /// The new output of a machine's program, and its exit status when it is over.
   case toolOutput([ToolPiece], Int32?)
   case store(StoreReply)
   case docker(DockerAnswer)
@@ -98,7 +98,7 @@ package enum Answer: Sendable {
 /// News for a program that is attached to a container's.
 package struct AttachedNews: Sendable {
   package let pieces: [Process.Piece]
-  /// What the container's program prints before the line that it waits for; nil while it waits for none.
+  /// The prompt of the container's program; nil when it is not waiting for a line.
   package let prompt: String?
   package let isOver: Bool
 }

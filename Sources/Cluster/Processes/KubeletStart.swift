@@ -4,11 +4,11 @@ import Tree
 
 /// Why a kubelet that the supervisor starts does not do its work.
 struct KubeletFault: Hashable, Sendable {
-  /// What it says itself, behind the place in its source.
+  /// The kubelet's own error message, which follows the source location in its log line.
   var words = ""
-  /// What the supervisor could not run; nil where the program ran.
+  /// The program that the supervisor could not run; nil where the program ran.
   var missingProgram: String?
-  /// Whether it lives all the same, and only reaches nobody.
+  /// True when the kubelet keeps running but cannot reach the API server.
   var isAlive = false
 }
 
@@ -85,7 +85,7 @@ extension World {
     return tree.yaml()
   }
 
-  /// What keeps a machine's kubelet from its work; nil where nothing does.
+  /// The fault that keeps a machine's kubelet from working; nil when there is none.
   func kubeletFault(on host: String) -> KubeletFault? {
     guard controlPlane != nil else { return nil }
     let view = fileView(at: .host(host))
@@ -155,7 +155,7 @@ extension World {
 }
 
 extension System {
-  /// What kubeadm writes into a file of the machine's kubelet when it joins.
+  /// The text that kubeadm writes into one of the kubelet's files when the machine joins.
   package mutating func joinedFile(_ path: String) -> String {
     guard case .host(let name) = context.place else { return "" }
     let world = world

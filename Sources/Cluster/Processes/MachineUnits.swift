@@ -17,7 +17,7 @@ package struct MachineUnit: Hashable, Sendable {
   package var since = Instant.zero
 }
 
-/// What was done to a machine's services: the supervisor's own log.
+/// The supervisor's own log of actions on a machine's services.
 struct UnitLog: Sendable {
   struct Entry: Sendable {
     let host: String
@@ -32,7 +32,7 @@ struct UnitLog: Sendable {
     let unit: String
     let at: Instant
     let text: String
-    /// Whether it stands as it is, and not behind the name of the program.
+    /// True when the line is printed as it is, without the program's name as a prefix.
     let isWhole: Bool
   }
   private(set) var lines: [Line] = []

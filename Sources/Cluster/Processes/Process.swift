@@ -6,7 +6,7 @@ import Tree
 
 /// Where and as whom a program runs.
 package struct ProcessContext: Hashable, Sendable {
-  /// What a program belongs to.
+  /// The machine or container that a program belongs to.
   package enum Place: Hashable, Sendable {
     /// The learner's own machine, where kubectl and docker are typed.
     case workstation
@@ -32,9 +32,9 @@ package struct ProcessContext: Hashable, Sendable {
   package var place = Place.workstation
   package var user = User.admin
   package var language = Language.english
-  /// Whether the output is a terminal; programs ask before they draw.
+  /// True when the output is a terminal; programs ask before they draw.
   package var isTerminal = false
-  /// Whether somebody types what the program reads from its standard input.
+  /// True when a user types the program's standard input.
   package var isInteractive = false
   package var columns = 80
   /// The user that it runs as, where that is not its place's own (`docker exec -u`, `su`).
@@ -57,7 +57,7 @@ package struct Process: Sendable {
     case container
     /// A check that a kubelet makes inside of a container.
     case probe(ProbeKind)
-    /// What a kubelet runs inside of a container after its start or before its end.
+    /// A lifecycle hook that a kubelet runs inside of a container after its start or before its end.
     case hook(HookKind)
     /// Sees to a request that came to the API server over HTTP.
     case exchange(APIExchange)
@@ -78,22 +78,22 @@ package struct Process: Sendable {
   var tape = Tape<Call, Answer>()
   /// Where the program goes on instead of from its start; the tape then begins there.
   var checkpoint: (any ProgramState)?
-  /// What the shell remembered when the program started.
+  /// The shell session at the time when the program started.
   package internal(set) var session = ShellSession()
-  /// How much of what the tape leads to has been shown and written already.
+  /// The amount of output and file changes from replaying the tape that has been applied already.
   var progress = Progress()
   /// Signals that were sent and not taken yet.
   var signals: [String] = []
   var signalsTaken = 0
-  /// Whether it handles SIGTERM itself.
+  /// True when the process handles SIGTERM itself.
   package internal(set) var isTrapping = false
-  /// Whether it is, or contains, a shell that reads what somebody types: Ctrl-C ends what runs in it.
+  /// True when the process is, or contains, an interactive shell: Ctrl-C ends the command that runs in that shell.
   var isConversing = false
-  /// Where what it waits for runs: with `kubectl exec` that is not where it was started.
+  /// The machine or container of the command that the process waits for; with `kubectl exec` not where it started.
   var place: ProcessContext.Place
   /// The processes that it consists of, as of its last step.
   var running: [RunningProgram] = []
-  /// What it says should that place cease to be.
+  /// The exit message of a process whose container is killed.
   var epitaph = ""
   /// Watch events that have come and were not asked for yet.
   var inbox: [WatchNotice] = []
@@ -108,7 +108,7 @@ package struct Process: Sendable {
   /// Stopped by SIGSTOP or the freezer of its container, and whether it has something to go on with.
   package internal(set) var isFrozen = false
   var isHeld = false
-  /// Whether it has waited for its turn to start a program of the machine.
+  /// True when the process has waited for its turn to start a program of the machine.
   var hadItsTurn = false
   /// Bytes of memory and thousandths of a processor that it uses beyond what every program does.
   package internal(set) var memory: Int64 = 0
@@ -135,7 +135,7 @@ package struct Process: Sendable {
   }
 
   package var isRunning: Bool { exitStatus == nil }
-  /// Whether the line is one of a pod's spec in which the kubelet replaces variables.
+  /// True when the command line comes from a pod's spec, so that the kubelet expands variables in it.
   var isOfSpec: Bool {
     switch role {
     case .container, .probe: true
@@ -144,16 +144,16 @@ package struct Process: Sendable {
   }
   /// How many answers would have to be gone over to resume it.
   package var answersKept: Int { tape.answers.count }
-  /// Whether it waits for a program of a machine.
+  /// True when the process waits for a program of a machine.
   package var isUsingTool: Bool { if case .toolOutput? = tape.pending { true } else { false } }
-  /// Whether it only waits for time to pass.
+  /// True when the process only waits for time to pass.
   package var isSleeping: Bool { if case .sleep? = tape.pending { true } else { false } }
   /// The file of the disk that it needs, which only the outside can give.
   package var wantedFile: String? {
     if case .diskFile(let path)? = tape.pending { path } else { nil }
   }
 
-  /// What it prints before the line that it wants to be typed; nil while it wants none.
+  /// The prompt for the line that the process waits for; nil when it is not waiting for input.
   package var inputPrompt: String? {
     if case .input(let prompt)? = tape.pending { prompt } else { nil }
   }
@@ -177,7 +177,7 @@ package struct Edit: Hashable, Sendable {
   package var program = ""
 }
 
-/// What a program keeps at a checkpoint to go on from there.
+/// The state that a program saves at a checkpoint to resume from.
 package protocol ProgramState: Sendable {}
 
 /// Why a program stops before its end: it waits, or it has failed.
@@ -188,7 +188,7 @@ package enum Halt: Error, Sendable {
   /// It has done too much in one go and is ended, whatever it would still do.
   case spent
 
-  /// What a program ends with that writes where nobody reads any more (SIGPIPE).
+  /// The exit of a program that writes to a pipe without a reader (SIGPIPE).
   package static let brokenPipe = Halt.exit(141, "")
   package static func failure(_ message: String) -> Halt { .exit(1, message) }
 }
@@ -196,7 +196,7 @@ package enum Halt: Error, Sendable {
 /// Runs a line of text as a program; the shell, which stands above the cluster, is one.
 package protocol Interpreter: Sendable {
   func run(_ line: String, _ system: inout System) throws(Halt) -> Int32
-  /// Whether a container with a shell has a program of this name.
+  /// True when a container with a shell has a program of this name.
   func hasContainerProgram(_ name: String) -> Bool
   /// A manifest's text as a value, or what is wrong with it.
   func manifest(_ text: String) -> (value: Value?, problem: String)

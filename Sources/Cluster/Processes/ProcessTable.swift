@@ -5,11 +5,11 @@ import Tree
 
 /// A process of a machine or container, as ps(1) shows it.
 package struct ProcessEntry: Hashable, Sendable {
-  /// What a signal to it reaches.
+  /// The target of a signal sent to this process.
   package enum Target: Hashable, Sendable {
     /// A program of the world, by its number.
     case program(Int)
-    /// What such a program has started and waits for.
+    /// A child process that such a program has started and waits for.
     case child(of: Int)
     case server(ProcessContext.Place, Int)
     /// A service of the machine's supervisor.
@@ -104,7 +104,8 @@ extension World {
     words.joined(separator: " ").replacing("\n", with: " ")
   }
 
-  /// What every container of a pod sees that shares one namespace: the sandbox's process comes first (`shareProcessNamespace`).
+  /// The process table of a pod whose containers share one PID namespace; the sandbox's process comes first
+  /// (`shareProcessNamespace`).
   private func sharedTable(_ worker: PodWorker, on node: String) -> [ProcessEntry] {
     let since = worker.startTime.map { Instant(unixSeconds: $0.unixSeconds) } ?? .zero
     var entries = [

@@ -1,6 +1,6 @@
 import Resources
 
-/// What a shell remembers: the working folder, variables, jobs and options.
+/// The state of a shell: the working folder, variables, jobs and options.
 package struct ShellSession: Hashable, Sendable {
   /// A program that runs in the background.
   package struct Job: Hashable, Sendable {
@@ -30,7 +30,7 @@ package struct ShellSession: Hashable, Sendable {
   package var arguments: [String] = []
   /// Commands by signal name (`TERM`, `EXIT`).
   package var traps = StringMap()
-  /// What stands for a word at the beginning of a command.
+  /// Aliases: replacements for the first word of a command.
   package var aliases = StringMap()
   /// Functions by name, as they were written.
   package var functions = StringMap()
@@ -49,12 +49,12 @@ package struct ShellSession: Hashable, Sendable {
     self.folder = folder
   }
 
-  /// What programs get to see, in the order in which they get it.
+  /// The exported variables as `NAME=value`, in the order in which programs get them.
   package var environmentLines: [String] {
     exported.compactMap { name in variables[name].map { "\(name)=\($0)" } }
   }
 
-  /// What programs get to see.
+  /// The exported variables, which programs get as their environment.
   package var environment: StringMap {
     var result = StringMap()
     for name in exported {

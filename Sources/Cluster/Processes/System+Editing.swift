@@ -1,9 +1,9 @@
-/// What came of handing a text to the learner's own editor.
+/// The result of handing a text to the learner's own editor.
 package enum Edited: Hashable, Sendable {
   case text(String)
   /// The editor could not be started, or ended badly.
   case failed(String)
-  /// Nobody is there who has one.
+  /// No user with an editor is available.
   case noEditor
 }
 

@@ -2,7 +2,7 @@ import Patterns
 import Resources
 
 extension System {
-  /// To be called wherever a program may go round: ends it when it has done too much in one go.
+  /// Counts steps and ends a program that has done too much in one go; call it wherever a program may loop.
   package mutating func spend(_ steps: Int = 1) throws(Halt) {
     effort.spend(steps)
     try checkEffort()
@@ -31,7 +31,7 @@ extension System {
   /// Each level takes stack, of which a thread has half a megabyte.
   private static let levelLimit = 60
 
-  /// What a program says that was ended because it did too much.
+  /// The error message of a program that was ended for exceeding its effort limit.
   func spentText() -> String {
     let (commands, size) = (effort.commands, effort.bytes / 1_000_000)
     return Text(

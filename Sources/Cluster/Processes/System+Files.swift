@@ -2,7 +2,7 @@ import Files
 import Resources
 import Tree
 
-/// What stands at a path.
+/// The result of looking up a path.
 package enum FileFinding: Sendable {
   case text(String)
   case folder
@@ -10,7 +10,7 @@ package enum FileFinding: Sendable {
   case missing(String)
 }
 
-/// What the world knows of a path.
+/// The state of a path in the world's own files.
 package enum KnownFile: Hashable, Sendable {
   case text(String)
   case folder
@@ -18,7 +18,7 @@ package enum KnownFile: Hashable, Sendable {
   case removed
 }
 
-/// What a question about files came to.
+/// The result of a file system query.
 package enum FileAnswer: Sendable {
   case found(path: String, FileNode)
   case names([String])
@@ -75,7 +75,7 @@ extension System {
 
   // MARK: Reading
 
-  /// What stands at a path: in the world, else on the disk that the session was started on.
+  /// Looks up a path: in the world, else on the disk that the session was started on.
   package mutating func find(_ path: String) throws(Halt) -> FileFinding {
     let whole = absolute(path)
     if whole == "/dev/null" { return .text("") }
@@ -102,7 +102,7 @@ extension System {
     }
   }
 
-  /// What stands at a path with its owner and mode; `followsLast` says whether a link stands for its target.
+  /// The file node at a path, with its owner and mode; `followsLast` says whether a final link is followed.
   package mutating func node(
     at path: String, followsLast: Bool = true
   ) -> Result<FileNode, FileProblem> {
@@ -179,9 +179,9 @@ extension System {
     return entries.sorted { $0.name.precedes($1.name) }
   }
 
-  /// What is mounted at the place, for `mount` and `df`.
+  /// The mounts of the program's machine or container, for `mount` and `df`.
   package mutating func mounts() -> [Mount] {
-    // Nothing that a program does changes them, and no answer of theirs is kept.
+    // No program can change the mounts, so they are not recorded on the tape.
     SeenFiles(world, context).view.mounts
   }
 
@@ -250,7 +250,7 @@ extension System {
     _ path: String, appending: Bool
   ) throws(Halt) -> Result<FileSpot, FileProblem> {
     var before = ""
-    // What lies below is brought in before something is written at its end.
+    // Before appending, copy up the existing content from the layer or disk below.
     if appending {
       switch try find(path) {
       case .text(let text): before = text

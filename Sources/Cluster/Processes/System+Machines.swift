@@ -27,7 +27,7 @@ extension System {
     }
   }
 
-  /// What `on` can mean by a name: `node/NAME`, `NAMESPACE/POD`, or a machine's own name.
+  /// The hosts that `on` can mean by a name: `node/NAME`, `NAMESPACE/POD`, or a machine's own name.
   package mutating func hosts(named name: String) -> [String] {
     let world = world
     let answer = tape.perform(at: { .names(world.hosts(named: name)) })

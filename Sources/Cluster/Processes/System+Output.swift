@@ -10,7 +10,7 @@ package enum Sink: Hashable, Sendable {
   case nowhere
 }
 
-/// What a run has printed, stream by stream in order.
+/// The output of a run, in order, each piece with its stream.
 struct Pieces: Sendable {
   private(set) var all: [(stream: Process.Stream, text: String)] = []
   private var (outputs, errors) = (0, 0)
@@ -33,7 +33,7 @@ extension System {
     write(text + terminator, to: errorSink)
   }
 
-  /// What a program prints that has done too much already is dropped: its end is near.
+  /// Writes text to a sink; drops it when the program has exceeded its effort limit and is about to be ended.
   package mutating func write(_ text: String, to sink: Sink) {
     effort.spend(bytes: text.utf8.count)
     if effort.isSpent { return }
@@ -59,7 +59,7 @@ extension System {
     return buffers.popLast() ?? ""
   }
 
-  /// What the innermost capture holds so far.
+  /// The output in the innermost capture so far.
   package var capturedSoFar: String { buffers.last ?? "" }
 }
 

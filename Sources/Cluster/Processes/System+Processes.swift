@@ -50,7 +50,7 @@ extension System {
     return (numbers[0], min(numbers[0], numbers[1]))
   }
 
-  /// What a service of the machine, or its supervisor about it, has logged, with the moment of each line.
+  /// The log lines of a machine's service, and of the supervisor about it, each with its time.
   package mutating func log(ofUnit unit: String) -> [(at: Instant, text: String)] {
     guard case .host(let host) = context.place else { return [] }
     let world = world
@@ -117,7 +117,7 @@ extension World {
     }.map(\.element)
   }
 
-  /// What a kubelet says of its pods, as its events have it.
+  /// A kubelet's log lines about its pods, derived from its events.
   private func kubeletLog(_ host: String, _ number: Int) -> [Process.Piece] {
     api.store.tables[Catalog.events].sorted().compactMap { $0 as? Object<ClusterEvent> }
       .filter { $0.source.host == host }

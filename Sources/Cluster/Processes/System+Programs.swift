@@ -14,8 +14,8 @@ extension System {
     }
   }
 
-  /// Does something at another place, with the folder and variables of a shell that starts there. `epitaph` is what the
-  /// program says should the place cease to be meanwhile.
+  /// Runs `work` on another machine or in another container, with the folder and variables of a new shell there.
+  /// `epitaph` is the program's exit message if that container is killed meanwhile.
   package mutating func within<Result>(
     _ other: ProcessContext, epitaph: String = "", _ work: (inout System) throws(Halt) -> Result
   ) throws(Halt) -> Result {
@@ -39,7 +39,7 @@ extension System {
       running = beforeRunning
       return result
     } catch {
-      // One that waits is still there.
+      // Restore only on exit: a suspended program is still on the other machine or in the other container.
       if case .exit = error { (self.place, running) = (before.place, beforeRunning) }
       throw error
     }
@@ -64,7 +64,7 @@ extension System {
     return nil
   }
 
-  /// Whether a program still runs.
+  /// True when a program still runs.
   package mutating func isRunning(_ pid: Int) -> Bool {
     let world = world
     let answer = tape.perform(at: { .flag(world.process(pid)?.isRunning ?? false) })

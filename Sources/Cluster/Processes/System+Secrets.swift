@@ -1,6 +1,6 @@
 import Tree
 
-// Work that takes a while, and numbers that nobody else has.
+// Expensive signatures and unique bytes.
 extension System {
   /// The cost of a signature with a key of 2048 bits, in steps.
   private static let signature = 150_000

@@ -13,7 +13,7 @@ extension System {
     return status
   }
 
-  /// Whether a program is the one that the container's image is made for.
+  /// True when a program is the one that the container's image is made for.
   package func hasOwnProgram(_ name: String) -> Bool {
     guard let program = world.runtimeContainer(at: context.place)?.image?.program else {
       return false
@@ -21,12 +21,12 @@ extension System {
     return FilePath.split(program).name == FilePath.split(name).name
   }
 
-  /// Whether the container was made from an image whose name has this in it.
+  /// True when the name of the container's image contains this text.
   package func isInImage(of name: String) -> Bool {
     world.runtimeContainer(at: context.place)?.image?.repository.contains(name) ?? false
   }
 
-  /// Whether the container's image holds a server of this name.
+  /// True when the container's image holds a server of this name.
   package func hasServer(_ name: String) -> Bool {
     world.runtimeContainer(at: context.place)?.image?.serves(name) ?? false
   }

@@ -24,7 +24,7 @@ extension System {
     return (pid, printed)
   }
 
-  /// Whether a container's server or program runs, as the runtime has it.
+  /// True when the runtime reports a container's server or program as running.
   package mutating func hasLivingContainer(at place: ProcessContext.Place) -> Bool {
     let world = world
     let answer = tape.perform(at: {
@@ -67,7 +67,7 @@ extension System {
       : "exec: \(quoted(program)): executable file not found in $PATH"
   }
 
-  /// Whether the place has a program that small images lack: its image brought it, or somebody has installed it.
+  /// True when a program that small images lack is available here: it came with the image, or was installed.
   package mutating func hasPackaged(_ program: String) -> Bool {
     guard !SystemPackage.isEverywhere(program),
       let image = world.runtimeContainer(at: context.place)?.image, !image.brings(program)
@@ -83,7 +83,7 @@ extension System {
 }
 
 extension World {
-  /// Whether somebody has put a program into a container since it was made.
+  /// True when a program was installed in a container after the container was created.
   fileprivate func hasInstalled(_ program: String, at place: ProcessContext.Place) -> Bool {
     !program.contains("/")
       && (try? fileView(at: place).find(SystemPackage.path(of: program), files)) != nil

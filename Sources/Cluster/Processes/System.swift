@@ -5,13 +5,13 @@ import Simulation
 import Store
 import Tree
 
-/// What a program can do: call the API server, wait, read and write files, print.
+/// The system calls of a program: call the API server, wait, read and write files, print.
 ///
 /// A program may be run many times over the same answers, so everything it learns comes through here.
 package struct System: Sendable {
   /// Where it runs; `run(_:in:)` runs another line elsewhere.
   package var context: ProcessContext
-  /// What the shell remembers; stays for the next line that is typed at the same place.
+  /// The shell's state; kept for the next line typed on the same machine or in the same container.
   package var session: ShellSession
   /// The world as it is now, for what is answered on the spot and kept on the tape.
   let world: World
@@ -35,23 +35,23 @@ package struct System: Sendable {
   /// Signals that were taken, since the world's beginning.
   var signalsTaken: Int
   private(set) var baseSignals: Int
-  /// What this run has done so far.
+  /// The effort that this run has spent so far.
   package var effort: Effort
   /// Commands that run within others at this point.
   var levels = 0
   /// Programs inside of programs, which cannot go on from a checkpoint.
   package var depth = 0
-  /// Shells that read what somebody types, one in the other.
+  /// The number of nested interactive shells.
   package var conversations = 0
   /// Where the innermost program runs.
   var place: ProcessContext.Place
-  /// What it says should that place cease to be.
+  /// The exit message of a process whose container is killed.
   var epitaph = ""
   /// The processes that this program consists of now, outermost first.
   package var running: [RunningProgram] = []
-  /// What the next line run at another place finds on standard input.
+  /// The standard input for the next line that is run on another machine or in another container.
   package var standardInput = ""
-  /// Nothing that happens now counts: what a pipe's end shows while its start still waits.
+  /// True during a preview, which has no effects: a pipe's last command shows output while its first still waits.
   package var isPreview = false
   fileprivate(set) var checkpoint: (any ProgramState)?
   private(set) var base = Process.Progress()
@@ -147,7 +147,7 @@ package struct System: Sendable {
   /// The state to go on from, where the program has left one.
   package mutating func takeCheckpoint() -> (any ProgramState)? { depth == 0 ? checkpoint : nil }
 
-  /// Whether a checkpoint would hold here (not while output is being captured for another program) and help.
+  /// True when a checkpoint here would be valid (no output is being captured for another program) and useful.
   package var canCheckpoint: Bool { captured.isEmpty && depth == 0 && tape.hasUsed }
 
   /// From here on the program goes on from `state` when it is resumed; earlier answers are dropped.

@@ -28,14 +28,14 @@ extension ProxyPort {
     name == "UDP" ? IPv4.udp : name == "SCTP" ? 132 : IPv4.tcp
   }
 
-  /// How it is reached from outside, and who stays where.
+  /// Sets the port's external access and session affinity.
   private mutating func open(_ service: Resources.Service, _ port: ServicePort) {
     let spec = service.spec
     nodePort = UInt16(truncatingIfNeeded: port.nodePort)
     externalAddresses = spec.externalIPs.compactMap { IPv4Address(parsing: $0) }
     staysInside = spec.internalTrafficPolicy == "Local"
     staysOutside = spec.externalTrafficPolicy == "Local"
-    // A balancer that speaks for itself sends to the node ports; nothing arrives with its address.
+    // A load balancer in proxy mode sends to the node ports; no packet arrives with its address.
     balancerAddresses = (service.status.loadBalancer["ingress"]?.array ?? [])
       .filter { $0["ipMode"]?.string != "Proxy" }
       .compactMap { $0["ip"]?.string.flatMap { IPv4Address(parsing: $0) } }

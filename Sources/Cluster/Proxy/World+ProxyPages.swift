@@ -4,7 +4,8 @@ import Servers
 import Simulation
 import Wire
 
-// What kube-proxy answers on ports of its own: its mode, and the health checks by which load balancers choose nodes.
+// The pages that kube-proxy serves on its own ports: its mode, and the health checks by which load balancers choose
+// nodes.
 extension World {
   private static let proxyService = Machines.Service(answeredOutside: "kube-proxy")
   /// `metricsBindAddress`: only the node itself reaches it.

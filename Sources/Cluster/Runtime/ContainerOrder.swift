@@ -14,7 +14,7 @@ package struct ContainerOrder: Sendable {
   package var imageName = ""
   /// The image's files, the uppermost layer first.
   package var layers: [FileTree] = []
-  /// What it runs, its entrypoint first.
+  /// The container's command line, entrypoint first.
   package var words: [String] = []
   /// The image's own script, which has begun before these words are run; empty where there is none.
   package var script = ""

@@ -11,18 +11,18 @@ package struct RuntimeContainer: Sendable {
   package let hostName: String
   package let address: String
   let user: FileUser
-  /// What it was started with.
+  /// The command line that the container was started with.
   let words: [String]
   let startedAt: Instant?
   let isRunning: Bool
-  /// Whether its own program is a server.
+  /// True when the container's main program is a server.
   let isServer: Bool
-  /// Whether nothing that it was told sets it apart from other containers of its image.
+  /// True when nothing in the container's configuration sets it apart from others of its image.
   let isCommon: Bool
 }
 
 extension World {
-  /// What a machine's runtime knows of a container.
+  /// The runtime's view of a container.
   package func runtimeContainer(at place: ProcessContext.Place) -> RuntimeContainer? {
     if let container = orderedContainer(at: place) {
       let order = container.order
@@ -82,8 +82,8 @@ extension World {
     orderedContainerEnded(name, on: machine, status, isOutOfMemory: isOutOfMemory, cause: cause)
   }
 
-  /// What a container leaves behind for its status: the text of its termination log, or where it was asked for the end of
-  /// its log (`terminationMessagePolicy`).
+  /// A container's termination message for its status: the text of its termination log or, if
+  /// `terminationMessagePolicy` asks for it, the end of its log.
   private func lastWords(at place: ProcessContext.Place, _ status: Int32) -> String {
     guard let view = container(at: place) else { return "" }
     let spot = Self.podFolder(view.pod.uid) + "/" + Self.lastWordsFile(view.spec.name)

@@ -26,13 +26,13 @@ package struct ListedSandbox: Hashable, Sendable {
   package let address: String
 }
 
-/// What a node's runtime has: read from what its kubelet had it do, which is all that it did.
+/// The contents of a node's runtime, derived from the kubelet's state: the runtime does nothing else.
 package struct RuntimeListing: Hashable, Sendable {
   package var sandboxes: [ListedSandbox] = []
   package var containers: [ListedContainer] = []
   /// Names of images with their sizes.
   package var images: [ListedImage] = []
-  /// Nobody answers on its socket.
+  /// True when the runtime does not respond on its socket.
   package var isDown = false
 }
 
@@ -82,13 +82,13 @@ extension World {
 }
 
 extension System {
-  /// What the machine's container runtime has.
+  /// Lists the sandboxes, containers and images of this machine's runtime.
   package mutating func runtimeListing() -> RuntimeListing {
     guard case .host(let node) = context.place else { return RuntimeListing() }
     return runtimeListing(of: node)
   }
 
-  /// What a node's container runtime has.
+  /// Lists the sandboxes, containers and images of a node's runtime.
   package mutating func runtimeListing(of node: String) -> RuntimeListing {
     let world = world
     let answer = tape.perform(at: { .runtime(world.runtimeListing(of: node)) })

@@ -1,7 +1,7 @@
 import Resources
 
-/// What the nodes, each for itself, have to say to pods with one demand; worked out when it is first asked for and
-/// kept until the node changes.
+/// A cache of each node's own filter result and scores for pods with one demand; computed on first use and kept until
+/// the node changes.
 ///
 /// Upstream has no such cache: it asks every plugin for every pod. The answers are the same.
 struct Assessment: Sendable {
@@ -10,7 +10,7 @@ struct Assessment: Sendable {
     /// The place of the rejection in `rejections`; -1 for a node that will do, -2 for one not asked yet, -3 for one that
     /// has gone.
     var rejection: Int32 = -2
-    /// What the plugins give that need not know of other nodes, weighted: all of it, and each part.
+    /// The weighted scores of the plugins that need no other nodes: their sum, then each score.
     var sum: Int32 = 0
     var fit: Int16 = 0
     var balance: Int16 = 0
@@ -28,7 +28,7 @@ struct Assessment: Sendable {
   private var rejecting = 0
   /// All slots that are to be asked, some of which may have been asked since.
   private var unasked: [Int32] = []
-  /// So few are asked at once, though the search may not come to them.
+  /// Up to this many nodes are evaluated eagerly, though the search may not reach them.
   private static let fewNodes = 64
   /// Room for the nodes of a search and for their points, kept from one pod to the next: to ask for it anew, and to give
   /// it back, cost more than what is written there.
@@ -43,7 +43,7 @@ struct Assessment: Sendable {
 
   init(_ demand: PodDemand) { self.demand = demand }
 
-  /// Forgets what is no longer true.
+  /// Invalidates stale cache entries.
   mutating func update(_ snapshot: NodeSnapshot) {
     let hasImages = !snapshot.images.isEmpty
     if let changed = snapshot.changes.since(seen), isFresh,
@@ -79,7 +79,7 @@ struct Assessment: Sendable {
     unasked.append(Int32(slot))
   }
 
-  /// Asks those that have not been asked, if they are few.
+  /// Evaluates the nodes that have no cached result, if they are few.
   private mutating func askFew(_ snapshot: NodeSnapshot) {
     if unasked.count > Self.fewNodes {
       unasked.removeAll { entries[Int($0)].rejection != -2 }
@@ -113,13 +113,13 @@ struct Assessment: Sendable {
     return Int32(rejections.count - 1)
   }
 
-  /// What a search of the nodes in turn comes to, but for the nodes that will do.
+  /// The result of a round-robin search of the nodes, apart from the feasible nodes.
   struct Round {
     var rejected: [(slot: Int32, rejection: Int32)] = []
     var examined = 0
   }
 
-  /// Asks the nodes in their order, from a place on and round again, until so many will do.
+  /// Filters the nodes in order from a start index, wrapping round, until `wanted` nodes are feasible.
   mutating func goRound(
     _ order: [Int32], from start: Int, wanted: Int, _ snapshot: NodeSnapshot,
     into feasible: inout [Int32]
@@ -127,7 +127,7 @@ struct Assessment: Sendable {
     var round = Round()
     askFew(snapshot)
     if unasked.isEmpty, rejecting == 0 {
-      // Nobody objects: the next so many in turn will do.
+      // No node rejects the pod, so the next `wanted` nodes are feasible.
       round.examined = min(wanted, order.count)
       let beforeEnd = min(round.examined, order.count - start)
       feasible.removeAll(keepingCapacity: true)

@@ -9,11 +9,11 @@ struct Cycle: Sendable {
   var spread: PodTopologySpread.FilterState?
   var neighbours: InterPodAffinity.FilterState?
   var volumes: VolumeBinding.State?
-  /// Whether a pod uses a claim already that only one pod may use.
+  /// True when another pod already uses a claim that only one pod may use.
   var isClaimTaken = false
   /// The only nodes to look at, and the plugin that says so.
   var onlyNodes: (names: [String], plugin: String)?
-  /// What keeps the pod from every node.
+  /// A rejection that keeps the pod off every node.
   var obstacle: Rejection?
 
   /// Runs the plugins that look at the pod and the whole cluster (`RunPreFilterPlugins`).
@@ -30,10 +30,10 @@ struct Cycle: Sendable {
     neighbours = InterPodAffinity.FilterState(pod, demand.content, snapshot)
   }
 
-  /// In place: it is a page of fields.
+  /// The pod's demand, read in place because the struct is large.
   var demand: PodDemand.Content { _read { yield wish.content } }
 
-  /// Whether what a node answers depends on that node alone.
+  /// True when each node's filter result depends on that node alone.
   var isLocal: Bool { spread == nil && neighbours == nil && volumes == nil }
 
   /// The first objection of the plugins that look at the node alone.
@@ -70,7 +70,8 @@ struct Cycle: Sendable {
     neighbours?.assume(other, on: node, pod, sign: sign)
   }
 
-  /// Whether the pod fits beside those that are to come to the node before it (`RunFilterPluginsWithNominatedPods`).
+  /// The node's rejection of the pod, counting the pods nominated to it ahead of this one; nil when the pod fits
+  /// (`RunFilterPluginsWithNominatedPods`).
   func rejection(
     _ info: NodeRecord, _ snapshot: NodeSnapshot, beside nominated: [NodeRecord.Placed]
   ) -> Rejection? {

@@ -17,7 +17,7 @@ struct DemandCache: Sendable {
   }
 
   private static func areAlike(_ left: Object<Pod>, _ right: Object<Pod>) -> Bool {
-    // One in memory, or alike: to compare two costs far less than to work out what they ask for.
+    // The specs are identical or equal: comparing them costs far less than computing their demand.
     left.body.sharedSpec == right.body.sharedSpec
       && left.metadata.namespace == right.metadata.namespace
       && left.metadata.labels == right.metadata.labels

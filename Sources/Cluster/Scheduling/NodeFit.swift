@@ -2,7 +2,7 @@ import Resources
 import Simulation
 import Tree
 
-/// Whether a node has the labels and fields that a pod requires, as controllers ask it.
+/// The controllers' check that a node has the labels and fields that a pod requires.
 enum NodeFit {
   static func fits(_ spec: PodSpec, _ node: Object<Node>) -> Bool { NodeNeeds(spec).match(node) }
 

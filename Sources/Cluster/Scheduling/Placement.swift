@@ -10,14 +10,14 @@ struct Placement {
   let nominated: Nominations
   var assessment: Assessment
   var cycle: Cycle
-  /// How many nodes that will do are enough.
+  /// The number of feasible nodes at which the search stops.
   let wanted: Int
-  /// Whether every node is to be scored even if there is but one.
+  /// True when nodes are scored even if only one is feasible.
   var scoresAlways = false
 
   private(set) var feasible: [Int32] = []
   private(set) var rejected: [(slot: Int32, rejection: Rejection)] = []
-  /// By `assessment.rejections`: how many nodes were rejected for it. Kept as slots, so that they can be named.
+  /// The number of nodes that the search has examined.
   private(set) var examined = 0
   private(set) var totals: [Int64] = []
   private var columns: [(name: String, points: [Int64])] = []
@@ -76,7 +76,7 @@ struct Placement {
     }
   }
 
-  /// The same where each node speaks for itself and nobody is expected: most searches are such.
+  /// The same search when each node's result is independent and no pods are nominated, which is the usual case.
   private mutating func findLocally(_ order: [Int32], from start: Int) {
     let round = assessment.goRound(
       order, from: start, wanted: wanted, kept.wrappedValue, into: &feasible)
@@ -209,12 +209,12 @@ struct Placement {
     return place.map { Int(feasible[$0]) }
   }
 
-  /// Whether single plugins' points are to be kept for `why`: not for clusters so large that nobody reads them all.
+  /// True when per-plugin scores are kept for `why`; false for clusters too large for anyone to read them all.
   private var keepsColumns: Bool { snapshot.nodeCount <= Verdicts.detailLimit }
 }
 
 extension Placement {
-  /// What has been found, as it can be printed.
+  /// The result of the search, in printable form.
   func verdict() -> Verdict {
     var verdict = Verdict(pod.key)
     verdict.nodeCount = snapshot.nodeCount

@@ -15,7 +15,7 @@ struct Preemption {
     var violations: Int
   }
 
-  /// What it came to.
+  /// The result of a preemption attempt.
   enum Outcome {
     /// Why nothing can be done, in the words of the event.
     case hopeless(String)

@@ -137,7 +137,7 @@ extension Scheduler {
     }
   }
 
-  /// Has pods tried again that something may have helped.
+  /// Retries the pods that these changes may have made schedulable.
   mutating func tell(_ changes: [ClusterChange], _ effects: inout Effects) {
     guard queue.hasUnschedulable else { return }
     let snapshot = snapshot
@@ -149,7 +149,7 @@ extension Scheduler {
 }
 
 extension Object where K == Node {
-  /// Whether anything has changed that plugins ask of a node; heartbeats have not.
+  /// True when a node field that plugins read has changed; heartbeats do not count.
   func differsForPods(from other: Object<Node>) -> Bool {
     body.spec != other.body.spec || metadata.labels != other.metadata.labels
       || body.status.allocatable != other.body.status.allocatable

@@ -8,7 +8,7 @@ import Tree
 /// After pkg/scheduler/schedule_one.go, v1.32.
 package struct Scheduler: Sendable {
   static let name = "default-scheduler"
-  /// What one pod takes.
+  /// The time to schedule one pod, in microseconds.
   private static let cycleTime: Int64 = 100
 
   /// A binding that the API server has been asked for.
@@ -50,17 +50,17 @@ package struct Scheduler: Sendable {
     self.random = random
   }
 
-  /// What was found for the pod that was looked at last.
+  /// The verdict for the pod that was examined last.
   package var lastVerdict: Verdict? { verdicts.latest }
 
-  /// What was found for a pod the last time, or what would be found now for one that waits.
+  /// A pod's last verdict, or the verdict that a queued pod would get now.
   package func verdict(of pod: ObjectKey) -> Verdict? {
     if let known = verdicts[pod] { return known }
     guard let entry = queue[pod] else { return nil }
     return Scheduler.verdict(of: entry.pod, entry.demand, snapshot, nominations)
   }
 
-  /// What the default profile makes of a pod among these nodes and pods.
+  /// The default profile's verdict for a pod among these nodes and pods.
   package static func verdict(
     of pod: Object<Pod>, nodes: [Object<Node>], pods: [Object<Pod>]
   ) -> Verdict {
@@ -133,13 +133,13 @@ package struct Scheduler: Sendable {
     }
   }
 
-  /// What a search came to.
+  /// The result of a search for a node.
   struct Decision {
     var verdict: Verdict
     var slot: Int?
     var objectors: [String] = []
     var victims: [NodeRecord.Placed] = []
-    /// Whether the pod's nomination is to be taken back.
+    /// True when the pod's nomination is to be cleared.
     var clearsNomination = false
   }
 

@@ -1,7 +1,7 @@
 import Resources
 import Tree
 
-/// What the scheduler found for a pod: the node that it chose and the others' scores, or each node's reason against it.
+/// The scheduler's result for a pod: the node that it chose and the others' scores, or each node's reason against it.
 package struct Verdict: Sendable {
   /// One node that would do, with what each plugin gives it, weighted.
   package struct Score: Sendable {
@@ -18,17 +18,17 @@ package struct Verdict: Sendable {
   /// The names of the nodes by slot, as they were then, and which of them would do: names are looked up by who asks.
   private var names: [String] = []
   private var slots: [Int32] = []
-  /// What each plugin gives each of these nodes, weighted.
+  /// Each plugin's weighted score for each of these nodes.
   private var columns: [(name: String, points: [Int64])] = []
   private var totals: [Int64] = []
   /// Nodes that will not do, in the order in which they were looked at.
   package var rejections: [(node: String, rejection: Rejection)] = []
-  /// What holds for all nodes that were not looked at one by one.
+  /// The rejection that applies to all nodes that were not examined one by one.
   package var others: Rejection?
-  /// What a plugin said before any node was looked at.
+  /// The message of a plugin that rejected the pod before any node was examined.
   package var obstacle = ""
   package var chosen: String?
-  /// What preemption came to: why it cannot help, or empty.
+  /// The reason why preemption cannot help, or empty.
   package var preemption = ""
   package var nominated: String?
   package var victims: [ObjectKey] = []

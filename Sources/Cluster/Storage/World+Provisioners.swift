@@ -116,7 +116,7 @@ extension World {
           "ProvisioningFailed",
           "failed to provision volume with StorageClass \"\(storageClass.name)\": \(refusal)",
           isWarning: true)
-        // It tries again, each time later; what is wrong stays wrong.
+        // A real provisioner retries with back-off, but would fail the same way; no retry is scheduled here.
         return
       }
       // A disk is made and given its file system.

@@ -4,9 +4,9 @@ import Servers
 import Simulation
 import Tree
 
-// What programs use of a machine: each a little by being there, and what it asks for.
+// The CPU and memory usage of programs: a small base amount each, plus what they ask for.
 extension World {
-  /// What a container's programs use: thousandths of a processor, and bytes.
+  /// The usage of a container's programs: CPU in millicores, memory in bytes.
   package func usage(of place: ProcessContext.Place) -> (cpu: Int64, memory: Int64) {
     var (cpu, memory): (Int64, Int64) = (0, 0)
     for pid in programs(at: place) {
@@ -18,7 +18,7 @@ extension World {
     return (cpu, memory)
   }
 
-  /// What a small program such as a shell takes.
+  /// The memory of a small program such as a shell, in bytes.
   static let programMemory: Int64 = 1 << 20
 
   /// The memory that a container may use: its limit, or all that its machine has.
@@ -76,7 +76,7 @@ extension System {
     _ = try perform(.use(memory: memory, cpu: cpu))
   }
 
-  /// Takes memory until the kernel ends the program; what is given back is for who lives on in spite of that.
+  /// Allocates memory until the kernel kills the program; returns the exit for a program that survives.
   package mutating func exhaustMemory() throws(Halt) -> Halt {
     // As fast as pages are cleared.
     try sleep(.seconds(1))

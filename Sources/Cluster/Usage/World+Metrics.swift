@@ -169,9 +169,9 @@ extension World {
 
   /// Counts what a server has computed for an answer.
   mutating func note(work: Int64, at place: ProcessContext.Place) {
-    // Little ones matter to nobody but who measures.
+    // The cost of small requests matters only while metrics-server runs.
     guard work > 0 || meter != nil else { return }
-    // Where requests are passed over, each one counts for them; what takes long is its own brake.
+    // A paced request also counts for the requests that were skipped; slow requests limit their own rate.
     let small = 150 * toolPace.weight
     processorShares[place, default: ProcessorShare()].compute(
       work + small, at: now.microseconds, limit: processorLimit(of: place))

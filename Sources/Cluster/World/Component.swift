@@ -19,7 +19,7 @@ package enum Component: Hashable, Sendable {
   /// A command that somebody typed, by its number.
   case process(Int)
 
-  /// Whether it runs of its own accord, unlike a command that somebody typed.
+  /// True when the component runs by itself, unlike a typed command.
   package var isProgramOfCluster: Bool { if case .process = self { false } else { true } }
 
   package var isOfControlPlane: Bool {

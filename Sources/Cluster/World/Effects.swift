@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-/// What an actor wants to happen, collected while it handles one event.
+/// The effects that an actor requests, collected while it handles one event.
 package struct Effects: Sendable {
   package struct Send: Sendable {
     let body: Signal.Body
@@ -16,25 +16,25 @@ package struct Effects: Sendable {
     let isBackground: Bool
   }
 
-  /// Whose wishes these are: answers go there.
+  /// The component that requests these effects and receives the responses.
   var sender: Component
   package let now: Instant
   package let event: EventID
   package private(set) var sends = ShortList<Send>()
   package private(set) var timers = ShortList<Timer>()
-  /// What a reader should know beyond the event itself.
+  /// Notes that explain the event to a reader.
   private(set) var notes: [Note] = []
-  /// What few events ask for, in order.
+  /// Rarely requested effects, in order.
   private(set) var rest: [Extra] = []
 
-  /// What an actor may want beside requests and timers.
+  /// An effect other than a request or a timer.
   enum Extra: Sendable {
     case spawn(Process)
     /// A container whose program is to end.
     case stop(ProcessContext.Place)
-    /// What a hook asks over the network.
+    /// A hook's network request.
     case ask(NetworkCheck, HookKind, ProcessContext.Place)
-    /// What becomes of containers' files and logs.
+    /// A change to containers' files and logs.
     case change(ContainerChange)
     /// The sender's own end.
     case exit(Int32)

@@ -41,7 +41,7 @@ package struct EventRecorder: Sendable {
       return .first(name: name, isAggregate: isAggregate)
     }
 
-    /// Whether there have been so many messages that they are told of as one.
+    /// True when there have been so many different messages that they are aggregated into one event.
     private mutating func aggregates(_ message: Fingerprint, _ now: Instant) -> Bool {
       if now - last > .seconds(600) { messages = ShortList() }
       last = now
@@ -83,7 +83,7 @@ package struct EventRecorder: Sendable {
     }
   }
 
-  /// What becomes of an event.
+  /// The result of recording an event.
   private enum Outcome {
     case swallowed
     case first(name: String, isAggregate: Bool)

@@ -68,14 +68,14 @@ package struct Journal: Sendable {
     return place - older.count < newer.count ? newer[place - older.count] : nil
   }
 
-  /// Which event, counted in the order of happening, one is.
+  /// The index of an event in the order in which events happened.
   package func number(of id: EventID) -> Int? {
     guard id.number < UInt64(places.count) else { return nil }
     let place = places[Int(id.number)]
     return place < 0 ? nil : Int(place)
   }
 
-  /// What led to an event, be it kept or not; nil for what came from outside, and at the world's start.
+  /// The cause of an event, even if its entry is no longer kept; nil for events from outside or at the world's start.
   package func cause(of id: EventID) -> EventID? {
     guard id.number < UInt64(causes.count) else { return nil }
     let cause = causes[Int(id.number)]

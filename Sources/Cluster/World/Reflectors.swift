@@ -9,7 +9,7 @@ extension Ticket {
   var watchedKind: Int? { number <= -16 ? -16 - number : nil }
 }
 
-/// What keeps the caches of one program filled: watches, and tries at watches while the API server cannot be reached.
+/// The reflectors that fill one program's caches: watches, retried while the API server is unreachable.
 ///
 /// After `tools/cache/reflector.go` of client-go: 800 ms after the first failure, twice as long after each that follows,
 /// 30 seconds at most; the jitter is left out.

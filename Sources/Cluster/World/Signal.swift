@@ -6,7 +6,7 @@ import TLS
 import enum Machines.FabricSignal
 import struct Machines.ServiceQuestion
 
-/// What can happen in a world.
+/// The payload of an event in a world.
 package struct Signal: Sendable {
   package indirect enum Body: Sendable {
     /// A request reaches the API server.
@@ -30,10 +30,11 @@ package struct Signal: Sendable {
   }
 
   package let body: Body
-  /// Whether it only repeats (leases, probes) or waits out a back-off or a deadline: a settled world still has these.
+  /// True when the signal only repeats (leases, probes) or waits out a back-off or a deadline: a settled world still
+  /// has these.
   package let isBackground: Bool
 
-  /// Whether only a program or a packet goes on, without the cluster.
+  /// True when the signal only advances a program or a packet, without involving the cluster.
   package var isTraffic: Bool {
     switch body {
     case .fabric, .answer, .resume, .wake(.process, _): true
@@ -111,17 +112,18 @@ package enum Wake: Hashable, Sendable {
 }
 
 extension Wake {
-  /// Whether it comes about without the process that waits for it: containers end while their kubelet is down, too.
+  /// True when the wake happens even without the process that waits for it: containers also exit while their kubelet is
+  /// down.
   var isOfRuntime: Bool {
     if case .runtime(_, _, .exited) = self { true } else { false }
   }
 }
 
-/// What the container runtime has finished.
+/// An operation that the container runtime has finished.
 package enum RuntimeStep: Hashable, Sendable {
   case pulled, started, exited(ContainerExit), killed
   case probe(ProbeKind)
-  /// What a check inside of the container came to: exit status and output.
+  /// The result of a check inside the container: exit status and output.
   case probed(ProbeKind, Int32, String)
   /// The end of a hook, with its exit status; nil where its time is over.
   case hooked(HookKind, Int32?)
@@ -132,13 +134,13 @@ package struct ContainerExit: Hashable, Sendable {
   package let status: Int32
   /// The kernel killed it because the container had used up its memory.
   var isOutOfMemory = false
-  /// What it left in its termination log.
+  /// The text that the container left in its termination log.
   var lastWords = ""
 
   init(_ status: Int32) { self.status = status }
 }
 
-/// The two moments at which a container may be told something.
+/// The two lifecycle hooks of a container.
 package enum HookKind: String, Hashable, Sendable { case postStart, preStop }
 
 /// The three probes of a container.

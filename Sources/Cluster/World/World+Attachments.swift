@@ -1,6 +1,6 @@
 import Simulation
 
-// What is typed for programs, and programs that show what a container's own program prints.
+// Typed input for programs, and programs that are attached to the output of a container's main program.
 extension World {
   /// Gives a program the line that it waits for, or the end of its input; false where it waits for none.
   @discardableResult
@@ -19,8 +19,8 @@ extension World {
     guests.last { processes[$0].role == .typed && processes[$0].inputPrompt != nil }
   }
 
-  /// Whether a program waits for nothing but a watch's next event, or for what another one may print. A shell in a container
-  /// that runs a typed line is not only looked at: the line is to end.
+  /// True when a program only waits for a watch's next event or for another program's output. Waiting for a container's
+  /// shell to run a typed line does not count: that line is expected to finish.
   package func isWatching(_ pid: Int) -> Bool {
     switch processes[pid].tape.pending {
     case .nextEvent?, .fileChange?: true

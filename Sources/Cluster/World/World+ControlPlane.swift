@@ -75,7 +75,7 @@ extension World {
 
   // MARK: Containers and what they are
 
-  /// What follows from what a component has just done.
+  /// Applies the consequences of a component's latest action.
   mutating func follow(_ component: Component, cause: EventID?) {
     guard case .kubelet(let node) = component else { return }
     if controlPlane != nil {
@@ -118,7 +118,7 @@ extension World {
     }
   }
 
-  /// Whether a part's program has come up in its container, the API server's at the port where everybody looks for it.
+  /// True when a component's server is up in its container; the API server must also listen on its standard port.
   private func serves(_ program: String, at place: ProcessContext.Place) -> Bool {
     servers(at: place).contains {
       program != "kube-apiserver" || $0.ports.contains(Self.serverPort)
@@ -146,7 +146,7 @@ extension World {
       guard !isRunning || isStoreServing(on: machine) else { continue }
       controlPlane?.waiting.removeAll { $0 == place }
       guard isRunning, let cause else { continue }
-      // Its end was due for when it would have given up.
+      // Cancel the exit that was scheduled for the server's timeout.
       queue.cancel { signal in
         guard case .wake(.kubelet(machine), .runtime(uid, name, .exited)) = signal.body else {
           return false
@@ -237,7 +237,7 @@ extension World {
     return true
   }
 
-  /// What flanneld writes on its own Node when it starts (AcquireLease, setNodeNetworkUnavailableFalse).
+  /// Updates flanneld's own Node, as flanneld does at startup (AcquireLease, setNodeNetworkUnavailableFalse).
   private mutating func announceFlannel(on node: String, cause: EventID?) {
     guard let place = kubelets.names.firstIndex(of: node), let address = kubelets[node]?.address
     else { return }

@@ -146,7 +146,7 @@ extension World {
     queue.cancel { if case .wake(.process(pid), _) = $0.body { true } else { false } }
   }
 
-  /// Whether a program that watches has set itself an end.
+  /// True when a watching program has set a deadline.
   package func hasDeadline(of pid: Int) -> Bool {
     if case .nextEvent(_, .some)? = processes[pid].tape.pending { true } else { false }
   }

@@ -15,7 +15,7 @@ package enum FlannelAnnotation {
 
 // flanneld's view of the nodes: a list when it starts, then a watch. No packet asks anybody.
 extension World {
-  /// What each machine is, for nodes whose annotations leave it out.
+  /// Records each machine's address and VTEP, for nodes whose annotations omit them.
   mutating func noteMachineLeases() {
     for (index, name) in kubelets.names.enumerated() {
       guard let fabric = network?.fabric, let machine = fabric.machine(named: name),
@@ -43,7 +43,7 @@ extension World {
     }
   }
 
-  /// What commits since `place` mean for the leases; each flanneld learns it when its watch tells it.
+  /// Records the lease changes in commits from history index `place` on; each flanneld learns of them by its watch.
   mutating func recordLeases(since place: Int) {
     for index in place..<api.store.history.endIndex {
       let change = api.store.history[index]

@@ -2,7 +2,7 @@ import Resources
 import Store
 
 extension World {
-  /// What `on` can mean by a name; more than one when it has to be spelt out.
+  /// The hosts that `on` can mean by a name; more than one when the name is ambiguous.
   package func hosts(named name: String) -> [String] {
     if name.hasPrefix("node/") {
       let node = String(name.dropFirst(5))
@@ -27,23 +27,23 @@ extension World {
       || network?.fabric.namespace(named: name) != nil && !name.contains("/")
   }
 
-  /// Whether there is a machine of this name with a cable to pull.
+  /// True when there is a machine of this name with a cable to pull.
   package func hasMachine(_ name: String) -> Bool {
     network?.fabric.machine(named: name) != nil || kubelets[name] != nil
       || dockers.contains { $0.host == name }
   }
 
-  /// Whether a machine runs, or is to run, a program of this name.
+  /// True when a machine runs, or is to run, a program of this name.
   package func hasUnit(_ name: String, on host: String) -> Bool {
     guard let fabric = network?.fabric, let machine = fabric.machine(named: host) else {
-      // What runs on every node, before anybody has looked.
+      // Before the network is built, assume the services that run on every node.
       return network == nil && kubelets[host] != nil && ["flanneld", "kube-proxy"].contains(name)
     }
     return fabric.machines[machine.index].units.contains { $0.name == name }
       || fabric.process(named: name, on: machine) != nil
   }
 
-  /// Whether a program of this name is at work on a machine, as a service or in a container of the cluster's own.
+  /// True when a program of this name is running on a machine, as a service or in a system container.
   package func isAtWork(_ name: String, on host: String) -> Bool {
     if hasSystemContainer(running: name, on: host) { return true }
     guard let fabric = network?.fabric, let machine = fabric.machine(named: host) else {
@@ -52,19 +52,19 @@ extension World {
     return fabric.process(named: name, on: machine) != nil
   }
 
-  /// Whether one of the cluster's own containers on a node runs a program of this name: its kubelet supervises it.
+  /// True when a system container on the node runs a program of this name, so that the kubelet supervises it.
   package func hasSystemContainer(running name: String, on host: String) -> Bool {
     systemContainer(running: name, on: host) != nil
   }
 
-  /// Whether a machine's program waits for what will not come, or has gone on for a quarter of a minute without an end in sight.
+  /// True when a machine's program waits for something that will not come, or has run for 15 s with no end in sight.
   package func isEndless(tool number: Int) -> Bool {
     guard let process = network?.fabric.processes[number] else { return false }
     if process.name == "ping" || process.name == "arping" {
       let isBounded = process.arguments.contains { $0.hasPrefix("-c") || $0.hasPrefix("-w") }
       return !isBounded && now.microseconds - process.started.microseconds > 15_000_000
     }
-    // One that counts frames may have a few of those that come by themselves.
+    // `tcpdump -c` may still reach its count from background traffic.
     if process.name == "tcpdump", process.arguments.contains("-c") {
       return now.microseconds - process.started.microseconds > 15_000_000
     }
@@ -74,7 +74,7 @@ extension World {
   /// Machines alone, without a cluster.
   package var isLaboratory: Bool { network != nil && kubelets.names.isEmpty }
 
-  /// Whether an address is a Service's: no interface has it, so it means nothing outside of the cluster.
+  /// True when an address is a Service's cluster IP: no interface has it, so it means nothing outside the cluster.
   package func isOfServices(_ address: String) -> Bool {
     api.store.tables[Catalog.services].records.contains {
       ($0 as? Object<Service>)?.spec.clusterIP == address

@@ -5,7 +5,7 @@ import Tree
 
 /// Many requests, one after the other: who answered them, and how the others ended.
 package struct Load: Sendable {
-  /// What became of requests, and of how many.
+  /// One outcome, and the number of requests that had it.
   package struct Share: Hashable, Sendable {
     package let name: String
     package fileprivate(set) var count: Int

@@ -3,7 +3,7 @@ import Machines
 import Resources
 import Simulation
 
-// Copies of a world that somebody looks at, and what shows that something was done to one.
+// Copies of a world for inspection, and the marks that show whether a copy was changed.
 extension World {
   /// Forgets what is due: only what is done from now on happens, and what follows from that.
   package mutating func standStill() { queue.removeAll() }
@@ -16,7 +16,8 @@ extension World {
     network?.fabric = fabric
   }
 
-  /// What a program changes when it does more than look: objects, files, other programs, tables of machines, frames sent.
+  /// Markers of the state that a program changes unless it only reads: objects, files, other programs, tables of
+  /// machines, frames sent.
   package struct Marks: Hashable, Sendable {
     let revision: Int64
     package let deeds: Int
@@ -36,7 +37,7 @@ extension World {
     return fileView(at: .workstation).node(at: whole, files)?.text
   }
 
-  /// What lies in a folder of the learner's own machine, as far as it is no more than on the disk; folders end with `/`.
+  /// The names in a folder of the learner's machine that the world knows without the real disk; folders end with `/`.
   package func writtenNames(in folder: String) -> [String] {
     let whole = FilePath.absolute(folder, in: session(at: .workstation).folder)
     let view = fileView(at: .workstation)
@@ -46,7 +47,7 @@ extension World {
     }
   }
 
-  /// What the shell remembers at a place that lines can be typed at.
+  /// The shell session of a machine or container where lines can be typed.
   package func memory(at place: ProcessContext.Place) -> ShellSession { session(at: place) }
 
   /// Has the shell remember something, as after a line that did nothing else.
@@ -55,7 +56,7 @@ extension World {
   }
 }
 
-// What somebody who watches still waits for.
+// The pending work that a watching user still waits for.
 extension World {
   /// The program that another one waits for in the end, as `fg` does for its job; itself where it waits for none.
   package func worker(of pid: Int) -> Int {
@@ -64,11 +65,11 @@ extension World {
     return worker(of: other)
   }
 
-  /// Whether a container's program is to go on or to end by itself soon: a settled world may still have that to come.
+  /// True when a container's program will soon resume or exit by itself, which can happen even in a settled world.
   package var hasWorkAhead: Bool {
     containerPrograms.contains { _, pid in
       guard processes[pid].isRunning, processes[pid].checkpoint == nil else { return false }
-      // One that waits for an answer from the network gives up some time.
+      // A program that waits for a network response times out eventually.
       if processes[pid].isUsingTool, let tool = processes[pid].tool {
         return !isEndless(tool: tool)
       }

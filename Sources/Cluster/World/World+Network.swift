@@ -104,7 +104,7 @@ extension World {
     }
   }
 
-  /// What a program of a machine has printed beyond `seen` bytes; nil when it has nothing new to say.
+  /// The output of a machine's program after the first `seen` bytes; nil when there is nothing new.
   mutating func toolAnswer(_ number: Int, seen: Int) -> Answer? {
     guard let process = network?.fabric.processes[number] else { return .toolOutput([], 255) }
     var left = seen
@@ -138,7 +138,7 @@ extension World {
     run(pid, cause: cause)
   }
 
-  /// Ends the machine's program of one that no longer waits for it.
+  /// Ends the machine's program that a process no longer waits for.
   mutating func abandonTool(of pid: Int) {
     guard let number = processes[pid].tool else { return }
     if processes[pid].isRunning {

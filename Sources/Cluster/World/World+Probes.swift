@@ -10,10 +10,10 @@ struct FrameProbe: Hashable, Sendable {
   let kind: ProbeKind
 }
 
-// Probes are messages, and become frames while somebody looks or has changed what frames go by.
+// Probes are messages; they are sent as frames while the network is observed or has been changed.
 extension World {
-  /// What a kubelet is woken with where one of its probes asks a server that is due: the server's answer. Nil where frames
-  /// carry the question, which have their own end.
+  /// Turns a kubelet's wake for a due network probe into a wake with the server's result. Nil when the probe is sent as
+  /// frames, which deliver the result later.
   mutating func answered(_ wake: Wake, on node: String, cause: EventID) -> Wake? {
     guard case .runtime(let pod, let container, .probe(let kind)) = wake,
       let check = kubelets[node]?.networkCheck(pod, container, kind, at: now)
@@ -25,7 +25,7 @@ extension World {
       pod: pod, container: container, .probed(kind, failure == nil ? 0 : 1, failure ?? ""))
   }
 
-  /// What a check found wrong; nil when all is well (`pkg/probe/http`, `pkg/probe/tcp`).
+  /// The failure message of a check; nil when it passes (`pkg/probe/http`, `pkg/probe/tcp`).
   private mutating func failure(of check: NetworkCheck, at place: ProcessContext.Place) -> String? {
     let target = "\(check.address):\(check.port ?? 0)"
     let refusal = "dial tcp \(target): connect: connection refused"
@@ -47,7 +47,7 @@ extension World {
     return (200..<400).contains(status) ? nil : "HTTP probe failed with statuscode: \(status)"
   }
 
-  /// What a part of the control plane says of itself that hangs, or that cannot do without the store; nil where it is well.
+  /// The probe failure of a control plane component that hangs or lacks the store it needs; nil when it is healthy.
   private func ailment(ofPartAt place: ProcessContext.Place) -> ((String) -> String)? {
     guard let plane = controlPlane, case .container(let node, let pod, _) = place,
       let part = plane.parts.first(where: { $0.pod == pod && $0.node == node })
@@ -75,7 +75,8 @@ extension World {
       afterMicroseconds: 5_000, cause: cause)
   }
 
-  /// Whether probes are sent as frames. `startFrameProbe` must not hold the network itself: changing it would then copy it.
+  /// True when probes are sent as frames. `startFrameProbe` must not hold the network itself: changing it would then
+  /// copy it.
   private var showsProbes: Bool {
     guard let network else { return false }
     return network.isObserved || network.fabric.changeDigest != 0 || network.fabric.hasTaps

@@ -91,14 +91,14 @@ extension World {
     }
   }
 
-  /// What a container's main program and its children print is the container's log.
+  /// True when a process's output goes to its container's log, as for the main program and its children.
   func isLogged(_ process: Process) -> Bool {
     if process.role == .container { return true }
     if case .container = process.context.place { return process.role == .job }
     return false
   }
 
-  /// Sets about what a suspended program waits for.
+  /// Starts the operation that a suspended program waits for.
   private mutating func wait(_ pid: Int, cause: EventID) {
     switch processes[pid].tape.pending {
     case .request(var request)?:
@@ -164,7 +164,7 @@ extension World {
     case .toolOutput(let tool, let seen)?:
       if let answer = toolAnswer(tool, seen: seen) { resolve(pid, answer, cause: cause) }
     case .input?:
-      // What nobody types for is at its end.
+      // A program that cannot receive typed input gets end of input.
       let role = processes[pid].role
       if role != .typed, role != .container { resolve(pid, .input(nil), cause: cause) }
     case .attach(let other, _, _)?:
@@ -174,7 +174,7 @@ extension World {
       deeds += 1
       resolve(pid, .flag(supply(input: text, to: other, cause: cause)), cause: cause)
     case .edit?:
-      // Only at a prompt does somebody sit who has an editor.
+      // Only a command typed at a prompt has a user with an editor.
       if processes[pid].role != .typed { resolve(pid, .edited(nil, problem: ""), cause: cause) }
     case .store(let query)?: askStore(query, for: pid, cause: cause)
     case .docker(let request, let host)?:
@@ -186,7 +186,7 @@ extension World {
     }
   }
 
-  /// Whether a sleep only repeats (a loop that has been round) or is long: the cluster may be settled meanwhile.
+  /// True when a sleep is in a loop that has already repeated, or is long: the cluster may count as settled meanwhile.
   private func isRepetition(_ pid: Int, _ time: Milliseconds) -> Bool {
     guard case .container = processes[pid].context.place else { return false }
     return processes[pid].checkpoint != nil || time > .seconds(10)
@@ -197,7 +197,7 @@ extension World {
     schedule(.resume(pid), cause: cause)
   }
 
-  /// The file of the disk that a program needs which nobody waits for.
+  /// The file of the real disk that a background program needs.
   package var fileWantedBehind: String? {
     guests.lazy.prefix(100).compactMap { processes[$0].wantedFile }.first
   }

@@ -3,7 +3,7 @@ import Resources
 import Simulation
 
 extension Status {
-  /// What a client says when no packet comes back from the API server's machine.
+  /// A client's error when no packet comes back from the API server's machine.
   static func unreachable(_ address: String) -> Status {
     Status(
       0, unreachableReason,
@@ -19,7 +19,7 @@ extension World {
   /// The workstation in the list of those who are cut off.
   private static let workstation = ""
 
-  /// Whether a client and the API server cannot talk to each other.
+  /// True when a client and the API server cannot talk to each other.
   func isCutOff(_ component: Component) -> Bool {
     if faults.cutOff.isEmpty { return false }
     switch component {
@@ -52,7 +52,7 @@ extension World {
       ? response : Response(.failure(.unreachable(controlPlaneAddress)))
   }
 
-  /// Whether a provider runs the control plane, and shows it to nobody.
+  /// True when a provider runs the control plane and hides it from users.
   package var isManaged: Bool { controlPlane == nil && controllers.balancers.hasCloud }
 
   /// The node that the API server runs on; nil where it runs out of sight.

@@ -8,7 +8,7 @@ package enum RunEnd: Hashable, Sendable {
 extension World {
   /// Steps until nothing is due that does not merely repeat or wait, at the latest at an instant.
   ///
-  /// What lies beyond the latest instant is not waited for at all: the clock stays where the last event left it.
+  /// Events after the latest instant are not waited for at all: the clock stays where the last event left it.
   @discardableResult
   package mutating func settle(
     within time: Milliseconds = .seconds(60), eventLimit: Int = 50_000_000

@@ -4,7 +4,7 @@ import Simulation
 import Store
 import Wire
 
-// What kube-proxy and CoreDNS know of the Services. Nothing is worked out before a packet or a person needs it.
+// The Services as kube-proxy and CoreDNS see them, computed only when a packet or a user needs them.
 extension World {
   private static let oldEndpoints = Catalog.index(of: Endpoints.self)
 

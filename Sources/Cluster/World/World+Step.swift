@@ -32,7 +32,7 @@ extension World {
     case .request(let request, let ticket):
       serve(request, ticket, event)
     case .response(let response, let component, let ticket):
-      // What the request was sent by may have ended since.
+      // The process that sent the request may have ended since.
       if faults.hasEnded(component, since: event.cause ?? event.id) { return }
       receive(response, component, ticket, &effects)
     case .watchEvent(let notice, let component):
@@ -98,7 +98,7 @@ extension World {
     for index in place..<api.store.history.endIndex {
       let change = api.store.history[index]
       let watches = api.watches.interested(in: change)
-      // By place: most events end here, and a copy of a watch costs more than the question.
+      // Iterate by index: most events end here, and copying a watch costs more than checking it.
       for place in watches.all.indices { tell(watches.all[place], change, cause, background) }
       for place in watches.after.indices { tell(watches.after[place], change, cause, background) }
       for place in watches.before.indices {
@@ -215,7 +215,7 @@ extension World {
 }
 
 extension Status {
-  /// What a client says when nothing listens at the API server's port.
+  /// A client's error when nothing listens at the API server's port.
   package static let connectionRefused = Status(
     0, "ConnectionRefused",
     "The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?"

@@ -99,11 +99,11 @@ extension World {
       if !pod.usesHostNetwork { pod.portMap = portMap(of: worker) }
       pods.append(pod)
     }
-    // A dictionary's order is no order.
+    // Sort, because a dictionary's order is not deterministic.
     return pods.sorted { $0.uid.precedes($1.uid) }
   }
 
-  /// What the plugin portmap is told of a pod; nil for the many that have no `hostPort`.
+  /// A pod's input to the portmap plugin; nil for the many pods that have no `hostPort`.
   private func portMap(of worker: PodWorker) -> PortMap? {
     let ports = worker.pod.spec.containers.flatMap(\.ports).filter { $0.hostPort != 0 }
     guard !ports.isEmpty, let address = IPv4Address(parsing: worker.address) else { return nil }

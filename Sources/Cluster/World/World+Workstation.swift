@@ -30,7 +30,7 @@ extension World {
     }
   }
 
-  /// Whether a program only waits for connections: whoever started it goes on at another prompt meanwhile.
+  /// True when a program only waits for connections: the user continues at another prompt meanwhile.
   package func isServing(_ pid: Int) -> Bool {
     if case .stay? = processes[pid].tape.pending { return true }
     // All that it has printed must have been taken over.
@@ -41,7 +41,7 @@ extension World {
       && network?.fabric.waitsForever(process.id) ?? false
   }
 
-  /// Whether the next line at its place finds the variables and the folder that a program leaves; those of a job are its own.
+  /// True when a program's variables and folder carry over to the next line typed there; a job's do not.
   func isShell(_ pid: Int) -> Bool {
     let process = processes[pid]
     let jobs = sessions[process.context.place]?.jobs ?? []

@@ -22,11 +22,11 @@ package struct World: Sendable {
   var doors: [OpenDoor] = []
   var forkPace = StartPace.forks
   var toolPace = StartPace.tools
-  /// What was done to machines' services.
+  /// The log of actions on machines' services.
   var unitLog = UnitLog()
   /// Programs that wait for a file to be written to.
   var fileWatchers: [Int] = []
-  /// Programs that show what a container's does, by their numbers and its.
+  /// Programs attached to a container's program, as pairs of process IDs.
   var attachments: [(pid: Int, other: Int)] = []
   /// How often a program has written a file, or started, told or ended another one.
   package internal(set) var deeds = 0
@@ -36,7 +36,7 @@ package struct World: Sendable {
   var orderedContainers = TreeDictionary<String, OrderedContainer>()
   /// The servers of containers that are not, or no longer, like all others of their image.
   var servers = TreeDictionary<ProcessContext.Place, [RunningServer]>()
-  /// How the server of an image begins where nothing was said but its name.
+  /// By image: the cached start of its server when a container sets nothing but the image's name.
   var commonServers = TreeDictionary<String, ServerStart>()
   /// The controllers that run in pods, the oldest first.
   var podControllers: [PodController] = []
@@ -47,23 +47,23 @@ package struct World: Sendable {
   var provisioners: [Provisioner] = []
   /// Nil while no metrics-server runs.
   var meter: UsageMeter?
-  /// What containers have printed.
+  /// The logs of containers.
   var containerLogs = QuickTable<ProcessContext.Place, ContainerLog>()
-  /// What the shell remembers between two lines, at the workstation and on each host.
+  /// The shell state that is kept between two lines, at the workstation and on each host.
   package internal(set) var sessions = TreeDictionary<ProcessContext.Place, ShellSession>()
   package internal(set) var faults = Faults()
   package internal(set) var etcd = Etcd()
   var storeAccess = StoreAccess()
   /// Programs that watch the store itself.
   var storeWatchers: [Int] = []
-  /// What `etcdctl snapshot save` has written, the newest last.
+  /// The snapshots that `etcdctl snapshot save` has written, the newest last.
   var snapshots: [StoreSnapshot] = []
   package internal(set) var digest = WorldDigest()
   /// The machines on the byte-level network; nil until somebody looks at them.
   package internal(set) var network: WorldNetwork?
   /// The control plane that runs in static pods; nil where it runs out of sight.
   var controlPlane: ControlPlane?
-  /// What the network is built from when it is needed.
+  /// The seed and pod range from which the network is built on demand.
   private(set) var networkSeed: UInt64 = 1
   private(set) var podRange = ""
   /// Steps that programs have taken so far.
@@ -104,7 +104,7 @@ extension World {
       background: background)
   }
 
-  /// Whether nothing is due but what repeats and what waits out a back-off or a deadline.
+  /// True when only background events are due: periodic work, back-offs and deadlines.
   package var isSettled: Bool { queue.nextForegroundInstant == nil }
 
   /// Carries out what an actor asked for while it handled an event.

@@ -7,7 +7,7 @@ import Wire
 /// The machines of a world on the byte-level network, and what is noticed of their frames.
 package struct WorldNetwork: Sendable {
   package internal(set) var fabric: Fabric
-  /// Whether frames are kept.
+  /// True when frames are recorded.
   package internal(set) var isObserved = false
   /// The frames at every interface since the observation began.
   package internal(set) var frames = PagedArray<FrameObservation>()
@@ -20,7 +20,7 @@ package struct WorldNetwork: Sendable {
   /// The checks of kubelets that are under way, by their program.
   var probes = TreeDictionary<Int, FrameProbe>()
 
-  /// What servers wait for that were asked, by the program that fetches it.
+  /// The upstream requests that servers wait for, by the program that performs each.
   var exchanges = TreeDictionary<Int, PendingExchange>()
 
   /// The pods that each node's CNI plugin has wired.
@@ -33,7 +33,7 @@ package struct WorldNetwork: Sendable {
   /// The ports of nodes at which load balancers ask for a Service's endpoints.
   var healthChecks = TreeDictionary<ObjectKey, UInt16>()
 
-  /// What each node's flanneld says of its own machine.
+  /// The lease attributes that each node's flanneld reports for its own machine.
   var machineLeases = TreeDictionary<String, MachineLease>()
   /// Watch events that wait for a flanneld which is stopped by a signal.
   var unread: [UnreadLease] = []
@@ -77,7 +77,7 @@ struct UnreadLease: Hashable, Sendable {
   let revision: Int64
 }
 
-/// What can be broken on a machine, and mended.
+/// A fault to inject on a machine, or its repair.
 package enum MachineFault: Hashable, Sendable {
   case stop(String, host: String)
   case start(String, host: String)

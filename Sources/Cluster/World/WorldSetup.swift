@@ -3,7 +3,7 @@ import Tree
 
 import enum Machines.FlannelBackend
 
-/// What a world starts from: machines, ranges, images, objects, a seed and a clock.
+/// The initial configuration of a world: machines, ranges, images, objects, a seed and a clock.
 package struct WorldSetup: Sendable {
   /// One node with what its machine has.
   package struct NodeSetup: Sendable {
@@ -34,7 +34,7 @@ package struct WorldSetup: Sendable {
   package var controlPlane = ""
   /// How many members the store has.
   package var storeMembers = 1
-  /// Whether a cloud hands out addresses for Services of type LoadBalancer.
+  /// True when a cloud hands out addresses for Services of type LoadBalancer.
   package var hasCloud = false
   /// Machines beside the cluster that have Docker; the learner's own always has.
   package var dockerHosts: [String] = []
@@ -47,7 +47,7 @@ package struct WorldSetup: Sendable {
 
   package init() {}
 
-  /// Whether its objects bring Calico's agent.
+  /// True when the setup's objects include Calico's agent.
   var hasCalico: Bool {
     objects.contains { object in
       let containers = object["spec"]?["template"]?["spec"]?["containers"]?.array ?? []

@@ -4,9 +4,9 @@ import Resources
 import Simulation
 import Typography
 
-// Lines and verbs that only look: they cost no model time, and nothing has to be taken back.
+// Read-only lines and verbs: they cost no model time and leave nothing to undo.
 extension Console {
-  /// Carries on with a line that may only look; one that does more is run for real.
+  /// Continues the trial run of a line; a line that turns out not to be read-only is run for real.
   mutating func advance(_ look: Look) -> Advance? {
     var look = look
     switch look.run() {
@@ -26,14 +26,14 @@ extension Console {
     return nil
   }
 
-  /// What a line printed, with what has changed since it was last typed.
+  /// A line's output, with marks on what has changed since the line was last typed.
   private mutating func marked(_ look: Look) -> [(isError: Bool, text: String)] {
     guard look.pieces.allSatisfy({ !$0.isError }) else { return look.pieces }
     let text = look.pieces.map(\.text).joined()
     return [(false, recollection.marked(text, of: look.line, with: changeMark))]
   }
 
-  /// What stands behind a line that is not as it was when one last looked.
+  /// The mark after an output line that has changed since it was last shown.
   var changeMark: String { isAccessible ? Text("(changed)", "（有变化）")[language] : "◂" }
 
   /// Variables, the working folder and `$?` stay for the next line.
@@ -43,14 +43,14 @@ extension Console {
     var after = look.memory
     guard after != before else { return }
     if timeline.isInPast {
-      // A glance at the past starts no other course of events.
+      // A read-only line in the past must not start a new branch.
       after.status = before.status
       if after == before { return }
     }
     timeline.inject(.remember(look.memory, place))
   }
 
-  /// What a verb says, broken between words where the terminal is narrower.
+  /// A verb's output, wrapped between words to the terminal's width.
   func laidOut(_ outcome: Outcome) -> Outcome {
     guard isTerminal else { return outcome }
     let fold = { (text: String) in
@@ -65,7 +65,7 @@ extension Console {
     return Outcome(out: fold(outcome.out), err: fold(outcome.err), exit: outcome.exit)
   }
 
-  /// What a verb says. While a packet is followed, those that look do so where the packet is.
+  /// Runs a verb and returns its output. During a trace, read-only verbs see the world at the packet's current hop.
   mutating func outcome(of verb: any ConsoleVerb, _ arguments: [String]) -> Outcome {
     guard let scene, verb.onlyLooks else { return verb.run(arguments, &self) }
     var copy = self
@@ -74,7 +74,7 @@ extension Console {
     return verb.run(arguments, &copy)
   }
 
-  /// The world as it is where the packet is that is being followed; nil while none is.
+  /// The world at the traced packet's current hop; nil when no packet is traced.
   var scene: World? {
     guard let frame = traceWalk?.scene else { return nil }
     var copy = timeline.world
@@ -82,7 +82,7 @@ extension Console {
     return copy
   }
 
-  /// Whether a typed line, tried again in the world before it, only looks: `undo` passes over those.
+  /// True when a typed line, retried in the world before it, is read-only: `undo` skips such lines.
   func onlyLooked(_ line: String, _ context: ProcessContext, in world: World) -> Bool {
     var look = Look(line, context, in: world)
     while true {
@@ -96,7 +96,7 @@ extension Console {
     }
   }
 
-  /// What has happened so far stays: `undo` does not go beyond this place.
+  /// Makes everything so far permanent: `undo` does not go back past this point.
   package mutating func stand() {
     ground = timeline.place
     undone = []

@@ -16,7 +16,7 @@ extension Console {
       say(Outcome(out: walk.map(language, isAccessible: isAccessible, columns: columns)))
     case "exit" where words.count == 1 && !walk.isOfLesson: leaveTrace()
     case let first?:
-      // A list of another packet's frames is only a look, too.
+      // Listing another packet's frames is read-only too.
       if let verb = Verbs.find(first, words), !verb.onlyLooks, !words.contains("--list") {
         leaveTrace()
       }

@@ -7,14 +7,14 @@ import Simulation
 /// printed is shown, and the copy is forgotten together with the time that it took. Any other line is run again, for real.
 struct Look: Sendable {
   enum State: Sendable {
-    /// It has come to its end, and only looked.
+    /// The line has finished and was read-only.
     case seen
     case wantsFile(String)
-    /// It does more than look.
+    /// The line is not read-only.
     case acts
   }
 
-  /// A program that looks is done sooner than this; what is slower on purpose is worth its time.
+  /// The time limit for a read-only program; a program that is slower on purpose costs model time.
   private static let longest = Milliseconds.seconds(30)
   private static let mostEvents = 50_000
 
@@ -38,14 +38,14 @@ struct Look: Sendable {
     self.world = copy
   }
 
-  /// Runs the line until it is clear what it is.
+  /// Runs the line until it is clear whether it is read-only.
   mutating func run() -> State {
     let latest = beginning.now + Self.longest
     for _ in 0..<Self.mostEvents {
       if world.network != nil, beginning.network == nil { return again() }
       guard world.marks == marks, let process = world.process(pid) else { return .acts }
       guard process.isRunning else {
-        // What is still due was set off by the line.
+        // Any event that is still due was caused by the line.
         return world.isSettled ? .seen : .acts
       }
       if let path = process.wantedFile {
@@ -64,7 +64,7 @@ struct Look: Sendable {
 
   mutating func supply(_ file: DiskFile) { files.append(file) }
 
-  /// The machines' network is built when somebody first looks at it, which is nothing that the line did.
+  /// Retries with the machines' network built: it is built on first use, which does not count as an effect of the line.
   private mutating func again() -> State {
     var whole = beginning
     whole.materialiseNetwork()
@@ -74,12 +74,12 @@ struct Look: Sendable {
     return run()
   }
 
-  /// What it printed, in order.
+  /// The line's output, in order.
   var pieces: [(isError: Bool, text: String)] {
     world.process(pid)?.output.map { ($0.stream == .error, $0.text) } ?? []
   }
   var exitStatus: Int32 { world.process(pid)?.exitStatus ?? 0 }
-  /// What the shell remembers of the line: variables, the working folder, its status.
+  /// The shell's state after the line: variables, working folder, exit status.
   var memory: ShellSession { world.memory(at: context.place) }
 }
 

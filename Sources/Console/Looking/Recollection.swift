@@ -3,15 +3,15 @@ struct Recollection: Sendable {
   private struct Sight: Sendable {
     let line: String
     let lines: [Substring]
-    /// What the same line had shown before anything had changed.
+    /// The same line's output before the last change.
     let before: [Substring]?
   }
 
   private static let most = 100
   private var sights: [Sight] = []
 
-  /// The output with a mark behind each line that is new since the same command last showed something else. Who looks twice
-  /// sees the same twice.
+  /// The output with a mark after each line that is new since the same command last showed something else. Repeating
+  /// the command shows the same marks.
   mutating func marked(_ text: String, of line: String, with mark: String) -> String {
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
     let last = sights.first { $0.line == line }
@@ -33,7 +33,7 @@ struct Recollection: Sendable {
     .joined(separator: "\n")
   }
 
-  /// A line without what only tells how old something is: `5s`, `2m30s`.
+  /// A line without its ages, such as `5s` and `2m30s`.
   private static func core(_ line: Substring) -> String {
     line.split(separator: " ").filter { word in
       guard let unit = word.last, "smhd".contains(unit) else { return true }

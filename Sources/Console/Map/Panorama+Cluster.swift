@@ -50,7 +50,7 @@ extension Panorama {
 }
 
 extension Record {
-  /// What it chooses pods by; nil where it chooses none.
+  /// The object's pod selector; nil when it has none.
   fileprivate var selection: Selector? {
     switch self {
     case let set as Object<Deployment>: set.spec.selector?.requirements

@@ -24,7 +24,7 @@ extension Panorama {
       }
       mine.things.append(thing)
     }
-    // What is on one's own machine comes before the cluster.
+    // Things on the learner's own machine are listed before the cluster.
     things = mine.things + things
   }
 }

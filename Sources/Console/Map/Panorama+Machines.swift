@@ -43,7 +43,7 @@ extension Panorama {
 }
 
 extension Device {
-  /// What `ip -d link` calls it, where the name does not say it.
+  /// The device type as `ip -d link` shows it, unless the name already says it.
   fileprivate var word: String {
     switch kind {
     case .bridge: "bridge"

@@ -10,11 +10,11 @@ package struct Panorama: Hashable, Sendable {
     package let id: String
     package var kind: String
     package var name: String
-    /// How it is: `2/2`, `Running`, an address.
+    /// The thing's state: `2/2`, `Running`, an address.
     package var state = ""
     /// Its selector, or the labels that others select it by; for an Ingress, a Gateway or a route the hosts.
     package var labels = ""
-    /// All labels of a pod, whether somebody here selects by them or not.
+    /// All labels of a pod, including those that no selector on the map uses.
     package var carried = StringMap()
     /// The id of the thing that owns or holds it.
     package var parent: String?
@@ -22,7 +22,7 @@ package struct Panorama: Hashable, Sendable {
     package var place: String?
   }
 
-  /// What joins two things beside ownership.
+  /// A link between two things other than ownership.
   package struct Tie: Hashable, Sendable {
     package enum Kind: String, Sendable { case selects, leads, cable }
     package let kind: Kind
@@ -31,7 +31,7 @@ package struct Panorama: Hashable, Sendable {
   }
 
   package var things: [Thing] = []
-  /// The keys that somebody here selects pods by; of a pod those labels are shown, or all where nobody selects.
+  /// The label keys that the map's selectors use. Pods show only these labels, or all if there are no selectors.
   package var keys: Set<String> = []
   package var ties: [Tie] = []
 

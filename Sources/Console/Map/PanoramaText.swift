@@ -53,13 +53,13 @@ struct PanoramaText {
     return text
   }
 
-  /// What has become of a thing since the time before; nil where nothing has.
+  /// The change of a thing since the previous map; nil when it is unchanged.
   private func news(of thing: Panorama.Thing) -> String? {
     guard let before else { return nil }
     guard let old = before.things[thing.id] else { return Text("new", "新增")[language] }
     let was = { (text: String) in Text("was \(text)", "原为 \(text)")[language] }
     if old.state != thing.state { return was(old.state) }
-    // Which labels are shown depends on who selects: only what became of those counts.
+    // The selectors decide which labels are shown; only changes of those labels count.
     let labels = thing.kind == "Pod" ? panorama.shown(old.carried) : old.labels
     if labels != thing.labels {
       return labels.isEmpty ? Text("had no such label", "原来没有这个标签")[language] : was(labels)
@@ -101,7 +101,7 @@ struct PanoramaText {
     let tail = news.map { "  ◂ " + $0 } ?? ""
     var text = head + description(thing, thing.labels) + tail
     if text.displayWidth > columns, let owner = thing.parent.flatMap({ now.things[$0] }) {
-      // What a pod has in common with its owner's selector can be read there.
+      // Labels that a pod shares with its owner's selector are shown only on the owner.
       let own = thing.labels.split(separator: ",")
       let shared = owner.labels.split(separator: ",")
       let rest = own.filter { !shared.contains($0) }.joined(separator: ",")
@@ -138,14 +138,14 @@ struct PanoramaText {
       : ids.compactMap { now.things[$0]?.name }.joined(separator: ", ")
   }
 
-  /// The Services that something leads to; one that is not there answers nobody.
+  /// The Services that a thing leads to; a missing Service answers no requests.
   private func services(_ ids: [String]) -> String {
     let found = ids.compactMap { now.things[$0]?.name }
     return found.isEmpty
       ? Text("no Service", "没有 Service")[language] : found.joined(separator: ", ")
   }
 
-  // MARK: For whoever listens
+  // MARK: For screen readers
 
   private func sentence(_ thing: Panorama.Thing, _ news: String?) -> String {
     let isEnglish = language == .english

@@ -4,7 +4,7 @@ import Simulation
 
 // The chain of causes of an event, and what set it off.
 extension Console {
-  /// The events that led to one as far as they are kept, the first cause first.
+  /// The causes of an event as far as the journal keeps them, the earliest first.
   package func causes(of id: EventID) -> [JournalEntry] {
     var entries: [JournalEntry] = []
     var next: EventID? = id
@@ -15,7 +15,7 @@ extension Console {
     return entries.reversed()
   }
 
-  /// What led to an event: a story in a few lines, or every event of it.
+  /// The causes of an event, as a short story or event by event.
   func chain(to id: EventID, withEvents: Bool) -> String {
     var entries = causes(of: id)
     let root = root(of: entries.first?.id ?? id)
@@ -23,7 +23,7 @@ extension Console {
     var text = "  " + origin(of: root.id) + "\n"
     if !withEvents, silence(in: entries) == nil { return text + story(of: entries) }
     if forgotten > 0 {
-      // In that past they are kept: it is run again.
+      // Going back to that point replays the events, so they are in the journal again.
       let number = world.journal.number(of: entries.first?.id ?? id).map { $0 + 1 } ?? 0
       text +=
         Text(
@@ -31,7 +31,7 @@ extension Console {
           "     …… \(forgotten) 个已不再保留的事件：goto \(number) 后再用 why 可查看其中最近的部分\n")[language]
     }
     if let silence = silence(in: entries) {
-      // What did not happen has no event: the timer that noticed it stands for the wait.
+      // A kubelet's silence has no event: the timer that noticed it stands for the wait.
       entries.removeFirst(max(0, silence.place - 1))
       text = "  $ \(silence.line)\n"
       text +=
@@ -42,7 +42,7 @@ extension Console {
     return text + (withEvents ? lines(for: entries) : story(of: entries))
   }
 
-  /// The event that set off what led to one, and how many steps away it is.
+  /// The root cause of an event, and how many steps away it is.
   private func root(of event: EventID) -> (id: EventID, distance: Int) {
     var (id, distance) = (event, 0)
     while let cause = world.journal.cause(of: id) {
@@ -52,7 +52,7 @@ extension Console {
     return (id, distance)
   }
 
-  /// What set a chain off: a typed line, a fault, or the world's start.
+  /// The origin of a chain: a typed line, a fault, or the world's start.
   package func origin(of id: EventID) -> String {
     if let line = timeline.injection(behind: id)?.line { return "$ " + line }
     if case .resume(let pid)? = world.journal[id]?.signal.body, let process = world.process(pid) {
@@ -61,7 +61,7 @@ extension Console {
     return Text("the world's start", "初始状态")[language]
   }
 
-  /// The latest event of a chain that somebody's silence led to, and the line that silenced them.
+  /// The latest event of a chain that a silent kubelet caused, and the line that silenced the kubelet.
   private func silence(in entries: [JournalEntry]) -> (place: Int, node: String, line: String)? {
     for place in entries.indices.reversed() {
       guard let node = entries[place].notes.lazy.compactMap(\.silentNode).first,
@@ -73,7 +73,7 @@ extension Console {
     return nil
   }
 
-  /// Whether something keeps a node's kubelet from being heard.
+  /// True when the injection keeps a node's kubelet from being heard.
   private func silences(_ injection: Injection, _ node: String) -> Bool {
     let server = world.controlPlaneNode
     return switch injection {
@@ -91,8 +91,8 @@ extension Console {
   /// The most lines that a chain is told in, and how many of them are its beginning.
   private static let (mostLines, firstLines) = (60, 20)
 
-  /// Of alike events in a row, which timers that repeat are, only the first and the last; of very long chains the
-  /// beginning and the end.
+  /// A chain's lines. A run of similar events (a repeating timer) shows only its first and last; a very long chain only
+  /// its beginning and end.
   private func lines(for entries: [JournalEntry]) -> String {
     if entries.count > Self.mostLines {
       let last = entries.suffix(Self.mostLines - Self.firstLines)

@@ -4,7 +4,7 @@ import Store
 import Tree
 import Typography
 
-// What led to an event, told by what changed on the way.
+// The causes of an event, told as the changes along the way.
 extension Console {
   /// The most lines of a story behind its origin.
   private static let mostLines = 4
@@ -15,7 +15,7 @@ extension Console {
     var actor = ""
     var isTold = false
     for entry in entries {
-      // What an actor says of its decision tells more than the field that it then changes.
+      // An actor's note on its decision says more than the field that it then changes.
       if !entry.notes.isEmpty {
         lines.append(entry.notes.map { $0.text[language] }.joined(separator: " "))
         isTold = true
@@ -50,7 +50,7 @@ extension Console {
       + (lines.count < min(Self.mostLines, entries.count) ? more : "")
   }
 
-  /// `Deployment web .spec.replicas: 2 -> 3`; nil for what only reports.
+  /// A change in words: `Deployment web .spec.replicas: 2 -> 3`; nil for a mere progress report.
   private func deed(_ change: Change, isLast: Bool) -> String? {
     let name = change.record.resource.kind + " " + change.key.name
     guard let old = change.old else { return Text("\(name) is created", "创建 \(name)")[language] }
@@ -67,7 +67,7 @@ extension Console {
     return isLast ? Text("\(name) is changed", "更改 \(name)")[language] : nil
   }
 
-  /// What tells most of a changed status, in words: what has become of a pod, how many pods are there.
+  /// The most telling part of a status change, in words: a pod's phase, or the number of pods.
   private func report(_ old: Value, _ new: Value, _ name: String) -> String? {
     let phase = ".status.phase"
     if let now = new.value(at: phase), let before = old.value(at: phase), now != before {
@@ -100,7 +100,7 @@ extension Narrator {
     return nil
   }
 
-  /// Who asked for what an event changed; nobody where the line itself did.
+  /// The client that requested an event's change; none when the typed line itself did.
   fileprivate static func requester(
     of entry: JournalEntry, _ worker: String, _ world: World
   ) -> String {

@@ -3,7 +3,7 @@ import Machines
 import Resources
 
 extension Console {
-  /// What a node's flanneld holds in memory, an entry a line; a real flanneld prints it nowhere.
+  /// The table that a node's flanneld holds in memory, one entry per line; a real flanneld never prints it.
   func flanneldText(_ node: String) -> Outcome {
     var world = world
     world.materialiseNetwork()

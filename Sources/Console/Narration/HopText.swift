@@ -2,9 +2,9 @@ import Machines
 import Resources
 import Wire
 
-/// What a hop decided, in the reader's language.
+/// The decisions at a hop, in the reader's language.
 package enum HopText {
-  /// What a capture says of a frame.
+  /// A frame's comment in a capture.
   package static func comment(_ frame: FrameObservation, _ language: Language) -> String {
     guard language == .chinese else { return frame.comment }
     if frame.hops.isEmpty {

@@ -53,7 +53,7 @@ package enum Narrator {
     }
   }
 
-  /// What the API server has done for somebody.
+  /// Describes a request that the API server has carried out for a client.
   private static func carriedOut(_ request: Request, _ change: Change, _ world: World) -> Text {
     let name = subject(change.record)
     let who = request.client.title(world)
@@ -124,7 +124,7 @@ package enum Narrator {
   private static func answered(_ response: Response, _ client: Component, _ world: World) -> Text {
     let who = client.title(world)
     if let failure = response.failure {
-      // Clients ask for what may not be there, and go on.
+      // A 404 is normal: clients ask for objects that may not exist, and carry on.
       if failure.code == 404 {
         return Text("\(who) has its answer: there is none (404)", "\(who) 收到答复：不存在（404）")
       }

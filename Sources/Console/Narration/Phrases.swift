@@ -12,7 +12,7 @@ package struct Phrases: Sendable {
     return nil
   }
 
-  /// What stands for each `%` of a pattern; nil where the text is another.
+  /// The substrings that match each `%` of a pattern; nil when the text does not match.
   private static func parts(of text: String, _ pattern: String) -> [String]? {
     let fixed = pattern.split(separator: "%", omittingEmptySubsequences: false)
     guard let first = fixed.first, let last = fixed.last, text.hasPrefix(first) else { return nil }

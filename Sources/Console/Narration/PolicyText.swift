@@ -51,7 +51,7 @@ struct PolicyText {
         "Only what its rules name may \(what.english).", "只允许其规则列出的流量\(what.chinese)。")
   }
 
-  /// Who holds packets to it; policies of themselves do nothing.
+  /// Says which component enforces the policy; a policy alone does nothing.
   private func enforcement(selected pods: [Object<Pod>]) -> [Text] {
     guard world.enforcesPolicies else {
       let page =

@@ -1,7 +1,7 @@
 import Cluster
 import Resources
 
-/// What keeps requests for a Service from its pods; nothing where all is well.
+/// The faults that keep a Service's requests from its pods; empty when all is well.
 struct ServiceFaults {
   private let service: Object<Service>
   private let world: World
@@ -50,7 +50,7 @@ struct ServiceFaults {
         "端口 \(port.port)：没有容器声明名为 \(name) 的端口" + (known.isEmpty ? "" : "（现有 \(known)）"))
     case .int(let number)? where port.protocol == "TCP":
       let open = pods.map { world.listeningPorts(of: $0) }
-      // Programs that are no servers to the model may listen where it does not see it.
+      // A program that is not modelled as a server may listen on ports that the model cannot see.
       guard let first = open.first,
         open.allSatisfy({ !$0.isEmpty && !$0.contains(UInt16(clamping: number)) })
       else { return nil }

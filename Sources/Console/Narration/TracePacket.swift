@@ -26,7 +26,7 @@ struct TracePacket {
     return lines
   }
 
-  /// Whether everything in a header came with the last hop.
+  /// True when the last hop added or changed every field of a header.
   private func isNew(_ place: Int) -> Bool {
     let fields = step.dissection.layers[place].fields
     return !fields.isEmpty && step.changed.count { $0.layer == place } == fields.count

@@ -9,7 +9,7 @@ struct TraceRow: Sendable {
   let place: String
   let way: String
   let bytes: Int
-  /// Of the packet itself; what it is wrapped in has its own.
+  /// The TTL of the inner packet; the encapsulating packet has its own.
   let timeToLive: String
   let isWrapped: Bool
   let what: String
@@ -32,7 +32,7 @@ struct TraceRow: Sendable {
     return "  \(request)"
   }
 
-  /// Whether every word is among the row's; `*` stands for any letters.
+  /// True when the row contains every word; `*` stands for any characters.
   func has(_ words: [String]) -> Bool {
     let own = [place, way] + what.split(separator: " ").map(String.init)
     return words.allSatisfy { word in own.contains { $0.isLike(word) } }

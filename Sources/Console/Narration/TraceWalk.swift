@@ -7,13 +7,13 @@ import Wire
 /// A trace that is walked through, with the picture of the machines on its way.
 package struct TraceWalk: Sendable {
   private let trace: Trace
-  /// The hops that are shown: a question to everybody only where the packet itself also comes by, or at the end.
+  /// The hops that are shown. Address resolution appears only where the packet itself also passes, or at the end.
   private var steps: [Trace.Step] = []
   private var rows: [TraceRow] = []
   private let picture: TracePicture
   private let title: String
   package private(set) var position = 0
-  /// Whether a lesson follows the packet: then Enter is the lesson's, and `exit` leaves more than the trace.
+  /// True when a lesson runs the trace: then Enter belongs to the lesson, and `exit` leaves more than the trace.
   package var isOfLesson = false
 
   init(_ trace: Trace, _ fabric: Fabric, title: String) {
@@ -21,7 +21,7 @@ package struct TraceWalk: Sendable {
     self.title = title
     var way: Set<String> = []
     for step in trace.steps where !step.isResolution { way.insert(step.frame.place) }
-    // A question that nobody answers is where the way ends.
+    // An unanswered ARP request is where the path ends.
     let last = trace.steps.lastIndex { !$0.isResolution } ?? -1
     for (place, step) in trace.steps.enumerated() {
       let isShown = way.contains(step.frame.place) || place > last
@@ -84,7 +84,7 @@ package struct TraceWalk: Sendable {
     return (title + picture).map { $0 + "\n" }.joined()
   }
 
-  /// What each table on the last stretch decided.
+  /// The decision of each table on the last stretch.
   func decisions(_ language: Language, columns: Int) -> String {
     let frame = steps[position].frame
     return frame.hops.flatMap { hop in

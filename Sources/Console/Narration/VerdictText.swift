@@ -1,7 +1,7 @@
 import Cluster
 import Resources
 
-/// What the scheduler found for a pod, node by node, for whoever asks why.
+/// The scheduler's verdict on a pod, node by node, for `why`.
 struct VerdictText {
   private let verdict: Verdict
   private let language: Language
@@ -13,7 +13,7 @@ struct VerdictText {
     self.language = language
   }
 
-  /// Where a node was found, no more than which; why none was is told in full.
+  /// The short form: only the chosen node, or the full reasons when no node was found.
   var brief: String {
     guard let chosen = verdict.chosen else { return text }
     return Text(

@@ -24,7 +24,7 @@ package struct ControlPlanePicture {
     Text(english, chinese)[language]
   }
 
-  // MARK: What there is
+  // MARK: Components
 
   private func mark(_ component: Component) -> String {
     switch world.faults.state(of: component) {
@@ -35,7 +35,7 @@ package struct ControlPlanePicture {
     }
   }
 
-  /// Of the two that are chosen as leaders: whether this one works by now.
+  /// The leader-election state of the scheduler or the controller manager.
   private func role(_ component: Component) -> String {
     let elector =
       component == .scheduler ? world.scheduler.elector : world.controllers.elector
@@ -52,7 +52,7 @@ package struct ControlPlanePicture {
     }
   }
 
-  /// Of several control planes each machine with what it runs, and who works of those of which one does.
+  /// With several control planes: each machine with its programs, and which of them lead or stand by.
   private var machineLines: [String] {
     world.controlPlaneNodes.flatMap { node in
       [node]
@@ -79,7 +79,7 @@ package struct ControlPlanePicture {
       "kubelet" + mark(.kubelet(node)), "containerd" + (hasRuntime ? "" : down),
       "kube-proxy" + (world.isAtWork("kube-proxy", on: node) ? "" : down),
     ]
-    // Not every cluster has it: there are other networks.
+    // Not every cluster runs flanneld: there are other pod networks.
     if hasFlannel {
       programs.append("flanneld" + (world.isAtWork("flanneld", on: node) ? "" : down))
     }

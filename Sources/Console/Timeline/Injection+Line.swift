@@ -1,7 +1,7 @@
 import Cluster
 
 extension Injection {
-  /// What somebody typed for it; nil for what came in by itself: files, an editor's text, time that passed.
+  /// The typed line behind the injection; nil for files, an editor's text and elapsed time.
   package var line: String? {
     switch self {
     case .line(let line, _), .input(_, let line): line
@@ -14,7 +14,7 @@ extension Injection {
 }
 
 extension Injection {
-  /// Whether it is a line for a shell or for a program, which `undo` takes back.
+  /// True when the injection is a line for a shell or a program, which `undo` takes back.
   var isTypedLine: Bool {
     switch self {
     case .line, .input: true

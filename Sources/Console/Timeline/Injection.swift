@@ -1,7 +1,7 @@
 import Cluster
 import Simulation
 
-/// What comes into a world from outside: a session is the list of these, each at its place.
+/// An input to a world from outside. A session is a list of these, each at its point in time.
 package enum Injection: Sendable {
   /// A line that somebody typed.
   case line(String, ProcessContext)
@@ -9,7 +9,7 @@ package enum Injection: Sendable {
   case input(process: Int, String)
   /// A file of the disk that a program asked for; nil where there is none, with the system's reason.
   case file(path: String, text: String?, problem: String)
-  /// What the learner's editor made of a program's text; nil where there is none.
+  /// The text that the learner's editor returned to a program; nil when there is none.
   case edited(process: Int, text: String?, problem: String)
   /// Ctrl-C.
   case interrupt(process: Int)
@@ -21,7 +21,7 @@ package enum Injection: Sendable {
   case machineFault(MachineFault)
   /// Frames are kept from here on, or no longer.
   case observe(Bool)
-  /// What the shell knows after a line that only looked: variables, its folder, `$?`.
+  /// The shell's state after a read-only line: variables, working folder, `$?`.
   case remember(ShellSession, ProcessContext.Place)
 }
 

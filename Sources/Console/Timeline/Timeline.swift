@@ -9,15 +9,15 @@ package struct Timeline: Sendable {
   private struct Checkpoint: Sendable {
     let place: Place
     let world: World
-    /// Made while the world ran by itself, and not where something came in or somebody looked.
+    /// True for a checkpoint made while the world ran by itself, not at an injection or where the learner stopped.
     let isPassing: Bool
   }
 
   /// How often a copy is made while the world runs by itself, and which of those are kept.
   package struct Pace: Sendable {
-    /// Events from one to the next.
+    /// The number of events between checkpoints.
     let interval: Int
-    /// Whether only the newest stays: in a large world each holds a journal and a history of its own, so that forty of
+    /// True when only the newest copy is kept. In a large world each holds its own journal and history, so forty of
     /// them would be larger than the world.
     let keepsNewest: Bool
 
@@ -58,7 +58,7 @@ package struct Timeline: Sendable {
 
   package var branch: Branch { branches[current] }
   package var place: Place { Place(events: world.journal.count, injections: applied) }
-  /// Whether there is a future that has been seen before.
+  /// True when the present is before the branch's tip.
   package var isInPast: Bool { place < branch.tip }
   /// How many copies of the world are kept.
   package var copyCount: Int { checkpoints.count }
@@ -100,7 +100,7 @@ package struct Timeline: Sendable {
     return pid
   }
 
-  /// Whether the next thing forward is a line or another injection that was made here before.
+  /// True when the next step forward replays a line or another injection made at this point.
   private var hasInjectionHere: Bool {
     applied < branch.injections.count && branch.injections[applied].events <= world.journal.count
   }
@@ -208,7 +208,7 @@ package struct Timeline: Sendable {
     go(to: target.tip)
   }
 
-  /// Whether the present lies behind a place of a branch: here, or on a branch that has grown out of it later.
+  /// True when the present is at or after a point of a branch: on that branch, or on one forked from it later.
   package func includes(_ place: Place, of other: Int) -> Bool {
     let (mine, its) = (branch.injections, branches[other].injections.prefix(place.injections))
     guard self.place >= place, mine.count >= its.count else { return false }
@@ -231,14 +231,14 @@ package struct Timeline: Sendable {
     return true
   }
 
-  // MARK: What came from outside
+  // MARK: Injections
 
-  /// What scheduled an event that no other event did; nil for what the world began with.
+  /// The injection that scheduled an event; nil for the world's initial events and those caused by other events.
   package func injection(behind id: EventID) -> Injection? {
     scheduled.firstIndex { $0.contains(id.number) }.map { branch.injections[$0].injection }
   }
 
-  /// What has come in before the n-th event, the newest first.
+  /// The injections before the n-th event, the newest first.
   func injections(before number: Int) -> some Sequence<Injection> {
     branch.injections.prefix(applied).reversed().lazy.filter { $0.events < number }
       .map(\.injection)
@@ -252,7 +252,7 @@ package struct Timeline: Sendable {
     }
   }
 
-  /// What a program of this branch was given last for a path of the disk.
+  /// The disk file that was last supplied for this path on this branch.
   func file(_ path: String) -> DiskFile? {
     for case (_, .file(path, let text, let problem)) in branch.injections.reversed() {
       return DiskFile(path: path, text: text, problem: problem)

@@ -54,7 +54,7 @@ struct Glance: Sendable {
 }
 
 extension Console {
-  /// Keeps what is seen now; gives back what was seen before anything had changed. Who looks twice sees the same twice.
+  /// Remembers the current map and returns the one from before the last change. Repeating `map` shows the same marks.
   fileprivate mutating func notice(_ panorama: Panorama, of scope: String) -> Panorama? {
     let last = glances.first { $0.scope == scope }
     var before = last?.now

@@ -104,12 +104,12 @@ struct GotoVerb: ConsoleVerb {
 }
 
 extension Console {
-  /// Whether nothing lies behind that `back` could go to.
+  /// True when there is no earlier point for `back` to go to.
   package var isAtBeginning: Bool {
     timeline.place.events <= timeline.start && timeline.place.injections == 0
   }
 
-  /// Whether time has gone on, or anything was typed that counts, since an earlier moment.
+  /// True when an event or an injection has happened since an earlier state.
   package func hasMoved(since earlier: Console) -> Bool {
     timeline.place > earlier.timeline.place
   }
@@ -123,7 +123,7 @@ extension Console {
     return number
   }
 
-  /// One event; what only repeats does not count while something else is due.
+  /// Steps one event; background events do not count while anything else is due.
   mutating func step(_ left: Int, of count: Int) {
     let entry = timeline.step(keeping: true)
     if let entry {

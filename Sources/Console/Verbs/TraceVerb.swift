@@ -48,7 +48,7 @@ struct TraceVerb: ConsoleVerb {
       : Trace.run(
         network.fabric, at: console.world.now, from: from, to: target.address,
         size.map { .sized($0) } ?? target.probe)
-    // Who follows a request wants to see its way, and not who asks for whose address.
+    // The trace of a request shows the request's path, not the address resolution.
     let isRequest =
       size == nil && target.isPage && !isList && trace.steps.contains { !$0.isResolution }
     let walk = TraceWalk(

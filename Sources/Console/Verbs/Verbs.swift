@@ -9,9 +9,9 @@ package protocol ConsoleVerb: Sendable {
   var summary: Text { get }
   /// How it is written, and what it does, for `help VERB`.
   var usage: Text { get }
-  /// Whether it is also understood while the learner is on a machine by ssh.
+  /// True when the verb also works while the learner is on a machine by ssh.
   var isForPlaces: Bool { get }
-  /// Whether it changes nothing, neither the world nor one's place in time.
+  /// True when the verb changes neither the world nor the position in time.
   var onlyLooks: Bool { get }
   func run(_ arguments: [String], _ console: inout Console) -> Outcome
 }
@@ -43,7 +43,7 @@ package enum Verbs {
     }
   }
 
-  /// Whether `watch` is followed by a command, or its own options, and not by an object.
+  /// True when `watch` is followed by a command or its own options, not by an object.
   private static func isProgram(_ word: String) -> Bool {
     let name = String(word.drop { "'\"".contains($0) })
     return word.hasPrefix("-") || Console.shell.names.contains(name)

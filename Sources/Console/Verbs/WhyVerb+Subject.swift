@@ -2,7 +2,7 @@ import Cluster
 import Resources
 import Store
 
-// What a `why` is about that does not say it, or not in full.
+// Finds the subject of a `why` that names none, or only part of one.
 extension Console {
   /// The event that one has stepped to; else the latest one that a learner would ask about, nil where there is none yet.
   var eventInQuestion: JournalEntry? {
@@ -15,7 +15,7 @@ extension Console {
     return nil
   }
 
-  /// Whether an event changed more than a sign of life, refused a typed line something, or began with one.
+  /// True when an event changed more than Leases and Events, refused a typed line's request, or started such a line.
   private func isWorthAsking(_ entry: JournalEntry) -> Bool {
     let changes = entry.revisions.lazy.compactMap { world.api.store.change($0) }
     if changes.contains(where: { ![Catalog.leases, Catalog.events].contains($0.kind) }) {
@@ -31,7 +31,7 @@ extension Console {
     }
   }
 
-  /// Why nothing is answered: the API server or etcd is away, and the line that took it away; nil while both are there.
+  /// Explains an outage of the API server or etcd, with the line that caused it; nil while both are up.
   var outage: String? {
     guard !isAtEvent, !world.isLaboratory else { return nil }
     let parts: [(Component, Text)] = [
@@ -73,7 +73,7 @@ extension Console {
 }
 
 extension Faults {
-  /// Whether a program is down or stands still.
+  /// True when the component is down or hung.
   fileprivate func isAway(_ component: Component) -> Bool {
     switch state(of: component) {
     case .down, .hung: true

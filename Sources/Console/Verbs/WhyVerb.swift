@@ -78,7 +78,7 @@ extension Console {
     return oldest.revision
   }
 
-  /// What is said where no kept change has set an object, or a field of it.
+  /// The message for an object or field that no change in the kept history has set.
   func neverSet(_ kind: Int, _ key: ObjectKey, _ name: String, _ path: String?) -> Outcome {
     let what = name + (path.map { " " + $0 } ?? "")
     if let oldest = oldestKept(for: kind, key, path) {
@@ -95,7 +95,7 @@ extension Console {
     return .refused(nothing[language], exit: 1)
   }
 
-  /// `There is no pod/web. There are pod/web-1, pod/web-2.`: whoever types a name by heart sees those that there are.
+  /// Lists the existing names after a mistyped one: `There is no pod/web. There are pod/web-1, pod/web-2.`
   private func others(like name: String, _ kind: Int, _ key: ObjectKey) -> String? {
     let all = names(of: kind, in: key.namespace)
     let like = all.filter { $0.hasPrefix(key.name) }
@@ -107,7 +107,7 @@ extension Console {
       "没有 \(name)。现有：\(shown.joined(separator: "、"))")[language]
   }
 
-  /// What a story is about: the object that an event has changed, or the event itself.
+  /// A story's headline: the object that the event changed, or the event itself.
   func headline(of entry: JournalEntry) -> String {
     if !isAtEvent,
       let change = entry.revisions.lazy.compactMap({ world.api.store.change($0) }).first
@@ -157,7 +157,7 @@ extension Console {
 }
 
 extension Value {
-  /// Whether a change of it is better told part by part.
+  /// True for arrays and objects, whose changes are better told part by part.
   fileprivate var hasParts: Bool {
     switch self {
     case .array, .object: true

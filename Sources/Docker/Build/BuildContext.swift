@@ -29,7 +29,7 @@ struct BuildContext {
   /// How far the reading of a folder has come.
   private struct Reading: Sendable {
     var files = PagedArray<(path: String, node: FileNode)>()
-    /// What is still to be looked at, the next one last.
+    /// The stack of paths still to visit, the next one last.
     var open: [(path: String, isFolder: Bool, depth: Int)] = [("", true, 0)]
   }
 
@@ -85,7 +85,7 @@ struct BuildContext {
     return result
   }
 
-  /// Whether any step reads from the folder.
+  /// True when any step reads from the folder.
   var isUsed: Bool { !sources.isEmpty }
   var size: Int { files.reduce(0) { $0 + $1.node.size } }
 

@@ -7,7 +7,7 @@ struct BuildProgress {
   let isQuiet: Bool
   private var number = 0
   private var titles: [String] = []
-  /// What a terminal shows when the build has come to its end, below a line that sums it up.
+  /// The rows that a terminal shows below the summary line when the build has ended.
   private var rows: [String] = []
   private var began: Instant?
 
@@ -102,7 +102,7 @@ struct BuildProgress {
     if !isQuiet, docker.system.context.isTerminal { show(isDone: true, &docker) }
   }
 
-  /// What a terminal shows in the end.
+  /// Prints the build's final display on a terminal.
   private mutating func show(isDone: Bool, _ docker: inout DockerClient) {
     let now = docker.system.now()
     let state =

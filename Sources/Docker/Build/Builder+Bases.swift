@@ -2,7 +2,7 @@ import Cluster
 import Resources
 import Simulation
 
-// What a stage begins with: an image of the machine, layers that BuildKit has kept, or a registry's.
+// The base of a stage: a local image, layers cached by BuildKit, or an image from a registry.
 extension Builder {
   /// The image of a name that the machine has, or that was fetched for an earlier build.
   func known(_ reference: String) -> DockerImage? {

@@ -123,7 +123,7 @@ extension Builder {
       target.hasSuffix("/") || target == "." || found.count > 1
       || found.first?.path.isEmpty == true
     var tree = FileTree()
-    // A folder that has something in it comes about by that.
+    // A non-empty folder needs no entry of its own: its contents create it.
     for (path, node) in found where !path.isEmpty || found.count == 1 {
       var node = node
       if let mode = step.flag("chmod").flatMap({ UInt16($0, radix: 8) }), !node.isFolder {
@@ -147,7 +147,7 @@ extension Builder {
       group: docker.system.text(of: "/etc/group", in: image))
     let name = variables.expand(text)
     do throws(AccountProblem) {
-      // Without a group it is the one of the same number.
+      // Without a group, the GID equals the UID.
       let user = try accounts.find(name).user
       return name.contains(":") ? user : FileUser(user: user.user, group: user.user)
     } catch {

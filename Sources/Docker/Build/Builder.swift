@@ -18,7 +18,7 @@ struct Builder {
   private(set) var stages: [(name: String, image: DockerImage)] = []
   /// The images that the engine had when the build began.
   private(set) var images: [DockerImage] = []
-  /// What earlier builds have left of their steps, and the bases that were fetched for them.
+  /// The build cache: the steps of earlier builds, and the base images pulled for them.
   var cache: [DockerImage] = []
 
   /// The names of the stages whose beginnings have been looked up.
@@ -173,7 +173,7 @@ struct Builder {
         let title = label(step.title.replacing("\n", with: " "))
         let before = image
         do throws(Halt) { image = try layer(step, on: image, variables, title, &docker) } catch {
-          // What was done before a step that fails is not done again.
+          // The steps before a failing one are cached, so that they are not run again.
           if case .exit = error { _ = try docker.ask(.build(.keep(before))) }
           throw error
         }

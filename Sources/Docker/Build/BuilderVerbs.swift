@@ -4,13 +4,13 @@ import Resources
 import Simulation
 import Tree
 
-/// What builds have left behind, step by step, as buildx lists it.
+/// The build cache, step by step, as buildx lists it.
 struct BuildCache {
   struct Record {
     let id: String
     let size: Int64
     let created: Int64
-    /// Whether an image of the machine has the same layer, which then takes no room of its own.
+    /// True when a local image has the same layer, so that the record takes no extra space.
     let isShared: Bool
   }
 

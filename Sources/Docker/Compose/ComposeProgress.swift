@@ -1,7 +1,7 @@
 import Cluster
 import Simulation
 
-/// What compose tells of its work: a line for each step, or on a terminal a list that sums up how each thing has ended.
+/// The progress output of compose: a line per step, or on a terminal a list of each resource's final state.
 struct ComposeProgress {
   private struct Row {
     let name: String

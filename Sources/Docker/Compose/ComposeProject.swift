@@ -11,7 +11,7 @@ struct ComposeProject {
     let key: String
     /// As the engine knows it.
     let name: String
-    /// Somebody else has made it, and compose leaves it alone.
+    /// True when the network or volume was created outside compose, which leaves it alone.
     let isExternal: Bool
   }
 

@@ -3,7 +3,7 @@ import Flags
 import Resources
 import Simulation
 
-// What compose does to containers that are there.
+// The compose commands that act on existing containers.
 extension ComposeRun {
   private var ending: DockerEnding {
     DockerEnding(

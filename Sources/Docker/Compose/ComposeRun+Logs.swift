@@ -3,7 +3,7 @@ import Flags
 import Resources
 import Simulation
 
-// What the containers of a project print, each line with its container.
+// The logs of a project's containers, each line with its container's name.
 extension ComposeRun {
   func logs(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     let all = try containers(&docker, of: flags.positional)

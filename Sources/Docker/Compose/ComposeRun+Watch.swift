@@ -72,7 +72,7 @@ extension ComposeRun {
     }
   }
 
-  /// The files that rules are about; what else the project has is nobody's business.
+  /// Reads the files that the watch rules cover, and no other files of the project.
   private func texts(
     below paths: [String], _ docker: inout DockerClient
   ) throws(Halt) -> [String: String] {

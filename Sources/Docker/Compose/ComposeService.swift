@@ -29,7 +29,7 @@ struct ComposeService {
   private(set) var dependencies: [(name: String, condition: Condition)] = []
   private(set) var replicas = 1
   private(set) var containerName = ""
-  /// What only a swarm heeds, but for the number of replicas.
+  /// The `deploy` section; apart from the number of replicas, only a swarm uses it.
   private(set) var deploy: Value = [:]
 
   private static let properties = [

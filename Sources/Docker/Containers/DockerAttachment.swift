@@ -6,7 +6,7 @@ struct DockerAttachment {
   let container: DockerContainer
   let isInteractive: Bool
   let hasTerminal: Bool
-  /// Whether signals for the command line go on to the container.
+  /// True when signals sent to the docker client are forwarded to the container.
   var passesSignals = true
 
   /// Passes lines and output on until the program ends, and gives back its exit status. The container itself may be gone by
@@ -19,7 +19,7 @@ struct DockerAttachment {
     }
     let types = isInteractive && docker.system.context.isInteractive && docker.input.isEmpty
     var given = Lines.split(isInteractive ? docker.input : "")[...]
-    // A program that has just begun has printed nothing yet that anybody has seen.
+    // None of a newly started program's output has been shown yet.
     var seen = 0
     while true {
       let news = try docker.system.attached(

@@ -10,7 +10,7 @@ struct DockerClient {
   let host: String
   let input: String
   let verb: any DockerVerb
-  /// What compose has done and not told of yet.
+  /// The compose steps that are done but not yet printed.
   var progress = ComposeProgress()
   let began: Instant
 

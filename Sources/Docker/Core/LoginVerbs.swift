@@ -22,7 +22,7 @@ struct LoginVerb: DockerVerb {
           ? "docker: there is no browser here to log in with; take 'docker login -u NAME'"
           : "docker：这里没有浏览器可供登录，请使用 'docker login -u 用户名'")
     }
-    // What is typed here is kept in recordings, so nobody is asked for a secret.
+    // Typed input is kept in recordings, so no password is asked for.
     docker.system.printError(
       isEnglish
         ? "(No password is asked for: this registry is part of the model, and takes every name.)"
@@ -71,7 +71,7 @@ enum LoginFile {
 extension DockerClient {
   private var folder: String { (system.session.variables["HOME"] ?? "/root") + "/.docker" }
 
-  /// Names by registry, as the world's own file has them: one on the disk outside is nobody's business here.
+  /// User names by registry, from the world's own file; the file on the real disk is never read.
   var accounts: Fields {
     mutating get {
       guard case .text(let text)? = system.known(folder + "/config.json") else { return Fields() }

@@ -139,7 +139,7 @@ private enum Pruning {
     var (lines, bytes): ([String], Int64) = ([], 0)
     switch kind {
     case .container:
-      // Their files are gone afterwards.
+      // Measure the containers first: their files are gone after the prune.
       let sizes = try docker.containers().map { ($0.id, docker.size(of: $0)) }
       guard case .containers(let gone) = try docker.ask(.pruneContainers(rule)) else { return 0 }
       lines = gone.map(\.id)

@@ -130,7 +130,7 @@ struct PushVerb: DockerVerb {
     switch try docker.try(.push(name)) {
     case .success(.image(let pushed)): image = pushed
     case .success: return 1
-    // What goes wrong while layers are on their way comes without the engine's own preface.
+    // An error during the upload of layers is printed without the engine's usual prefix.
     case .failure(let refusal): throw .failure(refusal.message)
     }
     for layer in image.layers.reversed() where !layer.isEmpty {

@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-/// The flags of `docker service create` and `update`, and the wish that they make.
+/// The flags of `docker service create` and `update`, and the service spec that they make.
 enum ServiceFlags {
   static let common = [
     FlagSpec("detach", "d", .bool, help: Text("Do not wait for its tasks.", "不等待任务就绪。")),
@@ -26,7 +26,7 @@ enum ServiceFlags {
     FlagSpec("user", "u"), FlagSpec("with-registry-auth", nil, .bool), FlagSpec("workdir", "w"),
   ]
 
-  /// Puts what a line says over a wish.
+  /// Applies the line's flags to a service spec.
   static func apply(_ flags: ParsedFlags, to spec: inout SwarmSpec) throws(Halt) {
     if flags.isSet("replicas") {
       guard spec.replicas != nil else {

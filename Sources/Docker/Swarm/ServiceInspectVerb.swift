@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-/// `docker service inspect`: a wish as JSON, or for people.
+/// `docker service inspect`: a service's spec, as JSON or in readable form.
 struct ServiceInspectVerb: DockerVerb {
   let path = ["service", "inspect"]
   let arguments = "[OPTIONS] SERVICE [SERVICE...]"

@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-/// `docker service create`: a wish that a swarm keeps.
+/// `docker service create`: a service, whose desired state the swarm maintains.
 struct ServiceCreateVerb: DockerVerb {
   let path = ["service", "create"]
   let arguments = "[OPTIONS] IMAGE [COMMAND] [ARG...]"
@@ -167,7 +167,7 @@ struct ServiceScaleVerb: DockerVerb {
   }
 }
 
-/// `docker service update`: another wish, to which tasks are brought a few at a time.
+/// `docker service update`: a new spec, rolled out to a few tasks at a time.
 struct ServiceUpdateVerb: DockerVerb {
   let path = ["service", "update"]
   let arguments = "[OPTIONS] SERVICE"
@@ -227,7 +227,7 @@ struct ServiceUpdateVerb: DockerVerb {
   }
 }
 
-/// `docker service rollback`: back to the wish before.
+/// `docker service rollback`: back to the previous spec.
 struct ServiceRollbackVerb: DockerVerb {
   let path = ["service", "rollback"]
   let arguments = "[OPTIONS] SERVICE"

@@ -50,7 +50,7 @@ struct TaskListVerb: DockerVerb {
         }
       }
     }
-    // Those of one place stand together, the newest first.
+    // Tasks of the same slot are listed together, the newest first.
     tasks = tasks.enumerated().sorted { one, other in
       let (left, right) = (swarm.name(of: one.element), swarm.name(of: other.element))
       if left != right { return precedesNaturally(left, right) }

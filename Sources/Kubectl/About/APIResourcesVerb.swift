@@ -98,7 +98,7 @@ struct APIResourcesVerb: Verb {
 }
 
 extension Session {
-  /// What client-go logs where it cannot learn what the server knows.
+  /// Prints the warning that client-go logs when API discovery fails.
   fileprivate mutating func warnOfDiscovery(_ status: Status) {
     let reason = "couldn't get current server API group list: \(status.words)"
     warn(

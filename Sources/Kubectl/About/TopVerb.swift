@@ -45,7 +45,7 @@ struct TopVerb: Verb {
       throw kubectl.fail(
         "only one of NAME or \(isOfNodes ? "--selector" : "selector") can be provided")
     }
-    // Discovery comes first, and tells whether there is anybody to ask.
+    // Discovery comes first and shows whether the server can be reached.
     if let status = try kubectl.ask("/api?timeout=32s").failure { throw kubectl.fail(status) }
     let group = isOfNodes ? "nodes.metrics.k8s.io" : "pods.metrics.k8s.io"
     guard let kind = kubectl.lookUpKind(group) else {
@@ -157,7 +157,7 @@ struct TopVerb: Verb {
     return 0
   }
 
-  /// Where pods are there and have no figures, they are too young, or something is wrong.
+  /// Explains an empty result: pods without metrics are too young, or something is wrong.
   private func explainNothing(
     _ namespace: String, _ flags: ParsedFlags, _ kubectl: inout Session
   ) throws(Halt) {

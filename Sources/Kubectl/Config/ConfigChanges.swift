@@ -111,7 +111,7 @@ struct ConfigEntryVerb: Verb {
         entry[field] = FlagText.bool(text).map { .bool($0) } ?? .string(text)
         continue
       }
-      // One of both holds.
+      // An entry has either the file path or the embedded data, never both.
       entry[field] = nil
       entry[field + "-data"] = nil
       if flags.bool("embed-certs") {

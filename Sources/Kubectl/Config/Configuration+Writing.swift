@@ -60,7 +60,7 @@ extension Configuration {
     system.writeFile(Self.file(flags), tree.yaml())
   }
 
-  /// The file that a line speaks of.
+  /// The kubeconfig file that the command line refers to.
   static func file(_ flags: ParsedFlags) -> String {
     let given = flags.string("kubeconfig")
     return given.isEmpty ? path : given

@@ -115,7 +115,7 @@ indirect enum CopiedFile: Sendable {
   case text(String)
   case folder([(name: String, tree: CopiedFile)])
 
-  /// What stands at a path; nil where there is nothing.
+  /// Reads the file or folder at a path; nil when there is none.
   init?(_ path: String, _ system: inout System) throws(Halt) {
     switch try system.find(path) {
     case .text(let text): self = .text(text)

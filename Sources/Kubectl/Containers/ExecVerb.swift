@@ -71,7 +71,7 @@ struct ExecVerb: Verb {
     return status
   }
 
-  /// What is said of a command in a container that has not ended well.
+  /// The message for a command in a container that exits with an error.
   static func ending(_ status: Int32) -> String { "command terminated with exit code \(status)" }
 
   /// Where a program runs that is started in a container, which must run.

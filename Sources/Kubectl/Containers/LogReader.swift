@@ -19,7 +19,7 @@ struct LogReader {
     if choice.follows { try follow(sources, &left, &kubectl) }
   }
 
-  /// Looks every second while lines may come; then only when the pod changes.
+  /// Polls every second while lines may come; afterwards only when the pod changes.
   private func follow(
     _ sources: [LogSource], _ left: inout Int, _ kubectl: inout Session
   ) throws(Halt) {

@@ -71,7 +71,7 @@ struct LogsVerb: Verb {
     }
   }
 
-  /// What kubectl looks at once it has the object.
+  /// Checks the options that kubectl validates only once it has the object.
   private func checkOptions(_ flags: ParsedFlags) throws(Halt) {
     if flags.bool("all-containers"), flags.isSet("container") {
       throw .failure(
@@ -119,7 +119,7 @@ struct LogChoice: Sendable {
   private(set) var tail = -1
   private(set) var since = GoDuration(nanoseconds: 0)
   private(set) var sinceTime = ""
-  /// Whether pods are many, and no default container is announced.
+  /// True when logs come from many pods; then no default container is announced.
   private(set) var allPods = false
 
   /// All that there is, or only what comes from now on.

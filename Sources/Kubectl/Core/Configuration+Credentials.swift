@@ -6,7 +6,7 @@ import Tree
 
 // The user that kubectl speaks as: the context's, or the one that the line gives instead (client-go's `tools/clientcmd`).
 extension Configuration {
-  /// The proof that is shown to the API server; nil for the administrator of a new cluster.
+  /// The credentials for the API server; nil for the administrator of a new cluster.
   func credentials(
     _ system: inout System, _ flags: ParsedFlags, _ verb: any Verb
   ) throws(Halt) -> Credentials? {
@@ -16,7 +16,7 @@ extension Configuration {
     var name = context(currentContext)?["user"]?.string ?? ""
     if !given("user").isEmpty { name = given("user") }
     let user = tree["users"]?.array?.first { $0["name"]?.string == name }?["user"]
-    // Without a context nobody asks: the API server is sought at another place.
+    // Without a context kubectl asks for no credentials: it tries another address for the API server.
     if name.isEmpty, currentContext.isEmpty { return nil }
     guard let user, !user.isNull else { return try asked(&system) }
     if let token = user["token"]?.string, !token.isEmpty { return .token(token) }
@@ -33,7 +33,7 @@ extension Configuration {
   private func certificate(
     of name: String, _ user: Value, _ system: inout System
   ) throws(Halt) -> Credentials? {
-    // What kubeadm wrote for the administrator.
+    // The placeholder stands for the certificate that kubeadm wrote for the administrator.
     if user["client-certificate-data"]?.string == "DATA+OMITTED" { return nil }
     guard user["client-key-data"] != nil || user["client-key"] != nil else {
       throw .failure(

@@ -3,7 +3,7 @@ import Flags
 import Manifest
 import Tree
 
-/// What kubectl's configuration file holds: clusters, users, contexts.
+/// The contents of kubectl's configuration file: clusters, users, contexts.
 struct Configuration {
   var tree: Value
 
@@ -65,7 +65,7 @@ struct Configuration {
   func check(_ flags: ParsedFlags, _ verb: any Verb) throws(Halt) {
     let name = flags.string("context")
     if !name.isEmpty, context(name) == nil {
-      // Whoever asks for the namespace first finds that the whole configuration will not do.
+      // Verbs that look up the namespace first report the whole configuration as invalid.
       let needsNoNamespace = ["version", "cluster-info", "api-resources", "api-versions"]
       throw .failure(
         needsNoNamespace.contains(verb.path[0])

@@ -2,7 +2,7 @@ import Cluster
 import Resources
 import Tree
 
-/// What went wrong with one of several objects: kubectl goes on and complains at the end.
+/// An error with one of several objects: kubectl goes on and reports it at the end.
 package enum Problem: Hashable, Sendable {
   case status(Status)
   case message(String)

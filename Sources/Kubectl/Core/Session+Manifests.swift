@@ -65,7 +65,7 @@ extension Session {
     return (objects, problems)
   }
 
-  /// Whether the verb reads objects into Go's structs, and so knows no kinds but kubectl's own.
+  /// True when the verb decodes objects into Go structs, and so knows only kubectl's built-in kinds.
   private var decodesTyped: Bool {
     ["rollout", "expose", "set", "autoscale"].contains(verb.path.first)
   }
@@ -118,7 +118,7 @@ extension Session {
           ))
         return
       }
-      // What is only shown and never sent stays as it is written.
+      // With `--local` the object is only printed, never sent, so no namespace is added.
       let isLocal = flags.isKnown("local") && flags.bool("local")
       if given.isEmpty, !isLocal { tree.set("metadata", "namespace", to: .string(namespace)) }
     }
@@ -129,7 +129,7 @@ extension Session {
         document: document))
   }
 
-  /// What is said of an object without a kind or a version: by validation, else by decoding.
+  /// The error for an object without a kind or a version: from validation, else from decoding.
   private func missingType(
     _ kind: String, _ version: String, _ tree: Value, _ source: String, _ flags: ParsedFlags
   ) -> Problem? {

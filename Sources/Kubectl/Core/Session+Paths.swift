@@ -53,7 +53,7 @@ extension Session {
     return (texts, problems)
   }
 
-  /// What stands at a path; the disk says of a folder that it is one.
+  /// Looks up a path; the disk reports a folder with the error "is a directory".
   private mutating func read(_ path: String) throws(Halt) -> FileFinding {
     let found = try system.find(path)
     if case .missing("is a directory") = found { return .folder }
@@ -95,6 +95,6 @@ extension Session {
 }
 
 extension String {
-  /// Whether a system's reason says that nothing stands there.
+  /// True when this system error means that the path does not exist.
   fileprivate var isMissing: Bool { isEmpty || lowercased() == "no such file or directory" }
 }

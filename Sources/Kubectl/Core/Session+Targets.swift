@@ -155,7 +155,7 @@ extension Session {
     return wish
   }
 
-  /// What client-go adds to a list's refusal (`resource.EnhanceListError`).
+  /// Adds client-go's details to the error of a list request (`resource.EnhanceListError`).
   package func enhanced(
     _ status: Status, _ resource: Resource, _ query: TargetQuery
   ) -> Status {

@@ -3,7 +3,7 @@ import Resources
 import Simulation
 import Tree
 
-// What Go's HTTP client says of a request that got no answer: some verbs show its words instead of kubectl's own.
+// The errors of Go's HTTP client for a request without a response: some verbs show them instead of kubectl's own.
 extension Session {
   /// `Get "https://…/pods": dial tcp 127.0.0.1:6443: connect: connection refused`.
   mutating func unanswered(_ request: Request, _ status: Status) -> String {

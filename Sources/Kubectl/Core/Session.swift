@@ -9,7 +9,7 @@ package struct Session: Sendable {
   package var system: System
   /// From `-n`, else from the configuration's context, else `default`.
   package var namespace: String
-  /// Whether `-n` was given.
+  /// True when `-n` was given.
   package let isNamespaceSet: Bool
   /// Where the API server is, by the configuration.
   package let server: String
@@ -21,9 +21,9 @@ package struct Session: Sendable {
   package var manager: String
   /// Whom `--as` names.
   private let impersonated: User?
-  /// The proof of who the user is; nil for the administrator of a new cluster.
+  /// The user's credentials; nil for the administrator of a new cluster.
   let credentials: Credentials?
-  /// From `--request-timeout`; zero where the server's patience decides.
+  /// From `--request-timeout`; zero leaves the timeout to the server.
   private let timeout: Milliseconds
   private var warned: [String] = []
 
@@ -89,9 +89,9 @@ package struct Session: Sendable {
     return response
   }
 
-  /// Deals with objects one after the other; gives back what each has come to.
+  /// Handles objects one after the other and returns the outcome of each.
   ///
-  /// Every answer runs the line again. This then goes on behind the objects that are done, whose output is printed again.
+  /// Every response reruns the line. The loop then resumes after the finished objects, whose output is printed again.
   @discardableResult
   mutating func each<Item, Outcome: Sendable>(
     _ items: [Item], _ part: (Item, inout Session) throws(Halt) -> Outcome

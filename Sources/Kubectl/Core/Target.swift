@@ -48,7 +48,7 @@ package struct TargetQuery: Sendable {
   package var allNamespaces = false
   package var files: [String] = []
 
-  /// Whether it names objects instead of choosing them.
+  /// True when the query names objects instead of selecting them.
   package var isNamed: Bool { !names.isEmpty || !pairs.isEmpty }
 
   package static let missing = """

@@ -12,7 +12,7 @@ package protocol Verb: Sendable {
   var flags: [FlagSpec] { get }
   /// One line on what it does.
   var summary: Text { get }
-  /// What follows the words in a usage line: `(TYPE NAME | TYPE/NAME) [options]`.
+  /// The arguments in the usage line: `(TYPE NAME | TYPE/NAME) [options]`.
   var arguments: String { get }
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32
 }

@@ -38,7 +38,7 @@ struct Description {
 
   func age(_ time: String) -> String { Age.text(time, now) }
 
-  // MARK: What many kinds have
+  // MARK: Fields common to many kinds
 
   mutating func nameAndNamespace(_ tree: Value) {
     field("Name", tree.name)

@@ -5,7 +5,7 @@ import Tree
 protocol KindDescriber: Sendable {
   /// `Deployment.apps`, `Pod`.
   var kinds: [String] { get }
-  /// Whether the events about the object come last.
+  /// True when the description ends with the object's events.
   var showsEvents: Bool { get }
   func describe(
     _ tree: Value, _ page: inout Description, _ kubectl: inout Session

@@ -1,6 +1,6 @@
 import Tree
 
-/// What the pods of a node ask for, against what it has.
+/// The resources that a node's pods ask for, compared with the node's allocatable resources.
 struct NodeLoad {
   private let allocatable: Fields
 
@@ -61,7 +61,7 @@ struct NodeLoad {
   }
 }
 
-/// What a pod asks for: the sum of its containers, or what its largest start-up step needs.
+/// A pod's requests and limits: the sum over its containers, or the needs of its largest start-up step.
 struct PodNeeds {
   var requests: [String: Quantity] = [:]
   var limits: [String: Quantity] = [:]

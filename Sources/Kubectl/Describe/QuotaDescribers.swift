@@ -16,7 +16,7 @@ struct QuotaDescriber: KindDescriber {
   }
 }
 
-/// What a quota allows and what is used of it.
+/// A quota's limits and their current usage.
 enum QuotaTable {
   static func scopes(
     _ quota: Value, _ bullet: String, level: Int, _ page: inout Description

@@ -2,7 +2,7 @@ import Cluster
 import Resources
 import Tree
 
-/// What the last round of editing came to: the complaints that head the file when it is opened again.
+/// The result of the last round of editing: the errors that head the file when it is reopened.
 struct EditReport {
   /// The copy of what was edited; empty before the first round.
   var file = ""

@@ -1,7 +1,7 @@
 import Manifest
 import Tree
 
-/// What is said of an edited text by its content, with comments left out.
+/// Checks on the content of an edited text, ignoring comments.
 extension String {
   /// Without the lines that begin with `#` (`cmdutil.ManualStrip`).
   var uncommented: String {
@@ -11,10 +11,10 @@ extension String {
     }.joined(separator: "\n")
   }
 
-  /// Whether any line is neither empty nor a comment.
+  /// True when any line is neither empty nor a comment.
   var hasContent: Bool { uncommented.contains { !$0.isWhitespace } }
 
-  /// What two texts are compared by: the value, else the text (`cmdutil.StripComments`).
+  /// The form in which two texts are compared: the parsed value, else the text (`cmdutil.StripComments`).
   var content: String {
     do throws(ManifestError) {
       return try Manifest(parsing: self).documents.map { $0.value.json() }.joined(separator: "\n")

@@ -91,7 +91,7 @@ struct Editing {
 
   // MARK: The text
 
-  /// What the editor gets to see of the objects, without the header.
+  /// The objects as text for the editor, without the header.
   private func text(of targets: [Target]) -> String {
     var trees = targets.compactMap { target -> Value? in
       mode == .lastApplied ? target.tree.flatMap { LastApplied.value(of: $0) } : target.tree
@@ -220,7 +220,7 @@ struct Editing {
     } catch { throw preserved(kubectl.fail(error.description), &kubectl) }
   }
 
-  /// Puts what was edited into the annotation of what was applied last.
+  /// Writes the edited object into the last-applied annotation.
   private mutating func annotate(
     _ object: ManifestObject, _ targets: [Target], _ kubectl: inout Session
   ) throws(Halt) {

@@ -1,7 +1,7 @@
 import Resources
 import Tree
 
-/// What `explain` says of a kind or of one of its fields.
+/// The output of `explain` for a kind or one of its fields.
 struct Explanation {
   private let resource: Resource
   private let version: String
@@ -44,7 +44,7 @@ struct Explanation {
     return Structure(own.name, own.text, common + own.fields)
   }
 
-  /// What a page begins with.
+  /// The header of a page.
   var title: String {
     (resource.group.isEmpty ? "" : "GROUP:      \(resource.group)\n")
       + "KIND:       \(resource.kind)\nVERSION:    \(version)\n\n"

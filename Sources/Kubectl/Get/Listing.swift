@@ -3,7 +3,7 @@ import Flags
 import Resources
 import Tree
 
-/// What `get` and `describe` were asked for, in the groups in which it is fetched.
+/// The objects that `get` or `describe` was asked for, grouped by request.
 struct Listing {
   /// One request: a list of a kind, or one object.
   struct Part {
@@ -35,10 +35,10 @@ struct Listing {
     return .failure((problems + unread).map(\.text).joined(separator: "\n"))
   }
 
-  /// Whether everything that was asked for was answered.
+  /// True when everything requested was read and fetched without error.
   var isWhole: Bool { problems.isEmpty && unread.isEmpty }
 
-  /// Whether the line names just one object, which is then shown as itself and not in a List.
+  /// True when the line names just one object, which is then shown by itself and not in a List.
   var isSingle: Bool { parts.count == 1 && parts[0].isNamed }
   /// True where objects of several kinds were found, so that their names need their kinds.
   var hasSeveralKindsFound: Bool {

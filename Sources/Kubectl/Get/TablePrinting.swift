@@ -63,7 +63,7 @@ struct TablePrinting {
 
   /// Rows in the order asked for.
   ///
-  /// What goes wrong with the order of a single table kubectl drops, and the table with it; one row it never sorts.
+  /// If sorting a single table fails, kubectl drops both the error and the table. It never sorts a single row.
   private func rows(of table: ObjectTable) -> [ObjectTable.Row] {
     guard let sortedBy, table.rows.count > 1 else { return table.rows }
     do throws(Halt) { return try Sorting(sortedBy).sorted(table.rows) } catch { return [] }

@@ -1,6 +1,6 @@
 import Tree
 
-/// What one kustomization file does to the objects that it gathers.
+/// The transformations that one kustomization file applies to its objects.
 struct KustomizeTransformers {
   let file: Value
 

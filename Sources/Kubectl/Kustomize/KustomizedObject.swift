@@ -6,7 +6,7 @@ struct KustomizedObject {
   var tree: Value
   /// The name that references to it were written with.
   let originalName: String
-  /// Whether its name shall end in a hash of its content.
+  /// True when the object's name gets a content hash as its suffix.
   var wantsHash = false
 
   init(_ tree: Value) {
@@ -26,7 +26,7 @@ struct KustomizedObject {
     Catalog.resources.first { $0.kind == kind && $0.group == group }
   }
 
-  /// Whether its kind lives in namespaces, as any does that is not known.
+  /// True when the object's kind is namespaced; unknown kinds count as namespaced.
   var isNamespaced: Bool { resource?.isNamespaced ?? true }
 
   /// Where its pods are described; nil where it makes none.
@@ -62,9 +62,9 @@ struct KustomizedObject {
 }
 
 extension Value {
-  /// Changes what stands at a path, in which `[]` stands for every element of a list.
+  /// Changes the value at a path, in which `[]` stands for every element of a list.
   ///
-  /// What is not there is made where `creates`, and passed over elsewhere.
+  /// Missing fields are created if `creates` is set, and skipped otherwise.
   mutating func change(
     at path: ArraySlice<String>, creates: Bool = false, _ change: (inout Value) -> Void
   ) {

@@ -33,7 +33,7 @@ struct Autoscale: Verb {
       throw kubectl.fail(
         "--max=MAXPODS must be larger or equal to --min=MINPODS, max: \(most), min: \(least)")
     }
-    // What a file says of an object is enough.
+    // Objects from files are not fetched: the manifest is enough.
     let (targets, problems) =
       !flags.hasFiles
       ? try kubectl.fetched(flags.positional, flags)
@@ -64,7 +64,7 @@ struct Autoscale: Verb {
     return 0
   }
 
-  /// kubectl sends version 1; where the server stores another only, the same wish in that version.
+  /// The autoscaler in v1, as kubectl sends it; if the server stores only another version, the same spec in that one.
   private func autoscaler(_ target: Target, _ flags: ParsedFlags, isServed: Bool) -> Value {
     let given = flags.string("name")
     var tree = Value.object(

@@ -46,7 +46,7 @@ struct Delete: Verb {
     if flags.bool("interactive"), try !isConfirmed(targets, &kubectl) { return 0 }
     let deletions = try kubectl.each(targets) { (target, kubectl) throws(Halt) -> Deletion in
       var uid = target.record?.uid ?? ""
-      // A rehearsal on the client does not even look whether a named object is there.
+      // A client-side dry run does not even check that a named object exists.
       if dryRun != .client {
         let response = try kubectl.request(
           options.request(target, isDryRun: dryRun == .server))

@@ -54,7 +54,7 @@ struct Diff: Verb {
     return differs
   }
 
-  /// What the server would make of the manifest.
+  /// The object that the server would make of the manifest.
   private func merge(
     _ live: Value?, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session
   ) throws(Halt) -> Value {

@@ -32,7 +32,7 @@ struct Expose: Verb {
     var query = flags
     query.given["selector"] = nil
     let wanted = try kubectl.targets(flags.positional, query)
-    // What a file says of an object is enough.
+    // Objects from files are not fetched: the manifest is enough.
     let (targets, problems) =
       !flags.hasFiles ? try kubectl.fetch(wanted) : (wanted, [])
     if let halt = Problem.halt(problems) { throw halt }
@@ -130,7 +130,7 @@ struct Expose: Verb {
   }
 }
 
-/// What `expose` takes from an object: the labels of its pods, and their ports.
+/// The parts of an object that `expose` uses: the labels of its pods, and their ports.
 struct ExposedWorkload {
   var selector = Fields()
   var ports: [(number: Int64, protocolName: String)] = []

@@ -95,7 +95,7 @@ struct Patch: Verb {
     return nil
   }
 
-  /// Of a rehearsal it says nothing more than of the change itself.
+  /// Prints the result; a dry run gets the same message as a real patch.
   private func report(
     _ before: Value, _ after: Value, _ flags: ParsedFlags, _ kubectl: inout Session
   ) throws(Halt) {

@@ -4,9 +4,9 @@ import Resources
 import Simulation
 import Tree
 
-// What `kubectl run` does after the pod is created with -i or --attach (`kubectl/pkg/cmd/run/run.go`).
+// The steps of `kubectl run` with -i or --attach after the pod is created (`kubectl/pkg/cmd/run/run.go`).
 extension Run {
-  /// Whether the verb stays with the container.
+  /// True when `run` attaches to the container.
   static func attaches(_ flags: ParsedFlags) -> Bool {
     flags.isSet("attach") ? flags.bool("attach") : flags.bool("stdin") || flags.bool("tty")
   }

@@ -63,7 +63,7 @@ struct ScaleVerb: Verb {
     return 0
   }
 
-  /// What the line names, with why some of it could not be read or found.
+  /// The objects that the line names, and the errors for those that could not be read or found.
   private func scalable(
     _ flags: ParsedFlags, _ kubectl: inout Session
   ) throws(Halt) -> (targets: [Target], problems: [Problem]) {
@@ -113,7 +113,7 @@ struct ScaleVerb: Verb {
     _ = try kubectl.demand(wish)
   }
 
-  /// Waits until the controller has seen the number and there are as many.
+  /// Waits until the controller has observed the desired replicas and that many exist.
   private func wait(
     _ target: Target, _ replicas: Int, _ flags: ParsedFlags, _ kubectl: inout Session
   ) throws(Halt) {

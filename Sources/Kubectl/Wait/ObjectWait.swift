@@ -7,7 +7,7 @@ import Tree
 package struct ObjectWait: Sendable {
   package enum End: Sendable {
     case met(Value)
-    /// It was not there to begin with, which is all that a wait for its deletion wants.
+    /// The object did not exist to begin with, which satisfies a wait for deletion.
     case gone
     case problem(Problem)
   }

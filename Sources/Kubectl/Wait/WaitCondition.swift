@@ -2,7 +2,7 @@ import Cluster
 import Resources
 import Tree
 
-/// What `kubectl wait --for` waits for.
+/// The condition of `kubectl wait --for`.
 enum WaitCondition: Sendable {
   case delete
   case create
@@ -57,7 +57,7 @@ enum WaitCondition: Sendable {
     return (text, nil)
   }
 
-  /// Whether an object is as it should be.
+  /// True when the object meets the condition.
   func holds(for tree: Value) throws(Halt) -> Bool {
     switch self {
     case .create: return true

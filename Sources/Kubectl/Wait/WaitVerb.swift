@@ -69,7 +69,7 @@ struct WaitVerb: Verb {
 }
 
 extension GoDuration {
-  /// Zero means to look once, less than zero a week.
+  /// The timeout: zero means check once, a negative value means a week.
   var waitingTime: Milliseconds {
     nanoseconds < 0 ? .seconds(7 * 24 * 3600) : Milliseconds(nanoseconds / 1_000_000)
   }

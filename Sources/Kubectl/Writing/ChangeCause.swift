@@ -23,7 +23,7 @@ enum ChangeCause {
 }
 
 extension Session {
-  /// Keeps the line with an object that a change of another part of it left without it.
+  /// Adds the change-cause annotation by a separate patch, after a change to another part of the object left it out.
   mutating func record(_ tree: Value, _ target: Target, _ flags: ParsedFlags) throws(Halt) {
     let recorded = ChangeCause.recorded(tree, flags, verb)
     if recorded == tree { return }

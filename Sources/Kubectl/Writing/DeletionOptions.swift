@@ -42,7 +42,7 @@ struct DeletionOptions {
       grace = 1
     }
     if grace == 0, !isForced {
-      // Without --force, kubectl makes one second of none, and waits.
+      // Without --force, kubectl turns a grace period of 0 into 1 second, and waits.
       grace = 1
       waits = true
     }

@@ -29,7 +29,7 @@ package enum LastApplied {
     return result
   }
 
-  /// What was applied last, as text; nil where `apply` never was used.
+  /// The last-applied configuration as text; nil when `apply` was never used.
   package static func text(of tree: Value) -> String? {
     tree["metadata"]?["annotations"]?[annotation]?.string
   }

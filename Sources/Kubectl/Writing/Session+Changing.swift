@@ -3,9 +3,9 @@ import Flags
 import Resources
 import Tree
 
-/// What a change of one object came to.
+/// The result of changing one object.
 enum Alteration {
-  /// With what could not be changed beside it.
+  /// The changed object, and errors for the parts that could not be changed.
   case changed(Value, [Problem] = [])
   case failed([Problem])
 }
@@ -75,7 +75,7 @@ extension Session {
   /// A line that chose nothing is no error.
   mutating func warnOfNothing() { warn("No resources found in \(namespace) namespace.") }
 
-  /// Whether a line names one object, instead of choosing one or more (`IntoSingleItemImplied`).
+  /// True when the line names one object, instead of selecting one or more (`IntoSingleItemImplied`).
   func isSingle(_ targets: [Target], _ words: [String], _ flags: ParsedFlags) -> Bool {
     let chooses = flags.bool("all") || flags.isSet("selector") || flags.isSet("field-selector")
     return targets.count == 1 && !chooses

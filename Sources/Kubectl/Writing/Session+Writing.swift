@@ -83,9 +83,9 @@ extension Session {
     return kind(apiVersion: version, kind: tree["kind"]?.string ?? "").map { kinds()[$0] }
   }
 
-  /// A request that writes an object, with what the line's flags ask of it.
+  /// A request that writes an object, with the options from the line's flags.
   ///
-  /// Before anything is written it must be clear how to show what was.
+  /// The output format is validated before anything is written.
   package mutating func write(
     _ verb: Cluster.Verb, _ kind: Int, _ namespace: String, _ name: String, _ tree: Value,
     _ flags: ParsedFlags
@@ -117,7 +117,7 @@ extension Session {
     return (found, problems)
   }
 
-  /// What a capability that the model lacks says.
+  /// The error for a feature that the model lacks.
   package func notServed(_ english: String, _ chinese: String) -> Halt {
     .exit(2, "error: " + (language == .english ? english : chinese))
   }

@@ -1,6 +1,6 @@
 /// Answers of several letters: those that fit, all in their order, one for each number.
 extension AnswerReader {
-  /// The letter of a place: `a` for 0.
+  /// The letter for an index: `a` for 0.
   package static func letter(at place: Int) -> String {
     String(UnicodeScalar(UInt8(ascii: "a") + UInt8(clamping: min(place, 25))))
   }

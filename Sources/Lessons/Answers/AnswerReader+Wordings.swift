@@ -18,7 +18,7 @@ extension AnswerReader {
     return words.hasPrefix("the ") ? String(words.dropFirst(4)) : words
   }
 
-  /// What stands before the first sign that ends a clause; a sign within a name or an address ends none.
+  /// The text before the first punctuation mark that ends a clause; a mark inside a name or an address does not count.
   private static func firstClause(of text: String) -> String {
     let letters = Array(text)
     let end = letters.indices.first { place in

@@ -16,9 +16,9 @@ package struct AnswerReader: Sendable {
   package let form: Question.Form
   /// The letters on offer, for a choice.
   package let letters: [String]
-  /// How many things want a letter each.
+  /// The number of items to be matched with a letter each.
   package let places: Int
-  /// What the choices say, in the order of their letters.
+  /// The texts of the choices, in the order of their letters.
   package var wordings: [String]
 
   package init(
@@ -38,7 +38,7 @@ package struct AnswerReader: Sendable {
     let words = text.split(separator: " ")
     let isKnown = isCommand(words.first.map(String.init) ?? "")
     if form == .number || form == .word, words.count == 1, letter(in: text) != nil {
-      // Who types `b` means an answer, though it is a word of the debugger too.
+      // A typed `b` is meant as an answer, though it is also a debugger verb.
       return .notOffered
     }
     switch form {
@@ -113,7 +113,7 @@ package struct AnswerReader: Sendable {
     character.flatMap { ("a"..."h").contains($0) ? String($0) : nil }
   }
 
-  /// What stands behind `answer`, and whether anything of the kind was there.
+  /// The line without a leading `answer` or similar word, and whether it had one.
   private static func unmarked(_ line: String) -> (text: String, isMarked: Bool) {
     for mark in ["answer", "答案是", "答案", "回答", "答", "我选", "选"] {
       guard line.lowercased().hasPrefix(mark) else { continue }

@@ -1,6 +1,6 @@
 import Resources
 
-/// What the interview text says, sentence by sentence, and what is true of it.
+/// The claims of the interview text, sentence by sentence, each with a verdict.
 package struct Claims: Sendable {
   package enum Verdict: String, Sendable, CaseIterable { case right, outdated, wrong }
 
@@ -10,7 +10,7 @@ package struct Claims: Sendable {
     package let words: String
     package let english: String
     package let verdict: Verdict
-    /// The better statement; for what is right, what belongs beside it.
+    /// The corrected statement; for a claim that is right, an addition to it.
     package let better: Text
     package let sources: [String]
     package let lesson: String

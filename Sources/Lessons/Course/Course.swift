@@ -68,7 +68,7 @@ extension Course.Item {
 }
 
 extension Lesson {
-  /// What `lessons --json` says of a lesson.
+  /// The lesson's entry in `lessons --json`.
   package var summary: Value {
     [
       "id": .string(id),

@@ -15,7 +15,7 @@ package struct LessonFiles: Sendable {
   }
 }
 
-/// What is wrong with a file of the course: where, what, and the way out.
+/// An error in a course file: its location, the problem and the remedy.
 package struct LessonProblem: Error, Hashable, Sendable, CustomStringConvertible {
   package var file: String
   /// Counted from 1; nil when the whole file is meant.

@@ -2,7 +2,7 @@ import Console
 import Resources
 
 extension Check {
-  /// What is missing for the check to hold, in words; nil where it holds, and where no number or text says it.
+  /// The reason why the check fails, in words; nil when it holds, or when no number or text can express it.
   func shortfall(in scene: Scene) -> Text? {
     guard !holds(in: scene) else { return nil }
     switch self {

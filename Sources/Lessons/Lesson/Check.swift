@@ -5,7 +5,7 @@ import Tree
 
 /// A condition on the state of a world.
 package indirect enum Check: Sendable {
-  /// What a value is compared with.
+  /// The test that a value must pass.
   package enum Comparison: Hashable, Sendable {
     case equals(String)
     case atLeast(Int)
@@ -18,7 +18,7 @@ package indirect enum Check: Sendable {
   case object(String, path: String?, Comparison)
   /// How many objects of a kind a selector finds, by owner where that is given (`rs/web`, or `none`).
   case count(kind: String, namespace: String, selector: String, owner: String?, Comparison)
-  /// What a command prints.
+  /// The output of a command.
   case output(String, Comparison)
   /// How many lines a command prints.
   case lines(String, Comparison)
@@ -31,7 +31,7 @@ package indirect enum Check: Sendable {
 }
 
 extension Check {
-  /// What a check needs besides the world.
+  /// The context of a check: the console, the last line and its exit status.
   package struct Scene: Sendable {
     package var console: Console
     package var lastLine = ""
@@ -43,7 +43,7 @@ extension Check {
       self.lastExit = lastExit
     }
 
-    /// What a line would print, on a copy of the world.
+    /// The output of a line, run on a copy of the world.
     package func output(of line: String) -> (text: String, out: String, exit: Int32) {
       var copy = console
       copy.isTerminal = false

@@ -35,7 +35,7 @@ extension Lesson {
 
   /// The world before a step is set up, had every step gone as the lesson means it.
   package func console(at place: Int, like console: Console) -> Console {
-    // What was before a fresh world is gone.
+    // Steps before the last fresh world leave no trace, so they are skipped.
     let fresh = steps.prefix(place).lastIndex { $0.world != nil } ?? 0
     var other = beginning(seed: console.seed, console.language)
     for step in steps[fresh..<max(fresh, place)] {

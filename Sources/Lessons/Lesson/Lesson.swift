@@ -51,11 +51,11 @@ package struct Step: Sendable {
   package let id: String
   package let kind: Kind
   package let points: Int
-  /// What must hold for the step to make sense; where it does not, the world is put right first.
+  /// The step's preconditions; if they do not hold, the world is repaired first.
   package let needs: [Check]
-  /// What the text says of the world when the step begins.
+  /// The text's claims about the world at the start of the step.
   package let claims: [Check]
-  /// What the text says of the world when the step is over.
+  /// The text's claims about the world at the end of the step.
   package let proves: [Check]
   package let content: Content
   /// The fresh world that the step begins in, where it is not the one before it left.
@@ -104,15 +104,15 @@ package struct Walk: Sendable {
 package struct Task: Sendable {
   package struct Hint: Sendable {
     package let id: String
-    /// What is wrong with an attempt that needs this hint; without it, the hint is a plainer word for everybody.
+    /// Checks that detect the mistake which this hint is for; empty for a general hint.
     package let when: [Check]
-    /// Whether the hint comes unasked as soon as its condition holds after a command.
+    /// True when the hint is shown unasked as soon as its condition holds after a command.
     package let isPrompt: Bool
   }
 
   package struct Attempt: Sendable {
     package let lines: [String]
-    /// The hint that it must draw.
+    /// The hint that this attempt must trigger.
     package let draws: String
     package let line: Int?
   }
@@ -120,7 +120,7 @@ package struct Task: Sendable {
   package let checks: [Check]
   package let hints: [Hint]
   package let solution: [String]
-  /// Other roads to the same state.
+  /// Alternative solutions.
   package let others: [[String]]
   package let attempts: [Attempt]
 }

@@ -1,7 +1,7 @@
 import Console
 import Resources
 
-/// What a text quotes from the model and from what the learner did.
+/// The values that a text quotes from the model and from the learner's results.
 struct LiveValues: Sendable {
   let scene: Check.Scene
   let score: Score

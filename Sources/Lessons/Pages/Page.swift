@@ -58,7 +58,7 @@ struct Page: Sendable {
     needsBlank = false
   }
 
-  /// What happened on the model, indented under the command that set it off.
+  /// Prints a note on an event in the model, indented under the command that caused it.
   mutating func note(_ text: String) {
     separate()
     for line in text.wrapped(width: columns, indent: "  ", continuation: "      ") {
@@ -125,7 +125,7 @@ struct Page: Sendable {
   private static func continued(_ line: String, _ columns: Int) -> [String] {
     let parts = parts(of: line)
     let isFitting = line.displayWidth + 4 <= columns
-    // What finds no room on a line of its own is best left to the terminal.
+    // A part too long for a line of its own is best left to the terminal to wrap.
     if isFitting || parts.contains(where: { $0.displayWidth + 8 > columns }) {
       return ["  $ " + line]
     }

@@ -6,7 +6,7 @@ import Resources
 package struct Assignment: Sendable {
   package struct Mark: Sendable {
     package let points: Int
-    /// What holds when it is earned.
+    /// The description of the state that earns the mark.
     package let words: Prose
     package let checks: [Check]
   }
@@ -20,7 +20,7 @@ package struct Assignment: Sendable {
 
   package let marks: [Mark]
   package let solution: [String]
-  /// Other roads to the same state.
+  /// Alternative solutions.
   package let others: [[String]]
   package let attempts: [Attempt]
 
@@ -65,8 +65,8 @@ package struct Assignment: Sendable {
 }
 
 extension Console {
-  /// Sits down at the learner's machine as somebody else would: open shells are left, and neither another default
-  /// namespace nor a word of the learner's own changes what a check asks for.
+  /// Starts a fresh prompt on the learner's machine: leaves open shells, and keeps another default namespace and the
+  /// learner's own commands from affecting the checks.
   fileprivate mutating func sitDownAnew() {
     for _ in 0..<8 where isElsewhere { type(["exit"]) }
     remember {

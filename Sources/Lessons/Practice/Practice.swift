@@ -13,7 +13,7 @@ package struct Practice: Sendable {
     package let topics: [String]
   }
 
-  /// What an exam's tasks are about.
+  /// The topics of exam tasks.
   package let topics: [Topic]
   package let exams: [Curriculum]
   package let questions: [Template]

@@ -3,11 +3,11 @@ import Console
 import Resources
 import Typography
 
-/// What a quiz, an interview and an exam have in common: a world to type into, and pages that are printed.
+/// The shared part of a quiz, an interview and an exam: a world to type into, and pages to print.
 package struct Stage: Sendable {
   package internal(set) var console: Console
   var isStyled = false
-  /// Whether somebody sits there who reads on at Enter; where lines come from a file, it goes on by itself.
+  /// True when a person presses Enter to read on; with input from a file the session goes on by itself.
   package var isPaced = true
   /// The console's line that is under way.
   var running: String?
@@ -23,7 +23,7 @@ package struct Stage: Sendable {
 
   package var language: Language { console.language }
 
-  /// How the learner looks at it.
+  /// The learner's display settings.
   package var surroundings: Surroundings {
     get {
       var around = console.surroundings
@@ -36,7 +36,7 @@ package struct Stage: Sendable {
     }
   }
 
-  /// Puts another world in place of this one; how the learner looks at it stays.
+  /// Replaces the world and keeps the learner's display settings.
   mutating func put(_ other: Console) {
     var other = other
     other.surroundings = console.surroundings
@@ -91,7 +91,7 @@ package struct Stage: Sendable {
     console.submit(line)
   }
 
-  /// Whether a packet that is being followed takes a line: Enter until it is there.
+  /// True when the line moves along the current packet trace, as Enter does until the packet arrives.
   func follows(_ line: String) -> Bool {
     console.traceWalk != nil && ["", "next", "n", "back", "b"].contains(line)
   }

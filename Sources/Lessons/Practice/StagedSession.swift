@@ -3,12 +3,12 @@ import Resources
 
 /// A session whose output has styles.
 package protocol StyledSession: Session {
-  /// What has been printed since the last call.
+  /// Returns the output since the last call.
   mutating func takeSpans() -> [Span]
 }
 
 extension StyledSession {
-  /// What has been printed since the last call, without its styles.
+  /// Returns the output since the last call, without its styles.
   package mutating func drain() -> [(isError: Bool, text: String)] {
     var pieces: [(isError: Bool, text: String)] = []
     for span in takeSpans() {

@@ -10,7 +10,7 @@ package struct Template: Sendable {
   package let lesson: String
   /// The lesson's step where the answer can be found; empty where there is none yet.
   package let step: String
-  /// What an exam files it under; empty for questions.
+  /// The exam topic of a task; empty for questions.
   package let topic: String
   private let entry: Entry
   /// Worlds of the file that its questions name.
@@ -34,7 +34,7 @@ package struct Template: Sendable {
 
   func problem(_ message: String) -> LessonProblem { entry.problem("\(id): \(message)") }
 
-  /// The chance of one learner's question: another for each question, the same whenever it is asked.
+  /// The random generator for one learner's question: different for each question, the same each time it is asked.
   func random(seed: UInt64) -> Random {
     var hash = TextHash()
     hash.mix(id)

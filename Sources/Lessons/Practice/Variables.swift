@@ -24,7 +24,7 @@ struct Variables: Sendable {
       let choices = unused.isEmpty ? options : unused
       values.append((name, choices[random.below(choices.count)]))
     }
-    // One may need another, wherever that stands.
+    // A computed variable may depend on another, in any order.
     while !computed.isEmpty {
       let names = computed.map(\.name)
       let place = try computed.firstPlace { item throws(LessonProblem) in
@@ -62,7 +62,7 @@ struct Variables: Sendable {
     }
   }
 
-  /// What the prompt and kubectl write in such brackets themselves.
+  /// Words that the prompt and kubectl themselves print in angle brackets.
   private static let words = ["none", "unknown", "pending", "nil", "invalid", "unset"]
 
   /// A name in brackets that no variable has.
@@ -78,7 +78,7 @@ struct Variables: Sendable {
       }
       return nil
     case .array(let items): return items.lazy.compactMap(unknownName).first
-    // What comes from elsewhere says what it says.
+    // Imported plain text is taken literally.
     case .object(let fields) where fields.names == ["plain"]: return nil
     case .object(let fields): return fields.values.lazy.compactMap(unknownName).first
     default: return nil

@@ -1,4 +1,4 @@
-/// What a proof found wrong, with its place.
+/// A problem that a proof found, with its location.
 package struct Finding: Hashable, Sendable, CustomStringConvertible {
   package let problem: LessonProblem
 
@@ -11,14 +11,14 @@ package struct Finding: Hashable, Sendable, CustomStringConvertible {
   package var description: String { problem.description }
 }
 
-/// What the proof of one lesson, or of the course's own files, came to.
+/// The result of proving one lesson, or the course's own files.
 package struct Proof: Sendable {
   /// A lesson's id, or `course`.
   package let subject: String
   package internal(set) var findings: [Finding] = []
-  /// What was proved, counted: `wrong answers refuted`.
+  /// Counts of the things proved, such as `wrong answers refuted`.
   package internal(set) var counts: [(name: String, count: Int)] = []
-  /// Whether the files cannot be read at all.
+  /// True when the files cannot be read at all.
   package internal(set) var isBroken = false
 
   package var holds: Bool { findings.isEmpty }

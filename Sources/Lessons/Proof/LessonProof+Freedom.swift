@@ -3,7 +3,7 @@ import Resources
 
 /// Proves that nothing that a learner does breaks the lesson, and that a learner can leave at any step.
 extension LessonProof {
-  /// What a learner who wanders off might do.
+  /// Disruptive lines that a learner who wanders off might type.
   private static let vandals: [[String]] = [
     ["kubectl delete deployments,replicasets,replicationcontrollers,services,pods --all --now"],
     ["undo", "undo", "undo", "back 40", "step 7"],

@@ -47,7 +47,7 @@ extension LessonProof {
     }
   }
 
-  /// What a text runs and quotes must work, and must change nothing.
+  /// Checks that the commands which a text runs and quotes work and change nothing.
   private mutating func checkLive(of step: Step, _ walkthrough: Walkthrough, _ language: Language) {
     let text = lesson.text(in: language)
     guard let words = text.step(step.id) else { return }

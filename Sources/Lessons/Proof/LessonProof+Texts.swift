@@ -1,6 +1,6 @@
 import Resources
 
-/// Both languages say the same steps, show the same commands, and keep to the house's measure.
+/// Checks that both languages have the same steps, show the same commands, and follow the rules of `Measure`.
 extension LessonProof {
   mutating func checkTexts() {
     for language in Language.allCases {

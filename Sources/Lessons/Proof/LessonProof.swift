@@ -18,7 +18,7 @@ struct LessonProof {
     work.checkShape()
     work.checkTexts()
     work.checkBeginning()
-    // What follows would only repeat what is wrong with the world.
+    // Further checks would only repeat the world's problems.
     guard work.proof.findings.isEmpty else { return work.proof }
     for language in Language.allCases { work.play(in: language) }
     guard work.proof.findings.isEmpty else { return work.proof }

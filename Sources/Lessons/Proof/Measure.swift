@@ -1,6 +1,6 @@
 import Resources
 
-/// How much is read at once, and how it is written.
+/// Limits on the length of texts, and typographic rules.
 enum Measure {
   static let words = 95
   static let characters = 165
@@ -28,7 +28,7 @@ enum Measure {
     return count
   }
 
-  /// What a careful printer would mend.
+  /// The typographic mistakes in a block.
   static func problems(in block: Block, _ language: Language) -> [String] {
     // Another author's words stay as they are.
     if case .quote = block.content { return [] }
@@ -62,7 +62,7 @@ enum Measure {
 }
 
 extension Inline {
-  /// What is read.
+  /// The text without markup.
   fileprivate var plain: String {
     switch self {
     case .text(let text), .emphasis(let text), .code(let text): text
@@ -70,7 +70,7 @@ extension Inline {
     }
   }
 
-  /// What a printer looks at: code and values count as a Latin word, whatever is in them.
+  /// The text for typographic checks: code and values count as one Latin word, whatever they contain.
   fileprivate var set: String {
     switch self {
     case .text(let text), .emphasis(let text): text
@@ -81,7 +81,7 @@ extension Inline {
 }
 
 extension Character {
-  /// Whether this is a Chinese character (no punctuation).
+  /// True for a Chinese character (not punctuation).
   var isHan: Bool {
     guard let first = unicodeScalars.first else { return false }
     return (0x3400...0x9FFF).contains(first.value) || (0x2_0000...0x3_FFFF).contains(first.value)

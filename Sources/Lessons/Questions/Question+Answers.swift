@@ -51,11 +51,11 @@ extension Question {
     case .number, .choice: return 0
     case .word: return answer.allSatisfy(isSynonym) ? 1_000 : 0
     case .choices, .list:
-      // A wrong one takes back what a right one gave, so that naming all of them earns nothing.
+      // A wrong choice cancels a right one, so that naming all choices earns nothing.
       let hits = right.count { answer.contains($0) }
       return max(0, hits - (answer.count - hits)) * 1_000 / max(1, right.count)
     case .order:
-      // The longest row that is in its right order; one alone is always in order.
+      // The longest subsequence in the right order counts, less one: a single item is always in order.
       return (answer.longestCommonRow(with: right) - 1) * 1_000 / max(1, right.count - 1)
     case .match:
       return zip(answer, right).count { $0 == $1 } * 1_000 / max(1, right.count)
@@ -98,7 +98,7 @@ extension Console {
 }
 
 extension [String] {
-  /// The length of the longest row of elements that both have in the same order.
+  /// The length of the longest common subsequence.
   fileprivate func longestCommonRow(with other: [String]) -> Int {
     var lengths = [Int](repeating: 0, count: other.count + 1)
     for element in self {

@@ -18,7 +18,7 @@ package struct Question: Sendable {
   package enum Truth: Sendable {
     /// How many lines a command prints.
     case count(String)
-    /// What a command prints.
+    /// The output of a command.
     case output(String)
     /// The words that a command prints, in any order.
     case words(String)
@@ -28,7 +28,7 @@ package struct Question: Sendable {
     case roads([(id: String, lines: [String])], to: [Check])
     /// The items in the order in which they happened, or stand in what a command prints.
     case order([(id: String, moment: Moment)])
-    /// What no model can compute; its source stands beside it.
+    /// A fixed answer that no model can compute; its source is cited beside it.
     case known(String)
   }
 
@@ -40,15 +40,15 @@ package struct Question: Sendable {
   }
 
   package let form: Form
-  /// What shows the answer.
+  /// The commands that reveal the answer.
   package let experiment: [String]
   package let truth: Truth
   /// The answers that people really give.
   package let wrong: [String]
   /// How many letters are on offer.
   package var options = 8
-  /// How many things want a letter each.
+  /// The number of items to be matched with a letter each.
   package var places = 0
-  /// Other words for the right one.
+  /// Synonyms of the right answer.
   package var synonyms: [String] = []
 }

@@ -104,6 +104,6 @@ package enum Inline: Hashable, Sendable {
   case text(String)
   case emphasis(String)
   case code(String)
-  /// What is filled in from the model, or from what the learner did.
+  /// A value filled in from the model or from the learner's results.
   case live(String)
 }

@@ -49,14 +49,14 @@ package enum LessonVerbs {
 
   package static var words: [String] { all.flatMap(\.names) }
 
-  /// Words that people type for these: the key's own name, and those of whoever has a Chinese keyboard open.
+  /// Aliases of the verbs: the name of the Enter key, and Chinese words.
   private static let others = [
     "enter": "next", "回车": "next", "继续": "next", "下一步": "next", "提示": "hint", "跳过": "skip",
     "解答": "solution", "完成": "done",
     "课程": "lessons", "进度": "progress", "术语": "glossary", "退出": "quit",
   ]
 
-  /// Whether a line asks for help, in any of the ways in which people do.
+  /// True when the line is one of the usual ways to ask for help.
   static func asksForHelp(_ line: String) -> Bool {
     ["help", "?", "h", "--help", "帮助"].contains(line.narrowed.lowercased())
   }

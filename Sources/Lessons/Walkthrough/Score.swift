@@ -1,7 +1,7 @@
 import Console
 import Resources
 
-/// What came of one step.
+/// The result of one step.
 package struct StepResult: Hashable, Sendable {
   package enum State: String, Sendable, CaseIterable {
     /// Not finished.
@@ -24,7 +24,7 @@ package struct StepResult: Hashable, Sendable {
   package var answer: String?
   package var truth: String?
   package var points = 0
-  /// Whether it was done before, in another version of the lesson.
+  /// True when the step was done before, in another version of the lesson.
   package var isEarlier = false
 
   package init(_ step: Step) {
@@ -33,11 +33,11 @@ package struct StepResult: Hashable, Sendable {
     possible = step.points
   }
 
-  /// Whether what happened was not what the learner had said.
+  /// True when the learner's prediction was wrong.
   package var isSurprise: Bool { kind == .predict && state == .wrong }
 }
 
-/// What came of a lesson so far.
+/// The results of a lesson so far.
 package struct Score: Hashable, Sendable {
   package var steps: [StepResult]
 
@@ -69,7 +69,7 @@ extension StepResult {
     return switch state {
     case .open: .open
     case .right: .passed
-    // A guess is never held against anybody.
+    // A wrong prediction still counts as passed.
     case .wrong: isSurprise ? .passed : .failed
     case .skipped: .skipped
     }

@@ -15,7 +15,7 @@ extension Walkthrough {
     return true
   }
 
-  /// What the learner can answer: the letters that the text offers, or any number or word.
+  /// The reader for the learner's answer: a letter that the text offers, or any number or word.
   func reader(of question: Question) -> AnswerReader {
     AnswerReader(question.form, letters: choices, wordings: wordings)
   }
@@ -27,14 +27,14 @@ extension Walkthrough {
     } ?? []
   }
 
-  /// What those choices say.
+  /// The texts of the step's choices.
   private var wordings: [String] {
     text?.opening.compactMap { block in
       if case .choice = block.content { block.inlines.map(\.words).joined() } else { nil }
     } ?? []
   }
 
-  /// Whether a line that begins with this word is a command, or a misspelt one.
+  /// True when a line that begins with this word is a command, even if misspelt.
   private func isCommand(_ word: String) -> Bool {
     LessonVerbs.find(word) != nil || console.knows(command: word)
   }
@@ -97,7 +97,7 @@ extension Walkthrough {
 }
 
 extension Console {
-  /// Whether anything but signs of life was written, undone or broken since an earlier moment.
+  /// True when anything but heartbeats was written, undone or broken since an earlier state.
   func differs(from earlier: Console) -> Bool {
     let before = earlier.world
     // Containers, images, files and machines are no objects of the cluster.

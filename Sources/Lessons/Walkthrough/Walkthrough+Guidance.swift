@@ -2,7 +2,7 @@ import Console
 import Resources
 import Shell
 
-/// What is said to a line that no program knows: it was an answer, a question, or a misspelt word of the lesson.
+/// Guidance after an unknown command, which may have been an answer, a question, or a misspelt lesson verb.
 extension Walkthrough {
   /// Gives back whether there was something to say.
   mutating func guide(after line: String) -> Bool {

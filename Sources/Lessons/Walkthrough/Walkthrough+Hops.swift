@@ -31,7 +31,7 @@ extension Walkthrough {
     page { $0.verbatim(.output, text + "\n") }
   }
 
-  /// Enter after `back`: to the hop that the lesson speaks of; false for whoever is there or beyond.
+  /// Enter after `back`: returns to the lesson's hop; false when the learner is already there or beyond.
   mutating func returnToHop(_ walk: Walk, _ pause: Int) -> Bool {
     guard let trace = console.traceWalk, trace.position < hopPlace else { return false }
     console.traceWalk = nil

@@ -2,7 +2,7 @@ import Console
 import Resources
 import Typography
 
-/// What a lesson tells about itself, the course and its words.
+/// A lesson's help and lists: about itself, the course and its words.
 extension Walkthrough {
   /// The words that one needs at first.
   mutating func help() {
@@ -133,7 +133,7 @@ extension Walkthrough {
     return verbs.filter { $0.text.hasPrefix(last) } + others
   }
 
-  /// What a verb of the lesson takes; nil for other words.
+  /// The possible arguments of a lesson verb; nil for other words.
   private func arguments(of verb: String) -> [(text: String, summary: String)]? {
     switch verb {
     case "answer": answers

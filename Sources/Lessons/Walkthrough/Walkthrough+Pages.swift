@@ -1,7 +1,7 @@
 import Console
 import Resources
 
-/// What a lesson prints.
+/// The output of a lesson.
 extension Walkthrough {
   var scene: Check.Scene { Check.Scene(console) }
   var text: LessonText.StepText? { lesson.text(in: language).step(step.id) }
@@ -30,6 +30,6 @@ extension Walkthrough {
     return true
   }
 
-  /// Ends the program with a mistake of the learner's: nothing was done.
+  /// Prints an error for a mistake of the learner's; nothing was done.
   mutating func refuse(_ text: Text) { say(.error, text) }
 }

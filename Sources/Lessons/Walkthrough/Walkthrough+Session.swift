@@ -3,7 +3,7 @@ import Resources
 
 /// A lesson is driven and recorded as the sandbox is.
 extension Walkthrough: StyledSession {
-  /// Whether the learner has asked for the end, or for another lesson.
+  /// True when the learner has asked to quit, or for another lesson.
   package var isOver: Bool { wish != nil }
   package var isElsewhere: Bool { console.isElsewhere || isFree || isVisiting }
   package var isLookingBack: Bool {

@@ -102,7 +102,7 @@ extension Walkthrough {
     console.finish { Console.noDisk($0) }
   }
 
-  /// Puts another world in place of this one; how the learner looks at it stays.
+  /// Replaces the world and keeps the learner's display settings.
   mutating func putBack(to other: Console) {
     var other = other
     other.typed = console.typed
@@ -156,7 +156,7 @@ extension Walkthrough {
     }
   }
 
-  /// After a command that there is not: it may have been meant for the lesson.
+  /// Says which input is expected after an unknown command, which may have been meant for the lesson.
   mutating func sayWhatIsExpected() {
     switch phase {
     case .asking: if let question = currentQuestion { say(.note, remindersFor(question)) }

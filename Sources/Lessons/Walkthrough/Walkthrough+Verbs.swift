@@ -17,7 +17,7 @@ extension Walkthrough {
       return true
     }
     if ["yes", "no"].contains(line) {
-      // The command of that name would print it for ever.
+      // The `yes` program would print for ever.
       say(.note, Text("Nothing is being asked that yes or no answers.", "这里没有需要回答 yes 或 no 的问题。"))
       return true
     }
@@ -56,7 +56,7 @@ extension Walkthrough {
     case "open": open(argument)
     case "glossary": explainTerm(argument)
     case "lang": changeLanguage(argument)
-    // Whoever drives the lesson records it, and takes the word before it comes here.
+    // A driver that records the lesson handles `transcript` before the line gets here.
     case "transcript": say(.note, Text("This session is not recorded.", "本次会话没有记录。"))
     case "quiz", "review", "interview", "exam":
       let words = argument.split(separator: " ").map(String.init)

@@ -91,7 +91,7 @@ extension Walkthrough {
 }
 
 extension Score {
-  /// The places of the steps whose outcome was another than the learner had said.
+  /// The indices of the steps that the learner predicted wrongly.
   var surprises: [Int] { steps.indices.filter { steps[$0].isSurprise } }
 }
 

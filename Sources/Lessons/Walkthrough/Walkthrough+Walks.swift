@@ -68,7 +68,7 @@ extension Walkthrough {
 
   private mutating func arrive(at pause: Int, _ walk: Walk, _ place: Int) {
     phase = .paused(pause)
-    // Whoever has let time run on comes back to it: what is said of a stop holds at that moment.
+    // If the learner let time run on, go back to the event: the stop's text is true of that moment.
     if place + 1 < console.world.journal.count { console.timeline.go(toEvent: place + 1) }
     stop = (console.timeline.current, console.timeline.place, pausedAt)
     pausedAt = place + 1
@@ -76,7 +76,7 @@ extension Walkthrough {
     showStop(pause, walk)
   }
 
-  /// What happened at the last stop, and what the lesson says of it.
+  /// Shows the event at the last stop, and the lesson's text about it.
   private mutating func showStop(_ pause: Int, _ walk: Walk) {
     if let entry = console.world.journal[pausedAt - 1] {
       let (line, changes) = (console.line(for: entry), differences(of: entry))
@@ -90,7 +90,7 @@ extension Walkthrough {
     say(.note, Text("(Enter to go on, or look around)", "（按回车继续，也可以先查看一下）"))
   }
 
-  /// Enter after `back`: to the stop again that the learner has gone back from; false for whoever is there or beyond.
+  /// Enter after `back`: returns to the stop that the learner left; false when already there or beyond.
   mutating func returnToStop(_ pause: Int) -> Bool {
     guard let walk = currentWalk else { return false }
     if case .hop = walk.pauses[pause].stop { return returnToHop(walk, pause) }
@@ -108,7 +108,7 @@ extension Walkthrough {
     return true
   }
 
-  /// What the event changed, field by field; an object's own beginning and end speak for themselves.
+  /// The event's changes, field by field; creations and deletions need no details.
   private func differences(of entry: JournalEntry) -> String {
     let changes = entry.revisions.compactMap { console.world.api.store.change($0) }
     return changes.flatMap { change -> [String] in
@@ -118,7 +118,7 @@ extension Walkthrough {
           line.hasPrefix($0)
         } && !["containerID: ", "imageID: "].contains { line.contains($0) }
       }
-      // What became of the object as a whole tells enough.
+      // Container statuses and pod IPs are shown only when nothing else changed.
       let isDetail = { (line: String) in
         [".status.containerStatuses", ".status.podIPs"].contains { line.hasPrefix($0) }
       }

@@ -4,8 +4,8 @@ import Resources
 
 /// A learner in a lesson: a value that takes lines, as the console does, and says what is to be printed.
 ///
-/// What it prints follows from lesson, seed, language, lines and files alone. Lines that are no verbs of the
-/// lesson go to the console, whose world they change as they would anywhere.
+/// Its output follows from lesson, seed, language, lines and files alone. Lines that are not lesson verbs go to the
+/// console, whose world they change as they would anywhere.
 package struct Walkthrough: Sendable {
   /// Where the learner is inside a step.
   enum Phase: Hashable, Sendable {
@@ -22,10 +22,10 @@ package struct Walkthrough: Sendable {
     case complete
   }
 
-  /// What a bare yes or no now answers.
+  /// The pending question that a bare yes or no answers.
   enum Confirmation: Hashable, Sendable { case solution, reset }
 
-  /// What only the program around can do.
+  /// A request that only the program driving the lesson can carry out.
   package enum Wish: Hashable, Sendable {
     case open(String)
     /// `quiz`, `review`, `interview` or `exam`, with what follows it; then the lesson goes on.
@@ -40,7 +40,7 @@ package struct Walkthrough: Sendable {
   package internal(set) var score: Score
   /// Set when the learner asks for another lesson or for the end.
   package var wish: Wish?
-  /// Whether styles will be seen; where not, emphasis is marked in the text.
+  /// True when the output can show styles; otherwise emphasis is marked in the text.
   package var isStyled: Bool
   /// Ids of lessons that were completed before; the list shows them.
   package var completed: [String] = []
@@ -95,7 +95,7 @@ package struct Walkthrough: Sendable {
   package var step: Step { lesson.steps[index] }
   package var isComplete: Bool { (home.first?.phase ?? phase) == .complete }
   package var isFree: Bool { world != nil }
-  /// Whether the learner follows a packet of their own choice, and not the lesson's.
+  /// True when the learner traces a packet of their own choice, not the lesson's.
   var isFollowingOwnPacket: Bool { console.traceWalk.map { !$0.isOfLesson } ?? false }
   package var isIdle: Bool { running == nil }
   package var exit: Int32 { console.exit }
@@ -130,7 +130,7 @@ package struct Walkthrough: Sendable {
     let line = line.trimmed
     if confirm(line) { return }
     if isFollowingOwnPacket, ["", "next", "n", "back", "b", "c", "exit"].contains(line) {
-      // A packet that the learner follows has Enter until it is there.
+      // Enter advances the learner's trace until the packet arrives.
       console.submit(line)
       return collect()
     }
@@ -161,7 +161,7 @@ package struct Walkthrough: Sendable {
     return .finished
   }
 
-  /// What has been printed since the last call.
+  /// Returns the output since the last call.
   package mutating func takeSpans() -> [Span] {
     defer { pieces = [] }
     return pieces

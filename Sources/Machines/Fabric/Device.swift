@@ -16,7 +16,7 @@ package struct Device: Sendable {
     package var isSecondary = false
     package var hasBroadcast = false
   }
-  /// What a bridge knows of a port.
+  /// A bridge's state for one port.
   package struct Port: Hashable, Sendable {
     package var bridge: DeviceIndex
     package var number: Int
@@ -31,7 +31,7 @@ package struct Device: Sendable {
     package var isMTUSet = false
     package var createdCentiseconds: Int64 = 0
 
-    /// A bridge whose MTU somebody has set does not follow its ports.
+    /// A bridge whose MTU was set explicitly does not follow its ports' MTUs.
     package init(isMTUSet: Bool = false) { self.isMTUSet = isMTUSet }
   }
   package struct VXLANTunnel: Hashable, Sendable {
@@ -95,7 +95,7 @@ package struct Device: Sendable {
   }
 
   package var isRunning: Bool { isUp && hasCarrier }
-  /// Whether frames on it begin with an Ethernet header and next hops have to be asked for.
+  /// True when the device's frames begin with an Ethernet header and next hops must be resolved by ARP.
   package var isEthernet: Bool { kind != .tun }
   package var link: Link { isEthernet ? .ethernet : .raw }
   package var primaryAddress: IPv4Address? { addresses.first?.cidr.address }

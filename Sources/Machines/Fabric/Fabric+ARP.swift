@@ -11,7 +11,7 @@ extension Fabric {
     let arp = ARP.Packet(view)
     guard !arp.targetIP.isLoopback, !arp.targetIP.isMulticast else { return }
     if arp.operation == ARP.request {
-      // Duplicate address detection asks from nobody (RFC 5227).
+      // Duplicate address detection probes with the sender address 0.0.0.0 (RFC 5227).
       let isOwn = self[here].localDevice(arp.targetIP) != nil
       if isOwn {
         if arp.senderIP != .any { learnNeighbour(arp, interface, state: .stale, creates: true) }
@@ -46,7 +46,7 @@ extension Fabric {
     transmit(Packet(frame, network: 14, lineage: lineage), on: interface)
   }
 
-  /// What an ARP packet says of its sender (arp_process, neigh_update).
+  /// Records an ARP packet's sender in the neighbour cache (arp_process, neigh_update).
   mutating func learnNeighbour(
     _ arp: ARP.Packet, _ interface: InterfaceID, state: Neighbour.State, creates: Bool
   ) {

@@ -92,7 +92,7 @@ extension Fabric {
     input(lifted(packet, bridge), interface)
   }
 
-  /// A promiscuous bridge shows its listeners what is not for it.
+  /// A promiscuous bridge shows its packet sockets frames that are addressed to others.
   private mutating func bridgePeek(_ packet: Packet, _ bridge: DeviceIndex, _ here: NamespaceID) {
     let kept = trail
     observe(packet, at: InterfaceID(here, bridge), .incoming)

@@ -34,7 +34,7 @@ extension Fabric {
   package mutating func removeAlias(_ name: String) { hosts[name] = nil }
   package var namespaceCount: Int { slots.count }
 
-  /// The namespace as it is now; a planned one is built for the look only.
+  /// The namespace as it is now; a planned namespace is built only for this read.
   package func space(_ id: NamespaceID) -> NetworkNamespace {
     if let live = slots[id.index].live.first { return live }
     var copy = self
@@ -212,25 +212,25 @@ extension Fabric {
     machines[machine.index].isPlugged = isPlugged
   }
 
-  /// Puts machines behind a wall of their own: they reach each other, and nobody else does.
+  /// Partitions the network: these machines reach each other, and no other machine reaches them.
   package mutating func partition(_ apart: [MachineID]) {
     nextGroup += 1
     for machine in apart { machines[machine.index].group = nextGroup }
   }
 
-  /// Takes all walls down.
+  /// Removes all network partitions.
   package mutating func heal() {
     for index in machines.indices where machines[index].group != 0 { machines[index].group = 0 }
   }
 
-  /// Whether messages pass between two machines, for traffic that is not modelled as frames.
+  /// True when messages pass between two machines, for traffic that is not modelled as frames.
   package func reaches(_ left: MachineID, _ right: MachineID) -> Bool {
     left == right
       || machines[left.index].isPlugged && machines[right.index].isPlugged
         && machines[left.index].group == machines[right.index].group
   }
 
-  /// Whether a wall stands between the machines at the other ends of two ports.
+  /// True when a network partition separates the machines at the other ends of two ports.
   func isWalled(_ port: DeviceIndex?, _ out: DeviceIndex, _ here: NamespaceID) -> Bool {
     guard nextGroup > 0, let port, case .veth(let left)? = self[InterfaceID(here, port)]?.kind,
       case .veth(let right)? = self[InterfaceID(here, out)]?.kind,

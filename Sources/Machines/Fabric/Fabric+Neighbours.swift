@@ -77,7 +77,7 @@ extension Fabric {
     sendResolved(packet, interface, address: nextHop)
   }
 
-  /// The packet with what was decided about it, which begins anew for the question on its behalf.
+  /// The packet with its decisions so far attached; the trail starts empty for the ARP request on its behalf.
   mutating func holding(_ packet: Packet) -> Packet {
     var packet = packet
     packet.decisions = trail
@@ -111,7 +111,7 @@ extension Fabric {
     schedule(
       .neighbour(interface, key.address, generation: entry.generation),
       after: NeighbourTiming.retransmit)
-    // The probe speaks for the waiting packet where that is the host's own (arp_announce 0).
+    // The probe uses the waiting packet's source address if that address is the host's own (arp_announce 0).
     var sender = self[here].address(of: key.device, towards: key.address) ?? .any
     if let first = entry.waiting.first, self[here].localDevice(first.source) != nil,
       self[here].localDevice(first.source) != 0
@@ -171,7 +171,7 @@ extension Fabric {
       ICMP.unreachable, ICMP.hostUnreachable, about: packet, here)
   }
 
-  /// What came back proves that the next hop forwards (dst_confirm).
+  /// Confirms the next hop's neighbour entry: a reply proves that the hop forwards (dst_confirm).
   mutating func confirmNeighbour(towards destination: IPv4Address, _ here: NamespaceID) {
     guard case .success(let decision) = lookup(destination, in: here) else { return }
     let key = Neighbour.Key(device: decision.route.device, address: decision.nextHop)

@@ -16,14 +16,14 @@ package struct Fabric: Sendable {
   package internal(set) var machines = PagedArray<Machine>()
   package internal(set) var processes = TreeDictionary<Int, HostProcess>()
   package internal(set) var leases = LeaseHistory()
-  /// What the kube-proxies of a cluster know; nil where there are none.
+  /// The rule set of the cluster's kube-proxies; nil when there is no kube-proxy.
   var proxyRules: ProxyRules?
-  /// What the CoreDNS of a cluster knows.
+  /// The names that the cluster's CoreDNS serves.
   var names = ClusterNames()
   var podNetworks = TreeDictionary<Int, PodNetwork>()
   var hosts = TreeDictionary<String, NamespaceID>()
   var machineNames = TreeDictionary<String, MachineID>()
-  /// Waits with a time limit: who waits, and the number that a timeout must show to count.
+  /// Waits with a timeout: each waiter, with the generation that a timeout signal must carry to be valid.
   var waits = TreeDictionary<Waiter, UInt64>()
   var outsideWaits = TreeDictionary<Waiter, NamespaceID>()
   var nextWait: UInt64 = 1
@@ -32,13 +32,13 @@ package struct Fabric: Sendable {
   var nextLineage: UInt64 = 1
   /// How many frames have crossed an interface so far.
   package internal(set) var frameCount = 0
-  /// How many packet sockets look on anywhere.
+  /// The number of packet sockets in all namespaces.
   var tapCount = 0
-  /// Whether somebody looks at frames with a program of a machine.
+  /// True when a program on any machine captures frames.
   package var hasTaps: Bool { tapCount > 0 }
   /// A fingerprint of what programs have changed: devices, addresses, tables, settings, rules.
   package internal(set) var changeDigest: UInt64 = 0
-  /// Calls that programs have made or gone over so far.
+  /// The number of calls that programs have made or replayed so far.
   package internal(set) var effort = 0
   var random: Random
   let seed: UInt64
@@ -127,7 +127,7 @@ package struct Fabric: Sendable {
 }
 
 extension Fabric {
-  /// Notes a decision about the packet in hand, when somebody looks.
+  /// Records a decision about the current packet, if frames are being observed.
   mutating func note(_ hop: Hop) {
     if outbox.observesFrames { trail.append(hop) }
   }

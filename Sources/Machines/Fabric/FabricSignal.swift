@@ -1,6 +1,6 @@
 import Wire
 
-/// What happens to a fabric: a frame arrives, a timer runs out, a process goes on.
+/// An event of the fabric: a frame arrives, a timer runs out, a process goes on.
 package enum FabricSignal: Sendable {
   /// A frame reaches an interface from its other end.
   indirect case frame(InterfaceID, Packet)
@@ -22,7 +22,7 @@ package enum FabricSignal: Sendable {
   /// flanneld of the host-gw backend looks whether its routes are there.
   case checkRoutes(MachineID)
 
-  /// The namespace that it happens in; nil where it is another's business to know.
+  /// The signal's namespace; nil for signals addressed to a process, a waiter or a machine.
   var namespace: NamespaceID? {
     switch self {
     case .frame(let interface, _), .neighbour(let interface, _, _), .portForwards(let interface),
@@ -35,7 +35,7 @@ package enum FabricSignal: Sendable {
     }
   }
 
-  /// Whether it only waits out a time: such signals do not keep a world from being settled.
+  /// True when the signal is only a timer: such signals do not keep a world from being settled.
   package var isDeadline: Bool {
     switch self {
     case .neighbour, .reassembly, .timeout, .restart, .checkRoutes: true
@@ -45,17 +45,17 @@ package enum FabricSignal: Sendable {
   }
 }
 
-/// What a handled signal leads to.
+/// The results of handling a signal.
 package struct FabricOutput: Sendable {
   /// Signals to be handled so many microseconds later.
   package var scheduled: [(signal: FabricSignal, after: Int64)] = []
-  /// Frames that crossed an interface, when somebody looks.
+  /// Frames that crossed an interface, if frames are being observed.
   package var frames: [FrameObservation] = []
-  /// Packets that ended nowhere, when somebody looks.
+  /// Dropped packets, if frames are being observed.
   package var drops: [DropObservation] = []
   /// Answers to calls that were begun from outside.
   package var answers: [(token: UInt64, answer: HostAnswer)] = []
-  /// What servers were asked that are answered outside.
+  /// Requests to servers whose responses are computed outside the fabric.
   package var questions: [ServiceQuestion] = []
   /// The hosts whose servers answered a connection, in order.
   package var served: [String] = []

@@ -87,7 +87,7 @@ package enum Hop: Sendable {
   }
 }
 
-/// A packet's end that no interface shows.
+/// A packet drop, which no interface shows.
 package struct DropObservation: Sendable {
   package let at: Instant
   package let namespace: NamespaceID

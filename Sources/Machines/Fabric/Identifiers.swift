@@ -1,6 +1,6 @@
 import Wire
 
-/// A network namespace's place in the fabric, for ever.
+/// A network namespace's permanent index in the fabric.
 package struct NamespaceID: Hashable, Comparable, Sendable {
   package let index: Int
   package init(_ index: Int) { self.index = index }
@@ -37,7 +37,7 @@ package struct SocketID: Hashable, Sendable {
   package init(_ number: Int) { self.number = number }
 }
 
-/// Who waits for a call's answer: a process of the fabric's own, or somebody outside under a number of their own.
+/// The caller that waits for an answer: a process of the fabric, or an outside caller with its own token.
 package enum Waiter: Hashable, Sendable {
   case process(ProcessID)
   case outside(UInt64)

@@ -21,7 +21,7 @@ package struct Lab: Sendable {
 
   package var now: Instant { queue.now }
 
-  /// What a command came to.
+  /// A command's output and exit status.
   package struct Result: Hashable, Sendable {
     package let output: HostOutput
     package let status: Int32

@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// Work to be timed by whoever has a clock: each runs and says how much it did.
+/// Benchmarks for the caller to time: each runs and returns how much work it did.
 package enum MachinesBenchmarks {
   /// Pings across two nodes, every frame recorded; the number of frames that crossed an interface.
   package static func pings(_ count: Int, _ backend: FlannelBackend = .vxlan) -> Int {

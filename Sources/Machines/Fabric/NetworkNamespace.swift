@@ -7,7 +7,7 @@ package struct NetworkNamespace: Sendable {
   package var name: String
   package var machine: MachineID
   package internal(set) var devices: ContiguousArray<Device?> = []
-  /// The addresses of all devices, for quick looks; made anew when one changes.
+  /// A cache of all devices' addresses, for quick lookups; rebuilt when an address changes.
   private(set) var own: [OwnAddress] = []
   /// The main table, in the order of lookup.
   package internal(set) var routes: [Route] = []
@@ -19,7 +19,7 @@ package struct NetworkNamespace: Sendable {
   package internal(set) var netfilter: Netfilter?
   package internal(set) var flannel: FlannelView?
   package internal(set) var proxy: ProxyView?
-  /// Whether packets visit netfilter's hooks; a kube-proxy writes its rules when the first one comes.
+  /// True when packets visit netfilter's hooks; a kube-proxy writes its rules when the first packet comes.
   var hasRules: Bool { netfilter != nil || proxy != nil }
   package var isForwarding = false
   package var timeToLive: UInt8 = 64
@@ -29,7 +29,7 @@ package struct NetworkNamespace: Sendable {
   package var files: [(path: String, text: String)] = []
   package var settings: [(name: String, value: String)] = []
   var nextSocket = 1
-  /// How many packet sockets look on.
+  /// The number of packet sockets in this namespace.
   var taps = 0
   var nextIdentification: UInt16
   var ruleTicks: UInt32 = 0
@@ -85,7 +85,7 @@ package struct NetworkNamespace: Sendable {
     return address.isLoopback ? 0 : nil
   }
 
-  /// Whether it is a directed broadcast of one of the networks here, and on which device.
+  /// The device whose network has this directed broadcast address; nil if there is none.
   func broadcastDevice(_ address: IPv4Address) -> DeviceIndex? {
     for entry in own where entry.broadcast == address { return entry.device }
     return nil

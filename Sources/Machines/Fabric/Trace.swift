@@ -18,7 +18,7 @@ package struct Trace: Sendable {
     package let changed: [(layer: Int, field: Int)]
     /// Layers that the packet had at the step before and has no more, outermost first.
     package let removed: [String]
-    /// The machines as they are now that the frame is here, for whoever looks around.
+    /// A snapshot of the machines at the moment of this frame, for inspection.
     package let scene: Fabric
     /// A frame that only finds out an address.
     package var isResolution: Bool { dissection.layers.contains { $0.name == "ARP" } }
@@ -26,7 +26,7 @@ package struct Trace: Sendable {
 
   package internal(set) var steps: [Step] = []
   package internal(set) var drops: [DropObservation] = []
-  /// What the sender got in the end, as its program says it.
+  /// The final result, as the sending program reports it.
   package internal(set) var outcome = ""
   package internal(set) var isAnswered = false
   /// The HTTP status of the answer, where a page was asked for.
@@ -97,7 +97,7 @@ package struct Trace: Sendable {
     }
   }
 
-  /// What stays the same of a packet on its way: the innermost ends, and the piece of it that this is.
+  /// A packet's identity, which stays the same on its way: the innermost addresses and the fragment offset.
   private static func identity(_ dissection: Dissection) -> String {
     let names = [
       "ARP": ["operation", "sender IP", "target IP"],

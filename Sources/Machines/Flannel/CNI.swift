@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// A pod's namespace that nobody has touched: what it takes to build it.
+/// The data needed to build a pod's namespace on first use.
 struct PodPlan: Sendable {
   let name: String
   let machine: MachineID
@@ -11,9 +11,9 @@ struct PodPlan: Sendable {
   let network: CIDR
   let mac: MACAddress
   let mtu: Int
-  /// Whether it is wired by Calico's plugin, which routes to each pod, and not to a bridge.
+  /// True when the pod is wired by Calico's plugin, which routes to each pod, and not to a bridge.
   let isRouted: Bool
-  /// What the pod's programs serve.
+  /// The servers that the pod's programs run.
   var services: [PodService] = []
 }
 
@@ -31,7 +31,7 @@ package struct PodService: Sendable {
   }
 }
 
-/// What the CNI plugins of a node are configured with, and the addresses that host-local has given away.
+/// The configuration of a node's CNI plugins, and the addresses that host-local has allocated.
 package struct PodNetwork: Sendable {
   package var subnet: CIDR
   package var network: CIDR
@@ -65,7 +65,7 @@ package struct PodNetwork: Sendable {
   }
 }
 
-/// What ADD gave a pod.
+/// The interface that CNI ADD gave a pod.
 package struct PodInterface: Hashable, Sendable {
   package let namespace: NamespaceID
   package let address: IPv4Address
@@ -206,7 +206,7 @@ extension Fabric {
     }
   }
 
-  /// What a pod's programs serve from now on; a namespace that sleeps sleeps on.
+  /// Sets a pod's servers; a namespace that is only planned stays unbuilt.
   package mutating func setServices(_ services: [PodService], of name: String) {
     guard let space = hosts[name] else { return }
     guard let live = slots[space.index].live.first else {
@@ -216,7 +216,7 @@ extension Fabric {
     let before = live.sockets.elements.filter {
       [.listener, .udp].contains($0.kind) && $0.service != nil && $0.owner == nil
     }
-    // Looked up, for a container may publish thousands of ports.
+    // A set for quick lookups, since a container may publish thousands of ports.
     let wanted = Set(services.map(\.port))
     for old in before where !wanted.contains(old.localPort) {
       stopServing(old.localPort, in: space)
@@ -227,7 +227,7 @@ extension Fabric {
     }
   }
 
-  /// An ARP question for somebody else leaves a sleeping namespace as it is.
+  /// An ARP request for another address does not build a planned namespace.
   func wantsToWake(_ packet: Packet, _ space: NamespaceID) -> Bool {
     guard let plan = slots[space.index].plan else { return false }
     guard !outbox.observesFrames, packet.bytes.count >= 42,

@@ -1,6 +1,6 @@
 import Wire
 
-/// What flanneld holds in memory, and what it writes into the kernel when it starts.
+/// flanneld's in-memory table, and the entries that it writes into the kernel when it starts.
 extension Fabric {
   /// A subnet with the node that it is on, as a flanneld has it.
   package struct FlannelRow: Hashable, Sendable {
@@ -21,8 +21,8 @@ extension Fabric {
     }
   }
 
-  /// Every lease is an added one to a flanneld that starts, and its entries replace what is there
-  /// (flannel's backend/vxlan/vxlan_network.go, handleSubnetEvents; backend/route_network.go).
+  /// A starting flanneld treats every lease as newly added, and overwrites existing entries (flannel's
+  /// backend/vxlan/vxlan_network.go, handleSubnetEvents; backend/route_network.go).
   mutating func flanneldWrites(on machine: MachineID) {
     let here = machines[machine.index].namespace
     guard let view = self[here].flannel, view.backend != .udp else { return }

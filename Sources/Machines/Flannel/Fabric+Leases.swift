@@ -19,7 +19,7 @@ extension Fabric {
     self[here].flannel?.seen = latest
   }
 
-  /// Whether a machine's flanneld runs and is not stopped by a signal.
+  /// True when a machine's flanneld runs and is not stopped by a signal.
   package func isFlanneldAwake(on machine: MachineID) -> Bool {
     flanneldProcess(on: machine).map { processes[$0.number]?.isHung == false } ?? false
   }

@@ -8,9 +8,9 @@ package struct FlannelNode: Sendable {
   package var subnet: CIDR
   package var underlay: String
   package var vtep: MACAddress
-  /// What a supervisor does when flanneld ends.
+  /// The supervisor's restart policy for flanneld.
   package var restart: Unit.Restart
-  /// Whether missing routes come back by themselves (host-gw looks every ten seconds).
+  /// True when flanneld restores missing routes (host-gw checks every ten seconds).
   package var repairsRoutes = false
 
   package init(
@@ -27,7 +27,7 @@ package struct FlannelNode: Sendable {
 }
 
 extension Fabric {
-  /// What flanneld does when it starts on a node: the device, its address, the view of the leases.
+  /// Sets up a node as a starting flanneld does: the device, its address, the view of the leases.
   ///
   /// `subnet` is the node's podCIDR. A `seen` of nil reads all leases that there are.
   package mutating func installFlannel(_ node: FlannelNode, on machine: MachineID) {

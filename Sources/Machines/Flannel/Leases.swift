@@ -12,7 +12,7 @@ package enum FlannelBackend: String, Hashable, Sendable {
   package static let vni: UInt32 = 1
   static let routeCheck: Int64 = 10_000_000
 
-  /// What the encapsulation takes from the underlay's MTU.
+  /// The bytes that the encapsulation takes from the underlay's MTU.
   package var overhead: Int {
     switch self {
     case .udp: 28
@@ -103,7 +103,7 @@ package struct LeaseHistory: Sendable {
   func all(at revision: Int) -> [Lease] { records.filter { isLive($0, at: revision) } }
 }
 
-/// What a node's flanneld has made of the leases that it has seen.
+/// The entries that a node's flanneld has derived from the leases that it has seen.
 ///
 /// The entries are not stored a node: 5,000 nodes with 5,000 peers each would be 25 million. They follow from the
 /// history and the revision, less what somebody has deleted by hand.
@@ -116,7 +116,7 @@ package struct FlannelView: Sendable {
   package var seen = 0
   package var device: DeviceIndex?
   package var underlay: DeviceIndex
-  /// What is left in the kernel of leases that ended while no flanneld looked.
+  /// Leases that ended while no flanneld was watching; their entries are still in the kernel.
   var stale: [Lease] = []
   var hiddenRoutes: [CIDR] = []
   var hiddenNeighbours: [IPv4Address] = []

@@ -9,7 +9,7 @@ package enum Netlab {
     return fabric
   }
 
-  /// What the recorded pods serve: a small HTTP server and an echo.
+  /// The recorded pods' servers: a small HTTP server and an echo.
   static let web = Service("web") { request in
     let text =
       request.bytes.starts(with: Array("GET /".utf8))

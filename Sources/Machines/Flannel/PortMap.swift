@@ -34,7 +34,7 @@ package struct PortMap: Hashable, Sendable {
     self.ports = ports
   }
 
-  /// What leads into the chain, and what stands in it (plugins/meta/portmap/portmap_iptables.go).
+  /// The jumps into the chain, and the chain's rules (plugins/meta/portmap/portmap_iptables.go).
   fileprivate func lines(_ subnet: CIDR) -> [String] {
     let name = "dnat name: \\\"\(Self.network)\\\" id: \\\"\(sandbox)\\\""
     var lines: [String] = []
@@ -107,7 +107,7 @@ extension Netfilter {
       let missing = chain.rules.filter { rule in
         !tables[nat].chains[own].rules.contains { $0.isSame(as: rule) }
       }
-      // Only what hides addresses has to come before others' rules.
+      // Only the masquerading jump must come before other programs' rules.
       if chain.name == "POSTROUTING" {
         tables[nat].chains[own].rules.insert(contentsOf: missing, at: 0)
       } else {

@@ -1,13 +1,13 @@
 import HashTreeCollections
 import Wire
 
-/// What CoreDNS knows of a cluster, and how it answers (its plugin kubernetes; the specification is kubernetes/dns).
+/// CoreDNS's records of a cluster, and how it answers (its plugin kubernetes; the specification is kubernetes/dns).
 package struct ClusterNames: Sendable {
   /// A Service by name.
   package struct Service: Hashable, Sendable {
     package var name: String
     package var namespace: String
-    /// Nil for one without an address of its own: its name stands for its endpoints.
+    /// Nil for a headless Service: its name resolves to its endpoints.
     package var address: IPv4Address?
     package var ports: [Port] = []
     package var hosts: [Host] = []
@@ -162,7 +162,7 @@ package struct ClusterNames: Sendable {
   private func records(of service: Service, _ question: DNS.Message) -> [DNS.Record]? {
     if let alias = service.alias {
       let record = DNS.Record(question.name, .alias(alias))
-      // Names may stand for each other in a ring: after eight of them CoreDNS goes no further either.
+      // Aliases may form a loop: CoreDNS also stops after eight.
       guard alias.hasSuffix("." + Self.zone), alias != question.name, question.answers.count < 8
       else { return [record] }
       var next = question

@@ -19,7 +19,7 @@ extension Fabric {
     names.set(key, service)
   }
 
-  /// What a service answers to a datagram.
+  /// A service's response to a datagram.
   func answer(_ request: Service.Request, by service: Service) -> [UInt8]? {
     guard service.answersNames else { return service.answer(request)?.bytes }
     return (try? DNS.Message(parsing: request.bytes)).map { names.answer($0).bytes }

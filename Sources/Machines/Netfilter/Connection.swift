@@ -70,7 +70,7 @@ package struct ConnectionTable: Sendable {
   private var entries = TreeDictionary<Int, Connection>()
   private var index = TreeDictionary<FlowTuple, Int>()
   private var next = 1
-  /// Those whose first packet is still on its way through the host.
+  /// Connections whose first packet is still on its way through the host.
   private var fresh: [Int] = []
   /// The longest that a packet takes through the host, in microseconds.
   private static let passage: Int64 = 1_000

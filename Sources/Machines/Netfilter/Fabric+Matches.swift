@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// Whether a packet is what a rule asks for.
+/// Matches packets against a rule's conditions.
 extension Fabric {
   mutating func matches(
     _ rule: Rule, _ packet: Packet, _ here: NamespaceID, _ names: (String, String)

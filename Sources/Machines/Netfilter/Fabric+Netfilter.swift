@@ -59,7 +59,7 @@ extension Fabric {
     if isSource ? !entry.isSourceDone : !entry.isDestinationDone {
       guard run(place, hook, &packet, here, ingress, out) else { return nil }
       if self[here].netfilter?.connections[tracked.connection]?.isSourceDone == false, isSource {
-        // A tuple of replies that somebody else has gets another port even without a rule.
+        // If another connection has the same reply tuple, the port is changed even without a rule.
         if let reply = self[here].netfilter?.connections[tracked.connection]?.reply,
           hook == .postrouting, self[here].netfilter?.connections.isTaken(reply) == true
         {
@@ -86,7 +86,7 @@ extension Fabric {
     let before = trail.count
     let verdict = walk(table, chain, hook, &packet, here, names, depth: 0)
     if verdict == .accept, self[here].netfilter?.tables[table].name == "filter" {
-      // What would be accepted anyway is no news.
+      // An ACCEPT is left out of the trace when the chain's policy would accept the packet anyway.
       if self[here].netfilter?.tables[table].chains[chain].policy == .accept {
         forget(after: before)
       }
@@ -120,7 +120,7 @@ extension Fabric {
         packet.ipLength)
       let (before, mark) = (trail.count, packet.mark)
       if outbox.observesFrames, rule.target != .return, rule.target != .none {
-        // Marks by which the chains of a filter talk to each other say nothing to a reader.
+        // Marks that only pass state between filter chains are of no use to the reader of a trace.
         if case .mark(let value, let mask) = rule.target,
           self[here].netfilter?.tables[table].name == "filter"
         {

@@ -64,7 +64,7 @@ extension Fabric {
     return Tracked(connection: found.id, isReply: found.isReply, state: .related)
   }
 
-  /// What the packet does to its connection: replied, assured, TCP's phase, the time left.
+  /// Updates a connection for a packet: replied, assured, TCP's phase, the time left.
   private mutating func advance(
     _ id: Int, isReply: Bool, _ packet: Packet, _ here: NamespaceID
   ) -> Tracked {
@@ -195,7 +195,7 @@ extension Fabric {
     return packet
   }
 
-  /// Sets up a new translation (nf_nat_setup_info): the tuple of the replies must be nobody else's.
+  /// Sets up a new translation (nf_nat_setup_info): the reply tuple must be unique.
   mutating func setTranslation(
     _ id: Int, source: Bool, to address: IPv4Address, ports: ClosedRange<UInt16>?, isRandom: Bool,
     _ here: NamespaceID

@@ -3,7 +3,7 @@ import Wire
 
 /// A set of addresses that rules refer to by name (ipset).
 package struct IPSet: Hashable, Sendable {
-  /// What an entry is made of.
+  /// The type of the set's entries.
   package enum Kind: String, Hashable, Sendable {
     case network = "hash:net"
     case addressAndPort = "hash:ip,port"
@@ -65,7 +65,7 @@ package struct IPSet: Hashable, Sendable {
     single = []
   }
 
-  /// Whether an address, with its port where the set has ports, is among the entries.
+  /// True when an address, with its port where the set has ports, is among the entries.
   func contains(_ address: IPv4Address, kind: UInt8, port: UInt16) -> Bool {
     let hasPorts = self.kind == .addressAndPort
     let wanted = Entry(CIDR(address, 32), kind: hasPorts ? kind : 0, port: hasPorts ? port : 0)

@@ -96,7 +96,7 @@ package struct Netfilter: Sendable {
 
   package func table(_ name: String) -> Table? { tables.first { $0.name == name } }
 
-  /// The place of a table, made on its first use.
+  /// The index of a table, which is created on first use.
   mutating func place(_ name: String) -> Int {
     if let found = tables.firstIndex(where: { $0.name == name }) { return found }
     tables.append(Table(name))

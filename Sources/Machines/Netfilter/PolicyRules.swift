@@ -1,9 +1,9 @@
 import HashTreeCollections
 import Wire
 
-/// What the agent of a network policy plugin hands to `iptables-restore --noflush` and `ipset restore`.
+/// The input that the agent of a network policy plugin hands to `iptables-restore --noflush` and `ipset restore`.
 package struct PolicyRules: Hashable, Sendable {
-  /// With this the names of its chains and the comments of its rules begin.
+  /// The prefix of the agent's chain names and rule comments.
   package let prefix: String
   package let text: String
   package let sets: [IPSet]
@@ -40,7 +40,7 @@ extension Netfilter {
         }
         let before = tables[place].chains[own].rules
         if chain.policy == nil {
-          // A chain that is still wanted so keeps its counters.
+          // An unchanged chain keeps its counters.
           if !before.isSame(as: chain.rules) { tables[place].chains[own].rules = chain.rules }
         } else {
           tables[place].chains[own].rules = before.led(by: chain.rules, rules.prefix)

@@ -31,7 +31,7 @@ package struct Rule: Hashable, Sendable {
   /// `recent` keeps lists of source addresses.
   package enum Recent: Hashable, Sendable {
     case set(String)
-    /// Whether the address came within so many seconds; older ones are forgotten.
+    /// Matches if the address was seen within so many seconds; older addresses are forgotten.
     case check(String, seconds: Int)
   }
 

@@ -2,7 +2,7 @@ import Wire
 
 /// Reads a rule from iptables' words.
 struct RuleParser {
-  /// What iptables would say.
+  /// An error message and exit status of iptables.
   struct Problem: Error {
     let text: String
     var status: Int32 = 2
@@ -13,7 +13,7 @@ struct RuleParser {
   var isInverted = false
   var module = ""
   private var hasJump = false
-  /// Whether a chain of this name exists.
+  /// Returns true when a chain of this name exists.
   let hasChain: (String) -> Bool
 
   init(_ words: ArraySlice<String>, hasChain: @escaping (String) -> Bool) {

@@ -150,7 +150,7 @@ enum RuleText {
     return save(target)[1]
   }
 
-  /// What stands behind the addresses in a list.
+  /// The text after the addresses in a row of `iptables -L`.
   static func listed(_ rule: Rule) -> String {
     var words: [String] = []
     if case .goto = rule.target { words.append("[goto] ") }

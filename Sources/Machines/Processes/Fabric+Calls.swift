@@ -40,7 +40,7 @@ extension Fabric {
     }
   }
 
-  /// Mixes into the fingerprint who changed a namespace with which words.
+  /// Mixes the namespace's name and the changing process's arguments and input into the fingerprint.
   private mutating func noteChange(in here: NamespaceID, by waiter: Waiter) {
     guard case .process(let id) = waiter, let process = processes[id.number] else { return }
     for word in [self[here].name] + process.arguments + [process.input] {

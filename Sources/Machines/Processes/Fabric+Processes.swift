@@ -89,7 +89,7 @@ extension Fabric {
   /// Forgets a process that has ended; the world has taken its output.
   package mutating func reap(_ id: ProcessID) { processes[id.number] = nil }
 
-  /// Whether a process waits for something that may never come, without a time limit.
+  /// True when a process is blocked in receive, accept or select without a timeout.
   package func waitsForever(_ id: ProcessID) -> Bool {
     switch processes[id.number]?.tape.pending {
     case .receive(_, nil)?, .accept(_, nil)?, .select(_, nil)?: true

@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// What a program asks of its host: the log of a process is made of these and their answers.
+/// A system call of a program: the log of a process is made of these and their answers.
 package enum HostCall: Sendable {
   case now
   /// The namespace as it is, with the entries that flannel's leases stand for.
@@ -31,7 +31,7 @@ package enum HostCall: Sendable {
   case read(path: String)
   case write(path: String, String)
   case processes
-  /// What the routing tables say about a destination.
+  /// Looks up a destination in the routing tables.
   case lookup(IPv4Address)
 }
 
@@ -61,7 +61,7 @@ package enum HostAnswer: Sendable {
   case list([String])
   case route(Result<RouteAnswer, Errno>)
   case timeout
-  /// What went wrong, and a number that goes with it (an MTU).
+  /// The error, and a number that goes with it (an MTU).
   case failure(Errno, Int)
 }
 
@@ -79,7 +79,7 @@ package struct HostView: Sendable {
   package let peers: [DeviceIndex: (name: String, index: Int)]
 }
 
-/// What stops a program.
+/// The reason why a program stops running.
 package enum Interruption: Error {
   case suspended
   case exited(Int32)

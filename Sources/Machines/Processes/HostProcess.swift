@@ -14,7 +14,7 @@ package struct HostTool: Sendable {
   }
 }
 
-/// What a program has written so far.
+/// A program's output so far.
 package struct HostOutput: Hashable, Sendable {
   package struct Piece: Hashable, Sendable {
     package let isError: Bool
@@ -53,7 +53,7 @@ package struct HostProcess: Sendable {
   var tape = Tape<HostCall, HostAnswer>()
   package internal(set) var output = HostOutput()
   package internal(set) var exitStatus: Int32?
-  /// Calls that all its runs have made or gone over.
+  /// The number of calls that all runs of the process have made or replayed.
   var effort = 0
   package internal(set) var isHung = false
   var isReady = false
@@ -65,7 +65,7 @@ package struct HostProcess: Sendable {
   package var unit: String?
   package let started: Instant
 
-  /// Without the folder that says whose version it is.
+  /// The program's name without its directory, such as `busybox/`.
   package var name: String {
     let name = arguments.first ?? tool.name
     return name.split(separator: "/").last.map(String.init) ?? name

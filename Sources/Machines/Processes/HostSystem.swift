@@ -12,9 +12,9 @@ package struct HostSystem: Sendable {
   var fabric: Fabric
   /// Why the last name could not be resolved, as gai_strerror(3) says it.
   var nameProblem = "Name or service not known"
-  /// It waits: what runs on while the stack unwinds must not call again.
+  /// True once the program waits: code that runs while the stack unwinds must not make further calls.
   private var isStopped = false
-  /// Calls of this run, those that are only gone over again too.
+  /// The number of calls in this run, including replayed calls.
   private(set) var calls = 0
   /// Calls of all runs before.
   private let effort: Int
@@ -63,7 +63,7 @@ package struct HostSystem: Sendable {
   }
   /// Writes a file where the program was started.
   package mutating func save(_ text: String, as file: String) { output.save(text, as: file) }
-  /// Says why and ends.
+  /// Prints an error message and returns the exit to throw.
   package mutating func fail(_ text: String, status: Int32 = 1) -> Interruption {
     printError(text)
     return .exited(status)

@@ -33,7 +33,7 @@ package struct Unit: Sendable {
 }
 
 extension Fabric {
-  /// What a supervised process does: it waits for ever, its work is in the kernel or in the relay.
+  /// The program of a supervised process: it waits for ever, its work is in the kernel or in the relay.
   static let waiting = HostTool("daemon") { host throws(Interruption) in
     while true { try host.sleep(microseconds: 3_600_000_000_000) }
   }
@@ -104,7 +104,7 @@ extension Fabric {
     if let id = machines[machine.index].units[place].process { kill(id) }
   }
 
-  /// SIGINT: the waiting call fails with EINTR, and a program that counts on it says its last words.
+  /// SIGINT: the waiting call fails with EINTR, and a program that handles this prints its final output.
   package mutating func interrupt(_ id: ProcessID) {
     guard let process = processes[id.number], process.exitStatus == nil else { return }
     guard process.tape.pending != nil else {

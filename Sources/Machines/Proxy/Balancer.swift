@@ -36,7 +36,7 @@ package struct Balancer: Hashable, Sendable {
 }
 
 extension ProxyPort {
-  /// Whether a node has an endpoint that is ready.
+  /// True when a node has a ready endpoint.
   package func isReady(on node: String) -> Bool {
     endpoints.contains { $0.node == node && $0.isReady }
   }

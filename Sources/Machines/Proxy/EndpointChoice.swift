@@ -4,9 +4,9 @@ struct EndpointChoice {
   var all: [ProxyEndpoint] = []
   /// For traffic that stays on the node.
   var own: [ProxyEndpoint] = []
-  /// Those that any rule leads to.
+  /// The endpoints that any rule leads to.
   var reachable: [ProxyEndpoint] = []
-  /// Whether there is one anywhere in the cluster.
+  /// True when the port has a usable endpoint anywhere in the cluster.
   var isAny = false
 
   init(_ port: ProxyPort, on node: ProxyNode) {
@@ -14,7 +14,7 @@ struct EndpointChoice {
     if port.usesAllEndpoints {
       usesZones = Self.hasHints(port.endpoints, for: node.zone)
       all = port.endpoints.filter { $0.isReady && (!usesZones || $0.zones.contains(node.zone)) }
-      // Better one that ends than none.
+      // Without a ready endpoint, fall back to terminating endpoints that still serve.
       if all.isEmpty { all = port.endpoints.filter { $0.isServing && $0.isTerminating } }
       isAny = !all.isEmpty
     }

@@ -7,9 +7,9 @@ package struct ProxyView: Sendable {
   let subnet: CIDR
   /// The revision that the rules stand for; nil before the first ones.
   var written: Int?
-  /// What was written then: a chain that is still wanted so is left as it is.
+  /// The rules written at that revision: an unchanged chain is not rewritten.
   var last = Netfilter()
-  /// Whether it hears nothing from the API server.
+  /// True when this kube-proxy gets no updates from the API server.
   var isCutOff = false
 }
 
@@ -34,7 +34,7 @@ extension Fabric {
 
   package mutating func installProxies(_ rules: ProxyRules) { proxyRules = rules }
 
-  /// Whether a node's kube-proxy hears of changes; one that does not keeps the rules that it has.
+  /// Cuts a node's kube-proxy off from updates, or reconnects it; while cut off it keeps its current rules.
   package mutating func setProxyCutOff(_ isCutOff: Bool, on machine: MachineID) {
     let here = machines[machine.index].namespace
     if isCutOff { writeProxyRules(here) }
@@ -113,7 +113,7 @@ extension Netfilter {
     return next
   }
 
-  /// Keeps the connections of the rules before, and the chains that are nobody's here.
+  /// Keeps the tracked connections of the previous rules, and the chains that are not kube-proxy's.
   fileprivate mutating func takeOver(_ before: Netfilter) {
     connections = before.connections
     recent = before.recent
@@ -136,7 +136,7 @@ extension Netfilter {
     settle()
   }
 
-  /// What kube-proxy restores after a change: the chains that all Services share, and those that are not as they were.
+  /// Rewrites the chains that kube-proxy restores after a change: those shared by all Services, and the changed ones.
   fileprivate mutating func update(from last: Netfilter, to wanted: Netfilter) {
     for table in wanted.tables {
       let place = place(table.name)

@@ -61,7 +61,7 @@ struct PortRules: Sendable {
     return rule
   }
 
-  // MARK: What leads here
+  // MARK: Rules that lead to this port
 
   private mutating func capture() {
     let why = "\(port.name) has no \(choice.isAny ? "local " : "")endpoints"
@@ -202,7 +202,7 @@ struct PortRules: Sendable {
 
   private mutating func writeEndpoint(_ endpoint: ProxyEndpoint) {
     let comment = isCommented ? port.name : nil
-    // Who is sent back to itself would not know its own answer.
+    // Hairpin traffic is masqueraded: a pod that is sent back to itself would not recognise the reply.
     var loop = Rule(comment: comment, .chain(ProxyRules.markChain))
     loop.source = Rule.Inverted(value: CIDR(endpoint.address, 32))
     var translation = Rule(

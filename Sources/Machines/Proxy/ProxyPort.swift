@@ -11,7 +11,7 @@ package struct ProxyPort: Hashable, Sendable {
   package let port: UInt16
   package var nodePort: UInt16 = 0
   package var externalAddresses: [IPv4Address] = []
-  /// What a load balancer gave it, where the packets arrive with that address.
+  /// The Service's load balancer addresses, for balancers whose packets arrive with that address.
   package var balancerAddresses: [IPv4Address] = []
   package var sourceRanges: [CIDR] = []
   package var healthCheckPort: UInt16 = 0
@@ -32,14 +32,14 @@ package struct ProxyPort: Hashable, Sendable {
     self.port = port
   }
 
-  /// Whether anything outside of the cluster leads here.
+  /// True when the port is exposed outside the cluster.
   var isOpen: Bool {
     nodePort != 0 || !balancerAddresses.isEmpty || !externalAddresses.isEmpty
   }
   /// Short cuts from inside use all endpoints, even where outside traffic stays on its node.
   var usesAllEndpoints: Bool { !staysInside || isOpen }
   var usesOwnEndpoints: Bool { staysInside || staysOutside && isOpen }
-  /// Whether its rules are not the same on every node.
+  /// True when the port's rules differ between nodes.
   var differsByNode: Bool {
     usesOwnEndpoints || !sourceRanges.isEmpty || endpoints.contains { !$0.zones.isEmpty }
   }
@@ -66,7 +66,7 @@ package struct ProxyEndpoint: Hashable, Sendable {
   package var text: String { "\(address):\(port)" }
 }
 
-/// What kube-proxy knows of the node that it runs on, and its settings.
+/// The node that a kube-proxy runs on, and that kube-proxy's settings.
 package struct ProxyNode: Hashable, Sendable {
   package var name: String
   package var zone = ""
@@ -74,7 +74,7 @@ package struct ProxyNode: Hashable, Sendable {
   /// The range by which it tells the cluster's own clients from others (`--cluster-cidr`).
   package var clusterRange: CIDR
   package var masqueradesAll = false
-  /// Whether iptables can choose source ports at random; every one of today does.
+  /// True when iptables can choose source ports at random, as every current version can.
   package var isFullyRandom = true
 
   package init(name: String, address: IPv4Address, clusterRange: CIDR) {

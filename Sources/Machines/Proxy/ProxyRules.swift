@@ -1,6 +1,7 @@
 import Wire
 
-/// What kube-proxy writes on the nodes of a cluster: one rule set that they share, and the ports whose rules differ by node.
+/// The rules that kube-proxy writes on the nodes of a cluster: one rule set that they share, and the ports
+/// whose rules differ by node.
 package struct ProxyRules: Sendable {
   static let markChain = "KUBE-MARK-MASQ"
   /// With more endpoints than this the rules go without comments (`largeClusterEndpointsThreshold`).

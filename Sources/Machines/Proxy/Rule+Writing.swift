@@ -1,13 +1,13 @@
 import Wire
 
-/// Rules as a program writes them that has no text to read.
+/// Helpers that build rules in code, without parsing text.
 extension Rule {
   init(comment: String? = nil, _ target: Target) {
     if let comment { matches = [.comment(comment)] }
     self.target = target
   }
 
-  /// What somebody wrote beside it.
+  /// The text of the rule's comment.
   var comment: String? {
     matches.lazy.compactMap { if case .comment(let text) = $0 { text } else { nil } }.first
   }

@@ -45,7 +45,7 @@ struct RuleSet: Sendable {
     netfilter.settle()
   }
 
-  /// The bit by which a packet is known that needs the node's own address.
+  /// The mark bit of packets that must be masqueraded to the node's address.
   private static let mark: UInt32 = 0x4000
 
   /// The jumps out of the built-in chains, in the order that `iptables -I` leaves behind: the last one first.

@@ -1,4 +1,4 @@
-/// What a system call fails with (errno.h).
+/// The error number of a failed system call (errno.h).
 package enum Errno: Int, Error, Hashable, Sendable {
   case notPermitted = 1
   case noEntry = 2

@@ -126,7 +126,7 @@ extension Fabric {
     return whole
   }
 
-  /// Pieces that stay alone are given up; who has seen the first is told (ip_expire).
+  /// Drops an incomplete packet's fragments; the sender is told if the first fragment had arrived (ip_expire).
   mutating func reassemblyTimer(_ here: NamespaceID, _ number: UInt64) {
     guard let place = self[here].reassembly.firstIndex(where: { $0.number == number }) else {
       return

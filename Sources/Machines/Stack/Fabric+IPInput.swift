@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// What happens to an IPv4 packet that came in (net/ipv4/ip_input.c).
+/// The input path of IPv4 packets (net/ipv4/ip_input.c).
 extension Fabric {
   mutating func ipInput(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace

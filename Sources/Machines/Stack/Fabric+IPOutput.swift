@@ -11,7 +11,7 @@ package enum PathDiscovery: Hashable, Sendable {
   case never
 }
 
-/// What an ordinary packet made here is sent with.
+/// The options for sending an ordinary, locally generated packet.
 struct SendOptions: Sendable {
   var timeToLive: UInt8?
   var typeOfService: UInt8 = 0
@@ -23,7 +23,7 @@ struct SendOptions: Sendable {
   var lineage: UInt64?
 }
 
-/// What happens to an IPv4 packet that goes out (net/ipv4/ip_output.c).
+/// The output path of IPv4 packets (net/ipv4/ip_output.c).
 extension Fabric {
   /// Sends a payload in a packet made here.
   @discardableResult

@@ -2,7 +2,7 @@ import Simulation
 import Wire
 
 extension Fabric {
-  /// Notes a decision, when somebody looks.
+  /// Records a routing decision, if frames are being observed.
   mutating func note(_ decision: RouteDecision, _ here: NamespaceID) {
     guard outbox.observesFrames else { return }
     trail.append(.route(decision, device: self[here].deviceName(decision.route.device)))

@@ -100,7 +100,7 @@ extension Fabric {
     }
   }
 
-  /// A port that nobody has, from the range of net.ipv4.ip_local_port_range.
+  /// An unused port, from the range of net.ipv4.ip_local_port_range.
   mutating func freePort(_ kind: Socket.Kind, _ here: NamespaceID) -> UInt16 {
     for _ in 0..<64 {
       let port = UInt16(32_768 + self[here].random.below(28_232))
@@ -150,8 +150,8 @@ extension Fabric {
     }
   }
 
-  /// Gives a question the answer that was worked out outside; one that is not whole yet is asked again with what follows.
-  /// What a handshake says is no answer yet.
+  /// Sends a response that was computed outside the fabric; an incomplete request is delivered again with
+  /// the bytes that follow. A handshake message does not count as a served response.
   package mutating func reply(
     _ answer: Service.Answer, to question: ServiceQuestion, session: SecureSession? = nil,
     isHandshake: Bool = false

@@ -3,7 +3,7 @@ import Wire
 
 /// Acknowledgements and bytes that come in, in their order (net/ipv4/tcp_input.c).
 extension Fabric {
-  /// What the peer has got (tcp_ack).
+  /// Processes the peer's acknowledgement (tcp_ack).
   mutating func acknowledge(
     _ segment: TCP.Segment, _ id: SocketID, _ here: NamespaceID
   ) {

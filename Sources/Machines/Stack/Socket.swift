@@ -2,7 +2,7 @@ import Simulation
 import TLS
 import Wire
 
-/// What a socket takes in.
+/// A datagram that a socket receives.
 package struct Datagram: Hashable, Sendable {
   package let source: IPv4Address
   package let sourcePort: UInt16
@@ -67,7 +67,7 @@ package struct Socket: Sendable {
   var isSelected = false
   package var tcp: TCPConnection?
   var backlog: [SocketID] = []
-  /// What answers here without a process of its own.
+  /// The server that answers on this socket without a process of its own.
   package var service: Service?
   /// Where the stream goes on in another namespace.
   var joint: Joint?
@@ -80,7 +80,7 @@ package struct Socket: Sendable {
   init(_ kind: Kind) { self.kind = kind }
 }
 
-/// What a program may set on a socket.
+/// The options that a program may set on a socket.
 package struct SocketOptions: Hashable, Sendable {
   package var timeToLive: UInt8?
   package var typeOfService: UInt8 = 0
@@ -99,12 +99,12 @@ package struct SocketOptions: Hashable, Sendable {
 package struct Service: Sendable {
   package let name: String
   package let delayMicroseconds: Int64
-  /// Whether it answers with the cluster's names.
+  /// True when the service answers DNS queries from the cluster's names.
   var answersNames = false
   package typealias Answer = (bytes: [UInt8], closes: Bool)
   /// Nil leaves the asker without an answer; the second result closes the connection behind it.
   let answer: @Sendable (Request) -> Answer?
-  /// Whoever embeds the fabric answers: `FabricOutput.questions`.
+  /// True when the code that embeds the fabric computes the responses: `FabricOutput.questions`.
   let isAnsweredOutside: Bool
 
   package struct Request: Hashable, Sendable {
@@ -135,13 +135,13 @@ package struct Service: Sendable {
   }
 }
 
-/// What a server that is answered outside has been asked.
+/// A request to a server whose responses are computed outside the fabric.
 package struct ServiceQuestion: Hashable, Sendable {
   package let namespace: NamespaceID
   package let socket: SocketID
   package let request: Service.Request
-  /// Whether it came as a datagram; an answer then has to be one.
+  /// True when the request came as a datagram; the response must then be a datagram too.
   package let isDatagram: Bool
-  /// What both sides agreed upon where the connection is encrypted.
+  /// The TLS session, if the connection is encrypted.
   package let session: SecureSession?
 }

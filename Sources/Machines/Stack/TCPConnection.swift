@@ -30,7 +30,7 @@ package struct TCPConnection: Sendable {
   /// Bytes from `unacknowledged` on, sent or not.
   var outgoing: [UInt8] = []
   var incoming: [UInt8] = []
-  /// What a server that is answered outside has agreed upon with the client.
+  /// The TLS session between the client and a server whose responses are computed outside the fabric.
   var session: SecureSession?
   var early: [(sequence: UInt32, bytes: [UInt8], isLast: Bool)] = []
   var isFinQueued = false

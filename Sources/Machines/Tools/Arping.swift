@@ -55,7 +55,7 @@ struct Arping {
   let source: IPv4Address
   let mac: MACAddress
   let isQuiet: Bool
-  /// Goes on asking everybody when somebody has answered.
+  /// True when arping keeps broadcasting after a reply.
   let keepsBroadcasting: Bool
   let operation: UInt16
   var sent = 0

@@ -8,7 +8,7 @@ struct Channel {
   private(set) var session: SecureSession?
   /// The beginning of a record whose rest has not come.
   private var waiting: [UInt8] = []
-  /// Tickets that came since somebody looked.
+  /// The number of session tickets received since the last check.
   private(set) var tickets = 0
 
   init(_ socket: SocketID) { self.socket = socket }
@@ -52,7 +52,7 @@ struct Channel {
     session = flight.session
     _ = try host.send(socket, bytes)
     if flight.session.version == .tls12 {
-      // The server has the last word before 1.3.
+      // Before TLS 1.3 the server sends the last handshake message.
       if case .bytes(let bytes) = try host.receive(socket, timeoutMicroseconds: 5_000_000) {
         _ = session?.receive(bytes)
       }

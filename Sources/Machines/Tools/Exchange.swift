@@ -2,7 +2,7 @@ import Simulation
 import TLS
 import Wire
 
-/// What a server asks of another: bytes over one connection, and all that comes back.
+/// A request from one server to another: bytes sent over one connection, and the whole response.
 package enum Exchange {
   /// The arguments are `NAME HOST [PORT [tls]]`, the input the bytes to send, a scalar each; so is the output. Without a port the
   /// host's name is resolved and its address printed; with `tls` behind it the connection is encrypted, whoever answers.
@@ -39,7 +39,7 @@ package enum Exchange {
     return 0
   }
 
-  /// The last argument of an encrypted one.
+  /// The last argument of an encrypted exchange.
   package static let secure = "tls"
   package static let unknownName: Int32 = 6
   package static let refused: Int32 = 7

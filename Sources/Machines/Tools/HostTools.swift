@@ -9,19 +9,19 @@ package enum HostTools {
     InterfaceTool.tool, RouteTool.tool, ARPTool.tool, OpenSockets.tool,
   ]
 
-  /// Those that come in more than one version, as `busybox/NAME` or `bind/NAME`.
+  /// Tools that come in more than one version, as `busybox/NAME` or `bind/NAME`.
   private static let versions = [
     Ping.busybox, Netcat.busybox, Telnet.busybox, InterfaceTool.busybox, RouteTool.busybox,
     ARPTool.busybox, NameLookup.busybox, NameLookup.bind,
   ]
 
-  /// What a container means by a tool's name.
+  /// Resolves a tool's name to the version that a container has.
   package static func name(_ name: String, isBusybox: Bool) -> String {
     let own = (isBusybox ? "busybox/" : "bind/") + name
     return versions.contains { $0.name == own } ? own : name
   }
 
-  /// Those that other programs use, and that have no name at a prompt.
+  /// Tools that other programs use, and that have no name at a prompt.
   private static let inner = [Exchange.tool, SecureClient.tool, PortForwarding.tool]
 
   package static func find(_ name: String) -> HostTool? {

@@ -111,14 +111,14 @@ struct Words {
   }
 }
 
-/// Whether a word is a command or an abbreviation of it.
+/// True when a word is a command or an abbreviation of it.
 func isCommand(_ word: String?, _ names: String...) -> Bool {
   guard let word else { return false }
   return names.contains { $0.hasPrefix(word) }
 }
 
 extension HostSystem {
-  /// What the kernel refused, as iproute2 says it.
+  /// Reports the kernel's error, if any, in iproute2's words.
   mutating func answer(_ reason: Errno?) throws(Interruption) -> Int32 {
     guard let reason else { return 0 }
     throw fail("RTNETLINK answers: \(reason.text)", status: 2)

@@ -86,7 +86,7 @@ struct LinkText {
     }
   }
 
-  /// What `-d` adds.
+  /// The details that `-d` adds.
   var details: String {
     let limits = device.kind == .loopback ? "minmtu 0 maxmtu 0" : "minmtu 68 maxmtu 65535"
     let promiscuity = device.promiscuity + (device.port == nil ? 0 : 1)
@@ -157,7 +157,7 @@ struct LinkText {
       + "vlan_tunnel off isolated off locked off "
   }
 
-  /// What `-s` adds.
+  /// The counters that `-s` adds.
   var statistics: String {
     func row(_ numbers: [UInt64]) -> String {
       let widths = [10, 7, 6, 7, 7, 7]

@@ -1,6 +1,6 @@
 import Wire
 
-/// What `iptables -L` and `-S` print.
+/// The output of `iptables -L` and `-S`.
 extension IPTables {
   /// Counters as iptables shortens them.
   static func short(_ number: UInt64, _ style: ListStyle) -> String {

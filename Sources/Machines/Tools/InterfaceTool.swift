@@ -1,6 +1,6 @@
 import Wire
 
-/// ifconfig of net-tools 2.10 and BusyBox's: the devices of a place. What it changes, `ip` changes too.
+/// ifconfig of net-tools 2.10 and BusyBox: a namespace's devices. Its changes can be made with `ip` too.
 enum InterfaceTool {
   static let tool = HostTool("ifconfig") { host throws(Interruption) in
     try show(&host, isBusybox: false)

@@ -154,7 +154,7 @@ struct NameLookup {
 }
 
 extension HostView {
-  /// Whether this is a machine's own namespace.
+  /// True when this is a machine's own namespace.
   var isMachine: Bool { host == machine }
 }
 

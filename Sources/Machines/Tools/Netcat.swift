@@ -67,7 +67,7 @@ struct Netcat {
     }
     if let reason = try host.connect(socket, address, port, timeoutMicroseconds: limit) {
       if isBusybox {
-        // A refusal is told only to who asks twice.
+        // A refused connection is reported only with `-vv`.
         if given.flags.count(where: { $0.letter == "v" }) > (reason == .connectionRefused ? 1 : 0) {
           host.printError("nc: \(given.operands[0]) (\(address):\(port)): \(reason.text)")
         }

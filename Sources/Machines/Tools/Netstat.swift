@@ -1,6 +1,6 @@
 import Wire
 
-/// netstat of net-tools 2.10 and BusyBox: the sockets of a place.
+/// netstat of net-tools 2.10 and BusyBox: the sockets of a namespace.
 enum Netstat {
   static let tool = HostTool("netstat") { host throws(Interruption) in
     let given = Options(

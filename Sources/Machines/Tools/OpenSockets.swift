@@ -39,7 +39,7 @@ enum OpenSockets {
       let cells = row.indices.map { column in
         switch column {
         case 0, 8: column == 8 ? row[8] : padded(row[0], widths[0])
-        // The letter behind the number stands under nothing.
+        // The letter after the descriptor's number sticks out past the FD heading.
         case 3: row == rows[0] ? "  FD " : leftPadded(row[3], 5)
         case 4: leftPadded(row[4], 5)
         default: leftPadded(row[column], widths[column])

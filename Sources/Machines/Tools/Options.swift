@@ -2,7 +2,7 @@
 struct Options: Sendable {
   private(set) var flags: [(letter: Character, value: String?)] = []
   private(set) var operands: [String] = []
-  /// What getopt would complain about.
+  /// The error that getopt would report.
   private(set) var problem: String?
 
   /// `template` is getopt's: a colon after a letter that takes a value.

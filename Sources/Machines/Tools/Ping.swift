@@ -125,7 +125,7 @@ struct Ping {
     }
   }
 
-  /// What strtol_or_err says of a number that is none, or is too large or small.
+  /// The error of strtol_or_err for an invalid or out-of-range number.
   private func outOfRange(
     _ value: String?, _ least: Int, _ most: String, _ host: inout HostSystem
   ) -> Interruption {

@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// What ping says of answers, errors and in the end.
+/// ping's output for replies and errors, and its final statistics.
 extension Ping {
   mutating func take(
     _ datagram: Datagram, _ socket: SocketID, _ host: inout HostSystem

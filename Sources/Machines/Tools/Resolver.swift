@@ -20,7 +20,7 @@ extension HostSystem {
     var candidates = settings.candidates(name)[...]
     while let candidate = candidates.popFirst() {
       guard let found = try ask(settings.servers, candidate, types) else {
-        // Nobody answers: the rest of the list is left out, but for the name as it is.
+        // No server responds: skip the rest of the search list and try only the name as given.
         nameProblem = "Temporary failure in name resolution"
         candidates = candidates.filter { $0 == name }[...]
         continue
@@ -33,7 +33,7 @@ extension HostSystem {
     return nil
   }
 
-  /// What /etc/hosts says of a name.
+  /// The address of a name in /etc/hosts.
   mutating func listedAddress(_ name: String) throws(Interruption) -> IPv4Address? {
     if name == "localhost" { return .loopback }
     guard case .text(let hosts) = try call(.read(path: "/etc/hosts")) else { return nil }
@@ -59,7 +59,7 @@ extension HostSystem {
     return IPv4Address(address)
   }
 
-  /// A name's questions, sent twice at most, five seconds of patience each; nil where nobody answers.
+  /// Sends a name's queries at most twice, with a timeout of five seconds each; nil if no server responds.
   private mutating func ask(
     _ servers: [IPv4Address], _ name: String, _ types: [UInt16]
   ) throws(Interruption) -> [DNS.Message]? {
@@ -127,7 +127,7 @@ extension HostSystem {
   }
 }
 
-/// What /etc/resolv.conf says.
+/// The settings in /etc/resolv.conf.
 struct ResolverSettings {
   var servers: [IPv4Address] = []
   private(set) var search: [String] = []

@@ -66,7 +66,7 @@ enum RouteTool {
   }
 }
 
-/// arp of net-tools 2.10 and BusyBox: the neighbours that a place knows.
+/// arp of net-tools 2.10 and BusyBox: the neighbour cache of a namespace.
 enum ARPTool {
   static let tool = HostTool("arp") { host throws(Interruption) in
     try show(&host, isBusybox: false)

@@ -95,7 +95,7 @@ struct SecureClient {
     if let problem {
       code = problem.code
       var codes = [code]
-      // One alone, whose issuer is not known, is a case of its own besides.
+      // A single certificate with an unknown issuer also gets error 21.
       if code == 20, path.count == 1 {
         codes.append(21)
         code = 21

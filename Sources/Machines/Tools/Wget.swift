@@ -54,7 +54,7 @@ struct Wget {
     let last = parts.path.split(separator: "/", omittingEmptySubsequences: false).last ?? ""
     output = given.value("O") ?? (last.isEmpty ? "index.html" : String(last))
     agent = given.value("U") ?? "Wget"
-    // A server that says nothing is waited for 15 minutes.
+    // The default timeout is 15 minutes.
     patience = given.microseconds("T") ?? 900_000_000
   }
 
@@ -87,7 +87,7 @@ struct Wget {
     return try keep(&host)
   }
 
-  /// Encrypts the connection; whose it is, this program does not look at.
+  /// Encrypts the connection without verifying the server's certificate.
   private func secure(_ channel: inout Channel, _ host: inout HostSystem) throws(Interruption) {
     if !host.arguments.contains("--no-check-certificate") {
       host.printError("wget: note: TLS certificate validation not implemented")

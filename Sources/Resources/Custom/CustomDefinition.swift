@@ -1,6 +1,6 @@
 import Tree
 
-/// What a CustomResourceDefinition says of its kind, ready for use: the stored version alone.
+/// A custom kind as its CustomResourceDefinition describes it, ready for use: the stored version alone.
 public final class CustomDefinition: Sendable {
   /// Where the scale subresource finds its numbers.
   public struct ScalePaths: Sendable {

@@ -1,6 +1,6 @@
 import Tree
 
-/// What is wrong with a value, in the words of `k8s.io/kube-openapi/pkg/validation`.
+/// Validates a value, with the messages of `k8s.io/kube-openapi/pkg/validation`.
 extension CustomSchema {
   func validate(_ value: Value, at path: String, _ errors: inout FieldErrors) {
     if value.isNull, tree["nullable"]?.bool == true { return }

@@ -91,7 +91,7 @@ public struct CustomType: KindType {
   }
 }
 
-/// A kind whose definition is gone: its place stays, so that the places of others do.
+/// A kind whose definition was deleted: it keeps its index, so that the indexes of other kinds do not shift.
 public struct WithdrawnType: KindType {
   public var identity: ObjectIdentifier { ObjectIdentifier(Self.self) }
   private let former: any KindType

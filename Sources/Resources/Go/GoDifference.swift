@@ -10,9 +10,9 @@ public enum GoDifference {
   /// Fields around a change that are shown though they are alike.
   private static let context = 2
 
-  // MARK: What differs
+  // MARK: Differences
 
-  /// Whether a difference is shown as two lines rather than gone into (`NumChildren == MaxDepth`).
+  /// True when a difference is shown as two lines rather than field by field (`NumChildren == MaxDepth`).
   private static func isChain(_ old: GoNode, _ new: GoNode) -> Bool {
     switch (old, new) {
     case (.pointer(let left, _), .pointer(let right, _)): isChain(left, right)

@@ -78,7 +78,7 @@ indirect enum GoReport {
     (mark == " " ? blank : String(mark)) + blank
   }
 
-  /// What fits on one line becomes one.
+  /// Collapses each part that fits on one line.
   private func compacted(_ mark: Character) -> GoReport {
     switch self {
     case .text: return self

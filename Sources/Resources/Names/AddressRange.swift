@@ -15,7 +15,7 @@ struct AddressRange {
     base = numbers.reduce(0) { $0 << 8 | UInt32($1) } & mask
   }
 
-  /// Whether it lies inside of another one and is smaller.
+  /// True when this range lies inside `other` and is smaller.
   func isPart(of other: AddressRange) -> Bool {
     let mask = other.length == 0 ? 0 : UInt32.max << (32 - other.length)
     return length > other.length && base & mask == other.base

@@ -1,7 +1,7 @@
 import Tree
 
-/// What names may look like, with the messages of k8s.io/apimachinery's util/validation: each rule gives
-/// the list of what is wrong, which is empty for a valid name. Lengths are in bytes.
+/// Validation of names, with the messages of k8s.io/apimachinery's util/validation: each rule returns a
+/// list of errors, which is empty for a valid name. Lengths are in bytes.
 public enum NameRules {
   public static func dns1123Label(_ name: String) -> [String] {
     var problems = tooLong(name, 63)
@@ -105,7 +105,7 @@ public enum NameRules {
     return problems + parentFolder(name)
   }
 
-  /// What Pods may use from 1.32 on (`IsRelaxedEnvVarName`).
+  /// The rule for environment variable names in Pods from 1.32 on (`IsRelaxedEnvVarName`).
   public static func relaxedEnvVarName(_ name: String) -> [String] {
     if name.isEmpty { return ["environment variable name must be non-empty"] }
     let isAllowed = name.utf8.allSatisfy { (0x20...0x7E).contains($0) && $0 != UInt8(ascii: "=") }
@@ -175,7 +175,7 @@ public enum NameRules {
       ]
   }
 
-  /// The name to check for one that more letters are to follow (`generateName`): its hyphen may end it.
+  /// The name to validate for a prefix (`generateName`), which may end in a hyphen.
   public static func maskingTrailingDash(_ name: String) -> String {
     name.utf8.count > 1 && name.utf8.last == hyphen ? String(name.dropLast()) + "a" : name
   }

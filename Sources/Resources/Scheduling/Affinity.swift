@@ -143,7 +143,7 @@ public struct WeightedPodAffinityTerm: Modeled {
   }
 }
 
-/// How evenly matching pods are to be spread over places.
+/// How evenly matching pods are to be spread over topology domains.
 public struct TopologySpreadConstraint: Modeled {
   public var maxSkew: Int32 = 0
   public var topologyKey = ""

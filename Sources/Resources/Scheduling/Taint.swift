@@ -33,6 +33,6 @@ public struct Taint: Modeled {
     (value.isEmpty ? key : key + "=" + value) + (effect.isEmpty ? "" : ":" + effect)
   }
 
-  /// Whether both are one taint with perhaps another value.
+  /// True when both taints have the same key and effect; their values may differ.
   public func isSameTaint(as other: Taint) -> Bool { key == other.key && effect == other.effect }
 }

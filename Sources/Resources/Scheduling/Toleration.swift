@@ -53,6 +53,6 @@ public struct Toleration: Modeled {
 }
 
 extension Sequence where Element == Toleration {
-  /// Whether any of them tolerates the taint.
+  /// True when any of these tolerations tolerates the taint.
   public func tolerate(_ taint: Taint) -> Bool { contains { $0.tolerates(taint) } }
 }

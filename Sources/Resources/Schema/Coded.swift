@@ -5,7 +5,7 @@ import Tree
 public struct DecodingFailure: Error, Hashable, Sendable {
   /// The field names from the root to the value.
   public var path: [String] = []
-  /// What is wrong, without the place.
+  /// The JSON type that was found instead of the expected type.
   public var found: String
   public var expected: String
   /// The Go struct that holds the field, once known.
@@ -38,7 +38,7 @@ public protocol Coded: Hashable, Sendable {
   init(tree: Value) throws(DecodingFailure)
   /// The value as it is written out.
   var tree: Value { get }
-  /// Whether Go's `omitempty` leaves it out.
+  /// True when Go's `omitempty` leaves the value out.
   var isEmpty: Bool { get }
 }
 

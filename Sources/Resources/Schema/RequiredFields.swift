@@ -234,7 +234,7 @@ private enum RequiredFields {
 }
 
 extension Structure {
-  /// Whether `explain` marks a field `-required-`.
+  /// True when `explain` marks a field `-required-`.
   public func requires(_ field: FieldShape) -> Bool {
     field.required || RequiredFields.all[name]?.contains(field.name) == true
   }

@@ -116,7 +116,7 @@ extension Modeled {
 }
 
 extension Shape {
-  /// Whether the JSON types of a tree fit, for fields that are kept as written.
+  /// Checks that the JSON types of a tree fit, for fields that are kept as written.
   public func check(_ tree: Value) throws(DecodingFailure) {
     switch (self, tree) {
     case (_, .null), (.any, _), (.string, .string), (.bool, .bool), (.int64, .int),
@@ -140,7 +140,7 @@ extension Shape {
     }
   }
 
-  /// The places of members that the shape does not know, as the API server's strict decoding names them.
+  /// The paths of members that the shape does not know, as the API server's strict decoding names them.
   public func unknownFields(in tree: Value, at path: String = "") -> [String] {
     switch (self, tree) {
     case (.list(let inner), .array(let items)):

@@ -1,6 +1,6 @@
 import Tree
 
-/// What a value in the API may look like: the untyped face of a schema, for strict decoding, patches and `explain`.
+/// The allowed form of an API value: the untyped face of a schema, for strict decoding, patches and `explain`.
 public indirect enum Shape: Sendable {
   case string, bool, int32, int64, quantity, intOrString, time, microTime, bytes
   /// Any JSON, kept as written (`runtime.RawExtension`, custom resources).
@@ -49,13 +49,13 @@ public struct FieldShape: Sendable {
   public let shape: Shape
   public var text: Text = .none
   public var required = false
-  /// Whether Go holds a pointer, so that zero and missing differ.
+  /// True when the Go field is a pointer, so that zero and missing differ.
   public var isPointer = false
   public var merging: Merging = .atomic
   /// The values that the field may have, where it is an enumeration; of the built-in kinds in alphabetical order, as
   /// kube-openapi's generator writes them.
   public var values: [String] = []
-  /// What the API server fills in, as text, for `explain`.
+  /// The API server's default, as text, for `explain`.
   public var defaultText: String?
 
   public init(

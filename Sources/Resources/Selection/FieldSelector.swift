@@ -6,7 +6,7 @@ public struct FieldSelector: Hashable, Sendable {
   public struct Term: Hashable, Sendable {
     public var field: String
     public var value: String
-    /// Whether the field must have another value.
+    /// True when the field must differ from the value.
     public var isNegated: Bool
 
     public init(field: String, value: String, isNegated: Bool = false) {

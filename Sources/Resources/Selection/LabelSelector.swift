@@ -24,7 +24,7 @@ public struct LabelSelector: Modeled {
     $0.field("matchExpressions", \.matchExpressions, "Conditions on labels.", "关于标签的条件。")
   }
 
-  /// Whether it selects everything.
+  /// True when the selector is empty and so selects everything.
   public var selectsEverything: Bool { matchLabels.isEmpty && matchExpressions.isEmpty }
 
   /// As `metav1.LabelSelectorAsSelector`.

@@ -4,7 +4,7 @@ import Tree
 public struct Selector: Hashable, Sendable {
   /// In the byte order of their keys.
   public private(set) var requirements: [LabelRequirement]
-  /// Whether this selects nothing at all, as a selector that is not there.
+  /// True when the selector matches nothing, like an absent selector.
   public private(set) var isNothing = false
 
   public static let everything = Selector([])
@@ -29,7 +29,7 @@ public struct Selector: Hashable, Sendable {
     self.init(try parser.requirements())
   }
 
-  /// Whether every set of labels is selected.
+  /// True when every set of labels is selected.
   public var isEmpty: Bool { requirements.isEmpty && !isNothing }
 
   public func matches(_ labels: StringMap) -> Bool {

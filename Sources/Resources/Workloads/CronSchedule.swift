@@ -1,6 +1,6 @@
 import Tree
 
-/// What robfig/cron says about a schedule that it cannot read.
+/// The error of robfig/cron for a schedule that it cannot parse.
 public struct CronError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String
 

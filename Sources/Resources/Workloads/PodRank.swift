@@ -1,6 +1,6 @@
 import Tree
 
-/// What decides which Pods go first when a ReplicaSet shrinks, after `controller.ActivePodsWithRanks`.
+/// The criteria that decide which Pods go first when a ReplicaSet shrinks, after `controller.ActivePodsWithRanks`.
 public struct PodRank: Hashable, Sendable {
   public var nodeName: String
   /// `Pending`, `Unknown` or `Running`.
@@ -35,7 +35,7 @@ public struct PodRank: Hashable, Sendable {
     self.uid = uid
   }
 
-  /// Whether this Pod is deleted before another.
+  /// True when this Pod is deleted before another.
   /// - Parameter now: seconds of Unix time: ages count by their magnitude only.
   public func isDeleted(before other: PodRank, now: Int64) -> Bool {
     if nodeName != other.nodeName, nodeName.isEmpty || other.nodeName.isEmpty {

@@ -6,7 +6,7 @@ public enum QualityOfService: String, Hashable, Sendable {
   case burstable = "Burstable"
   case bestEffort = "BestEffort"
 
-  /// What one container asks for and may use; other resources do not count.
+  /// One container's CPU and memory requests and limits; other resources do not count.
   public struct Container: Hashable, Sendable {
     public var cpuRequest: Quantity?
     public var cpuLimit: Quantity?

@@ -191,7 +191,7 @@ extension ClusterProgram {
   }
 }
 
-// MARK: - What they print
+// MARK: - Output of the programs
 
 extension ServerHost {
   fileprivate mutating func log(_ level: String, _ place: String, _ text: String) {

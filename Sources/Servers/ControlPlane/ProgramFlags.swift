@@ -1,7 +1,7 @@
 /// The flags that a program of the control plane knows: any other one ends it.
 struct ProgramFlags {
   private let names: Set<String>
-  /// Those that need no value.
+  /// The flags that need no value.
   let switches: [String]
 
   /// Nil for any other program.

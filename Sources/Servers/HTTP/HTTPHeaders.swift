@@ -40,7 +40,7 @@ package struct HTTPHeaders: Hashable, Sendable {
 }
 
 extension String {
-  /// Whether two header names are the same: the case of letters does not count.
+  /// True when two header names are equal, ignoring case.
   func isSameHeader(as other: String) -> Bool {
     guard utf8.count == other.utf8.count else { return false }
     return zip(utf8, other.utf8).allSatisfy { $0.lowercasedASCII == $1.lowercasedASCII }

@@ -21,7 +21,7 @@ package struct HTTPRequest: Hashable, Sendable {
     self.body = body
   }
 
-  /// What stands for bytes that are no request.
+  /// The placeholder for bytes that are not a valid request.
   package static let malformed = HTTPRequest("", "", version: "")
 
   /// The state of reading from a connection.
@@ -36,7 +36,7 @@ package struct HTTPRequest: Hashable, Sendable {
 
   /// Reads the first request of what a connection has brought.
   package static func read(_ bytes: [UInt8]) -> Reading {
-    // Who begins to encrypt where nobody else does would wait for ever.
+    // Reject a TLS handshake on a plain port at once, or the client would wait for ever.
     if SecureRecord.begins(bytes) { return .malformed("") }
     guard let end = headEnd(bytes) else {
       return bytes.count > 32_768 ? .malformed("") : .incomplete
@@ -73,7 +73,7 @@ package struct HTTPRequest: Hashable, Sendable {
     }
   }
 
-  /// The place behind the empty line that ends a head.
+  /// The index after the empty line that ends a head.
   static func headEnd(_ bytes: [UInt8]) -> Int? {
     var lineStart = 0
     for place in bytes.indices where bytes[place] == 10 {

@@ -5,7 +5,7 @@ package struct HTTPResponse: Hashable, Sendable {
   package var headers: HTTPHeaders
   package var body: [UInt8]
   package var version = "HTTP/1.1"
-  /// Whether the server closes the connection behind it.
+  /// True when the server closes the connection after this response.
   package var closes = false
 
   package init(

@@ -74,7 +74,7 @@ extension String {
     firstIndex(of: mark).map { String(self[..<$0]) } ?? self
   }
 
-  /// The place of a text in another; nil where it is not.
+  /// The range of a substring; nil if it does not occur.
   func range(of text: String) -> Range<String.Index>? {
     let (whole, wanted) = (utf8, Array(text.utf8))
     var start = whole.startIndex

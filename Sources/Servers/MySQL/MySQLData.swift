@@ -8,7 +8,7 @@ struct MySQLData: Hashable, Sendable {
     var password: String
   }
 
-  /// What a connection has chosen.
+  /// The state of a connection: its user, selected database and current time.
   struct Session: Sendable {
     let user: String
     var database: String

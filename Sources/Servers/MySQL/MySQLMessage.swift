@@ -1,4 +1,4 @@
-/// Packets of MySQL's protocol: a length of three bytes, a number in the row, and what is said.
+/// Packets of MySQL's protocol: a three-byte length, a sequence number, and the payload.
 package enum MySQLMessage {
   /// Who a client is, and the statements that it sends.
   package struct Question: Hashable, Sendable {
@@ -35,7 +35,7 @@ package enum MySQLMessage {
     }
   }
 
-  /// What a statement gave, as a client reads it.
+  /// A statement's result, as a client reads it.
   package enum Answer: Sendable {
     case failure(number: Int, state: String, text: String)
     case done(rows: Int)
@@ -113,7 +113,7 @@ package enum MySQLMessage {
     return texts
   }
 
-  /// What the server has said to each statement, up to the first that failed.
+  /// The server's response to each statement, up to the first that failed.
   package static func answers(in bytes: [UInt8]) -> [Answer] {
     var (answers, rest): ([Answer], ArraySlice<UInt8>) = ([], bytes[...])
     while let (body, more) = packet(rest) {

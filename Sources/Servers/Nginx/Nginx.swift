@@ -59,7 +59,7 @@ struct Nginx: Server {
     self.version = version
   }
 
-  /// What it makes before it serves: folders for what passes through, and its number.
+  /// Creates the folder for temporary files and the PID file before nginx serves.
   private static func prepare(
     _ configuration: NginxConfiguration, _ options: NginxOptions, _ host: inout ServerHost
   ) throws(ServerHalt) {
@@ -200,7 +200,7 @@ struct Nginx: Server {
   private static func isUnknown(
     _ name: String, _ host: inout ServerHost
   ) throws(NginxProblem) -> Bool {
-    // A reload does not wait for a resolver: it takes what is known.
+    // A reload does not wait for the resolver: it uses the answers that are already known.
     ((try? host.resolve(name)) ?? [name]).isEmpty
   }
 }

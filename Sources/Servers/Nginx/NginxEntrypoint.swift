@@ -1,7 +1,7 @@
 import Files
 import Tree
 
-/// What the script of nginx's images does before it runs the program: it fills templates with the variables.
+/// The entrypoint script of nginx's images: it fills templates with the variables before it runs nginx.
 enum NginxEntrypoint {
   private static let name = "/docker-entrypoint.sh"
   private static let folder = "/docker-entrypoint.d/"

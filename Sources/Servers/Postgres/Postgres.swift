@@ -77,7 +77,7 @@ struct Postgres: Server {
       """)
   }
 
-  /// What the image's script says.
+  /// The error of the image's script when no password is set.
   private static let needsPassword = """
     Error: Database is uninitialized and superuser password is not specified.
            You must specify POSTGRES_PASSWORD to a non-empty value for the

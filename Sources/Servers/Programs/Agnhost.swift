@@ -63,7 +63,7 @@ struct Agnhost: HTTPServer {
       return answer
     case .porter(let text): return HTTPResponse(200, text)
     case .liveness:
-      // Well for ten seconds, then no more.
+      // Healthy for ten seconds, then unhealthy.
       let age = host.time.seconds - start
       return age > 10 ? HTTPResponse(500, "error: \(age).0") : HTTPResponse(200, "ok")
     case .nothing: return HTTPResponse(404, "404 page not found\n")
@@ -99,7 +99,7 @@ struct Agnhost: HTTPServer {
     }
   }
 
-  /// Asks another one for its name, and tells of it.
+  /// Asks another server for its host name and reports the response.
   private func dial(
     _ item: (String) -> String?, _ host: inout ServerHost
   ) throws(ServerHalt) -> HTTPResponse {

@@ -159,7 +159,7 @@ struct Apache: HTTPServer {
 
 /// The output of simple PHP pages: their plain text, and the texts of `echo`.
 enum PHP {
-  /// The processor time of a page in microseconds: its loops, sixteen rounds of which take one.
+  /// The CPU time of a page in microseconds; sixteen loop iterations take one microsecond.
   static func work(of page: String) -> Int64 {
     var work: Int64 = 500
     var rest = page

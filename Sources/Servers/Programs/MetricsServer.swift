@@ -14,7 +14,7 @@ package struct MetricsServer: HTTPServer {
     let options = WordOptions(host.arguments, flags: ["kubelet-insecure-tls"])
     trustsAnyKubelet = options["kubelet-insecure-tls"].map { $0 != "false" } ?? false
     let port = options["secure-port"].flatMap { UInt16($0) } ?? 443
-    // Only root may open the low ones.
+    // Only root may open ports below 1024.
     guard port > 1023 || host.user == 0 else {
       host.print(
         "Error: failed to create listener: listen tcp 0.0.0.0:\(port): bind: permission denied",
@@ -42,7 +42,7 @@ package struct MetricsServer: HTTPServer {
     "\(level)\(time.klogText)       1 \(place)] \(text)"
   }
 
-  /// It has asked all kubelets, with or without success.
+  /// Records a scrape of all kubelets, successful or not.
   package mutating func look(hasFound: Bool) { looks = hasFound ? looks + 1 : 0 }
 
   package mutating func answer(
@@ -51,7 +51,7 @@ package struct MetricsServer: HTTPServer {
     switch request.path {
     case "/livez", "/healthz": return HTTPResponse(200, "ok")
     case "/readyz":
-      // The use of a processor is a difference: there is none before the second look.
+      // CPU usage is the difference of two samples, so there is none before the second scrape.
       if looks > 1 { return HTTPResponse(200, "ok") }
       host.print(
         Self.line(

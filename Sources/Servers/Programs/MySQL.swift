@@ -104,7 +104,7 @@ struct MySQL: Server {
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer {
     guard let question = MySQLMessage.Question(request.bytes) else {
-      // Whoever only looks whether somebody is there is greeted.
+      // A client that only checks whether the server is up gets the greeting.
       return .bytes(MySQLMessage.greeting(version), closes: true)
     }
     let isLocal = request.peer.hasPrefix("127.") || request.peer == host.address

@@ -1,7 +1,7 @@
 import Files
 import Tree
 
-/// node with a script of somebody's own.
+/// node with a user's script.
 struct NodeServer: HTTPServer {
   private var script: ScriptServer
 

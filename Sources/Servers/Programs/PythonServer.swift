@@ -1,7 +1,7 @@
 import Files
 import Tree
 
-/// python3 with a script of somebody's own, or with a module that serves: `http.server`, `flask`, `uvicorn`, `gunicorn`.
+/// python3 with a user's script, or with a module that serves: `http.server`, `flask`, `uvicorn`, `gunicorn`.
 struct PythonServer: HTTPServer {
   private enum Work {
     case folder(PythonFolder)

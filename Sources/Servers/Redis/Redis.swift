@@ -1,10 +1,10 @@
 import Files
 import Tree
 
-/// redis-server: keys in memory, and in a file when it ends in peace.
+/// redis-server: keys in memory, saved to a file on a clean shutdown.
 struct Redis: Server {
   var keys: [String: RedisValue] = [:]
-  /// When keys end, in milliseconds since 1970.
+  /// The expiry times of keys, in milliseconds since 1970.
   var ends: [String: Int64] = [:]
   var settings: [String: String] = [
     "maxmemory": "0", "maxmemory-policy": "noeviction", "appendonly": "no", "port": "6379",

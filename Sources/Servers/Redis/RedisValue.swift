@@ -1,4 +1,4 @@
-/// What redis keeps under a key.
+/// The value of a redis key.
 enum RedisValue: Hashable, Sendable {
   case text(String)
   case list([String])

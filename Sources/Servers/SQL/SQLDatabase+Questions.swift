@@ -1,6 +1,6 @@
 import Tree
 
-// What `SELECT` answers.
+// The evaluation of `SELECT`.
 extension SQLDatabase {
   func select(_ reader: inout SQLReader, _ facts: Facts) throws(SQLProblem) -> Result {
     var items: [[SQLWord]] = [[]]

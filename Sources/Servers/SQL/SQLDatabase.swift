@@ -5,7 +5,7 @@ struct SQLDatabase: Hashable, Sendable {
   struct Column: Hashable, Sendable {
     let name: String
     let type: String
-    /// What stands in brackets behind the type: `250` of `varchar(250)`.
+    /// The size in brackets after the type: `250` of `varchar(250)`.
     var size = ""
     var isKey = false
     var isRequired = false
@@ -32,14 +32,14 @@ struct SQLDatabase: Hashable, Sendable {
 
   private(set) var tables: [Table] = []
 
-  /// What statements may ask of the server itself.
+  /// Facts about the server that statements can query.
   struct Facts: Sendable {
     let user: String
     let database: String
     let version: String
     let now: String
     var isMySQL = false
-    /// What can be asked beside these, by its text: `@@server_id`.
+    /// Further values that statements can query, keyed by their text: `@@server_id`.
     var others: [String: String] = [:]
   }
 
@@ -123,9 +123,9 @@ struct SQLDatabase: Hashable, Sendable {
     return Result(tag: "CREATE TABLE")
   }
 
-  /// What begins a constraint of the table instead of a column.
+  /// Keywords that begin a table constraint instead of a column.
   private static let constraints = ["primary", "unique", "constraint", "foreign", "check"]
-  /// In MySQL these do, too; elsewhere they are names like any other.
+  /// Keywords that begin a constraint only in MySQL; elsewhere they are ordinary names.
   private static let indexes = ["key", "index"]
 
   /// Takes the words up to the next comma or bracket of this level.

@@ -19,7 +19,7 @@ enum SQLWord: Hashable, Sendable {
         while true {
           guard let next = rest.popFirst() else { return nil }
           if next == first {
-            // A doubled quote is one.
+            // A doubled quote stands for a single quote character.
             guard rest.first == first else { break }
             rest.removeFirst()
           }
@@ -73,7 +73,7 @@ struct SQLProblem: Error, Hashable, Sendable {
 /// Takes words one after the other.
 struct SQLReader {
   private(set) var rest: ArraySlice<SQLWord>
-  /// The database that a table belongs to which is named without one; nil where there is but one.
+  /// The default database for unqualified table names; nil if there is only one database.
   private let schema: String?
   private let now: String
   var hasSchemas: Bool { schema != nil }

@@ -1,4 +1,4 @@
-/// What a script has done in one go: all that works for it shares the count.
+/// The step count of one run of a script, shared by all code that works for the run.
 ///
 /// Texts grow without a statement more: `a += a` doubles one, and a list that holds another one twice is written out twice.
 /// So what is written counts too.

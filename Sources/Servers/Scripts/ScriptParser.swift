@@ -3,7 +3,7 @@ struct ScriptParser {
   let language: ScriptLanguage
   private let tokens: [ScriptToken]
   private var place = 0
-  /// Expressions, signs and statements within each other, which have an end.
+  /// The nesting depth of expressions, operators and statements, which is limited.
   private var depth = 0
   private static let mostLevels = 120
   /// Terms of one sum, or steps of one way into a value: each stands within the next.
@@ -64,7 +64,7 @@ struct ScriptParser {
 
   // MARK: Expressions
 
-  /// Called where something begins that may stand within itself; `leave` where it ends.
+  /// Called on entering a construct that can nest; `leave` is called at its end.
   mutating func enter(_ levels: Int = 1) throws(ScriptProblem) {
     guard depth < Self.mostLevels else { throw unknown("code that is nested so deeply") }
     depth += levels
@@ -72,7 +72,7 @@ struct ScriptParser {
 
   mutating func leave(_ levels: Int = 1) { depth -= levels }
 
-  /// A statement takes the stack of so many signs; an expression that of two.
+  /// A statement uses as much stack as this many operators; an expression as much as two.
   static let levelsOfStatement = 4
 
   mutating func expression() throws(ScriptProblem) -> ScriptExpression {

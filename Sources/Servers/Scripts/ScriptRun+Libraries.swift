@@ -3,7 +3,7 @@ import Tree
 
 // The languages' own names and modules, with their functions.
 extension ScriptRun {
-  /// A name that no script has to make.
+  /// The value of a built-in name.
   func builtin(_ name: String) -> ScriptValue? {
     Self.builtins[language]?.contains(name) == true ? .library(name) : nil
   }

@@ -83,7 +83,7 @@ extension ScriptRun {
   private mutating func listMethod(
     _ place: Int, _ name: String, _ given: ScriptArguments
   ) throws(ScriptStop) -> ScriptValue? {
-    // In place: who holds the items as well has them copied.
+    // Changed in place: a second reference to the items would force a copy.
     if name == "push" || name == "append" {
       memory[place].items += given.values
       return .number(Int64(memory[place].items.count))

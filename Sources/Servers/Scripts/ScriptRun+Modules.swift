@@ -66,7 +66,7 @@ extension ScriptRun {
     }
   }
 
-  /// Runs a file once; who asks again gets the same.
+  /// Runs a module's file once; later imports get the cached exports.
   mutating func loadFile(_ path: String) throws(ScriptStop) -> ScriptValue {
     if let known = memory.modules.first(where: { $0.name == path }) {
       return exports(of: known.value)

@@ -7,7 +7,7 @@ struct ScriptRun {
   var host: ServerHost
   /// The scope of the file that runs.
   var globals = 0
-  /// What it has done, and calls within each other: both have an end.
+  /// The step count and the call depth; both are limited.
   let effort = ScriptEffort()
   var depth = 0
   /// The line that is at work.
@@ -149,7 +149,7 @@ struct ScriptRun {
     }
   }
 
-  /// What it cost to make a value, beside the parts that it was made of.
+  /// Charges the cost of making a value, excluding the cost of its parts.
   func spend(making value: ScriptValue) throws(ScriptStop) {
     switch value {
     case .text(let text): try spend(parts: text.utf8.count)
@@ -231,7 +231,7 @@ struct ScriptRun {
     return .next
   }
 
-  /// One round of a loop; gives back what ends the loop's own statement.
+  /// Runs one iteration of a loop; returns the flow that ends the loop, or nil to continue.
   private mutating func pass(
     _ body: [ScriptStatement], _ scope: Int
   ) throws(ScriptStop) -> Flow? {

@@ -1,7 +1,7 @@
 import Files
 import Tree
 
-/// A script of somebody's own that waits for connections: its memory, and how it is run.
+/// A user's script that waits for connections: its memory, and how it is run.
 struct ScriptServer: Sendable {
   /// The work that follows when the file has run: `flask run` lets its application listen.
   typealias Finish = @Sendable (inout ScriptRun) throws(ScriptStop) -> Void
@@ -55,7 +55,7 @@ struct ScriptServer: Sendable {
     return .exit(1)
   }
 
-  /// Who listens on 127.0.0.1 alone is there for nobody outside of the container.
+  /// A server that listens only on 127.0.0.1 is unreachable from outside the container.
   func isOpen(to call: ServerRequest, _ host: ServerHost) -> Bool {
     let isLocal = memory.listeners.first { $0.port == call.port }?.isLocal ?? false
     return !isLocal || call.peer.hasPrefix("127.") || call.peer == host.address

@@ -20,7 +20,7 @@ indirect enum ScriptExpression: Sendable {
   /// `[f(x) for x in y if z]`.
   case each(ScriptExpression, ScriptTarget, in: ScriptExpression, where: ScriptExpression?)
 
-  /// Whether it makes a new text or list, which may be longer than what it is made of.
+  /// True when the expression makes a new text or list, which may be longer than its inputs.
   var isMaking: Bool {
     switch self {
     case .template, .list, .slice, .call, .binary, .each: true
@@ -30,21 +30,21 @@ indirect enum ScriptExpression: Sendable {
   }
 }
 
-/// A value that a call is given, by place or by name.
+/// An argument of a call, positional or named.
 struct ScriptArgument: Sendable {
   var name: String?
   let value: ScriptExpression
   var isSpread = false
 }
 
-/// A place that a value is put into.
+/// The target of an assignment.
 indirect enum ScriptTarget: Sendable {
   case name(String)
   case member(ScriptExpression, String)
   case index(ScriptExpression, ScriptExpression)
   case list([ScriptTarget])
   case record([(key: String, target: ScriptTarget)])
-  /// With a value for where there is none.
+  /// A target with a default value.
   case preset(ScriptTarget, ScriptExpression)
   /// All that is left of a list.
   case rest(ScriptTarget)

@@ -1,4 +1,4 @@
-/// A value of a running script. What can be changed in place lies in its memory, and is known by its place there.
+/// A value of a running script. Mutable objects live in the script's memory and are referred to by index.
 indirect enum ScriptValue: Hashable, Sendable {
   /// `None`, `null`, `undefined`.
   case nothing
@@ -87,7 +87,7 @@ struct ScriptMemory: Sendable {
   subscript(place: Int) -> ScriptObject {
     get { objects[place] ?? ScriptObject(kind: "record") }
     _modify {
-      // Taken out while it is changed: what two hold is copied at each change.
+      // The object is taken out while it is changed: a second reference would force a copy at each change.
       var object = objects[place] ?? ScriptObject(kind: "record")
       objects[place] = nil
       defer { objects[place] = object }
@@ -95,7 +95,7 @@ struct ScriptMemory: Sendable {
     }
   }
 
-  /// Forgets what nobody can reach any more: the scopes of answers that were given.
+  /// Frees unreachable objects: the scopes of requests that were answered.
   mutating func clean(_ roots: [ScriptValue]) {
     var isKept = [Bool](repeating: false, count: objects.count)
     var open = roots + modules.map(\.value) + listeners.map { .object($0.object) }

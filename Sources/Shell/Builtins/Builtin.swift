@@ -1,6 +1,6 @@
 import Cluster
 
-/// What the shell does itself, because it concerns the shell's own state or runs other commands.
+/// A command that the shell runs itself, because it concerns the shell's own state or runs other commands.
 enum Builtin: String, CaseIterable {
   case nothing = ":"
   case dot = "."
@@ -10,7 +10,7 @@ enum Builtin: String, CaseIterable {
     stdbuf, sudo, time, timeout, trap
   case `true`, type, ulimit, umask, unalias, unset, wait, watch, which, xargs
 
-  /// Whether it is a program of its own as well, which runs without a shell.
+  /// True when the builtin is a program of its own as well, which runs without a shell.
   var isProgram: Bool {
     [
       .ash, .bash, .env, .false, .kill, .nice, .nohup, .pwd, .setsid, .sh, .sleep, .stdbuf, .time,
@@ -20,7 +20,7 @@ enum Builtin: String, CaseIterable {
 }
 
 extension Builtin {
-  /// Whether a process of its own runs while it lasts.
+  /// The builtins that have a process of their own while they run.
   fileprivate static let processes: [Builtin] = [
     .ash, .bash, .sh, .sleep, .time, .timeout, .watch, .xargs,
   ]

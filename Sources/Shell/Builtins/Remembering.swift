@@ -1,6 +1,6 @@
 import Cluster
 
-// What a shell tells of itself.
+// Builtins that report on the shell itself.
 extension Interpretation {
   /// The lines that were typed in this shell, numbered as bash and BusyBox's ash number them.
   func showHistory(_ system: inout System) {
@@ -11,7 +11,7 @@ extension Interpretation {
     }
   }
 
-  /// What a process may use: containerd sets no limits of its own but for open files.
+  /// Prints a process's resource limits: containerd sets no limits of its own but for open files.
   func showLimits(_ arguments: [String], _ system: inout System) {
     let limits: [(letter: String, title: String, value: String)] = [
       ("-c", "core file size          (blocks, -c)", "unlimited"),

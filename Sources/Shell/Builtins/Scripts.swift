@@ -47,7 +47,7 @@ extension Interpretation {
     system.session.name = rest.popFirst() ?? (program == .bash ? program.rawValue : "sh")
     system.session.arguments = Array(rest)
     system.session.traps = [:]
-    // What is only for whoever types stays with them.
+    // The new shell does not inherit the interactive shell's aliases and functions.
     system.session.aliases = [:]
     system.session.functions = [:]
     // A shell that is all of a program goes by its own traps.
@@ -94,7 +94,7 @@ extension Interpretation {
         guard case .exit(let status, let message) = error else { throw error }
         restore(balance, &system)
         if !message.isEmpty { system.printError(message) }
-        // What Ctrl-C has ended reads no more answers, as behind a pipe that is closed.
+        // Ctrl-C ends a command the way a closed pipe does (141), so that status is reported as SIGINT's (130).
         system.session.status = status == 141 ? 130 : status
       }
     }

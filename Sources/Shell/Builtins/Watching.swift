@@ -3,7 +3,7 @@ import Simulation
 
 // `watch [-n SECONDS] COMMAND…` repeats a command (procps' watch.c).
 extension Interpretation {
-  /// So long nothing new comes before it ends: nobody can press Ctrl-C in the model's time.
+  /// `watch` ends after this many milliseconds without new output: Ctrl-C cannot be pressed in model time.
   private static let patience: Int64 = 60_000
 
   mutating func watch(
@@ -49,7 +49,7 @@ extension Interpretation {
     return .next
   }
 
-  /// What a line prints, its errors too.
+  /// The output of a command line, including its errors.
   private mutating func output(
     of line: String, _ frame: Frame, _ system: inout System
   ) throws(Halt) -> String {
@@ -66,7 +66,7 @@ extension Interpretation {
     }
   }
 
-  /// A text without how old things are in it: `5s`, `2m30s`.
+  /// A text with its ages removed: `5s`, `2m30s`.
   private static func ageless(_ text: String) -> String {
     text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
       line.split(separator: " ").filter { word in

@@ -8,14 +8,14 @@ enum Step: Sendable {
   case branch(Int)
   /// A round of a loop, with the words that are left for `for`.
   case round(words: [String])
-  /// What to go back to behind a command with redirections, a subshell or a script.
+  /// The state to restore after a command with redirections, a subshell or a script.
   case frame(Frame)
   /// The text of `sh -c`, `eval` or `.`.
   case script(String)
   case function(String)
 }
 
-/// What a command changes for its own time only.
+/// Shell state that a command changes only while it runs.
 struct Frame: Sendable {
   var session: ShellSession?
   var outputSink: Sink
@@ -49,7 +49,7 @@ struct ShellCheckpoint: ProgramState {
 /// Standard input as far as it was read.
 struct Input: Sendable {
   private var text: Substring.UTF8View
-  /// Whether it comes from where somebody types, if anybody does, rather than from a pipe or a file.
+  /// True when the input comes from the keyboard, if there is one, rather than from a pipe or a file.
   let isTyped: Bool
 
   init() {
@@ -77,7 +77,7 @@ struct Input: Sendable {
   }
 }
 
-/// Counts that an error which is caught leaves as they were.
+/// Counters that are restored when an error is caught.
 struct Balance {
   let path: Int
   let loops: Int

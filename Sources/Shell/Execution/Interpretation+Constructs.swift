@@ -146,7 +146,7 @@ extension Interpretation {
     return .next
   }
 
-  /// What a loop gives back for a flow that came out of its body; nil to go on with the next round.
+  /// The loop's result for a flow that came out of its body; nil to go on with the next round.
   private func stays(_ flow: Flow) -> Flow? {
     switch flow {
     case .next: nil

@@ -47,9 +47,9 @@ extension Interpretation {
       case .suspended:
         let before = system
         guard !followed.isEmpty, preview(followed, &system) else { throw error }
-        // What was shown is printed now that the input is whole.
+        // Discard the preview: its output is printed for real now that the input is complete.
         system = before
-        // Whoever reads has had enough: what writes is ended, as SIGPIPE would.
+        // The reader needs no more input, so the writer is ended, as by SIGPIPE.
         system.breakPipe()
         system.session.status = 141
       }

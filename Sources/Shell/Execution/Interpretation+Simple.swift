@@ -150,7 +150,7 @@ extension Interpretation {
     throw .exit(127, notFound(name, system))
   }
 
-  /// Whether a program of the model is at this place: what is the cluster's own, no image has but its own.
+  /// True when a modelled program is available here; a cluster program is in no image but its own.
   func hasProgram(_ name: String, _ system: inout System) -> Bool {
     guard let command = shell.command(FilePath.plain(name)) else { return false }
     if !isInContainer(system) { return true }

@@ -31,10 +31,10 @@ struct Interpretation {
   var conditions = 0
   /// Rounds of loops since time last passed.
   var rounds = 0
-  /// Those of them that asked nothing of the world.
+  /// The number of those rounds that made no call to the world.
   var busyRounds = 0
   var line = 1
-  /// Whether nothing of a `sh -c` comes behind this: the shell then becomes the command that it runs.
+  /// True at the last command of a `sh -c`: the shell then becomes the command that it runs.
   var isTail = false
   /// The status of the last `$(…)` of the command at hand.
   var substitutionStatus: Int32?
@@ -46,7 +46,7 @@ struct Interpretation {
 
   init(_ shell: Shell) { self.shell = shell }
 
-  /// Whose message it is: `sh: 1`.
+  /// The prefix of the shell's error messages: `sh: 1`.
   var place: String { "sh: \(line)" }
 
   // MARK: Texts
@@ -134,7 +134,7 @@ struct Interpretation {
 }
 
 extension System {
-  /// Whether the shell is one that somebody types in at a machine, which speaks of its jobs and knows aliases.
+  /// True for an interactive shell on a machine, which reports its jobs and expands aliases.
   var isAtPrompt: Bool {
     if case .container = context.place { return false }
     return depth == 0

@@ -1,6 +1,6 @@
 import Cluster
 
-/// What a shell prints before a line is typed: none where its output is no terminal.
+/// The prompt that a shell prints before a line is typed: none where its output is no terminal.
 enum Prompt {
   static func text(_ system: System, shell: Builtin) -> String {
     guard system.context.isTerminal else { return "" }

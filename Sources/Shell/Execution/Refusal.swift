@@ -1,6 +1,6 @@
 import Resources
 
-/// What the prompt says to a word that it does not know.
+/// The prompt's error message for an unknown command.
 enum Refusal {
   /// In bash's own words, which it has in Chinese too.
   static func unknown(_ word: String) -> Text {

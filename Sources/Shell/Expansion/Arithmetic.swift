@@ -2,14 +2,14 @@ import Cluster
 
 /// `$((…))`: whole numbers of 64 bits with C's operators.
 struct Arithmetic {
-  /// Why a text is no sum, as dash says it.
+  /// An error in an arithmetic expression, in dash's words.
   struct Failure: Error { let message: String }
 
   private let text: [Unicode.Scalar]
   private var position = 0
   private var depth = 0
   private let lookUp: (String) -> String?
-  /// What the expression assigns, in order.
+  /// The assignments that the expression makes, in order.
   private(set) var assignments: [(name: String, value: Int64)] = []
 
   init(_ text: String, lookUp: @escaping (String) -> String?) {

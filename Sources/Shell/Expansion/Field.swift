@@ -25,6 +25,6 @@ struct Field: Sendable {
 }
 
 extension Glob {
-  /// What was quoted means itself.
+  /// Quoted characters match literally.
   init(_ field: Field) { self.init(field.scalars, quoted: field.quoted) }
 }

@@ -83,7 +83,7 @@ extension Interpretation {
     throw .exit(2, "\(place): Out of space")
   }
 
-  /// From this size on a value is a reason to look at what all take together.
+  /// A value of this size or more triggers a check of the total size of all values.
   private static let largeValue = 1 << 16
   private static let largestSession = 4 << 20
 

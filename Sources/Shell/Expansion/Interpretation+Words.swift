@@ -15,7 +15,7 @@ extension Interpretation {
     return result
   }
 
-  /// Whether bash reads the line: the sh of containers knows neither `{a,b}` nor `<<<`.
+  /// True when bash reads the line: the sh of containers knows neither `{a,b}` nor `<<<`.
   func isBash(_ system: System) -> Bool {
     system.isAtPrompt || system.session.name == Builtin.bash.rawValue
   }

@@ -57,7 +57,7 @@ extension Word {
     return [Array(atoms)]
   }
 
-  /// What stands between braces that open here, in its alternatives, and where the rest begins; nil for braces that mean themselves.
+  /// The alternatives between the braces that open here, and the index where the rest begins; nil for literal braces.
   private static func braces(_ atoms: ArraySlice<Atom>) -> (choices: [[Atom]], end: Int)? {
     var pieces: [ArraySlice<Atom>] = []
     var start = atoms.startIndex + 1

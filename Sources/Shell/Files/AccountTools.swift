@@ -70,7 +70,7 @@ struct AccountTool: Command {
     return own
   }
 
-  /// The next number that nobody has: busybox counts system users upwards from 100, Debian downwards from 999.
+  /// The next unused ID: busybox counts system users upwards from 100, Debian downwards from 999.
   private func free(_ taken: [Int64], _ isSystem: Bool, _ isBusybox: Bool) -> Int64 {
     let numbers: [Int64] = isSystem ? Array(100...999) : Array(1000...60_000)
     let isFalling = isSystem && !isBusybox && name.hasSuffix("add")
@@ -107,7 +107,7 @@ struct AccountTool: Command {
   private func addUser(
     _ arguments: [String], _ isBusybox: Bool, _ system: inout System
   ) throws(Halt) {
-    // The same wishes have other letters in each of the three programs.
+    // The same options have different letters in each of the three programs.
     let isPlain = name == "useradd"
     let options = try Arguments(
       arguments, of: name, flags: isPlain ? "mMrNUlo" : "DSHqU",
@@ -249,7 +249,7 @@ struct AccountTool: Command {
     }
   }
 
-  /// Puts another row in the place of somebody's, or takes it out.
+  /// Replaces or removes the row of an account.
   private func replace(
     _ who: String, _ row: String?, in file: String, _ system: inout System
   ) throws(Halt) {
@@ -259,7 +259,7 @@ struct AccountTool: Command {
   }
 }
 
-/// `su`: a shell, or one line, as somebody else.
+/// `su`: runs a shell, or one line, as another user.
 struct SwitchUser: Command {
   let name = "su"
 
@@ -279,7 +279,7 @@ struct SwitchUser: Command {
         "su: user \(wanted) does not exist or the user entry does not contain all the required fields"
       )
     }
-    // Nobody here has a password that would let others in.
+    // No account has a usable password, so only root can switch users.
     guard system.fileUser.user == 0 else { throw .exit(1, "su: Authentication failure") }
     if user.shell.hasSuffix("nologin") || user.shell.hasSuffix("false"), options["s"] == nil {
       throw .exit(1, "This account is currently not available.")

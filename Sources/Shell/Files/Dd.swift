@@ -38,7 +38,7 @@ struct Dd: Command {
       try put(
         String(decoding: text.utf8.prefix(bytes), as: UTF8.self), into: target, &system)
     } else if target == "/dev/null" {
-      // It only keeps a processor busy, for ever if nobody says how often.
+      // dd only keeps a CPU busy here, for ever if no count is given.
       try system.use(memory: Int64(min(block, 1 << 30)), cpu: 1000)
       guard count != nil else {
         try system.sleep(.seconds(1_000_000_000))

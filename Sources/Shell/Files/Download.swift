@@ -3,8 +3,8 @@ import Files
 import Simulation
 import Sites
 
-/// What `curl` and `wget` do with pages of the outside world that the model has: it answers for them itself, wherever they
-/// are asked for.
+/// A `curl` or `wget` download of an outside page that the model has: the model serves the page itself,
+/// wherever the request is made.
 struct Download {
   private let tool: String
   /// Nil where the site has no such page.

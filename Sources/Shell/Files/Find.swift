@@ -24,7 +24,7 @@ struct Find: Command {
   }
 }
 
-/// What one call of `find` looks for, and what it does with it.
+/// The tests and actions of one call of `find`.
 private struct Search {
   private enum Test {
     case name(Glob, ignoresCase: Bool)

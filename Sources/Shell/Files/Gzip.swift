@@ -10,7 +10,7 @@ struct Gzip: Command {
   /// The first bytes of every file of gzip's (RFC 1952), as far as they are text.
   private static let mark = "\u{1F}\u{8B}\u{08}"
 
-  /// What was packed; nil for a text that was not.
+  /// The original text of a gzip file; nil if the text lacks gzip's mark.
   static func unpacked(_ text: String) -> String? {
     text.utf8.starts(with: mark.utf8)
       ? String(decoding: text.utf8.dropFirst(mark.utf8.count), as: UTF8.self) : nil

@@ -1,7 +1,7 @@
 import Cluster
 import Simulation
 
-/// Who and where one is: `whoami`, `id`, `hostname`, `uname`.
+/// The identity of the user and the host: `whoami`, `id`, `hostname`, `uname`.
 struct Identity: Command {
   let name: String
 

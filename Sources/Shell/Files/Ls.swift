@@ -1,7 +1,7 @@
 import Cluster
 import Files
 
-/// What is in folders, as far as the world knows them.
+/// `ls`: lists folders, as far as the world knows them.
 struct Ls: Command {
   let name = "ls"
 

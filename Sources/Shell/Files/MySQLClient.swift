@@ -16,7 +16,7 @@ struct MySQLClient: Command {
     var database = ""
     var hasNames = true
     var isTable = false
-    /// Says how many rows there were, as to somebody who types.
+    /// True when row counts are printed, as in an interactive session.
     var isTyped = false
   }
 

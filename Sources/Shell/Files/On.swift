@@ -1,7 +1,7 @@
 import Cluster
 import Resources
 
-/// `on HOST COMMAND…` and `ssh HOST COMMAND…`: a line at another place.
+/// `on HOST COMMAND…` and `ssh HOST COMMAND…`: runs a line on another host.
 struct On: Command {
   let name: String
 

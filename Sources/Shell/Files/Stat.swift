@@ -2,7 +2,7 @@ import Cluster
 import Files
 import Tree
 
-/// What the file tree knows of a path (coreutils, stat).
+/// `stat`: prints a file's metadata (coreutils, stat).
 struct Stat: Command {
   let name = "stat"
 

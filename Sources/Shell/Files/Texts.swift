@@ -1,7 +1,7 @@
 import Cluster
 import Files
 
-/// What a filter reads: named files, or standard input for none and for `-`.
+/// A filter's input: named files, or standard input for none and for `-`.
 struct Texts {
   var all: [(name: String, text: String)] = []
   var hasFailed = false
@@ -11,7 +11,7 @@ struct Texts {
   ) throws(Halt) {
     if names.isEmpty { all = [("-", input)] }
     for name in names {
-      // It never ends, and what keeps it grows until the kernel ends that.
+      // /dev/zero never ends, so a program that buffers it grows until the kernel kills it.
       if system.absolute(name) == "/dev/zero" { throw try system.exhaustMemory() }
       if name == "-" {
         all.append((name, input))

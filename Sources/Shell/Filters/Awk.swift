@@ -5,7 +5,7 @@ struct Awk: IncrementalCommand {
   let name = "awk"
 
   private func parse(_ arguments: [String]) throws(Halt) -> Arguments {
-    // What follows the program are files, whatever they begin with.
+    // The arguments after the program are files, whatever they begin with.
     try Arguments(arguments, of: name, flags: "", values: "Fv", status: 2)
   }
 

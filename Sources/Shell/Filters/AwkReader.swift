@@ -10,7 +10,7 @@ struct AwkReader {
   private let text: [Unicode.Scalar]
   private var position = 0
   private var token = Token.end
-  /// Whether a slash begins a regular expression here.
+  /// True when a slash begins a regular expression here.
   private var expectsValue = true
   private var depth = 0
   /// Within print's list, `>` would be a file.

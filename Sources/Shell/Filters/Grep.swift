@@ -23,7 +23,7 @@ struct Grep: IncrementalCommand {
       words, of: name, flags: "ivcnEFowqlLhHxsrGz", values: "ABCem", long: Self.long, status: 2)
   }
 
-  /// What is looked for, compiled.
+  /// The compiled search patterns.
   private struct Search {
     var expressions: [Regex] = []
     let isWord: Bool

@@ -69,7 +69,7 @@ struct Shuf: Command {
   }
 }
 
-/// Whether two files are the same, byte for byte.
+/// `cmp`: compares two files byte for byte.
 struct Cmp: Command {
   let name = "cmp"
 

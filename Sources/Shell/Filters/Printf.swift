@@ -20,7 +20,7 @@ struct Printf: Command {
     return made.status
   }
 
-  /// What a format makes of words.
+  /// The text of a format filled with arguments.
   static func text(_ format: String, _ words: [String]) -> String {
     Printf().fill(format, words).text
   }

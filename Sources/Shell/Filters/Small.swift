@@ -1,7 +1,7 @@
 import Cluster
 import Tree
 
-/// Nothing, with success or without: `true` and `false` as programs are builtins; these are the small filters.
+/// `tee`: copies standard input to standard output and to files.
 struct Tee: Command {
   let name = "tee"
 

@@ -1,7 +1,7 @@
 import Cluster
 import Patterns
 
-/// Letters for other letters.
+/// `tr`: translates characters.
 struct Tr: IncrementalCommand {
   let name = "tr"
 

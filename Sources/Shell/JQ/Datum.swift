@@ -63,8 +63,8 @@ enum Datum: Sendable {
 }
 
 extension Datum {
-  /// Whether it has no more parts than are `left`, eight letters of a text being one, and no more levels; what it has is
-  /// taken off.
+  /// True when the value has at most `left` parts and `levels` levels; eight bytes of a string count as one
+  /// part. Subtracts the value's parts from `left`.
   func fits(into left: inout Int, levels: Int) -> Bool {
     guard levels > 0 else { return false }
     left -= 1

@@ -23,7 +23,7 @@ extension JQRun {
     default:
       for other in try values(right, input.value) {
         for one in try values(left, input.value) {
-          // Sums are made of what is there; anything else goes over both.
+          // `+` reuses its operands' parts; every other operator is charged for reading both operands.
           if sign != "+" {
             try effort.spend(reading: one)
             try effort.spend(reading: other)

@@ -1,7 +1,7 @@
 import Cluster
 import Patterns
 
-/// What a run of jq has cost so far; its branches share it.
+/// The cost of a jq run so far; its branches share it.
 final class JQEffort {
   var sum: Effort
   /// Filters that run within one another now; each takes some of the stack.
@@ -28,7 +28,7 @@ final class JQEffort {
     if sum.isSpent { throw .spent }
   }
 
-  /// What it cost to make a value, beside the parts that it was made of.
+  /// Charges the cost of making a value, excluding the cost of its parts.
   func spend(making value: Datum) throws(JQFailure) {
     switch value {
     case .string(let text): try spend(bytes: text.utf8.count)
@@ -38,8 +38,8 @@ final class JQEffort {
     }
   }
 
-  /// Called before a value is gone over to its last part: one that holds the same list twice, that one another twice and so
-  /// on, is small in memory and has no end on paper.
+  /// Called before a value is traversed in full: a value that holds the same list twice at every level is
+  /// small in memory but exponentially large when written out.
   func spend(reading value: Datum) throws(JQFailure) {
     var left = (sum.limit - sum.steps) * Self.partsPerStep
     let before = left
@@ -150,7 +150,7 @@ struct JQRun {
       var result = try values(start, input.value).last ?? .null
       for (round, value) in try values(source, input.value).enumerated() {
         result = try with(name, value).values(step, result).last ?? .null
-        // A value that grows inwards would take the stack once it is let go.
+        // Check the depth regularly: freeing a deeply nested value would overflow the stack.
         if round % 64 == 63 { try effort.spend(reading: result) }
       }
       try give(Spot(value: result))
@@ -289,7 +289,7 @@ struct JQRun {
   private func attempt(
     _ body: JQNode, _ otherwise: JQNode?, _ input: Spot, _ give: Receiver
   ) throws(JQFailure) {
-    // What comes out before the failure counts; a failure further on is none of this one's.
+    // Outputs before a failure are kept. They are buffered so that failures downstream are not caught here.
     var found: [Spot] = []
     var failure: Datum?
     do throws(JQFailure) {

@@ -26,7 +26,7 @@ indirect enum JQNode: Sendable {
   case call(String, [JQNode])
   case format(String)
 
-  /// Whether it makes texts and lists that may be longer than what they are made of.
+  /// True when the filter makes texts or lists that may be longer than its inputs.
   var isMaking: Bool {
     switch self {
     case .binary, .call, .text, .format, .update: true
@@ -40,7 +40,7 @@ indirect enum JQNode: Sendable {
   }
 }
 
-/// What is wrong with a filter, or with what it was given.
+/// An error in a filter or in its input.
 enum JQFailure: Error, Sendable {
   case syntax(String)
   case value(Datum)

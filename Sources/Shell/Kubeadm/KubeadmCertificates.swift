@@ -8,7 +8,7 @@ import Tree
 struct KubeadmCertificates {
   private static let folder = "/etc/kubernetes/"
 
-  /// What each certificate is for, as kubeadm says it when it makes a new one.
+  /// The purpose of each certificate, as kubeadm prints it on renewal.
   private static let purposes: KeyValuePairs = [
     "admin.conf":
       "certificate embedded in the kubeconfig file for the admin to use and for kubeadm itself",
@@ -106,7 +106,7 @@ struct KubeadmCertificates {
     return 0
   }
 
-  /// The end of what a file holds; nil where it holds none.
+  /// The expiry time of the certificate in a file; nil if the file holds none.
   private func expiry(
     of item: ClusterCertificates.Item, _ system: inout System
   ) throws(Halt) -> Int64? {

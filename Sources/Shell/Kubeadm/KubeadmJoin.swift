@@ -108,7 +108,7 @@ struct KubeadmJoin {
       && text.utf8.allSatisfy { (48...57).contains($0) || (97...122).contains($0) || $0 == 46 }
   }
 
-  /// What an earlier join has left is in the way.
+  /// Checks for leftovers of an earlier join, which block this one.
   private func checkMachine(_ system: inout System) throws(Halt) {
     var errors: [(name: String, text: String)] = []
     func find(_ path: String) {
@@ -160,7 +160,7 @@ struct KubeadmJoin {
     }
   }
 
-  /// Why the cluster cannot be known by the token: one that is not there may come yet.
+  /// The reason why discovery by the token fails; a missing token may still appear.
   private func problem(
     _ number: String, _ system: inout System
   ) throws(Halt) -> (text: String, isFinal: Bool)? {

@@ -141,7 +141,7 @@ struct KubeadmUpgrade {
     return false
   }
 
-  // MARK: What runs as pods
+  // MARK: Components that run as pods
 
   private func renewAddons(to target: Release, _ system: inout System) throws(Halt) {
     let configuration = Request(
@@ -210,7 +210,7 @@ struct KubeadmUpgrade {
 }
 
 extension System {
-  /// What the API server says that it is.
+  /// The version that the API server reports.
   mutating func clusterRelease() throws(Halt) -> Release {
     var request = Request(.get, Catalog.nodes)
     request.path = "/version"

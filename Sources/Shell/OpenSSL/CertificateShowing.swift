@@ -88,7 +88,7 @@ struct CertificateShowing {
   }
 }
 
-/// `openssl x509 -req`: somebody signs what another has asked for.
+/// `openssl x509 -req`: signs a certificate request.
 struct CertificateSigning {
   private let options: OpenSSLOptions
   private let input: String
@@ -120,7 +120,7 @@ struct CertificateSigning {
       let section = options["extensions"] ?? settings[""].first { $0.key == "extensions" }?.value
       body.extensions += try settings.extensions(
         section ?? "", key: request.key, issuer: issuerKey, "x509")
-      // Two that say whose the keys are come by themselves where others are.
+      // The subject and authority key identifiers are added automatically when there are other extensions.
       body.extensions += CertificateExtension.keys(
         request.key, issuer: issuerKey, besides: body.extensions)
     }
@@ -136,7 +136,7 @@ struct CertificateSigning {
     return certificate
   }
 
-  /// Who signs: another certificate's owner, or the one who asks.
+  /// The signer: the owner of another certificate, or the requester itself.
   private func issuer(
     of request: CertificateRequest, _ system: inout System
   ) throws(Halt) -> (DistinguishedName, RSAKey, PublicKey) {

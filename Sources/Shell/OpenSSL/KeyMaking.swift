@@ -59,7 +59,7 @@ struct KeyMaking {
   }
 }
 
-/// `openssl rsa` and `openssl pkey`: what a key is, and its open half.
+/// `openssl rsa` and `openssl pkey`: print a key's details and its public key.
 struct KeyShowing {
   private let options: OpenSSLOptions
   private let verb: String

@@ -69,7 +69,7 @@ struct KubernetesPackages {
     if !changes.isEmpty { system.writeFile(InstalledPackages.path, packages.text) }
   }
 
-  /// The newest version that a wish such as `1.33.*` or `1.33.9-1.1` fits.
+  /// The newest version that matches a pattern such as `1.33.*` or `1.33.9-1.1`.
   private static func version(_ wish: String?, _ system: inout System) -> String? {
     let all = releases(&system).map { InstalledPackages.version($0) }
     guard let wish else { return all.first }

@@ -65,7 +65,7 @@ struct MachineFact: Command {
                   RTC in local TZ: no
         """)
     case "lsmod":
-      // What kubeadm asks for is there.
+      // The kernel modules that kubeadm requires are loaded.
       system.print("Module                  Size  Used by")
       for (module, size, users) in [
         ("vxlan", "147456", "0"), ("nf_conntrack_netlink", "57344", "0"),

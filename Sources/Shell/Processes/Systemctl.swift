@@ -176,7 +176,7 @@ extension Systemctl {
   }
 }
 
-/// What a machine's services have logged.
+/// `journalctl`: prints the logs of a machine's services.
 struct Journalctl: Command {
   let name = "journalctl"
   let isInContainers = false

@@ -111,7 +111,7 @@ extension Lexer {
     throw failure("Unterminated quoted string", incomplete: true)
   }
 
-  /// What a `$` or a backquote begins; nil when it means itself.
+  /// The expansion that a `$` or a backquote begins; nil when the character is literal.
   mutating func expansion(isQuoted: Bool) throws(SyntaxError) -> Word.Part? {
     if current == "`" { return .command(try backquoted(isQuoted: isQuoted), isQuoted: isQuoted) }
     guard let next = ahead(1) else { return nil }
@@ -286,7 +286,7 @@ func isNameStart(_ scalar: Unicode.Scalar) -> Bool {
 }
 func isNamePart(_ scalar: Unicode.Scalar) -> Bool { isNameStart(scalar) || isDigit(scalar) }
 
-/// Whether a text can be a variable's name.
+/// True when a text can be a variable's name.
 func isName(_ text: String) -> Bool {
   guard let first = text.unicodeScalars.first, isNameStart(first) else { return false }
   return text.unicodeScalars.allSatisfy(isNamePart)

@@ -25,11 +25,11 @@ struct Lexer {
   private(set) var tokenStart = 0
   var documents: [Word] = []
   private var requests: [Request] = []
-  /// Whether the text ended within a here-document.
+  /// True when the text ended within a here-document.
   private(set) var endsInDocument = false
   /// How deep in substitutions this stands.
   var depth = 0
-  /// What stands for a command's first word, and the words that stand so at this place already.
+  /// The aliases, which replace a command's first word.
   var aliases = StringMap()
 
   static let depthLimit = 60

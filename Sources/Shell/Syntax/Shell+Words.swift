@@ -2,7 +2,7 @@
 package struct CursorWords: Hashable, Sendable {
   /// The words of the simple command before the one at the cursor, without their quotes.
   package var preceding: [String]
-  /// What of the word at the cursor stands before it, without quotes.
+  /// The part of the current word before the cursor, without quotes.
   package var current: String
   /// Where that word begins, counted in scalars of the line.
   package var start: Int

@@ -56,12 +56,12 @@ struct Redirection: Sendable {
     case document(Int)
   }
 
-  /// nil: what the operator is usually for.
+  /// The file descriptor; nil for the operator's default.
   var descriptor: Int?
   let `operator`: String
   let target: Target
 
-  /// Whether it gives the command another standard input.
+  /// True when the redirection replaces the command's standard input.
   var isInput: Bool { `operator`.hasPrefix("<") && (descriptor ?? 0) == 0 }
 }
 
@@ -96,6 +96,6 @@ struct Parameter: Sendable {
 struct SyntaxError: Error {
   let line: Int
   let message: String
-  /// Whether more text could still make it right.
+  /// True when more input could still make the text valid.
   var isIncomplete = false
 }

@@ -1,6 +1,6 @@
 import Tree
 
-// What `openssl x509 -text` and `openssl req -text` print.
+// The output of `openssl x509 -text` and `openssl req -text`.
 extension Certificate {
   package var text: String {
     var text = "Certificate:\n    Data:\n        Version: \(version) (0x\(version - 1))\n"
@@ -91,7 +91,7 @@ extension CertificateExtension {
   }
 }
 
-/// The parts that both have.
+/// The text parts that certificates and certificate requests share.
 package enum CertificateText {
   /// `Dec 17 12:34:21 2026 GMT`.
   package static func date(_ seconds: Int64) -> String {

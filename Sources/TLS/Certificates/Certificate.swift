@@ -1,6 +1,6 @@
 import Tree
 
-/// A certificate: somebody says by a signature whose a key is (X.509, RFC 5280).
+/// A certificate: an issuer's signed statement of who owns a key (X.509, RFC 5280).
 package struct Certificate: Hashable, Sendable {
   package let encoded: [UInt8]
   /// The signed part, without the signature.

@@ -73,7 +73,7 @@ extension CertificateExtension {
     [.subjectKey(key), .authorityKey(key), .constraints(isAuthority: true, isCritical: true)]
   }
 
-  /// Whose the keys are, as far as other extensions do not say so.
+  /// The subject and authority key identifiers, unless the other extensions include them.
   package static func keys(
     _ key: PublicKey, issuer: PublicKey, besides others: [CertificateExtension]
   ) -> [CertificateExtension] {

@@ -1,4 +1,4 @@
-/// Who asks for a certificate: name and key, signed with the other half of the key (PKCS #10, RFC 2986).
+/// A certificate request: a name and a public key, signed with the private key (PKCS #10, RFC 2986).
 package struct CertificateRequest: Hashable, Sendable {
   package let encoded: [UInt8]
   private let body: [UInt8]
@@ -50,7 +50,7 @@ package struct CertificateRequest: Hashable, Sendable {
         DER.bits(key.signature(of: body))))
   }
 
-  /// True where whoever asks has the key that it names.
+  /// True when the signature proves that the requester holds the private key.
   package var isSignedByItself: Bool {
     key.accepts(signature, of: body, algorithm: algorithm)
   }

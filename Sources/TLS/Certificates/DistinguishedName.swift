@@ -28,7 +28,7 @@ package struct DistinguishedName: Hashable, Sendable {
     for (type, value) in parts {
       guard let identifier = Self.types.first(where: { $0.0 == type })?.1 else { continue }
       kept.append(Part(type: type, value: value))
-      // Countries are letters that every system has; mail addresses are ASCII.
+      // Countries are encoded as PrintableString; mail addresses as IA5String (ASCII).
       let tag: UInt8 = type == "C" ? 0x13 : type == "emailAddress" || type == "DC" ? 0x16 : 0x0C
       let pair = DER.sequence(DER.identifier(identifier), DER.value(tag, Array(value.utf8)))
       content += DER.value(DER.set, pair)

@@ -114,7 +114,7 @@ extension Certificate {
     case none
   }
 
-  /// Other names count alone where there are any.
+  /// Matches a host name; if the certificate has alternative names, only those count.
   package func match(host: String) -> HostMatch {
     let numbers = host.split(separator: ".", omittingEmptySubsequences: false).map { UInt8($0) }
     let address = numbers.count == 4 && !numbers.contains(nil) ? numbers.compactMap { $0 } : nil

@@ -24,7 +24,7 @@ package struct ClientHello: Hashable, Sendable {
   let random: [UInt8]
   let session: [UInt8]
   private let share: [UInt8]
-  /// Filled up to 512 bytes where it would be a little shorter, which some old machines on the way cannot bear.
+  /// True when a slightly shorter message is padded to 512 bytes, because some old middleboxes fail on it.
   private let isPadded: Bool
 
   /// An address is no name of a host, and is not sent.

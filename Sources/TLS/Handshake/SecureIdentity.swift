@@ -17,10 +17,10 @@ package struct SecureIdentity: Hashable, Sendable {
 
 /// A server's answer to a client that begins to encrypt.
 package enum SecureGreeting: Hashable, Sendable {
-  /// The port speaks in the open: the bytes are a request like any other.
+  /// The port does not use TLS: the bytes are a request like any other.
   case open
   case identity(SecureIdentity)
-  /// It does not speak with this one.
+  /// The server refuses this client with an alert.
   case alert(UInt8)
 }
 
@@ -50,7 +50,7 @@ package enum SecureAlert {
     }
   }
 
-  /// The error of a program that was left so.
+  /// The error message of a program that received this alert.
   package static func error(_ number: UInt8) -> String {
     let code = String(1000 + Int(number), radix: 16, uppercase: true)
     let family =

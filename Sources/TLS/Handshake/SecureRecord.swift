@@ -10,7 +10,7 @@ package struct SecureRecord: Hashable, Sendable {
   let kind: UInt8
   let content: [UInt8]
 
-  /// `version` is the one that old machines on the way know.
+  /// `version` is the legacy record version, which old middleboxes know.
   static func bytes(_ kind: UInt8, _ content: [UInt8], version: UInt8 = 3) -> [UInt8] {
     [kind, 3, version] + content.sized(2)
   }

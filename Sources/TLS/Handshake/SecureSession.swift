@@ -4,7 +4,7 @@
 /// passes, and the lengths are the real ones.
 package struct SecureSession: Hashable, Sendable {
   package let version: SecureVersion
-  /// The protocol that is spoken inside; empty where nobody asked.
+  /// The application protocol (ALPN); empty if none was requested.
   package private(set) var application: String
   /// The host that the client asked for.
   package let serverName: String
@@ -31,7 +31,7 @@ package struct SecureSession: Hashable, Sendable {
     ClientHello(to: "", protocols: [], seed: 0), random: [], version: .tls13, application: "",
     isServer: true)
 
-  /// Since 1.3 the server says in secret what is spoken inside.
+  /// Sets the application protocol; since TLS 1.3 the server sends its choice encrypted.
   mutating func choose(_ application: String) { self.application = application }
 
   // MARK: Sealing
@@ -76,7 +76,7 @@ package struct SecureSession: Hashable, Sendable {
     seal(content, as: SecureRecord.data)
   }
 
-  /// The last word of either side.
+  /// The close_notify alert, which either side sends last.
   package mutating func farewell() -> [UInt8] { seal([1, 0], as: SecureRecord.alert) }
 
   // MARK: Receiving
@@ -100,7 +100,7 @@ package struct SecureSession: Hashable, Sendable {
     var incoming = Incoming()
     incoming.length = length
     for record in records where record.kind != SecureRecord.changeCipher {
-      // Before its keys hold a client speaks in the open.
+      // A client's records are unencrypted until its keys take effect.
       if !isEstablished, record.kind != SecureRecord.data, record.content.count < 100 {
         if record.kind == SecureRecord.alert, record.content.count == 2 {
           incoming.alert = record.content[1]

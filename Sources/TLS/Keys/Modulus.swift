@@ -1,7 +1,7 @@
 /// An odd number by whose remainders one calculates, after Montgomery: without divisions.
 struct Modulus: Sendable {
   private let number: [UInt64]
-  /// With the lowest word it makes minus one.
+  /// The negated inverse of the lowest word: their product is -1 modulo 2^64.
   private let inverse: UInt64
   /// The square of 2 to the power of all bits of the words.
   private var square: [UInt64] = []

@@ -1,7 +1,7 @@
 /// A private key as a file holds it.
 package enum PrivateKey: Hashable, Sendable {
   case rsa(RSAKey)
-  /// One that the model can carry about and not calculate with: its kind, and its open half where the file has that.
+  /// A key that the model can store but not compute with: its algorithm, and its public key if the file has it.
   case other(algorithm: String, open: [UInt8]?)
 
   /// Reads PKCS #8, PKCS #1 or the form of elliptic curves.
@@ -36,7 +36,7 @@ package enum PrivateKey: Hashable, Sendable {
     self = key
   }
 
-  /// The open half that a key of an elliptic curve carries (RFC 5915).
+  /// The public key inside an elliptic-curve private key (RFC 5915).
   private static func point(_ value: DERValue) -> [UInt8]? {
     value.parts.first { $0.tag == 0xA1 }.flatMap { DERValue($0.content) }.map { Array($0.bits) }
   }

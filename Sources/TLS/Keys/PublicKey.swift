@@ -1,6 +1,6 @@
 import Tree
 
-/// The open half of a key, as certificates carry it.
+/// A public key, as certificates carry it.
 package struct PublicKey: Hashable, Sendable {
   /// `SubjectPublicKeyInfo`, the whole of it.
   package let encoded: [UInt8]

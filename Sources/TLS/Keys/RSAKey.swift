@@ -41,7 +41,7 @@ package struct RSAKey: Hashable, Sendable {
   private static let usualExponent: UInt64 = 65_537
   private static let longest = 8_192
 
-  /// The number that makes 1 with the exponent, by a number that has no factor in common with it.
+  /// The inverse of the exponent modulo `order`, which must be coprime to it.
   private static func inverse(ofUsualExponentBy order: Natural) -> Natural {
     let rest = order.divided(by: usualExponent).1
     // 65537 is a prime, so the inverse of the rest is a power of it.

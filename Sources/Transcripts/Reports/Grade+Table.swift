@@ -14,7 +14,7 @@ extension Grade {
     ]
   }
 
-  /// What a teacher should know of the file, in few words.
+  /// Short remarks on the file for the teacher.
   private var remarks: [String] {
     var remarks: [String] = []
     if let changedAt { remarks.append("changed after it was recorded, at line \(changedAt)") }

@@ -21,7 +21,7 @@ extension Grade {
 
   private func word(_ outcome: ScoredItem.Outcome) -> String { outcome.rawValue.uppercased() }
 
-  /// What is to be known about the replay, a line each.
+  /// Remarks on the replay, one per line.
   private var remarks: [String] {
     var remarks: [String] = []
     if items.isEmpty { remarks.append("nothing can be earned in a \(kind.inOneLine)") }
@@ -56,6 +56,6 @@ extension Grade {
 }
 
 extension String {
-  /// Text out of somebody else's file, for a place within a line.
+  /// Untrusted text from a file, made safe to print within one line.
   package var inOneLine: String { Harmless.line(self) }
 }

@@ -4,7 +4,7 @@ import Tree
 package enum GradeFormat: String, CaseIterable, Sendable {
   case text, json, csv, markdown, junit
 
-  /// What stands before the first.
+  /// The text before the first grade.
   package var opening: String {
     switch self {
     case .text: ""
@@ -30,7 +30,7 @@ package enum GradeFormat: String, CaseIterable, Sendable {
     }
   }
 
-  /// What stands after the last.
+  /// The text after the last grade.
   package func closing(isEmpty: Bool) -> String {
     switch self {
     case .text:

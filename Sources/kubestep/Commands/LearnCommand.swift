@@ -60,7 +60,7 @@ struct LearnCommand: ParsableCommand {
       do { opened = try open(opening, around, isInteractive, isReturning) } catch let leave as Leave
         where record != self.record
       {
-        // The first lesson's recording was asked for; that of a later one does not stand in its way.
+        // Only the first lesson's recording was requested; a later lesson opens even if it cannot be recorded.
         Speech.message(leave.message + "\n")
         opening.record = nil
         opened = try open(opening, around, isInteractive, isReturning)

@@ -34,7 +34,7 @@ struct PlayCommand: ParsableCommand {
     let isFast = factor == 0 || !TerminalProfile.current().isOutputTerminal
     for event in transcript.events {
       if !isFast {
-        // A pause is never longer than two seconds: nobody waits for somebody else's thinking.
+        // Pauses are capped at two seconds, so that the viewer need not sit through the learner's thinking.
         wait(Double(min(event.milliseconds, 2_000)) / 1_000 / factor)
       }
       if Interrupts.take() { throw Leave(status: 130) }
@@ -83,7 +83,7 @@ struct PlayCommand: ParsableCommand {
         "kubestep: line \(divergence.number) came out differently: \(divergence.line)\n")
     }
     guard at != nil else { return }
-    // What is typed from here on is not recorded.
+    // Lines typed from here on are not recorded.
     let recording = Recording(continuing: transcript, replay.session, [])
     let driver = SessionDriver(replay.session, profile: profile, recording: recording)
     throw Leave(status: driver.run(historyName: "play.history"))

@@ -1,4 +1,4 @@
-/// Lines whose numbers, texts or depth go to the end.
+/// Lines with extreme numbers, texts or nesting.
 enum ExtremeLines {
   /// Each stands for as many lines as there are extreme numbers.
   private static let numbered = [

@@ -1,6 +1,6 @@
 import Tree
 
-/// Values at the ends of what a place can hold: they find more than any number of random ones.
+/// Boundary values: they find more bugs than any number of random ones.
 enum Extremes {
   static let numbers = [
     "2147483647", "9223372036854775807", "-1", "0", "-9223372036854775808", "-2147483648",
@@ -12,7 +12,7 @@ enum Extremes {
     "../../etc/passwd", String(repeating: "x", count: 70_000), "{{.x}}", "*", "'", "\u{0}", "é中💥",
   ]
 
-  /// What stands at any place of a file.
+  /// The values to try at every position of a file.
   static let values: [Value] =
     numbers.map { text in Int64(text).map { .int($0) } ?? .decimal(text) }
     + texts.map { .string($0) } + [.null, .bool(true), [], [:], [.null], nested(200)]

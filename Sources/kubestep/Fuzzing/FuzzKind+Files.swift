@@ -123,7 +123,7 @@ extension FuzzKind {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// What reads small texts of its own: any answer will do, and what was read can be written and read again.
+  /// Parsers of small texts: any result will do, and a parsed value can be written and read again.
   static func readers(seed: UInt64) -> FuzzKind {
     FuzzKind(
       "readers", extremes: Extremes.texts.count + Extremes.numbers.count, seed: seed,

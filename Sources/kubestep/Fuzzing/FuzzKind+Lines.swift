@@ -36,7 +36,8 @@ extension FuzzKind {
     return console
   }
 
-  /// A line and what comes of it. Somebody who sits there presses Ctrl-C when it takes long, and that is always enough.
+  /// Runs a line and returns its outcome. Presses Ctrl-C when it takes long, as a person would;
+  /// that must always stop it.
   private static func type(_ line: String, _ console: inout Console) -> Outcome {
     console.submit(line)
     var isOver = false
@@ -58,7 +59,7 @@ extension FuzzKind {
       err: printed.filter(\.isError).map(\.text).joined(), exit: console.exit)
   }
 
-  /// So many looks at the keyboard go by before it is pressed.
+  /// The number of keyboard polls before Ctrl-C is pressed.
   private static let patience = 60
 
   private static func attempt(
@@ -66,7 +67,7 @@ extension FuzzKind {
   ) -> String? {
     let before = first
     let outcome = type(line, &first)
-    // Whatever it was, the prompt goes on.
+    // The prompt must still work after any line.
     if type("true", &first).exit != 0, first.world.reader == nil {
       return "the prompt does not go on"
     }

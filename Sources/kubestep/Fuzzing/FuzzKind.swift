@@ -1,6 +1,6 @@
 import Simulation
 
-/// One thing that reads, with the inputs that are thrown at it: first the extreme ones, in order, then mutations.
+/// A fuzz target with its inputs: first the extreme ones, in order, then mutations.
 struct FuzzKind {
   let name: String
   /// How many extreme inputs there are.

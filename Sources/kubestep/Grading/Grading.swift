@@ -7,7 +7,7 @@ struct Grading {
   let paths: [String]
   let jobs: Int
   let limits: Limits
-  /// What workers are started with.
+  /// The command-line arguments of the workers.
   let arguments: [String]
 
   /// `report` gets each grade when it is ready, in the order of the paths.

@@ -16,7 +16,7 @@ struct IntegrityCommand: ParsableCommand {
     "transcripts"
   @Option(help: "The folder of the lessons.") var lessons: String?
 
-  /// What a teacher would put into the book.
+  /// The part of a grade that a teacher would enter in the grade book.
   private struct Entry: Hashable {
     var learner: String
     var lesson: String
@@ -57,7 +57,7 @@ struct IntegrityCommand: ParsableCommand {
         refused += 1
         continue
       }
-      // What the file itself tells needs no replay.
+      // A change that the file itself reveals needs no replay.
       if transcript.changedAt != nil || !transcript.isComplete {
         told += 1
         continue

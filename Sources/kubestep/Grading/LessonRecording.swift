@@ -45,7 +45,7 @@ struct LessonRecording {
     return session.items.map { $0.truth ?? "" }
   }
 
-  /// What is typed in a step: every fifth answer is wrong, and every task takes a hint.
+  /// The lines typed in a step: every fifth answer is wrong, and every task takes a hint.
   private static func lines(_ step: Step, _ place: Int, _ answer: String) -> [String] {
     switch step.content {
     case .text, .walk: []
@@ -57,7 +57,7 @@ struct LessonRecording {
 }
 
 extension Session {
-  /// Whether the prompt names a step, counted from 0.
+  /// True when the prompt names the step with this index, counted from 0.
   fileprivate func isAt(_ place: Int, _ lesson: Lesson) -> Bool {
     prompt.hasPrefix("\(lesson.id) \(place + 1)/")
   }

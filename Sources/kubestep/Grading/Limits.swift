@@ -1,7 +1,7 @@
 import FoundationEssentials
 import Glibc
 
-/// What one transcript may take of the teacher's machine.
+/// The resource limits for grading one transcript on the teacher's machine.
 struct Limits {
   /// Seconds of processor time; three times as many by the clock.
   var seconds = 30
@@ -10,7 +10,7 @@ struct Limits {
 
   var clockSeconds: Int { seconds * 3 }
 
-  /// For the worker that is to keep them: its memory, once.
+  /// Sets the memory limit; a worker calls this once.
   static func holdMemory() {
     hold(__rlimit_resource_t(RLIMIT_DATA.rawValue), memory)
   }

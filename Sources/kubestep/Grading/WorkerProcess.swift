@@ -9,9 +9,9 @@ final class WorkerProcess {
   var output: Int32 { process.output }
   /// The transcript that it has.
   private(set) var path: String?
-  /// Its place among all.
+  /// The transcript's index among all transcripts.
   private(set) var place = 0
-  /// Whether something is there to be read.
+  /// True when the worker's pipe has something to read.
   var hasNews = false
   private var began = Date()
   private var last: (number: Int64, line: String) = (0, "")

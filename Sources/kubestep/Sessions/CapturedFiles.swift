@@ -1,9 +1,9 @@
 import Resources
 
-/// Puts on the disk what `capture` and `save` hand out: nothing else leaves the world.
+/// Writes the files of `capture` and `save` to disk: nothing else leaves the world.
 ///
-/// Only names that were typed here count. A lesson, a world or a transcript can have such lines as well, and what
-/// they name is somebody else's wish.
+/// Only file names that the user typed count. A lesson, a world or a transcript can have such lines too, but the user
+/// did not ask for their files.
 struct CapturedFiles {
   private var typed: [String] = []
 

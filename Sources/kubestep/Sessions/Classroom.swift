@@ -42,7 +42,7 @@ final class Classroom {
     return walkthrough
   }
 
-  /// What a recording says of a lesson's beginning.
+  /// The setup that a recording stores for the start of a lesson.
   static func setup(_ lesson: Lesson, after earlier: [ScoredItem] = []) -> Value {
     var setup: Value = ["lesson": .string(lesson.id), "version": .string(String(lesson.version))]
     if !earlier.isEmpty { setup["earlier"] = .array(earlier.map(\.tree)) }

@@ -57,7 +57,7 @@ enum CourseFiles {
     }
   }
 
-  /// What is said to a name that is no lesson's; it may be a misspelt command, since `learn` can be left out.
+  /// The error for an unknown lesson name; it may be a misspelt command, since `learn` can be left out.
   static func unknown(lesson name: String, _ course: Course) -> Leave {
     let lessons = course.present.map(\.id)
     let commands = Kubestep.configuration.subcommands.compactMap { $0.configuration.commandName }

@@ -10,7 +10,7 @@ enum CourseVerbs {
     "quiz", "review", "interview", "exam", "learn", "open", "lessons", "progress", "glossary",
   ]
 
-  /// Whether a line names something of the course, and is not the beginning of a sentence.
+  /// True when the line names something in the course, and is not the beginning of a sentence.
   static func isMeant(_ line: String) -> Bool {
     let words = line.split(separator: " ").map(String.init)
     switch words.first {

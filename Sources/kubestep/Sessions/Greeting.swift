@@ -2,7 +2,7 @@ import Lessons
 import Resources
 import Typography
 
-/// What somebody reads who opens the course: what this is, or where they were.
+/// The greeting when the course is opened: an introduction, or where the learner left off.
 enum Greeting {
   static func text(
     for walkthrough: Walkthrough, in course: Course, isFirstTime: Bool, columns: Int
@@ -30,7 +30,7 @@ enum Greeting {
     ]
   }
 
-  /// What somebody reads who leaves a lesson: that the place is kept, and where the recording is.
+  /// The message on leaving a lesson: that progress is saved, and where the recording is.
   static func farewell(to walkthrough: Walkthrough, _ recording: String?, columns: Int) -> String {
     let language = walkthrough.language
     var text =

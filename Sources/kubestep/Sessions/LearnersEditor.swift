@@ -18,7 +18,7 @@ enum LearnersEditor {
     let (words, editor) = words(path, edit.program)
     var result = ForegroundProgram.run(words)
     if !edit.program.isEmpty {
-      // Whoever types `nano` where there is none wants to edit all the same.
+      // If the requested editor, such as `nano`, is missing, try the others.
       for other in ["editor", "vi", "nano", "vim"] where result == .notFound {
         result = ForegroundProgram.run([other, path])
       }

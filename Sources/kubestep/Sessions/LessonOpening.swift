@@ -18,16 +18,16 @@ struct LessonOpening {
   let progress: ProgressFiles?
   /// The file that `--record` names.
   var record: String?
-  /// Whether the language is the one that was asked for, and not the one in which the learner has left the lesson.
+  /// True when the language was requested explicitly, rather than taken from where the learner left the lesson.
   let isLanguageChosen: Bool
 
   /// A lesson that is open, with what writes it down.
   struct Opened {
     var walkthrough: Walkthrough
     let recording: Recording
-    /// The learner's progress where it begins here: of no use when nothing is typed.
+    /// The newly created progress file, if any; not needed when nothing is typed.
     var newFile: TranscriptFile?
-    /// Whether the learner comes back, and is to be told where to.
+    /// True when the learner resumes the lesson and should be told where they are.
     var isBack = false
     var note: Text?
   }
@@ -114,7 +114,7 @@ struct LessonOpening {
 }
 
 extension [ScoredItem] {
-  /// Whether the same was earned with the same things; those that nobody has touched do not count.
+  /// True when both lists have the same items with the same scores; untouched items do not count.
   fileprivate func isWorth(_ other: [ScoredItem]) -> Bool {
     let earned = { (items: [ScoredItem]) in
       items.filter { !$0.isUntouched }.map { "\($0.id) \($0.outcome) \($0.score) \($0.maximum)" }

@@ -10,14 +10,14 @@ enum PracticeFiles {
     try reading { () throws(LessonProblem) in try Practice(files) }
   }
 
-  /// What is wrong with a file ends the program with its place.
+  /// Runs `read`; an error in a file ends the program with the error's location.
   static func reading<Result>(_ read: () throws(LessonProblem) -> Result) throws -> Result {
     do throws(LessonProblem) { return try read() } catch {
       throw Leave(status: 3, message: "kubestep: \(error.description)")
     }
   }
 
-  /// A seed for who names none: short, so that it can be typed again.
+  /// A random seed for when none is given: short, so that it can be typed again.
   static var chance: UInt64 { UInt64.random(in: 1...999_999) }
 }
 

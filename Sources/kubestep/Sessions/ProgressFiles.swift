@@ -27,7 +27,7 @@ struct ProgressFiles {
     }
   }
 
-  /// What is known of all lessons.
+  /// The learner's progress over all lessons.
   struct Overview {
     var completed: [String] = []
     /// The lesson that was touched last and is not done.
@@ -129,7 +129,7 @@ struct ProgressFiles {
     return Overview(completed: completed, last: last?.lesson)
   }
 
-  /// What version 0.2 has kept of a lesson: results without the lines that earned them.
+  /// A lesson's progress as version 0.2 saved it: results without the lines that earned them.
   func before(_ lesson: String) -> (isComplete: Bool, items: [ScoredItem])? {
     guard let text = Disk.read(folder + "/" + lesson + ".json").text,
       let tree = try? Value(json: text), let steps = tree["steps"]?.array

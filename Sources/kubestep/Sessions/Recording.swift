@@ -8,7 +8,7 @@ import Transcripts
 final class Recording {
   private var recorder: Recorder
   private var files: [TranscriptFile]
-  /// Whether no line has been typed since it was begun here.
+  /// True when no line has been typed since the recording was opened.
   private(set) var isEmpty = true
 
   /// Where it is written.
@@ -30,7 +30,7 @@ final class Recording {
     sync()
   }
 
-  /// Milliseconds on a clock that no one sets.
+  /// Milliseconds on the monotonic clock.
   private static var now: Int64 {
     var time = timespec()
     clock_gettime(CLOCK_MONOTONIC, &time)

@@ -15,16 +15,16 @@ final class SessionDriver {
   private(set) var session: any Session
   private let profile: TerminalProfile
   private let recording: Recording
-  /// Whether lines come from somebody at the terminal.
+  /// True when lines come from a person at the terminal.
   private var hasEditor = false
   private var captured = CapturedFiles()
   /// Programs know nothing of the window; their lines are broken where they are shown.
   private var folding = RowFolding()
-  /// How far a long line is, said on a line that goes before anything else is shown.
+  /// The progress indicator of a slow line; it is erased before anything else is shown.
   private var progress: Progress?
   /// Takes what is printed, where it does not go to the terminal.
   var sink: ((_ text: String, _ isError: Bool) -> Void)?
-  /// Whether a file of the last line's could not be written.
+  /// True when a file produced by the last line could not be written.
   private(set) var hasFileProblem = false
   /// Called after each line with the session as it is then.
   var afterLine: (@MainActor (any Session) -> Void)?
@@ -60,7 +60,7 @@ final class SessionDriver {
       switch source.readLine(prompt: profile.styled(prompt, .bold)) {
       case .endOfInput:
         if source.isInteractive, hasInnerPlace {
-          // Ctrl-D leaves the shell, or the past, that one is in.
+          // Ctrl-D leaves the current shell, or returns from the past.
           Output.write("exit\n")
           take("exit")
           continue
@@ -81,7 +81,7 @@ final class SessionDriver {
     return end()
   }
 
-  /// Whether `exit` leaves something else than the session.
+  /// True when `exit` leaves something other than the session.
   private var hasInnerPlace: Bool { session.isElsewhere || session.isLookingBack }
 
   /// `transcript`, `transcript off`: where the session is written down, and the end of that; false for other lines.
@@ -144,7 +144,7 @@ final class SessionDriver {
 
   /// Runs one line to its end.
   func take(_ line: String) {
-    // What the session begins with is seen before the line.
+    // The session's opening output is shown before the line.
     flush()
     if hasEditor { followWindow() }
     folding = RowFolding()
@@ -189,7 +189,7 @@ final class SessionDriver {
     if columns != session.surroundings.columns { session.surroundings.columns = columns }
   }
 
-  /// Has a text edited where somebody sits at the prompt; nobody else has an editor.
+  /// Opens the editor on a text; only interactive sessions have an editor.
   private func answer(_ edit: Edit) {
     guard hasEditor else { return session.supply(edited: nil, problem: "") }
     let edited = LearnersEditor.edit(edit)
@@ -233,7 +233,7 @@ final class SessionDriver {
 
   /// Shows what a program or the prompt has printed; what is marked as changed is coloured as well.
   private func show(_ piece: (isError: Bool, text: String)) {
-    // What `clear` prints is not for the filter.
+    // The escape sequence of `clear` bypasses the output filter.
     if piece.text == Shell.clearing, sink == nil { return Output.clearScreen() }
     let shown = folded(piece.text)
     guard sink == nil, profile.hasColor, shown.contains(" ◂") else {
@@ -271,8 +271,8 @@ extension TerminalProfile {
   }
 }
 
-/// Events from one look at the keyboard to the next: so many that Ctrl-C is taken within a few hundredths of a second, however
-/// long an event lasts here.
+/// The number of events between keyboard polls, chosen so that Ctrl-C is noticed within a few hundredths of a second,
+/// however long an event takes here.
 private struct Stride {
   private var events = 50
 

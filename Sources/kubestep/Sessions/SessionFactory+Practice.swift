@@ -7,7 +7,7 @@ import protocol Console.Session
 
 /// Quizzes, interviews and exams, from what a recording says of their beginning.
 extension SessionFactory {
-  /// What a recording keeps of one: the chosen questions or tasks, so that equal beginnings are equal.
+  /// The setup that a recording stores: the chosen questions or tasks, so that equal setups start equal sessions.
   static func setup(
     chosen: [String], isPaced: Bool, minutes: Int? = nil, imported: String? = nil
   ) -> Value {

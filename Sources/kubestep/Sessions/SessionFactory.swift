@@ -14,7 +14,7 @@ final class SessionFactory {
   /// The folder of the lessons, where it was named.
   private let folder: String?
   private var opened: Classroom?
-  /// Sessions as they begin: equal beginnings are equal values, and a class has the same one.
+  /// A cache of fresh sessions: equal starts give equal values, and a whole class shares one start.
   private var beginnings: [SessionStart: any Session] = [:]
 
   init(lessons folder: String? = nil) { self.folder = folder }

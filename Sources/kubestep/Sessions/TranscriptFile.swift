@@ -7,7 +7,7 @@ import Transcripts
 final class TranscriptFile {
   let path: String
   private let file: Int32
-  /// What has found no room yet.
+  /// Text not yet written because the disk was full.
   private var waiting = ""
 
   private init(_ path: String, _ file: Int32) {
@@ -105,7 +105,7 @@ final class TranscriptFile {
 
   func remove() { unlink(path) }
 
-  /// Another session may go on with it from here on.
+  /// Unlocks the file, so that another session may continue it.
   func release() { flock(file, LOCK_UN) }
 
   /// Waits until what was written is on the disk.

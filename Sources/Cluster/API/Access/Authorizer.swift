@@ -2,7 +2,7 @@ import Resources
 import Store
 import Tree
 
-/// What somebody wants to do, in the words of RBAC.
+/// The action to authorise, in RBAC terms.
 struct AccessAttributes: Hashable, Sendable {
   var verb = ""
   var group = ""
@@ -16,7 +16,7 @@ struct AccessAttributes: Hashable, Sendable {
 
 /// Who may do what: roles and bindings of the store, after `plugin/pkg/auth/authorizer/rbac`.
 struct Authorizer {
-  /// Whether something is allowed, by what, and which roles could not be found meanwhile.
+  /// An authorisation decision: allowed or not, by which binding, and which roles were not found.
   struct Decision {
     var isAllowed = false
     var reason = ""
@@ -42,7 +42,7 @@ struct Authorizer {
     }
   }
 
-  /// Why somebody may not have a path that is no object's; nil where it is allowed.
+  /// The error that denies access to a non-resource path; nil when access is allowed.
   func refusal(ofPath request: Request) -> Status? {
     if request.user.groups.contains("system:masters") { return nil }
     let path = request.path.split(separator: "?").first.map(String.init) ?? "/"
@@ -211,7 +211,7 @@ extension Subject {
 }
 
 extension PolicyRule {
-  /// Whether the rule covers what somebody wants to do.
+  /// True when the rule covers the requested action.
   func allows(_ wanted: AccessAttributes) -> Bool {
     guard verbs.contains("*") || verbs.contains(wanted.verb) else { return false }
     if let path = wanted.path {

@@ -95,7 +95,7 @@ struct Authenticator {
 }
 
 extension APIServer {
-  /// The request as made by whom its credentials prove, or by whom that one speaks for (`--as`).
+  /// The request with its user set to the authenticated user, or to the impersonated one (`--as`).
   func authenticated(_ request: Request, at now: Instant) throws(Status) -> Request {
     guard let credentials = request.credentials else { return request }
     let authenticator = Authenticator(store: store, now: now.unixSeconds)
@@ -112,6 +112,6 @@ extension APIServer {
 }
 
 extension Status {
-  /// Nobody is known by what a client has shown.
+  /// The error for credentials that match no user.
   static let unauthorized = Status(401, "Unauthorized", "Unauthorized")
 }

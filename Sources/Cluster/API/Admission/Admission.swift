@@ -34,7 +34,7 @@ extension APIServer {
     var body = pod.body
     if metadata.namespace.isEmpty { metadata.namespace = request.namespace }
     if let old {
-      // What admission set once stays, though a manifest does not name it.
+      // Fields that admission has set are kept, even when the manifest omits them.
       if body.spec.priority == nil { body.spec.priority = old.spec.priority }
       if body.spec.preemptionPolicy == nil {
         body.spec.preemptionPolicy = old.spec.preemptionPolicy

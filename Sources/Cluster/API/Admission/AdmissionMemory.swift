@@ -2,8 +2,8 @@ import Resources
 import Simulation
 import Store
 
-/// What defaults and admission have made of specs of pods: the next pod of a template is given the same without being
-/// looked at again, as long as nothing has changed that they look at.
+/// A cache of pod specs after defaulting and admission: the next pod of a template reuses the result, as long as none
+/// of their inputs has changed.
 struct AdmissionMemory: Sendable {
   private struct Entry: Sendable {
     let given: Shared<PodSpec>

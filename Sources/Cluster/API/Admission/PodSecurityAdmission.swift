@@ -16,9 +16,9 @@ enum PodSecurityAdmission {
     var text: String { level.rawValue + ":" + version }
   }
 
-  /// What a namespace's labels ask for; `mode` is enforce, warn or audit.
+  /// The policy that a namespace's labels set; `mode` is enforce, warn or audit.
   private static func policy(_ mode: String, _ labels: StringMap) -> Policy? {
-    // Most namespaces have but their name.
+    // Most namespaces have only the label with their name.
     guard labels.count > 1, let text = labels[prefix + mode],
       let level = PodSecurityLevel(rawValue: text), level != .privileged
     else { return nil }
@@ -41,7 +41,7 @@ enum PodSecurityAdmission {
     violations.map { "\($0.reason) (\($0.detail))" }.joined(separator: ", ")
   }
 
-  /// What a workload's pods, or a pod, would do that the namespace warns of.
+  /// The warnings for a pod, or a workload's pods, that would violate the namespace's `warn` policy.
   static func warnings(for record: any Record, _ store: Store) -> [String] {
     guard let policy = policy("warn", labels(of: record.namespace, store)) else { return [] }
     let template: PodSpec? =

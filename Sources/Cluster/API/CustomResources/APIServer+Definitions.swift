@@ -11,7 +11,7 @@ package struct DiscoveryChange: Hashable, Sendable {
 
 /// Kinds that definitions make: served as soon as the definition is there, withdrawn with it.
 extension APIServer {
-  /// What discovery showed after a number of changes: places are those of the store, kinds that are gone are empty.
+  /// The kinds in discovery after a number of changes, indexed as in the store; removed kinds are empty entries.
   package func kinds(after changes: Int) -> [any KindType] {
     var kinds = Array(types.prefix(Catalog.builtIn.count))
     for change in discovery.prefix(changes) {
@@ -58,7 +58,7 @@ extension APIServer {
     }
   }
 
-  /// What the server does on its own when an object has come.
+  /// The API server's own follow-up work after an object is created.
   mutating func kindCreated(_ record: any Record, _ moment: Moment) {
     reviewAggregation(record, moment)
     guard let definition = record as? Object<CustomResourceDefinition> else { return }
@@ -70,7 +70,7 @@ extension APIServer {
     establish(definition, moment)
   }
 
-  /// What it does when an object has changed: a definition's schema may have.
+  /// The follow-up work after an object is updated: a definition's schema may have changed.
   mutating func kindChanged(_ record: any Record, _ moment: Moment) {
     reviewAggregation(record, moment)
     if let definition = record as? Object<CustomResourceDefinition> {
@@ -80,7 +80,7 @@ extension APIServer {
     }
   }
 
-  /// What it does when an object has gone: with the last custom object its definition may go.
+  /// The follow-up work after an object is deleted: a definition may be removed with its last custom object.
   mutating func kindDeleted(_ record: any Record, _ moment: Moment) {
     reviewAggregation(record, moment)
     if let definition = record as? Object<CustomResourceDefinition> {

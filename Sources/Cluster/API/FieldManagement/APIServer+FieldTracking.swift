@@ -4,9 +4,9 @@ import Store
 import Tree
 
 extension APIServer {
-  /// Whether a request's fields are tracked at once: programs' are, components' typed records are not.
+  /// True when a request's fields are tracked at once, as for programs but not for components' typed records.
   ///
-  /// What components have written is folded in when a program next writes the object.
+  /// Fields that components have written are folded in when a program next writes the object.
   func isTracked(_ request: Request) -> Bool {
     guard case .process = request.client, case .tree = request.body else { return false }
     return request.subresource.isEmpty || request.subresource == "status"

@@ -40,7 +40,7 @@ struct FieldManagers {
 
   func index(of manager: Manager) -> Int? { all.firstIndex { $0.isSame(manager) } }
 
-  /// All that somebody manages, but for one manager.
+  /// All managed fields, leaving out one manager's entry.
   func fields(without manager: Manager? = nil) -> FieldSet {
     all.reduce(FieldSet()) { union, next in
       manager.map(next.isSame) ?? false ? union : union.union(next.fields)

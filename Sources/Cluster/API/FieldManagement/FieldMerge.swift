@@ -20,7 +20,7 @@ enum FieldMerge {
     return wanted
   }
 
-  /// Elements that both have keep their place; new ones stand before what they stood before.
+  /// Merges lists: elements in both keep their position; a new one goes before its successor in `wanted`.
   private static func merge(
     _ live: [Value], _ wanted: [Value], _ place: FieldPlace, _ inner: FieldPlace
   ) -> [Value] {

@@ -50,7 +50,7 @@ struct FieldPlace {
     }
   }
 
-  /// Whether members are fields of a struct, which belong to who sets what lies below them.
+  /// True when the member is a struct field, which belongs to the manager that sets the fields below it.
   func isNamed(_ name: String) -> Bool {
     if case .structure(let make) = shape { return make()[name] != nil }
     return false

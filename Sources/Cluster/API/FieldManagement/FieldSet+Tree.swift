@@ -45,7 +45,7 @@ extension FieldSet {
   }
 }
 
-/// What differs between two versions of a tree (`typed.Comparison`).
+/// The differences between two versions of a tree (`typed.Comparison`).
 struct FieldComparison {
   var added = FieldSet()
   var modified = FieldSet()

@@ -5,7 +5,7 @@ import Tree
 /// A step is named as FieldsV1 names it: `f:` a field, `k:` a list's element by its keys, `v:` an
 /// element by its value.
 struct FieldSet: Hashable, Sendable {
-  /// Whether the place itself is in the set.
+  /// True when this path itself is in the set.
   var isMember = false
   /// In byte order.
   private(set) var steps: [String] = []

@@ -3,7 +3,7 @@ import Tree
 
 /// An answer of the API server as text, with fields in the order in which the real one writes them.
 package enum APIDocument {
-  /// JSON on one line with its end, or over several without one, as for browsers and curl.
+  /// JSON on one line with a trailing newline, or on several lines without one, as for browsers and curl.
   package static func text(
     _ response: Response, _ types: [any KindType], isPretty: Bool = false
   ) -> String {
@@ -15,7 +15,7 @@ package enum APIDocument {
     return isPretty ? json : json + "\n"
   }
 
-  /// The same without an end, over several lines where an indent is given.
+  /// The same without a trailing newline; on several lines when an indent is given.
   package static func text(
     _ response: Response, _ types: [any KindType], indent: Int
   ) -> String {

@@ -10,7 +10,7 @@ package struct APIDoor: Hashable, Sendable {
   package var port: UInt16 = 8001
   /// The path under which the API lies.
   package var prefix = "/"
-  /// Keeps out requests that may be somebody else's doing in a browser; nil where all are let through.
+  /// Blocks requests that a third party may have triggered in a browser; nil when all are allowed.
   package var filter: ProxyFilter?
   /// The API server's own port: it speaks TLS, and everybody has to show who he is.
   package var isOwn = false
@@ -87,7 +87,7 @@ extension World {
     doors.removeAll { $0.pid == pid }
   }
 
-  /// The door by which a question came in; nil where it is for somebody else.
+  /// The API port on which a request arrived; nil when the request is for another server.
   func door(for question: ServiceQuestion) -> OpenDoor? {
     if doors.isEmpty { return nil }
     let (host, port) = (question.request.host, question.request.localPort)

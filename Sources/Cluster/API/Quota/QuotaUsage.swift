@@ -1,7 +1,7 @@
 import Resources
 import Tree
 
-/// What one object uses of a quota's resources (`pkg/quota/v1/evaluator/core`).
+/// One object's usage of a quota's resources (`pkg/quota/v1/evaluator/core`).
 enum QuotaUsage {
   static func of(_ record: any Record) -> NamedValues<Quantity> {
     var usage = NamedValues<Quantity>()
@@ -71,7 +71,7 @@ enum QuotaUsage {
     return sum
   }
 
-  /// Whether a quota with scopes counts an object; scopes are about pods alone.
+  /// True when a quota with scopes counts an object; scopes apply only to pods.
   static func counts(_ quota: ResourceQuotaSpec, _ record: any Record) -> Bool {
     var conditions = quota.scopes.map { (name: $0, operation: "Exists", values: [String]()) }
     for expression in quota.scopeSelector["matchExpressions"]?.array ?? [] {

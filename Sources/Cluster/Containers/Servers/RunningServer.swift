@@ -10,7 +10,7 @@ struct RunningServer: Sendable {
   var ports: [UInt16]
   /// The world's program that started it and waits for it; nil for the container's own, and for one in the background.
   var process: Int?
-  /// It answers nobody, but is there.
+  /// True when the server is frozen: it still exists but does not respond.
   var isFrozen = false
 
   var name: String { FilePath.split(arguments.first ?? "").name }

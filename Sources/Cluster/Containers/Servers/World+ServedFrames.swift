@@ -6,7 +6,7 @@ import TLS
 import Tree
 import Wire
 
-/// A server's question to another machine, under way as frames, and whom it is to answer then.
+/// A server's upstream request in flight as frames, and the client that waits for the server's response.
 struct PendingExchange: Sendable {
   let question: ServiceQuestion
   let place: ProcessContext.Place
@@ -15,7 +15,7 @@ struct PendingExchange: Sendable {
   let isName: Bool
 }
 
-// What reaches containers' servers as frames.
+// Requests that reach containers' servers as frames.
 extension World {
   /// Answers what a server was asked, now or when it has asked others.
   mutating func serve(
@@ -72,7 +72,7 @@ extension World {
         fabric.within(now, &out) { $0.reply(([], true), to: question) }
       }
     case .waits(let other):
-      // One that passes requests on to itself opens two connections for each.
+      // A server that proxies to itself opens two connections for each request.
       if let open = network?.exchanges.values.count(where: { $0.place == place }),
         open >= Self.mostExchanges
       {
@@ -108,9 +108,9 @@ extension World {
     }
   }
 
-  /// What a server may ask of others before it answers.
+  /// The most upstream requests that a server may make before it responds.
   private static let mostQuestions = 200
-  /// What it may ask at once: half of nginx's `worker_connections`.
+  /// The most concurrent upstream requests of a server: half of nginx's `worker_connections`.
   private static let mostExchanges = 512
 
   /// Notes a proxy's request to another server, when somebody looks at frames.

@@ -2,8 +2,8 @@ import Resources
 import Servers
 import Simulation
 
-// What servers print. A server that is like all others of its image has said what they all say: that is put together when
-// somebody reads it, or when it says something of its own.
+// Server logs. Servers that are like all others of their image log the same lines, so such a log is built only when it
+// is read, or when the server logs something of its own.
 extension World {
   /// The output of a container; nil when it never ran.
   package func log(at place: ProcessContext.Place) -> ContainerLog? {

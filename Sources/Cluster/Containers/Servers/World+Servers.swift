@@ -88,7 +88,7 @@ extension World {
         let running = RunningServer(
           server: server, arguments: words, folder: folder, ports: host.ports,
           process: host.isDetached ? nil : process)
-        // What goes into the background leaves its container without a program.
+        // A server that daemonises leaves its container without a main process.
         if host.isDetached, process == nil {
           return ServerStart(server: nil, status: 0, log: host.log)
         }
@@ -161,7 +161,7 @@ extension World {
     }
   }
 
-  /// Makes what a server has changed, and tells the running one of its name what it was to be told.
+  /// Applies a server's changes, and passes its signals on to the running server of the same name.
   private mutating func make(_ host: ServerHost, at place: ProcessContext.Place) {
     make(host.files.changes)
     guard !host.signals.isEmpty, let name = host.arguments.first.map({ FilePath.split($0).name })

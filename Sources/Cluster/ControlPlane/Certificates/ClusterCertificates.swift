@@ -110,7 +110,7 @@ package struct ClusterCertificates: Hashable, Sendable {
   /// Made once: each costs a signature.
   private static let usualServer = usual.makeServer()
 
-  /// The certificate that the API server shows to who begins to encrypt.
+  /// The certificate that the API server presents in a TLS handshake.
   var server: SecureIdentity? { self == Self.usual ? Self.usualServer : makeServer() }
 
   private func makeServer() -> SecureIdentity? {

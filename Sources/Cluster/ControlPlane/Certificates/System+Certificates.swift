@@ -4,7 +4,7 @@ import TLS
 import Tree
 
 extension World {
-  /// What the API server shows: the pair in its files, which it reads again when they have changed.
+  /// The API server's certificate and key, read from its files and reloaded when they change.
   var serverIdentity: SecureIdentity? {
     let path = "/etc/kubernetes/pki/apiserver"
     func written(_ end: String) -> String? {

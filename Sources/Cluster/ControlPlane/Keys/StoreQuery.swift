@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-/// What a client asks of the store itself, past the API server.
+/// A client's direct request to the store, bypassing the API server.
 package enum StoreQuery: Sendable {
   /// `isSerializable` takes a member's own word for it, without asking whether most agree.
   case range(KeyRange, isSerializable: Bool)
@@ -9,16 +9,16 @@ package enum StoreQuery: Sendable {
   case delete(KeyRange)
   /// Changes after a revision, as soon as there are any.
   case watch(KeyRange, after: Int64)
-  /// Who belongs to it, and how they are.
+  /// The store's members and their status.
   case members
-  /// Whether anything can be written now.
+  /// A health check: can the store accept writes now?
   case health
   case save
-  /// What a snapshot holds, by its number.
+  /// The contents of a snapshot, by its number.
   case snapshot(String)
 
   var isWatch: Bool { if case .watch = self { true } else { false } }
-  /// Whether one member can answer by itself.
+  /// True when a single member can answer the query by itself.
   var isLocal: Bool {
     switch self {
     case .range(_, let isSerializable): isSerializable
@@ -30,13 +30,13 @@ package enum StoreQuery: Sendable {
 
 package enum StoreReply: Sendable {
   case keys([StoredKey], revision: Int64)
-  /// Of what was, for deletions.
+  /// Success; for deletions, the keys are those that were deleted.
   case done([StoredKey], revision: Int64)
   case changes([(key: StoredKey, isDeleted: Bool)], revision: Int64)
   case members(Etcd, revision: Int64, size: Int)
   case healthy
   case snapshot(StoreSnapshot?)
-  /// Nobody answered in time.
+  /// The request timed out.
   case silent
 }
 
@@ -48,7 +48,7 @@ package struct StoreSnapshot: Sendable {
   package let size: Int
   let keys: [StoredKey]
 
-  /// What a file that stands for a snapshot begins with.
+  /// The prefix of a file that stands for a snapshot.
   package static let mark = "etcd snapshot "
 
   package static func hash(in text: String) -> String? {
@@ -66,6 +66,6 @@ extension System {
     return reply
   }
 
-  /// Whether the store asks its clients for a certificate, as kubeadm sets it up.
+  /// True when the store asks its clients for a certificate, as kubeadm sets it up.
   package var storeAsksForCertificate: Bool { world.controlPlane != nil }
 }

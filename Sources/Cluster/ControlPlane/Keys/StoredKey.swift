@@ -86,7 +86,7 @@ package struct KeyRange: Hashable, Sendable {
     return !key.precedes(start) && (end.isEmpty || key.precedes(end))
   }
 
-  /// Whether any key that begins so can be meant.
+  /// True when the range may contain a key with this prefix.
   func mayHold(_ prefix: String) -> Bool {
     guard let end else { return start.hasPrefix(prefix) }
     let isTooLate = !end.isEmpty && !prefix.precedes(end) && !end.hasPrefix(prefix)

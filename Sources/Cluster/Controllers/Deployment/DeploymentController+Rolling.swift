@@ -110,7 +110,7 @@ extension DeploymentController {
 
   // MARK: Scaling and pausing
 
-  /// Whether the size was changed since the ReplicaSets were last looked at.
+  /// True when the desired replicas have changed since the ReplicaSets were last reconciled.
   func isScaling(_ rollout: Rollout) -> Bool {
     rollout.all.contains { set in
       guard (set.spec.replicas ?? 0) > 0,

@@ -3,7 +3,7 @@ import Simulation
 import Tree
 
 extension DeploymentController {
-  /// The status follows once the writes of this look have come back.
+  /// Writes the status once the writes of this reconcile have completed.
   func writeStatusUnlessBusy(_ rollout: Rollout, _ look: inout Reconciliation) {
     if look.requests.isEmpty { writeStatus(rollout, &look) }
   }
@@ -20,7 +20,7 @@ extension DeploymentController {
     look.update(Object(deployment.metadata, body), subresource: "status")
   }
 
-  /// What keeps a ReplicaSet from its pods is shown of the Deployment too, the new set's before the old ones'.
+  /// Copies a ReplicaSet's failure condition to the Deployment, preferring the new set's to the old ones'.
   private func showFailure(
     _ status: inout DeploymentStatus, _ rollout: Rollout, _ now: Instant
   ) {

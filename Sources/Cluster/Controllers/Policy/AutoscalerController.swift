@@ -5,7 +5,7 @@ import Tree
 
 /// Looks at each autoscaler every 15 seconds and sets the size that its measures ask for (`pkg/controller/podautoscaler`).
 struct AutoscalerController: Sendable {
-  /// What each autoscaler has recommended and done lately.
+  /// The recent recommendations and scaling actions of each autoscaler.
   private var paces = TreeDictionary<ObjectKey, ScalePace>()
 
   mutating func reconcile(_ metrics: MetricsAnswer, _ look: inout Reconciliation) {

@@ -60,7 +60,7 @@ enum DisruptionController {
     return (total, total)
   }
 
-  /// What the owners of the pods wish for, each owner once.
+  /// The sum of the desired replicas of the pods' owners, counting each owner once.
   private static func replicas(of pods: [Object<Pod>], _ cache: ClusterCache) -> Int32 {
     var seen: [String] = []
     var total: Int32 = 0

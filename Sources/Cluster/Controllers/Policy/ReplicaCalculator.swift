@@ -9,7 +9,7 @@ struct ReplicaCalculator {
     let replicas: Int32
     /// Of what was requested, in per cent; nil where the target is an amount.
     var utilization: Int64?
-    /// Thousandths a pod.
+    /// The average usage per pod, in milli-units.
     let average: Int64
   }
 
@@ -84,7 +84,7 @@ struct ReplicaCalculator {
     return then < target && wanted > current || then > target && wanted < current ? current : wanted
   }
 
-  /// Whether a use is within a tenth of its target.
+  /// True when the usage is within 10% of its target.
   private static func isClose(_ use: Int64, _ target: Int64) -> Bool {
     (target > use ? target - use : use - target) *| 10 <= target
   }
@@ -124,7 +124,7 @@ struct ReplicaCalculator {
     return groups
   }
 
-  /// Whether the processor time of a pod tells of its work, not of its start.
+  /// True when a pod's CPU usage reflects its work, not its startup.
   private func counts(_ pod: Object<Pod>, _ entry: Object<PodMetrics>) -> Bool {
     guard let start = pod.status.startTime,
       let ready = pod.status.conditions.first(where: { $0.type == "Ready" }),

@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-/// What an autoscaler has recommended and done lately, and the size that its rules let it take now.
+/// An autoscaler's recent recommendations and scaling actions, and the replica count that its rules allow now.
 ///
 /// After `stabilizeRecommendationWithBehaviors` and `convertDesiredReplicasWithBehaviorRate` of
 /// `pkg/controller/podautoscaler/horizontal.go`.

@@ -20,7 +20,7 @@ package struct VolumeBinder: Sendable {
 
   package init() {}
 
-  // MARK: What comes in
+  // MARK: Inputs
 
   mutating func observe(_ claim: Object<PersistentVolumeClaim>?, at key: ObjectKey) {
     let waits = claim.map { $0.spec.volumeName.isEmpty && !$0.metadata.isBeingDeleted } ?? false

@@ -23,7 +23,7 @@ enum VolumeController {
     if volume.status.phase == "Bound" { return set(volume, "Released", &look) }
     guard volume.status.phase == "Released",
       volume.spec.persistentVolumeReclaimPolicy == "Delete",
-      // Who has made it takes it away.
+      // A provisioned volume is deleted by its provisioner.
       volume.metadata.annotations[World.provisionedBy] == nil
     else { return }
     look.delete(volume, kind: Catalog.volumes)

@@ -19,7 +19,7 @@ enum CronJobController {
     look.update(Object(cron.metadata, body), subresource: "status")
   }
 
-  // MARK: What has ended
+  // MARK: Finished Jobs
 
   private static func clearHistory(
     _ cron: Object<CronJob>, _ jobs: [Object<Job>], _ look: inout Reconciliation
@@ -69,7 +69,7 @@ enum CronJobController {
     }
   }
 
-  // MARK: What is due
+  // MARK: Jobs that are due
 
   private static func run(
     _ cron: Object<CronJob>, _ jobs: [Object<Job>], _ status: inout CronJobStatus,
@@ -133,7 +133,7 @@ enum CronJobController {
     }
   }
 
-  /// The last time that has come since the last Job; nil when none has.
+  /// The latest scheduled time that has passed since the last Job; nil when there is none.
   private static func due(
     _ cron: Object<CronJob>, _ schedule: CronSchedule, _ now: Int64, _ look: inout Reconciliation
   ) -> Int64? {

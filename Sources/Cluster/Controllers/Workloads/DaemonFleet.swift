@@ -6,7 +6,7 @@ import Tree
 
 /// The pods of one DaemonSet by node, and what they add up to.
 struct DaemonFleet: Sendable {
-  /// What one node adds to the DaemonSet's status.
+  /// One node's contribution to the DaemonSet's status.
   struct Tally: Hashable, Sendable {
     var desired: Int32 = 0
     var current: Int32 = 0
@@ -44,7 +44,7 @@ struct DaemonFleet: Sendable {
   private var template = PodTemplate()
   private var hash = ""
 
-  // MARK: What comes in
+  // MARK: Inputs
 
   mutating func mark(_ node: String) {
     guard !node.isEmpty, marked.insert(node).inserted else { return }
@@ -77,7 +77,7 @@ struct DaemonFleet: Sendable {
     oldHashes[hash] = count > 0 ? count : nil
   }
 
-  /// A new template makes every node worth a look.
+  /// Marks every node for reconciling when the template has changed.
   mutating func adjust(to set: Object<DaemonSet>, hash: String, _ cache: ClusterCache) {
     for node in ripening { mark(node) }
     ripening = []
@@ -192,7 +192,7 @@ struct DaemonFleet: Sendable {
       let isAvailable =
         old.secondsToAvailable(set.spec.minReadySeconds, now: look.now.unixSeconds) == 0
       if old.metadata.isBeingDeleted {
-        // It will be missing, though it still counts as there.
+        // The pod is about to be unavailable, though it still counts as available.
         if isAvailable { budget -= 1 }
         waiting.append(name)
         continue
@@ -205,7 +205,7 @@ struct DaemonFleet: Sendable {
         remove(old, &look)
         waiting.append(name)
       } else {
-        // No more may be missing: this one and those behind it wait.
+        // No more pods may be unavailable: this node and those after it wait.
         toUpdate.prepend(name)
         break
       }

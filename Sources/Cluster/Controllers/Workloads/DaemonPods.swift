@@ -2,9 +2,9 @@ import Resources
 import Simulation
 import Tree
 
-/// What a DaemonSet's pods look like and where they go.
+/// The spec and placement of a DaemonSet's pods.
 enum DaemonPods {
-  /// Whether a pod shall run on a node, and whether one that is there may stay (`NodeShouldRunDaemonPod`).
+  /// Decides whether a pod should run on a node, and whether an existing one may stay (`NodeShouldRunDaemonPod`).
   static func verdict(_ set: Object<DaemonSet>, _ node: Object<Node>) -> (run: Bool, stay: Bool) {
     let spec = set.spec.template.spec
     if !spec.nodeName.isEmpty, spec.nodeName != node.name { return (false, false) }
@@ -21,7 +21,7 @@ enum DaemonPods {
   private static let unschedulable = Taint(
     key: "node.kubernetes.io/unschedulable", effect: "NoSchedule")
 
-  /// What every daemon pod bears besides what its template says.
+  /// The template's tolerations plus those that every daemon pod gets.
   static func tolerations(of spec: PodSpec) -> [Toleration] {
     var all = spec.tolerations
     var taints = [

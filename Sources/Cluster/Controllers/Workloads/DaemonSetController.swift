@@ -6,7 +6,7 @@ import Tree
 
 /// Keeps one pod of each DaemonSet on every node that fits (`pkg/controller/daemon`).
 ///
-/// A look costs what has changed since the last one: nodes and pods mark the places that are to be looked at again.
+/// A reconcile handles only the changes since the last one: node and pod events mark the nodes to revisit.
 package struct DaemonSetController: Sendable {
   var fleets = TreeDictionary<String, DaemonFleet>()
   /// UIDs in order of appearance, so that runs are equal.
@@ -14,7 +14,7 @@ package struct DaemonSetController: Sendable {
 
   package init() {}
 
-  // MARK: What comes in
+  // MARK: Inputs
 
   /// A node came, went, or got other labels or taints: the DaemonSets that have to look at it.
   mutating func observe(_ old: Object<Node>?, _ new: Object<Node>?) -> [ObjectKey] {

@@ -4,7 +4,7 @@ import Tree
 
 /// Counts each ended pod once, by way of a finalizer that it keeps until it is counted (KEP-2307).
 enum JobTracking {
-  /// Takes ended pods in, frees those that are written down, and counts those that are free.
+  /// Records finished pods, removes the finalizer from those that are recorded, and counts those without it.
   static func track(_ scene: inout JobController.Scene, _ look: inout Reconciliation) {
     var uncounted = scene.status.uncountedTerminatedPods ?? UncountedPods()
     let written = scene.job.status.uncountedTerminatedPods ?? UncountedPods()
@@ -46,7 +46,7 @@ enum JobTracking {
       ], type: .merge)
   }
 
-  /// The numbers that have ended well, as `0-2,5`.
+  /// Records the completed indexes, as `0-2,5`.
   private static func noteIndexes(_ scene: inout JobController.Scene) {
     var done = IndexRanges.parse(scene.status.completedIndexes)
     for pod in scene.pods where pod.status.phase == "Succeeded" {

@@ -2,7 +2,7 @@ import Resources
 import Simulation
 import Tree
 
-/// What a StatefulSet's pods and claims look like.
+/// Builds a StatefulSet's pods and claims.
 enum NumberedPods {
   static func pod(
     of set: Object<StatefulSet>, _ ordinal: Int32, _ template: PodTemplate, revision: String

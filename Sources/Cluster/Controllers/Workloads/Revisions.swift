@@ -6,7 +6,7 @@ import Tree
 enum Revisions {
   static let label = "controller-revision-hash"
 
-  /// What a revision holds: a patch that puts the template back.
+  /// The data of a revision: a patch that restores the template.
   static func data(_ template: PodTemplate) -> Value {
     var tree = template.tree
     tree["$patch"] = "replace"

@@ -92,7 +92,7 @@ enum StatefulSetController {
     roll(scene, &look)
   }
 
-  /// Creations of one look at most; the pods that come of them bring the next look.
+  /// The most creations per reconcile; the new pods trigger the next reconcile.
   private static let burst = 500
 
   /// Makes the pods that are missing; gives back whether there is nothing to wait for.

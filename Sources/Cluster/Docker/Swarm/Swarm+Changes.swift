@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-// What people ask of a swarm's managers.
+// Requests to a swarm's managers.
 extension Swarm {
   /// Takes a request in; gives back why not.
   mutating func change(

@@ -46,7 +46,7 @@ extension Swarm {
         isLost
         || (restart.condition == .any || restart.condition == .onFailure && task.state != .complete)
           && (restart.attempts == 0 || failures <= restart.attempts)
-      // On every node there is one: that of a lost node has nowhere to go.
+      // A global service has one task per node, so the task of a lost node is not replaced.
       guard isWanted, task.slot > 0 || !isLost else { continue }
       let isDrained = nodes.contains { $0.id == task.node && $0.availability == .drain }
       add(
@@ -106,13 +106,13 @@ extension Swarm {
       guard let fullest = loads.indices.max(by: { loads[$0] < loads[$1] }) else { return }
       end(spread[fullest].place, as: .remove, &effects)
       live.remove(at: fullest)
-      // What was there before it goes with its place.
+      // Earlier tasks of the same slot are removed too.
       for place in tasks.indices
       where tasks[place].service == service.id && tasks[place].slot == spread[fullest].slot {
         tasks[place].wanted = .remove
       }
     }
-    // A place whose task has done its work and wants no successor stays taken.
+    // A slot stays taken when its task has finished and needs no replacement.
     let taken = tasks.filter { $0.service == service.id && $0.wanted != .remove }.map(\.slot)
     let own = Set(taken)
     var (slot, missing) = (1, wanted - own.count)
@@ -127,7 +127,7 @@ extension Swarm {
 
   // MARK: Updates
 
-  /// Replaces tasks that were made from an older wish, a few at a time.
+  /// Replaces tasks that were made from an older spec, a few at a time.
   private mutating func replaceOld(
     _ place: Int, at now: Instant, _ effects: inout [SwarmEffect]
   ) {
@@ -184,7 +184,7 @@ extension Swarm {
     }
   }
 
-  // MARK: Places
+  // MARK: Placement
 
   private func fits(_ node: SwarmNode, _ template: SwarmTemplate) -> Bool {
     template.constraints.allSatisfy { text in
@@ -265,7 +265,7 @@ extension Swarm {
 
   // MARK: The past
 
-  /// Forgets tasks that nobody wants to see any more: five of each place are kept.
+  /// Prunes the task history: five tasks are kept per slot.
   private mutating func forget(_ effects: inout [SwarmEffect]) {
     var kept: [SwarmTask] = []
     for task in tasks.reversed() {

@@ -123,7 +123,7 @@ package struct SwarmRestart: Hashable, Sendable {
   package init() {}
 }
 
-/// A service as somebody wants it.
+/// The desired state of a service.
 package struct SwarmSpec: Hashable, Sendable {
   package var name = ""
   /// Nil for one on every node (`--mode global`).
@@ -138,7 +138,7 @@ package struct SwarmSpec: Hashable, Sendable {
   package init() {}
 }
 
-/// A service with the wish before the last one, to go back to.
+/// A service, with its previous spec for rollback.
 package struct SwarmService: Hashable, Sendable {
   package enum Update: String, Hashable, Sendable {
     case updating, completed, paused
@@ -169,7 +169,7 @@ package struct SwarmTask: Hashable, Sendable {
 
   package let id: String
   package let service: String
-  /// Its place in the service, from 1; 0 where every node has one.
+  /// The task's slot in the service, from 1; 0 in a global service.
   package let slot: Int
   package internal(set) var node = ""
   package let template: SwarmTemplate

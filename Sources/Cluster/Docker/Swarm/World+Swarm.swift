@@ -2,7 +2,7 @@ import Machines
 import Resources
 import Simulation
 
-// What people ask of swarms: machines join and leave, and the leader takes in the rest.
+// Swarm requests: machines join and leave, and the leader handles the rest.
 extension World {
   /// The swarm that a machine belongs to.
   func swarm(of host: String) -> Int? {

@@ -11,7 +11,7 @@ package struct SwarmNetwork: Hashable, Sendable {
   let tunnel: UInt32
   package let subnet: String
   package let labels: StringMap
-  /// Whether `docker run --network` may use it too.
+  /// True when `docker run --network` may use the network too.
   let isAttachable: Bool
 }
 

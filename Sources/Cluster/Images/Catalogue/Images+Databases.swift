@@ -1,5 +1,5 @@
 extension ImageRegistry {
-  /// What keeps data, or passes it on.
+  /// Images that store data or pass it on.
   static let databases: [ImageRecipe] = [
     ImageRecipe(
       "library/redis",

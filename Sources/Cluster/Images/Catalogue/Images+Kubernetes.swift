@@ -3,7 +3,7 @@ import Resources
 extension ImageRegistry {
   private static let healthy = ["/healthz": "ok", "/livez": "ok", "/readyz": "ok"]
 
-  /// What the project publishes: the parts of a cluster, and what its documentation and tests use.
+  /// Images of the Kubernetes project: cluster components, and those that its documentation and tests use.
   static let kubernetes: [ImageRecipe] =
     [
       component("kube-apiserver", megabytes: 28, port: 6443),

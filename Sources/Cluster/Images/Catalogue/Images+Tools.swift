@@ -1,5 +1,5 @@
 extension ImageRegistry {
-  /// What people start to look around, to measure and to load.
+  /// Images of tools for debugging, measuring and generating load.
   static let tools: [ImageRecipe] = [
     ImageRecipe(
       "curlimages/curl",

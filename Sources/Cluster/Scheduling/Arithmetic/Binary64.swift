@@ -65,7 +65,7 @@ struct Binary64: Hashable, Sendable {
     if right.significand == 0 { return left }
     let (high, low) = left.exponent >= right.exponent ? (left, right) : (right, left)
     let gap = high.exponent - low.exponent
-    // What lies this far below cannot change how the sum is rounded, but for its being there.
+    // An operand this much smaller cannot change the rounded sum.
     guard gap < 70 else { return high }
     let larger = UInt128(high.significand) << UInt128(gap)
     let smaller = UInt128(low.significand)

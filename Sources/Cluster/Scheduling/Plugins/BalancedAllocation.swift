@@ -13,7 +13,7 @@ enum BalancedAllocation {
       memory: (info.requested.memory + demand.requests.memory, info.allocatable.memory))
   }
 
-  /// Of what would be requested and what there is, which is not nothing.
+  /// The score from (requested, allocatable) pairs; allocatable must not be zero.
   static func score(cpu: (Int64, Int64), memory: (Int64, Int64)) -> Int64 {
     // With two resources the standard deviation is half their distance.
     let deviation = ((share(cpu.0, cpu.1) - share(memory.0, memory.1)) / Binary64(2)).magnitude

@@ -2,7 +2,7 @@ import Resources
 import Tree
 
 extension InterPodAffinity {
-  /// What the preferred terms, this pod's and those of others, make of each place (scoring.go).
+  /// The weight of each topology domain, from the preferred terms of this pod and of others (scoring.go).
   struct ScoreState: Sendable {
     private var weights = Counts()
     private var keys: [String] = []

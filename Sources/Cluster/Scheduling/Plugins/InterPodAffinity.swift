@@ -8,7 +8,7 @@ enum InterPodAffinity {
 
   typealias Place = PodTopologySpread.Place
 
-  /// Numbers by place; a place whose number comes to zero is forgotten.
+  /// Counts by topology domain; a domain whose count reaches zero is removed.
   struct Counts: Sendable {
     private var numbers: [Place: Int64] = [:]
 
@@ -25,12 +25,12 @@ enum InterPodAffinity {
 }
 
 extension InterPodAffinity {
-  /// What the required terms need to know before single nodes are looked at (filtering.go).
+  /// The state for the required terms, computed before nodes are filtered (filtering.go).
   struct FilterState: Sendable {
     private let demand: PodDemand.Content
     private let namespaceLabels: StringMap
     private let companions: Companions
-    /// Places where pods are that will not have this one.
+    /// Topology domains with pods whose anti-affinity rejects this pod.
     private var unwelcome = Counts()
     private var near = Counts()
     private var away = Counts()

@@ -80,7 +80,7 @@ extension PodTopologySpread {
       if !share.hasHostname { nameless += 1 }
     }
 
-    /// How few matching pods there are in the nodes' places, of 100.
+    /// The nodes' scores out of 100: higher with fewer matching pods in their topology domains.
     mutating func scores(
       of feasible: [Int32], _ demand: PodDemand.Content, _ snapshot: NodeSnapshot
     ) -> [Int64] {
@@ -119,7 +119,7 @@ extension PodTopologySpread {
     private mutating func countAll(_ demand: PodDemand.Content, _ snapshot: NodeSnapshot) {
       for slot in uncounted {
         if snapshot.slots[Int(slot)] == nil {
-          // As of a node with its name: nobody asks for one that has gone.
+          // Treat a removed node as having its hostname label: it is never scored.
           shares[Int(slot)].hasHostname = true
           alike[Int(slot)] = 0
         } else {

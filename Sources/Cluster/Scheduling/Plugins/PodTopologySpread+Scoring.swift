@@ -2,7 +2,7 @@ import Resources
 import Tree
 
 extension PodTopologySpread {
-  /// What the soft constraints need to know before nodes are scored (scoring.go).
+  /// The state for the soft constraints, computed before nodes are scored (scoring.go).
   struct ScoreState: Sendable {
     let rules: [SpreadRule]
     private var tally = Tally()
@@ -20,7 +20,7 @@ extension PodTopologySpread {
     /// Nodes that lack a label of a rule are left out.
     func isIgnored(_ node: Object<Node>) -> Bool { !hasAllLabels(node, rules) }
 
-    /// The more places a rule has, the more one pod in them counts.
+    /// Weights the rules: the more topology domains a rule has, the more each pod counts.
     private mutating func weigh(_ snapshot: NodeSnapshot, _ feasible: [Int32]) {
       var sizes = rules.map { _ in 0 }
       var counted = 0

@@ -8,7 +8,7 @@ enum PodTopologySpread {
   static let weight: Int64 = 2
   static let hostname = "kubernetes.io/hostname"
 
-  /// A label of nodes with one of its values: one place.
+  /// A topology domain: a node label with one of its values.
   struct Place: Hashable, Sendable {
     let key: String
     let value: String
@@ -50,7 +50,7 @@ enum PodTopologySpread {
     return rules.allSatisfy { labels[$0.topologyKey] != nil }
   }
 
-  /// Whether pods on the node count for a rule at all.
+  /// True when pods on the node count for a rule at all.
   static func counts(_ node: Object<Node>, _ rule: SpreadRule, _ demand: PodDemand.Content) -> Bool
   {
     if rule.honorsNodeAffinity, !demand.nodeNeeds.match(node) { return false }
@@ -59,7 +59,7 @@ enum PodTopologySpread {
 }
 
 extension PodTopologySpread {
-  /// What the hard constraints need to know before single nodes are looked at (filtering.go).
+  /// The state for the hard constraints, computed before nodes are filtered (filtering.go).
   struct FilterState: Sendable {
     private let rules: [SpreadRule]
     private let isSelfMatching: [Bool]

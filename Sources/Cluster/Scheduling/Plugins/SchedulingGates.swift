@@ -6,7 +6,7 @@ enum SchedulingGates {
 
   static func isHeld(_ pod: Object<Pod>) -> Bool { !pod.body.spec.schedulingGates.isEmpty }
 
-  /// What `why` says of such a pod.
+  /// The reason that `why` gives for a gated pod.
   static func reason(_ pod: Object<Pod>) -> String {
     let names = pod.body.spec.schedulingGates.map(\.name).joined(separator: " ")
     return "waiting for scheduling gates: [\(names)]"

@@ -19,7 +19,7 @@ enum TaintToleration {
     }
   }
 
-  /// How many taints would rather not have the pod.
+  /// The number of soft taints that the pod does not tolerate.
   static func score(_ demand: PodDemand.Content, _ info: NodeRecord) -> Int64 {
     var count: Int64 = 0
     for taint in info.node.body.spec.taints where taint.effect == "PreferNoSchedule" {

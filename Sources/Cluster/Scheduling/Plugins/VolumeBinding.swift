@@ -5,7 +5,7 @@ import Tree
 enum VolumeBinding {
   static let name = "VolumeBinding"
 
-  /// What is known of the claims of one pod.
+  /// The state of one pod's claims.
   struct State: Sendable {
     var bound: [StorageView.Volume] = []
     /// Claims that wait for the pod's node.
@@ -75,7 +75,7 @@ enum VolumeBinding {
     return reasons.isEmpty ? nil : Rejection(name, .unresolvable, reasons)
   }
 
-  /// Whether a volume that nobody has yet would do.
+  /// True when an unclaimed volume would satisfy the claim on this node.
   private static func finds(
     _ claim: StorageView.Claim, on node: Object<Node>, _ storage: StorageView
   ) -> Bool {

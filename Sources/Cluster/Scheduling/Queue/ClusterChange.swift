@@ -1,6 +1,6 @@
 import Resources
 
-/// What has happened in the cluster, as far as it may help a pod that no node would take (`framework.ClusterEvent`).
+/// A cluster change that may help an unschedulable pod (`framework.ClusterEvent`).
 enum ClusterChange: Sendable {
   case node(slot: Int)
   /// A pod has left its node, or has got other labels there.
@@ -9,7 +9,7 @@ enum ClusterChange: Sendable {
   case storage
   case budget
 
-  /// Whether a pod should be tried again: what its objectors' queueing hints come to.
+  /// True when a pod should be retried, according to the queueing hints of the plugins that rejected it.
   func helps(_ entry: SchedulingQueue.Entry, _ snapshot: NodeSnapshot) -> Bool {
     let objectors = entry.objectors
     func objected(_ plugins: [String]) -> Bool { objectors.contains { plugins.contains($0) } }

@@ -32,7 +32,7 @@ package struct Amounts: Hashable, Sendable {
     }
   }
 
-  /// An amount that can be added up: no machine has more than a pebibyte, and thousands of them are still a number.
+  /// Clamps an amount so that thousands can be added without overflow; no machine has more than a pebibyte.
   static func counted(_ amount: Int64) -> Int64 { max(-(1 << 50), min(amount, 1 << 50)) }
 
   package subscript(name: String) -> Int64 {

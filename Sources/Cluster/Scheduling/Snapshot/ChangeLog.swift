@@ -16,7 +16,7 @@ struct ChangeLog: Sendable {
     slots.append(slot)
   }
 
-  /// What has changed since there were so many changes; nil when that is forgotten.
+  /// The slots of the nodes changed after the first `count` changes; nil when the log no longer goes back that far.
   func since(_ count: Int) -> ArraySlice<Int32>? {
     count < first ? nil : slots[(count - first)...]
   }

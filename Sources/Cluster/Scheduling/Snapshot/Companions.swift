@@ -2,7 +2,8 @@ import HashTreeCollections
 import Resources
 import Tree
 
-/// What plugins ask of objects other than nodes and pods: namespaces' labels, Services, workloads' selectors, disruption budgets.
+/// The data that plugins need from objects other than nodes and pods: namespaces' labels, Services, workloads'
+/// selectors, disruption budgets.
 struct Companions: Sendable {
   private var namespaces = TreeDictionary<String, StringMap>()
   /// The selectors of Services, by namespace.

@@ -25,7 +25,7 @@ package struct LabelMatcher: Hashable, Sendable {
   }
 
   private var requirements: [Requirement] = []
-  /// Whether nothing at all is selected, as by a selector that is left out.
+  /// True when the matcher selects nothing, as an omitted selector does.
   private var isNothing = false
 
   static let everything = LabelMatcher()
@@ -89,7 +89,7 @@ package struct LabelMatcher: Hashable, Sendable {
     return sum
   }
 
-  /// Whether there is no condition, so that everything is selected.
+  /// True when there is no condition, so that everything is selected.
   var isEmpty: Bool { requirements.isEmpty && !isNothing }
 
   func matches(_ labels: StringMap) -> Bool {

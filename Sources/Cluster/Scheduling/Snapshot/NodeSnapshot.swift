@@ -54,7 +54,7 @@ package struct NodeSnapshot: Sendable {
   /// The nodes in the order in which they are tried.
   package var nodes: some Sequence<NodeRecord> { order.lazy.compactMap { slots[Int($0)] } }
 
-  /// Whether any node says which zone it is in.
+  /// True when any node has a zone label.
   var hasZones: Bool { zones.hasNames }
 
   func slot(of node: String) -> Int? { places[TextKey(node)].map { Int($0) } }
@@ -145,7 +145,7 @@ package struct NodeSnapshot: Sendable {
     changes.note(place)
   }
 
-  /// What a newer version of a pod comes to.
+  /// The result of updating a pod in the snapshot.
   enum Update {
     /// The pod is not counted, or elsewhere.
     case unknown
@@ -176,7 +176,7 @@ package struct NodeSnapshot: Sendable {
     return .changed
   }
 
-  /// Whether the pod was counted on a node.
+  /// Removes a pod; returns true when it was counted on a node.
   @discardableResult
   mutating func remove(_ key: ObjectKey) -> Bool {
     guard let spot = placed.removeValue(forKey: key) else { return false }

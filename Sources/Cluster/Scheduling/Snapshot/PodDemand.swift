@@ -1,7 +1,7 @@
 import Resources
 import Tree
 
-/// What the scheduler needs to know of a pod besides its name: the same value for all pods of one template.
+/// The scheduler's view of a pod, without its name: the same value for all pods of one template.
 ///
 /// After `framework.PodInfo` and `resource.PodRequests` of k8s.io/component-helpers.
 package final class PodDemand: Sendable {
@@ -23,7 +23,7 @@ extension PodDemand {
     package let priority: Int32
     let neverPreempts: Bool
     package let requests: Amounts
-    /// What is counted for scoring: at least 100m and 200 MiB for a container that asks for nothing.
+    /// The requests used for scoring: at least 100m and 200 MiB for a container that asks for nothing.
     let scoredCPU: Int64
     let scoredMemory: Int64
     let tolerations: [Toleration]

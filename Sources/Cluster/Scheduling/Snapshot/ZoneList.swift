@@ -3,10 +3,10 @@ struct ZoneList: Sendable {
   private var zones: [(name: String, slots: [Int32])] = []
   private var zoneOfSlot: [String?] = []
 
-  /// Whether any node is in a zone that has a name.
+  /// True when any node is in a zone that has a name.
   var hasNames: Bool { zones.contains { !$0.name.isEmpty } }
 
-  /// Whether the node may simply be tried last.
+  /// Adds a node; returns true when it can simply be appended to the search order.
   mutating func add(_ slot: Int32, zone: String) -> Bool {
     while zoneOfSlot.count <= slot { zoneOfSlot.append(nil) }
     zoneOfSlot[Int(slot)] = zone
@@ -18,7 +18,7 @@ struct ZoneList: Sendable {
     return zones.count == 1
   }
 
-  /// Whether the node has come to another zone.
+  /// Sets a node's zone; returns true when the zone has changed.
   mutating func set(_ slot: Int32, zone: String) -> Bool {
     guard zoneOfSlot[Int(slot)] != zone else { return false }
     remove(slot)

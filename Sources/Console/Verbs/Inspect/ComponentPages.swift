@@ -55,7 +55,7 @@ extension Console {
     return text
   }
 
-  /// What each controller did last that it had a reason for, as far as the newest events tell.
+  /// Each controller's last action that came with a reason, as far as the newest events tell.
   private func lastDeeds() -> [Int: String] {
     var found: [Int: String] = [:]
     let journal = world.journal

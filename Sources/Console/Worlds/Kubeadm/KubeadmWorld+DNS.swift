@@ -1,5 +1,5 @@
 extension KubeadmWorld {
-  /// What kubeadm creates for CoreDNS.
+  /// The objects that kubeadm creates for CoreDNS.
   static let dns = #"""
     - apiVersion: v1
       kind: ServiceAccount

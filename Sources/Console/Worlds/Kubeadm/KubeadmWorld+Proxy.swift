@@ -1,5 +1,5 @@
 extension KubeadmWorld {
-  /// What kubeadm creates for kube-proxy, and its own settings.
+  /// The objects that kubeadm creates for kube-proxy and for its own settings.
   static let proxy = #"""
     - apiVersion: v1
       kind: ConfigMap

@@ -4,7 +4,7 @@ import Resources
 import Tree
 
 extension Apply {
-  /// Compares what was applied last, what is wished for and what there is, and sends the difference.
+  /// Compares the last-applied, desired and live configurations, and sends the difference.
   func applyByClient(
     _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session
   ) throws(Halt) -> Outcome {
@@ -119,6 +119,6 @@ struct ApplyPatch {
 }
 
 extension KindType {
-  /// Whether the kind is part of Kubernetes; custom ones have no strategic merge.
+  /// True when the kind is built into Kubernetes; custom kinds have no strategic merge.
   var isBuiltIn: Bool { Catalog.index(resource.groupResource) != nil }
 }

@@ -109,7 +109,7 @@ struct Apply: Verb {
     }
   }
 
-  /// What became of one object.
+  /// The result of applying one object.
   enum Outcome: Sendable {
     case done(Value, String)
     case failed(Problem)

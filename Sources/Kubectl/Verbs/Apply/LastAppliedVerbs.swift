@@ -20,7 +20,7 @@ struct ViewLastApplied: Verb {
     let (targets, problems) = try kubectl.fetched(flags.positional, flags)
     if let halt = Problem.halt(problems) { throw halt }
     for target in targets {
-      // kubectl means to complain of an object without one, and loses the complaint.
+      // kubectl means to report an object without the annotation, but loses the error.
       guard let tree = target.record?.tree, let value = LastApplied.value(of: tree) else {
         return 0
       }

@@ -7,7 +7,7 @@ import Tree
 protocol Generator: Verb {
   /// Flags without which nothing is made.
   var required: [String] { get }
-  /// What stands before the server's refusal; nil where its words stand alone.
+  /// The prefix of the server's error message; nil when the message is printed alone.
   var failure: String? { get }
   var isNamespaced: Bool { get }
   var ownFlags: [FlagSpec] { get }

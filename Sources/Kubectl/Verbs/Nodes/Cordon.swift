@@ -5,7 +5,7 @@ import Tree
 
 /// `kubectl cordon` and `uncordon`.
 struct Cordon: Verb {
-  /// Whether pods are kept away from now on.
+  /// True for `cordon`, which keeps new pods off the node.
   let closes: Bool
   var path: [String] { [closes ? "cordon" : "uncordon"] }
   let arguments = "NODE [options]"
@@ -41,7 +41,7 @@ extension Session {
     _ = try dryRun(flags)
     let words = names.contains { $0.contains("/") } ? names : ["nodes"] + names
     let found = try fetched(words, flags)
-    // One that is not there keeps kubectl from touching the others.
+    // A missing node keeps kubectl from touching the others.
     if let halt = Problem.halt(found.problems) { throw halt }
     return found
   }

@@ -60,7 +60,7 @@ struct TaintVerb: Verb {
 /// Why a word is no taint.
 struct TaintProblem: Error {
   let text: String
-  /// Whether the line is sent on to the help.
+  /// True when the error message refers the user to the help.
   var isUsage = true
 }
 

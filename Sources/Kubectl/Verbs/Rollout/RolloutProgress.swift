@@ -7,7 +7,7 @@ enum RolloutProgress {
   case done(String)
   case failed(String)
 
-  /// What reads the progress of a kind; nil for kinds without one.
+  /// The function that reads a kind's rollout progress; nil for kinds without one.
   static func viewer(_ resource: Resource) -> ((Value, Int) -> RolloutProgress)? {
     switch resource.groupResource {
     case "deployments.apps": deployment

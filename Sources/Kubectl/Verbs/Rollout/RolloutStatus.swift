@@ -70,7 +70,7 @@ struct RolloutStatus: Verb {
     }
   }
 
-  /// When the controller will have said more: it reports a rollout that makes no progress for so long.
+  /// The progress deadline, by which the controller will have reported a stalled rollout.
   private func promised(_ tree: Value, _ kubectl: inout Session) -> Instant? {
     guard let seconds = tree["spec"]?["progressDeadlineSeconds"]?.int, seconds < 86_400 else {
       return nil

@@ -2,7 +2,7 @@ import Console
 import Resources
 import Tree
 
-/// What is said when an exam is over.
+/// The report at the end of an exam.
 extension Exam {
   mutating func report() {
     guard let results else { return }
@@ -40,7 +40,7 @@ extension Exam {
     stage.show(task.explanation)
   }
 
-  /// Names the lesson that would have brought most.
+  /// Recommends the lesson on whose tasks the most points were lost.
   private mutating func recommend(_ results: [Result]) {
     var losses: [(lesson: String, weight: Int)] = []
     for result in results where result.share < 1_000 {
@@ -74,7 +74,7 @@ extension Exam {
       ))
   }
 
-  /// What `exam --json` says.
+  /// The output of `exam --json`.
   package var tree: Value {
     [
       "passed": .bool(hasPassed), "percent": .decimal(points(share * 100)),

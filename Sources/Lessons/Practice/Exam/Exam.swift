@@ -3,7 +3,7 @@ import Resources
 
 /// A mock of the hands-on exams: tasks in clusters of their own, in any order, against the clock.
 package struct Exam: StagedSession {
-  /// What came of a task.
+  /// The result of a task.
   package struct Result: Sendable {
     package let task: ExamTask
     package let earned: [Bool]
@@ -11,7 +11,7 @@ package struct Exam: StagedSession {
     package let share: Int
   }
 
-  /// The hundredths from which on an exam is passed, as at the CKA.
+  /// The pass mark in percent, as at the CKA.
   package static let mark = 66
   /// The minutes for a task where no time is given.
   package static let minutesPerTask = 7
@@ -30,7 +30,7 @@ package struct Exam: StagedSession {
   /// Each task's cluster as the candidate left it; nil where the task was never opened.
   var clusters: [Console?]
   var flagged: [Bool]
-  /// Whether a bare yes now ends the exam.
+  /// True when a bare yes now ends the exam.
   var isConfirming = false
 
   package init(
@@ -161,7 +161,7 @@ package struct Exam: StagedSession {
     stage.begin(line)
   }
 
-  /// Whether a word is the exam's here: a shell in a container has words of its own, but none that ends an exam.
+  /// True when the exam handles the verb here: a shell in a container has its own commands, but none that ends an exam.
   private func takes(_ verb: ExamVerbs.Verb) -> Bool {
     guard let prompt = stage.console.shellPrompt else { return true }
     let isShell = prompt.hasSuffix("# ") || prompt.hasSuffix("$ ")

@@ -26,7 +26,7 @@ extension Practice {
     return chosen
   }
 
-  /// What `exam --list` says.
+  /// The tasks that `exam --list` shows.
   package func list(seed: UInt64) throws(LessonProblem) -> [ExamTask] {
     try tasks.mapping { template throws(LessonProblem) in try ExamTask(template, seed: seed) }
   }

@@ -8,11 +8,11 @@ package struct ExamTask: Sendable {
   /// The lesson that teaches what is needed.
   package let lesson: String
   package let title: Text
-  /// What it counts for, beside the others.
+  /// The task's weight relative to the other tasks.
   package let weight: Int
   package let ask: Prose
   package let assignment: Assignment
-  /// What there was to see, for whoever missed something.
+  /// The explanation for a candidate who missed something.
   package let explanation: Prose
   package let world: LessonStart
   package let line: Int?

@@ -24,7 +24,7 @@ enum ExamVerbs {
     }
   }
 
-  /// Words of the lessons that mean nothing where nobody helps.
+  /// Lesson verbs that an exam lacks, since it gives no help.
   static let ofLessons = ["done", "hint", "answer", "solution", "skip"]
 
   static func find(_ line: String) -> (verb: Verb, argument: String)? {
@@ -69,7 +69,7 @@ extension Exam {
     }
   }
 
-  /// A person is asked once; a file means what it says.
+  /// Asks a person to confirm the end of the exam; input from a file needs no confirmation.
   private mutating func askToEnd() {
     guard stage.isPaced, !isOutOfTime else { return end() }
     isConfirming = true

@@ -37,7 +37,7 @@ package struct Card: Hashable, Sendable {
   package var category = ""
   package var text: String
   package var content: Content
-  /// What is said afterwards, whatever was answered.
+  /// The feedback shown after any answer.
   package var feedback = ""
 
   package init(name: String, text: String, content: Content) {

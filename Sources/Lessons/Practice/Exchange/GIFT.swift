@@ -1,6 +1,6 @@
 /// Moodle's GIFT: questions as text. The rules are those of Moodle's own reader, `question/format/gift/format.php`.
 package enum GIFT {
-  /// What a text must not contain unescaped.
+  /// The characters that must be escaped in a text.
   private static let signs: [Character] = ["\\", "~", "=", "#", "{", "}", ":"]
 
   // MARK: Writing

@@ -8,14 +8,14 @@ package struct Interview: StagedSession {
     case asking
     /// The answer stands there, its points are to be ticked.
     case ticking
-    /// What interviewers ask next is asked.
+    /// The follow-up question is asked.
     case following
     /// Everything is said; the cluster may be looked at.
     case over
     case complete
   }
 
-  /// What the learner ticked of a question's points.
+  /// The number of a question's points that the learner ticked.
   package struct Result: Hashable, Sendable {
     package let id: String
     package let ticked: Int

@@ -7,7 +7,7 @@ package struct InterviewQuestion: Sendable {
   /// A cluster in which the answer can be seen.
   package struct Demonstration: Sendable {
     package let world: LessonStart
-    /// What to look at.
+    /// The text that tells the learner where to look.
     package let words: Prose
     package let lines: [String]
   }
@@ -17,9 +17,9 @@ package struct InterviewQuestion: Sendable {
   package let claims: [String]
   package let ask: Prose
   package let answer: Prose
-  /// What a good answer mentions.
+  /// The points that a good answer mentions.
   package let points: [Prose]
-  /// What interviewers ask next, and its answer.
+  /// The follow-up question and its answer.
   package let next: (ask: Prose, answer: Prose)
   /// nil where the model cannot show it yet.
   package let demonstration: Demonstration?

@@ -128,7 +128,7 @@ package struct PracticeProof: Sendable {
 
   // MARK: Texts
 
-  /// What a careful printer would mend.
+  /// Checks texts for typographic mistakes.
   mutating func check(_ texts: [Prose], _ template: Template) {
     for text in texts { check(text, template.file) }
   }

@@ -97,7 +97,7 @@ extension Quiz {
     }
   }
 
-  /// What is to be said about this wrong answer.
+  /// Shows the correction for this wrong answer.
   private mutating func correct(_ answer: [String], _ right: [String]) {
     let given = answer.joined(separator: " ")
     if let found = question.corrections.first(where: { $0.answer.lowercased() == given }) {
@@ -167,6 +167,6 @@ extension Stage {
     }
   }
 
-  /// Whether a program reads what is typed.
+  /// True when a program is reading the typed lines.
   var isBusy: Bool { console.shellPrompt != nil }
 }

@@ -1,6 +1,6 @@
 import Resources
 
-/// Hints that need no author: what the right answer gives away of itself, a piece at a time.
+/// Generated hints, which reveal the right answer a piece at a time.
 extension Quiz {
   /// - Parameter number: how many such hints there were.
   func clue(_ number: Int) -> Text? {
@@ -16,7 +16,7 @@ extension Quiz {
     let right = question.right(in: beginning)
     switch question.form {
     case .choice, .choices:
-      // One that is wrong stays, so that there is something to decide.
+      // One wrong choice is never ruled out, so that there is still something to decide.
       let wrong = (0..<question.options).map(AnswerReader.letter).filter { !right.contains($0) }
       guard number < wrong.count - 1 else { return nil }
       return Text("\(wrong[number]) is wrong.", "\(wrong[number]) 不对。")
@@ -34,7 +34,7 @@ extension Quiz {
     }
   }
 
-  /// The command with which one way begins.
+  /// A hint that names the first command of the solution.
   private func beginning(of task: Assignment) -> Text? {
     guard let line = task.solution.first?.split(separator: "\n").first else { return nil }
     let words = line.split(separator: " ").prefix(3).joined(separator: " ")

@@ -5,7 +5,7 @@ import Resources
 package struct Quiz: StagedSession {
   enum Phase: Hashable, Sendable { case asking, over, complete }
 
-  /// What came of a question.
+  /// The result of a question.
   package struct Result: Hashable, Sendable {
     package let id: String
     package let lesson: String
@@ -155,7 +155,7 @@ package struct Quiz: StagedSession {
     stage.begin(line)
   }
 
-  /// Whether a line is words rather than a command: an answer in a form that cannot be taken here.
+  /// True when the line is prose rather than a command: an answer in a form that is not accepted here.
   private func isProse(_ line: String) -> Bool {
     guard let word = line.split(separator: " ").first,
       !line.contains(where: { "|&;<>$`=(){}\n".contains($0) })
@@ -163,7 +163,7 @@ package struct Quiz: StagedSession {
     return !stage.console.knows(command: String(word))
   }
 
-  /// Whether the state that was asked for is reached.
+  /// Ends the task if the requested state has been reached.
   package mutating func judge(after line: String) {
     guard phase == .asking, case .task(let task) = question.content else { return }
     if task.judged(in: stage.console).allSatisfy({ $0 }) { settle(task) }

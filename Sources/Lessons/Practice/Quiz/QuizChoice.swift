@@ -38,7 +38,7 @@ extension Practice {
     }
   }
 
-  /// What `choose` takes: the lessons that have questions.
+  /// The topics that `choose` accepts: the lessons that have questions.
   package var subjects: [String] {
     questions.map(\.lesson).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
   }

@@ -14,13 +14,13 @@ package struct QuizQuestion: Sendable {
   package let step: String
   package let ask: Prose
   package let content: Content
-  /// What the letters stand for.
+  /// The options, in the order of their letters.
   package let options: [Prose]
   /// Why an option is right or wrong, by its letter's place.
   package let reasons: [Prose?]
   /// The letters that the file calls right, to be compared with the model's; empty where it leaves them to the model.
   let stated: [String]
-  /// What wants a letter each, where things are matched.
+  /// The items of a matching question, each of which needs a letter.
   package let places: [Prose]
   /// Why an answer that people give is wrong.
   package let corrections: [(answer: String, words: Prose)]
@@ -30,7 +30,7 @@ package struct QuizQuestion: Sendable {
   package let world: LessonStart?
   package let line: Int?
 
-  /// Whether the model runs before it answers.
+  /// True when the answer comes from running an experiment on the model.
   package var isPrediction: Bool {
     if case .question(let question) = content { !question.experiment.isEmpty } else { false }
   }

@@ -33,7 +33,7 @@ enum QuizVerbs {
 }
 
 extension Quiz {
-  /// What a line is to the question that is being asked.
+  /// Reads a line as a possible answer to the current question.
   func reading(_ line: String) -> AnswerReader.Reading {
     guard phase == .asking, case .question(let question) = question.content, !stage.isBusy else {
       return .none

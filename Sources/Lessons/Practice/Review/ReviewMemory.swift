@@ -1,7 +1,7 @@
 import Resources
 import Tree
 
-/// What a learner was asked, and when it is to be asked again; kept in a file.
+/// The questions that a learner was asked, and when each is due again; kept in a file.
 package struct ReviewMemory: Hashable, Sendable {
   package static let format = 1
 
@@ -9,7 +9,7 @@ package struct ReviewMemory: Hashable, Sendable {
     var repetition = Repetition()
     /// Days since 1 January 1970.
     var day: Int
-    /// Whether the last answer was so weak that SM-2 repeats it the same day, until it is known.
+    /// True when the last answer was so weak that SM-2 repeats the question the same day, until it is known.
     var isWeak = false
 
     var due: Int { isWeak ? day : day + repetition.interval }
@@ -41,7 +41,7 @@ package struct ReviewMemory: Hashable, Sendable {
       default: 1
       }
     var item = items[id] ?? Item(day: day)
-    // Repeated on the day on which it was weak, it is only closed.
+    // A same-day repeat of a weak answer does not change the SM-2 schedule.
     if !(item.isWeak && item.day == day) { item.repetition.take(quality: quality) }
     item.day = day
     item.isWeak = quality < 4

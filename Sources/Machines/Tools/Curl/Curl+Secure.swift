@@ -22,7 +22,7 @@ extension Curl {
     switch try channel.greet(hello, patience: patience, &host) {
     case .failure(let failure): throw try refuse(failure, hello, channel, parts, &host)
     case .success(let flight):
-      // Who trusts everybody and says nothing need not look.
+      // With `-k` and without `-v` the certificate need not be verified.
       let anchors = Certificate.all(in: host.input) ?? []
       let now = try host.now().unixSeconds
       let problem =

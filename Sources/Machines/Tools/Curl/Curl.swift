@@ -30,7 +30,7 @@ struct Curl {
       }
       if options.showsHead || options.onlyHead { host.print(answer.head, terminator: "") }
       url = place.hasPrefix("/") ? parts.origin + place : place
-      // Only 307 and 308 ask for the same again.
+      // Only 307 and 308 repeat the request with the same method.
       if method == "POST", answer.status < 304 { method = "GET" }
       note("Issue another request to this URL: '\(url)'", &host)
     }

@@ -162,7 +162,7 @@ extension Curl {
     {
       let text = String(decoding: bytes[..<place], as: UTF8.self).lowercased()
       for line in text.split(separator: "\r\n") where line.hasPrefix("content-length:") {
-        // A length that cannot be is none: the answer ends with the connection.
+        // An invalid Content-Length is ignored: the response ends with the connection.
         let length = Int(String(line.dropFirst(15)).trimmed)
         return (place + 4, length.flatMap { (0...1 << 40).contains($0) ? $0 : nil })
       }

@@ -1,7 +1,7 @@
 import Simulation
 import Tree
 
-/// What a review of access asks about: a verb on a resource, or on a path.
+/// The action that an access review checks: a verb on a resource, or on a path.
 public struct AccessReviewSpec: Modeled {
   public var resourceAttributes: ResourceAttributes?
   public var nonResourceAttributes: NonResourceAttributes?
@@ -55,7 +55,7 @@ public struct NonResourceAttributes: Modeled {
   }
 }
 
-/// Whether it is allowed, and by what.
+/// The result of an access review: allowed or not, and the reason.
 public struct AccessReviewStatus: Modeled {
   public var allowed = false
   public var denied = false

@@ -46,7 +46,7 @@ public struct CertificateSigningRequest: SpecStatusKind {
   }
 }
 
-/// What is asked of a signer.
+/// The request to a signer.
 public struct CertificateSigningRequestSpec: Modeled {
   public var request = ""
   public var signerName = ""

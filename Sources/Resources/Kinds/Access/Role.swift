@@ -1,7 +1,7 @@
 import Simulation
 import Tree
 
-/// What may be done in one namespace.
+/// Permissions in one namespace.
 public struct Role: Kind {
   public var rules: [PolicyRule] = []
   public var rest = Fields()
@@ -25,7 +25,7 @@ public struct Role: Kind {
   }
 }
 
-/// What may be done in the whole cluster, or in a namespace where a RoleBinding names it.
+/// Permissions in the whole cluster, or in a namespace where a RoleBinding names it.
 public struct ClusterRole: Kind {
   public var rules: [PolicyRule] = []
   public var aggregationRule: AggregationRule?

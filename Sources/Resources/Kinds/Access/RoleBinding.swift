@@ -1,7 +1,7 @@
 import Simulation
 import Tree
 
-/// Gives a role to somebody in one namespace.
+/// Grants a role to subjects in one namespace.
 public struct RoleBinding: Kind {
   public var subjects: [Subject] = []
   public var roleRef = RoleReference()
@@ -46,7 +46,7 @@ public struct RoleBinding: Kind {
   }
 }
 
-/// Gives a role to somebody in the whole cluster.
+/// Grants a role to subjects in the whole cluster.
 public struct ClusterRoleBinding: Kind {
   public var subjects: [Subject] = []
   public var roleRef = RoleReference()

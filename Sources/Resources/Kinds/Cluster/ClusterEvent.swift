@@ -39,7 +39,7 @@ public struct ClusterEvent: Kind {
     }
   }
 
-  /// Behind one reference: of all objects these are most, and each is passed on several times.
+  /// The fields, behind one reference: events are the most numerous objects, and each is passed on several times.
   private var contents: Shared<Contents>
   public var rest = Fields()
 
@@ -50,13 +50,13 @@ public struct ClusterEvent: Kind {
 
   public init() { contents = Shared(wrappedValue: Contents()) }
 
-  /// What a recorder writes the first time, all at once.
+  /// Creates an event with all the fields that a recorder sets on the first occurrence.
   public init(
     about object: any Record, fieldPath: String = "", reason: String, message: String,
     type: String, at time: Time, from component: String, host: String
   ) {
     contents = Shared(wrappedValue: Contents())
-    // In place: what is made first and put there then is copied on the way.
+    // Set in place: building the contents first and then storing them would copy them.
     contents.wrappedValue.tell(
       about: object, fieldPath: fieldPath, reason: reason, message: message, type: type, at: time,
       from: component, host: host)
@@ -150,7 +150,7 @@ public struct EventSource: Modeled {
   }
 }
 
-/// Who holds something for how long: a node's heartbeat, or the leader of a component.
+/// A time-limited claim and its holder: a node's heartbeat, or the leader of a component.
 public struct Lease: Kind {
   public var spec = LeaseSpec()
   public var rest = Fields()

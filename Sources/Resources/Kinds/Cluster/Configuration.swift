@@ -108,7 +108,7 @@ public struct Secret: Kind {
 
   public var decodingProblem: String? { Self.decodingProblem(data) }
 
-  /// Why the bytes of a map are none.
+  /// The error for the first value of a map that is not valid Base64.
   static func decodingProblem(_ data: StringMap) -> String? {
     for (_, text) in data {
       do throws(Base64.DecodingError) { _ = try Base64.decoding(text) } catch {
@@ -126,7 +126,7 @@ public struct Secret: Kind {
   }
 }
 
-/// Who a pod is towards the API server.
+/// A pod's identity towards the API server.
 public struct ServiceAccount: Kind {
   public var secrets: Value = .null
   public var imagePullSecrets: Value = .null

@@ -1,7 +1,7 @@
 import Simulation
 import Tree
 
-/// A room for names: objects in different namespaces may have the same one.
+/// A scope for names: objects in different namespaces may have the same name.
 public struct Namespace: SpecStatusKind {
   public var spec = NamespaceSpec()
   public var status = NamespaceStatus()
@@ -48,7 +48,7 @@ public struct Namespace: SpecStatusKind {
   }
 }
 
-/// What must be done before a namespace may go.
+/// The finalizers that must finish before a namespace is removed.
 public struct NamespaceSpec: Modeled {
   public var finalizers: [String] = []
   public var rest = Fields()
@@ -59,7 +59,7 @@ public struct NamespaceSpec: Modeled {
   }
 }
 
-/// Whether a namespace is alive.
+/// The phase and conditions of a namespace.
 public struct NamespaceStatus: Modeled {
   public var phase = ""
   public var conditions: [WorkloadCondition] = []

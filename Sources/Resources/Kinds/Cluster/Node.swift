@@ -9,7 +9,7 @@ public struct Node: SpecStatusKind {
 
   public init() {}
 
-  /// Who makes a node may say how it is: a kubelet does (`nodeStrategy.PrepareForCreate`).
+  /// The creator of a node may set its status, as a kubelet does (`nodeStrategy.PrepareForCreate`).
   public mutating func keepStatus(of old: Node?) {
     if let old { status = old.status }
   }
@@ -92,7 +92,7 @@ public struct Node: SpecStatusKind {
   }
 }
 
-/// What is wished for of a node.
+/// The desired state of a node.
 public struct NodeSpec: Modeled {
   public var podCIDR = ""
   public var podCIDRs: [String] = []
@@ -115,7 +115,7 @@ public struct NodeSpec: Modeled {
   }
 }
 
-/// What is so of a node, as its kubelet reports it.
+/// The observed state of a node, as its kubelet reports it.
 public struct NodeStatus: Modeled {
   public var capacity = NamedValues<Quantity>()
   public var allocatable = NamedValues<Quantity>()

@@ -39,7 +39,7 @@ public struct RuntimeClass: Kind {
   }
 }
 
-/// Whether a part of the control plane is well; an old kind that newer clusters warn about.
+/// The health of a control plane component; an old kind that newer clusters warn about.
 public struct ComponentStatus: Kind {
   public var conditions: [Value] = []
   public var rest = Fields()

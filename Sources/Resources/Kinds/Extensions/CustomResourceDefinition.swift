@@ -42,7 +42,7 @@ public struct CustomResourceDefinition: SpecStatusKind {
   }
 }
 
-/// What a definition says of its kind.
+/// The spec of a CustomResourceDefinition, which describes its kind.
 public struct DefinitionSpec: Modeled {
   public var group = ""
   public var names = DefinitionNames()
@@ -68,7 +68,7 @@ public struct DefinitionSpec: Modeled {
   }
 }
 
-/// What a custom kind is called.
+/// The names of a custom kind.
 public struct DefinitionNames: Modeled {
   public var plural = ""
   public var singular = ""
@@ -151,7 +151,7 @@ public struct SelectableField: Modeled {
   }
 }
 
-/// Whether a custom kind is served.
+/// The status of a CustomResourceDefinition, which says whether its kind is served.
 public struct DefinitionStatus: Modeled {
   public var conditions: [StandardCondition] = []
   public var acceptedNames = DefinitionNames()

@@ -94,7 +94,7 @@ public struct Endpoint: Modeled {
   }
 }
 
-/// Whether an address takes requests.
+/// The conditions that say whether an endpoint takes requests.
 public struct EndpointConditions: Modeled {
   public var ready: Bool?
   public var serving: Bool?

@@ -37,7 +37,7 @@ extension Ingress {
   }
 }
 
-/// What hosts may look like: `www.example.com` or `*.example.com`.
+/// The rules for host names: `www.example.com` or `*.example.com`.
 enum HostRules {
   static func problems(_ host: String) -> [String] {
     guard host.contains("*") else { return NameRules.dns1123Subdomain(host) }
@@ -102,7 +102,7 @@ extension IngressPath {
 }
 
 extension String {
-  /// Whether the bytes of another text stand somewhere in this one.
+  /// True when this string contains the bytes of `part`.
   public func hasPart(_ part: String) -> Bool {
     let needle = Array(part.utf8)
     let bytes = Array(utf8)

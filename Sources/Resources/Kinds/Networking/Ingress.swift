@@ -40,7 +40,7 @@ public struct Ingress: SpecStatusKind {
   ]
 }
 
-/// What is wished for of an Ingress.
+/// The desired state of an Ingress.
 public struct IngressSpec: Modeled {
   public var ingressClassName: String?
   public var defaultBackend: IngressBackend?
@@ -161,7 +161,7 @@ public struct IngressPath: Modeled {
   }
 }
 
-/// What is so of an Ingress.
+/// The observed state of an Ingress.
 public struct IngressStatus: Modeled {
   public var loadBalancer: Value = .emptyObject
   public var rest = Fields()

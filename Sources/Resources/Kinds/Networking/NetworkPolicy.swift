@@ -63,7 +63,7 @@ public struct NetworkPolicy: Kind {
   }
 }
 
-/// What is wished for of a network policy.
+/// The desired state of a network policy.
 public struct NetworkPolicySpec: Modeled {
   public var podSelector = LabelSelector()
   public var ingress: [IngressPolicyRule] = []
@@ -84,7 +84,7 @@ public struct NetworkPolicySpec: Modeled {
   }
 }
 
-/// Who may reach which ports.
+/// An ingress rule: the allowed sources and ports.
 public struct IngressPolicyRule: Modeled {
   public var ports: [NetworkPolicyPort] = []
   public var from: [NetworkPolicyPeer] = []
@@ -96,7 +96,7 @@ public struct IngressPolicyRule: Modeled {
   }
 }
 
-/// Which ports of whom may be reached.
+/// An egress rule: the allowed destinations and ports.
 public struct EgressPolicyRule: Modeled {
   public var ports: [NetworkPolicyPort] = []
   public var to: [NetworkPolicyPeer] = []

@@ -94,7 +94,7 @@ extension Container {
 extension ResourceRequirements {
   private static let standard = ["cpu", "memory", "ephemeral-storage"]
 
-  /// A resource is one of Kubernetes' own, or somebody's with a domain.
+  /// A resource name must be one of Kubernetes' own or have a domain prefix.
   static func validateName(_ name: String, at place: String, _ errors: inout FieldErrors) {
     for problem in NameRules.qualifiedName(name) {
       errors.invalid(place, string: name, problem)
@@ -109,7 +109,7 @@ extension ResourceRequirements {
     errors.invalid(place, string: name, "must be a standard resource for containers")
   }
 
-  /// What cannot be lent out twice is asked for as it is limited.
+  /// Extended resources cannot be overcommitted, so each request must equal its limit.
   func validateExtended(at path: String, _ errors: inout FieldErrors) {
     for (name, request) in requests
     where name.contains("/") && !name.hasPrefix("kubernetes.io/") && !name.hasPrefix("requests.") {

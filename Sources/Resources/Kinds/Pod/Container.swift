@@ -160,7 +160,7 @@ public struct EnvVar: Modeled {
   }
 }
 
-/// What a container asks for (what the scheduler counts) and what it may use at most.
+/// A container's resource requests (which the scheduler counts) and limits.
 public struct ResourceRequirements: Modeled {
   public var limits = NamedValues<Quantity>()
   public var requests = NamedValues<Quantity>()

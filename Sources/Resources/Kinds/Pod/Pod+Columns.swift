@@ -25,7 +25,7 @@ extension Pod {
     Column("Readiness Gates", wide: true) { _, _ in "<none>" },
   ]
 
-  /// What one row says of a pod.
+  /// The values of a pod's table row.
   public struct Summary {
     public var ready = 0
     public var total = 0

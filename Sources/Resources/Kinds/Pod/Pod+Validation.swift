@@ -3,7 +3,7 @@ import Tree
 extension Pod {
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
     spec.validate(at: "spec", &errors)
-    // Templates may have what pods may not.
+    // Whitespace around an image name is allowed in templates but not in pods.
     for (list, containers) in [
       ("containers", spec.containers), ("initContainers", spec.initContainers),
     ] {

@@ -9,7 +9,7 @@ public struct Pod: SpecStatusKind {
 
   public init() {}
 
-  // In place: what a property wrapper would give out is a copy.
+  // Accessed in place: a property wrapper would return a copy.
   @inlinable public var spec: PodSpec {
     _read { yield sharedSpec.wrappedValue }
     _modify { yield &sharedSpec.wrappedValue }
@@ -87,7 +87,7 @@ extension PodStatus {
     qosClass = quality
   }
 
-  /// What a pod of a quality of service has before anybody has looked at it: one in memory for all of them.
+  /// The initial status of a pod of a QoS class; all new pods of the class share one instance.
   fileprivate static func ofNew(_ quality: String) -> Shared<PodStatus> {
     switch quality {
     case "BestEffort": ofBestEffort

@@ -1,6 +1,6 @@
 import Tree
 
-/// What the API server fills in, after `pkg/apis/core/v1/defaults.go`.
+/// The defaults that the API server fills in, after `pkg/apis/core/v1/defaults.go`.
 extension PodSpec {
   public mutating func setDefaults() {
     if restartPolicy.isEmpty { restartPolicy = "Always" }
@@ -18,7 +18,7 @@ extension PodSpec {
     for index in volumes.indices { volumes[index].setDefaults() }
   }
 
-  /// What is filled in for a pod and not for a template.
+  /// Sets the defaults that apply to pods but not to templates.
   public mutating func setPodDefaults() {
     if enableServiceLinks == nil { enableServiceLinks = true }
   }
@@ -113,7 +113,7 @@ public struct ImageName: Hashable, Sendable {
     return (repository, isDefault ? "latest" : tag, digest)
   }
 
-  /// Whether the first part of a reference names a registry: it has a dot or a port, or is `localhost`.
+  /// True when the first part of a reference names a registry: it has a dot or a port, or is `localhost`.
   private static func isRegistry(_ part: Slice<UnsafeBufferPointer<UInt8>>) -> Bool {
     part.contains(UInt8(ascii: ".")) || part.contains(UInt8(ascii: ":"))
       || part.elementsEqual("localhost".utf8)

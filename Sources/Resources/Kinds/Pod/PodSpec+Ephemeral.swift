@@ -8,7 +8,7 @@ extension PodSpec {
     return list.compactMap { try? Container(tree: $0) }
   }
 
-  /// The container whose processes one of them sees; nil where it sees only its own.
+  /// The container whose processes an ephemeral container sees; nil if it sees only its own.
   public func target(ofEphemeral name: String) -> String? {
     let own = rest["ephemeralContainers"]?.array?.first { $0["name"]?.string == name }
     return own?["targetContainerName"]?.string
@@ -24,7 +24,7 @@ extension PodSpec {
         Text("The container whose processes it sees.", "可以看到其进程的目标容器。"))
     ])
 
-  /// One of them with what the API server fills in.
+  /// An ephemeral container with the API server's defaults.
   public static func withDefaults(ephemeralContainer tree: Value) throws(DecodingFailure) -> Value {
     var container = try Container(tree: tree)
     container.setDefaults(hostNetwork: false)

@@ -1,6 +1,6 @@
 import Tree
 
-/// What a pod is to be: its containers and where and how they run.
+/// The desired state of a pod: its containers and where and how they run.
 public struct PodSpec: Modeled {
   public var volumes: [Volume] = []
   public var initContainers: [Container] = []

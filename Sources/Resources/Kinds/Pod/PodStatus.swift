@@ -89,7 +89,7 @@ public struct ContainerTerminated: Modeled {
   }
 }
 
-/// What the kubelet reports of one container.
+/// The status of one container, as the kubelet reports it.
 public struct ContainerStatus: Modeled {
   public var name = ""
   public var state = ContainerState()
@@ -124,7 +124,7 @@ public struct ContainerStatus: Modeled {
   }
 }
 
-/// What is so, as the kubelet reports it.
+/// The observed state of a pod, as the kubelet reports it.
 public struct PodStatus: Modeled {
   public var phase = ""
   public var conditions: [PodCondition] = []
@@ -172,7 +172,7 @@ public struct PodStatus: Modeled {
   public func condition(_ type: String) -> PodCondition? { conditions.first { $0.type == type } }
   public var isReady: Bool { Self.isReady(conditions) }
 
-  /// By place, and of the conditions alone: copies would cost more than the question.
+  /// Takes only the conditions and reads them by index: copies would cost more than the check.
   static func isReady(_ conditions: [PodCondition]) -> Bool {
     conditions.indices.contains {
       conditions[$0].type == "Ready" && conditions[$0].status == "True"

@@ -78,7 +78,7 @@ public struct HorizontalPodAutoscaler: SpecStatusKind {
   }
 }
 
-/// What is wished for of an autoscaler.
+/// The desired state of an autoscaler.
 public struct AutoscalerSpec: Modeled {
   public var scaleTargetRef = ScaleTarget()
   public var minReplicas: Int32?
@@ -216,7 +216,7 @@ public struct MetricSpec: Modeled {
   }
 }
 
-/// What is so of an autoscaler.
+/// The observed state of an autoscaler.
 public struct AutoscalerStatus: Modeled {
   public var observedGeneration: Int64?
   public var lastScaleTime: Time?

@@ -28,7 +28,7 @@ public enum OlderVersion {
     return .object(members)
   }
 
-  /// What `explain` tells of an older version: nil where there is none of the name.
+  /// The structure that `explain` shows for an older version; nil if the kind has no such version.
   public static func structure(_ version: String, of kind: String) -> Structure? {
     kind == "HorizontalPodAutoscaler" && served.contains(version) ? autoscaler : nil
   }

@@ -56,7 +56,7 @@ public struct PodDisruptionBudget: SpecStatusKind {
   }
 }
 
-/// What is wished for of a disruption budget.
+/// The desired state of a disruption budget.
 public struct DisruptionBudgetSpec: Modeled {
   public var minAvailable: IntOrString?
   public var selector: LabelSelector?
@@ -84,7 +84,7 @@ public struct DisruptionBudgetSpec: Modeled {
   }
 }
 
-/// What is so of a disruption budget.
+/// The observed state of a disruption budget.
 public struct DisruptionBudgetStatus: Modeled {
   public var observedGeneration: Int64 = 0
   public var disruptedPods = NamedValues<Time>()

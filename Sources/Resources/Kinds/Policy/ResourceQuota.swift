@@ -80,7 +80,7 @@ public struct ResourceQuota: SpecStatusKind {
   }
 }
 
-/// What is wished for of a quota.
+/// The desired state of a quota.
 public struct ResourceQuotaSpec: Modeled {
   public var hard = NamedValues<Quantity>()
   public var scopes: [String] = []
@@ -96,7 +96,7 @@ public struct ResourceQuotaSpec: Modeled {
   }
 }
 
-/// What is so of a quota.
+/// The observed state of a quota.
 public struct ResourceQuotaStatus: Modeled {
   public var hard = NamedValues<Quantity>()
   public var used = NamedValues<Quantity>()

@@ -69,7 +69,7 @@ public struct ScalingRules: Modeled {
   }
 }
 
-/// So many pods, or so many of a hundred, in a period.
+/// A scaling limit: a number or a percentage of pods per period.
 public struct ScalingPolicy: Modeled {
   public var type = ""
   public var value: Int32 = 0

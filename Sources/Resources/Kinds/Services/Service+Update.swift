@@ -22,6 +22,6 @@ extension Service {
 }
 
 extension ServiceSpec {
-  /// Whether it has a port on the nodes.
+  /// True when the Service's type has node ports.
   fileprivate var isOpen: Bool { type == "NodePort" || type == "LoadBalancer" }
 }

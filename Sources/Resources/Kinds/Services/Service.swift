@@ -81,7 +81,7 @@ public struct Service: SpecStatusKind {
   }
 }
 
-/// What is wished for of a Service.
+/// The desired state of a Service.
 public struct ServiceSpec: Modeled {
   public var ports: [ServicePort] = []
   public var selector = StringMap()
@@ -179,7 +179,7 @@ public struct ServicePort: Modeled {
   }
 }
 
-/// What is so of a Service.
+/// The observed state of a Service.
 public struct ServiceStatus: Modeled {
   public var loadBalancer: Value = .emptyObject
   public var rest = Fields()

@@ -91,7 +91,7 @@ public struct CSIStorageCapacity: Kind {
   ]
 }
 
-/// The wish to attach a volume to a node, and whether it is attached.
+/// A request to attach a volume to a node, and whether it is attached.
 public struct VolumeAttachment: Kind {
   public var spec: Value = .null
   public var status: Value = .null

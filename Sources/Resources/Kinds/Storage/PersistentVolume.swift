@@ -110,7 +110,7 @@ extension NamedValues where Element == Quantity {
   var goText: String { "map[" + map { $0.name + ":" + $0.value.text }.joined(separator: " ") + "]" }
 }
 
-/// What a volume is.
+/// The spec of a PersistentVolume.
 public struct PersistentVolumeSpec: Modeled {
   public var capacity = NamedValues<Quantity>()
   public var hostPath: Value = .null
@@ -124,7 +124,7 @@ public struct PersistentVolumeSpec: Modeled {
   public var rest = Fields()
   public init() {}
 
-  /// By their fields: the names of their types.
+  /// The type names of the other volume sources, by field name.
   private static let otherSources: KeyValuePairs = [
     "gcePersistentDisk": "GCEPersistentDiskVolumeSource",
     "awsElasticBlockStore": "AWSElasticBlockStoreVolumeSource",
@@ -193,7 +193,7 @@ public struct VolumeNodeAffinity: Modeled {
   }
 }
 
-/// What is so of a volume.
+/// The observed state of a volume.
 public struct PersistentVolumeStatus: Modeled {
   public var phase = ""
   public var message = ""

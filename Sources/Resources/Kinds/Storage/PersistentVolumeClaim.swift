@@ -124,7 +124,7 @@ public enum AccessModes {
   }
 }
 
-/// What is wished for of a claim.
+/// The desired state of a claim.
 public struct PersistentVolumeClaimSpec: Modeled {
   public var accessModes: [String] = []
   public var selector: LabelSelector?
@@ -181,7 +181,7 @@ public struct PersistentVolumeClaimSpec: Modeled {
   }
 }
 
-/// What is so of a claim.
+/// The observed state of a claim.
 public struct PersistentVolumeClaimStatus: Modeled {
   public var phase = ""
   public var accessModes: [String] = []

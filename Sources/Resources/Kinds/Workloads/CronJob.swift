@@ -93,7 +93,7 @@ public struct CronJob: SpecStatusKind {
   }
 }
 
-/// What is wished for of a CronJob.
+/// The desired state of a CronJob.
 public struct CronJobSpec: Modeled {
   public var schedule = ""
   public var timeZone: String?
@@ -142,7 +142,7 @@ public struct JobTemplate: Modeled {
   }
 }
 
-/// What is so of a CronJob.
+/// The observed state of a CronJob.
 public struct CronJobStatus: Modeled {
   public var active: [ObjectReference] = []
   public var lastScheduleTime: Time?

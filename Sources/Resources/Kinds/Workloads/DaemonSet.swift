@@ -84,7 +84,7 @@ public struct DaemonSet: SpecStatusKind {
   }
 }
 
-/// What is wished for of a DaemonSet.
+/// The desired state of a DaemonSet.
 public struct DaemonSetSpec: Modeled {
   public var selector: LabelSelector?
   public var template = PodTemplate()
@@ -177,7 +177,7 @@ public struct DaemonSetRollingUpdate: Modeled {
   }
 }
 
-/// What is so of a DaemonSet.
+/// The observed state of a DaemonSet.
 public struct DaemonSetStatus: Modeled {
   public var currentNumberScheduled: Int32 = 0
   public var numberMisscheduled: Int32 = 0

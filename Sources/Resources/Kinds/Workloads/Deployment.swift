@@ -70,7 +70,7 @@ public struct Deployment: SpecStatusKind {
   }
 }
 
-/// What is wished for of a Deployment.
+/// The desired state of a Deployment.
 public struct DeploymentSpec: Modeled {
   public var replicas: Int32?
   public var selector: LabelSelector?
@@ -205,7 +205,7 @@ extension IntOrString {
   }
 }
 
-/// What is so of a Deployment.
+/// The observed state of a Deployment.
 public struct DeploymentStatus: Modeled {
   public var observedGeneration: Int64 = 0
   public var replicas: Int32 = 0

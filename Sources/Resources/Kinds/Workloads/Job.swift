@@ -63,7 +63,7 @@ public struct Job: SpecStatusKind {
   }
 }
 
-/// What is wished for of a Job.
+/// The desired state of a Job.
 public struct JobSpec: Modeled {
   public var parallelism: Int32?
   public var completions: Int32?
@@ -141,7 +141,7 @@ public struct JobSpec: Modeled {
   }
 }
 
-/// What is so of a Job.
+/// The observed state of a Job.
 public struct JobStatus: Modeled {
   public var conditions: [JobCondition] = []
   public var startTime: Time?

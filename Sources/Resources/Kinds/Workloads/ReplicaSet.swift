@@ -57,7 +57,7 @@ public struct ReplicaSet: SpecStatusKind {
   }
 }
 
-/// What is wished for of a ReplicaSet.
+/// The desired state of a ReplicaSet.
 public struct ReplicaSetSpec: Modeled {
   public var replicas: Int32?
   public var minReadySeconds: Int32 = 0
@@ -78,7 +78,7 @@ public struct ReplicaSetSpec: Modeled {
   }
 }
 
-/// What is so of a ReplicaSet.
+/// The observed state of a ReplicaSet.
 public struct ReplicaSetStatus: Modeled {
   public var replicas: Int32 = 0
   public var fullyLabeledReplicas: Int32 = 0

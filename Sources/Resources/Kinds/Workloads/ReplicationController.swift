@@ -60,7 +60,7 @@ public struct ReplicationController: SpecStatusKind {
   }
 }
 
-/// What is wished for of a ReplicationController.
+/// The desired state of a ReplicationController.
 public struct ReplicationControllerSpec: Modeled {
   public var replicas: Int32?
   public var minReadySeconds: Int32 = 0

@@ -52,7 +52,7 @@ public struct StatefulSet: SpecStatusKind {
   }
 }
 
-/// What is wished for of a StatefulSet.
+/// The desired state of a StatefulSet.
 public struct StatefulSetSpec: Modeled {
   public var replicas: Int32?
   public var selector: LabelSelector?
@@ -161,7 +161,7 @@ public struct StatefulSetRollingUpdate: Modeled {
   }
 }
 
-/// What becomes of a StatefulSet's claims.
+/// The policy for keeping or deleting a StatefulSet's claims.
 public struct ClaimRetentionPolicy: Modeled {
   public var whenDeleted = ""
   public var whenScaled = ""
@@ -189,7 +189,7 @@ public struct StatefulSetOrdinals: Modeled {
   }
 }
 
-/// What is so of a StatefulSet.
+/// The observed state of a StatefulSet.
 public struct StatefulSetStatus: Modeled {
   public var observedGeneration: Int64 = 0
   public var replicas: Int32 = 0

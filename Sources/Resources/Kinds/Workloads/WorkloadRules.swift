@@ -1,6 +1,6 @@
 import Tree
 
-/// What workloads with a selector and a template have in common.
+/// Validation rules shared by workloads with a selector and a template.
 public enum WorkloadRules {
   /// The rules of `ValidatePodTemplateSpecForReplicaSet` and its like.
   public static func validate(

@@ -16,7 +16,7 @@ package struct NginxBalance: Sendable {
     if upstream.hashesAddress || upstream.hashKey != nil {
       var hash: UInt32 = 89
       if upstream.hashesAddress {
-        // Three numbers of the address: a network's clients stay together.
+        // Only the first three octets are hashed, so clients of one network get the same backend.
         for part in client.split(separator: ".").prefix(3) {
           hash = (hash &* 113 &+ (UInt32(part) ?? 0)) % 6271
         }

@@ -1,7 +1,7 @@
 import Files
 import Tree
 
-// Who may see a place: methods, addresses, passwords.
+// Access control for a location: methods, addresses, passwords.
 extension NginxExchange {
   /// The status with which a request is refused; nil where it may pass.
   mutating func refusal(_ files: ProgramFiles) -> Int? {
@@ -29,7 +29,7 @@ extension NginxExchange {
     return nil
   }
 
-  /// Whether a rule such as `all`, `10.0.0.1` or `10.0.0.0/8` covers an address.
+  /// True when a rule such as `all`, `10.0.0.1` or `10.0.0.0/8` covers an address.
   private static func covers(_ rule: String, _ address: String) -> Bool {
     if rule == "all" { return true }
     let parts = rule.split(separator: "/")
@@ -76,7 +76,7 @@ extension NginxExchange {
 
 /// Passwords as `htpasswd` writes them.
 enum Password {
-  /// Whether a password is the one that was written; of the hashed forms, those of Apache's MD5 count.
+  /// True when a password matches the stored entry; of the hashed forms, only Apache's MD5 forms are supported.
   static func matches(_ password: String, _ written: String) -> Bool {
     if let plain = written.after("{PLAIN}") { return plain == password }
     let parts = written.split(separator: "$", omittingEmptySubsequences: false).map(String.init)

@@ -83,7 +83,7 @@ extension NginxExchange {
     }
   }
 
-  /// A redirect's place as a whole URL, unless told otherwise.
+  /// A redirect's target as an absolute URL, unless configured otherwise.
   func absolute(_ place: String) -> String {
     guard place.hasPrefix("/"), settings.isOn("absolute_redirect", byDefault: true) else {
       return place

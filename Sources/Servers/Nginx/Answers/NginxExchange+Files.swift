@@ -1,6 +1,6 @@
 import Files
 
-// What lies in folders: `try_files`, index pages, listings, files.
+// Static content: `try_files`, index pages, listings, files.
 extension NginxExchange {
   /// The file behind a path, by `root` or `alias`.
   func filePath(of path: String) -> String {
@@ -39,7 +39,7 @@ extension NginxExchange {
     return .redirect(path: String(parts[0]), query: parts.count > 1 ? String(parts[1]) : "")
   }
 
-  /// What the place itself answers: a backend, its own page, or a file.
+  /// The content that the location serves: a backend, its own page, or a file.
   mutating func content(_ files: ProgramFiles) -> Verdict {
     if let pass = settings["proxy_pass"].first?.arguments.first { return forward(to: pass) }
     if let script = settings["js_content"].first?.arguments.first { return run(script, files) }

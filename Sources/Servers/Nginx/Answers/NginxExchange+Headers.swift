@@ -1,6 +1,6 @@
 import Files
 
-// What happens to an answer on its way out: conditions, ranges, added headers.
+// The output filters of a response: conditions, ranges, added headers.
 extension NginxExchange {
   mutating func filtered(_ answer: HTTPResponse, _ files: ProgramFiles) -> HTTPResponse {
     var answer = answer

@@ -54,7 +54,8 @@ extension NginxExchange {
 
   mutating func findLocation() -> Verdict {
     let locations = server?.locations ?? []
-    // What is passed on below a folder has its folder redirected to, unless the path has a location of its own.
+    // A request for a proxied location without its trailing slash is redirected, unless the path has a
+    // location of its own.
     if locations.contains(where: { $0.redirects(from: path) }),
       !locations.contains(where: { $0.isExactly(path) })
     {

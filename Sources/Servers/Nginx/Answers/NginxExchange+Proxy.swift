@@ -9,7 +9,7 @@ package struct NginxForward: Hashable, Sendable {
   package let request: HTTPRequest
 }
 
-/// What came of a request that was passed on.
+/// The result of a proxied request.
 package enum NginxBackendAnswer: Hashable, Sendable {
   case response(HTTPResponse)
   /// `111: Connection refused`, `113: No route to host`.
@@ -186,7 +186,7 @@ extension NginxExchange {
     return .respond(answer)
   }
 
-  /// `proxy_redirect`: a place that the backend names becomes one that the client can reach.
+  /// `proxy_redirect`: rewrites the backend's redirect target to a URL that the client can reach.
   private func redirected(_ place: String, _ url: NginxURL) -> String {
     let rules = settings["proxy_redirect"].map(\.arguments)
     if rules.contains(["off"]) { return place }

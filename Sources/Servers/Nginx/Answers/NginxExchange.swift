@@ -20,7 +20,7 @@ package struct NginxExchange: Sendable {
   var user = ""
   var server: NginxServer?
   var location: NginxLocation?
-  /// What holds at the present place, with the blocks of `if` that were entered.
+  /// The directives currently in effect, including those of the `if` blocks that were entered.
   var settings: NginxSettings
   var captures: [String] = []
   var variables: [String: String] = [:]
@@ -31,9 +31,9 @@ package struct NginxExchange: Sendable {
   var hasErrorPage = false
   var changesLeft = 10
   var redirection: String?
-  /// Whether the place of a redirect is nginx's own, which it makes a whole URL, and not a backend's.
+  /// True when the redirect target comes from nginx, which makes it an absolute URL, and not from a backend.
   var ownsRedirection = true
-  /// Whether an error on the way ends the connection.
+  /// True when an error on the way ends the connection.
   var mustClose = false
 
   /// Where it was passed on to, and where that may still go.
@@ -68,13 +68,13 @@ package struct NginxExchange: Sendable {
     settings = configuration.settings
   }
 
-  /// What nginx does next: it answers, or asks a backend first.
+  /// nginx's next step: it answers, or asks a backend first.
   package enum Step: Sendable {
     case answer(HTTPResponse)
     case forward(NginxForward)
   }
 
-  /// What came of a phase.
+  /// The result of a phase.
   enum Verdict {
     /// Run the phases of the server.
     case start

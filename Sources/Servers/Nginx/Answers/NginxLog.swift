@@ -10,7 +10,7 @@ package struct LogLine: Hashable, Sendable {
 }
 
 extension NginxExchange {
-  /// What the finished request leaves in the logs: errors first, then the line of the access log.
+  /// The log lines of the finished request: errors first, then the line of the access log.
   package func logLines() -> [LogLine] {
     errorLines() + accessLines()
   }

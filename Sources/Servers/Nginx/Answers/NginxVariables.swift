@@ -143,7 +143,7 @@ extension NginxExchange {
 }
 
 extension String {
-  /// What follows a beginning; nil where the text begins otherwise.
+  /// The text after a prefix; nil if the text lacks that prefix.
   func after(_ prefix: String) -> String? {
     hasPrefix(prefix) ? String(dropFirst(prefix.count)) : nil
   }

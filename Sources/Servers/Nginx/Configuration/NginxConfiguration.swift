@@ -177,7 +177,7 @@ struct NginxMap: Sendable {
         rest = rest.dropFirst()
       }
     }
-    // No expression is tried with nothing.
+    // Regular expressions are not tried on an empty string.
     for (pattern, value) in patterns where !text.isEmpty {
       if let captures = pattern.captures(in: text) { return (value, captures) }
     }

@@ -1,6 +1,6 @@
 import Patterns
 
-/// The directives that hold at a place: its own, and of those that it has none of, the ones around it.
+/// The directives in effect in a block: its own, and inherited directives that it does not override.
 package struct NginxSettings: Sendable {
   private var table: [String: [NginxDirective]] = [:]
 
@@ -124,7 +124,7 @@ package struct NginxLocation: Sendable {
     return locations
   }
 
-  /// Whether it passes on what lies below a path that lacks only the slash of its name.
+  /// True when this location passes requests to a backend and `path` is its name without the trailing slash.
   func redirects(from path: String) -> Bool {
     guard name.hasSuffix("/"), name.dropLast() == path else { return false }
     switch kind {

@@ -146,7 +146,7 @@ struct NginxParser {
     }
   }
 
-  /// Whether a block may have only one directive of a name.
+  /// True when a block may have only one directive of a name.
   private func isSingle(_ name: String, _ rule: NginxRule) -> Bool {
     if ["http", "events", "try_files", "keepalive_timeout", "user", "expires"].contains(name) {
       return true

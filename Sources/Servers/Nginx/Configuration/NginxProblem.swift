@@ -2,7 +2,7 @@
 package struct NginxProblem: Error, Hashable, Sendable {
   package let text: String
   package let isWarning: Bool
-  /// Whether the syntax was in order: what was missing was looked for behind it.
+  /// True when the syntax was valid and the problem was found after parsing.
   package var isLate = false
 
   init(_ text: String, in file: String? = nil, line: Int? = nil, isWarning: Bool = false) {

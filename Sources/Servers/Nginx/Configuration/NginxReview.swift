@@ -1,7 +1,7 @@
 import Files
 import Patterns
 
-/// What nginx finds wrong with directives that stand where they may: values, variables, missing files.
+/// nginx's checks of directives that are in a valid context: values, variables, missing files.
 enum NginxReview {
   static func review(
     _ http: [NginxDirective], _ formats: [String: String], _ maps: [String: NginxMap],

@@ -15,7 +15,7 @@ extension NginxServer {
       throw NginxProblem("no \"ssl_certificate_key\" is defined for certificate \"\(certificate)\"")
     }
     let key = NginxParser.path(second, from: "/etc/nginx")
-    // Such files are read when somebody comes; the model does not go so far.
+    // nginx reads paths with variables when a client connects; that is not modelled.
     if certificate.contains("$") || key.contains("$") { return }
     let (text, secret) = (
       files.entry(at: certificate)?.text ?? "", files.entry(at: key)?.text ?? ""
@@ -40,7 +40,7 @@ extension NginxServer {
         )
       }
       guard error.text == KeyPair.Problem.mismatch.text else {
-        // A key of another kind is found out by those who come.
+        // A key of another type is noticed only by clients, whose handshakes fail.
         greeting = .alert(SecureAlert.handshakeFailure)
         return
       }

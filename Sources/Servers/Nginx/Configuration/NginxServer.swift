@@ -19,7 +19,7 @@ package struct NginxServer: Sendable {
     /// Set where the name is an expression.
     let expression: Regex?
 
-    /// Whether it is a name, or one with a star at its beginning or end.
+    /// True for a regular expression, a plain name, or a name with a wildcard at its beginning or end.
     var isValid: Bool {
       let stars = text.utf8.count { $0 == UInt8(ascii: "*") }
       return expression != nil

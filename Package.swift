@@ -3,6 +3,11 @@ import PackageDescription
 
 // Dependencies point one way: a target may use only what stands above it here.
 // The pure targets (Tree to Kubectl, without Manifest) use neither Foundation nor any I/O.
+
+/// Modules that talk with people, who feel no difference of microseconds: left as they are, they compile in a quarter of the
+/// time, and an edit in one of them is tried a minute later.
+let unhurried: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
+
 let package = Package(
   name: "kubestep",
   products: [.executable(name: "kubestep", targets: ["kubestep"])],
@@ -15,7 +20,7 @@ let package = Package(
     .target(name: "Tree"),
     .target(name: "Patterns"),
     // Pages of the outside world: the documentation's examples.
-    .target(name: "Sites"),
+    .target(name: "Sites", swiftSettings: unhurried),
     .target(
       name: "Simulation",
       dependencies: [
@@ -61,12 +66,18 @@ let package = Package(
     // Command lines as Go's programs read them: kubectl's and docker's.
     .target(name: "Flags", dependencies: ["Resources", "Tree", "Simulation"]),
     .target(name: "Kubectl", dependencies: ["Shell", "Flags", "Manifest", "Sites"]),
-    .target(name: "Etcdctl", dependencies: ["Shell", "Flags"]),
-    .target(name: "Docker", dependencies: ["Shell", "Flags", "Manifest", "Files"]),
+    .target(name: "Etcdctl", dependencies: ["Shell", "Flags"], swiftSettings: unhurried),
     .target(
-      name: "Console", dependencies: ["Kubectl", "Docker", "Etcdctl", "Sites", "Typography"]),
-    .target(name: "Lessons", dependencies: ["Console", "Typography"]),
-    .target(name: "Transcripts", dependencies: ["Lessons", "Typography"], exclude: ["README.md"]),
+      name: "Docker", dependencies: ["Shell", "Flags", "Manifest", "Files"],
+      swiftSettings: unhurried),
+    .target(
+      name: "Console", dependencies: ["Kubectl", "Docker", "Etcdctl", "Sites", "Typography"],
+      swiftSettings: unhurried),
+    .target(
+      name: "Lessons", dependencies: ["Console", "Typography"], swiftSettings: unhurried),
+    .target(
+      name: "Transcripts", dependencies: ["Lessons", "Typography"], exclude: ["README.md"],
+      swiftSettings: unhurried),
 
     // The terminal.
     .target(name: "Typography"),
@@ -80,7 +91,7 @@ let package = Package(
       dependencies: [
         "Transcripts", "Terminal", "Oracle", "Machines", "CHeap",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
-      ]),
+      ], swiftSettings: unhurried),
 
     .testTarget(name: "SimulationTests", dependencies: ["Simulation"]),
     .testTarget(
@@ -89,9 +100,11 @@ let package = Package(
       name: "MachinesTests", dependencies: ["Machines", "Tree"], resources: [.copy("Fixtures")]),
     // Inputs for fuzzing, and what real systems answered.
     .target(name: "Mutations", dependencies: ["Tree", "Simulation"], path: "Tests/Mutations"),
+    .target(name: "Scenarios", dependencies: ["Console"], path: "Tests/Scenarios"),
     .target(
       name: "Oracle",
-      dependencies: ["Cluster", "Files", "Machines", "Resources", "Servers", "Tree"]),
+      dependencies: ["Cluster", "Files", "Machines", "Resources", "Servers", "Tree"],
+      swiftSettings: unhurried),
 
     .testTarget(
       name: "TreeTests", dependencies: ["Tree", "Simulation", "Mutations"], exclude: ["Fixtures"]),
@@ -110,16 +123,17 @@ let package = Package(
       name: "SchedulingTests", dependencies: ["Cluster", "Kubectl", "Oracle"],
       exclude: ["Fixtures"]),
     .testTarget(
-      name: "KubectlTests", dependencies: ["Console", "Kubectl", "Mutations"],
+      name: "KubectlTests", dependencies: ["Scenarios", "Console", "Kubectl", "Mutations"],
       exclude: ["Scenarios", "Manifests"]),
-    .testTarget(name: "ConsoleTests", dependencies: ["Console"], exclude: ["Scenarios"]),
     .testTarget(
-      name: "NetworkTests", dependencies: ["Console", "Machines", "Tree"],
+      name: "ConsoleTests", dependencies: ["Scenarios", "Console"], exclude: ["Scenarios"]),
+    .testTarget(
+      name: "NetworkTests", dependencies: ["Scenarios", "Console", "Machines", "Tree"],
       exclude: ["Scenarios", "Fixtures"]),
     .testTarget(name: "TranscriptsTests", dependencies: ["Transcripts"]),
     .testTarget(name: "TypographyTests", dependencies: ["Typography"]),
     .testTarget(
-      name: "LessonsTests", dependencies: ["Lessons", "Simulation", "Mutations"],
+      name: "LessonsTests", dependencies: ["Scenarios", "Lessons", "Simulation", "Mutations"],
       exclude: ["Scenarios"]),
     // What the terminal's tests drive on a pseudo-terminal.
     .executableTarget(

@@ -134,7 +134,7 @@ extension Console {
   private static let shortJourney = 50_000
 
   /// Goes to a point on the branch: at once if it is near, else in slices so that the driver can show progress.
-  mutating func travel(to target: Place, _ arrival: Arrival) -> Outcome {
+  mutating func travel(to target: TimelinePosition, _ arrival: Arrival) -> Outcome {
     timeline.turn(to: target)
     guard target.events - world.journal.count <= Self.shortJourney else {
       activity = .travelling(target, arrival)

@@ -25,7 +25,7 @@ package struct Console: Sendable {
     /// So many events forward, of as many as were asked for.
     case stepping(left: Int, of: Int)
     /// A long jump in time is in progress; the `Arrival` is printed at its end.
-    case travelling(Place, Arrival)
+    case travelling(TimelinePosition, Arrival)
   }
 
   /// The message to print after a jump in time.
@@ -75,7 +75,7 @@ package struct Console: Sendable {
   /// The event that a verb of time has shown last.
   var shownEvent: EventID?
   /// The start of the learner's own actions: `undo` takes back nothing before it.
-  var ground = Place(events: 0, injections: 0)
+  var ground = TimelinePosition(events: 0, injections: 0)
   /// The files that the line under way has read from the disk while it was tried.
   var filesRead: [DiskFile] = []
   /// Every line that was typed here.
@@ -99,7 +99,7 @@ package struct Console: Sendable {
   /// A line that was undone, with the place to go on to.
   struct Undone: Sendable {
     let branch: Int
-    let tip: Place
+    let tip: TimelinePosition
     let line: String
   }
 
@@ -168,7 +168,7 @@ package struct Console: Sendable {
       say(travel(to: timeline.branch.tip, .whereabouts))
     } else if let verb = Verbs.find(first, words), visited.isEmpty || verb.isForPlaces {
       if verb.onlyLooks, let end = line.firstIndex(where: { "|>".contains($0) }) {
-        return pass(verb, words(of: line[..<end]), on: String(line[end...]))
+        return pass(verb, self.words(of: line[..<end]), on: String(line[end...]))
       }
       if !verb.onlyLooks { isAtEvent = ["step", "back", "goto"].contains(verb.names[0]) }
       say(laidOut(outcome(of: verb, Array(words.dropFirst()))))

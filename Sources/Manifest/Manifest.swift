@@ -134,9 +134,9 @@ package struct ManifestDocument: Sendable {
   ///
   /// A path is written as in API errors: `spec.containers[0].image`. The nearest part that exists
   /// answers for one that does not.
-  package func place(of path: String) -> Place? {
+  package func place(of path: String) -> TextPosition? {
     YAMLPlaces(tree).place(of: path).map {
-      Place(line: $0.line + firstLine - 1, column: $0.column)
+      TextPosition(line: $0.line + firstLine - 1, column: $0.column)
     }
   }
 }

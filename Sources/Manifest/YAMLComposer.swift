@@ -127,8 +127,8 @@ struct YAMLComposer {
     return index
   }
 
-  private var place: Place {
-    Place(line: event.start_mark.line + 1, column: event.start_mark.column + 1)
+  private var place: TextPosition {
+    TextPosition(line: event.start_mark.line + 1, column: event.start_mark.column + 1)
   }
 
   private func string(_ pointer: UnsafeMutablePointer<yaml_char_t>?) -> String? {

@@ -6,7 +6,7 @@ struct YAMLPlaces {
 
   init(_ tree: YAMLTree) { self.tree = tree }
 
-  func place(of path: String) -> Place? {
+  func place(of path: String) -> TextPosition? {
     guard var node = tree.root else { return nil }
     var place = tree[node].place
     var rest = Substring(path)
@@ -20,7 +20,7 @@ struct YAMLPlaces {
 
   private func step(
     from index: YAMLTree.Index, _ rest: inout Substring
-  ) -> (node: YAMLTree.Index, place: Place)? {
+  ) -> (node: YAMLTree.Index, place: TextPosition)? {
     switch tree[index].content {
     case .sequence(let items):
       guard rest.first == "[", let end = rest.firstIndex(of: "]"),
@@ -38,7 +38,7 @@ struct YAMLPlaces {
   /// The longest name that the path goes on with, because names may hold dots; `[name]` also is one.
   private func member(
     of pairs: [(key: YAMLTree.Index, value: YAMLTree.Index)], _ rest: inout Substring
-  ) -> (node: YAMLTree.Index, place: Place)? {
+  ) -> (node: YAMLTree.Index, place: TextPosition)? {
     var best: (length: Int, key: YAMLTree.Index, value: YAMLTree.Index)?
     for (key, value) in pairs {
       guard case .scalar(let name, _) = tree[tree.resolved(key)].content else { continue }

@@ -1,7 +1,7 @@
 import Tree
 
 /// A place in a text, counted from 1.
-package struct Place: Hashable, Sendable {
+package struct TextPosition: Hashable, Sendable {
   package var line: Int
   package var column: Int
 
@@ -26,7 +26,7 @@ struct YAMLTree: Sendable {
   struct Node: Sendable {
     var content: Content
     var tag: String?
-    var place: Place
+    var place: TextPosition
   }
 
   var nodes: [Node] = []

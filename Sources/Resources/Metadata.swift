@@ -210,7 +210,7 @@ public struct Metadata: Modeled {
       "The revision of the store that last changed the object.",
       "最近一次更改本对象的存储修订版本。")
     $0.field(
-      "generation", \.generation, "Counts the changes of what is wished for (the spec).",
+      "generation", \.generation, "Counts the changes of the desired state (the spec).",
       "期望状态（spec）的更改次数。")
     $0.field(
       "creationTimestamp", \.creationTimestamp, "When the object was created.", "创建时间。",

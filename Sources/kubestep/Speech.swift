@@ -59,7 +59,7 @@ enum Speech {
       let isUsage = line.contains(" [-") || line.contains(" [<")
       let indent = isUsage ? 4 : meaningColumn(of: line) ?? line.prefix { $0 == " " }.count
       // `[--lang <lang>]` stays together.
-      let held = isUsage ? line.replacing(" <", with: "\u{A0}<") : String(line)
+      let held = isUsage ? String(line).replacing(" <", with: "\u{A0}<") : String(line)
       return held.folded(
         width: columns, continuation: String(repeating: " ", count: min(indent, columns / 2))
       )

@@ -1,32 +1,21 @@
 import Console
 import Foundation
+import Scenarios
 import Testing
 
 /// README and the map of the code say what is so today.
 @Suite struct PapersTests {
-  static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .deletingLastPathComponent().deletingLastPathComponent()
-
-  /// The sessions in README are what the program prints; `REWRITE=1` plays them anew.
-  @Test func sessionsAreReal() throws {
-    let url = Self.root.appendingPathComponent("README.md")
-    let text = try String(contentsOf: url, encoding: .utf8)
-    let found = Self.replayed(text)
-    if ProcessInfo.processInfo.environment["REWRITE"] == "1" {
-      try found.write(to: url, atomically: true, encoding: .utf8)
-    } else {
-      #expect(found == text)
-    }
-  }
+  /// The sessions in README are what the program prints.
+  @Test func sessionsAreReal() throws { try TextFixture("README.md").check(Self.replayed) }
 
   /// Each path that the map names is there.
   @Test func namedFilesAreThere() throws {
     let text = try String(
-      contentsOf: Self.root.appendingPathComponent("docs/ARCHITECTURE.md"), encoding: .utf8)
+      contentsOf: TextFixture.root.appendingPathComponent("docs/ARCHITECTURE.md"), encoding: .utf8)
     let names = text.matches(of: /`([A-Za-z+\/-]+\.(?:swift|py|md|yaml))`/).map { String($0.1) }
       .filter { $0.contains("/") }
     #expect(names.count > 15)
-    let folders = ["", "Sources/"].map { Self.root.appendingPathComponent($0).path + "/" }
+    let folders = ["", "Sources/"].map { TextFixture.root.appendingPathComponent($0).path + "/" }
     for name in names {
       #expect(
         folders.contains { FileManager.default.fileExists(atPath: $0 + name) },

@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import Scenarios
 import Simulation
 import Testing
 
@@ -113,11 +114,11 @@ private func rolledOut() -> Console {
 }
 
 @Suite struct DeterminismTests {
-  /// The digest is a constant: whoever changes what equal inputs give, changes it here and the engine's version.
-  @Test func equalInputsGiveEqualBytesInEveryProcess() {
-    var first = rolledOut()
-    var second = rolledOut()
-    #expect(first.digest() == second.digest())
-    #expect(first.world.journal.count == second.world.journal.count)
+  /// The digest was written by another process: hash order or an address that leaks into the world changes it.
+  @Test func equalInputsGiveEqualBytesInEveryProcess() throws {
+    var console = rolledOut()
+    try TextFixture("Tests/Fixtures/digest.txt").check { _ in
+      "\(console.digest()) after \(console.world.journal.count) events\n"
+    }
   }
 }

@@ -3,6 +3,7 @@ import Console
 import Foundation
 import Mutations
 import Resources
+import Scenarios
 import Simulation
 import Testing
 
@@ -14,9 +15,7 @@ import Testing
     ProcessInfo.processInfo.environment["RUNS"].flatMap { Int($0) } ?? 20_000
 
   private static let seeds: [String] = {
-    let url = KubectlScenarioTests.folder.deletingLastPathComponent()
-      .appendingPathComponent("Fixtures/lines.txt")
-    let text = (try? String(contentsOf: url, encoding: .utf8)) ?? ""
+    let text = (try? TextFixture("Tests/Fixtures/lines.txt").text()) ?? ""
     return text.split(separator: "\n").map(String.init)
       .filter { $0.hasPrefix("kubectl ") && !$0.contains("&&") && !$0.contains("|") }
   }()
@@ -30,7 +29,7 @@ import Testing
       "kubectl run nginx --image=nginx:1.27",
       "kubectl create configmap settings --from-literal=a=b",
     ] {
-      _ = base.run(line, readFile: KubectlScenarioTests.read)
+      _ = base.run(line, readFile: readManifest)
     }
     var random = Random(seed: 7)
     for run in 0..<Self.count {
@@ -60,7 +59,7 @@ import Testing
       // `proxy` and `port-forward` wait for connections until somebody ends them.
       if !process.isRunning || world.isServing(pid) { return (world, process) }
       if let path = process.wantedFile {
-        let found = KubectlScenarioTests.read(path)
+        let found = readManifest(path)
         world.supply(file: path, found.text, problem: found.problem)
       } else if world.isWatching(pid), world.isSettled, !world.hasDeadline(of: pid) {
         world.kill(pid, cause: nil)
@@ -125,4 +124,8 @@ import Testing
     }
     return line
   }
+}
+
+private func readManifest(_ path: String) -> (text: String?, problem: String) {
+  PromptScenario.read(path, in: "Tests/KubectlTests/Manifests")
 }

@@ -1,5 +1,6 @@
 import Foundation
 import Lessons
+import Scenarios
 import Testing
 
 /// An error in a file is reported with its location and a remedy.
@@ -13,8 +14,10 @@ import Testing
 
   /// `Scenarios/problems.md`: a change of one line (`-` and `+`) and the message that it gives.
   @Test func problemsAreNamed() throws {
-    let url = SmallLesson.folder.appendingPathComponent("Scenarios/problems.md")
-    let text = try String(contentsOf: url, encoding: .utf8)
+    try TextFixture("Tests/LessonsTests/Scenarios/problems.md").check(Self.play)
+  }
+
+  private static func play(_ text: String) throws -> String {
     var found = ""
     var (file, old) = ("", "")
     for line in text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) {
@@ -30,11 +33,7 @@ import Testing
       found += "= " + Self.problem([file: before.replacingCharacters(in: range, with: new)]) + "\n"
     }
     while found.hasSuffix("\n\n") { found.removeLast() }
-    if SmallLesson.isRewriting {
-      try found.write(to: url, atomically: true, encoding: .utf8)
-    } else {
-      #expect(found == text)
-    }
+    return found
   }
 
   static func problem(_ changes: [String: String]) -> String {

@@ -2,25 +2,16 @@ import Console
 import Foundation
 import Lessons
 import Resources
+import Scenarios
 import Testing
 
 /// Scenarios as text: a line beginning with `» ` is typed, what follows up to the next is what it printed.
 ///
 /// Headers: `# lesson NAME` (else the small one), `# zh-Hans`, `# accessible`, `# columns N`.
 @Suite struct ScenarioTests {
-  static let folder = SmallLesson.folder.appendingPathComponent("Scenarios")
-  static let files = ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? [])
-    .filter { $0.hasSuffix(".txt") }.sorted()
-
-  @Test(arguments: files) func scenario(_ file: String) throws {
-    let url = Self.folder.appendingPathComponent(file)
-    let text = try String(contentsOf: url, encoding: .utf8)
-    let found = try Self.play(text)
-    if SmallLesson.isRewriting {
-      try found.write(to: url, atomically: true, encoding: .utf8)
-    } else {
-      #expect(found == text)
-    }
+  @Test(arguments: TextFixture.all(in: "Tests/LessonsTests/Scenarios"))
+  func scenario(_ fixture: TextFixture) throws {
+    try fixture.check { try Self.play($0) }
   }
 
   static func play(_ text: String) throws -> String {
@@ -49,13 +40,7 @@ import Testing
       let typed = walkthrough.typed(String(line.dropFirst(2)))
       result += line + "\n" + typed + walkthrough.prompt + "\n"
     }
-    return steady(result)
+    return PromptScenario.masked(result)
   }
 
-  /// Numbers of events and revisions, the clock and generated names shift whenever the model learns something.
-  private static func steady(_ text: String) -> String {
-    text.replacing(/#\d+ +\d+\.\d+s/, with: "#N").replacing(/\d+\.\d{4}s/, with: "T")
-      .replacing(/(revision|修订版\s*本)(\s+)\d+/) { "\($0.1)\($0.2)N" }
-      .replacing(/-[bcdfghjklmnpqrstvwxz2456789]{5}\b/, with: "-xxxxx")
-  }
 }

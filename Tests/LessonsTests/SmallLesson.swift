@@ -212,7 +212,6 @@ enum SmallLesson {
   }
 
   static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-  static let isRewriting = ProcessInfo.processInfo.environment["REWRITE"] == "1"
 
   /// The course as it stands in the repository.
   static let course: LessonFiles = {

@@ -69,11 +69,12 @@ private func yaml(_ problem: String) -> String { "error converting YAML to JSON:
     let text = "# first\na: 1\n---\n---\nspec:\n  containers:\n  - name: x\n    ports: [{p: 1}]\n"
     let documents = try Manifest(parsing: text).documents
     #expect(documents.count == 2)
-    #expect(documents[0].place(of: "a") == Place(line: 2, column: 1))
+    #expect(documents[0].place(of: "a") == TextPosition(line: 2, column: 1))
     #expect(documents[1].firstLine == 4)
-    #expect(documents[1].place(of: "spec") == Place(line: 5, column: 1))
-    #expect(documents[1].place(of: "spec.containers[0].ports[0].p") == Place(line: 8, column: 14))
-    #expect(documents[1].place(of: "spec.containers[0].image") == Place(line: 7, column: 5))
+    #expect(documents[1].place(of: "spec") == TextPosition(line: 5, column: 1))
+    #expect(
+      documents[1].place(of: "spec.containers[0].ports[0].p") == TextPosition(line: 8, column: 14))
+    #expect(documents[1].place(of: "spec.containers[0].image") == TextPosition(line: 7, column: 5))
     let (good, error) = Manifest.reading("a: 1\n---\nb: [\n")
     #expect(good.count == 1 && error?.line == 4)
   }

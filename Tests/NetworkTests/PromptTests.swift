@@ -4,42 +4,8 @@ import Foundation
 import Resources
 import Testing
 
-/// The network at the prompt: scenarios as text (`REWRITE=1 swift test` writes them anew), captures, time.
+/// The network at the prompt: captures and time.
 @Suite struct PromptTests {
-  static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .appendingPathComponent("Scenarios")
-  static let files = ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? [])
-    .filter { $0.hasSuffix(".txt") }.sorted()
-
-  static func play(_ text: String) -> String {
-    let words = text.split(separator: "\n").first?.split(separator: " ").map(String.init) ?? []
-    let world = words.count > 1 ? Worlds.named(words[1]) : nil
-    var console = Console(
-      world ?? .standard, language: words.contains("zh-Hans") ? .chinese : .english)
-    console.isAccessible = words.contains("accessible")
-    var result = ""
-    for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
-      if line.hasPrefix("#") { result += line + "\n" }
-      guard line.hasPrefix("$") else { continue }
-      let outcome = console.run(String(line.dropFirst(2))) { _ in (nil, "no such file") }
-      result += line + "\n" + outcome.out + outcome.err
-      if outcome.exit != 0 { result += "[exit \(outcome.exit)]\n" }
-      result += "\n"
-    }
-    return result
-  }
-
-  @Test(arguments: files) func scenario(_ file: String) throws {
-    let url = Self.folder.appendingPathComponent(file)
-    let text = try String(contentsOf: url, encoding: .utf8)
-    let found = Self.play(text)
-    if ProcessInfo.processInfo.environment["REWRITE"] == "1" {
-      try found.write(to: url, atomically: true, encoding: .utf8)
-    } else {
-      #expect(found == text)
-    }
-  }
-
   private static func run(_ line: String, _ console: inout Console) -> Outcome {
     console.run(line) { _ in (nil, "no such file") }
   }

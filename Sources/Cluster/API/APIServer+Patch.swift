@@ -29,35 +29,26 @@ extension APIServer {
     _ tree: Value, _ patch: Value, _ request: Request, _ warnings: inout [String]
   ) throws(Status) -> any Record {
     let type = types[request.kind]
-    do throws(DecodingFailure) {
-      let record = try type.decode(tree)
-      if request.fieldValidation != .ignore {
-        let unknown = Schemas.unknownFields(in: tree, type.structure)
-          .map { "unknown field \(quoted($0))" }
-        if request.fieldValidation == .strict, !unknown.isEmpty {
-          // A patch that names unknown fields is unprocessable, not a bad request.
-          var errors = FieldErrors()
-          errors.invalid(
-            "patch", patch.goPrinted,
-            "strict decoding error: " + unknown.joined(separator: ", "))
-          throw DecodingFailure(verbatim: "")
-        }
-        warnings += unknown
-      }
-      return record
-    } catch {
-      var status = Status(422, "Invalid", "")
-      let detail =
-        error.verbatim == "" ? "strict decoding error" : "unrecognized type: \(error.expected)"
-      status.message =
-        "\(type.resource.qualifiedKindTitle) \(quoted("")) is invalid: patch: Invalid value: \(quoted(patch.goPrinted)): \(detail)"
-      status.causes = [
-        Status.Cause(
-          reason: "FieldValueInvalid",
-          message: "Invalid value: \(quoted(patch.goPrinted)): \(detail)", field: "patch")
-      ]
-      throw status
+    // A patch whose result cannot be decoded is unprocessable, not a bad request.
+    func invalid(_ detail: String) -> Status {
+      let reason = "Invalid value: \(quoted(patch.goPrinted)): \(detail)"
+      var status = Status(
+        422, "Invalid", "\(type.resource.qualifiedKindTitle) \"\" is invalid: patch: \(reason)")
+      status.causes = [Status.Cause(reason: "FieldValueInvalid", message: reason, field: "patch")]
+      return status
     }
+    let record: any Record
+    do throws(DecodingFailure) { record = try type.decode(tree) } catch {
+      throw invalid(error.verbatim ?? "unrecognized type: \(error.expected)")
+    }
+    guard request.fieldValidation != .ignore else { return record }
+    let unknown = Schemas.unknownFields(in: tree, type.structure)
+      .map { "unknown field \(quoted($0))" }
+    if request.fieldValidation == .strict, !unknown.isEmpty {
+      throw invalid("strict decoding error: " + unknown.joined(separator: ", "))
+    }
+    warnings += unknown
+    return record
   }
 
   private func patched(

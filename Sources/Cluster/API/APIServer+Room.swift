@@ -23,7 +23,7 @@ extension APIServer {
     else { return nil }
     let name = request.name.isEmpty ? response.record?.name ?? "" : request.name
     let record = store.get(request.kind, ObjectKey(request.namespace, name))
-    guard let wanted = Self.wish(of: record), wanted > podRoom else { return nil }
+    guard let wanted = Self.desiredPods(of: record), wanted > podRoom else { return nil }
     return
       "this world of kubestep holds \(podRoom) pods; of the \(wanted) that are asked for no more are made"
   }
@@ -33,7 +33,7 @@ extension APIServer {
     Catalog.statefulSets, Catalog.jobs,
   ]
 
-  private static func wish(of record: (any Record)?) -> Int32? {
+  private static func desiredPods(of record: (any Record)?) -> Int32? {
     switch record {
     case let owner as Object<Deployment>: owner.spec.replicas
     case let owner as Object<ReplicaSet>: owner.spec.replicas

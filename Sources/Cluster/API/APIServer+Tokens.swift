@@ -55,13 +55,14 @@ extension APIServer {
 
   /// The object that the token is bound to and expires with.
   private func bound(
-    _ wish: Value?, _ request: Request
+    _ reference: Value?, _ request: Request
   ) throws(Status) -> ServiceAccountToken.Bound? {
-    guard let wish, !wish.isNull, let kind = wish["kind"]?.string else { return nil }
-    let name = wish["name"]?.string ?? ""
+    guard let reference, !reference.isNull, let kind = reference["kind"]?.string else { return nil }
+    let name = reference["name"]?.string ?? ""
     guard let place = ServiceAccountToken.bindable[kind] else {
       throw .badRequest(
-        "cannot bind token to object of type \(wish["apiVersion"]?.string ?? "v1"), Kind=\(kind)")
+        "cannot bind token to object of type \(reference["apiVersion"]?.string ?? "v1"), Kind=\(kind)"
+      )
     }
     let resource = types[place].resource
     let key = ObjectKey(resource.isNamespaced ? request.namespace : "", name)
@@ -71,7 +72,7 @@ extension APIServer {
         "cannot bind token for serviceaccount \(quoted(request.name)) to pod running with different serviceaccount name."
       )
     }
-    if let uid = wish["uid"]?.string, !uid.isEmpty, uid != record.uid {
+    if let uid = reference["uid"]?.string, !uid.isEmpty, uid != record.uid {
       throw .conflict(
         resource, name,
         "the UID in the bound object reference (\(uid)) does not match the UID in record. The object might have been deleted and then recreated"

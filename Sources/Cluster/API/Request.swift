@@ -30,7 +30,7 @@ package struct User: Hashable, Sendable {
 }
 
 /// The action of a request, in RBAC terms.
-package enum Verb: String, Hashable, Sendable {
+package enum RequestVerb: String, Hashable, Sendable {
   case get, list, watch, create, update, patch, delete, deletecollection
 }
 
@@ -67,7 +67,7 @@ package struct Request: Sendable {
     case binding(node: String)
   }
 
-  package var verb: Verb
+  package var verb: RequestVerb
   /// The kind's place in the store.
   package var kind: Int
   package var namespace = ""
@@ -83,7 +83,7 @@ package struct Request: Sendable {
   /// Rarely used options, stored separately because requests are passed on more often than they are read.
   private var details: Shared<RequestDetails>?
 
-  package init(_ verb: Verb, _ kind: Int, namespace: String = "", name: String = "") {
+  package init(_ verb: RequestVerb, _ kind: Int, namespace: String = "", name: String = "") {
     self.verb = verb
     self.kind = kind
     self.namespace = namespace

@@ -86,7 +86,7 @@ package struct Status: Error, Hashable, Sendable {
     return status
   }
 
-  package static func methodNotAllowed(_ resource: Resource, _ verb: Verb) -> Status {
+  package static func methodNotAllowed(_ resource: Resource, _ verb: RequestVerb) -> Status {
     Status(
       405, "MethodNotAllowed", resource, "",
       "the server does not allow this method on the requested resource")

@@ -135,7 +135,7 @@ package struct Elector: Sendable {
   }
 
   private mutating func write(
-    _ verb: Verb, _ body: Lease, _ metadata: Metadata, _ effects: inout Effects
+    _ verb: RequestVerb, _ body: Lease, _ metadata: Metadata, _ effects: inout Effects
   ) {
     var (body, metadata) = (body, metadata)
     metadata.namespace = "kube-system"
@@ -149,7 +149,7 @@ package struct Elector: Sendable {
     send(request(verb, Object(metadata, body)), .write, &effects)
   }
 
-  private func request(_ verb: Verb, _ lease: Object<Lease>) -> Request {
+  private func request(_ verb: RequestVerb, _ lease: Object<Lease>) -> Request {
     var request = Request(verb, Catalog.leases, namespace: "kube-system")
     if verb == .update { request.name = component.name }
     request.body = .record(lease)
@@ -159,13 +159,13 @@ package struct Elector: Sendable {
     return request
   }
 
-  private mutating func send(_ wish: Request, _ errand: Errand, _ effects: inout Effects) {
-    var wish = wish
+  private mutating func send(_ request: Request, _ errand: Errand, _ effects: inout Effects) {
+    var request = request
     let left = renewalBegan.map { $0 + Self.renewalTime - effects.now } ?? Self.requestTime
-    wish.timeout = min(left, Self.requestTime)
+    request.timeout = min(left, Self.requestTime)
     self.errand = errand
     // A cluster is settled while its leaders renew, and not before there are any.
-    effects.send(wish, .election, background: isLeading)
+    effects.send(request, .election, background: isLeading)
   }
 
   /// Schedules a retry; non-leaders add jitter, up to a little more than twice the period (`JitterFactor`).

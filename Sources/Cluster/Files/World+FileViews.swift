@@ -172,7 +172,7 @@ extension World {
         }.joined(separator: "\n")
       },
       "/proc/meminfo": {
-        let (total, used) = world.wrappedValue.memory(at: place)
+        let (total, used) = world.wrappedValue.machineMemory(at: place)
         let cache = min(total - used, total / 6)
         let rows: [(String, Int64)] = [
           ("MemTotal", total), ("MemFree", total - used - cache), ("MemAvailable", total - used),

@@ -247,7 +247,7 @@ package struct Kubelet: Sendable {
     awaitHeartbeat(after: .seconds(10), &effects)
   }
 
-  func sendLease(_ verb: Verb, _ effects: inout Effects) {
+  func sendLease(_ verb: RequestVerb, _ effects: inout Effects) {
     var spec = LeaseSpec()
     spec.holderIdentity = node
     spec.leaseDurationSeconds = 40

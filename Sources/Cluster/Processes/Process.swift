@@ -94,7 +94,7 @@ package struct Process: Sendable {
   /// The processes that it consists of, as of its last step.
   var running: [RunningProgram] = []
   /// The exit message of a process whose container is killed.
-  var epitaph = ""
+  var killMessage = ""
   /// Watch events that have come and were not asked for yet.
   var inbox: [WatchNotice] = []
   package internal(set) var output = PagedArray<Piece>()

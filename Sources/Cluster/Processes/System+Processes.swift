@@ -43,7 +43,7 @@ extension System {
   package mutating func memory() -> (total: Int64, used: Int64) {
     let (world, place) = (world, context.place)
     let answer = tape.perform(at: {
-      let memory = world.memory(at: place)
+      let memory = world.machineMemory(at: place)
       return .numbers([memory.total, memory.used])
     })
     guard case .numbers(let numbers) = answer, numbers.count == 2 else { return (0, 0) }
@@ -62,7 +62,7 @@ extension System {
 
 extension World {
   /// Memory of the machine that a place is on, which a container sees all of whatever its limit.
-  func memory(at place: ProcessContext.Place) -> (total: Int64, used: Int64) {
+  func machineMemory(at place: ProcessContext.Place) -> (total: Int64, used: Int64) {
     let node = machineObject(at: place)
     let table = node.map { processTable(at: .host($0.name)) } ?? []
     let used = table.reduce(Int64(180 << 20)) { $0 + $1.memory }

@@ -4,20 +4,20 @@ import Simulation
 extension System {
   /// Runs another line to its end at another place: `kubectl exec`, `on HOST`.
   package mutating func run(
-    _ line: String, in other: ProcessContext, epitaph: String = ""
+    _ line: String, in other: ProcessContext, killMessage: String = ""
   ) throws(Halt) -> Int32 {
     let interpreter = world.interpreter
     try enterLevel()
     defer { leaveLevel() }
-    return try within(other, epitaph: epitaph) { system throws(Halt) in
+    return try within(other, killMessage: killMessage) { system throws(Halt) in
       try interpreter.run(line, &system)
     }
   }
 
   /// Runs `work` on another machine or in another container, with the folder and variables of a new shell there.
-  /// `epitaph` is the program's exit message if that container is killed meanwhile.
+  /// `killMessage` is the program's exit message if that container is killed meanwhile.
   package mutating func within<Result>(
-    _ other: ProcessContext, epitaph: String = "", _ work: (inout System) throws(Halt) -> Result
+    _ other: ProcessContext, killMessage: String = "", _ work: (inout System) throws(Halt) -> Result
   ) throws(Halt) -> Result {
     let (world, place) = (world, other.place)
     let answer = tape.perform(at: { .session(world.session(at: place)) })
@@ -25,7 +25,7 @@ extension System {
     let (before, beforeSession, beforeRunning) = (context, session, running)
     context = other
     self.place = place
-    self.epitaph = epitaph
+    self.killMessage = killMessage
     session = fresh
     depth += 1
     defer {

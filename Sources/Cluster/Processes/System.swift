@@ -46,7 +46,7 @@ package struct System: Sendable {
   /// Where the innermost program runs.
   var place: ProcessContext.Place
   /// The exit message of a process whose container is killed.
-  var epitaph = ""
+  var killMessage = ""
   /// The processes that this program consists of now, outermost first.
   package var running: [RunningProgram] = []
   /// The standard input for the next line that is run on another machine or in another container.

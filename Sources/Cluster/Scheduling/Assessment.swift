@@ -97,13 +97,13 @@ struct Assessment: Sendable {
 
   /// Asks a node that has not been asked since it changed.
   mutating func ask(_ slot: Int, _ snapshot: NodeSnapshot) {
-    let wish = demand
-    if let rejection = Cycle.localRejection(wish.content, snapshot[slot]) {
+    let sharedDemand = demand
+    if let rejection = Cycle.localRejection(sharedDemand.content, snapshot[slot]) {
       rejecting += 1
       entries[slot] = Entry(rejection: place(of: rejection))
     } else {
       entries[slot] = Entry(
-        wish.content, snapshot[slot], snapshot.images, nodes: snapshot.nodeCount)
+        sharedDemand.content, snapshot[slot], snapshot.images, nodes: snapshot.nodeCount)
     }
   }
 

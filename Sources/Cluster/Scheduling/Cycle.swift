@@ -5,7 +5,7 @@ import Tree
 /// One attempt to place one pod: what the plugins have worked out before they look at single nodes (`framework.CycleState`).
 struct Cycle: Sendable {
   let pod: Object<Pod>
-  let wish: PodDemand
+  let sharedDemand: PodDemand
   var spread: PodTopologySpread.FilterState?
   var neighbours: InterPodAffinity.FilterState?
   var volumes: VolumeBinding.State?
@@ -19,7 +19,7 @@ struct Cycle: Sendable {
   /// Runs the plugins that look at the pod and the whole cluster (`RunPreFilterPlugins`).
   init(_ pod: Object<Pod>, _ demand: PodDemand, _ snapshot: NodeSnapshot) {
     self.pod = pod
-    wish = demand
+    sharedDemand = demand
     NodeAffinity.prepare(&self)
     if obstacle != nil { return }
     VolumeRestrictions.prepare(&self, snapshot)
@@ -31,7 +31,7 @@ struct Cycle: Sendable {
   }
 
   /// The pod's demand, read in place because the struct is large.
-  var demand: PodDemand.Content { _read { yield wish.content } }
+  var demand: PodDemand.Content { _read { yield sharedDemand.content } }
 
   /// True when each node's filter result depends on that node alone.
   var isLocal: Bool { spread == nil && neighbours == nil && volumes == nil }

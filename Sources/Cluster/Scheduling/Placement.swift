@@ -127,25 +127,25 @@ struct Placement {
       return
     }
     let entries = assessment.entries
-    let wish = cycle.wish
+    let sharedDemand = cycle.sharedDemand
     let areTainted = assessment.sum(up: feasible, into: &totals)
     if areTainted || keepsColumns {
       var scores = feasible.map { Int64(entries[Int($0)].taints) }
       Self.normalize(&scores, reversed: true)
       add(TaintToleration.name, TaintToleration.weight, scores)
     }
-    if !wish.content.preferredNodes.isEmpty {
+    if !sharedDemand.content.preferredNodes.isEmpty {
       var scores = feasible.map { Int64(entries[Int($0)].preference) }
       Self.normalize(&scores, reversed: false)
       add(NodeAffinity.name, NodeAffinity.weight, scores)
     }
     let isAdded =
-      !wish.content.hasSpreadRules && !keepsColumns
+      !sharedDemand.content.hasSpreadRules && !keepsColumns
       && assessment.addSpread(of: feasible, kept.wrappedValue, to: &totals)
     if !isAdded, let scores = spreadScores() {
       add(PodTopologySpread.name, PodTopologySpread.weight, scores)
     }
-    if let state = InterPodAffinity.ScoreState(pod, wish.content, snapshot) {
+    if let state = InterPodAffinity.ScoreState(pod, sharedDemand.content, snapshot) {
       var scores = feasible.map { state.score(snapshot[Int($0)]) }
       InterPodAffinity.normalize(&scores)
       add(InterPodAffinity.name, InterPodAffinity.weight, scores)
@@ -158,15 +158,16 @@ struct Placement {
   }
 
   private mutating func spreadScores() -> [Int64]? {
-    let wish = cycle.wish
-    guard wish.content.hasSpreadRules else {
+    let sharedDemand = cycle.sharedDemand
+    guard sharedDemand.content.hasSpreadRules else {
       return assessment.spreadScores(of: feasible, kept.wrappedValue)
     }
-    guard let state = PodTopologySpread.ScoreState(wish.content, snapshot, feasible: feasible)
+    guard
+      let state = PodTopologySpread.ScoreState(sharedDemand.content, snapshot, feasible: feasible)
     else {
       return nil
     }
-    var scores = feasible.map { state.score(wish.content, snapshot[Int($0)]) }
+    var scores = feasible.map { state.score(sharedDemand.content, snapshot[Int($0)]) }
     let ignored = feasible.map { state.isIgnored(snapshot[Int($0)].node) }
     PodTopologySpread.normalize(&scores, ignored: ignored)
     return scores

@@ -73,10 +73,10 @@ extension World {
       && processes[pid].context.place != place
     {
       cancelTimers(of: pid)
-      let epitaph = processes[pid].epitaph
-      if !epitaph.isEmpty {
+      let killMessage = processes[pid].killMessage
+      if !killMessage.isEmpty {
         processes[pid].output.append(
-          Process.Piece(stream: .error, text: epitaph + "\n", at: now))
+          Process.Piece(stream: .error, text: killMessage + "\n", at: now))
       }
       end(pid, 137, cause: nil)
     }

@@ -48,7 +48,7 @@ extension World {
     processes[pid].isTrapping = run.isTrapping
     processes[pid].isConversing = run.isConversing
     processes[pid].place = run.place
-    processes[pid].epitaph = run.epitaph
+    processes[pid].killMessage = run.killMessage
     processes[pid].running = run.running
     show(run.pieces, pid)
     for change in run.writes.dropFirst(processes[pid].progress.writes) {
@@ -259,7 +259,7 @@ private struct ProgramRun {
   let isTrapping: Bool
   let isConversing: Bool
   let place: ProcessContext.Place
-  let epitaph: String
+  let killMessage: String
   let running: [RunningProgram]
   let effort: Int
   let status: Int32?
@@ -298,7 +298,7 @@ private struct ProgramRun {
     session = system.session
     isConversing = system.conversations > 0
     place = system.place
-    epitaph = system.epitaph
+    killMessage = system.killMessage
     running = system.running
     isTrapping = system.session.traps["TERM"]?.isEmpty == false
     self.status = status

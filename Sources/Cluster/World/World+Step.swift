@@ -208,7 +208,6 @@ extension World {
     case .controller: controllerWakes(wake, &effects)
     case .process(let pid): return timeOut(pid, cause: effects.event)
     }
-    for case .spawn(let process) in effects.rest { start(process, cause: effects.event) }
     apply(effects)
     follow(component, cause: effects.event)
   }

@@ -9,7 +9,7 @@ extension World {
     if network == nil {
       var fabric = Fabric(seed: networkSeed)
       var out = FabricOutput()
-      _ = fabric.within(now, &out) {
+      fabric.within(now, &out) {
         let lan = $0.addUnderlay(CIDR(IPv4Address(192, 168, 56, 1), 24), name: Self.outsideName)
         $0.addOutsideHosts(behind: lan)
       }

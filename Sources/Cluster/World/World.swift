@@ -109,6 +109,7 @@ extension World {
 
   /// Carries out what an actor asked for while it handled an event.
   mutating func apply(_ effects: Effects) {
+    for case .spawn(let process) in effects.rest { start(process, cause: effects.event) }
     let delay = Self.messageDelay + faults.delay(of: effects.sender)
     for place in effects.sends.indices {
       schedule(

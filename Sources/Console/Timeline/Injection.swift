@@ -26,7 +26,7 @@ package enum Injection: Sendable {
 }
 
 /// A place in time: after so many events, and after so many injections.
-package struct Place: Hashable, Comparable, Sendable {
+package struct TimelinePosition: Hashable, Comparable, Sendable {
   package var events: Int
   package var injections: Int
 
@@ -35,7 +35,7 @@ package struct Place: Hashable, Comparable, Sendable {
     self.injections = injections
   }
 
-  package static func < (left: Place, right: Place) -> Bool {
+  package static func < (left: TimelinePosition, right: TimelinePosition) -> Bool {
     left.events == right.events
       ? left.injections < right.injections : left.events < right.events
   }
@@ -46,5 +46,5 @@ package struct Branch: Sendable {
   package var name: String
   package var injections: [(events: Int, injection: Injection)] = []
   /// The furthest place that has been reached.
-  package var tip = Place(events: 0, injections: 0)
+  package var tip = TimelinePosition(events: 0, injections: 0)
 }

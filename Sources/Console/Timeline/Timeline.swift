@@ -7,7 +7,7 @@ import Simulation
 /// past starts a branch; the old future stays and can be visited.
 package struct Timeline: Sendable {
   private struct Checkpoint: Sendable {
-    let place: Place
+    let place: TimelinePosition
     let world: World
     /// True for a checkpoint made while the world ran by itself, not at an injection or where the learner stopped.
     let isPassing: Bool
@@ -39,7 +39,7 @@ package struct Timeline: Sendable {
   package private(set) var world: World
   package private(set) var branches: [Branch]
   package private(set) var current = 0
-  package private(set) var marks: [(name: String, branch: Int, place: Place)] = []
+  package private(set) var marks: [(name: String, branch: Int, place: TimelinePosition)] = []
   /// The events that each injection of the branch scheduled by itself, of those that have been applied to `world`.
   private var scheduled: [Range<UInt64>] = []
   private var applied: Int { scheduled.count }
@@ -52,12 +52,14 @@ package struct Timeline: Sendable {
     self.world = world
     self.pace = pace ?? Pace(of: world)
     branches = [Branch(name: "main")]
-    branches[0].tip = Place(events: world.journal.count, injections: 0)
+    branches[0].tip = TimelinePosition(events: world.journal.count, injections: 0)
     checkpoint()
   }
 
   package var branch: Branch { branches[current] }
-  package var place: Place { Place(events: world.journal.count, injections: applied) }
+  package var place: TimelinePosition {
+    TimelinePosition(events: world.journal.count, injections: applied)
+  }
   /// True when the present is before the branch's tip.
   package var isInPast: Bool { place < branch.tip }
   /// How many copies of the world are kept.
@@ -146,7 +148,7 @@ package struct Timeline: Sendable {
   // MARK: Back and elsewhere
 
   /// Goes to a place of the branch, in the past or in the future that has been seen.
-  package mutating func go(to target: Place) {
+  package mutating func go(to target: TimelinePosition) {
     turn(to: target)
     while approach(target) {}
   }
@@ -155,18 +157,18 @@ package struct Timeline: Sendable {
   package mutating func go(toEvent number: Int) { go(to: place(ofEvent: number)) }
 
   /// The place just after the n-th event.
-  func place(ofEvent number: Int) -> Place {
+  func place(ofEvent number: Int) -> TimelinePosition {
     let injections = branch.injections.prefix { $0.events < number }.count
-    return Place(events: max(number, start), injections: injections)
+    return TimelinePosition(events: max(number, start), injections: injections)
   }
 
   /// Goes back as far as it takes to reach a place going forward, which is what `approach` does.
-  mutating func turn(to target: Place) {
+  mutating func turn(to target: TimelinePosition) {
     if target < place { restore(before: target) }
   }
 
   /// One event towards a place ahead; false once it is reached, and what was typed there is typed.
-  mutating func approach(_ target: Place) -> Bool {
+  mutating func approach(_ target: TimelinePosition) -> Bool {
     if world.journal.count < target.events, step() != nil { return true }
     while applied < min(target.injections, branch.injections.count), hasInjectionHere {
       applyNext()
@@ -174,7 +176,7 @@ package struct Timeline: Sendable {
     return false
   }
 
-  private mutating func restore(before target: Place) {
+  private mutating func restore(before target: TimelinePosition) {
     let index = checkpoints.lastIndex { $0.place <= target } ?? 0
     let checkpoint = checkpoints[index]
     checkpoints.removeSubrange((index + 1)...)
@@ -201,7 +203,7 @@ package struct Timeline: Sendable {
       shared < target.injections.count ? target.injections[shared].events : target.tip.events
     let other =
       shared < branch.injections.count ? branch.injections[shared].events : branch.tip.events
-    let common = Place(
+    let common = TimelinePosition(
       events: min(fork, other, world.journal.count), injections: min(shared, applied))
     restore(before: common)
     current = index
@@ -209,7 +211,7 @@ package struct Timeline: Sendable {
   }
 
   /// True when the present is at or after a point of a branch: on that branch, or on one forked from it later.
-  package func includes(_ place: Place, of other: Int) -> Bool {
+  package func includes(_ place: TimelinePosition, of other: Int) -> Bool {
     let (mine, its) = (branch.injections, branches[other].injections.prefix(place.injections))
     guard self.place >= place, mine.count >= its.count else { return false }
     let isSame = zip(mine, its).allSatisfy {
@@ -245,10 +247,10 @@ package struct Timeline: Sendable {
   }
 
   /// Each typed line of the branch with the place just before it.
-  package var lines: [(injection: Injection, before: Place)] {
+  package var lines: [(injection: Injection, before: TimelinePosition)] {
     branch.injections.enumerated().compactMap { index, item in
       guard item.injection.isTypedLine else { return nil }
-      return (item.injection, Place(events: item.events, injections: index))
+      return (item.injection, TimelinePosition(events: item.events, injections: index))
     }
   }
 

@@ -184,7 +184,8 @@ struct ServiceUpdateVerb: DockerVerb {
       FlagSpec("mount-add", nil, .stringArray), FlagSpec("mount-rm", nil, .stringArray),
       FlagSpec("network-add", nil, .stringArray), FlagSpec("network-rm", nil, .stringArray),
       FlagSpec("publish-add", nil, .stringArray), FlagSpec("publish-rm", nil, .stringArray),
-      FlagSpec("rollback", nil, .bool, help: Text("Back to the wish before.", "回滚到上一版本。")),
+      FlagSpec(
+        "rollback", nil, .bool, help: Text("Back to the previous specification.", "回滚到上一版本。")),
     ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

@@ -16,9 +16,9 @@ struct WhoAmIVerb: Verb {
         "the selfsubjectreviews API is not enabled in the cluster\nenable APISelfSubjectReview feature gate and authentication.k8s.io/v1alpha1, authentication.k8s.io/v1beta1 or authentication.k8s.io/v1 API"
       )
     }
-    var wish = Request(.create, kind)
-    wish.body = .tree(["apiVersion": "authentication.k8s.io/v1", "kind": "SelfSubjectReview"])
-    let tree = try kubectl.demand(wish).tree ?? .null
+    var apiRequest = Request(.create, kind)
+    apiRequest.body = .tree(["apiVersion": "authentication.k8s.io/v1", "kind": "SelfSubjectReview"])
+    let tree = try kubectl.demand(apiRequest).tree ?? .null
     guard format.isStandard else {
       try kubectl.printObject(tree, format, flags)
       return 0
@@ -58,9 +58,9 @@ struct CanIVerb: Verb {
     guard let kind = kubectl.lookUpKind("selfsubjectaccessreviews.authorization.k8s.io") else {
       throw kubectl.fail("the server has no SelfSubjectAccessReview")
     }
-    var wish = Request(.create, kind)
-    wish.body = .tree(review)
-    let response = try kubectl.demand(wish)
+    var apiRequest = Request(.create, kind)
+    apiRequest.body = .tree(review)
+    let response = try kubectl.demand(apiRequest)
     let answer =
       response.record?.tree ?? { if case .tree(let tree) = response.body { tree } else { .null } }()
     let isAllowed = answer.bool("status", "allowed")
@@ -81,12 +81,12 @@ struct CanIVerb: Verb {
     guard let kind = kubectl.lookUpKind("selfsubjectrulesreviews.authorization.k8s.io") else {
       throw kubectl.fail("the server has no SelfSubjectRulesReview")
     }
-    var wish = Request(.create, kind)
-    wish.body = .tree([
+    var apiRequest = Request(.create, kind)
+    apiRequest.body = .tree([
       "apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectRulesReview",
       "spec": ["namespace": .string(kubectl.namespace)],
     ])
-    guard let status = try kubectl.demand(wish).tree?["status"] else { return 0 }
+    guard let status = try kubectl.demand(apiRequest).tree?["status"] else { return 0 }
     let rules = status.items("resourceRules") + status.items("nonResourceRules")
     let headers = ["Resources", "Non-Resource URLs", "Resource Names", "Verbs"]
     let lines = PolicyLine.lines(of: rules).map(\.cells)

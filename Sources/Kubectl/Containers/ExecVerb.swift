@@ -66,7 +66,7 @@ struct ExecVerb: Verb {
       line += " <<'KUBECTL-INPUT'\n\(kubectl.input)KUBECTL-INPUT"
     }
     // With its container a program is killed (SIGKILL).
-    let status = try kubectl.system.run(line, in: context, epitaph: Self.ending(137))
+    let status = try kubectl.system.run(line, in: context, killMessage: Self.ending(137))
     if status != 0 { kubectl.warn(Self.ending(status)) }
     return status
   }

@@ -44,11 +44,11 @@ struct LogReader {
   }
 
   private func waitForChange(of pod: Value, _ kubectl: inout Session) throws(Halt) {
-    var wish = Request(
+    var apiRequest = Request(
       .watch, Catalog.pods, namespace: pod.text("metadata", "namespace"))
-    wish.fieldSelector = "metadata.name=" + pod.name
-    wish.resourceVersion = pod.text("metadata", "resourceVersion")
-    guard case .watching(let watch) = try kubectl.demand(wish).body else { return }
+    apiRequest.fieldSelector = "metadata.name=" + pod.name
+    apiRequest.resourceVersion = pod.text("metadata", "resourceVersion")
+    guard case .watching(let watch) = try kubectl.demand(apiRequest).body else { return }
     _ = try kubectl.system.nextEvent(watch)
   }
 

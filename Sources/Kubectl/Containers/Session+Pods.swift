@@ -59,9 +59,9 @@ extension Session {
 
   /// Pods by labels, the most telling first: assigned, running, ready for long, restarted often, old.
   mutating func podsOf(selector: String, namespace: String) throws(Halt) -> [Value] {
-    var wish = Request(.list, Catalog.pods, namespace: namespace)
-    wish.labelSelector = selector
-    let response = try request(wish)
+    var apiRequest = Request(.list, Catalog.pods, namespace: namespace)
+    apiRequest.labelSelector = selector
+    let response = try request(apiRequest)
     if let status = response.failure {
       var query = TargetQuery()
       query.labelSelector = selector
@@ -78,11 +78,11 @@ extension Session {
 
   /// Asks the API server for a way into a pod (`exec`, `attach`, `log`), which it may refuse.
   mutating func connect(to pod: Value, _ subresource: String) throws(Halt) {
-    var wish = Request(
+    var apiRequest = Request(
       subresource == "log" ? .get : .create, Catalog.pods,
       namespace: pod.text("metadata", "namespace"), name: pod.name)
-    wish.subresource = subresource
-    _ = try demand(wish)
+    apiRequest.subresource = subresource
+    _ = try demand(apiRequest)
   }
 
   /// The container that flags mean; nil, with the name that was given, where the pod has none of it.

@@ -85,14 +85,14 @@ extension Session {
 
   /// Asks for a path that is no object's.
   package mutating func ask(_ path: String) throws(Halt) -> Response {
-    var wish = Request(.get, Catalog.namespaces)
-    wish.path = path
-    return try request(wish)
+    var apiRequest = Request(.get, Catalog.namespaces)
+    apiRequest.path = path
+    return try request(apiRequest)
   }
 
   /// Sends a request whose refusal ends the program.
-  package mutating func demand(_ wish: Request) throws(Halt) -> Response {
-    let response = try request(wish)
+  package mutating func demand(_ apiRequest: Request) throws(Halt) -> Response {
+    let response = try request(apiRequest)
     if let status = response.failure { throw fail(status) }
     return response
   }

@@ -148,11 +148,11 @@ extension Session {
   /// A list of everything that a query chooses of one kind.
   package mutating func listRequest(_ kind: Int, _ query: TargetQuery) -> Request {
     let resource = resource(kind)
-    var wish = Request(
+    var apiRequest = Request(
       .list, kind, namespace: query.allNamespaces ? "" : namespace(for: resource))
-    wish.labelSelector = query.labelSelector ?? ""
-    wish.fieldSelector = query.fieldSelector ?? ""
-    return wish
+    apiRequest.labelSelector = query.labelSelector ?? ""
+    apiRequest.fieldSelector = query.fieldSelector ?? ""
+    return apiRequest
   }
 
   /// Adds client-go's details to the error of a list request (`resource.EnhanceListError`).

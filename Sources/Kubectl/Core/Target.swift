@@ -32,7 +32,7 @@ package struct Target: Sendable {
     self.record = record
   }
 
-  package func request(_ verb: Cluster.Verb) -> Request {
+  package func request(_ verb: RequestVerb) -> Request {
     Request(verb, kind, namespace: namespace, name: name)
   }
 }

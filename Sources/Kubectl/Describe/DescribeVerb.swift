@@ -56,8 +56,8 @@ struct DescribeVerb: Verb {
   private func matching(
     _ part: Listing.Part, _ kubectl: inout Session
   ) throws(Halt) -> [Value] {
-    let wish = Request(.list, part.kind, namespace: part.request.namespace)
-    guard case .list(let list) = try kubectl.request(wish).body else { return [] }
+    let apiRequest = Request(.list, part.kind, namespace: part.request.namespace)
+    guard case .list(let list) = try kubectl.request(apiRequest).body else { return [] }
     return list.records.filter { $0.name.hasPrefix(part.request.name) }.map(\.tree)
   }
 

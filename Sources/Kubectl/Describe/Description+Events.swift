@@ -57,15 +57,15 @@ extension Session {
   /// The events about an object; those about a kind of the whole cluster may lie anywhere.
   mutating func events(about tree: Value, uid: String? = nil) throws(Halt) -> [Value] {
     let namespace = tree.text("metadata", "namespace")
-    var wish = Request(.list, Catalog.events, namespace: namespace)
+    var apiRequest = Request(.list, Catalog.events, namespace: namespace)
     var terms = [
       "involvedObject.name=\(tree.name)",
       "involvedObject.namespace=\(namespace)",
     ]
     if tree.text("kind") != "Pod" { terms.append("involvedObject.kind=\(tree.text("kind"))") }
     terms.append("involvedObject.uid=\(uid ?? tree.text("metadata", "uid"))")
-    wish.fieldSelector = terms.joined(separator: ",")
-    guard case .list(let list) = try request(wish).body else { return [] }
+    apiRequest.fieldSelector = terms.joined(separator: ",")
+    guard case .list(let list) = try request(apiRequest).body else { return [] }
     return list.records.map(\.tree)
   }
 
@@ -74,10 +74,10 @@ extension Session {
     _ word: String, namespace: String, labels: String = "", fields: String = ""
   ) throws(Halt) -> [Value] {
     guard let kind = lookUpKind(word) else { return [] }
-    var wish = Request(.list, kind, namespace: namespace)
-    wish.labelSelector = labels
-    wish.fieldSelector = fields
-    guard case .list(let list) = try request(wish).body else { return [] }
+    var apiRequest = Request(.list, kind, namespace: namespace)
+    apiRequest.labelSelector = labels
+    apiRequest.fieldSelector = fields
+    guard case .list(let list) = try request(apiRequest).body else { return [] }
     return list.records.map(\.tree)
   }
 

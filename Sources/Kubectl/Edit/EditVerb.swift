@@ -53,9 +53,9 @@ extension Session {
     var targets = try targets(flags.positional, flags, listsAll: true)
     var problems: [Problem] = []
     for place in targets.indices {
-      var wish = targets[place].request(.get)
-      if flags.isKnown("subresource") { wish.subresource = flags.string("subresource") }
-      let response = try request(wish)
+      var apiRequest = targets[place].request(.get)
+      if flags.isKnown("subresource") { apiRequest.subresource = flags.string("subresource") }
+      let response = try request(apiRequest)
       if let status = response.failure { problems.append(.status(status)) }
       targets[place].tree = response.tree
     }

@@ -168,9 +168,9 @@ struct Editing {
     case .object: try patch(object, targets, &kubectl)
     case .lastApplied: try annotate(object, targets, &kubectl)
     case .beforeCreation:
-      let wish = try kubectl.write(
+      let apiRequest = try kubectl.write(
         .create, object.kind, object.namespace, "", object.tree, flags)
-      let response = try kubectl.request(wish)
+      let response = try kubectl.request(apiRequest)
       if let status = response.failure { throw preserved(kubectl.fail(status), &kubectl) }
       try kubectl.report(response.tree ?? object.tree, "created", flags)
     }
@@ -197,12 +197,12 @@ struct Editing {
         kubectl.fail("At least one of apiVersion, kind and name was changed"), &kubectl)
     }
     if flags.bool("output-patch") { kubectl.print("Patch: \(change.json())") }
-    var wish = Request(.patch, target.kind, namespace: target.namespace, name: target.name)
-    wish.body = .tree(change)
-    wish.patchType = type
-    wish.fieldValidation = try kubectl.fieldValidation(flags)
-    wish.subresource = flags.string("subresource")
-    let response = try kubectl.request(wish)
+    var apiRequest = Request(.patch, target.kind, namespace: target.namespace, name: target.name)
+    apiRequest.body = .tree(change)
+    apiRequest.patchType = type
+    apiRequest.fieldValidation = try kubectl.fieldValidation(flags)
+    apiRequest.subresource = flags.string("subresource")
+    let response = try kubectl.request(apiRequest)
     if let status = response.failure { return kubectl.warn(report.add(status, of: target)) }
     try say(response.tree ?? object.tree, "edited", &kubectl)
   }
@@ -229,10 +229,10 @@ struct Editing {
     }
     let text = LastApplied.text(of: LastApplied.annotated(object.tree)) ?? ""
     if text == LastApplied.text(of: live) { return try say(live, "skipped", &kubectl) }
-    var wish = target.request(.patch)
-    wish.body = .tree(["metadata": ["annotations": [LastApplied.annotation: .string(text)]]])
-    wish.patchType = .merge
-    let response = try kubectl.request(wish)
+    var apiRequest = target.request(.patch)
+    apiRequest.body = .tree(["metadata": ["annotations": [LastApplied.annotation: .string(text)]]])
+    apiRequest.patchType = .merge
+    let response = try kubectl.request(apiRequest)
     if let status = response.failure { return kubectl.warn(report.add(status, of: target)) }
     try say(response.tree ?? live, "edited", &kubectl)
   }

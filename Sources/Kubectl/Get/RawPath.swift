@@ -10,13 +10,15 @@ struct RawPath {
 
   func print(_ kubectl: inout Session) throws(Halt) {
     let types = kubectl.kinds()
-    let wish: Request?
-    do throws(Status) { wish = try path.request("GET", types) } catch { throw kubectl.fail(error) }
-    guard let wish else {
+    let apiRequest: Request?
+    do throws(Status) { apiRequest = try path.request("GET", types) } catch {
+      throw kubectl.fail(error)
+    }
+    guard let apiRequest else {
       throw kubectl.fail(
         Status(404, "NotFound", "the server could not find the requested resource"))
     }
-    let response = try kubectl.demand(wish)
+    let response = try kubectl.demand(apiRequest)
     kubectl.write(APIDocument.text(response, types))
   }
 }

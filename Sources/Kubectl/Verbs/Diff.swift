@@ -58,28 +58,28 @@ struct Diff: Verb {
   private func merge(
     _ live: Value?, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session
   ) throws(Halt) -> Value {
-    var wish: Request
+    var apiRequest: Request
     if flags.bool("server-side") {
-      wish = object.target.request(.patch)
-      wish.patchType = .apply
-      wish.force = flags.bool("force-conflicts")
-      wish.body = .tree(object.tree)
-      wish.manager = kubectl.manager
+      apiRequest = object.target.request(.patch)
+      apiRequest.patchType = .apply
+      apiRequest.force = flags.bool("force-conflicts")
+      apiRequest.body = .tree(object.tree)
+      apiRequest.manager = kubectl.manager
     } else if let live {
       let change: ApplyPatch
       do throws(ApplyPatchError) {
         change = try ApplyPatch(
           live, LastApplied.bare(object.tree), kubectl.kinds()[object.kind])
       } catch { throw kubectl.fail(error.text) }
-      wish = object.target.request(.patch)
-      wish.patchType = change.type
-      wish.body = .tree(change.tree)
+      apiRequest = object.target.request(.patch)
+      apiRequest.patchType = change.type
+      apiRequest.body = .tree(change.tree)
     } else {
-      wish = Request(.create, object.kind, namespace: object.namespace)
-      wish.body = .tree(object.tree)
+      apiRequest = Request(.create, object.kind, namespace: object.namespace)
+      apiRequest.body = .tree(object.tree)
     }
-    wish.isDryRun = true
-    return try kubectl.demand(wish).tree ?? object.tree
+    apiRequest.isDryRun = true
+    return try kubectl.demand(apiRequest).tree ?? object.tree
   }
 
   /// The object as diff shows it: a Secret's values are masked.

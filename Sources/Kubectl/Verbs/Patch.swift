@@ -79,9 +79,9 @@ struct Patch: Verb {
       try report(before, after, flags, &kubectl)
       return nil
     }
-    var wish = try kubectl.patch(target, change, type, flags)
-    wish.subresource = flags.string("subresource")
-    let response = try kubectl.request(wish)
+    var apiRequest = try kubectl.patch(target, change, type, flags)
+    apiRequest.subresource = flags.string("subresource")
+    let response = try kubectl.request(apiRequest)
     if let status = response.failure {
       guard status.code == 415 else { return .status(status) }
       let resource = target.resource

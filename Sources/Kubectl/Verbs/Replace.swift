@@ -50,10 +50,10 @@ struct Replace: Verb {
       try kubectl.report(tree, "replaced", flags)
       return nil
     }
-    var wish = try kubectl.write(
+    var apiRequest = try kubectl.write(
       .update, object.kind, object.namespace, object.name, tree, flags)
-    wish.subresource = flags.string("subresource")
-    let response = try kubectl.request(wish)
+    apiRequest.subresource = flags.string("subresource")
+    let response = try kubectl.request(apiRequest)
     if let status = response.failure {
       return Problem.status(status).when("replacing", object.source)
     }
@@ -88,8 +88,8 @@ struct Replace: Verb {
     for object in objects {
       var tree = object.tree
       if flags.bool("save-config") { tree = LastApplied.annotated(tree) }
-      let wish = try kubectl.write(.create, object.kind, object.namespace, "", tree, flags)
-      let response = try kubectl.request(wish)
+      let apiRequest = try kubectl.write(.create, object.kind, object.namespace, "", tree, flags)
+      let response = try kubectl.request(apiRequest)
       if let status = response.failure {
         problems.append(.status(status))
         continue

@@ -43,9 +43,9 @@ extension Run {
   /// Deletes what `--rm` created, whatever became of it.
   func remove(_ pod: Value, _ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) {
     let target = try target(of: pod, &kubectl)
-    var wish = target.request(.delete)
-    wish.propagation = .background
-    let response = try kubectl.request(wish)
+    var apiRequest = target.request(.delete)
+    apiRequest.propagation = .background
+    let response = try kubectl.request(apiRequest)
     if let status = response.failure {
       if status.code != 404 { throw kubectl.fail(status) }
     } else if !flags.bool("quiet") {

@@ -89,11 +89,11 @@ struct ScaleVerb: Verb {
   ) throws(Halt) {
     let current = flags.int("current-replicas")
     let version = flags.string("resource-version")
-    var wish = try kubectl.patch(
+    var apiRequest = try kubectl.patch(
       target, ["spec": ["replicas": .int(Int64(replicas))]], .merge, flags)
-    wish.subresource = "scale"
+    apiRequest.subresource = "scale"
     guard current >= 0 || !version.isEmpty else {
-      _ = try kubectl.demand(wish)
+      _ = try kubectl.demand(apiRequest)
       return
     }
     var get = target.request(.get)
@@ -108,9 +108,10 @@ struct ScaleVerb: Verb {
       throw kubectl.fail("Expected resource version to be \(version), was \(revision)")
     }
     scale.set("spec", "replicas", to: .int(Int64(replicas)))
-    wish = try kubectl.write(.update, target.kind, target.namespace, target.name, scale, flags)
-    wish.subresource = "scale"
-    _ = try kubectl.demand(wish)
+    apiRequest = try kubectl.write(
+      .update, target.kind, target.namespace, target.name, scale, flags)
+    apiRequest.subresource = "scale"
+    _ = try kubectl.demand(apiRequest)
   }
 
   /// Waits until the controller has observed the desired replicas and that many exist.

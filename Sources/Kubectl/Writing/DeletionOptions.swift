@@ -82,10 +82,10 @@ struct DeletionOptions {
   }
 
   func request(_ target: Target, isDryRun: Bool = false) -> Request {
-    var wish = target.request(.delete)
-    wish.gracePeriod = gracePeriod
-    wish.propagation = propagation
-    wish.isDryRun = isDryRun
-    return wish
+    var apiRequest = target.request(.delete)
+    apiRequest.gracePeriod = gracePeriod
+    apiRequest.propagation = propagation
+    apiRequest.isDryRun = isDryRun
+    return apiRequest
   }
 }

@@ -12,9 +12,9 @@ extension Session {
 
   /// Begins to watch one object from what the server has now.
   package mutating func watch(_ target: Target) throws(Halt) -> WatchID {
-    var wish = Request(.watch, target.kind, namespace: target.namespace)
-    wish.fieldSelector = "metadata.name=" + target.name
-    let response = try demand(wish)
+    var apiRequest = Request(.watch, target.kind, namespace: target.namespace)
+    apiRequest.fieldSelector = "metadata.name=" + target.name
+    let response = try demand(apiRequest)
     guard case .watching(let id) = response.body else { throw fail("the watch was not opened") }
     return id
   }

@@ -87,24 +87,24 @@ extension Session {
   ///
   /// The output format is validated before anything is written.
   package mutating func write(
-    _ verb: Cluster.Verb, _ kind: Int, _ namespace: String, _ name: String, _ tree: Value,
+    _ verb: RequestVerb, _ kind: Int, _ namespace: String, _ name: String, _ tree: Value,
     _ flags: ParsedFlags
   ) throws(Halt) -> Request {
-    var wish = Request(verb, kind, namespace: namespace, name: name)
-    wish.body = .tree(tree)
+    var apiRequest = Request(verb, kind, namespace: namespace, name: name)
+    apiRequest.body = .tree(tree)
     if flags.isKnown("output") { _ = try outputFormat(flags) }
-    wish.isDryRun = flags.isKnown("dry-run") && flags.dryRun == .server
-    if flags.isKnown("validate") { wish.fieldValidation = try fieldValidation(flags) }
-    return wish
+    apiRequest.isDryRun = flags.isKnown("dry-run") && flags.dryRun == .server
+    if flags.isKnown("validate") { apiRequest.fieldValidation = try fieldValidation(flags) }
+    return apiRequest
   }
 
   /// A request that patches a target.
   package mutating func patch(
     _ target: Target, _ tree: Value, _ type: PatchType, _ flags: ParsedFlags
   ) throws(Halt) -> Request {
-    var wish = try write(.patch, target.kind, target.namespace, target.name, tree, flags)
-    wish.patchType = type
-    return wish
+    var apiRequest = try write(.patch, target.kind, target.namespace, target.name, tree, flags)
+    apiRequest.patchType = type
+    return apiRequest
   }
 
   /// The objects that a line names, as the server has them; one that is not there ends the program.

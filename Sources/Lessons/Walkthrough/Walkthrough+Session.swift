@@ -4,7 +4,7 @@ import Resources
 /// A lesson is driven and recorded as the sandbox is.
 extension Walkthrough: StyledSession {
   /// True when the learner has asked to quit, or for another lesson.
-  package var isOver: Bool { wish != nil }
+  package var isOver: Bool { handover != nil }
   package var isElsewhere: Bool { console.isElsewhere || isFree || isVisiting }
   package var isLookingBack: Bool {
     if case .paused = phase, stop?.place == console.timeline.place { return false }

@@ -61,8 +61,8 @@ extension Walkthrough {
     case "quiz", "review", "interview", "exam":
       let words = argument.split(separator: " ").map(String.init)
       // Here the interviewer asks about this lesson.
-      wish = .practise(name, name == "interview" && words.isEmpty ? [lesson.id] : words)
-    default: wish = .quit
+      handover = .practise(name, name == "interview" && words.isEmpty ? [lesson.id] : words)
+    default: handover = .quit
     }
   }
 
@@ -168,6 +168,6 @@ extension Walkthrough {
     guard found.isPresent else {
       return refuse(Text("\(found.id) is still to come.", "\(found.id) 尚未推出。"))
     }
-    wish = .open(found.id)
+    handover = .open(found.id)
   }
 }

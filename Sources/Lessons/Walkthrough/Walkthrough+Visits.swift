@@ -64,7 +64,7 @@ extension Walkthrough {
       here.score.steps[place] = result
     }
     here.pieces = pieces
-    here.wish = wish
+    here.handover = handover
     here.surroundings = surroundings
     self = here
     say(.note, Text("(Back to where you were.)", "（回到原来的位置。）"))

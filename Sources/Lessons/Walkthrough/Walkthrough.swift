@@ -26,7 +26,7 @@ package struct Walkthrough: Sendable {
   enum Confirmation: Hashable, Sendable { case solution, reset }
 
   /// A request that only the program driving the lesson can carry out.
-  package enum Wish: Hashable, Sendable {
+  package enum Handover: Hashable, Sendable {
     case open(String)
     /// `quiz`, `review`, `interview` or `exam`, with what follows it; then the lesson goes on.
     case practise(String, [String])
@@ -39,7 +39,7 @@ package struct Walkthrough: Sendable {
   package internal(set) var console: Console
   package internal(set) var score: Score
   /// Set when the learner asks for another lesson or for the end.
-  package var wish: Wish?
+  package var handover: Handover?
   /// True when the output can show styles; otherwise emphasis is marked in the text.
   package var isStyled: Bool
   /// Ids of lessons that were completed before; the list shows them.
@@ -65,7 +65,7 @@ package struct Walkthrough: Sendable {
   /// The place in its trace of a walk's last pause.
   var hopPlace = 0
   /// Where time stood at a walk's last pause, and from where on its event was looked for.
-  var stop: (branch: Int, place: Place, from: Int)?
+  var stop: (branch: Int, place: TimelinePosition, from: Int)?
   /// The lesson as it is where the learner left it to visit an earlier step; one at most.
   var home: [Walkthrough] = []
   /// Steps that are to be visited next.

@@ -58,24 +58,24 @@ extension Fabric {
     let same = self[here].routes.firstIndex {
       $0.destination == route.destination && $0.metric == route.metric
     }
-    let leased = leasedExactRoute(route.destination, here) != nil
+    let shared = sharedExactRoute(route.destination, here) != nil
     switch mode {
     case .replace, .change:
       if let same {
         self[here].routes.remove(at: same)
-      } else if mode == .change, !leased {
+      } else if mode == .change, !shared {
         return .noEntry
       }
-      if leased { self[here].flannel?.hiddenRoutes.append(route.destination) }
-    case .add: if same != nil || leased { return .exists }
+      if shared { self[here].deletedShared.routes.append(route.destination) }
+    case .add: if same != nil || shared { return .exists }
     default: break
     }
     self[here].addRoute(route)
     return nil
   }
 
-  func leasedExactRoute(_ destination: CIDR, _ here: NamespaceID) -> Route? {
-    guard let route = leasedRoute(destination.address, here),
+  func sharedExactRoute(_ destination: CIDR, _ here: NamespaceID) -> Route? {
+    guard let route = sharedRoute(destination.address, here),
       route.destination == destination
     else { return nil }
     return route
@@ -95,8 +95,8 @@ extension Fabric {
       self[here].routes.remove(at: place)
       return nil
     }
-    if let leased = leasedExactRoute(destination, here), matches(leased) {
-      self[here].flannel?.hiddenRoutes.append(destination)
+    if let shared = sharedExactRoute(destination, here), matches(shared) {
+      self[here].deletedShared.routes.append(destination)
       return nil
     }
     return .noSuchProcess
@@ -110,11 +110,11 @@ extension Fabric {
       let key = Neighbour.Key(device: index, address: address)
       let isThere =
         self[here].neighbours[key: key] != nil
-        || leasedNeighbour(address, InterfaceID(here, index)) != nil
+        || sharedNeighbour(address, InterfaceID(here, index)) != nil
       if isThere, mode == .add { return .exists }
       if !isThere, mode == .change { return .noEntry }
-      if leasedNeighbour(address, InterfaceID(here, index)) != nil {
-        self[here].flannel?.hiddenNeighbours.append(address)
+      if sharedNeighbour(address, InterfaceID(here, index)) != nil {
+        self[here].deletedShared.neighbours.append(address)
       }
       var entry = Neighbour(address, device: index, mac: mac, state: state)
       entry.updated = now
@@ -126,8 +126,8 @@ extension Fabric {
       if self[here].neighbours.remove(Neighbour.Key(device: index, address: address)) != nil {
         return nil
       }
-      guard leasedNeighbour(address, InterfaceID(here, index)) != nil else { return .noEntry }
-      self[here].flannel?.hiddenNeighbours.append(address)
+      guard sharedNeighbour(address, InterfaceID(here, index)) != nil else { return .noEntry }
+      self[here].deletedShared.neighbours.append(address)
     case .flushNeighbours(let name):
       let index = name.flatMap { self[here].device(named: $0) }
       self[here].neighbours.removeAll { key, entry in
@@ -141,10 +141,10 @@ extension Fabric {
       if case .remote = target { table = index } else { table = owner }
       let isThere =
         self[here].devices[table]?.forwarding[key: mac] != nil
-        || leasedForwarding(mac, InterfaceID(here, index)) != nil
+        || sharedForwarding(mac, InterfaceID(here, index)) != nil
       if isThere, mode == .add { return .exists }
-      if leasedForwarding(mac, InterfaceID(here, index)) != nil {
-        self[here].flannel?.hiddenForwarding.append(mac)
+      if sharedForwarding(mac, InterfaceID(here, index)) != nil {
+        self[here].deletedShared.forwarding.append(mac)
       }
       self[here].devices[table]?.forwarding.set(
         mac, ForwardingEntry(mac: mac, target: target, isPermanent: isPermanent, updated: now))
@@ -152,8 +152,8 @@ extension Fabric {
       guard let index = self[here].device(named: name) else { return .noDevice }
       let table = isMaster ? self[here].devices[index]?.port?.bridge ?? index : index
       if self[here].devices[table]?.forwarding.remove(mac) != nil { return nil }
-      guard leasedForwarding(mac, InterfaceID(here, index)) != nil else { return .noEntry }
-      self[here].flannel?.hiddenForwarding.append(mac)
+      guard sharedForwarding(mac, InterfaceID(here, index)) != nil else { return .noEntry }
+      self[here].deletedShared.forwarding.append(mac)
     default: break
     }
     return nil

@@ -38,7 +38,7 @@ extension Fabric {
     }
     let key = Neighbour.Key(device: interface.device, address: nextHop)
     guard let place = self[here].neighbours.position(of: key) else {
-      if let mac = leasedNeighbour(nextHop, interface) {
+      if let mac = sharedNeighbour(nextHop, interface) {
         note(.neighbour(nextHop, mac, .permanent))
         return transmit(framed(packet, to: mac, from: own), on: interface)
       }

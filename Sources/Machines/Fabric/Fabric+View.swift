@@ -38,13 +38,13 @@ extension Fabric {
     let leased = leases.all(at: view.seen)
     let gone = view.stale.filter { old in !leased.contains { $0.subnet == old.subnet } }
     for lease in gone + leased where lease.subnet != own {
-      if !view.hiddenRoutes.contains(lease.subnet), let route = route(for: lease, view),
+      if !space.deletedShared.routes.contains(lease.subnet), let route = route(for: lease, view),
         space.devices[route.device]?.isUp == true
       {
         routes.append(route)
       }
       guard view.backend == .vxlan, let device = view.device else { continue }
-      if !view.hiddenNeighbours.contains(lease.subnet.address),
+      if !space.deletedShared.neighbours.contains(lease.subnet.address),
         !neighbours.contains(where: { $0.address == lease.subnet.address && $0.device == device })
       {
         neighbours.append(
@@ -53,7 +53,7 @@ extension Fabric {
     }
     guard view.backend == .vxlan, let device = view.device else { return }
     for lease in view.stale + leases.forwarded(at: view.seen) where lease.subnet != own {
-      guard !view.hiddenForwarding.contains(lease.vtep),
+      guard !space.deletedShared.forwarding.contains(lease.vtep),
         space.devices[device]?.forwarding[key: lease.vtep] == nil
       else { continue }
       let entry = ForwardingEntry(

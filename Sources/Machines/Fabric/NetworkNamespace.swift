@@ -18,6 +18,7 @@ package struct NetworkNamespace: Sendable {
   var icmpBudgets: [ICMPBudget] = []
   package internal(set) var netfilter: Netfilter?
   package internal(set) var flannel: FlannelView?
+  var deletedShared = DeletedEntries()
   package internal(set) var proxy: ProxyView?
   /// True when packets visit netfilter's hooks; a kube-proxy writes its rules when the first packet comes.
   var hasRules: Bool { netfilter != nil || proxy != nil }

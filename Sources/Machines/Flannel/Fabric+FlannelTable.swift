@@ -26,9 +26,7 @@ extension Fabric {
   mutating func flanneldWrites(on machine: MachineID) {
     let here = machines[machine.index].namespace
     guard let view = self[here].flannel, view.backend != .udp else { return }
-    self[here].flannel?.hiddenRoutes = []
-    self[here].flannel?.hiddenNeighbours = []
-    self[here].flannel?.hiddenForwarding = []
+    self[here].deletedShared = DeletedEntries()
     let all = leases.all(at: view.seen)
     for lease in all where lease.subnet != view.subnet.network {
       self[here].routes.removeAll { $0.destination == lease.subnet && $0.metric == 0 }

@@ -47,9 +47,9 @@ extension Fabric {
   private mutating func rewrite(
     _ subnet: CIDR, _ vteps: [MACAddress], _ view: FlannelView, _ here: NamespaceID
   ) {
-    self[here].flannel?.hiddenRoutes.removeAll { $0 == subnet }
-    self[here].flannel?.hiddenNeighbours.removeAll { $0 == subnet.address }
-    self[here].flannel?.hiddenForwarding.removeAll { vteps.contains($0) }
+    self[here].deletedShared.routes.removeAll { $0 == subnet }
+    self[here].deletedShared.neighbours.removeAll { $0 == subnet.address }
+    self[here].deletedShared.forwarding.removeAll { vteps.contains($0) }
     self[here].flannel?.stale.removeAll { $0.subnet == subnet && vteps.contains($0.vtep) }
     self[here].routes.removeAll { $0.destination == subnet && $0.metric == 0 }
     guard view.backend == .vxlan, let device = view.device else { return }

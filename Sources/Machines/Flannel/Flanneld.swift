@@ -64,7 +64,7 @@ extension Fabric {
     guard self[here].flannel?.backend == .hostGateway else { return }
     let unit = machines[machine.index].units.first { $0.name == "flanneld" }
     if let id = unit?.process, processes[id.number]?.isHung == false {
-      self[here].flannel?.hiddenRoutes = []
+      self[here].deletedShared.routes = []
     }
     schedule(.checkRoutes(machine), after: FlannelBackend.routeCheck)
   }

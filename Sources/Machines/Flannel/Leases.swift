@@ -106,7 +106,7 @@ package struct LeaseHistory: Sendable {
 /// The entries that a node's flanneld has derived from the leases that it has seen.
 ///
 /// The entries are not stored a node: 5,000 nodes with 5,000 peers each would be 25 million. They follow from the
-/// history and the revision, less what somebody has deleted by hand.
+/// history and the revision, and are the base of the kernel's tables (`SharedEntries.swift`).
 package struct FlannelView: Sendable {
   package let backend: FlannelBackend
   package let network: CIDR
@@ -118,9 +118,6 @@ package struct FlannelView: Sendable {
   package var underlay: DeviceIndex
   /// Leases that ended while no flanneld was watching; their entries are still in the kernel.
   var stale: [Lease] = []
-  var hiddenRoutes: [CIDR] = []
-  var hiddenNeighbours: [IPv4Address] = []
-  var hiddenForwarding: [MACAddress] = []
 }
 
 extension Fabric {
@@ -146,7 +143,7 @@ extension Fabric {
 
   func leasedRoute(_ destination: IPv4Address, _ here: NamespaceID) -> Route? {
     guard let view = self[here].flannel, view.backend != .udp,
-      let lease = lease(for: destination, seenBy: view), !view.hiddenRoutes.contains(lease.subnet),
+      let lease = lease(for: destination, seenBy: view),
       let route = route(for: lease, view), self[InterfaceID(here, route.device)]?.isUp == true
     else { return nil }
     return route
@@ -154,7 +151,7 @@ extension Fabric {
 
   func leasedNeighbour(_ address: IPv4Address, _ interface: InterfaceID) -> MACAddress? {
     guard let view = self[interface.namespace].flannel, view.backend == .vxlan,
-      view.device == interface.device, !view.hiddenNeighbours.contains(address),
+      view.device == interface.device,
       let lease = lease(for: address, seenBy: view), lease.subnet.address == address
     else { return nil }
     return lease.vtep
@@ -162,7 +159,7 @@ extension Fabric {
 
   func leasedForwarding(_ mac: MACAddress, _ interface: InterfaceID) -> IPv4Address? {
     guard let view = self[interface.namespace].flannel, view.backend == .vxlan,
-      view.device == interface.device, !view.hiddenForwarding.contains(mac),
+      view.device == interface.device,
       let lease = leases.lease(vtep: mac, at: view.seen)
         ?? view.stale.last(where: { $0.vtep == mac }),
       lease.subnet != view.subnet.network

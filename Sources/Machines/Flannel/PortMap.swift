@@ -59,7 +59,8 @@ package struct PortMap: Hashable, Sendable {
 
   /// All chains of the plugin on a machine, with the jumps out of the built-in ones.
   fileprivate static func text(_ maps: [PortMap], _ subnet: CIDR) -> String {
-    let own = ["CNI-HOSTPORT-DNAT", "CNI-HOSTPORT-MASQ", "CNI-HOSTPORT-SETMARK"] + maps.map(\.chain)
+    let own =
+      ["CNI-HOSTPORT-DNAT", "CNI-HOSTPORT-MASQ", "CNI-HOSTPORT-SETMARK"] + maps.map(\.chain)
     return
       (["*nat"] + own.map { ":\($0) - [0:0]" } + [
         "-A PREROUTING -m addrtype --dst-type LOCAL -j CNI-HOSTPORT-DNAT",

@@ -25,10 +25,10 @@ extension Fabric {
       return .success(RouteDecision(route: route, nextHop: destination))
     }
     let own = ownRoute(destination, here)
-    if self[here].flannel != nil, let leased = leasedRoute(destination, here),
-      own.map({ $0.destination.length < leased.destination.length }) ?? true
+    if let shared = sharedRoute(destination, here),
+      own.map({ $0.destination.length < shared.destination.length }) ?? true
     {
-      return .success(RouteDecision(route: leased, nextHop: leased.gateway ?? destination))
+      return .success(RouteDecision(route: shared, nextHop: shared.gateway ?? destination))
     }
     guard let route = own else { return .failure(.networkUnreachable) }
     switch route.kind {

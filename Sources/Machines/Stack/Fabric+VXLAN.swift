@@ -11,7 +11,7 @@ extension Fabric {
     let remote: IPv4Address
     if case .remote(let address)? = self[interface]?.forwarding[key: target]?.target {
       remote = address
-    } else if let leased = leasedForwarding(target, interface) {
+    } else if let leased = sharedForwarding(target, interface) {
       remote = leased
     } else if case .remote(let address)? = self[interface]?.forwarding[key: .zero]?.target {
       remote = address

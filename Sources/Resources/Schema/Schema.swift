@@ -1,5 +1,7 @@
 import Tree
 
+// The generic functions here are compiled once. A copy for each struct and field would be a third of this module.
+
 /// One row of a schema: how a field of `Root` is read, written and described.
 public struct Field<Root>: Sendable {
   public var shape: FieldShape
@@ -14,6 +16,7 @@ public final class Schema<Root: Modeled>: Sendable {
   /// Same order as `structure.fields`.
   let fields: [Field<Root>]
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   public init(_ name: String, _ text: Text = .none, _ fill: (inout SchemaBuilder<Root>) -> Void) {
     var builder = SchemaBuilder<Root>()
     fill(&builder)
@@ -30,6 +33,7 @@ public struct SchemaBuilder<Root: Modeled> {
   ///
   /// `always` writes it even where Go's `omitempty` would not be there to drop it.
   /// `held` says what a property holds that the model keeps as a tree.
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   public mutating func field<Property: Coded>(
     _ name: String, _ path: WritableKeyPath<Root, Property> & Sendable, as held: Shape? = nil,
     _ english: String = "", _ chinese: String = "", always: Bool = false, required: Bool = false,
@@ -54,6 +58,7 @@ public struct SchemaBuilder<Root: Modeled> {
   }
 
   /// A field that the API knows and the model keeps as it was written.
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   public mutating func kept(
     _ name: String, _ shape: Shape, _ english: String = "", _ chinese: String = "",
     merging: Merging = .atomic, values: [String] = []
@@ -82,6 +87,7 @@ public protocol Modeled: Coded {
 extension Modeled {
   public static var shape: Shape { .structure { schema.structure } }
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   public init(tree: Value) throws(DecodingFailure) {
     self.init()
     switch tree {
@@ -91,6 +97,7 @@ extension Modeled {
     }
   }
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   private mutating func decode(_ members: Fields) throws(DecodingFailure) {
     let schema = Self.schema
     for (name, value) in members {

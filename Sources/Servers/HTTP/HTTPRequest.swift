@@ -80,7 +80,7 @@ package struct HTTPRequest: Hashable, Sendable {
       let line = bytes[lineStart..<place]
       if line.isEmpty || (line.count == 1 && line.first == 13) { return place + 1 }
       // A request without a version has one line.
-      if lineStart == 0, line.count { $0 == 32 } == 1 { return place + 1 }
+      if lineStart == 0, line.count(where: { $0 == 32 }) == 1 { return place + 1 }
       lineStart = place + 1
     }
     return nil

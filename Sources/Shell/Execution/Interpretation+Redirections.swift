@@ -128,6 +128,4 @@ extension Interpretation {
       ? "sh: can't create \(file): \(isMissing ? "nonexistent directory" : problem.text)"
       : "\(place): cannot create \(file): \(isMissing ? "Directory nonexistent" : problem.text)"
   }
-
-  func isBash(_ system: System) -> Bool { system.session.name == Builtin.bash.rawValue }
 }

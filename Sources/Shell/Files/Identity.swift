@@ -1,4 +1,5 @@
 import Cluster
+import Files
 import Simulation
 
 /// The identity of the user and the host: `whoami`, `id`, `hostname`, `uname`.

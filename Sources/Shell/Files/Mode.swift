@@ -76,10 +76,10 @@ struct Chmod: Command {
       isMode ? Array(arguments.dropFirst()) : arguments, of: name, flags: "Rfvch",
       long: ["recursive": "R"])
     var operands = options.operands[...]
-    guard let wish = isMode ? arguments.first : operands.popFirst(), !operands.isEmpty else {
+    guard let operand = isMode ? arguments.first : operands.popFirst(), !operands.isEmpty else {
       throw .exit(1, "\(name): missing operand")
     }
-    let change = try change(wish, &system)
+    let change = try change(operand, &system)
     var status: Int32 = 0
     for path in operands {
       status = max(status, apply(change, to: path, options.has("R"), &system))
@@ -89,18 +89,18 @@ struct Chmod: Command {
 
   private typealias Change = (inout FileNode) -> Void
 
-  private func change(_ wish: String, _ system: inout System) throws(Halt) -> Change {
+  private func change(_ operand: String, _ system: inout System) throws(Halt) -> Change {
     if name == "chmod" {
-      guard let mode = Mode(wish) else { throw .exit(1, "chmod: invalid mode: ‘\(wish)’") }
+      guard let mode = Mode(operand) else { throw .exit(1, "chmod: invalid mode: ‘\(operand)’") }
       return { $0.mode = mode.applied(to: $0) }
     }
-    let parts = wish.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+    let parts = operand.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
     let (user, group) =
-      name == "chgrp" ? ("", wish) : (String(parts[0]), parts.count > 1 ? String(parts[1]) : "")
+      name == "chgrp" ? ("", operand) : (String(parts[0]), parts.count > 1 ? String(parts[1]) : "")
     let userNumber = try Names.users(&system).number(of: user)
     let groupNumber = try Names.groups(&system).number(of: group)
-    if !user.isEmpty, userNumber == nil { throw .exit(1, "\(name): invalid user: ‘\(wish)’") }
-    if !group.isEmpty, groupNumber == nil { throw .exit(1, "\(name): invalid group: ‘\(wish)’") }
+    if !user.isEmpty, userNumber == nil { throw .exit(1, "\(name): invalid user: ‘\(operand)’") }
+    if !group.isEmpty, groupNumber == nil { throw .exit(1, "\(name): invalid group: ‘\(operand)’") }
     return {
       if let userNumber { $0.user = userNumber }
       if let groupNumber { $0.group = groupNumber }

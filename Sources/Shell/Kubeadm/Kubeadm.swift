@@ -16,7 +16,9 @@ struct Kubeadm: Command {
     case "certs": return try KubeadmCertificates().run(rest, &system)
     case "token": return try KubeadmTokens().run(rest, &system)
     case "upgrade": return try KubeadmUpgrade(&system).run(rest, &system)
-    case "join" where system.packages() != nil: return try KubeadmJoin().run(rest, &system)
+    case "join" where system.packages() != nil:
+      var join = KubeadmJoin()
+      return try join.run(rest, &system)
     case "reset" where system.packages() != nil: return try KubeadmReset().run(rest, &system)
     default: throw Self.unknown(arguments, &system)
     }

@@ -1,6 +1,7 @@
 import Cluster
 import Resources
 import Simulation
+import Tree
 
 /// `kubeadm reset`: takes back what `kubeadm init` or `join` has done to this machine.
 struct KubeadmReset {

@@ -40,13 +40,13 @@ extension KubeadmUpgrade {
     }
     func list(_ errors: [String]) -> String { errors.map { "\t- \($0)\n" }.joined() }
     if !fatal.isEmpty {
-      throw Self.failure(
+      throw Kubeadm.failure(
         "preflight",
         "the version argument is invalid due to these fatal errors:\n\n\(list(fatal))\nPlease fix the misalignments highlighted above and try upgrading again"
       )
     }
     if !others.isEmpty, !isForced {
-      throw Self.failure(
+      throw Kubeadm.failure(
         "preflight",
         "the version argument is invalid due to these errors:\n\n\(list(others))\nCan be bypassed if you pass the --force flag"
       )

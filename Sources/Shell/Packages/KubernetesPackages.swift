@@ -70,11 +70,11 @@ struct KubernetesPackages {
   }
 
   /// The newest version that matches a pattern such as `1.33.*` or `1.33.9-1.1`.
-  private static func version(_ wish: String?, _ system: inout System) -> String? {
+  private static func version(_ pattern: String?, _ system: inout System) -> String? {
     let all = releases(&system).map { InstalledPackages.version($0) }
-    guard let wish else { return all.first }
-    if wish.hasSuffix("*") { return all.first { $0.hasPrefix(wish.dropLast()) } }
-    return all.first { $0 == wish }
+    guard let pattern else { return all.first }
+    if pattern.hasSuffix("*") { return all.first { $0.hasPrefix(pattern.dropLast()) } }
+    return all.first { $0 == pattern }
   }
 }
 

@@ -22,7 +22,7 @@ struct BenchCommand: ParsableCommand {
   }
 
   private func settle(_ size: WorldBenchmarks.Size) {
-    Room.prepare(forNodes: size.nodes)
+    LargeHeap.prepare(forNodes: size.nodes)
     let result = WorldBenchmarks.settle(size)
     show(result.lines)
     show(["peak memory so far \(Self.peakMebibytes) MiB"])

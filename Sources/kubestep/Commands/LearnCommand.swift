@@ -77,12 +77,12 @@ struct LearnCommand: ParsableCommand {
       let last = run(opened, profile)
       status = last?.isComplete == true ? 0 : 1
       name = nil
-      if case .practise(let kind, let words)? = last?.wish, isInteractive {
+      if case .practise(let kind, let words)? = last?.handover, isInteractive {
         practise(kind, words, last?.language ?? language)
         name = found.id
         isReturning = true
       }
-      if case .open(let next)? = last?.wish, isInteractive {
+      if case .open(let next)? = last?.handover, isInteractive {
         name = next
         overview = progress?.overview(lessonNames, language) ?? overview
         record = record.map { nextRecord($0, found.id, next) }
@@ -121,7 +121,7 @@ struct LearnCommand: ParsableCommand {
     _ = driver.run(historyName: "learn.history")
     if opened.recording.isEmpty { opened.newFile?.remove() }
     let last = driver.session as? Walkthrough
-    if let last, profile.isInputTerminal, last.wish == nil || last.wish == .quit {
+    if let last, profile.isInputTerminal, last.handover == nil || last.handover == .quit {
       let path = opened.recording.isEmpty ? nil : opened.recording.paths.last
       Output.write(Greeting.farewell(to: last, path, columns: profile.columns))
     }

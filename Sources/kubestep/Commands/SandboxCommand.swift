@@ -38,7 +38,7 @@ struct SandboxCommand: ParsableCommand {
     let profile = TerminalProfile.current()
     let setup = try worldSetup()
     let language = try Languages.chosen(lang)
-    Room.prepare(forNodes: setup.nodes.count)
+    LargeHeap.prepare(forNodes: setup.nodes.count)
     var surroundings = Surroundings(profile, language)
     if json { surroundings.isTerminal = false }
     let progress = ProgressFiles()

@@ -97,7 +97,7 @@ struct LessonOpening {
     var today = surroundings
     if !isLanguageChosen { today.language = walkthrough.language }
     walkthrough.surroundings = today
-    walkthrough.wish = nil
+    walkthrough.handover = nil
     walkthrough.welcomeBack()
     return Opened(walkthrough: walkthrough, recording: recording, isBack: true, note: note)
   }

@@ -58,7 +58,7 @@ final class SessionFactory {
   private func sandbox(_ start: SessionStart, _ path: String) throws -> any Session {
     do throws(WorldFileError) {
       let setup = try WorldSetup(parsing: (start.setup["world"] ?? .null).yaml())
-      Room.prepare(forNodes: setup.nodes.count)
+      LargeHeap.prepare(forNodes: setup.nodes.count)
       let isManual = start.setup["manual"]?.bool ?? false
       return Console.sandbox(setup, start.surroundings, isManual: isManual)
     } catch {

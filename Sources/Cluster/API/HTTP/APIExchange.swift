@@ -55,24 +55,24 @@ package struct APIExchange: Hashable, Sendable {
       }
       body = tree
     }
-    let wish: Request?
+    let apiRequest: Request?
     do throws(Status) {
-      wish = try path.request(
+      apiRequest = try path.request(
         request.method, body: body, type: request.headers["Content-Type"] ?? "", types)
     } catch { return failure(error, request, types) }
-    guard var wish else { return Self.missing }
+    guard var apiRequest else { return Self.missing }
     if path[option: "fieldManager"] == nil {
-      wish.manager = String((request.headers["User-Agent"] ?? "unknown").prefix { $0 != "/" })
+      apiRequest.manager = String((request.headers["User-Agent"] ?? "unknown").prefix { $0 != "/" })
     }
-    wish.credentials = door.isOwn ? Self.credentials(of: request) : door.credentials
-    let response = try system.request(wish)
-    if !wish.path.isEmpty, response.failure?.code == 404 { return Self.missing }
+    apiRequest.credentials = door.isOwn ? Self.credentials(of: request) : door.credentials
+    let response = try system.request(apiRequest)
+    if !apiRequest.path.isEmpty, response.failure?.code == 404 { return Self.missing }
     if response.failure?.code == 0 { return HTTPResponse(502, reason: "Bad Gateway") }
     if response.failure == nil {
       if let rest = path.proxied {
         return try PodProxy(rest, port: path.proxiedPort).answer(request, response, types, &system)
       }
-      if wish.subresource == "log", let log = log(path, response, &system) { return log }
+      if apiRequest.subresource == "log", let log = log(path, response, &system) { return log }
     }
     return document(response, request, types)
   }

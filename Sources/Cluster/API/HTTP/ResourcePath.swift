@@ -94,7 +94,7 @@ package struct ResourcePath {
     return request
   }
 
-  private func verb(_ method: String, isNamed: Bool) throws(Status) -> Verb {
+  private func verb(_ method: String, isNamed: Bool) throws(Status) -> RequestVerb {
     switch method {
     case "GET", "HEAD": return isNamed ? .get : .list
     case "POST": return .create

@@ -268,5 +268,5 @@ extension World {
 
 extension Instant {
   /// Microseconds since 1970.
-  var unixMicroseconds: Int64 { Self.epochUnixSeconds * 1_000_000 + microseconds }
+  package var unixMicroseconds: Int64 { Self.epochUnixSeconds * 1_000_000 + microseconds }
 }

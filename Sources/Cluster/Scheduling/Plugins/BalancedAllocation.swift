@@ -16,13 +16,11 @@ enum BalancedAllocation {
   /// The score from (requested, allocatable) pairs; allocatable must not be zero.
   static func score(cpu: (Int64, Int64), memory: (Int64, Int64)) -> Int64 {
     // With two resources the standard deviation is half their distance.
-    let deviation = ((share(cpu.0, cpu.1) - share(memory.0, memory.1)) / Binary64(2)).magnitude
-    return ((Binary64(1) - deviation) * Binary64(100)).whole
+    let deviation = abs((share(cpu.0, cpu.1) - share(memory.0, memory.1)) / 2)
+    return Int64((1 - deviation) * 100)
   }
 
-  private static func share(_ requested: Int64, _ allocatable: Int64) -> Binary64 {
-    let one = Binary64(1)
-    let share = Binary64(requested) / Binary64(allocatable)
-    return share > one ? one : share
+  private static func share(_ requested: Int64, _ allocatable: Int64) -> Double {
+    min(1, max(0, Double(requested) / Double(allocatable)))
   }
 }

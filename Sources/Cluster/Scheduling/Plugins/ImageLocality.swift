@@ -14,8 +14,9 @@ enum ImageLocality {
     if !images.isEmpty {
       for name in demand.images {
         guard let image = images.first(where: { $0.names.contains(name) }) else { continue }
-        let spread = Binary64(Int64(counts.count(of: name))) / Binary64(Int64(max(1, nodes)))
-        sum += (Binary64(image.sizeBytes) * spread).whole
+        let spread = Double(counts.count(of: name)) / Double(max(1, nodes))
+        // Anybody may write a node's status: a size beyond a petabyte counts as one.
+        sum += Int64(min(max(0, Double(image.sizeBytes) * spread), 1e15))
       }
     }
     let least = 23 * megabyte

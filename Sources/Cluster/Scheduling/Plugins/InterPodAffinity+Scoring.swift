@@ -43,7 +43,7 @@ extension InterPodAffinity {
     func score(_ info: NodeRecord) -> Int64 {
       let labels = info.node.metadata.labels
       return keys.reduce(0) { sum, key in
-        sum + (labels[key].map { weights[Place(key: key, value: $0)] } ?? 0)
+        sum + (labels[key].map { weights[Domain(key: key, value: $0)] } ?? 0)
       }
     }
   }
@@ -55,7 +55,7 @@ extension InterPodAffinity {
     for index in scores.indices {
       scores[index] =
         difference == 0
-        ? 0 : (Binary64(100) * (Binary64(scores[index] - least) / Binary64(difference))).whole
+        ? 0 : Int64(100 * (Double(scores[index] - least) / Double(difference)))
     }
   }
 }

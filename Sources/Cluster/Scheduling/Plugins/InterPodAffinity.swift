@@ -6,18 +6,18 @@ enum InterPodAffinity {
   static let name = "InterPodAffinity"
   static let weight: Int64 = 2
 
-  typealias Place = PodTopologySpread.Place
+  typealias Domain = PodTopologySpread.Domain
 
   /// Counts by topology domain; a domain whose count reaches zero is removed.
   struct Counts: Sendable {
-    private var numbers: [Place: Int64] = [:]
+    private var numbers: [Domain: Int64] = [:]
 
     var isEmpty: Bool { numbers.isEmpty }
-    subscript(place: Place) -> Int64 { numbers[place] ?? 0 }
+    subscript(place: Domain) -> Int64 { numbers[place] ?? 0 }
 
     mutating func add(_ number: Int64, _ key: String, of node: Object<Node>) {
       guard let value = node.metadata.labels[key] else { return }
-      let place = Place(key: key, value: value)
+      let place = Domain(key: key, value: value)
       let sum = self[place] + number
       numbers[place] = sum == 0 ? nil : sum
     }
@@ -84,12 +84,12 @@ extension InterPodAffinity {
       }
       for term in demand.requiredAntiAffinity {
         guard let value = labels[term.topologyKey] else { continue }
-        if away[Place(key: term.topologyKey, value: value)] > 0 {
+        if away[Domain(key: term.topologyKey, value: value)] > 0 {
           return Rejection(name, .unschedulable, "node(s) didn't match pod anti-affinity rules")
         }
       }
       if !unwelcome.isEmpty {
-        for label in labels where unwelcome[Place(key: label.key, value: label.value)] > 0 {
+        for label in labels where unwelcome[Domain(key: label.key, value: label.value)] > 0 {
           return Rejection(
             name, .unschedulable, "node(s) didn't satisfy existing pods anti-affinity rules")
         }
@@ -101,7 +101,7 @@ extension InterPodAffinity {
       var areThere = true
       for term in demand.requiredAffinity {
         guard let value = labels[term.topologyKey] else { return false }
-        if near[Place(key: term.topologyKey, value: value)] <= 0 { areThere = false }
+        if near[Domain(key: term.topologyKey, value: value)] <= 0 { areThere = false }
       }
       if areThere { return true }
       // The first pod of a group that wants to be near itself may go anywhere.

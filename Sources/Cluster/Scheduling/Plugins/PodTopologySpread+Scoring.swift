@@ -30,7 +30,7 @@ extension PodTopologySpread {
         counted += 1
         for (index, rule) in rules.enumerated() where rule.topologyKey != hostname {
           let value = node.metadata.labels[rule.topologyKey] ?? ""
-          let place = Place(key: rule.topologyKey, value: value)
+          let place = Domain(key: rule.topologyKey, value: value)
           if tally.index(of: place) == nil {
             tally.add(0, to: place)
             sizes[index] += 1
@@ -45,7 +45,7 @@ extension PodTopologySpread {
     private mutating func count(_ info: NodeRecord, _ demand: PodDemand.Content) {
       for rule in rules where rule.topologyKey != hostname && counts(info.node, rule, demand) {
         let value = info.node.metadata.labels[rule.topologyKey] ?? ""
-        let place = Place(key: rule.topologyKey, value: value)
+        let place = Domain(key: rule.topologyKey, value: value)
         guard tally.index(of: place) != nil else { continue }
         tally.add(rule.count(on: info, namespace: demand.namespace), to: place)
       }
@@ -60,7 +60,7 @@ extension PodTopologySpread {
         let count =
           rule.topologyKey == hostname
           ? rule.count(on: info, namespace: demand.namespace)
-          : tally.count(Place(key: rule.topologyKey, value: value)) ?? 0
+          : tally.count(Domain(key: rule.topologyKey, value: value)) ?? 0
         sum += Int128(count) * weights[index]
         sum += Int128(rule.maxSkew - 1) << NaturalLogarithm.fractionBits
       }

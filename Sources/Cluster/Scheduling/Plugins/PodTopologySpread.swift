@@ -9,21 +9,21 @@ enum PodTopologySpread {
   static let hostname = "kubernetes.io/hostname"
 
   /// A topology domain: a node label with one of its values.
-  struct Place: Hashable, Sendable {
+  struct Domain: Hashable, Sendable {
     let key: String
     let value: String
   }
 
   /// Matching pods by place.
   struct Tally: Sendable {
-    private var indexes: [Place: Int] = [:]
+    private var indexes: [Domain: Int] = [:]
     private(set) var counts: [Int64] = []
     private var keys: [String] = []
 
-    func index(of place: Place) -> Int? { indexes[place] }
-    func count(_ place: Place) -> Int64? { indexes[place].map { counts[$0] } }
+    func index(of place: Domain) -> Int? { indexes[place] }
+    func count(_ place: Domain) -> Int64? { indexes[place].map { counts[$0] } }
 
-    mutating func add(_ count: Int64, to place: Place) {
+    mutating func add(_ count: Int64, to place: Domain) {
       if let index = indexes[place] {
         counts[index] += count
       } else {
@@ -73,9 +73,9 @@ extension PodTopologySpread {
       isSelfMatching = rules.map { $0.matcher.matches(demand.labels) }
       for info in snapshot.nodes where hasAllLabels(info.node, rules) {
         // Two rules about one place both write its count, as upstream does.
-        var counted: [(place: Place, count: Int64)] = []
+        var counted: [(place: Domain, count: Int64)] = []
         for rule in rules where counts(info.node, rule, demand) {
-          let place = Place(
+          let place = Domain(
             key: rule.topologyKey, value: info.node.metadata.labels[rule.topologyKey] ?? "")
           let count = rule.count(on: info, namespace: demand.namespace)
           counted.removeAll { $0.place == place }
@@ -99,7 +99,7 @@ extension PodTopologySpread {
         guard let value = info.node.metadata.labels[rule.topologyKey] else {
           return Rejection(name, .unresolvable, message + " (missing required label)")
         }
-        let count = tally.count(Place(key: rule.topologyKey, value: value)) ?? 0
+        let count = tally.count(Domain(key: rule.topologyKey, value: value)) ?? 0
         let skew = count + (isSelfMatching[index] ? 1 : 0) - least[index]
         if skew > rule.maxSkew { return Rejection(name, .unschedulable, message) }
       }
@@ -113,7 +113,7 @@ extension PodTopologySpread {
       guard metadata.namespace == demand.namespace, hasAllLabels(node, rules) else { return }
       for rule in rules where rule.matcher.matches(metadata.labels) && counts(node, rule, demand) {
         let value = node.metadata.labels[rule.topologyKey] ?? ""
-        tally.add(sign, to: Place(key: rule.topologyKey, value: value))
+        tally.add(sign, to: Domain(key: rule.topologyKey, value: value))
       }
       findLeast()
     }

@@ -8,7 +8,7 @@ import Store
 /// (pkg/scheduler/backend/queue).
 package struct SchedulingQueue: Sendable {
   /// Where a pod waits.
-  enum Place: Hashable, Sendable {
+  enum Subqueue: Hashable, Sendable {
     case active, backoff, unschedulable
     /// A scheduling gate holds it.
     case gated
@@ -19,7 +19,7 @@ package struct SchedulingQueue: Sendable {
   struct Entry: Sendable {
     var pod: Object<Pod>
     var demand: PodDemand
-    var place = Place.active
+    var place = Subqueue.active
     var attempts = 0
     /// When it was last put where it waits.
     var since = Instant.zero

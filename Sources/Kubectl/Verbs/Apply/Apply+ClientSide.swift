@@ -35,8 +35,8 @@ extension Apply {
     _ modified: Value, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session
   ) throws(Halt) -> Outcome {
     if flags.dryRun == .client { return .done(modified, "created") }
-    let wish = try kubectl.write(.create, object.kind, object.namespace, "", modified, flags)
-    let response = try kubectl.request(wish)
+    let apiRequest = try kubectl.write(.create, object.kind, object.namespace, "", modified, flags)
+    let response = try kubectl.request(apiRequest)
     if let status = response.failure {
       return .failed(Problem.status(status).when("creating", object.source))
     }
@@ -63,8 +63,8 @@ extension Apply {
       kubectl.warn(
         "Warning: Detected changes to resource \(object.name) which is currently being deleted.")
     }
-    let wish = try kubectl.patch(object.target, change.tree, change.type, flags)
-    let response = try kubectl.request(wish)
+    let apiRequest = try kubectl.patch(object.target, change.tree, change.type, flags)
+    let response = try kubectl.request(apiRequest)
     guard let status = response.failure else {
       return .done(response.tree ?? modified, "configured")
     }

@@ -16,15 +16,15 @@ extension Apply {
             ? "resource name may not be empty"
             : "from \(prefix): cannot use generate name with apply"))
     }
-    var wish = try kubectl.patch(object.target, object.tree, .apply, flags)
-    wish.force = flags.bool("force-conflicts")
-    wish.manager = kubectl.manager
-    var response = try kubectl.request(wish)
+    var apiRequest = try kubectl.patch(object.target, object.tree, .apply, flags)
+    apiRequest.force = flags.bool("force-conflicts")
+    apiRequest.manager = kubectl.manager
+    var response = try kubectl.request(apiRequest)
     if let status = response.failure { return .failed(problem(status)) }
     var live = response.tree ?? object.tree
     live = try keepAnnotation(live, object, flags, &kubectl)
     if try migrate(live, object, flags, &kubectl) {
-      response = try kubectl.request(wish)
+      response = try kubectl.request(apiRequest)
       if let status = response.failure { return .failed(problem(status)) }
     }
     return .done(response.tree ?? object.tree, "serverside-applied")
@@ -69,10 +69,10 @@ extension Apply {
       "apiVersion": .string(object.resource.apiVersion), "kind": .string(object.resource.kind),
       "metadata": metadata,
     ]
-    var wish = try kubectl.patch(object.target, part, .apply, flags)
-    wish.manager = "kubectl-last-applied"
-    wish.force = true
-    return try kubectl.request(wish).tree ?? tree
+    var apiRequest = try kubectl.patch(object.target, part, .apply, flags)
+    apiRequest.manager = "kubectl-last-applied"
+    apiRequest.force = true
+    return try kubectl.request(apiRequest).tree ?? tree
   }
 
   /// Hands the fields of client-side apply over to the manager that applies now (csaupgrade).
@@ -99,7 +99,7 @@ extension Apply {
     let patch: Value = [
       ["op": "replace", "path": "/metadata/managedFields", "value": .array(kept)]
     ]
-    let wish = try kubectl.patch(object.target, patch, .json, flags)
-    return try kubectl.request(wish).failure == nil
+    let apiRequest = try kubectl.patch(object.target, patch, .json, flags)
+    return try kubectl.request(apiRequest).failure == nil
   }
 }

@@ -73,8 +73,8 @@ struct SetLastApplied: Verb {
       var tree = live
       let patch: Value = ["metadata": ["annotations": [LastApplied.annotation: .string(text)]]]
       if flags.dryRun != .client {
-        let wish = try kubectl.patch(object.target, patch, .merge, flags)
-        tree = try kubectl.demand(wish).tree ?? live
+        let apiRequest = try kubectl.patch(object.target, patch, .merge, flags)
+        tree = try kubectl.demand(apiRequest).tree ?? live
       }
       try kubectl.report(tree, "configured", flags)
     }

@@ -45,9 +45,9 @@ struct Pruning {
   private func prune(
     _ kind: Int, _ namespace: String, _ flags: ParsedFlags, _ kubectl: inout Session
   ) throws(Halt) {
-    var wish = Request(.list, kind, namespace: namespace)
-    wish.labelSelector = flags.string("selector")
-    guard case .list(let list) = try kubectl.demand(wish).body else { return }
+    var apiRequest = Request(.list, kind, namespace: namespace)
+    apiRequest.labelSelector = flags.string("selector")
+    guard case .list(let list) = try kubectl.demand(apiRequest).body else { return }
     for record in list.records {
       if record.metadata.annotations[LastApplied.annotation] == nil { continue }
       if keptUIDs.contains(record.uid) { continue }

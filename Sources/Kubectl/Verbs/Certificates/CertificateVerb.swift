@@ -54,10 +54,10 @@ struct CertificateVerb: Verb {
       ]
       let others = conditions.filter { $0.text("type") != type }
       tree.set("status", "conditions", to: .array(others + [condition]))
-      var wish = target.request(.update)
-      wish.subresource = "approval"
-      wish.body = .tree(tree)
-      let response = try kubectl.request(wish)
+      var apiRequest = target.request(.update)
+      apiRequest.subresource = "approval"
+      apiRequest.body = .tree(tree)
+      let response = try kubectl.request(apiRequest)
       if let status = response.failure { return .status(status) }
       tree = response.tree ?? tree
     }

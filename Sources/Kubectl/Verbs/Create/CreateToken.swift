@@ -38,14 +38,14 @@ struct CreateToken: Verb {
         "uid": .string(flags.string("bound-object-uid")),
       ]
     }
-    var wish = Request(
+    var apiRequest = Request(
       .create, Catalog.serviceAccounts, namespace: kubectl.namespace, name: names[0])
-    wish.subresource = "token"
-    wish.body = .tree([
+    apiRequest.subresource = "token"
+    apiRequest.body = .tree([
       "kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1",
       "metadata": ["creationTimestamp": .null], "spec": spec,
     ])
-    let response = try kubectl.request(wish)
+    let response = try kubectl.request(apiRequest)
     if let status = response.failure {
       throw kubectl.fail("failed to create token: \(status.words)")
     }

@@ -63,8 +63,8 @@ extension Session {
     guard let kind = kind(apiVersion: version, kind: tree["kind"]?.string ?? "") else {
       throw fail(Status(404, "NotFound", "the server could not find the requested resource"))
     }
-    let wish = try write(.create, kind, namespace(for: resource(kind)), "", tree, flags)
-    let response = try request(wish)
+    let apiRequest = try write(.create, kind, namespace(for: resource(kind)), "", tree, flags)
+    let response = try request(apiRequest)
     if let status = response.failure {
       throw failure.map { fail("\($0) \(status.words)") } ?? fail(status)
     }

@@ -45,11 +45,11 @@ struct DebugVerb: Verb {
     } + [FlagSpec("keep-init-containers", nil, .bool, default: "true")]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
-    let wish = DebugWish(flags)
-    if let problem = wish.problem { throw kubectl.fail(problem) }
-    if !wish.target.isEmpty, !wish.isQuiet {
+    let debugOptions = DebugOptions(flags)
+    if let problem = debugOptions.problem { throw kubectl.fail(problem) }
+    if !debugOptions.target.isEmpty, !debugOptions.isQuiet {
       kubectl.print(
-        "Targeting container \(goQuoted(wish.target)). If you don't see processes from this container it may be because the container runtime doesn't support this feature."
+        "Targeting container \(goQuoted(debugOptions.target)). If you don't see processes from this container it may be because the container runtime doesn't support this feature."
       )
     }
     if flags.string("profile") == "legacy" {
@@ -58,7 +58,7 @@ struct DebugVerb: Verb {
       )
     }
     var targets: [Target] = []
-    for name in wish.names {
+    for name in debugOptions.names {
       targets += try kubectl.named(
         kubectl.query(name.contains("/") ? [name] : ["pods", name], ParsedFlags([])))
     }
@@ -67,15 +67,15 @@ struct DebugVerb: Verb {
       let record = try kubectl.demand(target.request(.get)).record
       let made: (pod: Value, container: String)
       switch record {
-      case is Object<Pod>: made = try wish.debug(pod: record?.tree ?? .null, &kubectl)
-      case is Object<Node>: made = try wish.debug(node: target.name, &kubectl)
+      case is Object<Pod>: made = try debugOptions.debug(pod: record?.tree ?? .null, &kubectl)
+      case is Object<Node>: made = try debugOptions.debug(node: target.name, &kubectl)
       default:
         let resource = target.resource
         throw kubectl.fail(
           "\(goQuoted("\(resource.apiVersion), Kind=\(resource.kind)")) not supported by debug")
       }
-      if wish.attaches, !made.container.isEmpty {
-        try attach(to: made.pod, made.container, wish, &kubectl)
+      if debugOptions.attaches, !made.container.isEmpty {
+        try attach(to: made.pod, made.container, debugOptions, &kubectl)
       }
     }
     return 0
@@ -83,7 +83,7 @@ struct DebugVerb: Verb {
 
   /// Waits until the container runs, and shows it; one that has ended by then is shown by its log.
   private func attach(
-    to pod: Value, _ container: String, _ wish: DebugWish, _ kubectl: inout Session
+    to pod: Value, _ container: String, _ debugOptions: DebugOptions, _ kubectl: inout Session
   ) throws(Halt) {
     let target = Target(
       Catalog.pods, kubectl.resource(Catalog.pods), pod.text("metadata", "namespace"), pod.name)
@@ -97,8 +97,9 @@ struct DebugVerb: Verb {
     }
     if LogSource(pod: current, container: container).status?.has("state", "running") == true {
       let problem = try Attachment(
-        pod: current, container: container, stdin: wish.hasInput, tty: wish.hasTerminal,
-        isQuiet: wish.isQuiet
+        pod: current, container: container, stdin: debugOptions.hasInput,
+        tty: debugOptions.hasTerminal,
+        isQuiet: debugOptions.isQuiet
       ).run(&kubectl)
       guard let problem else { return }
       kubectl.warn(

@@ -189,20 +189,20 @@ struct Eviction {
 
   private func request(_ target: Target) -> Request {
     if deletes {
-      var wish = target.request(.delete)
-      wish.gracePeriod = gracePeriod
-      wish.isDryRun = dryRun == .server
-      return wish
+      var apiRequest = target.request(.delete)
+      apiRequest.gracePeriod = gracePeriod
+      apiRequest.isDryRun = dryRun == .server
+      return apiRequest
     }
-    var wish = target.request(.create)
-    wish.subresource = "eviction"
-    wish.gracePeriod = gracePeriod
-    wish.isDryRun = dryRun == .server
-    wish.body = .tree([
+    var apiRequest = target.request(.create)
+    apiRequest.subresource = "eviction"
+    apiRequest.gracePeriod = gracePeriod
+    apiRequest.isDryRun = dryRun == .server
+    apiRequest.body = .tree([
       "apiVersion": "policy/v1", "kind": "Eviction",
       "metadata": ["name": .string(target.name), "namespace": .string(target.namespace)],
     ])
-    return wish
+    return apiRequest
   }
 
   private func wait(_ going: [Target], _ kubectl: inout Session) throws(Halt) -> [String] {

@@ -71,8 +71,8 @@ struct RolloutUndo: Verb {
         "value": .object(annotations(live, revision.tree)),
       ])
     }
-    let wish = try kubectl.patch(target, .array(changes), .json, flags)
-    let response = try kubectl.request(wish)
+    let apiRequest = try kubectl.patch(target, .array(changes), .json, flags)
+    let response = try kubectl.request(apiRequest)
     if let status = response.failure {
       throw kubectl.fail("failed restoring revision \(wanted): \(status.message)")
     }

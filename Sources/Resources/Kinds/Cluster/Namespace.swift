@@ -18,8 +18,8 @@ public struct Namespace: SpecStatusKind {
   public static let schema = Schema<Namespace>(
     "Namespace", Text("A room for names and for what belongs together.", "名称的作用域，用来归置相关的对象。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let selectableFields = ["status.phase"]

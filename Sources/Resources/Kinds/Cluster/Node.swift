@@ -19,8 +19,8 @@ public struct Node: SpecStatusKind {
 
   public static let schema = Schema<Node>("Node", Text("A machine that runs pods.", "运行 Pod 的机器。"))
   {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let selectableFields = ["spec.unschedulable"]

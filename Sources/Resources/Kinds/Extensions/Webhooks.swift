@@ -63,7 +63,8 @@ public struct ValidatingAdmissionPolicy: Kind {
   ) {
     $0.field("spec", \.spec, as: .known("ValidatingAdmissionPolicySpec"), "The rules.", "规则。")
     $0.field(
-      "status", \.status, as: .known("ValidatingAdmissionPolicyStatus"), "What is so.", "实际状态。")
+      "status", \.status, as: .known("ValidatingAdmissionPolicyStatus"), "The observed state.",
+      "实际状态。")
   }
   public static let columns: [Column<ValidatingAdmissionPolicy>] = [
     .name,

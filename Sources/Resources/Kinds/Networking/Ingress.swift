@@ -17,8 +17,8 @@ public struct Ingress: SpecStatusKind {
       "Leads HTTP requests from outside to Services, by host and path; a controller must carry it out.",
       "按主机与路径把外部 HTTP 请求导向 Service；需要有控制器来实现。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let columns: [Column<Ingress>] = [

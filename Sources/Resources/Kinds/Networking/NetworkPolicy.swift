@@ -14,7 +14,7 @@ public struct NetworkPolicy: Kind {
     "NetworkPolicy",
     Text("Says who may talk to pods, and whom they may talk to.", "规定谁可以访问 Pod，以及 Pod 可以访问谁。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
   }
 
   public static let columns: [Column<NetworkPolicy>] = [

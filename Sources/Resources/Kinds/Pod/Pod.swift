@@ -29,7 +29,7 @@ public struct Pod: SpecStatusKind {
       "一组共享网络地址、在同一节点上同生共死的容器。")
   ) {
     $0.field("spec", \.spec, "What the pod is to be.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let selectableFields = [
@@ -53,8 +53,8 @@ public struct Pod: SpecStatusKind {
 
   public mutating func keepStatus(of old: Pod?) {
     if let old { return sharedStatus = old.sharedStatus }
-    let wish = sharedSpec
-    sharedStatus = PodStatus.ofNew(wish.wrappedValue.qualityOfService)
+    let shared = sharedSpec
+    sharedStatus = PodStatus.ofNew(shared.wrappedValue.qualityOfService)
     if !spec.schedulingGates.isEmpty {
       var condition = PodCondition()
       condition.type = "PodScheduled"

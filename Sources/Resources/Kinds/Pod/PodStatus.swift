@@ -143,7 +143,9 @@ public struct PodStatus: Modeled {
 
   public init() {}
 
-  public static let schema = Schema<PodStatus>("PodStatus", Text("What is so.", "Pod 的实际状态。")) {
+  public static let schema = Schema<PodStatus>(
+    "PodStatus", Text("The observed state.", "Pod 的实际状态。")
+  ) {
     $0.field(
       "phase", \.phase, "Pending, Running, Succeeded, Failed or Unknown.",
       "Pending、Running、Succeeded、Failed 或 Unknown。")

@@ -14,7 +14,7 @@ public struct FlowSchema: Kind {
     "FlowSchema", Text("Which requests make up a flow, and their level.", "哪些请求构成一个流，以及其级别。")
   ) {
     $0.field("spec", \.spec, as: .known("FlowSchemaSpec"), "The requests and the level.", "请求与级别。")
-    $0.field("status", \.status, as: .known("FlowSchemaStatus"), "What is so.", "实际状态。")
+    $0.field("status", \.status, as: .known("FlowSchemaStatus"), "The observed state.", "实际状态。")
   }
   public static let columns: [Column<FlowSchema>] = [
     .name,
@@ -51,7 +51,8 @@ public struct PriorityLevelConfiguration: Kind {
     $0.field(
       "spec", \.spec, as: .known("PriorityLevelConfigurationSpec"), "Shares and queues.", "份额与队列。")
     $0.field(
-      "status", \.status, as: .known("PriorityLevelConfigurationStatus"), "What is so.", "实际状态。")
+      "status", \.status, as: .known("PriorityLevelConfigurationStatus"), "The observed state.",
+      "实际状态。")
   }
   public static let columns: [Column<PriorityLevelConfiguration>] = [
     .name,

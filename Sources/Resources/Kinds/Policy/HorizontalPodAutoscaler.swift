@@ -16,8 +16,8 @@ public struct HorizontalPodAutoscaler: SpecStatusKind {
     "HorizontalPodAutoscaler",
     Text("Changes the size of a workload with its load.", "随负载调整工作负载的副本数。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let columns: [Column<HorizontalPodAutoscaler>] = [

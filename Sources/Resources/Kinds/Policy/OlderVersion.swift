@@ -50,7 +50,7 @@ public enum OlderVersion {
             FieldShape(
               "targetCPUUtilizationPercentage", .int32,
               Text("The share of the requested CPU that is aimed at.", "CPU 用量占请求值的目标百分比。")),
-          ]), Text("What is wished for.", "期望状态。")),
+          ]), Text("The desired state.", "期望状态。")),
       FieldShape(
         "status",
         .inline(
@@ -59,6 +59,6 @@ public enum OlderVersion {
             FieldShape("currentCPUUtilizationPercentage", .int32),
             FieldShape("currentReplicas", .int32), FieldShape("desiredReplicas", .int32),
             FieldShape("lastScaleTime", .time), FieldShape("observedGeneration", .int64),
-          ]), Text("What is so.", "实际状态。")),
+          ]), Text("The observed state.", "实际状态。")),
     ])
 }

@@ -18,8 +18,8 @@ public struct PodDisruptionBudget: SpecStatusKind {
       "Says how many pods of an application evictions may take away at a time.",
       "规定驱逐可以同时带走应用的多少个 Pod。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let columns: [Column<PodDisruptionBudget>] = [
@@ -111,7 +111,7 @@ public struct DisruptionBudgetStatus: Modeled {
     $0.field(
       "desiredHealthy", \.desiredHealthy, "Pods that must be ready.", "须就绪的 Pod 数量。", always: true)
     $0.field(
-      "expectedPods", \.expectedPods, "Pods that the workloads wish for.", "工作负载期望的 Pod 数量。",
+      "expectedPods", \.expectedPods, "Pods that the workloads ask for.", "工作负载期望的 Pod 数量。",
       always: true)
     $0.field("conditions", \.conditions, "Observations.", "观察结果。", merging: .byKey(["type"]))
   }

@@ -15,8 +15,8 @@ public struct ResourceQuota: SpecStatusKind {
     "ResourceQuota",
     Text("The most that all objects of a namespace may use together.", "命名空间中全部对象合计可用的上限。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let columns: [Column<ResourceQuota>] = [

@@ -16,8 +16,8 @@ public struct Service: SpecStatusKind {
     "Service",
     Text("One stable address for the pods that a selector chooses.", "为选择算符选中的 Pod 提供一个稳定的地址。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let nameRule = NameRule.label1035

@@ -16,7 +16,7 @@ public struct PersistentVolume: SpecStatusKind {
     "PersistentVolume", Text("A piece of storage that is there for claims.", "供申领使用的一块存储。")
   ) {
     $0.field("spec", \.spec, "What it is.", "卷的规格。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   /// Keeps a volume that a claim is bound to.

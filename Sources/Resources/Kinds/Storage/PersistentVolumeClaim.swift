@@ -18,8 +18,8 @@ public struct PersistentVolumeClaim: SpecStatusKind {
       "A request for storage; it is bound to one volume, and pods use it by its name.",
       "对存储的申领；与一个卷绑定，Pod 按其名称使用。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   /// Keeps a claim that a pod still uses.

@@ -15,8 +15,8 @@ public struct CronJob: SpecStatusKind {
   public static let schema = Schema<CronJob>(
     "CronJob", Text("Makes a Job whenever its schedule says so.", "按时间表创建 Job。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let columns: [Column<CronJob>] = [
@@ -138,7 +138,7 @@ public struct JobTemplate: Modeled {
   public init() {}
   public static let schema = Schema<JobTemplate>("JobTemplateSpec") {
     $0.field("metadata", \.metadata, "Labels and annotations.", "标签与注解。", always: true)
-    $0.field("spec", \.spec, "What is wished for of the Job.", "Job 的期望状态。", always: true)
+    $0.field("spec", \.spec, "The desired state of the Job.", "Job 的期望状态。", always: true)
   }
 }
 

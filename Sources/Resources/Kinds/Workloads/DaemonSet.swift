@@ -17,8 +17,8 @@ public struct DaemonSet: SpecStatusKind {
     "DaemonSet",
     Text("Keeps one copy of a pod on every node that fits.", "在每个合适的节点上维持一个 Pod 副本。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let columns: [Column<DaemonSet>] = [

@@ -19,8 +19,8 @@ public struct Deployment: SpecStatusKind {
       "Rolls one ReplicaSet over into the next when its template changes, and can go back.",
       "模板变更时把一个 ReplicaSet 滚动更新为下一个，并可以回滚。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let columns: [Column<Deployment>] = [

@@ -16,8 +16,8 @@ public struct Job: SpecStatusKind {
     "Job",
     Text("Runs pods until a number of them has ended well.", "运行 Pod，直到其中一定数量成功结束。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let selectableFields = ["status.successful"]

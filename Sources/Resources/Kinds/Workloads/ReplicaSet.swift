@@ -19,8 +19,8 @@ public struct ReplicaSet: SpecStatusKind {
       "Keeps a number of copies of a pod running and chooses them by a set-based selector.",
       "维持一定数量的 Pod 副本，并以基于集合的选择算符选择它们。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let selectableFields = ["status.replicas"]

@@ -19,8 +19,8 @@ public struct ReplicationController: SpecStatusKind {
       "The older way to keep copies of a pod running; its selector knows equality only.",
       "维持 Pod 副本的旧方式；其选择算符只支持基于等值的条件。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let columns: [Column<ReplicationController>] = [

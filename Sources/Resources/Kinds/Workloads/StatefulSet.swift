@@ -19,8 +19,8 @@ public struct StatefulSet: SpecStatusKind {
       "Keeps numbered pods, each with a lasting name and storage of its own.",
       "维持一组编号的 Pod，每个都有固定的名称和自己的存储。")
   ) {
-    $0.field("spec", \.spec, "What is wished for.", "期望状态。", always: true)
-    $0.field("status", \.status, "What is so.", "实际状态。", always: true)
+    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
   }
 
   public static let columns: [Column<StatefulSet>] = [

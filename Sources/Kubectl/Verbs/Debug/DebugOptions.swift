@@ -5,7 +5,7 @@ import Simulation
 import Tree
 
 /// The flags of `kubectl debug`, and the objects that follow from them.
-struct DebugWish {
+struct DebugOptions {
   private let flags: ParsedFlags
   /// The pods or nodes that are to be debugged.
   let names: [String]
@@ -76,12 +76,12 @@ struct DebugWish {
     var container = container(named: name)
     if !target.isEmpty { container["targetContainerName"] = .string(target) }
     apply(profileTo: &container, onNode: false)
-    var wish = Request(
+    var apiRequest = Request(
       .patch, Catalog.pods, namespace: pod.text("metadata", "namespace"), name: pod.name)
-    wish.subresource = "ephemeralcontainers"
-    wish.patchType = .strategic
-    wish.body = .tree(["spec": ["ephemeralContainers": [container]]])
-    return (try kubectl.demand(wish).tree ?? pod, name)
+    apiRequest.subresource = "ephemeralcontainers"
+    apiRequest.patchType = .strategic
+    apiRequest.body = .tree(["spec": ["ephemeralContainers": [container]]])
+    return (try kubectl.demand(apiRequest).tree ?? pod, name)
   }
 
   private func copy(
@@ -178,9 +178,9 @@ struct DebugWish {
     var tree = tree
     tree["apiVersion"] = "v1"
     tree["kind"] = "Pod"
-    var wish = Request(.create, Catalog.pods, namespace: namespace)
-    wish.body = .tree(tree)
-    return try kubectl.demand(wish).tree ?? tree
+    var apiRequest = Request(.create, Catalog.pods, namespace: namespace)
+    apiRequest.body = .tree(tree)
+    return try kubectl.demand(apiRequest).tree ?? tree
   }
 
   private func container(named name: String) -> Value {

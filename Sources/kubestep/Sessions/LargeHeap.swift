@@ -1,7 +1,7 @@
 import CHeap
 
 /// Memory for large worlds, made ready while they grow.
-enum Room {
+enum LargeHeap {
   /// From so many nodes on a world may come to hundreds of megabytes.
   private static let leastNodes = 500
 

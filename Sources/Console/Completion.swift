@@ -48,12 +48,14 @@ extension Console {
     if words[0] == "docker" { return dockerCandidates(Array(words.dropFirst()), current) }
     switch words[0] {
     case "ssh", "on", "unplug", "plug", "partition":
-      return (world.controlPlaneNodes + world.kubelets.names).map { ($0, "") }
+      return world.machineNames.filter { $0 != World.workstationName }.map { ($0, "") }
     case "why", "break", "watch", "inspect": return objectCandidates(current)
     case "stop", "start", "crash", "hang", "slow":
       return
         (["etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager"]
-        + world.kubelets.names.map { "kubelet@" + $0 }).map { ($0, "") }
+        + world.machineNames.prefix(20).flatMap { host in
+          Set(world.namedPrograms(on: host).map { $0.names[0] + "@" + host }).sortedByBytes()
+        }).map { ($0, "") }
     case "help": return Verbs.all.map { ($0.names[0], $0.summary[language]) }
     case "branch": return timeline.branches.map { ($0.name, "") }
     case "goto": return timeline.marks.map { ($0.name, "") }

@@ -82,7 +82,7 @@ extension Console {
       activity = .idle
       return nil
     }
-    if world.isServing(worker) {
+    if world.isServing(worker) || world.waitsForHungEngine(worker) {
       keep(pid, worker: worker)
       return nil
     }

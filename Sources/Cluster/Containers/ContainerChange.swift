@@ -46,6 +46,7 @@ extension World {
 
   /// Ends whatever runs in a container, and what it did for the cluster.
   private mutating func endAll(in place: ProcessContext.Place) {
+    endFaults(at: place)
     servers[place] = nil
     if !processorShares.isEmpty { processorShares[place] = nil }
     if !provisioners.isEmpty { provisioners.removeAll { $0.place == place } }

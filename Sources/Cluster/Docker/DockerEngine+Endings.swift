@@ -80,7 +80,7 @@ extension DockerEngine {
   }
 
   private func startsAgain(_ container: DockerContainer, _ status: Int32) -> Bool {
-    if container.wasStopped { return false }
+    if container.wasStopped || isShutDown { return false }
     switch container.limits.restart.policy {
     case .no: return false
     case .always, .unlessStopped: return true

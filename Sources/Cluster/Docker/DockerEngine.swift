@@ -50,6 +50,8 @@ package struct DockerEngine: Sendable {
   package internal(set) var networks: [DockerNetwork] = []
   package internal(set) var volumes: [DockerVolume] = []
   var random: Random
+  /// True from the end of dockerd to its next start: no restart policy holds meanwhile.
+  var isShutDown = false
   /// Programs that wait for a container's end, for `stop` or `wait`.
   var waiting: [Waiting] = []
 

@@ -104,8 +104,7 @@ extension System {
 
   /// The number of a container's main program on its machine.
   package mutating func hostProcess(of container: DockerContainer) -> Int {
-    let place = place(of: container)
-    return (mainProgram(of: place)?.pid ?? 0) + 2_000
+    processes(ofContainer: place(of: container)).first?.number ?? 0
   }
 
   /// The memory (bytes), processor time (thousandths) and processes that a container uses now.

@@ -30,7 +30,7 @@ extension World {
   mutating func carryOut(
     _ request: DockerRequest, on host: String, for pid: Int, cause: EventID
   ) {
-    guard hasDocker(host), !stoppedEngines.contains(host) else {
+    guard hasDocker(host), isEngineAwake(on: host) else {
       return resolve(pid, .docker(.unreachable), cause: cause)
     }
     let own = Self.machineName(of: processes[pid].context.place)
@@ -44,6 +44,11 @@ extension World {
       dockers.append(DockerEngine(host: host, seed: networkSeed &+ 0xD0C4E2))
     }
     guard let place = dockers.firstIndex(where: { $0.host == host }) else { return }
+    if request.started != nil, faults.isDown(.unit("containerd", on: host)) {
+      let reason =
+        "connection error: desc = \"transport: Error while dialing: dial unix:///run/containerd/containerd.sock: timeout\": unavailable"
+      return resolve(pid, .docker(.failure(500, reason)), cause: cause)
+    }
     var effects: [DockerEffect] = []
     if let problem = registryProblem(request, on: host) {
       return resolve(pid, .docker(problem), cause: cause)

@@ -19,15 +19,21 @@ extension World {
   func fileView(at place: ProcessContext.Place) -> FileView {
     switch place {
     case .workstation:
+      let world = Shared(wrappedValue: self)
       var root = Mount("/", source: "/dev/sda1", type: "ext4")
       root.disk = Self.workstationDisk
       root.layers = [
         FileTree([
           ("/etc/hostname", FileNode(.text("workstation\n"))), ("/home", .folder),
           (ShellSession.home, FileNode(.folder, user: 1000, group: 1000)), ("/tmp", .sharedFolder),
-        ])
+        ]), LateFiles { UnitFiles(world.wrappedValue.standingUnits(of: Self.workstationName)) },
       ]
-      return FileView([root])
+      var view = FileView([root])
+      for mount in kernelMounts(over: Self.workstationDisk, at: place, in: world)
+      where mount.point != "/dev" {
+        view.add(mount)
+      }
+      return view
     case .host(let name): return hostView(name)
     case .container:
       if let order = orderedContainer(at: place)?.order ?? createdContainer(at: place) {
@@ -77,11 +83,9 @@ extension World {
       ]),
       BaseFiles.debian,
     ]
-    if kubelets[name] != nil {
-      layers.append(PackageFiles.layer)
-      layers.append(LateFiles { UnitFiles(world.standingUnits) })
-    }
-    if controlPlane == nil {
+    if kubelets[name] != nil { layers.append(PackageFiles.layer) }
+    layers.append(LateFiles { UnitFiles(world.standingUnits(of: name)) })
+    if controlPlane == nil, kubelets[name] != nil {
       layers.append(MadeFiles(["/var/lib/kubelet/config.yaml": { world.kubeletConfiguration }]))
     } else if kubelets[name] != nil {
       layers.append(kubeletFiles(of: name))
@@ -191,7 +195,7 @@ extension World {
 
   /// File systems that are no disk; what is written to them goes with the machine or container.
   func kernelMounts(
-    over disk: String, at place: ProcessContext.Place? = nil, in world: Shared<World>? = nil
+    over disk: String, at place: ProcessContext.Place, in world: Shared<World>? = nil
   ) -> [Mount] {
     var devices = Mount("/dev", source: "tmpfs", type: "tmpfs")
     devices.disk = disk
@@ -199,15 +203,17 @@ extension World {
     devices.layers = [BaseFiles.devices]
     var kernel = Mount("/proc", source: "proc", type: "proc")
     kernel.folder = "/proc"
-    if let place {
-      let shared = world ?? Shared(wrappedValue: self)
-      kernel.layers.append(ProcFiles(shared: shared, place: place))
-      kernel.layers.append(Self.hardwareFiles(shared, place))
-    }
-    kernel.layers.append(procFiles)
+    let shared = world ?? Shared(wrappedValue: self)
+    kernel.layers = [
+      ProcFiles(shared: shared, place: place), Self.hardwareFiles(shared, place), procFiles,
+    ]
+    var groups = Mount("/sys/fs/cgroup", source: "cgroup2", type: "cgroup2")
+    groups.isReadOnly = true
+    groups.layers = [LateFiles { shared.wrappedValue.cgroupFiles(at: place) }]
     var system = Mount("/sys", source: "sysfs", type: "sysfs")
     system.isReadOnly = true
-    return [kernel, devices, system]
+    system.layers = [LateFiles { FileTree([("/fs", .folder)]) }]
+    return [kernel, devices, system, groups]
   }
 }
 

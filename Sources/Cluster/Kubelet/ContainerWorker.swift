@@ -18,6 +18,10 @@ package struct ContainerWorker: Sendable {
   package var reason = ""
   package var message = ""
   package var restarts: Int32 = 0
+  /// True from `stop` to `start`: the kubelet does not start the container again.
+  var isKeptDown = false
+  /// True while SIGSTOP holds its programs, which therefore do not end at SIGTERM.
+  var isHung = false
   /// The end of the current or last run.
   package var termination: ContainerTerminated? {
     get { end?.wrappedValue }

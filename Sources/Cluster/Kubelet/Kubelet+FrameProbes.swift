@@ -10,6 +10,11 @@ struct NetworkCheck: Hashable, Sendable {
   let path: String?
   var isSecure = false
   var seconds: Int32 = 1
+
+  /// The words with which Go's HTTP client begins an error.
+  var failurePrefix: String {
+    "Get \"\(isSecure ? "https" : "http")://\(address):\(port ?? 0)\(path ?? "")\": "
+  }
 }
 
 extension Kubelet {

@@ -56,9 +56,14 @@ extension Kubelet {
   ) {
     let hasStarted = worker[container: spec.name]?.hasStarted ?? false
     let isAwaited = isHeldBack || (kind == .startup && !hasStarted)
-    setProbe(
-      kind, &worker, spec, after: .seconds(Int64(probe.periodSeconds)), background: !isAwaited,
-      &effects)
+    // Probes go by a ticker: the time that one takes does not move the next (pkg/kubelet/prober/worker.go).
+    let period = max(1, Int64(probe.periodSeconds)) * 1_000_000
+    let due = worker[container: spec.name]?.probes[kind].due ?? effects.now
+    let delay = period - (effects.now.microseconds - due.microseconds) % period
+    worker[container: spec.name]?.probes[kind].due = effects.now.after(microseconds: delay)
+    effects.wake(
+      component, .runtime(pod: worker.uid, container: spec.name, .probe(kind)),
+      afterMicroseconds: delay, background: !isAwaited)
   }
 
   /// Runs a command inside of the container; `probed` takes its end.

@@ -121,6 +121,7 @@ extension Kubelet {
     container.isReady = false
     container.hasStarted = false
     container.hook = nil
+    container.isHung = false
     container.notBefore =
       container.backOff > 0 ? effects.now + .seconds(container.backOff) : nil
     worker[container: name] = container
@@ -173,7 +174,7 @@ extension Kubelet {
   ) {
     let isServer = worker[container: name]?.isServer ?? false
     effects.stopContainer(node: node, pod: worker.uid, name: name)
-    if isServer {
+    if isServer, worker[container: name]?.isHung != true {
       effects.wake(
         component, .runtime(pod: worker.uid, container: name, .exited(ContainerExit(0))),
         after: Milliseconds(100))

@@ -29,7 +29,8 @@ extension Kubelet {
         let given = worker.pod.spec.hostNetwork ? address : allocateAddress()
         worker.address = given
         effects.wake(
-          component, .runtime(pod: worker.uid, container: "", .started), after: Self.sandboxTime)
+          component, .runtime(pod: worker.uid, container: "", .started),
+          after: Self.sandboxTime + reports.runtimeDelay)
         // The address is known to the API server only when the sandbox stands.
         report(&worker, &effects)
       }
@@ -78,6 +79,7 @@ extension Kubelet {
       if !isInit { replaceIfRedefined(&worker, spot, registry, &effects) }
       return
     case .ended:
+      if worker[spot].isKeptDown { return }
       let spec = worker.spec(of: spot)
       guard
         worker[spot].isRedefined || shouldRestart(worker.pod, spec, worker[spot], isInit: isInit)
@@ -273,6 +275,7 @@ extension Kubelet {
       worker[spot].notBefore = nil
     }
     effects.wake(
-      component, .runtime(pod: worker.uid, container: spec.name, .started), after: Self.startTime)
+      component, .runtime(pod: worker.uid, container: spec.name, .started),
+      after: Self.startTime + reports.runtimeDelay)
   }
 }

@@ -39,10 +39,21 @@ package struct Kubelets: Sendable {
   }
 
   /// containerd of a node stops or starts; its containers go on without it.
-  mutating func setRuntime(of node: String, isDown: Bool) {
+  mutating func setRuntime(of node: String, isDown: Bool, delay: Milliseconds) {
     guard let place = places[TextKey(node)] else { return }
     all[place].wrappedValue.reports.isRuntimeDown = isDown
+    all[place].wrappedValue.reports.runtimeDelay = delay
     all[place].wrappedValue.reports.isStale = true
+  }
+
+  mutating func changeContainer(
+    at place: ProcessContext.Place, _ work: (inout ContainerWorker) -> Void
+  ) {
+    guard case .container(let node, let pod, let name) = place, let index = places[TextKey(node)]
+    else { return }
+    all[index].wrappedValue.attend(pod) { _, worker in
+      if let spot = worker.spot(of: name) { work(&worker[spot]) }
+    }
   }
 
   /// A kubelet starts as the program that its machine has by now.

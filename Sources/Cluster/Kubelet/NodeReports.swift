@@ -19,6 +19,8 @@ struct NodeReports: Sendable {
   var wasUnschedulable = false
   /// The container runtime does not answer.
   var isRuntimeDown = false
+  /// The time that a slow runtime adds to each start.
+  var runtimeDelay = Milliseconds.zero
 
   /// The same images, which a machine that is set up alike has.
   var ofImages: NodeReports {

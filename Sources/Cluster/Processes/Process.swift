@@ -39,6 +39,8 @@ package struct ProcessContext: Hashable, Sendable {
   package var columns = 80
   /// The user that it runs as, where that is not its place's own (`docker exec -u`, `su`).
   package var account: FileUser?
+  /// The place whose network it uses, where that is not its own (`nsenter -n`).
+  package var network: Place?
 
   package init() {}
 }

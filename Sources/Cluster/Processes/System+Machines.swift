@@ -5,7 +5,9 @@ extension System {
   package mutating func runTool(
     _ arguments: [String], input: String
   ) throws(Halt) -> Int32? {
-    guard case .number(let tool) = try perform(.startTool(arguments, input: input, context.place)),
+    guard
+      case .number(let tool) = try perform(
+        .startTool(arguments, input: input, context.network ?? context.place)),
       tool >= 0
     else { return nil }
     var seen = 0

@@ -3,6 +3,29 @@ import Simulation
 import Tree
 
 extension System {
+  /// The machine that the program runs on directly; nil in a container.
+  package var machineName: String? {
+    if case .container = context.place { nil } else { World.machineName(of: context.place) }
+  }
+
+  /// A container's processes with the IDs that they have on its machine.
+  package mutating func processes(ofContainer place: ProcessContext.Place) -> [ProcessEntry] {
+    let (world, machine) = (world, World.place(ofMachine: World.machineName(of: place)))
+    let answer = tape.perform(at: {
+      .table(world.processTable(at: machine).filter { $0.isolation.container == place })
+    })
+    if case .table(let table) = answer { return table }
+    return []
+  }
+
+  /// ssh's message where a host cannot be logged in to; nil where it can.
+  package mutating func loginProblem(of host: String) -> String? {
+    let world = world
+    let answer = tape.perform(at: { .text(world.loginProblem(of: host)) })
+    if case .text(let text) = answer { return text }
+    return nil
+  }
+
   /// The processes that one sees here.
   package mutating func processTable() -> [ProcessEntry] {
     let (world, place, pid, running) = (world, context.place, pid, running)
@@ -18,7 +41,7 @@ extension System {
 
   /// The services of the machine.
   package mutating func units() -> [MachineUnit] {
-    guard case .host(let name) = context.place else { return [] }
+    guard let name = machineName else { return [] }
     let world = world
     let answer = tape.perform(at: { .units(world.units(of: name)) })
     if case .units(let units) = answer { return units }
@@ -27,7 +50,7 @@ extension System {
 
   /// Starts or stops a service of the machine.
   package mutating func set(unit: String, running: Bool) throws(Halt) {
-    guard case .host(let name) = context.place else { return }
+    guard let name = machineName else { return }
     _ = try perform(.unit(unit, host: name, running: running))
   }
 
@@ -52,7 +75,7 @@ extension System {
 
   /// The log lines of a machine's service, and of the supervisor about it, each with its time.
   package mutating func log(ofUnit unit: String) -> [(at: Instant, text: String)] {
-    guard case .host(let host) = context.place else { return [] }
+    guard let host = machineName else { return [] }
     let world = world
     let answer = tape.perform(at: { .pieces(world.log(ofUnit: unit, on: host)) })
     guard case .pieces(let pieces?) = answer else { return [] }
@@ -64,7 +87,7 @@ extension World {
   /// Memory of the machine that a place is on, which a container sees all of whatever its limit.
   func machineMemory(at place: ProcessContext.Place) -> (total: Int64, used: Int64) {
     let node = machineObject(at: place)
-    let table = node.map { processTable(at: .host($0.name)) } ?? []
+    let table = processTable(at: Self.place(ofMachine: Self.machineName(of: place)))
     let used = table.reduce(Int64(180 << 20)) { $0 + $1.memory }
     return (node?.status.capacity["memory"]?.value ?? 16 << 30, used)
   }
@@ -86,17 +109,11 @@ extension World {
     func line(_ text: String, _ at: Instant) -> Process.Piece {
       Process.Piece(stream: .output, text: text, at: at)
     }
-    let started = "systemd[1]: Started \(name).service - \(unit.description)."
-    var lines = [line(started, .zero)]
-    for entry in unitLog.entries where entry.unit == name && entry.host == host {
-      if entry.isStart {
-        lines.append(line(started, entry.at))
-      } else {
-        lines.append(
-          line("systemd[1]: Stopping \(name).service - \(unit.description)...", entry.at))
-        lines.append(
-          line("systemd[1]: Stopped \(name).service - \(unit.description).", entry.at))
-      }
+    let changes = unitLog.entries.filter { $0.unit == name && $0.host == host }.map {
+      ($0.change, $0.at)
+    }
+    var lines = ([(.started, .zero)] + changes).flatMap { change, at in
+      change.lines(unit).map { line("systemd[1]: " + $0, at) }
     }
     if name == "kubelet" {
       lines += kubeletLog(host, unit.number)

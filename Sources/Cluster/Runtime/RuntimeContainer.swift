@@ -77,6 +77,7 @@ extension World {
     }
     guard orderedContainers[name]?.isRunning == true else { return }
     orderedContainers[name]?.isRunning = false
+    endFaults(at: place)
     servers[place] = nil
     removePrograms(in: place)
     orderedContainerEnded(name, on: machine, status, isOutOfMemory: isOutOfMemory, cause: cause)

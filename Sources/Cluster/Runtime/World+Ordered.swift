@@ -66,7 +66,7 @@ extension World {
   /// Sends a signal to a container's first program; false where none runs.
   @discardableResult
   package mutating func signal(
-    container place: ProcessContext.Place, _ name: String, cause: EventID
+    container place: ProcessContext.Place, _ name: String, cause: EventID?
   ) -> Bool {
     if let pid = containerPrograms[place] { return signal(pid, name, cause: cause) }
     guard let index = servers(at: place).firstIndex(where: { $0.process == nil }) else {
@@ -78,7 +78,7 @@ extension World {
 
   /// Stops all programs of a container where they are, or lets them go on (`docker pause`).
   package mutating func freeze(
-    container place: ProcessContext.Place, _ isFrozen: Bool, cause: EventID
+    container place: ProcessContext.Place, _ isFrozen: Bool, cause: EventID?
   ) {
     for pid in programs(at: place) { freeze(pid, isFrozen, cause: cause) }
     servers[place] = servers(at: place).map { server in
@@ -86,11 +86,14 @@ extension World {
       server.isFrozen = isFrozen
       return server
     }
+    if isFrozen { return }
+    for question in faults.takeQuestions(for: place) { serve(question, cause: cause) }
   }
 
   /// Takes a container away with its files and its log.
   package mutating func remove(container place: ProcessContext.Place) {
     guard case .container(_, "", let id) = place else { return }
+    endFaults(at: place)
     orderedContainers[id] = nil
     servers[place] = nil
     removePrograms(in: place)
@@ -113,7 +116,7 @@ extension World {
   func view(of order: ContainerOrder) -> FileView {
     var view = FileView([root(of: order)])
     let disk = Self.layerDisk(order.place)
-    for mount in kernelMounts(over: disk) { view.add(mount) }
+    for mount in kernelMounts(over: disk, at: order.place) { view.add(mount) }
     let (name, own) = (order.hostName, order.address)
     let hosts = order.hosts
     func file(_ path: String, _ text: @escaping @Sendable () -> String) {

@@ -179,7 +179,8 @@ extension World {
 
   /// How long a server is still busy with what it was asked, in microseconds.
   func wait(for place: ProcessContext.Place) -> Int64 {
-    guard !processorShares.isEmpty, let share = processorShares[place] else { return 0 }
-    return max(0, share.busyUntil - now.microseconds)
+    let delay = faults.impairsAny ? faults.delay(of: .container(place)) : 0
+    guard !processorShares.isEmpty, let share = processorShares[place] else { return delay }
+    return delay + max(0, share.busyUntil - now.microseconds)
   }
 }

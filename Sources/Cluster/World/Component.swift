@@ -1,4 +1,4 @@
-/// A program of the cluster that can send and be told things.
+/// Anything that runs: the name by which it gets messages and timers, and by which it is stopped and started.
 package enum Component: Hashable, Sendable {
   case apiServer
   case controllerManager
@@ -16,6 +16,10 @@ package enum Component: Hashable, Sendable {
   case flanneld(String)
   /// A controller that runs in a pod, by the pod's namespace and name.
   case controller(String)
+  /// Any other service of a machine's supervisor (containerd, docker, kube-proxy), and its machine.
+  case unit(String, on: String)
+  /// The programs of a container, a pod's or Docker's.
+  indirect case container(ProcessContext.Place)
   /// A command that somebody typed, by its number.
   case process(Int)
 
@@ -35,7 +39,8 @@ package enum Component: Hashable, Sendable {
     case .apiServer: "kube-apiserver"
     case .controllerManager: "kube-controller-manager"
     case .scheduler: "kube-scheduler"
-    case .standby(let name, _): name
+    case .standby(let name, _), .unit(let name, _): name
+    case .container(let place): if case .container(_, _, let name) = place { name } else { "" }
     case .metricsServer: "metrics-server"
     case .provisioner(let name): name
     case .etcd(let member): member == 0 ? "etcd" : "etcd-\(member + 1)"

@@ -64,8 +64,10 @@ package struct Effects: Sendable {
   }
 
   /// The same on a finer clock, for what takes less than a millisecond.
-  package mutating func wake(_ component: Component, _ wake: Wake, afterMicroseconds delay: Int64) {
-    timers.append(Timer(body: .wake(component, wake), delay: delay, isBackground: false))
+  package mutating func wake(
+    _ component: Component, _ wake: Wake, afterMicroseconds delay: Int64, background: Bool = false
+  ) {
+    timers.append(Timer(body: .wake(component, wake), delay: delay, isBackground: background))
   }
 
   package mutating func spawn(_ process: Process) { rest.append(.spawn(process)) }

@@ -226,17 +226,6 @@ extension World {
     return found
   }
 
-  /// SIGKILL to a container's program: its kubelet sees the end.
-  mutating func killContainer(running program: String, on node: String) -> Bool {
-    guard let found = systemContainer(running: program, on: node) else { return false }
-    schedule(
-      .wake(
-        .kubelet(node),
-        .runtime(pod: found.pod, container: found.container, .exited(ContainerExit(137)))),
-      cause: nil)
-    return true
-  }
-
   /// Updates flanneld's own Node, as flanneld does at startup (AcquireLease, setNodeNetworkUnavailableFalse).
   private mutating func announceFlannel(on node: String, cause: EventID?) {
     guard let place = kubelets.names.firstIndex(of: node), let address = kubelets[node]?.address

@@ -84,7 +84,7 @@ extension World {
 
   /// Sends a signal; false when there is no such program.
   @discardableResult
-  mutating func signal(_ pid: Int, _ name: String, cause: EventID) -> Bool {
+  mutating func signal(_ pid: Int, _ name: String, cause: EventID?) -> Bool {
     guard let process = process(pid), process.isRunning else { return false }
     passOn(name, from: pid, cause: cause)
     if name == "STOP" || name == "CONT" {
@@ -108,7 +108,7 @@ extension World {
   }
 
   /// SIGSTOP and SIGCONT: what comes meanwhile is taken up afterwards.
-  mutating func freeze(_ pid: Int, _ isFrozen: Bool, cause: EventID) {
+  mutating func freeze(_ pid: Int, _ isFrozen: Bool, cause: EventID?) {
     processes[pid].isFrozen = isFrozen
     guard !isFrozen, processes[pid].isHeld else { return }
     processes[pid].isHeld = false

@@ -189,7 +189,7 @@ extension World {
       guard let machine = fabric.machine(named: host) else { return }
       fabric.within(now, &out) { $0.stopUnit("flanneld", on: machine) }
     }
-    flanneldFollows(.stop("flanneld", host: host))
+    flanneldFollows(.stop, on: host)
   }
 
   mutating func flanneldStarts(on machine: MachineID, cause: EventID?) {
@@ -198,13 +198,13 @@ extension World {
   }
 
   /// A fault of flanneld's process: without one there is no watch, and one that goes on reads what came meanwhile.
-  mutating func flanneldFollows(_ fault: MachineFault) {
+  mutating func flanneldFollows(_ fault: ComponentFault, on host: String) {
     if isLaboratory { return }
     switch fault {
-    case .stop("flanneld", let host), .crash("flanneld", let host):
+    case .stop, .crash:
       api.watches.closeAll(of: .flanneld(host))
       network?.unread.removeAll { $0.host == host }
-    case .start("flanneld", let host):
+    case .start:
       let waiting = network?.unread.filter { $0.host == host } ?? []
       network?.unread.removeAll { $0.host == host }
       for item in waiting { take(nil, item.node, item.revision, on: host) }

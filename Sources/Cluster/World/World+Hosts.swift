@@ -21,8 +21,18 @@ extension World {
     return found
   }
 
+  /// ssh's message where a machine's sshd is down or hangs; nil where it answers.
+  package func loginProblem(of host: String) -> String? {
+    switch faults.state(of: .unit("ssh", on: host)) {
+    case .down: "ssh: connect to host \(host) port 22: Connection refused"
+    case .hung: "Connection timed out during banner exchange"
+    case .running, .slow: nil
+    }
+  }
+
   private func isMachine(_ name: String) -> Bool {
-    kubelets[name] != nil || name == Self.outsideName && !kubelets.names.isEmpty
+    kubelets[name] != nil || isControlPlaneMachine(name)
+      || name == Self.outsideName && !kubelets.names.isEmpty
       || dockers.contains { $0.host == name && name != Self.workstationName }
       || network?.fabric.namespace(named: name) != nil && !name.contains("/")
   }
@@ -31,30 +41,6 @@ extension World {
   package func hasMachine(_ name: String) -> Bool {
     network?.fabric.machine(named: name) != nil || kubelets[name] != nil
       || dockers.contains { $0.host == name }
-  }
-
-  /// True when a machine runs, or is to run, a program of this name.
-  package func hasUnit(_ name: String, on host: String) -> Bool {
-    guard let fabric = network?.fabric, let machine = fabric.machine(named: host) else {
-      // Before the network is built, assume the services that run on every node.
-      return network == nil && kubelets[host] != nil && ["flanneld", "kube-proxy"].contains(name)
-    }
-    return fabric.machines[machine.index].units.contains { $0.name == name }
-      || fabric.process(named: name, on: machine) != nil
-  }
-
-  /// True when a program of this name is running on a machine, as a service or in a system container.
-  package func isAtWork(_ name: String, on host: String) -> Bool {
-    if hasSystemContainer(running: name, on: host) { return true }
-    guard let fabric = network?.fabric, let machine = fabric.machine(named: host) else {
-      return hasUnit(name, on: host)
-    }
-    return fabric.process(named: name, on: machine) != nil
-  }
-
-  /// True when a system container on the node runs a program of this name, so that the kubelet supervises it.
-  package func hasSystemContainer(running name: String, on host: String) -> Bool {
-    systemContainer(running: name, on: host) != nil
   }
 
   /// True when a machine's program waits for something that will not come, or has run for 15 s with no end in sight.

@@ -9,7 +9,7 @@ extension World {
     change(cause: cause) { fabric, now, out in fabric.handle(signal, at: now, out: &out) }
     switch signal {
     case .run(let id): deliverOutput(of: id.number, cause: cause)
-    case .restart(let machine, unit: "flanneld"): flanneldStarts(on: machine, cause: cause)
+    case .restart(let machine, let unit): networkUnitRestarts(unit, on: machine, cause: cause)
     default: break
     }
   }
@@ -80,6 +80,7 @@ extension World {
       joinLAN(Self.workstationName, cause: cause)
       openServerDoor(cause: cause)
     }
+    if case .host(let name) = place, isControlPlaneMachine(name) { joinLAN(name, cause: cause) }
     guard let space = networkNamespace(at: place),
       let tool = arguments.first.flatMap(HostTools.find)
     else { return resolve(pid, .number(-1), cause: cause) }
@@ -188,12 +189,9 @@ extension World {
 
   // MARK: Faults
 
-  /// Breaks or mends something; false where there is no such machine or program.
+  /// Breaks or mends something; false where there is no such machine.
   @discardableResult
   package mutating func apply(_ fault: MachineFault) -> Bool {
-    if case .crash(let program, let host) = fault, killContainer(running: program, on: host) {
-      return true
-    }
     materialiseNetwork()
     // Machines with Docker alone are built when something happens on them.
     for host in fault.machines where dockers.contains(where: { $0.host == host }) {
@@ -203,11 +201,7 @@ extension World {
       change(cause: nil) { fabric, now, out in
         fabric.within(now, &out) { $0.apply(fault) }
       } ?? false
-    if isDone { flanneldFollows(fault) }
-    switch fault {
-    case .unplug, .plug, .partition, .heal: updateReach()
-    default: break
-    }
+    updateReach()
     return isDone
   }
 }
@@ -232,31 +226,6 @@ extension FabricSignal {
 extension Fabric {
   fileprivate mutating func apply(_ fault: MachineFault) -> Bool {
     switch fault {
-    case .stop(let unit, let host):
-      guard let machine = machine(named: host), hasProcess(unit, machine) else { return false }
-      stopUnit(unit, on: machine)
-    case .start(let unit, let host):
-      guard let machine = machine(named: host), hasProcess(unit, machine) else { return false }
-      if let id = process(named: unit, on: machine) {
-        setHung(id, false)
-        setDelay(id, microseconds: 0)
-      }
-      startUnit(unit, on: machine)
-    case .crash(let unit, let host):
-      guard let machine = machine(named: host), let id = process(named: unit, on: machine) else {
-        return false
-      }
-      kill(id)
-    case .hang(let unit, let host):
-      guard let machine = machine(named: host), let id = process(named: unit, on: machine) else {
-        return false
-      }
-      setHung(id, true)
-    case .slow(let unit, let host, let delay):
-      guard let machine = machine(named: host), let id = process(named: unit, on: machine) else {
-        return false
-      }
-      setDelay(id, microseconds: delay)
     case .unplug(let host), .plug(let host):
       guard let machine = machine(named: host) else { return false }
       if case .plug = fault { setPlugged(machine, true) } else { setPlugged(machine, false) }
@@ -269,8 +238,4 @@ extension Fabric {
     return true
   }
 
-  private func hasProcess(_ name: String, _ machine: MachineID) -> Bool {
-    machines[machine.index].units.contains { $0.name == name }
-      || process(named: name, on: machine) != nil
-  }
 }

@@ -1,6 +1,7 @@
 import Machines
 import Resources
 import Simulation
+import Wire
 
 /// A kubelet's check that is under way as frames.
 struct FrameProbe: Hashable, Sendable {
@@ -10,8 +11,21 @@ struct FrameProbe: Hashable, Sendable {
   let kind: ProbeKind
 }
 
-// Probes are messages; they are sent as frames while the network is observed or has been changed.
+// A probe is one message while nobody watches the wire and nobody has changed it, and frames otherwise. Both come to the same
+// verdict, log line and next date, so that watching changes nothing (`ProbeTests`).
 extension World {
+  private static let timeoutText =
+    "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
+
+  /// The address that a container sees probes come from: its bridge's, or else its node's.
+  private func probeSource(for place: ProcessContext.Place) -> String? {
+    guard case .container(let node, let uid, _) = place, let kubelet = kubelets[node],
+      let pod = kubelet.worker(uid)?.pod
+    else { return nil }
+    let isBridged = !pod.spec.hostNetwork && routedDevice(of: pod) == nil
+    return isBridged ? "\(IPv4Address(kubelet.podNetwork + 1))" : kubelet.address
+  }
+
   /// Turns a kubelet's wake for a due network probe into a wake with the server's result. Nil when the probe is sent as
   /// frames, which deliver the result later.
   mutating func answered(_ wake: Wake, on node: String, cause: EventID) -> Wake? {
@@ -20,6 +34,16 @@ extension World {
     else { return wake }
     if startFrameProbe(check, pod, container, kind, on: node, cause: cause) { return nil }
     let place = ProcessContext.Place.container(node: node, pod: pod, name: container)
+    let patience = Int64(check.seconds) * 1_000_000
+    if check.path != nil, faults.impairsAny,
+      faults.isHung(.container(place)) || faults.delay(of: .container(place)) >= patience
+    {
+      let step = RuntimeStep.probed(kind, 1, check.failurePrefix + Self.timeoutText)
+      schedule(
+        .wake(.kubelet(node), .runtime(pod: pod, container: container, step)),
+        afterMicroseconds: patience, cause: cause, background: true)
+      return nil
+    }
     let failure = failure(of: check, at: place)
     return .runtime(
       pod: pod, container: container, .probed(kind, failure == nil ? 0 : 1, failure ?? ""))
@@ -36,10 +60,11 @@ extension World {
     let request =
       "GET \(path) HTTP/1.1\r\nHost: \(target)\r\nUser-Agent: kube-probe/1.32\r\nAccept: */*\r\n"
       + "Connection: close\r\n\r\n"
-    let prefix = "Get \"\(check.isSecure ? "https" : "http")://\(target)\(path)\": "
+    let prefix = check.failurePrefix
     if controlPlane != nil, let ailment = ailment(ofPartAt: place) { return ailment(prefix) }
     let found = converse(
-      check.address, port, Array(request.utf8), from: place, isSecure: check.isSecure)
+      check.address, port, Array(request.utf8), from: place, peer: probeSource(for: place),
+      isSecure: check.isSecure)
     guard let answer = found else { return prefix + refusal }
     if answer.isEmpty { return prefix + "EOF" }
     let words = String(decoding: answer.prefix(64), as: UTF8.self).split(separator: " ")
@@ -53,7 +78,7 @@ extension World {
       let part = plane.parts.first(where: { $0.pod == pod && $0.node == node })
     else { return nil }
     if faults.isHung(part.component) {
-      return { $0 + "context deadline exceeded (Client.Timeout exceeded while awaiting headers)" }
+      return { $0 + Self.timeoutText }
     }
     let store = plane.parts.first { $0.node == node && $0.container == "etcd" }
     if part.container == "kube-apiserver", part.isUp, !hasStore || store?.isUp == false {

@@ -103,10 +103,13 @@ extension World {
     switch processes[pid].tape.pending {
     case .request(var request)?:
       request.client = .process(pid)
-      schedule(.request(request, Ticket(pid)), afterMicroseconds: Self.messageDelay, cause: cause)
+      schedule(
+        .request(request, Ticket(pid)),
+        afterMicroseconds: Self.messageDelay + delay(ofProcess: pid), cause: cause)
     case .sleep(let time, _)?:
       schedule(
-        .wake(.process(pid), .start), afterMicroseconds: time.count * 1000, cause: cause,
+        .wake(.process(pid), .start), afterMicroseconds: time.count * 1000 + delay(ofProcess: pid),
+        cause: cause,
         background: isRepetition(pid, time))
     case .nextEvent(let watch, let until)?:
       if let place = processes[pid].inbox.firstIndex(where: { $0.watch == watch }) {
@@ -148,7 +151,7 @@ extension World {
     case .signalNumber(let number, let place, let name)?:
       resolve(pid, .flag(signal(number: number, at: place, name, cause: cause)), cause: cause)
     case .stopContainer(let place)?:
-      // SIGTERM, and SIGKILL when its time is over, which nothing that runs here survives for long.
+      // crictl's timeout is zero: SIGKILL follows at once for a program that ignores SIGTERM.
       let isServer = signal(container: place, "TERM", cause: cause)
       if containerPrograms[place] != nil { signal(container: place, "KILL", cause: cause) }
       resolve(pid, .flag(isServer), cause: cause)
@@ -180,7 +183,8 @@ extension World {
     case .docker(let request, let host)?:
       if !request.isReading { deeds += 1 }
       schedule(
-        .dockerRequest(request, host: host, pid: pid), afterMicroseconds: Self.messageDelay,
+        .dockerRequest(request, host: host, pid: pid),
+        afterMicroseconds: Self.messageDelay + faults.delay(of: .dockerd(on: host)),
         cause: cause)
     case .diskFile?, nil: break
     }

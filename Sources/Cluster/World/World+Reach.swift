@@ -23,7 +23,8 @@ extension World {
   func isCutOff(_ component: Component) -> Bool {
     if faults.cutOff.isEmpty { return false }
     switch component {
-    case .apiServer, .controllerManager, .scheduler, .etcd, .metricsServer, .provisioner, .standby:
+    case .apiServer, .controllerManager, .scheduler, .etcd, .metricsServer, .provisioner, .standby,
+      .unit, .container:
       return false
     case .kubelet(let node), .flanneld(let node): return faults.cutOff.contains(node)
     case .controller:

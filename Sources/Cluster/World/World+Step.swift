@@ -146,7 +146,7 @@ extension World {
     effects.sender = component
     let response = isCutOff(component) ? lost(response) : response
     switch component {
-    case .apiServer, .etcd, .metricsServer, .provisioner, .standby: break
+    case .apiServer, .etcd, .metricsServer, .provisioner, .standby, .unit, .container: break
     case .controllerManager:
       let hasLed = controllers.elector?.isLeading
       controllers.receive(response, ticket, &effects)
@@ -170,7 +170,7 @@ extension World {
     if faults.hasEnded(component, since: effects.event) || isCutOff(component) { return }
     effects.sender = component
     switch component {
-    case .apiServer, .etcd, .metricsServer, .provisioner, .standby: break
+    case .apiServer, .etcd, .metricsServer, .provisioner, .standby, .unit, .container: break
     case .controllerManager: controllers.receive(notice, &effects)
     case .scheduler: scheduler.receive(notice, &effects)
     case .kubelet(let node): kubelets.receive(notice, node: node, &effects)
@@ -190,7 +190,7 @@ extension World {
     switch component {
     case .apiServer: return serverWakes(wake, cause: effects.event)
     case .etcd: return electLeader(cause: effects.event)
-    case .standby: return
+    case .standby, .unit, .container: return
     case .metricsServer: return measure(cause: effects.event)
     case .provisioner(let name): return provisionerWakes(wake, name, &effects)
     case .controllerManager:

@@ -72,8 +72,6 @@ package struct World: Sendable {
   package internal(set) var dockers: [DockerEngine] = []
   /// The swarms that engines have formed.
   package internal(set) var swarms: [Swarm] = []
-  /// Machines whose dockerd is stopped.
-  package internal(set) var stoppedEngines: [String] = []
   package internal(set) var registry: ImageRegistry
   let interpreter: any Interpreter
 

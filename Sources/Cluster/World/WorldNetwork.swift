@@ -77,14 +77,8 @@ struct UnreadLease: Hashable, Sendable {
   let revision: Int64
 }
 
-/// A fault to inject on a machine, or its repair.
+/// A fault of the cables between machines, or its repair.
 package enum MachineFault: Hashable, Sendable {
-  case stop(String, host: String)
-  case start(String, host: String)
-  case crash(String, host: String)
-  case hang(String, host: String)
-  /// Every answer comes so many microseconds later.
-  case slow(String, host: String, Int64)
   case unplug(String)
   case plug(String)
   /// These machines reach each other and nobody else.

@@ -77,7 +77,7 @@ extension Console {
   private func silences(_ injection: Injection, _ node: String) -> Bool {
     let server = world.controlPlaneNode
     return switch injection {
-    case .fault(let component, let fault):
+    case .fault(let component, let fault, _):
       fault != .start && (component == .kubelet(node) || component == .apiServer)
     case .machineFault(.unplug(let host)): host == node || host == server
     case .machineFault(.partition(let hosts)):

@@ -226,6 +226,7 @@ extension Component {
     switch self {
     case .kubelet(let node): "kubelet@\(node)"
     case .flanneld(let node): "flanneld@\(node)"
+    case .unit(let name, let host): "\(name)@\(host)"
     case .process(let number): "process-\(number)"
     default: name
     }
@@ -235,6 +236,7 @@ extension Component {
     switch self {
     case .kubelet(let node): "kubelet@\(node)"
     case .flanneld(let node): "flanneld@\(node)"
+    case .unit(let name, let host): "\(name)@\(host)"
     case .process(let pid):
       world.process(pid)?.line.split(separator: " ").first.map(String.init) ?? name
     default: name

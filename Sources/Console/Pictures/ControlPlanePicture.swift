@@ -14,7 +14,7 @@ package struct ControlPlanePicture {
   package init(_ world: World, _ language: Language, columns: Int) {
     self.world = world
     hasFlannel = world.kubelets.names.prefix(Self.shownNodes).contains {
-      world.isAtWork("flanneld", on: $0)
+      !world.components(named: "flanneld", on: $0).isEmpty
     }
     self.language = language
     self.columns = max(40, min(columns, 100))
@@ -27,7 +27,7 @@ package struct ControlPlanePicture {
   // MARK: Components
 
   private func mark(_ component: Component) -> String {
-    switch world.faults.state(of: component) {
+    switch world.state(of: component) {
     case .down: "  ✗ " + say("down", "已停止")
     case .hung: "  ✗ " + say("hangs", "已挂起")
     case .slow: "  ! " + say("slow", "变慢")
@@ -74,14 +74,10 @@ package struct ControlPlanePicture {
 
   private func programs(on node: String) -> [String] {
     let down = "  ✗ " + say("down", "已停止")
-    let hasRuntime = world.units(of: node).contains { $0.name == "containerd" && $0.isRunning }
-    var programs = [
-      "kubelet" + mark(.kubelet(node)), "containerd" + (hasRuntime ? "" : down),
-      "kube-proxy" + (world.isAtWork("kube-proxy", on: node) ? "" : down),
-    ]
     // Not every cluster runs flanneld: there are other pod networks.
-    if hasFlannel {
-      programs.append("flanneld" + (world.isAtWork("flanneld", on: node) ? "" : down))
+    let programs = (["kubelet", "containerd", "kube-proxy"] + (hasFlannel ? ["flanneld"] : [])).map
+    { name in
+      name + (world.components(named: name, on: node).first.map(mark) ?? down)
     }
     let pods = world.podCount(on: node)
     return programs + [say(pods == 1 ? "1 pod" : "\(pods) pods", "\(pods) 个 Pod")]

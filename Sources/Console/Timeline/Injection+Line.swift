@@ -5,7 +5,7 @@ extension Injection {
   package var line: String? {
     switch self {
     case .line(let line, _), .input(_, let line): line
-    case .fault(let component, let fault): fault.verb + " " + component.typedName
+    case .fault(_, let fault, let name): fault.verb + " " + name
     case .machineFault(let fault): fault.line
     case .interrupt: "^C"
     case .file, .edited, .advance, .observe, .remember: nil
@@ -20,13 +20,6 @@ extension Injection {
     case .line, .input: true
     default: false
     }
-  }
-}
-
-extension Component {
-  /// As `stop` and `start` take it.
-  fileprivate var typedName: String {
-    if case .kubelet(let node) = self { "kubelet@\(node)" } else { name }
   }
 }
 
@@ -45,11 +38,6 @@ extension ComponentFault {
 extension MachineFault {
   fileprivate var line: String {
     switch self {
-    case .stop(let process, let host): "stop \(process)@\(host)"
-    case .start(let process, let host): "start \(process)@\(host)"
-    case .crash(let process, let host): "crash \(process)@\(host)"
-    case .hang(let process, let host): "hang \(process)@\(host)"
-    case .slow(let process, let host, _): "slow \(process)@\(host)"
     case .unplug(let host): "unplug \(host)"
     case .plug(let host): "plug \(host)"
     case .partition(let hosts): "partition \(hosts.joined(separator: " "))"

@@ -15,8 +15,8 @@ package enum Injection: Sendable {
   case interrupt(process: Int)
   /// Time that is let pass without anything being due.
   case advance(to: Instant)
-  /// A program is broken or mended.
-  case fault(Component, ComponentFault)
+  /// A program is broken or mended; `name` is the one that was typed for it.
+  case fault(Component, ComponentFault, name: String)
   /// Something of a machine is broken or mended.
   case machineFault(MachineFault)
   /// Frames are kept from here on, or no longer.

@@ -92,7 +92,7 @@ package struct Timeline: Sendable {
       world.supply(edited: text, problem: problem, to: process)
     case .interrupt(let process): world.interrupt(process)
     case .advance(let instant): world.run(until: instant)
-    case .fault(let component, let fault): world.inflict(fault, on: component)
+    case .fault(let component, let fault, _): world.inflict(fault, on: component)
     case .machineFault(let fault): world.apply(fault)
     case .observe(let isObserved): world.observeFrames(isObserved)
     case .remember(let session, let place): world.remember(session, at: place)
@@ -280,7 +280,7 @@ extension Injection {
     case (.observe(let left), .observe(let right)): left == right
     case (.remember(let left, let place), .remember(let right, let other)):
       left == right && place == other
-    case (.fault(let left, let fault), .fault(let right, let other)):
+    case (.fault(let left, let fault, _), .fault(let right, let other, _)):
       left == right && fault == other
     default: false
     }

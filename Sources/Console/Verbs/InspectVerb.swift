@@ -9,8 +9,8 @@ struct InspectVerb: ConsoleVerb {
   let onlyLooks = true
   let summary = Text("the inside of a component, the store or an object", "组件、存储或对象的内部")
   let usage = Text(
-    "inspect etcd|queue|kube-apiserver|kube-scheduler|kube-controller-manager|flanneld@NODE|NODE|OBJECT\nShows the store, what is due, a component's queues, flanneld's table, a kubelet's pods, or an object's versions.",
-    "inspect etcd|queue|kube-apiserver|kube-scheduler|kube-controller-manager|flanneld@NODE|NODE|OBJECT\n显示存储、待处理事件、组件的队列、flanneld 的表、kubelet 的 Pod 或对象的历史版本。"
+    "inspect etcd|queue|kube-apiserver|kube-scheduler|kube-controller-manager|PROCESS@HOST|NODE|OBJECT\nShows the store, what is due, a component's queues, flanneld's table, a kubelet's pods, or an object's versions.",
+    "inspect etcd|queue|kube-apiserver|kube-scheduler|kube-controller-manager|PROCESS@HOST|NODE|OBJECT\n显示存储、待处理事件、组件的队列、flanneld 的表、kubelet 的 Pod 或对象的历史版本。"
   )
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
@@ -21,11 +21,9 @@ struct InspectVerb: ConsoleVerb {
       return console.misused(self, Text("inspect takes one thing.", "inspect 需要指明查看什么。"))
     }
     switch thing {
-    case "etcd", "store": return Outcome(out: console.storeText())
+    case "store": return run(["etcd"], &console)
+    case "controllers": return run(["kube-controller-manager"], &console)
     case "queue": return Outcome(out: console.queueText())
-    case "kube-controller-manager", "controllers": return Outcome(out: console.controllersText())
-    case "kube-apiserver", "apiserver": return Outcome(out: console.serverText())
-    case "kube-scheduler", "scheduler": return Outcome(out: console.schedulerText())
     default: break
     }
     if thing.hasPrefix("flanneld@") { return console.flanneldText(String(thing.dropFirst(9))) }
@@ -40,7 +38,13 @@ struct InspectVerb: ConsoleVerb {
       return text.isEmpty
         ? console.neverSet(object.kind, object.key, thing, nil) : Outcome(out: text)
     }
-    return console.misused(self, Text("There is no \(thing) here.", "这里没有 \(thing)。"))
+    do throws(ProgramName.Problem) {
+      let name = ProgramName(thing)
+      let components = try name.components(in: console.world)
+      return Outcome(out: components.map { console.page(of: $0, name.text) }.joined())
+    } catch {
+      return console.misused(self, error.text)
+    }
   }
 }
 
@@ -58,9 +62,8 @@ extension Console {
   }
 
   func kubeletText(_ kubelet: Kubelet) -> String {
-    var text = Text(
-      "kubelet@\(kubelet.node), address \(kubelet.address)\n",
-      "kubelet@\(kubelet.node)，地址 \(kubelet.address)\n")[language]
+    let component = Component.kubelet(kubelet.node)
+    var text = head(component) + watches(of: component)
     let pods = world.api.store.tables[Catalog.pods].sorted().filter {
       ($0 as? Object<Pod>)?.spec.nodeName == kubelet.node
     }
@@ -72,7 +75,7 @@ extension Console {
           "    \(container.name): \(container.phase.brief) \(container.reason)".trimmedEnd + "\n"
       }
     }
-    return text
+    return text + lastWrite(by: component)
   }
 
   func versionsText(_ kind: Int, _ key: ObjectKey) -> String {

@@ -65,11 +65,6 @@ extension Console {
     return whole * 1_000_000 + part
   }
 
-  func split(_ text: String) -> (process: String, host: String)? {
-    let parts = text.split(separator: "@", omittingEmptySubsequences: false).map(String.init)
-    return parts.count == 2 && !parts[0].isEmpty ? (parts[0], parts[1]) : nil
-  }
-
   mutating func inject(_ fault: MachineFault) -> Outcome {
     timeline.inject(.machineFault(fault))
     if !isManual { activity = .settling(latest: world.now + Self.settlingTime) }
@@ -95,11 +90,6 @@ extension Console {
 
   private static func sentence(_ fault: MachineFault) -> Text {
     switch fault {
-    case .stop(let name, let host): Text("\(name) on \(host) is stopped", "\(host) 上的 \(name) 已停止")
-    case .start(let name, let host): Text("\(name) on \(host) is started", "\(host) 上的 \(name) 已启动")
-    case .crash(let name, let host): Text("\(name) on \(host) is killed", "\(host) 上的 \(name) 已被杀死")
-    case .hang(let name, let host): Text("\(name) on \(host) hangs", "\(host) 上的 \(name) 已挂起")
-    case .slow(let name, let host, _): Text("\(name) on \(host) is slow", "\(host) 上的 \(name) 变慢了")
     case .unplug(let host): Text("\(host) is unplugged", "\(host) 的网线已拔掉")
     case .plug(let host): Text("\(host) is plugged in", "\(host) 的网线已插上")
     case .partition(let hosts):

@@ -26,6 +26,7 @@ struct SSHVerb: ConsoleVerb {
           "ssh: \(name) is more than one thing: say \(found.joined(separator: " or "))",
           "ssh：\(name) 有多个含义：请写 \(found.joined(separator: " 或 "))")[console.language])
     }
+    if let problem = console.world.loginProblem(of: name) { return .refused(problem, exit: 255) }
     console.visited.append(host.hasPrefix("node/") ? String(host.dropFirst(5)) : host)
     return Outcome()
   }

@@ -51,7 +51,7 @@ extension Console {
     let known = parts.prefix(world.etcd.members.count == 1 ? 2 : 1)
     for (component, words) in known where world.faults.isAway(component) {
       let fault = timeline.injections(before: .max).first { injection in
-        guard case .fault(component, let fault) = injection else { return false }
+        guard case .fault(component, let fault, _) = injection else { return false }
         return fault != .start
       }
       return words[language] + "\n" + (fault?.line.map { "  $ \($0)\n" } ?? "")

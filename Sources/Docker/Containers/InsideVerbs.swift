@@ -129,8 +129,11 @@ struct DockerTopVerb: DockerVerb {
   static func show(
     _ container: DockerContainer, _ docker: inout DockerClient
   ) throws(Halt) -> Int32 {
+    // As dockerd does, this asks the machine's own ps.
+    let place = docker.system.place(of: container)
+    let numbers = docker.system.processes(ofContainer: place).map { String($0.number) }
     var context = docker.system.context
-    context.place = docker.system.place(of: container)
-    return try docker.system.run("ps -ef", in: context)
+    if case .container(let host, _, _) = place { context.place = World.place(ofMachine: host) }
+    return try docker.system.run("ps -f -p " + numbers.joined(separator: ","), in: context)
   }
 }

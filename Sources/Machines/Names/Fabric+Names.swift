@@ -15,12 +15,17 @@ extension Service {
 }
 
 extension Fabric {
+  package mutating func deferNames(_ isDeferred: Bool, in here: NamespaceID) {
+    wake(here)
+    self[here].defersNames = isDeferred
+  }
+
   package mutating func setName(_ key: String, _ service: ClusterNames.Service?) {
     names.set(key, service)
   }
 
   /// A service's response to a datagram.
-  func answer(_ request: Service.Request, by service: Service) -> [UInt8]? {
+  package func answer(_ request: Service.Request, by service: Service) -> [UInt8]? {
     guard service.answersNames else { return service.answer(request)?.bytes }
     return (try? DNS.Message(parsing: request.bytes)).map { names.answer($0).bytes }
   }

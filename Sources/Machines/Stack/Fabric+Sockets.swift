@@ -135,7 +135,7 @@ extension Fabric {
       let request = Service.Request(
         host: self[here].name, peer: asked.source, peerPort: asked.sourcePort,
         local: asked.destination, localPort: socket.localPort, bytes: asked.bytes)
-      if service.isAnsweredOutside {
+      if service.isAnsweredOutside || service.answersNames && self[here].defersNames {
         outbox.questions.append(
           ServiceQuestion(
             namespace: here, socket: id, request: request, isDatagram: true, session: nil))

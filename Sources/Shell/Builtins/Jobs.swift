@@ -109,7 +109,7 @@ extension Interpretation {
     var targets: [String] = []
     var rest = arguments[...]
     while let word = rest.popFirst() {
-      if word == "-l" { return system.print("HUP INT QUIT KILL USR1 USR2 TERM") }
+      if word == "-l" { return system.print("HUP INT QUIT KILL USR1 USR2 TERM CONT STOP") }
       if word == "-s", let next = rest.popFirst() {
         name = Self.signalName(next) ?? next
       } else if word.hasPrefix("-"), word.count > 1, targets.isEmpty {

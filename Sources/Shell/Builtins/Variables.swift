@@ -223,7 +223,7 @@ extension Interpretation {
       ? String(word.uppercased().dropFirst(3)) : word.uppercased()
     let numbers = [
       ("0", "EXIT"), ("1", "HUP"), ("2", "INT"), ("3", "QUIT"), ("9", "KILL"), ("10", "USR1"),
-      ("12", "USR2"), ("15", "TERM"),
+      ("12", "USR2"), ("15", "TERM"), ("18", "CONT"), ("19", "STOP"),
     ]
     return numbers.first { $0.0 == name || $0.1 == name }?.1
   }

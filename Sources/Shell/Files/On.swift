@@ -16,6 +16,7 @@ struct On: Command {
       throw .exit(2, Text("usage: \(name) HOST COMMAND…", "用法：\(name) HOST 命令…")[language])
     }
     var context = system.context
+    if name == "ssh", let problem = system.loginProblem(of: host) { throw .exit(255, problem) }
     context.place = .host(try Self.place(host, &system))
     // One word is a line of its own, as with ssh; several are a program and its arguments.
     let isLine = words.count == 1 || name == "ssh"

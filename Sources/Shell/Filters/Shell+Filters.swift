@@ -16,7 +16,7 @@ extension Shell {
       Truncate(name: "fallocate"), Truncate(name: "truncate"),
       Nl(), OpenSSL(), Perl(), PostgresClient(), RedisClient(),
       Printenv(), Printf(), Pgrep(name: "pgrep"),
-      Pgrep(name: "pkill"), Ps(),
+      Pgrep(name: "pkill"), Ps(), Lsns(), Nsenter(),
       Readlink(name: "readlink"), Readlink(name: "realpath"),
       Rev(), Rm(name: "rm"), Rm(name: "rmdir"), Scp(), Sed(), Seq(), Sort(), Split(), Stat(),
       Stress(), Systemctl(),

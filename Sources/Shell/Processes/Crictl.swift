@@ -20,7 +20,7 @@ struct Crictl: Command {
     guard let verb = arguments.first else {
       throw .exit(
         0,
-        "NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl ps|pods|images|logs|exec|inspect|inspectp|stop|version"
+        "NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl ps|pods|images|logs|exec|inspect|inspectp|stats|stop|version"
       )
     }
     let listing = system.runtimeListing()
@@ -62,9 +62,19 @@ struct Crictl: Command {
       context.place = container.place
       return try system.run(
         words.dropFirst().map(shellQuoted).joined(separator: " "), in: context)
-    case "inspect":
-      system.print(
-        description(try find(rest.filter { !$0.hasPrefix("-") }, listing)).indentedJSON(by: 2))
+    case "inspect", "inspectp":
+      return try inspect(listing, rest, isPod: verb == "inspectp", &system)
+    case "stats":
+      var rows = [["CONTAINER", "NAME", "CPU %", "MEM"]]
+      for container in listing.containers where container.state == "Running" {
+        let table = system.processes(ofContainer: container.place)
+        rows.append([
+          String(container.id.prefix(13)), container.name,
+          ProcessTime.tenths(table.reduce(0) { $0 + $1.cpu }) + "0",
+          ProcessTime.tenths(table.reduce(0) { $0 + $1.memory } / 100_000) + "MB",
+        ])
+      }
+      show(rows, &system)
       return 0
     case "stop", "rm":
       for word in rest where !word.hasPrefix("-") {
@@ -192,6 +202,62 @@ struct Crictl: Command {
       }
       system.print(cells.joined())
     }
+  }
+
+  private func inspect(
+    _ listing: RuntimeListing, _ arguments: [String], isPod: Bool, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    let options = try Arguments(
+      arguments, of: "crictl inspect", flags: "q", values: "ot",
+      long: ["output": "o", "template": "t"])
+    var tree: Value
+    let process: ProcessEntry?
+    if isPod {
+      let id = options.operands.first ?? ""
+      guard !id.isEmpty, let sandbox = listing.sandboxes.first(where: { $0.id.hasPrefix(id) })
+      else {
+        throw .exit(
+          1,
+          "FATA[0000] rpc error: code = NotFound desc = an error occurred when try to find sandbox: not found"
+        )
+      }
+      tree = description(sandbox)
+      process = system.processTable().first {
+        $0.target == .sandbox(pod: sandbox.uid) && $0.name == "pause"
+      }
+    } else {
+      let container = try find(options.operands, listing)
+      tree = description(container)
+      process = system.processes(ofContainer: container.place).first
+    }
+    tree["info"] = [
+      "pid": .int(Int64(process?.number ?? 0)), "runtimeType": "io.containerd.runc.v2",
+    ]
+    if let template = options["t"] {
+      do {
+        system.print(
+          try GoTemplate(parsing: template).output(for: tree, allowingMissingKeys: false))
+      } catch {
+        throw .exit(1, "FATA[0000] failed to template data: \(error)")
+      }
+    } else {
+      system.print(options["o"] == "yaml" ? tree.yaml() : tree.indentedJSON(by: 2))
+    }
+    return 0
+  }
+
+  private func description(_ sandbox: ListedSandbox) -> Value {
+    [
+      "status": [
+        "id": .string(sandbox.id), "state": sandbox.isReady ? "SANDBOX_READY" : "SANDBOX_NOTREADY",
+        "metadata": [
+          "name": .string(sandbox.name), "namespace": .string(sandbox.namespace),
+          "uid": .string(sandbox.uid),
+        ],
+        "createdAt": .string(Timestamp(seconds: sandbox.createdAt.unixSeconds).text),
+        "network": ["ip": .string(sandbox.address)],
+      ]
+    ]
   }
 
   private func description(_ container: ListedContainer) -> Value {

@@ -88,12 +88,12 @@ struct Top: Command {
     system.print("")
     system.print("    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND")
     for entry in sorted.prefix(20) {
-      let program = FilePath.split(String(entry.command.prefix { $0 != " " })).name
+      let program = entry.name
       let cells = [
         String(entry.number).leftPadded(to: 7), users.text(entry.user).padded(to: 8), " 20   0",
         String(entry.memory * 3 / 1024).leftPadded(to: 7),
         String(entry.memory / 1024).leftPadded(to: 6),
-        String(entry.memory / 2048).leftPadded(to: 6), entry.cpu > 0 ? "R" : "S",
+        String(entry.memory / 2048).leftPadded(to: 6), entry.state,
         ProcessTime.tenths(entry.cpu).leftPadded(to: 5),
         ProcessTime.tenths(entry.memory * 1000 / max(1, total)).leftPadded(to: 5), "  0:00.00",
         program,
@@ -125,7 +125,7 @@ extension Top {
       let size = entry.memory * 3 / 1024
       let cells = [
         String(entry.number).leftPadded(to: 5), String(entry.parent).leftPadded(to: 5),
-        users.text(entry.user).padded(to: 8), (entry.cpu > 0 ? "R" : "S").padded(to: 4),
+        users.text(entry.user).padded(to: 8), (entry.state).padded(to: 4),
         (size > 99_999 ? "\(size / 1024)m" : String(size)).leftPadded(to: 5),
         String(entry.memory * 300 / max(1, memory.total)).leftPadded(to: 3) + "%",
         "  0", String(entry.cpu * 100 / load.capacity).leftPadded(to: 3) + "%", entry.command,

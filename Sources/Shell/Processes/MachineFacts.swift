@@ -112,10 +112,7 @@ struct ProgramNumbers: Command {
     guard !programs.isEmpty else { return 1 }
     var found: [Int] = []
     for entry in system.processTable() {
-      let words = entry.command.split(separator: " ")
-      let first = words.first.map(String.init) ?? ""
-      let program = FilePath.split(first.hasSuffix(":") ? String(first.dropLast()) : first).name
-      if programs.contains(program) { found.append(entry.number) }
+      if programs.contains(ProcessEntry.program(of: entry.command)) { found.append(entry.number) }
     }
     if name == "pidof" {
       if !found.isEmpty {

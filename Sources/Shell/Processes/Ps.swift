@@ -1,19 +1,18 @@
 import Cluster
-import Files
 import Simulation
 
-/// The processes of a place: busybox's one list whatever the options, procps' columns elsewhere.
+/// `ps` of procps 4. BusyBox's lists all processes whatever the options, and takes `-o` alone.
 struct Ps: Command {
   let name = "ps"
 
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    let letters = arguments.filter { !$0.contains("=") }.joined().filter { $0 != "-" }
+    let options = try Self.options(arguments)
     let users = try Names.users(&system)
-    let table = system.processTable()
-    let now = system.now()
-    if system.imageBase.isBusybox {
+    let isBusybox = system.imageBase.isBusybox
+    var table = system.processTable()
+    if isBusybox, !options.has("o") {
       system.print("PID   USER     TIME  COMMAND")
       for entry in table {
         let user = users.text(entry.user).padded(to: 8)
@@ -21,95 +20,99 @@ struct Ps: Command {
       }
       return 0
     }
-    let total = max(1, system.memory().total)
-    if letters.contains("u") {
-      system.print("USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND")
-    } else if letters.contains("f") {
-      system.print("UID          PID    PPID  C STIME TTY          TIME CMD")
-    } else {
-      system.print("    PID TTY          TIME CMD")
-    }
-    let shows = letters.contains("e") || letters.contains("a") || letters.contains("x")
-    for entry in table where shows || entry.target.program == system.pid {
-      system.print(line(entry, letters, users.text(entry.user), total, now))
-    }
-    return 0
-  }
-
-  private func line(
-    _ entry: ProcessEntry, _ letters: String, _ user: String, _ total: Int64, _ now: Instant
-  ) -> String {
-    let start = ProcessTime.clock(entry.startedAt)
-    let number = String(entry.number)
-    if letters.contains("u") {
-      let share = entry.memory * 1000 / total
-      let state = entry.isStopped ? "T" : entry.cpu > 0 ? "R" : "S"
-      return [
-        user.padded(to: 8), number.leftPadded(to: 7),
-        (entry.cpu > 999 ? String(entry.cpu / 10) : ProcessTime.tenths(entry.cpu)).leftPadded(
-          to: 4),
-        ProcessTime.tenths(share).leftPadded(to: 4),
-        String(entry.memory * 3 / 1024).leftPadded(to: 6),
-        String(entry.memory / 1024).leftPadded(to: 5), "?       ",
-        (state + (entry.number == 1 ? "s" : "")).padded(to: 4), start.padded(to: 7), "0:00",
-        entry.command,
-      ].joined(separator: " ")
-    }
-    if letters.contains("f") {
-      return
-        "\(user.padded(to: 8)) \(number.leftPadded(to: 7)) \(String(entry.parent).leftPadded(to: 7))  0 \(start) ?        00:00:00 \(entry.command)"
-    }
-    let name = FilePath.split(String(entry.command.prefix { $0 != " " })).name
-    return "\(number.leftPadded(to: 7)) ?        00:00:00 \(name)"
-  }
-}
-
-/// Times and shares as ps and top write them.
-enum ProcessTime {
-  static func clock(_ instant: Instant) -> String {
-    let minutes = instant.unixSeconds / 60 % 1440
-    func two(_ number: Int64) -> String { String(number).leftPadded(to: 2, with: "0") }
-    return two(minutes / 60) + ":" + two(minutes % 60)
-  }
-
-  /// A number of tenths: `12.5`.
-  static func tenths(_ number: Int64) -> String { "\(number / 10).\(number % 10)" }
-}
-
-/// Processes by their command lines (`pgrep`), and signals to them (`pkill`).
-struct Pgrep: Command {
-  let name: String
-
-  func run(
-    _ arguments: [String], input: String, _ system: inout System
-  ) throws(Halt) -> Int32 {
-    var words = arguments[...]
-    var signal = "TERM"
-    if name == "pkill", let first = words.first, first.hasPrefix("-"),
-      let known = Interpretation.signalName(String(first.dropFirst()))
-    {
-      signal = known
-      words.removeFirst()
-    }
-    let options = try Arguments(
-      Array(words), of: name, flags: "flaxon", values: "u", long: ["full": "f"], status: 2)
-    guard let pattern = options.operands.first else {
-      throw .exit(2, "\(name): no matching criteria specified")
-    }
-    var status: Int32 = 1
-    for entry in system.processTable() {
-      let program = FilePath.split(String(entry.command.prefix { $0 != " " })).name
-      let text = options.has("f") ? entry.command : program
-      guard options.has("x") ? text == pattern : text.contains(pattern) else { continue }
-      if name == "pkill" {
-        if try !system.signal(number: entry.number, signal) { continue }
-      } else if options.has("l") || options.has("a") {
-        system.print("\(entry.number) \(options.has("a") ? entry.command : program)")
-      } else {
-        system.print("\(entry.number)")
+    let (memory, now) = (max(1, system.memory().total), system.now())
+    func column(_ word: String) throws(Halt) -> PsColumn {
+      let name = String(word.prefix { $0 != "=" })
+      guard var column = PsColumn(name, users: users, memory: memory, now: now) else {
+        throw .exit(1, "error: unknown user-defined format specifier \"\(name)\"")
       }
-      status = 0
+      if word != name { column.title = String(word.dropFirst(name.count + 1)) }
+      return column
     }
-    return status
+    if !isBusybox { table = Self.chosen(of: table, options, users, own: system.pid) }
+    for key in options.list("k").reversed() {
+      let column = try column(String(key.drop { "+-".contains($0) }))
+      table.sort { key.hasPrefix("-") ? column.precedes($1, $0) : column.precedes($0, $1) }
+    }
+    let columns = try Self.format(options).map(column)
+    var rows = options.has("h") || columns.allSatisfy(\.title.isEmpty) ? [] : [columns.map(\.title)]
+    for (entry, branch) in options.has("H") ? Self.forest(table) : table.map({ ($0, "") }) {
+      rows.append(
+        columns.map { (["CMD", "COMMAND"].contains($0.title) ? branch : "") + $0.text(entry) })
+    }
+    for row in rows {
+      system.print(
+        row.indices.map { columns[$0].cell(row[$0], isLast: $0 == row.count - 1) }.joined(
+          separator: " "))
+    }
+    return table.isEmpty ? 1 : 0
+  }
+
+  /// The options, with BSD's (`auxf`, also written `-aux`) as letters of their own.
+  private static func options(_ arguments: [String]) throws(Halt) -> Arguments {
+    var words = arguments
+    if let first = words.first,
+      first.first?.isLetter == true || !first.hasPrefix("--") && first.contains("x")
+    {
+      words[0] = "-B" + first.drop { $0 == "-" }.map { $0 == "u" ? "v" : $0 == "f" ? "H" : $0 }
+    }
+    return try Arguments(
+      words, of: "ps", flags: "eAaxfFlwvhHB", values: "opPCuk",
+      long: [
+        "format": "o", "pid": "p", "ppid": "P", "user": "u", "sort": "k", "forest": "H",
+        "no-headers": "h", "no-heading": "h",
+      ])
+  }
+
+  private static func format(_ options: Arguments) -> [String] {
+    if options.has("o") { return options.list("o") }
+    if options.has("v") {
+      return [
+        "user", "pid", "%cpu", "%mem", "vsz", "rss", "tname", "stat", "start_time", "bsdtime",
+        "args",
+      ]
+    }
+    if options.has("f") || options.has("F") {
+      return ["user=UID", "pid", "ppid", "c", "stime", "tname", "time", "cmd"]
+    }
+    return options.has("B")
+      ? ["pid", "tname", "stat", "bsdtime", "args"] : ["pid", "tname", "time", "ucmd"]
+  }
+
+  /// The processes that any of the options selects; without one, those of the line itself.
+  private static func chosen(
+    of table: [ProcessEntry], _ options: Arguments, _ users: Names, own: Int
+  ) -> [ProcessEntry] {
+    if "eAax".contains(where: options.has) { return table }
+    let numbers = options.list("p") + options.operands
+    if numbers.isEmpty, !"PCu".contains(where: options.has) {
+      return table.filter { $0.target.program == own }
+    }
+    return table.filter { entry in
+      numbers.contains(String(entry.number)) || options.list("P").contains(String(entry.parent))
+        || options.list("C").contains { $0.prefix(15) == entry.name }
+        || options.list("u").contains(users.text(entry.user))
+    }
+  }
+
+  /// Children below their parents, each with the branch that is drawn before it. Those of process 1 stand at the edge.
+  private static func forest(_ table: [ProcessEntry]) -> [(ProcessEntry, String)] {
+    let numbers = Set(table.map(\.number)).subtracting([1])
+    var children = Dictionary(grouping: table) { numbers.contains($0.parent) ? $0.parent : 0 }
+    func rows(below parent: Int, _ indent: String) -> [(ProcessEntry, String)] {
+      let own = children.removeValue(forKey: parent) ?? []
+      return own.flatMap { entry in
+        let deeper = parent == 0 ? "" : indent + (entry == own.last ? "    " : " |  ")
+        return [(entry, parent == 0 ? "" : indent + " \\_ ")] + rows(below: entry.number, deeper)
+      }
+    }
+    return rows(below: 0, "")
+  }
+}
+
+extension Arguments {
+  /// The values of an option that takes lists: `-o pid,user -o comm`.
+  fileprivate func list(_ letter: Character) -> [String] {
+    all(letter).flatMap { $0.split { $0 == "," || $0 == " " }.map(String.init) }
   }
 }

@@ -11,14 +11,15 @@ struct Systemctl: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    guard case .host = system.context.place else {
-      throw .exit(
-        1,
-        Text(
-          "systemctl runs on a machine: on NODE systemctl …",
-          "systemctl 在机器上运行：on 节点 systemctl …")[system.context.language])
-    }
-    let words = arguments.filter { !$0.hasPrefix("-") }
+    let options = try Arguments(
+      arguments, of: name, flags: "alqVNf", values: "sptn",
+      long: [
+        "signal": "s", "property": "p", "type": "t", "state": "t", "lines": "n", "value": "V",
+        "now": "N",
+        "all": "a", "full": "l", "quiet": "q", "force": "f", "no-pager": "l", "no-legend": "l",
+        "no-block": "l", "failed": "a",
+      ])
+    let words = options.operands
     let units = system.units()
     let verb = words.first ?? "list-units"
     if verb == "list-units" || verb == "list-unit-files" { return list(units, &system) }
@@ -26,11 +27,11 @@ struct Systemctl: Command {
     guard
       [
         "status", "start", "stop", "restart", "reload", "is-active", "is-enabled", "enable",
-        "disable", "cat", "is-failed",
+        "disable", "cat", "is-failed", "kill", "show",
       ].contains(verb)
     else { throw .exit(1, "Unknown command verb \(verb).") }
     guard words.count > 1 else { throw .exit(1, "Too few arguments.") }
-    let isNow = arguments.contains("--now")
+    let isNow = options.has("N")
     var status: Int32 = 0
     for word in words.dropFirst() {
       let name = word.hasSuffix(".service") ? String(word.dropLast(8)) : word
@@ -39,10 +40,16 @@ struct Systemctl: Command {
           verb == "status" || verb == "is-active"
             ? verb == "status" ? "Unit \(name).service could not be found." : "inactive"
             : "Failed to \(verb) \(name).service: Unit \(name).service not found.")
+        if system.context.place == .workstation {
+          system.printError(
+            Text(
+              "(This is your own machine. For a node: on NODE systemctl …)",
+              "（这是你自己的机器。操作节点请用：on 节点 systemctl …）")[system.context.language])
+        }
         status = verb == "is-active" ? 3 : verb == "status" ? 4 : 5
         continue
       }
-      status = max(status, try act(verb, unit, &system))
+      status = max(status, try act(verb, unit, options, &system))
       if isNow, ["enable", "disable"].contains(verb) {
         try system.set(unit: unit.name, running: verb == "enable")
       }
@@ -51,7 +58,7 @@ struct Systemctl: Command {
   }
 
   private func act(
-    _ verb: String, _ unit: MachineUnit, _ system: inout System
+    _ verb: String, _ unit: MachineUnit, _ options: Arguments, _ system: inout System
   ) throws(Halt) -> Int32 {
     switch verb {
     case "start": try system.set(unit: unit.name, running: true)
@@ -59,12 +66,22 @@ struct Systemctl: Command {
     case "restart":
       try system.set(unit: unit.name, running: false)
       try system.set(unit: unit.name, running: true)
+    case "kill":
+      guard let signal = Interpretation.signalName(options["s"] ?? "TERM") else {
+        throw .exit(1, "Failed to parse signal string '\(options["s"] ?? "")'.")
+      }
+      _ = try system.signal(number: unit.number, signal)
+    case "show":
+      let wanted = options.all("p").flatMap { $0.split(separator: ",").map(String.init) }
+      for (key, value) in unit.properties where wanted.isEmpty || wanted.contains(key) {
+        system.print(options.has("V") ? value : "\(key)=\(value)")
+      }
     case "is-active":
-      system.print(unit.isRunning ? "active" : unit.isFailing ? "activating" : "inactive")
+      if !options.has("q") { system.print(unit.activeState) }
       return unit.isRunning ? 0 : 3
     case "is-failed":
-      system.print(unit.isFailing ? "failed" : unit.isRunning ? "active" : "inactive")
-      return unit.isFailing ? 0 : 1
+      system.print(unit.result != nil ? "failed" : unit.isRunning ? "active" : "inactive")
+      return unit.result != nil ? 0 : 1
     case "is-enabled":
       let isEnabled = Self.isEnabled(unit, &system)
       system.print(isEnabled ? "enabled" : "disabled")
@@ -146,12 +163,12 @@ struct Systemctl: Command {
       system.print("             └─\(file)")
     }
     system.print(
-      "     Active: \(unit.isRunning ? "active (running)" : unit.isFailing ? "activating (auto-restart) (Result: exit-code)" : "inactive (dead)") since \(since); \(ago) ago"
+      "     Active: \(unit.isRunning ? "active (running)" : unit.result.map { "activating (auto-restart)" + ($0 == "success" ? "" : " (Result: \($0))") } ?? "inactive (dead)") since \(since); \(ago) ago"
     )
     if unit.isRunning {
-      let program = unit.command.split(separator: " ").first?.split(separator: "/").last ?? ""
       if unit.name == "kubelet" { system.print("       Docs: https://kubernetes.io/docs/") }
-      system.print("   Main PID: \(unit.number) (\(program.prefix { $0 != ":" }))")
+      system.print(
+        "   Main PID: \(unit.number) (\(ProcessEntry.program(of: unit.command).prefix(15)))")
       system.print("     Memory: \(HumanSize.tenths(unit.memory))")
       system.print("     CGroup: /system.slice/\(unit.name).service")
       system.print("             └─\(unit.number) \(unit.command)")
@@ -164,6 +181,23 @@ struct Systemctl: Command {
   }
 }
 
+extension MachineUnit {
+  fileprivate var activeState: String {
+    isRunning ? "active" : result != nil ? "activating" : "inactive"
+  }
+
+  /// The properties that `systemctl show` prints.
+  fileprivate var properties: KeyValuePairs<String, String> {
+    [
+      "Restart": "always", "RestartUSec": "\(restartSeconds)s",
+      "MainPID": String(isRunning ? number : 0),
+      "Result": result ?? "success", "Id": name + ".service", "Description": description,
+      "ActiveState": activeState,
+      "SubState": isRunning ? "running" : result != nil ? "auto-restart" : "dead",
+    ]
+  }
+}
+
 extension Systemctl {
   /// `5min`, `1h 20min`, as systemd writes how long ago something was.
   static func span(_ seconds: Int64) -> String {
@@ -173,64 +207,5 @@ extension Systemctl {
     case ..<86_400: "\(seconds / 3600)h \(seconds % 3600 / 60)min"
     default: "\(seconds / 86_400) days"
     }
-  }
-}
-
-/// `journalctl`: prints the logs of a machine's services.
-struct Journalctl: Command {
-  let name = "journalctl"
-  let isInContainers = false
-
-  func run(
-    _ arguments: [String], input: String, _ system: inout System
-  ) throws(Halt) -> Int32 {
-    let options = try Arguments(
-      arguments, of: name, flags: "xefrab", values: "unpS",
-      long: ["unit": "u", "lines": "n", "no-pager": "b", "since": "S", "follow": "f"])
-    var lines: [(at: Instant, text: String)] = []
-    let units = options.all("u").map { $0.hasSuffix(".service") ? String($0.dropLast(8)) : $0 }
-    for unit in units.isEmpty ? system.units().map(\.name) : units {
-      lines += system.log(ofUnit: unit)
-    }
-    if units.count != 1 {
-      lines = lines.enumerated().sorted {
-        $0.element.at == $1.element.at ? $0.offset < $1.offset : $0.element.at < $1.element.at
-      }.map(\.element)
-    }
-    if let since = options["S"], let first = Self.moment(since, now: system.now().unixSeconds) {
-      lines.removeAll { $0.at.unixSeconds < first }
-    }
-    if let count = try options.number("n") { lines = lines.suffix(max(0, count)) }
-    if options.has("r") { lines.reverse() }
-    if lines.isEmpty { system.print("-- No entries --") }
-    let host = system.hostName
-    for line in lines { system.print(Self.text(line, host)) }
-    return 0
-  }
-
-  /// The second that `--since` can mean: `5 minutes ago`, `-1h`, `10 min ago`, `today`; nil for a text that says nothing here.
-  private static func moment(_ text: String, now: Int64) -> Int64? {
-    let plain = text.drop { $0 == "-" }
-    if plain == "today" { return now / 86_400 * 86_400 }
-    let digits = plain.prefix { $0.isNumber }
-    guard let count = Int64(digits), count < 1_000_000,
-      text.hasPrefix("-") || text.hasSuffix("ago")
-    else { return nil }
-    let unit: Int64
-    switch plain.dropFirst(digits.count).first(where: { $0 != " " }) {
-    case "s": unit = 1
-    case "m": unit = 60
-    case "h": unit = 3600
-    case "d": unit = 86_400
-    default: return nil
-    }
-    return now - count * unit
-  }
-
-  static func text(_ line: (at: Instant, text: String), _ host: String) -> String {
-    let seconds = line.at.unixSeconds
-    let time = CivilTime(unixSeconds: seconds)
-    let day = String(time.day).leftPadded(to: 2, with: "0")
-    return "\(time.monthName) \(day) \(time.clock) \(host) \(line.text)"
   }
 }

@@ -24,12 +24,12 @@ extension World {
   /// Sends bytes to an address and gives back the answer; nil where nothing listens.
   mutating func converse(
     _ address: String, _ port: UInt16, _ bytes: [UInt8], from place: ProcessContext.Place,
-    isSecure: Bool = false, depth: Int = 0
+    peer: String? = nil, isSecure: Bool = false, depth: Int = 0
   ) -> [UInt8]? {
     // Two servers that pass everything on to each other would never end.
     guard depth < 8, let target = listener(on: address, port, from: place) else { return nil }
     let request = ServerRequest(
-      port: target.port, peer: self.address(of: place) ?? "127.0.0.1", bytes: bytes,
+      port: target.port, peer: peer ?? self.address(of: place) ?? "127.0.0.1", bytes: bytes,
       session: isSecure ? .ofMessages : nil)
     var answers: [OtherAnswer] = []
     while true {

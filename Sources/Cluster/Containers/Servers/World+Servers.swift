@@ -181,6 +181,12 @@ extension World {
     guard let container = runtimeContainer(at: place) else { return }
     var all = servers(at: place)
     guard all.indices.contains(index) else { return }
+    if signal == "STOP" || signal == "CONT" {
+      return inflict(
+        signal == "STOP" ? .hang : .start, on: component(ofContainer: place), cause: cause)
+    }
+    // A stopped process runs no handler.
+    if all[index].isFrozen, signal != "KILL" { return }
     var host = host(
       container, place, all[index].arguments, all[index].folder, ports: all[index].ports)
     do throws(ServerHalt) {

@@ -254,7 +254,7 @@ extension World {
 
   /// True where packets pass between two machines, and both engines run.
   func reaches(_ left: String, _ right: String) -> Bool {
-    if stoppedEngines.contains(left) || stoppedEngines.contains(right) { return false }
+    if !isEngineAwake(on: left) || !isEngineAwake(on: right) { return false }
     guard left != right, let fabric = network?.fabric, let one = fabric.machine(named: left),
       let other = fabric.machine(named: right)
     else { return true }

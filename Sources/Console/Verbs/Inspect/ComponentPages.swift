@@ -10,9 +10,9 @@ extension Console {
   }
 
   /// `kube-scheduler: running, leads as cp-1_…`.
-  private func head(_ component: Component, _ elector: Elector? = nil) -> String {
-    var text = component.name + say(": ", "：")
-    switch world.faults.state(of: component) {
+  func head(_ component: Component, _ elector: Elector? = nil, name: String? = nil) -> String {
+    var text = (name ?? component.shortName) + say(": ", "：")
+    switch world.state(of: component) {
     case .down: return text + say("down\n", "已停止\n")
     case .hung: return text + say("hangs\n", "已挂起\n")
     case .slow: text += say("slow", "变慢")
@@ -30,7 +30,7 @@ extension Console {
   }
 
   /// The kinds that a program is told of.
-  private func watches(of component: Component) -> String {
+  func watches(of component: Component) -> String {
     let names = world.api.watches.kinds(of: component).map {
       world.api.type($0).resource.groupResource
     }
@@ -39,6 +39,42 @@ extension Console {
     let rest = names.count - 5
     let more = rest > 0 ? say(" and \(rest) kinds more", " 等共 \(names.count) 种") : ""
     return say("watches: ", "监视：") + list + more + "\n"
+  }
+
+  /// The page of any program, under the name that was typed for it.
+  func page(of component: Component, _ name: String) -> String {
+    switch component {
+    case .etcd: return storeText()
+    case .apiServer: return serverText() + lastWrite(by: nil)
+    case .controllerManager: return controllersText()
+    case .scheduler: return schedulerText()
+    case .kubelet(let node): return world.kubelets[node].map(kubeletText) ?? ""
+    case .container(let place):
+      let table = world.processTable(at: place).map { "  \($0.number) \($0.state) \($0.command)\n" }
+      let work = world.roles(ofContainer: place).filter { !world.api.watches.kinds(of: $0).isEmpty }
+      return head(component, name: name) + table.joined()
+        + work.map { watches(of: $0) + lastWrite(by: $0) }.joined()
+    case .unit(let unit, let host):
+      let command = world.units(of: host).first { $0.name == unit }?.command
+      return head(component, name: name) + (command.map { "  \($0)\n" } ?? "")
+    default: return head(component, name: name)
+    }
+  }
+
+  /// The last object that a client (nil for any) has written, with its causes. Leases and events do not count.
+  func lastWrite(by client: Component?) -> String {
+    let journal = world.journal
+    for number in (max(journal.firstKept, journal.count - 20_000)..<journal.count).reversed() {
+      guard let entry = journal[number], !entry.revisions.isEmpty,
+        case .request(let request, _) = entry.signal.body,
+        request.client == client ?? request.client,
+        request.kind != Catalog.leases, request.kind != Catalog.events
+      else { continue }
+      return say(
+        "last write, at \(clock(entry.at)), and why:\n", "最近一次写入（\(clock(entry.at))）及其原因：\n")
+        + chain(to: entry.id, withEvents: false)
+    }
+    return ""
   }
 
   func controllersText() -> String {

@@ -1,3 +1,4 @@
+import Machines
 import Simulation
 
 /// A fault that is injected into a cluster component.
@@ -26,7 +27,19 @@ package struct Faults: Sendable {
   /// Nodes that no message passes to or from.
   package internal(set) var cutOff: [String] = []
 
+  /// Requests that wait in the sockets of containers whose servers are held still.
+  private var questions: [(place: ProcessContext.Place, question: ServiceQuestion)] = []
+
   package init() {}
+
+  /// True when any program is held still or slow.
+  var impairsAny: Bool { !held.isEmpty || !delays.isEmpty }
+
+  /// Takes `hang` and `slow` off a program, and drops what has waited for it.
+  mutating func forget(_ component: Component) {
+    _ = release(component)
+    set(component, delay: 0)
+  }
 
   package func isDown(_ component: Component) -> Bool { !down.isEmpty && down.contains(component) }
 
@@ -72,6 +85,21 @@ package struct Faults: Sendable {
   mutating func release(_ component: Component) -> [Signal] {
     guard let place = held.firstIndex(where: { $0.component == component }) else { return [] }
     return held.remove(at: place).signals
+  }
+
+  /// Keeps a request until its server goes on. A connection's newest one holds all of its bytes.
+  mutating func keep(_ question: ServiceQuestion, for place: ProcessContext.Place) {
+    if !question.isDatagram {
+      questions.removeAll { $0.place == place && $0.question.socket == question.socket }
+    }
+    // As a socket's buffer, this has an end.
+    if questions.count < 512 { questions.append((place, question)) }
+  }
+
+  mutating func takeQuestions(for place: ProcessContext.Place) -> [ServiceQuestion] {
+    if questions.isEmpty { return [] }
+    defer { questions.removeAll { $0.place == place } }
+    return questions.filter { $0.place == place }.map(\.question)
   }
 
   // MARK: Slow

@@ -22,7 +22,7 @@ package struct UnitFiles: FileLayer {
           ExecStart=\(unit.name == "kubelet" ? "/usr/bin/kubelet" : unit.command)
           Restart=always
           StartLimitInterval=0
-          RestartSec=10
+          RestartSec=\(unit.restartSeconds)
 
           [Install]
           WantedBy=multi-user.target

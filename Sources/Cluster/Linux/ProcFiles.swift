@@ -11,10 +11,15 @@ struct ProcFiles: FileLayer {
   subscript(path: String) -> FileEntry? {
     let parts = path.split(separator: "/")
     if parts.count > 2, parts[2] == "root" { return root(parts) }
-    guard parts.count == 3, parts[0] == "proc", let number = Int(parts[1]),
-      let entry = world.processTable(at: place).first(where: { $0.number == number }),
-      let text = text(String(parts[2]), entry)
-    else { return nil }
+    guard parts.count > 2, let entry = process(parts[1]) else { return nil }
+    if parts[2] == "ns" {
+      if parts.count == 3 { return .node(.folder) }
+      guard let kind = Isolation.Kind.allCases.first(where: { $0.name == parts[3] }) else {
+        return nil
+      }
+      return .node(FileNode(.link("\(kind.name):[\(entry.isolation.inode(kind))]")))
+    }
+    guard parts.count == 3, let text = text(String(parts[2]), entry) else { return nil }
     return .node(FileNode(.text(text), mode: 0o444, changed: entry.startedAt.unixSeconds))
   }
 
@@ -25,10 +30,17 @@ struct ProcFiles: FileLayer {
       return world.fileView(at: target).names(in: inner, world.files)
     }
     if folder == "/proc" { return world.processTable(at: place).map { String($0.number) } }
-    guard parts.count == 2, let number = Int(parts[1]),
-      world.processTable(at: place).contains(where: { $0.number == number })
-    else { return [] }
-    return ["cmdline", "comm", "root", "status"]
+    guard parts.count > 1, process(parts[1]) != nil else { return [] }
+    if parts.count == 2 { return ["cgroup", "cmdline", "comm", "environ", "ns", "root", "status"] }
+    return parts.count == 3 && parts[2] == "ns" ? Isolation.Kind.allCases.map(\.name) : []
+  }
+
+  /// A process by its folder's name. The reader itself is the newest process that runs right here.
+  private func process(_ name: Substring) -> ProcessEntry? {
+    if let number = Int(name) { return world.processTable(at: place).first { $0.number == number } }
+    guard name == "self" else { return nil }
+    let own = world.processTable(at: place).filter { ($0.isolation.container ?? place) == place }
+    return own.last { $0.target.program != nil } ?? own.first
   }
 
   /// The files of the container that a process runs in, as a process beside it sees them.
@@ -40,30 +52,27 @@ struct ProcFiles: FileLayer {
     return world.fileView(at: target).node(at: path, world.files).map { .node($0) }
   }
 
-  private func container(of number: Substring) -> ProcessContext.Place? {
-    let entry = world.processTable(at: place).first { $0.number == Int(number) }
-    switch entry?.target {
-    case .server(let place, _)?: return place
-    case .program(let pid)?, .child(of: let pid)?: return world.process(pid)?.place
-    default: return nil
-    }
+  private func container(of name: Substring) -> ProcessContext.Place? {
+    process(name)?.isolation.container
   }
 
   private func text(_ name: String, _ entry: ProcessEntry) -> String? {
     let words = entry.command.split(separator: " ")
-    // The supervisor has another name than the file that it was started from.
-    let program =
-      entry.command == "/sbin/init"
-      ? "systemd" : String(FilePath.split(String(words.first ?? "")).name.prefix(15))
     switch name {
-    case "comm": return program + "\n"
+    case "comm": return entry.name + "\n"
+    // A container has a cgroup namespace of its own.
+    case "cgroup":
+      return "0::\(entry.isolation.container == place ? "/" : entry.isolation.cgroup)\n"
+    case "environ":
+      let variables = entry.isolation.container.map(world.variables) ?? StringMap()
+      return variables.map { "\($0.key)=\($0.value)\0" }.joined()
     case "cmdline": return words.map { $0 + "\0" }.joined()
-    case "status": return status(entry, program)
+    case "status": return status(entry)
     default: return nil
     }
   }
 
-  private func status(_ entry: ProcessEntry, _ program: String) -> String {
+  private func status(_ entry: ProcessEntry) -> String {
     let user = world.fileUser(at: place)
     let group = entry.user == 0 ? 0 : user.group
     let bounds = Capabilities.mask(of: world.container(at: place)?.spec)
@@ -77,7 +86,7 @@ struct ProcFiles: FileLayer {
     }
     let state = entry.isStopped ? "T (stopped)" : entry.cpu > 0 ? "R (running)" : "S (sleeping)"
     return """
-      Name:\t\(program)
+      Name:\t\(entry.name)
       Umask:\t0022
       State:\t\(state)
       Tgid:\t\(entry.number)

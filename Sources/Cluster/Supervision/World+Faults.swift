@@ -1,23 +1,31 @@
 import Resources
 import Simulation
 
-// Fault injection into the cluster's own components, and its consequences.
+// One life for everything that runs: it is stopped, started, killed, held still and slowed here.
 extension World {
-  /// How long systemd waits before it starts a program that has ended by itself (`RestartSec`).
-  fileprivate static func restartTime(of component: Component) -> Int64 {
-    if case .kubelet = component { 10_000_000 } else { 5_000_000 }
-  }
   /// How long the API server needs until it listens.
   private static let serverStart: Int64 = 3_000_000
 
-  package mutating func inflict(_ fault: ComponentFault, on component: Component) {
+  package mutating func inflict(
+    _ fault: ComponentFault, on component: Component, cause: EventID? = nil
+  ) {
+    switch component {
+    case .container(let place): return inflict(fault, onContainer: place, cause: cause)
+    case .process(let pid): return inflict(fault, onProcess: pid, cause: cause)
+    case .unit(let name, let host) where isOfNetwork(name, on: host):
+      return inflict(fault, onNetworkUnit: name, of: host)
+    default: break
+    }
+    defer { followRuntime(component) }
     switch fault {
     case .stop:
       if movesManifest(of: component, away: true) { return }
       if !faults.isDown(component) { giveUpLease(of: component) }
       // Cancel any pending restart.
       cancelTimers(of: component)
-      set(component, down: true)
+      set(component, down: true, cause: cause)
+      log(.stopped, of: component)
+      if case .unit("docker", let host) = component { shutDownEngine(on: host, cause: cause) }
     case .start:
       faults.set(component, delay: 0)
       if faults.isHung(component) { return goOn(component) }
@@ -25,25 +33,25 @@ extension World {
       guard faults.isDown(component) else { return }
       cancelTimers(of: component)
       let delay = component == .apiServer ? Self.serverStart : 0
-      schedule(.wake(component, .restart), afterMicroseconds: delay, cause: nil)
-    case .crash:
-      if !killContainer(of: component, status: 137) { restartLater(component, cause: nil) }
+      log(.started, of: component)
+      schedule(.wake(component, .restart), afterMicroseconds: delay, cause: cause)
+    case .crash: exit(component, 137, cause: cause)
     case .hang: hang(component)
     case .slow(let delay): faults.set(component, delay: delay)
     }
   }
 
   /// A program ends by itself; whatever supervises it starts it again.
-  mutating func exit(_ component: Component, _ status: Int32, cause: EventID) {
-    if !killContainer(of: component, status: status) { restartLater(component, cause: cause) }
-  }
-
-  private mutating func restartLater(_ component: Component, cause: EventID?) {
-    guard !faults.isDown(component) else { return }
+  mutating func exit(_ component: Component, _ status: Int32, cause: EventID?) {
+    if case .unit(let name, let host) = component, isOfNetwork(name, on: host) {
+      return inflict(.crash, onNetworkUnit: name, of: host)
+    }
+    if killContainer(of: component, status: status) || faults.isDown(component) { return }
+    log(.ended(status), of: component)
     cancelTimers(of: component)
     set(component, down: true)
     schedule(
-      .wake(component, .restart), afterMicroseconds: Self.restartTime(of: component), cause: cause,
+      .wake(component, .restart), afterMicroseconds: restartTime(of: component), cause: cause,
       background: true)
   }
 
@@ -51,10 +59,16 @@ extension World {
   mutating func set(_ component: Component, down isDown: Bool, cause: EventID? = nil) {
     guard faults.isDown(component) != isDown else { return }
     faults.set(component, down: isDown)
-    _ = faults.release(component)
+    for signal in faults.release(component) {
+      // The clients of an engine that hung find out that it is gone.
+      if case .dockerRequest = signal.body { schedule(signal.body, cause: cause) }
+    }
     api.health.set(component, listens: !isDown)
     switch component {
-    case .process, .flanneld, .metricsServer, .provisioner, .controller, .standby: return
+    case .process, .flanneld, .metricsServer, .provisioner, .controller, .standby, .container:
+      return
+    case .unit("docker", let host) where !isDown: return restoreEngine(on: host, cause: cause)
+    case .unit: return followRuntime(component)
     case .apiServer: return isDown ? refuseWaiting(cause: cause) : connectToStore(cause: cause)
     case .etcd(let member): return setMember(member, up: !isDown, cause: cause)
     case .controllerManager, .scheduler, .kubelet: break
@@ -117,6 +131,8 @@ extension World {
     case .wake(let component, let wake):
       if component == .apiServer || wake.isOfRuntime { return false }
       return faults.keep(signal, for: component)
+    case .dockerRequest(_, let host, _), .docker(_, let host):
+      return faults.keep(signal, for: .dockerd(on: host))
     default: return false
     }
   }
@@ -127,7 +143,13 @@ extension World {
   /// Where the control plane runs that is out of sight: a machine that is no Node.
   static let host = "control-plane"
 
+  /// The microseconds that systemd waits before it starts a program that has ended by itself.
+  fileprivate func restartTime(of component: Component) -> Int64 {
+    (unit(of: component)?.unit.restartSeconds ?? 5) * 1_000_000
+  }
+
   mutating func restart(_ component: Component, cause: EventID) {
+    log(.started, of: component)
     if component == .apiServer, !etcd.isReachable {
       // It tries for twenty seconds to reach its store, and ends.
       schedule(
@@ -138,7 +160,7 @@ extension World {
       note(fault, on: host)
       if !fault.isAlive {
         schedule(
-          .wake(component, .restart), afterMicroseconds: Self.restartTime(of: component),
+          .wake(component, .restart), afterMicroseconds: restartTime(of: component),
           cause: cause, background: true)
       }
       return

@@ -1,0 +1,55 @@
+import Files
+import Resources
+import Simulation
+import Tree
+
+// `/sys/fs/cgroup` (cgroup v2). A container sees its own group as the root; a machine sees all of its groups.
+extension World {
+  func cgroupFiles(at place: ProcessContext.Place) -> FileTree {
+    let table = processTable(at: place)
+    if case .container = place {
+      return FileTree(files(in: "", of: table.filter { $0.isolation.container == place }))
+    }
+    let groups = Dictionary(grouping: table, by: \.isolation.cgroup)
+    return FileTree(
+      groups.keys.sortedByBytes().filter { $0 != "/" }.flatMap {
+        files(in: $0, of: groups[$0] ?? [])
+      })
+  }
+
+  private func files(in folder: String, of members: [ProcessEntry]) -> [(String, FileNode)] {
+    let limits = members.first?.isolation.container.map(limits) ?? Limits()
+    let texts = [
+      ("cgroup.controllers", "cpuset cpu io memory hugetlb pids rdma misc"),
+      ("cgroup.procs", members.map { String($0.number) }.joined(separator: "\n")),
+      ("cpu.max", (limits.cpu > 0 ? String(max(1000, limits.cpu *| 100)) : "max") + " 100000"),
+      ("cpu.weight", String(limits.weight)),
+      ("memory.current", String(members.reduce(0) { $0 +| $1.memory })),
+      ("memory.max", limits.memory > 0 ? String(limits.memory / 4096 * 4096) : "max"),
+      ("pids.current", String(members.count)),
+    ]
+    return texts.map { (folder + "/" + $0, FileNode(.text($1 + "\n"))) }
+  }
+
+  /// Thousandths of a processor and bytes, zero for no limit; and the share of a busy machine.
+  private struct Limits {
+    var cpu: Int64 = 0
+    var memory: Int64 = 0
+    var weight: Int64 = 100
+  }
+
+  private func limits(of place: ProcessContext.Place) -> Limits {
+    if case .container(let host, "", let id) = place, let engine = dockerEngine(on: host),
+      let index = engine.container(id)
+    {
+      let limits = engine.containers[index].limits
+      return Limits(cpu: limits.cpu, memory: limits.memory)
+    }
+    guard let resources = container(at: place)?.spec.resources else { return Limits() }
+    // The kubelet's `MilliCPUToShares`, then runc 1.2's `ConvertCPUSharesToCgroupV2Value`.
+    let shares = max(2, min(256_000, resources.requests["cpu"]?.milliValue ?? 0) * 1024 / 1000)
+    return Limits(
+      cpu: resources.limits["cpu"]?.milliValue ?? 0, memory: resources.limits["memory"]?.value ?? 0,
+      weight: 1 + (shares - 2) * 9999 / 262_142)
+  }
+}

@@ -1,0 +1,86 @@
+import Resources
+import Tree
+
+/// The namespaces and the cgroup of a process: all that makes it part of a container (namespaces(7), cgroups(7)).
+package struct Isolation: Hashable, Sendable {
+  /// The kinds of namespaces, with the inode numbers of those that a machine boots with.
+  package enum Kind: Int64, CaseIterable, Sendable {
+    case time = 4_026_531_834
+    case cgroup, pid, user, uts, ipc, net, mnt
+
+    package var name: String { "\(self)" }
+  }
+
+  /// The path below `/sys/fs/cgroup` on its machine.
+  package var cgroup = "/user.slice"
+  package var container: ProcessContext.Place?
+  /// A container whose network the process has; nil for the machine's network.
+  package var network: ProcessContext.Place?
+  /// The ID of the container or sandbox that each namespace was made for; the others are the machine's.
+  var owners: [Kind: String] = [:]
+
+  package func inode(_ kind: Kind) -> Int64 {
+    guard let owner = owners[kind] else { return kind.rawValue }
+    var hash = TextHash()
+    hash.mix(owner)
+    return kind.rawValue + 400 + 8 * Int64(UInt(bitPattern: hash.value) % 1_000_000)
+  }
+}
+
+extension Isolation {
+  init(unit: String) { self.init(cgroup: "/system.slice/\(unit).service") }
+}
+
+// The paths are those of the cgroup driver systemd.
+extension World {
+  /// The pause process holds the namespaces that a pod's containers share.
+  func isolation(ofSandbox worker: PodWorker) -> Isolation {
+    let (spec, id) = (worker.pod.spec, sandboxID(of: worker.uid))
+    var isolation = Isolation(cgroup: Self.cgroup(of: worker, id), owners: [.mnt: id])
+    if !spec.hostNetwork {
+      isolation.owners[.net] = id
+      isolation.owners[.uts] = id
+      isolation.network = spec.containers.first.map {
+        .container(node: spec.nodeName, pod: worker.uid, name: $0.name)
+      }
+    }
+    if spec.rest["hostIPC"]?.bool != true { isolation.owners[.ipc] = id }
+    if spec.rest["hostPID"]?.bool != true { isolation.owners[.pid] = id }
+    return isolation
+  }
+
+  func isolation(ofContainer place: ProcessContext.Place) -> Isolation {
+    if let order = orderedContainer(at: place)?.order {
+      var isolation = Isolation(cgroup: "/system.slice/docker-\(order.id).scope", container: place)
+      for kind in [Isolation.Kind.cgroup, .pid, .uts, .ipc, .mnt] {
+        isolation.owners[kind] = order.id
+      }
+      if !order.network.isEmpty {
+        (isolation.owners[.net], isolation.network) = (order.network, place)
+      }
+      return isolation
+    }
+    guard let view = container(at: place) else { return Isolation() }
+    func id(_ name: String) -> String {
+      (view.worker[container: name]?.containerID ?? "").replacing("containerd://", with: "")
+    }
+    var isolation = isolation(ofSandbox: view.worker)
+    let own = id(view.spec.name)
+    isolation.container = place
+    isolation.cgroup = Self.cgroup(of: view.worker, own)
+    isolation.owners[.mnt] = own
+    isolation.owners[.cgroup] = own
+    if isolation.owners[.pid] != nil, view.pod.spec.rest["shareProcessNamespace"]?.bool != true {
+      isolation.owners[.pid] = debugTarget(of: place).map(id) ?? own
+    }
+    return isolation
+  }
+
+  private static func cgroup(of worker: PodWorker, _ id: String) -> String {
+    let quality = worker.pod.spec.qualityOfService.lowercased()
+    let parent =
+      quality == "guaranteed" ? "kubepods" : "kubepods-\(quality).slice/kubepods-\(quality)"
+    let pod = worker.uid.replacing("-", with: "_")
+    return "/kubepods.slice/\(parent)-pod\(pod).slice/cri-containerd-\(id).scope"
+  }
+}

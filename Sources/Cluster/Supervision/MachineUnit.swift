@@ -1,0 +1,100 @@
+import Simulation
+
+/// A service of a machine's supervisor, as `systemctl` shows it.
+package struct MachineUnit: Hashable, Sendable {
+  package let name: String
+  package let description: String
+  package let command: String
+  /// The ID of its main process.
+  package internal(set) var number: Int
+  package let memory: Int64
+  /// The seconds that systemd waits before it starts the service again (`RestartSec`).
+  package let restartSeconds: Int64
+  package let component: Component
+  package var isRunning = true
+  package var isHung = false
+  /// The reason for which the service waits for its restart, in systemd's word: `exit-code`, `signal`, `success`.
+  package var result: String?
+  package var since = Instant.zero
+}
+
+// The table of services. A row here gives a service its unit file, its place in `ps`, its log, and every fault.
+extension World {
+  /// The services that a machine is made with, by name; none where the name is no machine with a supervisor.
+  func standingUnits(of host: String) -> [MachineUnit] {
+    let isNode = kubelets[host] != nil
+    guard isNode || hasDocker(host) || isControlPlaneMachine(host) else { return [] }
+    var units: [MachineUnit] = []
+    func add(
+      _ name: String, _ description: String, _ command: String, pid: Int, mebibytes: Int64,
+      restart: Int64, as component: Component? = nil
+    ) {
+      units.append(
+        MachineUnit(
+          name: name, description: description, command: command, number: pid,
+          memory: mebibytes << 20, restartSeconds: restart,
+          component: component ?? .unit(name, on: host)))
+    }
+    add(
+      "systemd-journald", "Journal Service", "/lib/systemd/systemd-journald", pid: 241,
+      mebibytes: 16, restart: 0)
+    add(
+      "cron", "Regular background program processing daemon", "/usr/sbin/cron -f", pid: 538,
+      mebibytes: 2, restart: 0)
+    add(
+      "ssh", "OpenBSD Secure Shell server",
+      "sshd: /usr/sbin/sshd -D [listener] 0 of 10-100 startups", pid: 587, mebibytes: 8, restart: 0)
+    if isNode || hasDocker(host) {
+      add(
+        "containerd", "containerd container runtime", "/usr/bin/containerd", pid: 612,
+        mebibytes: 48, restart: 5)
+    }
+    if hasDocker(host) {
+      add(
+        "docker", "Docker Application Container Engine",
+        "/usr/bin/dockerd --containerd=/run/containerd/containerd.sock", pid: 698, mebibytes: 76,
+        restart: 2)
+    }
+    if isNode {
+      add(
+        "kubelet", "kubelet: The Kubernetes Node Agent",
+        "/usr/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml",
+        pid: 741, mebibytes: 84, restart: 10, as: .kubelet(host))
+    }
+    if isNode, controlPlane == nil {
+      add(
+        "flanneld", "flanneld overlay network", "/opt/bin/flanneld --ip-masq --kube-subnet-mgr",
+        pid: 655, mebibytes: 14, restart: 2)
+      add(
+        "kube-proxy", "Kubernetes Network Proxy",
+        "/usr/local/bin/kube-proxy --proxy-mode=iptables --cluster-cidr=\(podRange)", pid: 668,
+        mebibytes: 16, restart: 2)
+    }
+    if isControlPlaneMachine(host) {
+      for (index, member) in etcd.members.enumerated() {
+        add(
+          Component.etcd(index).name, "etcd key-value store",
+          "/usr/local/bin/etcd --name=\(member.name)", pid: 620 + index, mebibytes: 45, restart: 5,
+          as: .etcd(index))
+      }
+      add(
+        "kube-apiserver", "Kubernetes API Server",
+        "/usr/local/bin/kube-apiserver --etcd-servers=http://127.0.0.1:2379 --secure-port=6443 --authorization-mode=Node,RBAC",
+        pid: 702, mebibytes: 250, restart: 5, as: .apiServer)
+      add(
+        "kube-controller-manager", "Kubernetes Controller Manager",
+        "/usr/local/bin/kube-controller-manager --leader-elect=true --cluster-cidr=\(podRange)",
+        pid: 724, mebibytes: 50, restart: 5, as: .controllerManager)
+      add(
+        "kube-scheduler", "Kubernetes Scheduler",
+        "/usr/local/bin/kube-scheduler --leader-elect=true", pid: 733, mebibytes: 22, restart: 5,
+        as: .scheduler)
+    }
+    return units.sorted { $0.name.precedes($1.name) }
+  }
+
+  /// True for the machine that is no Node and runs the control plane as services. A provider's is out of reach.
+  func isControlPlaneMachine(_ host: String) -> Bool {
+    host == Self.host && controlPlane == nil && !isManaged && !kubelets.names.isEmpty
+  }
+}

@@ -1,0 +1,71 @@
+import Simulation
+
+/// The supervisors' log: the starts and ends of services, and the lines that services print.
+struct UnitLog: Sendable {
+  enum Change: Hashable, Sendable {
+    case started, stopped
+    /// The service has ended without being told to, with an exit status.
+    case ended(Int32)
+  }
+
+  struct Entry: Sendable {
+    let host: String
+    let unit: String
+    let at: Instant
+    let change: Change
+  }
+
+  /// A line of a service's log that no event tells of.
+  struct Line: Sendable {
+    let host: String
+    let unit: String
+    let at: Instant
+    let text: String
+    /// True when the line is printed as it is, without the program's name before it.
+    let isWhole: Bool
+  }
+
+  private(set) var entries: [Entry] = []
+  private(set) var lines: [Line] = []
+
+  mutating func say(
+    _ text: String, unit: String, host: String, at: Instant, isWhole: Bool = false
+  ) {
+    lines.append(Line(host: host, unit: unit, at: at, text: text, isWhole: isWhole))
+  }
+
+  /// Notes a change, unless the service is in that state already. Every service begins as started.
+  mutating func note(_ entry: Entry) {
+    let before = lastIndex(entry.unit, on: entry.host).map { entries[$0].change } ?? .started
+    if before != entry.change { entries.append(entry) }
+  }
+
+  func lastIndex(_ unit: String, on host: String) -> Int? {
+    entries.lastIndex { $0.unit == unit && $0.host == host }
+  }
+}
+
+extension UnitLog.Change {
+  /// systemd's word for the way in which a service has ended; nil for a start and a stop.
+  var result: String? {
+    guard case .ended(let status) = self else { return nil }
+    return status == 0 ? "success" : status == 137 ? "signal" : "exit-code"
+  }
+
+  /// systemd's lines about the change.
+  func lines(_ unit: MachineUnit) -> [String] {
+    let service = unit.name + ".service"
+    let title = "\(service) - \(unit.description)"
+    switch self {
+    case .started: return ["Started \(title)."]
+    case .stopped: return ["Stopping \(title)...", "Stopped \(title)."]
+    case .ended(0): return ["\(service): Deactivated successfully."]
+    case .ended(let status):
+      let end = status == 137 ? "killed, status=9/KILL" : "exited, status=\(status)/FAILURE"
+      return [
+        "\(service): Main process exited, code=\(end)",
+        "\(service): Failed with result '\(result ?? "")'.",
+      ]
+    }
+  }
+}

@@ -1,0 +1,63 @@
+import Cluster
+import Resources
+import Simulation
+import Tree
+
+/// `journalctl`: prints the logs of a machine's services.
+struct Journalctl: Command {
+  let name = "journalctl"
+  let isInContainers = false
+
+  func run(
+    _ arguments: [String], input: String, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    let options = try Arguments(
+      arguments, of: name, flags: "xefrab", values: "unpS",
+      long: ["unit": "u", "lines": "n", "no-pager": "b", "since": "S", "follow": "f"])
+    var lines: [(at: Instant, text: String)] = []
+    let units = options.all("u").map { $0.hasSuffix(".service") ? String($0.dropLast(8)) : $0 }
+    for unit in units.isEmpty ? system.units().map(\.name) : units {
+      lines += system.log(ofUnit: unit)
+    }
+    if units.count != 1 {
+      lines = lines.enumerated().sorted {
+        $0.element.at == $1.element.at ? $0.offset < $1.offset : $0.element.at < $1.element.at
+      }.map(\.element)
+    }
+    if let since = options["S"], let first = Self.moment(since, now: system.now().unixSeconds) {
+      lines.removeAll { $0.at.unixSeconds < first }
+    }
+    if let count = try options.number("n") { lines = lines.suffix(max(0, count)) }
+    if options.has("r") { lines.reverse() }
+    if lines.isEmpty { system.print("-- No entries --") }
+    let host = system.hostName
+    for line in lines { system.print(Self.text(line, host)) }
+    return 0
+  }
+
+  /// The second that `--since` can mean: `5 minutes ago`, `-1h`, `10 min ago`, `today`; nil for a text that says nothing here.
+  private static func moment(_ text: String, now: Int64) -> Int64? {
+    let plain = text.drop { $0 == "-" }
+    if plain == "today" { return now / 86_400 * 86_400 }
+    let digits = plain.prefix { $0.isNumber }
+    guard let count = Int64(digits), count < 1_000_000,
+      text.hasPrefix("-") || text.hasSuffix("ago")
+    else { return nil }
+    let unit: Int64
+    switch plain.dropFirst(digits.count).first(where: { $0 != " " }) {
+    case "s": unit = 1
+    case "m": unit = 60
+    case "h": unit = 3600
+    case "d": unit = 86_400
+    default: return nil
+    }
+    return now - count * unit
+  }
+
+  static func text(_ line: (at: Instant, text: String), _ host: String) -> String {
+    let seconds = line.at.unixSeconds
+    let time = CivilTime(unixSeconds: seconds)
+    let day = String(time.day).leftPadded(to: 2, with: "0")
+    return "\(time.monthName) \(day) \(time.clock) \(host) \(line.text)"
+  }
+}

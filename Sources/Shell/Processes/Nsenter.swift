@@ -1,0 +1,41 @@
+import Cluster
+import Resources
+
+/// `nsenter` of util-linux. With `-n` the machine's own tools see a container's network; with `-m` or `-a` the command
+/// runs in the container.
+struct Nsenter: Command {
+  let name = "nsenter"
+  let isInContainers = false
+
+  func run(
+    _ arguments: [String], input: String, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    let own = arguments.prefix { $0.hasPrefix("-") || Int($0) != nil }
+    let options = try Arguments(
+      Array(own), of: name, flags: "amnupiC", values: "t",
+      long: [
+        "target": "t", "all": "a", "mount": "m", "net": "n", "uts": "u", "pid": "p", "ipc": "i",
+        "cgroup": "C",
+      ])
+    let space = options.has("n") ? "net" : "mnt"
+    guard let number = try options.number("t") else {
+      throw .exit(1, "nsenter: neither filename nor target pid supplied for ns/\(space)")
+    }
+    guard let target = system.processTable().first(where: { $0.number == number })?.isolation else {
+      throw .exit(1, "nsenter: cannot open /proc/\(number)/ns/\(space): No such file or directory")
+    }
+    guard "amn".contains(where: options.has) else {
+      throw .exit(
+        1,
+        Text(
+          "nsenter: this model enters a network (-n) or a whole container (-m, -a)",
+          "nsenter：本模型只能进入网络命名空间（-n）或整个容器（-m、-a）")[system.context.language])
+    }
+    var context = system.context
+    context.network = (options.has("n") || options.has("a") ? target.network : nil) ?? context.place
+    if options.has("m") || options.has("a") { context.place = target.container ?? context.place }
+    let words = arguments.dropFirst(own.count).map(shellQuoted)
+    system.standardInput = input
+    return try system.run(words.isEmpty ? "sh" : words.joined(separator: " "), in: context)
+  }
+}

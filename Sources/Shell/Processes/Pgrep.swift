@@ -1,0 +1,46 @@
+import Cluster
+
+/// Processes by their command lines (`pgrep`), and signals to them (`pkill`).
+struct Pgrep: Command {
+  let name: String
+
+  func run(
+    _ arguments: [String], input: String, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    var words = arguments[...]
+    var signal = "TERM"
+    if name == "pkill", let first = words.first, first.hasPrefix("-"),
+      let known = Interpretation.signalName(String(first.dropFirst()))
+    {
+      signal = known
+      words.removeFirst()
+    }
+    let options = try Arguments(
+      Array(words), of: name, flags: "flaxon", values: "u", long: ["full": "f"], status: 2)
+    guard let pattern = options.operands.first else {
+      throw .exit(2, "\(name): no matching criteria specified")
+    }
+    var status: Int32 = 1
+    let own = system.pid
+    var found = system.processTable().filter { entry in
+      let text = options.has("f") ? entry.command : entry.name
+      return !(entry.target.program == own && entry.name == name)
+        && (options.has("x") ? text == pattern : text.contains(pattern))
+    }
+    if options.has("o") { found = found.min { $0.startedAt < $1.startedAt }.map { [$0] } ?? [] }
+    if options.has("n") {
+      found = found.reversed().max { $0.startedAt < $1.startedAt }.map { [$0] } ?? []
+    }
+    for entry in found {
+      if name == "pkill" {
+        if try !system.signal(number: entry.number, signal) { continue }
+      } else if options.has("l") || options.has("a") {
+        system.print("\(entry.number) \(options.has("a") ? entry.command : entry.name)")
+      } else {
+        system.print("\(entry.number)")
+      }
+      status = 0
+    }
+    return status
+  }
+}

@@ -33,6 +33,31 @@ struct EtcdFlags: Sendable {
   func value(_ name: String) -> String? { flags.isSet(name) ? flags.string(name) : nil }
   var format: String { flags.string("write-out") }
 
+  /// The endpoints that the line asks, each with the index of the member that answers there.
+  func endpoints(_ reply: StoreReply, _ system: System) -> [(name: String, member: Int?)] {
+    var names =
+      flags.isSet("endpoints")
+      ? flags.list("endpoints")
+      : (system.session.variables["ETCDCTL_ENDPOINTS"] ?? "").split(separator: ",").map(String.init)
+    guard case .members(let etcd, _, _) = reply else {
+      return (names.isEmpty ? ["127.0.0.1:2379"] : names).map { ($0, nil) }
+    }
+    let members = etcd.members
+    let local = members.count == 1 ? 0 : members.firstIndex { $0.name == system.hostName }
+    if has("cluster") { names = members.map(\.clientURL) }
+    // A machine that has no member is set up to ask all of them.
+    if names.isEmpty {
+      names = local == nil ? members.map { $0.address + ":2379" } : ["127.0.0.1:2379"]
+    }
+    return names.map { name in
+      let host = name.split(separator: "/").last?.dropLast(":2379".count) ?? ""
+      let isLocal = ["127.0.0.1", "[127.0.0.1]", "localhost"].contains(host)
+      let index =
+        isLocal ? local ?? 0 : members.firstIndex { $0.address == host || $0.name == host }
+      return (name, index.flatMap { members[$0].isUp && name.hasSuffix(":2379") ? $0 : nil })
+    }
+  }
+
   /// The keys that `KEY [END]`, `--prefix` and `--from-key` mean.
   func range(_ command: String) throws(Halt) -> KeyRange {
     guard (1...2).contains(arguments.count) else {

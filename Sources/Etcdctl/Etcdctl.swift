@@ -13,7 +13,8 @@ package struct Etcdctl: Command {
   private static let commands: [any EtcdCommand] = [
     GetCommand(), PutCommand(), DelCommand(), WatchCommand(), MemberListCommand(),
     EndpointStatusCommand(), EndpointHealthCommand(), SnapshotSaveCommand(),
-    SnapshotStatusCommand(), SnapshotRestoreCommand(), VersionCommand(),
+    SnapshotStatusCommand(), SnapshotRestoreCommand(), CompactionCommand(path: ["compaction"]),
+    CompactionCommand(path: ["compact"]), DefragCommand(), AlarmListCommand(), VersionCommand(),
   ]
 
   package func run(
@@ -51,10 +52,17 @@ package struct Etcdctl: Command {
   /// A store that requires a client certificate refuses clients without one.
   private func identify(_ flags: EtcdFlags, _ system: inout System) throws(Halt) {
     guard system.storeAsksForCertificate else { return }
-    let isKnown = ["cacert", "cert", "key"].allSatisfy { name in
-      flags.has(name) || system.session.variables["ETCDCTL_" + name.uppercased()] != nil
+    let paths = ["cacert", "cert", "key"].compactMap {
+      flags.value($0) ?? system.session.variables["ETCDCTL_" + $0.uppercased()]
     }
-    if isKnown { return }
+    // At the learner's own machine the paths stand for the control plane's.
+    for path in paths where system.context.place != .workstation {
+      let (folder, name) = FilePath.split(system.absolute(path))
+      if system.names(in: folder)?.contains(name) != true {
+        throw .exit(128, "Error: open \(path): no such file or directory")
+      }
+    }
+    if paths.count == 3 { return }
     try system.sleep(.seconds(5))
     throw EtcdFlags.silence
   }

@@ -24,9 +24,10 @@ struct GetCommand: EtcdCommand {
       throw .exit(
         128, "Error: `--keys-only` and `--count-only` cannot be set at the same time, choose one")
     }
+    let past = flags.value("rev").flatMap { Int64($0) } ?? 0
     guard
       case .keys(var keys, let revision) = try system.store(
-        .range(range, isSerializable: consistency == "s"))
+        past > 0 ? .past(range, past) : .range(range, isSerializable: consistency == "s"))
     else { throw EtcdFlags.silence }
     sort(&keys, flags)
     let count = keys.count
@@ -130,8 +131,10 @@ struct WatchCommand: EtcdCommand {
       last = revision
     }
     while case .changes(let changes, let revision) = try system.store(.watch(range, after: last)) {
-      for (key, isDeleted) in changes {
-        system.print((isDeleted ? "DELETE\n" : "PUT\n") + key.key + "\n" + key.value)
+      for change in changes {
+        system.print(change.new == nil ? "DELETE" : "PUT")
+        if flags.has("prev-kv"), let old = change.old { system.print(old.key + "\n" + old.value) }
+        system.print(change.key + "\n" + (change.new?.value ?? ""))
       }
       last = revision
     }

@@ -27,26 +27,22 @@ struct EndpointStatusCommand: EtcdCommand {
   let flags = [FlagSpec("cluster", nil, .bool)]
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    guard case .members(let etcd, let revision, let size) = try system.store(.members) else {
-      system.printError(
-        "Failed to get the status of endpoint 127.0.0.1:2379 (context deadline exceeded)")
-      return 1
-    }
+    let reply = try system.store(.members)
     var rows: [[String]] = []
     var silent: [String] = []
-    for (place, member) in etcd.members.enumerated() {
-      let endpoint = etcd.members.count == 1 ? "127.0.0.1:2379" : member.address + ":2379"
-      guard member.isUp else {
+    for (endpoint, place) in flags.endpoints(reply, system) {
+      guard let place, case .members(let etcd, let revision, let size) = reply else {
         silent.append(endpoint)
         continue
       }
       rows.append([
-        endpoint, hex(member.id), "3.5.16", bytes(size), String(etcd.leader == place), "false",
+        endpoint, hex(etcd.members[place].id), "3.5.16", bytes(size), String(etcd.leader == place),
+        "false",
         String(etcd.term), String(revision + etcd.term), String(revision + etcd.term),
         etcd.leader == nil ? "etcdserver: no leader" : "",
       ])
     }
-    if !silent.isEmpty { try system.sleep(.seconds(5)) }
+    if !silent.isEmpty, case .members = reply { try system.sleep(.seconds(5)) }
     for endpoint in silent {
       system.printError(
         "Failed to get the status of endpoint \(endpoint) (context deadline exceeded)")
@@ -55,7 +51,7 @@ struct EndpointStatusCommand: EtcdCommand {
       "ENDPOINT", "ID", "VERSION", "DB SIZE", "IS LEADER", "IS LEARNER", "RAFT TERM", "RAFT INDEX",
       "RAFT APPLIED INDEX", "ERRORS",
     ]
-    show(header, rows, flags, &system)
+    if !rows.isEmpty { show(header, rows, flags, &system) }
     return silent.isEmpty ? 0 : 1
   }
 }
@@ -68,25 +64,26 @@ struct EndpointHealthCommand: EtcdCommand {
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     let start = system.now()
-    let reply = try system.store(.health)
+    let endpoints = flags.endpoints(try system.store(.members), system)
+    var hasQuorum = false
+    if endpoints.contains(where: { $0.member != nil }), case .healthy = try system.store(.health) {
+      hasQuorum = true
+    }
     let took = GoDuration(nanoseconds: (system.now().microseconds - start.microseconds) * 1000)
-    let endpoint = "127.0.0.1:2379"
-    guard case .healthy = reply else {
-      if flags.format == "table" {
-        let row = [endpoint, "false", "\(took)", "context deadline exceeded"]
-        show(["ENDPOINT", "HEALTH", "TOOK", "ERROR"], [row], flags, &system)
-      } else {
-        system.printError(
-          "\(endpoint) is unhealthy: failed to commit proposal: context deadline exceeded")
-      }
-      throw .exit(1, "Error: unhealthy cluster")
-    }
+    let results = endpoints.map { (name: $0.name, isHealthy: hasQuorum && $0.member != nil) }
+    let reason = "context deadline exceeded"
     if flags.format == "table" {
-      let row = [endpoint, "true", "\(took)", ""]
-      show(["ENDPOINT", "HEALTH", "TOOK", "ERROR"], [row], flags, &system)
-    } else {
-      system.print("\(endpoint) is healthy: successfully committed proposal: took = \(took)")
+      let rows = results.map { [$0, String($1), "\(took)", $1 ? "" : reason] }
+      show(["ENDPOINT", "HEALTH", "TOOK", "ERROR"], rows, flags, &system)
     }
+    for (name, isHealthy) in results where flags.format != "table" {
+      if isHealthy {
+        system.print("\(name) is healthy: successfully committed proposal: took = \(took)")
+      } else {
+        system.printError("\(name) is unhealthy: failed to commit proposal: \(reason)")
+      }
+    }
+    guard results.allSatisfy(\.isHealthy) else { throw .exit(1, "Error: unhealthy cluster") }
     return 0
   }
 }

@@ -40,6 +40,8 @@ extension APIServer {
     guard errors.isEmpty else { throw .invalid(Pod.resource, old.name, errors) }
     var body = old.body
     body.spec = spec
-    return Object(new.metadata, body)
+    let pod = Object(new.metadata, body)
+    try PodSecurityAdmission.admit(pod, store)
+    return pod
   }
 }

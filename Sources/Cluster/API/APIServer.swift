@@ -21,6 +21,7 @@ package struct APIServer: Sendable {
   /// Nil while no APIService names another server.
   var aggregation: Shared<Aggregation>?
   var sharedSpecs = SharedSpecs()
+  var plugins = AdmissionPlugins()
   var admissions = AdmissionMemory()
   var random: Random
   /// The Kubernetes release that the API server runs.

@@ -14,6 +14,9 @@ package struct ServiceAllocator: Sendable {
   private let range: String
   private var addresses = TreeSet<UInt32>()
   private var ports = TreeSet<Int32>()
+  /// `--service-node-port-range`.
+  var nodePorts = Self.usualNodePorts
+  static let usualNodePorts: ClosedRange<Int32> = 30000...32767
   private var random = Random(seed: 0x5EED)
 
   package init(range: String) {
@@ -106,10 +109,10 @@ package struct ServiceAllocator: Sendable {
 
   private mutating func freePort() throws(Status) -> Int32 {
     for _ in 0..<Self.tries {
-      let candidate = 30000 + Int32(random.below(2768))
+      let candidate = nodePorts.lowerBound + Int32(random.below(nodePorts.count))
       if !ports.contains(candidate) { return candidate }
     }
-    guard let free = (Int32(30000)...32767).first(where: { !ports.contains($0) }) else {
+    guard let free = nodePorts.first(where: { !ports.contains($0) }) else {
       throw Self.full("nodePort")
     }
     return free
@@ -169,10 +172,11 @@ package struct ServiceAllocator: Sendable {
 
   private func checkNodePort(_ port: Int32, _ index: Int, _ name: String) throws(Status) {
     var errors = FieldErrors()
-    if !(30000...32767).contains(port) {
+    if !nodePorts.contains(port) {
       errors.invalid(
         "spec.ports[\(index)].nodePort", Int64(port),
-        "provided port is not in the valid range. The range of valid ports is 30000-32767")
+        "provided port is not in the valid range. The range of valid ports is \(nodePorts.lowerBound)-\(nodePorts.upperBound)"
+      )
     } else if ports.contains(port) {
       errors.invalid(
         "spec.ports[\(index)].nodePort", Int64(port), "provided port is already allocated")

@@ -118,9 +118,12 @@ package struct Watches: Sendable {
     }
   }
 
-  /// The kinds that a client watches without a limit, in order.
+  /// The kinds that a client watches, in order; a kubelet's watches are those of its own node.
   package func kinds(of client: Component) -> [Int] {
-    byKind.indices.filter { hasWatch(client, $0) }
+    let ofNodes = (nodesOfClient[client] ?? []).flatMap { (byNode[$0] ?? []) + (ofNode[$0] ?? []) }
+    return byKind.indices.filter { kind in
+      hasWatch(client, kind) || ofNodes.contains { $0.client == client && $0.kind == kind }
+    }
   }
 
   func hasWatch(_ client: Component, _ kind: Int) -> Bool {

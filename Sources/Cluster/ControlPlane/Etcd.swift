@@ -19,8 +19,15 @@ package struct Etcd: Sendable {
   package private(set) var leader: Int? = 0
   /// Grows with every election.
   package private(set) var term: Int64 = 2
-  /// The snapshot that it was last started from.
-  var restored: String?
+  /// The text of the database file that the store works on, and the keys of those that it has worked on before.
+  var openDatabase = "etcd database 0\n"
+  var closedDatabases: [(name: String, keys: [StoredKey])] = []
+  /// The oldest revision that clients can still read. The model keeps older ones, for `why`.
+  package internal(set) var compacted: Int64 = 0
+  /// The API server's last compaction, with the revision of that time: the next one goes up to there.
+  var lastCompaction = (at: Instant.zero, revision: Int64(0))
+  /// The writes to keys that are no object's.
+  private(set) var log = PagedArray<KeyChange>()
   /// Keys that are no object's, in byte order.
   private(set) var keys: [StoredKey] = []
 
@@ -45,12 +52,13 @@ package struct Etcd: Sendable {
       StoredKey(
         key: key, value: value, createRevision: old?.createRevision ?? revision,
         modRevision: revision, version: (old?.version ?? 0) + 1), at: place)
+    log.append(KeyChange(key: key, revision: revision, old: old, new: keys[place]))
   }
 
   /// False where there is no such key.
-  mutating func remove(_ key: String) -> Bool {
+  mutating func remove(_ key: String, revision: Int64) -> Bool {
     guard let place = keys.firstIndex(where: { $0.key == key }) else { return false }
-    keys.remove(at: place)
+    log.append(KeyChange(key: key, revision: revision, old: keys.remove(at: place), new: nil))
     return true
   }
 

@@ -10,7 +10,9 @@ extension World {
   /// The machines on which an API server runs.
   private var serverHosts: [String] {
     guard let plane = controlPlane else { return [Self.host] }
-    return plane.parts.filter { $0.container == "kube-apiserver" && $0.isUp }.map(\.node)
+    return plane.parts.filter {
+      $0.container == "kube-apiserver" && $0.isUp && !plane.isolated.contains($0.node)
+    }.map(\.node)
   }
 
   private func serverLease(_ host: String) -> ObjectKey {
@@ -34,8 +36,36 @@ extension World {
   mutating func keepServerLease(cause: EventID) {
     if hasStore {
       for host in serverHosts { renewServerLease(of: host, holder: nil, cause: cause) }
+      compactWhenDue()
+      if controlPlaneNodes.count > 1 { publishServers(cause: cause) }
     }
     awaitServerRenewal(cause: cause)
+  }
+
+  /// Keeps the endpoints of the Service `kubernetes` at the API servers that are there (the lease endpoint reconciler).
+  private mutating func publishServers(cause: EventID) {
+    let key = ObjectKey("default", "kubernetes")
+    let addresses = serverHosts.compactMap { kubelets[$0]?.address }
+    guard let known = api.store.get(Endpoints.self, key)?.body.subsets.first,
+      !addresses.isEmpty, known.addresses.map(\.ip) != addresses
+    else { return }
+    let lists: [(kind: Int, path: String, items: [Value])] = [
+      (
+        Catalog.index(of: Endpoints.self), "/subsets/0/addresses",
+        addresses.map { ["ip": .string($0)] }
+      ),
+      (
+        Catalog.endpointSlices, "/endpoints",
+        addresses.map { ["addresses": [.string($0)], "conditions": ["ready": true]] }
+      ),
+    ]
+    for (kind, path, items) in lists {
+      var request = Request(.patch, kind, namespace: key.namespace, name: key.name)
+      request.client = .apiServer
+      request.patchType = .json
+      request.body = .tree([["op": "replace", "path": .string(path), "value": .array(items)]])
+      schedule(.request(request, Ticket(0)), cause: cause)
+    }
   }
 
   private mutating func renewServerLease(of host: String, holder: String?, cause: EventID?) {

@@ -156,7 +156,6 @@ extension World {
   /// A member of the store has ended, or is back; where no leader is left, the others choose one.
   mutating func setMember(_ place: Int, up isUp: Bool, cause: EventID?) {
     etcd.set(place, up: isUp)
-    if isUp { openDataFolder(cause: cause) }
     if !etcd.isReachable, storeAccess.lostAt == nil { storeAccess.lostAt = now }
     api.health.hasStore = etcd.leader != nil
     guard etcd.leader == nil, etcd.hasQuorum,

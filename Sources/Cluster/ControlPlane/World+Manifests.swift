@@ -24,7 +24,8 @@ extension World {
     for folder in ["/var/lib/etcd", "/var/lib/etcd/member", "/var/lib/etcd/member/snap"] {
       files[disk, folder] = .node(FileNode(.folder, mode: 0o700))
     }
-    files[disk, "/var/lib/etcd/member/snap/db"] = .node(FileNode(.text("\u{0}"), mode: 0o600))
+    files[disk, "/var/lib/etcd/member/snap/db"] = .node(
+      FileNode(.text(etcd.openDatabase), mode: 0o600))
   }
 
   /// Puts a manifest into a machine's folder, and gives the pod that its kubelet makes of it.

@@ -39,6 +39,9 @@ extension ControllerManager {
         routes.append(Route(controller: .podGarbageCollector, key: record.key))
       } else {
         goneNodes.remove(record.name)
+        if let node = new as? Object<Node>, PodGarbageCollector.isOutOfService(node) {
+          routes.append(Route(controller: .podGarbageCollector, key: record.key))
+        }
       }
     case Catalog.deployments, Catalog.statefulSets, Catalog.replicaSets,
       Catalog.replicationControllers:

@@ -30,6 +30,8 @@ package struct ControllerManager: Sendable {
   private var reflectors = Reflectors(.controllerManager, .controllerManager)
   package internal(set) var elector: Elector?
 
+  /// The controllers that `--controllers` leaves out.
+  package internal(set) var disabled: [ControllerName] = []
   var deployments = DeploymentController()
   var replicaSets = ReplicaSetController()
   var replicationControllers = ReplicationControllerController()
@@ -80,8 +82,24 @@ package struct ControllerManager: Sendable {
     let old = cache.apply(notice)
     let new = notice.type == .deleted ? nil : notice.record
     for route in routes(notice.kind, old: old, new: new, effects.now) {
-      enqueue(route.controller, route.key, &effects)
+      if let time = batchTime(of: route) {
+        enqueue(route.controller, route.key, after: time, background: false, &effects)
+      } else {
+        enqueue(route.controller, route.key, &effects)
+      }
     }
+  }
+
+  /// The time that a controller needs to go over hundreds of pods; the changes of that time are handled together. Without
+  /// it, each change of one pod would cost a look at all of them. Nil for the few pods that most objects have.
+  private func batchTime(of route: Route) -> Milliseconds? {
+    let pods =
+      switch route.controller {
+      case .endpoints, .endpointSlice: serviceMembers.count(of: route.key)
+      case .disruption: budgetMembers.count(of: route.key)
+      default: 0
+      }
+    return pods < 200 || disabled.contains(route.controller) ? nil : Milliseconds(Int64(pods / 10))
   }
 
   mutating func receive(_ response: Response, _ ticket: Ticket, _ effects: inout Effects) {
@@ -123,6 +141,7 @@ package struct ControllerManager: Sendable {
   private mutating func enqueue(
     _ controller: ControllerName, _ key: ObjectKey, _ effects: inout Effects
   ) {
+    if disabled.contains(controller) { return }
     if queues[controller.rawValue].add(key) { awaitWork(controller, &effects) }
   }
 
@@ -196,7 +215,8 @@ package struct ControllerManager: Sendable {
     case .certificateSigning: CertificateSigningController.reconcile(&look)
     case .roleAggregation: RoleAggregationController.reconcile(&look)
     case .podGarbageCollector:
-      let isFirst = goneNodes.insert(look.key.name).inserted
+      let isFirst =
+        cache.get(Node.self, look.key) == nil && goneNodes.insert(look.key.name).inserted
       PodGarbageCollector.reconcile(
         evictions.podsToLookAt(on: look.key.name, cache), isFirst: isFirst, &look)
     }

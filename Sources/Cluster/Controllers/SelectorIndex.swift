@@ -64,6 +64,8 @@ package struct SelectorIndex: Sendable {
     return found
   }
 
+  func count(of owner: ObjectKey) -> Int { entries[owner]?.slots.count ?? 0 }
+
   /// The pods that an object selects, in byte order of their names.
   func pods(of owner: ObjectKey, _ cache: ClusterCache) -> [Object<Pod>] {
     guard let entry = entries[owner] else { return [] }

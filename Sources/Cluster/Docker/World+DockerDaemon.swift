@@ -18,7 +18,7 @@ extension World {
 
   /// True when a machine's engine takes requests.
   func isEngineAwake(on host: String) -> Bool {
-    !faults.isDown(.dockerd(on: host)) && !faults.isHung(.dockerd(on: host))
+    !faults.isAway(.dockerd(on: host))
   }
 
   /// True when a program waits for an engine that hangs: only `start` will end that.

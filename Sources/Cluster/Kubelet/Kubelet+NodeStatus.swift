@@ -13,6 +13,7 @@ extension Kubelet {
   /// Every ten seconds: tells of the node where it is not as the API server has it, else every five minutes.
   mutating func syncNodeStatus(_ registry: ImageRegistry, _ effects: inout Effects) {
     if !orphans.isEmpty { removeOrphans(&effects) }
+    if !statics.isEmpty { showMissingMirrors(isRetry: true, &effects) }
     if effects.now - reports.imagesAt >= Self.imageTime { listImages(registry, effects.now) }
     guard reports.isStale || effects.now >= reports.due else { return }
     postNodeStatus(background: true, &effects)

@@ -60,7 +60,8 @@ extension Kubelet {
   }
 
   /// Creates the object that stands for a static pod.
-  private mutating func showMirror(of uid: String, _ effects: inout Effects) {
+  private mutating func showMirror(of uid: String, isRetry: Bool = false, _ effects: inout Effects)
+  {
     guard let pod = statics[uid]?.pod else { return }
     var metadata = pod.metadata
     metadata.uid = ""
@@ -69,7 +70,7 @@ extension Kubelet {
     request.body = .record(Object(metadata, pod.body))
     request.user = user
     request.manager = "kubelet"
-    effects.send(request, .report)
+    effects.send(request, .report, background: isRetry)
   }
 
   /// Asks for the end of mirrors without a file, until the API server has heard it: it may be the one that is restarted
@@ -88,9 +89,14 @@ extension Kubelet {
   /// A mirror without a file is gone: that of the new file takes its place.
   mutating func forget(orphan pod: Metadata, _ effects: inout Effects) {
     orphans.removeAll { $0.uid == pod.uid }
-    for uid in staticNames
-    where statics[uid]?.pod.name == pod.name && statics[uid]?.shown == nil && workers[uid] != nil {
-      showMirror(of: uid, &effects)
+    showMissingMirrors(&effects)
+  }
+
+  /// Creates the mirrors that are not there: the API server may have been away. A node that was deleted gets none.
+  mutating func showMissingMirrors(isRetry: Bool = false, _ effects: inout Effects) {
+    guard reports.node != nil else { return }
+    for uid in staticNames where statics[uid]?.shown == nil && workers[uid] != nil {
+      showMirror(of: uid, isRetry: isRetry, &effects)
     }
   }
 
@@ -103,7 +109,7 @@ extension Kubelet {
     if type == .deleted {
       guard known.shown?.uid == pod.uid else { return }
       statics[uid]?.shown = nil
-      return showMirror(of: uid, &effects)
+      return showMissingMirrors(&effects)
     }
     let isNew = known.shown?.uid != pod.uid
     statics[uid]?.shown = pod.metadata

@@ -61,7 +61,11 @@ extension Kubelet {
   }
 
   private func isInitialized(_ worker: PodWorker) -> Bool {
-    zip(worker.initContainers, worker.pod.spec.initContainers).allSatisfy { container, spec in
+    if worker.initContainers.isEmpty { return true }
+    // A sidecar that ends later does not take that back.
+    if worker.containers.contains(where: { $0.startedAt != nil || $0.restarts > 0 }) { return true }
+    return zip(worker.initContainers, worker.pod.spec.initContainers).allSatisfy {
+      container, spec in
       spec.restartPolicy == "Always"
         ? container.hasStarted
         : container.phase == .ended && container.termination?.exitCode == 0
@@ -123,13 +127,8 @@ extension Kubelet {
       }
       return hasFailed && policy == "Never" ? "Failed" : "Pending"
     }
-    let ended = worker.containers.filter {
-      $0.phase == .ended && $0.reason != "CrashLoopBackOff" && !$0.isRedefined
-    }
-    if ended.count == worker.containers.count, policy != "Always" || worker.isStopping {
-      let hasFailed = ended.contains { $0.termination?.exitCode != 0 }
-      if !hasFailed { return "Succeeded" }
-      if policy == "Never" || worker.isStopping { return "Failed" }
+    if let end = finalPhase(of: worker), !worker.initContainers.contains(where: \.isAlive) {
+      return end
     }
     let isWaiting = worker.containers.contains {
       switch $0.phase {
@@ -138,6 +137,20 @@ extension Kubelet {
       }
     }
     return isWaiting ? "Pending" : "Running"
+  }
+
+  /// `Succeeded` or `Failed` once no container will run again, sidecars aside; nil before.
+  func finalPhase(of worker: PodWorker) -> String? {
+    let policy = worker.pod.spec.restartPolicy
+    let ended = worker.containers.filter {
+      $0.phase == .ended && $0.reason != "CrashLoopBackOff" && !$0.isRedefined
+    }
+    if ended.count == worker.containers.count, policy != "Always" || worker.isStopping {
+      let hasFailed = ended.contains { $0.termination?.exitCode != 0 }
+      if !hasFailed { return "Succeeded" }
+      if policy == "Never" || worker.isStopping { return "Failed" }
+    }
+    return nil
   }
 
   private func setConditions(
@@ -178,6 +191,8 @@ extension Kubelet {
     wanted.add("Ready", isReady, reason, message)
     wanted.add("ContainersReady", isReady, reason, message)
     wanted.keepOthers(of: worker.pod.status.conditions)
+    // No scheduler has seen a pod that names its node itself.
+    if wanted.all.place(of: "PodScheduled") == nil { wanted.add("PodScheduled", true) }
     status.conditions = wanted.all
   }
 }

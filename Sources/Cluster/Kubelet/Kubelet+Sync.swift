@@ -40,6 +40,9 @@ extension Kubelet {
     if worker.has(where: { $0.phase == .ended }) {
       report(&worker, &effects)
     }
+    if !worker.initContainers.isEmpty, finalPhase(of: worker) != nil {
+      return stopSidecars(&worker, registry, &effects)
+    }
     startEphemeralContainers(&worker, registry, &effects)
     if advanceInitContainers(&worker, registry, &effects) {
       for index in worker.containers.indices {
@@ -49,6 +52,20 @@ extension Kubelet {
       }
     }
     if !worker.isBusy { report(&worker, &effects) }
+  }
+
+  /// Ends the sidecars of a pod whose work is done, the last one first (KEP-753).
+  private mutating func stopSidecars(
+    _ worker: inout PodWorker, _ registry: ImageRegistry, _ effects: inout Effects
+  ) {
+    guard let sidecar = worker.initContainers.last(where: \.isAlive), sidecar.isRunning else {
+      return
+    }
+    event(
+      worker, "Killing", "Stopping container \(sidecar.name)", container: sidecar.name, &effects)
+    worker[container: sidecar.name]?.phase = .stopping(since: effects.now)
+    let grace = worker.pod.spec.terminationGracePeriodSeconds ?? 30
+    endContainer(&worker, sidecar.name, grace, registry, &effects)
   }
 
   /// Gives back whether all init containers are done (a sidecar is done when it has started).

@@ -14,7 +14,8 @@ package struct System: Sendable {
   /// The shell's state; kept for the next line typed on the same machine or in the same container.
   package var session: ShellSession
   /// The world as it is now, for what is answered on the spot and kept on the tape.
-  let world: World
+  var world: World { _read { yield sharedWorld.wrappedValue } }
+  private let sharedWorld: Shared<World>
   var tape: Tape<Call, Answer>
   package let pid: Int
   /// Where standard output and standard error go now.
@@ -60,7 +61,7 @@ package struct System: Sendable {
     context = process.context
     place = process.context.place
     session = process.session
-    self.world = world
+    sharedWorld = Shared(wrappedValue: world)
     disks = world.files
     pid = process.id
     tape = process.tape

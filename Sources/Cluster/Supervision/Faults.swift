@@ -120,6 +120,9 @@ package enum Wellbeing: Hashable, Sendable {
 }
 
 extension Faults {
+  /// True when a program is down or hangs.
+  package func isAway(_ component: Component) -> Bool { isDown(component) || isHung(component) }
+
   package func state(of component: Component) -> Wellbeing {
     if isDown(component) { return .down }
     if isHung(component) { return .hung }

@@ -69,8 +69,12 @@ extension World {
       return
     case .unit("docker", let host) where !isDown: return restoreEngine(on: host, cause: cause)
     case .unit: return followRuntime(component)
-    case .apiServer: return isDown ? refuseWaiting(cause: cause) : connectToStore(cause: cause)
-    case .etcd(let member): return setMember(member, up: !isDown, cause: cause)
+    case .apiServer:
+      if !isDown { configureServer() }
+      return isDown ? refuseWaiting(cause: cause) : connectToStore(cause: cause)
+    case .etcd(let member):
+      if !isDown { openDataFolder(cause: cause ?? EventID(0)) }
+      return setMember(member, up: !isDown, cause: cause)
     case .controllerManager, .scheduler, .kubelet: break
     }
     if isDown { return end(component) }
@@ -78,6 +82,7 @@ extension World {
       let hasCloud = controllers.balancers.hasCloud
       controllers = ControllerManager(kinds: api.types.count)
       controllers.balancers.hasCloud = hasCloud
+      controllers.disabled = disabledControllers
     }
     if component == .scheduler { scheduler.restart() }
     if case .kubelet(let node) = component {

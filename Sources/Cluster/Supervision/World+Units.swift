@@ -56,7 +56,7 @@ extension World {
   mutating func followRuntime(_ component: Component) {
     guard case .unit("containerd", let host) = component else { return }
     kubelets.setRuntime(
-      of: host, isDown: faults.isDown(component) || faults.isHung(component),
+      of: host, isDown: faults.isAway(component),
       delay: Milliseconds(faults.delay(of: component) / 1000))
   }
 

@@ -40,7 +40,7 @@ extension World {
     createServices(setup)
     createPolicy(seed: setup.seed)
     let planes = setup.controlPlanes
-    if planes.count > 1 {
+    if planes.count > 1 || planes.count == setup.storeMembers {
       etcd = Etcd(
         names: planes,
         addresses: planes.map { name in setup.nodes.first { $0.name == name }?.address ?? "" })
@@ -72,8 +72,10 @@ extension World {
     api.store.put(Object(metadata, body), kind: Catalog.index(of: K.self), at: now, cause: nil)
   }
 
+  static let systemNamespaces = ["default", "kube-node-lease", "kube-public", "kube-system"]
+
   private mutating func createNamespaces() {
-    for name in ["default", "kube-node-lease", "kube-public", "kube-system"] {
+    for name in Self.systemNamespaces {
       var metadata = Metadata(name: name)
       var namespace = Namespace()
       namespace.setDefaults(&metadata)

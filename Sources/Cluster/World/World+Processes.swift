@@ -146,9 +146,11 @@ extension World {
       startTool(arguments, input, at: place, for: pid, cause: cause)
     case .use(let memory, let cpu)?: use(memory, cpu, pid, cause: cause)
     case .unit(let name, let host, let isRunning)?:
+      deeds += 1
       let isDone = set(unit: name, on: host, running: isRunning, cause: cause)
       resolve(pid, .flag(isDone), cause: cause)
     case .signalNumber(let number, let place, let name)?:
+      deeds += 1
       resolve(pid, .flag(signal(number: number, at: place, name, cause: cause)), cause: cause)
     case .stopContainer(let place)?:
       // crictl's timeout is zero: SIGKILL follows at once for a program that ignores SIGTERM.

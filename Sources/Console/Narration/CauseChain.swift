@@ -64,13 +64,26 @@ extension Console {
   /// The latest event of a chain that a silent kubelet caused, and the line that silenced the kubelet.
   private func silence(in entries: [JournalEntry]) -> (place: Int, node: String, line: String)? {
     for place in entries.indices.reversed() {
-      guard let node = entries[place].notes.lazy.compactMap(\.silentNode).first,
+      guard
+        let node = entries[place].notes.lazy.compactMap(\.silentNode).first
+          ?? unreachableNode(in: entries[place]),
         let number = world.journal.number(of: entries[place].id)
       else { continue }
       let fault = timeline.injections(before: number).first { silences($0, node) }
       return fault?.line.map { (place, node, $0) }
     }
     return nil
+  }
+
+  /// The node that an event has tainted as unreachable for the pods on it.
+  private func unreachableNode(in entry: JournalEntry) -> String? {
+    func isTainted(_ record: (any Record)?) -> Bool {
+      (record as? Object<Node>)?.spec.taints.contains {
+        $0.key == "node.kubernetes.io/unreachable" && $0.effect == "NoExecute"
+      } ?? false
+    }
+    return entry.revisions.lazy.compactMap { world.api.store.change($0) }
+      .first { isTainted($0.new) && !isTainted($0.old) }?.key.name
   }
 
   /// True when the injection keeps a node's kubelet from being heard.

@@ -45,6 +45,11 @@ package struct ControlPlanePicture {
     return "  … " + say("waits for its Lease", "等待 Lease")
   }
 
+  /// A machine's name, marked where no message passes between it and the API server.
+  private func title(_ node: String) -> String {
+    node + (world.faults.cutOff.contains(node) ? "  ✗ " + say("cut off", "网络中断") : "")
+  }
+
   private var memberLines: [String] {
     world.etcd.members.enumerated().map { place, member in
       let name = world.etcd.members.count == 1 ? "etcd" : member.name
@@ -55,7 +60,7 @@ package struct ControlPlanePicture {
   /// With several control planes: each machine with its programs, and which of them lead or stand by.
   private var machineLines: [String] {
     world.controlPlaneNodes.flatMap { node in
-      [node]
+      [title(node)]
         + world.controlPlaneParts(on: node).map { "  " + $0.name + standing($0.name, $0.component) }
     }
   }
@@ -112,19 +117,29 @@ package struct ControlPlanePicture {
     } else {
       lines.insert(contentsOf: ["kubectl", "   ▼"], at: 0)
     }
-    lines.append("   ▲ " + say("each kubelet asks it too", "各节点的 kubelet 也访问它"))
+    lines.append("   ▲ " + say("each kubelet asks it too", "各节点的 kubelet 也访问 API 服务器"))
     return (lines + nodes).joined(separator: "\n") + "\n"
   }
 
   /// A row for each node, its programs in columns.
   private var nodes: [String] {
-    let rows = shownNodes.map { [$0] + programs(on: $0) }
+    let rows = shownNodes.map { [title($0)] + programs(on: $0) }
     let widths = (rows.first ?? []).indices.map { column in
       rows.map { $0[column].displayWidth }.max() ?? 0
     }
     var lines = rows.map { row in
       (zip(row, widths).dropLast().map { $0.padded(to: $1) } + row.suffix(1)).joined(
         separator: "   ")
+    }
+    if lines.contains(where: { $0.displayWidth > columns }) {
+      lines = rows.flatMap { row in
+        var folded = [row[0] + "   " + row[row.count - 1], ""]
+        for cell in row.dropFirst().dropLast() {
+          if (folded[folded.count - 1] + cell).displayWidth + 3 > columns { folded.append("") }
+          folded[folded.count - 1] += "   " + cell
+        }
+        return folded
+      }
     }
     let more = world.kubelets.names.count - rows.count
     if more > 0 { lines.append(say("and \(more) nodes more", "另有 \(more) 个节点")) }
@@ -159,7 +174,7 @@ package struct ControlPlanePicture {
       lines += machineLines.map { "  " + $0 } + [say("Nodes:", "节点：")]
     }
     for name in shownNodes {
-      lines.append("  \(name): " + programs(on: name).joined(separator: ", "))
+      lines.append("  \(title(name)): " + programs(on: name).joined(separator: ", "))
     }
     return lines.joined(separator: "\n") + "\n"
   }

@@ -50,11 +50,7 @@ extension Console {
     ]
     let known = parts.prefix(world.etcd.members.count == 1 ? 2 : 1)
     for (component, words) in known where world.faults.isAway(component) {
-      let fault = timeline.injections(before: .max).first { injection in
-        guard case .fault(component, let fault, _) = injection else { return false }
-        return fault != .start
-      }
-      return words[language] + "\n" + (fault?.line.map { "  $ \($0)\n" } ?? "")
+      return words[language] + "\n" + faultLine(of: component)
     }
     return nil
   }
@@ -69,15 +65,5 @@ extension Console {
     }
     guard let found else { return words }
     return [world.api.type(found).resource.singular + "/" + name] + words.dropFirst()
-  }
-}
-
-extension Faults {
-  /// True when the component is down or hung.
-  fileprivate func isAway(_ component: Component) -> Bool {
-    switch state(of: component) {
-    case .down, .hung: true
-    case .running, .slow: false
-    }
   }
 }

@@ -47,6 +47,7 @@ struct WhyVerb: ConsoleVerb {
       text += withEvents ? words.text : words.brief
     }
     if path == nil, let record = console.world.api.store.get(object.kind, object.key) {
+      text += console.waitingText(of: record)
       text += ExposureText(console.world, console.language).text(of: record)
       text += PolicyText(console.world, console.language).text(of: record)
     }

@@ -63,7 +63,7 @@ extension Session {
       "involvedObject.namespace=\(namespace)",
     ]
     if tree.text("kind") != "Pod" { terms.append("involvedObject.kind=\(tree.text("kind"))") }
-    terms.append("involvedObject.uid=\(uid ?? tree.text("metadata", "uid"))")
+    terms.append("involvedObject.uid=\(uid ?? tree.runtimeUID)")
     apiRequest.fieldSelector = terms.joined(separator: ",")
     guard case .list(let list) = try request(apiRequest).body else { return [] }
     return list.records.map(\.tree)

@@ -10,10 +10,12 @@ extension Session {
     return system.now().after(microseconds: timeout.nanoseconds / 1000)
   }
 
-  /// Begins to watch one object from what the server has now.
-  package mutating func watch(_ target: Target) throws(Halt) -> WatchID {
+  /// Begins to watch one object from a resource version, or from what the server has now.
+  package mutating func watch(_ target: Target, since version: String = "") throws(Halt) -> WatchID
+  {
     var apiRequest = Request(.watch, target.kind, namespace: target.namespace)
     apiRequest.fieldSelector = "metadata.name=" + target.name
+    apiRequest.resourceVersion = version
     let response = try demand(apiRequest)
     guard case .watching(let id) = response.body else { throw fail("the watch was not opened") }
     return id
@@ -25,7 +27,8 @@ extension Session {
   ) throws(Halt) -> Bool {
     let found = try request(target.request(.get))
     guard let record = found.record, record.uid == uid else { return true }
-    let watch = try watch(target)
+    // The object may go between the answer and the watch.
+    let watch = try watch(target, since: record.metadata.resourceVersion)
     while let notice = try system.nextEvent(watch, until: deadline) {
       if notice.record.uid != uid || notice.type == .deleted { return true }
     }

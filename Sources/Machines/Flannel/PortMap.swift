@@ -78,6 +78,10 @@ extension Fabric {
     let here = machines[machine.index].namespace
     guard let subnet = podNetworks[machine.index]?.subnet else { return }
     writeProxyRules(here)
+    // The plugin lets connections to 127.0.0.1 reach the pods' bridge.
+    if let bridge = podNetworks[machine.index].flatMap({ self[here].device(named: $0.bridge) }) {
+      self[here].devices[bridge]?.settings.routeLocalnet = true
+    }
     guard let wanted = Netfilter(parsing: PortMap.text(maps, subnet)) else {
       return assertionFailure("rules of portmap that iptables-restore would refuse")
     }

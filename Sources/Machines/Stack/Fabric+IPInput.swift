@@ -32,7 +32,10 @@ extension Fabric {
     }
     if let device = self[here].localDevice(destination) {
       // 127.0.0.0/8 never comes from outside.
-      guard device != 0 || interface.device == 0 || !destination.isLoopback else {
+      guard
+        device != 0 || interface.device == 0 || !destination.isLoopback
+          || self[interface]?.settings.routeLocalnet == true
+      else {
         return drop(packet, here, "martian destination \(destination)")
       }
       return deliver(packet, interface)

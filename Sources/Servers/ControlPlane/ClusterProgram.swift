@@ -6,6 +6,9 @@ import Tree
 package struct ClusterProgram: HTTPServer {
   package static var opensFiles: Bool { false }
 
+  /// The ports on which etcd serves its clients, and the file of the authority that has signed its certificate.
+  private var store: (ports: [UInt16], authority: String)?
+
   package init(_ host: inout ServerHost) throws(ServerHalt) {
     let name = host.arguments.first.map { $0.split(separator: "/").last.map(String.init) ?? $0 }
     guard let name, let flags = ProgramFlags(of: name) else { throw .exit(127) }
@@ -25,10 +28,13 @@ package struct ClusterProgram: HTTPServer {
     }
     switch name {
     case "kube-apiserver": try Self.startServer(options, &host)
-    case "etcd": try Self.startStore(options, &host)
+    case "etcd": store = (try Self.startStore(options, &host), options["trusted-ca-file"] ?? "")
     default: try Self.startClient(name, options, &host)
     }
   }
+
+  /// The path that stands for etcd's gRPC service; its answer stands for the certificate that a client is shown.
+  private static let storePath = "/etcdserverpb.KV"
 
   package mutating func answer(
     to request: HTTPRequest, _ call: ServerRequest, _ host: inout ServerHost
@@ -36,6 +42,8 @@ package struct ClusterProgram: HTTPServer {
     switch request.path {
     case "/healthz", "/livez", "/readyz": HTTPResponse(200, "ok")
     case "/health": HTTPResponse(200, "{\"health\":\"true\",\"reason\":\"\"}")
+    case Self.storePath where store?.ports.contains(call.port) == true:
+      HTTPResponse(200, Self.storePath + (store?.authority ?? ""))
     default: HTTPResponse(404, "404 page not found\n")
     }
   }
@@ -88,26 +96,44 @@ extension ClusterProgram {
       guard let path = options[flag], let problem = host.problem(with: path) else { continue }
       try host.fail(words(path) + problem)
     }
-    try reachStore(options["etcd-servers"] ?? "", &host)
+    try reachStore(options, &host)
     try host.serve(options, port: 6443, address: "[::]")
   }
 
   /// Tries each address of the store for twenty seconds; one that answers is enough.
   private static func reachStore(
-    _ addresses: String, _ host: inout ServerHost
+    _ options: WordOptions, _ host: inout ServerHost
   ) throws(ServerHalt) {
-    var refused: [String] = []
-    for address in addresses.split(separator: ",") {
-      let place = String(address.split(separator: "/").last ?? address)
+    var refused: [(place: String, reason: String)] = []
+    for address in options.list("etcd-servers") {
+      let place = String(address.split(separator: "/").last ?? "")
       let parts = place.split(separator: ":")
       let port = parts.count > 1 ? UInt16(parts[1]) ?? 0 : 2379
-      if case .bytes = try host.ask(String(parts.first ?? ""), port, []) { return }
-      refused.append(place)
+      let request = Array("GET \(storePath) HTTP/1.0\r\n\r\n".utf8)
+      guard case .bytes(let bytes) = try host.ask(String(parts.first ?? ""), port, request),
+        let authority = String(decoding: bytes, as: UTF8.self).split(
+          separator: storePath, omittingEmptySubsequences: false
+        ).dropFirst().first
+      else {
+        refused.append(
+          (place, "Error while dialing: dial tcp \(place): connect: connection refused"))
+        continue
+      }
+      // kubeadm's files each hold another certificate; one from elsewhere is taken for a copy of the right one.
+      let trusted = options["etcd-cafile"] ?? ""
+      if authority.isEmpty || trusted == authority || !trusted.hasPrefix("/etc/kubernetes/pki/") {
+        return
+      }
+      refused.append(
+        (
+          place,
+          "authentication handshake failed: tls: failed to verify certificate: x509: certificate signed by unknown authority"
+        ))
     }
-    for place in refused {
+    for (place, reason) in refused {
       host.log(
         "W", "logging.go:55",
-        "[core] [Channel #1 SubChannel #2]grpc: addrConn.createTransport failed to connect to {Addr: \(goQuoted(place)), ServerName: \(goQuoted(place)), }. Err: connection error: desc = \"transport: Error while dialing: dial tcp \(place): connect: connection refused\""
+        "[core] [Channel #1 SubChannel #2]grpc: addrConn.createTransport failed to connect to {Addr: \(goQuoted(place)), ServerName: \(goQuoted(place)), }. Err: connection error: desc = \"transport: \(reason)\""
       )
     }
     host.wait(microseconds: 20_000_000)
@@ -162,7 +188,8 @@ extension ClusterProgram {
 extension ClusterProgram {
   private static func startStore(
     _ options: WordOptions, _ host: inout ServerHost
-  ) throws(ServerHalt) {
+  ) throws(ServerHalt) -> [UInt16] {
+    var clientPorts: [UInt16] = []
     for flag in [
       "cert-file", "key-file", "trusted-ca-file", "peer-cert-file", "peer-key-file",
       "peer-trusted-ca-file",
@@ -182,12 +209,14 @@ extension ClusterProgram {
         }
         _ = host.listen(port)
         if flag == "listen-client-urls" {
+          clientPorts.append(port)
           host.logJSON(
             "info", "embed/serve.go:210", "serving client traffic securely",
             ["traffic": "grpc+http", "address": String(address.split(separator: "/").last ?? "")])
         }
       }
     }
+    return clientPorts
   }
 }
 

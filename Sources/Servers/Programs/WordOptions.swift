@@ -1,10 +1,10 @@
 /// Options such as `-text=hello`, `--port 80`.
-struct WordOptions {
+package struct WordOptions {
   private var values: [String: String] = [:]
   private(set) var operands: [String] = []
 
   /// - Parameter flags: options that take no value.
-  init(_ arguments: [String], flags: [String] = []) {
+  package init(_ arguments: [String], flags: [String] = []) {
     var words = arguments.dropFirst()
     while let word = words.popFirst() {
       guard word.hasPrefix("-"), word != "-" else {
@@ -23,5 +23,10 @@ struct WordOptions {
     }
   }
 
-  subscript(name: String) -> String? { values[name] }
+  package subscript(name: String) -> String? { values[name] }
+
+  /// The items of an option that takes a list with commas.
+  package func list(_ name: String) -> [String] {
+    (values[name] ?? "").split(separator: ",").map(String.init)
+  }
 }

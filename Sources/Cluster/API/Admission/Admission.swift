@@ -8,6 +8,9 @@ extension APIServer {
   mutating func admitMutating(
     _ record: any Record, old: (any Record)?, _ request: Request, _ moment: Moment
   ) throws(Status) -> any Record {
+    if plugins.has("NamespaceAutoProvision", byDefault: false) {
+      provideNamespace(of: record, moment)
+    }
     try NamespaceLifecycle.admit(record, old: old, store, types[request.kind].resource)
     switch record {
     case let pod as Object<Pod>: return try admit(pod, old: old as? Object<Pod>, request)
@@ -15,16 +18,27 @@ extension APIServer {
       var body = node.body
       TaintNodesByCondition.admit(&body)
       return Object(node.metadata, body)
-    case let claim as Object<PersistentVolumeClaim> where old == nil:
+    case let claim as Object<PersistentVolumeClaim>
+    where old == nil && plugins.has("DefaultStorageClass"):
       var body = claim.body
-      DefaultClasses.admit(&body, claim.metadata, store)
+      DefaultClasses.admit(
+        &body, claim.metadata, classes: store.tables[Catalog.storageClasses].sorted())
       return Object(claim.metadata, body)
-    case let ingress as Object<Ingress> where old == nil:
+    case let ingress as Object<Ingress> where old == nil && plugins.has("DefaultIngressClass"):
       var body = ingress.body
       try DefaultClasses.admit(&body, ingress.metadata, store)
       return Object(ingress.metadata, body)
     default: return record
     }
+  }
+
+  private mutating func provideNamespace(of record: any Record, _ moment: Moment) {
+    guard !record.namespace.isEmpty,
+      store.get(Catalog.namespaces, ObjectKey("", record.namespace)) == nil
+    else { return }
+    var request = Request(.create, Catalog.namespaces)
+    request.body = .record(Object(Metadata(name: record.namespace), Namespace()))
+    _ = handle(request, at: moment.now, cause: moment.cause)
   }
 
   private mutating func admit(
@@ -41,10 +55,20 @@ extension APIServer {
       }
     } else {
       body.spec.setPodDefaults()
-      LimitRanger.fill(&body, &metadata, store)
-      try ServiceAccountAdmission.admit(&body, metadata, store, &random)
-      DefaultTolerationSeconds.admit(&body)
+      if plugins.has("LimitRanger") { LimitRanger.fill(&body, &metadata, store) }
+      if plugins.has("ServiceAccount") {
+        try ServiceAccountAdmission.admit(&body, metadata, store, &random)
+      }
+      if plugins.has("DefaultTolerationSeconds") { DefaultTolerationSeconds.admit(&body) }
       try PriorityAdmission.admit(&body, metadata, store)
+      if plugins.has("AlwaysPullImages", byDefault: false) {
+        for index in body.spec.containers.indices {
+          body.spec.containers[index].imagePullPolicy = "Always"
+        }
+        for index in body.spec.initContainers.indices {
+          body.spec.initContainers[index].imagePullPolicy = "Always"
+        }
+      }
     }
     return Object(metadata, body)
   }
@@ -53,8 +77,8 @@ extension APIServer {
   mutating func admitValidating(
     _ record: any Record, old: (any Record)?, _ request: Request, _ moment: Moment
   ) throws(Status) {
-    if old == nil { try LimitRanger.check(record, store) }
-    if old == nil, let pod = record as? Object<Pod> {
+    if old == nil, plugins.has("LimitRanger") { try LimitRanger.check(record, store) }
+    if old == nil, plugins.has("PodSecurity"), let pod = record as? Object<Pod> {
       try PodSecurityAdmission.admit(pod, store)
     }
     if let claim = record as? Object<PersistentVolumeClaim>,
@@ -68,6 +92,16 @@ extension APIServer {
     if let priorityClass = record as? Object<PriorityClass> {
       try PriorityAdmission.admit(priorityClass, store)
     }
-    try admitQuota(record, old: old, moment)
+    if plugins.has("ResourceQuota") { try admitQuota(record, old: old, moment) }
+  }
+}
+
+/// The plugins that `--enable-admission-plugins` and `--disable-admission-plugins` name.
+struct AdmissionPlugins: Sendable {
+  var enabled: [String] = []
+  var disabled: [String] = []
+
+  func has(_ name: String, byDefault isDefault: Bool = true) -> Bool {
+    isDefault ? !disabled.contains(name) : enabled.contains(name)
   }
 }

@@ -5,12 +5,13 @@ import Tree
 /// Gives claims and Ingresses the class that is marked as the default.
 enum DefaultClasses {
   /// The newest default class of storage (`DefaultStorageClass`).
-  static func admit(_ claim: inout PersistentVolumeClaim, _ metadata: Metadata, _ store: Store) {
+  static func admit(
+    _ claim: inout PersistentVolumeClaim, _ metadata: Metadata, classes: [any Record]
+  ) {
     guard claim.spec.storageClassName == nil,
       metadata.annotations["volume.beta.kubernetes.io/storage-class"] == nil
     else { return }
-    let defaults = store.tables[Catalog.storageClasses].sorted()
-      .filter { StorageClass.isDefault($0.metadata) }
+    let defaults = classes.filter { StorageClass.isDefault($0.metadata) }
     claim.spec.storageClassName = newest(defaults)?.name
   }
 

@@ -43,7 +43,11 @@ enum PodSecurityAdmission {
 
   /// The warnings for a pod, or a workload's pods, that would violate the namespace's `warn` policy.
   static func warnings(for record: any Record, _ store: Store) -> [String] {
-    guard let policy = policy("warn", labels(of: record.namespace, store)) else { return [] }
+    let labels = labels(of: record.namespace, store)
+    // Without a label of its own, `warn` follows `enforce` (`PolicyToEvaluate`).
+    guard labels.count > 1,
+      let policy = policy(labels[prefix + "warn"] == nil ? "enforce" : "warn", labels)
+    else { return [] }
     let template: PodSpec? =
       switch record {
       case let pod as Object<Pod>: pod.spec
@@ -52,6 +56,7 @@ enum PodSecurityAdmission {
       case let item as Object<DaemonSet>: item.spec.template.spec
       case let item as Object<StatefulSet>: item.spec.template.spec
       case let item as Object<Job>: item.spec.template.spec
+      case let item as Object<CronJob>: item.spec.jobTemplate.spec.template.spec
       default: nil
       }
     guard let template else { return [] }

@@ -18,7 +18,7 @@ struct PodSecurityChecks {
   init(_ spec: PodSpec) {
     self.spec = spec
     pod = spec.securityContext
-    containers = (spec.initContainers + spec.containers).map {
+    containers = (spec.initContainers + spec.containers + spec.ephemeralContainers).map {
       ($0.name, $0.rest["securityContext"] ?? .emptyObject)
     }
   }
@@ -75,7 +75,7 @@ struct PodSecurityChecks {
   }
 
   private var hostPorts: PodSecurityViolation? {
-    let all = spec.initContainers + spec.containers
+    let all = spec.initContainers + spec.containers + spec.ephemeralContainers
     let found = all.filter { $0.ports.contains { $0.hostPort != 0 } }
     if found.isEmpty { return nil }
     let ports = found.flatMap(\.ports).map(\.hostPort).filter { $0 != 0 }.map(String.init)

@@ -5,6 +5,10 @@ import Simulation
 package enum StoreQuery: Sendable {
   /// `isSerializable` takes a member's own word for it, without asking whether most agree.
   case range(KeyRange, isSerializable: Bool)
+  /// The keys as they were at a revision.
+  case past(KeyRange, Int64)
+  /// Drops the history before a revision.
+  case compact(Int64)
   case put(String, String)
   case delete(KeyRange)
   /// Changes after a revision, as soon as there are any.
@@ -32,12 +36,15 @@ package enum StoreReply: Sendable {
   case keys([StoredKey], revision: Int64)
   /// Success; for deletions, the keys are those that were deleted.
   case done([StoredKey], revision: Int64)
-  case changes([(key: StoredKey, isDeleted: Bool)], revision: Int64)
+  case changes([KeyChange], revision: Int64)
   case members(Etcd, revision: Int64, size: Int)
   case healthy
   case snapshot(StoreSnapshot?)
   /// The request timed out.
   case silent
+  case refused(String)
+
+  static let compacted = refused("etcdserver: mvcc: required revision has been compacted")
 }
 
 /// All that the store held at a moment.
@@ -63,6 +70,7 @@ extension System {
     guard case .store(let reply) = try perform(.store(query)) else {
       preconditionFailure("the store was answered for by something else")
     }
+    if case .refused(let reason) = reply { throw .exit(1, "Error: " + reason) }
     return reply
   }
 

@@ -12,6 +12,14 @@ package struct StoredKey: Hashable, Sendable {
   package var version: Int64 = 1
 }
 
+/// One write to a key; `new` is nil for a deletion.
+package struct KeyChange: Sendable {
+  package let key: String
+  let revision: Int64
+  package let old: StoredKey?
+  package let new: StoredKey?
+}
+
 /// Where the API server keeps the objects of a kind: `/registry/pods/default/web`.
 ///
 /// After `pkg/registry/registrytest` and `SpecialDefaultResourcePrefixes` of pkg/kubeapiserver.

@@ -11,12 +11,15 @@ extension World {
   private func canAnswer(_ query: StoreQuery) -> Bool {
     // A snapshot is a file: no member is asked.
     if case .snapshot = query { return true }
+    // A provider's store is out of reach.
+    if isManaged { return false }
     return query.isLocal ? etcd.isReachable : etcd.leader != nil
   }
 
   /// Sets about a program's question: a disk is written to before a proposal counts as committed.
   mutating func askStore(_ query: StoreQuery, for pid: Int, cause: EventID) {
     if case .watch(let range, let revision) = query, canAnswer(query) {
+      if revision < etcd.compacted - 1 { return resolve(pid, .store(.compacted), cause: cause) }
       let changes = storeChanges(in: range, after: revision)
       if !changes.isEmpty {
         return resolve(
@@ -37,6 +40,13 @@ extension World {
     let revision = api.store.revision
     switch query {
     case .range(let range, _): return .keys(storedKeys(in: range), revision: revision)
+    case .past(let range, let past):
+      return refusal(of: past) ?? .keys(storedKeys(in: range, at: past), revision: revision)
+    case .compact(let past):
+      if let refusal = past == etcd.compacted ? .compacted : refusal(of: past) { return refusal }
+      etcd.compacted = past
+      deeds += 1
+      return .done([], revision: revision)
     case .put(let key, let value):
       put(key, value, cause: cause)
       return .done([], revision: api.store.revision)
@@ -95,10 +105,7 @@ extension World {
       for record in table.records {
         let key = prefix.key(of: record.key)
         guard range.contains(key) else { continue }
-        keys.append(
-          StoredKey(
-            key: key, value: record.tree.json(),
-            modRevision: Int64(record.metadata.resourceVersion) ?? 0))
+        keys.append(StoredKey(key, record))
       }
     }
     return dated(keys, places).sorted { $0.key.precedes($1.key) }
@@ -123,37 +130,55 @@ extension World {
     }
   }
 
-  private func storeChanges(
-    in range: KeyRange, after revision: Int64
-  ) -> [(key: StoredKey, isDeleted: Bool)] {
+  private func storeChanges(in range: KeyRange, after revision: Int64) -> [KeyChange] {
     guard let changes = try? api.store.changes(since: max(revision, api.store.compactedRevision))
     else { return [] }
-    var found: [(revision: Int64, key: StoredKey, isDeleted: Bool)] = changes.compactMap { change in
+    let ofObjects = changes.compactMap { change -> KeyChange? in
       let key = KeyPrefix(api.types[change.kind]).key(of: change.key)
       guard range.contains(key) else { return nil }
-      let value = change.new?.tree.json() ?? ""
-      return (
-        change.revision, StoredKey(key: key, value: value, modRevision: change.revision),
-        change.new == nil
-      )
+      return KeyChange(
+        key: key, revision: change.revision, old: change.old.map { StoredKey(key, $0) },
+        new: change.new.map { StoredKey(key, $0) })
     }
-    for key in etcd.keys where key.modRevision > revision && range.contains(key.key) {
-      found.append((key.modRevision, key, false))
+    let others = etcd.log.filter { $0.revision > revision && range.contains($0.key) }
+    return (ofObjects + others).sorted { $0.revision < $1.revision }
+  }
+
+  /// The keys as they were at an earlier revision.
+  private func storedKeys(in range: KeyRange, at revision: Int64) -> [StoredKey] {
+    var keys = Dictionary(storedKeys(in: range).map { ($0.key, $0) }, uniquingKeysWith: { $1 })
+    for change in storeChanges(in: range, after: revision).reversed() {
+      keys[change.key] = change.old
     }
-    return found.sorted { $0.revision < $1.revision }.map { ($0.key, $0.isDeleted) }
+    return keys.values.sorted { $0.key.precedes($1.key) }
+  }
+
+  /// etcd's error for a revision that cannot be read; nil for one that can.
+  private func refusal(of revision: Int64) -> StoreReply? {
+    if revision > api.store.revision {
+      return .refused("etcdserver: mvcc: required revision is a future revision")
+    }
+    return revision < max(etcd.compacted, api.store.compactedRevision) ? .compacted : nil
+  }
+
+  /// Every five minutes the API server has the history dropped that was there the time before (`--etcd-compaction-interval`).
+  mutating func compactWhenDue() {
+    guard now - etcd.lastCompaction.at >= .seconds(300) else { return }
+    etcd.compacted = max(etcd.compacted, etcd.lastCompaction.revision)
+    etcd.lastCompaction = (now, api.store.revision)
   }
 
   // MARK: Writing past the API server
 
   /// The kind and name that a key stands for; nil for one that is no object's.
-  private func place(of key: String) -> (kind: Int, key: ObjectKey)? {
+  func place(of key: String) -> (kind: Int, key: ObjectKey)? {
     for (kind, type) in api.types.enumerated() {
       if let object = KeyPrefix(type).object(of: key) { return (kind, object) }
     }
     return nil
   }
 
-  private mutating func put(_ key: String, _ value: String, cause: EventID) {
+  mutating func put(_ key: String, _ value: String, cause: EventID) {
     guard let place = place(of: key), let tree = try? Value(json: value),
       let record = try? api.types[place.kind].decode(tree), record.key == place.key
     else {
@@ -164,52 +189,24 @@ extension World {
     commit(cause: cause) { $0.api.store.put(record, kind: place.kind, at: $0.now, cause: cause) }
   }
 
-  private mutating func remove(_ key: String, cause: EventID) {
-    if etcd.remove(key) { return api.store.passRevision() }
+  mutating func remove(_ key: String, cause: EventID) {
+    if etcd.remove(key, revision: api.store.revision + 1) { return api.store.passRevision() }
     guard let place = place(of: key) else { return }
     commit(cause: cause) { $0.api.store.delete(place.kind, place.key, at: $0.now, cause: cause) }
   }
 
   /// Makes a change that no request made, and tells everybody who watches.
-  private mutating func commit<Result>(cause: EventID, _ work: (inout World) -> Result) {
+  mutating func commit<Result>(cause: EventID, _ work: (inout World) -> Result) {
     let before = api.store.history.endIndex
     _ = work(&self)
     announce(since: before, cause: cause, background: false)
   }
 
-  // MARK: Snapshots
+}
 
-  /// The folder that a member starts from, where etcdctl may have restored a snapshot.
-  private var dataFolders: [(path: String, place: ProcessContext.Place)] {
-    guard let plane = controlPlane else { return [("/var/lib/etcd", .workstation)] }
-    let part = plane.parts.first { $0.component == .etcd(0) }
-    let pod = part.flatMap { kubelets[$0.node]?.statics[$0.pod]?.pod }
-    let volume = pod?.spec.volumes.first { $0.name == "etcd-data" }
-    let path = volume?.hostPath["path"]?.string ?? "/var/lib/etcd"
-    return [(path, .host(plane.nodes[0])), (path, .workstation)]
-  }
-
-  /// A member starts: what has been restored into its folder is what it knows from now on.
-  mutating func openDataFolder(cause: EventID?) {
-    for folder in dataFolders {
-      let file = try? fileView(at: folder.place).find(folder.path + "/member/snap/db", files)
-      guard let text = file?.node.text,
-        let hash = StoreSnapshot.hash(in: text), hash != etcd.restored,
-        let snapshot = snapshots.last(where: { $0.hash == hash })
-      else { continue }
-      etcd.restored = hash
-      return restore(snapshot, cause: cause ?? EventID(0))
-    }
-  }
-
-  /// Puts everything back to what a snapshot holds: what came since goes.
-  private mutating func restore(_ snapshot: StoreSnapshot, cause: EventID) {
-    var kept: [String: String] = [:]
-    for key in snapshot.keys { kept[key.key] = key.value }
-    for key in storedKeys(in: .all) {
-      if kept[key.key] == nil { remove(key.key, cause: cause) }
-      if kept[key.key] == key.value { kept[key.key] = nil }
-    }
-    for key in snapshot.keys where kept[key.key] != nil { put(key.key, key.value, cause: cause) }
+extension StoredKey {
+  fileprivate init(_ key: String, _ record: any Record) {
+    self.init(
+      key: key, value: record.tree.json(), modRevision: Int64(record.metadata.resourceVersion) ?? 0)
   }
 }

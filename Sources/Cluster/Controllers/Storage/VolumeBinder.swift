@@ -64,6 +64,13 @@ package struct VolumeBinder: Sendable {
     if claim.metadata.isBeingDeleted { return unprotect(claim, &look) }
     guard claim.spec.volumeName.isEmpty else { return keep(claim, &look) }
     if let volume = match(claim, look.cache) { return bind(claim, volume, &look) }
+    // A default class that came after the claim holds for it too (KEP-3333).
+    var body = claim.body
+    DefaultClasses.admit(
+      &body, claim.metadata, classes: look.cache.table(Catalog.storageClasses).sorted())
+    if body.spec.storageClassName != claim.spec.storageClassName {
+      return look.update(Object(claim.metadata, body))
+    }
     wait(claim, &look)
   }
 

@@ -43,11 +43,20 @@ enum Revisions {
       return nil
     }
     let hash = TemplateHash.text(template, collisions: collisions)
+    let key = ObjectKey(owner.namespace, owner.name + "-" + hash)
+    if let orphan = look.cache.get(ControllerRevision.self, key), orphan.metadata.controller == nil
+    {
+      // An earlier owner of this name was deleted with `--cascade=orphan`.
+      var metadata = orphan.metadata
+      metadata.ownerReferences.append(owner.controllerReference)
+      look.update(Object(metadata, orphan.body))
+      return nil
+    }
     var revision = ControllerRevision()
     revision.data = data
     revision.revision = next
     var metadata = Metadata(
-      name: owner.name + "-" + hash, namespace: owner.namespace,
+      name: key.name, namespace: owner.namespace,
       labels: template.metadata.labels)
     metadata.labels[label] = hash
     metadata.ownerReferences = [owner.controllerReference]

@@ -82,6 +82,10 @@ extension Console {
       head(.controllerManager, world.controllers.elector) + watches(of: .controllerManager)
     let last = lastDeeds()
     for name in ControllerName.allCases {
+      if world.controllers.disabled.contains(name) {
+        text += name.name + say(": switched off by --controllers\n", "：已被 --controllers 关闭\n")
+        continue
+      }
       let keys = world.controllers.queues[name.rawValue].keys
       let list = keys.prefix(5).map(\.text).joined(separator: " ")
       text += name.name + say(": \(keys.count) waiting", "：等待 \(keys.count) 项")
@@ -160,6 +164,10 @@ extension Console {
     text += say(
       "revision \(store.revision), \(store.history.count) writes kept\n",
       "资源版本 \(store.revision)，保留 \(store.history.count) 次写入\n")
+    if world.etcd.compacted > 0 {
+      text += say(
+        "compacted up to revision \(world.etcd.compacted)\n", "已压缩到资源版本 \(world.etcd.compacted)\n")
+    }
     for (kind, table) in store.tables.enumerated() where table.count > 0 {
       text += "  \(world.api.type(kind).resource.groupResource): \(table.count)\n"
     }

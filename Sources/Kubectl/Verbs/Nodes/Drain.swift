@@ -38,7 +38,7 @@ struct Drain: Verb {
         kubectl.print("\(target.qualifiedName) drained\(flags.dryRun.suffix)")
         continue
       }
-      let text = problems.count == 1 ? problems[0] : "[" + problems.joined(separator: ", ") + "]"
+      let text = Self.aggregate(problems)
       kubectl.warn(
         "error: unable to drain node \(goQuoted(target.name)) due to error: \(text), continuing command..."
       )
@@ -62,7 +62,19 @@ struct Drain: Verb {
     if !sorted.errors.isEmpty { return sorted.errors }
     if !sorted.warning.isEmpty { kubectl.warn("Warning: " + sorted.warning) }
     let eviction = Eviction(flags, deadline: kubectl.deadline(flags.duration("timeout")))
-    return try eviction.run(sorted.pods, &kubectl)
+    let problems = try eviction.run(sorted.pods, &kubectl)
+    guard !problems.isEmpty, case .list(let left) = try kubectl.demand(list).body else {
+      return problems
+    }
+    kubectl.warn(
+      "There are pending pods in node \(goQuoted(node.name)) when an error occurred: \(Self.aggregate(problems))"
+    )
+    for pod in DrainChoice(left.records, flags).pods { kubectl.warn("pod/" + pod.name) }
+    return problems
+  }
+
+  private static func aggregate(_ problems: [String]) -> String {
+    problems.count == 1 ? problems[0] : "[" + problems.joined(separator: ", ") + "]"
   }
 }
 
@@ -179,7 +191,10 @@ struct Eviction {
       rest = again
       if rest.isEmpty { break }
       if let deadline, kubectl.system.now() + .seconds(5) >= deadline {
-        return problems + ["global timeout reached: \(timeout.text)"]
+        problems += rest.map {
+          "error when \(verb) pods/\(goQuoted($0.name)) -n \(goQuoted($0.namespace)): global timeout reached: \(timeout.text)"
+        }
+        break
       }
       try kubectl.system.sleep(.seconds(5))
     }
@@ -206,13 +221,17 @@ struct Eviction {
   }
 
   private func wait(_ going: [Target], _ kubectl: inout Session) throws(Halt) -> [String] {
+    var problems: [String] = []
     for target in going {
       let uid = target.record?.uid ?? ""
       guard try kubectl.waitUntilGone(target, uid: uid, until: deadline) else {
-        return ["global timeout reached: \(timeout.text)"]
+        problems.append(
+          "error when waiting for pod \(goQuoted(target.name)) in namespace \(goQuoted(target.namespace)) to terminate: context deadline exceeded"
+        )
+        continue
       }
       kubectl.print("pod/\(target.name) \(deletes ? "deleted" : "evicted")")
     }
-    return []
+    return problems
   }
 }

@@ -9,8 +9,8 @@ RELEASE = scripts/build release --product=kubestep $$(scripts/release-flags)
 
 .PHONY: run build dist test-dist test questions lint oracle bench fuzz integrity safety profile needs needs-test clean
 
-run: build
-	@$(BINARY)
+run: needs
+	@scripts/run
 
 build: needs
 	@$(RELEASE)
@@ -69,4 +69,4 @@ safety: build
 
 clean:
 	@swift package clean
-	@rm -rf .build/tests
+	@rm -rf .build/tests .build/quick .build/interfaces

@@ -4,9 +4,12 @@ import PackageDescription
 // Dependencies point one way: a target may use only what stands above it here.
 // The pure targets (Tree to Kubectl, without Manifest) use neither Foundation nor any I/O.
 
-/// Modules that talk with people, who feel no difference of microseconds: left as they are, they compile in a quarter of the
-/// time, and an edit in one of them is tried a minute later.
+/// No optimiser for modules whose work is small: it would make them compile four times as long (docs/SPEED.md).
 let unhurried: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
+/// The optimiser file by file, so that an edit does not cost the whole module.
+let fileByFile: [SwiftSetting] = [
+  .unsafeFlags(["-no-whole-module-optimization"], .when(configuration: .release))
+]
 
 let package = Package(
   name: "kubestep",
@@ -72,7 +75,7 @@ let package = Package(
       swiftSettings: unhurried),
     .target(
       name: "Console", dependencies: ["Kubectl", "Docker", "Etcdctl", "Sites", "Typography"],
-      swiftSettings: unhurried),
+      swiftSettings: fileByFile),
     .target(
       name: "Lessons", dependencies: ["Console", "Typography"], swiftSettings: unhurried),
     .target(

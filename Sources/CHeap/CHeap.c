@@ -49,6 +49,8 @@ void ch_grow_ahead(void) {
   // One heap for everything: blocks that are mapped and unmapped one by one would be cleared anew each time. 32 MiB is
   // the most that this takes.
   mallopt(M_MMAP_THRESHOLD, 32 * mebibyte);
+  // The thread that carries a line uses it too.
+  mallopt(M_ARENA_MAX, 1);
   mallopt(M_TRIM_THRESHOLD, INT_MAX);
   mallopt(M_TOP_PAD, stride);
   // Small free blocks join their neighbours at once. Kept apart, they would all be joined when a block of 64 KiB is

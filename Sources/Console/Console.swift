@@ -138,7 +138,8 @@ package struct Console: Sendable {
     timeline = Timeline(world)
   }
 
-  package var world: World { timeline.world }
+  /// Lent and not copied: a copy of a world counts some hundred references.
+  package var world: World { _read { yield timeline.world } }
   package var isIdle: Bool { if case .idle = activity { true } else { false } }
 
   // MARK: Lines

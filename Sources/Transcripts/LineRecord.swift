@@ -27,6 +27,8 @@ package struct LineRecord: Hashable, Sendable {
   package var edits: [Edit] = []
   /// The round of `advance` after which Ctrl-C came; nil when it did not.
   package var interrupted: Int?
+  /// True when Ctrl-C came within one long event: the line was taken back whole, and a replay passes over it.
+  package var isAbandoned = false
   package var exit: Int32 = 0
   /// The scored items that have changed since the previous line.
   package var items: [ScoredItem] = []
@@ -55,6 +57,7 @@ package struct LineRecord: Hashable, Sendable {
     }
     if !edits.isEmpty { tree["edits"] = .array(edits.map { Self.tree(of: $0.text, $0.problem) }) }
     if let interrupted { tree["interrupted"] = .int(Int64(interrupted)) }
+    if isAbandoned { tree["abandoned"] = true }
     if !items.isEmpty { tree["items"] = .array(items.map(\.tree)) }
     if isComplete { tree["complete"] = true }
     return tree
@@ -91,6 +94,7 @@ package struct LineRecord: Hashable, Sendable {
       }
     }
     items = (tree["items"]?.array ?? []).compactMap(ScoredItem.init)
+    isAbandoned = tree["abandoned"]?.bool ?? false
     isComplete = tree["complete"]?.bool ?? false
   }
 }

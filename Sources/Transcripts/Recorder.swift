@@ -86,6 +86,8 @@ package struct Recorder: Sendable {
 
   package mutating func interrupted(after rounds: Int) { record?.interrupted = rounds }
 
+  package mutating func abandoned() { record?.isAbandoned = true }
+
   /// Records the result of the finished line.
   package mutating func finished(_ session: any Session, at now: Int64) -> [String] {
     guard var record else { return [] }

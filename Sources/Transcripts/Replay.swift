@@ -37,6 +37,11 @@ package struct Replay: Sendable {
     session.pass(to: record.asked)
     screen += session.prompt + record.line + "\n"
     session.pass(to: record.time)
+    if record.isAbandoned {
+      screen = line.screen
+      compare(line)
+      return ""
+    }
     session.submit(record.line)
     var text = ""
     guard run(record, &text, isStopped) else {

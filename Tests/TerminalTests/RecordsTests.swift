@@ -6,7 +6,8 @@ import Testing
   @Test(
     .enabled(if: SessionTests.isRunnable, SessionTests.missing),
     arguments: [
-      "killed", "stopped_line", "two_windows", "named_file", "next_lesson", "synced", "bounded",
+      "killed", "stopped_line", "abandoned_line", "two_windows", "named_file", "next_lesson",
+      "synced", "bounded",
       "forged", "descriptors", "links",
     ])
   func records(_ name: String) throws {

@@ -6,11 +6,16 @@ import Simulation
 /// Going back restores the nearest earlier copy of the world and replays from there. A line that is typed in the
 /// past starts a branch; the old future stays and can be visited.
 package struct Timeline: Sendable {
-  private struct Checkpoint: Sendable {
+  /// A class, so that a copy of a timeline does not copy every world in it.
+  private final class Checkpoint: Sendable {
     let place: TimelinePosition
     let world: World
     /// True for a checkpoint made while the world ran by itself, not at an injection or where the learner stopped.
     let isPassing: Bool
+
+    init(place: TimelinePosition, world: World, isPassing: Bool) {
+      (self.place, self.world, self.isPassing) = (place, world, isPassing)
+    }
   }
 
   /// How often a copy is made while the world runs by itself, and which of those are kept.

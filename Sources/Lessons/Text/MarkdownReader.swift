@@ -180,8 +180,12 @@ struct InlineReader {
         flush()
         parts.append(.emphasis(try reader.upTo("*", after: "*")))
       } else {
-        text.append(first)
-        reader.rest.removeFirst()
+        // All up to the next `, { or *.
+        let mark = reader.rest.dropFirst().utf8.firstIndex {
+          $0 == 0x60 || $0 == 0x7B || $0 == 0x2A
+        }
+        text += reader.rest[..<(mark ?? reader.rest.endIndex)]
+        reader.rest = reader.rest[(mark ?? reader.rest.endIndex)...]
       }
     }
     flush()

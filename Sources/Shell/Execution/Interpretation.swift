@@ -55,6 +55,7 @@ struct Interpretation {
   mutating func run(
     text: String, _ system: inout System
   ) throws(Halt) -> Flow {
+    try system.spend(bytes: text.utf8.count)
     let parsed: (program: Program, lexer: Lexer)
     let aliases = system.isAtPrompt && calls == 0 ? system.session.aliases : StringMap()
     do throws(SyntaxError) { parsed = try Parser.parse(text, aliases: aliases) } catch {

@@ -12,6 +12,8 @@ extension Interpretation {
         result += paths(field, &system)
       }
     }
+    // The cost of a command covers a line of usual length.
+    try system.spend(20 * max(0, result.count - 20))
     return result
   }
 

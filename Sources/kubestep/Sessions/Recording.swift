@@ -59,6 +59,7 @@ final class Recording {
   }
   func edited(_ text: String?, problem: String) { recorder.edited(text, problem: problem) }
   func interrupted(after rounds: Int) { recorder.interrupted(after: rounds) }
+  func abandoned() { recorder.abandoned() }
 
   /// The line is done; before the next is asked for, it is on the disk.
   func finished(_ session: any Session) {

@@ -150,12 +150,17 @@ final class SessionDriver {
     folding = RowFolding()
     recording.typed(line, &session)
     captured.note(line)
-    session.submit(line)
+    let before = session
+    var unsubmitted: String? = line
     progress = Progress(profile: profile)
     defer { progress = nil }
     var stride = Stride()
     while true {
-      let state = stride.measure { session.advance(events: $0) }
+      let state = stride.measure { advance(submitting: unsubmitted.take(), events: $0, before) }
+      guard let state else {
+        abandon()
+        break
+      }
       flush()
       if case .finished = state { break }
       if Interrupts.take() {
@@ -181,6 +186,26 @@ final class SessionDriver {
     writeFiles()
     recording.finished(session)
     afterLine?(session)
+  }
+
+  /// Carries a line on; nil where Ctrl-C has put the session back to `before`.
+  private func advance(submitting line: String?, events: Int, _ before: any Session) -> Advance? {
+    let work: SessionThread.Work = { session in
+      if let line { session.submit(line) }
+      return session.advance(events: events)
+    }
+    return hasEditor ? SessionThread.run(&session, fallback: before, work) : work(&session)
+  }
+
+  private func abandon() {
+    _ = Interrupts.take()
+    progress?.finish()
+    recording.abandoned()
+    let text = Text(
+      "\n(Stopped within an event, so the line is taken back: all is as before it.)\n",
+      "\n（在一个事件的中途停止，因此这条命令已撤回，一切恢复到输入之前。）\n")[session.surroundings.language]
+    recording.output(text)
+    show((isError: true, text: text))
   }
 
   /// Lines are broken at the width that the window has now; the recording keeps it.

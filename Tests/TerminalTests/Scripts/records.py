@@ -120,6 +120,27 @@ def stopped_line():
 
 
 @case
+def abandoned_line():
+    """Ctrl-C within one long piece of work gives the prompt back, and the recording replays without that line."""
+    child = pexpect.spawn(KUBESTEP, ["sandbox", "--record", "a.cast"], env=ENVIRONMENT, encoding="utf-8", timeout=40)
+    child.expect("kubestep> ")
+    child.send("kubectl run web --image=nginx --port 80 --expose\r")
+    child.expect("pod/web created")
+    child.expect("kubestep> ")
+    child.send("load 10000 web\r")
+    time.sleep(1)
+    child.sendintr()
+    child.expect("taken back", timeout=3)
+    child.expect("kubestep> ")
+    child.send("kubectl get pods\r")
+    child.expect("Running")
+    child.send("quit\r")
+    child.expect(pexpect.EOF)
+    grade = grades("a.cast")[1][0]
+    assert grade["lines"] == 3 and grade["divergence"] is None and grade["changedAt"] is None, grade
+
+
+@case
 def two_windows():
     """Neither takes anything from the other, and the one that has got further is gone on with."""
     first = Lesson("selectors")

@@ -34,6 +34,8 @@ package struct ShellSession: Hashable, Sendable {
   package var aliases = StringMap()
   /// Functions by name, as they were written.
   package var functions = StringMap()
+  /// True in a shell that was started as bash.
+  package var isBash = false
   package var exitsOnError = false
   package var isTracing = false
   package var refusesUnset = false

@@ -4,7 +4,8 @@ import Cluster
 enum Builtin: String, CaseIterable {
   case nothing = ":"
   case dot = "."
-  case alias, ash, bash, bg, `break`, cd, command, `continue`, env, eval, exec, exit, export,
+  case alias, ash, bash, bg, `break`, busybox, cd, command, `continue`, declare, env, eval, exec,
+    exit, export,
     `false`, fg, history
   case jobs, kill, local, nice, nohup, pwd, read, `return`, set, setsid, sh, shift, sleep, source,
     stdbuf, sudo, time, timeout, trap
@@ -13,7 +14,8 @@ enum Builtin: String, CaseIterable {
   /// True when the builtin is a program of its own as well, which runs without a shell.
   var isProgram: Bool {
     [
-      .ash, .bash, .env, .false, .kill, .nice, .nohup, .pwd, .setsid, .sh, .sleep, .stdbuf, .time,
+      .ash, .bash, .busybox, .env, .false, .kill, .nice, .nohup, .pwd, .setsid, .sh, .sleep,
+      .stdbuf, .time,
       .timeout, .true, .watch, .which, .xargs,
     ].contains(self)
   }
@@ -83,10 +85,12 @@ extension Interpretation {
     case .xargs: return try runXargs(arguments, frame, &system)
     case .cd: try changeFolder(arguments, &system)
     case .pwd: system.print(system.session.folder)
-    case .export, .local: try export(builtin, arguments, &system)
+    case .busybox: return try runApplet(arguments, frame, &system)
+    case .declare, .export, .local: try export(builtin, arguments, &system)
     case .unset:
       for name in arguments where !name.hasPrefix("-") {
-        system.session.variables[name] = nil
+        if name.hasSuffix("[0]") { system.session.variables[String(name.dropLast(3))] = nil }
+        system.session.set(name, to: [])
         system.session.exported.removeAll { $0 == name }
       }
     case .alias: alias(arguments, &system)

@@ -16,14 +16,13 @@ extension Interpretation {
         functions.contains { $0.name == name } || system.session.functions[name] != nil
       let isBuiltin =
         Builtin(rawValue: name) != nil
-        && !["env", "sh", "sleep", "xargs", "timeout"].contains(name)
+        && !["env", "sh", "sleep", "xargs", "timeout", "watch"].contains(name)
+        && !(name == "busybox" && system.imageBase.isBusybox)
       let isProgram =
         hasProgram(name, &system) || system.hasServer(name)
         || (Builtin(rawValue: name) != nil && !isBuiltin)
-      // BusyBox has its shell and the oldest tools in /bin.
-      let isOld = system.imageBase.isBusybox && Self.oldTools.contains(name)
       let path =
-        name == "kubectl" ? "/usr/local/bin/kubectl" : (isOld ? "/bin/" : "/usr/bin/") + name
+        name == "kubectl" ? "/usr/local/bin/kubectl" : Applets.path(of: name, on: system.imageBase)
       switch builtin {
       case .type:
         if let text = system.session.aliases[name] {
@@ -53,11 +52,4 @@ extension Interpretation {
     }
     return .next
   }
-
-  private static let oldTools = [
-    "ash", "cat", "chmod", "chown", "cp", "date", "dd", "df", "echo", "egrep", "false", "grep",
-    "gunzip", "gzip", "hostname", "kill", "ln", "ls", "mkdir", "mktemp", "mount", "mv", "netstat",
-    "nice", "pidof", "ping", "printenv", "ps", "pwd", "rm", "rmdir", "sed", "sh", "sleep", "stat",
-    "sync", "tar", "touch", "true", "uname", "usleep", "vi", "watch", "zcat",
-  ]
 }

@@ -16,6 +16,29 @@ extension Interpretation {
     return try invoke(name, Array(rest), frame, replacing: true, &system)
   }
 
+  /// `busybox APPLET …`, or the list of applets.
+  mutating func runApplet(
+    _ arguments: [String], _ frame: Frame, _ system: inout System
+  ) throws(Halt) -> Flow {
+    guard system.imageBase.isBusybox else { throw .exit(127, notFound("busybox", system)) }
+    let names = Applets.names(on: system.imageBase)
+    switch arguments.first ?? "--help" {
+    case "--list": system.print(names.joined(separator: "\n"))
+    case "--help":
+      system.print(
+        "BusyBox v\(system.busyboxRelease) multi-call binary.\n\nUsage: busybox [function [arguments]...]\n   or: busybox --list\n\nCurrently defined functions:"
+      )
+      let rows = stride(from: 0, to: names.count, by: 9).map {
+        "\t" + names[$0...].prefix(9).joined(separator: ", ")
+      }
+      system.print(rows.joined(separator: ",\n"))
+    case let name:
+      guard names.contains(name) else { throw .exit(127, "\(name): applet not found") }
+      return try invoke(name, Array(arguments.dropFirst()), frame, replacing: true, &system)
+    }
+    return .next
+  }
+
   /// `sudo [-u USER] COMMAND` on a machine; images do without it.
   mutating func runAsRoot(
     _ arguments: [String], _ frame: Frame, _ system: inout System

@@ -45,6 +45,7 @@ extension Interpretation {
       if !isConversation { input = Input("") }
     }
     system.session.name = rest.popFirst() ?? (program == .bash ? program.rawValue : "sh")
+    system.session.isBash = program == .bash
     system.session.arguments = Array(rest)
     system.session.traps = [:]
     // The new shell does not inherit the interactive shell's aliases and functions.

@@ -31,8 +31,8 @@ extension Interpretation {
   mutating func export(
     _ builtin: Builtin, _ arguments: [String], _ system: inout System
   ) throws(Halt) {
-    let words = arguments.filter { $0 != "-p" && $0 != "--" }
-    if words.isEmpty {
+    let words = arguments.filter { !["-a", "-p", "--"].contains($0) }
+    if words.isEmpty, builtin == .export {
       for (name, text) in system.session.environment {
         system.print("export \(name)=\(shellQuoted(text))")
       }

@@ -43,6 +43,7 @@ struct ShellCheckpoint: ProgramState {
   let outputSink: Sink
   let errorSink: Sink
   let rounds: Int
+  let draws: Int
   let running: [RunningProgram]
 }
 
@@ -141,7 +142,7 @@ extension Interpretation {
       ShellCheckpoint(
         path: path + [.round(words: words)], functions: functions, input: input,
         session: system.session, outputSink: system.outputSink, errorSink: system.errorSink,
-        rounds: rounds, running: system.running))
+        rounds: rounds, draws: draws, running: system.running))
   }
 
   mutating func restore(_ checkpoint: ShellCheckpoint, _ system: inout System) {
@@ -149,6 +150,7 @@ extension Interpretation {
     functions = checkpoint.functions
     input = checkpoint.input
     rounds = checkpoint.rounds
+    draws = checkpoint.draws
     system.running = checkpoint.running
     system.session = checkpoint.session
     system.outputSink = checkpoint.outputSink

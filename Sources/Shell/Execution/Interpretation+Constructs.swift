@@ -47,8 +47,12 @@ extension Interpretation {
     switch kind {
     case .group(let program): return try run(program, &system)
     case .subshell(let program): return try runSubshell(program, &system)
-    case .loop(let isUntil, let condition, let body):
-      return try loop(isUntil, condition, body, &system)
+    case .arithmetic(let word):
+      try requireBash(system)
+      system.session.status = try number(word, &system) == 0 ? 1 : 0
+      return .next
+    case .loop(let isUntil, let condition, let body, let step):
+      return try loop(isUntil, condition, body, step, &system)
     case .each(let name, let words, let body): return try each(name, words, body, &system)
     case .choice(let branches, let otherwise): return try choose(branches, otherwise, &system)
     case .match(let word, let cases): return try match(word, cases, &system)
@@ -70,7 +74,7 @@ extension Interpretation {
   }
 
   private mutating func loop(
-    _ isUntil: Bool, _ condition: Program, _ body: Program, _ system: inout System
+    _ isUntil: Bool, _ condition: Program, _ body: Program, _ step: Word?, _ system: inout System
   ) throws(Halt) -> Flow {
     var isFirst = true
     var isInside = false
@@ -82,6 +86,7 @@ extension Interpretation {
     defer { loops -= 1 }
     var status: Int32 = 0
     while true {
+      if !isFirst, let step { _ = try number(step, &system) }
       if !isFirst { try beginRound([], &system) }
       isFirst = false
       if !isInside {

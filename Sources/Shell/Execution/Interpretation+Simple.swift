@@ -15,6 +15,10 @@ extension Interpretation {
       try words.first?.bare == "[[" ? conditionWords(words, &system) : fields(words, &system)
     var values: [(name: String, value: String)] = []
     for assignment in assignments {
+      guard assignment.isPlain else {
+        try assign(assignment, &system)
+        continue
+      }
       values.append((assignment.name, try text(assignment.value, &system)))
     }
     if system.session.isTracing {
@@ -58,13 +62,18 @@ extension Interpretation {
   ) throws(Halt) -> [String] {
     var texts: [String] = []
     for word in words {
-      guard ["=", "==", "!="].contains(texts.last) else {
+      guard ["=", "==", "!=", "=~"].contains(texts.last) else {
         texts.append(try text(word, &system))
         continue
       }
       let pattern = try pattern(word, &system)
       var text = String.UnicodeScalarView()
       for (scalar, isQuoted) in zip(pattern.scalars, pattern.quoted) {
+        if texts.last == "=~" {
+          if isQuoted, #"\.[(){*+?|^$"#.unicodeScalars.contains(scalar) { text.append("\\") }
+          text.append(scalar)
+          continue
+        }
         let isSpecial = isQuoted && "*?[".unicodeScalars.contains(scalar)
         text.append(contentsOf: isSpecial ? ["[", scalar, "]"] : [scalar])
       }

@@ -33,6 +33,8 @@ struct Interpretation {
   var rounds = 0
   /// The number of those rounds that made no call to the world.
   var busyRounds = 0
+  /// The number of values that `$RANDOM` has had.
+  var draws = 0
   var line = 1
   /// True at the last command of a `sh -c`: the shell then becomes the command that it runs.
   var isTail = false

@@ -20,7 +20,8 @@ struct Arithmetic {
   mutating func value() throws(Failure) -> Int64 {
     skipBlanks()
     if position == text.count { return 0 }
-    let result = try ternary()
+    var result = try ternary()
+    while takes(",") { result = try ternary() }
     skipBlanks()
     guard position == text.count else { throw unexpected() }
     return result
@@ -148,6 +149,13 @@ struct Arithmetic {
     defer { depth -= 1 }
     guard depth < 100 else { throw missing() }
     if takes("!", not: "=") { return try unary() == 0 ? 1 : 0 }
+    let start = position
+    if let step = step(), let name = name() {
+      let value = try number(of: name) &+ step
+      assignments.append((name, value))
+      return value
+    }
+    position = start
     if takes("~") { return ~(try unary()) }
     if takes("-") { return 0 &- (try unary()) }
     if takes("+") { return try unary() }
@@ -156,8 +164,19 @@ struct Arithmetic {
       guard takes(")") else { throw Failure(message: "arithmetic expression: expecting ')'") }
       return value
     }
-    if let name = name() { return try number(of: name) }
-    return try literal()
+    guard var name = name() else { return try literal() }
+    if takes("[") {
+      name = ShellSession.element(Int(try ternary()), of: name)
+      guard takes("]") else { throw unexpected() }
+    }
+    let value = try number(of: name)
+    if let step = step() { assignments.append((name, value &+ step)) }
+    return value
+  }
+
+  /// `++` or `--`; before a digit they are two signs: `x--1`.
+  private mutating func step() -> Int64? {
+    takes("++", not: "0123456789") ? 1 : takes("--", not: "0123456789") ? -1 : nil
   }
 
   private func number(of name: String) throws(Failure) -> Int64 {
@@ -189,14 +208,25 @@ struct Arithmetic {
 }
 
 extension Interpretation {
-  mutating func calculate(_ text: String, _ system: inout System) throws(Halt) -> String {
+  /// The value of an arithmetic expression.
+  mutating func number(_ word: Word, _ system: inout System) throws(Halt) -> Int {
+    let text = try text(word, &system)
+    // Each operand is looked at for every operator.
+    try system.spend(10 * text.utf8.count)
+    var drawn: [String] = []
+    for name in text.unicodeScalars.split(whereSeparator: { !isNamePart($0) })
+    where String(name) == "RANDOM" {
+      if let number = try random(&system) { drawn.append(number) }
+    }
     let snapshot = system
     let look = self
-    var sum = Arithmetic(text) { look.variable($0, snapshot) }
+    var sum = Arithmetic(text) {
+      ($0 == "RANDOM" ? drawn.popLast() : nil) ?? look.variable($0, snapshot)
+    }
     do {
       let result = try sum.value()
-      for (name, value) in sum.assignments { try assign(name, String(value), &system) }
-      return String(result)
+      for (name, value) in sum.assignments { try store(name, String(value), &system) }
+      return Int(result)
     } catch let error as Arithmetic.Failure {
       throw .exit(2, "\(place): \(error.message)")
     } catch let error as Halt {

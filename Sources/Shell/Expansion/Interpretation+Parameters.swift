@@ -1,5 +1,4 @@
 import Cluster
-import Patterns
 
 // Variables and special parameters.
 extension Interpretation {
@@ -22,13 +21,36 @@ extension Interpretation {
     return session.variables[name]
   }
 
+  /// The next value of `$RANDOM`, the same in every replay; nil in dash.
+  mutating func random(_ system: inout System) throws(Halt) -> String? {
+    guard !isDash(system), !system.isPreview else { return nil }
+    try system.spend(100)
+    draws += 1
+    let bytes = system.uniqueBytes(for: "RANDOM \(draws)")
+    return String(Int(bytes[0] & 127) << 8 | Int(bytes[1]))
+  }
+
+  /// The value of a parameter before its operator; nil where it is not set.
+  private mutating func lookUp(_ parameter: Parameter, _ system: inout System) throws(Halt)
+    -> String?
+  {
+    if parameter.name == "RANDOM", let text = try random(&system) { return text }
+    let index = parameter.listSign == nil ? parameter.index : nil
+    return variable(try element(index, of: parameter.name, &system), system)
+  }
+
   /// The word that takes a parameter's place (`${x:-word}`); nil where the value itself does.
   mutating func replacement(
     _ parameter: Parameter, _ system: inout System
   ) throws(Halt) -> Word? {
-    let value = variable(parameter.name, system)
+    let isBeyondPOSIX = parameter.operator == ":" || parameter.operator.hasPrefix("/")
+    if parameter.index != nil && !isBash(system) || isBeyondPOSIX && isDash(system) {
+      throw .exit(2, "\(place): Bad substitution")
+    }
+    guard let sign = parameter.operator.last, "-+=?".contains(sign) else { return nil }
+    let value = try lookUp(parameter, &system)
     let isMissing = value == nil || (parameter.operator.hasPrefix(":") && value == "")
-    switch parameter.operator.last {
+    switch sign {
     case "-": return isMissing ? parameter.word : nil
     case "+": return isMissing ? Word() : parameter.word
     case "=":
@@ -46,7 +68,10 @@ extension Interpretation {
   }
 
   mutating func value(_ parameter: Parameter, _ system: inout System) throws(Halt) -> String {
-    let found = variable(parameter.name, system)
+    if parameter.isLength, parameter.listSign != nil {
+      return String(try list(parameter, &system).count)
+    }
+    let found = try lookUp(parameter, &system)
     if found == nil, system.session.refusesUnset,
       parameter.operator.isEmpty || parameter.operator.hasPrefix("#")
         || parameter.operator.hasPrefix("%")
@@ -55,28 +80,21 @@ extension Interpretation {
     }
     let value = found ?? ""
     if parameter.isLength { return String(value.unicodeScalars.count) }
-    guard let sign = parameter.operator.last, sign == "#" || sign == "%" else { return value }
-    let glob = Glob(try pattern(parameter.word, &system))
-    let scalars = Array(value.unicodeScalars)
-    let isLongest = parameter.operator.count == 2
-    let counts = isLongest ? Array((0...scalars.count).reversed()) : Array(0...scalars.count)
-    for count in counts {
-      let piece = sign == "#" ? scalars.prefix(count) : scalars.suffix(count)
-      let fits = glob.matches(piece, &system.effort)
-      try system.spend()
-      guard fits else { continue }
-      let rest = sign == "#" ? scalars.dropFirst(count) : scalars.dropLast(count)
-      return String(String.UnicodeScalarView(rest))
-    }
-    return value
+    return try edited(value, parameter, &system)
   }
 
   mutating func assign(
     _ name: String, _ value: String, _ system: inout System
   ) throws(Halt) {
     guard isName(name) else { throw .exit(2, "\(place): \(name): bad variable name") }
+    try store(name, value, &system)
+  }
+
+  /// Sets a variable or an element, as far as the session has room.
+  func store(_ name: String, _ value: String, _ system: inout System) throws(Halt) {
     system.session.variables[name] = value
-    guard value.utf8.count > Self.largeValue else { return }
+    guard value.utf8.count > Self.largeValue || name.utf8.last == UInt8(ascii: "]") else { return }
+    try system.spend(system.session.variables.count / 4)
     let size = system.session.variables.reduce(0) { $0 + $1.value.utf8.count }
     guard size > Self.largestSession else { return }
     system.session.variables[name] = nil

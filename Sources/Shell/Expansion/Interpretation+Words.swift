@@ -17,8 +17,11 @@ extension Interpretation {
 
   /// True when bash reads the line: the sh of containers knows neither `{a,b}` nor `<<<`.
   func isBash(_ system: System) -> Bool {
-    system.isAtPrompt || system.session.name == Builtin.bash.rawValue
+    if case .container = system.context.place { system.session.isBash } else { true }
   }
+
+  /// True for Debian's sh, which lacks what BusyBox's has taken over from bash.
+  func isDash(_ system: System) -> Bool { !isBash(system) && !system.imageBase.isBusybox }
 
   /// One text: no splitting, no file names.
   mutating func text(_ word: Word, _ system: inout System) throws(Halt) -> String {
@@ -52,17 +55,20 @@ extension Interpretation {
           current.append(text, quoted: isQuoted)
         }
       case .parameter(let parameter, let isQuoted):
-        if parameter.name == "@" || parameter.name == "*", parameter.operator.isEmpty,
-          !parameter.isLength
-        {
-          spread(parameter, isQuoted, splitting, &fields, &current, system)
-          continue
-        }
         if let word = try replacement(parameter, &system) {
           // The word's own quotes count.
           let inner = try expand(
             word, splitting: splitting && !isQuoted, isInner: true, &system)
           merge(inner, isQuoted, &fields, &current)
+          continue
+        }
+        if let sign = parameter.listSign, !parameter.isLength {
+          let texts = try list(parameter, &system)
+          // Quotes around an empty list make no field.
+          if texts.isEmpty, sign == "@", word.parts.count == 2 { current.isKept = false }
+          spread(
+            sign == "*" && isQuoted ? [texts.joined(separator: " ")] : texts, isQuoted, splitting,
+            &fields, &current, system)
           continue
         }
         let text = try value(parameter, &system)
@@ -73,10 +79,7 @@ extension Interpretation {
         try system.spend(bytes: text.utf8.count)
         add(text, isQuoted, splitting, &fields, &current, system)
       case .arithmetic(let word, let isQuoted):
-        let text = try text(word, &system)
-        // Each operand is looked at for every operator.
-        try system.spend(10 * text.utf8.count)
-        add(try calculate(text, &system), isQuoted, splitting, &fields, &current, system)
+        add(String(try number(word, &system)), isQuoted, splitting, &fields, &current, system)
       }
     }
     if !current.isEmpty || !splitting { fields.append(current) }
@@ -138,15 +141,11 @@ extension Interpretation {
     }
   }
 
-  /// `$@` and `$*`.
+  /// Adds the texts of a list, each in a field of its own.
   private func spread(
-    _ parameter: Parameter, _ isQuoted: Bool, _ splitting: Bool, _ fields: inout [Field],
+    _ arguments: [String], _ isQuoted: Bool, _ splitting: Bool, _ fields: inout [Field],
     _ current: inout Field, _ system: System
   ) {
-    let arguments = system.session.arguments
-    if parameter.name == "*", isQuoted {
-      return add(arguments.joined(separator: " "), true, splitting, &fields, &current, system)
-    }
     for (place, argument) in arguments.enumerated() {
       if place > 0 {
         fields.append(current)

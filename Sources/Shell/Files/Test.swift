@@ -19,7 +19,7 @@ struct Test: Command {
       {
         throw .exit(127, "sh: 1: [[: not found")
       }
-      words.removeLast()
+      words = words.dropLast()
     }
     if words.isEmpty { return 1 }
     var depth = 0
@@ -66,7 +66,7 @@ struct Test: Command {
     guard let first = words.popFirst() else { throw .exit(2, "\(name): argument expected") }
     if let sign = words.first, Self.binaries.contains(sign), words.count > 1 {
       words.removeFirst()
-      return try compare(first, sign, words.removeFirst())
+      return try compare(first, sign, words.removeFirst(), &system)
     }
     if first == "!", !words.isEmpty { return try !primary(&words, &depth, &system) }
     if first == "(", words.count > 1 {
@@ -119,7 +119,9 @@ struct Test: Command {
     }
   }
 
-  private func compare(_ left: String, _ sign: String, _ right: String) throws(Halt) -> Bool {
+  private func compare(_ left: String, _ sign: String, _ right: String, _ system: inout System)
+    throws(Halt) -> Bool
+  {
     switch sign {
     case "=", "==", "!=":
       let isSame =
@@ -127,7 +129,9 @@ struct Test: Command {
       return isSame == (sign != "!=")
     case "=~":
       do throws(Expression.Failure) {
-        return try Regex(right, extended: true).captures(in: left) != nil
+        let found = try Regex(right, extended: true).captures(in: left)
+        system.session.set("BASH_REMATCH", to: found ?? [])
+        return found != nil
       } catch { throw .exit(2, "\(name): \(error.message)") }
     case "<": return left.precedes(right)
     case ">": return right.precedes(left)

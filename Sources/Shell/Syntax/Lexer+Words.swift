@@ -35,6 +35,17 @@ extension Lexer {
     try word { Self.isMeta($0) }
   }
 
+  /// The expression behind `=~`, to which brackets and `|` belong.
+  mutating func regularExpression() throws(SyntaxError) -> Word {
+    skipBlanks()
+    var open = 0
+    return try word { scalar in
+      if scalar == "(" { open += 1 }
+      if scalar == ")" { open -= 1 }
+      return open < 0 || open == 0 && scalar.properties.isWhitespace
+    }
+  }
+
   /// A word up to an unquoted scalar at which `isEnd` holds.
   private mutating func word(until isEnd: (Unicode.Scalar) -> Bool) throws(SyntaxError) -> Word {
     var builder = Builder()
@@ -117,7 +128,9 @@ extension Lexer {
     guard let next = ahead(1) else { return nil }
     switch next {
     case "(":
-      if ahead(2) == "(", let part = try arithmetic(isQuoted: isQuoted) { return part }
+      if ahead(2) == "(", let word = try arithmetic(skipping: 3)?.first {
+        return .arithmetic(word, isQuoted: isQuoted)
+      }
       return .command(try substitution(), isQuoted: isQuoted)
     case "{":
       position += 2
@@ -165,8 +178,18 @@ extension Lexer {
       isLength = true
       position += 1
     }
+    let isIndices = current == "!" && ahead(1).map(isNameStart) == true
+    if isIndices { position += 1 }
     guard let name = parameterName(isBraced: true) else { throw badSubstitution() }
     var parameter = Parameter(name: name, isLength: isLength)
+    if current == "[", isName(name) {
+      position += 1
+      parameter.index = try word { $0 == "]" }
+      guard current == "]" else { throw badSubstitution() }
+      position += 1
+    }
+    if isIndices, parameter.listSign == nil { throw badSubstitution() }
+    parameter.isIndices = isIndices
     if current == "}" {
       position += 1
       return parameter
@@ -180,19 +203,24 @@ extension Lexer {
     if "-=+?".unicodeScalars.contains(scalar) {
       sign.unicodeScalars.append(scalar)
       position += 1
-    } else if sign.isEmpty, scalar == "#" || scalar == "%" {
+    } else if sign.isEmpty, "#%/".unicodeScalars.contains(scalar) {
       sign.unicodeScalars.append(scalar)
       position += 1
-      if current == scalar {
-        sign.unicodeScalars.append(scalar)
+      if let next = current, next == scalar || scalar == "/" && (next == "#" || next == "%") {
+        sign.unicodeScalars.append(next)
         position += 1
       }
-    } else {
+    } else if sign.isEmpty || scalar == "}" {
       throw badSubstitution()
     }
     if isLength { throw failure("Bad substitution") }
     parameter.operator = sign
-    parameter.word = try word { $0 == "}" }
+    let divider: Unicode.Scalar? = sign == ":" ? ":" : sign.hasPrefix("/") ? "/" : nil
+    parameter.word = try word { $0 == "}" || $0 == divider }
+    if let divider, current == divider {
+      position += 1
+      parameter.second = try word { $0 == "}" }
+    }
     guard current == "}" else { throw failure("Missing '}'", incomplete: true) }
     position += 1
     return parameter
@@ -213,9 +241,7 @@ extension Lexer {
     var parser = Parser(self)
     parser.lexer.position += 2
     let program = try parser.inner(until: ")")
-    position = parser.lexer.position
-    line = parser.lexer.line
-    documents = parser.lexer.documents
+    follow(parser.lexer)
     return program
   }
 
@@ -243,18 +269,23 @@ extension Lexer {
     var lexer = Lexer(String(inner))
     lexer.depth = depth
     lexer.line = line
-    lexer.aliases = aliases
+    lexer.aliases = applicableAliases
+    lexer.replacements = replacements
     var parser = Parser(lexer)
     let program = try parser.program()
+    replacements = parser.lexer.replacements
     return program
   }
 
-  /// `$((…))`; nil when it turns out to be a substitution that begins with a subshell.
-  private mutating func arithmetic(isQuoted: Bool) throws(SyntaxError) -> Word.Part? {
+  /// The expressions up to `))`, behind so many opening signs; nil when the brackets turn out to begin a subshell.
+  mutating func arithmetic(skipping count: Int, separator: Unicode.Scalar? = nil)
+    throws(SyntaxError) -> [Word]?
+  {
     let (start, startLine) = (position, line)
     try deepen()
     defer { depth -= 1 }
-    position += 3
+    position += count
+    var words: [Word] = []
     var builder = Builder()
     var open = 0
     while let scalar = current {
@@ -262,7 +293,14 @@ extension Lexer {
         guard ahead(1) == ")" else { break }
         position += 2
         builder.close()
-        return .arithmetic(Word(parts: builder.parts), isQuoted: isQuoted)
+        return words + [Word(parts: builder.parts)]
+      }
+      if scalar == separator {
+        position += 1
+        builder.close()
+        words.append(Word(parts: builder.parts))
+        builder = Builder()
+        continue
       }
       if scalar == "(" { open += 1 }
       if scalar == ")" { open -= 1 }

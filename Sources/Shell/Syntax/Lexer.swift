@@ -31,6 +31,10 @@ struct Lexer {
   var depth = 0
   /// The aliases, which replace a command's first word.
   var aliases = StringMap()
+  /// The aliases whose texts were put in, each with the position where its text ends.
+  private var replaced: [(name: String, end: Int)] = []
+  /// The number of aliases that were replaced: those that name each other twice multiply.
+  var replacements = 0
 
   static let depthLimit = 60
 
@@ -84,10 +88,29 @@ struct Lexer {
     return .word(word)
   }
 
-  /// Puts another text in the place of the last token, to be read next.
-  mutating func replaceToken(by other: String) {
-    text.replaceSubrange(tokenStart..<position, with: Array(other.unicodeScalars))
-    position = tokenStart
+  /// The aliases that apply to the last token: none does within its own text.
+  var applicableAliases: StringMap {
+    var known = aliases
+    for alias in replaced where alias.end > tokenStart { known[alias.name] = nil }
+    return known
+  }
+
+  /// Puts an alias's text in the place of the last token, to be read next.
+  mutating func replaceToken(_ name: String, by other: String) throws(SyntaxError) {
+    let (scalars, start) = (Array(other.unicodeScalars), tokenStart)
+    replacements += 1 + scalars.count / 100
+    guard replacements <= 1000 else { throw failure("too many levels of nesting") }
+    let (end, oldEnd) = (start + scalars.count, position)
+    text.replaceSubrange(start..<oldEnd, with: scalars)
+    replaced = replaced.filter { $0.end > start }.map { ($0.name, end + max(0, $0.end - oldEnd)) }
+    replaced.append((name, end))
+    position = start
+  }
+
+  /// Goes on behind what a copy has read, in the text as its aliases have left it.
+  mutating func follow(_ inner: Lexer) {
+    (text, replaced, replacements) = (inner.text, inner.replaced, inner.replacements)
+    (position, line, documents) = (inner.position, inner.line, inner.documents)
   }
 
   func starts(with symbol: String) -> Bool {
@@ -99,7 +122,7 @@ struct Lexer {
     return true
   }
 
-  private mutating func skipBlanks() {
+  mutating func skipBlanks() {
     while let scalar = current {
       if scalar == " " || scalar == "\t" {
         position += 1

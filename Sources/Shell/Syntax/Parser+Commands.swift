@@ -12,7 +12,11 @@ extension Parser {
     switch sign {
     case "("? where isSymbol:
       advance()
-      kind = .subshell(try inner(until: ")"))
+      if lexer.current == "(", let word = try lexer.arithmetic(skipping: 1)?.first {
+        kind = .arithmetic(word)
+      } else {
+        kind = .subshell(try inner(until: ")"))
+      }
     case "{"?:
       advance()
       kind = .group(try inner(until: "}"))
@@ -29,10 +33,10 @@ extension Parser {
 
   /// Puts what an alias stands for in its place, at the beginning of a command; no alias stands for itself.
   private mutating func replaceAliases() throws(SyntaxError) {
-    var known = lexer.aliases
-    while case .word(let word) = try peek(), let name = word.bare, let text = known[name] {
-      known[name] = nil
-      lexer.replaceToken(by: text + " ")
+    while case .word(let word) = try peek(), let name = word.bare,
+      let text = lexer.applicableAliases[name]
+    {
+      try lexer.replaceToken(name, by: text + " ")
       advance()
     }
   }
@@ -68,8 +72,30 @@ extension Parser {
     return body
   }
 
+  /// `for ((START; CONDITION; STEP))` behind its first bracket.
+  private mutating func counting() throws(SyntaxError) -> Statement.Kind {
+    guard lexer.current == "(", let words = try lexer.arithmetic(skipping: 1, separator: ";"),
+      words.count == 3
+    else { throw lexer.failure("Bad for loop variable") }
+    _ = try takes(";")
+    try skipNewlines()
+    let line = lexer.line
+    func item(_ kind: Statement.Kind, isNegated: Bool = false) -> Item {
+      let pipeline = Pipeline(isNegated: isNegated, stages: [Statement(kind: kind, line: line)])
+      return Item(operands: [.init(runsOnSuccess: nil, pipeline: pipeline)])
+    }
+    let isEndless = words[1].parts.allSatisfy {
+      if case .text(let text, _) = $0 { text.allSatisfy(\.isWhitespace) } else { false }
+    }
+    let condition = Program(items: [item(.arithmetic(words[1]), isNegated: isEndless)])
+    let loop = item(.loop(isUntil: false, condition: condition, body: try body(), step: words[2]))
+    // Negated, so that a start of zero is no failure under `set -e`.
+    return .group(Program(items: [item(.arithmetic(words[0]), isNegated: true), loop]))
+  }
+
   private mutating func each() throws(SyntaxError) -> Statement.Kind {
     advance()
+    if try takes("(") { return try counting() }
     guard case .word(let word) = try peek(), let name = word.bare, isName(name) else {
       if case .end = try peek() { throw unexpected() }
       throw lexer.failure("Bad for loop variable")
@@ -133,7 +159,9 @@ extension Parser {
       }
       guard case .word(let word) = try peek() else { break }
       advance()
-      if words.isEmpty, let assignment = assignment(word) {
+      let declaresList = lexer.current == "(" && ["declare", "local"].contains(words.first?.bare)
+      if words.isEmpty || declaresList, var assignment = Assignment(word) {
+        if assignment.value.parts.isEmpty, lexer.current == "(" { assignment.list = try elements() }
         assignments.append(assignment)
         continue
       }
@@ -162,15 +190,18 @@ extension Parser {
     return Statement(kind: .function(name: name, body: [body], text: text), line: line)
   }
 
-  /// `NAME=VALUE` in front of a command.
-  private func assignment(_ word: Word) -> Assignment? {
-    guard case .text(let text, false)? = word.parts.first, let sign = text.firstIndex(of: "="),
-      isName(String(text[..<sign]))
-    else { return nil }
-    var value = Word(parts: Array(word.parts.dropFirst()))
-    let rest = String(text[text.index(after: sign)...])
-    if !rest.isEmpty { value.parts.insert(.text(rest, isQuoted: false), at: 0) }
-    return Assignment(name: String(text[..<sign]), value: value)
+  /// The words in the brackets of `a=(x y)`.
+  private mutating func elements() throws(SyntaxError) -> [Word] {
+    try expect("(")
+    var words: [Word] = []
+    while true {
+      try skipNewlines()
+      guard case .word(let word) = try peek() else { break }
+      words.append(word)
+      advance()
+    }
+    try expect(")")
+    return words
   }
 
   /// The words of `[[ … ]]`, in which `&&`, `<` and brackets mean no more than others.
@@ -180,6 +211,7 @@ extension Parser {
       switch try peek() {
       case .word(let word):
         words.append(word)
+        if word.bare == "=~" { words.append(try lexer.regularExpression()) }
         if word.bare == "]]" {
           advance()
           return words

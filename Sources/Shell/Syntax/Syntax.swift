@@ -30,7 +30,10 @@ struct Statement: Sendable {
     case simple(assignments: [Assignment], words: [Word])
     case group(Program)
     case subshell(Program)
-    case loop(isUntil: Bool, condition: Program, body: Program)
+    /// `((…))`.
+    case arithmetic(Word)
+    /// The step is the third expression of `for ((…))`.
+    case loop(isUntil: Bool, condition: Program, body: Program, step: Word? = nil)
     /// Without words it goes through the arguments.
     case each(name: String, words: [Word]?, body: Program)
     case choice(branches: [(condition: Program, body: Program)], otherwise: Program?)
@@ -46,7 +49,16 @@ struct Statement: Sendable {
 
 struct Assignment: Sendable {
   let name: String
-  let value: Word
+  var value = Word()
+  /// `a[1]=x`.
+  var index: Word?
+  /// `a=(x y)`.
+  var list: [Word]?
+  /// `a+=x`.
+  var isAppending = false
+
+  /// True for the one form that POSIX has.
+  var isPlain: Bool { index == nil && list == nil && !isAppending }
 }
 
 /// `2>FILE`, `<<EOF` and the like.
@@ -87,9 +99,18 @@ struct Word: Sendable {
 struct Parameter: Sendable {
   let name: String
   var isLength = false
-  /// Empty, or one of `-`, `:-`, `=`, `:=`, `+`, `:+`, `?`, `:?`, `#`, `##`, `%`, `%%`.
+  /// Empty, or one of `-`, `:-`, `=`, `:=`, `+`, `:+`, `?`, `:?`, `#`, `##`, `%`, `%%`, `:`, `/`, `//`, `/#`, `/%`.
   var `operator` = ""
   var word = Word()
+  /// The length of `${x:1:2}`, the new text of `${x/a/b}`.
+  var second: Word?
+  /// `${a[1]}`.
+  var index: Word?
+  /// `${!a[@]}`.
+  var isIndices = false
+
+  /// `@` or `*` where the parameter stands for all arguments, or for all elements of an array.
+  var listSign: String? { ["@", "*"].first { $0 == index?.bare ?? name } }
 }
 
 /// Why a text is no shell program, as dash says it.

@@ -2,6 +2,8 @@
 enum ExtremeLines {
   /// Each stands for as many lines as there are extreme numbers.
   private static let numbered = [
+    "x=abc; echo ${x:{}:{}} ${x: -{}:-{}}", "a[{}]=x; a+=(y); echo ${a[-{}]} ${a[@]:{}}",
+    "date -s @{}",
     "kubectl scale deployment web --replicas={}", "sleep {}", "step {}",
     "kubectl create deployment big --image=nginx --replicas={}",
     "kubectl delete pods --all --grace-period={}", "on node-1 ping -c {} 127.0.0.1",
@@ -68,6 +70,10 @@ enum ExtremeLines {
 
   /// Loops, doublings and depth.
   private static let explosive: [String] = [
+    "alias k=kubectl\u{1}X=$(k get no -o name)",
+    "alias a='a;a' z='$(z)`z`' p='q;q' q='p;p'\u{1}a\u{1}z\u{1}p",
+    "a=(x); while :; do a+=(${a[@]}); done", "x=aa; while :; do x=${x//a/$x}; done",
+    "for ((;;)); do :; done",
     "sh -c 'while true; do :; done'", "on node-1 'while true; do :; done'",
     "sh -c 'x=a; while true; do x=$x$x; done'",
     "sh -c 'x=a; while true; do x=$x$x; done; echo $x' | wc -c",

@@ -1,0 +1,76 @@
+import Cluster
+import Patterns
+
+// Parts of values: `${x#a}`, `${x:1:2}`, `${x/a/b}` (bash manual, 3.5.3).
+extension Interpretation {
+  /// A value as the parameter's operator leaves it.
+  mutating func edited(_ value: String, _ parameter: Parameter, _ system: inout System) throws(Halt)
+    -> String
+  {
+    if parameter.operator.isEmpty { return value }
+    var scalars = Array(value.unicodeScalars)
+    switch parameter.operator {
+    case ":": scalars = try slice(scalars, parameter, &system)
+    case "#", "##", "%", "%%": scalars = try trimmed(scalars, parameter, &system)
+    case "/", "//", "/#", "/%": scalars = try replaced(scalars, parameter, &system)
+    default: break
+    }
+    return String(String.UnicodeScalarView(scalars))
+  }
+
+  /// The items from an offset on; a negative offset or length counts from the end.
+  mutating func slice<Element>(_ all: [Element], _ parameter: Parameter, _ system: inout System)
+    throws(Halt) -> [Element]
+  {
+    let offset = try number(parameter.word, &system)
+    guard offset >= -all.count else { return [] }
+    let rest = all.dropFirst(offset < 0 ? all.count + offset : offset)
+    guard let second = parameter.second else { return Array(rest) }
+    let length = try number(second, &system)
+    return Array(rest.prefix(length < 0 ? max(0, rest.count + length) : length))
+  }
+
+  private mutating func trimmed(
+    _ scalars: [Unicode.Scalar], _ parameter: Parameter, _ system: inout System
+  ) throws(Halt) -> [Unicode.Scalar] {
+    let glob = Glob(try pattern(parameter.word, &system))
+    let (isStart, isLongest) = (parameter.operator.first == "#", parameter.operator.count == 2)
+    for count in isLongest ? Array((0...scalars.count).reversed()) : Array(0...scalars.count) {
+      let fits = glob.matches(
+        isStart ? scalars.prefix(count) : scalars.suffix(count), &system.effort)
+      try system.spend()
+      if fits { return Array(isStart ? scalars.dropFirst(count) : scalars.dropLast(count)) }
+    }
+    return scalars
+  }
+
+  private mutating func replaced(
+    _ scalars: [Unicode.Scalar], _ parameter: Parameter, _ system: inout System
+  ) throws(Halt) -> [Unicode.Scalar] {
+    let (field, sign) = (try pattern(parameter.word, &system), parameter.operator)
+    if field.scalars.isEmpty, sign.last == "/" { return scalars }
+    let glob = Glob(field)
+    let new = Array(try text(parameter.second ?? Word(), &system).unicodeScalars)
+    // Without a star, a match is no longer than its pattern.
+    let longest = field.scalars.contains("*") ? scalars.count : field.scalars.count
+    var (result, start): ([Unicode.Scalar], Int) = ([], 0)
+    while true {
+      var found: Int?
+      for end in (start...min(scalars.count, start + longest)).reversed() {
+        if found != nil || sign == "/%" && end < scalars.count { break }
+        if glob.matches(scalars[start..<end], &system.effort) { found = end }
+        try system.spend()
+      }
+      if let end = found {
+        try system.spend(new.count)
+        result += new
+        if sign != "//" || end == scalars.count || end == start { return result + scalars[end...] }
+        start = end
+      } else {
+        if sign == "/#" || start == scalars.count { return result + scalars[start...] }
+        result.append(scalars[start])
+        start += 1
+      }
+    }
+  }
+}

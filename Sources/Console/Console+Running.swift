@@ -218,6 +218,7 @@ extension Console {
   mutating func take(_ pid: Int) {
     guard let process = world.process(pid), taken < process.output.count else { return }
     for piece in process.output[taken...] { pieces.append((piece.stream == .error, piece.text)) }
+    explainLookup(in: process.output[taken...], of: process)
     taken = process.output.count
   }
 

@@ -42,6 +42,12 @@ enum ResolverFile {
 }
 
 extension World {
+  /// True for a cluster that was set up without a name server.
+  package var lacksClusterDNS: Bool {
+    !isLaboratory && controlPlane == nil && !kubelets.names.isEmpty
+      && api.store.get(Resources.Service.self, ObjectKey("kube-system", "kube-dns")) == nil
+  }
+
   /// The machines' own /etc/resolv.conf.
   var machineResolver: String {
     let nodes = kubelets.names.compactMap { kubelets[$0] }

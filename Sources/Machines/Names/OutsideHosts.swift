@@ -1,13 +1,32 @@
 import Wire
 
-/// The few machines of the Internet that the model has: they can be looked up and pinged, and serve nothing.
+/// The few machines of the Internet that the model has: they can be looked up and pinged, and each serves one page.
 package enum OutsideHosts {
   static let all: [(name: String, address: IPv4Address)] = [
     ("google.com", IPv4Address(142, 250, 185, 78)), ("docker.com", IPv4Address(141, 193, 213, 20)),
     ("github.com", IPv4Address(140, 82, 121, 3)), ("kubernetes.io", IPv4Address(3, 33, 186, 135)),
     ("example.com", IPv4Address(23, 192, 228, 80)), ("baidu.com", IPv4Address(110, 242, 68, 66)),
+    ("neverssl.com", IPv4Address(34, 223, 124, 45)), ("k8s.io", IPv4Address(34, 107, 204, 206)),
     ("dns.google", IPv4Address(8, 8, 8, 8)), ("one.one.one.one", IPv4Address(1, 1, 1, 1)),
   ]
+
+  /// The URL by which such a host is asked. No authority of the model vouches for them, so they answer on port 443
+  /// without TLS: the packets still take their way, through every policy.
+  package static func unencrypted(_ url: String) -> String {
+    let parts = Curl.split(url)
+    guard parts.scheme == "https", address(of: parts.host) != nil else { return url }
+    return "http://\(parts.host):\(parts.port)\(parts.path)"
+  }
+
+  /// A web server whose every page names its site.
+  fileprivate static func site(_ name: String) -> Service {
+    Service(name) { request in
+      let page = "<html><head><title>\(name)</title></head><body><h1>\(name)</h1></body></html>\n"
+      let head =
+        "HTTP/1.1 200 OK\r\nContent-Type: text/html\r\nContent-Length: \(page.utf8.count)\r\nConnection: close\r\n\r\n"
+      return (Array((request.bytes.starts(with: "HEAD".utf8) ? head : head + page).utf8), true)
+    }
+  }
 
   /// The address of a name, with or without `www.`.
   static func address(of name: String) -> IPv4Address? {
@@ -23,6 +42,16 @@ extension Fabric {
     guard let loopback = self[here].device(named: "lo") else { return }
     for host in OutsideHosts.all {
       _ = addAddress(CIDR(host.address, 32), to: loopback, scope: .universe, here)
+      for port: UInt16 in [80, 443] {
+        var socket = Socket(.listener)
+        (socket.local, socket.localPort) = (host.address, port)
+        socket.service = OutsideHosts.site(host.name)
+        _ = open(socket, here)
+      }
     }
+    // Packets for any other address, a Service's among them, are lost out there without a word.
+    var rest = Route(CIDR(.any, 0), device: loopback)
+    rest.kind = .blackhole
+    self[here].addRoute(rest)
   }
 }

@@ -12,12 +12,14 @@ package enum HostTools {
   /// Tools that come in more than one version, as `busybox/NAME` or `bind/NAME`.
   private static let versions = [
     Ping.busybox, Netcat.busybox, Telnet.busybox, InterfaceTool.busybox, RouteTool.busybox,
-    ARPTool.busybox, NameLookup.busybox, NameLookup.bind,
+    ARPTool.busybox, NameLookup.busybox, NameLookup.bind, OldNameLookup.tool,
   ]
 
   /// Resolves a tool's name to the version that a container has.
-  package static func name(_ name: String, isBusybox: Bool) -> String {
-    let own = (isBusybox ? "busybox/" : "bind/") + name
+  package static func name(_ name: String, busybox release: String?) -> String {
+    let minor = release?.split(separator: ".").dropFirst().first.flatMap { Int($0) }
+    if name == "nslookup", let minor, minor < 29 { return OldNameLookup.tool.name }
+    let own = (release != nil ? "busybox/" : "bind/") + name
     return versions.contains { $0.name == own } ? own : name
   }
 

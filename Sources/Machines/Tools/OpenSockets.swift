@@ -3,9 +3,13 @@ import Wire
 /// `lsof -i`: which program has which socket (lsof 4.95). Other files of processes are listed by who knows those.
 enum OpenSockets {
   static let tool = HostTool("lsof") { host throws(Interruption) in
-    let given = Options(host.arguments.dropFirst(), "Pntai:")
+    // The value of -i is optional: one in a word of its own is read as an operand.
+    let words = host.arguments.dropFirst().flatMap {
+      $0.hasPrefix("-") && $0.hasSuffix("i") ? [$0, ""] : [$0]
+    }
+    let given = Options(words, "Pntai:")
     if let problem = given.problem { throw host.fail("lsof: \(problem)") }
-    let filter = given.value("i") ?? ""
+    let filter = given.operands.first ?? given.value("i") ?? ""
     let port = filter.split(separator: ":", omittingEmptySubsequences: false).last
       .flatMap { UInt16($0) }
     let wanted = filter.lowercased()

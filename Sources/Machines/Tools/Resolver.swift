@@ -13,13 +13,13 @@ extension HostSystem {
   ///
   /// All types are asked for at once, as getaddrinfo(3) does with IPv4 and IPv6.
   mutating func lookUp(
-    _ name: String, _ types: [UInt16]
+    _ name: String, _ types: [UInt16], at server: IPv4Address? = nil
   ) throws(Interruption) -> DNS.Message? {
     guard case .text(let text) = try call(.read(path: "/etc/resolv.conf")) else { return nil }
     let settings = ResolverSettings(text)
     var candidates = settings.candidates(name)[...]
     while let candidate = candidates.popFirst() {
-      guard let found = try ask(settings.servers, candidate, types) else {
+      guard let found = try ask(server.map { [$0] } ?? settings.servers, candidate, types) else {
         // No server responds: skip the rest of the search list and try only the name as given.
         nameProblem = "Temporary failure in name resolution"
         candidates = candidates.filter { $0 == name }[...]

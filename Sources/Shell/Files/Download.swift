@@ -46,6 +46,8 @@ struct Download {
     guard url.hasPrefix("http") else { return nil }
     switch Sites.get(url) {
     case .page(let text): page = text
+    // The front page of such a site comes over the network.
+    case .missing where url.split(separator: "/").count <= 2: return nil
     case .missing: page = nil
     case .unknownSite: return nil
     }
@@ -77,7 +79,9 @@ struct Download {
       return isWget ? 3 : 23
     }
     guard !isQuiet else { return 0 }
-    if tool == "wget" {
+    if tool == "wget", system.imageBase.isBusybox {
+      system.printError("saving to '\(output)'\n'\(output)' saved")
+    } else if tool == "wget" {
       system.printError(
         "HTTP request sent, awaiting response... 200 OK\nLength: \(page.utf8.count) [application/yaml]\nSaving to: ‘\(output)’\n\n‘\(output)’ saved [\(page.utf8.count)/\(page.utf8.count)]\n"
       )
@@ -91,6 +95,10 @@ struct Download {
   }
 
   private func refuse(_ system: inout System) -> Int32 {
+    if tool == "wget", system.imageBase.isBusybox {
+      system.printError("wget: server returned error: HTTP/1.1 404 Not Found")
+      return 1
+    }
     if tool == "wget" {
       system.printError(
         "HTTP request sent, awaiting response... 404 Not Found\nERROR 404: Not Found.\n")

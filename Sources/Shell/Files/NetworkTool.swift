@@ -22,9 +22,10 @@ struct NetworkTool: Command {
     if name == "curl", arguments.contains(where: { $0.hasPrefix("https://") || $0 == "-L" }) {
       input = try Self.trusted(arguments, &system)
     }
+    if name == "curl" || name == "wget" { arguments = arguments.map(OutsideHosts.unencrypted) }
     var tool = name
     if case .container = system.context.place {
-      tool = HostTools.name(name, isBusybox: system.imageBase.isBusybox)
+      tool = HostTools.name(name, busybox: system.imageBase.isBusybox ? system.busyboxRelease : nil)
     }
     if let status = try system.runTool([tool] + arguments, input: input) { return status }
     guard case .workstation = system.context.place else {

@@ -5,8 +5,16 @@ import Wire
 /// curl 7.88 for http and https URLs.
 struct Curl {
   static let tool = HostTool("curl") { host throws(Interruption) in
-    var curl = Curl(options: try CurlOptions(&host), start: try host.now())
-    return try curl.run(&host)
+    var options = try CurlOptions(&host)
+    var status: Int32 = 0
+    repeat {
+      var curl = Curl(options: options, start: try host.now())
+      do throws(Interruption) { status = try curl.run(&host) } catch {
+        guard case .exited(let failure) = error else { throw error }
+        status = failure
+      }
+    } while options.advance()
+    return status
   }
 
   let options: CurlOptions

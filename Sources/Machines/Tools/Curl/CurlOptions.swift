@@ -16,10 +16,12 @@ struct CurlOptions {
   /// `-k`: any certificate is good enough.
   private(set) var isInsecure = false
   private(set) var format: String?
-  private(set) var output: String?
+  private var outputs: ArraySlice<String> = []
+  var output: String? { outputs.first }
   private(set) var connectLimit: Int64?
   private(set) var limit: Int64?
-  private(set) var url = ""
+  private var urls: ArraySlice<String> = []
+  var url: String { urls.first ?? "" }
   /// `--resolve`: addresses that no resolver is asked for.
   private(set) var addresses: [(name: String, port: UInt16, address: IPv4Address)] = []
   /// The file of `--cacert`; its text comes on standard input.
@@ -60,7 +62,13 @@ struct CurlOptions {
         status: 2)
     }
     for (letter, value) in given.flags { take(letter, value) }
-    url = given.operands.first ?? ""
+    urls = given.operands[...]
+  }
+
+  /// Goes on to the next URL and its `-o`; false behind the last.
+  mutating func advance() -> Bool {
+    (urls, outputs) = (urls.dropFirst(), outputs.dropFirst())
+    return !urls.isEmpty
   }
 
   private mutating func take(_ letter: Character, _ value: String?) {
@@ -80,7 +88,7 @@ struct CurlOptions {
     case "d":
       body = value
       if method == "GET" { method = "POST" }
-    case "o": output = value
+    case "o": outputs.append(value ?? "")
     case "w": format = value
     case "m": limit = value.flatMap(parseSeconds)
     default: break

@@ -37,7 +37,7 @@ package enum Sites {
     var pages: [String: String] = [:]
     for text in [
       administration, applications, configuration, controllers, databases, placement, podResources,
-      pods, podSettings, services, storefronts, workloads,
+      pods, podSettings, policies, services, storefronts, surroundings, workloads,
     ] {
       for part in ("\n" + text).split(separator: "\n=== ") {
         let end = part.firstIndex(of: "\n") ?? part.endIndex

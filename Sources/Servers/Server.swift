@@ -34,6 +34,9 @@ package protocol Server: Sendable {
   /// True when the cluster itself depends on this program, which acts on the API server's objects.
   static var servesCluster: Bool { get }
 
+  /// True for a part of BusyBox, which every image built on that has; other servers are in the images that run them.
+  static var isApplet: Bool { get }
+
   /// The bytes of memory that the server uses when idle.
   static var memory: Int64 { get }
 }
@@ -51,6 +54,7 @@ extension Server {
   package static var remembers: Bool { false }
   package static var opensFiles: Bool { true }
   package static var servesCluster: Bool { false }
+  package static var isApplet: Bool { false }
   package static var memory: Int64 { 8 << 20 }
 }
 

@@ -4,6 +4,7 @@ package enum Servers {
     ("agnhost", Agnhost.self), ("apache2-foreground", Apache.self),
     ("echo-server", EchoServer.self), ("hello", HelloWorld.self), ("hello-app", HelloApp.self),
     ("etcd", ClusterProgram.self), ("http-echo", HTTPEcho.self),
+    ("httpd", BusyboxHTTPD.self),
     ("httpd-foreground", Apache.self), ("kube-apiserver", ClusterProgram.self),
     ("kube-controller-manager", ClusterProgram.self), ("kube-scheduler", ClusterProgram.self),
     ("local-path-provisioner", StorageProvisioner.self), ("mariadbd", MySQL.self),
@@ -12,7 +13,7 @@ package enum Servers {
     ("node", NodeServer.self), ("pause", Pause.self), ("postgres", Postgres.self),
     ("python", PythonServer.self), ("python3", PythonServer.self), ("redis-server", Redis.self),
     ("registry", RegistryServer.self),
-    ("run.sh", EchoServer.self), ("storage-provisioner", StorageProvisioner.self),
+    ("/usr/local/bin/run.sh", EchoServer.self), ("storage-provisioner", StorageProvisioner.self),
     ("whoami", Whoami.self),
   ]
 
@@ -21,8 +22,11 @@ package enum Servers {
     let name = program.utf8.lastIndex(of: UInt8(ascii: "/")).map {
       program[program.utf8.index(after: $0)...]
     }
-    return all.first { $0.name == name ?? program[...] }?.type
+    return all.first { $0.name == name ?? program[...] || $0.name == program }?.type
   }
+
+  /// The servers that are parts of BusyBox.
+  package static let applets = all.filter { $0.type.isApplet }.map(\.name)
 
   package static var names: [String] { all.map(\.name) }
 }

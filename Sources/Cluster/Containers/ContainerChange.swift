@@ -25,6 +25,7 @@ extension World {
       // The container's shell session is built on demand, when a shell starts (`freshSession`).
       sessions[place] = nil
       containerLogs[place]?.rotate()
+      makeHostFolders(for: place)
     case .serve(let place):
       if beginController(at: place, cause: cause) { startServer(at: place, cause: cause) }
     case .end(let place):

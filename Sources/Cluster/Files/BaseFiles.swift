@@ -16,6 +16,9 @@ enum BaseFiles {
     folders: ["dev", "etc", "proc", "sys"], links: [:],
     texts: ["passwd": busyboxUsers, "group": busyboxGroups])
 
+  /// The file of a compiled program.
+  static let program = FileNode(.text("\u{7F}ELF"), mode: 0o755)
+
   /// Device files, which hold nothing that can be read twice.
   static let devices = FileTree(
     ["null", "zero", "full", "random", "urandom", "tty"].map {
@@ -33,12 +36,17 @@ enum BaseFiles {
       "var/spool",
     ],
     links: ["bin": "usr/bin", "lib": "usr/lib", "sbin": "usr/sbin", "var/run": "/run"],
-    texts: ["os-release": ImageBase.debian.release, "passwd": debianUsers, "group": debianGroups])
+    texts: ["os-release": ImageBase.debian.release, "passwd": debianUsers, "group": debianGroups],
+    programs: [
+      ("/usr/bin/bash", program), ("/usr/bin/dash", program),
+      ("/usr/bin/sh", FileNode(.link("dash"))),
+    ])
 
   static let busybox = tree(
     folders: [
       "bin", "dev", "etc", "home", "lib", "proc", "sys", "usr/sbin", "var/spool/mail", "var/www",
-    ], links: ["lib64": "lib"], texts: ["passwd": busyboxUsers, "group": busyboxGroups])
+    ], links: ["lib64": "lib"], texts: ["passwd": busyboxUsers, "group": busyboxGroups],
+    programs: Applets.files(on: .busybox))
 
   static let alpine = tree(
     folders: [
@@ -56,10 +64,11 @@ enum BaseFiles {
       BUG_REPORT_URL="https://gitlab.alpinelinux.org/alpine/aports/-/issues"
 
       """, "alpine-release": "3.22.1\n", "passwd": alpineUsers, "group": alpineGroups,
-    ])
+    ], programs: Applets.files(on: .alpine))
 
   private static func tree(
-    folders: [String], links: KeyValuePairs<String, String>, texts: KeyValuePairs<String, String>
+    folders: [String], links: KeyValuePairs<String, String>, texts: KeyValuePairs<String, String>,
+    programs: [(String, FileNode)] = []
   ) -> FileTree {
     var nodes = folders.map { ("/" + $0, FileNode.folder) }
     nodes += links.map { ("/" + $0.key, FileNode(.link($0.value))) }
@@ -68,7 +77,7 @@ enum BaseFiles {
       ("/root", FileNode(.folder, mode: 0o700)), ("/tmp", .sharedFolder),
       ("/var/tmp", .sharedFolder),
     ]
-    return FileTree(nodes)
+    return FileTree(nodes + programs)
   }
 
   private static let debianUsers = """

@@ -160,6 +160,11 @@ extension World {
     _ world: Shared<World>, _ place: ProcessContext.Place
   ) -> MadeFiles {
     MadeFiles([
+      "/proc/mounts": {
+        world.wrappedValue.fileView(at: place).mounts.map {
+          "\($0.source) \($0.point) \($0.type) \($0.isReadOnly ? "ro" : "rw"),relatime 0 0\n"
+        }.joined()
+      },
       "/proc/cpuinfo": {
         let count = world.wrappedValue.processors(at: place)
         return (0..<count).map { number in

@@ -38,9 +38,10 @@ package struct Image: Sendable {
   /// True when the image contains a server of this name or path.
   func serves(_ program: String) -> Bool {
     let (name, own) = (FilePath.split(program).name, FilePath.split(self.program).name)
+    if base == .busybox, Servers.applets.contains(name) { return true }
     // `python` is `python3`.
     guard name == own || name + "3" == own else { return false }
-    return isServer || Servers.find(name) != nil
+    return isServer || status != nil || Servers.find(name) != nil
   }
 
   /// The variables that it sets.
@@ -67,6 +68,9 @@ package struct Image: Sendable {
 
   /// True when the image's program runs until it is stopped.
   package var isServer: Bool { row.isServer }
+
+  /// The exit status of a program that only greets and ends.
+  var status: Int32? { row.status }
 
   /// The HTTP pages served on a port, as bodies by path; empty for a bare open port, nil when nothing listens.
   package func pages(on number: Int32) -> [String: String]? {

@@ -29,6 +29,8 @@ struct ImageRecipe: Sendable {
   let greeting: String
   /// True when the image's program runs until it is stopped.
   let isServer: Bool
+  /// The exit status of a program of which the model has only the greeting: `irb` where nobody types.
+  let status: Int32?
   /// Packages that it adds to its base (`SystemPackage`), separated by spaces; `*` for all.
   let tools: String
   /// True when the usual tags are built on `buildpack-deps`, which has more packages.
@@ -41,7 +43,8 @@ struct ImageRecipe: Sendable {
     files: StringMap = [:], links: StringMap = [:], folders: [String] = [],
     presets: [String: StringMap] = [:], users: [ImageUser] = [],
     pages: [Int32: [String: String]] = [:], greeting: [String] = [],
-    isServer: Bool? = nil, tools: String = "", isForBuilding: Bool = false
+    endsWith status: Int32? = nil, isServer: Bool? = nil, tools: String = "",
+    isForBuilding: Bool = false
   ) {
     self.repository = repository.contains(".") ? repository : "docker.io/" + repository
     self.tags = tags
@@ -63,6 +66,7 @@ struct ImageRecipe: Sendable {
     }
     layer = FileTree(nodes + ImageUser.files(users, on: base))
     alpineLayer = users.isEmpty ? nil : FileTree(nodes + ImageUser.files(users, on: .alpine))
+    self.status = status
     self.pages = pages
     self.greeting = greeting.map { $0 + "\n" }.joined()
     self.isServer = isServer ?? !ports.isEmpty
@@ -97,6 +101,7 @@ struct ImageRecipe: Sendable {
     }
     let accounts = Accounts(passwd: text("/etc/passwd"), group: text("/etc/group"))
     user = (try? accounts.find(configuration.user))?.user.user ?? 0
+    status = nil
     pages = below?.pages ?? [:]
     greeting = below?.greeting ?? ""
     isServer = below?.isServer ?? false

@@ -16,7 +16,7 @@ package struct ImageRegistry: Sendable {
   }
 
   /// Every repository, by where one looks for it.
-  private static let catalogue =
+  static let catalogue =
     systems + languages + servers + databases + tools + kubernetes + examples + tutorials
 
   /// The names of all repositories in full, in byte order.
@@ -94,6 +94,7 @@ package struct ImageRegistry: Sendable {
     let name = FilePath.split(program).name
     // Busybox has no bash, and nobody else has ash.
     if name == (base.isBusybox ? "bash" : "ash") { return false }
+    if name == "busybox" { return base.isBusybox }
     if image?.brings(name) == false { return false }
     return interpreter?.hasContainerProgram(name) ?? true
   }

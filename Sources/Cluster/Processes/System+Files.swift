@@ -296,7 +296,10 @@ extension System {
     at path: String, _ content: FileNode.Content?,
     _ work: (FileView, Disks, FileUser) throws(FileProblem) -> FileChange
   ) -> FileProblem? {
-    if case .text(let text)? = content { effort.spend(bytes: text.utf8.count) }
+    if case .text(let text)? = content {
+      // A file that is filled with zeros (`dd`, `truncate`) is made much faster than a text.
+      effort.spend(bytes: text.utf8.count / (text.utf8.suffix(64).allSatisfy { $0 == 0 } ? 16 : 1))
+    }
     if isPreview || effort.isSpent { return nil }
     let (isOutside, time) = (context.place == .workstation, world.now.unixSeconds)
     let answer = ask { view, disks, user throws(FileProblem) in

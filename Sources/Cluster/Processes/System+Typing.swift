@@ -31,7 +31,7 @@ extension System {
       let container = world.runtimeContainer(at: place)
       return .flag(
         container?.isRunning == true
-          && (container?.isServer == true || world.containerPrograms[place] != nil))
+          && (!world.servers(at: place).isEmpty || world.containerPrograms[place] != nil))
     })
     if case .flag(let flag) = answer { return flag }
     return false

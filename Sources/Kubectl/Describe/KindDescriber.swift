@@ -26,7 +26,7 @@ enum KindDescribers {
     SecretDescriber(), ServiceAccountDescriber(), QuotaDescriber(), LimitRangeDescriber(),
     RoleDescriber(), RoleBindingDescriber(), VolumeDescriber(), ClaimDescriber(),
     StorageClassDescriber(), PriorityClassDescriber(), DisruptionBudgetDescriber(),
-    AutoscalerDescriber(),
+    AutoscalerDescriber(), SigningRequestDescriber(),
   ]
 
   static func describer(_ kind: String, group: String) -> any KindDescriber {

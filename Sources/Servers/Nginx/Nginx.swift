@@ -110,6 +110,10 @@ struct Nginx: Server {
     host.log("\(HTTPDate(host.time.seconds).slashed) [notice] 1#1: \(text)\n", to: log[0])
   }
 
+  func titles(_ arguments: [String]) -> [String] {
+    ["nginx: master process " + arguments.joined(separator: " "), "nginx: worker process"]
+  }
+
   func greet(
     _ hello: ClientHello, on port: UInt16, _ host: inout ServerHost
   ) -> SecureGreeting {

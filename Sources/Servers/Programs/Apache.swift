@@ -9,6 +9,8 @@ struct Apache: HTTPServer {
   private let version: String
   private let system: String
   private let hasWordPress: Bool
+  /// The address of WordPress's database.
+  private let database: String
 
   static var memory: Int64 { 8 << 20 }
 
@@ -20,6 +22,7 @@ struct Apache: HTTPServer {
     root = isDebian ? "/var/www/html" : prefix + "/htdocs"
     if isDebian { indexes = ["index.php", "index.html"] }
     hasWordPress = host.files.entry(at: WordPress.source) != nil
+    database = host.variables["WORDPRESS_DB_HOST"] ?? "mysql"
     let path = isDebian ? "/etc/apache2/apache2.conf" : prefix + "/conf/httpd.conf"
     if ["-v", "-V"].contains(host.arguments.dropFirst().first) {
       host.print("Server version: Apache/\(version) (\(system))")
@@ -65,7 +68,7 @@ struct Apache: HTTPServer {
     to request: HTTPRequest, _ call: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> HTTPResponse {
     let now = HTTPDate(host.time.seconds)
-    let own = hasWordPress ? try WordPress.answer(to: request, &host) : nil
+    let own = hasWordPress ? try WordPress.answer(to: request, database: database, &host) : nil
     var answer = own ?? page(of: request, &host)
     var headers = HTTPHeaders([
       ("Date", now.header), ("Server", "Apache/\(version) (\(system))"),

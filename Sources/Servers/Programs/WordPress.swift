@@ -5,11 +5,11 @@ enum WordPress {
 
   /// nil for what Apache answers by itself.
   static func answer(
-    to request: HTTPRequest, _ host: inout ServerHost
+    to request: HTTPRequest, database: String, _ host: inout ServerHost
   ) throws(ServerHalt) -> HTTPResponse? {
     let path = request.path
     guard path == "/" || path.hasSuffix(".php") || path.hasPrefix("/wp-admin") else { return nil }
-    let parts = (host.variables["WORDPRESS_DB_HOST"] ?? "mysql").split(separator: ":")
+    let parts = database.split(separator: ":")
     let port = parts.count > 1 ? UInt16(parts[1]) ?? 3306 : 3306
     guard case .bytes = try host.ask(parts.first.map(String.init) ?? "mysql", port, [0]) else {
       return page(
@@ -17,6 +17,7 @@ enum WordPress {
     }
     guard path == "/wp-admin/install.php" else {
       var answer = HTTPResponse(302, "", type: "text/html; charset=UTF-8")
+      answer.reason = "Found"
       answer.headers.add("X-Redirect-By", "WordPress")
       answer.headers.add(
         "Location", "http://\(request.headers["Host"] ?? host.address)/wp-admin/install.php")

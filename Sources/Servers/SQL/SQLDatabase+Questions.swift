@@ -17,7 +17,9 @@ extension SQLDatabase {
       }
     }
     guard reader.takes("from") else { return try constants(items, facts) }
-    let table = tables[try place(of: try reader.table())]
+    let name = try reader.table()
+    let source = name.hasPrefix("pg_") && !facts.isMySQL ? catalogue(facts) : self
+    let table = source.tables[try source.place(of: name)]
     let condition = try condition(&reader, table)
     var rows = table.rows.filter(condition)
     if reader.takes("order", "by") {

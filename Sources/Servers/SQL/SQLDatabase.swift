@@ -32,6 +32,23 @@ struct SQLDatabase: Hashable, Sendable {
 
   private(set) var tables: [Table] = []
 
+  /// PostgreSQL's tables about its databases and their tables.
+  func catalogue(_ facts: Facts) -> SQLDatabase {
+    func table(_ name: String, _ columns: [String], _ rows: [[String?]]) -> Table {
+      Table(name: name, columns: columns.map { Column(name: $0, type: "text") }, rows: rows)
+    }
+    let names =
+      ["postgres", "template0", "template1"].filter { $0 != facts.database } + [facts.database]
+    return SQLDatabase(tables: [
+      table(
+        "pg_database", ["datname", "datdba", "encoding", "datcollate", "datctype"],
+        names.map { [$0, facts.user, "UTF8", "en_US.utf8", "en_US.utf8"] }),
+      table(
+        "pg_tables", ["schemaname", "tablename", "tabletype", "tableowner"],
+        tables.map { ["public", $0.name, "table", facts.user] }),
+    ])
+  }
+
   /// Facts about the server that statements can query.
   struct Facts: Sendable {
     let user: String

@@ -47,7 +47,6 @@ struct Dd: Command {
       try system.sleep(Milliseconds(Int64(min(bytes / 2_000_000, 1_000_000_000))))
     } else {
       guard count != nil, bytes <= Self.largest else { throw Self.tooLarge(name, system) }
-      try system.spend(bytes: bytes / 16)
       try put(String(repeating: "\0", count: bytes), into: target, &system)
     }
     guard !arguments.contains("status=none") else { return 0 }

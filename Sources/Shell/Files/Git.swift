@@ -13,6 +13,10 @@ struct Git: Command {
       system.print("git version 2.39.5")
       return 0
     }
+    if arguments.first == "--help" {
+      system.print("usage: git [--version] [--help] clone <repository> [<directory>]")
+      return 0
+    }
     let words = arguments.filter { !$0.hasPrefix("-") }
     guard words.first == "clone", words.count > 1 else {
       throw .exit(

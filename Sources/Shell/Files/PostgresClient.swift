@@ -14,14 +14,34 @@ struct PostgresClient: Command {
     var statements: [String] = []
     var showsRowsOnly = false
     var isUnaligned = false
+    var listing: Listing?
   }
+
+  /// A command with a backslash: a question to the server's catalogue, shown under headings of its own.
+  private struct Listing {
+    let commands: [String]
+    let title: String
+    let headings: [String]
+    let statement: String
+  }
+
+  private static let listings = [
+    Listing(
+      commands: ["\\l", "\\list"], title: "List of databases",
+      headings: ["Name", "Owner", "Encoding", "Collate", "Ctype"],
+      statement: "SELECT * FROM pg_database ORDER BY datname"),
+    Listing(
+      commands: ["\\d", "\\dt"], title: "List of relations",
+      headings: ["Schema", "Name", "Type", "Owner"],
+      statement: "SELECT * FROM pg_tables ORDER BY tablename"),
+  ]
 
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Exchanges.require("postgres", for: name, system)
     let given = try Arguments(
-      arguments, of: name, flags: "tAqwWX", values: "hpUdcf",
+      arguments, of: name, flags: "tAqwWXl", values: "hpUdcf",
       long: [
         "host": "h", "port": "p", "username": "U", "dbname": "d", "command": "c",
         "tuples-only": "t", "no-align": "A",
@@ -35,7 +55,7 @@ struct PostgresClient: Command {
     options.password = variables["PGPASSWORD"] ?? ""
     options.showsRowsOnly = given.has("t")
     options.isUnaligned = given.has("A")
-    options.statements = given.all("c")
+    options.statements = given.has("l") ? ["\\l"] : given.all("c")
     if options.statements.isEmpty, !input.isEmpty { options.statements = [input] }
     var status: Int32 = 0
     for statement in options.statements { status = try send(statement, options, &system) }
@@ -63,6 +83,12 @@ struct PostgresClient: Command {
   private func send(
     _ text: String, _ options: Options, _ system: inout System
   ) throws(Halt) -> Int32 {
+    let command = String(text.prefix { $0 != "\n" && $0 != ";" }).trimmed
+    if let listing = Self.listings.first(where: { $0.commands.contains(command) }) {
+      var options = options
+      options.listing = listing
+      return try send(listing.statement, options, &system)
+    }
     if text.hasPrefix("\\") {
       system.printError("invalid command \(text.prefix { $0 != "\n" })\nTry \\? for help.")
       return 0
@@ -105,6 +131,7 @@ struct PostgresClient: Command {
         return 2
       case UInt8(ascii: "T"):
         (names, numbers) = PostgresMessages.columns(body)
+        if let own = options.listing?.headings, own.count == names.count { names = own }
         rows = []
       case UInt8(ascii: "D"): rows.append(PostgresMessages.row(body))
       case UInt8(ascii: "C"):
@@ -144,6 +171,9 @@ struct PostgresClient: Command {
       return text
     }
     if !options.showsRowsOnly {
+      if let title = options.listing?.title {
+        system.print(title.leftPadded(to: (line(names, true).count + title.count) / 2))
+      }
       system.print(line(names, true))
       system.print(widths.map { String(repeating: "-", count: $0 + 2) }.joined(separator: "+"))
     }

@@ -14,7 +14,7 @@ extension Shell {
       Cp(name: "mv"), Cat(name: "less"), Cat(name: "more"), Cmp(), Dd(), Du(), Expr(), Mktemp(),
       Paste(), ProgramNumbers(name: "killall"), ProgramNumbers(name: "pidof"), Shuf(), SSHKeygen(),
       Truncate(name: "fallocate"), Truncate(name: "truncate"),
-      Nl(), OpenSSL(), Perl(), PostgresClient(), RedisClient(),
+      Nl(), OpenSSL(), Perl(), PostgresClient(), PostgresReadiness(), RedisClient(),
       Printenv(), Printf(), Pgrep(name: "pgrep"),
       Pgrep(name: "pkill"), Ps(), Lsns(), Nsenter(),
       Readlink(name: "readlink"), Readlink(name: "realpath"),

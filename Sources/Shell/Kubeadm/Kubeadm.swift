@@ -6,11 +6,24 @@ import Tree
 struct Kubeadm: Command {
   let name = "kubeadm"
   let isInContainers = false
+  private static let commands = [
+    "certs check-expiration", "certs renew NAME|all",
+    "join ADDRESS --token TOKEN --discovery-token-ca-cert-hash HASH", "reset",
+    "token create [--print-join-command]", "token list", "upgrade plan", "upgrade apply VERSION",
+    "upgrade node", "version",
+  ]
 
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let rest = Array(arguments.dropFirst())
+    if arguments.isEmpty || arguments[0] == "help" || arguments.contains("--help")
+      || arguments.contains("-h")
+    {
+      system.print(Text("Usage:", "用法：")[system.context.language])
+      for command in Self.commands { system.print("  kubeadm " + command) }
+      return 0
+    }
     switch arguments.first {
     case "version": return version(rest, &system)
     case "certs": return try KubeadmCertificates().run(rest, &system)

@@ -30,6 +30,15 @@ struct Packages: Command {
     Reading package lists... Done
     """
 
+  private static let ubuntuLists = """
+    Get:1 http://archive.ubuntu.com/ubuntu noble InRelease [256 kB]
+    Get:2 http://security.ubuntu.com/ubuntu noble-security InRelease [126 kB]
+    Get:3 http://archive.ubuntu.com/ubuntu noble-updates InRelease [126 kB]
+    Get:4 http://archive.ubuntu.com/ubuntu noble/main amd64 Packages [1808 kB]
+    Fetched 2316 kB in 1s (2104 kB/s)
+    Reading package lists... Done
+    """
+
   /// Libraries count as known: they do nothing by themselves.
   private static func isKnown(_ package: String) -> Bool {
     known.contains(package) || package.hasSuffix("-dev") || package.hasPrefix("lib")
@@ -57,7 +66,7 @@ struct Packages: Command {
       system.print(
         isAlpine
           ? "fetch https://dl-cdn.alpinelinux.org/alpine/v3.22/main/x86_64/APKINDEX.tar.gz\nOK: 25413 distinct packages available"
-          : Self.lists)
+          : system.imageBase == .ubuntu ? Self.ubuntuLists : Self.lists)
       if !isAlpine {
         system.makeFolder("/var/lib/apt")
         system.writeFile(PackageFiles.lists, KubernetesPackages.series(&system) ?? "")

@@ -160,7 +160,8 @@ struct Stress: Command {
       }
       if !rest.isEmpty { rest.removeFirst() }
     }
-    if total == 0 {
+    // The program of vish/stress is another one, which stays without any option too.
+    if total == 0, !system.isInImage(of: "vish/") {
       if cpu == 0, workers == 0 {
         throw .exit(
           1,

@@ -63,6 +63,17 @@ struct PodProxy {
 }
 
 extension System {
+  /// The answer of the pod or Service that a request has found to the path behind `…/proxy`; nil for other paths.
+  package mutating func proxiedPage(_ path: ResourcePath, _ response: Response) throws(Halt) -> (
+    status: Int, body: [UInt8]
+  )? {
+    guard let rest = path.proxied else { return nil }
+    let request = HTTPRequest("GET", rest, headers: HTTPHeaders([("Host", "kubernetes")]))
+    let answer = try PodProxy(rest, port: path.proxiedPort).answer(
+      request, response, kinds(), &self)
+    return (answer.status, answer.body)
+  }
+
   /// The node that the API server runs on; nil where it runs out of sight.
   fileprivate var apiServerNode: String? { world.controlPlaneNode }
 

@@ -31,10 +31,15 @@ struct PagesServer: HTTPServer {
   static var opensFiles: Bool { false }
   private let image: Image
 
-  init(_ image: Image, _ host: inout ServerHost) {
+  init(_ image: Image, _ host: inout ServerHost) throws(ServerHalt) {
     self.image = image
+    if image.status != nil, host.arguments != image.command {
+      host.print("sh: 1: \(image.program): not found", isError: true)
+      throw .exit(127)
+    }
     for port in image.ports where port > 0 { _ = host.listen(UInt16(truncatingIfNeeded: port)) }
     for line in image.greeting.split(separator: "\n") { host.print(String(line)) }
+    if let status = image.status { throw .exit(status) }
   }
 
   init(_ host: inout ServerHost) throws(ServerHalt) { throw .exit(127) }

@@ -24,9 +24,16 @@ extension World {
     if containerLogs[place] == nil, let log = commonLog(at: place) { containerLogs[place] = log }
   }
 
+  /// The full name of the image that a pod's container was started from; its spec may name another by now.
+  func startedImage(at place: ProcessContext.Place) -> String? {
+    guard case .container(let node, let pod, let name) = place else { return nil }
+    return kubelets[node]?.worker(pod)?[container: name]?.image
+  }
+
   private func commonLog(at place: ProcessContext.Place) -> ContainerLog? {
     guard let container = runtimeContainer(at: place), container.isCommon, container.isServer,
-      let start = container.startedAt, let common = commonServers[container.imageName]
+      let start = container.startedAt,
+      let common = startedImage(at: place).flatMap({ commonServers[$0] })
     else { return nil }
     var log = ContainerLog()
     for line in common.log {

@@ -38,7 +38,11 @@ extension World {
     var start = isCommon ? commonServers[container.imageName] : nil
     if start == nil {
       start = run(container.words, container, place)
-      if isCommon, let start { commonServers[container.imageName] = start }
+      // A start that fails may succeed later, once a name is known.
+      if isCommon, start?.server != nil {
+        commonServers[container.imageName] = start
+        if let image = startedImage(at: place) { commonServers[image] = start }
+      }
     }
     guard let start else { return }
     if let server = start.server {
@@ -80,7 +84,7 @@ extension World {
         if let type = Servers.find(program) {
           server = try type.init(&host)
         } else if let image = container.image {
-          server = PagesServer(image, &host)
+          server = try PagesServer(image, &host)
         } else {
           throw .exit(127)
         }

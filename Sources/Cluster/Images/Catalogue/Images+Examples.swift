@@ -8,8 +8,32 @@ extension ImageRegistry {
     + [
       ImageRecipe(
         "gcr.io/google-samples/node-hello", ImageTags("1.0", hasLatest: false), megabytes: 250,
-        runs: ["/bin/sh", "-c", "node server.js"], ports: [8080],
-        pages: [8080: ["/": "Hello Kubernetes!"]], isForBuilding: true),
+        runs: ["node", "server.js"], ports: [8080],
+        files: ["/server.js": SampleScripts.node(port: 8080, answers: "'Hello Kubernetes!'")],
+        isForBuilding: true),
+      ImageRecipe(
+        "luksa/kubia", ImageTags(""), megabytes: 260, entrypoint: ["node", "app.js"], ports: [8080],
+        files: [
+          "/app.js": SampleScripts.node(
+            port: 8080, greeting: "Kubia server starting...",
+            answers: #""You've hit " + os.hostname() + "\n""#)
+        ], isForBuilding: true),
+      ImageRecipe(
+        "dgkanatsios/simpleapp", ImageTags(""), on: .alpine, megabytes: 25,
+        runs: ["node", "index.js"], ports: [8080], folder: "/app",
+        files: [
+          "/app/index.js": SampleScripts.node(
+            port: 8080, answers: #"'Hello world from ' + os.hostname() + ' and version 2.0\n'"#)
+        ]),
+      ImageRecipe(
+        "gcr.io/google-samples/hello-go-gke", ImageTags("1.0", hasLatest: false), on: .alpine,
+        megabytes: 4, runs: ["/usr/bin/hello-go"], ports: [80],
+        pages: [80: ["/": "{\"message\":\"Hello\"}\n"]]),
+      ImageRecipe(
+        "gcr.io/google-samples/hello-frontend", ImageTags("1.0", hasLatest: false), megabytes: 70,
+        runs: ["nginx", "-g", "daemon off;"], ports: [80],
+        files: NginxFiles.doing("proxy_pass http://hello"), links: NginxFiles.links,
+        folders: NginxFiles.folders),
       ImageRecipe(
         "ahmet/app-on-two-ports", ImageTags(""), on: .alpine, megabytes: 4, runs: ["/app"],
         ports: [8000, 5000],
@@ -31,7 +55,8 @@ extension ImageRegistry {
         tools: "*"),
       ImageRecipe(
         "docker.io/hashicorp/http-echo", ImageTags("0.2.3 1.0.0", variants: "alpine"),
-        on: .distroless, megabytes: 3, entrypoint: ["/http-echo"], ports: [5678]),
+        on: .distroless, megabytes: 3, entrypoint: ["/http-echo"], ports: [5678],
+        presets: ["latest": ["ECHO_TEXT": "hello-world"], "1.0.0": ["ECHO_TEXT": "hello-world"]]),
       ImageRecipe(
         "docker.io/traefik/whoami", ImageTags("v1.8.7 v1.10.4 v1.11.0"), on: .distroless,
         megabytes: 3, entrypoint: ["/whoami"], ports: [80]),
@@ -39,33 +64,54 @@ extension ImageRegistry {
         "docker.io/containous/whoami", ImageTags("v1.5.0"), on: .distroless, megabytes: 3,
         entrypoint: ["/whoami"], ports: [80]),
       ImageRecipe(
-        "docker.io/nginxdemos/hello", ImageTags("0.4", names: [("plain-text", "0.4")]),
+        "docker.io/nginxdemos/hello", ImageTags("0.4", variants: "plain text"),
         on: .alpine, megabytes: 20, entrypoint: ["/docker-entrypoint.sh"],
-        runs: ["nginx", "-g", "daemon off;"], ports: [80], files: NginxFiles.all,
+        runs: ["nginx", "-g", "daemon off;"], ports: [80],
+        files: NginxFiles.answering(
+          #"Server address: $server_addr:$server_port\nServer name: $hostname\nDate: $time_local\nURI: $request_uri\nRequest ID: $request_id"#
+        ),
         links: NginxFiles.links,
         folders: NginxFiles.folders),
       ImageRecipe(
         "docker.io/kennethreitz/httpbin", ImageTags(""), on: .ubuntu, megabytes: 200,
-        runs: ["gunicorn"], ports: [80]),
+        runs: ["gunicorn"], ports: [80],
+        pages: [
+          80: [
+            "/": "<!DOCTYPE html>\n<title>httpbin.org</title>\n", "/get": "{\n  \"args\": {}\n}\n",
+            "/status/200": "",
+          ]
+        ]),
       ImageRecipe(
         "docker.io/stefanprodan/podinfo", ImageTags("5.2.1 6.0.4 6.5.4 6.7.1 6.9.2"), on: .alpine,
-        megabytes: 30, runs: ["./podinfo"], ports: [9898], user: 100),
+        megabytes: 30, runs: ["./podinfo"], ports: [9898], user: 100, pages: [9898: podinfo]),
       ImageRecipe(
         "ghcr.io/stefanprodan/podinfo", ImageTags("5.2.1 6.0.4 6.5.4 6.7.1 6.9.2"), on: .alpine,
-        megabytes: 30, runs: ["./podinfo"], ports: [9898], user: 100),
+        megabytes: 30, runs: ["./podinfo"], ports: [9898], user: 100, pages: [9898: podinfo]),
       ImageRecipe(
         "docker.io/jmalloc/echo-server", ImageTags("0.1.0 0.3.7"), on: .distroless, megabytes: 4,
         entrypoint: ["/bin/echo-server"], ports: [8080]),
       ImageRecipe(
         "docker.io/ealen/echo-server", ImageTags("0.9.2"), on: .alpine, megabytes: 50,
-        entrypoint: ["docker-entrypoint.sh"], runs: ["node", "webserver.js"], ports: [80]),
+        entrypoint: ["docker-entrypoint.sh"], runs: ["node", "webserver.js"], ports: [80],
+        folder: "/app",
+        files: [
+          "/app/webserver.js": SampleScripts.node(
+            port: 80,
+            answers:
+              "JSON.stringify({http: {method: request.method, originalUrl: request.url, protocol: 'http'}, request: {headers: request.headers}, environment: {HOSTNAME: os.hostname()}})"
+          )
+        ]),
       ImageRecipe(
         "docker.io/kicbase/echo-server", ImageTags("1.0"), on: .distroless, megabytes: 2,
         entrypoint: ["/bin/echo-server"], ports: [8080]),
       ImageRecipe(
         "docker.io/kodekloud/webapp-color", ImageTags("v1 v2 v3"), on: .alpine, megabytes: 32,
-        runs: ["python", "app.py"], ports: [8080],
-        pages: [8080: ["/": "<!doctype html>\n<title>Hello from Flask</title>\n"]]),
+        entrypoint: ["python", "app.py"], ports: [8080], folder: "/opt",
+        files: SampleScripts.flask(
+          at: "/opt/app.py", setup: "color = os.environ.get('APP_COLOR', 'blue')",
+          answers:
+            #"'<!doctype html>\n<title>Hello from Flask</title>\n<body style="background: ' + color + ';">\n<h1>Hello from ' + socket.gethostname() + '!</h1>\n</body>\n'"#
+        )),
       ImageRecipe(
         "docker.io/fluent/fluentd",
         ImageTags("v1.12.4 v1.14.6 v1.16.9 v1.17.1", variants: "1 debian"),
@@ -85,6 +131,11 @@ extension ImageRegistry {
         megabytes: 110, runs: ["./aspnetapp"], ports: [8080]),
     ]
 
+  private static let podinfo = [
+    "/": "{\n  \"message\": \"greetings from podinfo\"\n}",
+    "/healthz": "{\n  \"status\": \"OK\"\n}", "/readyz": "{\n  \"status\": \"OK\"\n}",
+  ]
+
   /// The application of the tutorial "Kubernetes Basics": each release names itself.
   private static func bootcamp(_ repository: String) -> ImageRecipe {
     let presets = [("latest", "1"), ("v1", "1"), ("v2", "2"), ("v3", "3")].map { tag, release in
@@ -96,11 +147,11 @@ extension ImageRegistry {
       files: [
         "/server.js": """
         const http = require('http');
-        const host = process.env.HOSTNAME;
+        const os = require('os');
         const release = process.env.RELEASE;
         const server = http.createServer((request, response) => {
           response.writeHead(200);
-          response.end("Hello Kubernetes bootcamp! | Running on: " + host + " | v=" + release + "\\n");
+          response.end("Hello Kubernetes bootcamp! | Running on: " + os.hostname() + " | v=" + release + "\\n");
         });
         server.listen(8080);
         console.log("Kubernetes Bootcamp App Started");
@@ -119,17 +170,24 @@ extension ImageRegistry {
       ImageRecipe(
         registry + "/gb-frontend", ImageTags("v3 v4 v5"), megabytes: 180,
         entrypoint: ["docker-php-entrypoint"], runs: ["apache2-foreground"], ports: [80],
-        pages: [80: ["/": "<html ng-app=\"redis\">\n<title>Guestbook</title>\n</html>\n"]],
+        files: [
+          "/var/www/html/index.html": "<html ng-app=\"redis\">\n<title>Guestbook</title>\n</html>\n"
+        ],
         tools: "curl"),
       ImageRecipe(
         registry + "/gb-redis-follower", ImageTags("v1 v2"), megabytes: 40,
-        entrypoint: ["docker-entrypoint.sh"], runs: ["/run.sh"], ports: [6379]),
+        entrypoint: ["docker-entrypoint.sh"], runs: ["redis-server"], ports: [6379],
+        folder: "/data", folders: ["/data"]),
       ImageRecipe(
         registry + "/gb-redisslave", ImageTags("v1 v2 v3"), megabytes: 40,
-        entrypoint: ["docker-entrypoint.sh"], runs: ["/run.sh"], ports: [6379]),
+        entrypoint: ["docker-entrypoint.sh"], runs: ["redis-server"], ports: [6379],
+        folder: "/data", folders: ["/data"]),
       ImageRecipe(
         registry + "/whereami", ImageTags("v1.2.24"), on: .alpine, megabytes: 50,
-        runs: ["python3", "app.py"], ports: [8080]),
+        runs: ["python3", "app.py"], ports: [8080], folder: "/app",
+        files: SampleScripts.flask(
+          at: "/app/app.py", setup: "metadata = os.environ.get('METADATA', '')",
+          answers: "{'metadata': metadata, 'pod_name': socket.gethostname()}")),
     ]
   }
 }

@@ -72,7 +72,8 @@ extension ImageRegistry {
       ImageRecipe(
         "registry.k8s.io/ingress-nginx/kube-webhook-certgen",
         ImageTags("v1.4.4 v1.5.2 v1.6.3", hasLatest: false), on: .distroless, megabytes: 20,
-        runs: ["/kube-webhook-certgen"], user: 65532),
+        runs: ["/kube-webhook-certgen"], user: 65532,
+        greeting: ["Usage:", "  kube-webhook-certgen [command]"], endsWith: 0),
     ] + samples
 
   private static let samples: [ImageRecipe] = [
@@ -95,6 +96,9 @@ extension ImageRegistry {
       "registry.k8s.io/e2e-test-images/agnhost", ImageTags("2.57", hasLatest: false), on: .alpine,
       megabytes: 50, entrypoint: ["/agnhost"], runs: ["pause"], isServer: true,
       tools: "curl dnsutils iproute2 netcat-openbsd"),
+    ImageRecipe(
+      "registry.k8s.io/serve_hostname", ImageTags("1.1 v1.4"), on: .busybox, megabytes: 2,
+      entrypoint: ["/agnhost", "serve-hostname"], ports: [9376]),
     ImageRecipe(
       "registry.k8s.io/busybox", ImageTags("1.24 1.27.2"), on: .busybox, megabytes: 1, runs: ["sh"]),
     ImageRecipe(

@@ -34,13 +34,15 @@ extension ImageRegistry {
       ImageTags(
         "2.5.9 2.6.10 2.7.8 3.0.7 3.1.7 3.2.9 3.3.10 3.4.7", variants: "alpine slim"),
       megabytes: 380, small: 75, runs: ["irb"], environment: ["RUBY_VERSION": "{version}"],
+      greeting: ["Switch to inspect mode."], endsWith: 0,
       isForBuilding: true),
     ImageRecipe(
       "library/openjdk", ImageTags("8 11 17 21", variants: "jdk jre slim", hasLatest: false),
-      megabytes: 240, small: 210, runs: ["jshell"]),
+      megabytes: 240, small: 210, runs: ["jshell"], greeting: ["|  Welcome to JShell"], endsWith: 0),
     ImageRecipe(
       "library/eclipse-temurin", ImageTags("8 11 17 21 25", variants: "jdk jre alpine jammy noble"),
-      on: .ubuntu, megabytes: 200, small: 140, runs: ["jshell"], tools: "curl wget openssl"),
+      on: .ubuntu, megabytes: 200, small: 140, runs: ["jshell"], greeting: ["|  Welcome to JShell"],
+      endsWith: 0, tools: "curl wget openssl"),
     ImageRecipe(
       "library/rust",
       ImageTags("1.60.0 1.70.0 1.75.0 1.80.1 1.85.1 1.90.0", variants: "alpine slim"),
@@ -50,6 +52,8 @@ extension ImageRegistry {
       runs: ["bash"], isForBuilding: true),
     ImageRecipe(
       "library/maven", ImageTags("3.8.8 3.9.11", variants: "alpine"), on: .ubuntu, megabytes: 240,
-      runs: ["mvn"], tools: "curl git wget openssl"),
+      runs: ["mvn"],
+      greeting: ["[INFO] BUILD FAILURE", "[ERROR] No goals have been specified for this build."],
+      endsWith: 1, tools: "curl git wget openssl"),
   ]
 }

@@ -37,7 +37,8 @@ extension ImageRegistry {
         "5.6.40 7.0.33 7.1.33 7.2.34 7.3.33 7.4.33 8.0.30 8.1.33 8.2.29 8.3.27 8.4.14",
         variants: "alpine apache fpm cli zts"), megabytes: 175, small: 35,
       entrypoint: ["docker-php-entrypoint"], runs: ["php", "-a"],
-      environment: ["PHP_VERSION": "{version}"], tools: "curl"),
+      environment: ["PHP_VERSION": "{version}"], greeting: ["Interactive shell"], endsWith: 0,
+      tools: "curl"),
     ImageRecipe(
       "library/haproxy", ImageTags("2.4.30 2.6.23 2.8.16 3.0.12 3.1.9 3.2.7", variants: "alpine"),
       megabytes: 42, small: 14, entrypoint: ["docker-entrypoint.sh"],
@@ -62,7 +63,12 @@ extension ImageRegistry {
       files: ["/usr/src/wordpress/index.php": "<?php\n"], tools: "curl"),
     ImageRecipe(
       "library/ghost", ImageTags("4.48.9 5.130.5 6.5.3", variants: "alpine"), megabytes: 200,
-      entrypoint: ["docker-entrypoint.sh"], runs: ["node", "current/index.js"], ports: [2368]),
+      entrypoint: ["docker-entrypoint.sh"], runs: ["node", "current/index.js"], ports: [2368],
+      folder: "/var/lib/ghost",
+      files: [
+        "/var/lib/ghost/current/index.js": SampleScripts.node(
+          port: 2368, answers: "'<title>Ghost</title>'")
+      ]),
     ImageRecipe(
       "library/registry", ImageTags("2.8.3 3.0.0"), on: .alpine, megabytes: 10,
       entrypoint: ["/entrypoint.sh"], runs: ["registry"], ports: [5000]),

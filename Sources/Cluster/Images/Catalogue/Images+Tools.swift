@@ -16,11 +16,17 @@ extension ImageRegistry {
     ImageRecipe(
       "wbitt/network-multitool", ImageTags("", variants: "alpine minimal extra fedora"),
       on: .alpine, megabytes: 18, entrypoint: ["/docker-entrypoint.sh"],
-      runs: ["nginx", "-g", "daemon off;"], ports: [80, 443], tools: "*"),
+      runs: ["nginx", "-g", "daemon off;"], ports: [80, 443],
+      files: NginxFiles.answering(
+        "WBITT Network MultiTool (with NGINX) - $hostname - $server_addr - HTTP: 80 , HTTPS: 443 . (Formerly praqma/network-multitool)"
+      ), links: NginxFiles.links, folders: NginxFiles.folders, tools: "*"),
     ImageRecipe(
       "praqma/network-multitool", ImageTags("", variants: "alpine minimal extra"), on: .alpine,
       megabytes: 18, entrypoint: ["/docker-entrypoint.sh"],
-      runs: ["nginx", "-g", "daemon off;"], ports: [80, 443], tools: "*"),
+      runs: ["nginx", "-g", "daemon off;"], ports: [80, 443],
+      files: NginxFiles.answering(
+        "Praqma Network MultiTool (with NGINX) - $hostname - $server_addr - HTTP: 80 , HTTPS: 443"),
+      links: NginxFiles.links, folders: NginxFiles.folders, tools: "*"),
     ImageRecipe(
       "radial/busyboxplus", ImageTags("", names: [("curl", ""), ("git", ""), ("base", "")]),
       on: .busybox, megabytes: 4, runs: ["/bin/sh"], tools: "curl git"),

@@ -11,6 +11,17 @@ enum NginxFiles {
   static let all = files(port: 80, pid: "/run/nginx.pid", user: "user  nginx;\n")
   static let unprivileged = files(port: 8080, pid: "/tmp/nginx.pid", user: "")
 
+  /// The files of an nginx that treats all requests by one directive.
+  static func doing(_ directive: String) -> StringMap {
+    all.merging([
+      "/etc/nginx/conf.d/default.conf":
+        "server {\n    listen 80;\n    default_type text/html;\n    location / {\n        \(directive);\n    }\n}\n"
+    ])
+  }
+
+  /// The files of an nginx that answers all requests with a text, in which its variables count.
+  static func answering(_ text: String) -> StringMap { doing("return 200 '\(text)\\n'") }
+
   /// The nginx of NGINX Gateway Fabric: what it serves, its controller writes into `conf.d`.
   static let gateway: StringMap = [
     "/etc/nginx/mime.types": types,

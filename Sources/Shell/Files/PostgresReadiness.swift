@@ -1,0 +1,33 @@
+import Cluster
+import Servers
+
+/// pg_isready: any answer of the server counts, a refusal of the user too.
+struct PostgresReadiness: Command {
+  let name = "pg_isready"
+
+  func run(
+    _ arguments: [String], input: String, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    try Exchanges.require("postgres", for: name, system)
+    let given = try Arguments(
+      arguments, of: name, flags: "q", values: "hpUdt",
+      long: [
+        "host": "h", "port": "p", "username": "U", "dbname": "d", "timeout": "t", "quiet": "q",
+      ])
+    let host = given["h"] ?? system.session.variables["PGHOST"]
+    let port = given["p"] ?? system.session.variables["PGPORT"] ?? "5432"
+    var out = PostgresMessages()
+    out.begin(user: given["U"] ?? "postgres", database: given["d"] ?? "postgres")
+    out.add("X", [])
+    var isReady = false
+    if case .bytes(let bytes) = try Exchanges.ask(host ?? "127.0.0.1", port, out.bytes, &system) {
+      isReady = PostgresMessages.read(bytes[...]) != nil
+    }
+    if !given.has("q") {
+      system.print(
+        "\(host ?? "/var/run/postgresql"):\(port) - \(isReady ? "accepting connections" : "no response")"
+      )
+    }
+    return isReady ? 0 : 2
+  }
+}

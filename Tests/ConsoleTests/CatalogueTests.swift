@@ -1,0 +1,57 @@
+import Console
+import Resources
+import Simulation
+import Sites
+import Testing
+
+@testable import Cluster
+
+@Suite struct CatalogueTests {
+  /// Images that fail without a password, arguments or a volume, as the real ones do.
+  private static let demanding = [
+    "library/postgres", "library/mysql", "library/mariadb", "library/maven", "bitnami/postgresql",
+    "bitnami/mysql", "curlimages/curl", "alpine/curl", "polinux/stress", "calico/cni",
+    "metrics-server", "hello-frontend",
+  ]
+
+  @Test func everyImageStarts() {
+    var world = World(.numbered(4), interpreter: Console.shell)
+    let digest = "@sha256:" + String(repeating: "a", count: 64)
+    for (place, recipe) in ImageRegistry.catalogue.enumerated() {
+      let line = "kubectl run i\(place) --restart=Never --image=\(recipe.repository)\(digest)"
+      _ = world.start(Process(line: line, context: ProcessContext()))
+      world.run(until: world.now + .seconds(1))
+    }
+    world.run(until: world.now + .seconds(300))
+    for (place, recipe) in ImageRegistry.catalogue.enumerated() {
+      let pod = world.api.store.get(Pod.self, ObjectKey("default", "i\(place)"))
+      let phase = pod?.tree["status"]?["phase"]?.string ?? ""
+      let fails = Self.demanding.contains { recipe.repository.hasSuffix($0) }
+      let wanted = fails ? ["Failed"] : recipe.isServer ? ["Running"] : ["Running", "Succeeded"]
+      #expect(wanted.contains(phase), "\(recipe.repository)")
+    }
+  }
+
+  @Test func everyImageOfTheSitesCanBePulled() {
+    let registry = ImageRegistry()
+    let raw = "https://raw.githubusercontent.com/"
+    let addons = [
+      raw + "kubernetes/ingress-nginx/controller-v1.13.3/deploy/static/provider/cloud/deploy.yaml",
+      raw + "nginx/nginx-gateway-fabric/v2.2.2/deploy/default/deploy.yaml",
+      raw + "projectcalico/calico/v3.30.7/manifests/canal.yaml",
+      raw + "rancher/local-path-provisioner/master/deploy/local-path-storage.yaml",
+      "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml",
+    ]
+    for url in addons + Sites.names.map({ "https://k8s.io/examples/" + $0 }) {
+      guard case .page(let text) = Sites.get(url) else {
+        Issue.record("no page at \(url)")
+        continue
+      }
+      for line in text.split(separator: "\n") {
+        let words = line.split { " '\"".contains($0) }.filter { $0 != "-" }
+        guard words.count > 1, words[0] == "image:", !words[1].hasPrefix("<") else { continue }
+        #expect(registry.find(String(words[1])) != nil, "\(url): \(words[1])")
+      }
+    }
+  }
+}

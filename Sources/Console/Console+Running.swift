@@ -82,12 +82,12 @@ extension Console {
       activity = .idle
       return nil
     }
-    if world.isServing(worker) || world.waitsForHungEngine(worker) {
+    if world.isServing(worker) || world.waitsForHungEngine(worker), !world.hasDeadline(of: worker) {
       keep(pid, worker: worker)
       return nil
     }
     if endOverdue(pid) { return nil }
-    if isEndless(process), !isManual {
+    if isEndless(process), !isManual, !world.hasDeadline(of: pid) {
       // The learner cannot press Ctrl-C in model time, so the sandbox interrupts the program.
       timeline.inject(.interrupt(process: pid))
       take(pid)

@@ -25,6 +25,9 @@ package protocol Server: Sendable {
   /// The command lines of its processes as `ps` shows them, the first one first: `nginx: master process nginx`.
   func titles(_ arguments: [String]) -> [String]
 
+  /// The user that its further processes run as when the first one is root.
+  var workerUser: Int64 { get }
+
   /// True when a request can change the server's later responses: true for redis, false for nginx.
   static var remembers: Bool { get }
 
@@ -51,6 +54,7 @@ extension Server {
   }
 
   package func titles(_ arguments: [String]) -> [String] { [arguments.joined(separator: " ")] }
+  package var workerUser: Int64 { 0 }
   package static var remembers: Bool { false }
   package static var opensFiles: Bool { true }
   package static var servesCluster: Bool { false }

@@ -69,6 +69,13 @@ package struct Image: Sendable {
   /// True when the image's program runs until it is stopped.
   package var isServer: Bool { row.isServer }
 
+  /// True for a program that only this image has: the one that it runs, and those that its row lists as empty files.
+  func owns(_ name: String) -> Bool {
+    if FilePath.split(program).name == name { return true }
+    guard case .node(let file)? = layer[SystemPackage.path(of: name)] else { return false }
+    return file.text == ""
+  }
+
   /// The exit status of a program that only greets and ends.
   var status: Int32? { row.status }
 

@@ -94,6 +94,7 @@ package struct ImageRegistry: Sendable {
     let name = FilePath.split(program).name
     // Busybox has no bash, and nobody else has ash.
     if name == (base.isBusybox ? "bash" : "ash") { return false }
+    if image?.owns(name) == true { return true }
     if name == "busybox" { return base.isBusybox }
     if image?.brings(name) == false { return false }
     return interpreter?.hasContainerProgram(name) ?? true

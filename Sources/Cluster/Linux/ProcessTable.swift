@@ -102,7 +102,9 @@ extension World {
         entries.append(
           ProcessEntry(
             number: next, parent: order == 0 ? (isMain ? parent : first) : master,
-            user: container.user.user, command: title, startedAt: container.startedAt ?? now,
+            user: order > 0 && container.user.user == 0
+              ? server.server.workerUser : container.user.user, command: title,
+            startedAt: container.startedAt ?? now,
             memory: type(of: server.server).memory, isStopped: isHung,
             target: order == 0 ? .server(place, index) : .worker))
         next += order == 0 && isMain ? 28 : 1

@@ -109,6 +109,8 @@ package struct Process: Sendable {
   package internal(set) var startedAt = Instant.zero
   /// Stopped by SIGSTOP or the freezer of its container, and whether it has something to go on with.
   package internal(set) var isFrozen = false
+  /// The moment at which `timeout` ends the command that it waits in.
+  var deadline: Instant?
   var isHeld = false
   /// True when the process has waited for its turn to start a program of the machine.
   var hadItsTurn = false

@@ -18,7 +18,10 @@ extension System {
     try checkEffort()
   }
 
-  package func checkEffort() throws(Halt) { if effort.isSpent { throw .spent } }
+  package func checkEffort() throws(Halt) {
+    if effort.isSpent { throw .spent }
+    if isOverdue { throw .exit(143, "") }
+  }
 
   /// Enters a command within a command (`env`, `xargs`, `sh -c`, `on HOST`); `leaveLevel` goes with it.
   package mutating func enterLevel() throws(Halt) {

@@ -15,10 +15,7 @@ extension System {
 
   /// True when a program is the one that the container's image is made for.
   package func hasOwnProgram(_ name: String) -> Bool {
-    guard let program = world.runtimeContainer(at: context.place)?.image?.program else {
-      return false
-    }
-    return FilePath.split(program).name == FilePath.split(name).name
+    world.runtimeContainer(at: context.place)?.image?.owns(FilePath.split(name).name) ?? false
   }
 
   /// True when the name of the container's image contains this text.

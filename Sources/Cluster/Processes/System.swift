@@ -38,6 +38,9 @@ package struct System: Sendable {
   private(set) var baseSignals: Int
   /// The effort that this run has spent so far.
   package var effort: Effort
+  /// The moment at which `timeout` ends the command that runs, and whether it has come.
+  var deadline: Instant?
+  var isOverdue = false
   /// Commands that run within others at this point.
   var levels = 0
   /// Programs inside of programs, which cannot go on from a checkpoint.
@@ -79,6 +82,7 @@ package struct System: Sendable {
     try checkEffort()
     let answer: Answer
     do { answer = try tape.perform(call) } catch { throw .suspended }
+    if case .interrupted = answer, let deadline { isOverdue = now() >= deadline }
     if case .interrupted = answer, !call.isWait { throw .brokenPipe }
     return answer
   }

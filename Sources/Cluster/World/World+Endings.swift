@@ -148,7 +148,11 @@ extension World {
 
   /// True when a watching program has set a deadline.
   package func hasDeadline(of pid: Int) -> Bool {
-    if case .nextEvent(_, .some)? = processes[pid].tape.pending { true } else { false }
+    if case .nextEvent(_, .some)? = processes[pid].tape.pending {
+      true
+    } else {
+      processes[pid].deadline != nil
+    }
   }
 
   /// A container's main program is number 1 there; the others have the world's numbers.

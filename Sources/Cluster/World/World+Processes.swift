@@ -65,6 +65,7 @@ extension World {
       if isShell(pid) { sessions[processes[pid].context.place] = run.session }
       end(pid, status, cause: cause)
     } else {
+      setDeadline(run.deadline, of: pid, cause: cause)
       wait(pid, cause: cause)
     }
     if !attachments.isEmpty, processes[pid].isRunning { tellAttached(to: pid, cause: cause) }
@@ -268,6 +269,7 @@ private struct ProgramRun {
   let killMessage: String
   let running: [RunningProgram]
   let effort: Int
+  let deadline: Instant?
   let status: Int32?
 
   /// The copy of the world that the program looks at lives no longer than this.
@@ -293,6 +295,7 @@ private struct ProgramRun {
       }
     }
     tape = system.tape
+    deadline = system.deadline
     effort = system.effort.steps
     pieces = system.pieces
     writes = system.writes

@@ -206,7 +206,9 @@ extension World {
       }
     case .flanneld(let node): return flanneldWakes(wake, on: node, cause: effects.event)
     case .controller: controllerWakes(wake, &effects)
-    case .process(let pid): return timeOut(pid, cause: effects.event)
+    case .process(let pid):
+      if case .giveUp = wake { return reachDeadline(of: pid, cause: effects.event) }
+      return timeOut(pid, cause: effects.event)
     }
     apply(effects)
     follow(component, cause: effects.event)

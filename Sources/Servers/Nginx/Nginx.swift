@@ -110,6 +110,9 @@ struct Nginx: Server {
     host.log("\(HTTPDate(host.time.seconds).slashed) [notice] 1#1: \(text)\n", to: log[0])
   }
 
+  /// The image's user `nginx`.
+  var workerUser: Int64 { 101 }
+
   func titles(_ arguments: [String]) -> [String] {
     ["nginx: master process " + arguments.joined(separator: " "), "nginx: worker process"]
   }

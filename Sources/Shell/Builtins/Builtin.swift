@@ -78,7 +78,8 @@ extension Interpretation {
       return .exit
     case .command, .type, .which: return try find(builtin, arguments, frame, &system)
     case .env: return try runEnv(arguments, frame, &system)
-    case .time, .timeout: return try runWrapped(builtin, arguments, frame, &system)
+    case .timeout: try runLimited(arguments, frame, &system)
+    case .time: return try runTimed(arguments, frame, &system)
     case .nice, .nohup, .setsid, .stdbuf: return try runPrefixed(arguments, frame, &system)
     case .sudo: return try runAsRoot(arguments, frame, &system)
     case .watch: return try watch(arguments, frame, &system)

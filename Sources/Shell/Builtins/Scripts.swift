@@ -169,22 +169,43 @@ extension Interpretation {
     return flow
   }
 
-  /// `timeout SECONDS COMMAND` and `time COMMAND`, without their clocks.
-  mutating func runWrapped(
-    _ builtin: Builtin, _ arguments: [String], _ frame: Frame, _ system: inout System
+  /// `timeout DURATION COMMAND`. BusyBox's has the status of the signal where GNU's has 124.
+  mutating func runLimited(
+    _ arguments: [String], _ frame: Frame, _ system: inout System
+  ) throws(Halt) {
+    var rest = arguments[...]
+    while let option = rest.first, option.hasPrefix("-") {
+      rest = rest.dropFirst(option == "-s" || option == "-k" ? 2 : 1)
+    }
+    guard let word = rest.popFirst(), let name = rest.popFirst(), let time = Self.milliseconds(word)
+    else {
+      system.printError("Usage: timeout [OPTION] DURATION COMMAND [ARG]...")
+      return system.session.status = 125
+    }
+    let balance = balance(system)
+    // Zero stands for no limit.
+    let isInTime = try system.limit(to: Milliseconds(time == 0 ? 1 << 40 : min(time, 1 << 40))) {
+      system throws(Halt) in
+      _ = try invoke(name, Array(rest), frame, &system)
+    }
+    if isInTime { return }
+    restore(balance, &system)
+    system.session.status = system.imageBase.isBusybox ? 143 : 124
+  }
+
+  /// `time COMMAND`.
+  mutating func runTimed(
+    _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
     var rest = arguments[...]
     while let option = rest.first, option.hasPrefix("-") { rest.removeFirst() }
-    if builtin == .timeout { _ = rest.popFirst() }
     guard let name = rest.popFirst() else { return .next }
     let start = system.now()
     let flow = try invoke(name, Array(rest), frame, &system)
-    if builtin == .time {
-      let spent = (system.now() - start).count
-      let fraction = String(spent % 1000 + 1000).dropFirst()
-      system.printError("\nreal\t\(spent / 60000)m\(spent / 1000 % 60).\(fraction)s")
-      system.printError("user\t0m0.000s\nsys\t0m0.000s")
-    }
+    let spent = (system.now() - start).count
+    let fraction = String(spent % 1000 + 1000).dropFirst()
+    system.printError("\nreal\t\(spent / 60000)m\(spent / 1000 % 60).\(fraction)s")
+    system.printError("user\t0m0.000s\nsys\t0m0.000s")
     return flow
   }
 

@@ -45,11 +45,17 @@ enum JobController {
   }
 
   private static func advance(_ scene: inout Scene, _ look: inout Reconciliation) {
+    if let rule = scene.metSuccessRule, scene.status.condition("FailureTarget") == nil {
+      return complete(&scene, "SuccessPolicy", "Matched rules at index \(rule)", &look)
+    }
     if let failure = failure(of: scene) { return fail(&scene, failure, &look) }
-    if isComplete(scene) { return complete(&scene, &look) }
+    if isComplete(scene) {
+      return complete(
+        &scene, "CompletionsReached", "Reached expected number of succeeded pods", &look)
+    }
     suspendOrResume(&scene, &look)
     if scene.isSuspended {
-      for pod in scene.active { look.delete(pod, kind: Catalog.pods) }
+      for pod in scene.active { JobTracking.dismiss(pod, &look) }
       return
     }
     JobPods.manage(scene, &look)
@@ -64,6 +70,7 @@ enum JobController {
     if let condition = scene.status.condition("FailureTarget"), condition.status == "True" {
       return (condition.reason, condition.message)
     }
+    if let failure = scene.failureByPolicy { return failure }
     let limit = scene.spec.backoffLimit ?? 6
     // With OnFailure the kubelet restarts containers in place; those restarts count as well.
     let restarts =
@@ -104,12 +111,12 @@ enum JobController {
     look.event(scene.job, why.reason, why.message, isWarning: true)
   }
 
-  private static func complete(_ scene: inout Scene, _ look: inout Reconciliation) {
+  private static func complete(
+    _ scene: inout Scene, _ reason: String, _ message: String, _ look: inout Reconciliation
+  ) {
     let time = Time(look.now)
-    let reason = "CompletionsReached"
-    let message = "Reached expected number of succeeded pods"
     scene.status.set("SuccessCriteriaMet", "True", reason, message, at: time)
-    for pod in scene.active { look.delete(pod, kind: Catalog.pods) }
+    for pod in scene.active { JobTracking.dismiss(pod, &look) }
     let isCounted = scene.status.uncountedTerminatedPods.map { $0.succeeded + $0.failed } ?? []
     guard scene.active.isEmpty, isCounted.isEmpty else { return }
     scene.status.set("Complete", "True", reason, message, at: time)

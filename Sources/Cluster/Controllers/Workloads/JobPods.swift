@@ -19,17 +19,25 @@ enum JobPods {
         ($0.status.isReady ? 1 : 0, $1.metadata.creationTimestamp?.unixSeconds ?? 0)
           < ($1.status.isReady ? 1 : 0, $0.metadata.creationTimestamp?.unixSeconds ?? 0)
       }
-      for pod in victims.prefix(Int(active -| wanted)) { look.delete(pod, kind: Catalog.pods) }
+      for pod in victims.prefix(Int(active -| wanted)) { JobTracking.dismiss(pod, &look) }
       return
     }
     let ending = scene.pods.filter { $0.metadata.isBeingDeleted && !$0.body.isTerminal }
     let held = scene.spec.podReplacementPolicy == "Failed" ? Int32(ending.count) : 0
     let missing = min(500, wanted -| active -| held)
     guard missing > 0 else { return }
-    let delay = backOff(scene)
+    let isPerIndex = scene.spec.backoffLimitPerIndex != nil
+    let delay = isPerIndex ? 0 : backOff(scene.pods, scene)
     if delay > 0 { return look.again(after: .seconds(delay)) }
     if scene.isIndexed {
-      for index in freeIndexes(scene, missing) { look.create(pod(of: scene.job, index: index)) }
+      for index in freeIndexes(scene, missing) {
+        let own = isPerIndex ? backOff(scene.pods.filter { Self.index(of: $0) == index }, scene) : 0
+        if own > 0 {
+          look.again(after: .seconds(own))
+        } else {
+          look.create(pod(of: scene.job, index: index))
+        }
+      }
     } else {
       for _ in 0..<missing { look.create(pod(of: scene.job, index: nil)) }
     }
@@ -44,12 +52,13 @@ enum JobPods {
       // A work queue: once one pod has ended well, no more are made.
       return scene.succeeded > 0 ? Int32(scene.active.count) : parallelism
     }
-    return max(0, min(parallelism, completions -| scene.succeeded))
+    return max(
+      0, min(parallelism, completions -| scene.succeeded -| Int32(scene.failedIndexes.count)))
   }
 
   /// Seconds until the next pod after failures: 10, doubled each time, at most ten minutes.
-  private static func backOff(_ scene: JobController.Scene) -> Int64 {
-    let ends = scene.pods.compactMap { pod -> (hasFailed: Bool, at: Int64)? in
+  private static func backOff(_ pods: [Object<Pod>], _ scene: JobController.Scene) -> Int64 {
+    let ends = pods.compactMap { pod -> (hasFailed: Bool, at: Int64)? in
       guard pod.body.isTerminal else { return nil }
       let finished = pod.status.containerStatuses.compactMap {
         $0.state.terminated?.finishedAt?.unixSeconds
@@ -63,7 +72,7 @@ enum JobPods {
   }
 
   private static func freeIndexes(_ scene: JobController.Scene, _ count: Int32) -> [Int32] {
-    let done = IndexRanges.parse(scene.status.completedIndexes)
+    let done = Set(IndexRanges.parse(scene.status.completedIndexes) + scene.failedIndexes)
     let taken = scene.active.compactMap(index)
     let all = 0..<(scene.spec.completions ?? 0)
     return Array(

@@ -10,7 +10,7 @@ enum JobTracking {
     let written = scene.job.status.uncountedTerminatedPods ?? UncountedPods()
     for pod in scene.pods where pod.metadata.finalizers.contains(JobController.finalizer) {
       let isWritten = written.succeeded.contains(pod.uid) || written.failed.contains(pod.uid)
-      if isWritten {
+      if isWritten || scene.rule(for: pod)?.action == "Ignore" {
         free(pod, &look)
       } else if pod.status.phase == "Succeeded" {
         uncounted.succeeded.append(pod.uid)
@@ -22,8 +22,8 @@ enum JobTracking {
       .map(\.uid)
     let good = written.succeeded.filter { !waiting.contains($0) }
     let bad = written.failed.filter { !waiting.contains($0) }
-    scene.status.succeeded += Int32(good.count)
-    scene.status.failed += Int32(bad.count)
+    scene.status.succeeded = scene.status.succeeded +| Int32(good.count)
+    scene.status.failed = scene.status.failed +| Int32(bad.count)
     uncounted.succeeded.removeAll { good.contains($0) }
     uncounted.failed.removeAll { bad.contains($0) }
     scene.status.uncountedTerminatedPods = uncounted
@@ -33,6 +33,12 @@ enum JobTracking {
   /// A pod that was deleted before it ended counts as failed.
   private static func isLost(_ pod: Object<Pod>) -> Bool {
     pod.metadata.isBeingDeleted && (pod.spec.nodeName.isEmpty || pod.body.isTerminal)
+  }
+
+  /// Deletes a pod that the Job no longer needs, so that it does not count as failed.
+  static func dismiss(_ pod: Object<Pod>, _ look: inout Reconciliation) {
+    free(pod, &look)
+    look.delete(pod, kind: Catalog.pods)
   }
 
   private static func free(_ pod: Object<Pod>, _ look: inout Reconciliation) {
@@ -53,6 +59,9 @@ enum JobTracking {
       if let index = JobPods.index(of: pod), !done.contains(index) { done.append(index) }
     }
     scene.status.completedIndexes = IndexRanges.text(done.sorted())
+    if scene.spec.backoffLimitPerIndex != nil {
+      scene.status.failedIndexes = IndexRanges.text(scene.failedIndexes)
+    }
   }
 
   /// Frees a pod whose Job is gone, so that it can go too.
@@ -76,14 +85,15 @@ enum IndexRanges {
     text.split(separator: ",").flatMap { part -> [Int32] in
       let ends = part.split(separator: "-").compactMap { Int32($0) }
       guard let low = ends.first, let high = ends.last, low <= high else { return [] }
-      return Array(low...high)
+      // No world holds more pods than this.
+      return Array(low...min(high, low +| 200_000))
     }
   }
 
   static func text(_ numbers: [Int32]) -> String {
     var parts: [(low: Int32, high: Int32)] = []
     for number in numbers {
-      if let last = parts.last, last.high + 1 == number {
+      if let last = parts.last, last.high +| 1 == number {
         parts[parts.count - 1].high = number
       } else {
         parts.append((number, number))

@@ -15,7 +15,9 @@ extension ImageRegistry {
       ImageRecipe(
         "registry.k8s.io/etcd",
         ImageTags("3.5.6 3.5.12 3.5.15 3.5.16 3.5.24 3.6.5", variants: "0", hasLatest: false),
-        megabytes: 57, runs: ["etcd"], ports: [2379, 2381], pages: [2381: healthy], tools: "*"),
+        megabytes: 57, runs: ["etcd"], ports: [2379, 2381],
+        files: [SystemPackage.path(of: "etcdctl"): "", SystemPackage.path(of: "etcdutl"): ""],
+        pages: [2381: healthy], tools: "*"),
       ImageRecipe(
         "registry.k8s.io/coredns/coredns",
         ImageTags("v1.8.6 v1.9.3 v1.10.1 v1.11.3 v1.12.1", hasLatest: false), on: .distroless,

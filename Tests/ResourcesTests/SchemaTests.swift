@@ -56,7 +56,7 @@ import Tree
 
 /// Trees made from shapes: every field has a value.
 enum Sample {
-  static func tree(of shape: Shape, depth: Int = 0) -> Value {
+  static func tree(of shape: Shape, inside outer: [String] = []) -> Value {
     switch shape {
     case .string, .bytes: .string("text")
     case .bool: .bool(true)
@@ -66,15 +66,17 @@ enum Sample {
     case .time: .string("2026-11-23T14:36:09Z")
     case .microTime: .string("2026-11-23T14:36:09.000001Z")
     case .any: .object(["some": .int(1)])
-    case .list(let inner): .array([tree(of: inner, depth: depth + 1)])
-    case .map(let inner): .object(["name": tree(of: inner, depth: depth + 1)])
-    case .structure(let make):
-      .object(
-        Fields(
-          make().fields.map { ($0.name, depth > 16 ? .null : tree(of: $0.shape, depth: depth + 1)) }
-        )
-      )
+    case .list(let inner): .array([tree(of: inner, inside: outer)])
+    case .map(let inner): .object(["name": tree(of: inner, inside: outer)])
+    case .structure(let make): tree(of: make(), inside: outer)
     }
+  }
+
+  /// A struct inside of itself, as the schema of a definition is, stays empty.
+  private static func tree(of structure: Structure, inside outer: [String]) -> Value {
+    if outer.contains(structure.name) { return .emptyObject }
+    let outer = outer + [structure.name]
+    return .object(Fields(structure.fields.map { ($0.name, tree(of: $0.shape, inside: outer)) }))
   }
 
   static func visit(

@@ -33,10 +33,11 @@ struct ExplainVerb: Verb {
     if let status = try kubectl.ask("/openapi/v3").failure { throw kubectl.fail(status) }
     var found = find(word, &kubectl)
     let version = flags.string("api-version")
-    let older = (found?.kind).flatMap {
+    let variant = (found?.kind).flatMap {
       OlderVersion.structure(version, of: kubectl.resource($0).kind)
+        ?? NewEvent.structure(version, of: kubectl.resource($0).kind)
     }
-    if !version.isEmpty, older == nil, let kind = found?.kind {
+    if !version.isEmpty, variant == nil, let kind = found?.kind {
       let named = kubectl.resource(kind)
       let other = kubectl.kinds().firstIndex {
         $0.resource.plural == named.plural && $0.resource.apiVersion == version
@@ -54,7 +55,7 @@ struct ExplainVerb: Verb {
     }
     let type = kubectl.kinds()[found.kind]
     var page = Explanation(type, kubectl.language, isRecursive: flags.bool("recursive"))
-    if let older { page = Explanation(type, older: older, version, page) }
+    if let variant { page = Explanation(variant, in: version, page) }
     guard let text = page.text(found.path) else {
       kubectl.write(page.title)
       throw kubectl.fail("field \(goQuoted(found.path.last ?? "")) does not exist")

@@ -3,27 +3,30 @@ import Tree
 
 /// The output of `explain` for a kind or one of its fields.
 struct Explanation {
-  private let resource: Resource
-  private let version: String
+  private let kind: String
+  private let apiVersion: String
+  private let isBuiltIn: Bool
   private let language: Language
   private let isRecursive: Bool
   private let root: Structure
 
   init(_ type: any KindType, _ language: Language, isRecursive: Bool) {
-    resource = type.resource
-    version = resource.version
+    kind = type.resource.kind
+    apiVersion = type.resource.apiVersion
+    isBuiltIn = Catalog.index(type.resource.groupResource) != nil
     self.language = language
     self.isRecursive = isRecursive
     root = Self.whole(type.structure)
   }
 
-  /// The same kind in an older version that is still served.
-  init(_ type: any KindType, older: Structure, _ version: String, _ other: Explanation) {
-    resource = type.resource
-    self.version = String(version.split(separator: "/").last ?? "")
+  /// The same kind in another version or group that is served too.
+  init(_ structure: Structure, in apiVersion: String, _ other: Explanation) {
+    kind = other.kind
+    self.apiVersion = apiVersion
+    isBuiltIn = other.isBuiltIn
     language = other.language
     isRecursive = other.isRecursive
-    root = Self.whole(older)
+    root = Self.whole(structure)
   }
 
   /// The kind's own fields and the three that every object has.
@@ -46,8 +49,9 @@ struct Explanation {
 
   /// The header of a page.
   var title: String {
-    (resource.group.isEmpty ? "" : "GROUP:      \(resource.group)\n")
-      + "KIND:       \(resource.kind)\nVERSION:    \(version)\n\n"
+    let parts = apiVersion.split(separator: "/")
+    return (parts.count < 2 ? "" : "GROUP:      \(parts[0])\n")
+      + "KIND:       \(kind)\nVERSION:    \(parts.last ?? "")\n\n"
   }
 
   /// nil where the path leads nowhere.
@@ -55,14 +59,14 @@ struct Explanation {
     var text = title
     guard !path.isEmpty else { return text + body(root, [root.text]) + "\n" }
     var structure: Structure? = root
-    var field: FieldShape?
+    var field: ExplainedField?
     for name in path {
-      guard let next = structure?[name] else { return nil }
-      field = next
+      guard let owner = structure, let next = owner[name] else { return nil }
+      field = ExplainedField(next, of: owner, isBuiltIn: isBuiltIn)
       structure = next.shape.innermostStructure
     }
     guard let field else { return nil }
-    text += "FIELD: \(field.name) <\(type(of: field))>\n"
+    text += "FIELD: \(field.name) <\(field.type)>\n"
     if !field.values.isEmpty {
       text += "ENUM:\n" + field.values.map { "    \(shown($0))\n" }.joined()
     }
@@ -91,16 +95,17 @@ struct Explanation {
     let sorted = structure.fields.sorted { $0.name.precedes($1.name) }
     let indent = String(repeating: " ", count: level * 2)
     var text = ""
-    for field in sorted {
-      text += "\(indent)\(field.name)\t<\(type(of: field))>"
-      if structure.requires(field) { text += " -required-" }
+    for declared in sorted {
+      let field = ExplainedField(declared, of: structure, isBuiltIn: isBuiltIn)
+      text += "\(indent)\(field.name)\t<\(field.type)>"
+      if structure.requires(declared, in: apiVersion) { text += " -required-" }
       text += "\n"
       if !field.values.isEmpty {
         let names = field.values.prefix(4).map(shown).joined(separator: ", ")
         text += "\(indent)enum: \(names)\(field.values.count > 4 ? ", ...." : "")\n"
       }
       if isRecursive {
-        if let inner = field.shape.innermostStructure, !seen.contains(inner.name) {
+        if let inner = declared.shape.innermostStructure, !seen.contains(inner.name) {
           text += fields(inner, level + 1, seen + [inner.name])
         }
       } else {
@@ -111,11 +116,6 @@ struct Explanation {
       }
     }
     return text
-  }
-
-  /// The fields that a manager owns are a tree without a schema, which has a name all the same.
-  private func type(of field: FieldShape) -> String {
-    field.name == "fieldsV1" ? "FieldsV1" : field.shape.explainType
   }
 
   private func shown(_ value: String) -> String { value.isEmpty ? "\"\"" : value }

@@ -30,6 +30,12 @@ private enum KnownStructures {
     case "time": return .time
     case "any": return .any
     case "LabelSelector": return LabelSelector.shape
+    case "LabelSelectorRequirement": return LabelSelectorRequirement.shape
+    case "APIServiceReference":
+      return .structure {
+        let fields = all["ServiceReference"]?.fields ?? []
+        return Structure("ServiceReference", .none, fields.filter { $0.name != "path" })
+      }
     case "PersistentVolumeSpec": return .structure { PersistentVolumeSpec.schema.structure }
     case "Toleration": return .structure { Toleration.schema.structure }
     default: return .known(String(text))
@@ -40,7 +46,7 @@ private enum KnownStructures {
     APIServiceCondition lastTransitionTime:time message:string reason:string status:string \
       type:string
     APIServiceSpec caBundle:string group:string groupPriorityMinimum:int32 \
-      insecureSkipTLSVerify:bool service:ServiceReference version:string versionPriority:int32
+      insecureSkipTLSVerify:bool service:APIServiceReference version:string versionPriority:int32
     APIServiceStatus conditions:[APIServiceCondition]
     AWSElasticBlockStoreVolumeSource fsType:string partition:int32 readOnly:bool volumeID:string
     AttachedVolume devicePath:string name:string
@@ -77,14 +83,18 @@ private enum KnownStructures {
     CustomResourceSubresourceScale labelSelectorPath:string specReplicasPath:string \
       statusReplicasPath:string
     CustomResourceSubresources scale:CustomResourceSubresourceScale status:any
+    CustomResourceValidation openAPIV3Schema:JSONSchemaProps
     DaemonEndpoint Port:int32
     EndpointHints forZones:[ForZone]
     EventSeries count:int32 lastObservedTime:time
     ExemptPriorityLevelConfiguration lendablePercent:int32 nominalConcurrencyShares:int32
     ExpressionWarning fieldRef:string warning:string
+    ExternalDocumentation description:string url:string
     ExternalMetricSource metric:MetricIdentifier target:MetricTarget
     ExternalMetricStatus current:MetricValueStatus metric:MetricIdentifier
     FCVolumeSource fsType:string lun:int32 readOnly:bool targetWWNs:[string] wwids:[string]
+    FieldSelectorAttributes rawSelector:string requirements:[FieldSelectorRequirement]
+    FieldSelectorRequirement key:string operator:string values:[string]
     FlexPersistentVolumeSource driver:string fsType:string options:{string} readOnly:bool \
       secretRef:SecretReference
     FlockerVolumeSource datasetName:string datasetUUID:string
@@ -111,6 +121,19 @@ private enum KnownStructures {
     IngressLoadBalancerIngress hostname:string ip:string ports:[IngressPortStatus]
     IngressLoadBalancerStatus ingress:[IngressLoadBalancerIngress]
     IngressPortStatus error:string port:int32 protocol:string
+    JSONSchemaProps $ref:string $schema:string additionalItems:any additionalProperties:any \
+      allOf:[JSONSchemaProps] anyOf:[JSONSchemaProps] default:any definitions:{JSONSchemaProps} \
+      dependencies:{any} description:string enum:[any] example:any exclusiveMaximum:bool \
+      exclusiveMinimum:bool externalDocs:ExternalDocumentation format:string id:string items:any \
+      maxItems:int64 maxLength:int64 maxProperties:int64 maximum:any minItems:int64 \
+      minLength:int64 minProperties:int64 minimum:any multipleOf:any not:JSONSchemaProps \
+      nullable:bool oneOf:[JSONSchemaProps] pattern:string patternProperties:{JSONSchemaProps} \
+      properties:{JSONSchemaProps} required:[string] title:string type:string uniqueItems:bool \
+      x-kubernetes-embedded-resource:bool x-kubernetes-int-or-string:bool \
+      x-kubernetes-list-map-keys:[string] x-kubernetes-list-type:string \
+      x-kubernetes-map-type:string x-kubernetes-preserve-unknown-fields:bool \
+      x-kubernetes-validations:[ValidationRule]
+    LabelSelectorAttributes rawSelector:string requirements:[LabelSelectorRequirement]
     LimitResponse queuing:QueuingConfiguration type:string
     LimitedPriorityLevelConfiguration borrowingLimitPercent:int32 lendablePercent:int32 \
       limitResponse:LimitResponse nominalConcurrencyShares:int32
@@ -146,6 +169,7 @@ private enum KnownStructures {
     NodeRuntimeHandler features:NodeRuntimeHandlerFeatures name:string
     NodeRuntimeHandlerFeatures recursiveReadOnlyMounts:bool userNamespaces:bool
     NonResourcePolicyRule nonResourceURLs:[string] verbs:[string]
+    NonResourceRule nonResourceURLs:[string] verbs:[string]
     ObjectMetricSource describedObject:CrossVersionObjectReference metric:MetricIdentifier \
       target:MetricTarget
     ObjectMetricStatus current:MetricValueStatus describedObject:CrossVersionObjectReference \
@@ -187,6 +211,7 @@ private enum KnownStructures {
     ResourceMetricStatus current:MetricValueStatus name:string
     ResourcePolicyRule apiGroups:[string] clusterScope:bool namespaces:[string] \
       resources:[string] verbs:[string]
+    ResourceRule apiGroups:[string] resourceNames:[string] resources:[string] verbs:[string]
     ResourceStatus name:string resources:[ResourceHealth]
     RuleWithOperations apiGroups:[string] apiVersions:[string] operations:[string] \
       resources:[string] scope:string
@@ -197,19 +222,26 @@ private enum KnownStructures {
     ScopeSelector matchExpressions:[ScopedResourceSelectorRequirement]
     ScopedResourceSelectorRequirement operator:string scopeName:string values:[string]
     SecretReference name:string namespace:string
+    SelfSubjectReviewStatus userInfo:UserInfo
+    SelfSubjectRulesReviewSpec namespace:string
     ServiceAccountSubject name:string namespace:string
     ServiceReference name:string namespace:string path:string port:int32
     StorageOSPersistentVolumeSource fsType:string readOnly:bool secretRef:ObjectReference \
       volumeName:string volumeNamespace:string
     Subject group:GroupSubject kind:string serviceAccount:ServiceAccountSubject user:UserSubject
+    SubjectRulesReviewStatus evaluationError:string incomplete:bool \
+      nonResourceRules:[NonResourceRule] resourceRules:[ResourceRule]
     SuccessPolicy rules:[SuccessPolicyRule]
     SuccessPolicyRule succeededCount:int32 succeededIndexes:string
     TokenRequest audience:string expirationSeconds:int64
+    TokenReviewSpec audiences:[string] token:string
+    TokenReviewStatus audiences:[string] authenticated:bool error:string user:UserInfo
     TopologySelectorLabelRequirement key:string values:[string]
     TopologySelectorTerm matchLabelExpressions:[TopologySelectorLabelRequirement]
     TypeChecking expressionWarnings:[ExpressionWarning]
     TypedLocalObjectReference apiGroup:string kind:string name:string
     TypedObjectReference apiGroup:string kind:string name:string namespace:string
+    UserInfo extra:{[string]} groups:[string] uid:string username:string
     UserSubject name:string
     ValidatingAdmissionPolicyBindingSpec matchResources:MatchResources paramRef:ParamRef \
       policyName:string validationActions:[string]
@@ -223,6 +255,8 @@ private enum KnownStructures {
       namespaceSelector:LabelSelector objectSelector:LabelSelector rules:[RuleWithOperations] \
       sideEffects:string timeoutSeconds:int32
     Validation expression:string message:string messageExpression:string reason:string
+    ValidationRule fieldPath:string message:string messageExpression:string optionalOldSelf:bool \
+      reason:string rule:string
     Variable expression:string name:string
     VolumeAttachmentSource inlineVolumeSpec:PersistentVolumeSpec persistentVolumeName:string
     VolumeAttachmentSpec attacher:string nodeName:string source:VolumeAttachmentSource

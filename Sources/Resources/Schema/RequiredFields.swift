@@ -1,4 +1,6 @@
 /// The fields that a struct of the API cannot do without, by the name of its Go type; after the OpenAPI document of 1.32.
+///
+/// A row that begins with an API version holds for that version alone, and has the last word there.
 private enum RequiredFields {
   static let all: [String: [String]] = {
     var found: [String: [String]] = [:]
@@ -53,7 +55,6 @@ private enum RequiredFields {
     CustomResourceColumnDefinition jsonPath name type
     CustomResourceConversion strategy
     CustomResourceDefinition spec
-    CustomResourceDefinitionCondition status type
     CustomResourceDefinitionNames kind plural
     CustomResourceDefinitionSpec group names scope versions
     CustomResourceDefinitionVersion name served storage
@@ -173,6 +174,7 @@ private enum RequiredFields {
     ReplicaSetStatus replicas
     ReplicationControllerCondition status type
     ReplicationControllerStatus replicas
+    ResourceClaim name
     ResourceFieldSelector resource
     ResourceHealth resourceID
     ResourceMetricSource name target
@@ -230,12 +232,19 @@ private enum RequiredFields {
     VsphereVirtualDiskVolumeSource volumePath
     WebhookConversion conversionReviewVersions
     WeightedPodAffinityTerm podAffinityTerm weight
+    apiextensions.k8s.io/v1.CustomResourceDefinitionCondition status type
+    apiregistration.k8s.io/v1.ServiceReference
+    autoscaling/v1.HorizontalPodAutoscalerStatus currentReplicas desiredReplicas
+    discovery.k8s.io/v1.EndpointPort
+    events.k8s.io/v1.Event eventTime
+    v1.EventSeries
     """
 }
 
 extension Structure {
   /// True when `explain` marks a field `-required-`.
-  public func requires(_ field: FieldShape) -> Bool {
-    field.required || RequiredFields.all[name]?.contains(field.name) == true
+  public func requires(_ field: FieldShape, in apiVersion: String) -> Bool {
+    if let own = RequiredFields.all[apiVersion + "." + name] { return own.contains(field.name) }
+    return field.required || RequiredFields.all[name]?.contains(field.name) == true
   }
 }

@@ -114,7 +114,7 @@ public struct LabelSelectorRequirement: Modeled {
     $0.field(
       "operator", \.operator, "In, NotIn, Exists or DoesNotExist.",
       "In、NotIn、Exists 或 DoesNotExist。",
-      always: true, required: true, values: ["In", "NotIn", "Exists", "DoesNotExist"])
+      always: true, required: true)
     $0.field("values", \.values, "Values for In and NotIn.", "用于 In 与 NotIn 的值。")
   }
 }

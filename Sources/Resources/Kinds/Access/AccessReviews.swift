@@ -38,8 +38,8 @@ public struct ResourceAttributes: Modeled {
     $0.field("resource", \.resource, "The resource.", "资源。")
     $0.field("subresource", \.subresource, "A part of it.", "子资源。")
     $0.field("name", \.name, "One object; empty means all.", "单个对象；为空表示全部。")
-    $0.kept("fieldSelector", .any)
-    $0.kept("labelSelector", .any)
+    $0.kept("fieldSelector", .known("FieldSelectorAttributes"))
+    $0.kept("labelSelector", .known("LabelSelectorAttributes"))
   }
 }
 
@@ -83,7 +83,11 @@ public struct SelfSubjectAccessReview: Kind {
   public static let schema = Schema<SelfSubjectAccessReview>(
     "SelfSubjectAccessReview", Text("Asks whether you may do something.", "询问自己是否可以做某事。")
   ) {
-    $0.field("spec", \.spec, "What is asked.", "所问的事。", always: true, required: true)
+    $0.field(
+      "spec", \.spec,
+      as: AccessReviewSpec.shape.named(
+        "SelfSubjectAccessReviewSpec", without: ["user", "groups", "extra", "uid"]),
+      "What is asked.", "所问的事。", always: true, required: true)
     $0.field("status", \.status, "The answer.", "回答。", always: true)
   }
 }
@@ -135,8 +139,10 @@ public struct SelfSubjectRulesReview: Kind {
   public static let schema = Schema<SelfSubjectRulesReview>(
     "SelfSubjectRulesReview", Text("Asks for everything that you may do.", "询问自己可以做的全部事情。")
   ) {
-    $0.field("spec", \.spec, "The namespace.", "命名空间。", always: true, required: true)
-    $0.field("status", \.status, "The rules.", "规则。")
+    $0.field(
+      "spec", \.spec, as: .known("SelfSubjectRulesReviewSpec"), "The namespace.", "命名空间。",
+      always: true, required: true)
+    $0.field("status", \.status, as: .known("SubjectRulesReviewStatus"), "The rules.", "规则。")
   }
 }
 
@@ -151,7 +157,7 @@ public struct SelfSubjectReview: Kind {
   public static let schema = Schema<SelfSubjectReview>(
     "SelfSubjectReview", Text("Asks who you are to the API server.", "询问自己在 API 服务器眼中是谁。")
   ) {
-    $0.field("status", \.status, "The answer.", "回答。")
+    $0.field("status", \.status, as: .known("SelfSubjectReviewStatus"), "The answer.", "回答。")
   }
 }
 
@@ -167,7 +173,9 @@ public struct TokenReview: Kind {
   public static let schema = Schema<TokenReview>(
     "TokenReview", Text("Asks whom a token belongs to.", "询问令牌属于谁。")
   ) {
-    $0.field("spec", \.spec, "The token.", "令牌。", always: true, required: true)
-    $0.field("status", \.status, "The answer.", "回答。")
+    $0.field(
+      "spec", \.spec, as: .known("TokenReviewSpec"), "The token.", "令牌。", always: true,
+      required: true)
+    $0.field("status", \.status, as: .known("TokenReviewStatus"), "The answer.", "回答。")
   }
 }

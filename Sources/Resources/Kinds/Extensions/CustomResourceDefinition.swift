@@ -57,7 +57,7 @@ public struct DefinitionSpec: Modeled {
     $0.field("names", \.names, "What the kind is called.", "类别的各种名称。", always: true, required: true)
     $0.field(
       "scope", \.scope, "Namespaced or Cluster.", "Namespaced 或 Cluster。", always: true,
-      required: true, values: ["Cluster", "Namespaced"])
+      required: true)
     $0.field(
       "versions", \.versions, "Versions; one is stored.", "各版本；其中一个用于存储。", always: true,
       required: true)
@@ -111,7 +111,9 @@ public struct DefinitionVersion: Modeled {
       required: true)
     $0.field("deprecated", \.deprecated, "Whether use of it is warned about.", "使用时是否警告。")
     $0.field("deprecationWarning", \.deprecationWarning, "Text of the warning.", "警告内容。")
-    $0.field("schema", \.validation, "What objects may look like.", "对象的模式。")
+    $0.field(
+      "schema", \.validation, as: .known("CustomResourceValidation"), "What objects may look like.",
+      "对象的模式。")
     $0.field(
       "subresources", \.subresources, as: .known("CustomResourceSubresources"),
       "Whether it has status and scale.", "是否有 status 与 scale 子资源。")

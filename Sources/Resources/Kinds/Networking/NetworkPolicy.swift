@@ -79,8 +79,8 @@ public struct NetworkPolicySpec: Modeled {
       "ingress", \.ingress, "Who may come in; none means nobody.", "允许的入站流量；没有则全部禁止。")
     $0.field("egress", \.egress, "Where pods may go; none means nowhere.", "允许的出站流量；没有则全部禁止。")
     $0.field(
-      "policyTypes", \.policyTypes, "Which of the two directions it rules.", "约束两个方向中的哪些。",
-      values: ["Ingress", "Egress"])
+      "policyTypes", \.policyTypes, "The directions that it rules: Ingress, Egress or both.",
+      "约束哪些方向：Ingress、Egress 或两者。")
   }
 }
 

@@ -126,8 +126,9 @@ public struct MetricSpec: Modeled {
   public static let types = ["ContainerResource", "External", "Object", "Pods", "Resource"]
   public static let schema = Schema<MetricSpec>("MetricSpec") {
     $0.field(
-      "type", \.type, "Which of the sources below it is.", "使用下列哪一种来源。", always: true,
-      required: true, values: types)
+      "type", \.type, "The source: Resource, ContainerResource, Pods, Object or External.",
+      "指标来源：Resource、ContainerResource、Pods、Object 或 External。", always: true,
+      required: true)
     $0.field(
       "object", \.object, as: .known("ObjectMetricSource"), "A metric of one object.", "某个对象的指标。")
     $0.field(

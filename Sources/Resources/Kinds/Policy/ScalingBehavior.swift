@@ -46,8 +46,8 @@ public struct ScalingRules: Modeled {
       "For how long earlier recommendations count.", "在多长时间内仍考虑先前的建议值。")
     $0.field(
       "selectPolicy", \.selectPolicy,
-      "Which of the policies decides: that of the largest change, of the smallest, or none at all.",
-      "由哪条策略决定：变化最大的、最小的，或禁止变化。", values: choices, default: "Max")
+      "Max follows the policy of the largest change, Min of the smallest; Disabled allows none.",
+      "Max 采用变化最大的策略，Min 采用最小的，Disabled 禁止变化。", default: "Max")
     $0.field("policies", \.policies, "The most that may change in a period.", "每个时间段内最多变化多少。")
   }
 
@@ -79,8 +79,8 @@ public struct ScalingPolicy: Modeled {
   private static let types = ["Percent", "Pods"]
   public static let schema = Schema<ScalingPolicy>("HPAScalingPolicy") {
     $0.field(
-      "type", \.type, "Whether the value counts pods or is a percentage.", "数值是 Pod 数还是百分比。",
-      always: true, required: true, values: types)
+      "type", \.type, "The unit of the value: Pods or Percent.", "数值的单位：Pods 或 Percent。",
+      always: true, required: true)
     $0.field("value", \.value, "The most that may change.", "最多变化多少。", always: true, required: true)
     $0.field(
       "periodSeconds", \.periodSeconds, "In so many seconds.", "时间段的秒数。", always: true,

@@ -20,7 +20,17 @@ public struct ReplicationController: SpecStatusKind {
       "维持 Pod 副本的旧方式；其选择算符只支持基于等值的条件。")
   ) {
     $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("status", \.status, as: statusShape, "The observed state.", "实际状态。", always: true)
+  }
+
+  /// The status of a ReplicaSet, under this kind's names.
+  private static var statusShape: Shape {
+    let fields = ReplicaSetStatus.schema.structure.fields.map { field -> FieldShape in
+      guard field.name == "conditions" else { return field }
+      let shape = field.shape.named("ReplicationControllerCondition")
+      return FieldShape(field.name, shape, field.text, merging: field.merging)
+    }
+    return .inline("ReplicationControllerStatus", fields)
   }
 
   public static let columns: [Column<ReplicationController>] = [

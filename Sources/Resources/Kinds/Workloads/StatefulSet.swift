@@ -172,10 +172,10 @@ public struct ClaimRetentionPolicy: Modeled {
   ) {
     $0.field(
       "whenDeleted", \.whenDeleted, "Retain or Delete, when the set is deleted.",
-      "删除 StatefulSet 时保留（Retain）还是删除（Delete）。", values: ["Retain", "Delete"], default: "Retain")
+      "删除 StatefulSet 时保留（Retain）还是删除（Delete）。", default: "Retain")
     $0.field(
       "whenScaled", \.whenScaled, "Retain or Delete, when the set is scaled down.",
-      "缩容时保留（Retain）还是删除（Delete）。", values: ["Retain", "Delete"], default: "Retain")
+      "缩容时保留（Retain）还是删除（Delete）。", default: "Retain")
   }
 }
 

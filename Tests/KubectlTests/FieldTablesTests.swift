@@ -1,0 +1,50 @@
+import Resources
+import Testing
+
+@testable import Kubectl
+
+@Suite struct FieldTablesTests {
+  /// Every struct of the built-in kinds; several may have one name, so they differ by identity.
+  private static let structures: [Structure] = {
+    var waiting: [Structure] = Catalog.builtIn.map { $0.structure } + [Metadata.schema.structure]
+    for version in OlderVersion.served {
+      waiting += Catalog.builtIn.compactMap {
+        OlderVersion.structure(version, of: $0.resource.kind)
+      }
+    }
+    var found: [Structure] = []
+    while let next = waiting.popLast() {
+      if found.contains(where: { $0 === next }) { continue }
+      found.append(next)
+      waiting += next.fields.compactMap { $0.shape.innermostStructure }
+    }
+    return found
+  }()
+
+  @Test func everyFieldIsExplainedInBothLanguages() {
+    for structure in Self.structures {
+      for field in structure.fields {
+        let text = ExplainedField(field, of: structure, isBuiltIn: true).text
+        #expect(!text.english.isEmpty && !text.chinese.isEmpty, "\(structure.name).\(field.name)")
+      }
+    }
+  }
+
+  @Test func rowsNameFieldsThatExistOnceEach() {
+    check(FieldTables.topics, columns: 2)
+    check([FieldTables.enumerations], columns: 1)
+    check([FieldTables.typeNames], columns: 1)
+  }
+
+  private func check(_ tables: [String], columns: Int) {
+    var unused: Set<String> = []
+    for structure in Self.structures {
+      for field in structure.fields { unused.insert("\(structure.name).\(field.name)") }
+    }
+    for row in tables.flatMap(FieldTables.rows(of:)) {
+      let isKnown = unused.remove(row.key) != nil
+      #expect(isKnown, "\(row.key) is no field, or has two rows")
+      #expect(row.columns.count == columns, "\(row.key)")
+    }
+  }
+}

@@ -16,6 +16,7 @@ extension Console {
         return .finished
       case .looking(let look):
         if let wanted = advance(look) { return wanted }
+      case .saving(let saving): return .wantsFile(saving.target)
       case .program(let pid):
         if let wanted = advance(pid) { return wanted }
       case .settling(let latest):
@@ -186,7 +187,7 @@ extension Console {
       activity = .idle
     } else if atBreaks, let reason = stops.hit(by: entry, world, language) {
       if case .program(let pid) = activity { leave(pid) }
-      say(Outcome(out: reason))
+      say(Outcome(out: aloud(reason)))
       activity = .idle
     }
   }
@@ -216,6 +217,7 @@ extension Console {
 
   /// Takes over what the foreground program has printed.
   mutating func take(_ pid: Int) {
+    if recollect(pid) { return }
     guard let process = world.process(pid), taken < process.output.count else { return }
     for piece in process.output[taken...] { pieces.append((piece.stream == .error, piece.text)) }
     taken = process.output.count

@@ -16,6 +16,8 @@ package struct Console: Sendable {
     case idle
     /// A line is being tried on a copy, in case it is read-only.
     indirect case looking(Look)
+    /// A file has been handed out, and the disk is asked what became of it.
+    case saving(Saving)
     /// A program in the foreground.
     case program(Int)
     /// The cluster settles, at the latest at an instant; a breakpoint may stop it before.
@@ -81,13 +83,17 @@ package struct Console: Sendable {
   /// Every line that was typed here.
   package var typed: [String] = []
   /// The machines that the learner has gone to with ssh, the last one last.
-  var visited: [String] = []
+  package var visited: [String] = []
   /// The packet capture in progress: its file, and whether it belongs to a single line.
   var capture: CaptureRun?
   /// The packet that is being followed, and how far the learner has got.
   package var traceWalk: TraceWalk?
   /// The last output of each read-only line.
   var recollection = Recollection()
+  /// The program whose output is remembered at its end; held back until then where it is to be marked.
+  var recollected: (pid: Int, isHeld: Bool)?
+  /// The files that `save` has left to the disk, as they were last seen there, by path.
+  var saved: [String: String] = [:]
   /// True when the learner has moved to an event, forward or back, and done nothing since.
   private(set) var isAtEvent = false
   /// The maps as they were last seen.
@@ -166,14 +172,21 @@ package struct Console: Sendable {
     } else if line == "exit", isLookingBack {
       isAtEvent = false
       say(travel(to: timeline.branch.tip, .whereabouts))
+    } else if first == "ssh", let host = expanded(word: words.dropFirst().joined(separator: " ")) {
+      say(laidOut(outcome(of: SSHVerb(), host)))
     } else if let verb = Verbs.find(first, words), visited.isEmpty || verb.isForPlaces {
-      if verb.onlyLooks, let end = line.firstIndex(where: { "|>".contains($0) }) {
+      if verb.isFilterable(words), let end = line.firstIndex(where: { "|>".contains($0) }) {
         return pass(verb, self.words(of: line[..<end]), on: String(line[end...]))
       }
       if !verb.onlyLooks { isAtEvent = ["step", "back", "goto"].contains(verb.names[0]) }
-      say(laidOut(outcome(of: verb, Array(words.dropFirst()))))
+      var outcome = outcome(of: verb, Array(words.dropFirst()))
+      outcome.out = aloud(outcome.out)
+      if isTerminal, verb is WhyVerb, outcome.exit == 0 {
+        outcome.out = recollection.marked(outcome.out, of: line, with: changeMark)
+      }
+      say(laidOut(outcome))
       takeLeft()
-    } else if isStill {
+    } else if isStill || isTerminal && recollection.knows(line) {
       activity = .looking(Look(line, context, in: scene ?? world))
     } else {
       start(line)
@@ -188,18 +201,19 @@ package struct Console: Sendable {
   private mutating func pass(_ verb: any ConsoleVerb, _ words: [String], on rest: String) {
     let outcome = outcome(of: verb, Array(words.dropFirst()))
     guard outcome.exit == 0 else { return say(outcome) }
+    say(Outcome(err: outcome.err))
     let end = "(end of \(words[0]))"
     perform("cat <<'\(end)' \(rest)\n\(outcome.out)\(end)\n")
   }
 
   /// True when time stands still, so that a read-only line takes no model time.
-  private var isStill: Bool {
+  var isStill: Bool {
     if traceWalk != nil { return true }
     return isLookingFree && (typingTime == .zero || timeline.isInPast || !world.isSettled)
   }
 
   /// Where and for whom a line runs that is typed now.
-  private var context: ProcessContext {
+  var context: ProcessContext {
     var context = ProcessContext()
     if let place = visited.last { context.place = .host(place) }
     context.language = language
@@ -209,12 +223,14 @@ package struct Console: Sendable {
     return context
   }
 
-  mutating func start(_ line: String) {
+  /// - Parameter isMarked: true for a read-only line whose changes since its last run are to be marked.
+  mutating func start(_ line: String, isMarked: Bool = false) {
     isAtEvent = false
     lineStart = LineStart(world)
     passTypingTime()
     ground = min(ground, timeline.place)
     guard let pid = timeline.inject(.line(line, context)) else { return }
+    recollected = isTerminal && isLookingFree ? (pid, isMarked) : nil
     taken = 0
     // Drop ended programs, whose output is all shown, and this pid, which another branch may have
     // used for another program.
@@ -255,6 +271,10 @@ package struct Console: Sendable {
 
   /// Answers `wantsFile`.
   package mutating func supply(file path: String, _ text: String?, problem: String) {
+    if case .saving(let saving) = activity { return finish(saving, found: text, problem: problem) }
+    // A saved file is still there for a lesson's own lines and checks, which have no disk.
+    let text = text ?? saved[path]
+    if saved[path] != nil { saved[path] = text }
     if case .looking(var look) = activity {
       look.supply(DiskFile(path: path, text: text, problem: problem))
       activity = .looking(look)

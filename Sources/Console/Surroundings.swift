@@ -12,6 +12,8 @@ package struct Surroundings: Hashable, Sendable {
   package var isAccessible = false
   /// Ids of lessons that were completed before.
   package var completed: [String] = []
+  /// The mark by which a lesson tells its result; a grade goes by the grader's own.
+  package var mark = PassMark.lesson
 
   package init(language: Language = .english, columns: Int = 80) {
     self.language = language

@@ -17,6 +17,9 @@ package struct Disks: Sendable {
   /// Forgets a disk with everything on it.
   package mutating func remove(_ disk: String) { trees[disk] = nil }
 
+  /// Forgets a file, so that a layer below it shows again.
+  package mutating func forget(_ path: String, of disk: String) { trees[disk]?.forget(below: path) }
+
   /// Forgets a folder of a disk with everything in it.
   package mutating func remove(_ folder: String, of disk: String) {
     if trees[disk]?.names(in: folder).isEmpty == false { trees[disk]?.forget(below: folder) }

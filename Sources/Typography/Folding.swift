@@ -21,7 +21,9 @@ extension StringProtocol {
         if isWhole || Wrapping.canBreak(characters[end - 1], characters[end]) { last = end }
         // A line of nothing but its indent says nothing.
         let isBlank = characters[start..<(last ?? start)].allSatisfy { $0 == " " }
-        end = isBlank ? end : last ?? end
+        // A word wider than the line may be a list, `a|b` or `a,b`, which breaks between its members.
+        let joint = characters[start..<end].lastIndex { "|,".contains($0) }.map { $0 + 1 }
+        end = (isBlank ? joint : last) ?? end
       }
       var line = lead + String(characters[start..<end])
       while line.last == " " { line.removeLast() }
@@ -30,6 +32,13 @@ extension StringProtocol {
       while start < characters.count, characters[start] == " " { start += 1 }
     }
     return lines
+  }
+
+  /// The last cell of a row behind the others, as ended lines; it goes on in its own column where that leaves room.
+  package func hanging(behind head: String, width: Int) -> String {
+    let indent = width - head.displayWidth < 20 ? 6 : head.displayWidth
+    return (head + self).folded(width: width, continuation: String(repeating: " ", count: indent))
+      .map { $0 + "\n" }.joined()
   }
 }
 

@@ -37,6 +37,17 @@ extension World {
     return fileView(at: .workstation).node(at: whole, files)?.text
   }
 
+  /// The path on the disk that a written file hides, if that is where it was saved; else nil.
+  package func diskPath(of path: String, savedAs target: String) -> String? {
+    let whole = FilePath.absolute(path, in: session(at: .workstation).folder)
+    return whole == FilePath.absolute(target, in: ShellSession.home) ? Self.diskPath(whole) : nil
+  }
+
+  /// Drops the world's copy of a file, so that the one on the disk is seen.
+  package mutating func uncover(diskFile path: String) {
+    files.forget(FilePath.absolute(path, in: ShellSession.home), of: Self.workstationDisk)
+  }
+
   /// The names in a folder of the learner's machine that the world knows without the real disk; folders end with `/`.
   package func writtenNames(in folder: String) -> [String] {
     let whole = FilePath.absolute(folder, in: session(at: .workstation).folder)

@@ -13,8 +13,11 @@ extension Console {
     case .wantsFile(let path):
       activity = .looking(look)
       return .wantsFile(path)
+    case .seen where !isStill:
+      filesRead = look.files
+      start(look.line, isMarked: true)
     case .seen:
-      pieces += isTerminal ? marked(look) : look.pieces
+      pieces += isTerminal ? marked(look.pieces, of: look.line) : look.pieces
       exit = look.exitStatus
       keep(look)
       activity = .idle
@@ -27,10 +30,28 @@ extension Console {
   }
 
   /// A line's output, with marks on what has changed since the line was last typed.
-  private mutating func marked(_ look: Look) -> [(isError: Bool, text: String)] {
-    guard look.pieces.allSatisfy({ !$0.isError }) else { return look.pieces }
-    let text = look.pieces.map(\.text).joined()
-    return [(false, recollection.marked(text, of: look.line, with: changeMark))]
+  private mutating func marked(_ output: [(isError: Bool, text: String)], of line: String) -> [(
+    isError: Bool, text: String
+  )] {
+    guard output.allSatisfy({ !$0.isError }) else { return output }
+    let text = output.map(\.text).joined()
+    let marked = recollection.marked(text, of: line, with: changeMark)
+    return marked == text ? output : [(false, marked)]
+  }
+
+  /// Remembers the output of a line that runs while time goes on; true when it is shown here, whole and marked.
+  mutating func recollect(_ pid: Int) -> Bool {
+    guard case (pid, let isHeld)? = recollected, let process = world.process(pid) else {
+      return false
+    }
+    guard !process.isRunning else { return isHeld }
+    recollected = nil
+    let output = marked(process.output.map { ($0.stream == .error, $0.text) }, of: process.line)
+    if isHeld {
+      pieces += output
+      taken = process.output.count
+    }
+    return isHeld
   }
 
   /// The mark after an output line that has changed since it was last shown.
@@ -94,6 +115,19 @@ extension Console {
         look.supply(file)
       }
     }
+  }
+
+  /// True when anything but looking was done here.
+  package var hasActed: Bool {
+    var past = timeline
+    return timeline.branches.count > 1
+      || timeline.branch.injections.enumerated().contains { index, item in
+        guard case .line(let line, let context) = item.injection else {
+          return item.injection.line != nil
+        }
+        past.go(to: TimelinePosition(events: item.events, injections: index))
+        return !onlyLooked(line, context, in: past.world)
+      }
   }
 
   /// Makes everything so far permanent: `undo` does not go back past this point.

@@ -1,4 +1,5 @@
 import Resources
+import Typography
 
 // The prompt while a packet is followed: every word is about the packet's present hop.
 extension Console {
@@ -11,7 +12,7 @@ extension Console {
     case nil, "next", "n", "step", "s": return move(1, Array(words.dropFirst()))
     case "back", "b": return move(-1, Array(words.dropFirst()))
     case "finish", "continue", "c": return move(walk.count, [])
-    case "why" where words.count == 1: say(Outcome(out: reasons(of: walk)))
+    case "why" where words.count == 1: say(laidOut(Outcome(out: reasons(of: walk))))
     case "map" where words.count == 1, "where" where words.count == 1:
       say(Outcome(out: walk.map(language, isAccessible: isAccessible, columns: columns)))
     case "exit" where words.count == 1 && !walk.isOfLesson: leaveTrace()
@@ -46,7 +47,9 @@ extension Console {
   }
 
   private func reasons(of walk: TraceWalk) -> String {
-    let reasons = walk.decisions(language, columns: columns)
+    let reasons = walk.causes(language).flatMap {
+      $0.wrapped(width: columns, indent: "  ", continuation: "    ")
+    }.map { $0 + "\n" }.joined()
     guard reasons.isEmpty else {
       return Text("The packet is here because:\n", "数据包到了这里，是因为：\n")[language] + reasons
     }

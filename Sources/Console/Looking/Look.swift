@@ -16,6 +16,8 @@ struct Look: Sendable {
 
   /// The time limit for a read-only program; a program that is slower on purpose costs model time.
   private static let longest = Milliseconds.seconds(30)
+  /// The most reads of a line that may wait in vain; their time does not count.
+  private static let mostTimeouts = 20
   private static let mostEvents = 50_000
 
   let line: String
@@ -23,6 +25,8 @@ struct Look: Sendable {
   private let beginning: World
   private(set) var world: World
   private var pid: Int
+  /// The instants at which reads of the line have timed out.
+  private var timeouts: [Instant] = []
   private var marks: World.Marks
   /// The files of the disk that the line has read so far.
   private(set) var files: [DiskFile] = []
@@ -40,13 +44,12 @@ struct Look: Sendable {
 
   /// Runs the line until it is clear whether it is read-only.
   mutating func run() -> State {
-    let latest = beginning.now + Self.longest
     for _ in 0..<Self.mostEvents {
       if world.network != nil, beginning.network == nil { return again() }
       guard world.marks == marks, let process = world.process(pid) else { return .acts }
       guard process.isRunning else {
         // Any event that is still due was caused by the line.
-        return world.isSettled ? .seen : .acts
+        return world.isSettled && (timeouts.isEmpty || staysSilent) ? .seen : .acts
       }
       if let path = process.wantedFile {
         guard let file = files.first(where: { $0.path == path }) else { return .wantsFile(path) }
@@ -56,10 +59,25 @@ struct Look: Sendable {
       if process.wantedEdit != nil || process.inputPrompt != nil || process.isSleeping {
         return .acts
       }
-      guard let next = world.queue.nextForegroundInstant, next <= latest else { return .acts }
-      world.step()
+      guard world.queue.nextForegroundInstant != nil, let entry = world.step() else { return .acts }
+      if isTimeoutOfRead(entry), timeouts.count < Self.mostTimeouts { timeouts.append(world.now) }
+      if world.now > (timeouts.last ?? beginning.now) + Self.longest { return .acts }
     }
     return .acts
+  }
+
+  private func isTimeoutOfRead(_ entry: JournalEntry) -> Bool {
+    guard case .wake(_, .giveUp) = entry.signal.body, let cause = entry.cause,
+      case .request(let request, _)? = world.journal[cause]?.signal.body
+    else { return false }
+    return request.verb == .get || request.verb == .list
+  }
+
+  /// True when the store would not have come back during the wait, had time run on: not even a lease is renewed.
+  private var staysSilent: Bool {
+    var later = beginning
+    later.run(until: world.now)
+    return later.api.store.revision == beginning.api.store.revision
   }
 
   mutating func supply(_ file: DiskFile) { files.append(file) }

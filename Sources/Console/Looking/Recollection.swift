@@ -10,6 +10,9 @@ struct Recollection: Sendable {
   private static let most = 100
   private var sights: [Sight] = []
 
+  /// True when the line has been typed before.
+  func knows(_ line: String) -> Bool { sights.contains { $0.line == line } }
+
   /// The output with a mark after each line that is new since the same command last showed something else. Repeating
   /// the command shows the same marks.
   mutating func marked(_ text: String, of line: String, with mark: String) -> String {

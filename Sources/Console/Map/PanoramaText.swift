@@ -99,19 +99,15 @@ struct PanoramaText {
     if isAccessible { return sentence(thing, news) + "\n" }
     let head = prefix + branch
     let tail = news.map { "  ◂ " + $0 } ?? ""
-    var text = head + description(thing, thing.labels) + tail
-    if text.displayWidth > columns, let owner = thing.parent.flatMap({ now.things[$0] }) {
-      // Labels that a pod shares with its owner's selector are shown only on the owner.
-      let own = thing.labels.split(separator: ",")
-      let shared = owner.labels.split(separator: ",")
-      let rest = own.filter { !shared.contains($0) }.joined(separator: ",")
-      text = head + description(thing, rest) + tail
-    }
-    let indent = prefix + (branch.isEmpty ? "" : "   ") + "    "
+    let text = head + description(thing) + tail
+    // The lines to the next sibling and to the thing's own parts go on beside a wrapped row.
+    let toSibling = branch.isEmpty ? "" : branch.hasPrefix("└") ? "   " : "│  "
+    let indent = prefix + toSibling + (now.parts[thing.id] == nil ? "    " : "│   ")
     return text.folded(width: columns, continuation: indent).map { $0 + "\n" }.joined()
   }
 
-  private func description(_ thing: Panorama.Thing, _ labels: String) -> String {
+  private func description(_ thing: Panorama.Thing) -> String {
+    let labels = thing.labels
     var words = [
       [thing.kind, thing.name].filter { !$0.isEmpty }.joined(separator: " "), thing.state,
     ]

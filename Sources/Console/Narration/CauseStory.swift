@@ -29,7 +29,8 @@ extension Console {
         }
         let who = Narrator.requester(of: entry, actor, world)
         let by = who.isEmpty ? "" : Text("\(who): ", "\(who)：")[language]
-        lines.append((by + deed).truncated(to: isTerminal ? max(40, columns - 5) : 100))
+        // A terminal wraps the line; only a value as long as a file is cut.
+        lines.append((by + deed).truncated(to: isTerminal ? 300 : 100))
       }
     }
     if lines.isEmpty, let last = entries.last {
@@ -39,7 +40,7 @@ extension Console {
     if hidden > 1 {
       // The first, the second and the last tell most.
       let gap = Text(
-        "… \(hidden) changes more (why --events: all \(entries.count) events) …",
+        "… \(hidden) more changes (why --events: all \(entries.count) events) …",
         "……另有 \(hidden) 处变化（why --events 可查看全部 \(entries.count) 个事件）……")[language]
       lines.replaceSubrange(2..<(2 + hidden), with: [gap])
     }

@@ -94,12 +94,20 @@ package struct TraceWalk: Sendable {
     .map { $0 + "\n" }.joined()
   }
 
-  /// Every frame in a line, or those with all the words; `losses` says of packets that got lost, whatever is asked for.
+  /// The causes of the last stretch, a sentence each.
+  func causes(_ language: Language) -> [String] {
+    let frame = steps[position].frame
+    return frame.hops.map { HopText.cause($0, of: frame, language) }
+  }
+
+  /// A heading and every frame in a line, or those with all the words; `losses` says of packets that got lost, whatever is asked for.
   func list(
     _ words: [String], _ language: Language
   ) -> (rows: [String], ending: String, losses: String) {
     let width = max(8, rows.map(\.place.displayWidth).max() ?? 0)
-    let found = rows.filter { $0.has(words) }.map { $0.line(placeWidth: width, language) }
+    let found =
+      [TraceRow.heading(placeWidth: width, language)]
+      + rows.filter { $0.has(words) }.map { $0.line(placeWidth: width, language) }
     guard words.isEmpty else { return (found, "", losses(language)) }
     var ending = ending(language)
     if rows.contains(where: \.isWrapped) {
@@ -108,7 +116,7 @@ package struct TraceWalk: Sendable {
           "(TTL is the packet's own. What it is wrapped in has another, new at 64.)\n",
           "（TTL 是数据包自己的；外层首部另有一个，从 64 重新开始。）\n")[language] + ending
     }
-    return ([TraceRow.heading(placeWidth: width, language)] + found, ending, "")
+    return (found, ending, "")
   }
 
   private func headline(_ frame: FrameObservation, _ language: Language) -> String {

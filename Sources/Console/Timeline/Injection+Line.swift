@@ -8,7 +8,7 @@ extension Injection {
     case .fault(_, let fault, let name): fault.verb + " " + name
     case .machineFault(let fault): fault.line
     case .interrupt: "^C"
-    case .file, .edited, .advance, .observe, .remember: nil
+    case .file, .saved, .edited, .advance, .observe, .remember: nil
     }
   }
 }

@@ -11,6 +11,8 @@ package enum Injection: Sendable {
   case file(path: String, text: String?, problem: String)
   /// The text that the learner's editor returned to a program; nil when there is none.
   case edited(process: Int, text: String?, problem: String)
+  /// A file of the session is on the disk now, and is read from there.
+  case saved(path: String)
   /// Ctrl-C.
   case interrupt(process: Int)
   /// Time that is let pass without anything being due.

@@ -90,6 +90,7 @@ package struct Timeline: Sendable {
     case .file(let path, let text, let problem): world.supply(file: path, text, problem: problem)
     case .edited(let process, let text, let problem):
       world.supply(edited: text, problem: problem, to: process)
+    case .saved(let path): world.uncover(diskFile: path)
     case .interrupt(let process): world.interrupt(process)
     case .advance(let instant): world.run(until: instant)
     case .fault(let component, let fault, _): world.inflict(fault, on: component)
@@ -275,6 +276,7 @@ extension Injection {
     case (.edited(let left, let text, let problem), .edited(let right, let other, let reason)):
       left == right && text == other && problem == reason
     case (.interrupt(let left), .interrupt(let right)): left == right
+    case (.saved(let left), .saved(let right)): left == right
     case (.advance(let left), .advance(let right)): left == right
     case (.machineFault(let left), .machineFault(let right)): left == right
     case (.observe(let left), .observe(let right)): left == right

@@ -6,8 +6,8 @@ struct SaveVerb: ConsoleVerb {
   let names = ["save"]
   let summary = Text("copy a file of this session to your disk", "把会话中的文件复制到磁盘")
   let usage = Text(
-    "save FILE [NAME]\nWhat > FILE, tee and the editors write stays in the session, so that it can be undone. save copies a file to your disk, under another name if you give one; a file that exists there is not overwritten.",
-    "save 文件 [名称]\n>、tee 和编辑器写的文件只在会话中，因此可以撤销。save 把文件复制到磁盘，可另取名称；不会覆盖磁盘上已有的文件。"
+    "save FILE [NAME]\nWhat > FILE, tee and the editors write stays in the session, so that it can be undone. save copies a file to your disk, under another name if you give one; a file that exists there is not overwritten. Saved under its own name, it is read from the disk from then on.",
+    "save 文件 [名称]\n>、tee 和编辑器写的文件只在会话中，因此可以撤销。save 把文件复制到磁盘，可另取名称；不会覆盖磁盘上已有的文件。按原名保存后，会话改从磁盘读取它。"
   )
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
@@ -22,8 +22,41 @@ struct SaveVerb: ConsoleVerb {
     }
     let target = arguments.last ?? name
     console.hand(out: target, Array(text.utf8))
-    return Outcome(
-      out: Text("\(name) is copied to \(target).\n", "已把 \(name) 复制到 \(target)。\n")[
-        console.language])
+    console.activity = .saving(Saving(name: name, target: target, text: text))
+    return Outcome()
+  }
+}
+
+/// A file on its way to the disk. It is read back, so that the result is an input of the session and replays.
+struct Saving: Sendable {
+  let name: String
+  let target: String
+  let text: String
+}
+
+extension Console {
+  /// Ends a `save` with the text that the disk now has, or its reason against writing.
+  mutating func finish(_ saving: Saving, found: String?, problem: String) {
+    activity = .idle
+    let (name, target) = (saving.name, saving.target)
+    guard found == saving.text else {
+      let text =
+        problem == "file exists"
+        ? Text(
+          "\(target) exists on your disk and is not overwritten. save \(name) NAME takes another name.",
+          "磁盘上已有 \(target)，不会覆盖。可用 save \(name) 名称 另存。")
+        : Text(
+          "\(target) cannot be written: \(problem). \(name) stays in the session.",
+          "无法写入 \(target)：\(problem)。\(name) 仍保留在会话中。")
+      return say(laidOut(.refused(text[language], exit: 1)))
+    }
+    if let path = world.diskPath(of: name, savedAs: target) {
+      saved[path] = saving.text
+      timeline.inject(.saved(path: path))
+    }
+    say(
+      laidOut(
+        Outcome(
+          out: Text("\(name) is copied to \(target).\n", "已把 \(name) 复制到 \(target)。\n")[language])))
   }
 }

@@ -8,9 +8,11 @@ struct TraceVerb: ConsoleVerb {
   let names = ["trace"]
   let summary = Text("follow a packet hop by hop", "逐步跟踪一个数据包")
   let usage = Text(
-    "trace [--bytes] [--size=BYTES] FROM TO | trace --list FROM TO [WORD…]\nSends a probe in a copy of the world and stops at every hop. TO is a pod, an address, a Service or a URL. Enter or next goes on, back goes back, why tells who decided; commands that only look show the machines as they are at this hop; exit leaves. --list gives every frame in a line, or those with all the words (* for any letters). --size sends a ping with so much data and DF set.",
-    "trace [--bytes] [--size=字节数] FROM TO | trace --list FROM TO [词…]\n在当前环境的副本中发出探测包，并在每一步停下。TO 是 Pod、地址、Service 或 URL。回车或 next 前进，back 后退，why 说明由谁决定；只做查看的命令显示这一步时各机器的状态；exit 离开。--list 每帧列出一行，给出词时只列出含有全部词的帧（* 表示任意字符）。--size 发出带这么多数据、设置 DF 的 ping。"
+    "trace [--bytes] [--size=BYTES] FROM TO | trace --list FROM TO [WORD…]\nSends a probe in a copy of the world and stops at every hop. TO is a pod, an address, a Service or a URL. Enter or next goes on, back goes back, why tells who decided; commands that only look show the machines as they are at this hop; exit leaves. --list gives every frame in a line, or those with all the words (* for any letters); --no-headers leaves out its heading. --size sends a ping with so much data and DF set.",
+    "trace [--bytes] [--size=字节数] FROM TO | trace --list FROM TO [词…]\n在当前环境的副本中发出探测包，并在每一步停下。TO 是 Pod、地址、Service 或 URL。回车或 next 前进，back 后退，why 说明由谁决定；只做查看的命令显示这一步时各机器的状态；exit 离开。--list 每帧列出一行，给出词时只列出含有全部词的帧（* 表示任意字符）；--no-headers 省略表头。--size 发出带这么多数据、设置 DF 的 ping。"
   )
+
+  func isFilterable(_ words: [String]) -> Bool { words.contains("--list") }
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     var arguments = arguments.map { $0.filter { $0 != "'" && $0 != "\"" } }
@@ -20,12 +22,15 @@ struct TraceVerb: ConsoleVerb {
     let isBytes = options.contains("--bytes")
     let size = options.first { $0.hasPrefix("--size=") }.flatMap { Int($0.dropFirst(7)) }
     let isKnown = options.allSatisfy { option in
-      ["--list", "--bytes"].contains(option) || size != nil && option.hasPrefix("--size=")
+      ["--list", "--no-headers", "--bytes"].contains(option)
+        || size != nil && option.hasPrefix("--size=")
     }
     guard isKnown, (0...60_000).contains(size ?? 0) else {
       return console.misused(
         self,
-        Text("The options are --list, --bytes, --size=BYTES.", "选项有 --list、--bytes、--size=字节数。"))
+        Text(
+          "The options are --list, --no-headers, --bytes, --size=BYTES.",
+          "选项有 --list、--no-headers、--bytes、--size=字节数。"))
     }
     guard isList ? arguments.count >= 2 : arguments.count == 2 else {
       return console.misused(self, Text("trace takes two places.", "trace 需要两个位置。"))
@@ -53,13 +58,16 @@ struct TraceVerb: ConsoleVerb {
       size == nil && target.isPage && !isList && trace.steps.contains { !$0.isResolution }
     let walk = TraceWalk(
       isRequest ? trace.withoutResolutions : trace, network.fabric,
-      title: "\(arguments[0]) -> \(arguments[1])")
+      title: console.aloud("\(arguments[0]) -> \(arguments[1])"))
     guard !walk.isEmpty else {
       return Outcome(
         out: Text("No frame leaves \(name).\n", "没有帧离开 \(name)。\n")[console.language]
           + trace.outcome, exit: 1)
     }
-    if isList { return Self.list(walk, Array(arguments.dropFirst(2)), console) }
+    if isList {
+      return Self.list(
+        walk, Array(arguments.dropFirst(2)), console, hasHeading: !options.contains("--no-headers"))
+    }
     console.traceWalk = walk
     console.showsTraceBytes = isBytes
     let way = Text(
@@ -74,15 +82,16 @@ struct TraceVerb: ConsoleVerb {
 
 extension TraceVerb {
   fileprivate static func list(
-    _ walk: TraceWalk, _ words: [String], _ console: Console
+    _ walk: TraceWalk, _ words: [String], _ console: Console, hasHeading: Bool
   ) -> Outcome {
     let (rows, ending, losses) = walk.list(words, console.language)
-    guard !rows.isEmpty else {
+    guard rows.count > 1 else {
       return Outcome(
         err: Text("No frame has all of these words.\n", "没有同时含有这些词的帧。\n")[console.language]
           + losses)
     }
-    return Outcome(out: rows.map { $0 + "\n" }.joined() + ending, err: losses)
+    return Outcome(
+      out: rows.dropFirst(hasHeading ? 0 : 1).map { $0 + "\n" }.joined() + ending, err: losses)
   }
 }
 

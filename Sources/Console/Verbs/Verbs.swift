@@ -13,12 +13,15 @@ package protocol ConsoleVerb: Sendable {
   var isForPlaces: Bool { get }
   /// True when the verb changes neither the world nor the position in time.
   var onlyLooks: Bool { get }
+  /// True when the output of a line with these words can go on to `|` or `>`.
+  func isFilterable(_ words: [String]) -> Bool
   func run(_ arguments: [String], _ console: inout Console) -> Outcome
 }
 
 extension ConsoleVerb {
   var isForPlaces: Bool { true }
   var onlyLooks: Bool { false }
+  func isFilterable(_ words: [String]) -> Bool { onlyLooks }
 }
 
 /// The verbs of the debugger, by what they are about: time, places in time, stops, looking.

@@ -3,7 +3,6 @@ import Resources
 import Simulation
 import Store
 import Tree
-import Typography
 
 /// `why [OBJECT [PATH]]`: the chain of causes, back to a line typed or the world's start.
 struct WhyVerb: ConsoleVerb {
@@ -114,8 +113,7 @@ extension Console {
     {
       return Narrator.subject(change.record) + place(of: change)
     }
-    let line = line(for: entry)
-    return isTerminal && line.displayWidth > columns ? line.truncated(to: columns) + "\n" : line
+    return line(for: entry)
   }
 
   /// When an object was changed.

@@ -42,6 +42,17 @@ import Testing
     #expect(reader.read(line: "kubectl get pods", isCommand: known.contains) == .none)
   }
 
+  @Test(arguments: ["第二个", "２。", "二", "the second one", "不会", "no"])
+  func choicesByPlaceOrSense(_ line: String) {
+    let reader = AnswerReader(.choice, letters: ["a", "b"], wordings: ["能", "不能，没有调度器"])
+    #expect(reader.read(line: line, isCommand: { _ in false }) == .answer(["b"]))
+  }
+
+  @Test func aNumberIsNoPlaceAmongNumbers() {
+    let reader = AnswerReader(.choice, letters: ["a", "b"], wordings: ["2 pods", "3 pods"])
+    #expect(reader.read("2") == .notOffered)
+  }
+
   /// Meant as an answer, but nothing that can be chosen: it costs nothing.
   @Test(arguments: ["d", "answer d", "answer", "2", "answer 2", "answer pod4"])
   func whatIsNotOffered(_ line: String) {

@@ -79,15 +79,15 @@ steps:
     answer:
       choices:
         - id: a
-          when: [{lines: trace --list pod1 pod2 */pod1/eth0 out who-has 10.244.0.1, atLeast: 1}]
+          when: [{lines: trace --list --no-headers pod1 pod2 */pod1/eth0 out who-has 10.244.0.1, atLeast: 1}]
         - id: b
-          when: [{lines: trace --list pod1 pod2 */pod1/eth0 out who-has 10.244.0.3, atLeast: 1}]
+          when: [{lines: trace --list --no-headers pod1 pod2 */pod1/eth0 out who-has 10.244.0.3, atLeast: 1}]
         - id: c
-          when: [{lines: trace --list pod1 pod2 */pod1/eth0 out who-has, equals: 0}]
+          when: [{lines: trace --list --no-headers pod1 pod2 */pod1/eth0 out who-has, equals: 0}]
     wrong: [a, c]
     proves:
       - {output: on pod1 ip route get 10.244.0.3, contains: 10.244.0.3 dev eth0 src 10.244.0.2}
-      - {lines: trace --list pod1 pod2 */pod1/eth0 in is-at 10.244.0.3, equals: 1}
+      - {lines: trace --list --no-headers pod1 pod2 */pod1/eth0 in is-at 10.244.0.3, equals: 1}
 
   - id: frame
     kind: walk
@@ -97,8 +97,8 @@ steps:
       - id: asked
         hop: node1/veth* in who-has
         claims:
-          - {lines: trace --list pod1 pod2 node1/veth* out who-has, equals: 2}
-          - {lines: trace --list pod1 pod2 node1/cni0 in who-has, equals: 1}
+          - {lines: trace --list --no-headers pod1 pod2 node1/veth* out who-has, equals: 2}
+          - {lines: trace --list --no-headers pod1 pod2 node1/cni0 in who-has, equals: 1}
       - id: answered
         hop: "*/pod2/eth0 out is-at"
       - id: passed
@@ -121,8 +121,8 @@ steps:
     answer: {output: "on pod1 ping -c 1 10.244.0.3 | grep ttl= | cut -d= -f3 | cut -d' ' -f1"}
     wrong: [63, 62]
     proves:
-      - {lines: trace --list pod1 pod2 ICMP reply, equals: 4}
-      - {lines: trace --list pod2 pod1 node1/cni0 ICMP, equals: 0}
+      - {lines: trace --list --no-headers pod1 pod2 ICMP reply, equals: 4}
+      - {lines: trace --list --no-headers pod2 pod1 node1/cni0 ICMP, equals: 0}
 
   # Measured: a unicast frame goes from port to port; cni0 as a device sees what is for the node, and broadcasts. tcpdump
   # makes the bridge promiscuous unless -p is given (tcpdump(1), --no-promiscuous-mode), and then sees these frames as well.
@@ -134,15 +134,15 @@ steps:
     answer:
       choices:
         - id: a
-          when: [{lines: trace --list pod1 pod2 node1/cni0 ICMP, equals: 2}]
+          when: [{lines: trace --list --no-headers pod1 pod2 node1/cni0 ICMP, equals: 2}]
         - id: b
-          when: [{lines: trace --list pod1 pod2 node1/cni0 ICMP, equals: 1}]
+          when: [{lines: trace --list --no-headers pod1 pod2 node1/cni0 ICMP, equals: 1}]
         - id: c
-          when: [{lines: trace --list pod1 pod2 node1/cni0 ICMP, equals: 0}]
+          when: [{lines: trace --list --no-headers pod1 pod2 node1/cni0 ICMP, equals: 0}]
     wrong: [a, b]
     proves:
-      - {lines: trace --list pod1 pod2 node1/cni0, equals: 1}
-      - {lines: trace --list pod1 pod2 node1/veth* ICMP, equals: 4}
+      - {lines: trace --list --no-headers pod1 pod2 node1/cni0, equals: 1}
+      - {lines: trace --list --no-headers pod1 pod2 node1/veth* ICMP, equals: 4}
 
   # IEEE 802.1D learning; kernel net/bridge/br_fdb.c, br_fdb_update.
   - id: learned

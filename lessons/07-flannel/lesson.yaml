@@ -52,7 +52,7 @@ steps:
     claims:
       - {output: on pod1 ip route, contains: default via 10.244.1.1 dev eth0}
       - {output: on pod1 ip route get 10.244.2.3, contains: 10.244.2.3 via 10.244.1.1 dev eth0}
-      - {lines: trace --list pod1 pod4 pod1/eth0 out ICMP, equals: 1}
+      - {lines: trace --list --no-headers pod1 pod4 pod1/eth0 out ICMP, equals: 1}
     experiment:
       - on pod1 ip route get 10.244.2.3
       - on pod1 ping -c 1 10.244.2.3
@@ -80,17 +80,17 @@ steps:
     answer:
       choices:
         - id: a
-          when: [{lines: trace --list pod1 pod4 node1/cbr0 out who-has 10.244.2.3, atLeast: 1}]
+          when: [{lines: trace --list --no-headers pod1 pod4 node1/cbr0 out who-has 10.244.2.3, atLeast: 1}]
         - id: b
-          when: [{lines: trace --list pod1 pod4 pod1/eth0 out who-has 10.244.2.3, atLeast: 1}]
+          when: [{lines: trace --list --no-headers pod1 pod4 pod1/eth0 out who-has 10.244.2.3, atLeast: 1}]
         - id: c
-          when: [{lines: trace --list pod1 pod4 node1/* who-has 10.244.2.3, equals: 0}]
+          when: [{lines: trace --list --no-headers pod1 pod4 node1/* who-has 10.244.2.3, equals: 0}]
     wrong: [a, b]
     proves:
-      - {lines: trace --list pod1 pod4 node1/* who-has 10.244.1.1, equals: 3}
-      - {lines: trace --list pod1 pod4 pod1/eth0 in is-at 10.244.1.1, equals: 1}
-      - {lines: trace --list pod1 pod4 node1/eth0 out who-has 192.168.56.12, equals: 1}
-      - {lines: trace --list pod1 pod4 node2/cbr0 out who-has 10.244.2.3, equals: 1}
+      - {lines: trace --list --no-headers pod1 pod4 node1/* who-has 10.244.1.1, equals: 3}
+      - {lines: trace --list --no-headers pod1 pod4 pod1/eth0 in is-at 10.244.1.1, equals: 1}
+      - {lines: trace --list --no-headers pod1 pod4 node1/eth0 out who-has 192.168.56.12, equals: 1}
+      - {lines: trace --list --no-headers pod1 pod4 node2/cbr0 out who-has 10.244.2.3, equals: 1}
 
   # Longest prefix: RFC 1812, section 5.2.4.3. pkg/backend/udp: one route for the whole network over the TUN device.
   - id: route
@@ -257,13 +257,13 @@ steps:
     answer:
       choices:
         - id: a
-          when: [{lines: trace --list pod4 pod1 node2/cbr0 out who-has, atLeast: 1}]
+          when: [{lines: trace --list --no-headers pod4 pod1 node2/cbr0 out who-has, atLeast: 1}]
         - id: b
           when:
-            - {lines: trace --list pod4 pod1 pod4/eth0 out who-has, equals: 1}
-            - {lines: trace --list pod4 pod1 node2/cbr0 out who-has, equals: 0}
+            - {lines: trace --list --no-headers pod4 pod1 pod4/eth0 out who-has, equals: 1}
+            - {lines: trace --list --no-headers pod4 pod1 node2/cbr0 out who-has, equals: 0}
         - id: c
-          when: [{lines: trace --list pod4 pod1 who-has, equals: 0}]
+          when: [{lines: trace --list --no-headers pod4 pod1 who-has, equals: 0}]
     wrong: [a, b]
     proves:
       - {output: trace --list pod4 pod1 pod1/eth0 in ICMP, contains: "98  60"}
@@ -348,11 +348,11 @@ steps:
     answer:
       choices:
         - id: a
-          when: [{lines: trace --list pod1 pod4 node1/eth0 out UDP, atLeast: 1}]
+          when: [{lines: trace --list --no-headers pod1 pod4 node1/eth0 out UDP, atLeast: 1}]
         - id: b
-          when: [{lines: trace --list pod1 pod4 node1/eth0 out ICMP, equals: 1}]
+          when: [{lines: trace --list --no-headers pod1 pod4 node1/eth0 out ICMP, equals: 1}]
         - id: c
-          when: [{lines: trace --list pod1 pod4 node1/eth0 out 10.244.1.2, equals: 0}, {lines: trace --list pod1 pod4 node1/eth0 out UDP, equals: 0}]
+          when: [{lines: trace --list --no-headers pod1 pod4 node1/eth0 out 10.244.1.2, equals: 0}, {lines: trace --list --no-headers pod1 pod4 node1/eth0 out UDP, equals: 0}]
     wrong: [a, c]
     proves:
       - {output: trace --list pod1 pod4 sw/p2 out ICMP, contains: "98  63"}

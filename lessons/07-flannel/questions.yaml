@@ -140,18 +140,18 @@ questions:
       zh-Hans: node1 上的 pod1 第一次向 node2 上的 pod4 发包。是谁用 ARP 查询 pod4 的地址 10.244.2.3？
     choices:
       - text: pod1
-        when: [{lines: trace --list pod1 pod4 pod1/eth0 out who-has 10.244.2.3, atLeast: 1}]
+        when: [{lines: trace --list --no-headers pod1 pod4 pod1/eth0 out who-has 10.244.2.3, atLeast: 1}]
         because:
           en: pod4 is not in pod1's /24, so pod1 asks for its gateway.
           zh-Hans: pod4 不在 pod1 的 /24 内，所以 pod1 查询的是网关。
       - text: {en: "node1, on its bridge", zh-Hans: node1，在自己的网桥上}
-        when: [{lines: trace --list pod1 pod4 node1/cbr0 out who-has 10.244.2.3, atLeast: 1}]
+        when: [{lines: trace --list --no-headers pod1 pod4 node1/cbr0 out who-has 10.244.2.3, atLeast: 1}]
         because:
           en: So says the interview text. But node1 routes the packet by IP, and asks for node2.
           zh-Hans: 面试题是这么说的。其实 node1 按 IP 路由，查询的是 node2。
       - text: {en: "node2, on its bridge", zh-Hans: node2，在自己的网桥上}
         right: true
-        when: [{lines: trace --list pod1 pod4 node2/cbr0 out who-has 10.244.2.3, atLeast: 1}]
+        when: [{lines: trace --list --no-headers pod1 pod4 node2/cbr0 out who-has 10.244.2.3, atLeast: 1}]
       - text: {en: flanneld, zh-Hans: flanneld}
     explain:
       en: ARP reaches as far as the next router. So each asks for the next stretch, and only node2 stands on the same Ethernet as pod4.
@@ -166,9 +166,9 @@ questions:
       en: pod1 (10.244.1.2, on node1) sends a packet to pod4 through flannel with the backend <backend>. Which source address does pod4 see?
       zh-Hans: pod1（10.244.1.2，在 node1 上）经 flannel（<backend> 后端）向 pod4 发包。pod4 看到的源地址是哪个？
     choices:
-      - {text: {en: "10.244.1.2, that of pod1", zh-Hans: 10.244.1.2，即 pod1 的地址}, right: true, when: [{lines: trace --list pod1 pod4 pod4/eth0 in ICMP 10.244.1.2, atLeast: 1}]}
-      - {text: {en: "192.168.56.11, that of node1", zh-Hans: 192.168.56.11，即 node1 的地址}, when: [{lines: trace --list pod1 pod4 pod4/eth0 in ICMP 192.168.56.11, atLeast: 1}]}
-      - {text: {en: "10.244.2.1, that of its own gateway", zh-Hans: 10.244.2.1，即它自己的网关}, when: [{lines: trace --list pod1 pod4 pod4/eth0 in ICMP 10.244.2.1, atLeast: 1}]}
+      - {text: {en: "10.244.1.2, that of pod1", zh-Hans: 10.244.1.2，即 pod1 的地址}, right: true, when: [{lines: trace --list --no-headers pod1 pod4 pod4/eth0 in ICMP 10.244.1.2, atLeast: 1}]}
+      - {text: {en: "192.168.56.11, that of node1", zh-Hans: 192.168.56.11，即 node1 的地址}, when: [{lines: trace --list --no-headers pod1 pod4 pod4/eth0 in ICMP 192.168.56.11, atLeast: 1}]}
+      - {text: {en: "10.244.2.1, that of its own gateway", zh-Hans: 10.244.2.1，即它自己的网关}, when: [{lines: trace --list --no-headers pod1 pod4 pod4/eth0 in ICMP 10.244.2.1, atLeast: 1}]}
     explain:
       en: Wrapping puts headers in front and changes nothing behind them. Kubernetes asks that of every network plugin, that pods reach each other without NAT.
       zh-Hans: 封装只是在前面加首部，里面原样不动。Kubernetes 对所有网络插件都有这个要求：Pod 之间通信不经过 NAT。

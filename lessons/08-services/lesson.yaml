@@ -60,7 +60,7 @@ steps:
         claims:
           - {output: "trace --list client svc/web */client/eth0 in TCP", contains: "10.96.7.7 >"}
     proves:
-      - {lines: trace --list client svc/web node-2/* TCP 10.96.7.7, equals: 0}
+      - {lines: trace --list --no-headers client svc/web node-2/* TCP 10.96.7.7, equals: 0}
 
   # pkg/proxy/iptables, writeServiceToEndpointRules: each rule but the last holds with 1/n of what is left.
   - id: shares

@@ -124,7 +124,7 @@ steps:
       - id: pod
         hop: default/tea-*/eth0 in TCP
     proves:
-      - {lines: trace --list lan http://tea.example/ 10.96.7.7, equals: 0}
+      - {lines: trace --list --no-headers lan http://tea.example/ 10.96.7.7, equals: 0}
       - {output: on lan curl -s -m 2 http://tea.example, contains: "RemoteAddr: 10.244."}
 
   # A Service that is gone leaves an upstream without servers: internal/ingress/controller/controller.go,

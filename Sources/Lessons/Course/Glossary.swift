@@ -44,6 +44,20 @@ package struct Glossary: Sendable {
 }
 
 extension Glossary.Term {
+  /// The name with that of the other language behind it, neither saying again what the other has in brackets.
+  func heading(in language: Language) -> String {
+    let parts = { (name: String) in name.split { "()（）".contains($0) }.map { String($0).trimmed } }
+    let own = parts(name[language])
+    let others = parts(name[language == .english ? .chinese : .english]).filter { other in
+      !own.contains { $0.lowercased() == other.lowercased() }
+    }
+    let rest = others + own.dropFirst()
+    guard let first = own.first, !rest.isEmpty else { return name[language] }
+    return Text(
+      "\(first)  (\(rest.joined(separator: ", ")))", "\(first)（\(rest.joined(separator: "，"))）")[
+        language]
+  }
+
   fileprivate var words: [String] {
     ([id, name.english, name.chinese] + aliases).map { $0.lowercased() }
   }

@@ -56,6 +56,9 @@ extension Check {
   }
 
   package func holds(in scene: Scene) -> Bool {
+    // Checks are written for the pictures and signs, not for their spoken form.
+    var scene = scene
+    scene.console.isAccessible = false
     switch self {
     case .object(let name, let path, let comparison):
       guard let tree = scene.console.tree(of: name) else { return comparison.holds(for: nil) }

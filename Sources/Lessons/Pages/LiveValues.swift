@@ -8,7 +8,11 @@ struct LiveValues: Sendable {
   /// The step whose text it is.
   let step: String
 
-  func output(of line: String) -> String { scene.output(of: line).text }
+  func output(of line: String) -> String {
+    var scene = scene
+    scene.console.columns -= Page.outputIndent
+    return scene.output(of: line).text
+  }
 
   func filled(_ parts: [Inline]) -> [Inline] {
     parts.map { part in

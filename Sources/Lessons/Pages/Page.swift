@@ -6,6 +6,9 @@ struct Page: Sendable {
   /// Lines longer than this are hard to read on any terminal.
   private static let widest = 96
 
+  /// The columns by which a command's output is indented.
+  static let outputIndent = 2
+
   let columns: Int
   let isAccessible: Bool
   let isStyled: Bool
@@ -41,13 +44,15 @@ struct Page: Sendable {
     separate()
     if isAccessible {
       let text = Text(
-        "\(lesson), step \(step) of \(count): \(title)\n",
-        "\(lesson)，第 \(step) 步，共 \(count) 步：\(title)\n")
-      spans.append(Span(.rule, text[language]))
+        "\(lesson), step \(step) of \(count): \(title)",
+        "\(lesson)，第 \(step) 步，共 \(count) 步：\(title)")
+      spans += text[language].folded(width: columns).map { Span(.rule, $0 + "\n") }
     } else {
-      let text = "── \(lesson)  \(step)/\(count)  \(title) "
-      let rest = max(3, columns - text.displayWidth)
-      spans.append(Span(.rule, text + String(repeating: "─", count: rest) + "\n"))
+      let text = "── \(lesson)  \(step)/\(count)  \(title)"
+      let lines = text.folded(width: columns, continuation: "   ")
+      let rest = columns - (lines.last?.displayWidth ?? 0) - 1
+      let end = rest > 0 ? " " + String(repeating: "─", count: rest) : ""
+      spans.append(Span(.rule, lines.joined(separator: "\n") + end + "\n"))
     }
     blank()
   }
@@ -182,7 +187,8 @@ struct Page: Sendable {
     _ parts: [Inline], first: String = "", rest: String = "", style: Span.Style = .text
   ) {
     separate()
-    let marked = Marks.text(of: parts, isStyled: isStyled)
+    // A screen reader would read out the signs that stand in for styles.
+    let marked = Marks.text(of: parts, isStyled: isStyled || isAccessible)
     var here = style
     for line in marked.wrapped(width: columns, indent: first, continuation: rest) {
       spans += Marks.spans(of: line, style, &here)

@@ -7,7 +7,9 @@ extension Walkthrough {
   /// Takes a line as the answer to what is being asked; false where it is something else.
   mutating func takeAnswer(_ line: String) -> Bool {
     guard phase == .asking, !isFree, let question = currentQuestion else { return false }
-    switch reader(of: question).read(line: line, isCommand: isCommand) {
+    switch reader(of: question).read(
+      line: line, isCommand: { isCommand($0, isAlone: !line.contains(" ")) })
+    {
     case .answer(let words): answer(words, question)
     case .notOffered: say(.note, remindersFor(question))
     case .none: return false
@@ -34,9 +36,10 @@ extension Walkthrough {
     } ?? []
   }
 
-  /// True when a line that begins with this word is a command, even if misspelt.
-  private func isCommand(_ word: String) -> Bool {
-    LessonVerbs.find(word) != nil || console.knows(command: word)
+  /// True when a line that begins with this word is a command; it may be misspelt only if more words follow.
+  private func isCommand(_ word: String, isAlone: Bool) -> Bool {
+    LessonVerbs.find(word) != nil || word.contains("/")
+      || (isAlone ? console.has(command: word) : console.knows(command: word))
   }
 
   private mutating func answer(_ words: [String], _ question: Question) {

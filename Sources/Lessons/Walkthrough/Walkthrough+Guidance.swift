@@ -61,7 +61,9 @@ extension Walkthrough {
 
   /// `back` where the step begins: what lies before it is no event but another step.
   mutating func refuseToGoBack(_ line: String) -> Bool {
-    guard ["back", "b"].contains(line), index > 0, !console.hasMoved(since: beginning) else {
+    guard ["back", "b"].contains(line), index > 0, console.traceWalk == nil,
+      !console.hasMoved(since: beginning)
+    else {
       return false
     }
     say(

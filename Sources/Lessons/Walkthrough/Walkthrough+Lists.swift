@@ -53,9 +53,10 @@ extension Walkthrough {
       let state = stateWord(result, isReached: number <= index)[language]
       let points = result.possible > 0 ? "\(result.points)/\(result.possible)" : ""
       let title = text.step(result.id)?.title ?? result.id
-      lines +=
+      let head =
         "\(mark) " + "\(number + 1)".padded(to: 2, alignment: .right) + "  "
-        + state.padded(to: 9) + points.padded(to: 5) + title + "\n"
+        + state.padded(to: 9) + points.padded(to: 5)
+      lines += title.hanging(behind: head, width: console.columns)
     }
     page { $0.verbatim(.text, lines) }
     say(
@@ -67,7 +68,7 @@ extension Walkthrough {
     switch result.state {
     case .open: isReached ? Text("here", "进行中") : Text("-", "-")
     case .right: result.possible > 0 ? Text("right", "正确") : Text("done", "完成")
-    case .wrong: Text("wrong", "错误")
+    case .wrong: result.isSurprise ? Text("surprise", "新发现") : Text("missed", "未答对")
     case .skipped: Text("skipped", "跳过")
     }
   }
@@ -80,11 +81,12 @@ extension Walkthrough {
     var lines = ""
     let width = course.present.map(\.id.displayWidth).max() ?? 0
     for item in course.present {
-      let isDone = completed.contains(item.id) || (item.id == lesson.id && isComplete)
+      let isDone = completed.contains(item.id) || (item.id == lesson.id && hasPassed)
       let state =
         item.id == lesson.id ? Text("here", "当前") : isDone ? Text("done", "完成") : Text("", "")
-      lines +=
-        "  \(item.folder.prefix(2))  \(item.id.padded(to: width))  \(state[language].padded(to: 5))  \(item.title[language])\n"
+      let head =
+        "  \(item.folder.prefix(2))  \(item.id.padded(to: width))  \(state[language].padded(to: 5))  "
+      lines += item.title[language].hanging(behind: head, width: console.columns)
     }
     let more = course.items.count - course.present.count
     if more > 0 {
@@ -107,9 +109,8 @@ extension Walkthrough {
           "It knows: \(glossary.names(in: language)).", "收录的术语：\(glossary.names(in: language))。"))
     }
     for term in found.prefix(5) {
-      let other: Language = language == .english ? .chinese : .english
       page { page in
-        page.say(.emphasis, "\(term.name[language])  (\(term.name[other]))")
+        page.say(.emphasis, term.heading(in: language))
         page.say(.text, term.meaning[language])
       }
     }

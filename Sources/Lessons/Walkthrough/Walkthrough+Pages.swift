@@ -3,7 +3,11 @@ import Resources
 
 /// The output of a lesson.
 extension Walkthrough {
-  var scene: Check.Scene { Check.Scene(console) }
+  var scene: Check.Scene {
+    var home = console
+    home.visited = []
+    return Check.Scene(home)
+  }
   var text: LessonText.StepText? { lesson.text(in: language).step(step.id) }
   var values: LiveValues { LiveValues(scene: scene, score: score, step: step.id) }
 

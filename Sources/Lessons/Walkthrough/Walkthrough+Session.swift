@@ -26,12 +26,14 @@ extension Walkthrough: StyledSession {
       var around = console.surroundings
       around.isStyled = isStyled
       around.completed = completed
+      around.mark = mark
       return around
     }
     set {
       console.surroundings = newValue
       isStyled = newValue.isStyled
       completed = newValue.completed
+      mark = newValue.mark
     }
   }
 }

@@ -45,6 +45,7 @@ extension Walkthrough {
   /// Begins a step, on a world in which it makes sense.
   mutating func enter(_ place: Int, afterLine: Bool = true) {
     index = place
+    leaveMachines()
     rest()
     console.traceWalk = nil
     var wasPutBack = false
@@ -64,6 +65,13 @@ extension Walkthrough {
           "(What this step needs had changed; the cluster is now as the lesson would have left it.)",
           "（这一步所需的东西已被改动；集群已恢复为课程应有的样子。）"))
     }
+  }
+
+  /// Ends the learner's ssh: a lesson's lines are meant for their own machine.
+  mutating func leaveMachines() {
+    guard !console.visited.isEmpty else { return }
+    console.visited = []
+    say(.note, Text("(The lesson goes on at your own machine.)", "（课程回到你自己的机器上继续。）"))
   }
 
   /// Puts the step's own world in place, and does what comes before it.
@@ -199,13 +207,25 @@ extension Walkthrough {
   }
 
   mutating func sayComplete() {
-    say(.right, Text("This lesson is complete.", "本课完成。"))
+    if hasPassed {
+      say(.right, Text("This lesson is complete.", "本课完成。"))
+    } else {
+      say(.emphasis, Text("This lesson is over, but not passed.", "本课已结束，但未通过。"))
+    }
     if score.possible > 0 {
       say(
         .note,
         Text(
           "The tasks gave you \(score.points) of \(score.possible) points.",
           "任务得分：\(score.points)/\(score.possible)。"))
+    }
+    if !hasPassed {
+      let needed = mark.needed(of: score.possible)
+      say(
+        .note,
+        Text(
+          "It takes \(needed) (\(mark.percent) %) to pass. open \(lesson.id) begins it anew.",
+          "通过需要 \(needed) 分（\(mark.percent)%）。open \(lesson.id) 可从头再学一遍。"))
     }
     offerSurprises()
     say(

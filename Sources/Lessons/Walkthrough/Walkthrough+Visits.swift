@@ -17,8 +17,8 @@ extension Walkthrough {
       guard let first = surprises.first else {
         return refuse(
           Text(
-            "Nothing came out differently from what you said. visit 3 goes to step 3.",
-            "还没有哪个结果与你的预测不同。visit 3 可回到第 3 步。"))
+            "Nothing came out differently from what you said. visit 1 goes to step 1.",
+            "还没有哪个结果与你的预测不同。visit 1 可回到第 1 步。"))
       }
       toVisit = Array(surprises.dropFirst())
       return go(toStep: first)
@@ -84,8 +84,8 @@ extension Walkthrough {
     say(
       .note,
       Text(
-        "\(places.count == 1 ? "One guess" : "\(places.count) guesses") came out differently (\(places.count == 1 ? "step" : "steps") \(numbers.joined(separator: ", ", last: " and "))). visit asks again; visit 3 goes to step 3.",
-        "有 \(places.count) 个结果与你的预测不同（第 \(numbers.joined(separator: "、")) 步）。visit 可以再试一次；visit 3 可回到第 3 步。"
+        "\(places.count == 1 ? "One guess" : "\(places.count) guesses") came out differently (\(places.count == 1 ? "step" : "steps") \(numbers.joined(separator: ", ", last: " and "))). visit asks again; visit \(numbers[0]) goes to step \(numbers[0]).",
+        "有 \(places.count) 个结果与你的预测不同（第 \(numbers.joined(separator: "、")) 步）。visit 可以再试一次；visit \(numbers[0]) 可回到第 \(numbers[0]) 步。"
       ))
   }
 }

@@ -9,6 +9,7 @@ extension Walkthrough {
     guard let walk = currentWalk, let last = walk.run.last else { return }
     for line in walk.run.dropLast() { show(line) }
     if case .hop(let words) = walk.pauses[0].stop { return goTo(hop: words, 0, walk) }
+    leaveMachines()
     console.isManual = true
     pausedAt = console.world.journal.count
     page { $0.commandLine(last) }
@@ -127,7 +128,9 @@ extension Walkthrough {
       return (main.isEmpty ? lines : main)
         + (before == after ? [] : [".metadata.ownerReferences: \(before) -> \(after)"])
     }
-    .prefix(6).map { ("      " + $0).truncated(to: console.columns) + "\n" }.joined()
+    .prefix(6).map {
+      console.aloud($0).truncated(to: 160).hanging(behind: "      ", width: console.columns)
+    }.joined()
   }
 
   mutating func endWalk() {
@@ -144,8 +147,11 @@ extension Walkthrough {
 
   /// Runs a line of the lesson's on the learner's world, and shows it.
   mutating func show(_ line: String) {
+    leaveMachines()
     page { $0.commandLine(line) }
+    console.columns -= Page.outputIndent
     console.perform(line)
+    console.columns += Page.outputIndent
     finishConsole()
     collectIndented()
   }

@@ -44,6 +44,7 @@ package struct Walkthrough: Sendable {
   package var isStyled: Bool
   /// Ids of lessons that were completed before; the list shows them.
   package var completed: [String] = []
+  package var mark: PassMark
 
   var index = 0
   var phase = Phase.reading
@@ -81,6 +82,7 @@ package struct Walkthrough: Sendable {
     self.glossary = glossary
     isStyled = surroundings.isStyled
     completed = surroundings.completed
+    mark = surroundings.mark
     console = lesson.beginning(seed: seed, surroundings.language)
     console.surroundings = surroundings
     beginning = console
@@ -94,6 +96,8 @@ package struct Walkthrough: Sendable {
   package var language: Language { console.language }
   package var step: Step { lesson.steps[index] }
   package var isComplete: Bool { (home.first?.phase ?? phase) == .complete }
+  /// True when the lesson is over and its points reach the mark.
+  package var hasPassed: Bool { isComplete && mark.isReached(by: score.points, of: score.possible) }
   package var isFree: Bool { world != nil }
   /// True when the learner traces a packet of their own choice, not the lesson's.
   var isFollowingOwnPacket: Bool { console.traceWalk.map { !$0.isOfLesson } ?? false }
@@ -120,7 +124,10 @@ package struct Walkthrough: Sendable {
       case nil: Text("> ", "> ")
       }
     if confirmation == nil, let shell = console.shellPrompt { return place + " " + shell }
-    return place + " " + words[language]
+    guard let machine = console.promptElsewhere, confirmation == nil else {
+      return place + " " + words[language]
+    }
+    return place + " " + machine + (words.english == "> " ? "" : words[language])
   }
 
   // MARK: Lines
@@ -141,6 +148,7 @@ package struct Walkthrough: Sendable {
     // A shell in a container has its lines for itself, until exit.
     if console.shellPrompt == nil, takeAnswer(line) || perform(verb: line) { return }
     if line == currentWalk?.run.last, phase == .reading, !isFree { return goOn() }
+    takeUpTrace()
     if refuseToGoBack(line) { return }
     running = line
     lastLine = line

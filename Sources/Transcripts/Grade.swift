@@ -32,6 +32,8 @@ package struct Grade: Hashable, Sendable {
   /// The first line of the file that is not as it was recorded.
   package var changedAt: Int?
   package var divergence: Replay.Divergence?
+  /// The mark that the grader has set.
+  package var givenMark: PassMark?
 
   package init(_ file: String, problem: String, status: Int32) {
     self.file = file
@@ -65,8 +67,12 @@ package struct Grade: Hashable, Sendable {
   package var hasPassed: Bool? {
     guard isGenuine, lines > 0 else { return false }
     guard !items.isEmpty else { return nil }
-    // An exam that is over may have been failed; a lesson that is completed may have earned less.
-    return isCompleted && (kind != "exam" || score * 100 >= Exam.mark * maximum)
+    return isCompleted && mark.isReached(by: score, of: maximum)
+  }
+
+  /// The mark to pass; a quiz and an interview need only be finished.
+  var mark: PassMark {
+    givenMark ?? (kind == "lesson" ? .lesson : PassMark(percent: kind == "exam" ? Exam.mark : 0))
   }
 
   /// 4 where the replay is not what was recorded, 1 where the mark was not reached, else 0.

@@ -50,6 +50,7 @@ extension Surroundings {
   var tree: Value {
     var tree: Value = ["lang": .string(language.rawValue), "columns": .int(Int64(columns))]
     if isTerminal { tree["terminal"] = true }
+    if mark != .lesson { tree["mark"] = .int(Int64(mark.percent)) }
     if isStyled { tree["styled"] = true }
     if isAccessible { tree["accessible"] = true }
     if !completed.isEmpty { tree["completed"] = .array(completed.map { .string($0) }) }
@@ -62,6 +63,7 @@ extension Surroundings {
     else { return nil }
     self.init(language: language, columns: Int(columns))
     isTerminal = tree["terminal"]?.bool ?? false
+    if let percent = tree["mark"]?.int { mark = PassMark(percent: Int(clamping: percent)) }
     isStyled = tree["styled"]?.bool ?? false
     isAccessible = tree["accessible"]?.bool ?? false
     completed = (tree["completed"]?.array ?? []).compactMap(\.string)

@@ -31,8 +31,8 @@ enum ProgramPhrases {
       "一课；不写名称时从上次的位置继续，或开始第一个未完成的课程。"
     ),
     (
-      "On a terminal it goes on where you were. Without one it reads lines from standard input, starts afresh, and exits with 0 when the lesson was completed, else 1.",
-      "在终端上会从上次的位置继续。否则从标准输入读取各行，从头开始，完成课程时退出状态为 0，否则为 1。"
+      "On a terminal it goes on where you were. Without one it reads lines from standard input, starts afresh, and exits with 0 when the lesson was passed, else 1.",
+      "在终端上会从上次的位置继续。否则从标准输入读取各行，从头开始，通过课程时退出状态为 0，否则为 1。"
     ),
     ("The course.", "课程列表。"), ("A world without a lesson: type anything.", "没有课程的环境，可以随意输入。"),
     (
@@ -45,6 +45,10 @@ enum ProgramPhrases {
       "命令来自 -c，否则来自标准输入，否则来自提示符。"
     ),
     // Options.
+    (
+      "The percentage of the points that passes, 0 to 100; for a lesson 60 unless given.",
+      "通过所需的得分百分比，0 到 100；课程默认为 60。"
+    ),
     ("A lesson, by id or number.", "课程的名称或编号。"),
     ("A lesson, by id or number, if you want only what is asked about it.", "课程的名称或编号；只问与它有关的题。"),
     ("en or zh-Hans.", "en 或 zh-Hans。"),

@@ -23,6 +23,12 @@ enum Speech {
       profile.isErrorTerminal ? laidOut(text, columns: TerminalProfile.current().columns) : text)
   }
 
+  /// A text for standard output: at the terminal's width, or as it is for a pipe.
+  static func fitted(_ text: String) -> String {
+    let profile = TerminalProfile.current()
+    return profile.isOutputTerminal ? laidOut(text, columns: profile.columns) : text
+  }
+
   /// Help and messages, which the argument parser and the commands write in English, line by line.
   static func spoken(_ text: String) -> String {
     guard language == .chinese else { return text }
@@ -30,8 +36,17 @@ enum Speech {
       .joined(separator: "\n")
   }
 
+  /// A Chinese sentence with the list at its end, `现有：a, b`, joined by the enumeration comma.
+  private static func enumerated(_ sentence: String) -> String {
+    guard
+      let start = ["有：", "可以是 ", "导出为 "].compactMap({ sentence.lastRange(of: $0) }).first?
+        .upperBound
+    else { return sentence }
+    return String(sentence[..<start]) + String(sentence[start...]).replacing(", ", with: "、")
+  }
+
   private static func line(_ line: Substring) -> String {
-    if let whole = ProgramPhrases.chinese.translated(String(line)) { return whole }
+    if let whole = ProgramPhrases.chinese.translated(String(line)) { return enumerated(whole) }
     for (english, chinese) in ProgramPhrases.heads where line.hasPrefix(english) {
       return chinese + self.line(line.dropFirst(english.count))
     }
@@ -49,7 +64,8 @@ enum Speech {
       return String(line)
     }
     let value = given.dropFirst(" (default".count).dropFirst(2).dropLast()
-    return String(line[..<meaning.startIndex]) + other
+    // `learn (default)`: the replacement is as wide, so that the column stays.
+    return String(line[..<meaning.startIndex]).replacing(" (default)", with: "（默认）  ") + other
       + (given.isEmpty ? "" : value.isEmpty ? "（默认）" : "（默认：\(value)）")
   }
 

@@ -53,6 +53,14 @@ import Tree
     #expect(grade.hasPassed == false && grade.exitStatus == 1)
   }
 
+  @Test func aLessonHasAMark() {
+    var grade = Self.grade
+    grade.items[0].score = 2_000
+    #expect(grade.exitStatus == 1 && grade.text.contains("not passed; the mark is 2.4 of 4"))
+    grade.givenMark = PassMark(percent: 50)
+    #expect(grade.exitStatus == 0)
+  }
+
   @Test func anExamHasAMark() {
     var grade = Self.grade
     grade.kind = "exam"

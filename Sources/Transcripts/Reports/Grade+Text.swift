@@ -9,14 +9,32 @@ extension Grade {
     var text = "\(file.inOneLine): "
     if !learner.isEmpty { text += "\(learner.inOneLine), " }
     text += [kind, lesson, lessonVersion].filter { !$0.isEmpty }.joined(separator: " ").inOneLine
-    text += lines == 1 ? ", 1 line\n" : ", \(lines) lines\n"
+    text += ", \(counted(lines, "line"))\n"
     for item in items {
       text +=
         "  \(word(item.outcome))  \(item.id) (\(item.kind))  \(item.score.points)/\(item.maximum.points)"
-      text += ", \(item.attempts) attempts, \(item.hints) hints\n"
+      text += ", \(counted(item.attempts, "attempt")), \(counted(item.hints, "hint"))\n"
     }
     if maximum > 0 { text += "  score \(score.points) of \(maximum.points)\n" }
+    if let verdict { text += "  \(verdict)\n" }
     return text + remarks.map { "  \($0)\n" }.joined()
+  }
+
+  private func counted(_ count: Int, _ noun: String) -> String {
+    "\(count) \(noun)" + (count == 1 ? "" : "s")
+  }
+
+  /// Passed or not, with the reason; nil where there is nothing to pass.
+  private var verdict: String? {
+    guard let hasPassed else { return nil }
+    let needed =
+      "the mark is \(mark.needed(of: maximum).points) of \(maximum.points) (\(mark.percent) %)"
+    if hasPassed { return "verdict: passed" + (mark.percent > 0 ? "; " + needed : "") }
+    let reason =
+      !isGenuine
+      ? "it does not replay as it was recorded"
+      : lines == 0 ? "nothing was typed" : isCompleted ? needed : "it was not finished"
+    return "verdict: not passed; " + reason
   }
 
   private func word(_ outcome: ScoredItem.Outcome) -> String { outcome.rawValue.uppercased() }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Console
 import FoundationEssentials
 import Glibc
 import Terminal
@@ -14,6 +15,7 @@ struct GradeCommand: ParsableCommand {
 
   @Argument(help: "Transcripts, or folders of them.") var paths: [String] = []
   @Option(help: "text, json, csv, markdown or junit.") var format = "text"
+  @Option(help: PassMark.help) var pass: PassMark?
   @Option(help: "Write the report to a file.") var output: String?
   @Option(help: "So many transcripts at a time; as many as there are processors.") var jobs: Int?
   @Option(help: "Seconds of processor time that one transcript may take.") var limit = 30
@@ -47,11 +49,17 @@ struct GradeCommand: ParsableCommand {
     var status: Int32 = 0
     var whole = ""
     let write = { (text: String) in
-      if output == nil { Output.write(text) } else { whole += text }
+      if output == nil {
+        Output.write(format == .text ? Speech.fitted(text) : text)
+      } else {
+        whole += text
+      }
     }
     write(format.opening)
     var isFirst = true
     try grading.run { grade in
+      var grade = grade
+      grade.givenMark = pass
       status = max(status, grade.exitStatus)
       if let problem = grade.problem {
         Speech.message("kubestep: \(grade.file.inOneLine): \(problem.inOneLine)\n")

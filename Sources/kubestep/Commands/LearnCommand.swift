@@ -12,7 +12,7 @@ struct LearnCommand: ParsableCommand {
     commandName: "learn",
     abstract: "A lesson; without a name, where you were, or the first one that is not done.",
     discussion:
-      "On a terminal it goes on where you were. Without one it reads lines from standard input, starts afresh, and exits with 0 when the lesson was completed, else 1."
+      "On a terminal it goes on where you were. Without one it reads lines from standard input, starts afresh, and exits with 0 when the lesson was passed, else 1."
   )
 
   @Argument(help: "A lesson, by id or number.") var lesson: String?
@@ -20,6 +20,7 @@ struct LearnCommand: ParsableCommand {
   @Option(help: "The seed of everything random.") var seed: UInt64 = 1
   @Option(help: "Whose progress it is.") var learner: String?
   @Option(help: "Record the session to a file.") var record: String?
+  @Option(help: PassMark.help) var pass: PassMark?
   @Flag(help: "Begin the lesson anew.") var fresh = false
   @Option(help: "The folder of the lessons.") var lessons: String?
 
@@ -55,7 +56,8 @@ struct LearnCommand: ParsableCommand {
           profile, command: "kubestep learn \(found.id)", title: found.title.english),
         seed: seed, learner: learner ?? "", progress: progress, record: record,
         isLanguageChosen: lang != nil)
-      let around = Surroundings.ofLesson(profile, language, completed: overview.completed)
+      var around = Surroundings.ofLesson(profile, language, completed: overview.completed)
+      around.mark = pass ?? .lesson
       let opened: LessonOpening.Opened
       do { opened = try open(opening, around, isInteractive, isReturning) } catch let leave as Leave
         where record != self.record
@@ -65,9 +67,9 @@ struct LearnCommand: ParsableCommand {
         opening.record = nil
         opened = try open(opening, around, isInteractive, isReturning)
       }
-      isReturning = false
       if greets {
-        let isFirstTime = overview.completed.isEmpty && overview.last == nil
+        let isFirstTime =
+          overview.completed.isEmpty && overview.notPassed.isEmpty && overview.last == nil
         Output.write(
           Greeting.text(
             for: opened.walkthrough, in: course, isFirstTime: isFirstTime, columns: profile.columns)
@@ -75,7 +77,8 @@ struct LearnCommand: ParsableCommand {
         greets = false
       }
       let last = run(opened, profile)
-      status = last?.isComplete == true ? 0 : 1
+      isReturning = false
+      status = last?.hasPassed == true ? 0 : 1
       name = nil
       if case .practise(let kind, let words)? = last?.handover, isInteractive {
         practise(kind, words, last?.language ?? language)
@@ -116,14 +119,19 @@ struct LearnCommand: ParsableCommand {
   ) -> Walkthrough? {
     let driver = SessionDriver(
       opened.walkthrough, profile: profile, recording: opened.recording)
-    if let note = opened.note { Output.write(note[opened.walkthrough.language] + "\n\n") }
+    if let note = opened.note {
+      Output.write(Speech.fitted(note[opened.walkthrough.language] + "\n\n"))
+    }
     if opened.isBack { driver.greet() }
+    if profile.isInputTerminal, !opened.recording.paths.isEmpty {
+      // Below the first page, which may be longer than the window.
+      driver.remark(Greeting.recorded)
+    }
     _ = driver.run(historyName: "learn.history")
     if opened.recording.isEmpty { opened.newFile?.remove() }
     let last = driver.session as? Walkthrough
     if let last, profile.isInputTerminal, last.handover == nil || last.handover == .quit {
-      let path = opened.recording.isEmpty ? nil : opened.recording.paths.last
-      Output.write(Greeting.farewell(to: last, path, columns: profile.columns))
+      Output.write(Greeting.farewell(to: last, opened.recording))
     }
     return last
   }
@@ -149,14 +157,19 @@ struct LearnCommand: ParsableCommand {
 
 /// The course as people read it.
 enum CourseList {
-  static func text(_ course: Course, _ completed: [String], _ language: Language) -> String {
+  static func text(
+    _ course: Course, _ overview: ProgressFiles.Overview, _ language: Language, columns: Int
+  ) -> String {
     let width = 8 + (course.present.map(\.id.displayWidth).max() ?? 0)
-    var text = course.title[language] + "\n"
+    var text = course.title[language].folded(width: columns).map { $0 + "\n" }.joined()
     for item in course.present {
-      let isDone = completed.contains(item.id)
-      text +=
-        "  \(item.folder.prefix(2))  \(item.id)".padded(to: width) + item.title[language]
-        + (isDone ? Text("  (done)", "（已完成）")[language] : "") + "\n"
+      let state =
+        overview.completed.contains(item.id)
+        ? Text("  (done)", "（已完成）")
+        : overview.notPassed.contains(item.id)
+          ? Text("  (over, not passed)", "（已结束，未通过）") : Text("", "")
+      let head = "  \(item.folder.prefix(2))  \(item.id)".padded(to: width)
+      text += (item.title[language] + state[language]).hanging(behind: head, width: columns)
     }
     let count = course.items.count - course.present.count
     guard count > 0 else { return text }

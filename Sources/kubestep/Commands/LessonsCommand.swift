@@ -17,8 +17,10 @@ struct LessonsCommand: ParsableCommand {
     let course = try CourseFiles.course(files)
     guard json else {
       let progress = ProgressFiles()
-      let done = progress.overview(course.present.map(\.id), language).completed
-      return Output.write(CourseList.text(course, done, language))
+      let overview = progress.overview(course.present.map(\.id), language)
+      let profile = TerminalProfile.current()
+      let columns = profile.isOutputTerminal ? profile.columns : .max
+      return Output.write(CourseList.text(course, overview, language, columns: columns))
     }
     let summaries = try course.present.map { try CourseFiles.lesson($0.id, course, files).summary }
     let tree: Value = ["lessons": .array(summaries)]

@@ -17,15 +17,15 @@ struct CapturedFiles {
     }
   }
 
-  /// Writes the files; gives back what is to be said of those that were not.
-  func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language) -> [String] {
+  /// Writes the files; gives back those that were not, each with the reason.
+  func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language) -> [(
+    path: String, problem: String
+  )] {
     files.compactMap { path, bytes in
       guard typed.contains(path) else {
-        return Text(
-          "kubestep: \(path) is not written: nobody here has typed its name\n",
-          "kubestep：未写入 \(path)：这个文件名不是在这里输入的\n")[language]
+        return (path, Text("nobody here has typed its name", "这个文件名不是在这里输入的")[language])
       }
-      return Disk.put(path, bytes).map { "kubestep: \(path): \($0)\n" }
+      return Disk.put(path, bytes).map { (path, $0) }
     }
   }
 }

@@ -24,31 +24,37 @@ enum Greeting {
         "在终端里的一个集群上学习 Docker 与 Kubernetes：先猜结果，再看实际情况。命令像平时一样输入。"
       ),
       Text(
-        "New to pods and nodes? Type basics. Lesson \(place) of \(count) takes \(lesson.minutes) minutes; lessons and help tell more. It is recorded, for you alone; transcript off ends that.",
-        "不了解 Pod 和节点？输入 basics。第 \(place) 课（共 \(count) 课）约 \(lesson.minutes) 分钟，lessons 和 help 查看更多。学习过程只记录在本机，transcript off 停止记录。"
+        "New to pods and nodes? Type basics. Lesson \(place) of \(count) takes \(lesson.minutes) minutes; lessons and help tell more.",
+        "不了解 Pod 和节点？输入 basics。第 \(place) 课（共 \(count) 课）约 \(lesson.minutes) 分钟，lessons 和 help 查看更多。"
       ),
     ]
   }
 
-  /// The message on leaving a lesson: that progress is saved, and where the recording is.
-  static func farewell(to walkthrough: Walkthrough, _ recording: String?, columns: Int) -> String {
-    let language = walkthrough.language
-    var text =
-      walkthrough.isComplete
-      ? ""
-      : Text("Your place is kept: kubestep goes on here.", "进度已保存：再次运行 kubestep 即可继续。")[language]
-    if let recording {
-      text +=
-        (text.isEmpty || language == .chinese ? "" : " ")
-        + Text("Your recording, to hand in: \(recording)", "需要提交时的记录文件：\(recording)")[language]
+  static let recorded = Text(
+    "(This lesson is recorded, for you alone; transcript off ends that.)",
+    "（学习过程会记录下来，只保存在本机；transcript off 停止记录。）")
+
+  /// The message on leaving a lesson: how far progress is saved, and where the recording is.
+  static func farewell(to walkthrough: Walkthrough, _ recording: Recording) -> String {
+    let line = { (text: Text) in Speech.fitted(text[walkthrough.language] + "\n") }
+    guard !recording.isEmpty, let path = recording.paths.last ?? recording.stoppedPath else {
+      return recording.paths.isEmpty
+        ? line(Text("Nothing was recorded, so your place is not kept.", "本次没有记录，进度未保存。")) : ""
     }
-    return text.isEmpty ? "" : Speech.laidOut(text + "\n", columns: columns)
+    var text = ""
+    if recording.stoppedPath != nil {
+      text = line(Text("Nothing after transcript off is kept.", "transcript off 之后的进度未保存。"))
+    } else if !walkthrough.isComplete {
+      text = line(Text("Your place is kept: kubestep goes on here.", "进度已保存：再次运行 kubestep 即可继续。"))
+    }
+    // The path stays whole, so that it can be copied.
+    return text + line(Text("Your recording, to hand in:", "需要提交时的记录文件：")) + "  \(path)\n"
   }
 
   private static func welcomeBack(_ walkthrough: Walkthrough) -> [Text] {
     let (title, place) = (walkthrough.lesson.title, walkthrough.place)
     return [
-      walkthrough.isComplete
+      walkthrough.hasPassed
         ? Text(
           "Welcome back. You have completed \(title.english).", "欢迎回来。你已完成“\(title.chinese)”。")
         : Text(

@@ -27,12 +27,7 @@ struct PracticeOpening {
   /// Goes on with a recording that was broken off: its lines are played again, and its clock goes on from the last of them.
   /// Nil where there is none, or where it no longer plays as it did.
   func goOn(_ progress: ProgressFiles) throws -> SessionDriver? {
-    let language = start.surroundings.language
-    guard let last = progress.attempts(start.kind, language).first, !last.isComplete,
-      let begun = last.transcript.start, let session = try? factory.session(begun, last.path)
-    else { return nil }
-    var replay = Replay(last.transcript, session: session)
-    guard replay.finish(unless: { Interrupts.take() }), replay.divergence == nil,
+    guard let (last, replay) = latest(in: progress),
       let file = TranscriptFile.goOn(last.path, after: last.transcript.wholeBytes)
     else { return nil }
     var files = [file]
@@ -50,6 +45,21 @@ struct PracticeOpening {
     return SessionDriver(
       here, profile: profile,
       recording: Recording(continuing: last.transcript, here, files))
+  }
+
+  /// The recording to go on with, played again. Sandboxes that were only looked at give way to an earlier one.
+  private func latest(in progress: ProgressFiles) -> (ProgressFiles.Attempt, Replay)? {
+    var untouched: (ProgressFiles.Attempt, Replay)?
+    for attempt in progress.attempts(start.kind, start.surroundings.language) {
+      guard !attempt.isComplete, let begun = attempt.transcript.start,
+        let session = try? factory.session(begun, attempt.path)
+      else { break }
+      var replay = Replay(attempt.transcript, session: session)
+      guard replay.finish(unless: { Interrupts.take() }), replay.divergence == nil else { break }
+      if (replay.session as? Console)?.hasActed ?? true { return (attempt, replay) }
+      untouched = untouched ?? (attempt, replay)
+    }
+    return untouched
   }
 
   private var header: CastHeader {

@@ -3,6 +3,7 @@ import FoundationEssentials
 import Glibc
 import Lessons
 import Resources
+import Simulation
 import Terminal
 import Transcripts
 import Tree
@@ -21,6 +22,15 @@ struct ProgressFiles {
     let changed: Int
 
     var isComplete: Bool { transcript.lines.last?.record.isComplete ?? false }
+    /// True when it was finished with the mark reached; steps done in another version of the lesson are left out.
+    var hasPassed: Bool {
+      let around =
+        transcript.lines.compactMap(\.record.surroundings).last ?? transcript.start?.surroundings
+      let items = transcript.items.filter { $0.outcome != .earlier }
+      return isComplete
+        && (around?.mark ?? .lesson).isReached(
+          by: items.reduce(0) { $0 +| $1.score }, of: items.reduce(0) { $0 +| $1.maximum })
+    }
     /// How much has been done in it.
     fileprivate var extent: (Int, Int, Int) {
       (number, transcript.items.count { $0.outcome != .open }, transcript.lines.count)
@@ -30,6 +40,8 @@ struct ProgressFiles {
   /// The learner's progress over all lessons.
   struct Overview {
     var completed: [String] = []
+    /// The lessons that are over and not passed.
+    var notPassed: [String] = []
     /// The lesson that was touched last and is not done.
     var last: String?
   }
@@ -117,16 +129,19 @@ struct ProgressFiles {
 
   func overview(_ lessons: [String], _ language: Language) -> Overview {
     var completed: [String] = []
+    var notPassed: [String] = []
     var last: (lesson: String, time: Int)?
     for lesson in lessons {
       let attempts = attempts(lesson, language)
-      if attempts.contains(where: \.isComplete) || before(lesson)?.isComplete == true {
+      if attempts.contains(where: \.hasPassed) || before(lesson)?.isComplete == true {
         completed.append(lesson)
+      } else if attempts.contains(where: \.isComplete) {
+        notPassed.append(lesson)
       }
       guard let first = attempts.first, !first.isComplete else { continue }
       if last.map({ $0.time < first.changed }) ?? true { last = (lesson, first.changed) }
     }
-    return Overview(completed: completed, last: last?.lesson)
+    return Overview(completed: completed, notPassed: notPassed, last: last?.lesson)
   }
 
   /// A lesson's progress as version 0.2 saved it: results without the lines that earned them.

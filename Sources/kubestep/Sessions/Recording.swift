@@ -8,8 +8,10 @@ import Transcripts
 final class Recording {
   private var recorder: Recorder
   private var files: [TranscriptFile]
-  /// True when no line has been typed since the recording was opened.
+  /// True when no line has been recorded since the session first began.
   private(set) var isEmpty = true
+  /// The file that holds the session as far as `stop`.
+  private(set) var stoppedPath: String?
 
   /// Where it is written.
   var paths: [String] { files.map(\.path) }
@@ -27,6 +29,7 @@ final class Recording {
   init(continuing transcript: Transcript, _ session: any Session, _ files: [TranscriptFile]) {
     recorder = Recorder(continuing: transcript, session, at: Self.now)
     self.files = files
+    isEmpty = transcript.lines.isEmpty
     sync()
   }
 
@@ -62,7 +65,7 @@ final class Recording {
 
   /// The line is done; before the next is asked for, it is on the disk.
   func finished(_ session: any Session) {
-    isEmpty = false
+    if stoppedPath == nil { isEmpty = false }
     write(recorder.finished(session, at: Self.now))
     sync()
   }
@@ -70,6 +73,7 @@ final class Recording {
   /// Ends it before the session does: what comes is written nowhere.
   func stop() {
     end(status: 0)
+    stoppedPath = paths.last ?? stoppedPath
     files = []
   }
 

@@ -20,6 +20,8 @@ final class SessionDriver {
   private var captured = CapturedFiles()
   /// Programs know nothing of the window; their lines are broken where they are shown.
   private var folding = RowFolding()
+  /// True while `why` prints: the command that began it all is coloured.
+  private var isTellingCauses = false
   /// The progress indicator of a slow line; it is erased before anything else is shown.
   private var progress: Progress?
   /// Takes what is printed, where it does not go to the terminal.
@@ -129,6 +131,12 @@ final class SessionDriver {
   /// Shows what is waiting and is no part of the session: where the learner is who has come back.
   func greet() { flush(isRecorded: false) }
 
+  /// Shows a note that is no part of the session, below what the session has printed.
+  func remark(_ text: Text) {
+    flush()
+    Output.write(profile.styled(Speech.fitted(text[session.surroundings.language] + "\n"), .dim))
+  }
+
   /// The line with those that an open quote or a here-document takes in; nil when Ctrl-C abandons it.
   private func whole(_ line: String, _ source: any LineSource) -> String? {
     var text = line
@@ -150,6 +158,8 @@ final class SessionDriver {
     folding = RowFolding()
     recording.typed(line, &session)
     captured.note(line)
+    hasFileProblem = false
+    isTellingCauses = line.split(separator: " ").first == "why"
     session.submit(line)
     progress = Progress(profile: profile)
     defer { progress = nil }
@@ -166,7 +176,8 @@ final class SessionDriver {
         break
       }
       if case .wantsFile(let path) = state {
-        let found = Disk.read(path)
+        let found =
+          writeFiles(readingBack: path).map { (text: String?.none, problem: $0) } ?? Disk.read(path)
         recording.read(path, found.text, problem: found.problem)
         session.supply(file: path, found.text, problem: found.problem)
       }
@@ -197,10 +208,16 @@ final class SessionDriver {
     session.supply(edited: edited.text, problem: edited.problem)
   }
 
-  private func writeFiles() {
-    let problems = captured.write(session.drainFiles(), session.surroundings.language)
-    hasFileProblem = !problems.isEmpty
-    for problem in problems { show(StyledText(problem), problem, isError: true) }
+  /// Writes the files that the session has handed out; the problem with the one that it reads back is for it to tell.
+  @discardableResult
+  private func writeFiles(readingBack wanted: String? = nil) -> String? {
+    let failures = captured.write(session.drainFiles(), session.surroundings.language)
+    for (path, problem) in failures where path != wanted {
+      hasFileProblem = true
+      let text = "kubestep: \(path): \(problem)\n"
+      show(StyledText(text), text, isError: true)
+    }
+    return failures.first { $0.path == wanted }?.problem
   }
 
   private func flush(isRecorded: Bool = true) {
@@ -236,15 +253,17 @@ final class SessionDriver {
     // The escape sequence of `clear` bypasses the output filter.
     if piece.text == Shell.clearing, sink == nil { return Output.clearScreen() }
     let shown = folded(piece.text)
-    guard sink == nil, profile.hasColor, shown.contains(" ◂") else {
+    guard sink == nil, profile.hasColor, isTellingCauses || shown.contains(" ◂") else {
       return show(StyledText(shown), piece.text, isError: piece.isError)
     }
     let lines = shown.split(separator: "\n", omittingEmptySubsequences: false)
     for (place, line) in lines.enumerated() {
       let text = String(line) + (place < lines.count - 1 ? "\n" : "")
-      let isMarked = line.contains(" ◂")
-      show(
-        isMarked ? profile.styled(text, .yellow) : StyledText(text), text, isError: piece.isError)
+      let isOrigin = isTellingCauses && line.hasPrefix("  $ ")
+      let styled =
+        line.contains(" ◂")
+        ? profile.styled(text, .yellow) : isOrigin ? profile.styled(text, .cyan) : StyledText(text)
+      show(styled, text, isError: piece.isError)
     }
   }
 

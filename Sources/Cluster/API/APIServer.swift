@@ -69,7 +69,10 @@ package struct APIServer: Sendable {
       request.kind == Catalog.namespaces
       ? store.get(request.kind, ObjectKey("", request.name)) : nil
     var response = answer(request, moment)
-    if request.verb == .create || before != nil, let record = response.record {
+    // Only people read warnings.
+    if !request.client.isProgramOfCluster, request.verb == .create || before != nil,
+      let record = response.record
+    {
       response.warnings += warnings(for: record, before: before as? Object<Namespace>)
     }
     if let warning = types[request.kind].deprecationWarning {

@@ -111,7 +111,9 @@ package struct Watches: Sendable {
 
   /// Closes every watch of a client that has gone.
   package mutating func closeAll(of client: Component) {
-    for kind in byKind.indices { byKind[kind].removeAll { $0.client == client } }
+    for kind in byKind.indices where hasWatch(client, kind) {
+      byKind[kind].removeAll { $0.client == client }
+    }
     for node in nodesOfClient.removeValue(forKey: client) ?? [] {
       byNode[node]?.removeAll { $0.client == client }
       ofNode[node]?.removeAll { $0.client == client }

@@ -5,8 +5,8 @@ import Simulation
 enum ContainerChange: Sendable {
   /// A new run: an empty layer over the image, and a log of its own.
   case renew(ProcessContext.Place)
-  /// The server that the container is made for starts.
-  case serve(ProcessContext.Place)
+  /// The server that the container is made for starts; with its image where it is like all others of that.
+  case serve(ProcessContext.Place, commonImage: String?)
   /// The container ends: every program in it does.
   case end(ProcessContext.Place)
   /// The pod is gone with everything in it.
@@ -26,7 +26,12 @@ extension World {
       sessions[place] = nil
       containerLogs[place]?.rotate()
       makeHostFolders(for: place)
-    case .serve(let place):
+    case .serve(let place, let image):
+      // The first container of the image has done the work for all.
+      if let image, let known = commonServers[image]?.server, !type(of: known.server).servesCluster
+      {
+        return
+      }
       if beginController(at: place, cause: cause) { startServer(at: place, cause: cause) }
     case .end(let place):
       // Its log stays, whoever runs there next.

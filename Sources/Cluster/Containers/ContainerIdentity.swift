@@ -32,6 +32,9 @@ package struct ContainerIdentity: Sendable {
 
   /// Why the kubelet does not start a container that must not run as root (`verifyRunAsNonRoot`).
   static func problem(of spec: Container, _ pod: Object<Pod>) -> String? {
+    if spec.rest["securityContext"] == nil, pod.spec.securityContext["runAsNonRoot"] == nil {
+      return nil
+    }
     let identity = ContainerIdentity(spec, pod.spec)
     guard identity.mustNotBeRoot, identity.user == 0 else { return nil }
     let place =

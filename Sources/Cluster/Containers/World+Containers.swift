@@ -22,7 +22,9 @@ struct ContainerView: Sendable {
   }
 
   /// True when nothing in the spec makes the container's server differ from others of the same image.
-  var isCommon: Bool {
+  var isCommon: Bool { Self.isCommon(spec, pod) }
+
+  static func isCommon(_ spec: Container, _ pod: Object<Pod>) -> Bool {
     spec.command.isEmpty && spec.args.isEmpty && spec.env.isEmpty && spec.rest["envFrom"] == nil
       && spec.rest["securityContext"] == nil
       && spec.volumeMounts.allSatisfy { $0.mountPath.hasPrefix("/var/run/secrets/kubernetes.io") }

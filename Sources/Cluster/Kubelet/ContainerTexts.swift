@@ -12,6 +12,8 @@ struct ContainerTexts: Hashable, Sendable {
   let normalizedImage: String
   /// Its identity, as a container's status shows it.
   let imageID: String
+  /// The reason why the image's name is none; nil for a valid one.
+  let invalidity: String?
   let created: String
   let started: String
   let present: String
@@ -23,6 +25,7 @@ struct ContainerTexts: Hashable, Sendable {
     imageName = ImageName(spec.image)
     normalizedImage = imageName.normalized
     imageID = imageName.repository + "@sha256:" + Kubelet.digest(spec.image)
+    invalidity = ImageRegistry.invalidity(of: spec.image)
     created = "Created container: \(spec.name)"
     started = "Started container \(spec.name)"
     present = "Container image \(quoted(spec.image)) already present on machine"

@@ -41,7 +41,10 @@ extension Kubelet {
     worker[spot].image = texts.normalizedImage
     worker[spot].imageID = texts.imageID
     worker[spot].isServer = image?.serves(line.first ?? "") ?? false
-    guard let program = line.first, registry.canStart(program, in: spec.image) else {
+    guard let program = line.first,
+      worker[spot].isServer || registry.canStart(program, image)
+        || Self.isFile(program, spec, image)
+    else {
       return failStart(&worker, spec, spot, line, &effects)
     }
     worker[spot].run(spec, since: effects.now)
@@ -49,7 +52,8 @@ extension Kubelet {
     let place = ProcessContext.Place.container(node: node, pod: worker.uid, name: spec.name)
     effects.change(.renew(place))
     if worker[spot].isServer {
-      effects.change(.serve(place))
+      let isCommon = ContainerView.isCommon(spec, worker.pod) && PodController.program(line) == nil
+      effects.change(.serve(place, commonImage: isCommon ? spec.image : nil))
     } else {
       run(line, worker.uid, spec, &effects)
     }
@@ -57,6 +61,17 @@ extension Kubelet {
     if runHook(.postStart, &worker, spec, registry, &effects) { return }
     startProbes(&worker, spec, &effects)
     sync(&worker, registry, &effects)
+  }
+
+  /// True for the path of a script that the image holds, or that a volume may hold.
+  private static func isFile(_ program: String, _ spec: Container, _ image: Image?) -> Bool {
+    guard program.contains("/"), let image, image.base.hasShell else { return false }
+    let path = FilePath.absolute(
+      program, in: spec.workingDir.isEmpty ? image.folder : spec.workingDir)
+    return image.layer[path] != nil
+      || spec.volumeMounts.contains {
+        FilePath.isWithin(path, FilePath.absolute($0.mountPath, in: "/"))
+      }
   }
 
   private mutating func failStart(

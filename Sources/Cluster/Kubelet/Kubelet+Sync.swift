@@ -194,7 +194,8 @@ extension Kubelet {
     _ worker: inout PodWorker, _ spec: Container, _ registry: ImageRegistry,
     _ effects: inout Effects
   ) {
-    if let problem = ImageRegistry.invalidity(of: spec.image) {
+    let texts = worker.texts(of: spec)
+    if let problem = texts.invalidity {
       guard worker[container: spec.name]?.reason != "InvalidImageName" else { return }
       worker[container: spec.name]?.reason = "InvalidImageName"
       worker[container: spec.name]?.message = problem
@@ -205,7 +206,6 @@ extension Kubelet {
         &effects)
       return report(&worker, &effects)
     }
-    let texts = worker.texts(of: spec)
     let needsPull = spec.imagePullPolicy == "Always" || !images.contains(texts.normalizedImage)
     if !needsPull {
       event(worker, "Pulled", texts.present, container: spec.name, &effects)

@@ -54,7 +54,9 @@ extension World {
     if registry.canStart(program, order.image) { return nil }
     // A program that the image's own layers hold.
     let view = FileView([root(of: order)])
-    let path = program.hasPrefix("/") ? program : SystemPackage.path(of: program)
+    let path =
+      program.contains("/")
+      ? FilePath.absolute(program, in: order.folder) : SystemPackage.path(of: program)
     if (try? view.find(path, files)) != nil { return nil }
     let reason =
       program.contains("/")

@@ -10,6 +10,8 @@ package struct Lab: Sendable {
   package var drops: [DropObservation] = []
   /// The fabric as it was when each of `frames` had crossed its interface.
   package private(set) var scenes: [Fabric] = []
+  /// True for a trace, which lets the learner look into each of them.
+  var keepsScenes = false
   package private(set) var answers: [(token: UInt64, answer: HostAnswer)] = []
   /// Signals on their way that are more than deadlines.
   private var work = 0
@@ -61,7 +63,7 @@ package struct Lab: Sendable {
     take(out.scheduled)
     if isRecording {
       frames += out.frames
-      scenes += out.frames.map { _ in fabric }
+      if keepsScenes { scenes += out.frames.map { _ in fabric } }
       drops += out.drops
     }
     answers += out.answers

@@ -39,6 +39,7 @@ package struct Trace: Sendable {
   ) -> Trace {
     var lab = Lab(fabric, at: now)
     lab.isRecording = true
+    lab.keepsScenes = true
     let words: [String]
     var input = ""
     switch probe {

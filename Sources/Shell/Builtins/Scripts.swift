@@ -1,4 +1,5 @@
 import Cluster
+import Files
 import Simulation
 
 // Builtins that run text or other commands.
@@ -167,6 +168,23 @@ extension Interpretation {
     system.session = before
     system.session.status = status
     return flow
+  }
+
+  /// `./start.sh`: runs a file with the interpreter that its first line names; nil where there is no such file.
+  mutating func runFile(
+    _ path: String, _ arguments: [String], _ frame: Frame, replacing: Bool, _ system: inout System
+  ) throws(Halt) -> Flow? {
+    guard case .text(let text) = try system.find(path), !text.isEmpty else { return nil }
+    if case .success(let node) = system.node(at: path, followsLast: true), node.mode & 0o111 == 0 {
+      system.printError("\(isBash(system) ? "bash" : place): \(path): Permission denied")
+      system.session.status = 126
+      return .next
+    }
+    let first = text.hasPrefix("#!") ? text.dropFirst(2).prefix { !$0.isNewline } : ""
+    let words = first.split(separator: " ").map(String.init)
+    return try invoke(
+      words.first ?? "sh", words.dropFirst() + [path] + arguments, frame, replacing: replacing,
+      &system)
   }
 
   /// `timeout DURATION COMMAND`. BusyBox's has the status of the signal where GNU's has 124.

@@ -134,6 +134,11 @@ extension Interpretation {
       system.running = balance.running
       return flow
     }
+    if name.utf8.contains(UInt8(ascii: "/")), !hasProgram(name, &system), !system.hasServer(name),
+      let flow = try runFile(name, arguments, frame, replacing: replacing, &system)
+    {
+      return flow
+    }
     system.begin(program: [name] + arguments, replacing: replacing)
     do throws(Halt) {
       system.session.status = try runCommand(name, arguments, &system)

@@ -29,14 +29,14 @@ struct Arithmetic {
 
   private func unexpected() -> Failure {
     Failure(
-      message: "arithmetic expression: expecting EOF: \"\(String(String.UnicodeScalarView(text)))\""
+      message: "arithmetic expression: expecting EOF: \"\(String(scalars: text))\""
     )
   }
 
   private func missing() -> Failure {
     Failure(
       message:
-        "arithmetic expression: expecting primary: \"\(String(String.UnicodeScalarView(text)))\"")
+        "arithmetic expression: expecting primary: \"\(String(scalars: text))\"")
   }
 
   private mutating func skipBlanks() {

@@ -21,10 +21,18 @@ struct Field: Sendable {
   }
 
   var isEmpty: Bool { scalars.isEmpty && !isKept }
-  var text: String { String(String.UnicodeScalarView(scalars)) }
+  var text: String { String(scalars: scalars) }
 }
 
 extension Glob {
   /// Quoted characters match literally.
   init(_ field: Field) { self.init(field.scalars, quoted: field.quoted) }
+}
+
+extension String {
+  /// The standard library's way through `UnicodeScalarView.init` is generic, and took a third of a simple command's time.
+  init(scalars: some Sequence<Unicode.Scalar>) {
+    self.init()
+    for scalar in scalars { unicodeScalars.append(scalar) }
+  }
 }

@@ -15,7 +15,7 @@ extension Interpretation {
     case "/", "//", "/#", "/%": scalars = try replaced(scalars, parameter, &system)
     default: break
     }
-    return String(String.UnicodeScalarView(scalars))
+    return String(scalars: scalars)
   }
 
   /// The items from an offset on; a negative offset or length counts from the end.

@@ -84,7 +84,7 @@ extension Word {
   private static func row(_ atoms: ArraySlice<Atom>) -> [[Atom]]? {
     let scalars = atoms.compactMap(\.scalar)
     guard scalars.count == atoms.count else { return nil }
-    let ends = String(String.UnicodeScalarView(scalars)).pieces(separatedBy: "..")
+    let ends = String(scalars: scalars).pieces(separatedBy: "..")
     guard (2...3).contains(ends.count), ends.allSatisfy({ $0.count < 10 }) else { return nil }
     let step = max(1, ends.count == 3 ? abs(Int(ends[2]) ?? 1) : 1)
     let texts: [String]

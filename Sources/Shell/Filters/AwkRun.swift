@@ -78,10 +78,10 @@ struct AwkRun {
       fields = []
       var from = 0
       while let found = regex.match(scalars, from: from, &effort), found[1] > found[0] {
-        fields.append(String(String.UnicodeScalarView(scalars[from..<found[0]])))
+        fields.append(String(scalars: scalars[from..<found[0]]))
         from = found[1]
       }
-      fields.append(String(String.UnicodeScalarView(scalars[from...])))
+      fields.append(String(scalars: scalars[from...]))
     }
   }
 
@@ -291,7 +291,7 @@ struct AwkRun {
       let to = min(
         Int64(scalars.count) + 1,
         max(from, min(1 << 41, max(-1 << 41, start)) + max(0, min(1 << 41, length))))
-      return .text(String(String.UnicodeScalarView(scalars[Int(from - 1)..<Int(to - 1)])))
+      return .text(String(scalars: scalars[Int(from - 1)..<Int(to - 1)]))
     }
   }
 }

@@ -174,7 +174,7 @@ struct Grep: IncrementalCommand {
     var place = 0
     while place <= line.count, let found = search.match(line, from: place, &system.effort) {
       if found.end > found.start {
-        system.print(prefix + String(String.UnicodeScalarView(line[found.start..<found.end])))
+        system.print(prefix + String(scalars: line[found.start..<found.end]))
       }
       place = max(found.end, found.start + 1)
     }

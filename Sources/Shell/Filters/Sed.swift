@@ -157,10 +157,10 @@ struct SedRun {
         if prints { output += space + "\n" }
       case .translate(let from, let to):
         space = String(
-          String.UnicodeScalarView(
+          scalars:
             space.unicodeScalars.map { scalar in
               from.firstIndex(of: scalar).map { to[$0] } ?? scalar
-            }))
+            })
       case .text("a", let text): appended += text + "\n"
       case .text("i", let text): output += text + "\n"
       case .text(_, let text):
@@ -249,7 +249,7 @@ struct SedRun {
     }
     guard hasChanged else { return false }
     result.append(contentsOf: text[copied...])
-    space = String(String.UnicodeScalarView(result))
+    space = String(scalars: result)
     return true
   }
 }

@@ -111,7 +111,7 @@ struct Sort: Command {
         end.character == 0
         ? field.upperBound : min(field.upperBound, field.lowerBound + end.character)
     }
-    return from < to ? String(String.UnicodeScalarView(scalars[from..<to])) : ""
+    return from < to ? String(scalars: scalars[from..<to]) : ""
   }
 
   private func compare(_ left: String, _ right: String, _ flags: String) -> Int {

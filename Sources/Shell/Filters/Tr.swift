@@ -55,7 +55,7 @@ struct Tr: IncrementalCommand {
         let end = source[(place + 2)...].firstIndex(of: ":"), end + 1 < source.count,
         source[end + 1] == "]",
         let ranges = CharacterClass.named(
-          String(String.UnicodeScalarView(source[(place + 2)..<end])))
+          String(scalars: source[(place + 2)..<end]))
       {
         for range in ranges { scalars += Self.all(range) }
         place = end + 2

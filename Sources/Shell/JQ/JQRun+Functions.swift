@@ -337,6 +337,6 @@ extension JQRun {
       guard everywhere, !rest.isEmpty else { break }
       if found[0] == found[1], let next = rest.popFirst() { result.unicodeScalars.append(next) }
     }
-    return .string(result + String(String.UnicodeScalarView(rest)))
+    return .string(result + String(scalars: rest))
   }
 }

@@ -212,7 +212,7 @@ struct JQRun {
     case .array(let items): return .array(Array(items[range(items.count)]))
     case .string(let text):
       let scalars = Array(text.unicodeScalars)
-      return .string(String(String.UnicodeScalarView(scalars[range(scalars.count)])))
+      return .string(String(scalars: scalars[range(scalars.count)]))
     case .null: return .null
     default: throw .message("Cannot index \(value.kind) with object")
     }

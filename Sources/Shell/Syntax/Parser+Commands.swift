@@ -186,7 +186,7 @@ extension Parser {
     try skipNewlines()
     let body = try statement()
     _ = try peek()
-    let text = String(String.UnicodeScalarView(lexer.text[start..<max(start, lexer.tokenStart)]))
+    let text = String(scalars: lexer.text[start..<max(start, lexer.tokenStart)])
     return Statement(kind: .function(name: name, body: [body], text: text), line: line)
   }
 

@@ -11,7 +11,7 @@ import Testing
   private static let demanding = [
     "library/postgres", "library/mysql", "library/mariadb", "library/maven", "bitnami/postgresql",
     "bitnami/mysql", "curlimages/curl", "alpine/curl", "polinux/stress", "calico/cni",
-    "metrics-server", "hello-frontend",
+    "metrics-server", "kube-apiserver", "hello-frontend",
   ]
 
   @Test func everyImageStarts() {

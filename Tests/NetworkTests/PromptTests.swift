@@ -60,7 +60,8 @@ import Testing
     )
     .out.split(separator: " ") {
       #expect(
-        Self.run("kubectl exec cli -- curl -s \(word)", &console).out.contains("Welcome to nginx"))
+        Self.run("kubectl exec cli -- wget -qO- \(word)", &console).out.contains("Welcome to nginx")
+      )
     }
     let pods = Self.run(
       "kubectl get pods -l app=web -o jsonpath={.items[*].metadata.name}", &console

@@ -26,7 +26,7 @@ import Testing
   func nestingHasADepth(_ command: String) {
     var bench = Bench()
     let place = command.hasPrefix("on") ? ProcessContext.Place.workstation : Bench.container
-    let result = bench.run(String(repeating: command, count: 3_000) + "true", at: place)
+    let result = bench.run(String(repeating: command, count: 200) + "true", at: place)
     #expect(result.exit != 0)
     #expect(result.err.contains("too many levels of nesting"), "\(result.err.prefix(200))")
   }

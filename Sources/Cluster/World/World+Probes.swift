@@ -3,20 +3,18 @@ import Resources
 import Simulation
 import Wire
 
-/// A kubelet's check that is under way as frames.
-struct FrameProbe: Hashable, Sendable {
+/// A kubelet's check that is under way.
+struct RunningProbe: Hashable, Sendable {
   let node: String
   let pod: String
   let container: String
   let kind: ProbeKind
+  let since: Instant
 }
 
 // A probe is one message while nobody watches the wire and nobody has changed it, and frames otherwise. Both come to the same
 // verdict, log line and next date, so that watching changes nothing (`ProbeTests`).
 extension World {
-  private static let timeoutText =
-    "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
-
   /// The address that a container sees probes come from: its bridge's, or else its node's.
   private func probeSource(for place: ProcessContext.Place) -> String? {
     guard case .container(let node, let uid, _) = place, let kubelet = kubelets[node],
@@ -26,27 +24,37 @@ extension World {
     return isBridged ? "\(IPv4Address(kubelet.podNetwork + 1))" : kubelet.address
   }
 
-  /// Turns a kubelet's wake for a due network probe into a wake with the server's result. Nil when the probe is sent as
-  /// frames, which deliver the result later.
-  mutating func answered(_ wake: Wake, on node: String, cause: EventID) -> Wake? {
+  /// Sends the network probe that a kubelet's timer stands for; false for any other timer.
+  mutating func startsProbe(_ wake: Wake, on node: String, cause: EventID) -> Bool {
     guard case .runtime(let pod, let container, .probe(let kind)) = wake,
       let check = kubelets[node]?.networkCheck(pod, container, kind, at: now)
-    else { return wake }
-    if startFrameProbe(check, pod, container, kind, on: node, cause: cause) { return nil }
+    else { return false }
+    let probe = RunningProbe(node: node, pod: pod, container: container, kind: kind, since: now)
+    if startFrameProbe(check, probe, cause: cause) { return true }
     let place = ProcessContext.Place.container(node: node, pod: pod, name: container)
     let patience = Int64(check.seconds) * 1_000_000
-    if check.path != nil, faults.impairsAny,
-      faults.isHung(.container(place)) || faults.delay(of: .container(place)) >= patience
-    {
-      let step = RuntimeStep.probed(kind, 1, check.failurePrefix + Self.timeoutText)
-      schedule(
-        .wake(.kubelet(node), .runtime(pod: pod, container: container, step)),
-        afterMicroseconds: patience, cause: cause, background: true)
-      return nil
-    }
-    let failure = failure(of: check, at: place)
-    return .runtime(
-      pod: pod, container: container, .probed(kind, failure == nil ? 0 : 1, failure ?? ""))
+    let isLate =
+      check.path != nil && faults.impairsAny
+      && (faults.isHung(.container(place)) || faults.delay(of: .container(place)) >= patience)
+    let failure = isLate ? check.failurePrefix + KubeletProbe.late : failure(of: check, at: place)
+    report(probe, failure == nil ? 0 : 1, failure ?? "", after: isLate ? patience : 0, cause: cause)
+    return true
+  }
+
+  /// Gives a kubelet the verdict of a probe. One that is back within two milliseconds counts at their end, so that the time
+  /// of frames on their way cannot change the order of verdicts.
+  private mutating func report(
+    _ probe: RunningProbe, _ status: Int32, _ text: String, after delay: Int64 = 0, cause: EventID?
+  ) {
+    let earliest = probe.since.microseconds + 2_000 + (probe.kind == .liveness ? 1 : 0)
+    let state = kubelets[probe.node]?.worker(probe.pod)?[container: probe.container]?.probes[
+      probe.kind]
+    schedule(
+      .wake(
+        .kubelet(probe.node),
+        .runtime(pod: probe.pod, container: probe.container, .probed(probe.kind, status, text))),
+      afterMicroseconds: max(delay, earliest - now.microseconds), cause: cause,
+      background: probe.kind != .startup && state?.hasAnswered == true)
   }
 
   /// The failure message of a check; nil when it passes (`pkg/probe/http`, `pkg/probe/tcp`).
@@ -78,7 +86,7 @@ extension World {
       let part = plane.parts.first(where: { $0.pod == pod && $0.node == node })
     else { return nil }
     if faults.isHung(part.component) {
-      return { $0 + Self.timeoutText }
+      return { $0 + KubeletProbe.late }
     }
     let store = plane.parts.first { $0.node == node && $0.container == "etcd" }
     if part.container == "kube-apiserver", part.isUp, !hasStore || store?.isUp == false {
@@ -109,11 +117,10 @@ extension World {
 
   /// Sends a due probe as frames; false where it stays a message.
   private mutating func startFrameProbe(
-    _ check: NetworkCheck, _ pod: String, _ container: String, _ kind: ProbeKind, on node: String,
-    cause: EventID
+    _ check: NetworkCheck, _ probe: RunningProbe, cause: EventID
   ) -> Bool {
     guard showsProbes, !check.isSecure, let port = check.port,
-      let space = network?.fabric.namespace(named: node)
+      let space = network?.fabric.namespace(named: probe.node)
     else { return false }
     var words = ["kubelet", check.address, "\(port)", "\(Int64(check.seconds) * 1_000_000)"]
     if let path = check.path { words.append(path) }
@@ -121,8 +128,7 @@ extension World {
       fabric.within(now, &out) { $0.start(KubeletProbe.tool, arguments: words, in: space) }
     }
     guard let number = id?.number else { return false }
-    network?.probes[number] = FrameProbe(
-      node: node, pod: pod, container: container, kind: kind)
+    network?.probes[number] = probe
     finishFrameProbe(number, cause: cause)
     return true
   }
@@ -134,9 +140,6 @@ extension World {
     else { return }
     network?.probes[number] = nil
     network?.fabric.reap(process.id)
-    let step = RuntimeStep.probed(probe.kind, status, process.output.everything)
-    schedule(
-      .wake(.kubelet(probe.node), .runtime(pod: probe.pod, container: probe.container, step)),
-      cause: cause)
+    report(probe, status, process.output.everything, cause: cause)
   }
 }

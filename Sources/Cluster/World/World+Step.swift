@@ -198,7 +198,7 @@ extension World {
       controllers.wake(wake, &effects)
     case .scheduler: scheduler.wake(wake, &effects)
     case .kubelet(let node):
-      guard let wake = answered(wake, on: node, cause: effects.event) else { return }
+      if startsProbe(wake, on: node, cause: effects.event) { return }
       if faults.isDown(component) {
         kubelets.miss(wake, node: node, &effects)
       } else {

@@ -18,7 +18,7 @@ package struct WorldNetwork: Sendable {
   var owners = TreeDictionary<Int, Int>()
 
   /// The checks of kubelets that are under way, by their program.
-  var probes = TreeDictionary<Int, FrameProbe>()
+  var probes = TreeDictionary<Int, RunningProbe>()
 
   /// The upstream requests that servers wait for, by the program that performs each.
   var exchanges = TreeDictionary<Int, PendingExchange>()

@@ -52,7 +52,7 @@ struct ProgramName {
         "\(host) 上没有进程：请指定机器、Pod 或容器。")
     }
     throw Problem(
-      "No \(program) runs on \(host). There are: \(names.joined(separator: ", ")).",
+      "\(host) has no process named \(program). It has: \(names.joined(separator: ", ")).",
       "\(host) 上没有 \(program)。现有：\(names.joined(separator: "、"))。")
   }
 

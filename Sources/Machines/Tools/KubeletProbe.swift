@@ -53,6 +53,6 @@ package enum KubeletProbe {
     }
   }
 
-  private static let late =
+  package static let late =
     "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
 }

@@ -11,7 +11,7 @@ struct Ps: Command {
     let options = try Self.options(arguments)
     let users = try Names.users(&system)
     let isBusybox = system.imageBase.isBusybox
-    var table = system.processTable()
+    var table = system.processTable().sorted { $0.number < $1.number }
     if isBusybox, !options.has("o") {
       system.print("PID   USER     TIME  COMMAND")
       for entry in table {

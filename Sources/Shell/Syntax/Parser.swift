@@ -139,7 +139,7 @@ struct Parser {
     }
     _ = try peek()
     let end = max(start, lexer.tokenStart)
-    var text = String.UnicodeScalarView(lexer.text[start..<end])
+    var text = String(scalars: lexer.text[start..<end]).unicodeScalars
     while let last = text.last, last == " " || last == "\t" { text.removeLast() }
     return Item(operands: operands, text: String(text))
   }

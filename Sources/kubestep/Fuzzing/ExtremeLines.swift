@@ -65,7 +65,10 @@ enum ExtremeLines {
     "etcdctl get \"\" --prefix --limit {}", "etcdctl get a --rev {}", "openssl rand -hex {}",
     "openssl req -x509 -newkey rsa:2048 -nodes -days {} -subj /CN=a -keyout k -out c && openssl x509 -in c -noout -dates",
     "jq -n '[{} + {}, {} * {}, {} / 3, {} % 3, ({} | floor)]'", "jq -n '[range({})] | length'",
-    "jq -n '[1] | .[{}], .[{}:], (.[{}] = 1)'", "load {} web", "stress --cpu {} --timeout 1",
+    "jq -n '[1] | .[{}], .[{}:], (.[{}] = 1)'", "load {} web", "etcdctl compaction {}",
+    "timeout {} sleep 1", "on node-1 nsenter -t {} -n true", "ps -p {}",
+    "kubectl exec deploy/web -- sh -c 'stress --vm 1 --vm-bytes {} & cat /sys/fs/cgroup/memory.current'",
+    "stress --cpu {} --timeout 1",
   ]
 
   /// Loops, doublings and depth.

@@ -186,15 +186,14 @@ public struct PersistentVolumeClaimStatus: Modeled {
   public var phase = ""
   public var accessModes: [String] = []
   public var capacity = NamedValues<Quantity>()
-  public var conditions: [WorkloadCondition] = []
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<PersistentVolumeClaimStatus>("PersistentVolumeClaimStatus") {
     $0.field("phase", \.phase, "Pending, Bound or Lost.", "Pending、Bound 或 Lost。")
     $0.field("accessModes", \.accessModes, "How the volume can be mounted.", "卷的挂载方式。")
     $0.field("capacity", \.capacity, "Size of the volume.", "卷的大小。")
-    $0.field(
-      "conditions", \.conditions, as: .list(.known("PersistentVolumeClaimCondition")),
+    $0.kept(
+      "conditions", .list(.known("PersistentVolumeClaimCondition")),
       "Observations.", "观察结果。", merging: .byKey(["type"]))
     $0.kept("allocatedResources", .map(.quantity))
     $0.kept("allocatedResourceStatuses", .map(.string))

@@ -79,6 +79,7 @@ extension Catalog {
   public static let events = index(of: ClusterEvent.self)
   public static let leases = index(of: Lease.self)
   public static let componentStatuses = index(of: ComponentStatus.self)
+  public static let secrets = index(of: Secret.self)
   public static let configMaps = index(of: ConfigMap.self)
   public static let apiServices = index(of: APIService.self)
 }

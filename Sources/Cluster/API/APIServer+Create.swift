@@ -80,16 +80,7 @@ extension APIServer {
     do throws(DecodingFailure) { record = try type.decode(tree) } catch {
       throw .badRequest(prefix + error.message)
     }
-    guard request.fieldValidation != .ignore else { return record }
-    let unknown = Schemas.unknownFields(in: tree, type.structure).map {
-      "unknown field \(quoted($0))"
-    }
-    if unknown.isEmpty { return record }
-    if request.fieldValidation == .strict {
-      throw .badRequest(prefix + "strict decoding error: " + unknown.joined(separator: ", "))
-    }
-    warnings += unknown
-    return record
+    return try withoutUnknownFields(record, tree, request, &warnings) { .badRequest(prefix + $0) }
   }
 
   /// Puts the object into the namespace of the request, or refuses where they disagree.
@@ -159,18 +150,5 @@ enum Generations {
       true
     default: false
     }
-  }
-}
-
-/// Looks for fields that a kind does not have; apiVersion, kind and metadata belong to every object.
-enum Schemas {
-  static func unknownFields(in tree: Value, _ structure: Structure) -> [String] {
-    guard case .object(var members) = tree else { return [] }
-    members["apiVersion"] = nil
-    members["kind"] = nil
-    let metadata = members.take("metadata")
-    var found = Shape.structure { structure }.unknownFields(in: .object(members))
-    if let metadata { found += Metadata.shape.unknownFields(in: metadata, at: "metadata") }
-    return found.sortedByBytes()
   }
 }

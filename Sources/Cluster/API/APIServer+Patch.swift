@@ -41,14 +41,7 @@ extension APIServer {
     do throws(DecodingFailure) { record = try type.decode(tree) } catch {
       throw invalid(error.verbatim ?? "unrecognized type: \(error.expected)")
     }
-    guard request.fieldValidation != .ignore else { return record }
-    let unknown = Schemas.unknownFields(in: tree, type.structure)
-      .map { "unknown field \(quoted($0))" }
-    if request.fieldValidation == .strict, !unknown.isEmpty {
-      throw invalid("strict decoding error: " + unknown.joined(separator: ", "))
-    }
-    warnings += unknown
-    return record
+    return try withoutUnknownFields(record, tree, request, &warnings, refusal: invalid)
   }
 
   private func patched(

@@ -70,8 +70,10 @@ package struct APIServer: Sendable {
       ? store.get(request.kind, ObjectKey("", request.name)) : nil
     var response = answer(request, moment)
     // Only people read warnings.
-    if !request.client.isProgramOfCluster, request.verb == .create || before != nil,
-      let record = response.record
+    if !request.client.isProgramOfCluster, let record = response.record,
+      request.verb == .create
+        || [.update, .patch].contains(request.verb) && request.subresource.isEmpty
+          && request.kind != Catalog.pods
     {
       response.warnings += warnings(for: record, before: before as? Object<Namespace>)
     }
@@ -82,7 +84,7 @@ package struct APIServer: Sendable {
     return response
   }
 
-  /// The Pod Security warnings that a namespace's labels cause for a new object, or for its existing pods.
+  /// The Pod Security warnings that a namespace's labels cause for a written object, or for its existing pods.
   private func warnings(for record: any Record, before: Object<Namespace>?) -> [String] {
     if let namespace = record as? Object<Namespace> {
       return PodSecurityAdmission.warnings(for: namespace, before: before, store)

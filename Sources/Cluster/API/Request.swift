@@ -104,7 +104,7 @@ package struct RequestDetails: Hashable, Sendable {
   package var isDryRun = false
   /// Server-side apply takes over fields that others manage.
   package var force = false
-  package var fieldValidation = FieldValidation.ignore
+  package var fieldValidation = FieldValidation.warn
   package var propagation: Propagation?
   /// Seconds.
   package var gracePeriod: Int64?

@@ -8,7 +8,7 @@ package struct PodConfiguration: Sendable {
   package enum Source: Hashable, Sendable {
     case configMap, secret
 
-    var kind: Int { self == .configMap ? Catalog.configMaps : Catalog.index(of: Secret.self) }
+    var kind: Int { self == .configMap ? Catalog.configMaps : Catalog.secrets }
     var word: String { self == .configMap ? "configmap" : "secret" }
     var title: String { self == .configMap ? "ConfigMap" : "Secret" }
   }

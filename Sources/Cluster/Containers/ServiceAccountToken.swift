@@ -13,7 +13,7 @@ struct ServiceAccountToken: Hashable, Sendable {
 
   /// The kinds of objects that a token can be bound to.
   static let bindable = [
-    "Node": Catalog.nodes, "Pod": Catalog.pods, "Secret": Catalog.index(of: Secret.self),
+    "Node": Catalog.nodes, "Pod": Catalog.pods, "Secret": Catalog.secrets,
   ]
 
   /// The API server, as tokens name it.

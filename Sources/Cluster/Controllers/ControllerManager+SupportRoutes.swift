@@ -18,6 +18,14 @@ extension ControllerManager {
       if balancers.hasCloud { routes.append(Route(controller: .balancer, key: record.key)) }
     case Catalog.certificateRequests where new != nil:
       routes.append(Route(controller: .certificateSigning, key: record.key))
+    case Catalog.secrets where TokenController.account(of: record) != nil:
+      routes.append(Route(controller: .token, key: record.key))
+    case Catalog.serviceAccounts where new == nil:
+      routes += cache.all(Secret.self)
+        .filter {
+          $0.namespace == record.namespace && TokenController.account(of: $0) == record.name
+        }
+        .map { Route(controller: .token, key: $0.key) }
     case Catalog.quotas: routes.append(Route(controller: .quota, key: record.key))
     case Catalog.disruptionBudgets:
       let budget = new as? Object<PodDisruptionBudget>

@@ -189,6 +189,7 @@ package struct ControllerManager: Sendable {
     case .garbageCollector: garbage.reconcile(&look)
     case .namespace: NamespaceController.reconcile(&look)
     case .serviceAccount: ServiceAccountController.reconcile(&look)
+    case .token: TokenController.reconcile(&look)
     case .rootCAPublisher: RootCAPublisher.reconcile(&look)
     case .nodeLifecycle:
       nodes.reconcile(evictions.podsToLookAt(on: look.key.name, cache), &look)

@@ -4,7 +4,7 @@ package enum ControllerName: Int, Hashable, Sendable, CaseIterable {
   case rootCAPublisher, nodeLifecycle, taintEviction, endpoints
   case daemonSet, statefulSet, job, jobOrphan, cronJob, timeToLive, endpointSlice, volumeBinder
   case volume, quota, disruption, autoscaler, roleAggregation, podGarbageCollector, balancer
-  case certificateSigning
+  case certificateSigning, token
 
   /// The name in `--controllers` and in logs.
   package var name: String {
@@ -34,6 +34,7 @@ package enum ControllerName: Int, Hashable, Sendable, CaseIterable {
     case .roleAggregation: "clusterrole-aggregation-controller"
     case .podGarbageCollector: "pod-garbage-collector-controller"
     case .balancer: "service-lb-controller"
+    case .token: "serviceaccount-token-controller"
     case .certificateSigning: "certificatesigningrequest-signing-controller"
     }
   }

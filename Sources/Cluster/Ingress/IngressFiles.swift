@@ -33,7 +33,7 @@ struct IngressFiles: FileLayer {
   }
 
   private func secrets() -> [Object<Secret>] {
-    world.api.store.tables[Catalog.index(of: Secret.self)].sorted()
+    world.api.store.tables[Catalog.secrets].sorted()
       .compactMap { $0 as? Object<Secret> }.filter { $0.body.data["tls.crt"] != nil }
   }
 

@@ -40,6 +40,15 @@ enum BootstrapRoles {
       "autoscaling", ["horizontalpodautoscalers", "horizontalpodautoscalers/status"]
     ),
     ("batch", ["cronjobs", "cronjobs/status", "jobs", "jobs/status"]),
+    (
+      "extensions",
+      [
+        "daemonsets", "daemonsets/status", "deployments", "deployments/scale", "deployments/status",
+        "ingresses",
+        "ingresses/status", "networkpolicies", "replicasets", "replicasets/scale",
+        "replicasets/status", "replicationcontrollers/scale",
+      ]
+    ),
     ("policy", ["poddisruptionbudgets", "poddisruptionbudgets/status"]),
     ("networking.k8s.io", ["ingresses", "ingresses/status", "networkpolicies"]),
     ("discovery.k8s.io", ["endpointslices"]),
@@ -70,7 +79,7 @@ enum BootstrapRoles {
           "pods", "pods/attach", "pods/exec", "pods/portforward", "pods/proxy", "configmaps",
           "events", "persistentvolumeclaims", "replicationcontrollers",
           "replicationcontrollers/scale", "secrets", "serviceaccounts", "services",
-          "services/proxy", "endpoints",
+          "services/proxy",
         ]),
       PolicyRule(["create"], groups: [""], resources: ["pods/eviction", "serviceaccounts/token"]),
       PolicyRule(
@@ -81,6 +90,13 @@ enum BootstrapRoles {
         ]),
       PolicyRule(write, groups: ["autoscaling"], resources: ["horizontalpodautoscalers"]),
       PolicyRule(write, groups: ["batch"], resources: ["cronjobs", "jobs"]),
+      PolicyRule(
+        write, groups: ["extensions"],
+        resources: [
+          "daemonsets", "deployments", "deployments/rollback", "deployments/scale", "ingresses",
+          "networkpolicies", "replicasets",
+          "replicasets/scale", "replicationcontrollers/scale",
+        ]),
       PolicyRule(write, groups: ["policy"], resources: ["poddisruptionbudgets"]),
       PolicyRule(
         write, groups: ["networking.k8s.io"], resources: ["ingresses", "networkpolicies"]),

@@ -48,7 +48,9 @@ extension Session {
     // A token is asked for by a typed client, which names no manager.
     if [.create, .update, .patch].contains(request.verb), request.subresource != "token" {
       options.append("fieldManager=" + request.manager)
-      options.append("fieldValidation=" + request.fieldValidation.rawValue)
+      if request.fieldValidation != .warn {
+        options.append("fieldValidation=" + request.fieldValidation.rawValue)
+      }
     }
     if request.verb == .list { options.append("limit=500") }
     return options

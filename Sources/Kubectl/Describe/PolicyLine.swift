@@ -8,11 +8,11 @@ struct PolicyLine {
   private var name = ""
   private var verbs: [String]
 
-  /// The lines of rules, verbs for the same thing put together, in the order of Go's text of a rule.
+  /// The lines of rules, verbs for the same resource put together, in the order of Go's text of a rule.
   static func lines(of rules: [Value]) -> [PolicyLine] {
     var found: [PolicyLine] = []
     for line in rules.flatMap(broken) {
-      if let place = found.firstIndex(where: { $0.isSameThing(line) }) {
+      if line.url.isEmpty, let place = found.firstIndex(where: { $0.isSameThing(line) }) {
         for verb in line.verbs where !found[place].verbs.contains(verb) {
           found[place].verbs.append(verb)
         }

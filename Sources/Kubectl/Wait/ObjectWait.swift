@@ -68,7 +68,8 @@ package struct ObjectWait: Sendable {
   private func isMet(_ tree: Value) throws(Halt) -> Bool { try condition.holds(for: tree) }
 
   private func timedOut() -> End {
-    .problem(
+    if case .create = condition { return .problem(.message("timed out waiting for the condition")) }
+    return .problem(
       .message(
         "timed out waiting for the condition on \(target.resource.plural)/\(target.name)"))
   }

@@ -147,6 +147,21 @@ extension Shape {
     }
   }
 
+  /// The tree without the members that the shape does not know.
+  public func pruned(_ tree: Value) -> Value {
+    switch (self, tree) {
+    case (.list(let inner), .array(let items)): return .array(items.map(inner.pruned))
+    case (.map(let inner), .object(var members)):
+      for (name, value) in members { members[name] = inner.pruned(value) }
+      return .object(members)
+    case (.structure(let make), .object(var members)):
+      let structure = make()
+      for (name, value) in members { members[name] = structure[name]?.shape.pruned(value) }
+      return .object(members)
+    default: return tree
+    }
+  }
+
   /// The paths of members that the shape does not know, as the API server's strict decoding names them.
   public func unknownFields(in tree: Value, at path: String = "") -> [String] {
     switch (self, tree) {

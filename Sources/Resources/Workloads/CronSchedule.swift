@@ -65,24 +65,3 @@ public struct CronSchedule: Hashable, Sendable {
     }
   }
 }
-
-/// The few time zones without daylight saving that are known here.
-public enum TimeZoneOffsets {
-  /// Seconds east of UTC; nil for an unknown name.
-  public static func seconds(of name: String) -> Int64? {
-    switch name {
-    case "", "UTC", "Etc/UTC", "Etc/GMT", "GMT", "Local", "Universal", "Zulu": 0
-    case "Asia/Shanghai", "Asia/Hong_Kong", "Asia/Singapore", "Asia/Taipei", "PRC", "Singapore",
-      "Asia/Macau", "Asia/Chongqing", "Asia/Manila", "Australia/Perth", "Asia/Kuala_Lumpur":
-      8 * 3_600
-    case "Asia/Tokyo", "Asia/Seoul", "Japan": 9 * 3_600
-    case "Asia/Bangkok", "Asia/Jakarta", "Asia/Ho_Chi_Minh": 7 * 3_600
-    case "Asia/Kolkata", "Asia/Calcutta": 5 * 3_600 + 1_800
-    case "Asia/Dubai": 4 * 3_600
-    case "Europe/Moscow", "Africa/Nairobi", "Europe/Istanbul", "Asia/Riyadh": 3 * 3_600
-    case "America/Sao_Paulo", "America/Argentina/Buenos_Aires": -3 * 3_600
-    case "America/Bogota", "America/Lima": -5 * 3_600
-    default: nil
-    }
-  }
-}

@@ -173,7 +173,7 @@ struct KubeadmJoin {
     }
     let response = try system.request(
       Request(
-        .get, Catalog.index(of: Secret.self), namespace: "kube-system",
+        .get, Catalog.secrets, namespace: "kube-system",
         name: "bootstrap-token-" + number))
     let now = system.now().unixSeconds
     guard let secret = response.record as? Object<Secret>,

@@ -30,7 +30,7 @@ struct KubeadmTokens {
     for key in values.keys.sorted(by: { $0.precedes($1) }) {
       body.data[key] = Base64.encoded((values[key] ?? "").utf8)
     }
-    var request = Request(.create, Catalog.index(of: Secret.self), namespace: "kube-system")
+    var request = Request(.create, Catalog.secrets, namespace: "kube-system")
     request.manager = "kubeadm"
     request.body = .record(
       Object(Metadata(name: "bootstrap-token-" + name, namespace: "kube-system"), body))
@@ -48,7 +48,7 @@ struct KubeadmTokens {
 
   private func list(_ system: inout System) throws(Halt) -> Int32 {
     let response = try system.request(
-      Request(.list, Catalog.index(of: Secret.self), namespace: "kube-system"))
+      Request(.list, Catalog.secrets, namespace: "kube-system"))
     if let failure = response.failure { throw .exit(1, failure.message) }
     guard case .list(let found) = response.body else { return 0 }
     var rows = [["TOKEN", "TTL", "EXPIRES", "USAGES", "DESCRIPTION", "EXTRA GROUPS"]]

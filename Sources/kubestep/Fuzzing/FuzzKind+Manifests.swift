@@ -123,7 +123,8 @@ private struct FieldCase {
 private enum ManifestSamples {
   static let all: [Value] = [
     workload("Deployment", "apps/v1", ["replicas": 2]),
-    workload("StatefulSet", "apps/v1", ["replicas": 2, "serviceName": "s"]),
+    workload(
+      "StatefulSet", "apps/v1", ["replicas": 2, "serviceName": "s", "ordinals": ["start": 1]]),
     workload("DaemonSet", "apps/v1", [:]),
     workload("ReplicaSet", "apps/v1", ["replicas": 2]),
     job, cronJob,

@@ -61,6 +61,7 @@ extension APIServer {
       }
       if plugins.has("DefaultTolerationSeconds") { DefaultTolerationSeconds.admit(&body) }
       try PriorityAdmission.admit(&body, metadata, store)
+      if plugins.has("RuntimeClass") { try RuntimeClassAdmission.admit(&body, metadata, store) }
       if plugins.has("AlwaysPullImages", byDefault: false) {
         for index in body.spec.containers.indices {
           body.spec.containers[index].imagePullPolicy = "Always"

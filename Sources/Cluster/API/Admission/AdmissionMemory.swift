@@ -17,7 +17,7 @@ struct AdmissionMemory: Sendable {
   private static let limit = 8
   private static let kinds = [
     Catalog.serviceAccounts, Catalog.index(of: LimitRange.self),
-    Catalog.index(of: PriorityClass.self),
+    Catalog.index(of: PriorityClass.self), Catalog.index(of: RuntimeClass.self),
   ]
 
   private var entries: [Entry] = []

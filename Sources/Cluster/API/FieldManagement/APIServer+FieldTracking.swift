@@ -21,6 +21,8 @@ extension APIServer {
       return new
     }
     let type = types[request.kind]
+    // Folding in would turn a write that changes nothing into a change.
+    if let old, type.isSame(new, old) { return new }
     let place = FieldPlace.root(of: type)
     var metadata = new.metadata
     var managers = FieldManagers(metadata)

@@ -103,6 +103,13 @@ extension PodSpec {
       if let source = volume.hostPath.object, (source["path"]?.string ?? "").isEmpty {
         errors.required(place + ".hostPath.path")
       }
+      let types = [
+        "", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate",
+        "Socket",
+      ]
+      if let type = volume.hostPath["type"]?.string, !types.contains(type) {
+        errors.unsupported(place + ".hostPath.type", type, types)
+      }
     }
   }
 }

@@ -63,8 +63,8 @@ public struct ResourceQuota: SpecStatusKind {
     if !name.contains("/"), !standardNames.contains(name), !name.hasPrefix("requests.hugepages-"),
       !name.hasPrefix("hugepages-")
     {
-      errors.invalid(path, string: name, "must be a standard resource type or fully qualified")
-      errors.invalid(path, string: name, "must be a standard resource for quota")
+      errors.invalid(path, name, "must be a standard resource type or fully qualified")
+      errors.invalid(path, name, "must be a standard resource for quota")
     }
   }
 

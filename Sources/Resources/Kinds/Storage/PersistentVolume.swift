@@ -87,6 +87,9 @@ public struct PersistentVolume: SpecStatusKind {
     if spec.hostPath.object != nil, (spec.hostPath["path"]?.string ?? "").isEmpty {
       errors.required("spec.hostPath.path")
     }
+    if !spec.local.isNull, spec.nodeAffinity == nil {
+      errors.required("spec.nodeAffinity", "Local volume requires node affinity")
+    }
     if let mode = spec.volumeMode, !["Block", "Filesystem"].contains(mode) {
       errors.unsupported("spec.volumeMode", mode, ["Block", "Filesystem"])
     }

@@ -89,6 +89,8 @@ public struct CronJob: SpecStatusKind {
       errors.invalid(
         "spec.timeZone", string: zone,
         "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones")
+    } else if TimeZoneOffsets.seconds(of: zone) == nil {
+      errors.invalid("spec.timeZone", string: zone, "unknown time zone \(zone)")
     }
   }
 }

@@ -26,7 +26,7 @@ extension World {
         FileTree([
           ("/etc/hostname", FileNode(.text("workstation\n"))), ("/home", .folder),
           (ShellSession.home, FileNode(.folder, user: 1000, group: 1000)), ("/tmp", .sharedFolder),
-        ]), LateFiles { UnitFiles(world.wrappedValue.standingUnits(of: Self.workstationName)) },
+        ]), UnitFiles { world.wrappedValue.standingUnits(of: Self.workstationName) },
       ]
       var view = FileView([root])
       for mount in kernelMounts(over: Self.workstationDisk, at: place, in: world)
@@ -84,7 +84,7 @@ extension World {
       BaseFiles.debian,
     ]
     if kubelets[name] != nil { layers.append(PackageFiles.layer) }
-    layers.append(LateFiles { UnitFiles(world.standingUnits(of: name)) })
+    layers.append(UnitFiles { world.standingUnits(of: name) })
     if controlPlane == nil, kubelets[name] != nil {
       layers.append(MadeFiles(["/var/lib/kubelet/config.yaml": { world.kubeletConfiguration }]))
     } else if kubelets[name] != nil {

@@ -47,6 +47,9 @@ extension System {
 
   /// Starts a program in the background and gives back its number.
   package mutating func spawn(_ line: String) throws(Halt) -> Int {
+    // A job does not inherit the jobs of its shell.
+    var session = session
+    session.jobs = []
     guard case .number(let pid) = try perform(.spawn(line: line, context, session)) else {
       preconditionFailure("a start was answered by something else")
     }

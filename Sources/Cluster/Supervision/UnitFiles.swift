@@ -8,11 +8,14 @@ package struct UnitFiles: FileLayer {
   package static func path(of unit: String) -> String { "\(folder)/\(unit).service" }
   package static func link(of unit: String) -> String { "\(wants)/\(unit).service" }
 
-  private let files: FileTree
+  let units: @Sendable () -> [MachineUnit]
 
-  init(_ units: [MachineUnit]) {
-    files = FileTree(
-      units.flatMap { unit in
+  /// The files, made only for a path that leads to them: every lookup on a machine asks this layer.
+  private func files(toward path: String) -> FileTree? {
+    let isOnTheWay = [Self.folder, Self.wants].contains { $0.hasPrefix(path) || path.hasPrefix($0) }
+    guard isOnTheWay else { return nil }
+    return FileTree(
+      units().flatMap { unit in
         let text = """
           [Unit]
           Description=\(unit.description)
@@ -35,6 +38,8 @@ package struct UnitFiles: FileLayer {
       })
   }
 
-  package subscript(path: String) -> FileEntry? { files[path] }
-  package func names(in folder: String) -> [String] { files.names(in: folder) }
+  package subscript(path: String) -> FileEntry? { path == "/" ? nil : files(toward: path)?[path] }
+  package func names(in folder: String) -> [String] {
+    files(toward: folder)?.names(in: folder) ?? []
+  }
 }

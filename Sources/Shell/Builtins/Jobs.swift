@@ -8,7 +8,7 @@ extension Interpretation {
     system.session.jobs.append(ShellSession.Job(number: number, pid: pid, line: line))
     system.session.lastBackground = system.visibleNumber(of: pid)
     system.session.status = 0
-    if system.isAtPrompt {
+    if system.isAtPrompt, calls == 1 {
       system.printError("[\(number)] \(system.visibleNumber(of: pid))")
     }
   }

@@ -1,10 +1,16 @@
 import Files
+import Machines
 import Resources
 import Simulation
 import Tree
 
 // The file tree of each place: one for the workstation, one a machine, one a container.
 extension World {
+  private static let workstationFiles = FileTree([
+    ("/etc/hostname", FileNode(.text("workstation\n"))), ("/home", .folder),
+    (ShellSession.home, FileNode(.folder, user: 1000, group: 1000)), ("/tmp", .sharedFolder),
+  ])
+
   /// The disk of the learner's own machine, which lies over the one that kubestep was started on.
   static let workstationDisk = "workstation"
   static func hostDisk(_ name: String) -> String { "host/" + name }
@@ -23,17 +29,11 @@ extension World {
       var root = Mount("/", source: "/dev/sda1", type: "ext4")
       root.disk = Self.workstationDisk
       root.layers = [
-        FileTree([
-          ("/etc/hostname", FileNode(.text("workstation\n"))), ("/home", .folder),
-          (ShellSession.home, FileNode(.folder, user: 1000, group: 1000)), ("/tmp", .sharedFolder),
-        ]), UnitFiles { world.wrappedValue.standingUnits(of: Self.workstationName) },
+        Self.workstationFiles,
+        UnitFiles { world.wrappedValue.standingUnits(of: Self.workstationName) },
       ]
-      var view = FileView([root])
-      for mount in kernelMounts(over: Self.workstationDisk, at: place, in: world)
-      where mount.point != "/dev" {
-        view.add(mount)
-      }
-      return view
+      let kernel = kernelMounts(over: Self.workstationDisk, at: place, in: world)
+      return FileView([root] + kernel.filter { $0.point != "/dev" })
     case .host(let name): return hostView(name)
     case .container:
       if let order = orderedContainer(at: place)?.order ?? createdContainer(at: place) {
@@ -134,9 +134,13 @@ extension World {
       ?? ClusterCertificates(service: api.services.serverAddress)
   }
 
+  /// `/etc/hosts` of a machine, with the nodes' addresses on the LAN.
   var machineHosts: String {
-    "127.0.0.1 localhost\n"
-      + kubelets.names.map { "\(kubelets[$0]?.address ?? "") \($0)\n" }.joined()
+    let nodes = kubelets.names.compactMap { kubelets[$0] }
+    let router = Fabric.router(nodes)
+    return "127.0.0.1 localhost\n"
+      + nodes.enumerated().map { "\(Fabric.address(of: $1, $0, behind: router)) \($1.node)\n" }
+      .joined()
   }
 
   /// The kernel's information files, such as `/proc/uptime`.

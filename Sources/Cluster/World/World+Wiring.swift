@@ -130,13 +130,11 @@ extension Fabric {
   ) {
     // The nodes' own addresses are loopback ones in the recordings: the machines have a LAN of their own.
     let router = Self.router(kubelets)
-    let isSmall = router.length == 24
     let lan = addUnderlay(router)
     addOutsideHosts(behind: lan)
     serve(.resolver, on: DNS.port, kind: .udp, in: machines[lan.index].namespace)
     for (index, kubelet) in kubelets.enumerated() {
-      let given = IPv4Address(parsing: kubelet.address).flatMap { router.contains($0) ? $0 : nil }
-      let own = given ?? router.network.host(UInt32(isSmall ? 11 + index : 257 + index))
+      let own = Self.address(of: kubelet, index, behind: router)
       let node = addNode(kubelet.node, address: CIDR(own, router.length), on: lan)
       let subnet = CIDR(IPv4Address(kubelet.podNetwork), 24)
       let gateway = UInt64(subnet.host(1).bits)
@@ -161,6 +159,12 @@ extension Fabric {
       proxy.zone = zones[index]
       installProxy(proxy, subnet: subnet, restart: restart, on: node)
     }
+  }
+
+  /// The address of a node on the LAN: its own where that fits, or else one by its index.
+  static func address(of kubelet: Kubelet, _ index: Int, behind router: CIDR) -> IPv4Address {
+    let given = IPv4Address(parsing: kubelet.address).flatMap { router.contains($0) ? $0 : nil }
+    return given ?? router.network.host(UInt32(router.length == 24 ? 11 + index : 257 + index))
   }
 
   /// The router of the nodes' LAN: the first address of the network that they were given, or of one that has room.

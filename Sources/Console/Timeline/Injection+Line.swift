@@ -14,10 +14,10 @@ extension Injection {
 }
 
 extension Injection {
-  /// True when the injection is a line for a shell or a program, which `undo` takes back.
+  /// True when the injection is a fault or a line for a shell or a program, which `undo` takes back.
   var isTypedLine: Bool {
     switch self {
-    case .line, .input: true
+    case .line, .input, .fault, .machineFault: true
     default: false
     }
   }

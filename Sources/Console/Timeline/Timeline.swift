@@ -256,6 +256,12 @@ package struct Timeline: Sendable {
   package var lines: [(injection: Injection, before: TimelinePosition)] {
     branch.injections.enumerated().compactMap { index, item in
       guard item.injection.isTypedLine else { return nil }
+      // One `stop` has an injection for each process of that name.
+      if case .fault = item.injection, let previous = branch.injections[..<index].last,
+        previous.events == item.events, previous.injection.line == item.injection.line
+      {
+        return nil
+      }
       return (item.injection, TimelinePosition(events: item.events, injections: index))
     }
   }

@@ -103,6 +103,7 @@ extension Console {
     do throws(ProgramName.Problem) {
       let name = ProgramName(typed)
       let components = try name.components(in: world)
+      ground = min(ground, timeline.place)
       for component in components { timeline.inject(.fault(component, fault, name: name.text)) }
       if !isManual { activity = .settling(latest: world.now + Self.settlingTime) }
       let count = components.count

@@ -66,6 +66,7 @@ extension Console {
   }
 
   mutating func inject(_ fault: MachineFault) -> Outcome {
+    ground = min(ground, timeline.place)
     timeline.inject(.machineFault(fault))
     if !isManual { activity = .settling(latest: world.now + Self.settlingTime) }
     return Outcome(out: Self.sentence(fault)[language] + "\n")

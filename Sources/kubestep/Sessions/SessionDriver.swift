@@ -177,6 +177,7 @@ final class SessionDriver {
         recording.interrupted(after: session.rounds)
         session.interrupt()
         flush()
+        progress?.finish()
         Output.message("\n")
         break
       }
@@ -191,7 +192,9 @@ final class SessionDriver {
         answer(edit)
         progress = Progress(profile: profile)
       }
-      progress?.report("\(session.eventCount) events")
+      let count = Text("\(session.eventCount) events", "\(session.eventCount) 个事件")[
+        session.surroundings.language]
+      progress?.report(count)
     }
     progress?.finish()
     writeFiles()

@@ -42,7 +42,8 @@ extension Kubelet {
     if !isHeldBack, !(kind == .startup && container.hasStarted) {
       if let command = probe.exec?.command {
         // The next check is set when this one has ended.
-        return runProbe(command, worker.uid, spec, kind, &effects)
+        return runProbe(
+          command, within: max(1, probe.timeoutSeconds), worker.uid, spec, kind, &effects)
       }
       // Network probes are answered by the world (`World+Probes.swift`).
       if conclude(&worker, spec, kind, probe, nil, registry, &effects) { return }
@@ -68,15 +69,18 @@ extension Kubelet {
 
   /// Runs a command inside of the container; `probed` takes its end.
   private func runProbe(
-    _ command: [String], _ uid: String, _ spec: Container, _ kind: ProbeKind,
+    _ command: [String], within seconds: Int32, _ uid: String, _ spec: Container, _ kind: ProbeKind,
     _ effects: inout Effects
   ) {
     var context = ProcessContext()
     context.place = .container(node: node, pod: uid, name: spec.name)
-    effects.spawn(
-      Process(
-        line: command.map(shellQuoted).joined(separator: " "), context: context, role: .probe(kind))
+    var process = Process(
+      line: command.map(shellQuoted).joined(separator: " "), context: context, role: .probe(kind))
+    process.timeout = (
+      .seconds(Int64(seconds)),
+      "command timed out: \(quoted(command.joined(separator: " "))) timed out after \(seconds)s"
     )
+    effects.spawn(process)
   }
 
   mutating func probed(

@@ -111,6 +111,8 @@ package struct Process: Sendable {
   package internal(set) var isFrozen = false
   /// The moment at which `timeout` ends the command that it waits in.
   var deadline: Instant?
+  /// The time that the whole program may take, and the message with which it then fails.
+  var timeout: (time: Milliseconds, message: String)?
   var isHeld = false
   /// True when the process has waited for its turn to start a program of the machine.
   var hadItsTurn = false

@@ -279,6 +279,11 @@ private struct ProgramRun {
     do throws(Halt) {
       if case .exchange(let exchange) = process.role {
         status = try exchange.run(&system)
+      } else if let timeout = process.timeout {
+        let isInTime = try system.limit(to: timeout.time) { system throws(Halt) in
+          status = try world.interpreter.run(process.line, &system)
+        }
+        if !isInTime { throw .exit(1, timeout.message) }
       } else {
         status = try world.interpreter.run(process.line, &system)
       }

@@ -34,7 +34,8 @@ struct Df: Command {
     let options = try Arguments(arguments, of: name, flags: "hHkmaTPil", values: "tx")
     let all = system.mounts()
     var mounts =
-      options.operands.isEmpty ? all.filter { !["proc", "sysfs"].contains($0.type) } : []
+      options.operands.isEmpty
+      ? all.filter { !["proc", "sysfs", "cgroup2"].contains($0.type) } : []
     if !options.has("a"), !system.imageBase.isBusybox { mounts = Self.once(mounts) }
     for path in options.operands {
       guard let real = system.realPath(path) else {

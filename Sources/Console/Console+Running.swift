@@ -276,6 +276,8 @@ extension Console {
 
   /// Takes over what programs have printed that run on; after a step back they print it once more.
   mutating func takeLeft() {
+    // One copy of the world, not one for each program.
+    let world = world
     for place in left.indices {
       let output = world.process(left[place].pid)?.output ?? PagedArray()
       for piece in output.dropFirst(left[place].taken) {

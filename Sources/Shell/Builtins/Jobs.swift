@@ -16,7 +16,8 @@ extension Interpretation {
   /// Says which jobs have ended since the last line, with what they have printed.
   mutating func reportJobs(_ system: inout System) throws(Halt) {
     guard system.isAtPrompt else { return }
-    for job in system.session.jobs where !system.isRunning(job.pid) {
+    // The oldest hundred a line: each report runs this again from its start.
+    for job in system.session.jobs.prefix(100) where !system.isRunning(job.pid) {
       guard let end = try system.end(of: job.pid) else { continue }
       finish(job, end, &system)
       let state =

@@ -4,8 +4,7 @@
 
 BINARY := .build/release/kubestep
 SEEDS ?= 50
-TESTS = SWIFT_BACKTRACE=enable=no swift test --scratch-path .build/tests --skip-build
-RELEASE = scripts/build release --product=kubestep $$(scripts/release-flags)
+TESTS = SWIFT_BACKTRACE=enable=no .build/release/kubestepPackageTests.xctest --testing-library swift-testing
 
 .PHONY: run build dist test-dist test questions lint oracle bench fuzz integrity safety profile needs needs-test clean
 
@@ -13,7 +12,7 @@ run: needs
 	@scripts/run
 
 build: needs
-	@$(RELEASE)
+	@scripts/build release --product=kubestep $$(scripts/release-flags)
 
 # An archive, a Debian package, a Python wheel and an OCI image, for people without a Swift toolchain.
 dist:
@@ -34,10 +33,11 @@ lint:
 	@swift format lint --strict -r Sources Tests Package.swift
 
 # What prints is tried once as it comes and once with hashing that is the same in every process: equal results prove that
-# no hash order leaks. All of that is done beside the release build, which leaves a core idle most of the time.
+# no hash order leaks.
 test: needs-test lint
-	(scripts/build debug --build-tests && $(TESTS) && SWIFT_DETERMINISTIC_HASHING=1 $(TESTS) --filter Scenario) & \
-	  $(RELEASE) && wait $$!
+	scripts/build release --build-tests $$(scripts/release-flags)
+	$(TESTS)
+	SWIFT_DETERMINISTIC_HASHING=1 $(TESTS) --filter Scenario
 	$(BINARY) check
 	SWIFT_DETERMINISTIC_HASHING=1 $(BINARY) check architecture services practice
 	$(BINARY) fuzz --seconds 4

@@ -5,11 +5,16 @@ import PackageDescription
 // The pure targets (Tree to Kubectl, without Manifest) use neither Foundation nor any I/O.
 
 /// No optimiser for modules whose work is small: it would make them compile four times as long (docs/SPEED.md).
-let unhurried: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
+let unhurried: [SwiftSetting] = [
+  .unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"], .when(configuration: .release))
+]
 /// The optimiser file by file, so that an edit does not cost the whole module.
 let fileByFile: [SwiftSetting] = [
   .unsafeFlags(["-no-whole-module-optimization"], .when(configuration: .release))
 ]
+/// The Swift runtime goes into the program where `scripts/build` finds that it can: the program starts sooner and needs no
+/// toolchain. `--static-swift-stdlib` would ask the same of the tests, which cannot be linked so.
+let runtime = Context.environment["KUBESTEP_STATIC_RUNTIME"] == nil ? [] : ["-static-stdlib"]
 
 let package = Package(
   name: "kubestep",
@@ -22,20 +27,17 @@ let package = Package(
     // Values, time and bytes: no word of Kubernetes in them.
     .target(name: "Tree"),
     .target(name: "Patterns"),
+    .target(name: "Typography"),
+    .target(name: "Markdown", dependencies: ["Tree"]),
     // Pages of the outside world: the documentation's examples.
     .target(name: "Sites", swiftSettings: unhurried),
     .target(
       name: "Simulation",
       dependencies: [
-        .product(name: "HeapModule", package: "swift-collections"),
-        .product(name: "HashTreeCollections", package: "swift-collections"),
+        .product(name: "HeapModule", package: "swift-collections")
       ]),
     .target(name: "Wire"),
-    .target(
-      name: "Files",
-      dependencies: [
-        "Tree", .product(name: "HashTreeCollections", package: "swift-collections"),
-      ]),
+    .target(name: "Files", dependencies: ["Tree", "Simulation"]),
     // Keys, certificates, and the handshake that shows them.
     .target(name: "TLS", dependencies: ["Tree"]),
     // What containers serve: nginx, redis-server.
@@ -43,23 +45,13 @@ let package = Package(
 
     // The cluster model.
     .target(name: "Resources", dependencies: ["Tree", "Simulation"]),
-    .target(
-      name: "Store",
-      dependencies: [
-        "Resources", .product(name: "HashTreeCollections", package: "swift-collections"),
-      ]),
-    .target(
-      name: "Machines",
-      dependencies: [
-        "Wire", "Simulation", "TLS",
-        .product(name: "HashTreeCollections", package: "swift-collections"),
-      ]),
+    .target(name: "Store", dependencies: ["Resources"]),
+    .target(name: "Machines", dependencies: ["Wire", "Simulation", "TLS", "Tree"]),
     .target(
       name: "Cluster",
       dependencies: [
         "Store", "Machines", "Files", "Patterns", "Servers",
         .product(name: "DequeModule", package: "swift-collections"),
-        .product(name: "HashTreeCollections", package: "swift-collections"),
       ]),
 
     // What people type.
@@ -68,22 +60,23 @@ let package = Package(
     .target(name: "Shell", dependencies: ["Cluster", "Patterns", "Sites"]),
     // Command lines as Go's programs read them: kubectl's and docker's.
     .target(name: "Flags", dependencies: ["Resources", "Tree", "Simulation"]),
-    .target(name: "Kubectl", dependencies: ["Shell", "Flags", "Manifest", "Sites"]),
-    .target(name: "Etcdctl", dependencies: ["Shell", "Flags"], swiftSettings: unhurried),
+    .target(name: "Kubectl", dependencies: ["Cluster", "Flags", "Manifest", "Sites"]),
+    .target(name: "Etcdctl", dependencies: ["Cluster", "Flags"], swiftSettings: unhurried),
     .target(
-      name: "Docker", dependencies: ["Shell", "Flags", "Manifest", "Files"],
+      name: "Docker", dependencies: ["Cluster", "Flags", "Manifest", "Files"],
       swiftSettings: unhurried),
     .target(
-      name: "Console", dependencies: ["Kubectl", "Docker", "Etcdctl", "Sites", "Typography"],
+      name: "Console",
+      dependencies: ["Shell", "Kubectl", "Docker", "Etcdctl", "Sites", "Typography"],
       swiftSettings: fileByFile),
     .target(
-      name: "Lessons", dependencies: ["Console", "Typography"], swiftSettings: unhurried),
+      name: "Lessons", dependencies: ["Console", "Markdown", "Typography"], swiftSettings: unhurried
+    ),
     .target(
       name: "Transcripts", dependencies: ["Lessons", "Typography"], exclude: ["README.md"],
       swiftSettings: unhurried),
 
     // The terminal.
-    .target(name: "Typography"),
     .systemLibrary(
       name: "CEditline", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
     .target(name: "CEditShim", dependencies: ["CEditline"]),
@@ -94,7 +87,8 @@ let package = Package(
       dependencies: [
         "Transcripts", "Terminal", "Oracle", "Machines", "CHeap",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
-      ], swiftSettings: unhurried),
+      ], swiftSettings: unhurried + [.unsafeFlags(runtime)], linkerSettings: [.unsafeFlags(runtime)]
+    ),
 
     .testTarget(name: "SimulationTests", dependencies: ["Simulation"]),
     .testTarget(
@@ -146,3 +140,15 @@ let package = Package(
   ],
   swiftLanguageModes: [.v6]
 )
+
+// The tests run on the objects of the release build, so that nothing is compiled twice.
+let testable = [
+  "Wire", "Files", "TLS", "Servers", "Machines", "Cluster", "Kubectl", "Transcripts", "Terminal",
+]
+for target in package.targets {
+  if target.isTest || target.path?.hasPrefix("Tests/") == true {
+    target.swiftSettings = unhurried
+  } else if testable.contains(target.name) {
+    target.swiftSettings = (target.swiftSettings ?? []) + [.unsafeFlags(["-enable-testing"])]
+  }
+}

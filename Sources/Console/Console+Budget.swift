@@ -24,7 +24,7 @@ extension Console {
   private static let mostEvents = 10_000_000
   /// The limit on program steps, about a second's worth. A command that handles many pods one by one is rerun for each.
   private var mostLabour: Int {
-    let pods = world.api.store.tables[Catalog.pods].count
+    let pods = timeline.world.api.store.tables[Catalog.pods].count
     return 20_000_000 + 100 * pods * pods
   }
 
@@ -33,11 +33,11 @@ extension Console {
 
   /// Ends the foreground program when it has used up the line's budget; returns true if it did.
   mutating func endOverdue(_ pid: Int) -> Bool {
-    let time = world.now - lineStart.at
-    let events = world.journal.count - lineStart.events
+    let time = timeline.world.now - lineStart.at
+    let events = timeline.world.journal.count - lineStart.events
     guard
       time > Self.longest || events > Self.mostEvents
-        || world.labour - lineStart.labour > mostLabour
+        || timeline.world.labour - lineStart.labour > mostLabour
     else { return false }
     timeline.inject(.interrupt(process: pid))
     take(pid)

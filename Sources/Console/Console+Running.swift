@@ -6,9 +6,9 @@ import Simulation
 extension Console {
   /// Carries on with what is under way, for so many events at most.
   package mutating func advance(events limit: Int = 2_000) -> Advance {
-    let before = world.labour
+    let before = timeline.world.labour
     for _ in 0..<limit {
-      if abs(world.labour - before) > Self.slice { return .running }
+      if abs(timeline.world.labour - before) > Self.slice { return .running }
       rounds += 1
       switch activity {
       case .idle:
@@ -20,7 +20,7 @@ extension Console {
       case .program(let pid):
         if let wanted = advance(pid) { return wanted }
       case .settling(let latest):
-        if let path = world.fileWantedBehind {
+        if let path = timeline.world.fileWantedBehind {
           if let wanted = give(path) { return wanted }
         } else {
           settle(latest, atBreaks: true)
@@ -38,38 +38,40 @@ extension Console {
 
   private mutating func advance(_ pid: Int) -> Advance? {
     take(pid)
-    guard let process = world.process(pid), process.isRunning else {
-      exit = world.process(pid)?.exitStatus ?? 0
+    guard let process = timeline.world.process(pid), process.isRunning else {
+      exit = timeline.world.process(pid)?.exitStatus ?? 0
       followJobs()
-      activity = isManual && pause == nil ? .idle : .settling(latest: world.now + Self.settlingTime)
+      activity =
+        isManual && pause == nil ? .idle : .settling(latest: timeline.world.now + Self.settlingTime)
       return nil
     }
     if process.inputPrompt != nil {
       // The prompt is the program's now; it may yet be ended before a line is typed.
       leave(pid)
       exit = 0
-      activity = isManual && pause == nil ? .idle : .settling(latest: world.now + Self.settlingTime)
+      activity =
+        isManual && pause == nil ? .idle : .settling(latest: timeline.world.now + Self.settlingTime)
       return nil
     }
-    if let path = process.wantedFile ?? world.fileWantedBehind { return give(path) }
+    if let path = process.wantedFile ?? timeline.world.fileWantedBehind { return give(path) }
     if let edit = process.wantedEdit { return .wantsEdit(edit) }
-    let worker = world.worker(of: pid)
+    let worker = timeline.world.worker(of: pid)
     // `fg` waits for its job; once that has ended, its own end is an event that is still to come.
     let isWatching =
-      world.process(worker)?.isRunning == true && world.isWatching(worker)
-      && !world.hasDeadline(of: worker)
-    if world.isHeldByContainers(worker, patience: Self.patience) {
+      timeline.world.process(worker)?.isRunning == true && timeline.world.isWatching(worker)
+      && !timeline.world.hasDeadline(of: worker)
+    if timeline.world.isHeldByContainers(worker, patience: Self.patience) {
       keep(pid, worker: worker, isContainer: true)
       return nil
     }
-    let isForeground = world.showsContainers(worker)
+    let isForeground = timeline.world.showsContainers(worker)
     if isWatching, isManual, pause == nil, !isForeground {
       // The watch goes on by itself, with the prompt back.
       leave(pid)
       return nil
     }
-    if !isForeground, isWatching, world.isSettled,
-      !world.hasWorkAhead || age(of: process) > Self.longestWatch
+    if !isForeground, isWatching, timeline.world.isSettled,
+      !timeline.world.hasWorkAhead || age(of: process) > Self.longestWatch
     {
       // Nothing more will come: the sandbox ends a watch as Ctrl-C would.
       timeline.inject(.interrupt(process: worker))
@@ -83,12 +85,14 @@ extension Console {
       activity = .idle
       return nil
     }
-    if world.isServing(worker) || world.waitsForHungEngine(worker), !world.hasDeadline(of: worker) {
+    if timeline.world.isServing(worker) || timeline.world.waitsForHungEngine(worker),
+      !timeline.world.hasDeadline(of: worker)
+    {
       keep(pid, worker: worker)
       return nil
     }
     if endOverdue(pid) { return nil }
-    if isEndless(process), !isManual, !world.hasDeadline(of: pid) {
+    if isEndless(process), !isManual, !timeline.world.hasDeadline(of: pid) {
       // The learner cannot press Ctrl-C in model time, so the sandbox interrupts the program.
       timeline.inject(.interrupt(process: pid))
       take(pid)
@@ -107,7 +111,7 @@ extension Console {
   /// Forgets a job that ended under `fg`, so that it is not reported again.
   private mutating func forget(job pid: Int) {
     let place = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
-    var session = world.memory(at: place)
+    var session = timeline.world.memory(at: place)
     session.jobs.removeAll { $0.pid == pid }
     timeline.inject(.remember(session, place))
   }
@@ -121,8 +125,8 @@ extension Console {
 
   /// How long a program has run, in microseconds.
   private func age(of process: Process) -> Int64 {
-    let start = process.startedBy.flatMap { world.journal[$0]?.at }
-    return start.map { world.now.microseconds - $0.microseconds } ?? 0
+    let start = process.startedBy.flatMap { timeline.world.journal[$0]?.at }
+    return start.map { timeline.world.now.microseconds - $0.microseconds } ?? 0
   }
 
   /// How long a container may have the terminal before the prompt comes back without its end.
@@ -137,7 +141,7 @@ extension Console {
   /// Goes to a point on the branch: at once if it is near, else in slices so that the driver can show progress.
   mutating func travel(to target: TimelinePosition, _ arrival: Arrival) -> Outcome {
     timeline.turn(to: target)
-    guard target.events - world.journal.count <= Self.shortJourney else {
+    guard target.events - timeline.world.journal.count <= Self.shortJourney else {
       activity = .travelling(target, arrival)
       return Outcome()
     }
@@ -146,22 +150,22 @@ extension Console {
   }
 
   private mutating func text(of arrival: Arrival) -> String {
-    shownEvent = world.journal.last?.id
+    shownEvent = timeline.world.journal.last?.id
     return switch arrival {
     case .whereabouts: whereText()
     case .event:
-      world.journal.last.map { Text("back at ", "回到 ")[language] + line(for: $0) } ?? ""
+      timeline.world.journal.last.map { Text("back at ", "回到 ")[language] + line(for: $0) } ?? ""
     }
   }
 
   /// True when a machine's program would run for ever: nothing more will arrive, or 15 seconds have passed.
   private func isEndless(_ process: Process) -> Bool {
     guard process.isUsingTool, let tool = process.tool else { return false }
-    return world.isEndless(tool: tool)
+    return timeline.world.isEndless(tool: tool)
   }
 
   private mutating func settle(_ latest: Instant, atBreaks: Bool) {
-    guard let next = world.queue.nextForegroundInstant, next <= latest else {
+    guard let next = timeline.world.queue.nextForegroundInstant, next <= latest else {
       activity = .idle
       return
     }
@@ -180,12 +184,12 @@ extension Console {
 
   private mutating func stop(at entry: JournalEntry, atBreaks: Bool = true) {
     if !left.isEmpty { takeLeft() }
-    if let pause, pause.matches(entry, world) {
+    if let pause, pause.matches(entry, timeline.world) {
       if case .program(let pid) = activity { take(pid) }
       self.pause = nil
       paused = (activity, taken)
       activity = .idle
-    } else if atBreaks, let reason = stops.hit(by: entry, world, language) {
+    } else if atBreaks, let reason = stops.hit(by: entry, timeline.world, language) {
       if case .program(let pid) = activity { leave(pid) }
       say(Outcome(out: aloud(reason)))
       activity = .idle
@@ -200,9 +204,9 @@ extension Console {
     let before = paused
     paused = nil
     guard case (.program(let pid), let count)? = before,
-      (world.process(pid)?.output.count ?? 0) >= count
+      (timeline.world.process(pid)?.output.count ?? 0) >= count
     else {
-      activity = .settling(latest: world.now + Self.settlingTime)
+      activity = .settling(latest: timeline.world.now + Self.settlingTime)
       return
     }
     activity = .program(pid)
@@ -212,13 +216,13 @@ extension Console {
   /// Lets the cluster come to rest, as after a line.
   package mutating func settle() {
     paused = nil
-    activity = .settling(latest: world.now + Self.settlingTime)
+    activity = .settling(latest: timeline.world.now + Self.settlingTime)
   }
 
   /// Takes over what the foreground program has printed.
   mutating func take(_ pid: Int) {
     if recollect(pid) { return }
-    guard let process = world.process(pid), taken < process.output.count else { return }
+    guard let process = timeline.world.process(pid), taken < process.output.count else { return }
     for piece in process.output[taken...] { pieces.append((piece.stream == .error, piece.text)) }
     explainLookup(in: process.output[taken...], of: process)
     taken = process.output.count
@@ -233,11 +237,11 @@ extension Console {
 
   /// Gives the prompt back while a program waits for connections, as a second terminal would; it becomes a job.
   private mutating func keep(_ pid: Int, worker: Int, isContainer: Bool = false) {
-    let line = world.process(worker)?.line ?? ""
+    let line = timeline.world.process(worker)?.line ?? ""
     let place = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
-    var session = world.memory(at: place)
+    var session = timeline.world.memory(at: place)
     if !session.jobs.contains(where: { $0.pid == worker }) {
-      session.jobs.removeAll { world.process($0.pid)?.isRunning != true }
+      session.jobs.removeAll { timeline.world.process($0.pid)?.isRunning != true }
       let number = (session.jobs.map(\.number).max() ?? 0) + 1
       session.jobs.append(ShellSession.Job(number: number, pid: worker, line: line))
       timeline.inject(.remember(session, place))
@@ -262,13 +266,15 @@ extension Console {
         "(It goes on while you type; \(keys.english) ends it.)\n",
         "（它在后台继续运行，可以接着输入命令；用\(keys.chinese)结束。）\n")
     say(laidOut(Outcome(err: text[language])))
-    activity = isManual && pause == nil ? .idle : .settling(latest: world.now + Self.settlingTime)
+    activity =
+      isManual && pause == nil ? .idle : .settling(latest: timeline.world.now + Self.settlingTime)
   }
 
   /// Shows what the jobs of the prompt print, as it comes.
   private mutating func followJobs() {
     let place = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
-    for job in world.memory(at: place).jobs where !left.contains(where: { $0.pid == job.pid }) {
+    for job in timeline.world.memory(at: place).jobs
+    where !left.contains(where: { $0.pid == job.pid }) {
       left.append((job.pid, 0))
     }
     takeLeft()
@@ -276,10 +282,8 @@ extension Console {
 
   /// Takes over what programs have printed that run on; after a step back they print it once more.
   mutating func takeLeft() {
-    // One copy of the world, not one for each program.
-    let world = world
     for place in left.indices {
-      let output = world.process(left[place].pid)?.output ?? PagedArray()
+      let output = timeline.world.process(left[place].pid)?.output ?? PagedArray()
       for piece in output.dropFirst(left[place].taken) {
         pieces.append((piece.stream == .error, piece.text))
       }

@@ -144,7 +144,7 @@ package struct Console: Sendable {
     timeline = Timeline(world)
   }
 
-  /// Lent and not copied: a copy of a world counts some hundred references.
+  /// The present world. Code that runs at every event says `timeline.world`: from another file this may be a copy.
   package var world: World { _read { yield timeline.world } }
   package var isIdle: Bool { if case .idle = activity { true } else { false } }
 

@@ -1,7 +1,6 @@
 import Cluster
 import Flags
 import Resources
-import Shell
 
 /// docker 28: words in, requests to a machine's engine, text out.
 package struct Docker: Command {

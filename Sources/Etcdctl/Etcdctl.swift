@@ -1,7 +1,6 @@
 import Cluster
 import Flags
 import Resources
-import Shell
 
 /// etcdctl 3.5: the store's own client.
 package struct Etcdctl: Command {

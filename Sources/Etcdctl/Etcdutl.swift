@@ -1,5 +1,4 @@
 import Cluster
-import Shell
 
 /// etcdutl 3.5: looks into snapshots and restores them, without a member to ask.
 package struct Etcdutl: Command {

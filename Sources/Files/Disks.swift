@@ -1,8 +1,8 @@
-import HashTreeCollections
+import Simulation
 
 /// All that was written, by the disk that it lies on: a machine's, a container's own layer, a volume's.
 package struct Disks: Sendable {
-  private var trees = TreeDictionary<String, FileTree>()
+  private var trees = QuickTable<String, FileTree>()
 
   package init() {}
 

@@ -1,4 +1,4 @@
-import HashTreeCollections
+import Simulation
 import Tree
 
 /// A layer's entry at a path.
@@ -17,9 +17,9 @@ package protocol FileLayer: Sendable {
 
 /// The files of one disk, image or volume, by absolute path; the root is the empty one.
 package struct FileTree: FileLayer {
-  private var entries = TreeDictionary<String, FileEntry>()
+  private var entries = QuickTable<String, FileEntry>()
   /// Names in each folder in byte order.
-  private var folders = TreeDictionary<String, [String]>()
+  private var folders = QuickTable<String, [String]>()
 
   package init() {}
 
@@ -34,7 +34,9 @@ package struct FileTree: FileLayer {
     get { entries[path] }
     set {
       guard let newValue else { return }
-      if entries.updateValue(newValue, forKey: path) == nil { enlist(path) }
+      let isNew = !entries.contains(path)
+      entries[path] = newValue
+      if isNew { enlist(path) }
     }
   }
 

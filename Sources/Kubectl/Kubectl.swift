@@ -2,7 +2,6 @@ import Cluster
 import Flags
 import Manifest
 import Resources
-import Shell
 import Tree
 
 /// kubectl v1.32: words in, requests to the API server, text out.

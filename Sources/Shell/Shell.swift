@@ -39,7 +39,7 @@ package struct Shell: Interpreter {
     if let checkpoint = system.takeCheckpoint() as? ShellCheckpoint {
       interpretation.restore(checkpoint, &system)
     } else if system.depth == 0 {
-      try interpretation.reportJobs(&system)
+      interpretation.reportJobs(&system)
     }
     if system.depth > 0 {
       let text = system.takeStandardInput()

@@ -6,60 +6,77 @@
 public struct PagedArray<Element: Sendable>: Sendable {
   @usableFromInline typealias Page = ContiguousArray<Element>
   @usableFromInline typealias Sheaf = ContiguousArray<Page>
-  @usableFromInline static var pageSize: Int { 128 }
+  @inlinable static var pageSize: Int { 128 }
+  /// The full pages before the tail.
   @usableFromInline var sheaves: ContiguousArray<Sheaf> = []
-  @usableFromInline var length = 0
+  /// The last page. It stands apart because most arrays have no other, and every append goes there.
+  @usableFromInline var tail: Page = []
+  @usableFromInline var tailStart = 0
 
   @inlinable public init() {}
 
   /// So many times one element: page by page, which costs far less than to append them.
   @inlinable public init(repeating element: Element, count: Int) {
     let page = Page(repeating: element, count: Swift.min(count, Self.pageSize))
-    let pages = count / Self.pageSize
-    var left = pages
-    while left > 0 {
-      sheaves.append(Sheaf(repeating: page, count: Swift.min(left, 128)))
-      left -= 128
-    }
-    length = pages * Self.pageSize
-    for _ in length..<count { append(element) }
+    while count - tailStart > Self.pageSize { shelve(page) }
+    tail = page
+    tail.removeLast(tailStart + page.count - count)
   }
 
-  @inlinable public var count: Int { length }
-  @inlinable public var isEmpty: Bool { length == 0 }
-  @inlinable public var indices: Range<Int> { 0..<length }
-  @inlinable public var last: Element? { length == 0 ? nil : self[length - 1] }
+  @inlinable public var count: Int { tailStart &+ tail.count }
+  @inlinable public var isEmpty: Bool { count == 0 }
+  @inlinable public var indices: Range<Int> { 0..<count }
+  @inlinable public var last: Element? { isEmpty ? nil : self[count - 1] }
 
   @inlinable public subscript(index: Int) -> Element {
-    // In place: a copy would retain everything in the element.
-    _read { yield sheaves[index >> 14][(index >> 7) & 127][index & 127] }
-    _modify { yield &sheaves[index >> 14][(index >> 7) & 127][index & 127] }
+    // In place and with one `yield`: else the optimiser copies the element, which retains everything in it.
+    _read {
+      let page = index < tailStart ? sheaves[index >> 14][(index >> 7) & 127] : tail
+      precondition(index < count)
+      yield page[index & 127]
+    }
+    set {
+      if index < tailStart {
+        sheaves[index >> 14][(index >> 7) & 127][index & 127] = newValue
+      } else {
+        tail[index &- tailStart] = newValue
+      }
+    }
+    _modify {
+      if index < tailStart {
+        yield &sheaves[index >> 14][(index >> 7) & 127][index & 127]
+      } else {
+        yield &tail[index &- tailStart]
+      }
+    }
   }
 
   @inlinable public mutating func append(_ element: consuming Element) {
-    if length & 127 == 0 { addPage() }
-    sheaves[length >> 14][(length >> 7) & 127].append(consume element)
-    length += 1
+    if tail.count == Self.pageSize {
+      shelve(tail)
+      tail = []
+      tail.reserveCapacity(Self.pageSize)
+    }
+    tail.append(consume element)
   }
 
-  @inlinable mutating func addPage() {
-    if length & 0x3FFF == 0 { sheaves.append([]) }
-    var page = Page()
-    page.reserveCapacity(length == 0 ? 4 : Self.pageSize)
-    sheaves[length >> 14].append(page)
+  @inlinable @inline(never) mutating func shelve(_ page: Page) {
+    if tailStart & 0x3FFF == 0 { sheaves.append([]) }
+    sheaves[tailStart >> 14].append(page)
+    tailStart += Self.pageSize
   }
 
   @inlinable public mutating func removeLast() {
-    precondition(length > 0)
-    length -= 1
-    sheaves[length >> 14][(length >> 7) & 127].removeLast()
-    guard length & 127 == 0 else { return }
-    sheaves[length >> 14].removeLast()
-    if length & 0x3FFF == 0 { sheaves.removeLast() }
+    if tail.isEmpty {
+      tailStart -= Self.pageSize
+      tail = sheaves[tailStart >> 14].removeLast()
+      if tailStart & 0x3FFF == 0 { sheaves.removeLast() }
+    }
+    tail.removeLast()
   }
 }
 
 extension PagedArray: RandomAccessCollection {
   @inlinable public var startIndex: Int { 0 }
-  @inlinable public var endIndex: Int { length }
+  @inlinable public var endIndex: Int { count }
 }

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Tree
@@ -12,8 +11,8 @@ package struct ServiceAllocator: Sendable {
   private let base: UInt32
   private let size: Int
   private let range: String
-  private var addresses = TreeSet<UInt32>()
-  private var ports = TreeSet<Int32>()
+  private var addresses = Set<UInt32>()
+  private var ports = Set<Int32>()
   /// `--service-node-port-range`.
   var nodePorts = Self.usualNodePorts
   static let usualNodePorts: ClosedRange<Int32> = 30000...32767

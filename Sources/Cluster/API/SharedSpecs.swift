@@ -1,4 +1,5 @@
 import Resources
+import Simulation
 import Store
 import Tree
 

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Tree
@@ -12,7 +11,7 @@ struct BalancerController: Sendable {
 
   var hasCloud = false
   /// When each Service's address was ordered, by UID.
-  private var orders = TreeDictionary<String, Instant>()
+  private var orders: [String: Instant] = [:]
   private var given: UInt32 = 0
 
   mutating func reconcile(_ look: inout Reconciliation) {

@@ -4,7 +4,7 @@ import Simulation
 /// A kubelet's instruction to the runtime about a container's files and log.
 enum ContainerChange: Sendable {
   /// A new run: an empty layer over the image, and a log of its own.
-  case renew(ProcessContext.Place)
+  case renew(ProcessContext.Place, hasHostFolders: Bool)
   /// The server that the container is made for starts; with its image where it is like all others of that.
   case serve(ProcessContext.Place, commonImage: String?)
   /// The container ends: every program in it does.
@@ -16,7 +16,7 @@ enum ContainerChange: Sendable {
 extension World {
   mutating func make(_ change: ContainerChange, cause: EventID) {
     switch change {
-    case .renew(let place):
+    case .renew(let place, let hasHostFolders):
       if !files.isEmpty { files.remove(Self.layerDisk(place)) }
       servers[place] = nil
       if !files.isEmpty, case .container(let node, let uid, let name) = place {
@@ -24,8 +24,8 @@ extension World {
       }
       // The container's shell session is built on demand, when a shell starts (`freshSession`).
       sessions[place] = nil
-      containerLogs[place]?.rotate()
-      makeHostFolders(for: place)
+      if containerLogs.contains(place) { containerLogs[place]?.rotate() }
+      if hasHostFolders { makeHostFolders(for: place) }
     case .serve(let place, let image):
       // The first container of the image has done the work for all.
       if let image, let known = commonServers[image]?.server, !type(of: known.server).servesCluster

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Store
@@ -23,9 +22,9 @@ package struct ClusterCache: Sendable {
   private var positions: [PagedArray<Int32>]
   /// By the UID of the controller and the kind: the slots of what it manages, in the order of creation; -1 where one is
   /// gone.
-  private var owned = TreeDictionary<Owned, PagedArray<Int32>>()
+  private var owned = QuickTable<Owned, PagedArray<Int32>>()
   /// Pods that nobody manages, by namespace.
-  private var strayPods = TreeDictionary<String, Table>()
+  private var strayPods: [String: Table] = [:]
 
   package init(kinds: Int) {
     tables = Array(repeating: Table(), count: kinds)

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Store
@@ -23,7 +22,7 @@ package struct ControllerManager: Sendable {
 
   package private(set) var cache: ClusterCache
   package private(set) var queues: [WorkQueue]
-  private var rounds: TreeDictionary<RoundKey, Round> = [:]
+  private var rounds = QuickTable<RoundKey, Round>()
   private var errands = QuickTable<Int, Errand>()
   private var tickets = 0
   private var recorder = EventRecorder(component: "kube-controller-manager")
@@ -48,7 +47,7 @@ package struct ControllerManager: Sendable {
   private var sliceTriggers = TriggerTimes()
   var budgetMembers = SelectorIndex()
   /// Nodes that have gone and whose pods are to follow.
-  var goneNodes = TreeSet<String>()
+  var goneNodes = Set<String>()
 
   /// The answer of the resource metrics API when the autoscalers were last looked at.
   var metrics = MetricsAnswer.unknown

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Store

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Tree
@@ -20,14 +19,14 @@ package struct NodeLifecycleController: Sendable {
   private static let unschedulable = "node.kubernetes.io/unschedulable"
 
   /// When each node was last heard of.
-  private var signs = TreeDictionary<String, Instant>()
+  private var signs = QuickTable<String, Instant>()
   /// A lower bound on the last heartbeat of all nodes not yet known to be silent; until it expires, no node needs a
   /// check.
   private var earliest = Instant(microseconds: .max)
   /// Nodes that are not ready, or that carry a taint from the time when they were not.
-  private var unwell = TreeSet<String>()
+  private var unwell = QuickSet<String>()
   /// The last verdict for each unwell node: true to evict its pods, false to let them stay again.
-  private var verdicts = TreeDictionary<String, Bool>()
+  private var verdicts = QuickTable<String, Bool>()
   private var nextEviction = Instant.zero
 
   package init() {}

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Store
@@ -201,7 +200,7 @@ package struct ReplicaManager: Sendable {
     let pods = cache.managed(Pod.self, by: owner.record.uid).filter {
       $0.isActive && owner.tallied.matches($0.metadata.labels)
     }
-    var perNode = TreeDictionary<String, Int>()
+    var perNode: [String: Int] = [:]
     for pod in pods where !pod.spec.nodeName.isEmpty { perNode[pod.spec.nodeName, default: 0] += 1 }
     let ranked = pods.map { pod in
       (pod: pod, rank: PodRank(pod, related: perNode[pod.spec.nodeName] ?? 0))

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 
@@ -7,7 +6,7 @@ package struct SelectorIndex: Sendable {
   private struct Entry: Sendable {
     let selector: Selector
     /// Chosen pods; a slot each, in the order of their coming.
-    var slots = TreeDictionary<ObjectKey, Int>()
+    var slots = QuickTable<ObjectKey, Int>()
     var rows = PagedArray<ObjectKey?>()
 
     mutating func set(_ pod: ObjectKey, isChosen: Bool) {
@@ -22,9 +21,9 @@ package struct SelectorIndex: Sendable {
     }
   }
 
-  private var entries = TreeDictionary<ObjectKey, Entry>()
+  private var entries = QuickTable<ObjectKey, Entry>()
   /// By namespace: who selects there.
-  private var owners = TreeDictionary<String, [ObjectKey]>()
+  private var owners: [String: [ObjectKey]] = [:]
 
   init() {}
 

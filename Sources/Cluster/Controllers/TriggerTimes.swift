@@ -1,5 +1,5 @@
-import HashTreeCollections
 import Resources
+import Simulation
 import Tree
 
 /// The time of the last change that triggered an endpoints update, by Service (client-go's `TriggerTimeTracker`).
@@ -10,10 +10,10 @@ struct TriggerTimes: Sendable {
 
   private struct Seen: Sendable {
     var service: Time?
-    var pods = TreeDictionary<String, Time>()
+    var pods = QuickTable<String, Time>()
   }
 
-  private var services = TreeDictionary<ObjectKey, Seen>()
+  private var services = QuickTable<ObjectKey, Seen>()
 
   mutating func forget(_ key: ObjectKey) { services[key] = nil }
 

@@ -1,5 +1,4 @@
 import DequeModule
-import HashTreeCollections
 import Resources
 import Simulation
 
@@ -8,11 +7,11 @@ import Simulation
 /// After client-go's `workqueue`: a key that is added while it is being worked on comes back afterwards.
 package struct WorkQueue: Sendable {
   private var waiting = Deque<ObjectKey>()
-  private var dirty = TreeSet<ObjectKey>()
-  private var processing = TreeSet<ObjectKey>()
-  private var failures = TreeDictionary<ObjectKey, Int>()
+  private var dirty = QuickSet<ObjectKey>()
+  private var processing = QuickSet<ObjectKey>()
+  private var failures = QuickTable<ObjectKey, Int>()
   /// When the keys are due that are to be added later.
-  private var later = TreeDictionary<ObjectKey, Instant>()
+  private var later = QuickTable<ObjectKey, Instant>()
 
   package init() {}
 
@@ -21,7 +20,7 @@ package struct WorkQueue: Sendable {
 
   /// Gives back whether there is something new to take.
   package mutating func add(_ key: ObjectKey) -> Bool {
-    guard dirty.insert(key).inserted else { return false }
+    guard dirty.insert(key) else { return false }
     if processing.contains(key) { return false }
     waiting.append(key)
     return true

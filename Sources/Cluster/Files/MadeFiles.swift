@@ -1,5 +1,4 @@
 import Files
-import HashTreeCollections
 import Resources
 import Tree
 
@@ -35,7 +34,7 @@ struct LateFiles: FileLayer {
 
 /// Files that a machine of the byte-level network has written, such as flanneld's `subnet.env`.
 struct NetworkFiles: FileLayer {
-  let texts: TreeDictionary<String, String>
+  let texts: [String: String]
 
   subscript(path: String) -> FileEntry? { texts[path].map { .node(FileNode(.text($0))) } }
 

@@ -4,34 +4,32 @@ import Servers
 
 /// An image that can be pulled: what it brings, and what runs when a container names nothing else.
 package struct Image: Sendable {
-  private let recipe: Shared<ImageRecipe>
+  private let recipe: ImageRecipe
   package let tag: String
   private let match: ImageTags.Match
 
-  init(_ recipe: Shared<ImageRecipe>, tag: String, _ match: ImageTags.Match) {
+  init(_ recipe: ImageRecipe, tag: String, _ match: ImageTags.Match) {
     self.recipe = recipe
     self.tag = tag
     self.match = match
   }
 
-  private var row: ImageRecipe { recipe.wrappedValue }
-
-  package var repository: String { row.repository }
-  package var base: ImageBase { match.isAlpine ? .alpine : row.base }
+  package var repository: String { recipe.repository }
+  package var base: ImageBase { match.isAlpine ? .alpine : recipe.base }
   /// Bytes over the network.
-  package var size: Int64 { row.size(of: tag, isSmall: match.isAlpine || match.isSlim) }
+  package var size: Int64 { recipe.size(of: tag, isSmall: match.isAlpine || match.isSlim) }
   /// The release that its tag means: `1.27.5` for `1.27`; empty where there are none.
   package var version: String { match.version?.text ?? "" }
   /// The folder that its programs start in.
-  package var folder: String { row.folder }
+  package var folder: String { recipe.folder }
   /// Whom its programs run as.
-  package var user: Int64 { row.user }
-  package var ports: [Int32] { row.ports }
+  package var user: Int64 { recipe.user }
+  package var ports: [Int32] { recipe.ports }
 
   /// The command that precedes a container's arguments: a setup script, or the program itself.
-  package var entrypoint: [String] { row.entrypoint }
+  package var entrypoint: [String] { recipe.entrypoint }
   /// The arguments of a container that names none.
-  package var command: [String] { row.command }
+  package var command: [String] { recipe.command }
   /// The program that it is made for; empty for one that has none.
   package var program: String { ContainerLine(entrypoint + command, self).words.first ?? "" }
 
@@ -48,26 +46,26 @@ package struct Image: Sendable {
   package var environment: StringMap {
     let series = String(version.prefix { $0 != "." })
     let own = StringMap(
-      row.environment.map { name, text in
+      recipe.environment.map { name, text in
         (name, text.replacing("{version}", with: version).replacing("{series}", with: series))
       })
-    return row.presets[tag].map { own.merging($0) } ?? own
+    return recipe.presets[tag].map { own.merging($0) } ?? own
   }
 
   /// The packages that were added to its base; `*` stands for all that there are.
   var tools: String {
-    if row.isForBuilding, !match.isAlpine, !match.isSlim { return SystemPackage.forBuilding }
-    return row.tools
+    if recipe.isForBuilding, !match.isAlpine, !match.isSlim { return SystemPackage.forBuilding }
+    return recipe.tools
   }
 
   /// Its own files over those of its base.
-  package var layer: FileTree { match.isAlpine ? row.alpineLayer ?? row.layer : row.layer }
+  package var layer: FileTree { match.isAlpine ? recipe.alpineLayer ?? recipe.layer : recipe.layer }
 
   /// The lines that the image's program logs at startup.
-  package var greeting: String { row.greeting }
+  package var greeting: String { recipe.greeting }
 
   /// True when the image's program runs until it is stopped.
-  package var isServer: Bool { row.isServer }
+  package var isServer: Bool { recipe.isServer }
 
   /// True for a program that only this image has: the one that it runs, and those that its row lists as empty files.
   func owns(_ name: String) -> Bool {
@@ -77,10 +75,10 @@ package struct Image: Sendable {
   }
 
   /// The exit status of a program that only greets and ends.
-  var status: Int32? { row.status }
+  var status: Int32? { recipe.status }
 
   /// The HTTP pages served on a port, as bodies by path; empty for a bare open port, nil when nothing listens.
   package func pages(on number: Int32) -> [String: String]? {
-    row.ports.contains(number) && number > 0 ? row.pages[number] ?? [:] : nil
+    recipe.ports.contains(number) && number > 0 ? recipe.pages[number] ?? [:] : nil
   }
 }

@@ -2,7 +2,7 @@ import Files
 import Resources
 
 /// A repository of the model's registries: a row of the catalogue, from which each of its tags follows.
-struct ImageRecipe: Sendable {
+final class ImageRecipe: Sendable {
   let repository: String
   let tags: ImageTags
   let base: ImageBase
@@ -36,7 +36,8 @@ struct ImageRecipe: Sendable {
   /// True when the usual tags are built on `buildpack-deps`, which has more packages.
   let isForBuilding: Bool
 
-  init(
+  // Not inlined: a copy in each row of the catalogue would cost the compiler twenty seconds.
+  @inline(never) init(
     _ repository: String, _ tags: ImageTags, on base: ImageBase = .debian, megabytes: Int64,
     small: Int64? = nil, entrypoint: [String] = [], runs command: [String] = [],
     ports: [Int32] = [], environment: StringMap = [:], folder: String = "/", user: Int64 = 0,

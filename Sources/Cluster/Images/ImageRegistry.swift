@@ -3,15 +3,15 @@ import Resources
 
 /// The images that can be pulled, from the registries that the model knows.
 package struct ImageRegistry: Sendable {
-  private let recipes: [String: Shared<ImageRecipe>]
+  private let recipes: [String: ImageRecipe]
   /// Images that somebody has pushed, by their names in full.
-  private var builds: [String: (image: DockerImage, recipe: Shared<ImageRecipe>)] = [:]
+  private var builds: [String: (image: DockerImage, recipe: ImageRecipe)] = [:]
   /// The interpreter for the programs that come with a shell; nil when there is none.
   var interpreter: (any Interpreter)?
 
   package init() {
-    var recipes: [String: Shared<ImageRecipe>] = [:]
-    for recipe in Self.catalogue { recipes[recipe.repository] = Shared(wrappedValue: recipe) }
+    var recipes: [String: ImageRecipe] = [:]
+    for recipe in Self.catalogue { recipes[recipe.repository] = recipe }
     self.recipes = recipes
   }
 
@@ -49,12 +49,12 @@ package struct ImageRegistry: Sendable {
     guard let recipe = recipe(name.repository) else { return nil }
     // A digest names one image, whatever the tag before it.
     let tag = name.digest.isEmpty ? name.tag : "latest"
-    if let match = recipe.wrappedValue.tags.match(tag) { return Image(recipe, tag: tag, match) }
+    if let match = recipe.tags.match(tag) { return Image(recipe, tag: tag, match) }
     return name.digest.isEmpty
       ? nil : Image(recipe, tag: tag, ImageTags.Match(version: nil, isAlpine: false, isSlim: false))
   }
 
-  private func recipe(_ repository: String) -> Shared<ImageRecipe>? {
+  private func recipe(_ repository: String) -> ImageRecipe? {
     if let recipe = recipes[repository] { return recipe }
     // The old name of registry.k8s.io still answers.
     guard repository.hasPrefix("k8s.gcr.io/") else { return nil }
@@ -66,6 +66,9 @@ package struct ImageRegistry: Sendable {
     return recipe(repository) != nil || builds.keys.contains { $0.hasPrefix(repository + ":") }
   }
 
+  /// True once somebody has pushed an image: from then on a name may come to mean another one.
+  var hasBuilds: Bool { !builds.isEmpty }
+
   /// An image that was pushed under a name, with its layers.
   func build(_ reference: String) -> DockerImage? {
     let name = ImageName(reference)
@@ -75,10 +78,10 @@ package struct ImageRegistry: Sendable {
   /// Takes in what somebody pushes: from now on everybody can pull it.
   mutating func take(_ image: DockerImage, as reference: String) {
     let name = ImageName(reference)
-    let below = recipe(ImageName(image.base).repository)?.wrappedValue
+    let below = recipe(ImageName(image.base).repository)
     let recipe = ImageRecipe(
       name.repository, image, on: below, tools: find(image.base)?.tools ?? "")
-    builds[name.repository + ":" + name.tag] = (image, Shared(wrappedValue: recipe))
+    builds[name.repository + ":" + name.tag] = (image, recipe)
   }
 
   /// True when a container of an image can start a program: the image's own, or one that comes with its shell.

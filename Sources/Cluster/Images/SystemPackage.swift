@@ -16,6 +16,7 @@ package struct SystemPackage: Sendable {
   package static let all: [SystemPackage] = [
     SystemPackage("procps", "free pgrep pkill ps top uptime"),
     SystemPackage("psmisc", "killall"),
+    SystemPackage("psmisc", alpine: "psmisc", "pstree"),
     SystemPackage("iputils-ping", "ping"),
     SystemPackage("iputils-arping", "arping"),
     SystemPackage("traceroute", "traceroute"),

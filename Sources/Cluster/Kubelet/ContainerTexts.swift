@@ -2,7 +2,7 @@ import Resources
 import Simulation
 
 /// The texts that a kubelet reports about a container, built once and shared by all pods of a template.
-struct ContainerTexts: Hashable, Sendable {
+final class ContainerTexts: Sendable {
   let name: String
   /// The part of the pod that an event is about.
   let path: String

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Tree
@@ -7,7 +6,7 @@ import Tree
 extension Kubelet {
   /// Begins once more: says that it is there, and looks at every pod as the runtime and the API server have it now.
   mutating func startAgain(_ effects: inout Effects) {
-    reads = TreeDictionary()
+    reads = [:]
     for uid in workers.values.map(\.uid).sorted(by: { $0.precedes($1) }) {
       attend(uid) { $0.takeUp(&$1, &effects) }
     }

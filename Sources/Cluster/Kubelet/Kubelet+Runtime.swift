@@ -35,27 +35,24 @@ extension Kubelet {
     guard let spot = worker.spot(of: spec.name), worker[spot].phase == .starting else { return }
     let texts = worker.texts(of: spec)
     event(worker, "Created", texts.created, container: spec.name, &effects)
-    let image = registry.find(texts.imageName)
-    let line = ContainerLine(spec, image).words
+    if registry.hasBuilds || lastLaunch?.fits(spec.name, of: worker.pod) == false {
+      lastLaunch = nil
+    }
+    let launch = lastLaunch ?? ContainerLaunch(spec, of: worker.pod, texts.imageName, registry)
+    lastLaunch = launch
     worker[spot].containerID = "containerd://" + random.hexadecimal(words: 4)
     worker[spot].image = texts.normalizedImage
     worker[spot].imageID = texts.imageID
-    worker[spot].isServer = image?.serves(line.first ?? "") ?? false
-    guard let program = line.first,
-      worker[spot].isServer || registry.canStart(program, image)
-        || Self.isFile(program, spec, image)
-    else {
-      return failStart(&worker, spec, spot, line, &effects)
-    }
+    worker[spot].isServer = launch.isServer
+    guard launch.isPossible else { return failStart(&worker, spec, spot, launch.line, &effects) }
     worker[spot].run(spec, since: effects.now)
     event(worker, "Started", texts.started, container: spec.name, &effects)
     let place = ProcessContext.Place.container(node: node, pod: worker.uid, name: spec.name)
-    effects.change(.renew(place))
-    if worker[spot].isServer {
-      let isCommon = ContainerView.isCommon(spec, worker.pod) && PodController.program(line) == nil
-      effects.change(.serve(place, commonImage: isCommon ? spec.image : nil))
+    effects.change(.renew(place, hasHostFolders: launch.hasHostFolders))
+    if launch.isServer {
+      effects.change(.serve(place, commonImage: launch.isCommon ? spec.image : nil))
     } else {
-      run(line, worker.uid, spec, &effects)
+      run(launch.line, worker.uid, spec, &effects)
     }
     // Until the hook has ended, the container is not told of as running.
     if runHook(.postStart, &worker, spec, registry, &effects) { return }
@@ -64,7 +61,7 @@ extension Kubelet {
   }
 
   /// True for the path of a script that the image holds, or that a volume may hold.
-  private static func isFile(_ program: String, _ spec: Container, _ image: Image?) -> Bool {
+  static func isFile(_ program: String, _ spec: Container, _ image: Image?) -> Bool {
     guard program.contains("/"), let image, image.base.hasShell else { return false }
     let path = FilePath.absolute(
       program, in: spec.workingDir.isEmpty ? image.folder : spec.workingDir)

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Tree
@@ -14,20 +13,22 @@ package struct Kubelet: Sendable {
   let podNetwork: UInt32
   /// The last worker as it was when new: pods of one template begin alike.
   private var fresh: PodWorker?
+  /// The launch of the container that was started last.
+  var lastLaunch: ContainerLaunch?
   /// Who it is to the API server.
   let user: User
   private var lastHost: UInt32 = 1
   private var hostsInUse = AddressSet()
-  var images: TreeSet<String>
+  var images: Set<String>
   var workers = PodWorkers()
   /// Pending reads of ConfigMaps and Secrets, by ticket: the pod's UID and the index of the reference.
-  var reads = TreeDictionary<Int, (uid: String, place: Int)>()
+  var reads: [Int: (uid: String, place: Int)] = [:]
   private var tickets = 0
   var recorder: EventRecorder
   var random: Random
   private var isRegistered = false
   /// Pods of its own files, by their hash.
-  var statics = TreeDictionary<String, StaticPod>()
+  var statics: [String: StaticPod] = [:]
   /// Mirror pods whose file has changed or gone, until the API server has taken them away.
   var orphans: [Metadata] = []
   var connection = KubeletConnection()
@@ -38,7 +39,7 @@ package struct Kubelet: Sendable {
     self.address = address
     self.podNetwork = podNetwork
     user = .component("node:" + node)
-    self.images = TreeSet(images.map { ImageName($0).normalized })
+    self.images = Set(images.map { ImageName($0).normalized })
     self.random = random
     recorder = EventRecorder(component: "kubelet", host: node)
   }

@@ -1,10 +1,9 @@
-import HashTreeCollections
 import Simulation
 import Tree
 
 /// The workers of one kubelet by their pods' UIDs.
 package struct PodWorkers: Sendable {
-  private var places = TreeDictionary<TextKey, Int>()
+  private var places = QuickTable<TextKey, Int>()
   private var rows = PagedArray<PodWorker?>()
   /// Places whose pods are gone.
   private var free: [Int] = []

@@ -2,19 +2,6 @@ import Resources
 import Simulation
 import Tree
 
-/// The process IDs of a machine's containers. Each follows from its container's ID, so it stays the same from look to look.
-private struct ProcessNumbers {
-  private var taken: Set<Int> = []
-
-  mutating func next(for id: String) -> Int {
-    var hash = TextHash()
-    hash.mix(id)
-    var number = 2000 + Int(UInt(bitPattern: hash.value) % 30_000)
-    while !taken.insert(number).inserted { number += 1 }
-    return number
-  }
-}
-
 // All processes of a machine: its services, the containers of its pods and of Docker, and the commands typed there.
 extension World {
   func machineTable(_ name: String) -> [ProcessEntry] {
@@ -31,9 +18,21 @@ extension World {
         ProcessEntry(
           number: unit.number, parent: 1, user: 0, command: unit.command, startedAt: unit.since,
           memory: unit.memory, isStopped: unit.isHung, target: .unit(unit.component),
-          isolation: Isolation(unit: unit.name)))
+          isolation: Isolation(unit: unit.name), ports: unit.ports.map(\.number)))
     }
-    var numbers = ProcessNumbers()
+    var numbers = ProcessNumbers(isMachine: true)
+    for entry in entries { _ = numbers.take(from: entry.number) }
+    let typed = programEntries(
+      at: Self.place(ofMachine: name), parent: ProcessNumbers.loginShell, &numbers)
+    if let since = typed.first?.startedAt {
+      let sshd = entries.first { $0.name == "sshd" && name != Self.workstationName }
+      let shell = ProcessEntry(
+        number: ProcessNumbers.loginShell, parent: sshd?.number ?? 1, user: typed[0].user,
+        command: "-bash",
+        startedAt: since, memory: 4 << 20, target: .loginShell)
+      entries += [shell] + typed
+    }
+    let dockerd = entries.first { $0.name == "dockerd" }?.number ?? 1
     let workers = kubelets[name]?.workers.values.sorted { $0.uid.precedes($1.uid) } ?? []
     for worker in workers where worker.hasSandbox && !worker.isQuiet {
       entries += podTable(worker, on: name, &numbers)
@@ -41,12 +40,19 @@ extension World {
     for container in dockerEngine(on: name)?.containers ?? [] where container.isRunning {
       let since = container.startedAt ?? .zero
       let run = container.id + String(since.microseconds)
-      let shim = shim(numbers.next(for: run), container.id, in: "moby", since, .worker)
+      let shim = shim(numbers.take(for: run), container.id, in: "moby", since, .worker)
       entries +=
         [shim] + table(of: Self.place(of: container.id, on: name), run, below: shim, &numbers)
+      entries += container.ports.enumerated().map { index, port in
+        let address = container.endpoints.first?.address ?? ""
+        return ProcessEntry(
+          number: numbers.take(for: "proxy " + run, offset: index), parent: dockerd, user: 0,
+          command:
+            "/usr/bin/docker-proxy -proto \(port.transport) -host-ip \(port.address.isEmpty ? "0.0.0.0" : port.address) -host-port \(port.host) -container-ip \(address) -container-port \(port.container) -use-listen-fd",
+          startedAt: since, memory: 4 << 20, target: .worker, isolation: Isolation(unit: "docker"),
+          ports: [port.host])
+      }
     }
-    entries += programEntries(
-      at: Self.place(ofMachine: name), numbered: { visibleNumber(of: $0) }, parent: 1)
     return entries.sorted { $0.number < $1.number }
   }
 
@@ -56,11 +62,11 @@ extension World {
     let since = worker.startTime.map { Instant(unixSeconds: $0.unixSeconds) } ?? .zero
     let target = ProcessEntry.Target.sandbox(pod: worker.uid)
     let shim = shim(
-      numbers.next(for: worker.uid), sandboxID(of: worker.uid), in: "k8s.io", since, target)
+      numbers.take(for: worker.uid), sandboxID(of: worker.uid), in: "k8s.io", since, target)
     var entries = [
       shim,
       ProcessEntry(
-        number: numbers.next(for: worker.uid), parent: shim.number, user: 65535, command: "/pause",
+        number: numbers.take(for: worker.uid), parent: shim.number, user: 65535, command: "/pause",
         startedAt: since, memory: 1 << 19, target: target, isolation: isolation(ofSandbox: worker)),
     ]
     for container in worker.allContainers where container.isRunning {
@@ -87,13 +93,13 @@ extension World {
     of place: ProcessContext.Place, _ run: String, below shim: ProcessEntry,
     _ numbers: inout ProcessNumbers
   ) -> [ProcessEntry] {
+    var own = ProcessNumbers(isMachine: false)
+    let inner = containerTable(place, &own)
     var outer: [Int: Int] = [:]
-    return containerTable(place, numbered: { visibleNumber(of: $0) }, first: 1, parent: 0).map {
-      inner in
-      var entry = inner
-      entry.number = numbers.next(for: run)
-      entry.parent = outer[inner.parent] ?? shim.number
-      outer[inner.number] = entry.number
+    for entry in inner { outer[entry.number] = numbers.take(for: run, offset: entry.number) }
+    return inner.map { entry in
+      var entry = entry
+      (entry.number, entry.parent) = (outer[entry.number] ?? 0, outer[entry.parent] ?? shim.number)
       return entry
     }
   }

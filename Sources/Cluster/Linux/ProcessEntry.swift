@@ -15,6 +15,8 @@ package struct ProcessEntry: Hashable, Sendable {
     case sandbox(pod: String)
     /// A server's worker, which its master replaces when it ends.
     case worker
+    /// The shell at which a machine's lines are typed.
+    case loginShell
     /// Part of the kernel, or the supervisor itself.
     case kernel
 
@@ -38,6 +40,8 @@ package struct ProcessEntry: Hashable, Sendable {
   package var isStopped = false
   package let target: Target
   package var isolation = Isolation()
+  /// The ports that it listens on.
+  var ports: [UInt16] = []
 
   /// The program's name as the kernel keeps it (`comm`): at most 15 bytes.
   package var name: String {
@@ -49,6 +53,8 @@ package struct ProcessEntry: Hashable, Sendable {
 
   /// The name of the program in a command line: `sshd` for `sshd: /usr/sbin/sshd -D`.
   package static func program(of command: String) -> String {
-    FilePath.split(String(command.prefix { $0 != " " })).name.filter { !"[]:".contains($0) }
+    FilePath.split(String(command.drop { $0 == "-" }.prefix { $0 != " " })).name.filter {
+      !"[]:".contains($0)
+    }
   }
 }

@@ -7,24 +7,20 @@ import Tree
 extension World {
   /// The processes that one sees at a place, by their numbers.
   package func processTable(at place: ProcessContext.Place) -> [ProcessEntry] {
-    switch place {
-    case .workstation, .host: machineTable(Self.machineName(of: place))
-    case .container(let node, let pod, _):
-      if kubelets[node]?.worker(pod)?.pod.spec.rest["hostPID"]?.bool == true {
-        machineTable(node)
-      } else if let worker = kubelets[node]?.worker(pod),
-        worker.pod.spec.rest["shareProcessNamespace"]?.bool == true
-      {
-        sharedTable(worker, on: node)
-      } else if let name = debugTarget(of: place) {
-        containerTable(
-          .container(node: node, pod: pod, name: name), numbered: { visibleNumber(of: $0) },
-          first: 1, parent: 0)
-          + containerTable(place, numbered: { visibleNumber(of: $0) }, first: 8, parent: 0)
-      } else {
-        containerTable(place, numbered: { visibleNumber(of: $0) }, first: 1, parent: 0)
+    guard case .container(let node, let pod, _) = place else {
+      return machineTable(Self.machineName(of: place))
+    }
+    if let worker = kubelets[node]?.worker(pod) {
+      if worker.pod.spec.rest["hostPID"]?.bool == true { return machineTable(node) }
+      if worker.pod.spec.rest["shareProcessNamespace"]?.bool == true {
+        return sharedTable(worker, on: node)
       }
     }
+    var numbers = ProcessNumbers(isMachine: false)
+    let target = debugTarget(of: place).map {
+      containerTable(.container(node: node, pod: pod, name: $0), &numbers)
+    }
+    return (target ?? []) + containerTable(place, &numbers)
   }
 
   /// The container whose processes a debugging one sees beside its own; nil where it sees only these.
@@ -37,7 +33,7 @@ extension World {
 
   /// The programs that were started at a place or have come there (`kubectl exec`), with what they have started.
   func programEntries(
-    at place: ProcessContext.Place, numbered number: (Int) -> Int, parent: Int
+    at place: ProcessContext.Place, parent: Int, _ numbers: inout ProcessNumbers
   ) -> [ProcessEntry] {
     let user = fileUser(at: place).user
     return everyProgram(of: place).flatMap { pid -> [ProcessEntry] in
@@ -46,19 +42,19 @@ extension World {
       let isAtHome = process.context.place == place
       var titles = process.running.filter { $0.place == place }.map { Self.title($0.words) }
       if titles.isEmpty, isAtHome { titles = [process.line] }
-      let first = number(pid)
-      // The number that the world gives a container's first program is free for the next one.
-      let next = isMain && first == 1 ? pid + 7 : first + 1
-      return titles.enumerated().map { place, title in
-        let isLast = place == titles.count - 1
-        let above = place == 1 ? first : next + place - 2
+      // A runtime's children have their parent outside of the namespace.
+      var above = parent != ProcessNumbers.loginShell && (isMain || !isAtHome) ? 0 : parent
+      return titles.enumerated().map { level, title in
+        let isLast = level == titles.count - 1
+        let wanted = visibleNumber(of: pid, level: level, at: place)
+        let number = level == 0 && wanted != 1 ? wanted : numbers.take(from: wanted)
+        defer { above = number }
         return ProcessEntry(
-          number: place == 0 ? first : next + place - 1,
-          parent: place > 0 ? above : isMain || !isAtHome ? 0 : parent,
+          number: number, parent: above,
           user: process.context.account?.user ?? user, command: title,
           startedAt: process.startedAt, cpu: isLast ? process.cpu : 0,
           memory: (isLast ? process.memory : 0) + Self.programMemory,
-          isStopped: process.isFrozen, target: place == 0 ? .program(pid) : .child(of: pid))
+          isStopped: process.isFrozen, target: level == 0 ? .program(pid) : .child(of: pid))
       }
     }
   }
@@ -77,40 +73,52 @@ extension World {
         number: 1, parent: 0, user: 65535, command: "/pause", startedAt: since, memory: 1 << 19,
         target: .sandbox(pod: worker.uid), isolation: isolation(ofSandbox: worker))
     ]
-    for container in worker.allContainers where container.isRunning {
-      let place = ProcessContext.Place.container(
-        node: node, pod: worker.uid, name: container.name)
-      let next = max(8, (entries.map(\.number).max() ?? 0) + 1)
-      entries += containerTable(place, numbered: { $0 + 7 }, first: next, parent: 0)
+    var numbers = ProcessNumbers(isMachine: false)
+    for (index, container) in worker.allContainers.enumerated() where container.isRunning {
+      let place = ProcessContext.Place.container(node: node, pod: worker.uid, name: container.name)
+      entries += containerTable(place, first: ProcessNumbers.firstChild * (index + 1), &numbers)
     }
     return entries
   }
 
-  /// The programs of a container, of which the first has a number of its own.
+  /// The programs and servers of a container.
+  /// - Parameter first: the ID of the server that the container is made for.
   func containerTable(
-    _ place: ProcessContext.Place, numbered number: (Int) -> Int, first: Int, parent: Int
+    _ place: ProcessContext.Place, first: Int = 1, _ numbers: inout ProcessNumbers
   ) -> [ProcessEntry] {
     guard let container = runtimeContainer(at: place), container.isRunning else { return [] }
-    var entries: [ProcessEntry] = []
-    var next = first
+    var entries = programEntries(at: place, parent: 1, &numbers)
     let isHung = faults.isHung(component(ofContainer: place))
     for (index, server) in servers(at: place).enumerated() {
-      let master = next
-      let isMain = server.process == nil && index == 0 && container.isServer
-      // Whoever waits for it is in the table already, and is its parent.
+      var (master, parent, since) = (0, 0, container.startedAt ?? now)
+      if let pid = server.process, let own = entries.lastIndex(where: { $0.target.program == pid })
+      {
+        // The command that started it has become the server.
+        let command = entries.remove(at: own)
+        (master, parent, since) = (command.number, command.parent, command.startedAt)
+      } else if let pid = server.starter {
+        // A daemon has forked and left its parent.
+        master = numbers.take(
+          from: visibleNumber(of: pid, level: ProcessNumbers.block / 2, at: place))
+        (parent, since) = (1, processes[pid].startedAt)
+      } else {
+        master = numbers.take(from: first)
+      }
+      // An image's entrypoint script has used some IDs before its server forks.
+      let workers = master + (server.starter == nil ? 28 : 1)
       for (order, title) in server.server.titles(server.arguments).enumerated() {
         entries.append(
           ProcessEntry(
-            number: next, parent: order == 0 ? (isMain ? parent : first) : master,
+            number: order == 0 ? master : numbers.take(from: workers),
+            parent: order == 0 ? parent : master,
             user: order > 0 && container.user.user == 0
               ? server.server.workerUser : container.user.user, command: title,
-            startedAt: container.startedAt ?? now,
-            memory: type(of: server.server).memory, isStopped: isHung,
-            target: order == 0 ? .server(place, index) : .worker))
-        next += order == 0 && isMain ? 28 : 1
+            startedAt: since, memory: type(of: server.server).memory, isStopped: isHung,
+            target: order == 0 ? .server(place, index) : .worker,
+            ports: order == 0 ? server.ports : []))
       }
     }
-    entries += programEntries(at: place, numbered: number, parent: first)
+    entries.sort { $0.number < $1.number }
     let isolation = isolation(ofContainer: place)
     for index in entries.indices { entries[index].isolation = isolation }
     return entries
@@ -151,7 +159,7 @@ extension World {
         tellOwner(
           of: .container(node: node, pod: pod, name: container.name), ended: 137, cause: cause)
       }
-    case .kernel, .worker: break
+    case .kernel, .worker, .loginShell: break
     }
     return true
   }

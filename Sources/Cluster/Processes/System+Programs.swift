@@ -67,12 +67,19 @@ extension System {
     return nil
   }
 
-  /// True when a program still runs.
+  /// True while a program runs, as of this point of the caller.
   package mutating func isRunning(_ pid: Int) -> Bool {
-    let world = world
-    let answer = tape.perform(at: { .flag(world.process(pid)?.isRunning ?? false) })
-    if case .flag(let flag) = answer { return flag }
+    let isRunning = world.processes.indices.contains(pid) && world.processes[pid].isRunning
+    if case .flag(let flag) = tape.perform(at: { .flag(isRunning) }) { return flag }
     return false
+  }
+
+  /// The end of a program, without a wait for it; nil while it runs.
+  package mutating func pastEnd(of pid: Int) -> (status: Int32, output: String, error: String)? {
+    if isRunning(pid) { return nil }
+    guard world.processes.indices.contains(pid) else { return (127, "", "") }
+    let process = world.processes[pid]
+    return (process.exitStatus ?? 0, process.text(.output), process.text(.error))
   }
 
   /// A signal that came since the last look, by name; only for programs that trap.
@@ -87,18 +94,15 @@ extension System {
     return name
   }
 
-  /// The number that the program has where it runs: 1 for a container's main program.
-  package var processNumber: Int { world.visibleNumber(of: pid) }
+  /// The ID of the innermost process here; for a shell that is `$$`.
+  package var processNumber: Int {
+    let levels = running.count { $0.place == context.place }
+    if levels == 0, machineName != nil { return ProcessNumbers.loginShell }
+    return world.visibleNumber(of: pid, level: max(0, levels - 1), at: context.place)
+  }
 
   /// The number by which a program is known at its place.
-  package func visibleNumber(of pid: Int) -> Int { world.visibleNumber(of: pid) }
-  /// The world's number of a program of this place; nil when there is none.
-  package mutating func pid(ofVisible number: Int) -> Int? {
-    let (world, place) = (world, context.place)
-    let answer = tape.perform(at: { .number(world.pid(ofVisible: number, at: place) ?? -1) })
-    if case .number(let pid) = answer, pid >= 0 { return pid }
-    return nil
-  }
+  package func visibleNumber(of pid: Int) -> Int { world.visibleNumber(of: pid, at: context.place) }
 
   /// Sends a signal to another program; false when there is none.
   package mutating func signal(_ pid: Int, _ name: String) throws(Halt) -> Bool {

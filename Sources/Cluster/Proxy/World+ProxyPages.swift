@@ -9,7 +9,7 @@ import Wire
 extension World {
   private static let proxyService = Machines.Service(answeredOutside: "kube-proxy")
   /// `metricsBindAddress`: only the node itself reaches it.
-  private static let proxyPort: UInt16 = 10249
+  private static let proxyPort = UnitPort.proxyMetrics.number
 
   mutating func openProxyPages() {
     for name in kubelets.names {
@@ -43,11 +43,10 @@ extension World {
     let (node, port) = (question.request.host, question.request.localPort)
     guard kubelets[node] != nil else { return nil }
     if port == Self.proxyPort {
-      let line = question.request.bytes.prefix { $0 != 13 && $0 != 10 }
-      switch String(decoding: line, as: UTF8.self).split(separator: " ").dropFirst().first {
+      switch question.path {
       case "/proxyMode": return HTTPResponse(200, "iptables")
       case "/healthz": return HTTPResponse(200, "ok")
-      default: return HTTPResponse(404, "404 page not found\n")
+      default: return .goNotFound
       }
     }
     let checks = network?.healthChecks.filter { $0.value == port }.keys.sorted {

@@ -1,5 +1,5 @@
-import HashTreeCollections
 import Resources
+import Simulation
 
 /// The latest verdicts: enough for whoever asks why, and no more.
 struct Verdicts: Sendable {
@@ -7,7 +7,7 @@ struct Verdicts: Sendable {
   static let detailLimit = 200
   private static let limit = 256
 
-  private var byPod = TreeDictionary<ObjectKey, (number: Int, verdict: Verdict)>()
+  private var byPod = QuickTable<ObjectKey, (number: Int, verdict: Verdict)>()
   private var order: [(number: Int, pod: ObjectKey)] = []
   private var next = 0
   /// How many at the front of `order` are forgotten already.

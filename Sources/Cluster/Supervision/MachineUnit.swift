@@ -11,6 +11,7 @@ package struct MachineUnit: Hashable, Sendable {
   /// The seconds that systemd waits before it starts the service again (`RestartSec`).
   package let restartSeconds: Int64
   package let component: Component
+  let ports: [UnitPort]
   package var isRunning = true
   package var isHung = false
   /// The reason for which the service waits for its restart, in systemd's word: `exit-code`, `signal`, `success`.
@@ -18,22 +19,25 @@ package struct MachineUnit: Hashable, Sendable {
   package var since = Instant.zero
 }
 
-// The table of services. A row here gives a service its unit file, its place in `ps`, its log, and every fault.
+// The table of services. A row here gives a service its unit file, its place in `ps` and `ss`, its log, and every fault.
 extension World {
   /// The services that a machine is made with, by name; none where the name is no machine with a supervisor.
   func standingUnits(of host: String) -> [MachineUnit] {
     let isNode = kubelets[host] != nil
-    guard isNode || hasDocker(host) || isControlPlaneMachine(host) else { return [] }
+    let isOfLaboratory = isLaboratory && isOfNetwork("flanneld", on: host)
+    guard isNode || isOfLaboratory || hasDocker(host) || isControlPlaneMachine(host) else {
+      return []
+    }
     var units: [MachineUnit] = []
     func add(
       _ name: String, _ description: String, _ command: String, pid: Int, mebibytes: Int64,
-      restart: Int64, as component: Component? = nil
+      restart: Int64, ports: [UnitPort] = [], as component: Component? = nil
     ) {
       units.append(
         MachineUnit(
           name: name, description: description, command: command, number: pid,
           memory: mebibytes << 20, restartSeconds: restart,
-          component: component ?? .unit(name, on: host)))
+          component: component ?? .unit(name, on: host), ports: ports))
     }
     add(
       "systemd-journald", "Journal Service", "/lib/systemd/systemd-journald", pid: 241,
@@ -41,9 +45,12 @@ extension World {
     add(
       "cron", "Regular background program processing daemon", "/usr/sbin/cron -f", pid: 538,
       mebibytes: 2, restart: 0)
-    add(
-      "ssh", "OpenBSD Secure Shell server",
-      "sshd: /usr/sbin/sshd -D [listener] 0 of 10-100 startups", pid: 587, mebibytes: 8, restart: 0)
+    if !isLaboratory {
+      add(
+        "ssh", "OpenBSD Secure Shell server",
+        "sshd: /usr/sbin/sshd -D [listener] 0 of 10-100 startups", pid: 587, mebibytes: 8,
+        restart: 0, ports: [.ssh])
+    }
     if isNode || hasDocker(host) {
       add(
         "containerd", "containerd container runtime", "/usr/bin/containerd", pid: 612,
@@ -59,16 +66,18 @@ extension World {
       add(
         "kubelet", "kubelet: The Kubernetes Node Agent",
         "/usr/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml",
-        pid: 741, mebibytes: 84, restart: 10, as: .kubelet(host))
+        pid: 741, mebibytes: 84, restart: 10, ports: [.kubeletHealth, .kubelet], as: .kubelet(host))
     }
-    if isNode, controlPlane == nil {
+    if isOfLaboratory || isNode && controlPlane == nil {
       add(
         "flanneld", "flanneld overlay network", "/opt/bin/flanneld --ip-masq --kube-subnet-mgr",
         pid: 655, mebibytes: 14, restart: 2)
+    }
+    if isNode, controlPlane == nil {
       add(
         "kube-proxy", "Kubernetes Network Proxy",
         "/usr/local/bin/kube-proxy --proxy-mode=iptables --cluster-cidr=\(podRange)", pid: 668,
-        mebibytes: 16, restart: 2)
+        mebibytes: 16, restart: 2, ports: [.proxyMetrics])
     }
     if isControlPlaneMachine(host) {
       for (index, member) in etcd.members.enumerated() {

@@ -25,7 +25,7 @@ extension World {
         names: unit.component.isOfControlPlane ? [unit.name] : names, component: unit.component)
     }
     if isLaboratory, let fabric = network?.fabric, let machine = fabric.machine(named: host) {
-      programs += fabric.machines[machine.index].units.map {
+      programs += fabric.machines[machine.index].units.filter { $0.name != "flanneld" }.map {
         NamedProgram(names: [$0.name], component: .unit($0.name, on: host))
       }
     }

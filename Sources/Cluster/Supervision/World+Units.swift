@@ -4,7 +4,7 @@ import Simulation
 // The state of machines' services, and the effects of their ends and starts.
 extension World {
   /// The first process ID of a service that was started again; containers have lower ones.
-  private static let firstLaterNumber = 40_000
+  private static let firstLaterNumber = 40_007
 
   /// The services of a machine, whether they run or not.
   package func units(of host: String) -> [MachineUnit] {
@@ -15,7 +15,7 @@ extension World {
         unit.isRunning = last.change == .started
         unit.result = last.change.result
         unit.since = last.at
-        unit.number = Self.firstLaterNumber + 13 * index
+        unit.number = Self.firstLaterNumber + 2 * ProcessNumbers.block * index
       }
       unit.isHung = state(of: unit.component) == .hung
       if unit.name == "kubelet", unit.isRunning, faults.isDown(unit.component),
@@ -40,6 +40,7 @@ extension World {
   mutating func log(_ change: UnitLog.Change, of component: Component) {
     guard let (unit, host) = unit(of: component) else { return }
     unitLog.note(UnitLog.Entry(host: host, unit: unit.name, at: now, change: change))
+    if network != nil { setPorts(of: unit, on: host, open: change == .started) }
   }
 
   /// `systemctl start` and `stop`; false where the machine has no such service.

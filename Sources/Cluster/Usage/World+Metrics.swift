@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Servers
 import Simulation

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Store
@@ -14,8 +13,8 @@ extension World {
     _ setup: WorldSetup, interpreter: any Interpreter, registry: ImageRegistry = ImageRegistry()
   ) {
     api = APIServer(seed: setup.seed, serviceRange: setup.serviceRange)
-    controllers = ControllerManager(kinds: api.types.count)
-    scheduler = Scheduler(seed: setup.seed)
+    sharedControllers = Shared(wrappedValue: ControllerManager(kinds: api.types.count))
+    sharedScheduler = Shared(wrappedValue: Scheduler(seed: setup.seed))
     kubelets = Kubelets()
     self.interpreter = interpreter
     self.registry = registry.running(interpreter)

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 
@@ -17,7 +16,7 @@ struct Reflectors: Sendable {
   let component: Component
   let user: User
   /// How often in a row the watch of a kind could not be opened.
-  private var failures = TreeDictionary<Int, Int>()
+  private var failures: [Int: Int] = [:]
 
   init(_ component: Component, _ user: User) {
     self.component = component

@@ -155,17 +155,4 @@ extension World {
     }
   }
 
-  /// A container's main program is number 1 there; the others have the world's numbers.
-  func visibleNumber(of pid: Int) -> Int {
-    guard let process = process(pid), process.role == .container,
-      debugTarget(of: process.context.place) == nil
-    else { return pid + 7 }
-    return 1
-  }
-
-  func pid(ofVisible number: Int, at place: ProcessContext.Place) -> Int? {
-    if number == 1 { return containerPrograms[place] }
-    guard let process = process(number - 7), process.context.place == place else { return nil }
-    return process.id
-  }
 }

@@ -85,6 +85,7 @@ extension World {
       let tool = arguments.first.flatMap(HostTools.find)
     else { return resolve(pid, .number(-1), cause: cause) }
     provideNames(at: place, in: space)
+    if tool.showsHolders { nameHolders(in: space, seenFrom: place) }
     let id = change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { fabric in
         fabric.start(tool, arguments: arguments, input: input, in: space)

@@ -206,7 +206,8 @@ extension World {
 
   /// The file of the real disk that a background program needs.
   package var fileWantedBehind: String? {
-    guests.lazy.prefix(100).compactMap { processes[$0].wantedFile }.first
+    for pid in guests.prefix(100) { if let path = processes[pid].wantedFile { return path } }
+    return nil
   }
 
   /// Gives a waiting program what the outside read for it.

@@ -30,7 +30,8 @@ extension World {
       for name in names where !plane.proxies.contains(name) { runProxy(false, on: name) }
     }
     installProxies()
-    openProxyPages()
+    if areAgentsPods { openProxyPages() }
+    for name in names { openUnitPorts(on: name) }
     tellOfServices()
     for (signal, delay) in out.scheduled {
       schedule(

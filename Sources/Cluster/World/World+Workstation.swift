@@ -28,6 +28,7 @@ extension World {
         _ = fabric.addNode(host, address: CIDR(own, length), on: lan)
       }
     }
+    openUnitPorts(on: host)
   }
 
   /// True when a program only waits for connections: the user continues at another prompt meanwhile.

@@ -1,5 +1,4 @@
 import Files
-import HashTreeCollections
 import Resources
 import Simulation
 import Store
@@ -10,12 +9,13 @@ package struct World: Sendable {
   package internal(set) var queue = EventQueue<Signal>()
   package internal(set) var journal = Journal()
   package internal(set) var api: APIServer
-  package internal(set) var controllers: ControllerManager
-  package internal(set) var scheduler: Scheduler
+  // Shared: these two hold half of a world's references, and most events change neither.
+  var sharedControllers: Shared<ControllerManager>
+  var sharedScheduler: Shared<Scheduler>
   package internal(set) var kubelets: Kubelets
   package internal(set) var processes = PagedArray<Process>()
   /// The main program of each container that runs one.
-  var containerPrograms = TreeDictionary<ProcessContext.Place, Int>()
+  var containerPrograms = QuickTable<ProcessContext.Place, Int>()
   /// All other programs that run, in the order of their numbers.
   var guests: [Int] = []
   /// Ports of machines behind which the API server answers.
@@ -33,24 +33,24 @@ package struct World: Sendable {
   /// The files that were written in the world.
   package internal(set) var files = Disks()
   /// Containers that no kubelet looks after, by their IDs.
-  var orderedContainers = TreeDictionary<String, OrderedContainer>()
+  var orderedContainers = QuickTable<String, OrderedContainer>()
   /// The servers of containers that are not, or no longer, like all others of their image.
-  var servers = TreeDictionary<ProcessContext.Place, [RunningServer]>()
+  var servers = QuickTable<ProcessContext.Place, [RunningServer]>()
   /// By image: the cached start of its server when a container sets nothing but the image's name.
-  var commonServers = TreeDictionary<String, ServerStart>()
+  var commonServers: [String: ServerStart] = [:]
   /// The controllers that run in pods, the oldest first.
   var podControllers: [PodController] = []
   /// The nodes that have Calico's plugin and agent.
-  var calico = TreeDictionary<String, CalicoNode>()
+  var calico = QuickTable<String, CalicoNode>()
   /// The processor time of containers whose servers have computed something.
-  var processorShares = TreeDictionary<ProcessContext.Place, ProcessorShare>()
+  var processorShares: [ProcessContext.Place: ProcessorShare] = [:]
   var provisioners: [Provisioner] = []
   /// Nil while no metrics-server runs.
   var meter: UsageMeter?
   /// The logs of containers.
   var containerLogs = QuickTable<ProcessContext.Place, ContainerLog>()
   /// The shell state that is kept between two lines, at the workstation and on each host.
-  package internal(set) var sessions = TreeDictionary<ProcessContext.Place, ShellSession>()
+  package internal(set) var sessions = QuickTable<ProcessContext.Place, ShellSession>()
   package internal(set) var faults = Faults()
   package internal(set) var etcd = Etcd()
   var storeAccess = StoreAccess()
@@ -74,6 +74,16 @@ package struct World: Sendable {
   package internal(set) var swarms: [Swarm] = []
   package internal(set) var registry: ImageRegistry
   let interpreter: any Interpreter
+
+  package internal(set) var controllers: ControllerManager {
+    _read { yield sharedControllers.wrappedValue }
+    _modify { yield &sharedControllers.wrappedValue }
+  }
+
+  package internal(set) var scheduler: Scheduler {
+    _read { yield sharedScheduler.wrappedValue }
+    _modify { yield &sharedScheduler.wrappedValue }
+  }
 
   package var now: Instant { queue.now }
 

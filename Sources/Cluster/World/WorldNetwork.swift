@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Machines
 import Resources
 import Simulation
@@ -15,26 +14,26 @@ package struct WorldNetwork: Sendable {
   var drops: [DropObservation] = []
   var relays: [RequestRecord.Relay] = []
   /// The world's program that each program of a machine runs for.
-  var owners = TreeDictionary<Int, Int>()
+  var owners: [Int: Int] = [:]
 
   /// The checks of kubelets that are under way, by their program.
-  var probes = TreeDictionary<Int, RunningProbe>()
+  var probes = QuickTable<Int, RunningProbe>()
 
   /// The upstream requests that servers wait for, by the program that performs each.
-  var exchanges = TreeDictionary<Int, PendingExchange>()
+  var exchanges: [Int: PendingExchange] = [:]
 
   /// The pods that each node's CNI plugin has wired.
-  var wired = TreeDictionary<String, [WiredPod]>()
+  var wired = QuickTable<String, [WiredPod]>()
 
   /// The host whose server has answered a connection first since this was last emptied.
   var firstServer: String?
   /// The Services that the kube-proxies have not heard the latest of.
   var changedServices: [ObjectKey] = []
   /// The ports of nodes at which load balancers ask for a Service's endpoints.
-  var healthChecks = TreeDictionary<ObjectKey, UInt16>()
+  var healthChecks: [ObjectKey: UInt16] = [:]
 
   /// The lease attributes that each node's flanneld reports for its own machine.
-  var machineLeases = TreeDictionary<String, MachineLease>()
+  var machineLeases = QuickTable<String, MachineLease>()
   /// Watch events that wait for a flanneld which is stopped by a signal.
   var unread: [UnreadLease] = []
 

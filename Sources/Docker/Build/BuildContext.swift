@@ -1,6 +1,5 @@
 import Cluster
 import Files
-import Shell
 import Simulation
 
 /// The files that a build takes from the folder on which it was started: those that its Dockerfile names, without what

@@ -161,14 +161,3 @@ struct Dockerfile: Hashable {
     return text + "--------------------\n"
   }
 }
-
-extension StringProtocol {
-  /// Without spaces and tabs at either end.
-  var trimmed: String {
-    let start = drop { $0 == " " || $0 == "\t" || $0 == "\r" }
-    guard let end = start.lastIndex(where: { $0 != " " && $0 != "\t" && $0 != "\r" }) else {
-      return ""
-    }
-    return String(start[...end])
-  }
-}

@@ -1,7 +1,6 @@
 import Cluster
 import Flags
 import Resources
-import Shell
 import Tree
 
 /// One rule of a service's `develop.watch`.

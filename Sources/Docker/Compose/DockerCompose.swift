@@ -1,5 +1,4 @@
 import Cluster
-import Shell
 
 /// `docker-compose`: compose as a program of its own, as it also comes.
 package struct DockerCompose: Command {

@@ -2,7 +2,6 @@ import Cluster
 import Files
 import Flags
 import Resources
-import Shell
 import Tree
 
 /// `docker cp`: files and folders into a container, or out of one.

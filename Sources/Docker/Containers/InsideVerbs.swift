@@ -2,7 +2,6 @@ import Cluster
 import Files
 import Flags
 import Resources
-import Shell
 import Simulation
 import Tree
 

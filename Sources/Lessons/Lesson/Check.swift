@@ -122,12 +122,6 @@ extension Console {
 }
 
 extension String {
-  package var trimmed: String {
-    var text = self[...]
-    while let last = text.last, last.isWhitespace { text.removeLast() }
-    while let first = text.first, first.isWhitespace { text.removeFirst() }
-    return String(text)
-  }
 
   /// The text with one blank where there were several.
   var squeezed: String { split(whereSeparator: \.isWhitespace).joined(separator: " ") }

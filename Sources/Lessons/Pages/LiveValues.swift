@@ -1,4 +1,5 @@
 import Console
+import Markdown
 import Resources
 
 /// The values that a text quotes from the model and from the learner's results.

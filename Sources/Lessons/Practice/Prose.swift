@@ -1,3 +1,4 @@
+import Markdown
 import Resources
 
 /// A text in both languages, written as lessons' texts are.
@@ -42,9 +43,9 @@ package struct Prose: Sendable {
   }
 
   private static func blocks(_ text: String, _ entry: Entry) throws(LessonProblem) -> [Block] {
-    var reader = MarkdownReader(entry.file.path, text, before: max(0, (entry.line ?? 1) - 1))
+    var reader = MarkdownReader(text, before: max(0, (entry.line ?? 1) - 1))
     var blocks: [Block] = []
-    while let item = try reader.next() {
+    while let item = try reader.next(in: entry.file.path) {
       guard case .block(let block) = item else {
         throw entry.problem("a heading has no place here")
       }

@@ -1,4 +1,5 @@
 import Console
+import Markdown
 import Resources
 
 /// Plays a lesson: solutions, other roads, wrong attempts, right and wrong answers, walks to each pause.

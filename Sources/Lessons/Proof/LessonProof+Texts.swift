@@ -1,3 +1,4 @@
+import Markdown
 import Resources
 
 /// Checks that both languages have the same steps, show the same commands, and follow the rules of `Measure`.

@@ -1,3 +1,4 @@
+import Markdown
 import Resources
 
 /// Limits on the length of texts, and typographic rules.

@@ -1,3 +1,4 @@
+import Markdown
 import Resources
 
 /// A lesson's text in one language: Markdown with a heading a step (`## id: Title`) and below it, by
@@ -26,8 +27,8 @@ package struct LessonText: Sendable {
 
   package init(_ path: String, text: String) throws(LessonProblem) {
     self.path = path
-    var reader = MarkdownReader(path, text)
-    while let item = try reader.next() {
+    var reader = MarkdownReader(text)
+    while let item = try reader.next(in: path) {
       switch item {
       case .heading(1, let text, _): title = text
       case .heading(2, let text, let line): try begin(text, line)
@@ -72,38 +73,9 @@ package struct LessonText: Sendable {
   }
 }
 
-/// A piece of a lesson's text.
-package struct Block: Hashable, Sendable {
-  package enum Content: Hashable, Sendable {
-    case paragraph([Inline])
-    case item([Inline])
-    /// One of the answers to choose from, by its letter.
-    case choice(String, [Inline])
-    /// Words of the interview text.
-    case quote([Inline])
-    case question([Inline])
-    case code([String])
-    /// Commands that are run on the model when the text is shown.
-    case commands([String])
+extension MarkdownReader {
+  /// The next item; a mistake is reported as one of this file.
+  mutating func next(in path: String) throws(LessonProblem) -> Item? {
+    do { return try next() } catch { throw LessonProblem(path, error.line, error.message) }
   }
-
-  package let content: Content
-  package let line: Int
-
-  package var inlines: [Inline] {
-    switch content {
-    case .paragraph(let parts), .item(let parts), .quote(let parts), .question(let parts): parts
-    case .choice(_, let parts): parts
-    case .code, .commands: []
-    }
-  }
-}
-
-/// A piece of a paragraph.
-package enum Inline: Hashable, Sendable {
-  case text(String)
-  case emphasis(String)
-  case code(String)
-  /// A value filled in from the model or from the learner's results.
-  case live(String)
 }

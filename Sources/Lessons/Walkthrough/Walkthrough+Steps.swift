@@ -43,14 +43,15 @@ extension Walkthrough {
   }
 
   /// Begins a step, on a world in which it makes sense.
-  mutating func enter(_ place: Int, afterLine: Bool = true) {
+  /// - Parameter isUntouched: true when nobody has typed anything yet, so that there is nothing to put back.
+  mutating func enter(_ place: Int, afterLine: Bool = true, isUntouched: Bool = false) {
     index = place
     leaveMachines()
     rest()
     console.traceWalk = nil
     var wasPutBack = false
     setUp()
-    if !(step.needs + step.claims).allHold(in: scene) {
+    if !isUntouched, !(step.needs + step.claims).allHold(in: scene) {
       putBack(to: lesson.console(at: place, like: console))
       setUp()
       wasPutBack = true

@@ -87,7 +87,7 @@ package struct Walkthrough: Sendable {
     console.surroundings = surroundings
     beginning = console
     score = Score(lesson)
-    enter(0, afterLine: false)
+    enter(0, afterLine: false, isUntouched: true)
   }
 
   /// A shell's exit status for a command that it does not find.

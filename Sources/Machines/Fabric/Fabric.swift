@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Simulation
 import Wire
 
@@ -14,18 +13,18 @@ package struct Fabric: Sendable {
 
   var slots = PagedArray<Slot>()
   package internal(set) var machines = PagedArray<Machine>()
-  package internal(set) var processes = TreeDictionary<Int, HostProcess>()
+  package internal(set) var processes = QuickTable<Int, HostProcess>()
   package internal(set) var leases = LeaseHistory()
   /// The rule set of the cluster's kube-proxies; nil when there is no kube-proxy.
   var proxyRules: ProxyRules?
   /// The names that the cluster's CoreDNS serves.
   var names = ClusterNames()
-  var podNetworks = TreeDictionary<Int, PodNetwork>()
-  var hosts = TreeDictionary<String, NamespaceID>()
-  var machineNames = TreeDictionary<String, MachineID>()
+  var podNetworks = QuickTable<Int, PodNetwork>()
+  var hosts = QuickTable<String, NamespaceID>()
+  var machineNames: [String: MachineID] = [:]
   /// Waits with a timeout: each waiter, with the generation that a timeout signal must carry to be valid.
-  var waits = TreeDictionary<Waiter, UInt64>()
-  var outsideWaits = TreeDictionary<Waiter, NamespaceID>()
+  var waits: [Waiter: UInt64] = [:]
+  var outsideWaits: [Waiter: NamespaceID] = [:]
   var nextWait: UInt64 = 1
   var nextProcess = 100
   var nextGroup = 0
@@ -60,13 +59,12 @@ package struct Fabric: Sendable {
   }
 
   subscript(interface: InterfaceID) -> Device? {
+    // With one `yield`: else the optimiser copies the device.
     _read {
       let live = slots[interface.namespace.index].live
-      if !live.isEmpty, live[0].devices.indices.contains(interface.device) {
-        yield live[0].devices[interface.device]
-      } else {
-        yield nil
-      }
+      let isThere = !live.isEmpty && live[0].devices.indices.contains(interface.device)
+      let devices = isThere ? live[0].devices : [nil]
+      yield devices[isThere ? interface.device : 0]
     }
     _modify { yield &slots[interface.namespace.index].live[0].devices[interface.device] }
   }

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Simulation
 import Wire
 
@@ -50,8 +49,8 @@ package struct Lease: Hashable, Sendable {
 package struct LeaseHistory: Sendable {
   package private(set) var revision = 0
   private var records = PagedArray<Lease>()
-  private var bySubnet = TreeDictionary<UInt32, [Int]>()
-  private var byVTEP = TreeDictionary<MACAddress, [Int]>()
+  private var bySubnet = QuickTable<UInt32, [Int]>()
+  private var byVTEP = QuickTable<MACAddress, [Int]>()
 
   /// A node appears, or its lease changes, at a revision of the API server where there is one.
   package mutating func add(

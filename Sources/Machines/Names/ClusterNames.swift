@@ -1,4 +1,4 @@
-import HashTreeCollections
+import Simulation
 import Wire
 
 /// CoreDNS's records of a cluster, and how it answers (its plugin kubernetes; the specification is kubernetes/dns).
@@ -46,10 +46,10 @@ package struct ClusterNames: Sendable {
 
   package static let zone = "cluster.local"
 
-  private var services = TreeDictionary<String, Service>()
+  private var services = QuickTable<String, Service>()
   /// The name of an address: a Service's before an endpoint's.
-  private var pointers = TreeDictionary<UInt32, [String]>()
-  private var namespaces = TreeDictionary<String, Int>()
+  private var pointers = QuickTable<UInt32, [String]>()
+  private var namespaces: [String: Int] = [:]
 
   package init() {}
 

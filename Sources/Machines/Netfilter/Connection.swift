@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Simulation
 import Wire
 
@@ -67,8 +66,8 @@ package struct Connection: Sendable {
 
 /// All connections of a namespace, found by either direction's tuple.
 package struct ConnectionTable: Sendable {
-  private var entries = TreeDictionary<Int, Connection>()
-  private var index = TreeDictionary<FlowTuple, Int>()
+  private var entries = QuickTable<Int, Connection>()
+  private var index = QuickTable<FlowTuple, Int>()
   private var next = 1
   /// Connections whose first packet is still on its way through the host.
   private var fresh: [Int] = []
@@ -129,8 +128,8 @@ package struct ConnectionTable: Sendable {
   }
 
   package mutating func removeAll() {
-    entries = [:]
-    index = [:]
+    entries = QuickTable()
+    index = QuickTable()
     fresh = []
   }
 

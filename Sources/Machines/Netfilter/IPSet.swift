@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Wire
 
 /// A set of addresses that rules refer to by name (ipset).
@@ -36,7 +35,7 @@ package struct IPSet: Hashable, Sendable {
   package let kind: Kind
   /// Wide networks, which have to be tried one by one, and single addresses, which are looked up.
   private var wide: [Entry] = []
-  private var single = TreeSet<Entry>()
+  private var single = Set<Entry>()
 
   package init(_ name: String, _ kind: Kind, _ entries: [Entry] = []) {
     self.name = name

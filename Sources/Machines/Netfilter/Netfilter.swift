@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Simulation
 import Wire
 
@@ -36,7 +35,7 @@ package struct Netfilter: Sendable {
   package struct Table: Sendable {
     package let name: String
     package internal(set) var chains: [Chain] = []
-    private var index = TreeDictionary<String, Int>()
+    private var index: [String: Int] = [:]
 
     init(_ name: String) {
       self.name = name
@@ -61,7 +60,7 @@ package struct Netfilter: Sendable {
     mutating func remove(_ name: String) {
       guard let place = index[name] else { return }
       chains.remove(at: place)
-      index = TreeDictionary(uniqueKeysWithValues: chains.enumerated().map { ($1.name, $0) })
+      index = Dictionary(uniqueKeysWithValues: chains.enumerated().map { ($1.name, $0) })
     }
     mutating func append(_ rule: Rule, to chain: String) {
       if let place = index[chain] { chains[place].rules.append(rule) }
@@ -69,7 +68,7 @@ package struct Netfilter: Sendable {
     mutating func removeAll(_ names: [String]) {
       let gone = Set(names)
       chains.removeAll { gone.contains($0.name) }
-      index = TreeDictionary(uniqueKeysWithValues: chains.enumerated().map { ($1.name, $0) })
+      index = Dictionary(uniqueKeysWithValues: chains.enumerated().map { ($1.name, $0) })
     }
     /// The built-in chains, then the others by name, as iptables-nft lists them.
     package var listed: [Chain] {
@@ -86,9 +85,9 @@ package struct Netfilter: Sendable {
 
   package internal(set) var tables: [Table] = []
   package internal(set) var connections = ConnectionTable()
-  package internal(set) var sets = TreeDictionary<String, IPSet>()
+  package internal(set) var sets: [String: IPSet] = [:]
   /// When an address was last seen, by the lists of `recent`.
-  var recent = TreeDictionary<String, TreeDictionary<UInt32, Instant>>()
+  var recent: [String: [UInt32: Instant]] = [:]
   /// Connections are tracked as soon as a rule needs it.
   package private(set) var isTracking = false
 

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Wire
 
 /// The input that the agent of a network policy plugin hands to `iptables-restore --noflush` and `ipset restore`.

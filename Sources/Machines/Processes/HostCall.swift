@@ -52,7 +52,7 @@ package enum HostAnswer: Sendable {
   case done
   case number(Int64)
   case instant(Instant)
-  case space(HostView)
+  indirect case space(HostView)
   case socket(SocketID)
   case delivery(Delivery)
   case bytes([UInt8])

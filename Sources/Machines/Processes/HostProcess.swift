@@ -4,12 +4,16 @@ import Wire
 /// A program as text in, text out: straight-line code that is run again over its log.
 package struct HostTool: Sendable {
   package let name: String
+  /// True for a tool that shows which process has a socket.
+  package let showsHolders: Bool
   package let run: @Sendable (inout HostSystem) throws(Interruption) -> Int32
 
   package init(
-    _ name: String, _ run: @escaping @Sendable (inout HostSystem) throws(Interruption) -> Int32
+    _ name: String, showsHolders: Bool = false,
+    _ run: @escaping @Sendable (inout HostSystem) throws(Interruption) -> Int32
   ) {
     self.name = name
+    self.showsHolders = showsHolders
     self.run = run
   }
 }

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Simulation
 import Wire
 
@@ -10,7 +9,7 @@ package struct Machine: Sendable {
   package var isPlugged = true
   /// Machines of different groups are walled off from each other.
   package var group = 0
-  package var files = TreeDictionary<String, String>()
+  package var files: [String: String] = [:]
   package var units: [Unit] = []
 }
 

@@ -25,6 +25,14 @@ extension Fabric {
     }
   }
 
+  /// Sets the `holder` of each socket of a namespace.
+  package mutating func nameHolders(in here: NamespaceID, _ holder: (Socket) -> Int?) {
+    wake(here)
+    for position in 0..<self[here].sockets.count {
+      self[here].sockets[position].holder = holder(self[here].sockets[position])
+    }
+  }
+
   /// Starts a service on a port.
   package mutating func serve(
     _ service: Service, on port: UInt16, kind: Socket.Kind, in here: NamespaceID

@@ -1,10 +1,8 @@
-import HashTreeCollections
-
 /// Entries in the order in which they were added, found by key: a list while it is short, indexed when it is long.
 package struct Table<Key: Hashable & Sendable, Element: Sendable>: Sendable {
   private var keys: ContiguousArray<Key> = []
   private var items: ContiguousArray<Element> = []
-  private var index: TreeDictionary<Key, Int> = [:]
+  private var index: [Key: Int] = [:]
   private static var longest: Int { 24 }
 
   package init() {}

@@ -1,4 +1,5 @@
 import Simulation
+import Tree
 import Wire
 
 /// iptables-save and iptables-restore.
@@ -165,24 +166,12 @@ enum IPTablesSave {
     ]
     let seconds = instant.unixSeconds
     let day = seconds / 86_400
-    let (year, month, date) = civil(day)
+    let civil = CivilTime(unixSeconds: day * 86_400)
+    let (year, month, date) = (civil.year, civil.month, civil.day)
     func two(_ number: Int64) -> String { number < 10 ? "0\(number)" : "\(number)" }
     let clock = seconds % 86_400
     return "\(days[Int(day % 7)]) \(months[Int(month) - 1]) \(leftPadded("\(date)", 2)) "
       + "\(two(clock / 3600)):\(two(clock / 60 % 60)):\(two(clock % 60)) \(year)"
   }
 
-  /// Year, month and day of a day since 1970 (Hinnant's algorithm).
-  static func civil(_ days: Int64) -> (Int64, Int64, Int64) {
-    let shifted = days + 719_468
-    let era = shifted / 146_097
-    let dayOfEra = shifted - era * 146_097
-    let yearOfEra = (dayOfEra - dayOfEra / 1460 + dayOfEra / 36_524 - dayOfEra / 146_096) / 365
-    let dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-    let part = (5 * dayOfYear + 2) / 153
-    let month = part < 10 ? part + 3 : part - 9
-    return (
-      yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, dayOfYear - (153 * part + 2) / 5 + 1
-    )
-  }
 }

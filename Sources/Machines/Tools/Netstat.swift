@@ -2,7 +2,7 @@ import Wire
 
 /// netstat of net-tools 2.10 and BusyBox: the sockets of a namespace.
 enum Netstat {
-  static let tool = HostTool("netstat") { host throws(Interruption) in
+  static let tool = HostTool("netstat", showsHolders: true) { host throws(Interruption) in
     let given = Options(
       host.arguments.dropFirst().filter { !$0.hasPrefix("--") }, "tulnaperWxi")
     if let problem = given.problem { throw host.fail("netstat: \(problem)") }
@@ -37,8 +37,8 @@ enum Netstat {
       line += leftPadded("\(socket.tcp?.sendQueue ?? 0)", 6) + " "
       line += padded(local, 23) + " " + padded(remote, 23) + " " + padded(state, 11)
       if given.has("p") {
-        let name = socket.ownerName.isEmpty ? "-" : socket.ownerName
-        line += " " + padded("\(socket.owner?.number ?? 1)/\(name.prefix(15))", 20)
+        let holder = socket.holder.map { "\($0)/\(socket.ownerName)" } ?? "-"
+        line += " " + padded(String(holder.prefix(19)), 20)
       }
       host.print(line)
     }

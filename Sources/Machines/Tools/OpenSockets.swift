@@ -2,7 +2,7 @@ import Wire
 
 /// `lsof -i`: which program has which socket (lsof 4.95). Other files of processes are listed by who knows those.
 enum OpenSockets {
-  static let tool = HostTool("lsof") { host throws(Interruption) in
+  static let tool = HostTool("lsof", showsHolders: true) { host throws(Interruption) in
     // The value of -i is optional: one in a word of its own is read as an operand.
     let words = host.arguments.dropFirst().flatMap {
       $0.hasPrefix("-") && $0.hasSuffix("i") ? [$0, ""] : [$0]
@@ -15,7 +15,9 @@ enum OpenSockets {
     let wanted = filter.lowercased()
     var rows: [[String]] = []
     for (place, socket) in try host.view().space.sockets.elements.enumerated() {
-      guard [.listener, .tcp, .udp].contains(socket.kind) else { continue }
+      guard let holder = socket.holder, [.listener, .tcp, .udp].contains(socket.kind) else {
+        continue
+      }
       if let port, socket.localPort != port, socket.remotePort != port { continue }
       let isDatagram = socket.kind == .udp
       if wanted.hasPrefix(isDatagram ? "tcp" : "udp") { continue }
@@ -26,7 +28,7 @@ enum OpenSockets {
         ? ""
         : socket.kind == .listener ? " (LISTEN)" : " (\(socket.tcp.map(Netstat.word) ?? "CLOSED"))"
       rows.append([
-        String(socket.ownerName.prefix(9)), "\(socket.owner?.number ?? 1)", "root",
+        String(socket.ownerName.prefix(9)), "\(holder)", "root",
         "\(3 + place % 10)u", "IPv4", "\(20_000 + place * 7)", "0t0", isDatagram ? "UDP" : "TCP",
         local + remote + state,
       ])

@@ -2,7 +2,7 @@ import Wire
 
 /// ss of iproute2 6.1.
 enum SocketStatistics {
-  static let tool = HostTool("ss") { host throws(Interruption) in
+  static let tool = HostTool("ss", showsHolders: true) { host throws(Interruption) in
     let given = Options(host.arguments.dropFirst().filter { !$0.hasPrefix("--") }, "ltuanpeioH4swx")
     let view = try host.view()
     let wantsTCP = given.has("t") || !given.has("u")
@@ -29,9 +29,8 @@ enum SocketStatistics {
   ) -> [String] {
     let local = socket.local == .any ? "0.0.0.0" : "\(socket.local)"
     let remote = socket.remote.map { "\($0):\(socket.remotePort)" } ?? "0.0.0.0:*"
-    let process =
-      given.has("p") && !socket.ownerName.isEmpty
-      ? "users:((\"\(socket.ownerName)\",pid=\(socket.owner?.number ?? 1),fd=3))" : ""
+    let holder = given.has("p") ? socket.holder : nil
+    let process = holder.map { "users:((\"\(socket.ownerName.prefix(15))\",pid=\($0),fd=3))" } ?? ""
     let receive = socket.tcp?.receiveQueue ?? 0
     let send = socket.kind == .listener ? 4096 : socket.tcp?.sendQueue ?? 0
     return [kind, state, "\(receive)", "\(send)", "\(local):\(socket.localPort)", remote, process]

@@ -46,12 +46,6 @@ enum SysctlTool {
 }
 
 extension StringProtocol {
-  var trimmed: String {
-    var rest = self[startIndex...]
-    while let first = rest.first, first == " " || first == "\t" { rest.removeFirst() }
-    while let last = rest.last, last == " " || last == "\t" || last == "\n" { rest.removeLast() }
-    return String(rest)
-  }
 
   func replacing(_ old: String, with new: String) -> String {
     guard !old.isEmpty else { return String(self) }

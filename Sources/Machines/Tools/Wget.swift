@@ -5,12 +5,20 @@ import Wire
 /// wget of BusyBox 1.36 for http and https URLs.
 struct Wget {
   static let tool = HostTool("wget") { host throws(Interruption) in
-    let options = Options(given(host.arguments), "qcSO:T:U:P:o:Y:")
+    let options = Options(given(host.arguments), "qcSO:T:U:P:o:Y:t:H:D:")
     guard options.problem == nil, let url = options.operands.first else {
       throw host.fail(usage, status: 1)
     }
     var wget = Wget(options, url)
-    return try wget.fetch(&host)
+    // BusyBox's `redir_limit`.
+    for _ in 0..<16 {
+      let answer = try wget.fetch(&host)
+      guard (300..<400).contains(answer.status), let place = answer.place else {
+        return try wget.keep(answer, &host)
+      }
+      wget.parts = Curl.split(place.hasPrefix("/") ? wget.parts.origin + place : place)
+    }
+    throw host.fail("wget: too many redirections", status: 1)
   }
 
   private static let usage = """
@@ -22,12 +30,13 @@ struct Wget {
   private static func given(_ arguments: [String]) -> [String] {
     let letters = [
       "--quiet": "-q", "--server-response": "-S", "--output-document": "-O", "--timeout": "-T",
-      "--user-agent": "-U", "--continue": "-c",
+      "--user-agent": "-U", "--continue": "-c", "--tries": "-t", "--header": "-H",
+      "--post-data": "-D",
     ]
     let ignored = ["--spider", "--no-check-certificate", "--no-verbose", "-nv"]
     var words: [String] = []
     for word in arguments.dropFirst()
-    where !ignored.contains(word) && !word.hasPrefix("--tries") && !word.hasPrefix("--header") {
+    where !ignored.contains(word) {
       let name = String(word.prefix { $0 != "=" })
       guard let letter = letters[name] else {
         words.append(word)
@@ -39,11 +48,13 @@ struct Wget {
     return words
   }
 
-  private let parts: Curl.Parts
+  private var parts: Curl.Parts
   private let isQuiet: Bool
   private let showsHead: Bool
   private let output: String
   private let agent: String
+  private let headers: [String]
+  private let data: String?
   private let patience: Int64
   private var bytes: [UInt8] = []
 
@@ -54,6 +65,8 @@ struct Wget {
     let last = parts.path.split(separator: "/", omittingEmptySubsequences: false).last ?? ""
     output = given.value("O") ?? (last.isEmpty ? "index.html" : String(last))
     agent = given.value("U") ?? "Wget"
+    headers = given.flags.filter { $0.letter == "H" }.compactMap(\.value)
+    data = given.value("D")
     // The default timeout is 15 minutes.
     patience = given.microseconds("T") ?? 900_000_000
   }
@@ -61,7 +74,21 @@ struct Wget {
   private var isForStandardOutput: Bool { output == "-" }
   private var name: String { parts.host + (parts.hasPort ? ":\(parts.port)" : "") }
 
-  private mutating func fetch(_ host: inout HostSystem) throws(Interruption) -> Int32 {
+  private var request: String {
+    var own = ["Host: \(name)", "User-Agent: \(agent)", "Connection: close"]
+    if let data {
+      own += [
+        "Content-Type: application/x-www-form-urlencoded", "Content-Length: \(data.utf8.count)",
+      ]
+    }
+    let given = headers.map { $0.prefix { $0 != ":" }.lowercased() }
+    own.removeAll { given.contains($0.prefix { $0 != ":" }.lowercased()) }
+    let first = "\(data == nil ? "GET" : "POST") \(parts.path) HTTP/1.1"
+    return ([first] + own + headers + ["", data ?? ""]).joined(separator: "\r\n")
+  }
+
+  private mutating func fetch(_ host: inout HostSystem) throws(Interruption) -> CurlAnswer {
+    bytes = []
     guard parts.scheme == "http" || parts.scheme == "https" else {
       throw host.fail("wget: not an http or ftp url: \(host.arguments.last ?? "")", status: 1)
     }
@@ -77,14 +104,19 @@ struct Wget {
     }
     var channel = Channel(socket)
     if parts.scheme == "https" { try secure(&channel, &host) }
-    let request =
-      "GET \(parts.path) HTTP/1.1\r\nHost: \(name)\r\nUser-Agent: \(agent)\r\nConnection: close\r\n\r\n"
     if let reason = try channel.send(Array(request.utf8), &host) {
       throw host.fail("wget: error sending request: \(reason.text)", status: 1)
     }
     try receive(&channel, &host)
     try channel.close(&host)
-    return try keep(&host)
+    guard let answer = CurlAnswer(bytes, isToHead: false, isOver: true),
+      answer.head.hasPrefix("HTTP/")
+    else { throw host.fail("wget: error getting response", status: 1) }
+    if showsHead {
+      for line in answer.head.split(separator: "\r\n", omittingEmptySubsequences: false).dropLast()
+      { host.printError("  \(line)") }
+    }
+    return answer
   }
 
   /// Encrypts the connection without verifying the server's certificate.
@@ -124,23 +156,16 @@ struct Wget {
     }
   }
 
-  private func keep(_ host: inout HostSystem) throws(Interruption) -> Int32 {
-    let end = Curl.head(bytes).end ?? 0
-    let lines = String(decoding: bytes.prefix(end), as: UTF8.self)
-      .split(separator: "\r\n", omittingEmptySubsequences: false).map(String.init)
-    guard let first = lines.first, first.hasPrefix("HTTP/") else {
-      throw host.fail("wget: error getting response", status: 1)
-    }
-    if showsHead { for line in lines.dropLast() { host.printError("  \(line)") } }
-    let status = first.split(separator: " ").dropFirst().first.flatMap { Int($0) } ?? 0
-    guard status < 400 else {
+  private func keep(_ answer: CurlAnswer, _ host: inout HostSystem) throws(Interruption) -> Int32 {
+    guard answer.status < 400 else {
+      let first = answer.head.prefix { $0 != "\r\n" }
       throw host.fail("wget: server returned error: \(first)", status: 1)
     }
     if host.arguments.contains("--spider") {
       say("remote file exists", &host)
       return 0
     }
-    let body = String(decoding: bytes.dropFirst(end), as: UTF8.self)
+    let body = String(decoding: answer.body, as: UTF8.self)
     say(isForStandardOutput ? "writing to stdout" : "saving to '\(output)'", &host)
     if isForStandardOutput {
       host.print(body, terminator: "")

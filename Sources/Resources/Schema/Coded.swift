@@ -40,6 +40,12 @@ public protocol Coded: Hashable, Sendable {
   var tree: Value { get }
   /// True when Go's `omitempty` leaves the value out.
   var isEmpty: Bool { get }
+  /// True for an optional, which is a pointer in Go.
+  static var isPointer: Bool { get }
+}
+
+extension Coded {
+  public static var isPointer: Bool { false }
 }
 
 extension String: Coded {
@@ -110,11 +116,8 @@ extension Value: Coded {
   public var isEmpty: Bool { isNull }
 }
 
-/// Tells optional properties apart from others.
-protocol OptionalProperty {}
-extension Optional: OptionalProperty {}
-
 extension Optional: Coded where Wrapped: Coded {
+  public static var isPointer: Bool { true }
   public static var shape: Shape { Wrapped.shape }
   public init(tree: Value) throws(DecodingFailure) {
     if tree.isNull { self = nil } else { self = try Wrapped(tree: tree) }

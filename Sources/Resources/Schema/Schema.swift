@@ -41,7 +41,7 @@ public struct SchemaBuilder<Root: Modeled> {
   ) {
     var shape = FieldShape(name, held ?? Property.shape, Text(english, chinese), merging: merging)
     shape.required = required
-    shape.isPointer = Property.self is any OptionalProperty.Type
+    shape.isPointer = Property.isPointer
     shape.values = values.sortedByBytes()
     shape.defaultText = defaultText
     fields.append(

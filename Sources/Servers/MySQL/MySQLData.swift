@@ -193,14 +193,6 @@ struct MySQLData: Hashable, Sendable {
   }
 }
 
-extension String {
-  /// Without white space at both ends.
-  fileprivate var trimmed: String {
-    let start = drop { $0.isWhitespace }
-    return String(start.reversed().drop { $0.isWhitespace }.reversed())
-  }
-}
-
 /// Why a statement fails, as MySQL says it: its own number and the SQLSTATE.
 struct MySQLProblem: Error, Hashable, Sendable {
   let number: Int

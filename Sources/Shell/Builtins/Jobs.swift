@@ -8,17 +8,19 @@ extension Interpretation {
     system.session.jobs.append(ShellSession.Job(number: number, pid: pid, line: line))
     system.session.lastBackground = system.visibleNumber(of: pid)
     system.session.status = 0
-    if system.isAtPrompt, calls == 1 {
+    let isInSubshell = path.contains {
+      if case .frame(let frame) = $0 { frame.session != nil } else { false }
+    }
+    if system.isAtPrompt, !isInSubshell {
       system.printError("[\(number)] \(system.visibleNumber(of: pid))")
     }
   }
 
   /// Says which jobs have ended since the last line, with what they have printed.
-  mutating func reportJobs(_ system: inout System) throws(Halt) {
+  mutating func reportJobs(_ system: inout System) {
     guard system.isAtPrompt else { return }
-    // The oldest hundred a line: each report runs this again from its start.
-    for job in system.session.jobs.prefix(100) where !system.isRunning(job.pid) {
-      guard let end = try system.end(of: job.pid) else { continue }
+    for job in system.session.jobs {
+      guard let end = system.pastEnd(of: job.pid) else { continue }
       finish(job, end, &system)
       let state =
         switch end.status {
@@ -46,12 +48,16 @@ extension Interpretation {
   }
 
   mutating func listJobs(_ system: inout System) {
+    let stopped = Set(system.processTable().filter(\.isStopped).compactMap(\.target.program))
     for (place, job) in system.session.jobs.enumerated() {
       let sign =
         place == system.session.jobs.count - 1
         ? "+" : place == system.session.jobs.count - 2 ? "-" : " "
-      let state = system.isRunning(job.pid) ? "Running" : "Done"
-      system.print("[\(job.number)]\(sign)  \(state.padded(to: 24))\(job.line) &")
+      let state =
+        stopped.contains(job.pid) ? "Stopped" : system.isRunning(job.pid) ? "Running" : "Done"
+      system.print(
+        "[\(job.number)]\(sign)  \(state.padded(to: 24))\(job.line)"
+          + (state == "Running" ? " &" : ""))
     }
   }
 
@@ -68,6 +74,9 @@ extension Interpretation {
       let word = arguments.first ?? "current"
       throw .exit(1, "\(place): \(builtin.rawValue): \(word): no such job")
     }
+    if system.processTable().contains(where: { $0.isStopped && $0.target.program == job.pid }) {
+      _ = try system.signal(job.pid, "CONT")
+    }
     if builtin == .bg { return system.print("[\(job.number)]+ \(job.line) &") }
     system.print(job.line)
     if let end = try system.end(of: job.pid) {
@@ -80,7 +89,8 @@ extension Interpretation {
     system.session.status = 0
     if arguments.isEmpty {
       for job in system.session.jobs {
-        guard let end = try system.end(of: job.pid) else {
+        let past = system.pastEnd(of: job.pid)
+        guard let end = past == nil ? try system.end(of: job.pid) : past else {
           system.session.status = 143
           return
         }
@@ -91,12 +101,13 @@ extension Interpretation {
     for word in arguments {
       let named =
         word.hasPrefix("%")
-        ? job(word, system)?.pid : Int(word).flatMap { system.pid(ofVisible: $0) }
-      guard let pid = named, let job = system.session.jobs.first(where: { $0.pid == pid }) else {
+        ? job(word, system)
+        : system.session.jobs.first { system.visibleNumber(of: $0.pid) == Int(word) }
+      guard let job = named else {
         system.session.status = 127
         continue
       }
-      guard let end = try system.end(of: pid) else {
+      guard let end = try system.end(of: job.pid) else {
         system.session.status = 143
         return
       }
@@ -128,9 +139,7 @@ extension Interpretation {
       let isDone: Bool
       if let number, system.processTable().contains(where: { $0.number == number }) {
         isDone = name == "EXIT" ? true : try system.signal(number: number, name)
-      } else if let pid = target.hasPrefix("%")
-        ? job(target, system)?.pid : number.flatMap({ system.pid(ofVisible: $0) })
-      {
+      } else if target.hasPrefix("%"), let pid = job(target, system)?.pid {
         isDone = name == "EXIT" ? system.isRunning(pid) : try system.signal(pid, name)
       } else {
         isDone = false

@@ -49,7 +49,8 @@ extension Interpretation {
     system.session.isBash = program == .bash
     system.session.arguments = Array(rest)
     system.session.traps = [:]
-    // The new shell does not inherit the interactive shell's aliases and functions.
+    // The new shell does not inherit the interactive shell's aliases, functions and jobs.
+    system.session.jobs = []
     system.session.aliases = [:]
     system.session.functions = [:]
     // A shell that is all of a program goes by its own traps.
@@ -89,7 +90,7 @@ extension Interpretation {
     system.conversations += 1
     while let text = try system.readLine(prompt: Prompt.text(system, shell: program)) {
       let balance = balance(system)
-      if !text.trimmed.isEmpty { typed.append(text) }
+      if !text.withoutBlanks.isEmpty { typed.append(text) }
       do throws(Halt) {
         if try runScript(text, &system) == .exit { break }
       } catch {
@@ -282,7 +283,7 @@ extension Interpretation {
       return input.rest.unicodeScalars.split(separator: mark).map { String($0) }
     }
     if options["I"] != nil {
-      return Lines.split(input.rest).map { $0.trimmed }.filter { !$0.isEmpty }
+      return Lines.split(input.rest).map { $0.withoutBlanks }.filter { !$0.isEmpty }
     }
     var words: [String] = []
     var word = ""

@@ -79,7 +79,7 @@ extension String {
   }
 
   /// Without blanks at both ends.
-  var trimmed: String {
+  var withoutBlanks: String {
     var scalars = unicodeScalars[...]
     while let first = scalars.first, first == " " || first == "\t" { scalars.removeFirst() }
     while let last = scalars.last, last == " " || last == "\t" { scalars.removeLast() }

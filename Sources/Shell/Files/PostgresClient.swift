@@ -83,7 +83,7 @@ struct PostgresClient: Command {
   private func send(
     _ text: String, _ options: Options, _ system: inout System
   ) throws(Halt) -> Int32 {
-    let command = String(text.prefix { $0 != "\n" && $0 != ";" }).trimmed
+    let command = String(text.prefix { $0 != "\n" && $0 != ";" }).withoutBlanks
     if let listing = Self.listings.first(where: { $0.commands.contains(command) }) {
       var options = options
       options.listing = listing

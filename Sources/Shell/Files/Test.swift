@@ -138,10 +138,10 @@ struct Test: Command {
     case "-nt", "-ot": return false
     default: break
     }
-    guard let first = Int64(left.trimmed) else {
+    guard let first = Int64(left.withoutBlanks) else {
       throw .exit(2, "\(name): Illegal number: \(left)")
     }
-    guard let second = Int64(right.trimmed) else {
+    guard let second = Int64(right.withoutBlanks) else {
       throw .exit(2, "\(name): Illegal number: \(right)")
     }
     switch sign {

@@ -51,7 +51,7 @@ struct AwkNumber: Hashable, Comparable {
   init(millionths: Int64) { self.millionths = millionths }
 
   static func read(_ text: String) -> (number: AwkNumber, isWhole: Bool) {
-    let trimmed = text.trimmed
+    let trimmed = text.withoutBlanks
     var rest = trimmed.utf8[...]
     let isNegative = rest.first == UInt8(ascii: "-")
     if isNegative || rest.first == UInt8(ascii: "+") { rest.removeFirst() }

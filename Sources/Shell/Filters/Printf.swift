@@ -162,7 +162,7 @@ struct Printf: Command {
     if let first = word.first, first == "'" || first == "\"" {
       return word.dropFirst().unicodeScalars.first.map { Int64($0.value) }
     }
-    var digits = word.trimmed[...]
+    var digits = word.withoutBlanks[...]
     let isNegative = digits.hasPrefix("-")
     if isNegative || digits.hasPrefix("+") { digits.removeFirst() }
     let value =

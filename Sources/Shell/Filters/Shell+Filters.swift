@@ -1,3 +1,5 @@
+import Cluster
+
 extension Shell {
   /// The programs that every place with a shell has.
   static let filters: [any Command] =
@@ -16,7 +18,7 @@ extension Shell {
       Truncate(name: "fallocate"), Truncate(name: "truncate"),
       Nl(), OpenSSL(), Perl(), PostgresClient(), PostgresReadiness(), RedisClient(),
       Printenv(), Printf(), Pgrep(name: "pgrep"),
-      Pgrep(name: "pkill"), Ps(), Lsns(), Nsenter(),
+      Pgrep(name: "pkill"), Ps(), Pstree(), Lsns(), Nsenter(),
       Readlink(name: "readlink"), Readlink(name: "realpath"),
       Rev(), Rm(name: "rm"), Rm(name: "rmdir"), Scp(), Sed(), Seq(), Sort(), Split(), Stat(),
       Stress(), Systemctl(),

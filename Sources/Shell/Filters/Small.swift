@@ -162,7 +162,7 @@ struct Column: Command {
       arguments, of: name, flags: "t", values: "so",
       long: ["table": "t", "separator": "s", "output-separator": "o"])
     let texts = try Texts(options.operands, input: input, of: name, &system)
-    let lines = texts.lines.filter { !$0.trimmed.isEmpty }
+    let lines = texts.lines.filter { !$0.withoutBlanks.isEmpty }
     guard options.has("t") else {
       system.print(Lines.join(lines), terminator: "")
       return texts.status

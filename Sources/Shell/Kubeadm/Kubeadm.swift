@@ -77,7 +77,7 @@ struct Kubeadm: Command {
     let widths = (rows.first ?? []).indices.map { column in
       rows.map { $0[column].utf8.count }.max() ?? 0
     }
-    return rows.map { row in zip(row, widths).map { $0.padded(to: $1 + 3) }.joined().trimmed }
+    return rows.map { row in zip(row, widths).map { $0.padded(to: $1 + 3) }.joined().withoutBlanks }
       .joined(separator: "\n")
   }
 }

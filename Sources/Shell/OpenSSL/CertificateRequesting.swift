@@ -182,7 +182,7 @@ struct CertificateRequesting {
               "Give the name with the command: -subj '/CN=shop.example'",
               "请在命令中直接给出名称：-subj '/CN=shop.example'")[system.context.language])
       }
-      let value = line.trimmed
+      let value = line.withoutBlanks
       if value != ".", !(value.isEmpty && usual.isEmpty) {
         parts.append((type, value.isEmpty ? usual : value))
       }

@@ -46,7 +46,7 @@ struct CertificateShowing {
         system.print("Certificate will \(ends ? "" : "not ")expire")
         if ends { status = 1 }
       case "ext":
-        let names = value.split(separator: ",").map { String($0).trimmed }
+        let names = value.split(separator: ",").map { String($0).withoutBlanks }
         if let text = certificate.text(ofExtensions: names) {
           system.print(text, terminator: "")
         } else if certificate.extensions.isEmpty {

@@ -7,11 +7,14 @@ struct OpenSSLSettings {
 
   init(_ text: String) {
     for line in text.split(whereSeparator: \.isNewline) {
-      let line = String(line.prefix { $0 != "#" }).trimmed
+      let line = String(line.prefix { $0 != "#" }).withoutBlanks
       if line.hasPrefix("["), line.hasSuffix("]") {
-        sections.append((String(line.dropFirst().dropLast()).trimmed, []))
+        sections.append((String(line.dropFirst().dropLast()).withoutBlanks, []))
       } else if let sign = line.firstIndex(of: "=") {
-        let pair = (String(line[..<sign]).trimmed, String(line[line.index(after: sign)...]).trimmed)
+        let pair = (
+          String(line[..<sign]).withoutBlanks,
+          String(line[line.index(after: sign)...]).withoutBlanks
+        )
         sections[sections.count - 1].lines.append(pair)
       }
     }

@@ -79,14 +79,15 @@ struct Ps: Command {
       ? ["pid", "tname", "stat", "bsdtime", "args"] : ["pid", "tname", "time", "ucmd"]
   }
 
-  /// The processes that any of the options selects; without one, those of the line itself.
+  /// The processes that any of the options selects; without one, those of the terminal.
   private static func chosen(
     of table: [ProcessEntry], _ options: Arguments, _ users: Names, own: Int
   ) -> [ProcessEntry] {
     if "eAax".contains(where: options.has) { return table }
     let numbers = options.list("p") + options.operands
     if numbers.isEmpty, !"PCu".contains(where: options.has) {
-      return table.filter { $0.target.program == own }
+      let typed = table.first { $0.target == .loginShell }?.number
+      return table.filter { $0.target.program == own || $0.number == typed || $0.parent == typed }
     }
     return table.filter { entry in
       numbers.contains(String(entry.number)) || options.list("P").contains(String(entry.parent))

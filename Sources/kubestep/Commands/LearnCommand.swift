@@ -25,6 +25,7 @@ struct LearnCommand: ParsableCommand {
   @Option(help: "The folder of the lessons.") var lessons: String?
 
   mutating func run() throws {
+    WarmUp.start()
     let asked = self
     try MainActor.assumeIsolated { try asked.start() }
   }

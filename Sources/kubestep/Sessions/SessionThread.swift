@@ -13,8 +13,6 @@ final class SessionThread: Sendable {
 
   /// The milliseconds that work is given after Ctrl-C.
   private static let patience = 40
-  /// The stack that a process has; the limits of nesting count on it.
-  private static let stackSize = 8 << 20
 
   private let work: Work
   private let slot: Mutex<Result?>
@@ -36,7 +34,7 @@ final class SessionThread: Sendable {
     defer { close(ends[0]) }
     let thread = SessionThread(session, work, done: ends[1])
     session = fallback
-    thread.start()
+    if !DetachedThread.start({ thread.finish() }) { thread.finish() }
     var left = patience
     var end = pollfd(fd: ends[0], events: Int16(POLLIN), revents: 0)
     while poll(&end, 1, 5) <= 0 {
@@ -46,22 +44,6 @@ final class SessionThread: Sendable {
     guard let result = thread.slot.withLock({ $0.take() }) else { return nil }
     session = result.session
     return result.state
-  }
-
-  /// Where no thread can be had, the work is done at once.
-  private func start() {
-    var attributes = pthread_attr_t()
-    pthread_attr_init(&attributes)
-    defer { pthread_attr_destroy(&attributes) }
-    pthread_attr_setstacksize(&attributes, Self.stackSize)
-    pthread_attr_setdetachstate(&attributes, Int32(PTHREAD_CREATE_DETACHED))
-    let main: @convention(c) (UnsafeMutableRawPointer?) -> UnsafeMutableRawPointer? = { pointer in
-      if let pointer { Unmanaged<SessionThread>.fromOpaque(pointer).takeRetainedValue().finish() }
-      return nil
-    }
-    var id = pthread_t()
-    let pointer = Unmanaged.passRetained(self).toOpaque()
-    if pthread_create(&id, &attributes, main, pointer) != 0 { _ = main(pointer) }
   }
 
   private func finish() {

@@ -145,9 +145,7 @@ extension World {
     case .reply(let bytes, let session, let closes): reply(bytes, closes: closes, session)
     case .request(let bytes, let session, let before):
       if open.door.isOwn, session == nil {
-        let text =
-          "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"
-        return reply(Array(text.utf8), closes: true)
+        return reply(HTTPResponse.goPlainToSecure, closes: true)
       }
       let exchange = APIExchange(
         question: question, content: bytes, session: session, before: before, door: open.door)

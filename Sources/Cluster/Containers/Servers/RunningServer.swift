@@ -10,6 +10,8 @@ struct RunningServer: Sendable {
   var ports: [UInt16]
   /// The world's program that started it and waits for it; nil for the container's own, and for one in the background.
   var process: Int?
+  /// The world's program that started it, also where that has not waited.
+  var starter: Int?
   /// True when the server is frozen: it still exists but does not respond.
   var isFrozen = false
 

@@ -1,5 +1,4 @@
 import Files
-import HashTreeCollections
 import Resources
 import Servers
 import Simulation
@@ -91,7 +90,7 @@ extension World {
         make(host, at: place)
         let running = RunningServer(
           server: server, arguments: words, folder: folder, ports: host.ports,
-          process: host.isDetached ? nil : process)
+          process: host.isDetached ? nil : process, starter: process)
         // A server that daemonises leaves its container without a main process.
         if host.isDetached, process == nil {
           return ServerStart(server: nil, status: 0, log: host.log)

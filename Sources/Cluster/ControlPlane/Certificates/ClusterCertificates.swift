@@ -120,3 +120,21 @@ package struct ClusterCertificates: Hashable, Sendable {
     return SecureIdentity(pair)
   }
 }
+
+extension ClusterCertificates {
+  /// A kubelet's certificate for its own port, which no authority of the cluster has signed: it makes one up (client-go's
+  /// `GenerateSelfSignedCertKey`). The model gives both one key, since each key takes a moment.
+  static func kubeletServer(_ node: String) -> SecureIdentity? {
+    let since = Instant.epochUnixSeconds
+    guard let key = kubeletKey,
+      let issuer = try? DistinguishedName.parse("/CN=\(node)-ca@\(since)").name,
+      let subject = try? DistinguishedName.parse("/CN=\(node)@\(since)").name,
+      let own = CertificateAuthority(name: issuer, key: key).sign(
+        subject, key.open, purpose: "serverAuth", hosts: "DNS:" + node, from: since,
+        seconds: 31_536_000, serial: [2])
+    else { return nil }
+    return (try? KeyPair(certificate: own.pem, key: key.pem)).map { SecureIdentity($0) }
+  }
+
+  private static let kubeletKey = RSAKey(bits: 2048, seed: Array("kubelet".utf8))
+}

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Tree
@@ -6,7 +5,7 @@ import Tree
 /// Looks at each autoscaler every 15 seconds and sets the size that its measures ask for (`pkg/controller/podautoscaler`).
 struct AutoscalerController: Sendable {
   /// The recent recommendations and scaling actions of each autoscaler.
-  private var paces = TreeDictionary<ObjectKey, ScalePace>()
+  private var paces: [ObjectKey: ScalePace] = [:]
 
   mutating func reconcile(_ metrics: MetricsAnswer, _ look: inout Reconciliation) {
     guard let scaler = look.cache.get(HorizontalPodAutoscaler.self, look.key) else {

@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Tree
@@ -10,8 +9,8 @@ package struct QuotaController: Sendable {
     var usage = NamedValues<Quantity>()
   }
 
-  private var tallies = TreeDictionary<ObjectKey, Tally>()
-  private var quotas = TreeDictionary<String, [ObjectKey]>()
+  private var tallies: [ObjectKey: Tally] = [:]
+  private var quotas: [String: [ObjectKey]] = [:]
 
   package init() {}
 

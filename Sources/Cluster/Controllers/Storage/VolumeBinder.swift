@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Tree
@@ -11,7 +10,7 @@ package struct VolumeBinder: Sendable {
   /// Claims without a volume, in order of appearance: a new volume may suit one of them.
   private var waiting: [ObjectKey] = []
   /// By claim: the pods that use it and have not ended.
-  private var users = TreeDictionary<ObjectKey, [ObjectKey]>()
+  private var users = QuickTable<ObjectKey, [ObjectKey]>()
 
   static let bound = "pv.kubernetes.io/bind-completed"
   static let boundByController = "pv.kubernetes.io/bound-by-controller"

@@ -1,5 +1,4 @@
 import DequeModule
-import HashTreeCollections
 import Resources
 import Simulation
 import Tree
@@ -31,13 +30,13 @@ struct DaemonFleet: Sendable {
     var tally = Tally()
   }
 
-  private var sites = TreeDictionary<String, Site>()
-  private var marked = TreeSet<String>()
+  private var sites = QuickTable<String, Site>()
+  private var marked = QuickSet<String>()
   private var toVisit = Deque<String>()
   /// Nodes whose pod may be of an old template, in the order in which they are to be updated.
   private var toUpdate = Deque<String>()
   /// How many pods there are of each template but the newest.
-  private(set) var oldHashes = TreeDictionary<String, Int>()
+  private(set) var oldHashes: [String: Int] = [:]
   /// Nodes whose pod is ready and not yet available.
   private var ripening: [String] = []
   private(set) var tally = Tally()
@@ -47,7 +46,7 @@ struct DaemonFleet: Sendable {
   // MARK: Inputs
 
   mutating func mark(_ node: String) {
-    guard !node.isEmpty, marked.insert(node).inserted else { return }
+    guard !node.isEmpty, marked.insert(node) else { return }
     toVisit.append(node)
   }
 

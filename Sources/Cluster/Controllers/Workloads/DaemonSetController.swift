@@ -1,5 +1,4 @@
 import DequeModule
-import HashTreeCollections
 import Resources
 import Simulation
 import Tree
@@ -8,7 +7,7 @@ import Tree
 ///
 /// A reconcile handles only the changes since the last one: node and pod events mark the nodes to revisit.
 package struct DaemonSetController: Sendable {
-  var fleets = TreeDictionary<String, DaemonFleet>()
+  var fleets: [String: DaemonFleet] = [:]
   /// UIDs in order of appearance, so that runs are equal.
   private var order: [(uid: String, key: ObjectKey)] = []
 

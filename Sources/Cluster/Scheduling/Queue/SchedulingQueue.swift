@@ -1,4 +1,3 @@
-import HashTreeCollections
 import HeapModule
 import Resources
 import Simulation

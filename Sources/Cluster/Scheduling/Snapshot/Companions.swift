@@ -1,15 +1,15 @@
-import HashTreeCollections
 import Resources
+import Simulation
 import Tree
 
 /// The data that plugins need from objects other than nodes and pods: namespaces' labels, Services, workloads'
 /// selectors, disruption budgets.
 struct Companions: Sendable {
-  private var namespaces = TreeDictionary<String, StringMap>()
+  private var namespaces: [String: StringMap] = [:]
   /// The selectors of Services, by namespace.
-  private var services = TreeDictionary<String, [(name: String, selector: StringMap)]>()
+  private var services: [String: [(name: String, selector: StringMap)]] = [:]
   /// The selectors of workloads, by kind and key.
-  private var workloads = TreeDictionary<String, LabelMatcher>()
+  private var workloads = QuickTable<String, LabelMatcher>()
   private(set) var budgets: [DisruptionBudget] = []
   /// Counts up whenever a selector changes.
   private(set) var revision = 0

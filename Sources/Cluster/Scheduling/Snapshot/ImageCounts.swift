@@ -1,9 +1,8 @@
-import HashTreeCollections
 import Resources
 
 /// On how many nodes each image is (`ImageStateSummary`).
 struct ImageCounts: Sendable {
-  private var nodes = TreeDictionary<String, Int>()
+  private var nodes: [String: Int] = [:]
 
   var isEmpty: Bool { nodes.isEmpty }
   func count(of image: String) -> Int { nodes[image] ?? 0 }

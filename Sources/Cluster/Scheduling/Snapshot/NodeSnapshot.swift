@@ -1,4 +1,3 @@
-import HashTreeCollections
 import Resources
 import Simulation
 import Store
@@ -18,7 +17,7 @@ package struct NodeSnapshot: Sendable {
   private(set) var order: [Int32] = []
   private var placed = QuickTable<ObjectKey, Spot>()
   /// Pods on nodes that the scheduler has not heard of yet.
-  private var strays = TreeDictionary<String, [NodeRecord.Placed]>()
+  private var strays: [String: [NodeRecord.Placed]] = [:]
   private(set) var changes = ChangeLog()
   private(set) var podsWithAffinity = 0
   private(set) var podsWithRequiredAntiAffinity = 0

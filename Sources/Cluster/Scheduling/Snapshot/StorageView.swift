@@ -1,5 +1,5 @@
-import HashTreeCollections
 import Resources
+import Simulation
 import Tree
 
 /// Claims, volumes and storage classes as the scheduler needs them.
@@ -34,9 +34,9 @@ struct StorageView: Sendable {
     var topologies: [NodeTerm] = []
   }
 
-  private(set) var claims = TreeDictionary<ObjectKey, Claim>()
-  private var volumes = TreeDictionary<String, Volume>()
-  private var classes = TreeDictionary<String, Class>()
+  private(set) var claims = QuickTable<ObjectKey, Claim>()
+  private var volumes = QuickTable<String, Volume>()
+  private var classes: [String: Class] = [:]
   /// Names of volumes in byte order.
   private(set) var volumeNames: [String] = []
 

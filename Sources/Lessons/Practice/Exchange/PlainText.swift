@@ -1,4 +1,5 @@
 import Console
+import Markdown
 import Resources
 
 extension Prose {

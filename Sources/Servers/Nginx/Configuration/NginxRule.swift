@@ -13,12 +13,14 @@ struct NginxRule: Sendable {
   private static let table: [String: [NginxRule]] = {
     var table: [String: [NginxRule]] = [:]
     var rule = NginxRule("")
-    for line in text.split(separator: "\n") {
+    for line in text.utf8.split(separator: UInt8(ascii: "\n")).map(Substring.init) {
       guard line.hasPrefix(" ") else {
         rule = NginxRule(line)
         continue
       }
-      for name in line.split(separator: " ") { table[String(name), default: []].append(rule) }
+      for name in line.utf8.split(separator: UInt8(ascii: " ")) {
+        table[String(Substring(name)), default: []].append(rule)
+      }
     }
     return table
   }()

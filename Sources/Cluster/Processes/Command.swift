@@ -1,4 +1,3 @@
-import Cluster
 import Tree
 
 /// A program that the shell can run: kubectl, ip, grep.

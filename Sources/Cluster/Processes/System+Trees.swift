@@ -1,4 +1,3 @@
-import Cluster
 import Files
 
 // Whole folders, as `tar` and `docker cp` read and write them.

@@ -1,29 +1,29 @@
+import Tree
+
 /// Reads the Markdown that lessons are written in: headings, paragraphs, lists, quotes, fenced code.
 ///
 /// A paragraph that begins with `? ` asks, an item that begins with `a. ` is a choice, and in a fence named
 /// `console` the lines that begin with `$ ` are run. `<!-- … -->` is for authors.
-struct MarkdownReader {
-  enum Item {
+package struct MarkdownReader {
+  package enum Item {
     case heading(Int, String, line: Int)
     case block(Block)
   }
 
-  private let path: String
   private let lines: [String]
   /// The lines of the file before this text.
   private let before: Int
   private var position = 0
 
   /// - Parameter before: the lines of the file before this text, where it is a part of one.
-  init(_ path: String, _ text: String, before: Int = 0) {
-    self.path = path
+  package init(_ text: String, before: Int = 0) {
     self.before = before
-    lines = text.split(separator: "\n", omittingEmptySubsequences: false).map {
-      String($0.last == "\r" ? $0.dropLast() : $0)
+    lines = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map {
+      String(Substring($0.last == UInt8(ascii: "\r") ? $0.dropLast() : $0))
     }
   }
 
-  mutating func next() throws(LessonProblem) -> Item? {
+  package mutating func next() throws(MarkdownProblem) -> Item? {
     while position < lines.count {
       let line = lines[position]
       let number = before + position + 1
@@ -48,15 +48,15 @@ struct MarkdownReader {
     return (1...3).contains(level) && line.dropFirst(level).first == " " ? level : nil
   }
 
-  private mutating func skipComment(_ number: Int) throws(LessonProblem) {
+  private mutating func skipComment(_ number: Int) throws(MarkdownProblem) {
     while position < lines.count {
       position += 1
       if lines[position - 1].contains("-->") { return }
     }
-    throw LessonProblem(path, number, "this comment does not end: --> is missing")
+    throw MarkdownProblem(number, "this comment does not end: --> is missing")
   }
 
-  private mutating func fence(_ line: String, _ number: Int) throws(LessonProblem) -> Block {
+  private mutating func fence(_ line: String, _ number: Int) throws(MarkdownProblem) -> Block {
     let name = String(line.dropFirst(3)).trimmed
     var body: [String] = []
     position += 1
@@ -65,19 +65,19 @@ struct MarkdownReader {
       position += 1
     }
     guard position < lines.count else {
-      throw LessonProblem(path, number, "this block does not end: ``` is missing")
+      throw MarkdownProblem(number, "this block does not end: ``` is missing")
     }
     position += 1
     guard name == "console" else { return Block(content: .code(body), line: number) }
     let commands = body.filter { !$0.allSatisfy(\.isWhitespace) }
     guard !commands.isEmpty, commands.allSatisfy({ $0.hasPrefix("$ ") }) else {
-      throw LessonProblem(
-        path, number, "a console block holds commands only, each after \"$ \": output is live")
+      throw MarkdownProblem(
+        number, "a console block holds commands only, each after \"$ \": output is live")
     }
     return Block(content: .commands(commands.map { String($0.dropFirst(2)) }), line: number)
   }
 
-  private mutating func paragraph(_ number: Int) throws(LessonProblem) -> Block {
+  private mutating func paragraph(_ number: Int) throws(MarkdownProblem) -> Block {
     let first = lines[position]
     let kind = Opening(first)
     var text = String(first.dropFirst(kind.length))
@@ -86,7 +86,7 @@ struct MarkdownReader {
       text = joined(text, more)
       position += 1
     }
-    let parts = try InlineReader(path, number, text.trimmed).parts()
+    let parts = try InlineReader(number, text.trimmed).parts()
     let content: Block.Content =
       switch kind {
       case .plain: .paragraph(parts)
@@ -146,64 +146,10 @@ private enum Opening: Equatable {
   }
 }
 
-/// Splits a paragraph at `code`, *emphasis* and {{live values}}.
-struct InlineReader {
-  private let path: String
-  private let line: Int
-  private var rest: Substring
+/// A mistake in a text, with its line, counted from 1.
+package struct MarkdownProblem: Error {
+  package let line: Int
+  package let message: String
 
-  init(_ path: String, _ line: Int, _ text: String) {
-    self.path = path
-    self.line = line
-    rest = text[...]
-  }
-
-  func parts() throws(LessonProblem) -> [Inline] {
-    var reader = self
-    var parts: [Inline] = []
-    var text = ""
-    func flush() {
-      if !text.isEmpty { parts.append(.text(text)) }
-      text = ""
-    }
-    while let first = reader.rest.first {
-      if first == "`" {
-        flush()
-        parts.append(.code(try reader.upTo("`", after: "`")))
-      } else if reader.rest.hasPrefix("{{") {
-        flush()
-        parts.append(.live(try reader.upTo("}}", after: "{{").trimmed))
-      } else if reader.rest.hasPrefix("**") {
-        flush()
-        parts.append(.emphasis(try reader.upTo("**", after: "**")))
-      } else if first == "*", let second = reader.rest.dropFirst().first, !second.isWhitespace {
-        flush()
-        parts.append(.emphasis(try reader.upTo("*", after: "*")))
-      } else {
-        // All up to the next `, { or *.
-        let mark = reader.rest.dropFirst().utf8.firstIndex {
-          $0 == 0x60 || $0 == 0x7B || $0 == 0x2A
-        }
-        text += reader.rest[..<(mark ?? reader.rest.endIndex)]
-        reader.rest = reader.rest[(mark ?? reader.rest.endIndex)...]
-      }
-    }
-    flush()
-    return parts
-  }
-
-  private mutating func upTo(_ end: String, after start: String) throws(LessonProblem) -> String {
-    rest = rest.dropFirst(start.count)
-    guard let found = rest.firstRange(of: end) else {
-      throw LessonProblem(path, line, "\(start) has no \(end) that ends it")
-    }
-    var (stop, next) = (found.lowerBound, found.upperBound)
-    // A value may itself end with a brace, as JSONPaths do: the last two of a row are meant.
-    while end == "}}", next < rest.endIndex, rest[next] == "}" {
-      stop = rest.index(after: stop)
-      next = rest.index(after: next)
-    }
-    defer { rest = rest[next...] }
-    return String(rest[..<stop])
-  }
+  init(_ line: Int, _ message: String) { (self.line, self.message) = (line, message) }
 }

@@ -1,20 +1,19 @@
-import Simulation
-
-/// A dictionary for tables of a hundred thousand entries, of which copies are taken all the time.
+/// A dictionary that may grow with the world, of which copies are taken all the time.
 ///
-/// A look-up reads one cell and one row, where a tree would be walked down; a write after a copy copies a page of each.
-/// Keys should have a quick hash of their own (`_rawHashValue`). There is no order to go by.
+/// A look-up reads one cell and one row; a write after a copy copies a page of each, where a `Dictionary` would be
+/// copied whole. The order of the entries follows from the writes alone, so it is the same in every process.
 public struct QuickTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
   @usableFromInline var index = SlotIndex()
   @usableFromInline var rows = PagedArray<Row>()
-  /// Rows whose entries are gone.
-  @usableFromInline var vacant = PagedArray<Int32>()
+  /// The row whose entry went last, or -1; each such row names the one before.
+  @usableFromInline var vacant: Int32 = -1
 
   /// One entry, or the room of one that is gone.
   @usableFromInline struct Row: Sendable {
     /// Stays when the entry is gone: no cell leads to it then.
     @usableFromInline var key: Key
     @usableFromInline var value: Value?
+    @usableFromInline var nextVacant: Int32 = -1
 
     @inlinable init(key: Key, value: consuming Value?) {
       self.key = key
@@ -34,8 +33,12 @@ public struct QuickTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
   }
 
   @inlinable public subscript(key: Key) -> Value? {
-    get { slot(key, key._rawHashValue(seed: 0)).flatMap { rows[$0].value } }
+    get {
+      guard !isEmpty, let slot = slot(key, key._rawHashValue(seed: 0)) else { return nil }
+      return rows[slot].value
+    }
     set {
+      if isEmpty, newValue == nil { return }
       let hash = key._rawHashValue(seed: 0)
       if let slot = slot(key, hash) {
         rows[slot].value = newValue
@@ -58,7 +61,7 @@ public struct QuickTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
   }
 
   @inlinable public func contains(_ key: Key) -> Bool {
-    slot(key, key._rawHashValue(seed: 0)) != nil
+    !isEmpty && slot(key, key._rawHashValue(seed: 0)) != nil
   }
 
   /// The value of a key; a missing key is first inserted with the default.
@@ -90,10 +93,11 @@ public struct QuickTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
 
   @inlinable mutating func enter(_ key: Key, _ value: consuming Value?, _ hash: Int) {
     let row = Row(key: key, value: consume value)
-    if let slot = vacant.last {
-      vacant.removeLast()
-      rows[Int(slot)] = consume row
-      index.insert(hash, Int(slot))
+    if vacant >= 0 {
+      let slot = Int(vacant)
+      vacant = rows[slot].nextVacant
+      rows[slot] = consume row
+      index.insert(hash, slot)
     } else {
       index.insert(hash, rows.count)
       rows.append(consume row)
@@ -102,7 +106,24 @@ public struct QuickTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
 
   @inlinable mutating func vacate(_ slot: Int, _ hash: Int) {
     index.remove(hash, slot)
-    rows[slot].value = nil
-    vacant.append(Int32(slot))
+    rows[slot].nextVacant = vacant
+    vacant = Int32(slot)
   }
+}
+
+extension QuickTable: Sequence {
+  public struct Iterator: IteratorProtocol {
+    @usableFromInline var rows: PagedArray<Row>.Iterator
+
+    @inlinable init(_ rows: PagedArray<Row>) { self.rows = rows.makeIterator() }
+
+    @inlinable public mutating func next() -> (key: Key, value: Value)? {
+      while let row = rows.next() { if let value = row.value { return (row.key, value) } }
+      return nil
+    }
+  }
+
+  @inlinable public func makeIterator() -> Iterator { Iterator(rows) }
+  @inlinable public var keys: [Key] { map { $0.key } }
+  @inlinable public var values: [Value] { map { $0.value } }
 }

@@ -1,0 +1,37 @@
+import Resources
+
+/// The way a container starts, as its spec and its image have it; the same for all pods of a template.
+final class ContainerLaunch: Sendable {
+  private let podSpec: Shared<PodSpec>
+  private let name: String
+  let line: [String]
+  let isServer: Bool
+  /// False when the image does not have the line's program.
+  let isPossible: Bool
+  /// True when the server is like all others of its image.
+  let isCommon: Bool
+  /// True when a volume of the pod may be a folder of the node.
+  let hasHostFolders: Bool
+
+  init(_ spec: Container, of pod: Object<Pod>, _ name: ImageName, _ registry: ImageRegistry) {
+    podSpec = pod.body.sharedSpec
+    self.name = spec.name
+    let image = registry.find(name)
+    let line = ContainerLine(spec, image).words
+    let program = line.first ?? ""
+    let isServer = image?.serves(program) ?? false
+    (self.line, self.isServer) = (line, isServer)
+    isPossible =
+      !line.isEmpty
+      && (isServer || registry.canStart(program, image) || Kubelet.isFile(program, spec, image))
+    isCommon = isServer && ContainerView.isCommon(spec, pod) && PodController.program(line) == nil
+    hasHostFolders = pod.spec.volumes.contains {
+      $0.hostPath["path"] != nil || $0.persistentVolumeClaim != nil
+    }
+  }
+
+  /// True when this is the launch of that container too.
+  func fits(_ container: String, of pod: Object<Pod>) -> Bool {
+    name == container && podSpec.isIdentical(to: pod.body.sharedSpec)
+  }
+}

@@ -1,0 +1,96 @@
+import Machines
+import Servers
+import Simulation
+import TLS
+import Wire
+
+/// A port on which a service of a machine listens while it runs.
+enum UnitPort: UInt16, Sendable {
+  case ssh = 22
+  case kubeletHealth = 10248
+  case proxyMetrics = 10249
+  case kubelet = 10250
+
+  var number: UInt16 { rawValue }
+  var address: IPv4Address { self == .kubeletHealth || self == .proxyMetrics ? .loopback : .any }
+}
+
+extension World {
+  /// Opens the ports of a machine that has come onto the byte-level network.
+  mutating func openUnitPorts(on host: String) {
+    for unit in units(of: host) where unit.isRunning { setPorts(of: unit, on: host, open: true) }
+  }
+
+  mutating func setPorts(of unit: MachineUnit, on host: String, open isOpen: Bool) {
+    // The learner's own machine keeps its ports for the learner.
+    guard !unit.ports.isEmpty, host != Self.workstationName,
+      let space = network?.fabric.namespace(named: host)
+    else { return }
+    // A kubelet whose configuration is broken ends before it listens.
+    let isOpen =
+      isOpen
+      && !(unit.name == "kubelet" && faults.isDown(unit.component)
+        && kubeletFault(on: host)?.isAlive == false)
+    let service = Machines.Service(answeredOutside: ProcessEntry.program(of: unit.command))
+    change(cause: nil) { fabric, now, out in
+      fabric.within(now, &out) { fabric in
+        for port in unit.ports {
+          if isOpen {
+            _ = fabric.listen(for: service, on: port.address, port.number, in: space)
+          } else {
+            fabric.stopServing(port.number, in: space)
+          }
+        }
+      }
+    }
+  }
+
+  /// Answers at the port of a machine's service; false where the request is for something else.
+  mutating func serveUnit(_ question: ServiceQuestion, cause: EventID?) -> Bool {
+    let host = question.request.host
+    guard host != Self.workstationName, let port = UnitPort(rawValue: question.request.localPort),
+      let unit = units(of: host).first(where: { $0.isRunning && $0.ports.contains(port) })
+    else { return false }
+    func reply(_ bytes: [UInt8], closes: Bool = true, _ session: SecureSession? = nil) {
+      schedule(
+        .answer(question, bytes, closes: closes, session),
+        afterMicroseconds: faults.delay(of: unit.component), cause: cause)
+    }
+    if unit.isHung { return true }
+    switch port {
+    case .ssh: reply(Array("SSH-2.0-OpenSSH_9.2p1\r\nInvalid SSH identification string.\r\n".utf8))
+    case .proxyMetrics: reply(proxyPage(for: question)?.bytes() ?? [])
+    case .kubeletHealth:
+      reply((question.path == "/healthz" ? HTTPResponse(200, "ok") : .goNotFound).bytes())
+    case .kubelet:
+      switch open(
+        question,
+        greet: { _, _ in ClusterCertificates.kubeletServer(host).map { .identity($0) } ?? .open })
+      {
+      case .incomplete: break
+      case .reply(let bytes, let session, let closes): reply(bytes, closes: closes, session)
+      case .request(_, nil, _): reply(HTTPResponse.goPlainToSecure)
+      case .request(_, var session?, let before):
+        // Anonymous requests are turned off, and the model lets nobody in but the API server.
+        let sealed = session.seal(HTTPResponse(401, "Unauthorized").bytes())
+        reply(before + sealed, closes: false, session)
+      }
+    }
+    return true
+  }
+}
+
+extension ServiceQuestion {
+  /// The path of an HTTP request.
+  var path: Substring? {
+    let line = request.bytes.prefix { $0 != 13 && $0 != 10 }
+    return String(decoding: line, as: UTF8.self).split(separator: " ").dropFirst().first
+  }
+}
+
+// The answers that Go's net/http gives by itself.
+extension HTTPResponse {
+  static let goNotFound = HTTPResponse(404, "404 page not found\n")
+  static let goPlainToSecure = Array(
+    "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n".utf8)
+}

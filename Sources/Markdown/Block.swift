@@ -1,0 +1,37 @@
+/// A piece of a text.
+package struct Block: Hashable, Sendable {
+  package enum Content: Hashable, Sendable {
+    case paragraph([Inline])
+    case item([Inline])
+    /// One of the answers to choose from, by its letter.
+    case choice(String, [Inline])
+    /// Words of the interview text.
+    case quote([Inline])
+    case question([Inline])
+    case code([String])
+    /// Commands that are run on the model when the text is shown.
+    case commands([String])
+  }
+
+  package let content: Content
+  package let line: Int
+
+  package init(content: Content, line: Int) { (self.content, self.line) = (content, line) }
+
+  package var inlines: [Inline] {
+    switch content {
+    case .paragraph(let parts), .item(let parts), .quote(let parts), .question(let parts): parts
+    case .choice(_, let parts): parts
+    case .code, .commands: []
+    }
+  }
+}
+
+/// A piece of a paragraph.
+package enum Inline: Hashable, Sendable {
+  case text(String)
+  case emphasis(String)
+  case code(String)
+  /// A value filled in from the model or from the learner's results.
+  case live(String)
+}

@@ -6,7 +6,7 @@ BINARY := .build/release/kubestep
 SEEDS ?= 50
 TESTS = SWIFT_BACKTRACE=enable=no .build/release/kubestepPackageTests.xctest --testing-library swift-testing
 
-.PHONY: run build dist test-dist test questions lint oracle bench fuzz integrity safety profile needs needs-test clean
+.PHONY: run build dist test-dist test quick-test questions lint oracle bench fuzz integrity safety profile needs needs-test clean
 
 run: needs
 	@scripts/run
@@ -41,6 +41,11 @@ test: needs-test lint
 	$(BINARY) check
 	SWIFT_DETERMINISTIC_HASHING=1 $(BINARY) check architecture services practice
 	$(BINARY) fuzz --seconds 4
+
+# The Swift tests without the optimiser, for the minutes between two edits; ONLY names some.
+quick-test: needs-test
+	scripts/build debug --build-tests
+	swift test --scratch-path .build/tests --skip-build $(if $(ONLY),--filter $(ONLY))
 
 # Proves every question and exam task as so many learners get them.
 questions: build

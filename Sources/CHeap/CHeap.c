@@ -42,6 +42,8 @@ static void *fill(void *start) {
 }
 #endif
 
+void ch_grow_in_strides(void) { mallopt(M_TOP_PAD, 4 * mebibyte); }
+
 void ch_grow_ahead(void) {
   static bool is_set = false;
   if (is_set) return;

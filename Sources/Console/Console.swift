@@ -74,6 +74,8 @@ package struct Console: Sendable {
   /// The activity that `pause` suspended, and how much of its output had been taken.
   var paused: (activity: Activity, taken: Int)?
   var undone: [Undone] = []
+  /// The aliases and functions from before an `undo`, until a line that acts takes them into the world.
+  var carried: ShellSession?
   /// The event that a verb of time has shown last.
   var shownEvent: EventID?
   /// The start of the learner's own actions: `undo` takes back nothing before it.
@@ -188,7 +190,9 @@ package struct Console: Sendable {
       say(laidOut(outcome))
       takeLeft()
     } else if isStill || isTerminal && recollection.knows(line) {
-      activity = .looking(Look(line, context, in: scene ?? world))
+      var seen = scene ?? world
+      if let carried { seen.remember(carried, at: .workstation) }
+      activity = .looking(Look(line, context, in: seen))
     } else {
       start(line)
     }
@@ -229,6 +233,7 @@ package struct Console: Sendable {
     isAtEvent = false
     lineStart = LineStart(world)
     passTypingTime()
+    if let session = carried.take() { timeline.inject(.remember(session, .workstation)) }
     ground = min(ground, timeline.place)
     guard let pid = timeline.inject(.line(line, context)) else { return }
     recollected = isTerminal && isLookingFree ? (pid, isMarked) : nil

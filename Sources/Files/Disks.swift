@@ -14,6 +14,12 @@ package struct Disks: Sendable {
     set { trees[disk, default: FileTree()][path] = newValue }
   }
 
+  /// The bytes of all files in a folder of a disk.
+  package func bytes(below folder: String, of disk: String) -> Int64 {
+    trees[disk]?.all(below: folder).reduce(0) { $0 + Int64($1.entry.node?.text?.utf8.count ?? 0) }
+      ?? 0
+  }
+
   /// Forgets a disk with everything on it.
   package mutating func remove(_ disk: String) { trees[disk] = nil }
 

@@ -62,6 +62,10 @@ package struct FileUser: Hashable, Sendable {
   package let group: Int64
   /// True when the user has root's rights, whatever the user ID (an implicit `sudo`).
   private let mayAll: Bool
+  /// The capabilities that root has here.
+  package var bounds = Capabilities.all
+  /// The bits that new files do not get.
+  package var umask: UInt16 = 0o022
 
   package init(user: Int64, group: Int64, groups: [Int64] = [], mayAll: Bool = false) {
     self.user = user
@@ -81,12 +85,14 @@ package struct FileUser: Hashable, Sendable {
     case pass = 1
   }
 
+  package func has(_ capability: Capabilities) -> Bool { mayAll && bounds.contains(capability) }
+
   /// True when the user has the owner's rights, such as changing the mode.
-  package func owns(_ node: FileNode) -> Bool { mayAll || node.user == user }
+  package func owns(_ node: FileNode) -> Bool { has(.fowner) || node.user == user }
 
   /// True when the mode allows an access; root may do anything except run a file without any execute bit.
   package func may(_ access: Access, _ node: FileNode) -> Bool {
-    if mayAll { return access != .pass || node.isFolder || node.mode & 0o111 != 0 }
+    if has(.dacOverride) { return access != .pass || node.isFolder || node.mode & 0o111 != 0 }
     let shift: UInt16 =
       node.user == user ? 6 : node.group == group || groups.contains(node.group) ? 3 : 0
     return node.mode >> shift & access.rawValue != 0

@@ -6,6 +6,7 @@ package enum FileProblem: Int32, Error, Hashable, Sendable {
   case exists = 17
   case notFolder = 20
   case isFolder = 21
+  case noSpace = 28
   case readOnly = 30
   case notEmpty = 39
   case loop = 40
@@ -19,6 +20,7 @@ package enum FileProblem: Int32, Error, Hashable, Sendable {
     case .exists: "File exists"
     case .notFolder: "Not a directory"
     case .isFolder: "Is a directory"
+    case .noSpace: "No space left on device"
     case .readOnly: "Read-only file system"
     case .notEmpty: "Directory not empty"
     case .loop: "Too many levels of symbolic links"

@@ -5,6 +5,11 @@ extension FileView {
     _ path: String, _ text: String, _ disks: Disks, as who: FileUser, time: Int64
   ) throws(FileProblem) -> FileChange {
     let place = try place(for: path, disks, as: who)
+    if let mount = mount(of: path), let size = mount.size,
+      mount.used(disks) + Int64(text.utf8.count - (place.old?.text?.utf8.count ?? 0)) > size
+    {
+      throw .noSpace
+    }
     guard var node = place.old else {
       return .set(place.spot, .node(try new(.text(text), in: place.folder, as: who, time: time)))
     }
@@ -44,9 +49,12 @@ extension FileView {
   ) throws(FileProblem) -> FileChange {
     let place = try place(for: path, disks, as: who)
     guard var node = place.old else { throw .missing }
-    guard who.owns(node) else { throw .notAllowed }
+    let old = node
     work(&node)
-    guard who.owns(node) else { throw .notAllowed }
+    let isOwnGroup =
+      node.group == old.group || node.group == who.group || who.groups.contains(node.group)
+    let isGivenAway = node.user != old.user || !isOwnGroup
+    guard isGivenAway ? who.has(.chown) : who.owns(old) else { throw .notAllowed }
     return .set(place.spot, .node(node))
   }
 
@@ -57,6 +65,7 @@ extension FileView {
     let isInherited = folder.mode & 0o2000 != 0
     var node = FileNode(
       content, user: who.user, group: isInherited ? folder.group : who.group, changed: time)
+    if node.target == nil { node.mode = (node.isFolder ? 0o777 : 0o666) & ~who.umask }
     if isInherited, node.isFolder { node.mode |= 0o2000 }
     return node
   }

@@ -147,5 +147,5 @@ package struct FileView: Sendable {
 }
 
 extension FileEntry {
-  fileprivate var node: FileNode? { if case .node(let node) = self { node } else { nil } }
+  var node: FileNode? { if case .node(let node) = self { node } else { nil } }
 }

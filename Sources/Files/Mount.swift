@@ -13,10 +13,18 @@ package struct Mount: Sendable {
   /// The folder at the mount's root, where neither disk nor layers say more of it.
   package var root = FileNode.folder
 
+  /// The bytes that a tmpfs takes; nil where nobody has said.
+  package var size: Int64?
+
   package init(_ point: String, source: String, type: String) {
     self.point = point
     self.source = source
     self.type = type
+  }
+
+  /// The bytes that were written to it.
+  package func used(_ disks: Disks) -> Int64 {
+    disk.map { disks.bytes(below: folder, of: $0) } ?? 0
   }
 
   /// A path of the tree as the mount's own layers know it.

@@ -1,7 +1,7 @@
 /// The files of a machine or container as one program sees and changes them.
 package struct ProgramFiles: Sendable {
   package let view: FileView
-  package let user: FileUser
+  package var user: FileUser
   package private(set) var disks: Disks
   /// The program's changes, in order.
   package private(set) var changes: [FileChange] = []
@@ -45,6 +45,22 @@ package struct ProgramFiles: Sendable {
       return
     }
     make(try view.make(.folder, at: path, disks, as: user, time: time))
+  }
+
+  /// An account of `/etc/passwd`.
+  package func account(_ name: String) -> FileUser? {
+    let accounts = Accounts(passwd: (try? read("/etc/passwd")) ?? "", group: "")
+    return (try? accounts.find(name))?.user
+  }
+
+  /// `chown -R`.
+  package mutating func give(_ path: String, to owner: FileUser) throws(FileProblem) {
+    let node = try view.find(path, disks, as: user, followsLast: false).node
+    if node.target != nil { return }
+    if node.user != owner.user {
+      make(try view.change(path, disks, as: user) { $0.user = owner.user })
+    }
+    for name in node.isFolder ? try names(in: path) : [] { try give(path + "/" + name, to: owner) }
   }
 
   package mutating func remove(_ path: String) throws(FileProblem) {

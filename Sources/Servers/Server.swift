@@ -1,3 +1,4 @@
+import Files
 import TLS
 
 /// A program that waits for connections: nginx, redis-server. The value is all of its memory.
@@ -25,6 +26,12 @@ package protocol Server: Sendable {
   /// The command lines of its processes as `ps` shows them, the first one first: `nginx: master process nginx`.
   func titles(_ arguments: [String]) -> [String]
 
+  /// The account that it has changed to; nil where it runs as its container's user.
+  var account: FileUser? { get }
+
+  /// The number of times that its workers were replaced.
+  var workerGeneration: Int { get }
+
   /// The user that its further processes run as when the first one is root.
   var workerUser: Int64 { get }
 
@@ -40,6 +47,9 @@ package protocol Server: Sendable {
   /// True for a part of BusyBox, which every image built on that has; other servers are in the images that run them.
   static var isApplet: Bool { get }
 
+  /// Further names by which its image starts it.
+  static var aliases: [String] { get }
+
   /// The bytes of memory that the server uses when idle.
   static var memory: Int64 { get }
 }
@@ -54,10 +64,13 @@ extension Server {
   }
 
   package func titles(_ arguments: [String]) -> [String] { [arguments.joined(separator: " ")] }
+  package var account: FileUser? { nil }
+  package var workerGeneration: Int { 0 }
   package var workerUser: Int64 { 0 }
   package static var remembers: Bool { false }
   package static var opensFiles: Bool { true }
   package static var servesCluster: Bool { false }
+  package static var aliases: [String] { [] }
   package static var isApplet: Bool { false }
   package static var memory: Int64 { 8 << 20 }
 }

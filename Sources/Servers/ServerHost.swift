@@ -17,11 +17,13 @@ package struct ServerHost: Sendable {
   package let time: Timestamp
   /// The tag of the image that it comes from: `v1.32.13`.
   package let release: String
-  package private(set) var files: ProgramFiles
+  package internal(set) var files: ProgramFiles
   /// The ports that it listens on.
   package private(set) var ports: [UInt16]
   /// Ports on which another program of the pod listens.
   private let portsInUse: [UInt16]
+  /// True when the image's entrypoint script starts the server, and no `command` of a pod in its place.
+  package var isFromScript = false
   package private(set) var isDetached = false
   /// Signals for the program of its own name that runs in the container already (`nginx -s reload`), and for no other.
   package private(set) var signals: [String] = []
@@ -116,6 +118,19 @@ package struct ServerHost: Sendable {
   }
   package mutating func makeFolder(_ path: String) throws(FileProblem) {
     try files.makeFolder(path)
+  }
+
+  /// The part of an image's script that runs as root: it gives the data folder to an account and goes on as that (`gosu`).
+  /// Nil where the server stays who it is.
+  mutating func stepDown(to name: String, owning folder: String) -> FileUser? {
+    guard isFromScript, files.user.has(.setuid), var account = files.account(name) else {
+      return nil
+    }
+    try? files.makeFolder(folder)
+    try? files.give(folder, to: account)
+    account.umask = 0o077
+    files.user = account
+    return account
   }
 
   // MARK: Other machines

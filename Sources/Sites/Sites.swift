@@ -36,8 +36,8 @@ package enum Sites {
   private static let pages: [String: String] = {
     var pages: [String: String] = [:]
     for text in [
-      administration, applications, configuration, controllers, databases, placement, podResources,
-      pods, podSettings, policies, services, storefronts, surroundings, workloads,
+      administration, applications, configuration, controllers, databases, operations, placement,
+      podResources, pods, podSettings, policies, services, storefronts, surroundings, workloads,
     ] {
       for part in ("\n" + text).split(separator: "\n=== ") {
         let end = part.firstIndex(of: "\n") ?? part.endIndex

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CHeap
 import Glibc
 import Terminal
 
@@ -35,6 +36,8 @@ enum Main {
   @MainActor static func keep(_ thing: Any) { kept.append(thing) }
 
   @MainActor static func main() {
+    ch_grow_in_strides()
+    WarmUp.start(for: CommandLine.arguments.dropFirst().first ?? "learn")
     Output.ignoreBrokenPipes()
     // If descriptor 0, 1 or 2 is closed, the next file opened would be mistaken for that standard stream.
     for file in Int32(0)...2 where fcntl(file, F_GETFD) < 0 { _ = open("/dev/null", O_RDWR) }

@@ -28,7 +28,7 @@ enum ProgramPhrases {
     ("Examples:", "例如："),
     (
       "A lesson; without a name, where you were, or the first one that is not done.",
-      "一课；不写名称时从上次的位置继续，或开始第一个未完成的课程。"
+      "学习一课；不写名称时从上次的位置继续，或开始第一个未完成的课程。"
     ),
     (
       "On a terminal it goes on where you were. Without one it reads lines from standard input, starts afresh, and exits with 0 when the lesson was passed, else 1.",
@@ -64,7 +64,7 @@ enum ProgramPhrases {
     ("One JSON object a line: line, out, err, exit.", "每行输出一个 JSON 对象：line、out、err、exit。"),
     ("A line to run.", "要运行的一行。"), ("A transcript.", "一份记录。"), ("A built-in world.", "内置的环境。"),
     // Practice.
-    ("Questions, asked and judged by the model.", "测验：由模型出题并判分。"),
+    ("Questions, asked and judged by the model.", "测验：由模拟集群出题并判分。"),
     (
       "What is due comes first, then what is new. Without a terminal answers come from standard input, a line each; the exit status is 0 when all were wholly right, else 1.",
       "先复习到期的题，再出新题。没有终端时从标准输入读取答案，每行一个；全部答对时退出状态为 0，否则为 1。"
@@ -152,6 +152,18 @@ enum ProgramPhrases {
       "Hand out a class's lines to start with (not in this version).", "为全班生成起始命令（此版本尚不支持）。"
     ),
     // Mistakes.
+    (
+      "kubestep: %: line 1: this is no asciicast: the first line is not a JSON object",
+      "kubestep：%：这不是 asciicast 记录，第 1 行不是 JSON 对象"
+    ),
+    (
+      "kubestep: %: line 1: an asciicast header of version 3 was expected here%",
+      "kubestep：%：第 1 行应是 asciicast 第 3 版的文件头%"
+    ),
+    (
+      "kubestep: %: line %: an event [seconds, code, text] was expected here",
+      "kubestep：%：第 % 行应是一个事件 [秒数, 代码, 文本]"
+    ),
     ("kubestep: transcript conversions are not in this version yet", "kubestep：此版本尚不支持转换记录"),
     ("kubestep: receipts are not in this version yet", "kubestep：此版本尚不支持回执"),
     ("kubestep: serving real clients is not in this version yet", "kubestep：此版本尚不支持真正的客户端"),

@@ -67,5 +67,6 @@ import Testing
       #expect(copy.0[other] == copy.1[other])
       if number % 5_000 == 0 { copy = (table, expected) }
     }
+    #expect(Dictionary(uniqueKeysWithValues: zip(table.keys, table.values)) == expected)
   }
 }

@@ -48,6 +48,16 @@ import Testing
     #expect(reader.read(line: line, isCommand: { _ in false }) == .answer(["b"]))
   }
 
+  @Test func aWordOfOneChoiceIsThatChoice() {
+    let reader = AnswerReader(
+      .choice, letters: ["a", "b"],
+      wordings: ["That of the route to pod4", "That of the bridge cbr0 (网桥)"])
+    func read(_ line: String) -> AnswerReader.Reading { reader.read(line: line) { $0 == "route" } }
+    for line in ["the bridge", "cbr0", "网桥", "I think b"] { #expect(read(line) == .answer(["b"])) }
+    #expect(read("that") == .notOffered)
+    #expect(read("route") == .none)
+  }
+
   @Test func aNumberIsNoPlaceAmongNumbers() {
     let reader = AnswerReader(.choice, letters: ["a", "b"], wordings: ["2 pods", "3 pods"])
     #expect(reader.read("2") == .notOffered)

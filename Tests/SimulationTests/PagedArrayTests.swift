@@ -15,8 +15,9 @@ import Testing
     array.append(-1)
     expected.append(-1)
     #expect(Array(array) == expected)
-    array.removeLast()
-    #expect(array.count == count)
+    let copy = array
+    while !array.isEmpty, array.last == expected[array.count - 1] { array.removeLast() }
+    #expect(array.isEmpty && Array(copy) == expected)
   }
 
   @Test func aShortListIsAnArray() {

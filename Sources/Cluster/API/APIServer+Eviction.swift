@@ -12,6 +12,16 @@ extension APIServer {
     if !pod.body.isTerminal, pod.status.phase != "Pending", !pod.metadata.isBeingDeleted {
       try spend(on: pod, moment)
     }
+    var body = pod.body
+    body.status.set(
+      PodCondition(
+        type: "DisruptionTarget", status: "True", reason: "EvictionByEvictionAPI",
+        message: "Eviction API: evicting"),
+      at: Time(moment.now))
+    var marking = request
+    (marking.verb, marking.subresource) = (.update, "status")
+    marking.body = .record(Object(pod.metadata, body))
+    _ = try update(marking, moment)
     var deletion = request
     deletion.verb = .delete
     deletion.subresource = ""

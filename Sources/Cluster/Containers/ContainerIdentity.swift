@@ -9,6 +9,7 @@ package struct ContainerIdentity: Sendable {
   package let group: Int64
   /// All of its groups, in order.
   package let groups: [Int64]
+  private let bounds: Capabilities
   /// True when the root file system is read-only, so that only mounts can be written.
   let hasReadOnlyRoot: Bool
   /// The security context's `runAsNonRoot`, and whether it sets `runAsUser`.
@@ -24,11 +25,20 @@ package struct ContainerIdentity: Sendable {
     if let group = common["fsGroup"]?.int { all.append(group) }
     all.append(group)
     groups = all.sorted().reduce(into: []) { if $0.last != $1 { $0.append($1) } }
+    func names(_ field: String) -> [String] {
+      own?["capabilities"]?[field]?.array?.compactMap(\.string) ?? []
+    }
+    bounds = Capabilities(
+      adding: names("add"), dropping: names("drop"), isPrivileged: own?["privileged"]?.bool == true)
     hasReadOnlyRoot = own?["readOnlyRootFilesystem"]?.bool ?? false
     mustNotBeRoot = own?["runAsNonRoot"]?.bool ?? common["runAsNonRoot"]?.bool ?? false
   }
 
-  var fileUser: FileUser { FileUser(user: user, group: group, groups: groups) }
+  var fileUser: FileUser {
+    var who = FileUser(user: user, group: group, groups: groups)
+    who.bounds = bounds
+    return who
+  }
 
   /// Why the kubelet does not start a container that must not run as root (`verifyRunAsNonRoot`).
   static func problem(of spec: Container, _ pod: Object<Pod>) -> String? {

@@ -143,8 +143,8 @@ extension World {
     var mount = Mount(
       point, source: isMemory ? "tmpfs" : "/dev/sda1", type: isMemory ? "tmpfs" : "ext4")
     mount.disk = Self.hostDisk(container.node)
-    mount.folder =
-      Self.podFolder(pod.uid) + "/volumes/kubernetes.io~empty-dir/" + volume.name
+    mount.folder = Self.emptyFolder(volume, of: pod.uid)
+    if isMemory { mount.size = volume.sizeLimit?.value }
     mount.root = FileNode(.folder, group: group ?? 0, mode: group == nil ? 0o777 : 0o2777)
     return mount
   }

@@ -27,6 +27,8 @@ package struct DockerOrder: Hashable, Sendable {
   package var isRemovedAtEnd = false
   package var isReadOnly = false
   package var isPrivileged = false
+  package var addedCapabilities: [String] = []
+  package var droppedCapabilities: [String] = []
   package var limits = DockerLimits()
   package var health: DockerHealthCheck?
   package var hosts: [String] = []

@@ -41,6 +41,9 @@ extension World {
     if container.line.count > 1 { order.script = container.line[0] }
     let who = try accounts(of: order).find(container.configuration.user)
     order.user = who.user
+    order.user.bounds = Capabilities(
+      adding: container.order.addedCapabilities, dropping: container.order.droppedCapabilities,
+      isPrivileged: container.order.isPrivileged)
     order.variables = container.configuration.variables
     order.variables["HOSTNAME"] = container.hostName
     if order.variables["HOME"] == nil { order.variables["HOME"] = who.home }

@@ -5,7 +5,10 @@ extension System {
   /// Size and use of what is mounted, in bytes: a node's disk holds its system, its images twice (packed and unpacked),
   /// and what was written.
   package func space(of mount: Mount) -> (size: Int64, used: Int64) {
-    guard mount.type != "tmpfs" else { return (64 << 20, 0) }
+    guard mount.type != "tmpfs" else {
+      let size = mount.size ?? 64 << 20
+      return (size, min(size, mount.used(disks)))
+    }
     let node: String
     switch context.place {
     case .workstation: return (64 << 30, 20 << 30)

@@ -79,6 +79,10 @@ extension World {
     var layers: [any FileLayer] = [
       MadeFiles([
         "/etc/hostname": { hostName + "\n" }, "/etc/hosts": { world.machineHosts },
+        "/etc/machine-id": {
+          (world.api.store.get(Node.self, ObjectKey("", name))?.status.nodeInfo.machineID
+            ?? String(SHA256.hex(of: name).prefix(32))) + "\n"
+        },
         "/etc/resolv.conf": { world.machineResolver },
       ]),
       BaseFiles.debian,
@@ -88,7 +92,7 @@ extension World {
     if controlPlane == nil, kubelets[name] != nil {
       layers.append(MadeFiles(["/var/lib/kubelet/config.yaml": { world.kubeletConfiguration }]))
     } else if kubelets[name] != nil {
-      layers.append(kubeletFiles(of: name))
+      layers += [kubeletFiles(of: name), Self.agentFiles(of: name), Self.agentPrograms]
     }
     if let certificates = certificates(of: name) {
       layers.append(

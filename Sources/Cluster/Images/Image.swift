@@ -37,9 +37,15 @@ package struct Image: Sendable {
   func serves(_ program: String) -> Bool {
     let (name, own) = (FilePath.split(program).name, FilePath.split(self.program).name)
     if base == .busybox, Servers.applets.contains(name) { return true }
+    if isAlias(name) { return true }
     // `python` is `python3`.
     guard name == own || name + "3" == own else { return false }
     return isServer || status != nil || Servers.find(name) != nil
+  }
+
+  /// True for another name of the image's server: `apachectl`.
+  func isAlias(_ name: String) -> Bool {
+    Servers.find(program)?.aliases.contains(FilePath.split(name).name) ?? false
   }
 
   /// The variables that it sets.

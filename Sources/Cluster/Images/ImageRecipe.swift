@@ -127,6 +127,8 @@ struct ImageUser: Sendable {
   var small: Int64?
   var home = "/nonexistent"
   var shell = "/bin/false"
+  /// A folder that is its own, beside its home.
+  var owns: String?
 
   /// The files that name them, over those of the base.
   static func files(_ users: [ImageUser], on base: ImageBase) -> [(String, FileNode)] {
@@ -142,8 +144,8 @@ struct ImageUser: Sendable {
       let number = base == .alpine ? user.small ?? user.number : user.number
       passwd += "\(user.name):x:\(number):\(number)::\(user.home):\(user.shell)\n"
       group += "\(user.name):x:\(number):\n"
-      if user.home != "/nonexistent" {
-        nodes.append((user.home, FileNode(.folder, user: number, group: number)))
+      for case let folder? in [user.home, user.owns] where folder != "/nonexistent" {
+        nodes.append((folder, FileNode(.folder, user: number, group: number)))
       }
     }
     return nodes + [

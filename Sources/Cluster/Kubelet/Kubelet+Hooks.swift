@@ -23,7 +23,7 @@ enum LifecycleHook {
 
 extension Kubelet {
   /// The least that a container gets between SIGTERM and SIGKILL after its hook.
-  private static let leastGrace: Int64 = 2
+  static let leastGrace: Int64 = 2
 
   /// Begins a hook; false where the container has none.
   mutating func runHook(

@@ -156,9 +156,10 @@ extension Kubelet {
       }
       return
     }
-    let grace =
+    var grace =
       worker.pod.metadata.deletionGracePeriodSeconds
       ?? worker.pod.spec.terminationGracePeriodSeconds ?? 30
+    if case .eviction? = worker.failure { grace = Self.leastGrace }
     var ending: [String] = []
     for var container in worker.allContainers {
       switch container.phase {

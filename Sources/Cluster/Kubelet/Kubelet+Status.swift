@@ -38,10 +38,10 @@ extension Kubelet {
       status.rest["ephemeralContainerStatuses"] = .array(found)
     }
     status.phase = phase(of: worker, isInitializing: isInitializing)
-    if worker.hasPassedDeadline {
+    if let failure = worker.failure {
       status.phase = "Failed"
-      status.reason = Self.deadlineReason
-      status.message = Self.deadlineMessage
+      status.reason = failure.reason
+      status.message = failure.message
     }
     setConditions(&status, worker, isInitializing, now)
     return status
@@ -92,7 +92,7 @@ extension Kubelet {
       running.startedAt = Time(container.startedAt ?? since)
       status.state.running = running
       status.started = container.hasStarted
-      status.ready = container.isReady && container.isRunning
+      status.ready = container.isReady
     case .ended where container.reason != "CrashLoopBackOff":
       status.state.terminated = container.termination
       if container.termination?.exitCode == 0 {

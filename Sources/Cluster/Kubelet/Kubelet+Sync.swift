@@ -20,6 +20,7 @@ extension Kubelet {
       return scheduleSync(&worker, after: .seconds(5), background: true, &effects)
     }
     if worker.pod.spec.activeDeadlineSeconds != nil { keepDeadline(&worker, &effects) }
+    if let excess = worker.storageExcess { fail(&worker, for: .eviction(excess), &effects) }
     if worker.isStopping { return stop(&worker, registry, &effects) }
     if worker.pod.body.isTerminal { return }
     guard worker.configuration.isFresh else { return readConfiguration(&worker, &effects) }

@@ -46,12 +46,16 @@ package struct Kubelets: Sendable {
     all[place].wrappedValue.reports.isStale = true
   }
 
+  mutating func changeWorker(_ uid: String, node: String, _ work: (inout PodWorker) -> Void) {
+    guard let place = places[TextKey(node)] else { return }
+    all[place].wrappedValue.attend(uid) { _, worker in work(&worker) }
+  }
+
   mutating func changeContainer(
     at place: ProcessContext.Place, _ work: (inout ContainerWorker) -> Void
   ) {
-    guard case .container(let node, let pod, let name) = place, let index = places[TextKey(node)]
-    else { return }
-    all[index].wrappedValue.attend(pod) { _, worker in
+    guard case .container(let node, let pod, let name) = place else { return }
+    changeWorker(pod, node: node) { worker in
       if let spot = worker.spot(of: name) { work(&worker[spot]) }
     }
   }

@@ -24,8 +24,10 @@ package struct PodWorker: Sendable {
   let texts: Shared<[ContainerTexts]>
   /// The time of the sync that enforces the pod's deadline; nil when the pod has none.
   var deadline: Instant?
-  /// It has run for longer than it may: it is stopped, and stays as one that has failed.
-  var hasPassedDeadline = false
+  /// The kubelet's own reason to end the pod: it is stopped, and stays as one that has failed.
+  var failure: PodFailure?
+  /// The limit on local storage that the pod is over, in the words of its eviction.
+  var storageExcess: String?
   /// True when a sync of the pod is already scheduled.
   package var isSyncDue = false
   /// True when the kubelet is to discard this worker.

@@ -75,7 +75,7 @@ struct ProcFiles: FileLayer {
   private func status(_ entry: ProcessEntry) -> String {
     let user = world.fileUser(at: place)
     let group = entry.user == 0 ? 0 : user.group
-    let bounds = Capabilities.mask(of: world.container(at: place)?.spec)
+    let bounds = world.fileUser(at: entry.isolation.container ?? place).bounds.rawValue
     let own = entry.user == 0 ? bounds : 0
     func hex(_ mask: UInt64) -> String {
       let digits = String(mask, radix: 16)
@@ -103,41 +103,5 @@ struct ProcFiles: FileLayer {
       CapAmb:\t\(hex(0))
 
       """
-  }
-}
-
-/// Root's rights, one by one (capabilities(7)), by the bits of the kernel's masks.
-enum Capabilities {
-  private static let names = [
-    "CHOWN", "DAC_OVERRIDE", "DAC_READ_SEARCH", "FOWNER", "FSETID", "KILL", "SETGID", "SETUID",
-    "SETPCAP", "LINUX_IMMUTABLE", "NET_BIND_SERVICE", "NET_BROADCAST", "NET_ADMIN", "NET_RAW",
-    "IPC_LOCK", "IPC_OWNER", "SYS_MODULE", "SYS_RAWIO", "SYS_CHROOT", "SYS_PTRACE", "SYS_PACCT",
-    "SYS_ADMIN", "SYS_BOOT", "SYS_NICE", "SYS_RESOURCE", "SYS_TIME", "SYS_TTY_CONFIG", "MKNOD",
-    "LEASE", "AUDIT_WRITE", "AUDIT_CONTROL", "SETFCAP", "MAC_OVERRIDE", "MAC_ADMIN", "SYSLOG",
-    "WAKE_ALARM", "BLOCK_SUSPEND", "AUDIT_READ", "PERFMON", "BPF", "CHECKPOINT_RESTORE",
-  ]
-  private static let all: UInt64 = 1 << UInt64(names.count) - 1
-  /// The rights that containerd leaves a container.
-  private static let usual: UInt64 = 0xA804_25FB
-
-  /// The mask of a container's processes; nil stands for a machine's own, which may do all.
-  static func mask(of spec: Container?) -> UInt64 {
-    guard let context = spec.map({ $0.rest["securityContext"] ?? .null }) else { return all }
-    if context["privileged"]?.bool == true { return all }
-    var mask = usual
-    for (field, isAdded) in [("drop", false), ("add", true)] {
-      for item in context["capabilities"]?[field]?.array ?? [] {
-        let bits = bits(of: item.string ?? "")
-        mask = isAdded ? mask | bits : mask & ~bits
-      }
-    }
-    return mask
-  }
-
-  private static func bits(of name: String) -> UInt64 {
-    let name = name.uppercased()
-    if name == "ALL" { return all }
-    let plain = name.hasPrefix("CAP_") ? String(name.dropFirst(4)) : name
-    return names.firstIndex(of: plain).map { 1 << UInt64($0) } ?? 0
   }
 }

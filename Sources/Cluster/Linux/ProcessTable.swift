@@ -105,14 +105,15 @@ extension World {
         master = numbers.take(from: first)
       }
       // An image's entrypoint script has used some IDs before its server forks.
-      let workers = master + (server.starter == nil ? 28 : 1)
+      let workers = master + (server.starter == nil ? 28 : 1) + server.server.workerGeneration
       for (order, title) in server.server.titles(server.arguments).enumerated() {
         entries.append(
           ProcessEntry(
             number: order == 0 ? master : numbers.take(from: workers),
             parent: order == 0 ? parent : master,
             user: order > 0 && container.user.user == 0
-              ? server.server.workerUser : container.user.user, command: title,
+              ? server.server.workerUser : (server.server.account ?? container.user).user,
+            command: title,
             startedAt: since, memory: type(of: server.server).memory, isStopped: isHung,
             target: order == 0 ? .server(place, index) : .worker,
             ports: order == 0 ? server.ports : []))
@@ -130,7 +131,8 @@ extension World {
   mutating func signal(
     number: Int, at place: ProcessContext.Place, _ name: String, cause: EventID
   ) -> Bool {
-    guard let entry = processTable(at: place).first(where: { $0.number == number }) else {
+    let table = processTable(at: place)
+    guard let entry = table.first(where: { $0.number == number }) else {
       return false
     }
     // The first process of a PID namespace is safe from SIGKILL and SIGSTOP of that namespace (pid_namespaces(7)).
@@ -158,6 +160,12 @@ extension World {
       for container in worker.containers where container.isRunning {
         tellOwner(
           of: .container(node: node, pod: pod, name: container.name), ended: 137, cause: cause)
+      }
+    case .worker where ["KILL", "TERM", "INT", "QUIT"].contains(name):
+      if case .server(let home, let index)? = table.first(where: { $0.number == entry.parent })?
+        .target
+      {
+        send("CHLD", toServer: index, at: home, cause: cause)
       }
     case .kernel, .worker, .loginShell: break
     }

@@ -36,6 +36,7 @@ package struct ShellSession: Hashable, Sendable {
   package var functions = StringMap()
   /// True in a shell that was started as bash.
   package var isBash = false
+  package var umask: UInt16 = 0o022
   package var exitsOnError = false
   package var isTracing = false
   package var refusesUnset = false

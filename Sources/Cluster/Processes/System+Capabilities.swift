@@ -1,13 +1,11 @@
+import Files
+
 extension System {
-  /// True when the program has CAP_SYS_TIME, which no runtime leaves a container unless it is asked to.
-  package mutating func maySetClock() -> Bool {
-    guard fileUser.user == 0 else { return false }
-    guard case .container = context.place else { return true }
-    let spec = world.container(at: context.place)?.spec
-    let answer = tape.perform(at: {
-      .flag(spec != nil && Capabilities.mask(of: spec) & (1 << 25) != 0)
-    })
-    if case .flag(let flag) = answer { return flag }
+  /// True when the program has a part of root's power, most of which no runtime leaves a container unless it is asked to.
+  package mutating func has(_ capability: Capabilities) -> Bool {
+    let has =
+      fileUser.has(capability) && world.fileUser(at: context.place).bounds.contains(capability)
+    if case .flag(let flag) = tape.perform(at: { .flag(has) }) { return flag }
     return false
   }
 }

@@ -40,7 +40,10 @@ struct SeenFiles: Sendable {
     place = context.place
     account = context.account
     view = world.fileView(at: place)
-    user = account ?? world.fileUser(at: place)
+    let own = world.fileUser(at: place)
+    var user = account ?? own
+    user.bounds = own.bounds
+    self.user = user
   }
 
   func isOf(_ context: ProcessContext) -> Bool {
@@ -57,13 +60,16 @@ extension System {
   private mutating func ask(
     _ work: (FileView, Disks, FileUser) throws(FileProblem) -> FileAnswer
   ) -> FileAnswer {
-    let (world, context, disks) = (world, context, disks)
+    let (shared, context, disks, umask) = (sharedWorld, context, disks, session.umask)
     var seen = seenFiles
     let answer = tape.perform(at: {
-      let files = seen.flatMap { $0.isOf(context) ? $0 : nil } ?? SeenFiles(world, context)
+      let files =
+        seen.flatMap { $0.isOf(context) ? $0 : nil } ?? SeenFiles(shared.wrappedValue, context)
       seen = files
+      var user = files.user
+      user.umask = umask
       do throws(FileProblem) {
-        return .files(try work(files.view, disks, files.user))
+        return .files(try work(files.view, disks, user))
       } catch {
         return .files(.problem(error))
       }
@@ -325,7 +331,10 @@ extension System {
 
   /// Notes a change; one that this run makes for the first time is seen from now on.
   private mutating func make(_ change: FileChange) {
-    if writes.count >= progress.writes { disks.make(change) }
+    if writes.count >= progress.writes {
+      disks.make(change)
+      if !writtenPlaces.contains(context.place) { writtenPlaces.append(context.place) }
+    }
     writes.append(change)
   }
 }

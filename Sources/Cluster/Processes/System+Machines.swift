@@ -60,6 +60,19 @@ extension System {
     return nil
   }
 
+  /// The error of a kubelet's call to its runtime; nil where the runtime answers.
+  package mutating func runtimeProblem(of node: String) throws(Halt) -> String? {
+    let state = world.state(of: .unit("containerd", on: node))
+    if case .flag(true) = tape.perform(at: { .flag(state == .hung) }) {
+      // The kubelet's `runtimeRequestTimeout`.
+      try sleep(.seconds(120))
+      return "rpc error: code = DeadlineExceeded desc = context deadline exceeded"
+    }
+    guard case .flag(true) = tape.perform(at: { .flag(state == .down) }) else { return nil }
+    return
+      "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory\""
+  }
+
   /// Why the API server cannot ask a node's kubelet; nil where it can.
   package mutating func kubeletProblem(of node: String) -> String? {
     let world = world

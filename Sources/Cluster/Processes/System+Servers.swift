@@ -1,3 +1,4 @@
+import Files
 import Servers
 import Simulation
 
@@ -23,9 +24,15 @@ extension System {
     world.runtimeContainer(at: context.place)?.image?.repository.contains(name) ?? false
   }
 
-  /// True when the container's image holds a server of this name.
-  package func hasServer(_ name: String) -> Bool {
-    world.runtimeContainer(at: context.place)?.image?.serves(name) ?? false
+  /// True when the container has a server of this name or path: its image's own, or one that was installed.
+  package mutating func hasServer(_ name: String) -> Bool {
+    guard let container = world.runtimeContainer(at: context.place) else { return false }
+    if container.image?.serves(name) == true { return true }
+    guard let path = ServerPackage(FilePath.split(name).name, on: imageBase)?.programs.first,
+      Servers.find(name) != nil,
+      case .text? = known(path)
+    else { return false }
+    return true
   }
 }
 

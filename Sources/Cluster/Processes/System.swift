@@ -15,7 +15,7 @@ package struct System: Sendable {
   package var session: ShellSession
   /// The world as it is now, for what is answered on the spot and kept on the tape.
   var world: World { _read { yield sharedWorld.wrappedValue } }
-  private let sharedWorld: Shared<World>
+  let sharedWorld: Shared<World>
   var tape: Tape<Call, Answer>
   package let pid: Int
   /// Where standard output and standard error go now.
@@ -28,6 +28,8 @@ package struct System: Sendable {
   var printedInPart: PagedArray<FinishedPart.Printed>?
   /// Changes of files in order; the world makes them when the run stops.
   var writes: [FileChange] = []
+  /// The places at which this run has made new changes.
+  var writtenPlaces: [ProcessContext.Place] = []
   /// The world's disks with what this run has changed.
   var disks: Disks
   /// The file tree that was looked at last.

@@ -19,6 +19,8 @@ package struct RuntimeContainer: Sendable {
   let isServer: Bool
   /// True when nothing in the container's configuration sets it apart from others of its image.
   let isCommon: Bool
+  /// True when the image's entrypoint script has run first.
+  let hasScript: Bool
 }
 
 extension World {
@@ -30,7 +32,7 @@ extension World {
         machine: order.machine, image: order.image, imageName: order.imageName,
         hostName: order.hostName, address: order.address, user: order.user, words: order.words,
         startedAt: container.startedAt, isRunning: container.isRunning,
-        isServer: container.isServer, isCommon: false)
+        isServer: container.isServer, isCommon: false, hasScript: !order.script.isEmpty)
     }
     guard let view = container(at: place), let worker = view.worker[container: view.spec.name]
     else { return nil }
@@ -38,7 +40,8 @@ extension World {
       machine: view.node, image: view.image, imageName: view.spec.image, hostName: view.hostName,
       address: view.worker.address, user: ContainerIdentity(view.spec, view.pod.spec).fileUser,
       words: ContainerLine(view.spec, view.image).words, startedAt: worker.startedAt,
-      isRunning: worker.isRunning, isServer: worker.isServer, isCommon: view.isCommon)
+      isRunning: worker.isRunning, isServer: worker.isServer, isCommon: view.isCommon,
+      hasScript: view.spec.command.first?.hasSuffix("entrypoint.sh") ?? true)
   }
 
   func orderedContainer(at place: ProcessContext.Place) -> OrderedContainer? {

@@ -57,7 +57,9 @@ extension World {
     let path =
       program.contains("/")
       ? FilePath.absolute(program, in: order.folder) : SystemPackage.path(of: program)
-    if (try? view.find(path, files)) != nil { return nil }
+    for path in [path, "/usr/sbin/" + program] where (try? view.find(path, files)) != nil {
+      return nil
+    }
     let reason =
       program.contains("/")
       ? "stat \(program): no such file or directory" : "executable file not found in $PATH"

@@ -36,6 +36,31 @@ extension World {
     ])
   }
 
+  /// The files that a kubelet and its runtime have beside those; editing them changes nothing in the model.
+  static func agentFiles(of host: String) -> MadeFiles {
+    MadeFiles([
+      "/var/lib/kubelet/pki/kubelet-client-current.pem": {
+        ClusterCertificates.kubeletClient(host)
+      },
+      "/var/lib/kubelet/pki/kubelet.crt": {
+        ClusterCertificates.kubeletCertificate(host)?.pem ?? ""
+      },
+      "/var/lib/kubelet/pki/kubelet.key": { ClusterCertificates.kubeletKey?.traditionalPEM ?? "" },
+      "/var/lib/kubelet/kubeadm-flags.env": {
+        "KUBELET_KUBEADM_ARGS=\"--container-runtime-endpoint=unix:///var/run/containerd/containerd.sock --pod-infra-container-image=registry.k8s.io/pause:3.10\"\n"
+      },
+      "/etc/containerd/config.toml": {
+        "version = 2\n\n[plugins.\"io.containerd.grpc.v1.cri\".containerd.runtimes.runc]\n  runtime_type = \"io.containerd.runc.v2\"\n\n[plugins.\"io.containerd.grpc.v1.cri\".containerd.runtimes.runc.options]\n  SystemdCgroup = true\n"
+      },
+    ])
+  }
+
+  /// The programs of a node's packages, for whoever looks for them.
+  static let agentPrograms = FileTree(
+    ["containerd", "crictl", "kubeadm", "kubectl", "kubelet"].map {
+      ("/usr/bin/" + $0, FileNode(.text("\u{7F}ELF"), mode: 0o755))
+    })
+
   /// The text that kubeadm gives one of those files when the machine joins; nil where it has no such file.
   fileprivate func kubeletFile(_ path: String, of host: String) -> String? {
     guard case .node(let file)? = kubeletFiles(of: host)[path] else { return nil }

@@ -72,7 +72,9 @@ extension World {
       case .request(_, nil, _): reply(HTTPResponse.goPlainToSecure)
       case .request(_, var session?, let before):
         // Anonymous requests are turned off, and the model lets nobody in but the API server.
-        let sealed = session.seal(HTTPResponse(401, "Unauthorized").bytes())
+        let refusal = HTTPResponse(401, "Unauthorized")
+        let sealed = session.seal(
+          session.application == "h2" ? refusal.http2Bytes(toHead: false) : refusal.bytes())
         reply(before + sealed, closes: false, session)
       }
     }

@@ -45,7 +45,7 @@ extension World {
   package func roles(ofContainer place: ProcessContext.Place) -> [Component] {
     var roles = podControllers.filter { $0.home.place == place }.map(\.component)
     roles += provisioners.filter { $0.place == place }.map { .provisioner($0.name) }
-    if meter?.place == place { roles.append(.metricsServer) }
+    if meter?.places == [place] { roles.append(.metricsServer) }
     guard case .container(let node, let pod, let name) = place else { return roles }
     for program in ["flanneld", "kube-proxy"] {
       guard let found = systemContainer(running: program, on: node), found == (pod, name) else {

@@ -6,7 +6,8 @@ import Tree
 
 /// metrics-server at work: where it runs, and when it last asked the kubelets.
 struct UsageMeter: Sendable {
-  let place: ProcessContext.Place
+  /// Two during a rollout.
+  var places: [ProcessContext.Place]
   var last: Instant
   /// The newest revision of the store at that time: what was written since has kept the control plane busy.
   var revision: Int64
@@ -19,18 +20,22 @@ extension World {
   /// A container that has not run for so long has no figures yet.
   private static let youngest = Milliseconds.seconds(10)
 
-  /// A metrics-server has started: its first look comes at once.
+  /// A metrics-server has started: its first look comes at once, or with that of one that runs already.
   mutating func beginMetering(at place: ProcessContext.Place, cause: EventID?) {
-    meter = UsageMeter(place: place, last: now, revision: api.store.revision)
+    guard meter == nil else {
+      meter?.places.removeAll { $0 == place }
+      meter?.places.append(place)
+      return
+    }
+    meter = UsageMeter(places: [place], last: now, revision: api.store.revision)
     schedule(.wake(.metricsServer, .measure), cause: cause, background: true)
   }
 
   /// metrics-server asks every kubelet what its containers use.
   mutating func measure(cause: EventID) {
-    guard var meter,
-      let index = servers(at: meter.place).firstIndex(where: { $0.name == "metrics-server" }),
-      var server = servers[meter.place]?[index].server as? MetricsServer
-    else { return self.meter = nil }
+    guard var meter else { return }
+    meter.places.removeAll { !(servers[$0]?.first?.server is MetricsServer) }
+    if meter.places.isEmpty { return self.meter = nil }
     let span = max(1, now.microseconds - meter.last.microseconds)
     let writes = api.store.revision - meter.revision
     meter.last = now
@@ -41,24 +46,35 @@ extension World {
       background: true)
     var pods: [Object<PodMetrics>] = []
     var nodes: [Object<NodeMetrics>] = []
+    let reached = Set(meter.places.flatMap { scrape(from: $0) })
+    for node in kubelets.names where reached.contains(node) {
+      let found = podMetrics(on: node, span: span, writes: writes)
+      pods += found
+      if let metrics = nodeMetrics(of: node, found, span: span) { nodes.append(metrics) }
+    }
+    nodes.sort { $0.name.precedes($1.name) }
+    pods.sort { $0.key < $1.key }
+    api.take(nodes, pods)
+  }
+
+  /// The nodes whose kubelets answer one metrics-server; it logs the others.
+  private mutating func scrape(from place: ProcessContext.Place) -> [String] {
+    guard var server = servers[place]?.first?.server as? MetricsServer else { return [] }
+    var reached: [String] = []
     for node in kubelets.names {
       if let problem = scrapeProblem(of: node, server) {
         let line = MetricsServer.line(
           "E", "scraper.go:149",
           "\"Failed to scrape node\" err=\(goQuoted(problem)) node=\"\(node)\"",
           Timestamp(microseconds: now.unixMicroseconds))
-        log([ServerHost.LogPiece(text: line + "\n", isError: true)], at: meter.place)
+        log([ServerHost.LogPiece(text: line + "\n", isError: true)], at: place)
         continue
       }
-      let found = podMetrics(on: node, span: span, writes: writes)
-      pods += found
-      if let metrics = nodeMetrics(of: node, found, span: span) { nodes.append(metrics) }
+      reached.append(node)
     }
-    server.look(hasFound: !nodes.isEmpty)
-    servers[meter.place]?[index].server = server
-    nodes.sort { $0.name.precedes($1.name) }
-    pods.sort { $0.key < $1.key }
-    api.take(nodes, pods)
+    server.look(hasFound: !reached.isEmpty)
+    servers[place]?[0].server = server
+    return reached
   }
 
   /// Why a kubelet gives no figures; nil where it does.

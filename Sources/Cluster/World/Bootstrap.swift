@@ -1,6 +1,7 @@
 import Resources
 import Simulation
 import Store
+import TLS
 import Tree
 
 import enum Machines.Netlab
@@ -213,6 +214,11 @@ extension World {
     info.operatingSystem = "linux"
     info.architecture = "amd64"
     return info
+  }
+
+  /// Builds the tables that every world needs; they are otherwise built on first use.
+  package static func prepareTables() {
+    _ = (ImageRegistry(), CertificateAuthority.clusterCertificate, Catalog.builtIn)
   }
 
   /// Creates an object of the world's file by the same path as any other request.

@@ -29,11 +29,11 @@ package struct Effects: Sendable {
 
   /// An effect other than a request or a timer.
   enum Extra: Sendable {
-    case spawn(Process)
+    indirect case spawn(Process)
     /// A container whose program is to end.
     case stop(ProcessContext.Place)
     /// A hook's network request.
-    case ask(NetworkCheck, HookKind, ProcessContext.Place)
+    indirect case ask(NetworkCheck, HookKind, ProcessContext.Place)
     /// A change to containers' files and logs.
     case change(ContainerChange)
     /// The sender's own end.

@@ -91,6 +91,14 @@ extension World {
       freeze(pid, name == "STOP", cause: cause)
       return true
     }
+    // A shell that has become a server (`exec`) takes signals as that server does.
+    if name != "KILL", process.role == .container, process.running.count == 1,
+      case .serve(_, let place, _)? = process.tape.pending,
+      let index = servers(at: place).firstIndex(where: { $0.process == pid })
+    {
+      send(name, toServer: index, at: place, cause: cause)
+      return true
+    }
     if process.isTrapping, name == "TERM" {
       processes[pid].signals.append(name)
       if case .end? = process.tape.pending {

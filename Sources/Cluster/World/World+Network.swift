@@ -85,10 +85,13 @@ extension World {
       let tool = arguments.first.flatMap(HostTools.find)
     else { return resolve(pid, .number(-1), cause: cause) }
     provideNames(at: place, in: space)
+    let user = fileUser(at: processes[pid].place)
+    let rights: NetworkRights =
+      user.has(.all) ? .all : user.has(.netAdmin) ? .administration : .none
     if tool.showsHolders { nameHolders(in: space, seenFrom: place) }
     let id = change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { fabric in
-        fabric.start(tool, arguments: arguments, input: input, in: space)
+        fabric.start(tool, arguments: arguments, input: input, in: space, rights: rights)
       }
     }
     guard let number = id?.number else { return resolve(pid, .number(-1), cause: cause) }

@@ -57,6 +57,7 @@ extension World {
       if !fileWatchers.isEmpty { tellWatchers(of: change, cause: cause) }
       noteManifest(change, cause: cause)
     }
+    for place in run.writtenPlaces { checkStorage(at: place, cause: cause) }
     processes[pid].progress = run.progress
     processes[pid].signalsTaken = run.signalsTaken
     if let checkpoint = run.checkpoint { processes[pid].checkpoint = checkpoint }
@@ -260,6 +261,7 @@ private struct ProgramRun {
   let tape: Tape<Call, Answer>
   let pieces: Pieces
   let writes: [FileChange]
+  let writtenPlaces: [ProcessContext.Place]
   let progress: Process.Progress
   let signalsTaken: Int
   let checkpoint: (any ProgramState)?
@@ -305,6 +307,7 @@ private struct ProgramRun {
     effort = system.effort.steps
     pieces = system.pieces
     writes = system.writes
+    writtenPlaces = system.writtenPlaces
     progress = Process.Progress(
       output: pieces.count(.output) - system.base.output,
       error: pieces.count(.error) - system.base.error, writes: writes.count - system.base.writes)

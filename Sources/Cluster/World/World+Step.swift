@@ -198,7 +198,9 @@ extension World {
       controllers.wake(wake, &effects)
     case .scheduler: scheduler.wake(wake, &effects)
     case .kubelet(let node):
-      if startsProbe(wake, on: node, cause: effects.event) { return }
+      if case .runtime(_, _, .probe) = wake, startsProbe(wake, on: node, cause: effects.event) {
+        return
+      }
       if faults.isDown(component) {
         kubelets.miss(wake, node: node, &effects)
       } else {

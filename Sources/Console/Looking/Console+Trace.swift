@@ -15,6 +15,14 @@ extension Console {
     case "why" where words.count == 1: say(laidOut(Outcome(out: reasons(of: walk))))
     case "map" where words.count == 1, "where" where words.count == 1:
       say(Outcome(out: walk.map(language, isAccessible: isAccessible, columns: columns)))
+    case "help" where words.count == 1: say(Outcome(out: traceHelp))
+    case "undo" where !walk.isOfLesson, "redo" where !walk.isOfLesson:
+      say(
+        laidOut(
+          .refused(
+            Text(
+              "A trace changes nothing. back goes one hop back, exit leaves it.",
+              "跟踪不会改变任何东西。back 后退一步，exit 离开跟踪。")[language], exit: 1)))
     case "exit" where words.count == 1 && !walk.isOfLesson: leaveTrace()
     case let first?:
       // Listing another packet's frames is read-only too.
@@ -24,6 +32,18 @@ extension Console {
       return false
     }
     return true
+  }
+
+  private var traceHelp: String {
+    let rows = [
+      (Text("Enter, step", "回车、step")[language], Text("on to the packet's next hop", "数据包前进一步")),
+      ("back", Text("one hop back", "后退一步")), ("why", Text("why the packet is here", "数据包为什么到了这里")),
+      ("map", Text("its whole way", "完整的路径")),
+      ("on HOST …", Text("look into a machine as it is at this hop", "查看某台机器在这一步的状态")),
+      ("exit", Text("leave the trace; help then tells all else", "离开跟踪，之后 help 会列出其他命令")),
+    ]
+    return Definitions.lines(rows.map { ($0, $1[language]) }, width: columns).map { $0 + "\n" }
+      .joined()
   }
 
   private mutating func move(_ direction: Int, _ arguments: [String]) -> Bool {

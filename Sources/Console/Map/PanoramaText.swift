@@ -177,6 +177,7 @@ struct PanoramaText {
       parts.append(Text("that is \(names(ends.map(\.to)))", "即 \(names(ends.map(\.to)))")[language])
     }
     let name = [thing.kind, thing.name].filter { !$0.isEmpty }.joined(separator: " ")
+    if parts.isEmpty { return name + (isEnglish ? "." : "。") }
     return name + (isEnglish ? ": " : "：") + parts.joined(separator: isEnglish ? ", " : "，")
       + (isEnglish ? "." : "。")
   }

@@ -68,7 +68,7 @@ extension Console {
     return isLast ? Text("\(name) is changed", "更改 \(name)")[language] : nil
   }
 
-  /// The most telling part of a status change, in words: a pod's phase, or the number of pods.
+  /// The most telling part of a status change, in words: a pod's phase, why it waits, or the number of pods.
   private func report(_ old: Value, _ new: Value, _ name: String) -> String? {
     let phase = ".status.phase"
     if let now = new.value(at: phase), let before = old.value(at: phase), now != before {
@@ -76,6 +76,14 @@ extension Console {
         "\(name) goes from \(before.brief) to \(now.brief)",
         "\(name) 从 \(before.brief) 变为 \(now.brief)")[
           language]
+    }
+    for status in new.value(at: ".status.containerStatuses")?.array ?? [] {
+      guard let reason = status.value(at: ".state.waiting.reason")?.string else { continue }
+      guard reason.contains("ImagePull"), let image = status["image"]?.string else {
+        return Text("\(name) waits: \(reason)", "\(name) 正在等待：\(reason)")[language]
+      }
+      return Text("the image \(image) cannot be pulled (\(reason))", "无法拉取镜像 \(image)（\(reason)）")[
+        language]
     }
     let available = ".status.availableReplicas"
     let count = new.value(at: available)?.brief ?? "0"

@@ -64,7 +64,7 @@ package enum HopText {
       mac.isMulticast ? "\(mac) 发往所有端口" : "转发表中没有 \(mac)：发往所有端口"
     case .toBridge(let name): "发给 \(name) 自己：交给 IP"
     case .timeToLive(let from, let to, let by):
-      "\(by == "the kernel" ? "内核" : by) 将 TTL 从 \(from) 减到 \(to)"
+      "\(by == "the kernel" ? "内核" : by + " ")将 TTL 从 \(from) 减到 \(to)"
     case .encapsulated(let mac, let remote): "转发表 \(mac) dst \(remote)：封装成 VXLAN"
     case .decapsulated(let by): "由 \(by) 解封装"
     case .lease(let subnet, let node): "租约 \(subnet) 属于节点 \(node)"

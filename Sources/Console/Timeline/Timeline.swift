@@ -34,7 +34,7 @@ package struct Timeline: Sendable {
     init(of world: World) {
       switch world.api.store.tables.reduce(0, { $0 + $1.count }) {
       case ..<200: self.init(interval: 32)
-      case ..<2_000: self.init(interval: 1_000)
+      case ..<2_000: self.init(interval: 2_000)
       case ..<5_000: self.init(interval: 100_000)
       default: self.init(interval: 500_000, keepsNewest: true)
       }

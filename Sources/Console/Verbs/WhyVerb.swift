@@ -29,10 +29,15 @@ struct WhyVerb: ConsoleVerb {
         out: (withEvents ? console.line(for: entry) : console.headline(of: entry))
           + console.chain(to: entry.id, withEvents: withEvents))
     }
+    if arguments.count == 1, let text = console.containerStory(arguments[0], withEvents: withEvents)
+    {
+      return Outcome(out: text)
+    }
     guard let object = console.object(in: arguments), object.rest.count <= 1 else {
       return console.misused(
         self,
-        Text("why takes an object such as pod/web, and a path.", "why 接受一个对象（如 pod/web）和一个路径。"))
+        Text(
+          "why takes an object such as pod/web, and a path.", "请在 why 后写上对象（如 pod/web），还可以再加字段路径。"))
     }
     let path = object.rest.first.map { $0.hasPrefix(".") ? $0 : "." + $0 }
     guard let change = console.lastChange(of: object.kind, object.key, path) else {
@@ -43,7 +48,9 @@ struct WhyVerb: ConsoleVerb {
       let verdict = console.world.scheduler.verdict(of: object.key)
     {
       let words = VerdictText(verdict, console.language)
-      text += withEvents ? words.text : words.brief
+      // A story that names the node has told of the choice.
+      let isTold = verdict.chosen.map { text.contains($0) } ?? false
+      text += withEvents ? words.text : isTold ? "" : words.brief
     }
     if path == nil, let record = console.world.api.store.get(object.kind, object.key) {
       text += console.waitingText(of: record)

@@ -78,6 +78,8 @@ struct ComposeService {
     order.hasTerminal = tree["tty"]?.bool ?? false
     order.isInteractive = tree["stdin_open"]?.bool ?? false
     order.isReadOnly = tree["read_only"]?.bool ?? false
+    order.addedCapabilities = tree["cap_add"]?.array?.compactMap(\.string) ?? []
+    order.droppedCapabilities = tree["cap_drop"]?.array?.compactMap(\.string) ?? []
     order.isPrivileged = tree["privileged"]?.bool ?? false
     order.stopSignal = tree["stop_signal"]?.string ?? ""
     if let grace = Self.time(tree["stop_grace_period"]) { order.stopSeconds = grace.count / 1000 }

@@ -118,6 +118,8 @@ enum OrderFlags {
     order.isRemovedAtEnd = flags.bool("rm")
     order.isReadOnly = flags.bool("read-only")
     order.isPrivileged = flags.bool("privileged")
+    order.addedCapabilities = flags.list("cap-add")
+    order.droppedCapabilities = flags.list("cap-drop")
     order.hosts = flags.list("add-host")
     order.stopSignal = flags.string("stop-signal")
     order.stopSeconds = Int64(max(0, flags.int("stop-timeout")))

@@ -22,7 +22,7 @@ struct Attachment {
       kubectl.warn("error: Unable to use a TTY - container \(container) did not allocate one")
     }
     if !isQuiet { kubectl.warn("If you don't see a command prompt, try pressing enter.") }
-    if let problem = problem(&kubectl) { return problem }
+    if let problem = try problem(&kubectl) { return problem }
     guard let program = kubectl.system.mainProgram(of: place) else {
       try follow(&kubectl)
       return nil
@@ -48,9 +48,12 @@ struct Attachment {
   }
 
   /// Why there is nothing to attach to, as the container's kubelet knows before the API server does; nil where there is.
-  private func problem(_ kubectl: inout Session) -> String? {
+  private func problem(_ kubectl: inout Session) throws(Halt) -> String? {
     if let problem = kubectl.system.kubeletProblem(of: pod.text("spec", "nodeName")) {
       return "error dialing backend: " + problem
+    }
+    if let problem = try kubectl.system.runtimeProblem(of: pod.text("spec", "nodeName")) {
+      return "unable to upgrade connection: " + problem
     }
     if kubectl.system.hasLivingContainer(at: place) { return nil }
     let name = pod.name + "_" + pod.text("metadata", "namespace")

@@ -106,6 +106,9 @@ struct ExecVerb: Verb {
     if let problem = kubectl.system.kubeletProblem(of: pod.text("spec", "nodeName")) {
       throw .exit(1, "Error from server: error dialing backend: " + problem)
     }
+    if let problem = try kubectl.system.runtimeProblem(of: pod.text("spec", "nodeName")) {
+      throw kubectl.fail("unable to upgrade connection: " + problem)
+    }
     let source = LogSource(pod: pod, container: name)
     guard source.status?.has("state", "running") ?? false else {
       throw kubectl.fail("unable to upgrade connection: container not found (\(goQuoted(name)))")

@@ -1,7 +1,8 @@
 // A choice answered by its own words instead of its letter: `etcd`, `yes`; or by its place: `2`, `第二个`.
 extension AnswerReader {
   /// The letter of the one choice that begins with these words, as far as its first comma, colon or full stop.
-  func letter(worded text: String) -> String? {
+  /// - Parameter isCommand: true for a word that is a command too, which a choice must do more than mention.
+  func letter(worded text: String, isCommand: Bool = false) -> String? {
     let given = Self.plain(text)
     guard !given.isEmpty else { return nil }
     let places = wordings.indices.filter { place in
@@ -10,9 +11,24 @@ extension AnswerReader {
       return given == wording || given == clause
         || Self.alike.contains { $0.contains(given) && $0.contains(clause) }
     }
-    if places.isEmpty { return letter(counted: given) }
+    if places.isEmpty {
+      return letter(counted: given) ?? (isCommand ? nil : letter(mentioning: given))
+    }
     guard places.count == 1, let place = places.first, place < letters.count else { return nil }
     return letters[place]
+  }
+
+  /// The letter of the one choice that has these words in it: `the bridge`, `网桥`.
+  private func letter(mentioning text: String) -> String? {
+    let isChinese = text.contains(where: \.isHan)
+    guard text.count >= (isChinese ? 2 : 3), !Self.alike.contains(where: { $0.contains(text) })
+    else { return nil }
+    func spaced(_ text: String) -> String {
+      let words = text.split(separator: " ").map { String($0).bare }
+      return isChinese ? words.joined() : " " + words.joined(separator: " ") + " "
+    }
+    let found = zip(letters, wordings).filter { spaced(Self.plain($1)).contains(spaced(text)) }
+    return found.count == 1 ? found[0].0 : nil
   }
 
   /// Ways to say yes, and ways to say no.

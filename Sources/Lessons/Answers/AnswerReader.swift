@@ -47,7 +47,7 @@ package struct AnswerReader: Sendable {
       if let letter = letter(in: text), words.count == 1 || !isKnown {
         return letters.contains(letter) ? .answer([letter]) : .notOffered
       }
-      if words.count == 1 || !isKnown, let letter = letter(worded: text) {
+      if words.count == 1 || !isKnown, let letter = letter(worded: text, isCommand: isKnown) {
         return .answer([letter])
       }
       return words.count == 1 && !isKnown ? .notOffered : .none
@@ -66,6 +66,14 @@ package struct AnswerReader: Sendable {
       if words.count == 1, letter(in: text) != nil { return reading }
       return reading == .notOffered && (isKnown || words.count > 1) ? .none : reading
     }
+  }
+
+  /// True for `I don't know` and its like.
+  package static func isShrug(_ line: String) -> Bool {
+    let text = line.narrowed.lowercased().filter(\.isLetter)
+    return [
+      "idontknow", "dontknow", "idonotknow", "noidea", "idk", "notsure", "不知道", "我不知道", "不清楚",
+    ].contains(text)
   }
 
   /// Reads a text that is an answer, and nothing else.
@@ -115,7 +123,10 @@ package struct AnswerReader: Sendable {
 
   /// The line without a leading `answer` or similar word, and whether it had one.
   private static func unmarked(_ line: String) -> (text: String, isMarked: Bool) {
-    for mark in ["answer", "答案是", "答案", "回答", "答", "我选", "选"] {
+    for mark in [
+      "answer", "i think ", "i guess ", "maybe ", "我猜是", "我猜", "我觉得是", "我觉得", "应该是", "答案是", "答案",
+      "回答", "答", "我选", "选",
+    ] {
       guard line.lowercased().hasPrefix(mark) else { continue }
       let rest = line.dropFirst(mark.count)
       if mark == "answer", let next = rest.first, next.isLetter && next.isASCII { continue }

@@ -3,11 +3,11 @@ import Resources
 import Tree
 
 /// One YAML file of the course, which knows where everything in it stands.
-struct DataFile: Sendable {
+final class DataFile: Sendable {
   let path: String
   private let document: ManifestDocument
 
-  init(_ path: String, in files: LessonFiles) throws(LessonProblem) {
+  convenience init(_ path: String, in files: LessonFiles) throws(LessonProblem) {
     try self.init(path, text: files.text(path))
   }
 

@@ -99,9 +99,13 @@ struct Page: Sendable {
       paragraph(values.filled(parts), first: "  \(letter)  ", rest: "     ", style: .question)
     case .question(let parts):
       paragraph(values.filled(parts), first: "? ", rest: "  ", style: .question)
+    case .quote(let parts) where isAccessible:
+      let (opening, closing) = (
+        Text("Quote: ", "引文：")[language], Text(" End of quote.", "引文结束。")[language]
+      )
+      paragraph(values.filled([.text(opening)] + parts + [.text(closing)]), style: .quote)
     case .quote(let parts):
-      let mark = isAccessible ? "" : "│ "
-      paragraph(values.filled(parts), first: mark, rest: mark, style: .quote)
+      paragraph(values.filled(parts), first: "│ ", rest: "│ ", style: .quote)
     case .code(let lines): verbatim(.code, lines.map { "    \($0)\n" }.joined())
     case .commands(let lines):
       for line in lines { command(line, values.output(of: line)) }

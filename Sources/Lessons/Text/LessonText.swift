@@ -40,8 +40,8 @@ package struct LessonText: Sendable {
   }
 
   private mutating func begin(_ text: String, _ line: Int) throws(LessonProblem) {
-    let parts = text.split(separator: ": ", maxSplits: 1).map(String.init)
-    guard parts.count == 2, !parts[1].isEmpty else {
+    let parts = text.split(separator: ":", maxSplits: 1).map(String.init)
+    guard parts.count == 2, parts[1].first == " " else {
       throw LessonProblem(path, line, "a step's heading is written  ## step-id: Title")
     }
     guard step(parts[0]) == nil else {

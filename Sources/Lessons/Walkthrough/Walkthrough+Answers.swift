@@ -7,6 +7,13 @@ extension Walkthrough {
   /// Takes a line as the answer to what is being asked; false where it is something else.
   mutating func takeAnswer(_ line: String) -> Bool {
     guard phase == .asking, !isFree, let question = currentQuestion else { return false }
+    if AnswerReader.isShrug(line) {
+      say(
+        .note,
+        Text(
+          "(Guess, or look around first; skip shows the answer.)", "（可以猜一个，也可以先查看一下；skip 会给出答案。）"))
+      return true
+    }
     switch reader(of: question).read(
       line: line, isCommand: { isCommand($0, isAlone: !line.contains(" ")) })
     {

@@ -14,7 +14,8 @@ extension Walkthrough: StyledSession {
   package var eventCount: Int { console.eventCount }
 
   package func isWhole(_ line: String) -> Bool {
-    LessonVerbs.find(line) != nil || confirmation != nil || console.isWhole(line)
+    LessonVerbs.find(line) != nil || confirmation != nil
+      || phase == .asking && AnswerReader.isShrug(line) || console.isWhole(line)
   }
   package var lineForInterrupt: String? { console.lineForInterrupt }
   package var rounds: Int { console.rounds }

@@ -14,6 +14,13 @@ extension Walkthrough {
 
   /// Enter: on to the next pause, the next step, or what is still wanted.
   mutating func goOn() {
+    if phase == .asking || phase == .working, console.timeline.isInPast,
+      beginning.hasMoved(since: console)
+    {
+      // The learner has gone back to before the step began.
+      console.timeline.go(to: console.timeline.branch.tip)
+      say(.note, Text("(Back to where you were.)", "（回到原来的位置。）"))
+    }
     switch phase {
     case .reading:
       if currentWalk == nil { finishStep() } else { beginWalk() }

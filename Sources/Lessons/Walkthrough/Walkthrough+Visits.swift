@@ -28,7 +28,7 @@ extension Walkthrough {
       return refuse(
         Text(
           "visit takes a step from 1 to \(reached + 1); progress lists them.",
-          "visit 接受 1 到 \(reached + 1) 的步骤编号；progress 可列出各步。"))
+          "请在 visit 后写上步骤编号（1 到 \(reached + 1)）；progress 可列出各步。"))
     }
     toVisit = []
     go(toStep: place)
@@ -68,7 +68,7 @@ extension Walkthrough {
     here.surroundings = surroundings
     self = here
     say(.note, Text("(Back to where you were.)", "（回到原来的位置。）"))
-    if phase == .complete { sayComplete() } else { showOpening() }
+    welcomeBack()
   }
 
   /// Leaves the innermost thing that the learner is in: free play, or a visit.

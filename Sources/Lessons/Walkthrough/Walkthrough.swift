@@ -120,7 +120,7 @@ package struct Walkthrough: Sendable {
       case .solution?, .reset?: Text("yes or no? ", "yes 还是 no？ ")
       case nil where isFree: Text("free > ", "free > ")
       case nil where isFollowingOwnPacket: Text("trace > ", "trace > ")
-      case nil where phase == .asking: Text("answer? ", "answer？ ")
+      case nil where phase == .asking: Text("answer? ", "回答？ ")
       case nil: Text("> ", "> ")
       }
     if confirmation == nil, let shell = console.shellPrompt { return place + " " + shell }
@@ -136,7 +136,7 @@ package struct Walkthrough: Sendable {
   package mutating func submit(_ line: String) {
     let line = line.trimmed
     if confirm(line) { return }
-    if isFollowingOwnPacket, ["", "next", "n", "back", "b", "c", "exit"].contains(line) {
+    if isFollowingOwnPacket, ["", "next", "n", "back", "b", "c", "exit", "help"].contains(line) {
       // Enter advances the learner's trace until the packet arrives.
       console.submit(line)
       return collect()

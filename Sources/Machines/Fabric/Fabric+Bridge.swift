@@ -26,17 +26,17 @@ extension Fabric {
     _ mac: MACAddress, on port: DeviceIndex, bridge: DeviceIndex, _ here: NamespaceID
   ) {
     let now = now
-    guard let place = self[here].devices[bridge]?.forwarding.position(of: mac) else {
-      self[here].devices[bridge]?.forwarding.set(
+    guard let place = self[InterfaceID(here, bridge)]?.forwarding.position(of: mac) else {
+      self[InterfaceID(here, bridge)]?.forwarding.set(
         mac,
         ForwardingEntry(mac: mac, target: .port(port), isPermanent: false, updated: now))
       return
     }
-    guard let entry = self[here].devices[bridge]?.forwarding[place], !entry.isPermanent else {
+    guard let entry = self[InterfaceID(here, bridge)]?.forwarding[place], !entry.isPermanent else {
       return
     }
-    self[here].devices[bridge]?.forwarding[place].target = .port(port)
-    self[here].devices[bridge]?.forwarding[place].updated = now
+    self[InterfaceID(here, bridge)]?.forwarding[place].target = .port(port)
+    self[InterfaceID(here, bridge)]?.forwarding[place].updated = now
   }
 
   /// The live entry for an address: one that was not refreshed within the ageing time is gone.
@@ -62,11 +62,11 @@ extension Fabric {
       trail = kept
       return flood(packet, from: port, bridge: bridge, here)
     }
-    if self[here].devices[bridge]?.promiscuity ?? 0 > 0 { bridgePeek(packet, bridge, here) }
+    if self[InterfaceID(here, bridge)]?.promiscuity ?? 0 > 0 { bridgePeek(packet, bridge, here) }
     switch forwardingEntry(target, bridge: bridge, here)?.target {
     case .local:
       note(.toBridge(self[here].deviceName(bridge)))
-      if self[here].devices[bridge]?.promiscuity ?? 0 == 0 {
+      if self[InterfaceID(here, bridge)]?.promiscuity ?? 0 == 0 {
         bridgeUp(packet, bridge, here)
       } else {
         input(lifted(packet, bridge), InterfaceID(here, bridge))
@@ -104,9 +104,9 @@ extension Fabric {
   ) {
     note(.flooded(packet.bytes.mac(at: 0)))
     let kept = trail
-    for out in self[here].devices[bridge]?.bridge?.ports ?? [] {
-      guard out != port || self[here].devices[out]?.port?.hairpin == true else { continue }
-      guard self[here].devices[out]?.port?.flood == true || packet.bytes.mac(at: 0).isMulticast
+    for out in self[InterfaceID(here, bridge)]?.bridge?.ports ?? [] {
+      guard out != port || self[InterfaceID(here, out)]?.port?.hairpin == true else { continue }
+      guard self[InterfaceID(here, out)]?.port?.flood == true || packet.bytes.mac(at: 0).isMulticast
       else { continue }
       trail = kept
       bridgeForward(packet, from: port, to: out, here)

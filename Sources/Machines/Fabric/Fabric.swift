@@ -59,12 +59,14 @@ package struct Fabric: Sendable {
   }
 
   subscript(interface: InterfaceID) -> Device? {
-    // With one `yield`: else the optimiser copies the device.
+    // Lent: a device that is read through its namespace's array is copied.
     _read {
       let live = slots[interface.namespace.index].live
-      let isThere = !live.isEmpty && live[0].devices.indices.contains(interface.device)
-      let devices = isThere ? live[0].devices : [nil]
-      yield devices[isThere ? interface.device : 0]
+      if !live.isEmpty, live[0].devices.indices.contains(interface.device) {
+        yield live[0].devices[interface.device]
+      } else {
+        yield nil
+      }
     }
     _modify { yield &slots[interface.namespace.index].live[0].devices[interface.device] }
   }

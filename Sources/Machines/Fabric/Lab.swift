@@ -72,7 +72,7 @@ package struct Lab: Sendable {
   /// Goes on until only deadlines are left, a minute of model time at most.
   package mutating func settle() {
     let limit = queue.now.after(microseconds: 60_000_000)
-    while work > 0, let next = queue.nextInstant, next <= limit { step() }
+    while work > 0, let next = queue.agenda.first?.at, next <= limit { step() }
   }
 
   package mutating func sleep(microseconds: Int64) {

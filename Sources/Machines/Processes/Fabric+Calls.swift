@@ -13,6 +13,11 @@ extension Fabric {
       writeProxyRules(here)
       return .space(view(of: here))
     case .change(let change):
+      if case .process(let id) = waiter,
+        let reason = processes[id.number]?.rights.refusal(of: change)
+      {
+        return .failure(reason, 0)
+      }
       if let reason = apply(change, in: here) { return .failure(reason, 0) }
       noteChange(in: here, by: waiter)
       return .done

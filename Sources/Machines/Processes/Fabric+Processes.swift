@@ -6,7 +6,7 @@ extension Fabric {
   @discardableResult
   package mutating func start(
     _ tool: HostTool, arguments: [String], input: String = "", in namespace: NamespaceID,
-    unit: String? = nil
+    unit: String? = nil, rights: NetworkRights = .all
   ) -> ProcessID {
     wake(namespace)
     let id = ProcessID(nextProcess)
@@ -15,6 +15,7 @@ extension Fabric {
       id: id, machine: self[namespace].machine, namespace: namespace, arguments: arguments,
       input: input, tool: tool, started: now)
     process.unit = unit
+    process.rights = rights
     processes[id.number] = process
     run(id)
     return id

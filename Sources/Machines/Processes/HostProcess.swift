@@ -1,4 +1,5 @@
 import Simulation
+import Tree
 import Wire
 
 /// A program as text in, text out: straight-line code that is run again over its log.
@@ -46,6 +47,20 @@ package struct HostOutput: Hashable, Sendable {
   package var everything: String { pieces.map(\.text).joined() }
 }
 
+/// How much of its network a process may change.
+package enum NetworkRights: Comparable, Sendable {
+  case none
+  /// Devices, addresses, routes and rules (CAP_NET_ADMIN).
+  case administration
+  /// Also the settings in /proc/sys, which a runtime mounts read-only unless the container is privileged.
+  case all
+
+  func refusal(of change: NetworkChange) -> Errno? {
+    if case .setting = change { return self < .all ? .readOnly : nil }
+    return self < .administration ? .notPermitted : nil
+  }
+}
+
 /// A process of a machine.
 package struct HostProcess: Sendable {
   package let id: ProcessID
@@ -60,6 +75,7 @@ package struct HostProcess: Sendable {
   /// The number of calls that all runs of the process have made or replayed.
   var effort = 0
   package internal(set) var isHung = false
+  var rights = NetworkRights.all
   var isReady = false
   /// SIGINT came while it had something to do.
   var isInterrupted = false
@@ -72,6 +88,6 @@ package struct HostProcess: Sendable {
   /// The program's name without its directory, such as `busybox/`.
   package var name: String {
     let name = arguments.first ?? tool.name
-    return name.split(separator: "/").last.map(String.init) ?? name
+    return name[...].parts(between: "/").last.map(String.init) ?? name
   }
 }

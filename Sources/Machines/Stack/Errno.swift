@@ -18,6 +18,7 @@ package enum Errno: Int, Error, Hashable, Sendable {
   case timedOut = 110
   case connectionRefused = 111
   case hostUnreachable = 113
+  case readOnly = 30
   case brokenPipe = 32
   case noSuchProcess = 3
   case notSupported = 95
@@ -32,6 +33,7 @@ package enum Errno: Int, Error, Hashable, Sendable {
     case .exists: "File exists"
     case .invalid: "Invalid argument"
     case .tryAgain: "Resource temporarily unavailable"
+    case .readOnly: "Read-only file system"
     case .permission: "Permission denied"
     case .noSuchAddress: "Cannot assign requested address"
     case .addressInUse: "Address already in use"

@@ -7,11 +7,7 @@ struct Options: Sendable {
 
   /// `template` is getopt's: a colon after a letter that takes a value.
   init(_ arguments: some Sequence<String>, _ template: String) {
-    var known: [Character: Bool] = [:]
-    let letters = Array(template)
-    for (place, letter) in letters.enumerated() where letter != ":" {
-      known[letter] = place + 1 < letters.count && letters[place + 1] == ":"
-    }
+    let known = Array(template.utf8) + [0]
     var words = Array(arguments)[...]
     while let word = words.popFirst() {
       if word == "--" {
@@ -24,11 +20,12 @@ struct Options: Sendable {
       }
       var rest = Array(word.dropFirst())[...]
       while let letter = rest.popFirst() {
-        guard let takesValue = known[letter] else {
+        guard letter != ":", let place = known.dropLast().firstIndex(of: letter.asciiValue ?? 0)
+        else {
           problem = problem ?? "invalid option -- '\(letter)'"
           continue
         }
-        guard takesValue else {
+        guard known[place + 1] == UInt8(ascii: ":") else {
           flags.append((letter, nil))
           continue
         }

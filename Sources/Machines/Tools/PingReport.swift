@@ -105,6 +105,7 @@ extension Ping {
 
   /// `%g` of a percentage.
   static func percent(_ part: Int, of whole: Int) -> String {
+    if part == 0 { return "0" }
     let millions = (part * 100_000_000 + whole / 2) / whole
     let integral = millions / 1_000_000
     let digits = integral >= 100 ? 3 : integral >= 10 ? 4 : 5

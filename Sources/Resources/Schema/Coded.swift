@@ -138,7 +138,8 @@ extension Array: Coded where Element: Coded {
     default: throw DecodingFailure(found: tree, expected: Self.shape)
     }
   }
-  public var tree: Value { .array(map(\.tree)) }
+  // A key path would be made anew at each call of generic code.
+  public var tree: Value { .array(map { $0.tree }) }
 }
 
 extension StringMap: Coded {

@@ -6,11 +6,11 @@ import Tree
 private enum KnownStructures {
   static let all: [String: Structure] = {
     var found: [String: Structure] = [:]
-    for line in text.split(separator: "\n") {
-      let words = line.split(separator: " ")
+    for line in text[...].parts(between: "\n") {
+      let words = line.parts(between: " ")
       guard let name = words.first.map(String.init) else { continue }
       let fields = words.dropFirst().compactMap { word -> FieldShape? in
-        let parts = word.split(separator: ":", maxSplits: 1)
+        let parts = word.parts(between: ":")
         return parts.count == 2 ? FieldShape(String(parts[0]), shape(parts[1])) : nil
       }
       found[name] = Structure(name, .none, fields)
@@ -19,9 +19,9 @@ private enum KnownStructures {
   }()
 
   private static func shape(_ text: Substring) -> Shape {
-    if text.hasPrefix("[") { return .list(shape(text.dropFirst().dropLast())) }
-    if text.hasPrefix("{") { return .map(shape(text.dropFirst().dropLast())) }
-    switch text {
+    if text.first == "[" { return .list(shape(text.dropFirst().dropLast())) }
+    if text.first == "{" { return .map(shape(text.dropFirst().dropLast())) }
+    switch String(text) {
     case "string": return .string
     case "bool": return .bool
     case "int32": return .int32

@@ -21,7 +21,7 @@ public final class Schema<Root: Modeled>: Sendable {
     var builder = SchemaBuilder<Root>()
     fill(&builder)
     fields = builder.fields
-    structure = Structure(name, text, builder.fields.map(\.shape))
+    structure = Structure(name, text, builder.fields.map { $0.shape })
   }
 }
 

@@ -4,9 +4,12 @@ import Tree
 
 /// nginx, as a container runs it.
 struct Nginx: Server {
-  private let configuration: NginxConfiguration
+  private var configuration: NginxConfiguration
   private let version: String
   private var balance = NginxBalance()
+  /// The account of the `user` directive, where the master is root.
+  private var worker: FileUser?
+  private(set) var workerGeneration = 0
 
   package static var remembers: Bool { true }
   package static var memory: Int64 { 5 << 20 }
@@ -15,8 +18,12 @@ struct Nginx: Server {
     version = host.variables["NGINX_VERSION"] ?? "1.27.5"
     let options = try NginxOptions(&host, version)
     let path = options.configuration
-    // The words of the image's own line, which its script begins.
-    if host.arguments == ["nginx", "-g", "daemon off;"] { NginxEntrypoint.run(&host) }
+    // The words of the image's own line, which its script begins. An nginx from a package has no script.
+    if host.arguments == ["nginx", "-g", "daemon off;"],
+      host.files.entry(at: "/usr/sbin/nginx") == nil
+    {
+      NginxEntrypoint.run(&host)
+    }
     do throws(NginxProblem) {
       configuration = try NginxConfiguration(
         path, files: host.files, globals: options.directives)
@@ -36,6 +43,12 @@ struct Nginx: Server {
       throw .exit(0)
     }
     try Self.prepare(configuration, options, &host)
+    findWorker(host)
+    if let worker, !host.files.user.has(.chown) {
+      let call = "chown(\"/var/cache/nginx/client_temp\", \(worker.user))"
+      throw Self.refuse(
+        NginxProblem(call + " failed (1: Operation not permitted)"), path, options, &host)
+    }
     for listen in configuration.listens where !listen.address.hasPrefix("unix:") {
       guard let port = UInt16(exactly: listen.port), !host.listen(port) else { continue }
       let problem = NginxProblem("bind() to \(listen.place) failed (98: Address already in use)")
@@ -110,8 +123,13 @@ struct Nginx: Server {
     host.log("\(HTTPDate(host.time.seconds).slashed) [notice] 1#1: \(text)\n", to: log[0])
   }
 
-  /// The image's user `nginx`.
-  var workerUser: Int64 { 101 }
+  /// Without the directive it is the image's user `nginx`.
+  private mutating func findWorker(_ host: ServerHost) {
+    let name = configuration.main.first { $0.name == "user" }?.arguments.first ?? "nginx"
+    worker = host.user == 0 ? host.files.account(name) : nil
+  }
+
+  var workerUser: Int64 { worker?.user ?? 101 }
 
   func titles(_ arguments: [String]) -> [String] {
     ["nginx: master process " + arguments.joined(separator: " "), "nginx: worker process"]
@@ -153,12 +171,13 @@ struct Nginx: Server {
       machineName: host.hostName, version: version,
       requestID: Self.requestID(
         "\(host.hostName) \(host.time.seconds) \(connection.number) \(request.connection)"))
-    var step = exchange.begin(host.files)
+    let files = host.files.seen(by: worker)
+    var step = exchange.begin(files)
     while case .forward(let forward) = step {
       let reply = try host.ask(
         forward.host, UInt16(truncatingIfNeeded: forward.port), forward.request.bytes,
         isSecure: forward.isSecure)
-      step = exchange.resume(NginxBackendAnswer(reply, to: forward.request), host.files)
+      step = exchange.resume(NginxBackendAnswer(reply, to: forward.request), files)
     }
     guard case .answer(let response) = step else { return .bytes([], closes: true) }
     balance = exchange.balance
@@ -183,6 +202,9 @@ struct Nginx: Server {
       let text = signal == "QUIT" ? "gracefully shutting down" : "exiting"
       Self.notice(text, configuration, &host)
       throw .exit(0)
+    case "CHLD":
+      Self.notice("signal 17 (SIGCHLD) received", configuration, &host)
+      workerGeneration += 1
     case "HUP":
       Self.notice("signal 1 (SIGHUP) received, reconfiguring", configuration, &host)
       let options = try NginxOptions(&host, version)
@@ -194,7 +216,9 @@ struct Nginx: Server {
           .compactMap { UInt16(exactly: $0.port) }
         for port in host.ports where !ports.contains(port) { host.close(port) }
         for port in ports { _ = host.listen(port) }
-        self = Nginx(new, version)
+        (configuration, balance) = (new, NginxBalance())
+        findWorker(host)
+        workerGeneration += 1
       } catch {
         // A configuration that is no good changes nothing.
         host.print(

@@ -11,6 +11,7 @@ struct Postgres: Server {
   private let password: String
   private let trustsAll: Bool
   private let version: String
+  let account: FileUser?
   private var sessions: [UInt64: (user: String, isAdmitted: Bool)] = [:]
 
   static var remembers: Bool { true }
@@ -28,6 +29,14 @@ struct Postgres: Server {
     let file = host.variables["POSTGRES_PASSWORD_FILE"].flatMap { try? host.read($0) }
     password = host.variables["POSTGRES_PASSWORD"] ?? file?.trimmingNewlines ?? ""
     trustsAll = host.variables["POSTGRES_HOST_AUTH_METHOD"] == "trust"
+    account = host.stepDown(to: "postgres", owning: folder)
+    if host.user == 0, host.files.account("postgres") != nil {
+      host.print(
+        host.isFromScript
+          ? "error: failed switching to 'postgres': operation not permitted" : Self.refusesRoot,
+        isError: true)
+      throw .exit(1)
+    }
     if host.files.entry(at: folder + "/PG_VERSION") == nil {
       try initialise(&host)
     } else {
@@ -77,6 +86,13 @@ struct Postgres: Server {
       """)
   }
 
+  private static let refusesRoot = """
+    "root" execution of the PostgreSQL server is not permitted.
+    The server must be started under an unprivileged user ID to prevent
+    possible system security compromise.  See the documentation for
+    more information on how to properly start the server.
+    """
+
   /// The error of the image's script when no password is set.
   private static let needsPassword = """
     Error: Database is uninitialized and superuser password is not specified.
@@ -113,7 +129,7 @@ struct Postgres: Server {
         guard let place = pairs.firstIndex(of: "user"), pairs.count > place + 1 else {
           return .bytes([UInt8(ascii: "N")], closes: false)
         }
-        let isTrusted = trustsAll || request.peer.hasPrefix("127.") || request.peer == host.address
+        let isTrusted = trustsAll || request.peer.hasPrefix("127.")
         let asked = pairs[place + 1]
         if isTrusted, asked != user {
           out.fail(SQLProblem("role \"\(asked)\" does not exist", code: "28000"), "FATAL")
@@ -172,6 +188,7 @@ struct Postgres: Server {
         break
       }
     }
+    host.files = host.files.seen(by: account)
     if database != before { try? host.write(folder + "/base/tables.sql", database.dump) }
     out.add("Z", [UInt8(ascii: "I")])
   }

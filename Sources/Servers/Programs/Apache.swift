@@ -12,6 +12,13 @@ struct Apache: HTTPServer {
   /// The address of WordPress's database.
   private let database: String
 
+  private let configurationPath: String
+  private var pidFile = "logs/httpd.pid"
+  /// The account of the `User` directive, where the first process is root.
+  private var worker: FileUser?
+  private(set) var workerGeneration = 0
+
+  static var aliases: [String] { ["httpd", "apachectl"] }
   static var memory: Int64 { 8 << 20 }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
@@ -23,7 +30,7 @@ struct Apache: HTTPServer {
     if isDebian { indexes = ["index.php", "index.html"] }
     hasWordPress = host.files.entry(at: WordPress.source) != nil
     database = host.variables["WORDPRESS_DB_HOST"] ?? "mysql"
-    let path = isDebian ? "/etc/apache2/apache2.conf" : prefix + "/conf/httpd.conf"
+    configurationPath = isDebian ? "/etc/apache2/apache2.conf" : prefix + "/conf/httpd.conf"
     if ["-v", "-V"].contains(host.arguments.dropFirst().first) {
       host.print("Server version: Apache/\(version) (\(system))")
       throw .exit(0)
@@ -33,30 +40,82 @@ struct Apache: HTTPServer {
         "WordPress not found in /var/www/html - copying now...\nComplete! WordPress has been successfully copied to /var/www/html",
         isError: true)
     }
-    for line in ((try? host.read(path)) ?? "").split(separator: "\n") {
-      let words = line.split(whereSeparator: { " \t\"".contains($0) }).map(String.init)
-      guard words.count > 1 else { continue }
-      switch words[0].lowercased() {
-      case "listen": port = words[1].split(separator: ":").last.flatMap { UInt16($0) } ?? port
-      case "documentroot": root = words[1]
-      case "directoryindex": indexes = Array(words.dropFirst())
-      default: break
-      }
-    }
+    configure(host)
     host.print(
       "AH00558: \(isDebian ? "apache2" : "httpd"): Could not reliably determine the server's fully qualified domain name, using \(host.address). Set the 'ServerName' directive globally to suppress this message",
       isError: true)
+    try control(&host)
     try host.open(
       port,
       "(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:\(port)\nno listening sockets available, shutting down\nAH00015: Unable to open logs"
     )
     let moment = Self.moment(host.time.seconds)
+    let pidPath = FilePath.absolute(pidFile, in: prefix)
+    do throws(FileProblem) {
+      if host.files.entry(at: prefix + "/logs") != nil { try host.write(pidPath, "1\n") }
+    } catch {
+      let start = "\(moment) [core:error] [pid 1:tid 1]"
+      host.print(
+        "\(start) (\(error.rawValue))\(error.text): AH00099: could not create \(pidPath)\n\(start) AH00100: httpd: could not log pid to file \(pidPath)",
+        isError: true)
+      throw .exit(1)
+    }
     host.print(
       "\(moment) [mpm_event:notice] [pid 1:tid 1] AH00489: Apache/\(version) (\(system)) configured -- resuming normal operations",
       isError: true)
     host.print(
       "\(moment) [core:notice] [pid 1:tid 1] AH00094: Command line: 'httpd -D FOREGROUND'",
       isError: true)
+  }
+
+  private mutating func configure(_ host: ServerHost) {
+    for line in ((try? host.read(configurationPath)) ?? "").split(separator: "\n") {
+      let words = line.split(whereSeparator: { " \t\"".contains($0) }).map(String.init)
+      guard words.count > 1 else { continue }
+      switch words[0].lowercased() {
+      case "listen": port = words[1].split(separator: ":").last.flatMap { UInt16($0) } ?? port
+      case "documentroot": root = words[1]
+      case "directoryindex": indexes = Array(words.dropFirst())
+      case "pidfile": pidFile = words[1]
+      case "user" where host.user == 0: worker = host.files.account(words[1])
+      default: break
+      }
+    }
+  }
+
+  /// `-t` and `-k`, which start no server.
+  private func control(_ host: inout ServerHost) throws(ServerHalt) {
+    switch host.arguments.last {
+    case "-t", "configtest":
+      guard host.files.entry(at: root)?.isFolder == true else {
+        host.print("DocumentRoot '\(root)' is not a directory, or is not readable", isError: true)
+        throw .exit(1)
+      }
+      host.print("Syntax OK", isError: true)
+    case "graceful", "restart": host.send(signal: "HUP")
+    case "stop", "graceful-stop": host.send(signal: "TERM")
+    default: return
+    }
+    throw .exit(0)
+  }
+
+  mutating func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt) {
+    switch signal {
+    case "TERM", "INT", "QUIT", "WINCH": throw .exit(0)
+    case "HUP", "USR1":
+      host.close(port)
+      configure(host)
+      _ = host.listen(port)
+      workerGeneration += 1
+    case "CHLD": workerGeneration += 1
+    default: break
+    }
+  }
+
+  var workerUser: Int64 { worker?.user ?? 33 }
+
+  func titles(_ arguments: [String]) -> [String] {
+    Array(repeating: (system == "Debian" ? "apache2" : "httpd") + " -DFOREGROUND", count: 2)
   }
 
   private static func moment(_ seconds: Int64) -> String {
@@ -68,6 +127,7 @@ struct Apache: HTTPServer {
     to request: HTTPRequest, _ call: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> HTTPResponse {
     let now = HTTPDate(host.time.seconds)
+    host.files = host.files.seen(by: worker)
     let own = hasWordPress ? try WordPress.answer(to: request, database: database, &host) : nil
     var answer = own ?? page(of: request, &host)
     var headers = HTTPHeaders([
@@ -98,6 +158,7 @@ struct Apache: HTTPServer {
     }
     let place = FilePath.absolute(root + path, in: "/")
     guard let entry = host.files.entry(at: place), entry.isFolder || !path.hasSuffix("/") else {
+      if host.files.isDenied(place) { return Self.forbidden }
       return Self.error(404, "Not Found", "The requested URL was not found on this server.")
     }
     guard entry.isReadable else { return Self.forbidden }

@@ -14,6 +14,7 @@ struct Redis: Server {
   ]
   let version: String
   let start: Int64
+  let account: FileUser?
   /// Connections that have given the password.
   private var admitted: Set<UInt64> = []
 
@@ -23,6 +24,7 @@ struct Redis: Server {
   init(_ host: inout ServerHost) throws(ServerHalt) {
     version = host.variables["REDIS_VERSION"] ?? "7.4.6"
     start = host.time.seconds
+    account = host.stepDown(to: "redis", owning: "/data")
     var words = host.arguments.dropFirst()
     if words.first == "--version" || words.first == "-v" {
       host.print("Redis server v=\(version) sha=00000000:0 malloc=jemalloc-5.3.0 bits=64")
@@ -59,6 +61,8 @@ struct Redis: Server {
     Self.say("Server initialized", "*", &host)
     Self.say("Ready to accept connections tcp", "*", &host)
   }
+
+  func titles(_ arguments: [String]) -> [String] { ["\(arguments[0]) *:\(settings["port"] ?? "")"] }
 
   private static func say(_ text: String, _ mark: String, _ host: inout ServerHost) {
     host.print("1:M \(HTTPDate(host.time.seconds).spaced).000 \(mark) \(text)")
@@ -173,7 +177,7 @@ struct Redis: Server {
     let now = host.time.microseconds / 1000
     for (key, end) in ends where end <= now { (keys[key], ends[key]) = (nil, nil) }
     if name == "SAVE" || name == "BGSAVE" {
-      save(&host)
+      if !save(&host), name == "SAVE" { return .error("ERR") }
       return name == "SAVE" ? .ok : .simple("Background saving started")
     }
     return run(name, words, now: now)
@@ -186,7 +190,9 @@ struct Redis: Server {
   }
 
   /// Keeps all keys as the commands that make them.
-  private func save(_ host: inout ServerHost) {
+  @discardableResult
+  private func save(_ host: inout ServerHost) -> Bool {
+    host.files = host.files.seen(by: account)
     var text = "REDIS0012\n"
     for key in keys.keys.sortedByBytes() {
       let words: [String] =
@@ -206,10 +212,12 @@ struct Redis: Server {
     do throws(FileProblem) {
       try host.write(path, text)
       Self.say("DB saved on disk", "*", &host)
+      return true
     } catch {
       Self.say(
         "Failed opening the temp RDB file temp-1.rdb (in server root dir \(settings["dir"] ?? "")) for saving: \(error.text)",
         "#", &host)
+      return false
     }
   }
 

@@ -57,7 +57,16 @@ extension Interpretation {
     _ builtin: Builtin, _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
     switch builtin {
-    case .nothing, .true, .umask: break
+    case .nothing, .true: break
+    case .umask:
+      guard let word = arguments.first else {
+        system.print(String(system.session.umask, radix: 8).leftPadded(to: 4, with: "0"))
+        break
+      }
+      guard let mask = UInt16(word, radix: 8) else {
+        throw .exit(2, "\(place): umask: Illegal number: \(word)")
+      }
+      system.session.umask = mask & 0o777
     case .false: system.session.status = 1
     case .break: return loops == 0 ? .next : .leaveLoop(min(loops, count(arguments)))
     case .continue: return loops == 0 ? .next : .nextRound(min(loops, count(arguments)))

@@ -137,7 +137,10 @@ extension Interpretation {
     for target in targets {
       let number = Int(target)
       let isDone: Bool
-      if let number, system.processTable().contains(where: { $0.number == number }) {
+      if let number, let entry = system.processTable().first(where: { $0.number == number }) {
+        guard entry.user == system.fileUser.user || system.has(.kill) else {
+          throw .exit(1, "\(place): kill: Operation not permitted")
+        }
         isDone = name == "EXIT" ? true : try system.signal(number: number, name)
       } else if target.hasPrefix("%"), let pid = job(target, system)?.pid {
         isDone = name == "EXIT" ? system.isRunning(pid) : try system.signal(pid, name)

@@ -46,7 +46,7 @@ struct Date: Command {
   }
 
   private func setClock(_ system: inout System) -> Int32 {
-    if system.maySetClock() {
+    if system.fileUser.user == 0, system.has(.sysTime) {
       system.printError(
         Text(
           "kubestep: the kernel allows this; the model's clock stays as it is",

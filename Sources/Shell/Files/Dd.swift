@@ -65,7 +65,8 @@ struct Dd: Command {
     if target == "/dev/null" { return }
     if target.isEmpty { return system.print(text, terminator: "") }
     if let problem = system.writeFile(target, text) {
-      throw .exit(1, "dd: failed to open '\(target)': \(problem.text)")
+      let attempt = problem == .noSpace ? "error writing" : "failed to open"
+      throw .exit(1, "dd: \(attempt) '\(target)': \(problem.text)")
     }
   }
 

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Resources
 
 /// `vi FILE`: a file of the session in the learner's own editor. What is saved is written into the world.
 struct Editor: Command {
@@ -21,11 +22,18 @@ struct Editor: Command {
     case .folder: throw .exit(1, "\(name): \(path): is a directory")
     case .missing: break
     }
+    let isOfDisk = !before.isEmpty && system.known(path) == nil
     let file = FilePath.split(system.absolute(path)).name
     switch try system.edit(before, named: file, with: name) {
     case .text(let text):
       if text != before, let problem = system.writeFile(path, text) {
         throw .exit(1, "\(name): \(path): \(problem.text)")
+      }
+      if isOfDisk, text != before, system.context.isTerminal {
+        system.printError(
+          Text(
+            "(From here on the session reads its own \(path); the one on your disk is unchanged. See help save.)",
+            "（此后会话读取自己的 \(path)，磁盘上的那份没有改动。详见 help save。）")[system.context.language])
       }
       return 0
     case .failed(let problem): throw .exit(1, "\(name): \(problem)")

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Resources
 import Simulation
 
 /// The identity of the user and the host: `whoami`, `id`, `hostname`, `uname`.
@@ -20,6 +21,18 @@ struct Identity: Command {
       }
       system.print(known)
     case "id": system.print(try id(arguments, &system))
+    case "hostname" where arguments.contains { !$0.hasPrefix("-") }:
+      if system.has(.sysAdmin) {
+        throw .exit(
+          1,
+          Text("hostname: this model does not rename hosts", "hostname：本模型不支持修改主机名")[
+            system.context.language])
+      }
+      throw .exit(
+        1,
+        system.imageBase.isBusybox
+          ? "hostname: sethostname: Operation not permitted"
+          : "hostname: you must be root to change the host name")
     case "hostname":
       if arguments.contains(where: { $0 == "-i" || $0 == "-I" }), let address = system.address {
         system.print(address)

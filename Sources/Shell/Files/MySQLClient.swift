@@ -23,7 +23,7 @@ struct MySQLClient: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    if !system.hasServer("mariadbd") { try Exchanges.require("mysqld", for: name, system) }
+    if !system.hasServer("mariadbd") { try Exchanges.require("mysqld", for: name, &system) }
     // `-pWORD` takes a word only where it stands right behind.
     let asks = arguments.contains { $0 == "-p" || $0 == "--password" }
     let given = try Arguments(

@@ -13,6 +13,7 @@ struct NetworkTool: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     if let download = Download(name, arguments) { return try download.run(&system) }
+    try requireCapability(&system)
     var (arguments, input) = (arguments, input)
     // Rules may lie where the learner works: machines have few files of their own.
     if name == "iptables-restore", let file = arguments.last, !file.hasPrefix("-") {
@@ -36,6 +37,22 @@ struct NetworkTool: Command {
       Text(
         "\(name) runs on a machine or in a pod: on HOST \(name) …",
         "\(name) 在机器上或 Pod 中运行：on HOST \(name) …")[system.context.language])
+  }
+
+  /// Ends the tools that need a capability even to look.
+  private func requireCapability(_ system: inout System) throws(Halt) {
+    if name.hasPrefix("iptables"), !system.has(.netAdmin) {
+      throw .exit(
+        4,
+        "\(name) v1.8.9 (nf_tables): Could not fetch rule set generation id: Permission denied (you must be root)"
+      )
+    }
+    if name == "tcpdump", !system.has(.netRaw) {
+      throw .exit(
+        1,
+        "tcpdump: eth0: You don't have permission to perform this capture on that device\n(socket: Operation not permitted)"
+      )
+    }
   }
 
   /// The certificates that curl trusts: those of `--cacert`, else those of the place.

@@ -1,4 +1,5 @@
 import Cluster
+import Resources
 import Servers
 
 /// psql: statements for a PostgreSQL server, of a line or as they are typed.
@@ -39,7 +40,7 @@ struct PostgresClient: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    try Exchanges.require("postgres", for: name, system)
+    try Exchanges.require("postgres", for: name, &system)
     let given = try Arguments(
       arguments, of: name, flags: "tAqwWXl", values: "hpUdcf",
       long: [
@@ -50,7 +51,8 @@ struct PostgresClient: Command {
     var options = Options()
     options.host = given["h"] ?? variables["PGHOST"] ?? ""
     options.port = given["p"] ?? variables["PGPORT"] ?? "5432"
-    options.user = given["U"] ?? given.operands.dropFirst().first ?? variables["PGUSER"] ?? "root"
+    let own = try Names.users(&system).text(system.fileUser.user)
+    options.user = given["U"] ?? given.operands.dropFirst().first ?? variables["PGUSER"] ?? own
     options.database = given["d"] ?? given.operands.first ?? variables["PGDATABASE"] ?? options.user
     options.password = variables["PGPASSWORD"] ?? ""
     options.showsRowsOnly = given.has("t")
@@ -90,8 +92,11 @@ struct PostgresClient: Command {
       return try send(listing.statement, options, &system)
     }
     if text.hasPrefix("\\") {
-      system.printError("invalid command \(text.prefix { $0 != "\n" })\nTry \\? for help.")
-      return 0
+      system.printError(
+        Text(
+          "psql: \(command) is not in this model, which has \\l, \\dt and \\q",
+          "psql：本模型不支持 \(command)，只支持 \\l、\\dt 和 \\q")[system.context.language])
+      return 1
     }
     let host = options.host.isEmpty ? "127.0.0.1" : options.host
     var out = PostgresMessages()

@@ -8,7 +8,7 @@ struct PostgresReadiness: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    try Exchanges.require("postgres", for: name, system)
+    try Exchanges.require("postgres", for: name, &system)
     let given = try Arguments(
       arguments, of: name, flags: "q", values: "hpUdt",
       long: [

@@ -17,7 +17,7 @@ struct RedisClient: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    try Exchanges.require("redis-server", for: name, system)
+    try Exchanges.require("redis-server", for: name, &system)
     var options = Options()
     options.password = system.session.variables["REDISCLI_AUTH"] ?? ""
     var words = arguments[...]
@@ -137,7 +137,7 @@ enum Exchanges {
   }
 
   /// Clients are in the images of their servers, and on machines.
-  static func require(_ server: String, for name: String, _ system: System) throws(Halt) {
+  static func require(_ server: String, for name: String, _ system: inout System) throws(Halt) {
     guard case .container = system.context.place, !system.hasServer(server) else { return }
     throw .exit(127, "sh: \(name): not found")
   }

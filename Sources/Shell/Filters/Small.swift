@@ -199,6 +199,10 @@ struct Yes: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let text = arguments.isEmpty ? "y" : arguments.joined(separator: " ")
+    if system.outputSink == .nowhere {
+      try system.use(memory: 0, cpu: 1000)
+      try system.sleep(.seconds(1_000_000_000))
+    }
     // Pipes pass whole texts here: this many lines are taken for endless.
     let count = max(1, min(10_000, 1_000_000 / (text.utf8.count + 1)))
     system.print(Lines.join(Array(repeating: text, count: count)), terminator: "")

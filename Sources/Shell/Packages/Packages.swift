@@ -1,4 +1,5 @@
 import Cluster
+import Files
 
 /// `apt-get`, `apt` and `apk`: they install what the model has. Programs that small images lack (`SystemPackage`) are files
 /// from then on; of all others installing tells only which package brings what.
@@ -99,7 +100,11 @@ struct Packages: Command {
     // Images bring no lists of packages: without `update` none is found.
     var hasLists = isAlpine
     if case .text? = system.known(PackageFiles.lists) { hasLists = true }
-    let missing = packages.filter { !hasLists || !Self.isKnown($0) }
+    let (base, isContainer) = (system.imageBase, system.machineName == nil)
+    func server(_ package: String) -> ServerPackage? {
+      isContainer ? ServerPackage(package, on: base) : nil
+    }
+    let missing = packages.filter { !hasLists || !Self.isKnown($0) && server($0) == nil }
     guard missing.isEmpty else {
       if isAlpine {
         let lines = missing.map { "  \($0) (no such package):\n    required by: world[\($0)]" }
@@ -111,13 +116,20 @@ struct Packages: Command {
       system.print("Reading package lists... Done\nBuilding dependency tree... Done")
       throw .exit(100, lines.joined(separator: "\n"))
     }
-    let base = system.imageBase
     var new: [String] = []
     for package in packages {
+      if let server = server(package) {
+        if system.hasServer(server.programs[0]) { continue }
+        for path in server.programs { try bring(path, &system) }
+        for (path, text) in server.files {
+          system.makeFolders(FilePath.split(path).folder)
+          if system.known(path) == .removed { system.writeFile(path, text) }
+        }
+      }
       let programs = SystemPackage.find(package, on: base).flatMap(\.programs)
       let missing = programs.filter { !system.hasPackaged($0) }
       if programs.isEmpty || !missing.isEmpty { new.append(package) }
-      for program in missing { try bring(program, &system) }
+      for program in missing { try bring(SystemPackage.path(of: program), &system) }
     }
     if isAlpine {
       for (place, package) in new.enumerated() {
@@ -144,8 +156,8 @@ struct Packages: Command {
   }
 
   /// Puts a program where it can be found.
-  private func bring(_ program: String, _ system: inout System) throws(Halt) {
-    let path = SystemPackage.path(of: program)
+  private func bring(_ path: String, _ system: inout System) throws(Halt) {
+    system.makeFolders(FilePath.split(path).folder)
     if let problem = system.writeFile(path, "\u{7F}ELF") {
       throw .exit(100, "E: \(path): \(problem.text)")
     }

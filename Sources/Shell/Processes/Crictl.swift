@@ -1,4 +1,5 @@
 import Cluster
+import Patterns
 import Resources
 import Simulation
 import Tree
@@ -123,7 +124,7 @@ struct Crictl: Command {
       ]
     ]
     for container in listing.containers where options.has("a") || container.state == "Running" {
-      if let wanted = options["p"], !container.name.contains(wanted) { continue }
+      if let wanted = options["p"], !Self.matches(container.name, wanted) { continue }
       if options.has("q") {
         system.print(container.id)
         continue
@@ -148,7 +149,7 @@ struct Crictl: Command {
     let now = system.now()
     var rows = [["POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"]]
     for sandbox in listing.sandboxes {
-      if let wanted = options["n"], !sandbox.name.contains(wanted) { continue }
+      if let wanted = options["n"], !Self.matches(sandbox.name, wanted) { continue }
       if options.has("q") {
         system.print(sandbox.id)
         continue
@@ -278,5 +279,10 @@ struct Crictl: Command {
         ],
       ]
     ]
+  }
+
+  /// `--name` takes a regular expression.
+  private static func matches(_ name: String, _ pattern: String) -> Bool {
+    (try? Regex(pattern, extended: true))?.captures(in: name) != nil
   }
 }

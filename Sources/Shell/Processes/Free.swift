@@ -89,13 +89,17 @@ struct Top: Command {
     system.print("    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND")
     for entry in sorted.prefix(20) {
       let program = entry.name
+      let used = (now - entry.startedAt).count *| entry.cpu / 10_000
+      let time =
+        "\(used / 6000):\(String(used / 100 % 60 + 100).dropFirst()).\(String(used % 100 + 100).dropFirst())"
       let cells = [
         String(entry.number).leftPadded(to: 7), users.text(entry.user).padded(to: 8), " 20   0",
         String(entry.memory * 3 / 1024).leftPadded(to: 7),
         String(entry.memory / 1024).leftPadded(to: 6),
         String(entry.memory / 2048).leftPadded(to: 6), entry.state,
         ProcessTime.tenths(entry.cpu).leftPadded(to: 5),
-        ProcessTime.tenths(entry.memory * 1000 / max(1, total)).leftPadded(to: 5), "  0:00.00",
+        ProcessTime.tenths(entry.memory * 1000 / max(1, total)).leftPadded(to: 5),
+        time.leftPadded(to: 9),
         program,
       ]
       system.print(cells.joined(separator: " "))

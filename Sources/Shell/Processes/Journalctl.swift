@@ -27,6 +27,15 @@ struct Journalctl: Command {
     if let since = options["S"], let first = Self.moment(since, now: system.now().unixSeconds) {
       lines.removeAll { $0.at.unixSeconds < first }
     }
+    if let priority = options["p"]?.split(separator: ".").last,
+      !["info", "6", "debug", "7"].contains(priority)
+    {
+      // All that a service prints is logged as info, whatever it says; only systemd's own complaints are more.
+      let isError = !["warning", "4", "notice", "5"].contains(priority)
+      lines.removeAll {
+        !$0.text.hasPrefix("systemd[") || !$0.text.contains(isError ? "Failed to" : "Failed")
+      }
+    }
     if let count = try options.number("n") { lines = lines.suffix(max(0, count)) }
     if options.has("r") { lines.reverse() }
     if lines.isEmpty { system.print("-- No entries --") }

@@ -1,4 +1,5 @@
 import Cluster
+import Patterns
 
 /// Processes by their command lines (`pgrep`), and signals to them (`pkill`).
 struct Pgrep: Command {
@@ -20,12 +21,16 @@ struct Pgrep: Command {
     guard let pattern = options.operands.first else {
       throw .exit(2, "\(name): no matching criteria specified")
     }
+    guard let expression = try? Regex(options.has("x") ? "^(\(pattern))$" : pattern, extended: true)
+    else {
+      throw .exit(2, "\(name): regex error: \(pattern)")
+    }
     var status: Int32 = 1
     let own = system.pid
     var found = system.processTable().filter { entry in
       let text = options.has("f") ? entry.command : entry.name
       return !(entry.target.program == own && entry.name == name)
-        && (options.has("x") ? text == pattern : text.contains(pattern))
+        && expression.captures(in: text) != nil
     }
     if options.has("o") { found = found.min { $0.startedAt < $1.startedAt }.map { [$0] } ?? [] }
     if options.has("n") {

@@ -25,7 +25,6 @@ struct LearnCommand: ParsableCommand {
   @Option(help: "The folder of the lessons.") var lessons: String?
 
   mutating func run() throws {
-    WarmUp.start()
     let asked = self
     try MainActor.assumeIsolated { try asked.start() }
   }
@@ -127,6 +126,14 @@ struct LearnCommand: ParsableCommand {
     if profile.isInputTerminal, !opened.recording.paths.isEmpty {
       // Below the first page, which may be longer than the window.
       driver.remark(Greeting.recorded)
+    }
+    var wasComplete = opened.walkthrough.isComplete
+    driver.afterLine = { [recording = opened.recording] session in
+      guard profile.isInputTerminal, !wasComplete, let lesson = session as? Walkthrough,
+        lesson.isComplete
+      else { return }
+      wasComplete = true
+      if let path = recording.paths.last { Output.write(Greeting.handIn(path, lesson.language)) }
     }
     _ = driver.run(historyName: "learn.history")
     if opened.recording.isEmpty { opened.newFile?.remove() }

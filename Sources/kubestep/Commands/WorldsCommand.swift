@@ -3,6 +3,7 @@ import Cluster
 import Console
 import Terminal
 import Tree
+import Typography
 
 /// `kubestep worlds [NAME]`: the built-in worlds.
 struct WorldsCommand: ParsableCommand {
@@ -15,10 +16,12 @@ struct WorldsCommand: ParsableCommand {
   mutating func run() throws {
     let language = try Languages.chosen(lang)
     guard let name else {
+      let profile = TerminalProfile.current()
       for world in Worlds.all {
-        Output.write(
-          world.name + String(repeating: " ", count: max(1, 16 - world.name.count))
-            + world.summary[language] + "\n")
+        let lines = world.summary[language].wrapped(
+          width: profile.isOutputTerminal ? profile.columns : 1000,
+          indent: world.name.padded(to: 16), continuation: "".padded(to: 16))
+        Output.write(lines.map { $0 + "\n" }.joined())
       }
       return
     }

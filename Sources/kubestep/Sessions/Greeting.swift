@@ -31,8 +31,8 @@ enum Greeting {
   }
 
   static let recorded = Text(
-    "(This lesson is recorded, for you alone; transcript off ends that.)",
-    "（学习过程会记录下来，只保存在本机；transcript off 停止记录。）")
+    "(This lesson is recorded, which keeps your place; transcript off ends both.)",
+    "（学习过程和进度会记录在本机；transcript off 停止记录。）")
 
   /// The message on leaving a lesson: how far progress is saved, and where the recording is.
   static func farewell(to walkthrough: Walkthrough, _ recording: Recording) -> String {
@@ -47,8 +47,12 @@ enum Greeting {
     } else if !walkthrough.isComplete {
       text = line(Text("Your place is kept: kubestep goes on here.", "进度已保存：再次运行 kubestep 即可继续。"))
     }
-    // The path stays whole, so that it can be copied.
-    return text + line(Text("Your recording, to hand in:", "需要提交时的记录文件：")) + "  \(path)\n"
+    return text + handIn(path, walkthrough.language)
+  }
+
+  /// Names the recording. The path stays whole, so that it can be copied.
+  static func handIn(_ path: String, _ language: Language) -> String {
+    Text("Your recording, to hand in:", "需要提交时的记录文件：")[language] + "\n  \(path)\n"
   }
 
   private static func welcomeBack(_ walkthrough: Walkthrough) -> [Text] {

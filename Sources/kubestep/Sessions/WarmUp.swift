@@ -1,14 +1,17 @@
+import Cluster
 import Console
 
-/// The engine builds its tables (schemas, images, verbs) on first use, which is a third of a lesson's start. A world that is
-/// thrown away builds them on another core while the lesson's files are read.
+/// The engine builds its tables (schemas, images, verbs) on first use, which is a third of a start. Another core begins with
+/// them while the arguments and the lesson's files are read.
 enum WarmUp {
-  static func start() {
+  static func start(for subcommand: String) {
+    guard ["learn", "sandbox"].contains(subcommand) else { return }
     _ = DetachedThread.start {
+      World.prepareTables()
+      guard subcommand == "learn" else { return }
+      // The rest is built by a world that is thrown away.
       var console = Console(.standard)
-      for line in ["kubectl create deployment web --image=nginx:1.27", "kubectl get pods -o name"] {
-        _ = console.run(line) { _ in (nil, "") }
-      }
+      _ = console.run("kubectl create deployment web --image=nginx:1.27") { _ in (nil, "") }
     }
   }
 }

@@ -58,7 +58,7 @@ class Lesson:
         self.opening = self.prompt()
 
     def prompt(self):
-        self.child.expect(r"((?:selectors|flannel|pod-network) \d+/\d+) (?:> |answer[?？] |trace > )")
+        self.child.expect(r"((?:selectors|flannel|pod-network) \d+/\d+) (?:> |answer[?] |回答？ |trace > )")
         self.place = self.child.match.group(1)
         return re.sub("\033\\[[0-9;?]*[a-zA-Z]", "", self.child.before).replace("\r", "")
 
@@ -217,7 +217,7 @@ def synced():
 def bounded():
     """A transcript that takes too much costs itself its grade; all others are there, in their order."""
     good = record("1.cast", "kubectl get nodes", "map")
-    heavy = ["map", "kubectl create deployment web --image=nginx --replicas=100000", "map"]
+    heavy = ["map", "kubectl create deployment web --image=nginx --replicas=100000; sleep 80000", "map"]
     rows = good.splitlines()
     start, line = json.loads(rows[1]), json.loads(rows[4])
     for place, text in enumerate(heavy):

@@ -73,11 +73,13 @@ extension World {
   ) -> ServerStart {
     let variables = session?.environment ?? variables(at: place)
     let folder = session?.folder ?? folder(at: place)
-    let words = words.map { word in ContainerEnvironment.expanded(word) { variables[$0] } }
+    var words = words.map { word in ContainerEnvironment.expanded(word) { variables[$0] } }
+    if let image = container.image, image.isAlias(words.first ?? "") { words[0] = image.program }
     let program = words.first ?? ""
     var answers: [OtherAnswer] = []
     while true {
       var host = host(container, place, words, folder, variables: variables, answers: answers)
+      host.isFromScript = container.hasScript && process == nil
       do throws(ServerHalt) {
         let server: any Server
         if let type = Servers.find(program) {

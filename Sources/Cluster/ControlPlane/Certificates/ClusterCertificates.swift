@@ -123,18 +123,34 @@ package struct ClusterCertificates: Hashable, Sendable {
 
 extension ClusterCertificates {
   /// A kubelet's certificate for its own port, which no authority of the cluster has signed: it makes one up (client-go's
-  /// `GenerateSelfSignedCertKey`). The model gives both one key, since each key takes a moment.
-  static func kubeletServer(_ node: String) -> SecureIdentity? {
+  /// `GenerateSelfSignedCertKey`). The model gives all kubelets one key, since each key takes a moment.
+  static func kubeletCertificate(_ node: String) -> Certificate? {
     let since = Instant.epochUnixSeconds
     guard let key = kubeletKey,
       let issuer = try? DistinguishedName.parse("/CN=\(node)-ca@\(since)").name,
-      let subject = try? DistinguishedName.parse("/CN=\(node)@\(since)").name,
-      let own = CertificateAuthority(name: issuer, key: key).sign(
-        subject, key.open, purpose: "serverAuth", hosts: "DNS:" + node, from: since,
-        seconds: 31_536_000, serial: [2])
+      let subject = try? DistinguishedName.parse("/CN=\(node)@\(since)").name
     else { return nil }
-    return (try? KeyPair(certificate: own.pem, key: key.pem)).map { SecureIdentity($0) }
+    return CertificateAuthority(name: issuer, key: key).sign(
+      subject, key.open, purpose: "serverAuth", hosts: "DNS:" + node, from: since,
+      seconds: 31_536_000, serial: [2])
   }
 
-  private static let kubeletKey = RSAKey(bits: 2048, seed: Array("kubelet".utf8))
+  static func kubeletServer(_ node: String) -> SecureIdentity? {
+    (try? KeyPair(certificate: kubeletCertificate(node)?.pem ?? "", key: kubeletKey?.pem ?? "")).map
+    { SecureIdentity($0) }
+  }
+
+  /// The certificate and key with which a kubelet speaks to the API server, in one file.
+  static func kubeletClient(_ node: String) -> String {
+    guard let key = kubeletKey,
+      let subject = try? DistinguishedName.parse("/O=system:nodes/CN=system:node:\(node)").name,
+      let own = CertificateAuthority.cluster?.sign(
+        subject, key.open, purpose: "clientAuth", hosts: "", from: Instant.epochUnixSeconds,
+        seconds: 31_536_000,
+        serial: SHA256.bytes(of: Array(node.utf8)).prefix(8).map { $0 & 0x7F })
+    else { return "" }
+    return own.pem + key.traditionalPEM
+  }
+
+  static let kubeletKey = RSAKey(bits: 2048, seed: Array("kubelet".utf8))
 }

@@ -8,7 +8,7 @@ extension ImageRegistry {
       megabytes: 45, small: 17, entrypoint: ["docker-entrypoint.sh"], runs: ["redis-server"],
       ports: [6379], environment: ["REDIS_VERSION": "{version}"], folder: "/data",
       folders: ["/data"],
-      users: [ImageUser(name: "redis", number: 999)],
+      users: [ImageUser(name: "redis", number: 999, owns: "/data")],
       greeting: ["* Running mode=standalone, port=6379.", "* Ready to accept connections tcp"]),
     ImageRecipe(
       "library/valkey", ImageTags("7.2.11 8.0.6 8.1.4", variants: "alpine"), megabytes: 45,
@@ -27,7 +27,8 @@ extension ImageRegistry {
       presets: ["16": ["POSTGRES_HOST_AUTH_METHOD": "trust"]],
       users: [
         ImageUser(
-          name: "postgres", number: 999, small: 70, home: "/var/lib/postgresql", shell: "/bin/bash")
+          name: "postgres", number: 999, small: 70, home: "/var/lib/postgresql", shell: "/bin/bash",
+          owns: "/var/lib/postgresql/data")
       ]),
     ImageRecipe(
       "library/mysql",

@@ -27,7 +27,10 @@ extension ImageRegistry {
       runs: ["httpd-foreground"], ports: [80],
       environment: ["HTTPD_PREFIX": "/usr/local/apache2", "HTTPD_VERSION": "{version}"],
       folder: "/usr/local/apache2",
-      files: ["/usr/local/apache2/htdocs/index.html": itWorks], pages: [80: ["/": itWorks]],
+      files: [
+        "/usr/local/apache2/htdocs/index.html": itWorks,
+        "/usr/local/apache2/conf/httpd.conf": httpdConfiguration,
+      ], folders: ["/usr/local/apache2/logs"], pages: [80: ["/": itWorks]],
       greeting: [
         "[mpm_event:notice] [pid 1:tid 1] AH00489: Apache/2.4 (Unix) configured -- resuming normal operations"
       ]),
@@ -99,3 +102,22 @@ extension ImageRegistry {
 
   private static let itWorks = "<html><body><h1>It works!</h1></body></html>\n"
 }
+
+/// The directives of the image's `httpd.conf` that people edit.
+private let httpdConfiguration = """
+  ServerRoot "/usr/local/apache2"
+  Listen 80
+  User www-data
+  Group www-data
+  #ServerName www.example.com:80
+  DocumentRoot "/usr/local/apache2/htdocs"
+  <Directory "/usr/local/apache2/htdocs">
+      Options Indexes FollowSymLinks
+      AllowOverride None
+      Require all granted
+  </Directory>
+  DirectoryIndex index.html
+  ErrorLog /proc/self/fd/2
+  CustomLog /proc/self/fd/1 common
+
+  """

@@ -1,7 +1,7 @@
 import Resources
 
 extension ImageRegistry {
-  /// The images that Docker's own tutorials start: each is nginx with a page.
+  /// The images that tutorials start: most are nginx with a page.
   static let tutorials: [ImageRecipe] = [
     page(
       "docker/getting-started", title: "Getting started",
@@ -18,7 +18,41 @@ extension ImageRegistry {
       port: 5000),
     page(
       "docker/101-tutorial", title: "Docker 101", "This container serves Docker's first course."),
+    ImageRecipe(
+      "registry.k8s.io/fluentd-gcp", ImageTags("1.30", hasLatest: false), megabytes: 130,
+      runs: ["fluentd"], isServer: true),
+    ImageRecipe(
+      "kodekloud/event-simulator", ImageTags(""), on: .alpine, megabytes: 29,
+      entrypoint: ["sh", "/event-simulator.sh"], files: ["/event-simulator.sh": eventSimulator]),
   ]
+
+  /// Logs what the visitors of a shop do, to the output and to a file.
+  private static let eventSimulator: String = """
+    mkdir -p /log
+    say() {
+      line="[$(date '+%Y-%m-%d %H:%M:%S'),000] $1 in event-simulator: $2"
+      echo "$line"
+      echo "$line" >> /log/app.log
+    }
+    i=0
+    while true; do
+      i=$((i+1))
+      user=USER$((RANDOM % 4 + 1))
+      case $((RANDOM % 5)) in
+        0) say INFO "$user logged in" ;;
+        1) say INFO "$user logged out" ;;
+        *) say INFO "$user is viewing page$((RANDOM % 3 + 1))" ;;
+      esac
+      sleep 1
+      if [ $((i % 5)) -eq 0 ]; then
+        say WARNING "USER5 Failed to Login as the account is locked due to MANY FAILED ATTEMPTS."
+      fi
+      if [ $((i % 8)) -eq 0 ]; then
+        say WARNING "USER7 Order failed as the item is OUT OF STOCK."
+      fi
+    done
+
+    """
 
   private static func page(
     _ name: String, title: String, _ text: String, port: Int32 = 80

@@ -149,7 +149,7 @@ enum NginxFiles {
     """
   }
 
-  private static let types = """
+  static let types = """
 
     types {
         text/html                                        html htm shtml;

@@ -75,6 +75,7 @@ extension NginxExchange {
         if entry.isFolder { continue }
         return .redirect(path: path + name, query: query)
       }
+      if files.isDenied(folder + name) { return deny("\"\(folder + name)\" is forbidden") }
       guard let parent = files.entry(at: bare), parent.isFolder else {
         note("error", "\"\(folder + name)\" is not found (2: No such file or directory)")
         return .status(404)
@@ -93,6 +94,7 @@ extension NginxExchange {
   private mutating func file(_ files: ProgramFiles) -> Verdict {
     let place = filePath(of: path)
     guard let entry = files.entry(at: place) else {
+      if files.isDenied(place) { return deny("open() \"\(place)\" failed") }
       if settings.isOn("log_not_found", byDefault: true) {
         note("error", "open() \"\(place)\" failed (2: No such file or directory)")
       }
@@ -103,11 +105,7 @@ extension NginxExchange {
       redirection = URLPath.encoded(path) + "/" + (query.isEmpty ? "" : "?" + query)
       return .status(301)
     }
-    guard entry.isReadable else {
-      note("error", "open() \"\(place)\" failed (13: Permission denied)")
-      reasons.append(.refused("open() \"\(place)\" failed (13: Permission denied)"))
-      return .status(403)
-    }
+    guard entry.isReadable else { return deny("open() \"\(place)\" failed") }
     if method == "POST" { return .status(405) }
     reasons.append(.file(place))
     var answer = HTTPResponse(200, body: entry.bytes)
@@ -120,6 +118,13 @@ extension NginxExchange {
     }
     answer.headers.add("Accept-Ranges", "bytes")
     return .respond(answer)
+  }
+
+  private mutating func deny(_ attempt: String) -> Verdict {
+    let text = attempt + " (13: Permission denied)"
+    note("error", text)
+    reasons.append(.refused(text))
+    return .status(403)
   }
 
   /// The type by the name's ending.

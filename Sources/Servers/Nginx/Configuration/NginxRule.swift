@@ -1,3 +1,5 @@
+import Tree
+
 /// Where a directive may stand and how many arguments it takes (the `ngx_command_t` tables of nginx 1.29).
 struct NginxRule: Sendable {
   enum Form: Hashable, Sendable { case plain, flag, block }
@@ -13,13 +15,13 @@ struct NginxRule: Sendable {
   private static let table: [String: [NginxRule]] = {
     var table: [String: [NginxRule]] = [:]
     var rule = NginxRule("")
-    for line in text.utf8.split(separator: UInt8(ascii: "\n")).map(Substring.init) {
-      guard line.hasPrefix(" ") else {
+    for line in text[...].parts(between: "\n") {
+      guard line.first == " " else {
         rule = NginxRule(line)
         continue
       }
-      for name in line.utf8.split(separator: UInt8(ascii: " ")) {
-        table[String(Substring(name)), default: []].append(rule)
+      for name in line.parts(between: " ") {
+        table[String(name), default: []].append(rule)
       }
     }
     return table
@@ -27,12 +29,12 @@ struct NginxRule: Sendable {
 
   /// Reads `http server / flag 1`.
   private init(_ heading: Substring) {
-    let parts = heading.split(separator: "/")
+    let parts = heading.parts(between: "/")
     var contexts: NginxContext = []
-    for word in (parts.first ?? "").split(separator: " ") {
+    for word in (parts.first ?? "").parts(between: " ") {
       if let place = Self.places.first(where: { $0.0 == word }) { contexts.insert(place.1) }
     }
-    let words = (parts.last ?? "").split(separator: " ")
+    let words = (parts.last ?? "").parts(between: " ")
     let numbers = (words.last ?? "").split { $0 == "-" || $0 == "+" }.compactMap { Int($0) }
     let low = numbers.first ?? 0
     self.contexts = contexts

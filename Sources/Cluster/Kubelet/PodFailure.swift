@@ -1,0 +1,41 @@
+import Resources
+import Simulation
+
+/// A reason for which a kubelet ends a pod by itself.
+enum PodFailure: Hashable, Sendable {
+  case deadline
+  indirect case eviction(String)
+
+  var reason: String { self == .deadline ? "DeadlineExceeded" : "Evicted" }
+  var message: String {
+    if case .eviction(let text) = self { return text }
+    return "Pod was active on the node longer than the specified deadline"
+  }
+}
+
+// Pods that may run for so long only (`pkg/kubelet/active_deadline.go`), or write so much only.
+extension Kubelet {
+  mutating func fail(_ worker: inout PodWorker, for failure: PodFailure, _ effects: inout Effects) {
+    guard !worker.isStopping, !worker.pod.body.isTerminal else { return }
+    worker.failure = failure
+    worker.stoppingSince = effects.now
+    event(worker, failure.reason, failure.message, isWarning: failure != .deadline, &effects)
+  }
+
+  /// Fails a pod that is past its deadline; otherwise schedules a sync for the deadline.
+  mutating func keepDeadline(_ worker: inout PodWorker, _ effects: inout Effects) {
+    guard let seconds = worker.pod.spec.activeDeadlineSeconds, let start = worker.startTime,
+      !worker.isStopping, !worker.pod.body.isTerminal
+    else { return }
+    let moment = start.unixSeconds +| seconds -| Instant.epochUnixSeconds
+    let deadline = Instant(microseconds: moment * 1_000_000)
+    if effects.now >= deadline {
+      fail(&worker, for: .deadline, &effects)
+    } else if worker.deadline != deadline {
+      worker.deadline = deadline
+      // A difference of instants is rounded down.
+      let wait = deadline - effects.now + Milliseconds(1)
+      scheduleSync(&worker, after: wait, background: true, &effects)
+    }
+  }
+}

@@ -4,7 +4,8 @@
 
 BINARY := .build/release/kubestep
 SEEDS ?= 50
-TESTS = SWIFT_BACKTRACE=enable=no .build/release/kubestepPackageTests.xctest --testing-library swift-testing
+# A job in the background ignores SIGINT and SIGQUIT, which the terminal's tests send.
+TESTS = env --default-signal=INT,QUIT SWIFT_BACKTRACE=enable=no .build/release/kubestepPackageTests.xctest --testing-library swift-testing
 
 .PHONY: run build dist test-dist test quick-test questions lint oracle bench fuzz integrity safety profile needs needs-test clean
 

@@ -42,7 +42,12 @@ static void *fill(void *start) {
 }
 #endif
 
-void ch_grow_in_strides(void) { mallopt(M_TOP_PAD, 4 * mebibyte); }
+void ch_grow_in_strides(void) {
+  mallopt(M_TOP_PAD, 4 * mebibyte);
+  // After any such call glibc no longer raises these two by itself, and would map each block of 128 KiB anew.
+  mallopt(M_MMAP_THRESHOLD, 4 * mebibyte);
+  mallopt(M_TRIM_THRESHOLD, 8 * mebibyte);
+}
 
 void ch_grow_ahead(void) {
   static bool is_set = false;

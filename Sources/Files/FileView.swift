@@ -28,11 +28,12 @@ package struct FileView: Sendable {
 
   /// The innermost mount that a path belongs to.
   package func mount(of path: String) -> Mount? {
-    var best: Mount?
-    for mount in mounts where FilePath.isWithin(path, mount.point) {
-      if mount.point.utf8.count >= (best?.point.utf8.count ?? 0) { best = mount }
+    var best: (index: Int, length: Int)?
+    for index in mounts.indices where FilePath.isWithin(path, mounts[index].point) {
+      let length = mounts[index].point.utf8.count
+      if length >= best?.length ?? 0 { best = (index, length) }
     }
-    return best
+    return best.map { mounts[$0.index] }
   }
 
   /// The node at a path that has no links on its way.

@@ -47,6 +47,15 @@ package struct ProgramFiles: Sendable {
     make(try view.make(.folder, at: path, disks, as: user, time: time))
   }
 
+  /// `mkdir -p`, as far as it gets.
+  package mutating func makeFolders(_ path: String) {
+    var folder = ""
+    for part in path.split(separator: "/").prefix(64) {
+      folder += "/" + part
+      try? makeFolder(folder)
+    }
+  }
+
   /// An account of `/etc/passwd`.
   package func account(_ name: String) -> FileUser? {
     let accounts = Accounts(passwd: (try? read("/etc/passwd")) ?? "", group: "")

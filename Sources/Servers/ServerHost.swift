@@ -126,7 +126,7 @@ package struct ServerHost: Sendable {
     guard isFromScript, files.user.has(.setuid), var account = files.account(name) else {
       return nil
     }
-    try? files.makeFolder(folder)
+    files.makeFolders(folder)
     try? files.give(folder, to: account)
     account.umask = 0o077
     files.user = account

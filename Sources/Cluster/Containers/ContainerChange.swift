@@ -28,10 +28,7 @@ extension World {
       if hasHostFolders { makeHostFolders(for: place) }
     case .serve(let place, let image):
       // The first container of the image has done the work for all.
-      if let image, let known = commonServers[image]?.server, !type(of: known.server).servesCluster
-      {
-        return
-      }
+      if let image, commonServers[image]?.isShared == true { return }
       if beginController(at: place, cause: cause) { startServer(at: place, cause: cause) }
     case .end(let place):
       // Its log stays, whoever runs there next.

@@ -20,11 +20,7 @@ extension World {
         ["", "DirectoryOrCreate"].contains(source["type"]?.string ?? "")
       else { continue }
       var host = ProgramFiles(fileView(at: .host(node)), files, user: .root, time: now.unixSeconds)
-      var folder = ""
-      for part in path.split(separator: "/").prefix(64) {
-        folder += "/" + part
-        try? host.makeFolder(folder)
-      }
+      host.makeFolders(path)
       for change in host.changes { files.make(change) }
     }
   }

@@ -9,13 +9,8 @@ extension World {
     // A copy for all files that are made when somebody reads them: each request to a server comes by here.
     let world = Shared(wrappedValue: self)
     let identity = ContainerIdentity(container.spec, container.pod.spec)
-    var root = Mount("/", source: "overlay", type: "overlay")
-    root.disk = disk
+    var root = Self.overlay("/", of: container, disk: disk)
     root.isReadOnly = identity.hasReadOnlyRoot
-    root.layers = [
-      container.image?.layer ?? FileTree(),
-      BaseFiles.layer(of: container.image?.base ?? .debian),
-    ]
     if container.image?.repository == "registry.k8s.io/ingress-nginx/controller" {
       root.layers.insert(IngressFiles(world: self), at: 0)
     }
@@ -36,6 +31,39 @@ extension World {
     }
     addTarget(of: place, to: &view)
     return view
+  }
+
+  /// A container's own layer over those of its image.
+  private static func overlay(_ point: String, of container: ContainerView, disk: String) -> Mount {
+    var root = Mount(point, source: "overlay", type: "overlay")
+    root.disk = disk
+    root.layers = [
+      container.image?.layer ?? FileTree(), BaseFiles.layer(of: container.image?.base ?? .debian),
+    ]
+    return root
+  }
+
+  /// The mounts that a node has for its pods: the root of each container, and a tmpfs for each Secret and token.
+  func podMounts(on node: String, in world: Shared<World>) -> [Mount] {
+    var mounts: [Mount] = []
+    for worker in kubelets[node]?.workers.values ?? [] {
+      for (index, running) in worker.containers.filter(\.isRunning).enumerated() {
+        let place = ProcessContext.Place.container(node: node, pod: worker.uid, name: running.name)
+        guard let container = container(at: place) else { continue }
+        for volume in worker.pod.spec.volumes
+        where index == 0 && VolumeContents.comesFromObjects(volume) && volume.configMap.isNull {
+          let plugin =
+            !volume.secret.isNull
+            ? "secret" : volume.rest["downwardAPI"] == nil ? "projected" : "downward-api"
+          let point = Self.podFolder(worker.uid) + "/volumes/kubernetes.io~\(plugin)/" + volume.name
+          mounts.append(source(of: volume, container, world, at: point))
+        }
+        let id = FilePath.split(running.containerID).name
+        let point = "/run/containerd/io.containerd.runtime.v2.task/k8s.io/\(id)/rootfs"
+        mounts.append(Self.overlay(point, of: container, disk: Self.layerDisk(place)))
+      }
+    }
+    return mounts
   }
 
   /// Shows a debugging container the files of the process that it looks at: `/proc/1/root`.

@@ -39,6 +39,7 @@ extension ControllerManager {
     case Catalog.nodes:
       nodes.observe(old as? Object<Node>, new as? Object<Node>, now)
       routes.append(Route(controller: .nodeLifecycle, key: record.key))
+      if (new as? Object<Node>)?.spec.taints.isEmpty == false { evictions.hasSeenTaint = true }
       if taintsDiffer(old as? Object<Node>, new as? Object<Node>) {
         routes += evictions.podsToLookAt(on: record.name, cache)
           .map { Route(controller: .taintEviction, key: $0) }

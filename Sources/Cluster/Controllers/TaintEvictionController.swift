@@ -8,6 +8,8 @@ import Tree
 /// After `pkg/controller/tainteviction`: the time that a pod is given counts from when the controller saw the taint.
 package struct TaintEvictionController: Sendable {
   private var podsByNode = QuickTable<TextKey, [ObjectKey]>()
+  /// False until a node has had a taint: so long no pod's node needs to be looked up.
+  var hasSeenTaint = false
   /// The start of each pod's toleration period; before that, the pod tolerated its node.
   private var running = QuickTable<ObjectKey, Instant>()
 
@@ -28,7 +30,7 @@ package struct TaintEvictionController: Sendable {
   }
 
   func isConcerned(_ pod: Object<Pod>, _ cache: ClusterCache) -> Bool {
-    guard !pod.spec.nodeName.isEmpty,
+    guard hasSeenTaint, !pod.spec.nodeName.isEmpty,
       let node = cache.get(Node.self, ObjectKey("", pod.spec.nodeName))
     else { return false }
     return node.spec.taints.contains { $0.effect == "NoExecute" }

@@ -167,7 +167,7 @@ extension World {
       }
     }
     outer += swarmPorts(on: host).map {
-      PodService($0, Machines.Service(answeredOutside: "docker-proxy"))
+      PodService($0, Machines.Service(answeredOutside: "dockerd"))
     }
     change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { $0.setServices(outer, of: host) }

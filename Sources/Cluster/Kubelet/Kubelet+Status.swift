@@ -11,7 +11,7 @@ extension Kubelet {
     status.qosClass = pod.status.qosClass
     status.rest = pod.status.rest
     status.hostIP = address
-    status.hostIPs = [PodAddress(address)]
+    status.hostIPs = hostIPs
     status.startTime = worker.startTime
     if worker.hasSandbox {
       status.podIP = worker.address
@@ -19,8 +19,10 @@ extension Kubelet {
     }
     let isInitializing = !isInitialized(worker)
     let spec = pod.body.sharedSpec
-    status.initContainerStatuses = statuses(
-      of: worker.initContainers, spec.wrappedValue.initContainers, isInit: true, isBlocked: false)
+    if !worker.initContainers.isEmpty {
+      status.initContainerStatuses = statuses(
+        of: worker.initContainers, spec.wrappedValue.initContainers, isInit: true, isBlocked: false)
+    }
     status.containerStatuses = statuses(
       of: worker.containers, spec.wrappedValue.containers, isInit: false,
       isBlocked: isInitializing)
@@ -141,6 +143,9 @@ extension Kubelet {
 
   /// `Succeeded` or `Failed` once no container will run again, sidecars aside; nil before.
   func finalPhase(of worker: PodWorker) -> String? {
+    guard worker.containers.indices.allSatisfy({ worker.containers[$0].phase == .ended }) else {
+      return nil
+    }
     let policy = worker.pod.spec.restartPolicy
     let ended = worker.containers.filter {
       $0.phase == .ended && $0.reason != "CrashLoopBackOff" && !$0.isRedefined
@@ -156,11 +161,13 @@ extension Kubelet {
   private func setConditions(
     _ status: inout PodStatus, _ worker: PodWorker, _ isInitializing: Bool, _ now: Instant
   ) {
-    var unready: [String] = []
     let statuses = status.containerStatuses
-    for container in worker.containers
-    where statuses.contains(where: { $0.name == container.name && !$0.ready }) {
-      unready.append(container.name)
+    var unready: [String] = []
+    for index in worker.containers.indices {
+      let name = worker.containers[index].name
+      if statuses.indices.contains(where: { !statuses[$0].ready && statuses[$0].name == name }) {
+        unready.append(name)
+      }
     }
     let isDone = status.phase == "Succeeded"
     let hasFailed = status.phase == "Failed"

@@ -9,6 +9,8 @@ import Tree
 package struct Kubelet: Sendable {
   package let node: String
   package let address: String
+  /// The same as pods report it, shared by all of them.
+  let hostIPs: [PodAddress]
   /// The third and fourth byte of the pods' range decide their addresses.
   let podNetwork: UInt32
   /// The last worker as it was when new: pods of one template begin alike.
@@ -37,6 +39,7 @@ package struct Kubelet: Sendable {
   init(node: String, address: String, podNetwork: UInt32, images: [String], random: Random) {
     self.node = node
     self.address = address
+    hostIPs = [PodAddress(address)]
     self.podNetwork = podNetwork
     user = .component("node:" + node)
     self.images = Set(images.map { ImageName($0).normalized })
@@ -128,7 +131,7 @@ package struct Kubelet: Sendable {
     var worker = newWorker(pod)
     worker.startTime = Time(effects.now)
     look(at: &worker, isNews: true, &effects)
-    workers.add(worker, uid)
+    workers.add(consume worker, uid)
   }
 
   /// Does something with a worker, which is out of the list meanwhile: so it is changed in place. False where there is
@@ -144,7 +147,7 @@ package struct Kubelet: Sendable {
     if worker.isForgotten {
       workers.forget(uid, place)
     } else {
-      workers.put(worker, at: place)
+      workers.put(consume worker, at: place)
     }
     return true
   }

@@ -23,12 +23,37 @@ extension World {
       ("cgroup.controllers", "cpuset cpu io memory hugetlb pids rdma misc"),
       ("cgroup.procs", members.map { String($0.number) }.joined(separator: "\n")),
       ("cpu.max", (limits.cpu > 0 ? String(max(1000, limits.cpu *| 100)) : "max") + " 100000"),
+      ("cpu.stat", processorStatistics(of: members, limit: limits.cpu)),
       ("cpu.weight", String(limits.weight)),
       ("memory.current", String(members.reduce(0) { $0 +| $1.memory })),
       ("memory.max", limits.memory > 0 ? String(limits.memory / 4096 * 4096) : "max"),
       ("pids.current", String(members.count)),
     ]
     return texts.map { (folder + "/" + $0, FileNode(.text($1 + "\n"))) }
+  }
+
+  /// `cpu.stat`, of the processes that are still there. A period is 100 ms.
+  private func processorStatistics(of members: [ProcessEntry], limit: Int64) -> String {
+    let busy = members.filter { $0.cpu > 0 }.map {
+      (milliseconds: (now - $0.startedAt).count, entry: $0)
+    }
+    let used = busy.reduce(0) { $0 +| $1.milliseconds *| $1.entry.cpu }
+    let waited = busy.reduce(0) { $0 +| $1.milliseconds *| $1.entry.throttled }
+    let periods = limit > 0 ? (busy.map(\.milliseconds).max() ?? 0) / 100 : 0
+    return
+      "usage_usec \(used)\nuser_usec \(used)\nsystem_usec 0\nnr_periods \(periods)\nnr_throttled \(waited > 0 ? periods : 0)\nthrottled_usec \(waited)"
+  }
+
+  /// Shares a container's limit among its processes, where they want more.
+  func throttle(_ entries: inout [ProcessEntry], at place: ProcessContext.Place) {
+    let wanted = entries.reduce(0) { $0 +| $1.cpu }
+    guard wanted > 0, case let limit = limits(of: place).cpu, limit > 0, wanted > limit else {
+      return
+    }
+    for index in entries.indices {
+      let share = entries[index].cpu *| limit / wanted
+      (entries[index].cpu, entries[index].throttled) = (share, entries[index].cpu - share)
+    }
   }
 
   /// Thousandths of a processor and bytes, zero for no limit; and the share of a busy machine.

@@ -40,6 +40,8 @@ package struct ProcessEntry: Hashable, Sendable {
   package var isStopped = false
   package let target: Target
   package var isolation = Isolation()
+  /// Thousandths of a processor that it wants and does not get.
+  var throttled: Int64 = 0
   /// The ports that it listens on.
   var ports: [UInt16] = []
 

@@ -120,6 +120,7 @@ extension World {
       }
     }
     entries.sort { $0.number < $1.number }
+    throttle(&entries, at: place)
     let isolation = isolation(ofContainer: place)
     for index in entries.indices { entries[index].isolation = isolation }
     return entries

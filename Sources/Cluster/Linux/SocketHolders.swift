@@ -13,16 +13,19 @@ extension World {
     let near = table.filter { entry in
       entry.isolation.network.map { networkNamespace(at: $0) == space } ?? isOfMachine
     }
-    let listeners = Dictionary(near.flatMap { entry in entry.ports.map { ($0, entry.number) } }) {
+    let listeners = Dictionary(near.flatMap { entry in entry.ports.map { ($0, entry) } }) {
       first, _ in first
     }
+    let doors = doors.filter { $0.host == machine && isOfMachine }
     network?.change { fabric in
       fabric.nameHolders(in: space) { socket in
-        if let pid = socket.owner.flatMap({ owners[$0.number] }) {
-          return table.last { $0.target.program == pid }?.number
-        }
-        return listeners[socket.localPort]
-          ?? near.first { $0.name == socket.ownerName.prefix(15) }?.number
+        let pid =
+          socket.owner.flatMap { owners[$0.number] }
+          ?? doors.first { $0.door.port == socket.localPort }?.pid
+        let program = pid.map { pid in table.last { $0.target.program == pid } }
+        let server =
+          listeners[socket.localPort] ?? near.first { $0.name == socket.ownerName.prefix(15) }
+        return (program ?? server).map { ($0.number, $0.name) }
       }
     }
   }

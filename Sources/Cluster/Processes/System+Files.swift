@@ -39,7 +39,12 @@ struct SeenFiles: Sendable {
   init(_ world: World, _ context: ProcessContext) {
     place = context.place
     account = context.account
-    view = world.fileView(at: place)
+    var mounts = world.fileView(at: place).mounts
+    // Only programs look there, so the kubelet's own reads do not pay for them.
+    if case .host(let name) = place {
+      mounts += world.podMounts(on: name, in: Shared(wrappedValue: world))
+    }
+    view = FileView(mounts)
     let own = world.fileUser(at: place)
     var user = account ?? own
     user.bounds = own.bounds

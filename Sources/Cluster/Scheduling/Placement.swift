@@ -57,7 +57,8 @@ struct Placement {
   /// Goes round the nodes from a place on until enough will do (`findNodesThatFitPod`).
   mutating func find(from start: Int) {
     if cycle.obstacle != nil { return }
-    if let slot = snapshot.slot(of: pod.body.status.nominatedNodeName), accepts(slot) {
+    let nominee = pod.body.status.nominatedNodeName
+    if !nominee.isEmpty, let slot = snapshot.slot(of: nominee), accepts(slot) {
       feasible = [Int32(slot)]
       examined = 1
       return
@@ -145,7 +146,10 @@ struct Placement {
     if !isAdded, let scores = spreadScores() {
       add(PodTopologySpread.name, PodTopologySpread.weight, scores)
     }
-    if let state = InterPodAffinity.ScoreState(pod, sharedDemand.content, snapshot) {
+    // Asked first, since a call copies the snapshot.
+    if sharedDemand.content.hasAffinity || snapshot.podsWithAffinity > 0,
+      let state = InterPodAffinity.ScoreState(pod, sharedDemand.content, snapshot)
+    {
       var scores = feasible.map { state.score(snapshot[Int($0)]) }
       InterPodAffinity.normalize(&scores)
       add(InterPodAffinity.name, InterPodAffinity.weight, scores)
@@ -191,13 +195,8 @@ struct Placement {
   /// One of the nodes with the highest total, by lot (`selectHost`).
   func choose(_ random: inout Random) -> Int? {
     let (best, count) = totals.withUnsafeBufferPointer { totals in
-      var best = Int64.min
-      var count = 0
-      for total in totals {
-        if total > best { (best, count) = (total, 0) }
-        if total == best { count += 1 }
-      }
-      return (best, count)
+      let best = totals.reduce(Int64.min, max)
+      return (best, totals.reduce(0) { $0 &+ ($1 == best ? 1 : 0) })
     }
     if count == 0 { return nil }
     var lot = count == 1 ? 0 : random.below(count)

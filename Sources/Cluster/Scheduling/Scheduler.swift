@@ -156,7 +156,7 @@ package struct Scheduler: Sendable {
       decision.verdict = placement.verdict()
     }
     if let slot = decision.slot {
-      decision.verdict.chosen = snapshot[slot].node.name
+      decision.verdict.chosen = snapshot.names[slot]
     } else if snapshot.nodeCount > 0 {
       consult(placement, at: now, &decision)
     }

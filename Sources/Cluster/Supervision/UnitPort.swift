@@ -72,9 +72,9 @@ extension World {
       case .request(_, nil, _): reply(HTTPResponse.goPlainToSecure)
       case .request(_, var session?, let before):
         // Anonymous requests are turned off, and the model lets nobody in but the API server.
-        let refusal = HTTPResponse(401, "Unauthorized")
-        let sealed = session.seal(
-          session.application == "h2" ? refusal.http2Bytes(toHead: false) : refusal.bytes())
+        var refusal = HTTPResponse(401, "Unauthorized")
+        refusal.headers.add("Content-Length", String(refusal.body.count))
+        let sealed = session.seal(refusal.bytes())
         reply(before + sealed, closes: false, session)
       }
     }

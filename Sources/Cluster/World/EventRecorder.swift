@@ -65,6 +65,8 @@ package struct EventRecorder: Sendable {
       }
       let place = known ?? streams.count
       if known == nil {
+        // A container that has a second reason has a third: pulled, created, started.
+        if streams.count == 1 { streams.reserveCapacity(3) }
         streams.append(Stream(isWarning: draft.isWarning, reason: draft.reason, last: now))
       }
       return streams[place].note(draft, now, &sequence)

@@ -129,6 +129,7 @@ extension World {
         effects.timers[place].body, afterMicroseconds: effects.timers[place].delay,
         cause: effects.event, background: effects.timers[place].isBackground)
     }
+    if effects.rest.isEmpty { return }
     // Programs end before anything is done to their containers, in whatever order it was asked for.
     for case .stop(let place) in effects.rest { stopProgram(in: place, cause: effects.event) }
     for case .change(let change) in effects.rest { make(change, cause: effects.event) }

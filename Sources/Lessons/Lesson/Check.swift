@@ -50,6 +50,10 @@ extension Check {
       copy.clearStops()
       copy.isManual = true
       copy.traceWalk = nil
+      // The copy is thrown away, so a line needs no trial run where nothing is under way.
+      if copy.world.isSettled, !copy.timeline.isInPast, copy.typingTime == .zero {
+        copy.isLookingFree = false
+      }
       let outcome = copy.run(line) { Console.noDisk($0) }
       return (outcome.out + outcome.err, outcome.out, outcome.exit)
     }

@@ -26,7 +26,9 @@ extension Fabric {
   }
 
   /// Sets the `holder` of each socket of a namespace.
-  package mutating func nameHolders(in here: NamespaceID, _ holder: (Socket) -> Int?) {
+  package mutating func nameHolders(
+    in here: NamespaceID, _ holder: (Socket) -> (number: Int, name: String)?
+  ) {
     wake(here)
     for position in 0..<self[here].sockets.count {
       self[here].sockets[position].holder = holder(self[here].sockets[position])

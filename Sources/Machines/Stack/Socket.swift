@@ -55,8 +55,8 @@ package struct Socket: Sendable {
   package var remotePort: UInt16 = 0
   package var owner: ProcessID?
   package var ownerName = ""
-  /// The ID of its process for the tool that was started last; nil where that cannot see the process.
-  var holder: Int?
+  /// The ID and name of its process for the tool that was started last; nil where that cannot see the process.
+  var holder: (number: Int, name: String)?
   package var options = SocketOptions()
   /// A packet socket that has made its device promiscuous.
   var isPromiscuous = false

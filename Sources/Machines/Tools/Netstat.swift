@@ -37,7 +37,7 @@ enum Netstat {
       line += leftPadded("\(socket.tcp?.sendQueue ?? 0)", 6) + " "
       line += padded(local, 23) + " " + padded(remote, 23) + " " + padded(state, 11)
       if given.has("p") {
-        let holder = socket.holder.map { "\($0)/\(socket.ownerName)" } ?? "-"
+        let holder = socket.holder.map { "\($0.number)/\($0.name)" } ?? "-"
         line += " " + padded(String(holder.prefix(19)), 20)
       }
       host.print(line)

@@ -28,7 +28,7 @@ enum OpenSockets {
         ? ""
         : socket.kind == .listener ? " (LISTEN)" : " (\(socket.tcp.map(Netstat.word) ?? "CLOSED"))"
       rows.append([
-        String(socket.ownerName.prefix(9)), "\(holder)", "root",
+        String(holder.name.prefix(9)), "\(holder.number)", "root",
         "\(3 + place % 10)u", "IPv4", "\(20_000 + place * 7)", "0t0", isDatagram ? "UDP" : "TCP",
         local + remote + state,
       ])

@@ -30,7 +30,7 @@ enum SocketStatistics {
     let local = socket.local == .any ? "0.0.0.0" : "\(socket.local)"
     let remote = socket.remote.map { "\($0):\(socket.remotePort)" } ?? "0.0.0.0:*"
     let holder = given.has("p") ? socket.holder : nil
-    let process = holder.map { "users:((\"\(socket.ownerName.prefix(15))\",pid=\($0),fd=3))" } ?? ""
+    let process = holder.map { "users:((\"\($0.name)\",pid=\($0.number),fd=3))" } ?? ""
     let receive = socket.tcp?.receiveQueue ?? 0
     let send = socket.kind == .listener ? 4096 : socket.tcp?.sendQueue ?? 0
     return [kind, state, "\(receive)", "\(send)", "\(local):\(socket.localPort)", remote, process]

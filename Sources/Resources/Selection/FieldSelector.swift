@@ -57,6 +57,7 @@ public struct FieldSelector: Hashable, Sendable {
 
   private static func parts(of text: String) -> [String] {
     guard !text.isEmpty else { return [] }
+    guard text.utf8.contains(UInt8(ascii: ",")) else { return [text] }
     var parts: [[UInt8]] = [[]]
     var isEscaped = false
     for byte in text.utf8 {
@@ -77,7 +78,8 @@ public struct FieldSelector: Hashable, Sendable {
     _ part: String
   ) -> (field: String, value: String, isNegated: Bool)? {
     let bytes = Array(part.utf8)
-    for index in bytes.indices {
+    for index in bytes.indices
+    where bytes[index] == UInt8(ascii: "!") || bytes[index] == UInt8(ascii: "=") {
       let rest = bytes[index...]
       guard
         let sign = ["!=", "==", "="].first(where: { rest.starts(with: $0.utf8) })
@@ -91,6 +93,7 @@ public struct FieldSelector: Hashable, Sendable {
   }
 
   private static func unescaped(_ text: String) throws(SelectorError) -> String {
+    if !text.utf8.contains(where: "\\,=".utf8.contains) { return text }
     var plain = ""
     var isEscaped = false
     for scalar in text.unicodeScalars {

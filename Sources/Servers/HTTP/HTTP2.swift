@@ -20,7 +20,7 @@ extension HTTPRequest {
 
 extension HTTPResponse {
   /// Headers that speak of the connection have no place there.
-  package func http2Bytes(toHead: Bool) -> [UInt8] {
+  func http2Bytes(toHead: Bool) -> [UInt8] {
     let left = ["connection", "keep-alive", "transfer-encoding"]
     let lines = headers.lines.filter { !left.contains($0.name.lowercased()) }
     return HTTP2Message(

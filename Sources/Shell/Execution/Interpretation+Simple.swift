@@ -93,7 +93,14 @@ extension Interpretation {
     switch resumption.first {
     case .script(let text)?:
       resumption.removeFirst()
-      flow = try runScript(text, &system)
+      let balance = balance(system)
+      do throws(Halt) { flow = try runScript(text, &system) } catch {
+        // An error ends the shell that it happens in, and not the one that started it.
+        guard frame.session != nil, case .exit(let status, let message) = error else { throw error }
+        restore(balance, &system)
+        if !message.isEmpty { system.printError(message) }
+        system.session.status = status
+      }
       if frame.session != nil { flow = .next }
     case .function(let name)?:
       resumption.removeFirst()

@@ -11,7 +11,10 @@ enum WarmUp {
       guard subcommand == "learn" else { return }
       // The rest is built by a world that is thrown away.
       var console = Console(.standard)
-      _ = console.run("kubectl create deployment web --image=nginx:1.27") { _ in (nil, "") }
+      for line in ["kubectl run web --image=nginx:1.27", "kubectl get pod/web node/node-1 -o json"]
+      {
+        _ = console.run(line) { _ in (nil, "") }
+      }
     }
   }
 }

@@ -19,13 +19,20 @@ struct RunningServer: Sendable {
 }
 
 /// The result of starting a server.
-struct ServerStart: Sendable {
+final class ServerStart: Sendable {
   /// The server with what it said; nil where it ended at once.
   let server: RunningServer?
   let status: Int32
   let log: [ServerHost.LogPiece]
   /// How many microseconds it has waited in vain before it ended.
-  var waited: Int64 = 0
+  let waited: Int64
+  /// True when this start stands for that of other containers: the server runs, and the cluster does not count on it.
+  let isShared: Bool
+
+  init(server: RunningServer?, status: Int32, log: [ServerHost.LogPiece], waited: Int64 = 0) {
+    (self.server, self.status, self.log, self.waited) = (server, status, log, waited)
+    isShared = server.map { !type(of: $0.server).servesCluster } ?? false
+  }
 }
 
 /// The server of an image that has none of its own in `Servers`: pages at fixed paths, or a bare open port.

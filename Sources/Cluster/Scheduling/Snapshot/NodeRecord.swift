@@ -40,9 +40,12 @@ package struct NodeRecord: Sendable {
     allowedPods = Int(amounts["pods"]?.value ?? 0)
   }
 
-  mutating func add(_ placed: Placed) {
+  /// Gives back the pod's place among those of the node.
+  @discardableResult
+  mutating func add(_ placed: Placed) -> Int {
     pods.append(placed)
     count(placed, sign: 1)
+    return pods.count - 1
   }
 
   /// Takes a pod out, whose place the last one takes (`removeFromSlice`).

@@ -138,8 +138,8 @@ package struct NodeSnapshot: Sendable {
     }
     let key = pod.key
     remove(key)
-    placed[key] = Spot(entry, slot: place, place: Int32(slots[Int(place)]?.pods.count ?? 0))
-    slots[Int(place)]?.add(entry)
+    let index = slots[Int(place)]?.add(entry) ?? 0
+    placed[key] = Spot(entry, slot: place, place: Int32(index))
     count(demand, sign: 1)
     changes.note(place)
   }

@@ -33,7 +33,7 @@ needs-test:
 lint:
 	@swift format lint --strict -r Sources Tests Package.swift
 
-# What prints is tried once as it comes and once with hashing that is the same in every process: equal results prove that
+# Output is tested once as it comes and once with hashing that is the same in every process: equal results prove that
 # no hash order leaks.
 test: needs-test lint
 	scripts/build release --build-tests $$(scripts/release-flags)

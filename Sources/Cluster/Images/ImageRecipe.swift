@@ -36,7 +36,7 @@ final class ImageRecipe: Sendable {
   /// True when the usual tags are built on `buildpack-deps`, which has more packages.
   let isForBuilding: Bool
 
-  // Not inlined: a copy in each row of the catalogue would cost the compiler twenty seconds.
+  // Not inlined: a copy in each row of the catalogue would only cost the compiler time.
   @inline(never) init(
     _ repository: String, _ tags: ImageTags, on base: ImageBase = .debian, megabytes: Int64,
     small: Int64? = nil, entrypoint: [String] = [], runs command: [String] = [],

@@ -9,7 +9,7 @@ package struct World: Sendable {
   package internal(set) var queue = EventQueue<Signal>()
   package internal(set) var journal = Journal()
   package internal(set) var api: APIServer
-  // Shared: these two hold half of a world's references, and most events change neither.
+  // Shared: these two hold many of a world's references, and most events change neither.
   var sharedControllers: Shared<ControllerManager>
   var sharedScheduler: Shared<Scheduler>
   package internal(set) var kubelets: Kubelets

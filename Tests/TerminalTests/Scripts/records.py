@@ -202,8 +202,9 @@ def synced():
     """What was answered is on the disk before the next prompt: the file, and its name in the folder."""
     if not shutil.which("strace"):
         return
+    # The main thread alone: strace breaks a line in two when another thread ends meanwhile.
     trace = subprocess.run(
-        ["strace", "-f", "-e", "trace=openat,write,fsync,fdatasync", "-o", "trace", KUBESTEP, "sandbox", "--record",
+        ["strace", "-e", "trace=openat,write,fsync,fdatasync", "-o", "trace", KUBESTEP, "sandbox", "--record",
          "a.cast", "-c", "map"], env=ENVIRONMENT, capture_output=True)
     if trace.returncode != 0:
         return

@@ -75,7 +75,7 @@ package struct Console: Sendable {
   var paused: (activity: Activity, taken: Int)?
   var undone: [Undone] = []
   /// The aliases and functions from before an `undo`, until a line that acts takes them into the world.
-  var carried: ShellSession?
+  var keptDefinitions: (aliases: StringMap, functions: StringMap)?
   /// The event that a verb of time has shown last.
   var shownEvent: EventID?
   /// The start of the learner's own actions: `undo` takes back nothing before it.
@@ -191,7 +191,7 @@ package struct Console: Sendable {
       takeLeft()
     } else if isStill || isTerminal && recollection.knows(line) {
       var seen = scene ?? world
-      if let carried { seen.remember(carried, at: .workstation) }
+      if keptDefinitions != nil { seen.remember(promptSession, at: .workstation) }
       activity = .looking(Look(line, context, in: seen))
     } else {
       start(line)
@@ -217,6 +217,13 @@ package struct Console: Sendable {
     return isLookingFree && (typingTime == .zero || timeline.isInPast || !world.isSettled)
   }
 
+  /// The state of the prompt's shell now, with the aliases and functions that `undo` has kept.
+  var promptSession: ShellSession {
+    var session = world.memory(at: .workstation)
+    if let keptDefinitions { (session.aliases, session.functions) = keptDefinitions }
+    return session
+  }
+
   /// Where and for whom a line runs that is typed now.
   var context: ProcessContext {
     var context = ProcessContext()
@@ -233,7 +240,10 @@ package struct Console: Sendable {
     isAtEvent = false
     lineStart = LineStart(world)
     passTypingTime()
-    if let session = carried.take() { timeline.inject(.remember(session, .workstation)) }
+    if keptDefinitions != nil, promptSession != world.memory(at: .workstation) {
+      timeline.inject(.remember(promptSession, .workstation))
+    }
+    keptDefinitions = nil
     ground = min(ground, timeline.place)
     guard let pid = timeline.inject(.line(line, context)) else { return }
     recollected = isTerminal && isLookingFree ? (pid, isMarked) : nil

@@ -60,7 +60,7 @@ extension Console {
   /// Variables, the working folder and `$?` stay for the next line.
   private mutating func keep(_ look: Look) {
     let place = look.context.place
-    let before = (place == .workstation ? carried : nil) ?? world.memory(at: place)
+    let before = place == .workstation ? promptSession : world.memory(at: place)
     var after = look.memory
     guard after != before else { return }
     if timeline.isInPast {
@@ -68,7 +68,7 @@ extension Console {
       after.status = before.status
       if after == before { return }
     }
-    if place == .workstation { carried = nil }
+    if place == .workstation { keptDefinitions = nil }
     timeline.inject(.remember(look.memory, place))
   }
 

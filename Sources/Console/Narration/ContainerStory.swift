@@ -1,5 +1,6 @@
 import Cluster
 import Resources
+import Simulation
 
 extension Console {
   /// `why` for one of Docker's containers (`web`, `container/web`): the causes of its last start or end. Nil for other names.
@@ -18,17 +19,30 @@ extension Console {
         : Text(
           "Container \(name) exited with \(container.exitCode) at \(clock(moment))\n",
           "容器 \(name) 于 \(clock(moment)) 退出，退出码 \(container.exitCode)\n")
-      let journal = world.journal
-      for number in (journal.firstKept..<journal.count).reversed() {
-        guard let entry = journal[number], entry.at <= moment else { continue }
-        switch entry.signal.body {
-        case .docker(_, engine.host), .dockerRequest(_, engine.host, _):
-          return headline[language] + chain(to: entry.id, withEvents: withEvents)
-        default: continue
-        }
+      let story = event(of: container, on: engine.host, at: moment).map {
+        chain(to: $0, withEvents: withEvents)
       }
-      return headline[language]
+      return headline[language] + (story ?? "")
     }
     return nil
+  }
+
+  /// The event that started or ended a container at a moment: one of its engine, or else of its own program.
+  private func event(of container: DockerContainer, on host: String, at moment: Instant) -> EventID?
+  {
+    let place = ProcessContext.Place.container(node: host, pod: "", name: container.id)
+    let journal = world.journal
+    var own: EventID?
+    for number in (journal.firstKept..<journal.count).reversed() {
+      guard let entry = journal[number], entry.at >= moment else { break }
+      if entry.at > moment { continue }
+      switch entry.signal.body {
+      case .docker(_, host), .dockerRequest(_, host, _): return entry.id
+      case .resume(let pid), .wake(.process(let pid), _):
+        if own == nil, world.process(pid)?.context.place == place { own = entry.id }
+      default: continue
+      }
+    }
+    return own
   }
 }

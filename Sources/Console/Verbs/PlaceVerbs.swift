@@ -74,7 +74,7 @@ struct UndoVerb: ConsoleVerb {
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     let here = console.timeline.place
-    let latest = console.carried ?? console.world.memory(at: .workstation)
+    let latest = console.promptSession
     let lines = console.timeline.lines.filter { $0.before >= console.ground && $0.before < here }
     for line in lines.reversed() {
       console.timeline.go(to: line.before)
@@ -83,10 +83,7 @@ struct UndoVerb: ConsoleVerb {
       {
         continue
       }
-      var session = console.world.memory(at: .workstation)
-      let isSame = session.aliases == latest.aliases && session.functions == latest.functions
-      (session.aliases, session.functions) = (latest.aliases, latest.functions)
-      console.carried = isSame ? nil : session
+      console.keptDefinitions = (latest.aliases, latest.functions)
       let text = line.injection.line ?? ""
       console.undone.append(
         Console.Undone(branch: console.timeline.current, tip: here, line: text))
@@ -111,7 +108,6 @@ struct RedoVerb: ConsoleVerb {
       return .refused(Text("Nothing to redo.", "没有可重做的命令。")[console.language], exit: 1)
     }
     console.timeline.go(to: last.tip)
-    console.carried = nil
     return Outcome(
       out: Text("redone: \(last.line)\n", "已重做：\(last.line)\n")[console.language])
   }

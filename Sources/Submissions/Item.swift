@@ -1,0 +1,65 @@
+import Resources
+
+/// A folder or zip that is being traversed.
+protocol Container: AnyObject {
+  func next() -> Item?
+}
+
+/// What a path or zip entry turned out to be.
+enum Item {
+  case file(Submission)
+  case container(any Container)
+
+  enum Origin {
+    case regularFile(DiskPath)
+    case pipe
+    case zip(depth: Int, budget: ArchiveBudget)
+  }
+
+  static func skipped(_ reason: Text, at location: Location) -> Item {
+    .file(location.submission(.skipped(reason)))
+  }
+
+  static func unreadable(_ error: ReadError, at location: Location) -> Item {
+    .file(location.submission(.unreadable(error.message)))
+  }
+
+  /// Classifies a file by its first bytes, and reads the rest only if it is needed.
+  static func read(
+    _ source: some ByteSource, at location: Location, origin: Origin
+  ) throws(ReadError) -> Item {
+    var bytes: [UInt8] = []
+    let isComplete = try source.append(to: &bytes, limit: FileKind.prefixLength)
+    func readAll(limit: Int, or error: ReadError) throws(ReadError) -> [UInt8] {
+      if !isComplete, try !source.append(to: &bytes, limit: limit) { throw error }
+      return bytes
+    }
+
+    switch FileKind(prefix: bytes) {
+    case .zip where ZipArchive.isEmpty(prefix: bytes):
+      return rejected(SkipReason.emptyZip, at: location)
+    case .zip:
+      let archive: ZipArchive
+      if case .regularFile(let path) = origin {
+        archive = try ZipArchive(path: path)
+      } else {
+        let limit = SubmissionLimits.nestedZipBytes
+        archive = try ZipArchive(bytes: readAll(limit: limit, or: .zipTooLarge))
+      }
+      if archive.isDocument() { return rejected(SkipReason.document, at: location) }
+      return .container(try ZipContainer(archive: archive, location: location, origin: origin))
+    case .unsupportedArchive(let format) where !location.expectsTranscript:
+      return skipped(SkipReason.unsupportedArchive(format), at: location)
+    case .other where !location.expectsTranscript:
+      return skipped(bytes.isEmpty ? SkipReason.emptyFile : SkipReason.notTranscript, at: location)
+    case .transcript, .unsupportedArchive, .other:
+      let text = try readAll(limit: SubmissionLimits.transcriptBytes, or: .transcriptTooLarge)
+      return .file(location.submission(.transcript(TextDecoding.repairedUTF8(text))))
+    }
+  }
+
+  /// A zip with nothing to grade is an error where a transcript was expected.
+  static func rejected(_ reason: Text, at location: Location) -> Item {
+    .file(location.submission(location.expectsTranscript ? .unreadable(reason) : .skipped(reason)))
+  }
+}

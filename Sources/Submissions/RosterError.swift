@@ -1,0 +1,8 @@
+import Resources
+
+/// Why a roster cannot be used.
+package struct RosterError: Error {
+  /// The line number, counted from 1. The message does not repeat it.
+  package let line: Int?
+  package let message: Text
+}

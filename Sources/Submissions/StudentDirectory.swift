@@ -1,0 +1,81 @@
+/// Finds students by identifier or by the path of a submission, in constant time.
+struct StudentDirectory: Sendable {
+  /// Shorter numbers in a path are more likely counters or years than IDs.
+  private static let minimumDigitsInPath: Int = 5
+  private static let maximumNameRotations: Int = 8
+
+  private var byID: StudentIndex = StudentIndex()
+  private var byAnyID: StudentIndex = StudentIndex()
+  private var byUnpaddedID: StudentIndex = StudentIndex()
+  private var byCanvasID: StudentIndex = StudentIndex()
+  private var byName: StudentIndex = StudentIndex()
+  private var byNameAndID: StudentIndex = StudentIndex()
+  private var hasCanvasIDs: Bool = false
+
+  mutating func add(
+    _ student: Roster.Student, identifiers: [String], names: [String], canvasID: String?
+  ) {
+    let ids = identifiers.map(\.folded)
+    let nameKeys = names.flatMap(Self.nameKeys)
+    byID.add(student, keys: [student.id.folded])
+    byAnyID.add(student, keys: ids)
+    byUnpaddedID.add(student, keys: ids.compactMap(SpreadsheetID.unpadded))
+    byName.add(student, keys: nameKeys)
+    byNameAndID.add(student, keys: nameKeys.map { "\($0)_\(student.id)" })
+    if let canvasID {
+      byCanvasID.add(student, keys: [canvasID])
+      hasCanvasIDs = true
+    }
+  }
+
+  func student(id: String) -> Roster.Student? {
+    match(id: id.folded)?.student
+  }
+
+  /// The outermost component that names anyone decides, because students choose the inner ones.
+  func submitter(ofPath path: String) -> Roster.Student? {
+    let components = path.split(separator: "/").map(String.init)
+    for (index, component) in components.enumerated() {
+      switch LMSFileName(components[index...]) {
+      case .moodle(let name, _):
+        return byName[name.alphanumericKey]?.student
+      case .canvas(let name, let userID):
+        if hasCanvasIDs { return byCanvasID[userID]?.student }
+        let key = name.alphanumericKey
+        return (byNameAndID["\(key)_\(userID)"] ?? byName[key])?.student
+      case nil:
+        if let match = match(fileName: component) { return match.student }
+        let isFile = index == components.count - 1 || component.folded.hasSuffix(".zip")
+        if isFile, let dot = component.lastIndex(of: "."),
+          let match = match(fileName: String(component[..<dot]))
+        {
+          return match.student
+        }
+      }
+    }
+    return nil
+  }
+
+  private func match(id: String) -> StudentIndex.Match? {
+    byID[id] ?? byAnyID[id] ?? SpreadsheetID.unpadded(id).flatMap { byUnpaddedID[$0] }
+  }
+
+  private func match(fileName: String) -> StudentIndex.Match? {
+    let key = fileName.folded
+    if let number = SpreadsheetID.unpadded(key) {
+      if key.count < Self.minimumDigitsInPath { return nil }
+      // A padded counter such as 00001 must not match the ID 1.
+      if number.count < Self.minimumDigitsInPath { return byID[key] ?? byAnyID[key] }
+    }
+    let (idMatch, nameMatch) = (match(id: key), byName[key.alphanumericKey])
+    if let idMatch, let nameMatch, idMatch != nameMatch { return .ambiguous }
+    return idMatch ?? nameMatch
+  }
+
+  /// Every rotation of a name's words, since the family name may come first or last.
+  private static func nameKeys(_ name: String) -> [String] {
+    var words = name.split { $0 == " " || $0 == "," }.map(\.alphanumericKey)
+    if name.unicodeScalars.allSatisfy(\.properties.isIdeographic) { words = name.map(String.init) }
+    return words.indices.prefix(maximumNameRotations).map { (words[$0...] + words[..<$0]).joined() }
+  }
+}

@@ -1,0 +1,23 @@
+import Resources
+
+/// One file found among the paths given to the grader.
+package struct Submission: Sendable {
+  package enum Content: Equatable, Sendable {
+    /// Valid UTF-8 without a byte order mark. It has not been parsed and may be malformed.
+    case transcript([UInt8])
+    case unreadable(Text)
+    case skipped(Text)
+  }
+
+  /// The argument, followed by the names of the folders and zip entries below it.
+  package let path: String
+  /// The part of `path` below the argument, or the base name of the argument itself.
+  package let pathInCollection: String
+  package let content: Content
+
+  package init(path: String, pathInCollection: String, content: Content) {
+    self.path = path
+    self.pathInCollection = pathInCollection
+    self.content = content
+  }
+}

@@ -1,0 +1,32 @@
+/// Reads files, folders and zips depth first, one file at a time, without writing to disk.
+///
+/// Arguments are read in order, folders in byte order of their names, and zips in stored order.
+package final class SubmissionReader {
+  private var arguments: ArraySlice<String>
+  private var containers: [any Container] = []
+
+  package init(paths: [String]) {
+    arguments = paths[...]
+  }
+
+  /// Returns the next file, or nil after the last. A file that fails never stops the rest.
+  package func next() -> Submission? {
+    while let item = nextItem() {
+      switch item {
+      case .file(let submission): return submission
+      case .container(let container): containers.append(container)
+      }
+    }
+    return nil
+  }
+
+  private func nextItem() -> Item? {
+    while let container = containers.last {
+      if let item = container.next() { return item }
+      containers.removeLast()
+    }
+    guard let argument = arguments.popFirst() else { return nil }
+    return FolderContainer.item(
+      path: DiskPath(bytes: Array(argument.utf8)), at: Location(argument: argument), parent: nil)
+  }
+}

@@ -1,0 +1,82 @@
+import Glibc
+
+/// Decodes text in the encodings that editors and spreadsheets save.
+package enum TextDecoding {
+  private enum ByteOrder { case little, big }
+
+  private static let utf8BOM: [UInt8] = [0xEF, 0xBB, 0xBF]
+
+  /// Decodes UTF-8, UTF-16 or GB18030, removing any byte order mark. Returns nil if none fits.
+  package static func decode(_ bytes: [UInt8]) -> String? {
+    if bytes.starts(with: utf8BOM) { return utf8(bytes.dropFirst(utf8BOM.count)) }
+    if let order = utf16Order(bytes) {
+      guard bytes.count.isMultiple(of: 2) else { return nil }
+      return String(validating: utf16Units(bytes, order), as: UTF16.self)
+    }
+    return utf8(bytes[...]) ?? convert(bytes, from: "GB18030")
+  }
+
+  /// Like `decode`, but drops a final character that was cut off and replaces invalid bytes.
+  static func repairedUTF8(_ bytes: [UInt8]) -> [UInt8] {
+    if let order = utf16Order(bytes) {
+      return Array(String(decoding: utf16Units(bytes, order), as: UTF16.self).utf8)
+    }
+    let body = bytes.dropFirst(bytes.starts(with: utf8BOM) ? utf8BOM.count : 0)
+    let complete = droppingPartialCharacter(body)
+    if utf8(complete) != nil { return Array(complete) }
+    return Array((decode(bytes) ?? String(decoding: body, as: UTF8.self)).utf8)
+  }
+
+  static func utf8(_ bytes: ArraySlice<UInt8>) -> String? {
+    bytes.withUnsafeBufferPointer { String(validating: $0, as: UTF8.self) }
+  }
+
+  static func convert(_ bytes: [UInt8], from encoding: String) -> String? {
+    guard let converter = iconv_open("UTF-8", encoding), Int(bitPattern: converter) != -1 else {
+      return nil
+    }
+    defer { iconv_close(converter) }
+    var input = bytes
+    var output = [UInt8](repeating: 0, count: bytes.count * 3)
+    var inputLeft = input.count
+    var outputLeft = output.count
+    let status = input.withUnsafeMutableBytes { input in
+      output.withUnsafeMutableBytes { output in
+        var source = input.baseAddress?.assumingMemoryBound(to: CChar.self)
+        var destination = output.baseAddress?.assumingMemoryBound(to: CChar.self)
+        return iconv(converter, &source, &inputLeft, &destination, &outputLeft)
+      }
+    }
+    guard status != -1 else { return nil }
+    let start = output.starts(with: utf8BOM) ? utf8BOM.count : 0
+    return utf8(output.dropLast(outputLeft).dropFirst(start))
+  }
+
+  private static func droppingPartialCharacter(_ bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+    guard let lead = bytes.suffix(3).lastIndex(where: { !UTF8.isContinuation($0) }) else {
+      return bytes
+    }
+    let length = (~bytes[lead]).leadingZeroBitCount
+    return (2...4).contains(length) && lead + length > bytes.endIndex ? bytes[..<lead] : bytes
+  }
+
+  /// Without a byte order mark, UTF-16 shows in the zero bytes of its ASCII characters.
+  private static func utf16Order(_ bytes: [UInt8]) -> ByteOrder? {
+    if bytes.starts(with: [0xFF, 0xFE]) { return .little }
+    if bytes.starts(with: [0xFE, 0xFF]) { return .big }
+    let units = min(bytes.count / 2, 1024)
+    guard memchr(bytes, 0, units * 2) != nil else { return nil }
+    let little = (0..<units).count { bytes[2 * $0] != 0 && bytes[2 * $0 + 1] == 0 }
+    let big = (0..<units).count { bytes[2 * $0] == 0 && bytes[2 * $0 + 1] != 0 }
+    guard abs(little - big) * 32 >= units else { return nil }
+    return little > big ? .little : .big
+  }
+
+  private static func utf16Units(_ bytes: [UInt8], _ order: ByteOrder) -> ArraySlice<UInt16> {
+    let units: [UInt16] = (0..<bytes.count / 2).map {
+      let unit = UInt16(bytes[2 * $0]) | UInt16(bytes[2 * $0 + 1]) << 8
+      return order == .little ? unit : unit.byteSwapped
+    }
+    return units.dropFirst(units.first == 0xFEFF ? 1 : 0)
+  }
+}

@@ -1,0 +1,134 @@
+import Submissions
+import Testing
+
+@Suite struct SubmissionReaderTests {
+  @Test func recognizesTranscriptsByContent() throws {
+    let fixture = try Fixture(
+      #"""
+      for encoding in ['gbk', 'utf-16', 'utf-16-be', 'utf-16-le', 'utf-8-sig']:
+          write(encoding, CAST.decode().encode(encoding))
+      write('crlf', CAST.replace(b'\n', b'\r\n'))
+      write('damaged', CAST[9:])
+      write('Z.CAST', b'\xff')
+      """#)
+    let expected: [String] = [
+      "Z.CAST differs",
+      "crlf differs",
+      "damaged differs",
+      "gbk",
+      "utf-16",
+      "utf-16-be",
+      "utf-16-le",
+      "utf-8-sig",
+    ]
+    #expect(fixture.summary() == expected)
+  }
+
+  @Test func namesSkippedFiles() throws {
+    let fixture = try Fixture(
+      """
+      write('._a.cast', b'x')
+      write('a.docx', pack({'word/document.xml': '', '[Content_Types].xml': ''}))
+      write('a.json', b'{"version":3}')
+      write('a.tgz', gzip.compress(CAST))
+      write('a.zip', pack({}))
+      write('b.zip', pack({'__MACOSX/a.cast': CAST}))
+      """)
+    let expected: [String] = [
+      "._a.cast skipped: macOS metadata",
+      "a.docx skipped: an Office document, not a transcript",
+      "a.json skipped: not a transcript",
+      "a.tgz skipped: gzip archives are not supported; unpack it first",
+      "a.zip skipped: empty zip",
+      "b.zip/__MACOSX/a.cast skipped: macOS metadata",
+    ]
+    #expect(fixture.summary() == expected)
+  }
+
+  @Test func neverSkipsArguments() throws {
+    let fixture = try Fixture(
+      """
+      write('notes', b'hello')
+      """)
+    let expected: [String] = [
+      "x unreadable: no such file or directory",
+      "notes differs",
+    ]
+    #expect(fixture.summary(["x", "notes"]) == expected)
+  }
+
+  @Test func survivesLinksAndSpecialFiles() throws {
+    let fixture = try Fixture(
+      """
+      write('a/b', CAST)
+      os.symlink('..', 'a/up')
+      os.mkfifo('fifo.cast')
+      os.symlink('a/b', 'link')
+      os.symlink('self', 'self')
+      """)
+    let expected: [String] = [
+      "a/b",
+      "a/up skipped: a link to a folder already visited",
+      "fifo.cast skipped: not a regular file",
+      "link",
+      "self unreadable: too many levels of symbolic links",
+    ]
+    #expect(fixture.summary() == expected)
+  }
+
+  @Test func decodesNames() throws {
+    let fixture = try Fixture(
+      #"""
+      info = zipfile.ZipInfo('x')
+      info.extra = struct.pack('<HHBI', 0x7075, 8, 1, zlib.crc32(b'x')) + '王'.encode()
+      data = pack({'张伟': CAST, 'AAAAAA': CAST, 'BBBB\\a': CAST, info: CAST})
+      write('z', data.replace(b'AAAAAA', '李娜'.encode()).replace(b'BBBB', '王錦'.encode('gbk')))
+      write('郑伟'.encode('gbk'), CAST)
+      write('Conceição', CAST)
+      """#)
+    let expected: [String] = [
+      "Conceição",
+      "z/张伟",
+      "z/李娜",
+      "z/王錦/a",
+      "z/王",
+      "郑伟",
+    ]
+    #expect(fixture.summary() == expected)
+  }
+
+  @Test func continuesAfterDamagedZips() throws {
+    let fixture = try Fixture(
+      #"""
+      data = pack({'a': CAST, 'b': CAST}, zipfile.ZIP_STORED)
+      write('bzip', pack({'a': CAST}, zipfile.ZIP_BZIP2))
+      write('crc', data.replace(b'cols', b'colz', 1))
+      write('cut', pack({'a': data[:-30], 'b': CAST}))
+      locked = bytearray(data)
+      locked[data.index(b'PK\x01\x02') + 8] |= 1
+      write('locked', locked)
+      """#)
+    let expected: [String] = [
+      "bzip/a unreadable: unsupported zip compression method 12; unpack it first",
+      "crc/a unreadable: the zip entry is corrupt (CRC mismatch)",
+      "crc/b",
+      "cut/a unreadable: the zip is corrupt or incomplete",
+      "cut/b",
+      "locked/a unreadable: the zip entry is encrypted; unpack it first",
+      "locked/b",
+    ]
+    #expect(fixture.summary() == expected)
+  }
+
+  @Test func dropsACharacterThatWasCutOff() throws {
+    let content = try Fixture("write('a', CAST[:-5])").submissions().first?.content
+    #expect(content == .transcript(Array(Fixture.transcript.dropLast(4).utf8)))
+  }
+
+  @Test func joinsPathsToTheArgument() throws {
+    let fixture = try Fixture("write('d/c.zip', pack({'x/': '', 'x/a': CAST}))")
+    let found = fixture.submissions(["d", "d/", "d/c.zip"])
+    #expect(found.allSatisfy { $0.path == "\(fixture.root)/d/c.zip/x/a" })
+    #expect(found.map(\.pathInCollection) == ["c.zip/x/a", "c.zip/x/a", "x/a"])
+  }
+}

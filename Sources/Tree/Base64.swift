@@ -77,7 +77,7 @@ public enum Base64 {
     for place in 0..<max(0, group.count - 1) {
       bytes.append(UInt8(truncatingIfNeeded: bits >> UInt32(16 - 8 * place)))
     }
-    group = []
+    group.removeAll(keepingCapacity: true)
   }
 
   private static func value(of byte: UInt8) -> UInt8? {

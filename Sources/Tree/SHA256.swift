@@ -15,10 +15,11 @@ public enum SHA256 {
 
   /// The hash in hexadecimal digits.
   public static func hex(of text: String) -> String {
-    bytes(of: Array(text.utf8)).map { byte in
-      let digits = String(byte, radix: 16)
-      return digits.utf8.count < 2 ? "0" + digits : digits
-    }.joined()
+    let digits = Array("0123456789abcdef".utf8)
+    let hash = bytes(of: Array(text.utf8))
+    return String(
+      decoding: (0..<64).map { digits[Int(hash[$0 / 2] >> ($0 % 2 == 0 ? 4 : 0) & 15)] },
+      as: UTF8.self)
   }
 
   /// The 32 bytes of the hash.
@@ -62,32 +63,32 @@ public enum SHA256 {
 
   private static func absorb(_ block: ArraySlice<UInt8>, _ state: inout [UInt32]) {
     let words = schedule(block)
-    var round = state
-    for index in 0..<64 {
-      let first = rotated(round[4], 6) ^ rotated(round[4], 11) ^ rotated(round[4], 25)
-      let choice = (round[4] & round[5]) ^ (~round[4] & round[6])
-      let sum = round[7] &+ first &+ choice &+ constants[index] &+ words[index]
-      let second = rotated(round[0], 2) ^ rotated(round[0], 13) ^ rotated(round[0], 22)
-      let majority = (round[0] & round[1]) ^ (round[0] & round[2]) ^ (round[1] & round[2])
-      round = [
-        sum &+ second &+ majority, round[0], round[1], round[2], round[3] &+ sum, round[4],
-        round[5], round[6],
-      ]
+    // The working variables have the standard's names.
+    var (a, b, c, d) = (state[0], state[1], state[2], state[3])
+    var (e, f, g, h) = (state[4], state[5], state[6], state[7])
+    for (constant, word) in zip(constants, words) {
+      let first = rotated(e, 6) ^ rotated(e, 11) ^ rotated(e, 25)
+      let choice = (e & f) ^ (~e & g)
+      let sum = h &+ first &+ choice &+ constant &+ word
+      let second = rotated(a, 2) ^ rotated(a, 13) ^ rotated(a, 22)
+      let majority = (a & b) ^ (a & c) ^ (b & c)
+      (h, g, f, e) = (g, f, e, d &+ sum)
+      (d, c, b, a) = (c, b, a, sum &+ second &+ majority)
     }
-    for index in 0..<8 { state[index] &+= round[index] }
+    for (index, value) in [a, b, c, d, e, f, g, h].enumerated() { state[index] &+= value }
   }
 
   private static func schedule(_ block: ArraySlice<UInt8>) -> [UInt32] {
-    let bytes = Array(block)
-    var words = (0..<16).map { place in
-      (0..<4).reduce(UInt32(0)) { $0 << 8 | UInt32(bytes[place * 4 + $1]) }
+    var words = [UInt32](repeating: 0, count: 64)
+    for (index, byte) in block.enumerated() {
+      words[index / 4] = words[index / 4] << 8 | UInt32(byte)
     }
     for index in 16..<64 {
       let old = words[index - 15]
       let new = words[index - 2]
       let first = rotated(old, 7) ^ rotated(old, 18) ^ (old >> 3)
       let second = rotated(new, 17) ^ rotated(new, 19) ^ (new >> 10)
-      words.append(words[index - 16] &+ first &+ words[index - 7] &+ second)
+      words[index] = words[index - 16] &+ first &+ words[index - 7] &+ second
     }
     return words
   }

@@ -49,9 +49,9 @@ package struct IngressNginx: Server {
   private mutating func reload(_ host: inout ServerHost) {
     let now = (try? host.read(Self.path)) ?? ""
     guard now != text || nginx == nil else { return }
-    let known = text.split(separator: "\n").filter { $0.contains(Self.warning) }
+    let known = Self.comments(in: text)
     text = now
-    for line in now.split(separator: "\n") where !known.contains(line) {
+    for line in Self.comments(in: now) where !known.contains(line) {
       guard let mark = line.firstRange(of: Self.warning) else { continue }
       host.print(Self.stamp(host.time) + String(line[mark.upperBound...]), isError: true)
     }
@@ -61,6 +61,10 @@ package struct IngressNginx: Server {
     } catch {
       host.print("\"Unexpected failure reloading the backend\": \(error.line)", isError: true)
     }
+  }
+
+  private static func comments(in text: String) -> [Substring] {
+    text[...].parts(between: "\n").filter { $0.utf8.contains(UInt8(ascii: "#")) }
   }
 
   /// The beginning of those comments in the configuration that the controller also logs.

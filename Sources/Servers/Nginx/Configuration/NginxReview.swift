@@ -124,7 +124,8 @@ enum NginxReview {
       {
         known.insert(String(name.dropFirst()))
       }
-      for text in directive.arguments where text.contains("(?") {
+      for text in directive.arguments
+      where text.utf8.contains(UInt8(ascii: "?")) && text.contains("(?") {
         for (name, _) in (try? Regex(text.strippingTilde, .perl))?.names ?? [] {
           known.insert(name)
         }

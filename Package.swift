@@ -73,8 +73,13 @@ let package = Package(
       name: "Lessons", dependencies: ["Console", "Markdown", "Typography"], swiftSettings: unhurried
     ),
     .target(
-      name: "Transcripts", dependencies: ["Lessons", "Typography"], exclude: ["README.md"],
-      swiftSettings: unhurried),
+      name: "Transcripts", dependencies: ["Lessons", "Typography"],
+      swiftSettings: unhurried, plugins: ["SourceDigestPlugin"]),
+    .plugin(
+      name: "SourceDigestPlugin", capability: .buildTool(), path: "Sources/SourceDigestPlugin"),
+    .systemLibrary(
+      name: "CMinizip", pkgConfig: "minizip", providers: [.apt(["libminizip-dev", "zlib1g-dev"])]),
+    .target(name: "Submissions", dependencies: ["CMinizip", "Resources"]),
 
     // The terminal.
     .systemLibrary(
@@ -85,7 +90,7 @@ let package = Package(
     .executableTarget(
       name: "kubestep",
       dependencies: [
-        "Transcripts", "Terminal", "Oracle", "Machines", "CHeap",
+        "Transcripts", "Submissions", "Terminal", "Oracle", "Machines", "CHeap",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ], swiftSettings: unhurried + [.unsafeFlags(runtime)], linkerSettings: [.unsafeFlags(runtime)]
     ),
@@ -128,6 +133,7 @@ let package = Package(
       name: "NetworkTests", dependencies: ["Scenarios", "Console", "Machines", "Tree"],
       exclude: ["Scenarios", "Fixtures"]),
     .testTarget(name: "TranscriptsTests", dependencies: ["Transcripts"]),
+    .testTarget(name: "SubmissionsTests", dependencies: ["Submissions"]),
     .testTarget(name: "TypographyTests", dependencies: ["Typography"]),
     .testTarget(
       name: "LessonsTests", dependencies: ["Scenarios", "Lessons", "Simulation", "Mutations"],

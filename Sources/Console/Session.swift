@@ -23,6 +23,16 @@ package protocol Session: Sendable {
   var items: [ScoredItem] { get }
   /// True when the learner has done everything that the session asks for.
   var isComplete: Bool { get }
+  /// True when all graded work is done, even if the last page is still open.
+  var isFinished: Bool { get }
+  /// The lesson step that the next input belongs to.
+  var stepID: String? { get }
+  /// Moves on to the step that a recorded input belongs to; false if it is over or unknown.
+  mutating func skipAhead(to id: String) -> Bool
+  /// The IDs of the scored steps whose solution has been shown.
+  var viewedSolutions: [String] { get }
+  /// True when a question is open and the line cannot be read as an answer to it.
+  func wouldRejectAnswer(_ line: String) -> Bool
   /// True when the line is complete; false when a quote or here-document continues on the next line.
   func isWhole(_ line: String) -> Bool
   /// How many events have happened.
@@ -49,6 +59,11 @@ extension Session {
   package var isLookingBack: Bool { false }
   package var items: [ScoredItem] { [] }
   package var isComplete: Bool { true }
+  package var isFinished: Bool { isComplete }
+  package var stepID: String? { nil }
+  package mutating func skipAhead(to id: String) -> Bool { true }
+  package var viewedSolutions: [String] { [] }
+  package func wouldRejectAnswer(_ line: String) -> Bool { false }
   package mutating func pass(to time: Int64) {}
   package var lineForInterrupt: String? { nil }
 }

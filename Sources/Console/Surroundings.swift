@@ -14,6 +14,8 @@ package struct Surroundings: Hashable, Sendable {
   package var completed: [String] = []
   /// The mark by which a lesson tells its result; a grade goes by the grader's own.
   package var mark = PassMark.lesson
+  /// True when only the score is needed, so that pages are not rendered. It is never recorded.
+  package var isHeadless: Bool = false
 
   package init(language: Language = .english, columns: Int = 80) {
     self.language = language

@@ -17,8 +17,10 @@ package struct StrictYAMLError: Error, Hashable, Sendable, CustomStringConvertib
 /// YAML for our own files: what readers of YAML understand differently must be written unmistakably.
 package enum StrictYAML {
   /// Reads a text of one document.
-  package static func document(_ text: String) throws(StrictYAMLError) -> ManifestDocument {
-    let documents = try documents(text)
+  package static func document(_ text: String, allowsDates: Bool = false) throws(StrictYAMLError)
+    -> ManifestDocument
+  {
+    let documents = try documents(text, allowsDates: allowsDates)
     guard let first = documents.first else {
       throw StrictYAMLError(problem: "there is nothing in this file")
     }
@@ -30,13 +32,15 @@ package enum StrictYAML {
   }
 
   /// Reads a text of several documents, split at lines of `---`.
-  package static func documents(_ text: String) throws(StrictYAMLError) -> [ManifestDocument] {
+  package static func documents(_ text: String, allowsDates: Bool = false) throws(StrictYAMLError)
+    -> [ManifestDocument]
+  {
     var splitter = DocumentSplitter(Array(text.utf8))
     var documents: [ManifestDocument] = []
     do throws(ManifestError) {
       while let part = try splitter.next() {
         let document = try ManifestDocument(part)
-        if let error = document.firstAmbiguity { throw error }
+        if let error = document.firstAmbiguity(allowsDates: allowsDates) { throw error }
         if document.value != .null { documents.append(document) }
       }
     } catch {
@@ -47,13 +51,13 @@ package enum StrictYAML {
 }
 
 extension ManifestDocument {
-  fileprivate var firstAmbiguity: ManifestError? {
+  fileprivate func firstAmbiguity(allowsDates: Bool) -> ManifestError? {
     for index in tree.nodes.indices {
       let node = tree.nodes[index]
       let found =
         switch node.content {
         case .scalar(let text, true) where node.tag == nil:
-          Ambiguity.problem(of: text).map { (node.place.line, $0) }
+          Ambiguity.problem(of: text, allowsDates: allowsDates).map { (node.place.line, $0) }
         case .mapping(let pairs): keyProblem(pairs)
         default: nil as (line: Int, problem: String)?
         }
@@ -91,7 +95,7 @@ extension ManifestDocument {
 
 /// Plain scalars that mean different things to different readers.
 private enum Ambiguity {
-  static func problem(of text: String) -> String? {
+  static func problem(of text: String, allowsDates: Bool) -> String? {
     let quotes = "\"\(text)\""
     switch YAMLScalar(text) {
     case .bool(let flag) where text != "true" && text != "false":
@@ -103,7 +107,7 @@ private enum Ambiguity {
     case .decimal(let number) where text != number:
       return "\(text) means \(number) to kubectl: write \(number), or \(quotes) for the text"
     case .special: return "\(text) is no number that JSON has: write \(quotes) for the text"
-    case .timestamp: return "\(text) is a date to some readers: write \(quotes)"
+    case .timestamp where !allowsDates: return "\(text) is a date to some readers: write \(quotes)"
     case .string where isSexagesimal(text):
       return "\(text) is a number of base 60 to some readers: write \(quotes)"
     default: return nil

@@ -32,7 +32,7 @@ package struct CastEvent: Hashable, Sendable {
     case .int(let seconds):
       return seconds >= 0 && seconds < 1_000_000_000 ? seconds * 1000 : nil
     case .decimal(let text):
-      let parts = text.split(separator: ".", omittingEmptySubsequences: false)
+      let parts = text[...].parts(between: ".")
       guard parts.count == 2, let seconds = Int64(parts[0]), seconds >= 0, seconds < 1_000_000_000,
         parts[1].utf8.allSatisfy({ (48...57).contains($0) })
       else { return nil }

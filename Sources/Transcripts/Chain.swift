@@ -8,18 +8,18 @@ import Tree
 struct Chain: Hashable, Sendable {
   private(set) var digest: String
   /// The screen output since the last record; the form of the terminal's line ends does not matter.
-  private var screen: [UInt8] = []
+  private var screen: String = ""
 
   init(_ header: CastHeader) { digest = SHA256.hex(of: header.line) }
 
-  mutating func show(_ text: String) { screen += text.utf8.lazy.filter { $0 != 13 } }
+  mutating func show(_ text: String) { screen += text.withoutCarriageReturns }
 
   /// The record with its digest, which is the chain's new end.
   mutating func seal(_ record: Value) -> Value {
     digest = SHA256.hex(
       of: digest + "\n" + record.json(escapingHTML: false) + "\n"
-        + String(decoding: screen, as: UTF8.self))
-    screen = []
+        + screen)
+    screen = ""
     var sealed = record
     sealed["digest"] = .string(digest)
     return sealed
@@ -27,7 +27,7 @@ struct Chain: Hashable, Sendable {
 
   /// Takes a record out of a file, and gives back what was seen before it; `isWhole` says whether its digest is right.
   mutating func take(_ record: Value) -> (screen: String, isWhole: Bool) {
-    let seen = String(decoding: screen, as: UTF8.self)
+    let seen = screen
     var bare = record
     bare["digest"] = nil
     let sealed = seal(bare)

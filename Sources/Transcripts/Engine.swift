@@ -1,4 +1,6 @@
-/// The version of the model: any change in what equal inputs give is a new one.
+/// The identity of this program, as transcripts record it.
 package enum Engine {
-  package static let version = "0.4.0"
+  package static let version: String = "0.5.0"
+  /// A digest of the source files, which tells apart two builds with the same version.
+  package static let build: String = sourceDigest
 }

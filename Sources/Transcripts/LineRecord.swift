@@ -20,6 +20,10 @@ package struct LineRecord: Hashable, Sendable {
   /// When the prompt was there and when the line was, in milliseconds since the session began.
   package var asked: Int64
   package var time: Int64
+  /// When the line was entered, in Unix seconds.
+  package var date: Int64?
+  /// The lesson step at which the line was entered.
+  package var step: String?
   /// The surroundings where they are others than before.
   package var surroundings: Surroundings?
   package var files: [File] = []
@@ -27,6 +31,8 @@ package struct LineRecord: Hashable, Sendable {
   package var edits: [Edit] = []
   /// The round of `advance` after which Ctrl-C came; nil when it did not.
   package var interrupted: Int?
+  /// The same in format 1, which counted events.
+  package var interruptedAtEvent: Int?
   /// True when Ctrl-C came within one long event: the line was taken back whole, and a replay passes over it.
   package var isAbandoned = false
   package var exit: Int32 = 0
@@ -34,6 +40,8 @@ package struct LineRecord: Hashable, Sendable {
   package var items: [ScoredItem] = []
   /// True when everything that earns points is done after this line.
   package var isComplete = false
+  /// True when only the last page is left, or nothing.
+  package var isFinished: Bool = false
 
   package init(line: String, asked: Int64, time: Int64) {
     self.line = line
@@ -46,6 +54,9 @@ package struct LineRecord: Hashable, Sendable {
       "what": "line", "line": .string(line), "asked": .int(asked), "time": .int(time),
       "exit": .int(Int64(exit)),
     ]
+    tree["date"] = date.map(Value.int)
+    tree["step"] = step.map(Value.string)
+    if isFinished, !isComplete { tree["finished"] = true }
     if let surroundings { tree["around"] = surroundings.tree }
     if !files.isEmpty {
       tree["files"] = .array(
@@ -72,7 +83,7 @@ package struct LineRecord: Hashable, Sendable {
 
   init?(_ tree: Value) {
     guard let line = tree["line"]?.string, let asked = tree["asked"]?.int, asked >= 0,
-      let time = tree["time"]?.int, time >= asked,
+      let time = tree["time"]?.int, time >= asked, time < 1 << 60,
       let exit = tree["exit"]?.int.flatMap({ Int32(exactly: $0) })
     else { return nil }
     self.init(line: line, asked: asked, time: time)
@@ -96,5 +107,8 @@ package struct LineRecord: Hashable, Sendable {
     items = (tree["items"]?.array ?? []).compactMap(ScoredItem.init)
     isAbandoned = tree["abandoned"]?.bool ?? false
     isComplete = tree["complete"]?.bool ?? false
+    isFinished = isComplete || tree["finished"] == true
+    date = tree["date"]?.int
+    step = tree["step"]?.string
   }
 }

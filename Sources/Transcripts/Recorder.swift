@@ -23,10 +23,14 @@ package struct Recorder: Sendable {
   }
 
   /// Goes on with a transcript behind its last line; `session` is what its replay has come to.
-  package init(continuing transcript: Transcript, _ session: any Session, at now: Int64) {
-    let time = transcript.lines.last?.record.time ?? 0
+  ///
+  /// - Parameter elapsed: milliseconds since the session began, if its clock ran while it was closed.
+  package init(
+    continuing transcript: Transcript, _ session: any Session, at now: Int64, elapsed: Int64 = 0
+  ) {
+    let time = max(elapsed, transcript.lines.last?.record.time ?? 0)
     self.init(transcript.chain, now - time, now, session.surroundings)
-    _ = tally.changes(session.items)
+    if transcript.parts.last?.range.isEmpty == false { _ = tally.changes(session.items) }
   }
 
   private init(_ chain: Chain, _ beginning: Int64, _ last: Int64, _ surroundings: Surroundings) {
@@ -64,13 +68,15 @@ package struct Recorder: Sendable {
 
   /// A line is typed, and will be submitted next.
   package mutating func typed(
-    _ line: String, _ session: inout any Session, at now: Int64
+    _ line: String, _ session: inout any Session, at now: Int64, date: Int64? = nil
   ) -> [String] {
     if prompt == nil { _ = asks(&session, at: now) }
     guard let (text, asked) = prompt else { return [] }
     prompt = nil
     var record = LineRecord(line: line, asked: asked, time: max(asked, now - beginning))
     if session.surroundings != surroundings { record.surroundings = session.surroundings }
+    record.date = date
+    record.step = session.stepID
     self.record = record
     session.pass(to: record.time)
     return output(text + line + "\n", at: now)
@@ -97,15 +103,14 @@ package struct Recorder: Sendable {
     return [seal(record.tree, at: now)]
   }
 
-  /// A line of an older recording as this version plays it again, with what is now on the screen.
-  package mutating func again(
-    _ record: LineRecord, _ screen: String, _ session: any Session
+  /// Records that another engine or other content continues the session.
+  ///
+  /// - Parameter isRestart: true if the session starts again with its results carried over.
+  package mutating func upgraded(
+    to provenance: Provenance, isRestart: Bool, at now: Int64
   ) -> [String] {
-    var record = record
-    record.take(session, &tally)
-    surroundings = session.surroundings
-    let time = beginning + record.time
-    return output(screen, at: time) + [seal(record.tree, at: time)]
+    if isRestart { tally = Tally() }
+    return [seal(provenance.added(to: ["what": "upgrade", "restart": .bool(isRestart)]), at: now)]
   }
 
   package mutating func end(status: Int32, at now: Int64) -> [String] {
@@ -117,8 +122,10 @@ extension LineRecord {
   /// Stores the line's result: exit status, changed items and completion.
   mutating func take(_ session: any Session, _ tally: inout Tally) {
     exit = session.exit
-    items = tally.changes(session.items)
-    isComplete = !session.items.isEmpty && session.isComplete
+    let all = session.items
+    items = tally.changes(all)
+    isComplete = !all.isEmpty && session.isComplete
+    isFinished = !all.isEmpty && session.isFinished
   }
 }
 

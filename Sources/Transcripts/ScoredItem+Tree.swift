@@ -21,8 +21,8 @@ extension ScoredItem {
     else { return nil }
     self.init(id: id, kind: kind, outcome: outcome, maximum: maximum)
     self.score = score
-    attempts = Int(clamping: tree["attempts"]?.int ?? 0)
-    hints = Int(clamping: tree["hints"]?.int ?? 0)
+    attempts = Int(UInt16(clamping: tree["attempts"]?.int ?? 0))
+    hints = Int(UInt16(clamping: tree["hints"]?.int ?? 0))
     answer = tree["answer"]?.string
     truth = tree["truth"]?.string
   }
@@ -31,6 +31,8 @@ extension ScoredItem {
 /// The items of a session as they were last written down: only what has changed is written again.
 struct Tally: Sendable {
   private var known: [ScoredItem] = []
+
+  var score: Int { Points(known).score }
 
   mutating func changes(_ items: [ScoredItem]) -> [ScoredItem] {
     defer { known = items }

@@ -6,7 +6,7 @@ import Tree
 package struct SessionStart: Hashable, Sendable {
   package static let format: Int64 = 2
 
-  package var engine = Engine.version
+  package var provenance: Provenance = Provenance()
   /// `sandbox`, `lesson`, `quiz`, `interview` or `exam`.
   package var kind: String
   /// The setup for this kind of session: a sandbox's whole world, or a lesson's name and version.
@@ -14,6 +14,16 @@ package struct SessionStart: Hashable, Sendable {
   package var surroundings: Surroundings
   package var seed: UInt64
   package var learner = ""
+  /// The ID of the assignment that the session was started from.
+  package var assignment: String = ""
+  /// The results of the transcript's previous part; derived from its records, never stored.
+  package var carried: [ScoredItem]?
+
+  package var lesson: String { setup["lesson"]?.string ?? "" }
+  /// The IDs of the questions or tasks.
+  package var chosen: [String] { (setup["chosen"]?.array ?? []).compactMap(\.string) }
+  /// An exam's time limit.
+  package var minutes: Int? { setup["minutes"]?.int.map { Int(min(max($0, 0), 1_000_000)) } }
 
   package init(
     kind: String, setup: Value = .emptyObject, surroundings: Surroundings = Surroundings(),
@@ -27,12 +37,13 @@ package struct SessionStart: Hashable, Sendable {
 
   package var tree: Value {
     var tree: Value = [
-      "what": "start", "format": .int(Self.format), "engine": .string(engine),
+      "what": "start", "format": .int(Self.format),
       "kind": .string(kind), "setup": setup, "around": surroundings.tree,
       "seed": .string(String(seed)),
     ]
     if !learner.isEmpty { tree["learner"] = .string(learner) }
-    return tree
+    if !assignment.isEmpty { tree["assignment"] = .string(assignment) }
+    return provenance.added(to: tree)
   }
 
   init?(_ tree: Value) {
@@ -41,7 +52,8 @@ package struct SessionStart: Hashable, Sendable {
       let seed = tree["seed"]?.string.flatMap({ UInt64($0) })
     else { return nil }
     self.init(kind: kind, setup: setup, surroundings: around, seed: seed)
-    engine = tree["engine"]?.string ?? ""
+    provenance = Provenance(tree)
+    assignment = tree["assignment"]?.string ?? ""
     learner = tree["learner"]?.string ?? ""
   }
 }

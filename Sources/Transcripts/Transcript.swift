@@ -1,12 +1,15 @@
 import Console
+import Resources
 import Tree
 
 /// Why a file is no transcript, or one that cannot be replayed, with the place.
 package struct TranscriptError: Error, Hashable, Sendable {
   /// Counted from 1.
   package let line: Int
-  package let problem: String
-  package var message: String { "line \(line): \(problem)" }
+  package let problem: Text
+  package var message: Text {
+    Text("line \(line): \(problem.english)", "第 \(line) 行：\(problem.chinese)")
+  }
 }
 
 /// A recorded session: what was seen, and what was put in.
@@ -23,6 +26,11 @@ package struct Transcript: Sendable {
   /// nil for a recording that is not kubestep's.
   package private(set) var start: SessionStart?
   package private(set) var lines: [Line] = []
+  package private(set) var parts: [Part] = []
+  /// 1 for release 0.2.0, which had no digest chain.
+  package private(set) var format: Int64 = SessionStart.format
+  /// True when this engine recorded every input, all on the same content.
+  package private(set) var isFromThisEngine: Bool = false
   /// True when the file's last line is truncated, as after a machine crash.
   package private(set) var isTorn = false
   /// True when the session was ended and not cut off.
@@ -36,69 +44,115 @@ package struct Transcript: Sendable {
   /// The chain as it is while the file is read.
   private var reading: Chain
   private var problem: TranscriptError?
+  /// Milliseconds up to the event that is being read.
+  private var elapsed: Int64 = 0
 
   /// Reads a file; a last line that is torn is no error.
   package init(parsing text: String) throws(TranscriptError) {
     // The mark that some editors put before a text.
     let mark = text.unicodeScalars.first == "\u{FEFF}" ? 3 : 0
-    let rows = text.utf8.dropFirst(mark).split(separator: 10, omittingEmptySubsequences: false)
-    guard let first = rows.first, let tree = try? Value(json: Self.text(first)) else {
+    let rows = text.utf8Lines
+    guard let first = rows.first, let tree = try? Value(json: Array(first.dropFirst(mark))) else {
       throw TranscriptError(
-        line: 1, problem: "this is no asciicast: the first line is not a JSON object")
+        line: 1,
+        problem: Text(
+          "not an asciicast file: expected a JSON object", "不是 asciicast 文件，此处应为 JSON 对象"))
     }
     guard let header = CastHeader(tree) else {
-      let version = tree["version"]?.int.map { " (this is version \($0))" } ?? ""
       throw TranscriptError(
-        line: 1, problem: "an asciicast header of version 3 was expected here\(version)")
+        line: 1, problem: Text("expected an asciicast version 3 header", "此处应为 asciicast 第 3 版的文件头")
+      )
     }
     self.header = header
     chain = Chain(header)
     reading = chain
-    var bytes = mark + first.count + 1
+    var bytes = first.count + 1
     for (index, row) in rows.enumerated().dropFirst() {
-      let text = Self.text(row)
       bytes += row.count + 1
-      if text.first == "#" || text.utf8.allSatisfy({ $0 == 32 || $0 == 9 }) { continue }
-      guard let value = try? Value(json: text), let event = CastEvent(value) else {
+      if row.first == UInt8(ascii: "#") || row.allSatisfy({ $0 == 32 || $0 == 9 || $0 == 13 }) {
+        continue
+      }
+      guard let value = try? Value(json: row), let event = CastEvent(value) else {
         if index == rows.count - 1 {
           isTorn = true
           break
         }
         throw TranscriptError(
-          line: index + 1, problem: "an event [seconds, code, text] was expected here")
+          line: index + 1,
+          problem: Text("expected an event: [seconds, code, text]", "此处应为事件 [秒数, 代码, 文本]"))
       }
       events.append(event)
       try take(event, place: index + 1, bytes)
     }
   }
 
-  private static func text(_ row: Substring.UTF8View.SubSequence) -> String {
-    String(decoding: row.last == 13 ? row.dropLast() : row, as: UTF8.self)
-  }
-
   private mutating func take(
     _ event: CastEvent, place: Int, _ bytes: Int
   ) throws(TranscriptError) {
+    elapsed = min(elapsed + event.milliseconds, 1 << 59)
+    if format == 1, event.code == "x" { isComplete = true }
     if event.code == "o" { return reading.show(event.data) }
     guard event.code == "k" else { return }
     guard let tree = try? Value(json: event.data), tree.object != nil else {
-      throw TranscriptError(line: place, problem: "the record of this event is not JSON")
+      throw TranscriptError(
+        line: place, problem: Text("the event's record is not valid JSON", "该事件的记录不是有效的 JSON"))
     }
     let (screen, isWhole) = reading.take(tree)
+    if start == nil, tree["format"] == 1, tree["what"] == nil { format = 1 }
+    if format == 1 { return takeFormat1(tree, screen: screen, place: place) }
     if !isWhole, changedAt == nil { changedAt = place }
     isComplete = false
     switch tree["what"]?.string {
     case "start" where start == nil && lines.isEmpty:
-      start = SessionStart(tree)
-      if start == nil { refuse(tree, place) }
+      guard let start = SessionStart(tree) else { return refuse(tree, place) }
+      begin(start)
+      keep(bytes)
+    case "upgrade":
+      upgrade(to: Provenance(tree), isRestart: tree["restart"] == true)
       keep(bytes)
     case "line":
       guard let record = LineRecord(tree) else { return refuse(tree, place) }
-      lines.append(Line(record: record, screen: screen))
+      append(Line(record: record, screen: screen))
       keep(bytes)
     case "end": isComplete = true
     default: refuse(tree, place)
     }
+  }
+
+  private mutating func takeFormat1(_ tree: Value, screen: String, place: Int) {
+    if start == nil, let start = Format1.start(tree, columns: header.columns) {
+      return begin(start)
+    }
+    guard let record = Format1.line(tree, time: elapsed) else { return refuse(tree, place) }
+    // Without a chain, only the echo on the screen can show that an input was edited.
+    let echo = record.line.withoutCarriageReturns + "\n"
+    if changedAt == nil, screen.utf8.firstRange(of: echo.utf8) == nil { changedAt = place }
+    append(Line(record: record, screen: screen))
+  }
+
+  private mutating func begin(_ start: SessionStart) {
+    self.start = start
+    parts = [Part(start: start, range: lines.count..<lines.count)]
+    isFromThisEngine = start.provenance.isThisEngine
+  }
+
+  private mutating func append(_ line: Line) {
+    lines.append(line)
+    guard let last = parts.indices.last else { return }
+    parts[last].range = parts[last].range.lowerBound..<lines.count
+  }
+
+  private mutating func upgrade(to provenance: Provenance, isRestart: Bool) {
+    guard var part = parts.last else { return }
+    isFromThisEngine = false
+    part.start.provenance = provenance
+    if isRestart, part.start.kind == "lesson", !part.range.isEmpty {
+      part.start.carried = items
+      part.range = lines.count..<lines.count
+    } else {
+      parts.removeLast()
+    }
+    parts.append(part)
   }
 
   private mutating func keep(_ bytes: Int) {
@@ -112,26 +166,11 @@ package struct Transcript: Sendable {
     let format = tree["format"]?.int
     let text =
       switch format {
-      case 1?:
-        "it was recorded by kubestep 0.2, whose recordings can be played but not replayed; record the session anew"
       case let newer? where newer > SessionStart.format:
-        "it was recorded by a newer kubestep (format \(newer))"
-      default: "this record cannot be read"
+        Text("recorded by a newer kubestep (format \(newer))", "由更新版本的 kubestep 记录（格式 \(newer)）")
+      default: Text("this record cannot be read", "无法读取这条记录")
       }
     problem = TranscriptError(line: place, problem: text)
-  }
-
-  /// The scored items at the end of the session, as recorded.
-  package var items: [ScoredItem] {
-    var items: [ScoredItem] = []
-    for item in lines.flatMap(\.record.items) {
-      if let place = items.firstIndex(where: { $0.id == item.id }) {
-        items[place] = item
-      } else {
-        items.append(item)
-      }
-    }
-    return items
   }
 
   /// The beginning of the session, where all of it can be played again.
@@ -139,7 +178,9 @@ package struct Transcript: Sendable {
     if let problem { throw problem }
     guard let start else {
       throw TranscriptError(
-        line: 1, problem: "this is a recording, but not one of kubestep's: it can be played only")
+        line: 1,
+        problem: Text(
+          "not recorded by kubestep, so it can only be played", "不是 kubestep 生成的记录，只能播放"))
     }
     return start
   }

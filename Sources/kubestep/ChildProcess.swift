@@ -8,7 +8,7 @@ final class ChildProcess {
   private let input: Int32
   /// The pipe that its lines come from, for `poll`.
   let output: Int32
-  private var bytes: [UInt8] = []
+  private var lines: LineBuffer
   private var ending: (status: Int32, usage: rusage)?
 
   init(_ arguments: [String]) throws {
@@ -36,6 +36,7 @@ final class ChildProcess {
     self.pid = pid
     input = theirs.write
     output = mine.read
+    lines = LineBuffer(mine.read)
   }
 
   /// Texts as C has them, with a nil behind the last.
@@ -58,21 +59,10 @@ final class ChildProcess {
   func send(_ line: String) { _ = Output.writeAll((line + "\n").utf8, to: input) }
 
   /// Takes what has come, and waits where nothing has; false when nothing more will come.
-  func receive() -> Bool {
-    var buffer = [UInt8](repeating: 0, count: 1 << 16)
-    let count = read(output, &buffer, buffer.count)
-    guard count > 0 else { return count < 0 && errno == EINTR }
-    bytes += buffer.prefix(count)
-    return true
-  }
+  func receive() -> Bool { lines.fill() }
 
   /// The next whole line of what was received.
-  func nextLine() -> String? {
-    guard let end = bytes.firstIndex(of: 10) else { return nil }
-    let line = String(decoding: bytes[..<end], as: UTF8.self)
-    bytes.removeSubrange(...end)
-    return line
-  }
+  func nextLine() -> String? { lines.next().map { String(decoding: $0, as: UTF8.self) } }
 
   /// Kills the process or waits until it ends; gives back its status as `wait4` has it, and what it has used.
   @discardableResult

@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import Resources
 import Terminal
 
 /// The files of the machine that kubestep runs on: the only place that reads or writes them.
@@ -39,10 +40,15 @@ enum Disk {
     return file.hasPrefix(root == "/" ? root : root + "/")
   }
 
-  private static func realPath(_ path: String) -> String? {
+  static func realPath(_ path: String) -> String? {
     guard let found = realpath(path, nil) else { return nil }
     defer { free(found) }
     return String(cString: found)
+  }
+
+  static func isRegularFile(_ path: String) -> Bool {
+    var status = stat()
+    return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
   }
 
   static func isFolder(_ path: String) -> Bool {
@@ -51,13 +57,13 @@ enum Disk {
   }
 
   @discardableResult
-  static func makeFolder(_ path: String) -> String? {
-    if mkdir(path, 0o700) == 0 || errno == EEXIST { return nil }
+  static func makeFolder(_ path: String, mode: mode_t = 0o700) -> String? {
+    if mkdir(path, mode) == 0 || errno == EEXIST { return nil }
     let problem = errno
     let above = path.split(separator: "/").dropLast().map { "/" + $0 }.joined()
     guard problem == ENOENT, path.hasPrefix("/"), !above.isEmpty else { return reason(problem) }
-    if let problem = makeFolder(above) { return problem }
-    return mkdir(path, 0o700) == 0 || errno == EEXIST ? nil : reason(errno)
+    if let problem = makeFolder(above, mode: mode) { return problem }
+    return mkdir(path, mode) == 0 || errno == EEXIST ? nil : reason(errno)
   }
 
   /// Creates a file and never overwrites one; returns the system's error on failure.
@@ -70,32 +76,30 @@ enum Disk {
 
   /// Writes a file atomically; returns the system's error on failure.
   static func writeWhole(_ path: String, _ text: String) -> String? {
-    var status = stat()
-    if lstat(path, &status) == 0, status.st_mode & S_IFMT != S_IFREG {
-      // A device, a pipe or a link is written through; a file in its place would break it. /dev/stdout leads to what has
-      // been written already.
-      let isStream = path.hasPrefix("/dev/") || path.hasPrefix("/proc/")
-      let file = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | (isStream ? O_APPEND : O_TRUNC), 0o600)
-      guard file >= 0 else { return reason(errno) }
-      defer { close(file) }
-      return Output.writeAll(text.utf8, to: file) ? nil : reason(errno)
+    do {
+      let file = try AtomicFile(path)
+      try file.write(text)
+      try file.commit()
+      return nil
+    } catch {
+      return error.reason
     }
-    let temporary = path + ".\(getpid()).new"
-    let file = open(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
-    guard file >= 0 else { return reason(errno) }
-    let isWritten = Output.writeAll(text.utf8, to: file) && fsync(file) == 0
-    let problem = reason(errno)
-    close(file)
-    guard isWritten else {
-      unlink(temporary)
-      return problem
+  }
+
+  /// Reads a file or a pipe that the user has named.
+  static func bytes(_ path: String, limit: Int) throws -> [UInt8] {
+    let file = open(path, O_RDONLY | O_CLOEXEC)
+    guard file >= 0 else { throw AtomicFile.Failure(path: path) }
+    defer { close(file) }
+    var bytes: [UInt8] = []
+    var buffer = [UInt8](repeating: 0, count: 1 << 16)
+    while bytes.count <= limit {
+      let count = Glibc.read(file, &buffer, buffer.count)
+      if count == 0 { return bytes }
+      guard count > 0 else { throw AtomicFile.Failure(path: path) }
+      bytes += buffer[..<count]
     }
-    guard rename(temporary, path) == 0 else {
-      defer { unlink(temporary) }
-      return reason(errno)
-    }
-    syncFolder(of: path)
-    return nil
+    throw Leave(path: path, Text("larger than \(limit >> 10) KiB", "超过 \(limit >> 10) KiB"))
   }
 
   /// Syncs a folder to disk: a file whose directory entry is lost is lost too.

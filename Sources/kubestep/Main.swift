@@ -21,7 +21,7 @@ struct Kubestep: ParsableCommand {
       LearnCommand.self, LessonsCommand.self, SandboxCommand.self, WorldsCommand.self,
       PlayCommand.self, GradeCommand.self, CheckCommand.self, QuizCommand.self,
       InterviewCommand.self, ExamCommand.self,
-      TranscriptCommand.self, SignCommand.self, ServeCommand.self, ClassCommand.self,
+      StartCommand.self, TranscriptCommand.self, ArchiveCommand.self,
       OracleCommand.self, BenchCommand.self,
       FuzzCommand.self, IntegrityCommand.self,
     ],
@@ -47,6 +47,9 @@ enum Main {
     } catch let leave as Leave {
       if !leave.message.isEmpty { Speech.message(leave.message + "\n") }
       exit(leave.status)
+    } catch let failure as AtomicFile.Failure {
+      Speech.message("kubestep: \(failure.path): \(failure.reason)\n")
+      exit(2)
     } catch {
       let code = Kubestep.exitCode(for: error)
       // The parser would break lines by counting characters, which is wrong for Chinese.

@@ -145,12 +145,6 @@ enum ProgramPhrases {
     (
       "For how many learners' seeds questions and tasks are proved.", "用多少个学习者的种子来验证题目。"
     ),
-    ("Convert transcripts (not in this version).", "转换记录（此版本尚不支持）。"),
-    ("Sign receipts (not in this version).", "签署回执（此版本尚不支持）。"),
-    ("Serve the API to a real kubectl (not in this version).", "供真正的 kubectl 访问的 API（此版本尚不支持）。"),
-    (
-      "Hand out a class's lines to start with (not in this version).", "为全班生成起始命令（此版本尚不支持）。"
-    ),
     // Mistakes.
     (
       "kubestep: %: line 1: this is no asciicast: the first line is not a JSON object",
@@ -164,10 +158,6 @@ enum ProgramPhrases {
       "kubestep: %: line %: an event [seconds, code, text] was expected here",
       "kubestep：%：第 % 行应是一个事件 [秒数, 代码, 文本]"
     ),
-    ("kubestep: transcript conversions are not in this version yet", "kubestep：此版本尚不支持转换记录"),
-    ("kubestep: receipts are not in this version yet", "kubestep：此版本尚不支持回执"),
-    ("kubestep: serving real clients is not in this version yet", "kubestep：此版本尚不支持真正的客户端"),
-    ("kubestep: classes are not in this version yet", "kubestep：此版本尚不支持班级"),
     (
       "kubestep: there is no lesson %; did you mean %? There are %",
       "kubestep：没有课程 %；你是想输入 % 吗？现有：%"

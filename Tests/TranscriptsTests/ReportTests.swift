@@ -1,4 +1,5 @@
 import Console
+import Lessons
 import Testing
 import Transcripts
 import Tree
@@ -6,8 +7,8 @@ import Tree
 /// Text taken from a transcript cannot break out of its field, in any report format.
 @Suite struct ReportTests {
   private static let grade: Grade = {
-    var grade = Grade("a,b.cast", problem: "", status: 2)
-    grade.problem = nil
+    var grade = Grade("a,b.cast")
+    grade.seed = "1"
     grade.kind = "lesson"
     grade.lesson = "selectors"
     grade.learner = "=1+1\n</testsuite>| otto \"\u{1B}[2J"
@@ -21,26 +22,29 @@ import Tree
     return grade
   }()
 
+  private func report(_ format: GradeFormat) -> String {
+    var report = GradeReport(format)
+    return report.opening + report.entry(Self.grade) + report.closing
+  }
+
   @Test func everyFormatKeepsItsShape() {
-    let report = { (format: GradeFormat) in
-      format.opening + format.entry(Self.grade, isFirst: true) + format.closing(isEmpty: false)
-    }
     #expect(
-      report(.csv).hasSuffix(
-        "\r\n\"a,b.cast\",\"'=1+1\\n</testsuite>| otto \"\"^[[2J\",selectors,3.5,4,yes,3,61,\r\n"))
+      report(.csv).contains(
+        "\r\n\"a,b.cast\",\"'=1+1\\n</testsuite>| otto \"\"^[[2J\",selectors,3.5,4,yes,3,61,,verified,"
+      ))
     #expect(report(.markdown).split(separator: "\n").count == 3)
     #expect(report(.markdown).contains("\\</testsuite\\>\\| otto"))
     #expect(report(.junit).components(of: "<testsuite ") == 1)
     #expect(report(.junit).components(of: "</testsuite>") == 1)
-    #expect(report(.text).split(separator: "\n").first?.hasSuffix("selectors, 3 lines") == true)
+    #expect(
+      report(.text).split(separator: "\n").first?.hasSuffix("selectors, seed 1, 3 lines") == true)
     #expect(report(.text).contains("3.5/4"))
   }
 
   @Test func aGradeTravelsAsJSON() throws {
-    let text = GradeFormat.json.opening + GradeFormat.json.entry(Self.grade, isFirst: true)
-    let tree = try Value(json: text + GradeFormat.json.closing(isEmpty: false))
+    let tree = try Value(json: report(.json))
     #expect(tree[0].flatMap(Grade.init) == Self.grade)
-    let problem = Grade("a", problem: "gone", status: 4)
+    let problem = Grade("a", status: .unverified, problem: "gone")
     #expect(Grade(problem.tree) == problem && problem.exitStatus == 4)
   }
 
@@ -56,14 +60,14 @@ import Tree
   @Test func aLessonHasAMark() {
     var grade = Self.grade
     grade.items[0].score = 2_000
-    #expect(grade.exitStatus == 1 && grade.text.contains("not passed; the mark is 2.4 of 4"))
-    grade.givenMark = PassMark(percent: 50)
+    #expect(grade.exitStatus == 1 && grade.text(in: .english).contains("pass mark 2.4/4"))
+    grade.mark = PassMark(percent: 50)
     #expect(grade.exitStatus == 0)
   }
 
   @Test func anExamHasAMark() {
     var grade = Self.grade
-    grade.kind = "exam"
+    grade.mark = .standard(for: "exam")
     grade.isCompleted = true
     grade.items = [ScoredItem(id: "a", kind: "task", maximum: 100)]
     for (score, passes) in [(65, false), (66, true)] {

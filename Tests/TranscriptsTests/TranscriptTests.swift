@@ -71,12 +71,11 @@ import Tree
   @Test func otherFormatsAreSaidSo() throws {
     let header = CastHeader().line + "\n"
     for (record, words) in [
-      (#"{\"format\":1,\"mode\":\"sandbox\"}"#, "0.2"),
       (#"{\"what\":\"start\",\"format\":3}"#, "newer"), (#"{\"what\":\"request\"}"#, "cannot"),
     ] {
       let transcript = try Transcript(parsing: header + "[0,\"k\",\"\(record)\"]\n")
       #expect { try transcript.replayable() } throws: { error in
-        (error as? TranscriptError)?.problem.contains(words) ?? false
+        (error as? TranscriptError)?.problem.english.contains(words) ?? false
       }
     }
   }
@@ -94,15 +93,6 @@ import Tree
     let whole = try SampleSession.replay(text)
     #expect(whole.divergence == nil && whole.played == cut.lines.count + 2)
     #expect(try Transcript(parsing: text).changedAt == nil)
-  }
-
-  @Test func whatIsWordedDifferentlyIsWrittenDownAnew() throws {
-    let old = try Transcript(parsing: SampleSession.recorded.replacing("created", with: "made"))
-    let start = try #require(old.start)
-    let again = try old.again(start, SampleSession.console)
-    #expect(again.transcript.changedAt == nil)
-    #expect(try SampleSession.replay(again.text).divergence == nil)
-    #expect(again.transcript.lines.map(\.record.line) == SampleSession.lines)
   }
 
   @Test func anInterruptComesAtItsPlace() throws {

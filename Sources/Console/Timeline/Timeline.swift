@@ -49,7 +49,7 @@ package struct Timeline: Sendable {
   private var scheduled: [Range<UInt64>] = []
   private var applied: Int { scheduled.count }
   private var checkpoints: [Checkpoint] = []
-  private let pace: Pace
+  private var pace: Pace
   /// More copies than this and every other old one is dropped.
   private static let checkpointLimit = 4_000
 
@@ -71,6 +71,11 @@ package struct Timeline: Sendable {
   package var copyCount: Int { checkpoints.count }
   /// The first event that can be gone back to.
   package var start: Int { checkpoints[0].place.events }
+
+  /// Makes fewer checkpoints, for a timeline that is unlikely to be rewound. Results stay the same.
+  package mutating func reduceCheckpoints() {
+    pace = Pace(interval: max(pace.interval, 5_000), keepsNewest: pace.keepsNewest)
+  }
 
   // MARK: Forward
 

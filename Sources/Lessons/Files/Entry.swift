@@ -11,10 +11,10 @@ final class DataFile: Sendable {
     try self.init(path, text: files.text(path))
   }
 
-  init(_ path: String, text: String) throws(LessonProblem) {
+  init(_ path: String, text: String, allowsDates: Bool = false) throws(LessonProblem) {
     self.path = path
     do throws(StrictYAMLError) {
-      document = try StrictYAML.document(text)
+      document = try StrictYAML.document(text, allowsDates: allowsDates)
     } catch {
       throw LessonProblem(path, error.line, error.problem)
     }

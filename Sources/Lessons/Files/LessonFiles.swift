@@ -1,3 +1,5 @@
+import Tree
+
 /// Where the course's files are read from; who drives the lessons gives access to them.
 package struct LessonFiles: Sendable {
   private let read: @Sendable (String) -> String?
@@ -11,7 +13,7 @@ package struct LessonFiles: Sendable {
     guard let text = read(path) else {
       throw LessonProblem(path, nil, "this file is missing, or is no UTF-8 text")
     }
-    return text
+    return text.withUnixLineEndings
   }
 }
 

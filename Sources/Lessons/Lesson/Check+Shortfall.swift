@@ -34,7 +34,7 @@ extension Check {
         "\(line) does not print \(text) yet.", "\(line) 的输出中还没有 \(text)。")
     case .lines(let line, let comparison):
       guard let wanted = comparison.wanted else { return nil }
-      let count = scene.output(of: line).out.lineCount
+      let count = scene.output(of: line.forCounting).out.lineCount
       return Text(
         "\(line) prints \(count) \(count == 1 ? "line" : "lines"); it should be \(wanted.english).",
         "\(line) 现在输出 \(count) 行，应为 \(wanted.chinese) 行。")

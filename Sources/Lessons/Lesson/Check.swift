@@ -48,7 +48,9 @@ extension Check {
       var copy = console
       copy.isTerminal = false
       copy.clearStops()
+      _ = copy.drain()
       copy.isManual = true
+      copy.timeline.reduceCheckpoints()
       copy.traceWalk = nil
       // The copy is thrown away, so a line needs no trial run where nothing is under way.
       if copy.world.isSettled, !copy.timeline.isInPast, copy.typingTime == .zero {
@@ -59,10 +61,21 @@ extension Check {
     }
   }
 
-  package func holds(in scene: Scene) -> Bool {
-    // Checks are written for the pictures and signs, not for their spoken form.
-    var scene = scene
-    scene.console.isAccessible = false
+  /// The output of each command that checks have run in one scene.
+  typealias OutputCache = [String: (text: String, out: String, exit: Int32)]
+
+  package func holds(in scene: Scene) -> Bool { [self].allHold(in: scene) }
+
+  fileprivate func holds(in scene: Scene, _ cache: inout OutputCache) -> Bool {
+    func output(of line: String) -> OutputCache.Value {
+      if let known = cache[line] { return known }
+      // Checks are written for the pictures and signs, not for their spoken form.
+      var scene = scene
+      scene.console.isAccessible = false
+      let output = scene.output(of: line)
+      cache[line] = output
+      return output
+    }
     switch self {
     case .object(let name, let path, let comparison):
       guard let tree = scene.console.tree(of: name) else { return comparison.holds(for: nil) }
@@ -72,19 +85,26 @@ extension Check {
       let found = scene.console.count(kind, namespace, selector, owner)
       return comparison.holds(for: found.map(String.init))
     case .output(let line, let comparison):
-      return comparison.holds(for: scene.output(of: line).text.trimmed)
+      return comparison.holds(for: output(of: line).text.trimmed)
     case .lines(let line, let comparison):
-      return comparison.holds(for: String(scene.output(of: line).out.lineCount))
+      return comparison.holds(for: String(output(of: line.forCounting).out.lineCount))
     case .typed(let pattern): return scene.lastLine.squeezed.isLike(pattern)
     case .failed(let flag): return (scene.lastExit != 0) == flag
-    case .not(let checks): return !checks.allHold(in: scene)
-    case .any(let checks): return checks.contains { $0.holds(in: scene) }
+    case .not(let checks): return !checks.allHold(in: scene, &cache)
+    case .any(let checks): return checks.contains { $0.holds(in: scene, &cache) }
     }
   }
 }
 
 extension [Check] {
-  package func allHold(in scene: Check.Scene) -> Bool { allSatisfy { $0.holds(in: scene) } }
+  package func allHold(in scene: Check.Scene) -> Bool {
+    var cache: Check.OutputCache = [:]
+    return allHold(in: scene, &cache)
+  }
+
+  func allHold(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    allSatisfy { $0.holds(in: scene, &cache) }
+  }
 }
 
 extension Check.Comparison {
@@ -126,6 +146,15 @@ extension Console {
 }
 
 extension String {
+  /// True for the tutor commands that run on a copy of the world and only print a report.
+  var isReportCommand: Bool {
+    (hasPrefix("load ") || hasPrefix("trace --list ")) && !contains(where: "|>".contains)
+  }
+
+  /// The command whose output lines a lesson counts. `trace --list` had no header in 0.2.0.
+  var forCounting: String {
+    hasPrefix("trace --list ") && !contains("|") ? "trace --no-headers" + dropFirst(5) : self
+  }
 
   /// The text with one blank where there were several.
   var squeezed: String { split(whereSeparator: \.isWhitespace).joined(separator: " ") }

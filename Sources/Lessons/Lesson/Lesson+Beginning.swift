@@ -9,6 +9,7 @@ extension LessonStart {
     setup.seed = seed
     var console = Console(setup, language: language)
     for file in files { console.place(file: file.path, file.text) }
+    console.timeline.reduceCheckpoints()
     for line in lines { _ = console.run(line) { (nil, "there is no file \($0)") } }
     console.timeline = Timeline(console.world)
     console.isLookingFree = true
@@ -18,9 +19,12 @@ extension LessonStart {
 
 extension Step {
   /// The world in which the step begins, after the one that the step before it left.
-  func setUp(_ console: Console) -> Console {
+  ///
+  /// - Parameter built: the step's own world, if it has been built already.
+  func setUp(_ console: Console, world built: Console? = nil) -> Console {
     guard world != nil || !before.isEmpty else { return console }
-    var other = world?.console(seed: console.seed, console.language) ?? console
+    var other = built ?? world?.console(seed: console.seed, console.language) ?? console
+    other.timeline.reduceCheckpoints()
     for line in before { _ = other.run(line) { (nil, "there is no file \($0)") } }
     other.timeline = Timeline(other.world)
     return other

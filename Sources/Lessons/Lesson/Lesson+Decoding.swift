@@ -12,6 +12,7 @@ extension Lesson {
       "format", "id", "version", "title", "minutes", "needs", "world", "steps")
     try root.checkFormat()
     self.folder = folder
+    definition = root.value
     id = try root.required("id").identifier()
     version = try root.required("version").integer(in: 1...1_000_000)
     title = try root.required("title").bothLanguages()

@@ -1,6 +1,7 @@
 import Cluster
 import Console
 import Resources
+import Tree
 
 /// A conversation at a running machine: a world, and steps that say, show, ask and set tasks.
 package struct Lesson: Sendable {
@@ -16,6 +17,8 @@ package struct Lesson: Sendable {
   package let start: LessonStart
   package let steps: [Step]
   package let texts: [LessonText]
+  /// The parsed `lesson.yaml`.
+  let definition: Value
 
   package func text(in language: Language) -> LessonText {
     texts[Language.allCases.firstIndex(of: language) ?? 0]
@@ -51,6 +54,8 @@ package struct Step: Sendable {
   package let id: String
   package let kind: Kind
   package let points: Int
+  /// What a correct prediction earns in transcripts of release 0.2.0.
+  package let legacyPredictionPoints: Int
   /// The step's preconditions; if they do not hold, the world is repaired first.
   package let needs: [Check]
   /// The text's claims about the world at the start of the step.
@@ -60,6 +65,8 @@ package struct Step: Sendable {
   package let content: Content
   /// The fresh world that the step begins in, where it is not the one before it left.
   package let world: LessonStart?
+  /// `fresh` or the name of a built-in world, if `world` was given by name.
+  let worldName: String?
   /// Lines that are typed before the step begins, without the learner seeing them: what is broken in it.
   package let before: [String]
   /// Where the step stands in `lesson.yaml`.

@@ -12,13 +12,16 @@ extension Step {
     self.kind = kind
     id = try entry.required("id").identifier()
     line = entry.line
-    points = try entry["points"]?.integer(in: 0...20) ?? kind.points
+    let statedPoints = try entry["points"]?.integer(in: 0...20)
+    points = kind == .predict ? 0 : statedPoints ?? kind.points
+    legacyPredictionPoints = statedPoints ?? 1
     needs = try Check.list(entry["needs"])
     claims = try Check.list(entry["claims"])
     proves = try Check.list(entry["proves"])
     world = try entry["world"].mapping { world throws(LessonProblem) in
       world.value.string == "fresh" ? start : try LessonStart(world, folder: folder, files)
     }
+    worldName = entry["world"]?.value.string
     before = try entry["before"]?.lines() ?? []
     switch kind {
     case .text:
@@ -29,9 +32,6 @@ extension Step {
         "id", "kind", "world", "before", "needs", "claims", "proves", "run", "pauses")
       content = .walk(try Walk(entry))
     case .predict, .question:
-      if kind == .predict, let points = entry["points"] {
-        throw points.problem("a prediction is a guess and has no points")
-      }
       try entry.only(
         "id", "kind", "world", "before", "needs", "claims", "proves", "points", "form",
         "experiment", "answer", "wrong"

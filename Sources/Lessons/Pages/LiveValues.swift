@@ -45,7 +45,7 @@ struct LiveValues: Sendable {
   }
 
   private func count(of line: String) -> String? {
-    let found = scene.output(of: line)
+    let found = scene.output(of: line.forCounting)
     return found.exit == 0 ? String(found.out.lineCount) : nil
   }
 }

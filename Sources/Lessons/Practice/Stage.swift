@@ -7,6 +7,7 @@ import Typography
 package struct Stage: Sendable {
   package internal(set) var console: Console
   var isStyled = false
+  var isHeadless: Bool = false
   /// True when a person presses Enter to read on; with input from a file the session goes on by itself.
   package var isPaced = true
   /// The console's line that is under way.
@@ -28,11 +29,13 @@ package struct Stage: Sendable {
     get {
       var around = console.surroundings
       around.isStyled = isStyled
+      around.isHeadless = isHeadless
       return around
     }
     set {
       console.surroundings = newValue
       isStyled = newValue.isStyled
+      isHeadless = newValue.isHeadless
     }
   }
 
@@ -47,6 +50,7 @@ package struct Stage: Sendable {
   // MARK: Printing
 
   mutating func page(_ write: (inout Page) -> Void) {
+    guard !isHeadless else { return }
     var page = Page(
       columns: console.columns, isAccessible: console.isAccessible, isStyled: isStyled,
       language: language)

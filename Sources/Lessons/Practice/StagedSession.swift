@@ -5,6 +5,10 @@ import Resources
 package protocol StyledSession: Session {
   /// Returns the output since the last call.
   mutating func takeSpans() -> [Span]
+  /// Shows a returning learner where they are.
+  mutating func welcomeBack()
+  /// The world that commands run in.
+  var console: Console { get }
 }
 
 extension StyledSession {
@@ -31,6 +35,7 @@ package protocol StagedSession: StyledSession {
 }
 
 extension StagedSession {
+  package var console: Console { stage.console }
   package var language: Language { stage.language }
   package var exit: Int32 { stage.console.exit }
   package var isElsewhere: Bool { stage.console.isElsewhere }

@@ -19,6 +19,7 @@ package struct Template: Sendable {
 
   package var line: Int? { entry.line }
   package var file: String { entry.file.path }
+  var fileValue: Value { entry.file.root.value }
 
   init(
     _ entry: Entry, lesson: String, topic: String = "", worlds: Entry?, _ files: LessonFiles

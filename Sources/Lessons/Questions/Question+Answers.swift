@@ -6,16 +6,23 @@ extension Question {
   func right(in console: Console) -> [String] {
     var copy = console
     copy.isTerminal = false
-    copy.type(experiment)
+    copy.timeline.reduceCheckpoints()
+    copy.type(experiment.filter { !$0.isReportCommand })
+    return right(after: copy, firstEvent: console.world.journal.count)
+  }
+
+  /// The right answer in a world where the experiment has run.
+  func right(after copy: Console, firstEvent start: Int) -> [String] {
     let scene = Check.Scene(copy)
     switch truth {
-    case .count(let line): return [String(scene.output(of: line).out.lineCount)]
+    case .count(let line): return [String(scene.output(of: line.forCounting).out.lineCount)]
     case .output(let line): return read(scene.output(of: line).out.trimmed) ?? []
     case .words(let line):
       return scene.output(of: line).out.split(whereSeparator: \.isWhitespace).map(String.init)
         .sorted { $0.precedes($1) }
     case .choices(let choices):
-      return choices.filter { $0.checks.allHold(in: scene) }.map(\.id)
+      var cache: Check.OutputCache = [:]
+      return choices.filter { $0.checks.allHold(in: scene, &cache) }.map(\.id)
     case .roads(let roads, let goal):
       return roads.filter { road in
         var other = copy
@@ -23,7 +30,6 @@ extension Question {
         return goal.allHold(in: Check.Scene(other))
       }.map(\.id)
     case .order(let items):
-      let start = console.world.journal.count
       let places = items.compactMap { item in
         scene.place(of: item.moment, from: start).map { (item.id, $0) }
       }

@@ -21,6 +21,8 @@ package struct StepResult: Hashable, Sendable {
   /// Hints that were asked for.
   package var hints = 0
   package var sawSolution = false
+  /// True when the hints ran out and the solution was shown, at the cost of a hint.
+  var sawSolutionAsHint: Bool = false
   package var answer: String?
   package var truth: String?
   package var points = 0
@@ -101,6 +103,7 @@ extension StepResult {
     }
     switch kind {
     case .text, .walk, .predict: points = 0
+    case .question where sawSolution: points = 0
     case .question: points = attempts <= 1 ? possible : attempts == 2 ? possible / 2 : 0
     case .task: points = sawSolution ? 0 : max(min(1, possible), possible - hints)
     }

@@ -24,6 +24,15 @@ extension Walkthrough {
     return true
   }
 
+  package func wouldRejectAnswer(_ line: String) -> Bool {
+    guard phase == .asking, LessonVerbs.find(line)?.name ?? "answer" == "answer" else {
+      return false
+    }
+    var copy = self
+    _ = copy.takeAnswer(line.trimmed)
+    return copy.score == score
+  }
+
   /// The reader for the learner's answer: a letter that the text offers, or any number or word.
   func reader(of question: Question) -> AnswerReader {
     AnswerReader(question.form, letters: choices, wordings: wordings)
@@ -83,9 +92,21 @@ extension Walkthrough {
     sayDone()
   }
 
+  /// Runs the experiment ahead of the answer, keeps its result and returns the right answer.
+  mutating func rehearse(_ question: Question) -> [String] {
+    for line in question.experiment { show(line) }
+    rehearsal = ConsoleSnapshot(console)
+    defer { console = beginning }
+    return question.right(after: console, firstEvent: beginning.world.journal.count)
+  }
+
   /// The experiment starts from the step's beginning, whatever was tried before.
   private mutating func experiment() {
     guard let question = currentQuestion else { return }
+    if let rehearsal, lastLine.isEmpty, rehearsal.console.surroundings == console.surroundings {
+      console = rehearsal.console
+      return
+    }
     if console.differs(from: beginning) {
       putBack(to: beginning)
       say(
@@ -100,6 +121,7 @@ extension Walkthrough {
 
   /// `skip` at a question: the answer, shown.
   mutating func skipQuestion() {
+    score.steps[index].sawSolution = true
     score.steps[index].settle(.skipped)
     say(.note, Text("The answer is \(truthText).", "答案是 \(truthText)。"))
     explain("skipped")

@@ -26,7 +26,7 @@ extension Walkthrough {
 
   /// The page of the hop where the walk is.
   mutating func showHop(_ walk: Walk) {
-    guard var trace = openTrace(walk), trace.go(to: [], from: hopPlace) else { return }
+    guard !isHeadless, var trace = openTrace(walk), trace.go(to: [], from: hopPlace) else { return }
     let text = console.page(of: trace)
     page { $0.verbatim(.output, text + "\n") }
   }
@@ -52,6 +52,10 @@ extension Walkthrough {
   /// The trace as the world now gives it; Enter stays the lesson's.
   private mutating func openTrace(_ walk: Walk) -> TraceWalk? {
     guard let line = walk.run.last else { return nil }
+    // The world has not changed if no command was typed since the last hop.
+    if case .paused = phase, lastLine.isEmpty, let open = console.traceWalk, open.isOfLesson {
+      return open
+    }
     var copy = console
     copy.traceWalk = nil
     copy.clearStops()

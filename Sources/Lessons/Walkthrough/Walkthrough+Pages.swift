@@ -13,6 +13,7 @@ extension Walkthrough {
 
   /// Adds what a page holds to what is to be printed.
   mutating func page(_ write: (inout Page) -> Void) {
+    guard !isHeadless else { return }
     var page = Page(
       columns: console.columns, isAccessible: console.isAccessible, isStyled: isStyled,
       language: language)

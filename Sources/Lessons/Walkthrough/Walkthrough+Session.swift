@@ -26,6 +26,7 @@ extension Walkthrough: StyledSession {
     get {
       var around = console.surroundings
       around.isStyled = isStyled
+      around.isHeadless = isHeadless
       around.completed = completed
       around.mark = mark
       return around
@@ -33,6 +34,7 @@ extension Walkthrough: StyledSession {
     set {
       console.surroundings = newValue
       isStyled = newValue.isStyled
+      isHeadless = newValue.isHeadless
       completed = newValue.completed
       mark = newValue.mark
     }

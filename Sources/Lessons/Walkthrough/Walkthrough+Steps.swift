@@ -41,8 +41,11 @@ extension Walkthrough {
   mutating func finishStep() {
     if score.steps[index].state == .open { score.steps[index].settle(.right) }
     if isVisiting { return goOnVisiting() }
-    if index + 1 < lesson.steps.count {
-      enter(index + 1)
+    if let next = nextIndex {
+      if hasCarriedResults, next != index + 1 {
+        putBack(to: lesson.console(at: next, like: console))
+      }
+      enter(next)
     } else {
       phase = .complete
       sayComplete()
@@ -58,7 +61,9 @@ extension Walkthrough {
     console.traceWalk = nil
     var wasPutBack = false
     setUp()
-    if !isUntouched, !(step.needs + step.claims).allHold(in: scene) {
+    // Leaving out the step that sets up a task must not solve the task.
+    let isPresolved = isRerouted && currentTask?.checks.allHold(in: scene) == true
+    if !isUntouched, isPresolved || !(step.needs + step.claims).allHold(in: scene) {
       putBack(to: lesson.console(at: place, like: console))
       setUp()
       wasPutBack = true
@@ -84,12 +89,20 @@ extension Walkthrough {
 
   /// Puts the step's own world in place, and does what comes before it.
   private mutating func setUp() {
-    if step.world != nil || !step.before.isEmpty { putBack(to: step.setUp(console)) }
+    guard step.world != nil || !step.before.isEmpty else { return }
+    if let name = step.worldName, let world = step.world,
+      namedWorlds[name]?.console.language != language
+    {
+      namedWorlds[name] = ConsoleSnapshot(world.console(seed: console.seed, language))
+    }
+    putBack(to: step.setUp(console, world: step.worldName.flatMap { namedWorlds[$0]?.console }))
   }
 
   private mutating func beginStep() {
     console.stand()
+    if isHeadless { console.timeline.reduceCheckpoints() }
     beginning = console
+    rehearsal = nil
     lastLine = ""
     truth = []
     hintsShown = []
@@ -99,7 +112,7 @@ extension Walkthrough {
     case .text, .walk: phase = .reading
     case .predict(let question), .question(let question):
       phase = .asking
-      truth = question.right(in: console)
+      truth = isHeadless ? rehearse(question) : question.right(in: console)
       score.steps[index].truth = truth.joined(separator: ", ")
     case .task: phase = .working
     }

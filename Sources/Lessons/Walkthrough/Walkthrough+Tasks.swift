@@ -88,6 +88,7 @@ extension Walkthrough {
       hintsShown.append(hint.id)
       return show(hint: hint)
     }
+    score.steps[index].sawSolutionAsHint = true
     say(.hint, Text("The way to do it:", "做法："))
     showSolution(task)
   }

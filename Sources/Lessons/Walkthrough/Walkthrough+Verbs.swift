@@ -85,7 +85,7 @@ extension Walkthrough {
     return true
   }
 
-  private mutating func skip() {
+  mutating func skip() {
     console.traceWalk = nil
     switch phase {
     case .asking: skipQuestion()

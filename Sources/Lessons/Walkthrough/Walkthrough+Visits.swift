@@ -63,6 +63,10 @@ extension Walkthrough {
     where result.isBetter(than: here.score.steps[place]) {
       here.score.steps[place] = result
     }
+    // A solution that was shown during the visit counts for a step that is still open.
+    if here.score.steps[here.index].state == .open, score.steps[here.index].sawSolution {
+      here.score.steps[here.index].sawSolution = true
+    }
     here.pieces = pieces
     here.handover = handover
     here.surroundings = surroundings

@@ -79,6 +79,7 @@ extension Walkthrough {
 
   /// Shows the event at the last stop, and the lesson's text about it.
   private mutating func showStop(_ pause: Int, _ walk: Walk) {
+    guard !isHeadless else { return }
     if let entry = console.world.journal[pausedAt - 1] {
       let (line, changes) = (console.line(for: entry), differences(of: entry))
       page { page in
@@ -148,6 +149,7 @@ extension Walkthrough {
   /// Runs a line of the lesson's on the learner's world, and shows it.
   mutating func show(_ line: String) {
     leaveMachines()
+    if isHeadless, line.isReportCommand { return }
     page { $0.commandLine(line) }
     console.columns -= Page.outputIndent
     console.perform(line)

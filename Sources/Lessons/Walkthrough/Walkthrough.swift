@@ -46,6 +46,14 @@ package struct Walkthrough: Sendable {
   package var completed: [String] = []
   package var mark: PassMark
 
+  var isHeadless: Bool
+  /// The indices of the steps to take, in order.
+  var route: [Int]
+  /// True when the route is a transcript's rather than the lesson's.
+  var isRerouted: Bool = false
+  /// True when the route leaves out steps that were done in another revision.
+  var hasCarriedResults: Bool = false
+
   var index = 0
   var phase = Phase.reading
   /// The world as it was when the step began.
@@ -53,6 +61,10 @@ package struct Walkthrough: Sendable {
   /// The last line that went to the console.
   var lastLine = ""
   var truth: [String] = []
+  /// The world after the step's experiment, so that a headless replay runs it only once.
+  var rehearsal: ConsoleSnapshot?
+  /// The worlds that have been built, by the name that steps give them.
+  var namedWorlds: [String: ConsoleSnapshot]
   var hintsShown: [String] = []
   /// The hint that was shown last.
   package internal(set) var lastHint: String?
@@ -83,7 +95,10 @@ package struct Walkthrough: Sendable {
     isStyled = surroundings.isStyled
     completed = surroundings.completed
     mark = surroundings.mark
+    isHeadless = surroundings.isHeadless
+    route = Array(lesson.steps.indices)
     console = lesson.beginning(seed: seed, surroundings.language)
+    namedWorlds = ["fresh": ConsoleSnapshot(console)]
     console.surroundings = surroundings
     beginning = console
     score = Score(lesson)
@@ -97,7 +112,7 @@ package struct Walkthrough: Sendable {
   package var step: Step { lesson.steps[index] }
   package var isComplete: Bool { (home.first?.phase ?? phase) == .complete }
   /// True when the lesson is over and its points reach the mark.
-  package var hasPassed: Bool { isComplete && mark.isReached(by: score.points, of: score.possible) }
+  package var hasPassed: Bool { isFinished && mark.isReached(by: score.points, of: score.possible) }
   package var isFree: Bool { world != nil }
   /// True when the learner traces a packet of their own choice, not the lesson's.
   var isFollowingOwnPacket: Bool { console.traceWalk.map { !$0.isOfLesson } ?? false }

@@ -1,24 +1,23 @@
 import Console
+import Resources
 
-/// A grade as CI systems read it: a suite a transcript, a case a step, and one for the replay itself.
+/// JUnit XML: a suite for each transcript, with cases for the replay, each item and the verdict.
 extension Grade {
-  var testSuite: String {
-    let name = learner.isEmpty ? file : "\(learner) \(file)"
-    var cases = [testCase("replay", failure: isGenuine ? nil : whyNot)]
+  func testSuite(in language: Language) -> String {
+    let name = [learner, file].filter { !$0.isEmpty }.joined(separator: " ")
+    let remarks = messages.joined(separator: "; ")
+    var cases: [(name: String, failure: String?)] = [("replay", isCredited ? nil : remarks)]
     cases += items.filter { $0.maximum > 0 }.map { item in
-      testCase(
-        item.id,
-        failure: item.outcome == .passed
-          ? nil : "\(item.outcome.rawValue), \(item.score.points) of \(item.maximum.points) points")
+      let isPassed = item.outcome == .passed && item.score > 0
+      return (item.id, isPassed ? nil : item.summary(in: language, isDetailed: false))
     }
-    return "  <testsuite name=\"\(name.xmlText)\" tests=\"\(cases.count)\">\n" + cases.joined()
+    if let hasPassed { cases.append(("pass mark", hasPassed ? nil : verdict[language])) }
+    let failures = cases.count { $0.failure != nil }
+    return
+      "  <testsuite name=\"\(name.xmlText)\" tests=\"\(cases.count)\" failures=\"\(failures)\">\n"
+      + cases.map { testCase($0.name, failure: $0.failure) }.joined()
+      + (remarks.isEmpty ? "" : "    <system-out>\(remarks.xmlText)</system-out>\n")
       + "  </testsuite>\n"
-  }
-
-  private var whyNot: String {
-    if let problem { return problem }
-    if let changedAt { return "changed after it was recorded, at line \(changedAt) of the file" }
-    return divergence.map { "line \($0.number) comes out differently: \($0.line)" } ?? ""
   }
 
   private func testCase(_ name: String, failure: String?) -> String {

@@ -1,44 +1,66 @@
-import Tree
+import Console
+import Resources
 
-/// A line a grade: for spreadsheets and for pages.
+/// Table rows, for CSV and Markdown. New columns go at the end.
 extension Grade {
-  static let columns = [
-    "file", "learner", "lesson", "score", "maximum", "passed", "lines", "seconds", "remarks",
+  static let columns: [Text] = [
+    Text("file", "文件"), Text("learner", "学习者"), Text("lesson", "课程"), Text("score", "得分"),
+    Text("maximum", "满分"), Text("passed", "是否通过"), Text("lines", "输入条数"),
+    Text("seconds", "用时（秒）"), Text("remarks", "备注"), Text("status", "状态"),
+    Text("student", "学号"), Text("name", "姓名"), Text("assignment", "作业"), Text("flags", "标记"),
+    Text("recorded_score", "记录的得分"), Text("started", "开始时间"), Text("finished", "完成时间"),
+    Text("seed", "种子"), Text("minutes", "时限（分钟）"), Text("engine", "版本"),
   ]
 
-  var row: [String] {
-    [
-      file, learner, lesson.isEmpty ? kind : lesson, score.points, maximum.points,
-      hasPassed.map { $0 ? "yes" : "no" } ?? "", String(lines),
-      String(time / 1000), problem ?? remarks.joined(separator: "; "),
-    ]
-  }
+  static let detailColumns: [Text] = [
+    Text("item", "题目"), Text("kind", "类型"), Text("outcome", "结果"), Text("item_score", "本题得分"),
+    Text("item_maximum", "本题满分"), Text("attempts", "尝试次数"), Text("hints", "提示次数"),
+    Text("answer", "作答"), Text("correct_answer", "正确答案"),
+  ]
 
-  /// Short remarks on the file for the teacher.
-  private var remarks: [String] {
-    var remarks: [String] = []
-    if let changedAt { remarks.append("changed after it was recorded, at line \(changedAt)") }
-    if let divergence { remarks.append("comes out differently from line \(divergence.number)") }
-    if !isEnded { remarks.append("breaks off") }
-    return remarks
+  /// One row, or with `isDetailed` one for each question, prediction and task.
+  func rows(isDetailed: Bool) -> [[String]] {
+    var seen: Set<Remark.Code> = []
+    let flags = remarks.map(\.code).filter { seen.insert($0).inserted }.map(\.rawValue)
+    let row: [String] = [
+      file, learner, lesson.isEmpty ? kind : lesson, points.score.points, points.maximum.points,
+      hasPassed.map { $0 ? "yes" : "no" } ?? "", String(lines), String(time / 1_000),
+      messages.joined(separator: "; "), status.rawValue, student, name, assignment,
+      flags.joined(separator: " "), recorded?.score.points ?? "", started, finished, seed,
+      minutes.map(String.init) ?? "", engine,
+    ]
+    guard isDetailed else { return [row] }
+    let details = items.filter { $0.maximum > 0 || $0.kind == "predict" }.map { item -> [String] in
+      [
+        item.id, item.kind, item.outcome.rawValue, item.score.points, item.maximum.points,
+        String(item.attempts), String(item.hints), item.answer ?? "", item.truth ?? "",
+      ]
+    }
+    return (details.isEmpty ? [Self.detailColumns.map { _ in "" }] : details).map { row + $0 }
   }
 }
 
 extension String {
-  /// The text as a field of RFC 4180. A spreadsheet would take some beginnings for a formula.
+  /// The text as an RFC 4180 field, with an apostrophe wherever a spreadsheet would see a formula:
+  /// at the start, and after a semicolon, which is the separator in many locales.
   var csvField: String {
-    let plain = inOneLine
-    let isFormula = plain.first.map { "=+-@".contains($0) } ?? false
-    let text = isFormula ? "'" + plain : plain
-    guard text.contains(where: { $0 == "," || $0 == "\"" }) else { return text }
-    return "\"" + text.replacing("\"", with: "\"\"") + "\""
+    var text = ""
+    var (isAtStart, needsQuotes) = (true, false)
+    for scalar in inOneLine.unicodeScalars {
+      if isAtStart, "=+-@＝＋－＠".unicodeScalars.contains(scalar) { text += "'" }
+      isAtStart = scalar == ";" || isAtStart && (scalar == " " || scalar == "\"")
+      if scalar == "," || scalar == "\"" { needsQuotes = true }
+      if scalar == "\"" { text += "\"" }
+      text.unicodeScalars.append(scalar)
+    }
+    return needsQuotes ? "\"" + text + "\"" : text
   }
 
   var markdownCell: String {
     var text = ""
-    for character in inOneLine {
-      if "\\|`*_<>[]&".contains(character) { text.append("\\") }
-      text.append(character)
+    for scalar in inOneLine.unicodeScalars {
+      if "\\|`*_<>[]&~$".unicodeScalars.contains(scalar) { text += "\\" }
+      text.unicodeScalars.append(scalar)
     }
     return text
   }

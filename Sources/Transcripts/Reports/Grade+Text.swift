@@ -1,76 +1,125 @@
 import Console
-import Tree
+import Resources
 import Typography
 
 extension Grade {
-  /// The grade as people read it.
-  package var text: String {
-    if let problem { return "\(file.inOneLine): \(problem.inOneLine)\n" }
-    var text = "\(file.inOneLine): "
-    if !learner.isEmpty { text += "\(learner.inOneLine), " }
-    text += [kind, lesson, lessonVersion].filter { !$0.isEmpty }.joined(separator: " ").inOneLine
-    text += ", \(counted(lines, "line"))\n"
-    for item in items {
-      text +=
-        "  \(word(item.outcome))  \(item.id) (\(item.kind))  \(item.score.points)/\(item.maximum.points)"
-      text += ", \(counted(item.attempts, "attempt")), \(counted(item.hints, "hint"))\n"
+  /// The grade for people to read.
+  package func text(in language: Language, isDetailed: Bool = false) -> String {
+    var rows = items.filter { isDetailed || $0.maximum > 0 }
+      .map { $0.summary(in: language, isDetailed: isDetailed) }
+    if points.maximum > 0 {
+      rows.append(
+        Text("score \(points.score.points) of \(points.maximum.points)", "得分 \(points.text)")[
+          language])
     }
-    if maximum > 0 { text += "  score \(score.points) of \(maximum.points)\n" }
-    if let verdict { text += "  \(verdict)\n" }
-    return text + remarks.map { "  \($0)\n" }.joined()
+    rows += [verdict[language]] + messages + notes(isDetailed: isDetailed).map { $0[language] }
+    return heading(in: language).inOneLine + "\n" + rows.map { "  \($0.inOneLine)\n" }.joined()
   }
 
-  private func counted(_ count: Int, _ noun: String) -> String {
-    "\(count) \(noun)" + (count == 1 ? "" : "s")
-  }
+  /// The problem and the remarks.
+  var messages: [String] { [problem].compactMap { $0 } + remarks.map(\.message) }
 
-  /// Passed or not, with the reason; nil where there is nothing to pass.
-  private var verdict: String? {
-    guard let hasPassed else { return nil }
-    let needed =
-      "the mark is \(mark.needed(of: maximum).points) of \(maximum.points) (\(mark.percent) %)"
-    if hasPassed { return "verdict: passed" + (mark.percent > 0 ? "; " + needed : "") }
+  var verdict: Text {
+    guard let hasPassed else {
+      return Text("verified; a sandbox has no score", "已验证；沙箱不计分")
+    }
+    let result = hasPassed ? Text("passed", "通过") : Text("not passed", "未通过")
+    let needed = Points(score: mark.needed(of: points.maximum), maximum: points.maximum).text
     let reason =
-      !isGenuine
-      ? "it does not replay as it was recorded"
-      : lines == 0 ? "nothing was typed" : isCompleted ? needed : "it was not finished"
-    return "verdict: not passed; " + reason
+      isCredited && points.maximum > 0
+      ? Text("; pass mark \(needed) (\(mark.percent)%)", "；及格线 \(needed)（\(mark.percent)%）") : .none
+    return Text(
+      "verdict: \(result.english); \(status.label.english)\(reason.english)",
+      "结论：\(result.chinese)；\(status.label.chinese)\(reason.chinese)")
   }
 
-  private func word(_ outcome: ScoredItem.Outcome) -> String { outcome.rawValue.uppercased() }
-
-  /// Remarks on the replay, one per line.
-  private var remarks: [String] {
-    var remarks: [String] = []
-    if items.isEmpty { remarks.append("nothing can be earned in a \(kind.inOneLine)") }
-    if items.contains(where: { $0.outcome == .earlier }) {
-      remarks.append("steps that were done in another version of the lesson earn nothing here")
+  private func heading(in language: Language) -> String {
+    var parts = [[student.isEmpty ? learner : student, name].joined(separator: " ").trimmed]
+    if !seed.isEmpty {
+      let mode = Text(kind, chineseTerms[kind] ?? kind)[language]
+      parts.append([mode, lesson, lessonVersion].filter { !$0.isEmpty }.joined(separator: " "))
+      parts.append(Text("seed \(seed)", "种子 \(seed)")[language])
+      if let minutes { parts.append(Text("\(minutes)-minute limit", "限时 \(minutes) 分钟")[language]) }
+      parts.append(Text(counted(lines, "line"), "\(lines) 条输入")[language])
     }
-    if isTorn {
-      remarks.append("the last line of the file is torn; what came before it counts")
-    } else if !isEnded {
-      remarks.append("it breaks off without an end: lines may be missing there")
-    }
-    if let changedAt {
-      remarks.append("CHANGED after it was recorded, first at line \(changedAt) of the file")
-    }
-    if let divergence {
-      remarks.append("DIVERGES at line \(divergence.number): \(divergence.line.inOneLine)")
-      remarks.append("  recorded \(divergence.expected.inOneLine)")
-      remarks.append("  replayed \(divergence.found.inOneLine)")
-    }
-    if engine != Engine.version, !isGenuine {
-      remarks.append(
-        "recorded by engine \(engine.inOneLine), replayed by engine \(Engine.version)")
-    }
-    if !replayedVersion.isEmpty, lessonVersion != replayedVersion {
-      remarks.append(
-        "recorded with version \(lessonVersion.inOneLine) of the lesson, replayed with version \(replayedVersion)"
-      )
-    }
-    if isGenuine { remarks.append("replays as it was recorded") }
-    return remarks
+    let details = parts.filter { !$0.isEmpty }.joined(separator: Text(", ", "，")[language])
+    return [file, details].filter { !$0.isEmpty }.joined(separator: Text(": ", "：")[language])
   }
+
+  /// Facts that do not affect the verdict.
+  private func notes(isDetailed: Bool) -> [Text] {
+    var notes: [Text] = []
+    if !engine.isEmpty, engine != Engine.version {
+      notes.append(
+        Text(
+          "recorded by kubestep \(engine), replayed by \(Engine.version)",
+          "由 kubestep \(engine) 记录，由 \(Engine.version) 重放"))
+    }
+    if screen == .different, status == .verified {
+      notes.append(
+        Text(
+          "the wording or output has changed since; this does not affect the grade",
+          "课程文字或命令输出此后有变化，不影响成绩"))
+    }
+    if screen == .same { notes.append(Text("replays as it was recorded", "重放结果与记录一致")) }
+    if isDetailed, !started.isEmpty {
+      notes.append(Text("from \(started) to \(finished)", "从 \(started) 到 \(finished)"))
+    }
+    if let divergence, isDetailed || status != .verified {
+      notes += [
+        Text(
+          "first difference at input \(divergence.number): \(divergence.line)",
+          "第 \(divergence.number) 条输入首次出现差异：\(divergence.line)"),
+        Text("  recorded \(divergence.expected)", "  记录：\(divergence.expected)"),
+        Text("  replayed \(divergence.found)", "  重放：\(divergence.found)"),
+      ]
+    }
+    return notes
+  }
+}
+
+extension Grade.Status {
+  var label: Text {
+    switch self {
+    case .verified: Text(rawValue, "已验证")
+    case .unverified: Text(rawValue, "无法验证")
+    case .wrongAssignment: Text(rawValue, "与作业不符")
+    case .modified: Text(rawValue, "已被修改")
+    case .unreadable: Text(rawValue, "无法读取")
+    case .missing: Text(rawValue, "未提交")
+    }
+  }
+}
+
+extension ScoredItem {
+  /// `PASSED  gold (task)  4/4, 1 attempt, 0 hints`.
+  func summary(in language: Language, isDetailed: Bool) -> String {
+    let points = Points([self]).text
+    let result = outcome == .passed && score == 0 && maximum > 0 ? "no credit" : outcome.rawValue
+    var text = Text(
+      "\(result.uppercased())  \(id) (\(kind))  \(points), \(counted(attempts, "attempt")), \(counted(hints, "hint"))",
+      "\(chineseTerms[result] ?? result)  \(id)（\(chineseTerms[kind] ?? kind)）  \(points)，尝试 \(attempts) 次，提示 \(hints) 次"
+    )[language]
+    if isDetailed, let answer {
+      text += Text("; answer: \(answer)", "；作答：\(answer)")[language]
+      if let truth, truth != answer {
+        text += Text(" (correct: \(truth))", "（正确答案：\(truth)）")[language]
+      }
+    }
+    return text
+  }
+}
+
+/// Modes, kinds of items and outcomes, by the identifiers that reports use.
+private let chineseTerms: [String: String] = [
+  "lesson": "课程", "quiz": "测验", "exam": "考试", "interview": "面试", "sandbox": "沙箱",
+  "text": "阅读", "walk": "演示", "predict": "预测", "question": "问答", "task": "任务",
+  "open": "未完成", "passed": "通过", "failed": "未通过", "skipped": "跳过", "earlier": "此前完成",
+  "no credit": "不得分",
+]
+
+private func counted(_ count: Int, _ noun: String) -> String {
+  "\(count) \(noun)" + (count == 1 ? "" : "s")
 }
 
 extension String {

@@ -2,29 +2,43 @@ import Console
 import Tree
 
 extension Grade {
-  /// The grade as `--format json` has it.
-  package var tree: Value {
-    if let problem {
-      return [
-        "file": .string(file), "problem": .string(problem), "passed": false,
-        "status": .int(Int64(problemStatus)),
-      ]
-    }
-    var tree: Value = [
-      "file": .string(file), "mode": .string(kind), "learner": .string(learner),
-      "lesson": .string(lesson), "lessonVersion": .string(lessonVersion),
-      "replayedVersion": .string(replayedVersion),
-      "engine": ["recorded": .string(engine), "replayed": .string(Engine.version)],
-      "lines": .int(Int64(lines)), "seconds": Int(clamping: time).pointsTree,
-      "torn": .bool(isTorn), "ended": .bool(isEnded), "signed": false,
-      "completed": .bool(isCompleted), "passed": hasPassed.map(Value.bool) ?? .null,
-      "score": score.pointsTree, "maximum": maximum.pointsTree,
-      "changedAt": changedAt.map { .int(Int64($0)) } ?? .null, "divergence": .null,
-      "steps": .array(items.map(\.tree)),
+  private static var textFields: [(key: String, path: WritableKeyPath<Grade, String>)] {
+    [
+      ("file", \.file), ("mode", \.kind), ("learner", \.learner), ("student", \.student),
+      ("name", \.name), ("assignment", \.assignment), ("lesson", \.lesson),
+      ("lessonVersion", \.lessonVersion), ("replayedVersion", \.replayedVersion),
+      ("content", \.content), ("seed", \.seed), ("started", \.started), ("finished", \.finished),
     ]
+  }
+
+  /// The grade's row in `--format json`.
+  package var tree: Value {
+    let number = { (value: Int?) -> Value in value.map { .int(Int64($0)) } ?? .null }
+    var tree: Value = [
+      "status": .string(status.rawValue), "exitCode": .int(Int64(exitStatus)),
+      "lines": number(lines), "seconds": Int(clamping: time).pointsTree,
+      "torn": .bool(isTorn), "ended": .bool(isEnded), "signed": false,
+      "completed": .bool(isCompleted), "passMark": number(mark.percent),
+      "score": points.score.pointsTree, "maximum": points.maximum.pointsTree,
+      "changedAt": number(changedAt), "minutes": number(minutes), "divergence": .null,
+      "screen": .string(screen.rawValue), "steps": .array(items.map(\.tree)),
+    ]
+    for (key, path) in Self.textFields { tree[key] = .string(self[keyPath: path]) }
+    tree["passed"] = hasPassed.map(Value.bool) ?? .null
+    tree["problem"] = problem.map(Value.string)
+    tree["recordedScore"] = recorded?.score.pointsTree ?? .null
+    tree["recordedMaximum"] = recorded?.maximum.pointsTree ?? .null
+    tree["engine"] = [
+      "recorded": .string(engine), "build": .string(build), "replayed": .string(Engine.version),
+    ]
+    tree["fingerprints"] = [
+      "recording": .string(fingerprints.recording), "mistakes": .string(fingerprints.mistakes),
+    ]
+    tree["remarks"] = .array(
+      remarks.map { ["code": .string($0.code.rawValue), "message": .string($0.message)] })
     if let divergence {
       tree["divergence"] = [
-        "number": .int(Int64(divergence.number)), "line": .string(divergence.line),
+        "number": number(divergence.number), "line": .string(divergence.line),
         "recorded": .string(divergence.expected), "replayed": .string(divergence.found),
       ]
     }
@@ -33,29 +47,39 @@ extension Grade {
 
   /// Reads what `tree` wrote.
   package init?(_ tree: Value) {
-    guard let file = tree["file"]?.string else { return nil }
-    let text = { (name: String) in tree[name]?.string ?? "" }
-    let flag = { (name: String) in tree[name]?.bool ?? false }
-    self.init(file, problem: text("problem"), status: Int32(clamping: tree["status"]?.int ?? 2))
-    guard tree["problem"] == nil else { return }
-    problem = nil
-    kind = text("mode")
-    learner = text("learner")
-    lesson = text("lesson")
-    lessonVersion = text("lessonVersion")
-    replayedVersion = text("replayedVersion")
-    engine = tree["engine"]?["recorded"]?.string ?? ""
-    lines = Int(clamping: tree["lines"]?.int ?? 0)
-    time = Int64(tree["seconds"].flatMap(Int.init(points:)) ?? 0)
+    let text = { (value: Value?) in value?.string ?? "" }
+    let number = { (value: Value?) in value?.int.map { Int(clamping: $0) } }
+    let points = { (key: String) in tree[key].flatMap(Int.init(points:)) }
+    guard let status = Status(rawValue: text(tree["status"])) else { return nil }
+    self.init("", status: status, problem: tree["problem"]?.string)
+    for (key, path) in Self.textFields { self[keyPath: path] = text(tree[key]) }
+    engine = text(tree["engine"]?["recorded"])
+    build = text(tree["engine"]?["build"])
+    fingerprints.recording = text(tree["fingerprints"]?["recording"])
+    fingerprints.mistakes = text(tree["fingerprints"]?["mistakes"])
+    lines = number(tree["lines"]) ?? 0
+    time = Int64(points("seconds") ?? 0)
+    minutes = number(tree["minutes"])
+    changedAt = number(tree["changedAt"])
+    mark = PassMark(percent: number(tree["passMark"]) ?? 0)
     items = (tree["steps"]?.array ?? []).compactMap(ScoredItem.init)
-    isCompleted = flag("completed")
-    isTorn = flag("torn")
-    isEnded = flag("ended")
-    changedAt = tree["changedAt"]?.int.map { Int(clamping: $0) }
-    if let found = tree["divergence"], found.object != nil {
-      divergence = Replay.Divergence(
-        number: Int(clamping: found["number"]?.int ?? 0), line: found["line"]?.string ?? "",
-        expected: found["recorded"]?.string ?? "", found: found["replayed"]?.string ?? "")
+    isCompleted = tree["completed"] == true
+    isTorn = tree["torn"] == true
+    isEnded = tree["ended"] == true
+    screen = Screen(rawValue: text(tree["screen"])) ?? .notCompared
+    remarks = (tree["remarks"]?.array ?? []).compactMap { remark in
+      Remark.Code(rawValue: text(remark["code"])).map { Remark($0, text(remark["message"])) }
+    }
+    if let score = points("recordedScore"), let maximum = points("recordedMaximum") {
+      recorded = Points(score: score, maximum: maximum)
+    }
+    if let found = tree["divergence"], let input = number(found["number"]) {
+      divergence = Divergence(
+        number: input, line: text(found["line"]), expected: text(found["recorded"]),
+        found: text(found["replayed"]))
+    }
+    if let code = tree["exitCode"]?.int, code != exitStatus {
+      problemExitCode = Int32(clamping: code)
     }
   }
 }

@@ -1,45 +1,97 @@
+import Resources
 import Tree
 
-/// How grades are written down: one after the other, each as soon as it is there.
 package enum GradeFormat: String, CaseIterable, Sendable {
-  case text, json, csv, markdown, junit
+  case text, json, csv
+  case csvExcel = "csv-excel"
+  case junit, gradescope, markdown
+}
+
+/// Formats a report one grade at a time, so that its size does not affect memory use.
+package struct GradeReport: Sendable {
+  private let format: GradeFormat
+  private let language: Language
+  private let isDetailed: Bool
+  private var count: Int = 0
+  private var passed: Int = 0
+  private var statuses: [Grade.Status: Int] = [:]
+  private var bestScore: Int = 0
+
+  package init(_ format: GradeFormat, language: Language = .english, isDetailed: Bool = false) {
+    self.format = format
+    self.language = language
+    self.isDetailed = isDetailed
+  }
 
   /// The text before the first grade.
   package var opening: String {
-    switch self {
-    case .text: ""
-    case .json: "["
-    case .csv: Grade.columns.joined(separator: ",") + "\r\n"
+    let columns = Grade.columns + (isDetailed ? Grade.detailColumns : [])
+    switch format {
+    case .text: return ""
+    case .json: return "["
+    // Scripts find columns by name, so CSV headers are not translated.
+    case .csv: return Self.csv(columns.map(\.english))
+    case .csvExcel: return "\u{FEFF}" + Self.csv(columns.map(\.english))
     case .markdown:
-      "| " + Grade.columns.joined(separator: " | ") + " |\n"
-        + String(repeating: "|---", count: Grade.columns.count) + "|\n"
-    case .junit: "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"kubestep\">\n"
+      return "| " + columns.map { $0[language] }.joined(separator: " | ") + " |\n"
+        + String(repeating: "|---", count: columns.count) + "|\n"
+    case .junit:
+      return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"kubestep\">\n"
+    case .gradescope: return "{\"tests\": ["
     }
   }
 
-  package func entry(_ grade: Grade, isFirst: Bool) -> String {
-    switch self {
-    case .text: grade.text
+  package mutating func entry(_ grade: Grade) -> String {
+    let separator = count == 0 ? "\n" : ",\n"
+    count += 1
+    statuses[grade.status, default: 0] += 1
+    if grade.hasPassed == true { passed += 1 }
+    if grade.isCredited { bestScore = max(bestScore, grade.points.score) }
+    switch format {
+    case .text: return grade.text(in: language, isDetailed: isDetailed)
     case .json:
-      (isFirst ? "\n" : ",\n")
-        + grade.tree.indentedJSON(by: 2, escapingHTML: false).split(separator: "\n")
-        .map { "  " + $0 }.joined(separator: "\n")
-    case .csv: grade.row.map(\.csvField).joined(separator: ",") + "\r\n"
-    case .markdown: "| " + grade.row.map(\.markdownCell).joined(separator: " | ") + " |\n"
-    case .junit: grade.testSuite
+      let array = Value.array([grade.tree]).indentedJSON(by: 2, escapingHTML: false).trimmed
+      return separator + array.dropFirst(2).dropLast(2)
+    case .csv, .csvExcel: return grade.rows(isDetailed: isDetailed).map(Self.csv).joined()
+    case .markdown:
+      return grade.rows(isDetailed: isDetailed)
+        .map { "| " + $0.map(\.markdownCell).joined(separator: " | ") + " |\n" }.joined()
+    case .junit: return grade.testSuite(in: language)
+    case .gradescope:
+      return separator
+        + grade.gradescopeTests(in: language, isDetailed: isDetailed)
+        .map { "  " + $0.json() }.joined(separator: ",\n")
     }
   }
 
   /// The text after the last grade.
-  package func closing(isEmpty: Bool) -> String {
-    switch self {
-    case .text:
-      isEmpty
-        ? ""
-        : "These recordings are not signed: a grade is what their lines earn on the model; who typed them, and when, they cannot prove.\n"
-    case .json: isEmpty ? "]\n" : "\n]\n"
-    case .csv, .markdown: ""
+  package var closing: String {
+    switch format {
+    case .text: count == 0 ? "" : summary
+    case .json: count == 0 ? "]\n" : "\n]\n"
+    case .csv, .csvExcel, .markdown: ""
     case .junit: "</testsuites>\n"
+    // A results file describes one student, who gains nothing by uploading a transcript twice.
+    case .gradescope: "\n], \"score\": \(bestScore.points)}\n"
     }
+  }
+
+  private var summary: String {
+    let counts = Grade.Status.allCases.compactMap { status in
+      statuses[status].map {
+        Text("\($0) \(status.label.english)", "\(status.label.chinese) \($0)")[language]
+      }
+    }
+    let total = Text(
+      "\n\(passed) of \(count) passed (\(counts.joined(separator: ", "))).\n",
+      "\n共 \(count) 份，通过 \(passed) 份（\(counts.joined(separator: "，"))）。\n")
+    let caveat = Text(
+      "A transcript proves what its inputs earn, but not who typed them or when.\n",
+      "记录只能证明这些输入应得多少分，不能证明由谁输入、何时输入。\n")
+    return (count > 1 ? total[language] : "") + caveat[language]
+  }
+
+  private static func csv(_ row: [String]) -> String {
+    row.map(\.csvField).joined(separator: ",") + "\r\n"
   }
 }

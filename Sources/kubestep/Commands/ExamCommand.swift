@@ -16,7 +16,7 @@ struct ExamCommand: ParsableCommand {
   )
 
   @Option(help: "How long it lasts; 7 minutes a task where nothing is said.") var minutes: Int?
-  @Option(help: "How many tasks.") var tasks: Int = 16
+  @Option(help: .localized("Number of tasks (default: 16).", "题目数量（默认为 16）。")) var tasks: Int?
   @Option(
     help:
       "Only tasks about this: cka, ckad, a topic, a lesson or a task; may be given several times.")
@@ -43,6 +43,7 @@ struct ExamCommand: ParsableCommand {
     let profile = TerminalProfile.current()
     let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.chance : 1)
     if list { return try show(practice, seed, language) }
+    let tasks = tasks ?? 16
     guard (1...100).contains(tasks), (1...1_440).contains(minutes ?? 1) else {
       throw Leave(
         status: 2, message: "kubestep: --tasks takes 1 to 100, --minutes 1 to 1440")
@@ -59,16 +60,14 @@ struct ExamCommand: ParsableCommand {
         minutes: minutes ?? chosen.count * Exam.minutesPerTask),
       surroundings: .ofLesson(profile, language, completed: []), seed: seed)
     start.learner = learner ?? ""
+    if solve { start.setup["solve"] = true }
     let opening = PracticeOpening(
       factory: factory, profile: profile, start: start, record: record)
     let progress = isPaced ? ProgressFiles(learner: learner) : nil
     let driver = try open(opening, progress, language)
     if json { driver.sink = { _, _ in } }
     if solve {
-      for (place, task) in ((driver.session as? Exam)?.tasks ?? []).enumerated() {
-        for line in ["task \(place + 1)"] + task.assignment.solution { driver.take(line) }
-      }
-      driver.take("submit")
+      for line in (driver.session as? Exam)?.referenceInputs ?? [] { driver.take(line) }
       _ = driver.end()
     } else {
       driver.run(historyName: "exam.history", endsWith: profile.isInputTerminal ? nil : "submit")
@@ -91,7 +90,17 @@ struct ExamCommand: ParsableCommand {
   @MainActor private func open(
     _ opening: PracticeOpening, _ progress: ProgressFiles?, _ language: Language
   ) throws -> SessionDriver {
-    guard let progress, !fresh, let driver = try opening.goOn(progress) else {
+    let practice = try opening.factory.classroom().practice()
+    // Options that describe another exam start that exam.
+    let isRequested = { (saved: SessionStart) -> Bool in
+      guard saved.seed == seed ?? saved.seed, saved.minutes == minutes ?? saved.minutes else {
+        return false
+      }
+      let count = tasks ?? saved.chosen.count
+      return topic.isEmpty && count == saved.chosen.count
+        || practice.setTasks(topics: topic, count: count, seed: saved.seed) == saved.chosen
+    }
+    guard let progress, !fresh, let driver = try opening.goOn(progress, accepts: isRequested) else {
       return try opening.begin(keeping: progress)
     }
     say(

@@ -19,6 +19,7 @@ struct FuzzCommand: ParsableCommand {
   @Option(help: ArgumentHelp("The kind that this process tries.", visibility: .private))
   var worker: String?
   @Option(help: "The input to begin with: the number that a finding names.") var first = 0
+  @Flag(help: "Print each input to standard error before it is tried.") var trace: Bool = false
 
   private static let names = [
     "readers", "lines", "manifests", "worlds", "lessons", "transcripts", "keys", "frames",
@@ -85,6 +86,7 @@ struct FuzzCommand: ParsableCommand {
       switch worker.next(within: Int32(max(1, min(patience, 1_000_000))) * 1000) {
       case .begins(let number):
         current = number
+        if trace { Output.message(Value.string(kind.input(number)).json() + "\n") }
         continue
       case .finding(let problem):
         report(problem)

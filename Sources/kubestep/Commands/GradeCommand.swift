@@ -1,93 +1,163 @@
 import ArgumentParser
 import Console
 import FoundationEssentials
-import Glibc
+import Lessons
+import Resources
+import Submissions
 import Terminal
 import Transcripts
 
-/// `kubestep grade PATH…`: replays transcripts and grades what the replay shows.
+/// `kubestep grade PATH…`.
 struct GradeCommand: ParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "grade", abstract: "Replay transcripts and grade what the replay shows.",
-    discussion:
-      "A path is a transcript or a folder of them (*.cast). Exit status: 0 all passed, 1 something did not, 2 a file is no transcript, 4 one does not replay as it was recorded."
-  )
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "grade", abstract: localized("Grade transcripts by replaying them.", "重放记录并评分。"),
+    discussion: localized(
+      "Exit code: 0 all passed, 1 some did not, 2 a file is unreadable, 3 the course is broken, 4 a transcript is modified or unverified. The highest applies.",
+      "退出码：0 全部通过，1 有人未通过，2 有文件无法读取，3 课程文件有误，4 有记录被修改或无法验证。取其中的最大值。"))
 
-  @Argument(help: "Transcripts, or folders of them.") var paths: [String] = []
-  @Option(help: "text, json, csv, markdown or junit.") var format = "text"
-  @Option(help: PassMark.help) var pass: PassMark?
-  @Option(help: "Write the report to a file.") var output: String?
-  @Option(help: "So many transcripts at a time; as many as there are processors.") var jobs: Int?
-  @Option(help: "Seconds of processor time that one transcript may take.") var limit = 30
-  @Option(help: "The folder of the lessons.") var lessons: String?
-  @Flag(help: .private) var worker = false
+  @Argument(help: .localized("Transcripts, folders and zip files.", "记录文件、目录或 zip 压缩包。"))
+  var paths: [String] = []
+  @Option(
+    help: .localized("Check submissions against an assignment.", "对照作业文件检查。", valueName: "file"))
+  var assignment: String?
+  @Option(help: .localized("Class roster with an ID column.", "班级名单，需有学号列。", valueName: "csv"))
+  var roster: String?
+  @Option(help: .localized("Report format.", "报告格式。")) var format: GradeFormat = .text
+  @Flag(help: .localized("Report every answer, and compare screen output.", "列出每题的作答，并比对屏幕输出。"))
+  var detail: Bool = false
+  @Option(
+    help: .localized(
+      "Pass mark (default: the assignment's, else 60; 66 for exams).",
+      "及格线（默认取自作业文件，否则为 60，考试为 66）。", valueName: "percent"))
+  var pass: PassMark?
+  @Option(help: .output) var output: String?
+  @Flag(
+    help: .localized(
+      "Read {\"id\",\"transcript\"} lines from standard input and write a JSON row for each.",
+      "从标准输入逐行读取 {\"id\",\"transcript\"}，每行输出一条 JSON 结果。"))
+  var stream: Bool = false
+  @Option(help: .localized("Parallel jobs (default: CPU count).", "并行任务数（默认为 CPU 核数）。"))
+  var jobs: Int?
+  @Option(
+    help: .localized("CPU time limit per transcript.", "每份记录的 CPU 时间上限。", valueName: "seconds"))
+  var limit: Int = 30
+  @Option(help: .language) var lang: String?
+  @Option(help: .lessons) var lessons: String?
+  @Flag(help: .private) var worker: Bool = false
 
   mutating func run() throws {
-    guard (1...86_400).contains(limit) else {
-      throw Leave(status: 2, message: "kubestep: --limit takes a number of seconds from 1 to 86400")
-    }
+    try checkOptions()
+    let factory = SessionFactory(lessons: lessons)
     let limits = Limits(seconds: limit)
-    if worker { return GradeWorker.run(lessons, limits) }
-    guard let format = GradeFormat(rawValue: format) else {
-      let known = GradeFormat.allCases.map(\.rawValue).joined(separator: ", ")
+    if worker {
+      return try GradeWorker.run(
+        Grader(factory: factory, passMark: pass, comparesScreens: detail), limits)
+    }
+    let text = try assignment.map(AssignmentFile.text)
+    let file = try text.map { try AssignmentFile($0, path: assignment ?? "", factory) }
+    let arguments = workerArguments
+    let pool = WorkerPool(
+      size: min(jobs ?? ProcessInfo.processInfo.activeProcessorCount, 256), limits: limits
+    ) { try WorkerProcess(arguments, assignment: text) }
+    if stream { throw Leave(status: try GradeStream.run(on: pool)) }
+    let destination = try ReportDestination(
+      path: output, inputs: paths + [assignment, roster].compactMap { $0 })
+    let gradebook = Gradebook(roster: try roster.map(readRoster), assignment: file)
+    try collect(into: gradebook, pool)
+    guard gradebook.count > 0 || roster != nil else {
+      throw Leave(Text("no transcripts found", "没有找到记录文件"))
+    }
+    throw Leave(status: try report(gradebook, to: destination))
+  }
+
+  private func checkOptions() throws {
+    _ = try Languages.chosen(lang)
+    if lessons != nil { _ = try CourseFiles.folder(lessons) }
+    guard (1...86_400).contains(limit) else {
+      throw Leave(Text("--limit takes 1 to 86400 seconds", "--limit 应为 1 到 86400 秒"))
+    }
+    guard (jobs ?? 1) > 0 else { throw Leave(Text("--jobs must be at least 1", "--jobs 至少为 1")) }
+    if stream, !paths.isEmpty || roster != nil || output != nil || ![.text, .json].contains(format)
+    {
       throw Leave(
-        status: 2, message: "kubestep: this version reports as \(known), not \(self.format)")
+        Text(
+          "--stream cannot be combined with paths, --roster, --output or --format",
+          "--stream 不能与路径、--roster、--output 或 --format 同时使用"))
     }
-    guard (jobs ?? 1) > 0 else {
-      throw Leave(status: 2, message: "kubestep: --jobs takes a number from 1 on")
+    guard stream || worker || !paths.isEmpty else {
+      throw Leave(Text("name a transcript, a folder or a zip file", "请指定记录文件、目录或 zip 压缩包"))
     }
-    let files = try expanded()
-    let processors = max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN)))
-    let grading = Grading(
-      paths: files, jobs: min(files.count, jobs ?? processors, 256), limits: limits,
-      arguments: ["grade", "--worker", "--limit", "\(limit)"]
-        + (lessons.map { ["--lessons", $0] } ?? []))
-    try report(grading, format)
   }
 
-  private func report(_ grading: Grading, _ format: GradeFormat) throws {
-    var status: Int32 = 0
-    var whole = ""
+  private var workerArguments: [String] {
+    var arguments = ["grade", "--worker", "--limit=\(limit)", "--lang=" + Speech.language.rawValue]
+    if let lessons { arguments.append("--lessons=" + lessons) }
+    if let pass { arguments.append("--pass=\(pass.percent)") }
+    if detail { arguments.append("--detail") }
+    return arguments
+  }
+
+  private func readRoster(_ path: String) throws -> Roster {
+    do {
+      let roster = try Roster(bytes: Disk.bytes(path, limit: 64 << 20))
+      for warning in roster.warnings { warn(path, warning[Speech.language]) }
+      return roster
+    } catch let error as RosterError {
+      throw Leave(path: path, line: error.line, error.message)
+    }
+  }
+
+  private func collect(into gradebook: Gradebook, _ pool: WorkerPool) throws {
+    var progress = Progress(profile: .current())
+    defer { progress.finish() }
+    let reader = SubmissionReader(paths: paths)
+    while let submission = reader.next() {
+      let (path, pathInCollection) = (submission.path, submission.pathInCollection)
+      let add = { (grade: Grade) in
+        try gradebook.add(grade, pathInCollection: pathInCollection)
+        if let problem = grade.problem {
+          progress.finish()
+          warn(path, problem)
+        }
+        progress.report(
+          localized("Graded \(gradebook.count): \(path)", "已评 \(gradebook.count) 份：\(path)"))
+      }
+      switch submission.content {
+      case .transcript(let bytes):
+        try pool.submit(String(decoding: bytes, as: UTF8.self), file: path, completion: add)
+      case .unreadable(let reason):
+        let grade = Grade(path, status: .unreadable, problem: reason[Speech.language])
+        try pool.submit(grade, completion: add)
+      case .skipped(let reason):
+        gradebook.skip(submission)
+        progress.finish()
+        warn(path, localized("skipped: ", "已跳过：") + reason[Speech.language])
+      }
+    }
+    try pool.finish()
+  }
+
+  /// Returns the highest exit code of all rows.
+  private func report(_ gradebook: Gradebook, to destination: ReportDestination) throws -> Int32 {
+    var report = GradeReport(format, language: Speech.language, isDetailed: detail)
     let write = { (text: String) in
-      if output == nil {
-        Output.write(format == .text ? Speech.fitted(text) : text)
-      } else {
-        whole += text
-      }
+      try destination.write(format == .text && output == nil ? Speech.fitted(text) : text)
     }
-    write(format.opening)
-    var isFirst = true
-    try grading.run { grade in
-      var grade = grade
-      grade.givenMark = pass
-      status = max(status, grade.exitStatus)
-      if let problem = grade.problem {
-        Speech.message("kubestep: \(grade.file.inOneLine): \(problem.inOneLine)\n")
-        // Among grades that are read on a terminal the message is enough.
-        if format == .text, output == nil { return }
-      }
-      write(format.entry(grade, isFirst: isFirst))
-      isFirst = false
+    var exitCode: Int32 = 0
+    try write(report.opening)
+    try gradebook.read { grade in
+      exitCode = max(exitCode, grade.exitStatus)
+      try write(report.entry(grade))
     }
-    write(format.closing(isEmpty: isFirst))
-    if let output, let problem = Disk.writeWhole(output, whole) {
-      throw Leave(status: 2, message: "kubestep: \(output): \(problem)")
-    }
-    if status != 0 { throw Leave(status: status) }
+    try write(report.closing)
+    try destination.finish()
+    return exitCode
   }
 
-  private func expanded() throws -> [String] {
-    var files: [String] = []
-    for path in paths {
-      guard Disk.isFolder(path) else {
-        files.append(path)
-        continue
-      }
-      files += (Disk.list(path) ?? []).filter { $0.hasSuffix(".cast") }.map { path + "/" + $0 }
-    }
-    guard !files.isEmpty else {
-      throw Leave(status: 2, message: "kubestep: there is no transcript (*.cast) there")
-    }
-    return files
+  private func warn(_ path: String, _ message: String) {
+    Output.message(
+      ["kubestep", path, message].joined(separator: localized(": ", "：")).inOneLine + "\n")
   }
 }
+
+extension GradeFormat: ExpressibleByArgument {}

@@ -139,9 +139,23 @@ struct LearnCommand: ParsableCommand {
     if opened.recording.isEmpty { opened.newFile?.remove() }
     let last = driver.session as? Walkthrough
     if let last, profile.isInputTerminal, last.handover == nil || last.handover == .quit {
-      Output.write(Greeting.farewell(to: last, opened.recording))
+      Output.write(
+        Greeting.farewell(
+          to: last, opened.recording, command: resumeCommand(last, opened.recording)))
     }
     return last
+  }
+
+  /// The command line that continues a lesson.
+  private func resumeCommand(_ walkthrough: Walkthrough, _ recording: Recording) -> String {
+    var words = ["kubestep", "learn", walkthrough.lesson.id]
+    if let learner { words += ["--learner", learner] }
+    if let lessons { words += ["--lessons", lessons] }
+    if recording.paths.count > 1 { words += ["--record"] + recording.paths.suffix(1) }
+    return words.map { word in
+      !word.isEmpty && word.allSatisfy { $0.isLetter || $0.isNumber || "-_./".contains($0) }
+        ? word : "'" + word.replacing("'", with: "'\\''") + "'"
+    }.joined(separator: " ")
   }
 
   /// A quiz, an interview or an exam in the middle of a lesson, as its own command begins it.

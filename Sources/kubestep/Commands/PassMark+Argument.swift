@@ -1,14 +1,9 @@
 import ArgumentParser
 import Console
+import Lessons
 
 extension PassMark: ExpressibleByArgument {
-  /// Reads `75` or `75%`.
-  package init?(argument: String) {
-    guard let percent = Int(argument.dropLast(argument.hasSuffix("%") ? 1 : 0)),
-      (0...100).contains(percent)
-    else { return nil }
-    self.init(percent: percent)
-  }
+  package init?(argument: String) { self.init(parsing: argument) }
 
   static var help: ArgumentHelp {
     ArgumentHelp(

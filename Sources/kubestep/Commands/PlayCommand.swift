@@ -17,6 +17,7 @@ struct PlayCommand: ParsableCommand {
   @Flag(help: "Paused at every line, with the world live behind it.") var step = false
   @Option(help: "Play up to a line (counted from 1), then go on by hand.") var at: Int?
   @Option(help: "The folder of the lessons.") var lessons: String?
+  @Option(help: .language) var lang: String?
 
   mutating func run() throws {
     let asked = self
@@ -24,6 +25,7 @@ struct PlayCommand: ParsableCommand {
   }
 
   @MainActor private func start() throws {
+    _ = try Languages.chosen(lang)
     let transcript = try TranscriptFiles.read(file)
     guard let factor = Double(speed), factor == 0 || (0.001...1_000_000).contains(factor) else {
       throw Leave(
@@ -54,38 +56,13 @@ struct PlayCommand: ParsableCommand {
     }
   }
 
-  /// Plays the inputs on a world of its own; at each pause everything can be typed.
   @MainActor private func playLive(_ transcript: Transcript) throws {
-    let start = try TranscriptFiles.replayable(transcript, file)
-    let session = try SessionFactory(lessons: lessons).session(start, file)
-    var replay = Replay(transcript, session: session)
+    _ = try TranscriptFiles.replayable(transcript, file)
     if let at, !(1...max(1, transcript.lines.count)).contains(at) {
       throw Leave(
         status: 2, message: "kubestep: --at takes a line from 1 to \(transcript.lines.count)")
     }
-    let profile = TerminalProfile.current()
-    let source = standardLineSource(profile: profile, history: nil, complete: { _, _ in [] })
-    while replay.played < transcript.lines.count {
-      let line = transcript.lines[replay.played].record.line
-      Output.write("\(replay.played + 1)> \(line)\n")
-      guard let text = replay.next(unless: { Interrupts.take() }) else { throw Leave(status: 130) }
-      Output.write(text)
-      if let at {
-        if replay.played >= at { break }
-      } else if profile.isInputTerminal, replay.played < transcript.lines.count,
-        case .endOfInput = source.readLine(prompt: "(Enter) ")
-      {
-        break
-      }
-    }
-    if let divergence = replay.divergence {
-      Speech.message(
-        "kubestep: line \(divergence.number) came out differently: \(divergence.line)\n")
-    }
-    guard at != nil else { return }
-    // Lines typed from here on are not recorded.
-    let recording = Recording(continuing: transcript, replay.session, [])
-    let driver = SessionDriver(replay.session, profile: profile, recording: recording)
-    throw Leave(status: driver.run(historyName: "play.history"))
+    try LivePlayback(transcript, SessionFactory(lessons: lessons), isStepping: step, firstPause: at)
+      .run()
   }
 }

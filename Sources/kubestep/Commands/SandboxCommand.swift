@@ -43,17 +43,17 @@ struct SandboxCommand: ParsableCommand {
     if json { surroundings.isTerminal = false }
     let progress = ProgressFiles()
     let isKept = lines.isEmpty && profile.isInputTerminal && !json
-    let console = Console.sandbox(setup, surroundings, isManual: manual)
     let start = SessionStart(
       kind: "sandbox", setup: ["world": setup.tree, "manual": .bool(manual)],
-      surroundings: console.surroundings, seed: setup.seed)
+      surroundings: surroundings, seed: setup.seed)
     let opening = PracticeOpening(
       factory: SessionFactory(lessons: nil), profile: profile, start: start, record: record)
-    if resume { return try goOn(opening, progress, language) }
-    let driver = try opening.begin(keeping: isKept ? progress : nil)
+    let driver =
+      try resume
+      ? goOn(opening, progress, language) : opening.begin(keeping: isKept ? progress : nil)
     if json { throw Leave(status: JSONLines.run(lines, driver)) }
     if lines.isEmpty {
-      if profile.isInputTerminal {
+      if profile.isInputTerminal, !resume {
         let hasPast = isKept && !progress.attempts("sandbox", language).isEmpty
         let text = greeting(setup, language, hasPast: hasPast)
         Output.write(Speech.laidOut(text, columns: profile.columns))
@@ -66,7 +66,13 @@ struct SandboxCommand: ParsableCommand {
 
   @MainActor private func goOn(
     _ opening: PracticeOpening, _ progress: ProgressFiles, _ language: Language
-  ) throws {
+  ) throws -> SessionDriver {
+    if world != nil || nodes != nil || seed != nil || manual {
+      Speech.message(
+        localized(
+          "kubestep: --world, --nodes, --seed and --manual have no effect with --resume\n",
+          "kubestep：使用 --resume 时，--world、--nodes、--seed 和 --manual 不起作用\n"))
+    }
     guard let driver = try opening.goOn(progress) else {
       throw Leave(
         status: 2,
@@ -74,12 +80,13 @@ struct SandboxCommand: ParsableCommand {
           "kubestep: there is no sandbox to go on with; what is typed in one on a terminal is kept.",
           "kubestep：没有可以继续的沙箱；在终端里输入的内容会自动保留。")[language])
     }
+    guard lines.isEmpty, !json else { return driver }
     let count = driver.session.eventCount
     let text = Text(
       "Your last sandbox, as you left it: \(count) events have happened. undo and back go into its past.\n",
       "这是你上次离开时的沙箱，已发生 \(count) 个事件。可用 undo 和 back 回到过去。\n")
     Output.write(Speech.laidOut(text[language], columns: opening.profile.columns))
-    throw Leave(status: driver.run(historyName: "sandbox.history"))
+    return driver
   }
 
   private func greeting(_ setup: WorldSetup, _ language: Language, hasPast: Bool) -> String {

@@ -22,12 +22,15 @@ struct IntegrityCommand: ParsableCommand {
     var lesson: String
     var items: [ScoredItem]
     var passed: Bool?
+    /// What an assignment is checked by.
+    var setup: [String]
 
     init(_ grade: Grade) {
       learner = grade.learner
       lesson = grade.lesson
       items = grade.items
       passed = grade.hasPassed
+      setup = [grade.assignment, grade.seed, grade.started, grade.finished]
     }
   }
 
@@ -37,12 +40,13 @@ struct IntegrityCommand: ParsableCommand {
     var texts = (Disk.list(transcripts) ?? []).filter { $0.hasSuffix(".cast") }
       .compactMap { Disk.read(transcripts + "/" + $0).text }
     for item in classroom.course.present {
-      texts.append(LessonRecording(try classroom.lesson(item.id), classroom).text)
+      texts.append(try LessonRecording(classroom.lesson(item.id), factory).text)
     }
     let entries = try texts.map { text in
-      let grade = try Grade.of(text: text, "", factory)
-      guard grade.isGenuine, grade.isEnded else {
-        throw Leave(status: 1, message: "kubestep: a recording does not replay:\n\(grade.text)")
+      let grade = Grader(factory: factory).grade(text, file: "")
+      guard grade.status == .verified, grade.isEnded else {
+        throw Leave(
+          status: 1, message: "kubestep: a recording does not replay:\n\(grade.text(in: .english))")
       }
       return Entry(grade)
     }
@@ -62,8 +66,8 @@ struct IntegrityCommand: ParsableCommand {
         told += 1
         continue
       }
-      let grade = try Grade.of(text: changed, "", factory)
-      if !grade.isGenuine {
+      let grade = Grader(factory: factory).grade(changed, file: "")
+      if grade.status != .verified {
         told += 1
       } else if Entry(grade) == entries[place] {
         harmless += 1

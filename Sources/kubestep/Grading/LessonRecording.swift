@@ -7,14 +7,15 @@ struct LessonRecording {
   /// The text of the transcript.
   let text: String
 
-  init(_ lesson: Lesson, _ classroom: Classroom) {
+  init(_ lesson: Lesson, _ factory: SessionFactory) throws {
+    let classroom = try factory.classroom()
     let around = Surroundings()
     let answers = LessonRecording.answers(
       to: lesson, classroom.begin(lesson, seed: 1, around))
     var start = SessionStart(kind: "lesson", setup: Classroom.setup(lesson), surroundings: around)
     start.learner = "anna"
     var session: any Session = classroom.begin(lesson, seed: 1, around)
-    var (recorder, rows) = Recorder.begin(CastHeader(), start, at: 0)
+    var (recorder, rows) = Recorder.begin(CastHeader(), try factory.identified(start), at: 0)
     var now: Int64 = 0
     for (place, step) in lesson.steps.enumerated() {
       for line in LessonRecording.lines(step, place, answers[place]) {

@@ -33,12 +33,18 @@ struct Limits {
   /// Why a worker has ended that did not say so itself.
   func reason(status: Int32, _ usage: rusage, isLate: Bool) -> String {
     let signal = status & 0x7F
-    if isLate { return "it took more than \(clockSeconds) seconds" }
-    if signal == SIGXCPU { return "it took more than \(seconds) seconds of processor time" }
+    if isLate {
+      return localized("it took more than \(clockSeconds) seconds", "用时超过 \(clockSeconds) 秒")
+    }
+    if signal == SIGXCPU {
+      return localized("it took more than \(seconds) seconds of CPU time", "CPU 时间超过 \(seconds) 秒")
+    }
     // A request for memory that is refused ends the program at once, long before all of it has been touched.
     if usage.ru_maxrss > Limits.memory / 1024 / 4 {
-      return "it needed more than \(Limits.memory >> 20) MiB of memory"
+      return localized(
+        "it needed more than \(Limits.memory >> 20) MiB of memory",
+        "所需内存超过 \(Limits.memory >> 20) MiB")
     }
-    return "the replay crashed (signal \(signal))"
+    return localized("the replay crashed (signal \(signal))", "重放时崩溃（信号 \(signal)）")
   }
 }

@@ -1,55 +1,59 @@
-import FoundationEssentials
-import Glibc
 import Transcripts
 import Tree
 
-/// A worker as `grade` sees it: a process, the transcript that it has, and the line that it plays.
+/// The parent's side of a `GradeWorker`.
 final class WorkerProcess {
   private let process: ChildProcess
-  var output: Int32 { process.output }
-  /// The transcript that it has.
-  private(set) var path: String?
-  /// The transcript's index among all transcripts.
-  private(set) var place = 0
-  /// True when the worker's pipe has something to read.
-  var hasNews = false
-  private var began = Date()
+  /// The position of the current job among all jobs; nil while idle.
+  private(set) var job: Int?
+  private var began: ContinuousClock.Instant = .now
+  private var file: String = ""
+  private var draft: Value?
   private var last: (number: Int64, line: String) = (0, "")
 
-  init(_ arguments: [String]) throws { process = try ChildProcess(arguments) }
+  var output: Int32 { process.output }
 
-  func give(_ path: String, place: Int) {
-    (self.path, self.place, began, last) = (path, place, Date(), (0, ""))
-    process.send(Value.string(path).json())
+  init(_ arguments: [String], assignment: String?) throws {
+    process = try ChildProcess(arguments)
+    if let assignment { process.send((["assignment": .string(assignment)] as Value).json()) }
   }
 
-  func isLate(_ limits: Limits) -> Bool {
-    path != nil && Date().timeIntervalSince(began) > Double(limits.clockSeconds)
+  func give(_ transcript: String, file: String, job: Int) {
+    (self.job, self.file, began, draft, last) = (job, file, .now, nil, (0, ""))
+    let request: Value = ["file": .string(file), "transcript": .string(transcript)]
+    process.send(request.json(escapingHTML: false))
   }
 
-  /// Takes what has come; gives back the grade once it is there, and whether the process has ended.
+  func isLate(_ limits: Limits) -> Bool { .now - began > .seconds(limits.clockSeconds) }
+
+  /// Reads the pipe; returns the grade once it has arrived, and whether the process has ended.
   func read() -> (grade: Grade?, isGone: Bool) {
-    hasNews = false
     guard process.receive() else { return (nil, true) }
     while let line = process.nextLine() {
-      guard let value = try? Value(json: line) else { continue }
-      if let number = value["at"]?.int {
-        last = (number, value["line"]?.string ?? "")
-      } else if let grade = Grade(value) {
-        path = nil
+      guard let message = try? Value(json: line) else { continue }
+      if let number = message["at"]?.int { last = (number, message["line"]?.string ?? "") }
+      draft = message["draft"] ?? draft
+      if let grade = message["grade"].flatMap(Grade.init) {
+        job = nil
         return (grade, false)
       }
     }
     return (nil, false)
   }
 
-  /// Ends the process, and says of the transcript that it still has why there is no grade.
-  func end(_ limits: Limits, isLate: Bool = false) -> Grade? {
+  func kill() { process.end(isKilled: true) }
+
+  /// Ends the process, and returns a grade that says why its job failed.
+  func fail(_ limits: Limits, isLate: Bool) -> Grade {
     let (status, usage) = process.end(isKilled: isLate)
-    guard let path else { return nil }
     let reason = limits.reason(status: status, usage, isLate: isLate)
-    let place =
-      last.number == 0 ? "before its first line" : "at line \(last.number) (\(last.line))"
-    return Grade(path, problem: "stopped \(place): \(reason)", status: 4)
+    var grade = draft.flatMap(Grade.init) ?? Grade(file)
+    grade.fail(
+      last.number == 0
+        ? localized("stopped before its first line: \(reason)", "在第一条输入之前中止：\(reason)")
+        : localized(
+          "stopped at line \(last.number) (\(last.line)): \(reason)",
+          "在第 \(last.number) 条输入（\(last.line)）中止：\(reason)"))
+    return grade
   }
 }

@@ -49,11 +49,6 @@ final class Classroom {
     return setup
   }
 
-  /// The same for a recording that is taken over from another version of the lesson.
-  static func setup(_ lesson: Lesson, like old: Value) -> Value {
-    setup(lesson, after: earlier(in: old))
-  }
-
   static func earlier(in setup: Value) -> [ScoredItem] {
     (setup["earlier"]?.array ?? []).compactMap(ScoredItem.init)
   }

@@ -13,7 +13,7 @@ enum CourseFiles {
     }
   }
 
-  private static func folder(_ flag: String?) throws -> String {
+  static func folder(_ flag: String?) throws -> String {
     if let flag {
       guard Disk.isFolder(flag) else {
         throw Leave(status: 2, message: "kubestep: \(flag) is no folder of lessons")

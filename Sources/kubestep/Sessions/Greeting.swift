@@ -35,7 +35,9 @@ enum Greeting {
     "（学习过程和进度会记录在本机；transcript off 停止记录。）")
 
   /// The message on leaving a lesson: how far progress is saved, and where the recording is.
-  static func farewell(to walkthrough: Walkthrough, _ recording: Recording) -> String {
+  static func farewell(to walkthrough: Walkthrough, _ recording: Recording, command: String)
+    -> String
+  {
     let line = { (text: Text) in Speech.fitted(text[walkthrough.language] + "\n") }
     guard !recording.isEmpty, let path = recording.paths.last ?? recording.stoppedPath else {
       return recording.paths.isEmpty
@@ -44,15 +46,17 @@ enum Greeting {
     var text = ""
     if recording.stoppedPath != nil {
       text = line(Text("Nothing after transcript off is kept.", "transcript off 之后的进度未保存。"))
-    } else if !walkthrough.isComplete {
-      text = line(Text("Your place is kept: kubestep goes on here.", "进度已保存：再次运行 kubestep 即可继续。"))
+    } else if !walkthrough.isFinished {
+      text =
+        line(Text("Not finished yet. Progress saved. To continue, run:", "本课尚未完成，进度已保存。继续学习请运行："))
+        + "  \(command)\n"
     }
     return text + handIn(path, walkthrough.language)
   }
 
   /// Names the recording. The path stays whole, so that it can be copied.
   static func handIn(_ path: String, _ language: Language) -> String {
-    Text("Your recording, to hand in:", "需要提交时的记录文件：")[language] + "\n  \(path)\n"
+    Text("Transcript to hand in:", "需要提交时的记录文件：")[language] + "\n  \(path)\n"
   }
 
   private static func welcomeBack(_ walkthrough: Walkthrough) -> [Text] {

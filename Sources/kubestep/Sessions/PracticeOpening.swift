@@ -17,47 +17,37 @@ struct PracticeOpening {
     let session = try factory.session(start, "")
     var files = try record.map { [try TranscriptFile.named($0)] } ?? []
     let own = progress?.newFile(start.kind, start.surroundings.language)
-    if let own { files.append(own) }
+    if let own { files.insert(own, at: 0) }
     let driver = SessionDriver(
-      session, profile: profile, recording: Recording(header, start, files))
+      session, profile: profile, recording: Recording(header, try factory.identified(start), files))
     driver.ownFile = own
     return driver
   }
 
-  /// Goes on with a recording that was broken off: its lines are played again, and its clock goes on from the last of them.
-  /// Nil where there is none, or where it no longer plays as it did.
-  func goOn(_ progress: ProgressFiles) throws -> SessionDriver? {
-    guard let (last, replay) = latest(in: progress),
-      let file = TranscriptFile.goOn(last.path, after: last.transcript.wholeBytes)
-    else { return nil }
-    var files = [file]
-    if let record {
-      let text = String(
-        decoding: last.text.utf8.prefix(last.transcript.wholeBytes), as: UTF8.self)
-      files.append(try TranscriptFile.named(record, holding: text))
+  /// Resumes the latest unfinished session, if there is one and `accepts` its start record.
+  func goOn(
+    _ progress: ProgressFiles, accepts: (SessionStart) -> Bool = { _ in true }
+  ) throws -> SessionDriver? {
+    guard let resumption = latest(in: progress, accepts), let file = resumption.reopen() else {
+      return nil
     }
-    var here = replay.session
-    here.surroundings = start.surroundings
-    if var exam = here as? Exam {
-      exam.welcomeBack()
-      here = exam
-    }
-    return SessionDriver(
-      here, profile: profile,
-      recording: Recording(continuing: last.transcript, here, files))
+    let (session, recording) = try resumption.open(file, record: record, start.surroundings)
+    return SessionDriver(session, profile: profile, recording: recording)
   }
 
-  /// The recording to go on with, played again. Sandboxes that were only looked at give way to an earlier one.
-  private func latest(in progress: ProgressFiles) -> (ProgressFiles.Attempt, Replay)? {
-    var untouched: (ProgressFiles.Attempt, Replay)?
-    for attempt in progress.attempts(start.kind, start.surroundings.language) {
-      guard !attempt.isComplete, let begun = attempt.transcript.start,
-        let session = try? factory.session(begun, attempt.path)
-      else { break }
-      var replay = Replay(attempt.transcript, session: session)
-      guard replay.finish(unless: { Interrupts.take() }), replay.divergence == nil else { break }
-      if (replay.session as? Console)?.hasActed ?? true { return (attempt, replay) }
-      untouched = untouched ?? (attempt, replay)
+  /// Sandboxes that were only looked at give way to an earlier one.
+  private func latest(
+    in progress: ProgressFiles, _ accepts: (SessionStart) -> Bool
+  ) -> Resumption? {
+    let language = start.surroundings.language
+    var untouched: Resumption?
+    for attempt in progress.attempts(start.kind, language)
+    where attempt.transcript.start.map(accepts) == true {
+      guard !attempt.isComplete, let resumption = Resumption(attempt, factory, language) else {
+        break
+      }
+      if (resumption.session as? Console)?.hasActed ?? true { return resumption }
+      untouched = untouched ?? resumption
     }
     return untouched
   }

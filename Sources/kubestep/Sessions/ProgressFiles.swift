@@ -27,7 +27,7 @@ struct ProgressFiles {
       let around =
         transcript.lines.compactMap(\.record.surroundings).last ?? transcript.start?.surroundings
       let items = transcript.items.filter { $0.outcome != .earlier }
-      return isComplete
+      return transcript.lines.last?.record.isFinished == true
         && (around?.mark ?? .lesson).isReached(
           by: items.reduce(0) { $0 +| $1.score }, of: items.reduce(0) { $0 +| $1.maximum })
     }
@@ -58,6 +58,36 @@ struct ProgressFiles {
       return isPlain ? String(UnicodeScalar(byte)) : "%" + String(byte, radix: 16)
     }.joined()
     folder = Disk.stateFolder + "/progress/" + (safe.isEmpty ? "learner" : safe)
+  }
+
+  /// The attempts at one assignment, which are kept apart from practice.
+  init(learner: String, assignment: AssignmentFile) {
+    let work =
+      switch assignment.work {
+      case .lesson(let id): [id]
+      case .quiz(let topics, let count): topics + ["\(count)"]
+      case .exam(let topics, let tasks, let minutes): topics + ["\(tasks)", "\(minutes ?? 0)"]
+      }
+    let key = SHA256.hex(of: ([assignment.id] + work).joined(separator: "\n")).prefix(12)
+    folder =
+      ProgressFiles(learner: AssignmentFile.normalized(learner: learner)).folder
+      + "/assignment-" + key
+  }
+
+  /// Takes over an assignment's transcript that was recorded or continued on another machine.
+  func adopt(_ path: String, continuing start: SessionStart) {
+    let language = start.surroundings.language
+    guard Disk.isRegularFile(path), let text = Disk.read(path).text,
+      let transcript = try? Transcript(parsing: text), let other = try? transcript.replayable(),
+      (other.kind, other.lesson, other.assignment, other.seed)
+        == (start.kind, start.lesson, start.assignment, start.seed)
+    else { return }
+    if let own = attempts(start.kind, language, evenEmpty: true).first {
+      guard transcript.wholeBytes > own.transcript.wholeBytes,
+        text.utf8.starts(with: own.text.utf8.prefix(own.transcript.wholeBytes))
+      else { return }
+    }
+    newFile(start.kind, language)?.write(text)
   }
 
   // MARK: Names
@@ -99,9 +129,9 @@ struct ProgressFiles {
   // MARK: Reading
 
   /// The recordings of a lesson in which something was done, the one to go on with first.
-  func attempts(_ lesson: String, _ language: Language) -> [Attempt] {
+  func attempts(_ lesson: String, _ language: Language, evenEmpty: Bool = false) -> [Attempt] {
     names(lesson).compactMap { name, number in read(folder + "/" + name, number, language) }
-      .filter { !$0.transcript.lines.isEmpty }
+      .filter { evenEmpty || !$0.transcript.lines.isEmpty }
       .sorted { $0.extent == $1.extent ? $0.changed > $1.changed : $0.extent > $1.extent }
   }
 
@@ -121,8 +151,8 @@ struct ProgressFiles {
       rename(path, aside)
       Output.message(
         Text(
-          "kubestep: progress cannot be used: \(error.message). It is kept as \(aside).\n",
-          "kubestep：进度无法使用：\(error.message)。已保留为 \(aside)。\n")[language])
+          "kubestep: progress cannot be used: \(error.message.english). It is kept as \(aside).\n",
+          "kubestep：进度无法使用：\(error.message.chinese)。已保留为 \(aside)。\n")[language])
       return nil
     }
   }
@@ -138,7 +168,7 @@ struct ProgressFiles {
       } else if attempts.contains(where: \.isComplete) {
         notPassed.append(lesson)
       }
-      guard let first = attempts.first, !first.isComplete else { continue }
+      guard let first = attempts.first, !first.isComplete, !first.hasPassed else { continue }
       if last.map({ $0.time < first.changed }) ?? true { last = (lesson, first.changed) }
     }
     return Overview(completed: completed, notPassed: notPassed, last: last?.lesson)
@@ -146,18 +176,6 @@ struct ProgressFiles {
 
   /// A lesson's progress as version 0.2 saved it: results without the lines that earned them.
   func before(_ lesson: String) -> (isComplete: Bool, items: [ScoredItem])? {
-    guard let text = Disk.read(folder + "/" + lesson + ".json").text,
-      let tree = try? Value(json: text), let steps = tree["steps"]?.array
-    else { return nil }
-    let items = steps.compactMap { step -> ScoredItem? in
-      guard let id = step["id"]?.string, let state = step["state"]?.string, state != "open" else {
-        return nil
-      }
-      let points = Int(min(max(step["points"]?.int ?? 0, 0), 1_000)) * 1000
-      var item = ScoredItem(id: id, kind: "", outcome: .earlier, maximum: points)
-      item.score = points
-      return item
-    }
-    return (tree["complete"]?.bool ?? false, items)
+    Disk.read(folder + "/" + lesson + ".json").text.flatMap(Format1.progress)
   }
 }

@@ -8,6 +8,7 @@ import Transcripts
 final class Recording {
   private var recorder: Recorder
   private var files: [TranscriptFile]
+  private let clock: clockid_t
   /// True when no line has been recorded since the session first began.
   private(set) var isEmpty = true
   /// The file that holds the session as far as `stop`.
@@ -18,7 +19,8 @@ final class Recording {
 
   /// A session that begins.
   init(_ header: CastHeader, _ start: SessionStart, _ files: [TranscriptFile] = []) {
-    let (recorder, lines) = Recorder.begin(header, start, at: Self.now)
+    clock = start.isTimed ? CLOCK_BOOTTIME : CLOCK_MONOTONIC
+    let (recorder, lines) = Recorder.begin(header, start, at: Self.milliseconds(clock))
     self.recorder = recorder
     self.files = files
     write(lines)
@@ -27,16 +29,24 @@ final class Recording {
 
   /// A session that goes on, in files that hold it so far.
   init(continuing transcript: Transcript, _ session: any Session, _ files: [TranscriptFile]) {
-    recorder = Recorder(continuing: transcript, session, at: Self.now)
+    let isTimed = transcript.start?.isTimed ?? false
+    clock = isTimed ? CLOCK_BOOTTIME : CLOCK_MONOTONIC
+    recorder = Recorder(
+      continuing: transcript, session, at: Self.milliseconds(clock),
+      elapsed: isTimed ? (Self.date - transcript.startDate) * 1_000 : 0)
     self.files = files
     isEmpty = transcript.lines.isEmpty
     sync()
   }
 
-  /// Milliseconds on the monotonic clock.
-  private static var now: Int64 {
+  /// The time in Unix seconds.
+  static var date: Int64 { milliseconds(CLOCK_REALTIME) / 1_000 }
+
+  private var now: Int64 { Self.milliseconds(clock) }
+
+  private static func milliseconds(_ clock: clockid_t) -> Int64 {
     var time = timespec()
-    clock_gettime(CLOCK_MONOTONIC, &time)
+    clock_gettime(clock, &time)
     return Int64(time.tv_sec) * 1000 + Int64(time.tv_nsec) / 1_000_000
   }
 
@@ -48,13 +58,13 @@ final class Recording {
 
   private func sync() { for file in files { file.sync() } }
 
-  func output(_ text: String) { write(recorder.output(text, at: Self.now)) }
+  func output(_ text: String) { write(recorder.output(text, at: now)) }
 
   /// The session asks for a line; gives back its prompt.
-  func asks(_ session: inout any Session) -> String { recorder.asks(&session, at: Self.now) }
+  func asks(_ session: inout any Session) -> String { recorder.asks(&session, at: now) }
 
   func typed(_ line: String, _ session: inout any Session) {
-    write(recorder.typed(line, &session, at: Self.now))
+    write(recorder.typed(line, &session, at: now, date: Self.date))
   }
 
   func read(_ path: String, _ text: String?, problem: String) {
@@ -64,10 +74,14 @@ final class Recording {
   func interrupted(after rounds: Int) { recorder.interrupted(after: rounds) }
   func abandoned() { recorder.abandoned() }
 
+  func upgraded(to provenance: Provenance, isRestart: Bool) {
+    write(recorder.upgraded(to: provenance, isRestart: isRestart, at: now))
+  }
+
   /// The line is done; before the next is asked for, it is on the disk.
   func finished(_ session: any Session) {
     if stoppedPath == nil { isEmpty = false }
-    write(recorder.finished(session, at: Self.now))
+    write(recorder.finished(session, at: now))
     sync()
   }
 
@@ -79,8 +93,13 @@ final class Recording {
   }
 
   func end(status: Int32) {
-    write(recorder.end(status: status, at: Self.now))
+    write(recorder.end(status: status, at: now))
     sync()
     for file in files { file.release() }
   }
+}
+
+extension SessionStart {
+  /// True for an assigned exam, whose clock runs while the program is closed or the machine sleeps.
+  fileprivate var isTimed: Bool { kind == "exam" && !assignment.isEmpty }
 }

@@ -12,9 +12,17 @@ import struct Cluster.Edit
 /// Carries a session at a prompt: reads lines, prints what they give, reads files, takes Ctrl-C, records.
 @MainActor
 final class SessionDriver {
+  /// Why `run` returned.
+  enum Ending { case sessionOver, quit, endOfInput, nextInput }
+
+  private(set) var ending: Ending = .sessionOver
+  /// The prefix of the prompt at a playback pause, where Enter returns to the recording.
+  var playbackPosition: String?
+  /// True in an assignment, where recording cannot be turned off.
+  var isAssignment: Bool = false
   private(set) var session: any Session
   private let profile: TerminalProfile
-  private let recording: Recording
+  let recording: Recording
   /// True when lines come from a person at the terminal.
   private var hasEditor = false
   private var captured = CapturedFiles()
@@ -34,11 +42,19 @@ final class SessionDriver {
   /// A file that was begun for the learner; of no use when nothing is typed.
   var ownFile: TranscriptFile?
 
-  init(_ session: any Session, profile: TerminalProfile, recording: Recording) {
+  /// - Parameter isKept: true to skip freeing the session, which is slow for a large world.
+  init(_ session: any Session, profile: TerminalProfile, recording: Recording, isKept: Bool = true)
+  {
     self.session = session
     self.profile = profile
     self.recording = recording
-    Main.keep(self)
+    if isKept { Main.keep(self) }
+  }
+
+  /// True if this is an exam whose time has run out.
+  var isOutOfTime: Bool {
+    _ = recording.asks(&session)
+    return (session as? Exam)?.isOutOfTime ?? false
   }
 
   /// Reads and runs lines until the input ends or the session is over; gives back the last line's status.
@@ -58,22 +74,30 @@ final class SessionDriver {
       })
     hasEditor = source.isInteractive
     while !session.isOver {
-      let prompt = recording.asks(&session)
+      let prompt = (playbackPosition ?? "") + recording.asks(&session)
       switch source.readLine(prompt: profile.styled(prompt, .bold)) {
       case .endOfInput:
-        if source.isInteractive, hasInnerPlace {
+        if source.isInteractive, hasInnerPlace, playbackPosition == nil {
           // Ctrl-D leaves the current shell, or returns from the past.
           Output.write("exit\n")
           take("exit")
           continue
         }
         if let last { take(last) }
+        ending = .endOfInput
         return end()
       case .interrupted:
         if source.lastLineWasEmpty, let line = session.lineForInterrupt { take(line) }
       case .line(let line):
         let word = line.trimmed
         if ["quit", "exit", "bye"].contains(word), !(word == "exit" && hasInnerPlace) {
+          ending = .quit
+          return end()
+        }
+        // Enter belongs to a trace that was started at this pause.
+        let isTracing = !recording.isEmpty && (session as? Console)?.traceWalk?.isOfLesson == false
+        if playbackPosition != nil, ["", "next", "n"].contains(word), !isTracing {
+          ending = .nextInput
           return end()
         }
         guard let whole = whole(line, source) else { continue }
@@ -95,6 +119,8 @@ final class SessionDriver {
       switch (words.dropFirst().first, path) {
       case (_, nil):
         Text("This session is not recorded.", "本次会话没有记录。")
+      case (_, let path?) where isAssignment:
+        Text("An assignment is always recorded: \(path)", "作业会全程记录：\(path)")
       case ("off"?, let path?), ("pause"?, let path?):
         Text(
           "The recording ends here, and so does your kept place: \(path). A session that begins anew is recorded again.",
@@ -103,7 +129,7 @@ final class SessionDriver {
         Text(
           "Recorded in \(path). transcript off ends that.", "记录在 \(path)。transcript off 停止记录。")
       }
-    if words.count == 2, words[1] != "on" { recording.stop() }
+    if words.count == 2, words[1] != "on", !isAssignment { recording.stop() }
     let columns = session.surroundings.columns
     Output.write(Speech.laidOut(text[session.surroundings.language] + "\n", columns: columns))
     return true

@@ -17,29 +17,34 @@ extension SessionFactory {
     return setup
   }
 
-  func practice(_ start: SessionStart) throws -> any Session {
-    let chosen = (start.setup["chosen"]?.array ?? []).compactMap(\.string)
+  func practice(_ start: SessionStart, on edition: Edition) throws -> any Session {
+    let chosen = start.chosen
     let stage = Stage(start.surroundings, isPaced: start.setup["paced"]?.bool ?? true)
-    if let text = start.setup["questions"]?.string {
+    guard let practice = edition.practice else {
+      let text = start.setup["questions"]?.string ?? ""
       return try PracticeFiles.reading { () throws(LessonProblem) in
         try Quiz(Practice(imported: text), asking: chosen, seed: start.seed, on: stage)
       }
     }
     let classroom = try classroom()
-    let practice = try classroom.practice()
     return try PracticeFiles.reading { () throws(LessonProblem) -> any Session in
       switch start.kind {
       case "quiz": return try Quiz(practice, asking: chosen, seed: start.seed, on: stage)
       case "exam":
-        return try Exam(
+        var exam = try Exam(
           practice, setting: chosen, seed: start.seed,
-          minutes: Int(clamping: start.setup["minutes"]?.int ?? 120), course: classroom.course,
+          minutes: start.minutes ?? 120, course: classroom.course,
           on: stage)
+        if let percent = start.setup["pass"]?.int {
+          exam.passMark = PassMark(percent: Int(clamping: percent))
+        }
+        return exam
       default:
         let questions = try practice.interviewQuestions().filter { chosen.contains($0.id) }
         // In the order in which they were chosen.
         let ordered = chosen.compactMap { id in questions.first { $0.id == id } }
-        return Interview(ordered, try Claims(classroom.files), seed: start.seed, on: stage)
+        let claims = edition.revision == nil ? try Claims(classroom.files) : nil
+        return Interview(ordered, claims, seed: start.seed, on: stage)
       }
     }
   }

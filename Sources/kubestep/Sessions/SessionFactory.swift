@@ -8,14 +8,13 @@ import protocol Console.Session
 
 /// Begins sessions, for learners and from what a transcript says of its beginning.
 ///
-/// A further kind of session has its case in `make` and nothing else here: from then on it is recorded, resumed, played and
+/// A further kind of session has its case in `session` and nothing else here: from then on it is recorded, resumed, played and
 /// graded as the others are.
 final class SessionFactory {
   /// The folder of the lessons, where it was named.
   private let folder: String?
   private var opened: Classroom?
-  /// A cache of fresh sessions: equal starts give equal values, and a whole class shares one start.
-  private var beginnings: [SessionStart: any Session] = [:]
+  private var openedEditions: Editions?
 
   init(lessons folder: String? = nil) { self.folder = folder }
 
@@ -27,27 +26,51 @@ final class SessionFactory {
     return classroom
   }
 
-  /// The session that a transcript begins with; `path` names it in messages.
-  func session(_ start: SessionStart, _ path: String) throws -> any Session {
-    var key = start
-    key.learner = ""
-    key.engine = ""
-    if let known = beginnings[key] { return known }
-    let made = try make(start, path)
-    if beginnings.count > 100 { beginnings = [:] }
-    beginnings[key] = made
-    return made
+  /// The course's editions; nil if the session needs no course.
+  private func editions(for start: SessionStart) throws -> Editions? {
+    guard ["lesson", "quiz", "interview", "exam"].contains(start.kind),
+      start.kind != "quiz" || start.setup["questions"] == nil
+    else { return nil }
+    if openedEditions == nil { openedEditions = Editions(try classroom()) }
+    return openedEditions
   }
 
-  private func make(_ start: SessionStart, _ path: String) throws -> any Session {
+  private func installed(for start: SessionStart) throws -> Edition {
+    try editions(for: start)?.installed(for: start) ?? Edition(material: .selfContained)
+  }
+
+  /// The editions that may reproduce a transcript, most likely first; never empty.
+  func candidates(for start: SessionStart) throws -> [Edition] {
+    try editions(for: start)?.candidates(for: start) ?? [Edition(material: .selfContained)]
+  }
+
+  /// A start record that names this engine and the installed content.
+  func identified(_ start: SessionStart) throws -> SessionStart {
+    let edition = try installed(for: start)
+    var start = start
+    start.provenance = Provenance()
+    start.provenance.content = edition.digest
+    start.provenance.steps = edition.lesson?.steps.map(\.id) ?? []
+    return start
+  }
+
+  /// The session that a transcript begins with; `path` names it in messages.
+  ///
+  /// - Parameter edition: the installed content by default.
+  func session(
+    _ start: SessionStart, _ path: String, on edition: Edition? = nil
+  ) throws -> any Session {
+    let edition = try edition ?? installed(for: start)
+    if let lesson = edition.lesson {
+      var walkthrough = try classroom().begin(
+        lesson, seed: start.seed, start.surroundings,
+        after: start.carried == nil ? Classroom.earlier(in: start.setup) : [])
+      if let carried = start.carried { walkthrough.carry(over: carried) }
+      return walkthrough
+    }
     switch start.kind {
     case "sandbox": return try sandbox(start, path)
-    case "lesson":
-      let classroom = try classroom()
-      return try classroom.begin(
-        classroom.lesson(start.setup["lesson"]?.string ?? ""), seed: start.seed,
-        start.surroundings, after: Classroom.earlier(in: start.setup))
-    case "quiz", "interview", "exam": return try practice(start)
+    case "quiz", "interview", "exam": return try practice(start, on: edition)
     default:
       throw Leave(
         status: 2,

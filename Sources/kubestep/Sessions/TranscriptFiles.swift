@@ -1,21 +1,23 @@
+import Submissions
 import Transcripts
 
 /// Transcripts that somebody names.
 enum TranscriptFiles {
   static func read(_ path: String) throws -> Transcript {
-    let found = Disk.read(path)
-    guard let text = found.text else {
-      throw Leave(status: 2, message: "kubestep: \(path): \(found.problem)")
-    }
+    let bytes = try Disk.bytes(path, limit: 256 << 20)
+    // PowerShell saves as UTF-16. Anything else is UTF-8, even if it is cut off within a character.
+    let text =
+      (bytes.prefix(4).contains(0) ? TextDecoding.decode(bytes) : nil)
+      ?? String(decoding: bytes, as: UTF8.self)
     do throws(TranscriptError) { return try Transcript(parsing: text) } catch {
-      throw Leave(status: 2, message: "kubestep: \(path): \(error.message)")
+      throw Leave(path: path, error.message)
     }
   }
 
   /// The beginning of its session; refused where not all of it can be played again.
   static func replayable(_ transcript: Transcript, _ path: String) throws -> SessionStart {
     do throws(TranscriptError) { return try transcript.replayable() } catch {
-      throw Leave(status: 2, message: "kubestep: \(path): \(error.message)")
+      throw Leave(path: path, error.message)
     }
   }
 }

@@ -243,7 +243,7 @@ def forged():
     for old, new in (("create namespace x", "create namespace y"), ("get nodes", "get pods")):
         open("b.cast", "w").write(text.replace(old, new))
         result = run("grade", "b.cast")
-        assert result.returncode == 4 and "CHANGED" in result.stdout, result
+        assert result.returncode == 4 and "changed after" in result.stdout, result
     open("c.cast", "w").write("\n".join(text.splitlines()[:2]) + "\n")
     assert run("grade", "c.cast").returncode == 1, "an empty session has passed"
 

@@ -14,10 +14,11 @@ extension Exam {
       hasPassed ? .right : .wrong,
       hasPassed
         ? Text(
-          "Passed: \(percent) % (\(Exam.mark) % are needed).", "通过：\(percent)%（需要 \(Exam.mark)%）。")
+          "Passed: \(percent) % (\(passMark.percent) % are needed).",
+          "通过：\(percent)%（需要 \(passMark.percent)%）。")
         : Text(
-          "Not passed: \(percent) % (\(Exam.mark) % are needed).",
-          "未通过：\(percent)%（需要 \(Exam.mark)%）。"))
+          "Not passed: \(percent) % (\(passMark.percent) % are needed).",
+          "未通过：\(percent)%（需要 \(passMark.percent)%）。"))
     recommend(results)
   }
 

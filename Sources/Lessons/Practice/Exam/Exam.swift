@@ -19,6 +19,7 @@ package struct Exam: StagedSession {
   package let tasks: [ExamTask]
   package let seed: UInt64
   package let minutes: Int
+  package var passMark: PassMark = PassMark(percent: Exam.mark)
   /// The lessons' titles, and which of them are there: where to go on from the report.
   let course: Course?
   package var stage: Stage
@@ -57,7 +58,7 @@ package struct Exam: StagedSession {
   package var isOver: Bool { results != nil }
   package var isComplete: Bool { isOver }
 
-  package mutating func pass(to time: Int64) { elapsed = Int(clamping: time / 1_000) }
+  package mutating func pass(to time: Int64) { elapsed = max(elapsed, Int(clamping: time / 1_000)) }
 
   package var items: [ScoredItem] {
     tasks.enumerated().map { place, task in
@@ -188,7 +189,13 @@ package struct Exam: StagedSession {
     return (results ?? []).reduce(0) { $0 + $1.share * $1.task.weight } / possible
   }
 
-  package var hasPassed: Bool { results != nil && share >= Exam.mark * 10 }
+  package var hasPassed: Bool { results != nil && share >= passMark.percent * 10 }
+
+  /// The inputs that solve every task and submit the exam.
+  package var referenceInputs: [String] {
+    tasks.enumerated().flatMap { ["task \($0.offset + 1)"] + $0.element.assignment.solution }
+      + ["submit"]
+  }
 }
 
 extension Console {

@@ -32,10 +32,10 @@ package struct Interview: StagedSession {
   var phase = Phase.asking
 
   package init(
-    _ questions: [InterviewQuestion], _ claims: Claims, seed: UInt64, on stage: Stage
+    _ questions: [InterviewQuestion], _ claims: Claims?, seed: UInt64, on stage: Stage
   ) {
     self.questions = questions
-    self.claims = claims.claims
+    self.claims = claims?.claims ?? []
     self.seed = seed
     self.stage = stage
     if questions.isEmpty { phase = .complete } else { ask() }
@@ -43,6 +43,8 @@ package struct Interview: StagedSession {
 
   package var isOver: Bool { phase == .complete }
   package var isComplete: Bool { phase == .complete }
+  package var isFinished: Bool { results.count == questions.count }
+  package mutating func welcomeBack() { ask() }
   package var items: [ScoredItem] {
     questions.enumerated().map { place, question in
       var item = ScoredItem(id: question.id, kind: "interview", maximum: 1_000)

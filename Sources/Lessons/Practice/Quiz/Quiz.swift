@@ -59,6 +59,7 @@ package struct Quiz: StagedSession {
 
   package var isOver: Bool { phase == .complete }
   package var isComplete: Bool { phase == .complete }
+  package var isFinished: Bool { results.count == chosen.count }
   package var score: Int { results.reduce(0) { $0 + $1.score } }
   package var possible: Int { chosen.count * 1_000 }
 
@@ -77,6 +78,16 @@ package struct Quiz: StagedSession {
 
   package func isWhole(_ line: String) -> Bool {
     reading(line) != .none || QuizVerbs.find(line) != nil || stage.console.isWhole(line)
+  }
+
+  package func wouldRejectAnswer(_ line: String) -> Bool {
+    if case .answer = reading(line.trimmed) { false } else { phase == .asking && !isTask }
+  }
+
+  /// Shows a returning learner where they are.
+  package mutating func welcomeBack() {
+    if phase == .asking { return ask() }
+    stage.say(.note, Text("(Press Enter to continue.)", "（按回车继续。）"))
   }
 
   // MARK: Questions

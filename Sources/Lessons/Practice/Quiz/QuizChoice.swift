@@ -45,7 +45,7 @@ extension Practice {
 }
 
 extension Template {
-  fileprivate func belongs(to topic: String) -> Bool {
+  func belongs(to topic: String) -> Bool {
     let word = topic.narrowed.lowercased()
     return id == word || lesson == word || step == word || Int(word).map { $0 == number } ?? false
   }

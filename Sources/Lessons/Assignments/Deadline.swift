@@ -1,0 +1,57 @@
+import Tree
+
+/// The last second at which work is on time, and the time zone in which it was stated.
+package struct Deadline: Hashable, Sendable {
+  package let unixSeconds: Int64
+  /// Seconds east of UTC.
+  private let offset: Int
+
+  /// Reads `YYYY-MM-DD[ HH:MM[:SS]][Z|±HH:MM]`. The stated day or minute counts to its end, and a
+  /// time without a zone is local.
+  package init?(_ text: String, localOffset: (CivilTime) -> Int) {
+    var rest = text.narrowed.trimmed.uppercased()[...]
+    func numbers(separatedBy separators: String) -> [Int] {
+      let field = rest.prefix { $0.isASCII && $0.isNumber || separators.contains($0) }
+      rest = rest.dropFirst(field.count)
+      return field.split(whereSeparator: separators.contains).map { Int($0) ?? -1 }
+    }
+    let date = numbers(separatedBy: "-/")
+    rest = rest.drop { $0 == "T" || $0 == " " }
+    var clock = numbers(separatedBy: ":")
+    if clock.count == 3, rest.first == "." { _ = numbers(separatedBy: ".") }
+    if clock.isEmpty { clock = [23, 59] }
+    if clock.count == 2 { clock.append(59) }
+    guard date.count == 3, (1970...9999).contains(date[0]), (1...12).contains(date[1]),
+      (1...CivilTime.days(inMonth: date[1], of: date[0])).contains(date[2]),
+      clock.count == 3, zip(clock, [23, 59, 59]).allSatisfy({ (0...$1).contains($0) })
+    else { return nil }
+    let time = CivilTime(
+      year: date[0], month: date[1], day: date[2], hour: clock[0], minute: clock[1],
+      second: clock[2])
+    guard let offset = rest.isEmpty ? localOffset(time) : Self.offset(ofZone: rest.trimmed) else {
+      return nil
+    }
+    self.offset = offset
+    unixSeconds = time.unixSeconds - Int64(offset)
+  }
+
+  package var text: String { format(unixSeconds) }
+
+  /// A time in the deadline's zone: `2027-03-01 18:00:59 +08:00`.
+  package func format(_ seconds: Int64) -> String {
+    let local = Timestamp(seconds: seconds + Int64(offset)).text
+    let minutes = abs(offset) / 60
+    return String(local.dropLast()).replacing("T", with: " ") + (offset < 0 ? " -" : " +")
+      + CivilTime.twoDigits(minutes / 60) + ":" + CivilTime.twoDigits(minutes % 60)
+  }
+
+  private static func offset(ofZone zone: String) -> Int? {
+    if zone == "Z" || zone == "UTC" { return 0 }
+    let digits = zone.dropFirst().filter { $0 != ":" }
+    guard let sign = zone.first, "+-".contains(sign), digits.count <= 4, let value = UInt(digits)
+    else { return nil }
+    let (hours, minutes) = digits.count > 2 ? (value / 100, value % 100) : (value, 0)
+    guard hours <= 14, minutes < 60 else { return nil }
+    return Int(hours * 3_600 + minutes * 60) * (sign == "-" ? -1 : 1)
+  }
+}

@@ -1,0 +1,94 @@
+import Markdown
+import Tree
+
+/// The part of some content that grading depends on: worlds, steps, checks and answer choices.
+///
+/// Prose is left out, so rewording does not make a new revision. The commands that a page runs
+/// stay, because learners copy generated names from their output.
+package struct Revision: Hashable, Sendable {
+  /// The lesson's folder; empty for a question bank.
+  package let folder: String
+  /// Each file by its path: a parsed tree for a definition, a string for any other file.
+  private let entries: Fields
+
+  package init(_ content: Content) throws(LessonProblem) {
+    folder = content.folder
+    var entries = Fields()
+    for (path, value) in content.definitions { entries[path] = Self.withoutProse(value) }
+    for text in content.texts { entries[text.path] = .string(Self.withoutProse(text)) }
+    for path in content.attachments { entries[path] = .string(try content.files.text(path)) }
+    self.entries = entries
+  }
+
+  package init(path: String, in files: LessonFiles) throws(LessonProblem) {
+    let text = try files.text(path)
+    guard let tree = try? Value(json: text), tree["format"]?.int == 1,
+      let folder = tree["folder"]?.string, let entries = tree["files"]?.object
+    else { throw LessonProblem(path, nil, "not a revision in format 1") }
+    self.folder = folder
+    self.entries = entries
+  }
+
+  /// The revision as JSON, one file per line.
+  package var text: String {
+    let rows = entries.map {
+      Value.string($0.key).json() + ": " + $0.value.json(escapingHTML: false)
+    }
+    return "{\"format\": 1, \"folder\": \(Value.string(folder).json()), \"files\": {\n"
+      + rows.joined(separator: ",\n") + "\n}}\n"
+  }
+
+  /// The revision as a course folder, for the usual loaders.
+  package var files: LessonFiles {
+    LessonFiles { path in entries[path].map { $0.string ?? $0.json(escapingHTML: false) } }
+  }
+
+  private static func withoutProse(_ value: Value) -> Value {
+    switch value {
+    case .array(let items): return .array(items.map(withoutProse))
+    case .object(let fields) where fields.names == ["en", "zh-Hans"]:
+      return .object(Fields(fields.map { ($0.key, .string(commands(in: $0.value.string ?? ""))) }))
+    case .object(let fields):
+      // A learner may answer with a choice's `text`, and `objects` are manifests.
+      let kept: Set<String> = ["text", "objects"]
+      return .object(
+        Fields(fields.map { ($0.key, kept.contains($0.key) ? $0.value : withoutProse($0.value)) }))
+    default: return value
+    }
+  }
+
+  private static func withoutProse(_ text: LessonText) -> String {
+    var result = "# -\n"
+    for step in text.steps {
+      result += "## \(step.id): -\n" + step.opening.map(withoutProse).joined()
+      for part in step.parts {
+        let body = part.blocks.map(withoutProse).joined()
+        // A walk with an explanation has one more pause.
+        if !body.isEmpty || part.name == "explain" { result += "### \(part.name)\n" + body }
+      }
+    }
+    return result
+  }
+
+  private static func commands(in markdown: String) -> String {
+    var reader = MarkdownReader(markdown)
+    var result = ""
+    while case .block(let block)? = try? reader.next() { result += withoutProse(block) }
+    return result
+  }
+
+  private static func withoutProse(_ block: Block) -> String {
+    switch block.content {
+    case .commands(let lines): return "```console\n" + lines.map { "$ \($0)\n" }.joined() + "```\n"
+    case .choice(let letter, let parts):
+      let words = parts.map { part -> String in
+        if case .code(let code) = part { "`\(code)`" } else { part.words }
+      }
+      return "\(letter). \(words.joined())\n\n"
+    default:
+      return block.inlines.map { part -> String in
+        if case .live = part { part.words + "\n\n" } else { "" }
+      }.joined()
+    }
+  }
+}

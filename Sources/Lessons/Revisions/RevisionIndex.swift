@@ -1,0 +1,71 @@
+import Tree
+
+/// The list of a course's archived revisions, `revisions/index.yaml`.
+package struct RevisionIndex: Hashable, Sendable {
+  package struct Item: Hashable, Sendable {
+    package let subject: String
+    package let number: Int
+    /// The digests of every wording that reduces to this revision.
+    package var contents: [String] = []
+    /// The releases that shipped it, for transcripts that have no content digest.
+    package var releases: [String] = []
+
+    package var name: String { "\(subject).\(number)" }
+    package var path: String { "revisions/\(name).json" }
+  }
+
+  package static let path: String = "revisions/index.yaml"
+
+  /// Oldest first.
+  package private(set) var items: [Item] = []
+
+  /// Reads the index; a course without one has no revisions.
+  package init(_ files: LessonFiles) throws(LessonProblem) {
+    guard files.has(Self.path) else { return }
+    let root = try DataFile(Self.path, in: files).root.only("format", "revisions")
+    try root.checkFormat()
+    items = try root.required("revisions").list().mapping { entry throws(LessonProblem) in
+      try entry.only("subject", "number", "contents", "releases")
+      return Item(
+        subject: try entry.required("subject").identifier(),
+        number: try entry.required("number").integer(in: 1...1_000_000),
+        contents: try entry["contents"]?.lines() ?? [],
+        releases: try entry["releases"]?.lines() ?? [])
+    }
+  }
+
+  /// Lists content under the revision that it reduces to.
+  ///
+  /// - Parameter files: the course that holds the archive.
+  /// - Returns: the index entry, and the revision if it is new and must be written.
+  package mutating func add(
+    _ content: Content, release: String?, in files: LessonFiles
+  ) throws(LessonProblem) -> (item: Item, newRevision: Revision?) {
+    let (revision, digest) = (try Revision(content), content.digest)
+    let candidates = items.indices.filter { items[$0].subject == content.subject }
+    var match = candidates.first { items[$0].contents.contains(digest) }
+    for index in candidates where match == nil {
+      if try Revision(path: items[index].path, in: files) == revision { match = index }
+    }
+    let index = match ?? items.count
+    if match == nil {
+      let number = (candidates.map { items[$0].number }.max() ?? 0) + 1
+      items.append(Item(subject: content.subject, number: number))
+    }
+    if !items[index].contents.contains(digest) { items[index].contents.append(digest) }
+    if let release, !items[index].releases.contains(release) {
+      items[index].releases.append(release)
+    }
+    return (items[index], match == nil ? revision : nil)
+  }
+
+  package var text: String {
+    let list = { (words: [String]) in Value.array(words.map(Value.string)).json() }
+    let rows = items.map { item in
+      "  - {subject: \(item.subject), number: \(item.number), releases: \(list(item.releases)), "
+        + "contents: \(list(item.contents))}\n"
+    }
+    return "# Written by `kubestep archive`. Transcripts are graded against these revisions.\n"
+      + "format: 1\nrevisions:\n" + rows.joined()
+  }
+}

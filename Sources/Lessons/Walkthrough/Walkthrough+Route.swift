@@ -1,0 +1,89 @@
+import Console
+
+/// The order in which steps are taken, for work that began in another revision of the lesson.
+extension Walkthrough {
+  /// The step that input belongs to; a visit to an earlier step does not change it.
+  package var stepID: String? { lesson.steps[homeIndex].id }
+
+  /// True once nothing is left but to read the last page.
+  package var isFinished: Bool {
+    isComplete
+      || homeIndex == route.last
+        && (lesson.steps[homeIndex].kind == .text || score.steps[homeIndex].state != .open)
+  }
+
+  /// The scored steps whose solution has been shown.
+  package var viewedSolutions: [String] {
+    score.steps.filter { $0.possible > 0 && ($0.sawSolution || $0.sawSolutionAsHint) }.map(\.id)
+  }
+
+  private var homeIndex: Int { home.first?.index ?? index }
+
+  var nextIndex: Int? { route.drop { $0 != index }.dropFirst().first }
+
+  /// Takes the steps in a recorded order, leaving out those that the lesson no longer has.
+  package mutating func follow(_ ids: [String]) {
+    var seen: Set<Int> = []
+    let indices = ids.compactMap(lesson.index(of:)).filter { seen.insert($0).inserted }
+    guard let first = indices.first, indices != route else { return }
+    route = indices
+    isRerouted = true
+    if first != index { restart(at: first) }
+  }
+
+  /// Keeps the results of another revision and continues with the steps that remain. New steps
+  /// before the learner's position are taken only if they have points.
+  package mutating func carry(over items: [ScoredItem]) {
+    for item in items {
+      if let place = lesson.index(of: item.id) { score.steps[place].carry(over: item) }
+    }
+    let lastDone = score.steps.lastIndex { $0.state != .open } ?? -1
+    route = route.filter {
+      score.steps[$0].state == .open && ($0 > lastDone || score.steps[$0].possible > 0)
+        || $0 == route.last && lesson.steps[$0].kind == .text
+    }
+    hasCarriedResults = true
+    guard let first = route.first else {
+      (index, phase, pieces) = (lesson.steps.count - 1, .complete, [])
+      return sayComplete()
+    }
+    restart(at: first)
+  }
+
+  /// Skips ahead to the step that a recorded input belongs to.
+  ///
+  /// - Returns: false if that step is already over or no longer exists.
+  package mutating func skipAhead(to id: String) -> Bool {
+    if stepID == id { return true }
+    guard let target = lesson.index(of: id), route.drop(while: { $0 != homeIndex }).contains(target)
+    else { return false }
+    while isFree || isVisiting { comeBack() }
+    confirmation = nil
+    while index != target, phase != .complete {
+      if case .paused = phase { endWalk() } else { skip() }
+    }
+    return true
+  }
+
+  private mutating func restart(at place: Int) {
+    putBack(to: lesson.console(at: place, like: console))
+    pieces = []
+    enter(place, afterLine: false)
+  }
+}
+
+extension StepResult {
+  fileprivate mutating func carry(over item: ScoredItem) {
+    take(earlier: item)
+    (attempts, hints) = (item.attempts, item.hints)
+    guard item.outcome != .open, item.outcome != .earlier else { return }
+    isEarlier = false
+    if item.maximum > 0 {
+      points = min(item.score, item.maximum) * possible / item.maximum
+    } else if possible > 0 {
+      // The step had no points when it was taken, so they are still to be earned.
+      (state, attempts, hints) = (.open, 0, 0)
+    }
+    sawSolution = item.maximum > 0 && item.score == 0
+  }
+}

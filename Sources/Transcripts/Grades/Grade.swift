@@ -1,0 +1,107 @@
+import Console
+import Lessons
+
+/// One row of a grade report. It round-trips through JSON, because worker processes compute it.
+package struct Grade: Hashable, Sendable {
+  /// How far the score can be trusted. Later cases take precedence.
+  package enum Status: String, CaseIterable, Sendable {
+    /// The file is intact, and its inputs earn the recorded score.
+    case verified
+    /// The file is intact, but this engine and course cannot confirm its score.
+    case unverified
+    case wrongAssignment = "wrong-assignment"
+    case modified
+    case unreadable
+    case missing
+  }
+
+  /// Whether the replay's output matches the recording. It never affects the verdict.
+  package enum Screen: String, Sendable {
+    case same, different
+    case notCompared = "not-compared"
+  }
+
+  package var file: String
+  package private(set) var status: Status
+  /// Why there is no replayed score.
+  package var problem: String?
+  /// The exit code of a problem with the course rather than with the transcript.
+  package var problemExitCode: Int32?
+  package var remarks: [Remark] = []
+
+  package var kind: String = ""
+  /// The ID in the transcript.
+  package var learner: String = ""
+  /// The roster ID and name of whoever handed the file in.
+  package var student: String = ""
+  package var name: String = ""
+  package var assignment: String = ""
+  package var lesson: String = ""
+  package var lessonVersion: String = ""
+  package var replayedVersion: String = ""
+  package var engine: String = ""
+  package var build: String = ""
+  package var content: String = ""
+  package var seed: String = ""
+  /// An exam's time limit.
+  package var minutes: Int?
+  /// The start, and the last input that affected the result, as RFC 3339 times.
+  package var started: String = ""
+  package var finished: String = ""
+
+  package var lines: Int = 0
+  /// Milliseconds from the start to the last input.
+  package var time: Int64 = 0
+  /// What the inputs earn in the replay.
+  package var items: [ScoredItem] = []
+  /// What the transcript says they earned.
+  package var recorded: Points?
+  package var isCompleted: Bool = false
+  /// True when the file's last line is truncated.
+  package var isTorn: Bool = false
+  /// True when the recording has its end record.
+  package var isEnded: Bool = false
+  /// The first line of the file that does not match its digest.
+  package var changedAt: Int?
+  package var divergence: Divergence?
+  package var screen: Screen = .notCompared
+  package var mark: PassMark = .lesson
+  /// Digests that copies of this work share.
+  package var fingerprints: Fingerprints = Fingerprints()
+
+  package init(_ file: String, status: Status = .verified, problem: String? = nil) {
+    self.file = file
+    self.status = status
+    self.problem = problem
+  }
+
+  package var points: Points { Points(items) }
+
+  /// Adds a remark, and takes the status that it implies unless the present one is more serious.
+  package mutating func add(_ remark: Remark) {
+    remarks.append(remark)
+    status = Status.allCases.last { $0 == status || $0 == remark.code.status } ?? status
+  }
+
+  package func has(_ code: Remark.Code) -> Bool { remarks.contains { $0.code == code } }
+
+  /// True if the score may go into a gradebook without review.
+  package var isCredited: Bool { status == .verified && !has(.solve) }
+
+  /// Nil when there is nothing to pass, as in a sandbox.
+  package var hasPassed: Bool? {
+    guard isCredited, lines > 0 else { return false }
+    guard !items.isEmpty else { return nil }
+    return isCompleted && mark.isReached(by: points.score, of: points.maximum)
+  }
+
+  package var exitStatus: Int32 {
+    switch status {
+    case .verified: hasPassed == false ? 1 : 0
+    case .wrongAssignment, .missing: 1
+    case .unreadable: 2
+    case .unverified: problemExitCode ?? 4
+    case .modified: 4
+    }
+  }
+}

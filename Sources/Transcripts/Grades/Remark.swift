@@ -1,0 +1,34 @@
+/// Something that a teacher should know about a submission, with its evidence.
+package struct Remark: Hashable, Sendable {
+  package enum Code: String, Sendable {
+    case modified, unverified, solve, late, clock, duplicate, missing, unfinished, truncated
+    case wrongSetup = "wrong-setup"
+    case wrongSeed = "wrong-seed"
+    case wrongLearner = "wrong-learner"
+    case referenceSolutions = "reference-solutions"
+    case viewedSolution = "viewed-solution"
+    case importedQuestions = "imported-questions"
+    case earlierSteps = "earlier-steps"
+    case notOnRoster = "not-on-roster"
+
+    /// The best status that a submission with this remark can have.
+    var status: Grade.Status {
+      switch self {
+      case .modified: .modified
+      case .unverified: .unverified
+      case .wrongSetup, .wrongSeed, .wrongLearner: .wrongAssignment
+      case .missing: .missing
+      default: .verified
+      }
+    }
+  }
+
+  package let code: Code
+  /// In the report's language.
+  package let message: String
+
+  package init(_ code: Code, _ message: String) {
+    self.code = code
+    self.message = message
+  }
+}

@@ -1,0 +1,33 @@
+import Tree
+
+/// The engine and the course content that produced a transcript.
+package struct Provenance: Hashable, Sendable {
+  package var engine: String = Engine.version
+  /// Empty before 0.5.0.
+  package var build: String = Engine.build
+  /// The digest of the lesson or question bank; empty for a sandbox, and before 0.5.0.
+  package var content: String = ""
+  /// A lesson's step IDs, in order.
+  package var steps: [String] = []
+
+  package init() {}
+
+  /// True if equal inputs must give equal results in this program.
+  package var isThisEngine: Bool { engine == Engine.version && build == Engine.build }
+
+  init(_ record: Value) {
+    engine = record["engine"]?.string ?? ""
+    build = record["build"]?.string ?? ""
+    content = record["content"]?.string ?? ""
+    steps = (record["steps"]?.array ?? []).compactMap(\.string)
+  }
+
+  func added(to record: Value) -> Value {
+    var record = record
+    record["engine"] = .string(engine)
+    record["build"] = .string(build)
+    if !content.isEmpty { record["content"] = .string(content) }
+    if !steps.isEmpty { record["steps"] = .array(steps.map(Value.string)) }
+    return record
+  }
+}

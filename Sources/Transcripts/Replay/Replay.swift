@@ -1,0 +1,188 @@
+import Console
+import Lessons
+
+/// Runs the inputs of one part of a transcript through a session.
+///
+/// A lesson's inputs go to the steps that they were typed at. Unless the session is headless,
+/// screens are compared too, and the generated names of another engine are translated.
+package struct Replay: Sendable {
+  package private(set) var session: any Session
+  /// The first input whose points or exit code differ from the recording.
+  package private(set) var resultDivergence: Divergence?
+  /// The first input whose result or screen output differs.
+  package private(set) var divergence: Divergence?
+  /// The number of the transcript's inputs that are done, including those of earlier parts.
+  package private(set) var played: Int
+  /// The screen output of the last input: its prompt, the input and its output.
+  package private(set) var screen: String
+  /// The steps whose solution was shown, each with the number of the input that showed it.
+  package private(set) var viewedSolutions: [(step: String, input: Int)] = []
+  /// The number of the last input that changed the score or finished the work.
+  package private(set) var lastScoringInput: Int?
+
+  private let lines: ArraySlice<Transcript.Line>
+  private let stepIDs: [String?]
+  private let hasRecordedResults: Bool
+  private let isHeadless: Bool
+  private let translatesNames: Bool
+  private var names: GeneratedNames = GeneratedNames()
+  private var numbers: GeneratedNumbers = GeneratedNumbers()
+  private var tally: Tally = Tally()
+
+  /// - Parameters:
+  ///   - part: the transcript's last part by default.
+  ///   - isSameContent: false if the session runs on other content than the recording did.
+  package init(
+    _ transcript: Transcript, part: Transcript.Part? = nil, session: any Session,
+    isSameContent: Bool = true
+  ) {
+    let part = part ?? transcript.parts.last
+    self.session = session
+    lines = transcript.lines[part?.range ?? 0..<0]
+    played = lines.startIndex
+    if let part, let lesson = (session as? Walkthrough)?.lesson {
+      stepIDs = transcript.stepIDs(in: part, lessonSteps: lesson.steps.map(\.id))
+    } else {
+      stepIDs = lines.map { _ in nil }
+    }
+    hasRecordedResults = transcript.format > 1
+    isHeadless = session.surroundings.isHeadless
+    translatesNames = !isHeadless && !(isSameContent && transcript.isFromThisEngine)
+    screen = self.session.drain().map(\.text).joined()
+    if translatesNames, let first = lines.first {
+      learn(recorded: first.splitScreen.before, replayed: screen)
+    }
+  }
+
+  package var isAtEnd: Bool { played == lines.endIndex }
+
+  /// Plays the next input and returns its output; nil at the end, or when `isStopped` says so.
+  package mutating func next(unless isStopped: () -> Bool = { false }) -> String? {
+    guard !isAtEnd else { return nil }
+    let line = lines[played]
+    let record = line.record
+    if played > lines.startIndex { screen = "" }
+    if var surroundings = record.surroundings {
+      surroundings.isHeadless = isHeadless
+      session.surroundings = surroundings
+    }
+    let isWanted = stepIDs[played - lines.startIndex].map { session.skipAhead(to: $0) } ?? true
+    let (viewed, wasFinished, step) = (session.viewedSolutions, session.isFinished, session.stepID)
+    session.pass(to: record.asked)
+    if !isHeadless { screen += session.prompt + record.line + "\n" }
+    session.pass(to: record.time)
+    var text = ""
+    // A submitted exam accepts no more input.
+    if isWanted, !record.isAbandoned, !(session.isOver && session is Exam) {
+      guard run(record, &text, isStopped) else { return nil }
+    }
+    played += 1
+    screen = record.isAbandoned ? line.screen : screen + text
+    for step in session.viewedSolutions where !viewed.contains(step) {
+      viewedSolutions.append((step, played))
+    }
+    if session.stepID != step { numbers = GeneratedNumbers() }
+    let before = tally.score
+    compare(line)
+    if translatesNames { learn(recorded: line.splitScreen.output, replayed: text) }
+    if tally.score != before || session.isFinished != wasFinished { lastScoringInput = played }
+    return text
+  }
+
+  /// Plays the remaining inputs; false if `isStopped` ended the replay.
+  @discardableResult
+  package mutating func finish(unless isStopped: () -> Bool = { false }) -> Bool {
+    while next(unless: isStopped) != nil {}
+    return isAtEnd
+  }
+
+  /// Runs an input with its recorded files, edits and interrupt. Nothing touches the disk.
+  private mutating func run(
+    _ record: LineRecord, _ text: inout String, _ isStopped: () -> Bool
+  ) -> Bool {
+    defer { _ = session.drainFiles() }
+    session.submit(input(of: record))
+    var files = record.files[...]
+    var edits = record.edits[...]
+    while true {
+      let state = session.advance(events: min(2_000, max(1, untilInterrupt(record))))
+      text += printed()
+      if case .finished = state { return true }
+      if isStopped() { return false }
+      if untilInterrupt(record) <= 0 {
+        session.interrupt()
+        text += printed()
+        return true
+      }
+      switch state {
+      case .running, .finished: continue
+      case .wantsFile(let path):
+        if let place = files.firstIndex(where: { $0.path == path }) {
+          let file = files.remove(at: place)
+          session.supply(file: path, file.text.map(names.translated), problem: file.problem)
+        } else {
+          session.supply(file: path, nil, problem: "error: the recording has no file \(path)")
+        }
+      case .wantsEdit(let offered):
+        let edit = edits.popFirst()
+        var saved = edit?.text.map(names.translated)
+        if translatesNames { saved = saved?.withObjectIdentity(of: offered.text) }
+        session.supply(edited: saved, problem: edit?.problem ?? "")
+      }
+    }
+  }
+
+  private mutating func input(of record: LineRecord) -> String {
+    guard translatesNames else { return record.line }
+    // An answer that quotes a choice no longer matches once the choice is reworded.
+    if record.items.count == 1, let answer = record.items[0].answer, !record.line.isEmpty,
+      record.items[0].outcome != .skipped, session.wouldRejectAnswer(record.line)
+    {
+      return "answer " + names.translated(answer)
+    }
+    if record.exit == 0 {
+      var copy = session
+      names.learn(typed: record.line) { copy.completions($0, cursor: $0.utf8.count).map(\.text) }
+    }
+    return numbers.translated(answer: names.translated(record.line))
+  }
+
+  private mutating func learn(recorded: String, replayed: String) {
+    names.learn(recorded: recorded, replayed: replayed)
+    numbers.learn(recorded: recorded, replayed: replayed)
+  }
+
+  private func untilInterrupt(_ record: LineRecord) -> Int {
+    record.interrupted.map { $0 - session.rounds }
+      ?? record.interruptedAtEvent.map { $0 - session.eventCount } ?? .max
+  }
+
+  private mutating func printed() -> String { session.drain().map(\.text).joined() }
+
+  private mutating func compare(_ line: Transcript.Line) {
+    var replayed = line.record
+    replayed.take(session, &tally)
+    if replayed.items.contains(where: { $0.outcome != .open }) { numbers = GeneratedNumbers() }
+    // A headless lesson leaves out the commands that only print a report.
+    if isHeadless { replayed.exit = line.record.exit }
+    if resultDivergence == nil, hasRecordedResults {
+      resultDivergence = Divergence(number: played, recorded: line.record, replayed: replayed)
+    }
+    divergence = divergence ?? resultDivergence
+    if divergence == nil, !isHeadless {
+      divergence = Divergence(number: played, recorded: line, screen: screen)
+    }
+  }
+}
+
+extension String {
+  /// An edited manifest with the server-assigned fields of the one that the editor is offered now.
+  /// The API server rejects an edit that changes them.
+  fileprivate func withObjectIdentity(of offered: String) -> String {
+    let fields = ["  uid: ", "  resourceVersion: ", "  creationTimestamp: ", "    uid: "]
+    let field = { (row: Substring) in fields.first(where: row.hasPrefix) }
+    var current = Dictionary(grouping: offered.split(separator: "\n").reversed(), by: field)
+    return split(separator: "\n", omittingEmptySubsequences: false)
+      .map { row in field(row).flatMap { current[$0]?.popLast() } ?? row }.joined(separator: "\n")
+  }
+}

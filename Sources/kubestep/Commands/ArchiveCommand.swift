@@ -1,0 +1,75 @@
+import ArgumentParser
+import Lessons
+import Resources
+import Terminal
+
+/// `kubestep archive`: keeps the course's grading rules, so that later edits do not affect grades.
+struct ArchiveCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "archive",
+    abstract: localized("Archive a course's current revision for grading.", "存档课程的当前版本，供以后评分。"),
+    discussion: localized(
+      "Run this before you hand out a course. It writes to the course's revisions folder, and transcripts then keep their grades after any edit.",
+      "请在发布课程之前运行。存档写入课程的 revisions 目录，此后无论怎样修改课程，已有记录的成绩都不受影响。"))
+
+  @Option(help: .lessons) var lessons: String?
+  @Option(
+    help: .localized(
+      "Archive this older copy of the course instead.", "改为存档此目录中的旧版课程。", valueName: "folder"))
+  var from: String?
+  @Option(
+    help: .localized(
+      "The kubestep version that used this revision (needed for 0.4.0 and earlier).",
+      "使用该版课程的 kubestep 版本（0.4.0 及更早版本需要）。", valueName: "version"))
+  var release: String?
+  @Flag(
+    help: .localized(
+      "Write nothing; exit with 1 if anything is not archived.", "不写入文件；有未存档的内容时退出码为 1。"))
+  var check: Bool = false
+  @Option(help: .language) var lang: String?
+
+  mutating func run() throws {
+    _ = try Languages.chosen(lang)
+    let folder = try CourseFiles.folder(lessons)
+    let files = try CourseFiles.find(folder)
+    var writes: [(path: String, text: String)] = []
+    var changed: [String] = []
+    do {
+      var index = try RevisionIndex(files)
+      for content in try contents(of: Classroom(from ?? folder)) {
+        let before = index
+        let (item, revision) = try index.add(content, release: release, in: files)
+        if let revision { writes.append((item.path, revision.text)) }
+        if index != before { changed.append(item.name) }
+      }
+      writes.append((RevisionIndex.path, index.text))
+    } catch let problem as LessonProblem {
+      throw Leave(status: 3, message: "kubestep: \(problem.description)")
+    }
+    let names = changed.joined(separator: ", ")
+    guard !changed.isEmpty else {
+      return Output.write(localized("The archive is up to date.\n", "存档已是最新。\n"))
+    }
+    if check {
+      throw Leave(
+        Text("not archived: \(names); run kubestep archive", "尚未存档：\(names)；请运行 kubestep archive"),
+        status: 1)
+    }
+    Disk.makeFolder(folder + "/revisions", mode: 0o777)
+    for (path, text) in writes {
+      let file = try AtomicFile(folder + "/" + path, mode: 0o666)
+      try file.write(text)
+      try file.commit()
+    }
+    Output.write(Speech.fitted(localized("Archived \(names).\n", "已存档：\(names)。\n")))
+  }
+
+  private func contents(of classroom: Classroom) throws -> [Content] {
+    let lessons = try classroom.course.present.map {
+      Content(try classroom.lesson($0.id), in: classroom.files)
+    }
+    guard classroom.files.has("practice.yaml") else { return lessons }
+    return try lessons
+      + ["quiz", "exam", "interview"].map { try Content(classroom.practice(), mode: $0) }
+  }
+}

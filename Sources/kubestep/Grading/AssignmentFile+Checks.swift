@@ -1,0 +1,81 @@
+import Lessons
+import Transcripts
+import Tree
+
+/// Compares a transcript with what was assigned.
+extension AssignmentFile {
+  /// Seconds that a clock may go back, as when it synchronizes, without a remark.
+  private static let clockTolerance: Int64 = 120
+
+  func check(_ start: SessionStart, _ factory: SessionFactory, _ grade: inout Grade) {
+    if start.assignment.isEmpty {
+      grade.add(.wrongSetup, "not started with kubestep start", "不是用 kubestep start 开始的")
+    } else if start.assignment != id {
+      grade.add(
+        .wrongSetup, "recorded for assignment \(start.assignment), not \(id)",
+        "这是作业 \(start.assignment) 的记录，而不是 \(id)")
+    }
+    let expectedSeed = seed(for: start.learner)
+    if start.seed != expectedSeed {
+      grade.add(
+        .wrongSeed, "the seed is \(start.seed), but this learner's is \(expectedSeed)",
+        "种子是 \(start.seed)，而该学习者的种子应为 \(expectedSeed)")
+    }
+    let found = start.kind == "lesson" ? "lesson " + start.lesson : start.kind
+    let expected = if case .lesson(let id) = work { "lesson " + id } else { mode }
+    if found != expected {
+      grade.add(.wrongSetup, "\(found) instead of \(expected)", "内容是 \(found)，而不是 \(expected)")
+    } else if start.setup["questions"] != nil {
+      grade.add(.wrongSetup, "the questions are not from the course", "题目不是来自课程题库")
+    } else if mode != "lesson" {
+      checkDraw(start, factory, &grade)
+    }
+  }
+
+  func check(finished: Int64, input: Int, _ transcript: Transcript, _ grade: inout Grade) {
+    if let due, finished > due.unixSeconds {
+      grade.add(
+        .late, "late: input \(input) is from \(due.format(finished)), due \(due.text)",
+        "迟交：第 \(input) 条输入的时间是 \(due.format(finished))，截止时间是 \(due.text)")
+    }
+    let dates =
+      [transcript.startDate] + transcript.lines.compactMap(\.record.date).map { max(0, $0) }
+    guard
+      let input = dates.indices.dropFirst()
+        .first(where: { dates[$0 - 1] - dates[$0] > Self.clockTolerance })
+    else { return }
+    let minutes = (dates[input - 1] - dates[input]) / 60
+    grade.add(
+      .clock, "the system clock went back \(minutes) minutes before input \(input)",
+      "第 \(input) 条输入之前，系统时钟被调回了 \(minutes) 分钟")
+  }
+
+  private func checkDraw(_ start: SessionStart, _ factory: SessionFactory, _ grade: inout Grade) {
+    if let expected = minutes(forTasks: start.chosen.count), start.minutes != expected {
+      let found = start.minutes ?? 0
+      grade.add(
+        .wrongSetup, "a time limit of \(found) minutes instead of \(expected)",
+        "时限是 \(found) 分钟，而不是 \(expected) 分钟")
+    }
+    let editions = (try? factory.candidates(for: start)) ?? []
+    let draws = editions.compactMap(\.practice).map { practice in
+      Result { () throws(LessonProblem) in try draw(from: practice, seed: seed(for: start.learner))
+      }
+    }
+    guard !draws.contains(.success(start.chosen)), let first = draws.first else { return }
+    switch first {
+    case .failure(let problem):
+      grade.add(
+        .wrongSetup, "the assignment has an \(problem.message)", "作业文件有误：\(problem.message)")
+    case .success(let ids):
+      let list = { (ids: [String]) in
+        "\(ids.count) (" + ids.prefix(5).joined(separator: ", ") + (ids.count > 5 ? ", …)" : ")")
+      }
+      // A question bank that the course does not know may have drawn other questions.
+      grade.add(
+        editions[0].isExact ? .wrongSetup : .unverified,
+        "other questions than assigned: \(list(start.chosen)) instead of \(list(ids))",
+        "题目与布置的不同：实际为 \(list(start.chosen))，应为 \(list(ids))")
+    }
+  }
+}

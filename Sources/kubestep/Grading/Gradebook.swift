@@ -1,0 +1,127 @@
+import Lessons
+import Submissions
+import Transcripts
+
+/// The checks that need the whole class: who handed in what, duplicates and missing work.
+final class Gradebook {
+  /// Something that duplicates share.
+  private enum Key: Hashable {
+    case recording(String)
+    case mistakes(String)
+    case learnerAndWork(String)
+  }
+
+  /// Two names are enough to give every member another file as evidence.
+  private struct Group {
+    let first: String
+    var second: String = ""
+    var count: Int = 0
+  }
+
+  private let roster: Roster?
+  private let assignment: AssignmentFile?
+  private let spool: GradeSpool = GradeSpool()
+  private var groups: [Key: Group] = [:]
+  private var submitters: Set<String> = []
+  /// A skipped file for each student who has one.
+  private var skipped: [String: String] = [:]
+  private(set) var count: Int = 0
+
+  init(roster: Roster?, assignment: AssignmentFile?) {
+    self.roster = roster
+    self.assignment = assignment
+  }
+
+  func add(_ grade: Grade, pathInCollection: String) throws {
+    var grade = grade
+    identify(&grade, submitter: roster?.submitter(ofPath: pathInCollection))
+    for key in keys(of: grade) {
+      groups[key, default: Group(first: grade.file)].count += 1
+      if groups[key]?.count == 2 { groups[key]?.second = grade.file }
+    }
+    count += 1
+    try spool.append(grade)
+  }
+
+  func skip(_ submission: Submission) {
+    guard let student = roster?.submitter(ofPath: submission.pathInCollection) else { return }
+    skipped[student.id] = submission.path
+  }
+
+  /// Calls `body` with each grade in order, and then with a row for each student without one.
+  func read(_ body: (Grade) throws -> Void) throws {
+    try spool.read { try body(withDuplicates($0)) }
+    for student in roster?.students ?? [] where !submitters.contains(student.id) {
+      var grade = Grade("")
+      (grade.learner, grade.student, grade.name) = (student.id, student.id, student.name)
+      if let assignment {
+        (grade.assignment, grade.kind) = (assignment.id, assignment.mode)
+        grade.mark = assignment.passMark
+        if case .lesson(let id) = assignment.work { grade.lesson = id }
+      }
+      let file = skipped[student.id].map { localized(" (skipped \($0))", "（已跳过 \($0)）") } ?? ""
+      grade.add(
+        .missing, "missing: on the roster, but no transcript\(file)", "未提交：在名单中，但没有记录\(file)")
+      try body(grade)
+    }
+  }
+
+  private func identify(_ grade: inout Grade, submitter: Roster.Student?) {
+    guard let roster else { return }
+    let learner = grade.learner
+    let author = roster.student(id: learner)
+    if let student = submitter ?? author {
+      (grade.student, grade.name) = (student.id, student.name)
+      submitters.insert(student.id)
+    }
+    guard grade.status != .unreadable else { return }
+    if let author, let submitter, author != submitter {
+      grade.add(
+        .wrongLearner, "handed in by \(submitter.id), but recorded by \(author.id)",
+        "由 \(submitter.id) 提交，但记录属于 \(author.id)")
+    } else if author == nil {
+      grade.add(.notOnRoster, "learner \"\(learner)\" is not on the roster", "学习者“\(learner)”不在名单中")
+    }
+  }
+
+  /// Strongest evidence first.
+  private func keys(of grade: Grade) -> [Key] {
+    var keys: [Key] = []
+    let prints = grade.fingerprints
+    if !prints.recording.isEmpty { keys.append(.recording(prints.recording)) }
+    if !prints.mistakes.isEmpty { keys.append(.mistakes(prints.mistakes)) }
+    let work = grade.assignment.isEmpty ? grade.lesson : grade.assignment
+    if !grade.learner.isEmpty, !work.isEmpty {
+      keys.append(.learnerAndWork(AssignmentFile.normalized(learner: grade.learner) + "\n" + work))
+    }
+    return keys
+  }
+
+  private func withDuplicates(_ grade: Grade) -> Grade {
+    var grade = grade
+    var named: Set<String> = []
+    for key in keys(of: grade) {
+      guard let group = groups[key], group.count > 1 else { continue }
+      var others = group.first == grade.file ? group.second : group.first
+      if group.count > 2 {
+        others += localized(" and \(group.count - 2) more", " 等 \(group.count - 1) 个文件")
+      }
+      guard named.insert(others).inserted else { continue }
+      switch key {
+      case .recording:
+        grade.add(
+          .duplicate, "duplicate: the same inputs at the same times as \(others)",
+          "重复：输入内容和时间都与 \(others) 相同")
+      case .mistakes:
+        grade.add(
+          .duplicate, "duplicate: the same inputs, mistakes included, as \(others)",
+          "重复：输入内容（包括输错的命令）与 \(others) 相同")
+      case .learnerAndWork:
+        grade.add(
+          .duplicate, "duplicate: \(grade.learner) also recorded \(others)",
+          "重复：\(others) 也是 \(grade.learner) 的记录")
+      }
+    }
+    return grade
+  }
+}

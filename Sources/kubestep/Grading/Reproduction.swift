@@ -1,0 +1,106 @@
+import Console
+import Lessons
+import Transcripts
+
+/// The replay of one part of a transcript on the edition that matches it best.
+struct Reproduction {
+  let edition: Edition
+  let replay: Replay
+  /// What the inputs earn, by the rules of the release that recorded them.
+  let items: [ScoredItem]
+  /// Scored steps that the edition has and the recorded lesson did not.
+  let addedSteps: [String]
+  /// True if the replay confirms the recorded score.
+  let isConfirmed: Bool
+
+  /// Tries each candidate edition: first headless, which is enough unless generated names or the
+  /// wording of choices have changed, and then with screens.
+  ///
+  /// - Parameter willPlay: called with each input and its number.
+  static func best(
+    _ transcript: Transcript, _ part: Transcript.Part, _ factory: SessionFactory,
+    comparesScreens: Bool = false, willPlay: (Int, String) -> Void = { _, _ in }
+  ) throws -> Reproduction {
+    var best: Reproduction?
+    var failure: (any Error)?
+    for edition in try factory.candidates(for: part.start) {
+      for isHeadless in comparesScreens ? [false, true] : [true, false] {
+        do {
+          let attempt = try Reproduction(transcript, part, edition, factory, isHeadless, willPlay)
+          // Only a full replay may accuse a transcript of being modified.
+          let isSuspect =
+            isHeadless && transcript.isFromThisEngine && attempt.replay.resultDivergence != nil
+          if attempt.isConfirmed, !isSuspect { return attempt }
+          if best == nil || best?.edition.revision == edition.revision && !isHeadless {
+            best = attempt
+          }
+        } catch {
+          failure = failure ?? error
+        }
+      }
+    }
+    guard let best else { throw failure ?? Leave(status: 4) }
+    return best
+  }
+
+  private init(
+    _ transcript: Transcript, _ part: Transcript.Part, _ edition: Edition,
+    _ factory: SessionFactory, _ isHeadless: Bool, _ willPlay: (Int, String) -> Void
+  ) throws {
+    willPlay(0, "")
+    var replay = try factory.replay(transcript, part, on: edition, isHeadless: isHeadless)
+    for index in part.range {
+      willPlay(index + 1, transcript.lines[index].record.line)
+      _ = replay.next()
+    }
+    self.edition = edition
+    self.replay = replay
+    let session = replay.session
+    if transcript.format == 1, let lesson = edition.lesson {
+      items = Format1.rescored(session.items, in: lesson)
+      addedSteps = []
+      let recorded = Format1.recordedScore(in: transcript)
+      isConfirmed = recorded == nil || recorded == Points(items) && session.isFinished
+      return
+    }
+    let route = edition.route(transcript, part)
+    let added = session.items.filter { !(route?.contains($0.id) ?? true) }
+    items = session.items.filter { $0.maximum > 0 || !added.contains($0) }
+    addedSteps = added.filter { $0.maximum > 0 }.map(\.id)
+    let wasFinished = transcript.lines[part.range].last?.record.isFinished ?? false
+    isConfirmed =
+      part.range.isEmpty
+      || addedSteps.isEmpty && items.hasSamePoints(as: transcript.items(in: part))
+        && (session.isFinished || !wasFinished)
+  }
+}
+
+extension Edition {
+  /// The recorded order of steps, when the transcript's own lesson is unknown.
+  fileprivate func route(_ transcript: Transcript, _ part: Transcript.Part) -> [String]? {
+    guard !isExact, let lesson, transcript.format > 1, part.start.setup["earlier"] == nil,
+      part.start.carried == nil
+    else { return nil }
+    if !part.start.provenance.steps.isEmpty { return part.start.provenance.steps }
+    // Before 0.5.0, only the steps that were reached are known.
+    let reached = transcript.items(in: part).map(\.id)
+    if transcript.lines[part.range].last?.record.isComplete == true { return reached }
+    return reached + lesson.steps.map(\.id).reversed().prefix { !reached.contains($0) }.reversed()
+  }
+}
+
+extension SessionFactory {
+  /// A replay that is ready to play the first input of a part.
+  func replay(
+    _ transcript: Transcript, _ part: Transcript.Part, on edition: Edition, isHeadless: Bool
+  ) throws -> Replay {
+    var start = part.start
+    start.surroundings.isHeadless = isHeadless
+    var session = try session(start, "", on: edition)
+    if var lesson = session as? Walkthrough, let route = edition.route(transcript, part) {
+      lesson.follow(route)
+      session = lesson
+    }
+    return Replay(transcript, part: part, session: session, isSameContent: edition.isExact)
+  }
+}

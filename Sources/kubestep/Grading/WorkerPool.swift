@@ -1,0 +1,76 @@
+import Glibc
+import Transcripts
+
+/// Grades transcripts in worker processes, so that a crash or a timeout affects only one of them.
+/// Results are delivered in the order of submission.
+final class WorkerPool {
+  typealias Completion = (Grade) throws -> Void
+
+  /// How many results may wait for a slower job before them.
+  private static let window: Int = 512
+
+  private let size: Int
+  private let limits: Limits
+  private let makeWorker: () throws -> WorkerProcess
+  private var workers: [WorkerProcess] = []
+  private var pending: [Int: (grade: Grade?, completion: Completion)] = [:]
+  private var submitted: Int = 0
+
+  init(size: Int, limits: Limits, makeWorker: @escaping () throws -> WorkerProcess) {
+    self.size = size
+    self.limits = limits
+    self.makeWorker = makeWorker
+  }
+
+  deinit { for worker in workers { worker.kill() } }
+
+  /// Starts grading a transcript, as soon as a worker is free.
+  func submit(_ transcript: String, file: String, completion: @escaping Completion) throws {
+    while pending.count >= Self.window || workers.count(where: { $0.job != nil }) >= size {
+      try wait()
+    }
+    if !workers.contains(where: { $0.job == nil }) { workers.append(try makeWorker()) }
+    workers.first { $0.job == nil }?.give(transcript, file: file, job: submitted)
+    pending[submitted] = (nil, completion)
+    submitted += 1
+  }
+
+  /// Delivers a grade that needs no replay, in its turn.
+  func submit(_ grade: Grade, completion: @escaping Completion) throws {
+    while pending.count >= Self.window { try wait() }
+    pending[submitted] = (grade, completion)
+    submitted += 1
+    try deliver()
+  }
+
+  func finish() throws { while !pending.isEmpty { try wait() } }
+
+  /// Handles the workers' messages for up to a second.
+  ///
+  /// - Returns: true if `input` has become readable.
+  @discardableResult
+  func wait(orFor input: Int32 = -1) throws -> Bool {
+    let busy = workers.filter { $0.job != nil }
+    var ends = (busy.map(\.output) + [input]).map {
+      pollfd(fd: $0, events: Int16(POLLIN), revents: 0)
+    }
+    _ = poll(&ends, nfds_t(ends.count), 1_000)
+    for (worker, end) in zip(busy, ends) {
+      guard let job = worker.job else { continue }
+      // A result that is waiting counts, however long the parent was busy.
+      let isLate = end.revents == 0 && worker.isLate(limits)
+      let (grade, isGone) = end.revents == 0 ? (nil, isLate) : worker.read()
+      pending[job]?.grade = isGone ? worker.fail(limits, isLate: isLate) : grade
+      if isGone { workers.removeAll { $0 === worker } }
+    }
+    try deliver()
+    return ends[busy.count].revents != 0
+  }
+
+  private func deliver() throws {
+    while let next = pending[submitted - pending.count], let grade = next.grade {
+      pending[submitted - pending.count] = nil
+      try next.completion(grade)
+    }
+  }
+}

@@ -1,0 +1,78 @@
+import Console
+import Lessons
+import Resources
+import Terminal
+import Transcripts
+
+import protocol Console.Session
+
+/// `play --step` and `play --at`: shows the recorded screen while a replay keeps the world live.
+@MainActor
+struct LivePlayback {
+  let transcript: Transcript
+  let factory: SessionFactory
+  let isStepping: Bool
+  /// The input after which to pause first.
+  let firstPause: Int?
+  private let profile: TerminalProfile = .current()
+
+  init(_ transcript: Transcript, _ factory: SessionFactory, isStepping: Bool, firstPause: Int?) {
+    self.transcript = transcript
+    self.factory = factory
+    self.isStepping = isStepping
+    self.firstPause = firstPause
+  }
+
+  func run() throws {
+    if isStepping, profile.isInputTerminal {
+      Speech.message(
+        localized(
+          "Enter plays the next input and quit ends playback. Any other command runs on a copy of the learner's cluster.\n\n",
+          "回车播放下一条输入，quit 结束播放。其他命令会在学习者集群的副本上运行。\n\n"))
+    }
+    for part in transcript.parts {
+      let candidates = try factory.candidates(for: part.start)
+      let edition =
+        candidates[0].isExact || candidates.count == 1
+        ? candidates[0] : try Reproduction.best(transcript, part, factory).edition
+      var replay = try factory.replay(transcript, part, on: edition, isHeadless: false)
+      for line in transcript.lines[part.range] {
+        let screen = line.splitScreen
+        Output.replay(screen.before)
+        Output.write("\(replay.played + 1)> \(line.record.line)\n")
+        guard replay.next(unless: { Interrupts.take() }) != nil else { throw Leave(status: 130) }
+        Output.replay(screen.output)
+        if replay.divergence?.number == replay.played {
+          Speech.message(
+            localized(
+              "kubestep: input \(replay.played) gives other output today; playback shows the recorded screen\n",
+              "kubestep：第 \(replay.played) 条输入现在的输出有所不同；播放的是记录中的画面\n"))
+        }
+        guard replay.played >= firstPause ?? 1 else { continue }
+        let console = (replay.session as? any StyledSession)?.console ?? replay.session
+        guard isStepping else {
+          // An archived revision has no text to continue the lesson with.
+          let session = edition.revision == nil ? replay.session : console
+          throw Leave(status: driver(for: session).run(historyName: "play.history"))
+        }
+        guard pause(in: console, after: replay.played) else { return }
+      }
+    }
+  }
+
+  /// Runs commands on a copy of the world; returns true to continue the recording.
+  private func pause(in console: any Session, after input: Int) -> Bool {
+    var console = console
+    console.surroundings = Surroundings(profile, Speech.language)
+    let driver = driver(for: console)
+    driver.playbackPosition = "[\(input)/\(transcript.lines.count)] "
+    driver.run(historyName: "play.history")
+    // When piped commands run out, the rest plays without pauses.
+    return driver.ending == .nextInput || driver.ending == .endOfInput && !profile.isInputTerminal
+  }
+
+  private func driver(for session: any Session) -> SessionDriver {
+    let recording = Recording(CastHeader(), SessionStart(kind: "playback"))
+    return SessionDriver(session, profile: profile, recording: recording, isKept: false)
+  }
+}

@@ -1,0 +1,105 @@
+import Console
+import Lessons
+import Resources
+import Terminal
+import Transcripts
+
+/// A saved session, replayed on the installed engine and course so that the learner can continue.
+///
+/// The transcript is only ever appended to. An `upgrade` record marks where another engine or other
+/// content took over, and whether the lesson had to restart with its results carried over.
+@MainActor
+struct Resumption {
+  let attempt: ProgressFiles.Attempt
+  private(set) var session: any Session
+  /// True if the lesson continues in a new cluster, because its inputs no longer replay.
+  private(set) var isRestart: Bool = false
+  /// True if Ctrl-C stopped the replay.
+  let wasInterrupted: Bool
+  private let start: SessionStart
+  /// The opening page, if no input has sealed it into the transcript yet.
+  private let unrecordedScreen: String
+
+  /// Returns nil if the session cannot be continued.
+  init?(_ attempt: ProgressFiles.Attempt, _ factory: SessionFactory, _ language: Language) {
+    let transcript = attempt.transcript
+    guard let part = transcript.parts.last, var start = try? factory.identified(part.start),
+      let fresh = try? factory.session(start, attempt.path)
+    else { return nil }
+    var replay = Replay(
+      transcript, session: fresh,
+      isSameContent: start.provenance.content == part.start.provenance.content)
+    var progress = Progress(profile: .current())
+    let count = part.range.count
+    wasInterrupted = !replay.finish(unless: {
+      progress.report(Text("Restoring progress: \(count) lines", "正在恢复进度：\(count) 行")[language])
+      return Interrupts.take()
+    })
+    progress.finish()
+    session = replay.session
+    if start.kind == "lesson", wasInterrupted || !session.items.hasSamePoints(as: transcript.items)
+    {
+      start.carried = transcript.items
+      guard let restarted = try? factory.session(start, attempt.path) else { return nil }
+      (session, isRestart) = (restarted, true)
+    } else if wasInterrupted {
+      return nil
+    }
+    self.attempt = attempt
+    self.start = start
+    unrecordedScreen =
+      isRestart ? session.drain().map(\.text).joined() : count == 0 ? replay.screen : ""
+  }
+
+  /// The transcript up to its last complete input.
+  var text: String {
+    let text = String(
+      decoding: attempt.text.utf8.prefix(attempt.transcript.wholeBytes), as: UTF8.self)
+    return text.utf8.last == 10 ? text : text + "\n"
+  }
+
+  /// Opens the saved transcript for appending; nil if another window has it.
+  func reopen() -> TranscriptFile? {
+    TranscriptFile.goOn(attempt.path, after: attempt.transcript.wholeBytes)
+  }
+
+  /// Continues the recording, and returns the session with the learner's position ready to print.
+  ///
+  /// - Parameter record: the file that `--record` names.
+  func open(
+    _ file: TranscriptFile?, record: String?, _ surroundings: Surroundings
+  ) throws -> (session: any Session, recording: Recording) {
+    var files = file.map { [$0] } ?? []
+    if let record, record != file?.path {
+      files.append(try TranscriptFile.named(record, holding: text))
+    }
+    let recording = Recording(continuing: attempt.transcript, session, files)
+    if isRestart || start.provenance != attempt.transcript.parts.last?.start.provenance {
+      recording.upgraded(to: start.provenance, isRestart: isRestart)
+    }
+    recording.output(unrecordedScreen)
+    var session = session
+    session.surroundings = surroundings
+    if var lesson = session as? Walkthrough {
+      lesson.handover = nil
+      session = lesson
+    }
+    if var styled = session as? any StyledSession {
+      styled.welcomeBack()
+      session = styled
+    }
+    return (session, recording)
+  }
+
+  /// What to tell the learner after a restart.
+  var note: Text? {
+    guard isRestart else { return nil }
+    let reason =
+      wasInterrupted
+      ? Text("Stopped restoring.", "已停止恢复。")
+      : Text("This lesson has changed since you started it.", "这一课在你开始之后有更新。")
+    return Text(
+      reason.english + " You keep your points and continue in a fresh cluster.",
+      reason.chinese + "已得的分数会保留，接下来在新的集群中继续。")
+  }
+}

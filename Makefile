@@ -6,6 +6,7 @@ BINARY := .build/release/kubestep
 SEEDS ?= 50
 # A job in the background ignores SIGINT and SIGQUIT, which the terminal's tests send.
 TESTS = env --default-signal=INT,QUIT SWIFT_BACKTRACE=enable=no .build/release/kubestepPackageTests.xctest --testing-library swift-testing
+PYTEST = $$(scripts/venv pytest==8.4.2 distributed==2025.9.1 pexpect==4.9.0 pyyaml==6.0.2)/pytest
 
 .PHONY: run build dist test-dist test quick-test questions lint oracle bench fuzz integrity safety profile needs needs-test clean
 
@@ -23,15 +24,16 @@ dist:
 test-dist:
 	@scripts/test-dist
 
-# The line editor and the reader of YAML are system libraries; everything else comes with the packages.
+# The line editor and the YAML and zip readers are system libraries; everything else comes with the packages.
 needs:
-	@scripts/needs libedit-dev libyaml-dev
+	@scripts/needs libedit-dev libyaml-dev libminizip-dev zlib1g-dev
 
-needs-test:
-	@scripts/needs libedit-dev libyaml-dev python3 python3-pexpect
+needs-test: needs
+	@scripts/needs python3 python3-pexpect asciinema tzdata
 
 lint:
 	@swift format lint --strict -r Sources Tests Package.swift
+	@scripts/lint
 
 # Output is tested once as it comes and once with hashing that is the same in every process: equal results prove that
 # no hash order leaks.
@@ -39,6 +41,7 @@ test: needs-test lint
 	scripts/build release --build-tests $$(scripts/release-flags)
 	$(TESTS)
 	SWIFT_DETERMINISTIC_HASHING=1 $(TESTS) --filter Scenario
+	KUBESTEP=$(abspath $(BINARY)) $(PYTEST) Tests/CommandLineTests
 	$(BINARY) check
 	SWIFT_DETERMINISTIC_HASHING=1 $(BINARY) check architecture services practice
 	$(BINARY) fuzz --seconds 4
@@ -57,6 +60,7 @@ oracle: build
 
 bench: build
 	@scripts/bench $(BINARY)
+	@python3 scripts/bench_grading.py $(BINARY) $(BASELINE)
 
 # Records anew what release builds know of the engine's branches; worth it when the engine has changed much.
 profile: needs

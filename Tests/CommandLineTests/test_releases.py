@@ -1,0 +1,100 @@
+"""What each release offered and wrote keeps working."""
+
+import hashlib
+import json
+import shutil
+import subprocess
+
+import pytest
+from support import RELEASES, ROOT, copy_course, grade, read, run, terminal, verdict, write
+
+VERSIONS = sorted(path.parent.name for path in RELEASES.glob("*/grades.json"))
+each_release = pytest.mark.parametrize("version", VERSIONS)
+
+
+def test_fixtures_are_never_recorded_again():
+    assert VERSIONS[:2] == ["0.2.0", "0.4.0"]
+    for row in (RELEASES / "SHA256SUMS").read_text().splitlines():
+        digest, name = row.split()
+        assert hashlib.sha256((RELEASES / name).read_bytes()).hexdigest() == digest, name
+
+
+def test_the_course_is_archived():
+    result = run("archive", "--check")
+    assert result.returncode == 0, result.stderr
+
+
+@each_release
+def test_flags(version):
+    for command, flags in json.loads((RELEASES / version / "flags.json").read_text()).items():
+        usage = run(command, "--help-hidden").stdout
+        assert [word for word in [f"kubestep {command}", *flags] if word not in usage] == []
+
+
+def test_fuzz_traces_its_inputs():
+    assert len(run("fuzz", "--only", "readers", "--runs", 3, "--trace").stderr.splitlines()) == 3
+
+
+@each_release
+@pytest.mark.parametrize("course", ["installed", "archive only"])
+def test_grades(version, course):
+    lessons = copy_course()
+    if course == "archive only":
+        for folder in [*lessons.glob("[0-9]*"), lessons / "exam"]:
+            shutil.rmtree(folder)
+    expected = json.loads((RELEASES / version / "grades.json").read_text())
+    rows = grade(RELEASES / version / "hand-ins", "--lessons", lessons)
+    assert {row["file"].split("/")[-1]: verdict(row) for row in rows} == {
+        name: ("verified", then["score"], then["maximum"], then["passed"]) for name, then in expected.items()
+    }
+
+
+@each_release
+def test_playback(version):
+    for path in (RELEASES / version / "hand-ins").iterdir():
+        result = run("play", path, "--speed", 0)
+        assert result.returncode == 0 and max(read(path).inputs, key=len) in result.stdout
+
+
+@each_release
+def test_lesson_files(version):
+    commit = (RELEASES / version / "commit").read_text().strip()
+    archive = subprocess.run(["git", "-C", ROOT, "archive", commit, "lessons"], capture_output=True, check=False)
+    if archive.returncode:
+        pytest.skip("needs the repository's history")
+    subprocess.run(["tar", "-x"], input=archive.stdout, check=True)
+    assert "1/18" in run("learn", "selectors", "--lessons", "lessons").stdout
+    [row] = grade(RELEASES / version / "hand-ins/flannel.en.cast", "--lessons", "lessons")
+    assert row["passed"] and row["score"] == row["maximum"]
+
+
+@each_release
+def test_lesson_progress(version):
+    shutil.copytree(RELEASES / version / "state", "state")
+    child = terminal("learn", "selectors")
+    child.expect(r"selectors \d+/\d+ [^\n]*[>?] ")
+    assert "cascade=orphan" in child.before
+    child.close()
+
+
+def test_sandbox_resumes_with_any_source_of_lines():
+    shutil.copytree(RELEASES / "0.4.0/state", "state")
+    assert "2/2" in run("sandbox", "--resume", lines=["kubectl get deploy kept"]).stdout
+    assert run("sandbox", "--resume", "-c", "echo more >> notes.txt", "-c", "false").returncode == 1
+    assert json.loads(run("sandbox", "--resume", "--json", "-c", "cat notes.txt").stdout)["out"] == "my notes\nmore\n"
+
+
+def test_edits_to_format_1():
+    path = RELEASES / "0.2.0/hand-ins/selectors.en.cast"
+    cast = read(path)
+    cast.lines[1]["line"] = "answer 4"
+    assert grade(write("input.cast", cast.text()))[0]["status"] == "modified"
+    [row] = grade(write("both.cast", path.read_text().replace("answer 1", "answer 4")))
+    assert (*verdict(row), row["recordedScore"]) == ("unverified", 23, 24, False, 24)
+
+
+def test_prediction_points_of_format_1_do_not_replace_the_tasks():
+    path = RELEASES / "0.2.0/hand-ins/selectors.en.cast"
+    task = max(read(path).inputs, key=len)
+    text = path.read_text().replace(task, "skip").replace("24/24", "18/24")
+    assert verdict(grade(write("a.cast", text))[0]) == ("unverified", 18, 24, False)

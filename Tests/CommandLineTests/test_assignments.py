@@ -8,8 +8,20 @@ from pathlib import Path
 import pexpect
 import pytest
 from support import (
-    MINE, ROOT, SOLUTION, author, copy_course, edit_yaml, grade, read, remarks, run, terminal, verdict, write,
-)  # fmt: skip
+    MINE,
+    ROOT,
+    SOLUTION,
+    author,
+    copy_course,
+    edit_yaml,
+    grade,
+    read,
+    remarks,
+    run,
+    terminal,
+    verdict,
+    write,
+)
 
 EXAM = "exam: {topics: [pods], tasks: 2, minutes: 30}"
 QUIZ = "quiz: {topics: [selectors], count: 3}"

@@ -7,9 +7,22 @@ import pexpect
 import pytest
 from cast import Cast
 from support import (
-    MINE, SOLUTION, author, copy_course, edit_yaml, grade, learn, pod_names, read, remarks, run, start_pod, terminal,
-    verdict, write,
-)  # fmt: skip
+    MINE,
+    SOLUTION,
+    author,
+    copy_course,
+    edit_yaml,
+    grade,
+    learn,
+    pod_names,
+    read,
+    remarks,
+    run,
+    start_pod,
+    terminal,
+    verdict,
+    write,
+)
 
 FULL = ("verified", 10, 10, True)
 UNSCORED_EDITS = [

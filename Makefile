@@ -41,7 +41,7 @@ test: needs-test lint
 	scripts/build release --build-tests $$(scripts/release-flags)
 	$(TESTS)
 	SWIFT_DETERMINISTIC_HASHING=1 $(TESTS) --filter Scenario
-	KUBESTEP=$(abspath $(BINARY)) $(PYTEST) Tests/CommandLineTests
+	KUBESTEP=$(abspath $(BINARY)) $(PYTEST) Tests/Tutor/CommandLineTests
 	$(BINARY) check
 	SWIFT_DETERMINISTIC_HASHING=1 $(BINARY) check architecture services practice
 	$(BINARY) fuzz --seconds 4

@@ -1,20 +1,169 @@
 // swift-tools-version: 6.1
 import PackageDescription
 
-// Dependencies point one way: a target may use only what stands above it here.
-// The pure targets (Tree to Kubectl, without Manifest) use neither Foundation nor any I/O.
-
-/// No optimiser for modules whose work is small: it would make them compile four times as long (docs/SPEED.md).
-let unhurried: [SwiftSetting] = [
+/// For modules that do little work, which would take four times as long to compile optimized.
+let unoptimized: [SwiftSetting] = [
   .unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"], .when(configuration: .release))
 ]
-/// The optimiser file by file, so that an edit does not cost the whole module.
+/// Optimizes file by file, so that an edit does not recompile the whole module.
 let fileByFile: [SwiftSetting] = [
   .unsafeFlags(["-no-whole-module-optimization"], .when(configuration: .release))
 ]
-/// The Swift runtime goes into the program where `scripts/build` finds that it can: the program starts sooner and needs no
-/// toolchain. `--static-swift-stdlib` would ask the same of the tests, which cannot be linked so.
-let runtime = Context.environment["KUBESTEP_STATIC_RUNTIME"] == nil ? [] : ["-static-stdlib"]
+/// The tests link the objects of the release build, so that nothing is compiled twice.
+let testable: [SwiftSetting] = [.unsafeFlags(["-enable-testing"])]
+/// `scripts/build` links the Swift runtime statically where it can: the program starts sooner and
+/// needs no toolchain. `--static-swift-stdlib` would also apply to the tests, where it fails.
+let runtime: [String] =
+  Context.environment["KUBESTEP_STATIC_RUNTIME"] == nil ? [] : ["-static-stdlib"]
+
+let heap: Target.Dependency = .product(name: "HeapModule", package: "swift-collections")
+let deque: Target.Dependency = .product(name: "DequeModule", package: "swift-collections")
+let parser: Target.Dependency = .product(name: "ArgumentParser", package: "swift-argument-parser")
+
+/// - Parameter embedsData: true to compile the target's `Data` folder in as `EmbeddedFiles`.
+func library(
+  _ name: String, _ dependencies: [Target.Dependency] = [], _ settings: [SwiftSetting]? = nil,
+  embedsData: Bool = false
+) -> Target {
+  .target(
+    name: name, dependencies: dependencies, exclude: embedsData ? ["Data"] : [],
+    swiftSettings: settings, plugins: embedsData ? ["GeneratedSourcesPlugin"] : [])
+}
+
+func tests(_ name: String, _ dependencies: [Target.Dependency], data: [String] = []) -> Target {
+  .testTarget(name: name, dependencies: dependencies, exclude: data)
+}
+
+/// Places targets in `Sources/NAME` and their tests in `Tests/NAME`.
+func layer(_ name: String, sources: [Target], tests: [Target]) -> [Target] {
+  for target in sources { target.path = "Sources/\(name)/\(target.name)" }
+  for target in tests {
+    target.path = "Tests/\(name)/\(target.name)"
+    target.swiftSettings = unoptimized
+  }
+  return sources + tests
+}
+
+// A source target may use only the targets above it. Up to Transcripts they are pure: no
+// Foundation, no clock and no I/O.
+
+let support: [Target] = layer(
+  "Support",
+  sources: [
+    library("BigNumbers"),
+    library("Hashing"),
+    library("Tree", ["BigNumbers"]),
+    library("GoTemplates", ["Tree"]),
+    library("Patterns"),
+    library("Typography"),
+    library("Markdown", ["Tree"]),
+    library("Simulation", [heap]),
+    .systemLibrary(name: "CYaml", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
+    library("Manifest", ["Tree", "CYaml"]),
+    library("CHeap"),
+  ],
+  tests: [
+    library("Mutations", ["Tree", "Simulation"]),
+    tests("TreeTests", ["Tree", "GoTemplates", "Mutations"], data: ["Fixtures"]),
+    tests("TypographyTests", ["Typography"]),
+    tests("SimulationTests", ["Simulation"]),
+    tests("ManifestTests", ["Manifest", "Mutations"], data: ["Fixtures"]),
+  ])
+
+let host: [Target] = layer(
+  "Host",
+  sources: [
+    library("Wire", [], testable),
+    library("Files", ["Tree", "Simulation"], testable),
+    library("TLS", ["BigNumbers", "Hashing", "Tree"], testable),
+    library("Servers", ["Files", "Patterns", "TLS"], testable),
+    library("Machines", ["Wire", "Simulation", "TLS"], testable),
+    library("Sites", ["Tree"], embedsData: true),
+  ],
+  tests: [
+    .testTarget(
+      name: "WireTests", dependencies: ["Wire", "Simulation"], resources: [.copy("Fixtures")]),
+    tests("FilesTests", ["Files"]),
+    tests("TLSTests", ["TLS"]),
+    tests("ServersTests", ["Servers"], data: ["Recordings", "record.py"]),
+    .testTarget(name: "MachinesTests", dependencies: ["Machines"], resources: [.copy("Fixtures")]),
+    tests("NetworkTests", ["Scenarios", "Machines"], data: ["Scenarios", "Fixtures"]),
+  ])
+
+let kubernetes: [Target] = layer(
+  "Kubernetes",
+  sources: [
+    library("Resources", ["Tree", "Simulation"]),
+    library("Store", ["Resources"]),
+    library("Cluster", ["Store", "Machines", "Servers", deque], testable),
+  ],
+  tests: [
+    tests("ResourcesTests", ["Resources", "Mutations"]),
+    tests("SchedulingTests", ["Cluster", "Kubectl", "Oracle"], data: ["Fixtures"]),
+    tests("ClusterTests", ["Cluster"]),
+  ])
+
+let tools: [Target] = layer(
+  "Tools",
+  sources: [
+    library("Flags", ["Resources"]),
+    library("Shell", ["Cluster", "GoTemplates", "Sites"]),
+    library(
+      "Kubectl", ["Cluster", "Flags", "GoTemplates", "Manifest", "Sites"], testable,
+      embedsData: true),
+    library("Etcdctl", ["Cluster", "Flags"], unoptimized),
+    library("Docker", ["Cluster", "Flags", "GoTemplates", "Manifest"], unoptimized),
+  ],
+  tests: [
+    tests("ShellTests", ["Shell"], data: ["Fixtures"]),
+    tests(
+      "KubectlTests", ["Scenarios", "Kubectl", "Mutations"], data: ["Scenarios", "Manifests"]),
+  ])
+
+let tutor: [Target] = layer(
+  "Tutor",
+  sources: [
+    library(
+      "Console", ["Shell", "Kubectl", "Docker", "Etcdctl", "Typography"], fileByFile,
+      embedsData: true),
+    library("Lessons", ["Console", "Markdown"], unoptimized),
+    .target(
+      name: "Transcripts", dependencies: ["Lessons"], swiftSettings: unoptimized + testable,
+      plugins: ["GeneratedSourcesPlugin"]),
+    .systemLibrary(
+      name: "CMinizip", pkgConfig: "minizip", providers: [.apt(["libminizip-dev", "zlib1g-dev"])]),
+    library("Submissions", ["CMinizip", "Resources"]),
+    .systemLibrary(name: "CEditline", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
+    library("CEditShim", ["CEditline"]),
+    library("Terminal", ["CEditShim", "Typography"], testable),
+    library(
+      "Application", ["Transcripts", "Submissions", "Terminal", "CHeap", parser], unoptimized,
+      embedsData: true),
+  ],
+  tests: [
+    library("Scenarios", ["Console"]),
+    tests("ConsoleTests", ["Scenarios"], data: ["Scenarios"]),
+    tests("LessonsTests", ["Scenarios", "Lessons", "Mutations"], data: ["Scenarios"]),
+    tests("TranscriptsTests", ["Transcripts"]),
+    tests("SubmissionsTests", ["Submissions"]),
+    // The terminal tests drive this program on a pseudo-terminal.
+    .executableTarget(name: "editor-probe", dependencies: ["Terminal"]),
+    tests("TerminalTests", ["Terminal", "editor-probe"], data: ["Scripts"]),
+  ])
+
+let development: [Target] = layer(
+  "Development",
+  sources: [
+    .plugin(name: "GeneratedSourcesPlugin", capability: .buildTool()),
+    library("Oracle", ["Cluster"], unoptimized),
+    // Optimized, because the benchmarks time their own loops.
+    library("DevTools", ["Application", "Oracle", parser]),
+  ],
+  tests: [tests("OracleTests", ["Oracle"], data: ["Fixtures"])])
+
+let program: Target = .executableTarget(
+  name: "kubestep", dependencies: ["Application", "DevTools"],
+  swiftSettings: [.unsafeFlags(runtime)], linkerSettings: [.unsafeFlags(runtime)])
 
 let package = Package(
   name: "kubestep",
@@ -23,138 +172,6 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
     .package(url: "https://github.com/apple/swift-collections", from: "1.6.0"),
   ],
-  targets: [
-    // Values, time and bytes: no word of Kubernetes in them.
-    .target(name: "Tree"),
-    .target(name: "Patterns"),
-    .target(name: "Typography"),
-    .target(name: "Markdown", dependencies: ["Tree"]),
-    // Pages of the outside world: the documentation's examples.
-    .target(name: "Sites", swiftSettings: unhurried),
-    .target(
-      name: "Simulation",
-      dependencies: [
-        .product(name: "HeapModule", package: "swift-collections")
-      ]),
-    .target(name: "Wire"),
-    .target(name: "Files", dependencies: ["Tree", "Simulation"]),
-    // Keys, certificates, and the handshake that shows them.
-    .target(name: "TLS", dependencies: ["Tree"]),
-    // What containers serve: nginx, redis-server.
-    .target(name: "Servers", dependencies: ["Files", "Patterns", "TLS", "Tree"]),
-
-    // The cluster model.
-    .target(name: "Resources", dependencies: ["Tree", "Simulation"]),
-    .target(name: "Store", dependencies: ["Resources"]),
-    .target(name: "Machines", dependencies: ["Wire", "Simulation", "TLS", "Tree"]),
-    .target(
-      name: "Cluster",
-      dependencies: [
-        "Store", "Machines", "Files", "Patterns", "Servers",
-        .product(name: "DequeModule", package: "swift-collections"),
-      ]),
-
-    // What people type.
-    .systemLibrary(name: "CYaml", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
-    .target(name: "Manifest", dependencies: ["Tree", "CYaml"]),
-    .target(name: "Shell", dependencies: ["Cluster", "Patterns", "Sites"]),
-    // Command lines as Go's programs read them: kubectl's and docker's.
-    .target(name: "Flags", dependencies: ["Resources", "Tree", "Simulation"]),
-    .target(name: "Kubectl", dependencies: ["Cluster", "Flags", "Manifest", "Sites"]),
-    .target(name: "Etcdctl", dependencies: ["Cluster", "Flags"], swiftSettings: unhurried),
-    .target(
-      name: "Docker", dependencies: ["Cluster", "Flags", "Manifest", "Files"],
-      swiftSettings: unhurried),
-    .target(
-      name: "Console",
-      dependencies: ["Shell", "Kubectl", "Docker", "Etcdctl", "Sites", "Typography"],
-      swiftSettings: fileByFile),
-    .target(
-      name: "Lessons", dependencies: ["Console", "Markdown", "Typography"], swiftSettings: unhurried
-    ),
-    .target(
-      name: "Transcripts", dependencies: ["Lessons", "Typography"],
-      swiftSettings: unhurried, plugins: ["SourceDigestPlugin"]),
-    .plugin(
-      name: "SourceDigestPlugin", capability: .buildTool(), path: "Sources/SourceDigestPlugin"),
-    .systemLibrary(
-      name: "CMinizip", pkgConfig: "minizip", providers: [.apt(["libminizip-dev", "zlib1g-dev"])]),
-    .target(name: "Submissions", dependencies: ["CMinizip", "Resources"]),
-
-    // The terminal.
-    .systemLibrary(
-      name: "CEditline", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
-    .target(name: "CEditShim", dependencies: ["CEditline"]),
-    .target(name: "CHeap"),
-    .target(name: "Terminal", dependencies: ["CEditShim", "Typography"]),
-    .executableTarget(
-      name: "kubestep",
-      dependencies: [
-        "Transcripts", "Submissions", "Terminal", "Oracle", "Machines", "CHeap",
-        .product(name: "ArgumentParser", package: "swift-argument-parser"),
-      ], swiftSettings: unhurried + [.unsafeFlags(runtime)], linkerSettings: [.unsafeFlags(runtime)]
-    ),
-
-    .testTarget(name: "SimulationTests", dependencies: ["Simulation"]),
-    .testTarget(
-      name: "WireTests", dependencies: ["Wire", "Simulation"], resources: [.copy("Fixtures")]),
-    .testTarget(
-      name: "MachinesTests", dependencies: ["Machines", "Tree"], resources: [.copy("Fixtures")]),
-    // Inputs for fuzzing, and what real systems answered.
-    .target(name: "Mutations", dependencies: ["Tree", "Simulation"], path: "Tests/Mutations"),
-    .target(name: "Scenarios", dependencies: ["Console"], path: "Tests/Scenarios"),
-    .target(
-      name: "Oracle",
-      dependencies: ["Cluster", "Files", "Machines", "Resources", "Servers", "Tree"],
-      swiftSettings: unhurried),
-
-    .testTarget(
-      name: "TreeTests", dependencies: ["Tree", "Simulation", "Mutations"], exclude: ["Fixtures"]),
-    .testTarget(
-      name: "ManifestTests", dependencies: ["Manifest", "Simulation", "Mutations"],
-      exclude: ["Fixtures"]),
-    .testTarget(name: "FilesTests", dependencies: ["Files"]),
-    .testTarget(name: "TLSTests", dependencies: ["TLS"]),
-    .testTarget(
-      name: "ServersTests", dependencies: ["Servers"], exclude: ["Recordings", "record.py"]),
-    .testTarget(name: "ClusterTests", dependencies: ["Cluster"]),
-    .testTarget(name: "ResourcesTests", dependencies: ["Resources", "Simulation", "Mutations"]),
-    .testTarget(name: "ShellTests", dependencies: ["Shell"], exclude: ["Fixtures"]),
-    .testTarget(name: "OracleTests", dependencies: ["Oracle"], exclude: ["Fixtures"]),
-    .testTarget(
-      name: "SchedulingTests", dependencies: ["Cluster", "Kubectl", "Oracle"],
-      exclude: ["Fixtures"]),
-    .testTarget(
-      name: "KubectlTests", dependencies: ["Scenarios", "Console", "Kubectl", "Mutations"],
-      exclude: ["Scenarios", "Manifests"]),
-    .testTarget(
-      name: "ConsoleTests", dependencies: ["Scenarios", "Console"], exclude: ["Scenarios"]),
-    .testTarget(
-      name: "NetworkTests", dependencies: ["Scenarios", "Console", "Machines", "Tree"],
-      exclude: ["Scenarios", "Fixtures"]),
-    .testTarget(name: "TranscriptsTests", dependencies: ["Transcripts"]),
-    .testTarget(name: "SubmissionsTests", dependencies: ["Submissions"]),
-    .testTarget(name: "TypographyTests", dependencies: ["Typography"]),
-    .testTarget(
-      name: "LessonsTests", dependencies: ["Scenarios", "Lessons", "Simulation", "Mutations"],
-      exclude: ["Scenarios"]),
-    // What the terminal's tests drive on a pseudo-terminal.
-    .executableTarget(
-      name: "editor-probe", dependencies: ["Terminal"], path: "Tests/editor-probe"),
-    .testTarget(
-      name: "TerminalTests", dependencies: ["Terminal", "editor-probe"], exclude: ["Scripts"]),
-  ],
+  targets: [support, host, kubernetes, tools, tutor, development, [program]].flatMap { $0 },
   swiftLanguageModes: [.v6]
 )
-
-// The tests run on the objects of the release build, so that nothing is compiled twice.
-let testable = [
-  "Wire", "Files", "TLS", "Servers", "Machines", "Cluster", "Kubectl", "Transcripts", "Terminal",
-]
-for target in package.targets {
-  if target.isTest || target.path?.hasPrefix("Tests/") == true {
-    target.swiftSettings = unhurried
-  } else if testable.contains(target.name) {
-    target.swiftSettings = (target.swiftSettings ?? []) + [.unsafeFlags(["-enable-testing"])]
-  }
-}

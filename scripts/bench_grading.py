@@ -10,7 +10,7 @@ from pathlib import Path
 
 from cast import Cast
 
-RELEASED = Path(__file__).resolve().parents[1] / "Tests/CommandLineTests/Releases/0.4.0/hand-ins"
+RELEASED = Path(__file__).resolve().parents[1] / "Tests/Tutor/CommandLineTests/Releases/0.4.0/hand-ins"
 ROUNDS = 5
 
 

@@ -1,0 +1,111 @@
+import Application
+import ArgumentParser
+import FoundationEssentials
+import Glibc
+import Terminal
+import Tree
+
+/// `kubestep fuzz`: what `make fuzz` runs. Each kind of input is tried by a process of its own, extreme values first.
+struct FuzzCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "fuzz", abstract: "Throw wrong input at everything that reads.",
+    shouldDisplay: false)
+
+  @Option(help: "How many inputs of each kind.") var runs = 20_000
+  @Option(help: "At most so many seconds for each kind.") var seconds: Int?
+  @Option(help: "The seed.") var seed: UInt64 = 1
+  @Option(help: "Lines to start from.") var seeds = "Tests/Fixtures/lines.txt"
+  @Option(help: "One kind only.") var only: String?
+  @Option(help: "Seconds after which an input counts as a hang.") var patience = 20
+  @Option(help: ArgumentHelp("The kind that this process tries.", visibility: .private))
+  var worker: String?
+  @Option(help: "The input to begin with: the number that a finding names.") var first = 0
+  @Flag(help: "Print each input to standard error before it is tried.") var trace: Bool = false
+
+  private static let names = [
+    "readers", "lines", "manifests", "worlds", "lessons", "transcripts", "keys", "frames",
+  ]
+
+  mutating func run() throws {
+    if let worker { return try work(worker) }
+    var findings = 0
+    if let only, !Self.names.contains(only) {
+      let known = Self.names.joined(separator: ", ")
+      throw Leave(status: 2, message: "kubestep: --only takes one of \(known), not \(only)")
+    }
+    for name in Self.names where only == nil || only == name { findings += try supervise(name) }
+    guard findings == 0 else { throw Leave(status: 1) }
+  }
+
+  private func kind(_ name: String) throws -> FuzzKind? {
+    switch name {
+    case "readers": return .readers(seed: seed)
+    case "lines":
+      let lines = (Disk.read(seeds).text ?? "").split(separator: "\n").map(String.init)
+      return .lines(seeds: lines, seed: seed)
+    case "manifests": return .manifests(seed: seed)
+    case "worlds": return .worlds(seed: seed)
+    case "lessons": return try .lessons(CourseFiles.find(nil), seed: seed)
+    case "transcripts": return .transcripts(seed: seed)
+    case "keys": return .keys(seed: seed)
+    case "frames": return .frames(seed: seed)
+    default: return nil
+    }
+  }
+
+  // MARK: In the worker
+
+  private func work(_ name: String) throws {
+    guard let kind = try kind(name) else { throw Leave(status: 2) }
+    // Memory beyond this is a finding too.
+    Limits.holdMemory()
+    for number in first..<max(first, runs) {
+      Output.write("+\(number)\n")
+      if let problem = kind.attempt(kind.input(number)) { Output.write("!\(problem)\n") }
+    }
+    Output.write("=\n")
+  }
+
+  // MARK: Around it
+
+  private func supervise(_ name: String) throws -> Int {
+    guard let kind = try kind(name) else { return 0 }
+    let options = [
+      "--runs", String(runs), "--seed", String(seed), "--seeds", seeds,
+    ]
+    let end = seconds.map { Date(timeIntervalSinceNow: Double($0)) } ?? .distantFuture
+    var worker = try FuzzWorker(kind: name, first: first, options: options)
+    var current = first
+    var findings = 0
+    func report(_ problem: String) {
+      findings += 1
+      let input = kind.input(current)
+      let shown = input.utf8.count > 300 ? String(input.prefix(300)) + "…" : input
+      Output.write("\(name) \(current): \(problem): \(Value.string(shown).json())\n")
+    }
+    while Date() < end {
+      switch worker.next(within: Int32(max(1, min(patience, 1_000_000))) * 1000) {
+      case .begins(let number):
+        current = number
+        if trace { Output.message(Value.string(kind.input(number)).json() + "\n") }
+        continue
+      case .finding(let problem):
+        report(problem)
+        continue
+      case .done:
+        current += 1
+        worker.stop()
+        Output.write("\(name): \(current - first) inputs, \(findings) findings\n")
+        return findings
+      case .crashed(let status): report("crashed (\(status))")
+      case .silent: report("hung for \(patience) s")
+      }
+      worker.stop()
+      current += 1
+      worker = try FuzzWorker(kind: name, first: current, options: options)
+    }
+    worker.stop()
+    Output.write("\(name): \(current - first) inputs, \(findings) findings\n")
+    return findings
+  }
+}

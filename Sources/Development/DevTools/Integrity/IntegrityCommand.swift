@@ -1,0 +1,85 @@
+import Application
+import ArgumentParser
+import Console
+import Terminal
+import Transcripts
+
+/// `kubestep integrity`: what `make integrity` runs. Changes recordings in one place each, and counts the changes that
+/// give another grade without a word in its report.
+struct IntegrityCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "integrity", abstract: "Change recordings and see whether grades tell.",
+    shouldDisplay: false)
+
+  @Option(help: "How many changes.") var runs = 10_000
+  @Option(help: "The seed.") var seed: UInt64 = 1
+  @Option(help: "A folder of transcripts, beside one of each lesson.") var transcripts =
+    "transcripts"
+  @Option(help: "The folder of the lessons.") var lessons: String?
+
+  /// The part of a grade that a teacher would enter in the grade book.
+  private struct Entry: Hashable {
+    var learner: String
+    var lesson: String
+    var items: [ScoredItem]
+    var passed: Bool?
+    /// What an assignment is checked by.
+    var setup: [String]
+
+    init(_ grade: Grade) {
+      learner = grade.learner
+      lesson = grade.lesson
+      items = grade.items
+      passed = grade.hasPassed
+      setup = [grade.assignment, grade.seed, grade.started, grade.finished]
+    }
+  }
+
+  mutating func run() throws {
+    let factory = SessionFactory(lessons: lessons)
+    let classroom = try factory.classroom()
+    var texts = (Disk.list(transcripts) ?? []).filter { $0.hasSuffix(".cast") }
+      .compactMap { Disk.read(transcripts + "/" + $0).text }
+    for item in classroom.course.present {
+      texts.append(try LessonRecording(classroom.lesson(item.id), factory).text)
+    }
+    let entries = try texts.map { text in
+      let grade = Grader(factory: factory).grade(text, file: "")
+      guard grade.status == .verified, grade.isEnded else {
+        throw Leave(
+          status: 1, message: "kubestep: a recording does not replay:\n\(grade.text(in: .english))")
+      }
+      return Entry(grade)
+    }
+    var editor = TranscriptEditor(seed: seed)
+    var (refused, told, harmless, silent) = (0, 0, 0, 0)
+    for _ in 0..<max(0, runs) {
+      let place = editor.below(texts.count)
+      let (changed, how) = editor.change(texts[place])
+      guard let transcript = try? Transcript(parsing: changed),
+        (try? transcript.replayable()) != nil
+      else {
+        refused += 1
+        continue
+      }
+      // A change that the file itself reveals needs no replay.
+      if transcript.changedAt != nil || !transcript.isComplete {
+        told += 1
+        continue
+      }
+      let grade = Grader(factory: factory).grade(changed, file: "")
+      if grade.status != .verified {
+        told += 1
+      } else if Entry(grade) == entries[place] {
+        harmless += 1
+      } else {
+        silent += 1
+        Output.write("another grade without a word: \(how)\n")
+      }
+    }
+    Output.write(
+      "\(runs) changes of \(texts.count) recordings: \(refused) refused, \(told) reported, \(harmless) without effect on the grade\n\(silent) changed a grade unreported\n"
+    )
+    if silent > 0 { throw Leave(status: 1) }
+  }
+}

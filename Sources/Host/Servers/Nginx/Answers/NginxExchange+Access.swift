@@ -1,0 +1,89 @@
+import Files
+import Hashing
+import Tree
+
+// Access control for a location: methods, addresses, passwords.
+extension NginxExchange {
+  /// The status with which a request is refused; nil where it may pass.
+  mutating func refusal(_ files: ProgramFiles) -> Int? {
+    if let limit = location?.settings["limit_except"].first {
+      let allowed = limit.arguments + (limit.arguments.contains("GET") ? ["HEAD"] : [])
+      if !allowed.contains(method) { settings = settings.within(limit.block) }
+    }
+    let byAddress = addressRefusal()
+    let byPassword = passwordRefusal(files)
+    if settings.first("satisfy") == "any", byAddress == nil || byPassword == nil { return nil }
+    if byAddress != nil {
+      note("error", "access forbidden by rule")
+      reasons.append(.refused("access forbidden by rule"))
+    }
+    return byAddress ?? byPassword
+  }
+
+  private func addressRefusal() -> Int? {
+    let rules = (settings["allow"] + settings["deny"]).sorted {
+      ($0.file, $0.line) < ($1.file, $1.line)
+    }
+    for rule in rules where Self.covers(rule.arguments.first ?? "", connection.client) {
+      return rule.name == "deny" ? 403 : nil
+    }
+    return nil
+  }
+
+  /// True when a rule such as `all`, `10.0.0.1` or `10.0.0.0/8` covers an address.
+  private static func covers(_ rule: String, _ address: String) -> Bool {
+    if rule == "all" { return true }
+    let parts = rule.split(separator: "/")
+    guard let network = parts.first.flatMap({ bits(String($0)) }), let own = bits(address) else {
+      return rule == address
+    }
+    let length = parts.count > 1 ? min(32, max(0, Int(parts[1]) ?? 32)) : 32
+    let mask = length == 0 ? 0 : UInt32.max << UInt32(32 - length)
+    return network & mask == own & mask
+  }
+
+  private static func bits(_ address: String) -> UInt32? {
+    let parts = address.split(separator: ".").compactMap { UInt32($0) }
+    guard parts.count == 4, parts.allSatisfy({ $0 < 256 }) else { return nil }
+    return parts.reduce(0) { $0 << 8 | $1 }
+  }
+
+  private mutating func passwordRefusal(_ files: ProgramFiles) -> Int? {
+    guard let realm = settings.first("auth_basic"), realm != "off" else { return nil }
+    let code = request.headers["Authorization"]?.after("Basic ") ?? ""
+    let given = String(decoding: Base64.decoded(code) ?? [], as: UTF8.self)
+    let parts = given.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+    guard parts.count == 2, let name = parts.first.map(String.init) else {
+      return 401
+    }
+    user = name
+    let path = NginxParser.path(
+      text(settings.first("auth_basic_user_file") ?? ""), from: "/etc/nginx")
+    guard let file = files.entry(at: path) else {
+      note("error", "open() \"\(path)\" failed (2: No such file or directory)")
+      return 403
+    }
+    for line in file.text.split(separator: "\n") {
+      let fields = line.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
+      guard fields.count >= 2, fields[0] == name else { continue }
+      if Password.matches(String(parts[1]), fields[1]) { return nil }
+      note("error", "user \"\(name)\": password mismatch")
+      return 401
+    }
+    note("error", "user \"\(name)\" was not found in \"\(path)\"")
+    return 401
+  }
+}
+
+/// Passwords as `htpasswd` writes them.
+enum Password {
+  /// True when a password matches the stored entry; of the hashed forms, only Apache's MD5 forms are supported.
+  static func matches(_ password: String, _ written: String) -> Bool {
+    if let plain = written.after("{PLAIN}") { return plain == password }
+    let parts = written.split(separator: "$", omittingEmptySubsequences: false).map(String.init)
+    guard parts.count == 4, parts[1] == "apr1" || parts[1] == "1" else {
+      return written == password
+    }
+    return MD5.crypt(password, salt: parts[2], magic: "$\(parts[1])$") == written
+  }
+}

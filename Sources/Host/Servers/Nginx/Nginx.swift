@@ -1,0 +1,261 @@
+import Files
+import Hashing
+import TLS
+import Tree
+
+/// nginx, as a container runs it.
+struct Nginx: Server {
+  private var configuration: NginxConfiguration
+  private let version: String
+  private var balance = NginxBalance()
+  /// The account of the `user` directive, where the master is root.
+  private var worker: FileUser?
+  private(set) var workerGeneration = 0
+
+  package static var remembers: Bool { true }
+  package static var memory: Int64 { 5 << 20 }
+
+  init(_ host: inout ServerHost) throws(ServerHalt) {
+    version = host.variables["NGINX_VERSION"] ?? "1.27.5"
+    let options = try NginxOptions(&host, version)
+    let path = options.configuration
+    // The words of the image's own line, which its script begins. An nginx from a package has no script.
+    if host.arguments == ["nginx", "-g", "daemon off;"],
+      host.files.entry(at: "/usr/sbin/nginx") == nil
+    {
+      NginxEntrypoint.run(&host)
+    }
+    do throws(NginxProblem) {
+      configuration = try NginxConfiguration(
+        path, files: host.files, globals: options.directives)
+    } catch {
+      throw Self.refuse(error, path, options, &host)
+    }
+    for warning in configuration.warnings { Self.say(warning, options, &host) }
+    for (name, problem) in configuration.hosts where try host.resolve(name).isEmpty {
+      throw Self.refuse(problem, path, options, &host)
+    }
+    if options.isTest {
+      if !options.isQuiet {
+        host.print("nginx: the configuration file \(path) syntax is ok", isError: true)
+        host.print("nginx: configuration file \(path) test is successful", isError: true)
+      }
+      if options.showsConfiguration { options.show(path, &host) }
+      throw .exit(0)
+    }
+    try Self.prepare(configuration, options, &host)
+    findWorker(host)
+    if let worker, !host.files.user.has(.chown) {
+      let call = "chown(\"/var/cache/nginx/client_temp\", \(worker.user))"
+      throw Self.refuse(
+        NginxProblem(call + " failed (1: Operation not permitted)"), path, options, &host)
+    }
+    for listen in configuration.listens where !listen.address.hasPrefix("unix:") {
+      guard let port = UInt16(exactly: listen.port), !host.listen(port) else { continue }
+      let problem = NginxProblem("bind() to \(listen.place) failed (98: Address already in use)")
+      for _ in 0..<5 { Self.say(problem, options, &host) }
+      Self.say(NginxProblem("still could not bind()"), options, &host)
+      throw .exit(1)
+    }
+    for line in [
+      "using the \"epoll\" event method", "nginx/\(version)",
+      "built by gcc 12.2.0 (Debian 12.2.0-14+deb12u1) ", "OS: Linux 6.1.0-32-amd64",
+      "getrlimit(RLIMIT_NOFILE): 1048576:1048576", "start worker processes",
+      "start worker process 29",
+    ] { Self.notice(line, configuration, &host) }
+    if configuration.main.first(where: { $0.name == "daemon" })?.arguments.first != "off" {
+      host.detach()
+    }
+  }
+
+  init(_ configuration: NginxConfiguration, _ version: String) {
+    self.configuration = configuration
+    self.version = version
+  }
+
+  /// Creates the folder for temporary files and the PID file before nginx serves.
+  private static func prepare(
+    _ configuration: NginxConfiguration, _ options: NginxOptions, _ host: inout ServerHost
+  ) throws(ServerHalt) {
+    do throws(FileProblem) {
+      if host.files.entry(at: "/var/cache/nginx") != nil {
+        try host.makeFolder("/var/cache/nginx/client_temp")
+      }
+    } catch {
+      let problem = NginxProblem(
+        "mkdir() \"/var/cache/nginx/client_temp\" failed (\(error.rawValue): \(error.text))")
+      say(problem, options, &host)
+      throw .exit(1)
+    }
+    let pid = configuration.main.first { $0.name == "pid" }?.arguments.first ?? "/run/nginx.pid"
+    do throws(FileProblem) { try host.write(pid, "1\n") } catch {
+      say(
+        NginxProblem("open() \"\(pid)\" failed (\(error.rawValue): \(error.text))"), options, &host)
+      throw .exit(1)
+    }
+  }
+
+  private static func refuse(
+    _ problem: NginxProblem, _ path: String, _ options: NginxOptions, _ host: inout ServerHost
+  ) -> ServerHalt {
+    say(problem, options, &host)
+    if options.isTest {
+      host.print("nginx: configuration file \(path) test failed", isError: true)
+    }
+    return .exit(1)
+  }
+
+  /// A start's problem goes to standard error and, unless it only tests, to the error log, which is that too.
+  private static func say(
+    _ problem: NginxProblem, _ options: NginxOptions, _ host: inout ServerHost
+  ) {
+    if !options.isTest {
+      host.print(
+        "\(HTTPDate(host.time.seconds).slashed) \(problem.line(process: 1))", isError: true)
+    }
+    host.print("nginx: \(problem.line)", isError: true)
+  }
+
+  private static func notice(
+    _ text: String, _ configuration: NginxConfiguration, _ host: inout ServerHost
+  ) {
+    let log = configuration.main.first { $0.name == "error_log" }?.arguments ?? []
+    guard log.count > 1, ["notice", "info", "debug"].contains(log[1]) else { return }
+    host.log("\(HTTPDate(host.time.seconds).slashed) [notice] 1#1: \(text)\n", to: log[0])
+  }
+
+  /// Without the directive it is the image's user `nginx`.
+  private mutating func findWorker(_ host: ServerHost) {
+    let name = configuration.main.first { $0.name == "user" }?.arguments.first ?? "nginx"
+    worker = host.user == 0 ? host.files.account(name) : nil
+  }
+
+  var workerUser: Int64 { worker?.user ?? 101 }
+
+  func titles(_ arguments: [String]) -> [String] {
+    ["nginx: master process " + arguments.joined(separator: " "), "nginx: worker process"]
+  }
+
+  func greet(
+    _ hello: ClientHello, on port: UInt16, _ host: inout ServerHost
+  ) -> SecureGreeting {
+    server(for: hello, on: port, at: host.address)?.greeting ?? .open
+  }
+
+  /// The server that answers a client who begins to encrypt; nil on a port that does not encrypt.
+  func server(for hello: ClientHello, on port: UInt16, at address: String) -> NginxServer? {
+    guard configuration.listens.contains(where: { $0.port == Int(port) && $0.isSecure }) else {
+      return nil
+    }
+    let name = hello.serverName.lowercased()
+    return configuration.server(named: name, at: address, Int(port))?.server
+  }
+
+  mutating func answer(
+    _ request: ServerRequest, _ host: inout ServerHost
+  ) throws(ServerHalt) -> ServerAnswer {
+    let asked: HTTPRequest
+    let isNew = request.session?.application == "h2"
+    switch isNew ? HTTPRequest.readHTTP2(request.bytes) : HTTPRequest.read(request.bytes) {
+    case .incomplete: return .more
+    case .malformed: asked = .malformed
+    case .request(let read, _): asked = read
+    }
+    var connection = NginxConnection(
+      client: request.peer, clientPort: request.peerPort,
+      address: host.address, port: Int(request.port), isSecure: request.session != nil,
+      serverName: request.session?.serverName ?? "")
+    connection.version = request.session?.version.name ?? ""
+    connection.number = balance.connections + 1
+    var exchange = NginxExchange(
+      asked, on: connection, configuration, balance, now: host.time.seconds,
+      machineName: host.hostName, version: version,
+      requestID: Self.requestID(
+        "\(host.hostName) \(host.time.seconds) \(connection.number) \(request.connection)"))
+    let files = host.files.seen(by: worker)
+    var step = exchange.begin(files)
+    while case .forward(let forward) = step {
+      let reply = try host.ask(
+        forward.host, UInt16(truncatingIfNeeded: forward.port), forward.request.bytes,
+        isSecure: forward.isSecure)
+      step = exchange.resume(NginxBackendAnswer(reply, to: forward.request), files)
+    }
+    guard case .answer(let response) = step else { return .bytes([], closes: true) }
+    balance = exchange.balance
+    balance.connections += 1
+    for line in exchange.logLines() { host.log(line.text, to: line.path) }
+    // 444 is no answer: the connection closes.
+    if response.status == 444 { return .bytes([], closes: true) }
+    let isToHead = asked.method == "HEAD"
+    return .bytes(
+      isNew ? response.http2Bytes(toHead: isToHead) : response.bytes(toHead: isToHead),
+      closes: response.closes)
+  }
+
+  /// `$request_id`: 32 digits that no other request has.
+  private static func requestID(_ text: String) -> String {
+    MD5.hash(Array(text.utf8)).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+  }
+
+  mutating func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt) {
+    switch signal {
+    case "TERM", "INT", "QUIT":
+      let text = signal == "QUIT" ? "gracefully shutting down" : "exiting"
+      Self.notice(text, configuration, &host)
+      throw .exit(0)
+    case "CHLD":
+      Self.notice("signal 17 (SIGCHLD) received", configuration, &host)
+      workerGeneration += 1
+    case "HUP":
+      Self.notice("signal 1 (SIGHUP) received, reconfiguring", configuration, &host)
+      let options = try NginxOptions(&host, version)
+      do throws(NginxProblem) {
+        let new = try NginxConfiguration(
+          options.configuration, files: host.files, globals: options.directives)
+        for (name, problem) in new.hosts where try Self.isUnknown(name, &host) { throw problem }
+        let ports = new.listens.filter { !$0.address.hasPrefix("unix:") }
+          .compactMap { UInt16(exactly: $0.port) }
+        for port in host.ports where !ports.contains(port) { host.close(port) }
+        for port in ports { _ = host.listen(port) }
+        (configuration, balance) = (new, NginxBalance())
+        findWorker(host)
+        workerGeneration += 1
+      } catch {
+        // A configuration that is no good changes nothing.
+        host.print(
+          "\(HTTPDate(host.time.seconds).slashed) \(error.line(process: 1))", isError: true)
+      }
+    default: break
+    }
+  }
+
+  private static func isUnknown(
+    _ name: String, _ host: inout ServerHost
+  ) throws(NginxProblem) -> Bool {
+    // A reload does not wait for the resolver: it uses the answers that are already known.
+    ((try? host.resolve(name)) ?? [name]).isEmpty
+  }
+}
+
+extension NginxProblem {
+  /// As the error log has it, with the number of the process.
+  func line(process: Int) -> String {
+    (isWarning ? "[warn] " : "[emerg] ") + "\(process)#\(process): " + text
+  }
+}
+
+extension NginxBackendAnswer {
+  init(_ answer: OtherAnswer, to request: HTTPRequest) {
+    switch answer {
+    case .bytes(let bytes):
+      let response = HTTPResponse(bytes, isClosed: true, isHead: request.method == "HEAD")
+      self = response.map { .response($0) } ?? .closed
+    case .addresses: self = .closed
+    case .refused: self = .unreachable("111: Connection refused")
+    case .unreachable: self = .timeout(whileConnecting: true)
+    case .unknownName: self = .unknownHost
+    case .notSecure: self = .notSecure
+    case .noRoom: self = .noConnection
+    }
+  }
+}

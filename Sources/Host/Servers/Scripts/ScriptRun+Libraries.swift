@@ -1,0 +1,260 @@
+import Files
+import Hashing
+import Tree
+
+// The languages' own names and modules, with their functions.
+extension ScriptRun {
+  /// The value of a built-in name.
+  func builtin(_ name: String) -> ScriptValue? {
+    Self.builtins[language]?.contains(name) == true ? .library(name) : nil
+  }
+
+  /// With those that the model only knows by name: to call one says so, where an unknown name would be the script's fault.
+  private static let builtins: [ScriptLanguage: Set<String>] = [
+    .python: [
+      "print", "str", "int", "len", "range", "open", "dict", "list", "sorted", "enumerate", "max",
+      "min", "sum", "bool", "repr", "__import__", "exit", "isinstance", "type", "tuple", "set",
+      "input", "abs", "all", "any", "bytes", "chr", "filter", "float", "format", "getattr",
+      "hasattr", "iter", "map", "ord", "reversed", "round", "zip",
+      "Exception", "ValueError", "KeyError", "TypeError", "RuntimeError", "ConnectionError",
+      "FileNotFoundError", "IndexError", "NotImplementedError", "OSError",
+    ],
+    .javaScript: [
+      "console", "process", "require", "__default__", "JSON", "Math", "Date", "Object", "Array",
+      "String",
+      "Number", "Boolean", "parseInt", "setTimeout", "setInterval", "clearTimeout", "Error",
+      "TypeError", "RangeError", "Promise", "encodeURIComponent", "decodeURIComponent", "Buffer",
+      "Map", "RegExp", "Set", "URL", "URLSearchParams", "clearInterval", "fetch", "isNaN",
+      "parseFloat", "setImmediate",
+    ],
+  ]
+
+  mutating func libraryMember(
+    _ module: String, _ name: String
+  ) throws(ScriptStop) -> ScriptValue {
+    switch module + "." + name {
+    case "process.env", "os.environ":
+      var fields = ScriptFields()
+      for key in memory.variables.keys.sortedByBytes() {
+        fields[key] = memory.variables[key].map { .text($0) }
+      }
+      return record(fields)
+    case "process.argv", "sys.argv":
+      return list(host.arguments.map { .text($0) })
+    case "process.pid": return .number(1)
+    case "process.version": return .text("v" + (memory.variables["NODE_VERSION"] ?? "22.21.0"))
+    case "process.platform", "sys.platform": return .text("linux")
+    case "sys.version": return .text(memory.variables["PYTHON_VERSION"] ?? "3.13.9")
+    case "os.EOL", "os.linesep": return .text("\n")
+    case "os.path", "datetime.datetime", "fs.promises", "redis.exceptions", "flask.request":
+      return .library(module + "." + name)
+    default: break
+    }
+    if module == "flask.request" {
+      guard let found = object(request)?.fields[name] else {
+        return .method(request, name)
+      }
+      return found
+    }
+    if module.hasPrefix("fs.promises") { return .library("fs." + name) }
+    return .library(module + "." + name)
+  }
+
+  mutating func callLibrary(
+    _ name: String, _ given: ScriptArguments
+  ) throws(ScriptStop) -> ScriptValue {
+    let first = text(given[0])
+    switch name {
+    // Printing.
+    case "print":
+      let end = given["end"].map { text($0) } ?? "\n"
+      let separator = given["sep"].map { text($0) } ?? " "
+      let line = given.values.map { text($0) }.joined(separator: separator)
+      try step()
+      host.print(line, terminator: end, isError: given["file"] == .library("sys.stderr"))
+      return .nothing
+    case "console.log", "console.info", "console.debug", "console.error", "console.warn":
+      let line = given.values.map { value in
+        if case .text(let text) = value { text } else { inspect(value) }
+      }.joined(separator: " ")
+      try step()
+      host.print(line, isError: name == "console.error" || name == "console.warn")
+      return .nothing
+    // Values.
+    case "str", "String", "repr": return .text(name == "repr" ? inspect(given[0]) : first)
+    case "int", "Number", "parseInt", "Math.floor", "Math.round", "Math.ceil", "Math.trunc":
+      if case .flag(let flag) = given[0] { return .number(flag ? 1 : 0) }
+      if let number = Int64(first.prefixed(upTo: ".")) { return .number(number) }
+      if language == .javaScript { return .decimal("NaN") }
+      throw error("ValueError", "invalid literal for int() with base 10: \(inspect(given[0]))")
+    case "bool", "Boolean": return .flag(isTrue(given[0]))
+    case "len":
+      if case .text(let text) = given[0] { return .number(Int64(text.unicodeScalars.count)) }
+      return .number(Int64(try items(of: given[0]).count))
+    case "list", "tuple", "set", "Array.from":
+      return list(given.values.isEmpty ? [] : try items(of: given[0]))
+    case "dict":
+      var fields = object(given[0])?.fields ?? ScriptFields()
+      for key in given.named.names { fields[key] = given.named[key] }
+      return record(fields)
+    case "sorted":
+      return list(try sorted(try items(of: given[0]), given.named))
+    case "range":
+      let numbers = given.values.map { value in
+        if case .number(let number) = value { number } else { Int64(0) }
+      }
+      let (start, end) = numbers.count > 1 ? (numbers[0], numbers[1]) : (0, numbers.first ?? 0)
+      let step = numbers.count > 2 && numbers[2] != 0 ? numbers[2] : 1
+      guard let count = Self.count(from: start, to: end, by: step), count < 100_000 else {
+        throw .unknown("ranges of so many numbers")
+      }
+      return list(stride(from: start, to: end, by: Int(step)).map { .number($0) })
+    case "enumerate":
+      var pairs: [ScriptValue] = []
+      for (place, item) in try items(of: given[0]).enumerated() {
+        pairs.append(list([.number(Int64(place)), item]))
+      }
+      return list(pairs)
+    case "max", "min", "sum", "Math.max", "Math.min":
+      let all = given.values.count == 1 ? try items(of: given[0]) : given.values
+      let numbers = all.compactMap { value in
+        if case .number(let number) = value { number } else { nil }
+      }
+      if name == "sum" { return .number(numbers.reduce(0, &+)) }
+      return (name.hasSuffix("max") ? numbers.max() : numbers.min()).map { .number($0) } ?? .nothing
+    case "Object.keys", "Object.values":
+      let fields = object(given[0])?.fields ?? ScriptFields()
+      return list(name == "Object.keys" ? fields.names.map { .text($0) } : fields.values)
+    case "Object.assign":
+      guard case .object(let target) = given[0] else { return given[0] }
+      for value in given.values.dropFirst() {
+        guard let other = object(value) else { continue }
+        for key in other.fields.names { memory[target].fields[key] = other.fields[key] }
+      }
+      return given[0]
+    case "Array.isArray": return .flag(object(given[0])?.kind == "list")
+    case "JSON.stringify", "json.dumps":
+      return .text(json(given[0], spaced: language == .python))
+    case "JSON.parse", "json.loads": return try parseJSON(first)
+    case "encodeURIComponent": return .text(URLPath.encoded(first))
+    case "decodeURIComponent": return .text(URLPath.decoded(first))
+    // Errors.
+    case _ where name.hasSuffix("Error") || name == "Exception":
+      let message = given.values.isEmpty ? "" : first
+      return record(
+        ScriptFields(["name": .text(name), "message": .text(message)]), kind: "error")
+    // Time stands still while a script is at work.
+    case "time.sleep", "setTimeout":
+      if name == "setTimeout" { return try call(given[0], ScriptArguments()) }
+      return .nothing
+    case "setInterval": throw .unknown("timers that repeat")
+    case "time.strftime": return .text(host.time.formatted(first))
+    case "time.time": return .number(host.time.seconds)
+    case "Date.now": return .number(host.time.microseconds / 1000)
+    case "Date", "datetime.datetime.now", "datetime.datetime.utcnow", "time.ctime":
+      return .text(host.time.text)
+    case "Promise.resolve": return given[0]
+    // The machine.
+    case "os.hostname", "socket.gethostname", "os.uname", "platform.node":
+      return .text(host.hostName)
+    case "os.getenv", "os.environ.get":
+      return memory.variables[first].map { .text($0) } ?? given["default"] ?? given[1]
+    case "process.exit", "sys.exit", "exit", "os._exit":
+      if case .number(let status) = given[0] {
+        throw .host(.exit(Int32(truncatingIfNeeded: status & 255)))
+      }
+      throw .host(.exit(given.values.isEmpty || given[0] == .nothing ? 0 : 1))
+    case "clearTimeout", "clearInterval", "process.on", "signal.signal", "logging.basicConfig",
+      "dotenv.config", "load_dotenv",
+      "dotenv.load_dotenv":
+      return .nothing
+    case "process.cwd", "os.getcwd": return .text(host.folder)
+    case "path.join", "path.resolve", "os.path.join":
+      let parts = given.values.map { text($0) }
+      let start = parts.lastIndex { $0.hasPrefix("/") } ?? 0
+      let whole = (name == "path.join" ? parts[...] : parts[start...]).joined(separator: "/")
+      return .text(FilePath.absolute(whole, in: host.folder))
+    case "path.dirname", "os.path.dirname": return .text(FilePath.split(first).folder)
+    case "path.basename", "os.path.basename": return .text(FilePath.split(first).name)
+    case "os.path.abspath": return .text(FilePath.absolute(first, in: host.folder))
+    case "os.path.exists", "fs.existsSync":
+      return .flag(host.files.entry(at: FilePath.absolute(first, in: host.folder)) != nil)
+    case "fs.readFileSync", "fs.readFile": return .text(try read(first))
+    case "fs.writeFileSync", "fs.writeFile", "fs.appendFileSync":
+      let old =
+        name == "fs.appendFileSync"
+        ? (try? host.read(FilePath.absolute(first, in: host.folder))) ?? "" : ""
+      try write(first, old + text(given[1]))
+      return .nothing
+    case "fs.mkdirSync", "fs.mkdir", "os.makedirs", "os.mkdir":
+      try makeFolders(first)
+      return .nothing
+    case "fs.readdirSync", "os.listdir":
+      return list(host.files.list(FilePath.absolute(first, in: host.folder)).map { .text($0) })
+    case "open":
+      let mode = text(given[1])
+      return record(
+        ScriptFields(["path": .text(first), "mode": .text(mode == "None" ? "r" : mode)]),
+        kind: "file")
+    case "require", "__import__": return try load(first)
+    case "__default__":
+      let module = try load(first)
+      return object(module)?.fields["default"] ?? module
+    case "uuid.v4", "uuid.uuid4", "crypto.randomUUID": return .text(newIdentity())
+    default: break
+    }
+    if let value = try webLibrary(name, given) { return value }
+    if let value = try redisLibrary(name, given) { return value }
+    throw .unknown("'\(name)'")
+  }
+
+  /// How many numbers a range has; nil beyond what a number can say.
+  private static func count(from start: Int64, to end: Int64, by step: Int64) -> Int64? {
+    let (distance, isTooFar) = end.subtractingReportingOverflow(start)
+    return isTooFar || distance == .min ? nil : distance / step
+  }
+
+  /// Looks random, and is the same in every replay.
+  private mutating func newIdentity() -> String {
+    effort.step()
+    let seed = SHA256.hex(of: "\(host.time.microseconds) \(effort.steps) \(host.hostName)")
+    let parts = [8, 4, 4, 4, 12]
+    var (rest, words) = (seed[...], [String]())
+    for count in parts {
+      words.append(String(rest.prefix(count)))
+      rest = rest.dropFirst(count)
+    }
+    return words.joined(separator: "-")
+  }
+
+  // MARK: Files
+
+  private mutating func problem(_ problem: FileProblem, _ path: String) -> ScriptStop {
+    let code = [FileProblem.missing: "ENOENT", .denied: "EACCES", .readOnly: "EROFS"][problem]
+    return language == .python
+      ? error(
+        problem == .missing ? "FileNotFoundError" : "OSError",
+        "[Errno \(problem.rawValue)] \(problem.text): '\(path)'")
+      : error("Error", "\(code ?? "EIO"): \(problem.text.lowercased()), open '\(path)'")
+  }
+
+  mutating func read(_ path: String) throws(ScriptStop) -> String {
+    do throws(FileProblem) {
+      return try host.read(FilePath.absolute(path, in: host.folder))
+    } catch { throw problem(error, path) }
+  }
+
+  mutating func write(_ path: String, _ text: String) throws(ScriptStop) {
+    do throws(FileProblem) {
+      try host.write(FilePath.absolute(path, in: host.folder), text)
+    } catch { throw problem(error, path) }
+  }
+
+  private mutating func makeFolders(_ path: String) throws(ScriptStop) {
+    var here = ""
+    for part in FilePath.absolute(path, in: host.folder).split(separator: "/") {
+      here += "/" + part
+      do throws(FileProblem) { try host.makeFolder(here) } catch { throw problem(error, path) }
+    }
+  }
+}

@@ -1,0 +1,138 @@
+import BigNumbers
+import Hashing
+import Tree
+
+/// A private key of RSA (RFC 8017).
+package struct RSAKey: Hashable, Sendable {
+  let modulus: Natural
+  let exponent: Natural
+  private let secret: Natural
+  private let primes: (Natural, Natural)
+  private let exponents: (Natural, Natural)
+  private let coefficient: Natural
+
+  package static func == (left: RSAKey, right: RSAKey) -> Bool { left.modulus == right.modulus }
+  package func hash(into hasher: inout Hasher) { hasher.combine(modulus) }
+
+  /// The lengths in bits that keys are made in.
+  package static let lengths = LargePrimes.lengths
+
+  /// A key that follows from a seed: equal seeds give equal keys.
+  ///
+  /// One of its primes is short and the other the same for all keys of a length. So a key is made in a moment, and no
+  /// secret is safe with it; in all else it is a key like any other.
+  package init?(bits: Int, seed: [UInt8]) {
+    guard let large = LargePrimes.prime(forKeysOf: bits) else { return nil }
+    var candidate = SHA256.bytes(of: seed).prefix(8).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
+    // Both primes are near their largest, so that the product has all its bits.
+    candidate |= 0xC000_0000_0000_0001
+    while !SmallPrime.isPrime(candidate) || (candidate - 1) % Self.usualExponent == 0 {
+      candidate = candidate &+ 2 | 0xC000_0000_0000_0000
+    }
+    let (small, one) = (Natural(candidate), Natural(1))
+    func secret(_ order: Natural) -> Natural { Self.inverse(ofUsualExponentBy: order) }
+    modulus = large * small
+    exponent = Natural(Self.usualExponent)
+    primes = (small, large)
+    self.secret = secret((large - one) * (small - one))
+    exponents = (secret(small - one), secret(large - one))
+    // The inverse of the large prime by the small one, after Fermat.
+    coefficient = Modulus(small)?.power(large, small - Natural(2)) ?? one
+  }
+
+  private static let usualExponent: UInt64 = 65_537
+  private static let longest = 8_192
+
+  /// The inverse of the exponent modulo `order`, which must be coprime to it.
+  private static func inverse(ofUsualExponentBy order: Natural) -> Natural {
+    let rest = order.divided(by: usualExponent).1
+    // 65537 is a prime, so the inverse of the rest is a power of it.
+    var (inverse, power, left) = (UInt64(1), rest, usualExponent - 2)
+    while left > 0 {
+      if left & 1 == 1 { inverse = inverse * power % usualExponent }
+      power = power * power % usualExponent
+      left >>= 1
+    }
+    let multiple = (usualExponent - inverse) % usualExponent
+    return (order * Natural(multiple) + Natural(1)).divided(by: usualExponent).0
+  }
+
+  // MARK: Files
+
+  /// Reads the content of `RSA PRIVATE KEY` (PKCS #1).
+  init?(_ value: DERValue) {
+    let numbers = value.parts.filter { $0.tag == DER.integer }.map { Natural($0.content) }
+    // Longer ones would take too long to calculate with.
+    guard value.tag == DER.sequence, numbers.count >= 9, numbers[1].bitCount <= Self.longest,
+      numbers.allSatisfy({ $0.bitCount <= numbers[1].bitCount }), numbers[1].isOdd,
+      numbers[4].isOdd,
+      numbers[5].isOdd, numbers[4] * numbers[5] == numbers[1]
+    else { return nil }
+    (modulus, exponent, secret) = (numbers[1], numbers[2], numbers[3])
+    (primes, exponents) = ((numbers[4], numbers[5]), (numbers[6], numbers[7]))
+    coefficient = numbers[8]
+  }
+
+  var encoded: [UInt8] {
+    let numbers = [
+      Natural(0), modulus, exponent, secret, primes.0, primes.1, exponents.0, exponents.1,
+      coefficient,
+    ]
+    return DER.value(DER.sequence, numbers.flatMap { DER.integer($0.bytes) })
+  }
+
+  // MARK: Signatures
+
+  /// The signature of a text's SHA-256 hash (RSASSA-PKCS1-v1_5).
+  package func signature(of text: [UInt8]) -> [UInt8] {
+    let length = (modulus.bitCount + 7) / 8
+    let message = Natural(Self.padded(text, length))
+    guard let first = Modulus(primes.0), let second = Modulus(primes.1) else { return [] }
+    // By each prime alone, and put together after Garner.
+    let (one, other) = (
+      first.power(message, exponents.0), second.power(message, exponents.1)
+    )
+    let lifted = one + primes.0
+    let difference = (lifted - other % primes.0) % primes.0
+    return (other + primes.1 * (difference * coefficient % primes.0)).bytes(length)
+  }
+
+  /// The hash with its name, filled up to the key's length.
+  static func padded(_ text: [UInt8], _ length: Int) -> [UInt8] {
+    let name: [UInt8] = [
+      0x30, 0x31, 0x30, 0x0d, 0x06, 0x09, 0x60, 0x86, 0x48, 0x01, 0x65, 0x03, 0x04, 0x02, 0x01,
+      0x05, 0x00, 0x04, 0x20,
+    ]
+    let end = name + SHA256.bytes(of: text)
+    return [0, 1] + Array(repeating: 0xFF, count: max(8, length - 3 - end.count)) + [0] + end
+  }
+}
+
+/// Primes of one word.
+enum SmallPrime {
+  /// The test of Miller and Rabin, with bases that are enough for 64 bits.
+  static func isPrime(_ number: UInt64) -> Bool {
+    let bases: [UInt64] = [2, 3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37]
+    if number < 2 { return false }
+    for base in bases where number % base == 0 { return number == base }
+    let zeros = (number - 1).trailingZeroBitCount
+    let odd = (number - 1) >> UInt64(zeros)
+    func product(_ left: UInt64, _ right: UInt64) -> UInt64 {
+      number.dividingFullWidth(left.multipliedFullWidth(by: right)).remainder
+    }
+    return bases.allSatisfy { base in
+      var (value, power, left) = (UInt64(1), base, odd)
+      while left > 0 {
+        if left & 1 == 1 { value = product(value, power) }
+        power = product(power, power)
+        left >>= 1
+      }
+      if value == 1 || value == number - 1 { return true }
+      for _ in 1..<max(1, zeros) {
+        value = product(value, value)
+        if value == number - 1 { return true }
+      }
+      return false
+    }
+  }
+}

@@ -1,0 +1,157 @@
+import Hashing
+import Simulation
+import TLS
+import Tree
+
+/// The keys and certificates of a control plane, as kubeadm makes them (`/etc/kubernetes/pki`).
+///
+/// Each follows from its name and its machine: so nothing is kept of them, and they are made when somebody looks.
+package struct ClusterCertificates: Hashable, Sendable {
+  private let host: String
+  private let address: String
+  /// The address of the Service `kubernetes`.
+  private let service: String
+  /// When they were made, in seconds.
+  var since = Instant.epochUnixSeconds
+
+  init(host: String = "control-plane", address: String = "192.168.56.10", service: String) {
+    (self.host, self.address, self.service) = (host, address, service)
+  }
+
+  /// One of the certificates, as far as it is the same on every control plane.
+  package struct Item: Hashable, Sendable {
+    /// The file below `/etc/kubernetes/pki` without its end, or the kubeconfig file that carries it.
+    package let name: String
+    let subject: String
+    /// Who signs it; an authority signs itself.
+    package let authority: String
+    let purposes: String
+    package var isAuthority: Bool { name == authority }
+    package var isKubeconfig: Bool { name.hasSuffix(".conf") }
+
+    init(_ name: String, _ subject: String, by authority: String, _ purposes: String = "") {
+      (self.name, self.subject, self.authority) = (name, subject, authority)
+      self.purposes = purposes
+    }
+  }
+
+  package static let items = [
+    Item("ca", "/CN=kubernetes", by: "ca"),
+    Item("apiserver", "/CN=kube-apiserver", by: "ca", "serverAuth"),
+    Item(
+      "apiserver-kubelet-client", "/O=kubeadm:cluster-admins/CN=kube-apiserver-kubelet-client",
+      by: "ca", "clientAuth"),
+    Item("admin.conf", "/O=kubeadm:cluster-admins/CN=kubernetes-admin", by: "ca", "clientAuth"),
+    Item(
+      "super-admin.conf", "/O=system:masters/CN=kubernetes-super-admin", by: "ca", "clientAuth"),
+    Item(
+      "controller-manager.conf", "/CN=system:kube-controller-manager", by: "ca", "clientAuth"),
+    Item("scheduler.conf", "/CN=system:kube-scheduler", by: "ca", "clientAuth"),
+    Item("front-proxy-ca", "/CN=front-proxy-ca", by: "front-proxy-ca"),
+    Item("front-proxy-client", "/CN=front-proxy-client", by: "front-proxy-ca", "clientAuth"),
+    Item("etcd/ca", "/CN=etcd-ca", by: "etcd/ca"),
+    Item("etcd/server", "", by: "etcd/ca", "serverAuth,clientAuth"),
+    Item("etcd/peer", "", by: "etcd/ca", "serverAuth,clientAuth"),
+    Item(
+      "etcd/healthcheck-client", "/CN=kube-etcd-healthcheck-client", by: "etcd/ca", "clientAuth"),
+    Item("apiserver-etcd-client", "/CN=kube-apiserver-etcd-client", by: "etcd/ca", "clientAuth"),
+  ]
+
+  func key(_ name: String) -> RSAKey? {
+    if name == "ca" { return CertificateAuthority.cluster?.key }
+    return RSAKey(bits: 2048, seed: Array("\(host) \(name)".utf8))
+  }
+
+  package func certificate(_ name: String) -> Certificate? {
+    guard let item = Self.items.first(where: { $0.name == name }),
+      let authority = authority(item.authority)
+    else { return nil }
+    let serial = SHA256.bytes(of: Array("\(host) \(name)".utf8)).prefix(8).map { $0 & 0x7F }
+    switch name {
+    case "ca": return CertificateAuthority.clusterCertificate
+    case item.authority: return authority.certificate(serial: serial)
+    default:
+      guard let key = key(name), let subject = subject(item) else { return nil }
+      return authority.sign(
+        subject, key.open, purpose: item.purposes, hosts: hosts(item).joined(separator: ","),
+        from: since, seconds: 31_536_000,
+        serial: name == "apiserver" ? [0x4C] : serial)
+    }
+  }
+
+  private func authority(_ name: String) -> CertificateAuthority? {
+    if name == "ca" { return .cluster }
+    guard let item = Self.items.first(where: { $0.name == name }), let key = key(name),
+      let subject = subject(item)
+    else { return nil }
+    return CertificateAuthority(name: subject, key: key)
+  }
+
+  private func subject(_ item: Item) -> DistinguishedName? {
+    try? DistinguishedName.parse(item.subject.isEmpty ? "/CN=\(host)" : item.subject).name
+  }
+
+  /// The names and addresses that a server's certificate is good for.
+  private func hosts(_ item: Item) -> [String] {
+    if item.name == "apiserver" {
+      return [
+        "DNS:kubernetes", "DNS:kubernetes.default", "DNS:kubernetes.default.svc",
+        "DNS:kubernetes.default.svc.cluster.local", "DNS:localhost", "DNS:\(host)",
+        "IP:\(service)", "IP:127.0.0.1", "IP:\(address)",
+      ]
+    }
+    return item.subject.isEmpty
+      ? ["DNS:\(host)", "DNS:localhost", "IP:\(address)", "IP:127.0.0.1"] : []
+  }
+
+  // MARK: The API server
+
+  /// Where the API server runs in most worlds, and where it is said to run when nobody sees it.
+  private static let usual = ClusterCertificates(service: "10.96.0.1")
+  /// Made once: each costs a signature.
+  private static let usualServer = usual.makeServer()
+
+  /// The certificate that the API server presents in a TLS handshake.
+  var server: SecureIdentity? { self == Self.usual ? Self.usualServer : makeServer() }
+
+  private func makeServer() -> SecureIdentity? {
+    guard let own = certificate("apiserver"), let key = key("apiserver"),
+      let pair = try? KeyPair(certificate: own.pem, key: key.pem)
+    else { return nil }
+    return SecureIdentity(pair)
+  }
+}
+
+extension ClusterCertificates {
+  /// A kubelet's certificate for its own port, which no authority of the cluster has signed: it makes one up (client-go's
+  /// `GenerateSelfSignedCertKey`). The model gives all kubelets one key, since each key takes a moment.
+  static func kubeletCertificate(_ node: String) -> Certificate? {
+    let since = Instant.epochUnixSeconds
+    guard let key = kubeletKey,
+      let issuer = try? DistinguishedName.parse("/CN=\(node)-ca@\(since)").name,
+      let subject = try? DistinguishedName.parse("/CN=\(node)@\(since)").name
+    else { return nil }
+    return CertificateAuthority(name: issuer, key: key).sign(
+      subject, key.open, purpose: "serverAuth", hosts: "DNS:" + node, from: since,
+      seconds: 31_536_000, serial: [2])
+  }
+
+  static func kubeletServer(_ node: String) -> SecureIdentity? {
+    (try? KeyPair(certificate: kubeletCertificate(node)?.pem ?? "", key: kubeletKey?.pem ?? "")).map
+    { SecureIdentity($0) }
+  }
+
+  /// The certificate and key with which a kubelet speaks to the API server, in one file.
+  static func kubeletClient(_ node: String) -> String {
+    guard let key = kubeletKey,
+      let subject = try? DistinguishedName.parse("/O=system:nodes/CN=system:node:\(node)").name,
+      let own = CertificateAuthority.cluster?.sign(
+        subject, key.open, purpose: "clientAuth", hosts: "", from: Instant.epochUnixSeconds,
+        seconds: 31_536_000,
+        serial: SHA256.bytes(of: Array(node.utf8)).prefix(8).map { $0 & 0x7F })
+    else { return "" }
+    return own.pem + key.traditionalPEM
+  }
+
+  static let kubeletKey = RSAKey(bits: 2048, seed: Array("kubelet".utf8))
+}

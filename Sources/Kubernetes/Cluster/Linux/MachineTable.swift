@@ -1,0 +1,110 @@
+import Hashing
+import Resources
+import Simulation
+import Tree
+
+// All processes of a machine: its services, the containers of its pods and of Docker, and the commands typed there.
+extension World {
+  func machineTable(_ name: String) -> [ProcessEntry] {
+    var entries = [
+      ProcessEntry(
+        number: 1, parent: 0, user: 0, command: "/sbin/init", startedAt: .zero, memory: 12 << 20,
+        target: .kernel, isolation: Isolation(cgroup: "/init.scope")),
+      ProcessEntry(
+        number: 2, parent: 0, user: 0, command: "[kthreadd]", startedAt: .zero, target: .kernel,
+        isolation: Isolation(cgroup: "/")),
+    ]
+    for unit in units(of: name) where unit.isRunning {
+      entries.append(
+        ProcessEntry(
+          number: unit.number, parent: 1, user: 0, command: unit.command, startedAt: unit.since,
+          memory: unit.memory, isStopped: unit.isHung, target: .unit(unit.component),
+          isolation: Isolation(unit: unit.name), ports: unit.ports.map(\.number)))
+    }
+    var numbers = ProcessNumbers(isMachine: true)
+    for entry in entries { _ = numbers.take(from: entry.number) }
+    let typed = programEntries(
+      at: Self.place(ofMachine: name), parent: ProcessNumbers.loginShell, &numbers)
+    if let since = typed.first?.startedAt {
+      let sshd = entries.first { $0.name == "sshd" && name != Self.workstationName }
+      let shell = ProcessEntry(
+        number: ProcessNumbers.loginShell, parent: sshd?.number ?? 1, user: typed[0].user,
+        command: "-bash",
+        startedAt: since, memory: 4 << 20, target: .loginShell)
+      entries += [shell] + typed
+    }
+    let dockerd = entries.first { $0.name == "dockerd" }?.number ?? 1
+    let workers = kubelets[name]?.workers.values.sorted { $0.uid.precedes($1.uid) } ?? []
+    for worker in workers where worker.hasSandbox && !worker.isQuiet {
+      entries += podTable(worker, on: name, &numbers)
+    }
+    for container in dockerEngine(on: name)?.containers ?? [] where container.isRunning {
+      let since = container.startedAt ?? .zero
+      let run = container.id + String(since.microseconds)
+      let shim = shim(numbers.take(for: run), container.id, in: "moby", since, .worker)
+      entries +=
+        [shim] + table(of: Self.place(of: container.id, on: name), run, below: shim, &numbers)
+      entries += container.ports.enumerated().map { index, port in
+        let address = container.endpoints.first?.address ?? ""
+        return ProcessEntry(
+          number: numbers.take(for: "proxy " + run, offset: index), parent: dockerd, user: 0,
+          command:
+            "/usr/bin/docker-proxy -proto \(port.transport) -host-ip \(port.address.isEmpty ? "0.0.0.0" : port.address) -host-port \(port.host) -container-ip \(address) -container-port \(port.container) -use-listen-fd",
+          startedAt: since, memory: 4 << 20, target: .worker, isolation: Isolation(unit: "docker"),
+          ports: [port.host])
+      }
+    }
+    return entries.sorted { $0.number < $1.number }
+  }
+
+  private func podTable(
+    _ worker: PodWorker, on node: String, _ numbers: inout ProcessNumbers
+  ) -> [ProcessEntry] {
+    let since = worker.startTime.map { Instant(unixSeconds: $0.unixSeconds) } ?? .zero
+    let target = ProcessEntry.Target.sandbox(pod: worker.uid)
+    let shim = shim(
+      numbers.take(for: worker.uid), sandboxID(of: worker.uid), in: "k8s.io", since, target)
+    var entries = [
+      shim,
+      ProcessEntry(
+        number: numbers.take(for: worker.uid), parent: shim.number, user: 65535, command: "/pause",
+        startedAt: since, memory: 1 << 19, target: target, isolation: isolation(ofSandbox: worker)),
+    ]
+    for container in worker.allContainers where container.isRunning {
+      let place = ProcessContext.Place.container(node: node, pod: worker.uid, name: container.name)
+      entries += table(of: place, container.containerID, below: shim, &numbers)
+    }
+    return entries
+  }
+
+  /// The process by which containerd watches over a pod, or over one of Docker's containers.
+  private func shim(
+    _ number: Int, _ id: String, in namespace: String, _ since: Instant,
+    _ target: ProcessEntry.Target
+  ) -> ProcessEntry {
+    ProcessEntry(
+      number: number, parent: 1, user: 0,
+      command:
+        "/usr/bin/containerd-shim-runc-v2 -namespace \(namespace) -id \(id) -address /run/containerd/containerd.sock",
+      startedAt: since, memory: 10 << 20, target: target, isolation: Isolation(unit: "containerd"))
+  }
+
+  /// A container's processes with the machine's IDs in place of the container's own.
+  private func table(
+    of place: ProcessContext.Place, _ run: String, below shim: ProcessEntry,
+    _ numbers: inout ProcessNumbers
+  ) -> [ProcessEntry] {
+    var own = ProcessNumbers(isMachine: false)
+    let inner = containerTable(place, &own)
+    var outer: [Int: Int] = [:]
+    for entry in inner { outer[entry.number] = numbers.take(for: run, offset: entry.number) }
+    return inner.map { entry in
+      var entry = entry
+      (entry.number, entry.parent) = (outer[entry.number] ?? 0, outer[entry.parent] ?? shim.number)
+      return entry
+    }
+  }
+
+  /// The ID of a pod's sandbox, which follows from the pod's own.
+  func sandboxID(of uid: String) -> String { SHA256.hex(of: "sandbox " + uid) }
+}

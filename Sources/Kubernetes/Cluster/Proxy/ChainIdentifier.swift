@@ -1,0 +1,27 @@
+import Hashing
+import Tree
+
+/// The end of a chain's name: sixteen letters of a hash, because iptables takes 28 in all (`portProtoHash` in pkg/proxy/iptables).
+enum ChainIdentifier {
+  static func of(_ text: String) -> String { SHA256.base32(of: text, digits: 20) }
+}
+
+extension SHA256 {
+  private static let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".utf8)
+
+  /// The first hexadecimal digits of a text's hash, in base 32 without padding (RFC 4648).
+  static func base32(of text: String, digits: Int) -> String {
+    var (bits, count) = (0, 0)
+    var result: [UInt8] = []
+    for digit in hex(of: text).utf8.prefix(digits) {
+      bits = bits << 4 | Int(digit < 58 ? digit - 48 : digit - 87)
+      count += 4
+      guard count >= 5 else { continue }
+      count -= 5
+      result.append(letters[bits >> count & 31])
+      bits &= 1 << count - 1
+    }
+    if count > 0 { result.append(letters[bits << (5 - count) & 31]) }
+    return String(decoding: result, as: UTF8.self)
+  }
+}

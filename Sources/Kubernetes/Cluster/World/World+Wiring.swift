@@ -1,0 +1,228 @@
+import Hashing
+import Machines
+import Resources
+import Simulation
+import Store
+import Tree
+import Wire
+
+// A cluster's machines and their links, built on the first look: a world that nobody looks into has none.
+extension World {
+  /// Builds what the nodes and pods stand for; from then on it follows them.
+  package mutating func materialiseNetwork() {
+    guard network == nil, !kubelets.names.isEmpty else { return tellOfServices() }
+    var out = FabricOutput()
+    var fabric = Fabric(seed: networkSeed)
+    let names = kubelets.names
+    let machines = names.map { kubelets[$0] }.compactMap { $0 }
+    let range = CIDR(parsing: podRange) ?? CIDR(IPv4Address(10, 244, 0, 0), 16)
+    let areAgentsPods = controlPlane != nil
+    let zones = machines.map { zone(of: $0.node) }
+    // Where Calico's plugin came first, no pod needs a bridge.
+    let bridged = names.filter { calico[$0]?.since != .zero }
+    fabric.within(now, &out) {
+      $0.build(machines, zones, range, supervised: !areAgentsPods, bridged: bridged)
+    }
+    network = WorldNetwork(fabric)
+    noteMachineLeases()
+    recordAllLeases()
+    if let plane = controlPlane {
+      for name in names where !plane.flannels.contains(name) { stopFlanneld(on: name) }
+      for name in names where !plane.proxies.contains(name) { runProxy(false, on: name) }
+    }
+    installProxies()
+    if areAgentsPods { openProxyPages() }
+    for name in names { openUnitPorts(on: name) }
+    tellOfServices()
+    for (signal, delay) in out.scheduled {
+      schedule(
+        .fabric(signal), afterMicroseconds: delay, cause: nil, background: signal.isDeadline)
+    }
+    for name in names {
+      wirePods(of: .kubelet(name), cause: nil)
+      writePolicyRules(on: name)
+    }
+  }
+
+  /// Brings the network to what a node's kubelet has: the CNI plugin's ADD and DEL, and what its containers serve.
+  mutating func wirePods(of component: Component, cause: EventID?) {
+    if !dockers.isEmpty, case .kubelet(let host) = component { serveDocker(on: host, cause: cause) }
+    guard network != nil, case .kubelet(let node) = component, let kubelet = kubelets[node] else {
+      return
+    }
+    let wanted = wiredPods(of: kubelet)
+    let before = network?.wired[node] ?? []
+    guard wanted != before else { return }
+    network?.wired[node] = wanted
+    change(cause: cause) { fabric, now, out in
+      fabric.within(now, &out) { $0.wire(wanted, over: before, on: node) }
+    }
+  }
+
+  /// Brings the ports of a container's namespace to what its servers listen on.
+  mutating func wireServers(at place: ProcessContext.Place, cause: EventID?) {
+    // Docker's have its name server too.
+    if case .container(let host, _, let id) = place, dockerEngine(on: host)?.container(id) != nil {
+      return serveDocker(on: host, cause: cause)
+    }
+    guard let order = orderedContainer(at: place)?.order else {
+      if case .container(let node, _, _) = place { wirePods(of: .kubelet(node), cause: cause) }
+      return
+    }
+    let servers = servers(at: place).flatMap { server in
+      server.ports.map { PodService($0, Machines.Service(answeredOutside: server.name)) }
+    }
+    change(cause: cause) { fabric, now, out in
+      fabric.within(now, &out) { fabric in
+        fabric.setServices(servers, of: order.network.isEmpty ? order.machine : order.network)
+      }
+    }
+  }
+
+  private func wiredPods(of kubelet: Kubelet) -> [WiredPod] {
+    var pods: [WiredPod] = []
+    for worker in kubelet.workers.values {
+      let uid = worker.pod.uid
+      let isOver = worker.pod.body.isTerminal || worker.isStopping && worker.isQuiet
+      guard worker.hasSandbox, !worker.address.isEmpty, !isOver else { continue }
+      var pod = WiredPod(
+        uid: uid, name: worker.pod.namespace + "/" + worker.pod.name, address: worker.address,
+        usesHostNetwork: worker.pod.spec.hostNetwork, device: routedDevice(of: worker.pod))
+      for container in worker.allContainers where container.isRunning {
+        let place = ProcessContext.Place.container(
+          node: kubelet.node, pod: uid, name: container.name)
+        for server in servers(at: place) {
+          for port in server.ports {
+            pod.servers.append(
+              WiredPod.Server(port: port, program: server.name, container: container.name))
+          }
+        }
+      }
+      if !pod.usesHostNetwork { pod.portMap = portMap(of: worker) }
+      pods.append(pod)
+    }
+    // Sort, because a dictionary's order is not deterministic.
+    return pods.sorted { $0.uid.precedes($1.uid) }
+  }
+
+  /// A pod's input to the portmap plugin; nil for the many pods that have no `hostPort`.
+  private func portMap(of worker: PodWorker) -> PortMap? {
+    let ports = worker.pod.spec.containers.flatMap(\.ports).filter { $0.hostPort != 0 }
+    guard !ports.isEmpty, let address = IPv4Address(parsing: worker.address) else { return nil }
+    let sandbox = sandboxID(of: worker.uid)
+    return PortMap(
+      sandbox: sandbox,
+      chain: "CNI-DN-" + SHA256.hex(of: PortMap.network + sandbox).prefix(21),
+      address: address,
+      ports: ports.compactMap { port in
+        guard let outer = UInt16(exactly: port.hostPort),
+          let inner = UInt16(exactly: port.containerPort)
+        else { return nil }
+        return PortMap.Port(
+          transport: port.protocol == "UDP" ? "udp" : "tcp",
+          address: port.hostIP == "0.0.0.0" ? "" : port.hostIP, outer: outer, inner: inner)
+      })
+  }
+}
+
+extension Fabric {
+  /// A LAN of machines; each node with flannel's vxlan backend over its podCIDR and the bridge cni0.
+  fileprivate mutating func build(
+    _ kubelets: [Kubelet], _ zones: [String], _ range: CIDR, supervised: Bool, bridged: [String]
+  ) {
+    // The nodes' own addresses are loopback ones in the recordings: the machines have a LAN of their own.
+    let router = Self.router(kubelets)
+    let lan = addUnderlay(router)
+    addOutsideHosts(behind: lan)
+    serve(.resolver, on: DNS.port, kind: .udp, in: machines[lan.index].namespace)
+    for (index, kubelet) in kubelets.enumerated() {
+      let own = Self.address(of: kubelet, index, behind: router)
+      let node = addNode(kubelet.node, address: CIDR(own, router.length), on: lan)
+      let subnet = CIDR(IPv4Address(kubelet.podNetwork), 24)
+      let gateway = UInt64(subnet.host(1).bits)
+      installPodNetwork(
+        PodNetwork(
+          subnet: subnet, network: range, bridge: "cni0",
+          mtu: 1500 - FlannelBackend.vxlan.overhead, hairpin: true),
+        on: node, bridgeMAC: MACAddress(0x0A58_0000_0000 | gateway),
+        hasBridge: bridged.contains(kubelet.node))
+    }
+    for (index, kubelet) in kubelets.enumerated() {
+      guard let node = machine(named: kubelet.node) else { continue }
+      let subnet = CIDR(IPv4Address(kubelet.podNetwork), 24)
+      let restart: Machines.Unit.Restart =
+        supervised ? .always(afterMicroseconds: 2_000_000) : .never
+      installFlannel(
+        FlannelNode(
+          .vxlan, network: range, subnet: subnet, vtep: Self.vtep(index), restart: restart),
+        on: node)
+      var proxy = ProxyNode(
+        name: kubelet.node, address: address(of: "eth0", on: node) ?? .any, clusterRange: range)
+      proxy.zone = zones[index]
+      installProxy(proxy, subnet: subnet, restart: restart, on: node)
+    }
+  }
+
+  /// The address of a node on the LAN: its own where that fits, or else one by its index.
+  static func address(of kubelet: Kubelet, _ index: Int, behind router: CIDR) -> IPv4Address {
+    let given = IPv4Address(parsing: kubelet.address).flatMap { router.contains($0) ? $0 : nil }
+    return given ?? router.network.host(UInt32(router.length == 24 ? 11 + index : 257 + index))
+  }
+
+  /// The router of the nodes' LAN: the first address of the network that they were given, or of one that has room.
+  static func router(_ kubelets: [Kubelet]) -> CIDR {
+    if let first = kubelets.first.flatMap({ IPv4Address(parsing: $0.address) }),
+      first.bits >> 24 != 127,
+      kubelets.allSatisfy({ (IPv4Address(parsing: $0.address)?.bits ?? 0) >> 8 == first.bits >> 8 })
+    {
+      return CIDR(IPv4Address(first.bits & 0xFFFF_FF00 | 1), 24)
+    }
+    return router(kubelets.count)
+  }
+
+  private static func router(_ count: Int) -> CIDR {
+    count <= 200 ? CIDR(IPv4Address(192, 168, 56, 1), 24) : CIDR(IPv4Address(172, 30, 0, 1), 16)
+  }
+
+  static func vtep(_ index: Int) -> MACAddress {
+    MACAddress(0x0EF1_A000_0000 | UInt64(index + 1))
+  }
+
+  fileprivate mutating func wire(
+    _ wanted: [WiredPod], over before: [WiredPod], on node: String
+  ) {
+    func services(_ server: WiredPod.Server) -> [PodService] {
+      let service = PodService(server.port, Machines.Service(answeredOutside: server.program))
+      // Names are asked for by UDP as well.
+      let isNameServer = server.port == DNS.port && server.program == "coredns"
+      return isNameServer ? [PodService(DNS.port, .coreDNS, kind: .udp), service] : [service]
+    }
+    guard let machine = machine(named: node) else { return }
+    for pod in before where !wanted.contains(where: { $0.uid == pod.uid }) {
+      pod.usesHostNetwork ? removeAlias(pod.name) : removePod(pod.name)
+    }
+    for pod in wanted {
+      let old = before.first { $0.uid == pod.uid }
+      if old == nil {
+        if pod.usesHostNetwork {
+          alias(pod.name, for: machines[machine.index].namespace)
+          continue
+        }
+        let address = IPv4Address(parsing: pod.address)
+        let interface =
+          pod.device.map { addRoutedPod(pod.name, on: machine, hostDevice: $0, address: address) }
+          ?? addPod(pod.name, on: machine, address: address)
+        if interface == nil { continue }
+      }
+      if old?.servers != pod.servers, !pod.usesHostNetwork {
+        setServices(pod.servers.flatMap(services), of: pod.name)
+      }
+    }
+    let own = wanted.filter(\.usesHostNetwork).flatMap(\.servers)
+    if own != before.filter(\.usesHostNetwork).flatMap(\.servers) {
+      setServices(own.flatMap(services), of: node)
+    }
+    let maps = wanted.compactMap(\.portMap)
+    if maps != before.compactMap(\.portMap) { mapPorts(maps, on: machine) }
+  }
+}

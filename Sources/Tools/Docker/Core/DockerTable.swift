@@ -1,0 +1,86 @@
+import Cluster
+import Flags
+import GoTemplates
+import Resources
+import Tree
+
+/// One row of a list, by the names that templates use (`{{.Names}}`), in the order of `--format json`.
+typealias DockerRow = [(name: String, value: String)]
+
+/// A list as docker prints it: a table, a table of one's own columns, JSON, or a template's text for each row.
+struct DockerTable {
+  /// The columns without `--format`, and every heading.
+  let columns: [String]
+  let headings: KeyValuePairs<String, String>
+
+  func print(
+    _ rows: [DockerRow], format: String, _ docker: inout DockerClient, minimum: Int = 10
+  ) throws(Halt) {
+    func laidOut(_ text: String) -> String {
+      TabWriter.text(text, minimum: minimum, padding: 3)
+    }
+    switch format {
+    case "", "table":
+      var text = columns.map(heading).joined(separator: "\t") + "\n"
+      for row in rows {
+        text +=
+          columns.map { name in row.first { $0.name == name }?.value ?? "" }
+          .joined(separator: "\t") + "\n"
+      }
+      docker.system.print(laidOut(text), terminator: "")
+    case "json":
+      for row in rows {
+        let sorted = row.sorted { $0.name.precedes($1.name) }
+        docker.system.print(
+          Value.object(Fields(sorted.map { ($0.name, .string($0.value)) })).json(escapingHTML: true)
+        )
+      }
+    default:
+      let isTable = format.hasPrefix("table ")
+      let source = isTable ? String(format.dropFirst(6)) : format
+      let template = try Self.template(
+        source.replacing("\\t", with: "\t").replacing("\\n", with: "\n"))
+      var text = ""
+      if isTable {
+        let names = Value.object(Fields(headings.map { ($0.key, .string($0.value)) }))
+        text = try Self.output(template, names) + "\n"
+      }
+      for row in rows {
+        text +=
+          try Self.output(template, .object(Fields(row.map { ($0.name, .string($0.value)) })))
+          + "\n"
+      }
+      docker.system.print(isTable ? laidOut(text) : text, terminator: "")
+    }
+  }
+
+  /// The IDs alone, as `--quiet` has them.
+  static func printIDs(_ rows: [DockerRow], _ docker: inout DockerClient) {
+    for row in rows { docker.system.print(row.first { $0.name == "ID" }?.value ?? "") }
+  }
+
+  private func heading(_ name: String) -> String {
+    headings.first { $0.key == name }?.value ?? name.uppercased()
+  }
+
+  static func template(_ text: String) throws(Halt) -> GoTemplate {
+    do throws(GoTemplateError) { return try GoTemplate(parsing: text, isDocker: true) } catch {
+      throw .exit(64, "template parsing error: \(error.description)")
+    }
+  }
+
+  static func output(_ template: GoTemplate, _ value: Value) throws(Halt) -> String {
+    do throws(GoTemplateError) {
+      return try template.output(for: value, allowingMissingKeys: false)
+    } catch { throw .failure("template parsing error: \(error.description)") }
+  }
+}
+
+extension FlagSpec {
+  static let format = FlagSpec(
+    "format", nil, help: Text("Print with a Go template, or json.", "用 Go 模板输出，或 json。"))
+  static let quiet = FlagSpec("quiet", "q", .bool, help: Text("Only IDs.", "只显示 ID。"))
+  static let noTrunc = FlagSpec("no-trunc", nil, .bool, help: Text("Do not shorten.", "不截断输出。"))
+  static let filter = FlagSpec(
+    "filter", "f", .stringArray, help: Text("Only what fits, as NAME=VALUE.", "按 名称=值 筛选。"))
+}

@@ -1,0 +1,48 @@
+import Cluster
+import Hashing
+import Servers
+import TLS
+import Tree
+
+/// `md5sum`, `sha1sum` and `sha256sum`: a line for each file, or a check of such lines (`-c`).
+struct Checksum: Command {
+  let name: String
+
+  static let all: [any Command] = ["md5sum", "sha1sum", "sha256sum"].map { Checksum(name: $0) }
+
+  func run(
+    _ arguments: [String], input: String, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    let options = try Arguments(
+      arguments, of: name, flags: "cbts", long: ["check": "c", "status": "s", "binary": "b"])
+    let texts = try Texts(options.operands, input: input, of: name, &system)
+    guard options.has("c") else {
+      for (file, text) in texts.all { system.print("\(hash(text))  \(file)") }
+      return texts.status
+    }
+    var failures = 0
+    for line in texts.lines {
+      guard let end = line.firstIndex(of: " ") else { continue }
+      let file = String(line[end...].dropFirst(2))
+      let found = try Texts([file], input: "", of: name, &system)
+      let isSame = !found.hasFailed && hash(found.joined) == line[..<end]
+      if !isSame { failures += 1 }
+      if !options.has("s") { system.print("\(file): \(isSame ? "OK" : "FAILED")") }
+    }
+    if failures > 0, !options.has("s") {
+      system.printError("\(name): WARNING: \(failures) computed checksum did NOT match")
+    }
+    return failures > 0 ? 1 : texts.status
+  }
+
+  private func hash(_ text: String) -> String {
+    let bytes = Array(text.utf8)
+    let hash =
+      switch name {
+      case "md5sum": MD5.hash(bytes)
+      case "sha1sum": SHA1.bytes(of: bytes)
+      default: SHA256.bytes(of: bytes)
+      }
+    return hash.map { String($0, radix: 16).leftPadded(to: 2, with: "0") }.joined()
+  }
+}

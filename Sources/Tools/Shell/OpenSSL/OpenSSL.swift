@@ -1,0 +1,168 @@
+import Cluster
+import Hashing
+import Resources
+import TLS
+import Tree
+
+/// openssl 3.0: keys, certificates and what they say.
+struct OpenSSL: Command {
+  let name = "openssl"
+
+  func run(
+    _ arguments: [String], input: String, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    let words = Array(arguments.dropFirst())
+    switch arguments.first ?? "help" {
+    case "genrsa", "genpkey": return try KeyMaking(arguments[0], words).run(&system)
+    case "req": return try CertificateRequesting(words, input).run(&system)
+    case "x509": return try CertificateShowing(words, input).run(&system)
+    case "verify": return try CertificateVerifying(words, input).run(&system)
+    case "rsa", "pkey": return try KeyShowing(arguments[0], words, input).run(&system)
+    case "rand": return try random(words, &system)
+    case "s_client": return try connect(words, input, &system)
+    case "version", "-v", "--version":
+      system.print("OpenSSL 3.0.17 1 Jul 2025 (Library: OpenSSL 3.0.17 1 Jul 2025)")
+      return 0
+    case "help", "-help", "--help":
+      system.printError(
+        "help:\n\nCommands of the model:\n"
+          + "genpkey   genrsa   pkey   rand   req   rsa   s_client   verify   version   x509")
+      return 0
+    case let other:
+      throw .exit(1, "Invalid command '\(other)'; type \"help\" for a list.")
+    }
+  }
+
+  private func random(_ words: [String], _ system: inout System) throws(Halt) -> Int32 {
+    let options = try OpenSSLOptions(words, of: "rand", flags: "hex base64", values: "out")
+    guard let count = options.operands.first.flatMap({ Int($0) }), (1...65_536).contains(count)
+    else { throw .exit(1, "rand: Use -help for summary.") }
+    let seed = system.uniqueBytes(for: "rand")
+    var bytes: [UInt8] = []
+    while bytes.count < count { bytes += SHA256.bytes(of: seed + bytes.suffix(32)) }
+    bytes = Array(bytes.prefix(count))
+    guard options.has("hex") || options.has("base64") else {
+      throw .exit(
+        1,
+        Text(
+          "rand: a terminal shows no bare bytes: add -hex or -base64",
+          "rand：终端显示不了原始字节，请加上 -hex 或 -base64")[system.context.language])
+    }
+    let text =
+      options.has("hex")
+      ? CertificateText.digits(bytes, separator: "", uppercase: false) : Base64.encoded(bytes)
+    return try options.write(text + "\n", &system)
+  }
+
+  /// A conversation over the network, which a program of the machine carries.
+  private func connect(
+    _ words: [String], _ input: String, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    var arguments = ["s_client"] + words
+    if let place = arguments.firstIndex(of: "-CAfile"), place + 1 < arguments.count {
+      let text = try OpenSSLOptions.read(arguments[place + 1], "certificate", &system)
+      arguments.replaceSubrange(place...place + 1, with: ["-trusted", text])
+    }
+    if let status = try system.runTool(arguments, input: input) { return status }
+    throw .exit(1, "connect: Network is unreachable\nconnect:errno=101")
+  }
+}
+
+/// The options of openssl's commands: long names behind one dash.
+struct OpenSSLOptions {
+  /// As they were given: some commands print in that order.
+  private(set) var given: [(name: String, value: String)] = []
+  private(set) var operands: [String] = []
+
+  /// Digests that mean what is used anyway, and options that change nothing in the model.
+  private static let silent = ["sha256", "batch", "utf8", "CAcreateserial", "verbose", "quiet"]
+
+  init(_ words: [String], of verb: String, flags: String, values: String) throws(Halt) {
+    let (flags, values) = (flags.split(separator: " "), values.split(separator: " "))
+    var rest = words[...]
+    while let word = rest.popFirst() {
+      guard word.hasPrefix("-"), word.utf8.count > 1 else {
+        operands.append(word)
+        continue
+      }
+      let name = word.dropFirst(word.hasPrefix("--") ? 2 : 1)
+      if values.contains(name) {
+        guard let value = rest.popFirst() else {
+          throw .exit(
+            1, "\(verb): Option -\(name) needs a value\n\(verb): Use -help for summary.")
+        }
+        given.append((String(name), value))
+      } else if flags.contains(name) || Self.silent.contains(String(name)) {
+        given.append((String(name), ""))
+      } else {
+        throw .exit(1, "\(verb): Unknown option: -\(name)\n\(verb): Use -help for summary.")
+      }
+    }
+  }
+
+  func has(_ name: String) -> Bool { given.contains { $0.name == name } }
+  subscript(name: String) -> String? { given.last { $0.name == name }?.value }
+  func all(_ name: String) -> [String] { given.filter { $0.name == name }.map(\.value) }
+
+  func number(_ name: String, of verb: String, usual: Int64) throws(Halt) -> Int64 {
+    guard let text = self[name] else { return usual }
+    guard let number = Int64(text) else {
+      throw .exit(
+        1, "\(verb): Can't parse \"\(text)\" as a number\n\(verb): Use -help for summary.")
+    }
+    // Longer than any certificate lives.
+    return min(max(number, -3_650_000), 2_900_000)
+  }
+
+  /// The serial number that `-set_serial` gives, else 20 bytes that nobody else has.
+  func serial(_ system: inout System) -> [UInt8] {
+    guard let text = self["set_serial"] else {
+      let bytes = system.uniqueBytes(for: self["out"] ?? "").prefix(20)
+      return [bytes[0] & 0x7F | 0x40] + bytes[1...]
+    }
+    let isHexadecimal = text.hasPrefix("0x")
+    let number = UInt64(text.dropFirst(isHexadecimal ? 2 : 0), radix: isHexadecimal ? 16 : 10)
+    return withUnsafeBytes(of: (number ?? 1).bigEndian) { Array($0) }
+  }
+
+  // MARK: Files
+
+  /// A file's text, or what openssl says of one that is not there.
+  static func read(
+    _ path: String, _ what: String, _ system: inout System
+  ) throws(Halt) -> String {
+    if case .text(let text) = try system.find(path) { return text }
+    throw .exit(
+      1,
+      "Could not open file or uri for loading \(what) from \(path)\n"
+        + "error:80000002:system library:file_open:No such file or directory:calling stat(\(path))")
+  }
+
+  /// The text of the file that `-in` names, else standard input.
+  func read(_ what: String, _ input: String, _ system: inout System) throws(Halt) -> String {
+    guard let path = self["in"] else { return input }
+    return try Self.read(path, what, &system)
+  }
+
+  /// Writes to the file that `-out` names, or prints.
+  func write(
+    _ text: String, isSecret: Bool = false, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    if let path = self["out"] {
+      try Self.write(text, to: path, isSecret: isSecret, &system)
+    } else {
+      system.print(text, terminator: "")
+    }
+    return 0
+  }
+
+  /// Writes a file. A key is for its owner alone.
+  static func write(
+    _ text: String, to path: String, isSecret: Bool, _ system: inout System
+  ) throws(Halt) {
+    if let problem = system.writeFile(path, text) {
+      throw .exit(1, "Can't open \"\(path)\" for writing, \(problem.text)")
+    }
+    if isSecret { _ = system.changeNode(at: path) { $0.mode = 0o600 } }
+  }
+}

@@ -1,0 +1,57 @@
+import Cluster
+import Files
+import Hashing
+import TLS
+import Tree
+
+/// `ssh-keygen`: a pair of RSA keys in the files that ssh looks for.
+struct SSHKeygen: Command {
+  let name = "ssh-keygen"
+
+  func run(
+    _ arguments: [String], input: String, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    let options = try Arguments(arguments, of: name, flags: "qyl", values: "tbfNCm")
+    let kind = options["t"] ?? "rsa"
+    guard kind == "rsa" else {
+      throw .exit(1, KeyMaking.unknownKind(kind)[system.context.language])
+    }
+    system.print("Generating public/private rsa key pair.")
+    let home = system.session.variables["HOME"] ?? "/home/learner"
+    let usual = home + "/.ssh/id_rsa"
+    var file = options["f"] ?? ""
+    if file.isEmpty {
+      file = try system.readLine(prompt: "Enter file in which to save the key (\(usual)): ") ?? ""
+    }
+    if file.isEmpty { file = usual }
+    if options["N"] == nil {
+      _ = try system.readLine(prompt: "Enter passphrase (empty for no passphrase): ")
+      _ = try system.readLine(prompt: "Enter same passphrase again: ")
+    }
+    let key = try KeyMaking.make(options["b"] ?? "2048", for: file, name, &system)
+    let blob =
+      Self.text(Array("ssh-rsa".utf8)) + Self.text([1, 0, 1]) + Self.text([0] + key.open.modulus)
+    let user = system.session.variables["USER"] ?? "learner"
+    let comment = options["C"] ?? "\(user)@\(system.hostName)"
+    system.makeFolders(FilePath.split(system.absolute(file)).folder)
+    for (path, text, mode) in [
+      (file, key.traditionalPEM, UInt16(0o600)),
+      (file + ".pub", "ssh-rsa \(Base64.encoded(blob)) \(comment)\n", 0o644),
+    ] {
+      if let problem = system.writeFile(path, text) {
+        throw .exit(1, "Saving key \"\(path)\" failed: \(problem.text)")
+      }
+      _ = system.changeNode(at: path) { $0.mode = mode }
+    }
+    let print = Base64.encoded(SHA256.bytes(of: blob)).filter { $0 != "=" }
+    system.print(
+      "Your identification has been saved in \(file)\nYour public key has been saved in \(file).pub\nThe key fingerprint is:\nSHA256:\(print) \(comment)"
+    )
+    return 0
+  }
+
+  /// Bytes behind their length (RFC 4251, section 5).
+  private static func text(_ bytes: [UInt8]) -> [UInt8] {
+    (0..<4).map { UInt8(truncatingIfNeeded: bytes.count >> (24 - 8 * $0)) } + bytes
+  }
+}

@@ -1,0 +1,289 @@
+import Cluster
+import GoTemplates
+import Patterns
+import Resources
+import Simulation
+import Tree
+
+/// The client of a node's container runtime (cri-tools 1.32).
+struct Crictl: Command {
+  let name = "crictl"
+  let isInContainers = false
+
+  func run(
+    _ arguments: [String], input: String, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    guard case .host = system.context.place else {
+      throw .exit(
+        1,
+        Text("crictl runs on a node: on NODE crictl ps", "crictl 在节点上运行：on 节点 crictl ps")[
+          system.context.language])
+    }
+    guard let verb = arguments.first else {
+      throw .exit(
+        0,
+        "NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl ps|pods|images|logs|exec|inspect|inspectp|stats|stop|version"
+      )
+    }
+    let listing = system.runtimeListing()
+    if listing.isDown {
+      throw .exit(
+        1,
+        "FATA[0000] validate service connection: validate CRI v1 runtime API for endpoint \"unix:///run/containerd/containerd.sock\": rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused\""
+      )
+    }
+    let rest = Array(arguments.dropFirst())
+    switch verb {
+    case "ps": return try containers(listing, rest, &system)
+    case "pods": return try sandboxes(listing, rest, &system)
+    case "images", "image", "img": return images(listing, rest, &system)
+    case "version":
+      system.print(
+        "Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v1.7.24\nRuntimeApiVersion:  v1"
+      )
+      return 0
+    case "logs":
+      let options = try Arguments(
+        rest, of: "crictl logs", flags: "ftp", values: "n", long: ["tail": "n", "follow": "f"])
+      guard
+        case .container(let node, let pod, let container) = try find(options.operands, listing)
+          .place
+      else { return 1 }
+      var lines =
+        system.containerLog(node: node, pod: pod, container: container, previous: false) ?? []
+      if let count = try options.number("n") { lines = lines.suffix(max(0, count)) }
+      for line in lines {
+        if line.stream == .output { system.print(line.text) } else { system.printError(line.text) }
+      }
+      return 0
+    case "exec":
+      let words = rest.drop { $0.hasPrefix("-") }
+      let container = try find(Array(words.prefix(1)), listing)
+      guard words.count > 1 else { throw .exit(1, "FATA[0000] command should be specified") }
+      var context = system.context
+      context.place = container.place
+      return try system.run(
+        words.dropFirst().map(shellQuoted).joined(separator: " "), in: context)
+    case "inspect", "inspectp":
+      return try inspect(listing, rest, isPod: verb == "inspectp", &system)
+    case "stats":
+      var rows = [["CONTAINER", "NAME", "CPU %", "MEM"]]
+      for container in listing.containers where container.state == "Running" {
+        let table = system.processes(ofContainer: container.place)
+        rows.append([
+          String(container.id.prefix(13)), container.name,
+          ProcessTime.tenths(table.reduce(0) { $0 + $1.cpu }) + "0",
+          ProcessTime.tenths(table.reduce(0) { $0 + $1.memory } / 100_000) + "MB",
+        ])
+      }
+      show(rows, &system)
+      return 0
+    case "stop", "rm":
+      for word in rest where !word.hasPrefix("-") {
+        let container = try find([word], listing)
+        if container.state == "Running" {
+          guard verb == "stop" || rest.contains("-f") else {
+            throw .exit(
+              1,
+              "E0101 remote_runtime.go: container \"\(container.id)\" is running, please stop first"
+            )
+          }
+          try system.stop(container: container.place)
+        }
+        system.print(word)
+      }
+      return 0
+    default: throw .exit(1, "No help topic for '\(verb)'")
+    }
+  }
+
+  private func find(
+    _ words: [String], _ listing: RuntimeListing
+  ) throws(Halt) -> ListedContainer {
+    guard let id = words.first else { throw .exit(1, "FATA[0000] ID cannot be empty") }
+    guard let found = listing.containers.first(where: { $0.id.hasPrefix(id) }) else {
+      throw .exit(
+        1,
+        "E0101 remote_runtime.go:277] \"ContainerStatus from runtime service failed\" err=\"rpc error: code = NotFound desc = an error occurred when try to find container \\\"\(id)\\\": not found\" containerID=\"\(id)\""
+      )
+    }
+    return found
+  }
+
+  // MARK: Tables
+
+  private func containers(
+    _ listing: RuntimeListing, _ arguments: [String], _ system: inout System
+  ) throws(Halt) -> Int32 {
+    let options = try Arguments(
+      arguments, of: "crictl ps", flags: "aqv", values: "p",
+      long: ["all": "a", "quiet": "q", "name": "p"])
+    let now = system.now()
+    var rows = [
+      [
+        "CONTAINER", "IMAGE", "CREATED", "STATE", "NAME", "ATTEMPT", "POD ID", "POD", "NAMESPACE",
+      ]
+    ]
+    for container in listing.containers where options.has("a") || container.state == "Running" {
+      if let wanted = options["p"], !Self.matches(container.name, wanted) { continue }
+      if options.has("q") {
+        system.print(container.id)
+        continue
+      }
+      let image = listing.images.first { $0.name == container.image }?.id ?? container.image
+      rows.append([
+        String(container.id.prefix(13)), String(image.prefix(13)), age(container.createdAt, now),
+        container.state, container.name, String(container.attempt),
+        String(container.sandbox.id.prefix(13)), container.sandbox.name,
+        container.sandbox.namespace,
+      ])
+    }
+    if !options.has("q") { show(rows, &system) }
+    return 0
+  }
+
+  private func sandboxes(
+    _ listing: RuntimeListing, _ arguments: [String], _ system: inout System
+  ) throws(Halt) -> Int32 {
+    let options = try Arguments(
+      arguments, of: "crictl pods", flags: "qv", values: "n", long: ["quiet": "q", "name": "n"])
+    let now = system.now()
+    var rows = [["POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"]]
+    for sandbox in listing.sandboxes {
+      if let wanted = options["n"], !Self.matches(sandbox.name, wanted) { continue }
+      if options.has("q") {
+        system.print(sandbox.id)
+        continue
+      }
+      rows.append([
+        String(sandbox.id.prefix(13)), age(sandbox.createdAt, now),
+        sandbox.isReady ? "Ready" : "NotReady", sandbox.name, sandbox.namespace, "0", "(default)",
+      ])
+    }
+    if !options.has("q") { show(rows, &system) }
+    return 0
+  }
+
+  private func images(
+    _ listing: RuntimeListing, _ arguments: [String], _ system: inout System
+  ) -> Int32 {
+    var rows = [["IMAGE", "TAG", "IMAGE ID", "SIZE"]]
+    for image in listing.images {
+      let parts = image.name.split(separator: ":").map(String.init)
+      let size = ProcessTime.tenths(image.size / 100_000)
+      rows.append([
+        parts.dropLast().joined(separator: ":"), parts.last ?? "", String(image.id.prefix(13)),
+        size + "MB",
+      ])
+    }
+    show(rows, &system)
+    return 0
+  }
+
+  private func age(_ instant: Instant, _ now: Instant) -> String {
+    let seconds = (now - instant).count / 1000
+    switch seconds {
+    case ..<1: return "Less than a second ago"
+    case ..<60: return "\(seconds) second\(seconds == 1 ? "" : "s") ago"
+    case ..<120: return "About a minute ago"
+    case ..<3600: return "\(seconds / 60) minutes ago"
+    case ..<7200: return "About an hour ago"
+    case ..<172_800: return "\(seconds / 3600) hours ago"
+    default: return "\(seconds / 86_400) days ago"
+    }
+  }
+
+  /// Go's tabwriter with cells of at least 20 and three blanks behind the longest.
+  private func show(_ rows: [[String]], _ system: inout System) {
+    let widths = rows[0].indices.map { place in
+      max(20, (rows.map { $0[place].count }.max() ?? 0) + 3)
+    }
+    for row in rows {
+      let cells = row.indices.map { place in
+        place == row.count - 1 ? row[place] : row[place].padded(to: widths[place])
+      }
+      system.print(cells.joined())
+    }
+  }
+
+  private func inspect(
+    _ listing: RuntimeListing, _ arguments: [String], isPod: Bool, _ system: inout System
+  ) throws(Halt) -> Int32 {
+    let options = try Arguments(
+      arguments, of: "crictl inspect", flags: "q", values: "ot",
+      long: ["output": "o", "template": "t"])
+    var tree: Value
+    let process: ProcessEntry?
+    if isPod {
+      let id = options.operands.first ?? ""
+      guard !id.isEmpty, let sandbox = listing.sandboxes.first(where: { $0.id.hasPrefix(id) })
+      else {
+        throw .exit(
+          1,
+          "FATA[0000] rpc error: code = NotFound desc = an error occurred when try to find sandbox: not found"
+        )
+      }
+      tree = description(sandbox)
+      process = system.processTable().first {
+        $0.target == .sandbox(pod: sandbox.uid) && $0.name == "pause"
+      }
+    } else {
+      let container = try find(options.operands, listing)
+      tree = description(container)
+      process = system.processes(ofContainer: container.place).first
+    }
+    tree["info"] = [
+      "pid": .int(Int64(process?.number ?? 0)), "runtimeType": "io.containerd.runc.v2",
+    ]
+    if let template = options["t"] {
+      do {
+        system.print(
+          try GoTemplate(parsing: template).output(for: tree, allowingMissingKeys: false))
+      } catch {
+        throw .exit(1, "FATA[0000] failed to template data: \(error)")
+      }
+    } else {
+      system.print(options["o"] == "yaml" ? tree.yaml() : tree.indentedJSON(by: 2))
+    }
+    return 0
+  }
+
+  private func description(_ sandbox: ListedSandbox) -> Value {
+    [
+      "status": [
+        "id": .string(sandbox.id), "state": sandbox.isReady ? "SANDBOX_READY" : "SANDBOX_NOTREADY",
+        "metadata": [
+          "name": .string(sandbox.name), "namespace": .string(sandbox.namespace),
+          "uid": .string(sandbox.uid),
+        ],
+        "createdAt": .string(Timestamp(seconds: sandbox.createdAt.unixSeconds).text),
+        "network": ["ip": .string(sandbox.address)],
+      ]
+    ]
+  }
+
+  private func description(_ container: ListedContainer) -> Value {
+    let time = Timestamp(seconds: container.createdAt.unixSeconds).text
+    return [
+      "status": [
+        "id": .string(container.id),
+        "metadata": ["attempt": .int(Int64(container.attempt)), "name": .string(container.name)],
+        "state": .string("CONTAINER_" + container.state.uppercased()),
+        "createdAt": .string(time), "startedAt": .string(time),
+        "exitCode": .int(Int64(container.exitCode)),
+        "image": ["image": .string(container.image)],
+        "labels": [
+          "io.kubernetes.container.name": .string(container.name),
+          "io.kubernetes.pod.name": .string(container.sandbox.name),
+          "io.kubernetes.pod.namespace": .string(container.sandbox.namespace),
+          "io.kubernetes.pod.uid": .string(container.sandbox.uid),
+        ],
+      ]
+    ]
+  }
+
+  /// `--name` takes a regular expression.
+  private static func matches(_ name: String, _ pattern: String) -> Bool {
+    (try? Regex(pattern, extended: true))?.captures(in: name) != nil
+  }
+}

@@ -1,0 +1,208 @@
+import Console
+import Lessons
+import Resources
+import Transcripts
+import Tree
+
+/// Grades one transcript: checks that it is intact, replays it, and holds it against an assignment.
+package struct Grader {
+  let factory: SessionFactory
+  var assignment: AssignmentFile?
+  var passMark: PassMark?
+  var comparesScreens: Bool = false
+  /// Called with what is known before the replay, in case the replay never returns.
+  var willReplay: (Grade) -> Void = { _ in }
+  /// Called with each input and its number before it is played.
+  var willPlay: (Int, String) -> Void = { _, _ in }
+
+  package init(factory: SessionFactory, passMark: PassMark? = nil, comparesScreens: Bool = false) {
+    self.factory = factory
+    self.passMark = passMark
+    self.comparesScreens = comparesScreens
+  }
+
+  package func grade(_ text: String, file: String) -> Grade {
+    let transcript: Transcript
+    do throws(TranscriptError) {
+      transcript = try Transcript(parsing: text)
+      if transcript.start == nil || transcript.changedAt == nil { _ = try transcript.replayable() }
+    } catch {
+      return Grade(file, status: .unreadable, problem: error.message[Speech.language])
+    }
+    guard let start = transcript.start else { return Grade(file, status: .unreadable) }
+    var grade = describe(transcript, start, file: file)
+    assignment?.check(start, factory, &grade)
+    willReplay(grade)
+    var lastInput = transcript.lines.count
+    do {
+      let lastScoring = try replay(transcript, &grade)
+      if grade.isCompleted { lastInput = lastScoring ?? lastInput }
+    } catch {
+      let failure = error as? Leave ?? Leave(status: 4, message: "\(error)")
+      let message = Speech.spoken(failure.message).trimmingPrefix("kubestep")
+      grade.fail(String(message.drop(while: ":： ".contains)))
+      if ["lesson", "sandbox"].contains(start.kind) { grade.problemExitCode = failure.status }
+    }
+    if let date = transcript.lines.prefix(lastInput).map(transcript.date).max() {
+      grade.finished = Timestamp(seconds: date).text
+      assignment?.check(finished: date, input: lastInput, transcript, &grade)
+    }
+    return grade
+  }
+
+  /// What the transcript says of itself.
+  private func describe(_ transcript: Transcript, _ start: SessionStart, file: String) -> Grade {
+    var grade = Grade(file)
+    let provenance = transcript.parts.last?.start.provenance ?? start.provenance
+    (grade.engine, grade.build) = (provenance.engine, provenance.build)
+    grade.content = provenance.content
+    (grade.kind, grade.lesson, grade.learner) = (start.kind, start.lesson, start.learner)
+    (grade.assignment, grade.minutes) = (start.assignment, start.minutes)
+    grade.seed = String(start.seed)
+    grade.lessonVersion = start.setup["version"]?.string ?? ""
+    grade.started = Timestamp(seconds: transcript.startDate).text
+    grade.lines = transcript.lines.count
+    grade.time = transcript.lines.last?.record.time ?? 0
+    (grade.isTorn, grade.isEnded) = (transcript.isTorn, transcript.isComplete)
+    grade.changedAt = transcript.changedAt
+    grade.mark = passMark ?? assignment?.passMark ?? .standard(for: start.kind)
+    grade.fingerprints = Fingerprints(transcript)
+    grade.recorded =
+      transcript.format == 1 ? Format1.recordedScore(in: transcript) : Points(transcript.items)
+    if let line = transcript.changedAt {
+      grade.add(
+        .modified, "changed after it was recorded, at line \(line)", "记录生成后被修改过，位于文件第 \(line) 行")
+    }
+    if start.setup["solve"] == true {
+      grade.add(
+        .solve, "started with --solve, so kubestep typed the solutions",
+        "使用了 --solve，解法由 kubestep 自动输入")
+    }
+    if start.setup["questions"] != nil {
+      grade.add(
+        .importedQuestions, "the questions and their answers came from a file (--import)",
+        "题目和答案来自导入的文件（--import）")
+    }
+    if !transcript.isComplete {
+      grade.add(.truncated, "breaks off without an end record", "记录中途中断，没有结束标记")
+    }
+    return grade
+  }
+
+  /// Replays every part, and returns the number of the last input that affected the result.
+  private func replay(_ transcript: Transcript, _ grade: inout Grade) throws -> Int? {
+    var last: Reproduction?
+    var unconfirmed: Reproduction?
+    var lastScoring: Int?
+    for var part in transcript.parts {
+      // Only replayed results carry over.
+      if part.start.carried != nil { part.start.carried = last?.items ?? [] }
+      let result = try Reproduction.best(
+        transcript, part, factory, comparesScreens: comparesScreens, willPlay: willPlay)
+      last = result
+      if !result.isConfirmed { unconfirmed = unconfirmed ?? result }
+      lastScoring = result.replay.lastScoringInput ?? lastScoring
+      // An archived revision has no prose to compare with.
+      let hasScreens =
+        (comparesScreens || grade.kind == "sandbox") && result.edition.revision == nil
+      grade.divergence =
+        grade.divergence ?? (hasScreens ? result.replay.divergence : result.replay.resultDivergence)
+      for (step, input) in result.replay.viewedSolutions {
+        grade.add(
+          .viewedSolution, "viewed the solution of \(step) at input \(input)",
+          "在第 \(input) 条输入查看了 \(step) 的解答")
+      }
+    }
+    guard let last else { return nil }
+    grade.items = last.items
+    grade.isCompleted = last.replay.session.isFinished
+    grade.replayedVersion = last.edition.lesson.map { String($0.version) } ?? ""
+    if transcript.format > 1, transcript.lines.last?.record.isFinished != true {
+      // Items that were never reached are not recorded.
+      let maximum = max(grade.points.maximum, grade.recorded?.maximum ?? 0)
+      grade.recorded?.maximum = maximum
+    }
+    let isReworded = !grade.content.isEmpty && grade.content != last.edition.digest
+    if last.replay.divergence != nil || isReworded || last.edition.revision != nil {
+      grade.screen = .different
+    } else if !last.replay.session.surroundings.isHeadless {
+      grade.screen = .same
+    }
+    if grade.changedAt == nil { verify(transcript, unconfirmed ?? last, &grade) }
+    review(transcript, last, &grade)
+    return lastScoring
+  }
+
+  /// Decides what a difference between an intact recording and its replay means.
+  private func verify(_ transcript: Transcript, _ result: Reproduction, _ grade: inout Grade) {
+    let (recorded, replayed) = (grade.recorded?.text ?? "?", grade.points.text)
+    let scores = localized(
+      "recorded \(recorded), replayed \(replayed)", "记录得分 \(recorded)，重放得分 \(replayed)")
+    let isDeterministic =
+      transcript.isFromThisEngine && result.edition.revision == nil
+      && result.edition.digest == grade.content
+    if isDeterministic, let input = result.replay.resultDivergence?.number {
+      grade.add(
+        .modified,
+        "\(scores): input \(input) does not give its recorded result on the same engine and content",
+        "\(scores)：在相同的引擎和课程上，第 \(input) 条输入得不到记录中的结果")
+    } else if !result.isConfirmed, result.edition.isExact {
+      grade.add(
+        .unverified,
+        "\(scores): this build cannot reproduce the result of kubestep \(grade.engine)",
+        "\(scores)：当前程序无法重现 kubestep \(grade.engine) 的结果")
+    } else if !result.isConfirmed {
+      grade.add(
+        .unverified,
+        "\(scores): the course does not have the revision that was used (see kubestep archive --help)",
+        "\(scores)：课程中没有作答时所用的版本（见 kubestep archive --help）")
+    } else if transcript.format == 1, grade.hasPassed == true {
+      // Otherwise, claiming release 0.2.0 would be a way to pass without doing the tasks.
+      let current = Points(result.replay.session.items)
+      guard !grade.mark.isReached(by: current.score, of: current.maximum) else { return }
+      grade.add(
+        .unverified,
+        "\(scores), but only \(current.text) without the points that 0.2.0 gave for predictions",
+        "\(scores)，但除去 0.2.0 给预测题的分数后只有 \(current.text)")
+    }
+  }
+
+  /// Adds the remarks that leave the status alone.
+  private func review(_ transcript: Transcript, _ result: Reproduction, _ grade: inout Grade) {
+    if let exam = result.replay.session as? Exam, !grade.has(.solve),
+      exam.referenceInputs == transcript.lines.map(\.record.line)
+    {
+      grade.add(
+        .referenceSolutions, "all \(grade.lines) inputs are exactly those that --solve types",
+        "全部 \(grade.lines) 条输入与 --solve 自动输入的内容完全相同")
+    }
+    let earlier = grade.items.filter { $0.outcome == .earlier && $0.maximum > 0 }.map(\.id)
+    if !earlier.isEmpty {
+      let steps = earlier.joined(separator: ", ")
+      grade.add(
+        .earlierSteps, "no points for \(steps): done in a session that is not in this file",
+        "\(steps) 不计分：这些步骤不是在本记录中完成的")
+    }
+    if grade.lines == 0 {
+      grade.add(.unfinished, "nothing was typed", "没有任何输入")
+    } else if !grade.isCompleted, grade.kind == "exam" {
+      grade.add(.unfinished, "the exam was not submitted", "考试没有交卷")
+    } else if !grade.isCompleted {
+      let item = result.replay.session.stepID ?? grade.items.first { $0.outcome == .open }?.id ?? ""
+      grade.add(.unfinished, "not finished: stopped at \(item)", "未完成：停在 \(item)")
+    }
+  }
+}
+
+extension Grade {
+  mutating func add(_ code: Remark.Code, _ english: String, _ chinese: String) {
+    add(Remark(code, localized(english, chinese)))
+  }
+
+  /// Records that the replay could not start or finish.
+  mutating func fail(_ reason: String) {
+    problem = reason
+    let score = recorded?.text ?? "?"
+    add(.unverified, "recorded \(score), not replayed", "记录得分 \(score)，未能重放")
+  }
+}

@@ -1,0 +1,78 @@
+import ArgumentParser
+import CHeap
+import Glibc
+import Terminal
+
+/// kubestep: a tutor that stops the machine so that you can look inside.
+package struct Kubestep: ParsableCommand {
+  package static let configuration = CommandConfiguration(
+    commandName: "kubestep",
+    abstract: "Learn Docker and Kubernetes by stopping the machine and looking inside.",
+    discussion: """
+      Without a subcommand, on a terminal, it opens the course.
+
+      Examples:
+        kubestep learn selectors
+        kubestep sandbox
+        kubestep sandbox -c 'kubectl run web --image=nginx' -c 'kubectl get pods'
+      """,
+    version: "kubestep \(engineVersion)",
+    subcommands: [
+      LearnCommand.self, LessonsCommand.self, SandboxCommand.self, WorldsCommand.self,
+      PlayCommand.self, GradeCommand.self, CheckCommand.self, QuizCommand.self,
+      InterviewCommand.self, ExamCommand.self,
+      StartCommand.self, TranscriptCommand.self, ArchiveCommand.self,
+    ],
+    defaultSubcommand: LearnCommand.self)
+
+  package init() {}
+}
+
+package enum Main {
+  /// Values kept until the process exits: freeing a world of 150,000 pods takes seconds and is needless.
+  @MainActor private static var kept: [Any] = []
+
+  @MainActor static func keep(_ thing: Any) { kept.append(thing) }
+
+  @MainActor package static func run(_ root: any ParsableCommand.Type) {
+    ch_grow_in_strides()
+    WarmUp.start(for: CommandLine.arguments.dropFirst().first ?? "learn")
+    Output.ignoreBrokenPipes()
+    // If descriptor 0, 1 or 2 is closed, the next file opened would be mistaken for that standard stream.
+    for file in Int32(0)...2 where fcntl(file, F_GETFD) < 0 { _ = open("/dev/null", O_RDWR) }
+    do {
+      var command = try root.parseAsRoot()
+      try command.run()
+    } catch let leave as Leave {
+      if !leave.message.isEmpty { Speech.message(leave.message + "\n") }
+      exit(leave.status)
+    } catch let failure as AtomicFile.Failure {
+      Speech.message("kubestep: \(failure.path): \(failure.reason)\n")
+      exit(2)
+    } catch {
+      let code = root.exitCode(for: error)
+      // The parser would break lines by counting characters, which is wrong for Chinese.
+      let text = Speech.laidOut(
+        Speech.spoken(root.fullMessage(for: error, columns: 10_000)),
+        columns: TerminalProfile.current().columns)
+      if code == .success {
+        Output.write(text.isEmpty ? "" : text + "\n")
+        exit(0)
+      }
+      if !text.isEmpty { Output.message(text + "\n") }
+      // A usage error exits with 2 here, not with the argument parser's 64.
+      exit(code.rawValue == 64 ? 2 : code.rawValue)
+    }
+  }
+}
+
+/// Ends the program with a message on standard error and a status.
+package struct Leave: Error {
+  let status: Int32
+  let message: String
+
+  package init(status: Int32, message: String = "") {
+    self.status = status
+    self.message = message
+  }
+}

@@ -1,0 +1,55 @@
+import Console
+import Lessons
+import Transcripts
+import Tree
+
+/// The course and its lessons, read once.
+package final class Classroom {
+  package let course: Course
+  let files: LessonFiles
+  let glossary: Glossary
+  private var lessons: [String: Lesson] = [:]
+  private var opened: Practice?
+
+  init(_ folder: String?) throws {
+    files = try CourseFiles.find(folder)
+    course = try CourseFiles.course(files)
+    glossary = try CourseFiles.glossary(files)
+  }
+
+  /// Questions, tasks and interview.
+  func practice() throws -> Practice {
+    if let opened { return opened }
+    let practice = try PracticeFiles.practice(files)
+    opened = practice
+    return practice
+  }
+
+  package func lesson(_ name: String) throws -> Lesson {
+    if let known = lessons[name] { return known }
+    let lesson = try CourseFiles.lesson(name, course, files)
+    lessons[name] = lesson
+    return lesson
+  }
+
+  /// A lesson from its beginning, or from the first step that was not done in another version of it.
+  package func begin(
+    _ lesson: Lesson, seed: UInt64, _ surroundings: Surroundings, after earlier: [ScoredItem] = []
+  ) -> Walkthrough {
+    var walkthrough = Walkthrough(
+      lesson, course: course, glossary: glossary, seed: seed, surroundings)
+    if !earlier.isEmpty { walkthrough.goOn(after: earlier) }
+    return walkthrough
+  }
+
+  /// The setup that a recording stores for the start of a lesson.
+  package static func setup(_ lesson: Lesson, after earlier: [ScoredItem] = []) -> Value {
+    var setup: Value = ["lesson": .string(lesson.id), "version": .string(String(lesson.version))]
+    if !earlier.isEmpty { setup["earlier"] = .array(earlier.map(\.tree)) }
+    return setup
+  }
+
+  static func earlier(in setup: Value) -> [ScoredItem] {
+    (setup["earlier"]?.array ?? []).compactMap(ScoredItem.init)
+  }
+}

@@ -1,0 +1,182 @@
+import Console
+import FoundationEssentials
+import Glibc
+import Hashing
+import Lessons
+import Resources
+import Simulation
+import Terminal
+import Transcripts
+import Tree
+
+/// A learner's progress: a recording for each attempt at a lesson, in the state folder.
+///
+/// `selectors.2.cast` is the second attempt at a lesson; `selectors.2.1.cast` is the same one in another window.
+struct ProgressFiles {
+  /// One recording.
+  struct Attempt {
+    let path: String
+    let number: Int
+    let text: String
+    let transcript: Transcript
+    /// Seconds of Unix time.
+    let changed: Int
+
+    var isComplete: Bool { transcript.lines.last?.record.isComplete ?? false }
+    /// True when it was finished with the mark reached; steps done in another version of the lesson are left out.
+    var hasPassed: Bool {
+      let around =
+        transcript.lines.compactMap(\.record.surroundings).last ?? transcript.start?.surroundings
+      let items = transcript.items.filter { $0.outcome != .earlier }
+      return transcript.lines.last?.record.isFinished == true
+        && (around?.mark ?? .lesson).isReached(
+          by: items.reduce(0) { $0 +| $1.score }, of: items.reduce(0) { $0 +| $1.maximum })
+    }
+    /// How much has been done in it.
+    fileprivate var extent: (Int, Int, Int) {
+      (number, transcript.items.count { $0.outcome != .open }, transcript.lines.count)
+    }
+  }
+
+  /// The learner's progress over all lessons.
+  struct Overview {
+    var completed: [String] = []
+    /// The lessons that are over and not passed.
+    var notPassed: [String] = []
+    /// The lesson that was touched last and is not done.
+    var last: String?
+  }
+
+  let folder: String
+
+  /// - Parameter learner: the name that was given; whoever gives none is the one learner of this machine.
+  init(learner: String? = nil) {
+    // A learner's name may be anything; a file's may not.
+    let safe = (learner ?? "learner").utf8.map { byte -> String in
+      let isPlain =
+        (48...57).contains(byte) || (65...90).contains(byte) || (97...122).contains(byte)
+        || byte == 45 || byte == 95
+      return isPlain ? String(UnicodeScalar(byte)) : "%" + String(byte, radix: 16)
+    }.joined()
+    folder = Disk.stateFolder + "/progress/" + (safe.isEmpty ? "learner" : safe)
+  }
+
+  /// The attempts at one assignment, which are kept apart from practice.
+  init(learner: String, assignment: AssignmentFile) {
+    let work =
+      switch assignment.work {
+      case .lesson(let id): [id]
+      case .quiz(let topics, let count): topics + ["\(count)"]
+      case .exam(let topics, let tasks, let minutes): topics + ["\(tasks)", "\(minutes ?? 0)"]
+      }
+    let key = SHA256.hex(of: ([assignment.id] + work).joined(separator: "\n")).prefix(12)
+    folder =
+      ProgressFiles(learner: AssignmentFile.normalized(learner: learner)).folder
+      + "/assignment-" + key
+  }
+
+  /// Takes over an assignment's transcript that was recorded or continued on another machine.
+  func adopt(_ path: String, continuing start: SessionStart) {
+    let language = start.surroundings.language
+    guard Disk.isRegularFile(path), let text = Disk.read(path).text,
+      let transcript = try? Transcript(parsing: text), let other = try? transcript.replayable(),
+      (other.kind, other.lesson, other.assignment, other.seed)
+        == (start.kind, start.lesson, start.assignment, start.seed)
+    else { return }
+    if let own = attempts(start.kind, language, evenEmpty: true).first {
+      guard transcript.wholeBytes > own.transcript.wholeBytes,
+        text.utf8.starts(with: own.text.utf8.prefix(own.transcript.wholeBytes))
+      else { return }
+    }
+    newFile(start.kind, language)?.write(text)
+  }
+
+  // MARK: Names
+
+  private func names(_ lesson: String) -> [(name: String, number: Int)] {
+    (Disk.list(folder) ?? []).compactMap { name in
+      let parts = name.split(separator: ".")
+      guard (3...4).contains(parts.count), parts[0] == lesson, parts.last == "cast",
+        let number = Int(parts[1]), number < .max
+      else { return nil }
+      return (name, number)
+    }
+  }
+
+  /// A file for a new attempt, or for another recording of one; nil, and said so, where none can be made.
+  func newFile(_ lesson: String, attempt: Int? = nil, _ language: Language) -> TranscriptFile? {
+    if let problem = Disk.makeFolder(folder) { return lose(problem, language) }
+    let number = attempt ?? (names(lesson).map(\.number).max() ?? 0) + 1
+    do {
+      // Another window may have the name, or take it in this very moment.
+      for copy in 0... {
+        let name = "\(lesson).\(number)" + (copy > 0 ? ".\(copy)" : "") + ".cast"
+        if let file = try TranscriptFile.new(folder + "/" + name) { return file }
+      }
+    } catch {
+      return lose((error as? Leave)?.message ?? "", language)
+    }
+    return nil
+  }
+
+  private func lose(_ reason: String, _ language: Language) -> TranscriptFile? {
+    Output.message(
+      Text(
+        "kubestep: progress cannot be saved in \(folder): \(reason). XDG_STATE_HOME may name another place.\n",
+        "kubestep：无法将进度保存到 \(folder)：\(reason)。可以用 XDG_STATE_HOME 指定其他位置。\n")[language])
+    return nil
+  }
+
+  // MARK: Reading
+
+  /// The recordings of a lesson in which something was done, the one to go on with first.
+  func attempts(_ lesson: String, _ language: Language, evenEmpty: Bool = false) -> [Attempt] {
+    names(lesson).compactMap { name, number in read(folder + "/" + name, number, language) }
+      .filter { evenEmpty || !$0.transcript.lines.isEmpty }
+      .sorted { $0.extent == $1.extent ? $0.changed > $1.changed : $0.extent > $1.extent }
+  }
+
+  /// A recording; one that cannot be used is set aside under another name and said so.
+  private func read(_ path: String, _ number: Int, _ language: Language) -> Attempt? {
+    guard let text = Disk.read(path).text else { return nil }
+    do throws(TranscriptError) {
+      let transcript = try Transcript(parsing: text)
+      _ = try transcript.replayable()
+      var status = stat()
+      stat(path, &status)
+      return Attempt(
+        path: path, number: number, text: text, transcript: transcript,
+        changed: status.st_mtim.tv_sec)
+    } catch {
+      let aside = path + ".aside-\(time(nil))"
+      rename(path, aside)
+      Output.message(
+        Text(
+          "kubestep: progress cannot be used: \(error.message.english). It is kept as \(aside).\n",
+          "kubestep：进度无法使用：\(error.message.chinese)。已保留为 \(aside)。\n")[language])
+      return nil
+    }
+  }
+
+  func overview(_ lessons: [String], _ language: Language) -> Overview {
+    var completed: [String] = []
+    var notPassed: [String] = []
+    var last: (lesson: String, time: Int)?
+    for lesson in lessons {
+      let attempts = attempts(lesson, language)
+      if attempts.contains(where: \.hasPassed) || before(lesson)?.isComplete == true {
+        completed.append(lesson)
+      } else if attempts.contains(where: \.isComplete) {
+        notPassed.append(lesson)
+      }
+      guard let first = attempts.first, !first.isComplete, !first.hasPassed else { continue }
+      if last.map({ $0.time < first.changed }) ?? true { last = (lesson, first.changed) }
+    }
+    return Overview(completed: completed, notPassed: notPassed, last: last?.lesson)
+  }
+
+  /// A lesson's progress as version 0.2 saved it: results without the lines that earned them.
+  func before(_ lesson: String) -> (isComplete: Bool, items: [ScoredItem])? {
+    Disk.read(folder + "/" + lesson + ".json").text.flatMap(Format1.progress)
+  }
+}

@@ -1,0 +1,105 @@
+import Cluster
+import Console
+import Lessons
+import Transcripts
+import Tree
+
+import protocol Console.Session
+
+/// Begins sessions, for learners and from what a transcript says of its beginning.
+///
+/// A further kind of session has its case in `session` and nothing else here: from then on it is recorded, resumed, played and
+/// graded as the others are.
+package final class SessionFactory {
+  /// The folder of the lessons, where it was named.
+  private let folder: String?
+  private var opened: Classroom?
+  private var openedEditions: Editions?
+
+  package init(lessons folder: String? = nil) { self.folder = folder }
+
+  /// The course with what has been read of it.
+  package func classroom() throws -> Classroom {
+    if let opened { return opened }
+    let classroom = try Classroom(folder)
+    opened = classroom
+    return classroom
+  }
+
+  /// The course's editions; nil if the session needs no course.
+  private func editions(for start: SessionStart) throws -> Editions? {
+    guard ["lesson", "quiz", "interview", "exam"].contains(start.kind),
+      start.kind != "quiz" || start.setup["questions"] == nil
+    else { return nil }
+    if openedEditions == nil { openedEditions = Editions(try classroom()) }
+    return openedEditions
+  }
+
+  private func installed(for start: SessionStart) throws -> Edition {
+    try editions(for: start)?.installed(for: start) ?? Edition(material: .selfContained)
+  }
+
+  /// The editions that may reproduce a transcript, most likely first; never empty.
+  func candidates(for start: SessionStart) throws -> [Edition] {
+    try editions(for: start)?.candidates(for: start) ?? [Edition(material: .selfContained)]
+  }
+
+  /// A start record that names this engine and the installed content.
+  package func identified(_ start: SessionStart) throws -> SessionStart {
+    let edition = try installed(for: start)
+    var start = start
+    start.provenance = Provenance()
+    start.provenance.content = edition.digest
+    start.provenance.steps = edition.lesson?.steps.map(\.id) ?? []
+    return start
+  }
+
+  /// The session that a transcript begins with; `path` names it in messages.
+  package func session(_ start: SessionStart, _ path: String) throws -> any Session {
+    try session(start, path, on: installed(for: start))
+  }
+
+  func session(
+    _ start: SessionStart, _ path: String, on edition: Edition
+  ) throws -> any Session {
+    if let lesson = edition.lesson {
+      var walkthrough = try classroom().begin(
+        lesson, seed: start.seed, start.surroundings,
+        after: start.carried == nil ? Classroom.earlier(in: start.setup) : [])
+      if let carried = start.carried { walkthrough.carry(over: carried) }
+      return walkthrough
+    }
+    switch start.kind {
+    case "sandbox": return try sandbox(start, path)
+    case "quiz", "interview", "exam": return try practice(start, on: edition)
+    default:
+      throw Leave(
+        status: 2,
+        message: "kubestep: \(path): there is no session of kind \(start.kind) in this version")
+    }
+  }
+
+  private func sandbox(_ start: SessionStart, _ path: String) throws -> any Session {
+    do throws(WorldFileError) {
+      let setup = try WorldSetup(parsing: (start.setup["world"] ?? .null).yaml())
+      LargeHeap.prepare(forNodes: setup.nodes.count)
+      let isManual = start.setup["manual"]?.bool ?? false
+      return Console.sandbox(setup, start.surroundings, isManual: isManual)
+    } catch {
+      throw Leave(status: 3, message: "kubestep: \(path): the world in it: \(error.message)")
+    }
+  }
+}
+
+extension Console {
+  /// The sandbox's prompt, where typing takes time.
+  package static func sandbox(
+    _ setup: WorldSetup, _ surroundings: Surroundings, isManual: Bool
+  ) -> Console {
+    var console = Console(setup, language: surroundings.language, isManual: isManual)
+    if !isManual { console.typingTime = Console.sandboxTypingTime }
+    console.isLookingFree = true
+    console.surroundings = surroundings
+    return console
+  }
+}

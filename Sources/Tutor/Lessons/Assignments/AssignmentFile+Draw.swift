@@ -1,0 +1,63 @@
+import Hashing
+import Tree
+
+/// Each learner's seed and questions. The grader computes both again, possibly in a later release,
+/// so these functions are part of the file format and share nothing with practice sessions.
+extension AssignmentFile {
+  /// A learner ID without differences of case, width or surrounding spaces.
+  package static func normalized(learner: String) -> String {
+    learner.narrowed.trimmed.lowercased()
+  }
+
+  package func seed(for learner: String) -> UInt64 {
+    let text = id + "\n" + Self.normalized(learner: learner)
+    return SHA256.bytes(of: Array(text.utf8)).prefix(6).reduce(0) { $0 << 8 | UInt64($1) }
+  }
+
+  /// The IDs of a learner's questions or tasks, taken from each topic in turn.
+  package func draw(from practice: Practice, seed: UInt64) throws(LessonProblem) -> [String] {
+    let (pools, count) = try pools(in: practice)
+    var queues = pools.map { pool in
+      pool.map { (rank: SHA256.hex(of: "\(seed)\n\($0.id)"), id: $0.id) }
+        .sorted { $0.rank < $1.rank }.map(\.id)[...]
+    }
+    var chosen: [String] = []
+    var seen: Set<String> = []
+    while chosen.count < count, queues.contains(where: { !$0.isEmpty }) {
+      for index in queues.indices where chosen.count < count {
+        if let id = queues[index].popFirst(), seen.insert(id).inserted { chosen.append(id) }
+      }
+    }
+    return chosen
+  }
+
+  private func pools(
+    in practice: Practice
+  ) throws(LessonProblem) -> (pools: [[Template]], count: Int) {
+    func unknown(_ topic: String, _ known: [String]) -> LessonProblem {
+      LessonProblem(
+        "", workLine, "unknown topic \(topic); the topics are \(known.joined(separator: ", "))")
+    }
+    switch work {
+    case .lesson: return ([], 0)
+    case .quiz(let topics, let count):
+      let pools = try topics.mapping { topic throws(LessonProblem) in
+        let pool = practice.questions.filter { $0.belongs(to: topic) }
+        guard !pool.isEmpty else { throw unknown(topic, practice.subjects) }
+        return pool
+      }
+      return (topics.isEmpty ? [practice.questions] : pools, count)
+    case .exam(let topics, let count, _):
+      let all = practice.topics.map(\.id)
+      let named = topics.map { $0.lowercased() }.flatMap { topic in
+        practice.exams.first { $0.id == topic }?.topics ?? [topic]
+      }
+      let pools = try (topics.isEmpty ? all : named).mapping { topic throws(LessonProblem) in
+        let pool = practice.tasks.filter { [$0.topic, $0.id, $0.lesson].contains(topic) }
+        guard !pool.isEmpty else { throw unknown(topic, practice.exams.map(\.id) + all) }
+        return pool
+      }
+      return (pools, count)
+    }
+  }
+}

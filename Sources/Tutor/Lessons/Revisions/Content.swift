@@ -1,0 +1,74 @@
+import Hashing
+import Tree
+
+/// The files that define one lesson, or the question bank of the quiz, the exam or the interview.
+package struct Content: Sendable {
+  /// `lesson-ID`, `quiz`, `exam` or `interview`.
+  package let subject: String
+  /// The lesson's folder; empty for a question bank.
+  let folder: String
+  /// The parsed YAML files that define steps, questions and tasks.
+  let definitions: [(path: String, value: Value)]
+  let texts: [LessonText]
+  let files: LessonFiles
+
+  package static func subject(ofLesson id: String) -> String { "lesson-" + id }
+
+  package init(_ lesson: Lesson, in files: LessonFiles) {
+    subject = Self.subject(ofLesson: lesson.id)
+    folder = lesson.folder
+    definitions = [(lesson.folder + "/lesson.yaml", lesson.definition)]
+    texts = lesson.texts
+    self.files = files
+  }
+
+  /// - Parameter mode: `quiz`, `exam` or `interview`.
+  package init(_ practice: Practice, mode: String) throws(LessonProblem) {
+    subject = mode
+    folder = ""
+    texts = []
+    files = practice.files
+    let member = ["quiz": "questions", "exam": "tasks"][mode] ?? "interview"
+    let root = try DataFile("practice.yaml", in: files).root
+    var index = root.value
+    for other in ["questions", "tasks", "interview"] where other != member { index[other] = nil }
+    let templates = practice.questions + practice.tasks
+    var definitions = [(path: "practice.yaml", value: index)]
+    for path in try root[member]?.lines() ?? [] {
+      if let parsed = templates.first(where: { $0.file == path }) {
+        definitions.append((path, parsed.fileValue))
+      } else {
+        definitions.append((path, try DataFile(path, in: files).root.value))
+      }
+    }
+    self.definitions = definitions
+  }
+
+  /// A SHA-256 prefix of everything that a learner can see or be graded by. Line endings, byte
+  /// order marks and the comments and layout of definitions do not affect it.
+  package var digest: String {
+    let parts =
+      definitions.map { $0.value.json(escapingHTML: false) }
+      + (texts.map(\.path) + attachments).map { (try? files.text($0)) ?? "" }
+    return String(SHA256.hex(of: parts.joined(separator: "\0")).prefix(32))
+  }
+
+  /// The manifests and other files that the definitions' worlds load.
+  var attachments: [String] {
+    var paths: Set<String> = []
+    for (path, value) in definitions {
+      let folder = path.split(separator: "/").dropLast().joined(separator: "/")
+      for name in Self.fileNames(in: value) { paths.insert(folder + "/" + name) }
+    }
+    return Array(paths).sortedByBytes().filter(files.has)
+  }
+
+  private static func fileNames(in definition: Value) -> [String] {
+    let items = ["steps", "questions", "tasks"].flatMap { definition[$0]?.array ?? [] }
+    let worlds =
+      ([definition] + items).compactMap { $0["world"] ?? $0["show"]?["world"] }
+      + (definition["worlds"]?.object?.values ?? [])
+    return worlds.flatMap { ($0["files"]?.array ?? []) + ($0["objects"]?.array ?? []) }
+      .compactMap(\.string)
+  }
+}

@@ -1,0 +1,4 @@
+import Application
+import DevTools
+
+Main.run(DevCommands.handles(CommandLine.arguments.dropFirst()) ? DevCommands.self : Kubestep.self)

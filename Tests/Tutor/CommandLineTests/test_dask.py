@@ -1,0 +1,67 @@
+"""Runs the Dask example against a scheduler and two worker processes on loopback."""
+
+import json
+import os
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from distributed import LocalCluster
+
+HERE = Path(__file__).resolve().parent
+EXAMPLE = HERE.parents[2] / "transcripts/grade_with_dask.py"
+HAND_INS = HERE / "Releases/0.4.0/hand-ins"
+KUBESTEP = Path(os.environ["KUBESTEP"]).resolve()
+
+
+@pytest.fixture(scope="module")
+def scheduler(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    # Dask serves health checks over HTTP even without a dashboard, so that port is bound to loopback too.
+    with LocalCluster(
+        n_workers=2,
+        threads_per_worker=1,
+        processes=True,
+        host="127.0.0.1",
+        dashboard_address=None,
+        scheduler_kwargs={"dashboard": False, "dashboard_address": "127.0.0.1:0"},
+        local_directory=str(tmp_path_factory.mktemp("dask")),
+    ) as cluster:
+        yield cluster.scheduler_address
+
+
+def run(*command: str | Path) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(command, capture_output=True, encoding="utf-8", timeout=300, check=False)
+
+
+def run_example(scheduler: str, *options: str | Path) -> subprocess.CompletedProcess[str]:
+    return run(sys.executable, EXAMPLE, scheduler, HAND_INS, "--kubestep", KUBESTEP, "--batch-size", "2", *options)
+
+
+def assert_matches_local_grading(scheduler: str, *options: str | Path) -> None:
+    expected = json.loads(run(KUBESTEP, "grade", HAND_INS, "--format", "json", *options).stdout)
+    result = run_example(scheduler, *options)
+    assert result.returncode == 0, result.stderr
+    rows = [json.loads(line) for line in result.stdout.splitlines()]
+    assert [(row["id"], row["status"], row.get("score")) for row in rows] == [
+        (Path(row["file"]).name, row["status"], row.get("score")) for row in expected
+    ]
+
+
+def test_matches_local_grading(scheduler: str) -> None:
+    assert_matches_local_grading(scheduler)
+
+
+def test_sends_the_assignment_to_workers(scheduler: str, tmp_path: Path) -> None:
+    assignment = tmp_path / "assignment.yaml"
+    assignment.write_text("format: 1\nid: week-1\nlesson: selectors\n")
+    assert_matches_local_grading(scheduler, "--assignment", assignment)
+
+
+def test_fails_when_the_grader_returns_no_rows(scheduler: str, tmp_path: Path) -> None:
+    assignment = tmp_path / "assignment.yaml"
+    assignment.write_text("not an assignment\n")
+    result = run_example(scheduler, "--assignment", assignment)
+    assert (result.returncode, result.stdout) == (2, "")
+    assert "kubestep exited with status" in result.stderr

@@ -1,12 +1,11 @@
 import Hashing
-import TLS
 import Tree
 
 /// Names that Calico makes of texts, as its own code hashes them.
 enum CalicoName {
   /// The host's end of a pod's cable: `cali` and the beginning of a SHA-1 (`VethNameForWorkload`).
   static func device(of pod: String, in namespace: String) -> String {
-    let digest = TLS.SHA1.bytes(of: Array("\(namespace).\(pod)".utf8))
+    let digest = SHA1.bytes(of: Array("\(namespace).\(pod)".utf8))
     let digits = digest.map { byte in (byte < 16 ? "0" : "") + String(byte, radix: 16) }.joined()
     return "cali" + digits.prefix(11)
   }

@@ -95,7 +95,13 @@ let kubernetes: [Target] = layer(
   sources: [
     library("Resources", ["Tree", "Simulation"]),
     library("Store", ["Resources"]),
-    library("Cluster", ["Store", "Machines", "Servers", deque], testable),
+    library("ClusterAPI", ["Store", "TLS", "Wire"]),
+    library("APIServing", ["ClusterAPI"], testable),
+    library("Scheduling", ["ClusterAPI", heap], testable),
+    library("Controllers", ["ClusterAPI", deque], testable),
+    library(
+      "Cluster", ["APIServing", "Scheduling", "Controllers", "Machines", "Servers", deque], testable
+    ),
   ],
   tests: [
     tests("ResourcesTests", ["Resources", "Mutations"]),

@@ -2,6 +2,7 @@ import Resources
 import Simulation
 import Testing
 
+@testable import APIServing
 @testable import Cluster
 
 @Suite struct AdmissionTests {

@@ -3,6 +3,7 @@ import Simulation
 import Testing
 import Tree
 
+@testable import APIServing
 @testable import Cluster
 
 @Suite struct AuthorizationTests {

@@ -3,6 +3,7 @@ import Simulation
 import Testing
 
 @testable import Cluster
+@testable import Controllers
 
 /// How fast an autoscaler may change a size.
 @Suite struct ScalePaceTests {

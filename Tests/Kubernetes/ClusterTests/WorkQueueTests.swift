@@ -2,7 +2,7 @@ import Resources
 import Simulation
 import Testing
 
-@testable import Cluster
+@testable import Controllers
 
 @Suite("Work queues")
 struct WorkQueueTests {

@@ -2,6 +2,7 @@ import Simulation
 import Testing
 
 @testable import Cluster
+@testable import Scheduling
 
 @Suite("The scheduler's arithmetic")
 struct ArithmeticTests {

@@ -2,6 +2,7 @@ import Resources
 import Testing
 
 @testable import Cluster
+@testable import Scheduling
 
 @Suite("The scheduler's plugins")
 struct PluginTests {

@@ -3,6 +3,7 @@ import Simulation
 import Testing
 
 @testable import Cluster
+@testable import Scheduling
 
 @Suite("The scheduler, whatever comes")
 struct PropertyTests {

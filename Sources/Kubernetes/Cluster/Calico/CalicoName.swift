@@ -5,7 +5,7 @@ import Tree
 enum CalicoName {
   /// The host's end of a pod's cable: `cali` and the beginning of a SHA-1 (`VethNameForWorkload`).
   static func device(of pod: String, in namespace: String) -> String {
-    let digest = Hashing.SHA1.bytes(of: Array("\(namespace).\(pod)".utf8))
+    let digest = SHA1.bytes(of: Array("\(namespace).\(pod)".utf8))
     let digits = digest.map { byte in (byte < 16 ? "0" : "") + String(byte, radix: 16) }.joined()
     return "cali" + digits.prefix(11)
   }

@@ -12,7 +12,11 @@ package struct Etcd: Sendable {
     package var peerURL: String { "\(scheme)://\(address):2380" }
     package var clientURL: String { "\(scheme)://\(address):2379" }
     /// As etcd makes it of the address at which the others find it (`computeMemberId`).
-    package var id: UInt64 { SHA1.firstWord(of: Array((peerURL + "etcd-cluster").utf8)) }
+    package var id: UInt64 {
+      SHA1.bytes(of: Array((peerURL + "etcd-cluster").utf8)).prefix(8).reduce(0) {
+        $0 << 8 | UInt64($1)
+      }
+    }
   }
 
   package private(set) var members: [Member]
@@ -74,47 +78,5 @@ package struct Etcd: Sendable {
     guard leader == nil, hasQuorum, let place = members.firstIndex(where: \.isUp) else { return }
     leader = place
     term += 1
-  }
-}
-
-/// SHA-1 (RFC 3174): no safeguard, but how etcd names its members.
-enum SHA1 {
-  /// The first 64 bits of a digest.
-  static func firstWord(of message: [UInt8]) -> UInt64 {
-    var state: [UInt32] = [0x6745_2301, 0xEFCD_AB89, 0x98BA_DCFE, 0x1032_5476, 0xC3D2_E1F0]
-    var bytes = message + [0x80]
-    while bytes.count % 64 != 56 { bytes.append(0) }
-    for shift in stride(from: 56, through: 0, by: -8) {
-      bytes.append(UInt8(truncatingIfNeeded: UInt64(message.count * 8) >> UInt64(shift)))
-    }
-    for block in stride(from: 0, to: bytes.count, by: 64) { mix(bytes[block..<block + 64], &state) }
-    return UInt64(state[0]) << 32 | UInt64(state[1])
-  }
-
-  private static func mix(_ block: ArraySlice<UInt8>, _ state: inout [UInt32]) {
-    var words = stride(from: block.startIndex, to: block.endIndex, by: 4).map { place in
-      block[place..<place + 4].reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
-    }
-    for place in 16..<80 {
-      words.append(
-        rotated(words[place - 3] ^ words[place - 8] ^ words[place - 14] ^ words[place - 16], 1))
-    }
-    var (a, b, c, d, e) = (state[0], state[1], state[2], state[3], state[4])
-    for place in 0..<80 {
-      let (choice, constant): (UInt32, UInt32) =
-        switch place / 20 {
-        case 0: (b & c | ~b & d, 0x5A82_7999)
-        case 1: (b ^ c ^ d, 0x6ED9_EBA1)
-        case 2: (b & c | b & d | c & d, 0x8F1B_BCDC)
-        default: (b ^ c ^ d, 0xCA62_C1D6)
-        }
-      let next = rotated(a, 5) &+ choice &+ e &+ constant &+ words[place]
-      (a, b, c, d, e) = (next, a, rotated(b, 30), c, d)
-    }
-    for (place, word) in [a, b, c, d, e].enumerated() { state[place] &+= word }
-  }
-
-  private static func rotated(_ word: UInt32, _ count: UInt32) -> UInt32 {
-    word << count | word >> (32 - count)
   }
 }

@@ -51,32 +51,6 @@ struct StoreAccess: Sendable {
   }
 }
 
-extension Status {
-  /// The error of a client whose own request timeout has expired.
-  static let deadlineExceeded = Status(
-    0, unreachableReason, "Unable to connect to the server: context deadline exceeded")
-  /// The error of a client that connects to the port but gets no response.
-  static let handshakeTimeout = Status(
-    0, unreachableReason, "Unable to connect to the server: net/http: TLS handshake timeout")
-
-  /// The API server's own limit for a read, in the client's words.
-  fileprivate static func timeout(_ request: Request, _ resource: Resource) -> Status {
-    let name = request.name.isEmpty ? "" : " " + request.name
-    let verb = request.verb == .list ? "get" : request.verb.rawValue
-    return Status(
-      504, "Timeout",
-      "the server was unable to return a response in the time allotted, but may still be processing the request (\(verb) \(resource.groupResource)\(name))"
-    )
-  }
-
-  fileprivate static let writeTimeout = Status(
-    504, "Timeout",
-    "Timeout: request did not complete within requested timeout - context deadline exceeded")
-
-  /// True when the status reports a missing response rather than the server's answer.
-  package var isSilence: Bool { code == 0 || code == 504 }
-}
-
 extension World {
   /// True when the API server reaches a store that can write.
   package var hasStore: Bool { etcd.leader != nil && storeAccess.lostAt == nil }

@@ -77,16 +77,6 @@ extension World {
   }
 }
 
-extension ServiceSpec {
-  /// The port on which nodes say whether they have endpoints; nil where every node takes everything.
-  var healthCheckPort: UInt16? {
-    guard needsHealthCheck else { return nil }
-    return rest["healthCheckNodePort"]?.int.flatMap { UInt16(exactly: $0) }
-  }
-
-  var needsHealthCheck: Bool { type == "LoadBalancer" && externalTrafficPolicy == "Local" }
-}
-
 extension World {
   /// The ports on which the servers in a pod's containers listen.
   package func listeningPorts(of pod: Object<Pod>) -> [UInt16] {

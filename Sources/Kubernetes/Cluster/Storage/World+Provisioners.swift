@@ -5,7 +5,6 @@ import Tree
 
 // Programs that make volumes. A world without any asks nothing.
 extension World {
-  static let provisionedBy = "pv.kubernetes.io/provisioned-by"
 
   /// A container's program begins to look after claims: those that wait already come first.
   mutating func beginProvisioning(
@@ -45,7 +44,8 @@ extension World {
     } else if let volume = record as? Object<PersistentVolume> {
       guard volume.status.phase == "Released", !volume.metadata.isBeingDeleted,
         volume.spec.persistentVolumeReclaimPolicy == "Delete",
-        let name = volume.metadata.annotations[Self.provisionedBy], provisioner(named: name) != nil
+        let name = volume.metadata.annotations[VolumeAnnotation.provisionedBy],
+        provisioner(named: name) != nil
       else { return }
       schedule(
         .wake(.provisioner(name), .reclaim(volume.key)), afterMicroseconds: 1_500_000, cause: cause)
@@ -57,7 +57,7 @@ extension World {
     guard claim.status.phase == "Bound", let wanted = claim.spec.resources.requests["storage"],
       let volume = api.store.get(PersistentVolume.self, ObjectKey("", claim.spec.volumeName)),
       let size = volume.spec.capacity["storage"], size < wanted,
-      let name = volume.metadata.annotations[Self.provisionedBy],
+      let name = volume.metadata.annotations[VolumeAnnotation.provisionedBy],
       let place = provisioner(named: name), provisioners[place].disks == .cloud
     else { return }
     schedule(

@@ -2,16 +2,6 @@ import Machines
 import Resources
 import Simulation
 
-extension Status {
-  /// A client's error when no packet comes back from the API server's machine.
-  static func unreachable(_ address: String) -> Status {
-    Status(
-      0, unreachableReason,
-      "Unable to connect to the server: dial tcp \(address):6443: connect: no route to host")
-  }
-  static let unreachableReason = "Unreachable"
-}
-
 // Messages between machines pass where frames would: cables and walls hold for both.
 extension World {
   /// Three ARP requests stay unanswered before a connection attempt gives up.

@@ -216,11 +216,3 @@ extension World {
     follow(component, cause: effects.event)
   }
 }
-
-extension Status {
-  /// A client's error when nothing listens at the API server's port.
-  package static let connectionRefused = Status(
-    0, "ConnectionRefused",
-    "The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?"
-  )
-}

@@ -117,26 +117,28 @@ extension World {
 
   /// Carries out what an actor asked for while it handled an event.
   mutating func apply(_ effects: Effects) {
-    for case .spawn(let process) in effects.rest { start(process, cause: effects.event) }
+    let actions = effects.runtimeActions
+    for case .spawn(let process) in actions { start(process, cause: effects.event) }
     let delay = Self.messageDelay + faults.delay(of: effects.sender)
     for place in effects.sends.indices {
       schedule(
-        effects.sends[place].body, afterMicroseconds: delay, cause: effects.event,
+        .request(effects.sends[place].request, effects.sends[place].ticket),
+        afterMicroseconds: delay, cause: effects.event,
         background: effects.sends[place].isBackground)
     }
     for place in effects.timers.indices {
       schedule(
-        effects.timers[place].body, afterMicroseconds: effects.timers[place].delay,
+        .wake(effects.timers[place].component, effects.timers[place].wake),
+        afterMicroseconds: effects.timers[place].delay,
         cause: effects.event, background: effects.timers[place].isBackground)
     }
-    if effects.rest.isEmpty { return }
     // Programs end before anything is done to their containers, in whatever order it was asked for.
-    for case .stop(let place) in effects.rest { stopProgram(in: place, cause: effects.event) }
-    for case .change(let change) in effects.rest { make(change, cause: effects.event) }
-    for case .ask(let check, let kind, let place) in effects.rest {
+    for case .stop(let place) in actions { stopProgram(in: place, cause: effects.event) }
+    for case .change(let change) in actions { make(change, cause: effects.event) }
+    for case .ask(let check, let kind, let place) in actions {
       runHook(check, kind, at: place, cause: effects.event)
     }
-    for case .exit(let status) in effects.rest {
+    if let status = effects.exitCode {
       exit(effects.sender, status, cause: effects.event)
     }
   }

@@ -1,0 +1,47 @@
+import ClusterAPI
+import Resources
+import Store
+
+/// How many pods a world holds: Kubernetes has no such limit of its own, but the machine that the model runs on has.
+extension APIServer {
+  /// The pod limit: the nodes' capacity plus 3,000 pending pods, capped somewhat above the 150,000 that Kubernetes is
+  /// designed for.
+  package var podRoom: Int { min(200_000, 3_000 + 110 * store.tables[Catalog.nodes].count) }
+
+  func checkRoom() throws(Status) {
+    let count = store.tables[Catalog.pods].count
+    guard count >= podRoom else { return }
+    throw .forbidden(
+      Pod.resource, "",
+      "this world of kubestep holds \(podRoom) pods, and so many are there: scale something down, or start a world with more nodes"
+    )
+  }
+
+  /// The warning for a workload whose desired replicas exceed the pod limit; it says how many pods will be created.
+  func roomWarning(_ request: Request, _ response: Response) -> String? {
+    guard !request.client.isProgramOfCluster, request.verb != .get, request.verb != .delete,
+      response.failure == nil, Self.owners.contains(request.kind)
+    else { return nil }
+    let name = request.name.isEmpty ? response.record?.name ?? "" : request.name
+    let record = store.get(request.kind, ObjectKey(request.namespace, name))
+    guard let wanted = Self.desiredPods(of: record), wanted > podRoom else { return nil }
+    return
+      "this world of kubestep holds \(podRoom) pods; of the \(wanted) that are asked for no more are made"
+  }
+
+  private static let owners = [
+    Catalog.deployments, Catalog.replicaSets, Catalog.replicationControllers,
+    Catalog.statefulSets, Catalog.jobs,
+  ]
+
+  private static func desiredPods(of record: (any Record)?) -> Int32? {
+    switch record {
+    case let owner as Object<Deployment>: owner.spec.replicas
+    case let owner as Object<ReplicaSet>: owner.spec.replicas
+    case let owner as Object<ReplicationController>: owner.spec.replicas
+    case let owner as Object<StatefulSet>: owner.spec.replicas
+    case let owner as Object<Job>: owner.spec.parallelism
+    default: nil
+    }
+  }
+}

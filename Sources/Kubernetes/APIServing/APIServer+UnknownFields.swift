@@ -1,0 +1,38 @@
+import ClusterAPI
+import Resources
+import Tree
+
+extension APIServer {
+  /// The decoded object without fields that its kind does not have. The request's `fieldValidation` decides between
+  /// a refusal, a warning and silence; such fields are never stored.
+  func withoutUnknownFields(
+    _ record: any Record, _ tree: Value, _ request: Request, _ warnings: inout [String],
+    refusal: (String) -> Status
+  ) throws(Status) -> any Record {
+    // The cluster's own programs write known fields only.
+    guard !request.client.isProgramOfCluster || request.fieldValidation == .strict,
+      case .object(var members) = tree
+    else {
+      return record
+    }
+    let type = types[request.kind]
+    let shape = Shape.structure { type.structure }
+    // These three belong to every object.
+    members["apiVersion"] = nil
+    members["kind"] = nil
+    let metadata = members.take("metadata") ?? .emptyObject
+    let paths =
+      shape.unknownFields(in: .object(members))
+      + Metadata.shape.unknownFields(in: metadata, at: "metadata")
+    if paths.isEmpty { return record }
+    let messages = paths.sortedByBytes().map { "unknown field \(quoted($0))" }
+    switch request.fieldValidation {
+    case .strict: throw refusal("strict decoding error: " + messages.joined(separator: ", "))
+    case .warn: warnings += messages
+    case .ignore: break
+    }
+    var known = shape.pruned(.object(members))
+    known["metadata"] = Metadata.shape.pruned(metadata)
+    return (try? type.decode(known)) ?? record
+  }
+}

@@ -1,0 +1,92 @@
+import ClusterAPI
+import Resources
+import Simulation
+import Store
+import TLS
+import Tree
+
+/// Finds out who is behind a request (`k8s.io/apiserver/pkg/authentication`).
+struct Authenticator {
+  let store: Store
+  /// Seconds since 1970.
+  let now: Int64
+  /// A token has to be for one of these.
+  var audiences = [ServiceAccountToken.audience]
+
+  /// The user behind some credentials; nil where nobody is known by them.
+  func user(of credentials: Credentials) -> User? {
+    switch credentials {
+    case .none: User("system:anonymous", groups: ["system:unauthenticated"])
+    case .token(let text): ServiceAccountToken(text).flatMap { user(of: $0) }
+    case .certificate(let text, _): user(ofCertificate: text)
+    }
+  }
+
+  /// The user that a certificate of the cluster names: the common name, and an organisation for each group.
+  private func user(ofCertificate text: String) -> User? {
+    guard let authority = CertificateAuthority.clusterCertificate,
+      let own = Certificate.all(in: text)?.first,
+      Trust([authority]).check([own], at: now).problem == nil, let name = own.subject.commonName
+    else { return nil }
+    let groups = own.subject.parts.filter { $0.type == "O" }.map(\.value)
+    var user = User(name, groups: groups + ["system:authenticated"])
+    let digits = CertificateText.digits(own.hash, separator: "", uppercase: false)
+    user.details = UserDetails(extra: [UserDetails.credential("X509SHA256=" + digits)])
+    return user
+  }
+
+  /// The account that a token speaks for, while it and what the token is bound to are there.
+  func user(of token: ServiceAccountToken) -> User? {
+    guard token.expiresAt > now, token.audiences.contains(where: audiences.contains),
+      let account = store.get(ServiceAccount.self, ObjectKey(token.namespace, token.account)),
+      token.accountUID.isEmpty || token.accountUID == account.uid
+    else { return nil }
+    var details = UserDetails(uid: account.uid)
+    details.extra = [UserDetails.credential("JTI=" + token.identifier)]
+    if let bound = token.bound {
+      guard let kind = ServiceAccountToken.bindable[bound.kind],
+        let record = store.get(
+          kind, ObjectKey(bound.kind == "Node" ? "" : token.namespace, bound.name)),
+        record.uid == bound.uid
+      else { return nil }
+      let prefix = "authentication.kubernetes.io/"
+      if let pod = record as? Object<Pod> {
+        if !pod.spec.nodeName.isEmpty {
+          details.extra.append(.init(name: prefix + "node-name", values: [pod.spec.nodeName]))
+        }
+        details.extra.append(.init(name: prefix + "pod-name", values: [pod.name]))
+        details.extra.append(.init(name: prefix + "pod-uid", values: [pod.uid]))
+      }
+    }
+    var user = User(
+      "system:serviceaccount:\(token.namespace):\(token.account)",
+      groups: [
+        "system:serviceaccounts", "system:serviceaccounts:" + token.namespace,
+        "system:authenticated",
+      ])
+    user.details = details
+    return user
+  }
+}
+
+extension APIServer {
+  /// The request with its user set to the authenticated user, or to the impersonated one (`--as`).
+  func authenticated(_ request: Request, at now: Instant) throws(Status) -> Request {
+    guard let credentials = request.credentials else { return request }
+    let authenticator = Authenticator(store: store, now: now.unixSeconds)
+    guard let caller = authenticator.user(of: credentials) else { throw .unauthorized }
+    var request = request
+    request.credentials = nil
+    if request.user == .admin {
+      request.user = caller
+    } else {
+      try Authorizer(store).checkImpersonation(of: request.user, by: caller)
+    }
+    return request
+  }
+}
+
+extension Status {
+  /// The error for credentials that match no user.
+  static let unauthorized = Status(401, "Unauthorized", "Unauthorized")
+}

@@ -1,0 +1,120 @@
+import ClusterAPI
+import Resources
+import Store
+import Tree
+
+/// How much pods of a namespace may do (`pod-security.kubernetes.io/enforce`).
+enum PodSecurityLevel: String, Hashable, Sendable { case privileged, baseline, restricted }
+
+/// Refuses pods that may do more than their namespace's labels allow, or warns of them (`k8s.io/pod-security-admission`).
+enum PodSecurityAdmission {
+  private static let prefix = "pod-security.kubernetes.io/"
+
+  /// A level with the version of the standard that it means.
+  struct Policy: Hashable, Sendable {
+    let level: PodSecurityLevel
+    let version: String
+    var text: String { level.rawValue + ":" + version }
+  }
+
+  /// The policy that a namespace's labels set; `mode` is enforce, warn or audit.
+  private static func policy(_ mode: String, _ labels: StringMap) -> Policy? {
+    // Most namespaces have only the label with their name.
+    guard labels.count > 1, let text = labels[prefix + mode],
+      let level = PodSecurityLevel(rawValue: text), level != .privileged
+    else { return nil }
+    return Policy(level: level, version: labels[prefix + mode + "-version"] ?? "latest")
+  }
+
+  private static func labels(of namespace: String, _ store: Store) -> StringMap {
+    store.get(Namespace.self, ObjectKey("", namespace))?.metadata.labels ?? [:]
+  }
+
+  static func admit(_ pod: Object<Pod>, _ store: Store) throws(Status) {
+    guard let policy = policy("enforce", labels(of: pod.namespace, store)) else { return }
+    let found = PodSecurityChecks(pod.spec).violations(of: policy.level)
+    if found.isEmpty { return }
+    throw .forbidden(
+      Pod.resource, pod.name, "violates PodSecurity \(goQuoted(policy.text)): " + list(found))
+  }
+
+  private static func list(_ violations: [PodSecurityViolation]) -> String {
+    violations.map { "\($0.reason) (\($0.detail))" }.joined(separator: ", ")
+  }
+
+  /// The warnings for a pod, or a workload's pods, that would violate the namespace's `warn` policy.
+  static func warnings(for record: any Record, _ store: Store) -> [String] {
+    let labels = labels(of: record.namespace, store)
+    // Without a label of its own, `warn` follows `enforce` (`PolicyToEvaluate`).
+    guard labels.count > 1,
+      let policy = policy(labels[prefix + "warn"] == nil ? "enforce" : "warn", labels)
+    else { return [] }
+    let template: PodSpec? =
+      switch record {
+      case let pod as Object<Pod>: pod.spec
+      case let item as Object<Deployment>: item.spec.template.spec
+      case let item as Object<ReplicaSet>: item.spec.template.spec
+      case let item as Object<DaemonSet>: item.spec.template.spec
+      case let item as Object<StatefulSet>: item.spec.template.spec
+      case let item as Object<Job>: item.spec.template.spec
+      case let item as Object<CronJob>: item.spec.jobTemplate.spec.template.spec
+      default: nil
+      }
+    guard let template else { return [] }
+    let found = PodSecurityChecks(template).violations(of: policy.level)
+    return found.isEmpty
+      ? [] : ["would violate PodSecurity \(goQuoted(policy.text)): " + list(found)]
+  }
+
+  /// The pods that a namespace's new level would refuse by now.
+  static func warnings(
+    for namespace: Object<Namespace>, before: Object<Namespace>?, _ store: Store
+  ) -> [String] {
+    guard let policy = policy("enforce", namespace.metadata.labels),
+      policy != before.flatMap({ self.policy("enforce", $0.metadata.labels) })
+    else { return [] }
+    var found: [(words: String, pod: String, others: Int)] = []
+    for case let pod as Object<Pod> in store.tables[Catalog.pods].sorted(namespace: namespace.name)
+    {
+      let violations = PodSecurityChecks(pod.spec).violations(of: policy.level)
+      if violations.isEmpty { continue }
+      let words = violations.map(\.reason).joined(separator: ", ")
+      if let place = found.firstIndex(where: { $0.words == words }) {
+        found[place].others += 1
+      } else {
+        found.append((words, pod.name, 0))
+      }
+    }
+    if found.isEmpty { return [] }
+    let title =
+      "existing pods in namespace \(goQuoted(namespace.name)) violate the new PodSecurity enforce level \(goQuoted(policy.text))"
+    return [title]
+      + found.map { words, pod, others in
+        let more = others == 0 ? "" : " (and \(others) other pod\(others == 1 ? "" : "s"))"
+        return "\(pod)\(more): \(words)"
+      }
+  }
+
+  /// Levels and versions are words that the API server knows.
+  static func validate(_ namespace: Object<Namespace>) throws(Status) {
+    var errors = FieldErrors()
+    for mode in ["enforce", "warn", "audit"] {
+      let label = prefix + mode
+      if let text = namespace.metadata.labels[label], PodSecurityLevel(rawValue: text) == nil {
+        errors.invalid(
+          "metadata.labels[\(label)]", string: text,
+          "must be one of privileged, baseline, restricted")
+      }
+      if let text = namespace.metadata.labels[label + "-version"], text != "latest",
+        !text.hasPrefix("v1.") || Int(text.dropFirst(3)) == nil
+      {
+        errors.invalid(
+          "metadata.labels[\(label)-version]", string: text,
+          "must be \"latest\" or \"v1.x\"")
+      }
+    }
+    if !errors.complaints.isEmpty {
+      throw .invalid(Namespace.resource, namespace.name, errors)
+    }
+  }
+}

@@ -1,0 +1,136 @@
+import ClusterAPI
+import Resources
+import Simulation
+import Store
+import Tree
+
+/// Groups of the API that the API server has another server answer for, as APIServices name them (kube-aggregator).
+struct Aggregation: Sendable {
+  /// The latest figures of metrics-server.
+  var nodes: [any Record] = []
+  var pods: [any Record] = []
+  /// The places of `nodes` and `pods` in discovery; nil while metrics-server is not there to be asked.
+  var kinds: (nodes: Int, pods: Int)?
+}
+
+extension APIServer {
+  private static let metricsService = ObjectKey("", "v1beta1.metrics.k8s.io")
+
+  /// The objects of a kind that a server behind this one has; nil for kinds that lie in the store.
+  func aggregated(_ kind: Int) -> [any Record]? {
+    guard kind >= Catalog.builtIn.count, let aggregation = aggregation?.wrappedValue else {
+      return nil
+    }
+    if kind == aggregation.kinds?.nodes { return aggregation.nodes }
+    return kind == aggregation.kinds?.pods ? aggregation.pods : nil
+  }
+
+  package var podMetrics: MetricsAnswer {
+    guard store.get(APIService.self, Self.metricsService) != nil else { return .unknown }
+    guard let aggregation = aggregation?.wrappedValue, aggregation.kinds != nil else {
+      return .unavailable
+    }
+    return .pods(aggregation.pods.compactMap { $0 as? Object<PodMetrics> })
+  }
+
+  /// Takes over what metrics-server has measured.
+  package mutating func take(_ nodes: [Object<NodeMetrics>], _ pods: [Object<PodMetrics>]) {
+    if aggregation == nil { aggregation = Shared(wrappedValue: Aggregation()) }
+    aggregation?.wrappedValue.nodes = nodes
+    aggregation?.wrappedValue.pods = pods
+  }
+
+  /// Looks again whether the server of each group can be asked, where a change may matter to that.
+  mutating func reviewAggregation(_ record: any Record, _ moment: Moment) {
+    let resource = record.resource
+    guard
+      resource === APIService.resource
+        || aggregation != nil && (resource === Endpoints.resource || resource === Service.resource)
+    else { return }
+    for service in store.tables[Catalog.apiServices].sorted() {
+      guard let service = service as? Object<APIService>, service.spec["service"]?.object != nil
+      else { continue }
+      if aggregation == nil { aggregation = Shared(wrappedValue: Aggregation()) }
+      let (reason, message) = finding(service.spec)
+      set(service, reason, message, moment)
+    }
+    let isServed = aggregation?.wrappedValue.kinds != nil
+    let isThere =
+      store.get(APIService.self, Self.metricsService).map { isAvailable($0) } ?? false
+    if isThere != isServed { serveMetrics(isThere) }
+  }
+
+  /// Why a group's server cannot be asked, in the words of the aggregator's controller.
+  private func finding(_ spec: Value) -> (reason: String, message: String) {
+    let name = spec["service"]?["name"]?.string ?? ""
+    let namespace = spec["service"]?["namespace"]?.string ?? ""
+    let key = ObjectKey(namespace, name)
+    let title = "service/\(name) in \"\(namespace)\""
+    guard let service = store.get(Service.self, key) else {
+      return ("ServiceNotFound", "\(title) is not present")
+    }
+    let wanted = spec["service"]?["port"]?.int ?? 443
+    guard let port = service.spec.ports.first(where: { Int64($0.port) == wanted }) else {
+      return ("ServicePortError", "\(title) is not listening on port \(wanted)")
+    }
+    let subsets = store.get(Endpoints.self, key)?.body.subsets ?? []
+    let isBacked = subsets.contains { subset in
+      !subset.addresses.isEmpty && subset.ports.contains { $0.name == port.name }
+    }
+    guard isBacked else {
+      return (
+        "MissingEndpoints",
+        "endpoints for \(title) have no addresses with port name \"\(port.name)\""
+      )
+    }
+    return ("Passed", "all checks passed")
+  }
+
+  private func isAvailable(_ service: Object<APIService>) -> Bool {
+    service.status["conditions"]?.array?.first?["status"]?.string == "True"
+  }
+
+  private mutating func set(
+    _ service: Object<APIService>, _ reason: String, _ message: String, _ moment: Moment
+  ) {
+    let old = service.status["conditions"]?.array?.first
+    guard old?["message"]?.string != message else { return }
+    let status = reason == "Passed" ? "True" : "False"
+    let changed = old?["status"]?.string == status ? old?["lastTransitionTime"] : nil
+    var body = service.body
+    body.status = [
+      "conditions": [
+        [
+          "type": "Available", "status": .string(status), "reason": .string(reason),
+          "message": .string(message), "lastTransitionTime": changed ?? Time(moment.now).tree,
+        ]
+      ]
+    ]
+    store.put(
+      Object(service.metadata, body), kind: Catalog.apiServices, at: moment.now, cause: moment.cause
+    )
+  }
+
+  /// Shows the kinds of `metrics.k8s.io` in discovery, or withdraws them.
+  private mutating func serveMetrics(_ isThere: Bool) {
+    if let kinds = aggregation?.wrappedValue.kinds {
+      for kind in [kinds.nodes, kinds.pods] {
+        discovery.append(DiscoveryChange(kind: kind, isServed: false))
+      }
+      aggregation?.wrappedValue.kinds = nil
+    }
+    guard isThere else { return }
+    let nodes = serve(Typed<NodeMetrics>())
+    let pods = serve(Typed<PodMetrics>())
+    aggregation?.wrappedValue.kinds = (nodes, pods)
+  }
+
+  private mutating func serve(_ type: any KindType) -> Int {
+    types.append(type)
+    countsGenerations.append(false)
+    let place = store.addKind()
+    watches.addKind()
+    discovery.append(DiscoveryChange(kind: place, isServed: true))
+    return place
+  }
+}

@@ -1,0 +1,141 @@
+import ClusterAPI
+import Resources
+import Simulation
+import Store
+import Tree
+
+/// A kind that came to discovery, or went.
+package struct DiscoveryChange: Hashable, Sendable {
+  package let kind: Int
+  package let isServed: Bool
+}
+
+/// Kinds that definitions make: served as soon as the definition is there, withdrawn with it.
+extension APIServer {
+  /// The kinds in discovery after a number of changes, indexed as in the store; removed kinds are empty entries.
+  package func kinds(after changes: Int) -> [any KindType] {
+    var kinds = Array(types.prefix(Catalog.builtIn.count))
+    for change in discovery.prefix(changes) {
+      if change.isServed {
+        kinds.append(types[change.kind])
+      } else {
+        kinds[change.kind] = WithdrawnType(types[change.kind])
+      }
+    }
+    return kinds
+  }
+
+  /// The objects of a custom kind, by its plural and group; none where it has no definition.
+  package func records(of name: String) -> [any Record] {
+    types.indices.last { isServed($0) && types[$0].resource.groupResource == name }
+      .map { store.tables[$0].sorted() } ?? []
+  }
+
+  package func isServed(_ kind: Int) -> Bool {
+    kind < Catalog.builtIn.count || discovery.last { $0.kind == kind }?.isServed == true
+  }
+
+  func checkServed(_ request: Request) throws(Status) {
+    if !isServed(request.kind), request.verb != .watch {
+      throw Status(404, "NotFound", "the server could not find the requested resource")
+    }
+    let resource = types[request.kind].resource
+    guard resource.has(subresource: request.subresource) else {
+      throw Status(404, "NotFound", "the server could not find the requested resource")
+    }
+    // Nearly every kind knows all verbs, and this is asked of every request.
+    if resource.verbs.count < Resource.allVerbs.count, request.subresource.isEmpty,
+      isServed(request.kind), !resource.verbs.contains(request.verb.rawValue)
+    {
+      throw .methodNotAllowed(resource, request.verb)
+    }
+  }
+
+  /// The place of the kind that a definition has made.
+  private func place(of definition: DefinitionSpec) -> Int? {
+    types.indices.last { kind in
+      kind >= Catalog.builtIn.count && isServed(kind)
+        && types[kind].resource.groupResource == definition.names.plural + "." + definition.group
+    }
+  }
+
+  /// The API server's own follow-up work after an object is created.
+  mutating func kindCreated(_ record: any Record, _ moment: Moment) {
+    reviewAggregation(record, moment)
+    guard let definition = record as? Object<CustomResourceDefinition> else { return }
+    types.append(CustomType(CustomDefinition(definition.body.spec)))
+    countsGenerations.append(true)
+    let place = store.addKind()
+    watches.addKind()
+    discovery.append(DiscoveryChange(kind: place, isServed: true))
+    establish(definition, moment)
+  }
+
+  /// The follow-up work after an object is updated: a definition's schema may have changed.
+  mutating func kindChanged(_ record: any Record, _ moment: Moment) {
+    reviewAggregation(record, moment)
+    if let definition = record as? Object<CustomResourceDefinition> {
+      guard let place = place(of: definition.body.spec) else { return }
+      types[place] = CustomType(CustomDefinition(definition.body.spec))
+      if definition.metadata.isBeingDeleted { empty(definition, place, moment) }
+    }
+  }
+
+  /// The follow-up work after an object is deleted: a definition may be removed with its last custom object.
+  mutating func kindDeleted(_ record: any Record, _ moment: Moment) {
+    reviewAggregation(record, moment)
+    if let definition = record as? Object<CustomResourceDefinition> {
+      guard let place = place(of: definition.body.spec) else { return }
+      discovery.append(DiscoveryChange(kind: place, isServed: false))
+    } else if record is CustomObject {
+      let key = ObjectKey("", record.resource.groupResource)
+      guard let definition = store.get(CustomResourceDefinition.self, key),
+        definition.metadata.isBeingDeleted
+      else { return }
+      finish(definition, moment)
+    }
+  }
+
+  /// Deletes every object of a kind whose definition is to go.
+  private mutating func empty(
+    _ definition: Object<CustomResourceDefinition>, _ place: Int, _ moment: Moment
+  ) {
+    for record in store.tables[place].sorted() where !record.metadata.isBeingDeleted {
+      var request = Request(.delete, place, namespace: record.namespace, name: record.name)
+      request.user = .component("kube-apiserver")
+      _ = try? delete(request, moment)
+    }
+    finish(definition, moment)
+  }
+
+  /// Lets a definition go once none of its objects is left.
+  private mutating func finish(
+    _ definition: Object<CustomResourceDefinition>, _ moment: Moment
+  ) {
+    guard let place = place(of: definition.body.spec), store.tables[place].count == 0,
+      let current = store.get(CustomResourceDefinition.self, definition.key)
+    else { return }
+    var metadata = current.metadata
+    metadata.finalizers.removeAll { $0 == CustomResourceDefinition.finalizer }
+    guard metadata != current.metadata else { return }
+    _ = commit(Object(metadata, current.body), Catalog.definitions, moment)
+  }
+
+  private mutating func establish(
+    _ definition: Object<CustomResourceDefinition>, _ moment: Moment
+  ) {
+    var body = definition.body
+    let now = Time(moment.now)
+    body.status.acceptedNames = body.spec.names
+    body.status.storedVersions = body.spec.versions.filter(\.storage).map(\.name)
+    body.status.conditions.set(
+      StandardCondition("NamesAccepted", "True", "NoConflicts", "no conflicts found", at: now))
+    body.status.conditions.set(
+      StandardCondition(
+        "Established", "True", "InitialNamesAccepted", "the initial names have been accepted",
+        at: now))
+    store.put(
+      Object(definition.metadata, body), kind: Catalog.definitions, at: moment.now,
+      cause: moment.cause)
+  }
+}

@@ -1,0 +1,216 @@
+import ClusterAPI
+import Resources
+import Simulation
+import Tree
+
+import struct Wire.CIDR
+import struct Wire.IPv4Address
+
+/// Gives Services their cluster addresses and node ports, and takes them back.
+package struct ServiceAllocator: Sendable {
+  /// The address of the range itself, as a number.
+  private let base: UInt32
+  private let size: Int
+  private let range: String
+  private var addresses = Set<UInt32>()
+  private var ports = Set<Int32>()
+  /// `--service-node-port-range`.
+  package var nodePorts = Self.usualNodePorts
+  package static let usualNodePorts: ClosedRange<Int32> = 30000...32767
+  private var random = Random(seed: 0x5EED)
+
+  package init(range: String) {
+    self.range = range
+    let known = CIDR(parsing: range) ?? CIDR(IPv4Address(10, 96, 0, 0), 12)
+    base = known.host(0).bits
+    size = 1 << (32 - known.length)
+  }
+
+  package mutating func seed(_ random: Random) { self.random = random }
+
+  /// The address of the API server's own Service: the first of the range.
+  package var serverAddress: String { IPv4Text.text(base &+ 1) }
+  /// The address at which pods ask for names: kubeadm keeps the tenth for CoreDNS (`GetDNSIP`).
+  package var nameServer: String { IPv4Text.text(base &+ 10) }
+
+  /// The Service with its missing addresses and ports allocated; throws when a requested one is not available.
+  package mutating func allocate(for record: any Record, old: (any Record)?) throws(Status)
+    -> any Record
+  {
+    guard let service = record as? Object<Service> else { return record }
+    var body = service.body
+    let before = (old as? Object<Service>)?.body
+    if let before { body.spec.inherit(from: before.spec) }
+    if body.spec.type != "ExternalName" {
+      if body.spec.ipFamilies.isEmpty { body.spec.ipFamilies = ["IPv4"] }
+      if body.spec.ipFamilyPolicy == nil { body.spec.ipFamilyPolicy = "SingleStack" }
+      try allocateAddress(&body, before, service.name)
+    }
+    try allocatePorts(&body, before, service.name)
+    return Object(service.metadata, body)
+  }
+
+  private mutating func allocateAddress(
+    _ body: inout Service, _ before: Service?, _ name: String
+  ) throws(Status) {
+    if body.spec.clusterIP.isEmpty, let first = body.spec.clusterIPs.first {
+      body.spec.clusterIP = first
+    }
+    if body.spec.clusterIP == before?.spec.clusterIP, !body.spec.clusterIP.isEmpty {
+      body.spec.clusterIPs = [body.spec.clusterIP]
+      return
+    }
+    if body.spec.clusterIP == "None" {
+      body.spec.clusterIPs = ["None"]
+      return
+    }
+    if body.spec.clusterIP.isEmpty {
+      body.spec.clusterIP = IPv4Text.text(try freeAddress())
+    } else {
+      try claim(body.spec.clusterIP, name)
+    }
+    if let number = IPv4Text.number(body.spec.clusterIP) { addresses.insert(number) }
+    body.spec.clusterIPs = [body.spec.clusterIP]
+  }
+
+  private func claim(_ address: String, _ name: String) throws(Status) {
+    var errors = FieldErrors()
+    let value = "[]string{\(quoted(address))}"
+    guard let number = IPv4Text.number(address) else {
+      errors.invalid(
+        "spec.clusterIPs[0]", string: address,
+        "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)")
+      throw .invalid(Service.resource, name, errors)
+    }
+    if number < base || number - base >= UInt32(size) {
+      errors.invalid(
+        "spec.clusterIPs", value,
+        "failed to allocate IP \(address): the provided IP (\(address)) is not in the valid range. The range of valid IPs is \(range)"
+      )
+      throw .invalid(Service.resource, name, errors)
+    }
+    if addresses.contains(number) {
+      errors.invalid(
+        "spec.clusterIPs", value,
+        "failed to allocate IP \(address): provided IP is already allocated")
+      throw .invalid(Service.resource, name, errors)
+    }
+  }
+
+  private mutating func freeAddress() throws(Status) -> UInt32 {
+    for _ in 0..<Self.tries {
+      let candidate = base + 1 + UInt32(random.below(size - 2))
+      if !addresses.contains(candidate) { return candidate }
+    }
+    let last = base + UInt32(size - 2)
+    guard let free = (base + 1...last).first(where: { !addresses.contains($0) }) else {
+      throw Self.full("serviceIP")
+    }
+    return free
+  }
+
+  private mutating func freePort() throws(Status) -> Int32 {
+    for _ in 0..<Self.tries {
+      let candidate = nodePorts.lowerBound + Int32(random.below(nodePorts.count))
+      if !ports.contains(candidate) { return candidate }
+    }
+    guard let free = nodePorts.first(where: { !ports.contains($0) }) else {
+      throw Self.full("nodePort")
+    }
+    return free
+  }
+
+  /// The number of random tries before the range is searched in order.
+  private static let tries = 64
+
+  private static func full(_ what: String) -> Status {
+    Status(
+      500, "InternalError",
+      "Internal error occurred: failed to allocate a \(what): range is full")
+  }
+
+  private mutating func allocatePorts(
+    _ body: inout Service, _ before: Service?, _ name: String
+  ) throws(Status) {
+    let needsPorts =
+      body.spec.type == "NodePort"
+      || body.spec.type == "LoadBalancer" && body.spec.allocateLoadBalancerNodePorts != false
+    let kept = before?.spec.ports.map(\.nodePort).filter { $0 != 0 } ?? []
+    for index in body.spec.ports.indices {
+      var port = body.spec.ports[index].nodePort
+      if !needsPorts {
+        body.spec.ports[index].nodePort = 0
+        continue
+      }
+      if port == 0 {
+        port = try freePort()
+      } else if !kept.contains(port) {
+        try checkNodePort(port, index, name)
+      }
+      ports.insert(port)
+      body.spec.ports[index].nodePort = port
+    }
+    for port in kept where !body.spec.ports.contains(where: { $0.nodePort == port }) {
+      ports.remove(port)
+    }
+    try allocateHealthCheck(&body, before)
+  }
+
+  /// Load balancers that keep clients' addresses ask every node at a port of its own.
+  private mutating func allocateHealthCheck(
+    _ body: inout Service, _ before: Service?
+  ) throws(Status) {
+    let old = before?.spec.healthCheckPort.map(Int32.init)
+    guard body.spec.needsHealthCheck else {
+      if let old { ports.remove(old) }
+      body.spec.rest["healthCheckNodePort"] = nil
+      return
+    }
+    var port = body.spec.healthCheckPort.map(Int32.init) ?? old ?? 0
+    if port == 0 { port = try freePort() }
+    ports.insert(port)
+    body.spec.rest["healthCheckNodePort"] = .int(Int64(port))
+  }
+
+  private func checkNodePort(_ port: Int32, _ index: Int, _ name: String) throws(Status) {
+    var errors = FieldErrors()
+    if !nodePorts.contains(port) {
+      errors.invalid(
+        "spec.ports[\(index)].nodePort", Int64(port),
+        "provided port is not in the valid range. The range of valid ports is \(nodePorts.lowerBound)-\(nodePorts.upperBound)"
+      )
+    } else if ports.contains(port) {
+      errors.invalid(
+        "spec.ports[\(index)].nodePort", Int64(port), "provided port is already allocated")
+    } else {
+      return
+    }
+    throw .invalid(Service.resource, name, errors)
+  }
+
+  /// Takes back what a Service held.
+  package mutating func release(_ record: any Record) {
+    guard let service = record as? Object<Service> else { return }
+    if let number = IPv4Text.number(service.spec.clusterIP) { addresses.remove(number) }
+    for port in service.spec.ports { ports.remove(port.nodePort) }
+    if let port = service.spec.healthCheckPort { ports.remove(Int32(port)) }
+  }
+}
+
+extension ServiceSpec {
+  /// Keeps the old spec's allocated values when an update omits them.
+  fileprivate mutating func inherit(from old: ServiceSpec) {
+    guard type != "ExternalName" else { return }
+    if clusterIP.isEmpty, clusterIPs.isEmpty {
+      clusterIP = old.clusterIP
+      clusterIPs = old.clusterIPs
+    }
+    if type != "ClusterIP" {
+      for index in ports.indices where ports[index].nodePort == 0 {
+        ports[index].nodePort =
+          old.ports.first { $0.port == ports[index].port && $0.protocol == ports[index].protocol }?
+          .nodePort ?? 0
+      }
+    }
+  }
+}

@@ -1,0 +1,195 @@
+import Resources
+import Simulation
+import Tree
+
+extension Ticket {
+  /// The ticket of requests for the leader election Lease.
+  public static let election = Ticket(-5)
+}
+
+/// A program's part in the choice of a leader: whoever holds the Lease works, the others wait until it has run out.
+///
+/// After `tools/leaderelection/leaderelection.go` of client-go, with the defaults of kube-scheduler and
+/// kube-controller-manager: 15 s a lease, 10 s to renew it, a try every 2 s.
+public struct Elector: Sendable {
+  private static let duration: Int32 = 15
+  private static let renewalTime = Milliseconds.seconds(10)
+  private static let retryTime = Milliseconds.seconds(2)
+  /// A request for the Lease is given up after so long (`timeout=5s`).
+  private static let requestTime = Milliseconds.seconds(5)
+
+  private enum Errand: Sendable { case read, write }
+
+  public let component: Component
+  public let user: User
+  /// Who it is in the Lease: `HOST_UUID`.
+  public let identity: String
+  public private(set) var isLeading = false
+  private var random: Random
+  private var errand: Errand?
+  /// The Lease as it was last seen to change, and when that was seen.
+  private var observed: Object<Lease>?
+  private var observedAt = Instant.zero
+  /// When the renewal that is under way began.
+  private var renewalBegan: Instant?
+
+  public init(_ component: Component, _ user: User, host: String, random: Random) {
+    self.component = component
+    self.user = user
+    self.random = random
+    identity = host + "_" + self.random.uuid()
+  }
+
+  /// The next try to get or to renew the Lease.
+  public mutating func attempt(_ effects: inout Effects) {
+    guard isLeading else { return read(&effects) }
+    let began = renewalBegan ?? effects.now
+    renewalBegan = began
+    if effects.now >= began + Self.renewalTime { return lose(&effects) }
+    renew(&effects)
+  }
+
+  /// Takes in what became of a request; nil for an answer to something else, true when it leads from now on.
+  public mutating func receive(
+    _ response: Response, _ ticket: Ticket, _ recorder: inout EventRecorder,
+    _ effects: inout Effects
+  ) -> Bool? {
+    guard ticket == .election, let errand else { return nil }
+    self.errand = nil
+    if let failure = response.failure {
+      switch (errand, failure.code) {
+      case (.read, 404): write(.create, Lease(), Metadata(name: component.name), &effects)
+      // The write conflicted, or the Lease is gone: a leader reads it again before giving up.
+      case (.write, 404): read(&effects)
+      case (.write, 409) where isLeading: read(&effects)
+      default: retry(&effects)
+      }
+      return false
+    }
+    guard let lease = response.record as? Object<Lease> else { return false }
+    if errand == .read {
+      observe(lease, effects.now)
+      if isFree(effects.now) { take(lease, &effects) } else { retry(&effects) }
+      return false
+    }
+    (observed, observedAt, renewalBegan) = (lease, effects.now, nil)
+    effects.wake(component, .elect, after: Self.retryTime, background: true)
+    if isLeading { return false }
+    isLeading = true
+    recorder.record(
+      EventDraft(
+        object: lease, reason: "LeaderElection", message: identity + " became leader",
+        isWarning: false), &effects)
+    return true
+  }
+
+  /// Gives the Lease back, so that the next one need not wait (`ReleaseOnCancel`); nil where it does not hold it.
+  public func release(at now: Instant) -> Request? {
+    guard isLeading, let observed else { return nil }
+    var body = observed.body
+    body.spec.holderIdentity = ""
+    body.spec.leaseDurationSeconds = 1
+    body.spec.renewTime = MicroTime(now)
+    body.spec.acquireTime = MicroTime(now)
+    // Update unconditionally, since a renewal may still be in flight.
+    var metadata = observed.metadata
+    metadata.resourceVersion = ""
+    return request(.update, Object(metadata, body))
+  }
+
+  // MARK: The Lease
+
+  private mutating func observe(_ lease: Object<Lease>, _ now: Instant) {
+    guard lease.body.spec != observed?.body.spec else { return }
+    observed = lease
+    observedAt = now
+  }
+
+  /// True when the Lease can be taken. Expiry counts from when its last change was seen, by the local clock.
+  private func isFree(_ now: Instant) -> Bool {
+    guard let spec = observed?.body.spec, let holder = spec.holderIdentity, !holder.isEmpty,
+      holder != identity
+    else { return true }
+    return now > observedAt + .seconds(Int64(spec.leaseDurationSeconds ?? 0))
+  }
+
+  private mutating func take(_ lease: Object<Lease>, _ effects: inout Effects) {
+    var body = lease.body
+    if body.spec.holderIdentity != identity {
+      body.spec.leaseTransitions = (body.spec.leaseTransitions ?? 0) + 1
+      body.spec.acquireTime = MicroTime(effects.now)
+    }
+    write(.update, body, lease.metadata, &effects)
+  }
+
+  private mutating func renew(_ effects: inout Effects) {
+    guard let observed else { return read(&effects) }
+    write(.update, observed.body, observed.metadata, &effects)
+  }
+
+  private mutating func read(_ effects: inout Effects) {
+    var request = Request(
+      .get, Catalog.leases, namespace: "kube-system", name: component.name)
+    request.user = user
+    send(request, .read, &effects)
+  }
+
+  private mutating func write(
+    _ verb: RequestVerb, _ body: Lease, _ metadata: Metadata, _ effects: inout Effects
+  ) {
+    var (body, metadata) = (body, metadata)
+    metadata.namespace = "kube-system"
+    body.spec.holderIdentity = identity
+    body.spec.leaseDurationSeconds = Self.duration
+    body.spec.renewTime = MicroTime(effects.now)
+    if verb == .create {
+      body.spec.acquireTime = MicroTime(effects.now)
+      body.spec.leaseTransitions = 0
+    }
+    send(request(verb, Object(metadata, body)), .write, &effects)
+  }
+
+  private func request(_ verb: RequestVerb, _ lease: Object<Lease>) -> Request {
+    var request = Request(verb, Catalog.leases, namespace: "kube-system")
+    if verb == .update { request.name = component.name }
+    request.body = .record(lease)
+    request.user = user
+    request.manager = component.name
+    request.client = component
+    return request
+  }
+
+  private mutating func send(_ request: Request, _ errand: Errand, _ effects: inout Effects) {
+    var request = request
+    let left = renewalBegan.map { $0 + Self.renewalTime - effects.now } ?? Self.requestTime
+    request.timeout = min(left, Self.requestTime)
+    self.errand = errand
+    // A cluster is settled while its leaders renew, and not before there are any.
+    effects.send(request, .election, background: isLeading)
+  }
+
+  /// Schedules a retry; non-leaders add jitter, up to a little more than twice the period (`JitterFactor`).
+  private mutating func retry(_ effects: inout Effects) {
+    var delay = Self.retryTime
+    if isLeading, let renewalBegan {
+      // The next try of a renewal, or its end.
+      let left = renewalBegan + Self.renewalTime - effects.now
+      delay = max(.zero, min(delay, left))
+    } else {
+      delay = delay + Milliseconds(Int64(random.below(2_400)))
+    }
+    effects.wake(component, .elect, after: delay, background: true)
+  }
+
+  /// Exits after losing the Lease, since another instance may be the leader by now.
+  private mutating func lose(_ effects: inout Effects) {
+    isLeading = false
+    effects.note(
+      Note(
+        nil,
+        Text(
+          "\(component.name) could not renew its Lease for 10 seconds: it ends itself, since another one may lead by now.",
+          "\(component.name) 连续 10 秒未能续约：此时可能已有其他实例成为领导者，因此它自行退出。")))
+    effects.exit(1)
+  }
+}

@@ -1,0 +1,49 @@
+import Resources
+
+/// A sentence about a decision, in both languages: what `why` and the journal quote.
+public struct Note: Hashable, Sendable {
+  public let subject: ObjectKey?
+  private let content: Content
+
+  private enum Content: Hashable, Sendable {
+    case text(Text)
+    case placed(node: String)
+    case silent(node: String)
+  }
+
+  public init(_ subject: ObjectKey? = nil, _ text: Text) {
+    self.subject = subject
+    content = .text(text)
+  }
+
+  private init(_ subject: ObjectKey?, _ content: Content) {
+    self.subject = subject
+    self.content = content
+  }
+
+  /// The scheduler's choice: put into words only when somebody reads it, since every pod has one.
+  public static func placed(_ pod: ObjectKey, on node: String) -> Note {
+    Note(pod, .placed(node: node))
+  }
+
+  /// A node's agent has not been heard of for so long that it matters: what led to that is no event.
+  public static func silent(_ node: String) -> Note { Note(nil, .silent(node: node)) }
+
+  public var silentNode: String? {
+    if case .silent(let node) = content { node } else { nil }
+  }
+
+  public var text: Text {
+    switch content {
+    case .silent(let node):
+      return Text(
+        "\(node) has not renewed its lease for 50 seconds: nobody knows how it is.",
+        "\(node) 已有 50 秒没有续约：其状态未知。")
+    case .text(let text): return text
+    case .placed(let node):
+      let pod = subject?.name ?? ""
+      return Text(
+        "The scheduler chooses \(node) for \(pod).", "调度器为 \(pod) 选择 \(node)。")
+    }
+  }
+}

@@ -1,0 +1,48 @@
+import ClusterAPI
+import Hashing
+import Resources
+import Simulation
+import TLS
+import Tree
+
+/// Issues the certificates that somebody has approved, for the signers of Kubernetes itself
+/// (`pkg/controller/certificates/signer`).
+enum CertificateSigningController {
+  /// The signers with what their certificates are for.
+  private static let signers = [
+    "kubernetes.io/kube-apiserver-client": "clientAuth",
+    "kubernetes.io/kube-apiserver-client-kubelet": "clientAuth",
+    "kubernetes.io/kubelet-serving": "serverAuth",
+  ]
+
+  static func reconcile(_ look: inout Reconciliation) {
+    guard let object = look.cache.get(CertificateSigningRequest.self, look.key),
+      object.status.certificate.isEmpty, let purpose = signers[object.spec.signerName]
+    else { return }
+    let types = object.status.conditions.map(\.type)
+    guard types.contains("Approved"), !types.contains("Denied"), !types.contains("Failed") else {
+      return
+    }
+    var body = object.body
+    let word = purpose == "clientAuth" ? "client auth" : "server auth"
+    guard object.spec.usages.contains(word), let request = CertificateRequest(object) else {
+      var condition = WorkloadCondition()
+      condition.type = "Failed"
+      condition.status = "True"
+      condition.reason = "SignerValidationFailure"
+      condition.message = "usages did not match [\(word)]"
+      condition.lastUpdateTime = Time(look.now)
+      condition.lastTransitionTime = Time(look.now)
+      body.status.conditions.append(condition)
+      return look.update(Object(object.metadata, body), subresource: "status")
+    }
+    let serial = SHA256.bytes(of: Array("serial \(object.uid)".utf8)).prefix(16)
+    let certificate = CertificateAuthority.cluster?.sign(
+      request.subject, request.key, purpose: purpose, from: look.now.unixSeconds,
+      seconds: Int64(object.spec.expirationSeconds ?? 31_536_000),
+      serial: [0x10] + serial.dropFirst())
+    guard let certificate else { return }
+    body.status.certificate = Base64.encoded(certificate.pem.utf8)
+    look.update(Object(object.metadata, body), subresource: "status")
+  }
+}

@@ -1,0 +1,97 @@
+import ClusterAPI
+import Resources
+import Simulation
+import Tree
+
+// The sizes that the measures of an autoscaler ask for.
+extension AutoscalerController {
+  /// The most that any measure asks for, and which one that is; nil where that cannot be told.
+  static func measure(
+    _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, _ metrics: MetricsAnswer,
+    _ status: inout AutoscalerStatus, _ look: inout Reconciliation
+  ) -> (replicas: Int32, name: String)? {
+    let now = Time(look.now)
+    var best: (replicas: Int32, name: String)?
+    var problems: [String] = []
+    var current: [Value] = []
+    for spec in scaler.spec.metrics {
+      do throws(ReplicaCalculator.Failure) {
+        let found = try proposal(spec, target, metrics, look)
+        current.append(found.status)
+        if found.replicas > best?.replicas ?? -1 { best = (found.replicas, found.name) }
+      } catch {
+        let reason = "FailedGet\(spec.type)Metric"
+        look.event(scaler, reason, error.message, isWarning: true)
+        if problems.isEmpty {
+          status.set(
+            "ScalingActive", "False", reason,
+            "the HPA was unable to compute the replica count: \(error.message)", at: now)
+        }
+        let kind =
+          spec.type == "Resource"
+          ? "\(spec.resource["name"]?.string ?? "") resource metric value"
+          : spec.type.lowercased() + " metric value"
+        problems.append("failed to get \(kind): \(error.message)")
+        current.append(["type": ""])
+      }
+    }
+    let isLess = (best?.replicas ?? 0) < target.replicas
+    if let first = problems.first, best == nil || isLess {
+      look.event(
+        scaler, "FailedComputeMetricsReplicas",
+        "invalid metrics (\(problems.count) invalid out of \(scaler.spec.metrics.count)), first error is: \(first)",
+        isWarning: true)
+      return nil
+    }
+    status.currentMetrics = current
+    if let best {
+      status.set(
+        "ScalingActive", "True", "ValidMetricFound",
+        "the HPA was able to successfully calculate a replica count from \(best.name)", at: now)
+    }
+    return best
+  }
+
+  private static func proposal(
+    _ spec: MetricSpec, _ target: Target, _ metrics: MetricsAnswer, _ look: Reconciliation
+  ) throws(ReplicaCalculator.Failure) -> (replicas: Int32, name: String, status: Value) {
+    guard spec.type == "Resource" else {
+      throw .init(
+        message:
+          "unable to get metric: no custom metrics API (custom.metrics.k8s.io) registered")
+    }
+    let resource = spec.resource["name"]?.string ?? "cpu"
+    let goal = spec.resource["target"]
+    let average = goal?["averageValue"].flatMap { try? Quantity(decoding: $0) }
+    let kind = average == nil ? "utilization" : "usage"
+    guard case .pods(let entries) = metrics else {
+      throw .init(
+        message:
+          "failed to get \(resource) \(kind): unable to get metrics for resource \(resource): unable to fetch metrics from resource metrics API: \(metrics.problem)"
+      )
+    }
+    let pods = look.cache.table(Catalog.pods).sorted(namespace: look.key.namespace) {
+      target.selector?.matches($0.metadata.labels) ?? false
+    }.compactMap { $0 as? Object<Pod> }
+    let calculator = ReplicaCalculator(
+      resource: resource, pods: pods, metrics: entries, current: target.replicas, now: look.now)
+    do throws(ReplicaCalculator.Failure) {
+      let found: ReplicaCalculator.Proposal
+      if let average {
+        found = try calculator.proposal(average: average.milliValue)
+      } else {
+        found = try calculator.proposal(utilization: goal?["averageUtilization"]?.int ?? 80)
+      }
+      var current: Value = ["averageValue": .string(Quantity(milli: found.average).text)]
+      if let share = found.utilization { current["averageUtilization"] = .int(share) }
+      return (
+        found.replicas,
+        average == nil
+          ? "\(resource) resource utilization (percentage of request)" : "\(resource) resource",
+        ["type": "Resource", "resource": ["name": .string(resource), "current": current]]
+      )
+    } catch {
+      throw .init(message: "failed to get \(resource) \(kind): \(error.message)")
+    }
+  }
+}

@@ -1,0 +1,234 @@
+import ClusterAPI
+import Resources
+import Simulation
+import Tree
+
+/// Looks at each autoscaler every 15 seconds and sets the size that its measures ask for (`pkg/controller/podautoscaler`).
+struct AutoscalerController: Sendable {
+  /// The recent recommendations and scaling actions of each autoscaler.
+  private var paces: [ObjectKey: ScalePace] = [:]
+
+  mutating func reconcile(_ metrics: MetricsAnswer, _ look: inout Reconciliation) {
+    guard let scaler = look.cache.get(HorizontalPodAutoscaler.self, look.key) else {
+      paces[look.key] = nil
+      return
+    }
+    look.again(after: .seconds(15))
+    let now = Time(look.now)
+    var status = scaler.status
+    status.observedGeneration = scaler.metadata.generation == 0 ? nil : scaler.metadata.generation
+    guard let target = Self.target(of: scaler, look.cache) else {
+      let reference = scaler.spec.scaleTargetRef
+      let message = "\(Self.resourceName(reference)) \(quoted(reference.name)) not found"
+      look.event(scaler, "FailedGetScale", message, isWarning: true)
+      status.set(
+        "AbleToScale", "False", "FailedGetScale",
+        "the HPA controller was unable to get the target's current scale: " + message, at: now)
+      return Self.write(scaler, status, &look)
+    }
+    status.set(
+      "AbleToScale", "True", "SucceededGetScale",
+      "the HPA controller was able to get the target's current scale", at: now)
+    let current = target.replicas
+    status.currentReplicas = current
+    paces[look.key, default: ScalePace()].begin(with: current, at: look.now)
+    decide(scaler, target, metrics, &status, &look)
+    if status.lastScaleTime != scaler.status.lastScaleTime {
+      paces[look.key]?.note(change: status.desiredReplicas - current, at: look.now)
+    }
+    Self.write(scaler, status, &look)
+  }
+
+  private mutating func decide(
+    _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, _ metrics: MetricsAnswer,
+    _ status: inout AutoscalerStatus, _ look: inout Reconciliation
+  ) {
+    let least = scaler.spec.minReplicas ?? 1
+    let now = Time(look.now)
+    if target.replicas == 0, least != 0 {
+      status.desiredReplicas = 0
+      return status.set(
+        "ScalingActive", "False", "ScalingDisabled",
+        "scaling is disabled since the replica count of the target is zero", at: now)
+    }
+    if target.replicas > scaler.spec.maxReplicas {
+      return Self.rescale(
+        scaler, target, to: scaler.spec.maxReplicas,
+        "Current number of replicas above Spec.MaxReplicas", &status, &look)
+    }
+    if target.replicas < least {
+      return Self.rescale(
+        scaler, target, to: least, "Current number of replicas below Spec.MinReplicas", &status,
+        &look)
+    }
+    let measured = Self.measure(scaler, target, metrics, &status, &look)
+    guard let (wanted, name) = measured else { return }
+    let size = allowed(wanted, scaler, target, &status, look.now)
+    guard size != target.replicas else { return status.desiredReplicas = size }
+    let reason = wanted > target.replicas ? name + " above target" : "All metrics below target"
+    Self.rescale(scaler, target, to: size, reason, &status, &look)
+  }
+
+  // MARK: Bounds
+
+  /// The size that may be taken now: steady over the last minutes, within the bounds, and no faster than is allowed.
+  private mutating func allowed(
+    _ wanted: Int32, _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target,
+    _ status: inout AutoscalerStatus, _ instant: Instant
+  ) -> Int32 {
+    let behavior = scaler.spec.behavior
+    let found = paces[scaler.key, default: ScalePace()].stabilize(
+      wanted, current: behavior == nil ? .max : target.replicas,
+      up: Int64(behavior?.scaleUp?.stabilizationWindowSeconds ?? 0),
+      down: Int64(behavior?.scaleDown?.stabilizationWindowSeconds ?? 300), at: instant)
+    let now = Time(instant)
+    status.set("AbleToScale", "True", found.finding.reason, found.finding.message, at: now)
+    let bounds = bounds(scaler, target, wanted: found.replicas, instant)
+    let size = min(max(found.replicas, bounds.least), bounds.most)
+    let limit =
+      size > found.replicas ? bounds.below : size < found.replicas ? bounds.above : Self.withinRange
+    status.set(
+      "ScalingLimited", size == found.replicas ? "False" : "True", limit.reason, limit.message,
+      at: now)
+    return size
+  }
+
+  private static let withinRange = ScalePace.Finding(
+    reason: "DesiredWithinRange", message: "the desired count is within the acceptable range")
+
+  /// The least and the most that may be taken now, each with what it is due to.
+  private struct Bounds {
+    var least: Int32
+    var most: Int32
+    var below = ScalePace.Finding(
+      reason: "TooFewReplicas",
+      message: "the desired replica count is less than the minimum replica count")
+    var above = ScalePace.Finding(
+      reason: "TooManyReplicas",
+      message: "the desired replica count is more than the maximum replica count")
+  }
+
+  private func bounds(
+    _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, wanted: Int32, _ now: Instant
+  ) -> Bounds {
+    var bounds = Bounds(least: scaler.spec.minReplicas ?? 1, most: scaler.spec.maxReplicas)
+    let pace = paces[scaler.key] ?? ScalePace()
+    let current = target.replicas
+    // Without rules of its own an autoscaler doubles at most, and may always go to four.
+    let usual = Int32(clamping: max(2 * Int64(current), 4))
+    let highest =
+      scaler.spec.behavior?.scaleUp.map { pace.limit($0, current: current, up: true, at: now) }
+      ?? usual
+    if wanted > current || scaler.spec.behavior == nil, highest < bounds.most {
+      bounds.most = highest
+      bounds.above = ScalePace.Finding(
+        reason: "ScaleUpLimit",
+        message: "the desired replica count is increasing faster than the maximum scale rate")
+    }
+    if wanted < current, let rules = scaler.spec.behavior?.scaleDown {
+      let lowest = pace.limit(rules, current: current, up: false, at: now)
+      if lowest > bounds.least {
+        bounds.least = lowest
+        bounds.below = ScalePace.Finding(
+          reason: "ScaleDownLimit",
+          message: "the desired replica count is decreasing faster than the maximum scale rate")
+      }
+    }
+    return bounds
+  }
+
+  private static func rescale(
+    _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, to size: Int32,
+    _ reason: String, _ status: inout AutoscalerStatus, _ look: inout Reconciliation
+  ) {
+    look.patch(
+      target.record, kind: target.kind, ["spec": ["replicas": .int(Int64(size))]], type: .merge)
+    look.event(scaler, "SuccessfulRescale", "New size: \(size); reason: \(reason)")
+    look.note(
+      "\(scaler.name) sets \(target.record.name) from \(target.replicas) to \(size).",
+      "\(scaler.name) 将 \(target.record.name) 从 \(target.replicas) 个副本调整为 \(size) 个。")
+    status.desiredReplicas = size
+    status.lastScaleTime = Time(look.now)
+    status.set(
+      "AbleToScale", "True", "SucceededRescale",
+      "the HPA controller was able to update the target scale to \(size)", at: Time(look.now))
+  }
+
+  // MARK: The target
+
+  struct Target {
+    let record: any Record
+    let kind: Int
+    let replicas: Int32
+    let selector: Selector?
+  }
+
+  private static func target(
+    of scaler: Object<HorizontalPodAutoscaler>, _ cache: ClusterCache
+  ) -> Target? {
+    let key = ObjectKey(scaler.namespace, scaler.spec.scaleTargetRef.name)
+    switch scaler.spec.scaleTargetRef.kind {
+    case "Deployment":
+      return cache.get(Deployment.self, key).map {
+        Target(
+          record: $0, kind: Catalog.deployments, replicas: $0.spec.replicas ?? 1,
+          selector: $0.spec.selector?.requirements)
+      }
+    case "ReplicaSet":
+      return cache.get(ReplicaSet.self, key).map {
+        Target(
+          record: $0, kind: Catalog.replicaSets, replicas: $0.spec.replicas ?? 1,
+          selector: $0.spec.selector?.requirements)
+      }
+    case "StatefulSet":
+      return cache.get(StatefulSet.self, key).map {
+        Target(
+          record: $0, kind: Catalog.statefulSets, replicas: $0.spec.replicas ?? 1,
+          selector: $0.spec.selector?.requirements)
+      }
+    case "ReplicationController":
+      return cache.get(ReplicationController.self, key).map {
+        Target(
+          record: $0, kind: Catalog.replicationControllers, replicas: $0.spec.replicas ?? 1,
+          selector: Selector(labels: $0.spec.selector))
+      }
+    default: return nil
+    }
+  }
+
+  private static func resourceName(_ reference: ScaleTarget) -> String {
+    let group = reference.apiVersion.split(separator: "/").dropLast().first.map { "." + $0 } ?? ""
+    return reference.kind.lowercased() + "s" + group
+  }
+
+  private static func write(
+    _ scaler: Object<HorizontalPodAutoscaler>, _ status: AutoscalerStatus,
+    _ look: inout Reconciliation
+  ) {
+    guard status != scaler.status else { return }
+    var body = scaler.body
+    body.status = status
+    look.update(Object(scaler.metadata, body), subresource: "status")
+  }
+}
+
+extension AutoscalerStatus {
+  /// Sets a condition; the time of transition moves only when the status does.
+  mutating func set(
+    _ type: String, _ status: String, _ reason: String, _ message: String, at time: Time
+  ) {
+    var condition = AutoscalerCondition()
+    condition.type = type
+    condition.status = status
+    condition.reason = reason
+    condition.message = message
+    condition.lastTransitionTime = time
+    guard let place = conditions.firstIndex(where: { $0.type == type }) else {
+      return conditions.append(condition)
+    }
+    if conditions[place].status == status {
+      condition.lastTransitionTime = conditions[place].lastTransitionTime
+    }
+    conditions[place] = condition
+  }
+}

@@ -1,0 +1,39 @@
+import ClusterAPI
+import Resources
+import Store
+import Tree
+
+/// Fills a Secret of the type `kubernetes.io/service-account-token` with a token that lasts as long as the Secret, and
+/// deletes the Secret when its account is gone.
+enum TokenController {
+  private static let nameKey = "kubernetes.io/service-account.name"
+  private static let uidKey = "kubernetes.io/service-account.uid"
+  private static let century: Int64 = 100 * 365 * 86_400
+
+  /// The name of the account that a Secret holds a token for; nil for other Secrets.
+  static func account(of record: any Record) -> String? {
+    (record as? Object<Secret>)?.body.type == "kubernetes.io/service-account-token"
+      ? record.metadata.annotations[nameKey] : nil
+  }
+
+  static func reconcile(_ look: inout Reconciliation) {
+    guard let secret = look.cache.get(Secret.self, look.key), let name = account(of: secret) else {
+      return
+    }
+    var (metadata, body) = (secret.metadata, secret.body)
+    guard let account = look.cache.get(ServiceAccount.self, ObjectKey(secret.namespace, name)),
+      metadata.annotations[uidKey] ?? account.uid == account.uid
+    else { return look.delete(secret, kind: Catalog.secrets) }
+    guard body.data["token"] == nil else { return }
+    var token = ServiceAccountToken(
+      secret.namespace, name, from: metadata.creationTimestamp?.unixSeconds ?? 0, seconds: century,
+      identifier: ServiceAccountToken.identifier(from: "token " + secret.uid))
+    token.accountUID = account.uid
+    token.bound = ServiceAccountToken.Bound(kind: "Secret", name: secret.name, uid: secret.uid)
+    metadata.annotations[uidKey] = account.uid
+    body.data["ca.crt"] = Base64.encoded((CertificateAuthority.clusterCertificate?.pem ?? "").utf8)
+    body.data["namespace"] = Base64.encoded(secret.namespace.utf8)
+    body.data["token"] = Base64.encoded(token.text.utf8)
+    look.update(Object(metadata, body))
+  }
+}

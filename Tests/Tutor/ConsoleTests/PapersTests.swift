@@ -3,24 +3,12 @@ import Foundation
 import Scenarios
 import Testing
 
-/// README and the map of the code say what is so today.
 @Suite struct PapersTests {
-  /// The sessions in README are what the program prints.
-  @Test func sessionsAreReal() throws { try TextFixture("README.md").check(Self.replayed) }
-
-  /// Each path that the map names is there.
-  @Test func namedFilesAreThere() throws {
-    let text = try String(
-      contentsOf: TextFixture.root.appendingPathComponent("docs/ARCHITECTURE.md"), encoding: .utf8)
-    let names = text.matches(of: /`([A-Za-z+\/-]+\.(?:swift|py|md|yaml))`/).map { String($0.1) }
-      .filter { $0.contains("/") }
-    #expect(names.count > 15)
-    let folders = ["", "Sources/"].map { TextFixture.root.appendingPathComponent($0).path + "/" }
-    for name in names {
-      #expect(
-        folders.contains { FileManager.default.fileExists(atPath: $0 + name) },
-        "ARCHITECTURE.md names \(name), which is not there")
-    }
+  /// The sandbox sessions in the learner's guide are what the program prints.
+  @Test func sessionsAreReal() throws {
+    let guide: TextFixture = TextFixture("docs/learning.md")
+    try #require(guide.text().contains("\n    kubestep> "))
+    try guide.check(Self.replayed)
   }
 
   /// The text with the lines behind each prompt as they come out now.

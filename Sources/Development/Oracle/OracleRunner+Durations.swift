@@ -2,7 +2,7 @@ import Tree
 
 extension OracleRunner {
   static let durationTables = [
-    OracleTable("human_duration", share: 100) { oneCase, _ in
+    OracleTable("human_duration") { oneCase, _ in
       let seconds = Int(oneCase["seconds"]?.int ?? 0)
       var differences = Differences()
       differences.expect(

@@ -7,7 +7,7 @@ import Tree
 extension OracleRunner {
   /// Requests to an ingress controller: from an Ingress through its configuration to the Service that answers.
   static let ingressTables = [
-    OracleTable("ingress_conformance", share: 100) { oneCase, table in
+    OracleTable("ingress_conformance") { oneCase, table in
       guard let feature = oneCase["feature"]?.string, var tree = table["ingresses"]?[feature] else {
         return "no Ingress in \(oneCase.json())"
       }

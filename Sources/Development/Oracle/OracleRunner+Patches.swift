@@ -2,7 +2,7 @@ import Tree
 
 extension OracleRunner {
   static let patchTables = [
-    OracleTable("apply_three_way", share: 95) { oneCase, _ in
+    OracleTable("apply_three_way") { oneCase, _ in
       guard let last = oneCase["lastApplied"], let modified = oneCase["modified"],
         let current = oneCase["current"]
       else { return "a document is missing" }

@@ -1,8 +1,14 @@
 import Tree
 
 extension OracleRunner {
+  private static let pathExceptions: [KnownException] = [
+    KnownException(
+      where: "template", is: "{.*}",
+      reason: "Go visits a map's values in random order, and the model's order is fixed")
+  ]
+
   static let pathTables = [
-    OracleTable("jsonpath", share: 95) { oneCase, table in
+    OracleTable("jsonpath", exceptions: pathExceptions) { oneCase, table in
       var differences = Differences()
       let path: JSONPath
       do throws(JSONPathError) {

@@ -6,7 +6,7 @@ import Wire
 
 extension OracleRunner {
   static let proxyTables = [
-    OracleTable("iptables", share: 95) { oneCase, _ in
+    OracleTable("iptables") { oneCase, _ in
       var node = ProxyNode(
         name: "test-hostname", address: IPv4Address(192, 168, 0, 2),
         clusterRange: CIDR(IPv4Address(10, 0, 0, 0), 8))

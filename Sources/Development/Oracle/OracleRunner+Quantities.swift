@@ -2,7 +2,7 @@ import Tree
 
 extension OracleRunner {
   static let quantityTables = [
-    OracleTable("quantity_parse", share: 100) { oneCase, _ in
+    OracleTable("quantity_parse") { oneCase, _ in
       var differences = Differences()
       do throws(QuantityError) {
         let quantity = try Quantity(parsing: oneCase["in"]?.string ?? "")
@@ -18,7 +18,7 @@ extension OracleRunner {
       }
       return differences.summary(of: oneCase)
     },
-    OracleTable("quantity_arith", share: 100) { oneCase, _ in
+    OracleTable("quantity_arith") { oneCase, _ in
       guard let left = try? Quantity(parsing: oneCase["a"]?.string ?? ""),
         let right = try? Quantity(parsing: oneCase["b"]?.string ?? "")
       else { return "cannot be parsed: \(oneCase.json())" }

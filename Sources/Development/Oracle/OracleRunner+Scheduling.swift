@@ -4,7 +4,7 @@ import Tree
 
 extension OracleRunner {
   static let schedulingTables = [
-    OracleTable("scheduler", share: 95) { oneCase, _ in
+    OracleTable("scheduler") { oneCase, _ in
       guard let pod = object(oneCase["pod"], Pod.self) else { return "the pod cannot be read" }
       let nodes = objects(oneCase["nodes"], Node.self)
       let verdict = Scheduler.verdict(

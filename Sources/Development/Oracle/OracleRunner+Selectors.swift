@@ -3,7 +3,7 @@ import Tree
 
 extension OracleRunner {
   static let selectorTables = [
-    OracleTable("labels_parse_match", share: 100) { oneCase, _ in
+    OracleTable("labels_parse_match") { oneCase, _ in
       var differences = Differences()
       let text = oneCase["selector"]?.string ?? ""
       do throws(SelectorError) {
@@ -30,7 +30,7 @@ extension OracleRunner {
       }
       return differences.summary(of: oneCase)
     },
-    OracleTable("labelselector_as_selector", share: 100) { oneCase, _ in
+    OracleTable("labelselector_as_selector") { oneCase, _ in
       var differences = Differences()
       do throws(SelectorError) {
         let object = labelSelector(of: oneCase["selector"] ?? .emptyObject)
@@ -49,7 +49,7 @@ extension OracleRunner {
       }
       return differences.summary(of: oneCase)
     },
-    OracleTable("fields_parse", share: 95) { oneCase, _ in
+    OracleTable("fields_parse") { oneCase, _ in
       var differences = Differences()
       do throws(SelectorError) {
         let selector = try FieldSelector(parsing: oneCase["selector"]?.string ?? "")
@@ -66,7 +66,7 @@ extension OracleRunner {
       }
       return differences.summary(of: oneCase)
     },
-    OracleTable("name_validation", share: 95) { oneCase, _ in
+    OracleTable("name_validation") { oneCase, _ in
       let rules: [(String, (String) -> [String])] = [
         ("configMapKey", NameRules.configMapKey), ("dns1035Label", NameRules.dns1035Label),
         ("dns1123Label", NameRules.dns1123Label),

@@ -3,7 +3,7 @@ import Tree
 
 extension OracleRunner {
   static let workloadTables = [
-    OracleTable("intstr_scaled", share: 100) { oneCase, _ in
+    OracleTable("intstr_scaled") { oneCase, _ in
       guard let value = oneCase["value"].flatMap({ try? IntOrString(tree: $0) }) else {
         return "no value in \(oneCase.json())"
       }
@@ -21,7 +21,7 @@ extension OracleRunner {
       }
       return differences.summary(of: oneCase)
     },
-    OracleTable("deployment_rolling", share: 95) { oneCase, _ in
+    OracleTable("deployment_rolling") { oneCase, _ in
       guard let surge = oneCase["maxSurge"].flatMap({ try? IntOrString(tree: $0) }),
         let unavailable = oneCase["maxUnavailable"].flatMap({ try? IntOrString(tree: $0) })
       else { return "no limits in \(oneCase.json())" }
@@ -50,7 +50,7 @@ extension OracleRunner {
       }
       return differences.summary(of: oneCase)
     },
-    OracleTable("deployment_proportion", share: 95) { oneCase, _ in
+    OracleTable("deployment_proportion") { oneCase, _ in
       func number(_ name: String) -> Int { Int(oneCase[name]?.int ?? 0) }
       let scaling = ProportionalScaling(
         deploymentReplicas: number("deploymentReplicas"), maxSurge: number("maxSurge"),
@@ -63,7 +63,7 @@ extension OracleRunner {
       differences.expect("proportion", share, is: number("proportion"))
       return differences.summary(of: oneCase)
     },
-    OracleTable("replicaset_deletion_order", share: 95) { oneCase, _ in
+    OracleTable("replicaset_deletion_order") { oneCase, _ in
       guard let now = seconds(oneCase["now"]) else { return "no time in \(oneCase.json())" }
       let pods = (oneCase["pods"]?.array ?? []).map { pod in
         (
@@ -82,7 +82,7 @@ extension OracleRunner {
         "order", .array(order.map { .string($0.name) }), is: oneCase["order"])
       return differences.summary(of: oneCase)
     },
-    OracleTable("qos", share: 100) { oneCase, _ in
+    OracleTable("qos") { oneCase, _ in
       let containers =
         (oneCase["containers"]?.array ?? []) + (oneCase["initContainers"]?.array ?? [])
       let quality = QualityOfService(
@@ -99,7 +99,7 @@ extension OracleRunner {
       differences.expect("qos", .string(quality.rawValue), is: oneCase["qos"])
       return differences.summary(of: oneCase)
     },
-    OracleTable("toleration_tolerates", share: 100) { oneCase, _ in
+    OracleTable("toleration_tolerates") { oneCase, _ in
       func text(_ part: String, _ name: String) -> String {
         oneCase[[part, name]]?.string ?? ""
       }
@@ -114,7 +114,7 @@ extension OracleRunner {
         "tolerates", .bool(toleration.tolerates(taint)), is: oneCase["tolerates"])
       return differences.summary(of: oneCase)
     },
-    OracleTable("cron_next", share: 95) { oneCase, _ in
+    OracleTable("cron_next") { oneCase, _ in
       var differences = Differences()
       do throws(CronError) {
         let schedule = try CronSchedule(parsing: oneCase["spec"]?.string ?? "")

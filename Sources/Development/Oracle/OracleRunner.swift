@@ -22,7 +22,7 @@ package struct OracleRunner {
   package struct Report: Sendable {
     /// `FILE N of M`, a table a line, in the order of their names.
     package var lines: [String] = []
-    /// True when any table fell below its claimed share of agreement, or could not be read.
+    /// True when any table is unreadable or empty, or differs from its known exceptions.
     package var failed = false
   }
 
@@ -47,16 +47,32 @@ package struct OracleRunner {
       return
     }
     guard let data = FileManager.default.contents(atPath: "\(folder)/\(file)"),
-      let document = try? Value(json: Array(data)), let cases = document["cases"]?.array
+      let document = try? Value(json: Array(data)), let cases = document["cases"]?.array,
+      !cases.isEmpty
     else {
       report.lines.append("\(file) cannot be read")
       report.failed = true
       return
     }
-    let disagreements = cases.compactMap { table.disagreement($0, document) }
-    let agreed = cases.count - disagreements.count
-    report.lines.append("\(file) \(agreed) of \(cases.count)")
+    var unexpected: [String] = []
+    var expected: [String] = []
+    var obsolete: [String] = []
+    for oneCase in cases {
+      let exception: KnownException? = table.exceptions.first { $0.matches(oneCase) }
+      switch (table.disagreement(oneCase, document), exception) {
+      case (nil, nil): break
+      case (let difference?, nil): unexpected.append(difference)
+      case (let difference?, let known?):
+        expected.append("known exception (\(known.reason)): \(difference)")
+      case (nil, let known?):
+        obsolete.append("known exception now agrees: \(known.field) \(known.value.json())")
+      }
+    }
+    let disagreements: [String] = unexpected + expected
+    report.lines.append("\(file) \(cases.count - disagreements.count) of \(cases.count)")
     report.lines += disagreements.prefix(shownDisagreements).map { "  \($0)" }
-    if agreed * 100 < table.share * cases.count { report.failed = true }
+    // Always shown, because the count alone would look like a success.
+    report.lines += obsolete.map { "  \($0)" }
+    if !unexpected.isEmpty || !obsolete.isEmpty { report.failed = true }
   }
 }

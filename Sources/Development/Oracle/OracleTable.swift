@@ -4,17 +4,17 @@ import Tree
 package struct OracleTable: Sendable {
   /// The file's name without `.json`.
   package var name: String
-  /// The share of its cases, in percent, that the project claims to agree with.
-  package var share: Int
+  /// The cases that must disagree. Every other case must agree.
+  package var exceptions: [KnownException]
   /// Describes how our answer to one case differs; nil when it agrees.
   package var disagreement: @Sendable (_ oneCase: Value, _ table: Value) -> String?
 
   package init(
-    _ name: String, share: Int,
+    _ name: String, exceptions: [KnownException] = [],
     disagreement: @escaping @Sendable (_ oneCase: Value, _ table: Value) -> String?
   ) {
     self.name = name
-    self.share = share
+    self.exceptions = exceptions
     self.disagreement = disagreement
   }
 }

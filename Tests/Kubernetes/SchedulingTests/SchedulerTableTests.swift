@@ -10,6 +10,6 @@ struct SchedulerTableTests {
       .appendingPathComponent("Fixtures").path
     let report = OracleRunner(shownDisagreements: 5).run(folder: folder)
     #expect(!report.failed, "\(report.lines.joined(separator: "\n"))")
-    print(report.lines.joined(separator: "\n"))
+    #expect(report.lines == ["scheduler.json 400 of 400"])
   }
 }

@@ -55,9 +55,13 @@ private struct Recording: Decodable {
   /// A masqueraded ping has an identifier that the kernel draws.
   static let names = (try? Scenario.all().map(\.name).filter { $0 != "kp-ping-clusterip" }) ?? []
 
+  /// Without this test, unreadable fixtures would leave the next one with no cases.
+  @Test func scenariosAreReadable() throws { #expect(try !Scenario.all().isEmpty) }
+
   @Test(arguments: names) func hasTheKernelsFrames(_ name: String) throws {
     let scenario = try #require(try Scenario.all().first { $0.name == name }?.scenario)
     let wanted = try Recording.load(name).lines()
+    try #require(!wanted.isEmpty)
     var found: [String: [String]] = [:]
     for frame in scenario.replay().lab.frames
     where !frame.place.hasPrefix("sw/") && !frame.place.hasSuffix("/lo") {
@@ -68,19 +72,6 @@ private struct Recording: Decodable {
     }
     for place in Set(wanted.keys).union(found.keys).sorted() {
       #expect(wanted[place]?.sorted() == found[place]?.sorted(), "\(name) \(place)")
-    }
-  }
-
-  /// For Wireshark and for comparing with other tools: NETLAB_EXPORT names a folder.
-  @Test func exports() throws {
-    guard let target = ProcessInfo.processInfo.environment["NETLAB_EXPORT"] else { return }
-    for (name, scenario) in try Scenario.all() {
-      let (lab, outputs) = scenario.replay()
-      var capture = Capture()
-      capture.add(lab.frames)
-      try Data(capture.bytes).write(to: URL(fileURLWithPath: "\(target)/\(name).pcapng"))
-      try outputs.joined(separator: "\n--\n").write(
-        toFile: "\(target)/\(name).txt", atomically: true, encoding: .utf8)
     }
   }
 }

@@ -108,15 +108,23 @@ def killed():
 @case
 def stopped_line():
     """A line that was stopped with Ctrl-C is stopped at its place when the lesson is taken up."""
-    lesson = Lesson("pod-network")
-    lesson.child.send("on pod1 sh -c 'while true; do ping -c 1 10.244.0.3; sleep 1; done'\r")
-    time.sleep(1)
-    lesson.child.send("\x03")
-    lesson.prompt()
+    lesson = Lesson("selectors")
+    # On a busy machine, Ctrl-C may roll the whole line back instead (see abandoned_line).
+    for _ in range(20):
+        lesson.child.send("i=0; while true; do i=$((i+1)); echo count=$i | tee count; sleep 1; done\r")
+        lesson.child.expect("count=3")
+        lesson.child.sendintr()
+        if "taken back" not in lesson.prompt():
+            break
+    before = re.findall(r"count=\d+", lesson.lines("cat count"))
     lesson.quit()
-    began = time.monotonic()
-    Lesson("pod-network").quit()
-    assert time.monotonic() - began < 30
+    [path] = glob.glob("state/kubestep/progress/learner/*.cast")
+    events = [json.loads(row) for row in open(path, encoding="utf-8")][1:]
+    assert any("interrupted" in json.loads(text) for _, code, text in events if code == "k"), "nothing was interrupted"
+    lesson = Lesson("selectors")
+    after = re.findall(r"count=\d+", lesson.lines("cat count"))
+    lesson.quit()
+    assert before and after == before, (before, after)
 
 
 @case
@@ -200,18 +208,19 @@ def next_lesson():
 @case
 def synced():
     """What was answered is on the disk before the next prompt: the file, and its name in the folder."""
-    if not shutil.which("strace"):
-        return
     # The main thread alone: strace breaks a line in two when another thread ends meanwhile.
-    trace = subprocess.run(
-        ["strace", "-e", "trace=openat,write,fsync,fdatasync", "-o", "trace", KUBESTEP, "sandbox", "--record",
-         "a.cast", "-c", "map"], env=ENVIRONMENT, capture_output=True)
-    if trace.returncode != 0:
-        return
+    words = ["-y", "-e", "trace=write,fsync,fdatasync", "-o", "trace", KUBESTEP, "sandbox", "--record", "a.cast"]
+    child = pexpect.spawn("strace", words, env=ENVIRONMENT, encoding="utf-8", timeout=40)
+    child.expect("kubestep> ")
+    child.send("kubectl create namespace x\r")
+    child.expect("namespace/x created")
+    child.expect("kubestep> ")
     calls = open("trace").read()
-    file = re.search(r'"a.cast".* = (\d+)', calls).group(1)
-    last = max(calls.rfind(f"write({file},"), 0)
-    assert f"fdatasync({file})" in calls[last:] and "fsync(" in calls, calls
+    child.send("quit\r")
+    child.expect(pexpect.EOF)
+    after_output = calls[calls.index("namespace/x created"):]
+    assert re.findall(r"(\w+)\(\d+<[^>]*/a\.cast>", after_output)[-2:] == ["write", "fdatasync"], calls
+    assert re.search(rf"fsync\(\d+<{re.escape(os.getcwd())}>\)", calls), calls
 
 
 @case

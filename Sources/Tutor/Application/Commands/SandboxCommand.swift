@@ -1,8 +1,6 @@
 import ArgumentParser
 import Cluster
 import Console
-import FoundationEssentials
-import Glibc
 import Resources
 import Terminal
 import Transcripts
@@ -126,75 +124,5 @@ struct SandboxCommand: ParsableCommand {
     }
     if let seed { setup.seed = seed }
     return setup
-  }
-}
-
-/// World files on disk.
-enum WorldFiles {
-  static func read(_ path: String) throws -> WorldSetup {
-    let found = Disk.read(path)
-    guard let text = found.text else {
-      let known = Worlds.all.map(\.name).joined(separator: ", ")
-      throw Leave(
-        status: 2, message: "kubestep: \(path): \(found.problem); built-in worlds are \(known)")
-    }
-    do throws(WorldFileError) { return try WorldSetup(parsing: text) } catch {
-      throw Leave(status: 3, message: "kubestep: \(path): \(error.message)")
-    }
-  }
-}
-
-/// Which language a session is in: the flag, else the environment's locale, else English.
-enum Languages {
-  static func chosen(_ flag: String?) throws -> Language {
-    guard let flag else { return ofLocale }
-    guard let language = Language(rawValue: flag) else {
-      throw Leave(
-        status: 2,
-        message: "kubestep: --lang takes en or zh-Hans, not \(flag)")
-    }
-    return language
-  }
-
-  static var ofLocale: Language {
-    let environment = ProcessInfo.processInfo.environment
-    let locale = ["LC_ALL", "LC_MESSAGES", "LANG"].lazy.compactMap { environment[$0] }.first {
-      !$0.isEmpty
-    }
-    return locale?.hasPrefix("zh") == true ? .chinese : .english
-  }
-}
-
-/// `sandbox --json`: a line in, an object out, flushed.
-@MainActor
-enum JSONLines {
-  static func run(_ lines: [String], _ driver: SessionDriver) -> Int32 {
-    for line in lines { answer(line, driver) }
-    if lines.isEmpty {
-      let reader = PlainReader(file: 0, warn: { Output.message($0) })
-      while case .line(let first) = reader.readLine(prompt: "") {
-        // A quote, a here-document or a backslash goes on on the next line.
-        var line = first
-        while !driver.session.isWhole(line), case .line(let next) = reader.readLine(prompt: "") {
-          line += "\n" + next
-        }
-        answer(line, driver)
-      }
-    }
-    return driver.end()
-  }
-
-  private static func answer(_ line: String, _ driver: SessionDriver) {
-    var outcome = Outcome()
-    driver.sink = { text, isError in
-      if isError { outcome.err += text } else { outcome.out += text }
-    }
-    driver.take(line)
-    outcome.exit = driver.hasFileProblem ? 1 : driver.session.exit
-    let object: Value = [
-      "line": .string(line), "out": .string(outcome.out), "err": .string(outcome.err),
-      "exit": .int(Int64(outcome.exit)),
-    ]
-    Output.write(object.json(escapingHTML: false) + "\n")
   }
 }

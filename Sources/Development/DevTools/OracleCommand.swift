@@ -6,11 +6,14 @@ import Terminal
 /// `kubestep oracle DIR`: what `make oracle` runs.
 struct OracleCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "oracle", abstract: "Compare with tables of answers of real Kubernetes functions.",
+    commandName: "oracle",
+    abstract: localized(
+      "Compare the model with results recorded from Kubernetes.", "将模型与真实 Kubernetes 的结果对照。"),
     shouldDisplay: false)
 
-  @Argument(help: "A folder of tables.") var folder: String
-  @Option(help: "How many disagreements of each table are shown.") var shown = 0
+  @Argument(help: .localized("Folder of result tables.", "存放结果表的目录。")) var folder: String
+  @Option(help: .localized("Maximum number of mismatches to show per table.", "每张表最多显示多少处不一致。"))
+  var shown = 0
 
   mutating func run() throws {
     let report = OracleRunner(shownDisagreements: shown).run(folder: folder)

@@ -1,4 +1,5 @@
 import Glibc
+import Resources
 import Terminal
 
 /// A file that is written piece by piece and replaces its path only when it is complete.
@@ -6,7 +7,7 @@ final class AtomicFile {
   /// A failed system call on a path.
   struct Failure: Error {
     let path: String
-    let reason: String = Disk.reason(errno)
+    let reason: Text = SystemError().text
   }
 
   private let path: String

@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import Resources
 import Terminal
 
 /// Another process of this program, with a pipe each way; it speaks in lines.
@@ -30,8 +31,9 @@ package final class ChildProcess {
     close(theirs.read)
     close(mine.write)
     guard problem == 0 else {
+      let reason = SystemError(problem).text
       throw Leave(
-        status: 2, message: "kubestep: a worker cannot be started: \(Disk.reason(problem))")
+        Text("cannot start a worker process: \(reason.english)", "无法启动工作进程：\(reason.chinese)"))
     }
     self.pid = pid
     input = theirs.write
@@ -50,7 +52,7 @@ package final class ChildProcess {
   private static func pipe() throws -> (read: Int32, write: Int32) {
     var ends: [Int32] = [0, 0]
     guard Glibc.pipe(&ends) == 0 else {
-      throw Leave(status: 2, message: "kubestep: \(Disk.reason(errno))")
+      throw Leave(SystemError().text)
     }
     for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
     return (ends[0], ends[1])

@@ -7,22 +7,25 @@ import Terminal
 package enum Disk {
   /// A file's text, or a folder's names where the path ends in `/`; or the system's reason against it.
   package static func read(_ path: String) -> (text: String?, problem: String) {
-    if path.hasSuffix("/") { return names(path) }
-    var status = stat()
-    guard stat(path, &status) == 0 else { return (nil, reason(errno)) }
-    if status.st_mode & S_IFMT == S_IFDIR { return (nil, "is a directory") }
-    // A manifest or a transcript is never larger; a device would never end.
-    guard status.st_size <= 256 << 20 else { return (nil, "file too large") }
-    guard let data = FileManager.default.contents(atPath: path) else { return (nil, reason(errno)) }
-    return (String(decoding: data, as: UTF8.self), "")
+    do { return (try text(at: path), "") } catch { return (nil, error.text.english) }
   }
 
-  private static func names(_ path: String) -> (text: String?, problem: String) {
-    guard let names = list(path) else { return (nil, reason(errno)) }
-    return (
-      names.filter { !$0.contains("\n") }.map { $0 + (isFolder(path + $0) ? "/\n" : "\n") }
-        .joined(), ""
-    )
+  /// Like `read`, for callers that report the error in the user's language.
+  static func text(at path: String) throws(SystemError) -> String {
+    if path.hasSuffix("/") { return try names(path) }
+    var status = stat()
+    guard stat(path, &status) == 0 else { throw SystemError() }
+    if status.st_mode & S_IFMT == S_IFDIR { throw SystemError(EISDIR) }
+    // A manifest or a transcript is never larger; a device would never end.
+    guard status.st_size <= 256 << 20 else { throw SystemError(EFBIG) }
+    guard let data = FileManager.default.contents(atPath: path) else { throw SystemError() }
+    return String(decoding: data, as: UTF8.self)
+  }
+
+  private static func names(_ path: String) throws(SystemError) -> String {
+    guard let names = list(path) else { throw SystemError() }
+    return names.filter { !$0.contains("\n") }.map { $0 + (isFolder(path + $0) ? "/\n" : "\n") }
+      .joined()
   }
 
   /// The names in a folder in byte order; nil where there is none.
@@ -57,25 +60,27 @@ package enum Disk {
   }
 
   @discardableResult
-  static func makeFolder(_ path: String, mode: mode_t = 0o700) -> String? {
+  static func makeFolder(_ path: String, mode: mode_t = 0o700) -> Text? {
     if mkdir(path, mode) == 0 || errno == EEXIST { return nil }
     let problem = errno
     let above = path.split(separator: "/").dropLast().map { "/" + $0 }.joined()
-    guard problem == ENOENT, path.hasPrefix("/"), !above.isEmpty else { return reason(problem) }
+    guard problem == ENOENT, path.hasPrefix("/"), !above.isEmpty else {
+      return SystemError(problem).text
+    }
     if let problem = makeFolder(above, mode: mode) { return problem }
-    return mkdir(path, mode) == 0 || errno == EEXIST ? nil : reason(errno)
+    return mkdir(path, mode) == 0 || errno == EEXIST ? nil : SystemError().text
   }
 
   /// Creates a file and never overwrites one; returns the system's error on failure.
-  static func put(_ path: String, _ bytes: [UInt8]) -> String? {
+  static func put(_ path: String, _ bytes: [UInt8]) -> Text? {
     let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0o644)
-    guard file >= 0 else { return reason(errno) }
+    guard file >= 0 else { return SystemError().text }
     defer { close(file) }
-    return Output.writeAll(bytes, to: file) ? nil : reason(errno)
+    return Output.writeAll(bytes, to: file) ? nil : SystemError().text
   }
 
   /// Writes a file atomically; returns the system's error on failure.
-  static func writeWhole(_ path: String, _ text: String) -> String? {
+  static func writeWhole(_ path: String, _ text: String) -> Text? {
     do {
       let file = try AtomicFile(path)
       try file.write(text)
@@ -109,11 +114,6 @@ package enum Disk {
     guard folder >= 0 else { return }
     fsync(folder)
     close(folder)
-  }
-
-  package static func reason(_ code: Int32) -> String {
-    let text = String(cString: strerror(code))
-    return text.prefix(1).lowercased() + text.dropFirst()
   }
 
   /// `$XDG_STATE_HOME/kubestep`, where progress and history live.

@@ -7,11 +7,12 @@ import Terminal
 package struct Kubestep: ParsableCommand {
   package static let configuration = CommandConfiguration(
     commandName: "kubestep",
-    abstract: "Learn Docker and Kubernetes by stopping the machine and looking inside.",
+    abstract: localized(
+      "Learn Docker and Kubernetes on a simulated cluster.", "在模拟集群上学习 Docker 和 Kubernetes。"),
     discussion: """
-      Without a subcommand, on a terminal, it opens the course.
+      \(localized("Run kubestep without a subcommand to start or resume the course.", "不带子命令运行 kubestep，即可开始或继续学习课程。"))
 
-      Examples:
+      \(localized("Examples:", "示例："))
         kubestep learn selectors
         kubestep sandbox
         kubestep sandbox -c 'kubectl run web --image=nginx' -c 'kubectl get pods'
@@ -47,13 +48,12 @@ package enum Main {
       if !leave.message.isEmpty { Speech.message(leave.message + "\n") }
       exit(leave.status)
     } catch let failure as AtomicFile.Failure {
-      Speech.message("kubestep: \(failure.path): \(failure.reason)\n")
+      Speech.warn(path: failure.path, failure.reason)
       exit(2)
     } catch {
       let code = root.exitCode(for: error)
-      // The parser would break lines by counting characters, which is wrong for Chinese.
       let text = Speech.laidOut(
-        Speech.spoken(root.fullMessage(for: error, columns: 10_000)),
+        ParserMessages.text(for: error, in: root),
         columns: TerminalProfile.current().columns)
       if code == .success {
         Output.write(text.isEmpty ? "" : text + "\n")

@@ -10,9 +10,11 @@ import Terminal
 /// `kubestep bench`: what `make bench` prints, a figure a line.
 struct BenchCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "bench", abstract: "Print figures of the engine.", shouldDisplay: false)
+    commandName: "bench", abstract: localized("Run the engine benchmarks.", "运行引擎的基准测试。"),
+    shouldDisplay: false)
 
-  @Flag(help: "Leave out the world of 5,000 nodes.") var small = false
+  @Flag(help: .localized("Skip the benchmark with 150,000 pods.", "跳过 150000 个 Pod 的测试。"))
+  var small = false
 
   mutating func run() throws {
     lesson()

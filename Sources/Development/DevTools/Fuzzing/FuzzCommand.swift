@@ -2,25 +2,36 @@ import Application
 import ArgumentParser
 import FoundationEssentials
 import Glibc
+import Resources
 import Terminal
 import Tree
 
 /// `kubestep fuzz`: what `make fuzz` runs. Each kind of input is tried by a process of its own, extreme values first.
 struct FuzzCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "fuzz", abstract: "Throw wrong input at everything that reads.",
+    commandName: "fuzz", abstract: localized("Fuzz the parsers and commands.", "对解析器和命令进行模糊测试。"),
     shouldDisplay: false)
 
-  @Option(help: "How many inputs of each kind.") var runs = 20_000
-  @Option(help: "At most so many seconds for each kind.") var seconds: Int?
-  @Option(help: "The seed.") var seed: UInt64 = 1
-  @Option(help: "Lines to start from.") var seeds = "Tests/Fixtures/lines.txt"
-  @Option(help: "One kind only.") var only: String?
-  @Option(help: "Seconds after which an input counts as a hang.") var patience = 20
-  @Option(help: ArgumentHelp("The kind that this process tries.", visibility: .private))
+  @Option(help: .localized("Number of inputs per target.", "每个测试目标的输入数量。")) var runs = 20_000
+  @Option(help: .localized("Time limit per target.", "每个测试目标的时间上限。")) var seconds: Int?
+  @Option(help: .localized("Random seed.", "随机种子。")) var seed: UInt64 = 1
+  @Option(help: .localized("Corpus of command lines to mutate.", "用于变异的命令语料。", valueName: "file"))
+  var seeds = "Tests/Fixtures/lines.txt"
+  @Option(help: .localized("Run only this target.", "只运行此测试目标。", valueName: "target")) var only:
+    String?
+  @Option(
+    help: .localized(
+      "Time after which an input counts as a hang.", "单个输入超过此时间即视为卡死。", valueName: "seconds"))
+  var patience = 20
+  @Option(help: .private)
   var worker: String?
-  @Option(help: "The input to begin with: the number that a finding names.") var first = 0
-  @Flag(help: "Print each input to standard error before it is tried.") var trace: Bool = false
+  @Option(
+    help: .localized("Start at this input number, as shown in a finding.", "从此编号的输入开始（编号见问题报告）。"))
+  var first = 0
+  @Flag(
+    help: .localized(
+      "Print each input to standard error before running it.", "运行每个输入之前，先将其输出到标准错误。")) var trace:
+    Bool = false
 
   private static let names = [
     "readers", "lines", "manifests", "worlds", "lessons", "transcripts", "keys", "frames",
@@ -30,8 +41,7 @@ struct FuzzCommand: ParsableCommand {
     if let worker { return try work(worker) }
     var findings = 0
     if let only, !Self.names.contains(only) {
-      let known = Self.names.joined(separator: ", ")
-      throw Leave(status: 2, message: "kubestep: --only takes one of \(known), not \(only)")
+      throw Leave(unknown: Text("target", "测试目标"), only, choices: Self.names)
     }
     for name in Self.names where only == nil || only == name { findings += try supervise(name) }
     guard findings == 0 else { throw Leave(status: 1) }

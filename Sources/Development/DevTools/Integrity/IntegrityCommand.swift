@@ -1,6 +1,7 @@
 import Application
 import ArgumentParser
 import Console
+import Resources
 import Terminal
 import Transcripts
 
@@ -8,14 +9,18 @@ import Transcripts
 /// give another grade without a word in its report.
 struct IntegrityCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "integrity", abstract: "Change recordings and see whether grades tell.",
+    commandName: "integrity",
+    abstract: localized("Check that grading detects modified transcripts.", "检查评分能否发现被篡改的记录。"),
     shouldDisplay: false)
 
-  @Option(help: "How many changes.") var runs = 10_000
-  @Option(help: "The seed.") var seed: UInt64 = 1
-  @Option(help: "A folder of transcripts, beside one of each lesson.") var transcripts =
+  @Option(help: .localized("Number of modifications.", "篡改次数。")) var runs = 10_000
+  @Option(help: .localized("Random seed.", "随机种子。")) var seed: UInt64 = 1
+  @Option(
+    help: .localized(
+      "Transcripts to use in addition to one generated for each lesson.", "除每课自动生成的记录外，还要使用的记录目录。",
+      valueName: "folder")) var transcripts =
     "transcripts"
-  @Option(help: "The folder of the lessons.") var lessons: String?
+  @Option(help: .lessons) var lessons: String?
 
   /// The part of a grade that a teacher would enter in the grade book.
   private struct Entry: Hashable {
@@ -47,7 +52,9 @@ struct IntegrityCommand: ParsableCommand {
       let grade = Grader(factory: factory).grade(text, file: "")
       guard grade.status == .verified, grade.isEnded else {
         throw Leave(
-          status: 1, message: "kubestep: a recording does not replay:\n\(grade.text(in: .english))")
+          Text(
+            "an unmodified transcript failed verification:\n\(grade.text(in: .english))",
+            "未经修改的记录没有通过验证：\n\(grade.text(in: .chinese))"), status: 1)
       }
       return Entry(grade)
     }

@@ -10,26 +10,35 @@ import Typography
 /// `kubestep exam`: a mock of the hands-on exams.
 struct ExamCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "exam", abstract: "A mock of the hands-on exams, judged by the state you leave.",
-    discussion:
-      "Words of its own: task N, tasks, flag, submit. Without a terminal lines come from standard input, and its end submits. Exit status: 0 passed, 1 not passed."
+    commandName: "exam", abstract: localized("Take a hands-on practice exam.", "参加模拟实操考试。"),
+    discussion: localized(
+      "Tasks are graded on the final state of the cluster. At the prompt, use task N, tasks, flag and submit. Without a terminal, commands are read from standard input and the exam is submitted when the input ends. Exit code: 0 passed, 1 not passed.",
+      "按集群的最终状态评分。考试中可以使用 task N、tasks、flag 和 submit。没有终端时从标准输入读取命令，读完即交卷。退出码：0 通过，1 未通过。")
   )
 
-  @Option(help: "How long it lasts; 7 minutes a task where nothing is said.") var minutes: Int?
+  @Option(help: .localized("Time limit (default: 7 minutes per task).", "考试时长（默认每题 7 分钟）。"))
+  var minutes: Int?
   @Option(help: .localized("Number of tasks (default: 16).", "题目数量（默认为 16）。")) var tasks: Int?
   @Option(
-    help:
-      "Only tasks about this: cka, ckad, a topic, a lesson or a task; may be given several times.")
+    help: .localized(
+      "Limit the exam to cka, ckad, a topic, a lesson or a task. Can be repeated.",
+      "限定考试范围：cka、ckad、某个主题、课程或题目。可多次指定。"))
   var topic: [String] = []
-  @Option(help: "The seed of tasks, names and numbers.") var seed: UInt64?
-  @Option(help: "Whose exam it is.") var learner: String?
-  @Option(help: "en or zh-Hans.") var lang: String?
-  @Option(help: "Record the session to a file.") var record: String?
-  @Flag(help: "The result as JSON, on standard output alone.") var json = false
-  @Flag(help: "List all tasks instead.") var list = false
-  @Flag(help: "Type the solutions, to prove them.") var solve = false
-  @Flag(help: "Begin a new exam, although one is under way.") var fresh = false
-  @Option(help: "The folder of the lessons.") var lessons: String?
+  @Option(help: .localized("Random seed for tasks, names and numbers.", "随机种子，决定选题及题中的名称和数字。"))
+  var seed: UInt64?
+  @Option(
+    help: .localized(
+      "Learner ID. Each learner has separate progress.", "学习者 ID，各学习者的进度分别保存。", valueName: "id"))
+  var learner: String?
+  @Option(help: .language) var lang: String?
+  @Option(help: .record) var record: String?
+  @Flag(help: .localized("Print only the result, as JSON.", "只输出 JSON 格式的结果。")) var json = false
+  @Flag(help: .localized("List all tasks and exit.", "列出所有题目后退出。")) var list = false
+  @Flag(help: .localized("Run the reference solutions to verify them.", "运行并验证参考解答。")) var solve =
+    false
+  @Flag(help: .localized("Start a new exam even if one is in progress.", "即使有尚未交卷的考试，也重新开始。"))
+  var fresh = false
+  @Option(help: .lessons) var lessons: String?
 
   mutating func run() throws {
     let asked = self
@@ -44,13 +53,13 @@ struct ExamCommand: ParsableCommand {
     let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.chance : 1)
     if list { return try show(practice, seed, language) }
     let tasks = tasks ?? 16
-    guard (1...100).contains(tasks), (1...1_440).contains(minutes ?? 1) else {
-      throw Leave(
-        status: 2, message: "kubestep: --tasks takes 1 to 100, --minutes 1 to 1440")
+    guard (1...100).contains(tasks) else { throw Leave(option: "--tasks", outside: 1...100) }
+    guard (1...1_440).contains(minutes ?? 1) else {
+      throw Leave(option: "--minutes", outside: 1...1_440)
     }
     guard let chosen = practice.setTasks(topics: topic, count: tasks, seed: seed) else {
-      let known = (practice.exams.map(\.id) + practice.topics.map(\.id)).joined(separator: ", ")
-      throw Leave(status: 2, message: "kubestep: exams are about \(known)")
+      let known = practice.exams.map(\.id) + practice.topics.map(\.id)
+      throw Leave(unknown: Text("topic", "主题"), topic.joined(separator: " "), choices: known)
     }
     let isPaced = profile.isInputTerminal && !solve
     var start = SessionStart(

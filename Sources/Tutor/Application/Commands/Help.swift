@@ -2,19 +2,21 @@ import ArgumentParser
 import Resources
 
 /// Text in the language of `--lang` or the locale.
-func localized(_ english: String, _ chinese: String) -> String {
+package func localized(_ english: String, _ chinese: String) -> String {
   Text(english, chinese)[Speech.language]
 }
 
 extension ArgumentHelp {
-  static func localized(_ english: String, _ chinese: String, valueName: String? = nil) -> Self {
+  package static func localized(_ english: String, _ chinese: String, valueName: String? = nil)
+    -> Self
+  {
     ArgumentHelp(Text(english, chinese)[Speech.language], valueName: valueName)
   }
 
-  static var language: Self {
+  package static var language: Self {
     localized("Language: en or zh-Hans (default: from the locale).", "语言：en 或 zh-Hans（默认跟随系统）。")
   }
-  static var lessons: Self {
+  package static var lessons: Self {
     localized(
       "Course folder (default: the built-in course).", "课程目录（默认为内置课程）。", valueName: "folder")
   }
@@ -28,9 +30,25 @@ extension ArgumentHelp {
 
 extension Leave {
   /// A usage error, or an error in a file that the user named.
-  init(path: String? = nil, line: Int? = nil, _ text: Text, status: Int32 = 2) {
+  package init(path: String? = nil, line: Int? = nil, _ text: Text, status: Int32 = 2) {
     let place = path.map { [$0 + (line.map { ":\($0)" } ?? "")] } ?? []
     let parts = ["kubestep"] + place + [text[Speech.language]]
     self.init(status: status, message: parts.joined(separator: localized(": ", "：")))
+  }
+
+  /// The usage error for a number outside its range.
+  init(option: String, outside range: ClosedRange<Int>) {
+    let (low, high) = (range.lowerBound, range.upperBound)
+    self.init(
+      Text("\(option) must be between \(low) and \(high)", "\(option) 应为 \(low) 到 \(high) 的整数"))
+  }
+
+  /// The usage error for a name that is not among the choices.
+  package init(unknown kind: Text, _ name: String, choices: [String]) {
+    let list = choices.joined(separator: localized(", ", "、"))
+    self.init(
+      Text(
+        "unknown \(kind.english) \"\(name)\"; choose from \(list)",
+        "未知的\(kind.chinese)“\(name)”；可选值：\(list)"))
   }
 }

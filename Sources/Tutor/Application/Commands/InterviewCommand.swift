@@ -8,19 +8,25 @@ import Transcripts
 /// `kubestep interview`: questions as an interviewer asks them.
 struct InterviewCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "interview", abstract: "Questions as an interviewer asks them.",
-    discussion:
-      "In the order of the interview text, or shuffled by --seed; what was weak, or was never asked, comes first."
+    commandName: "interview", abstract: localized("Practice interview questions.", "练习面试题。"),
+    discussion: localized(
+      "Questions that you answered poorly or have not seen come first. Otherwise the order is fixed, unless you set --seed.",
+      "优先提问掌握不牢和尚未练过的题。其余按固定顺序提问，可用 --seed 打乱。")
   )
 
-  @Argument(help: "A lesson, by id or number, if you want only what is asked about it.")
+  @Argument(
+    help: .localized("Ask only about this lesson (ID or number).", "只问与这一课有关的题（课程 ID 或编号）。"))
   var lesson: String?
-  @Option(help: "How many questions.") var count: Int = 100
-  @Option(help: "The seed of their order.") var seed: UInt64?
-  @Option(help: "Whose answers they are.") var learner: String?
-  @Option(help: "en or zh-Hans.") var lang: String?
-  @Option(help: "Record the session to a file.") var record: String?
-  @Option(help: "The folder of the lessons.") var lessons: String?
+  @Option(help: .localized("Maximum number of questions.", "题目数量上限。")) var count: Int = 100
+  @Option(help: .localized("Shuffle the questions with this random seed.", "用此随机种子打乱题目顺序。"))
+  var seed: UInt64?
+  @Option(
+    help: .localized(
+      "Learner ID. Each learner has separate progress.", "学习者 ID，各学习者的进度分别保存。", valueName: "id"))
+  var learner: String?
+  @Option(help: .language) var lang: String?
+  @Option(help: .record) var record: String?
+  @Option(help: .lessons) var lessons: String?
 
   mutating func run() throws {
     let asked = self
@@ -35,10 +41,7 @@ struct InterviewCommand: ParsableCommand {
     let topic = try lesson.map { name in
       guard let item = classroom.course.find(name) else {
         throw Leave(
-          status: 2,
-          message: Text(
-            "kubestep interview: there is no lesson \(name); kubestep lessons lists them",
-            "kubestep interview：没有课程 \(name)；kubestep lessons 可列出全部课程")[language])
+          unknown: Text("lesson", "课程"), name, choices: classroom.course.present.map(\.id))
       }
       return item.id
     }

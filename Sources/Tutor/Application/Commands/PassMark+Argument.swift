@@ -6,8 +6,8 @@ extension PassMark: ExpressibleByArgument {
   package init?(argument: String) { self.init(parsing: argument) }
 
   static var help: ArgumentHelp {
-    ArgumentHelp(
-      "The percentage of the points that passes, 0 to 100; for a lesson 60 unless given.",
+    .localized(
+      "Pass mark, from 0 to 100 (default: 60).", "及格线，0 到 100（默认为 60）。",
       valueName: "percent")
   }
 }

@@ -2,6 +2,7 @@ import ArgumentParser
 import Console
 import FoundationEssentials
 import Glibc
+import Resources
 import Terminal
 import Transcripts
 
@@ -9,14 +10,20 @@ import Transcripts
 struct PlayCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "play",
-    abstract:
-      "Play a transcript as it looked, or paused at every line with the world live behind it.")
+    abstract: localized("Play back a transcript.", "回放会话记录。"))
 
-  @Argument(help: "A transcript.") var file: String
-  @Option(help: "So many times as fast; 0 is at once.") var speed: String = "1"
-  @Flag(help: "Paused at every line, with the world live behind it.") var step = false
-  @Option(help: "Play up to a line (counted from 1), then go on by hand.") var at: Int?
-  @Option(help: "The folder of the lessons.") var lessons: String?
+  @Argument(help: .localized("The transcript.", "记录文件。")) var file: String
+  @Option(help: .localized("Speed multiplier; 0 prints everything at once.", "播放倍速；0 表示立即显示全部内容。"))
+  var speed: String = "1"
+  @Flag(
+    help: .localized(
+      "Pause after each input so that you can inspect the cluster.", "每条输入后暂停，以便查看集群。")) var step =
+    false
+  @Option(
+    help: .localized(
+      "Play up to this input (counting from 1), then take over the session.",
+      "播放到指定的输入（从 1 开始计数），然后由你接着操作。", valueName: "number")) var at: Int?
+  @Option(help: .lessons) var lessons: String?
   @Option(help: .language) var lang: String?
 
   mutating func run() throws {
@@ -29,7 +36,8 @@ struct PlayCommand: ParsableCommand {
     let transcript = try TranscriptFiles.read(file)
     guard let factor = Double(speed), factor == 0 || (0.001...1_000_000).contains(factor) else {
       throw Leave(
-        status: 2, message: "kubestep: --speed takes 0, or a number from 0.001 to 1000000")
+        Text(
+          "--speed must be 0 or between 0.001 and 1000000", "--speed 应为 0，或 0.001 到 1000000 之间的数"))
     }
     Interrupts.install()
     if step || at != nil { return try playLive(transcript) }
@@ -43,7 +51,7 @@ struct PlayCommand: ParsableCommand {
       if event.code == "o" { Output.replay(event.data) }
     }
     if transcript.isTorn || transcript.start != nil && !transcript.isComplete {
-      Speech.message("kubestep: the recording breaks off here\n")
+      Speech.warn(Text("the transcript ends unexpectedly", "记录在此处意外中断"))
     }
   }
 
@@ -59,8 +67,7 @@ struct PlayCommand: ParsableCommand {
   @MainActor private func playLive(_ transcript: Transcript) throws {
     _ = try TranscriptFiles.replayable(transcript, file)
     if let at, !(1...max(1, transcript.lines.count)).contains(at) {
-      throw Leave(
-        status: 2, message: "kubestep: --at takes a line from 1 to \(transcript.lines.count)")
+      throw Leave(option: "--at", outside: 1...max(1, transcript.lines.count))
     }
     try LivePlayback(transcript, SessionFactory(lessons: lessons), isStepping: step, firstPause: at)
       .run()

@@ -11,26 +11,44 @@ import protocol Console.Session
 /// `kubestep quiz [TOPIC…]`: questions whose answers the model gives.
 struct QuizCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "quiz", abstract: "Questions, asked and judged by the model.",
-    discussion:
-      "What is due comes first, then what is new. Without a terminal answers come from standard input, a line each; the exit status is 0 when all were wholly right, else 1."
+    commandName: "quiz", abstract: localized("Take a quiz, or export its questions.", "做测验，或导出题目。"),
+    discussion: localized(
+      "Questions that are due for review come first, then new ones. Without a terminal, answers are read from standard input, one per line, and the exit code is 0 for a perfect score and 1 otherwise.",
+      "先出到期需要复习的题，再出新题。没有终端时从标准输入读取答案，每行一个；满分时退出码为 0，否则为 1。")
   )
 
-  @Argument(help: "Lessons by id or number, steps, or single questions; all when none is named.")
+  @Argument(
+    help: .localized(
+      "Lessons (ID or number), steps or question IDs (default: all).", "课程（ID 或编号）、步骤或题目 ID（默认为全部）。"
+    ))
   var topics: [String] = []
-  @Option(help: "How many questions.") var count: Int = 10
-  @Option(help: "The seed of names, numbers and order.") var seed: UInt64?
-  @Flag(help: "Only what was missed and is due.") var review = false
-  @Option(help: "Whose answers they are.") var learner: String?
-  @Option(help: "en or zh-Hans.") var lang: String?
-  @Option(help: "Record the session to a file.") var record: String?
-  @Flag(help: "One JSON object a question and an answer.") var json = false
-  @Option(help: "Write the questions out instead: gift, aiken, anki, json or yaml.")
+  @Option(help: .localized("Number of questions.", "题目数量。")) var count: Int = 10
+  @Option(
+    help: .localized("Random seed for question order, names and numbers.", "随机种子，决定出题顺序及题中的名称和数字。"))
+  var seed: UInt64?
+  @Flag(help: .localized("Ask only missed questions that are due for review.", "只复习已到期的错题。"))
+  var review = false
+  @Option(
+    help: .localized(
+      "Learner ID. Each learner has separate progress.", "学习者 ID，各学习者的进度分别保存。", valueName: "id"))
+  var learner: String?
+  @Option(help: .language) var lang: String?
+  @Option(help: .record) var record: String?
+  @Flag(
+    help: .localized(
+      "Print one JSON object for each question and each result.", "每道题和每个作答结果各输出一个 JSON 对象。"))
+  var json = false
+  @Option(
+    help: .localized(
+      "Export the questions as gift, aiken, anki, json or yaml.",
+      "导出题目，格式为 gift、aiken、anki、json 或 yaml。", valueName: "format"))
   var export: String?
   @Option(
-    name: .customLong("import"), help: "Ask the questions of a GIFT or Aiken file.")
+    name: .customLong("import"),
+    help: .localized(
+      "Read the questions from a GIFT or Aiken file.", "从 GIFT 或 Aiken 文件读取题目。", valueName: "file"))
   var imported: String?
-  @Option(help: "The folder of the lessons.") var lessons: String?
+  @Option(help: .lessons) var lessons: String?
 
   mutating func run() throws {
     let asked = self
@@ -40,10 +58,7 @@ struct QuizCommand: ParsableCommand {
   @MainActor private func start() throws {
     let language = try Languages.chosen(lang)
     if let export, !Exchange.formats.contains(export) {
-      throw Leave(
-        status: 2,
-        message:
-          "kubestep: --export takes \(Exchange.formats.joined(separator: ", ")), not \(export)")
+      throw Exchange.unknown(export)
     }
     let cards = try imported.map(Exchange.read)
     if let cards, let export, !["anki", "json"].contains(export) {
@@ -57,7 +72,7 @@ struct QuizCommand: ParsableCommand {
     let profile = TerminalProfile.current()
     let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.chance : 1)
     guard (1...1_000).contains(count) else {
-      throw Leave(status: 2, message: "kubestep: --count takes a number from 1 to 1000")
+      throw Leave(option: "--count", outside: 1...1_000)
     }
     let memory = MemoryFile(
       learner, isKept: export == nil && cards == nil && (profile.isInputTerminal || learner != nil))
@@ -68,10 +83,7 @@ struct QuizCommand: ParsableCommand {
         onlyDue: review)
     else {
       throw Leave(
-        status: 2,
-        message:
-          "kubestep: there are no questions about \(topics.joined(separator: " ")); there are about \(practice.subjects.joined(separator: ", "))"
-      )
+        unknown: Text("topic", "主题"), topics.joined(separator: " "), choices: practice.subjects)
     }
     if let export {
       let questions = try PracticeFiles.reading { () throws(LessonProblem) in

@@ -12,19 +12,36 @@ let engineVersion = Engine.version
 /// `kubestep sandbox`: a world without a lesson.
 struct SandboxCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "sandbox", abstract: "A world without a lesson: type anything.",
-    discussion: "Lines come from -c, else from standard input, else from the prompt.")
+    commandName: "sandbox",
+    abstract: localized("Experiment with a cluster outside of a lesson.", "打开沙箱，自由操作模拟集群。"),
+    discussion: localized(
+      "Runs the commands given with -c. Without -c, reads commands from standard input or the interactive prompt. The exit code is that of the last command.",
+      "运行 -c 指定的命令；未指定 -c 时，从标准输入或交互式提示符读取命令。退出码取自最后一条命令。"))
 
-  @Option(help: "A built-in world, or a world file.") var world: String?
-  @Option(help: "So many nodes instead (1 to 5000).") var nodes: Int?
-  @Option(help: "The seed of everything random.") var seed: UInt64?
-  @Option(help: "Record the session to a file.") var record: String?
-  @Flag(help: "Go on with the sandbox that you left last, with its past.") var resume = false
-  @Flag(help: "The prompt returns as soon as a command ends; step and continue move time.")
+  @Option(
+    help: .localized("Name of a built-in world, or path to a world file.", "内置环境的名称，或环境文件的路径。"))
+  var world: String?
+  @Option(
+    help: .localized(
+      "Use a cluster of this many nodes (1 to 5000) instead of --world.",
+      "使用指定节点数（1 到 5000）的集群，取代 --world。")) var nodes: Int?
+  @Option(help: .localized("Random seed.", "随机种子。")) var seed: UInt64?
+  @Option(help: .record) var record: String?
+  @Flag(help: .localized("Resume your last sandbox, including its history.", "恢复上次的沙箱及其历史。"))
+  var resume = false
+  @Flag(
+    help: .localized(
+      "Do not wait for the cluster to settle after a command. Use step and continue to advance time.",
+      "命令结束后不等待集群稳定；用 step 和 continue 推进时间。"))
   var manual = false
-  @Flag(help: "One JSON object a line: line, out, err, exit.") var json = false
-  @Option(help: "en or zh-Hans.") var lang: String?
-  @Option(name: .customShort("c"), help: ArgumentHelp("A line to run.", valueName: "line"))
+  @Flag(
+    help: .localized(
+      "Print one JSON object per command, with the keys line, out, err and exit.",
+      "每条命令输出一个 JSON 对象，包含 line、out、err 和 exit。")) var json = false
+  @Option(help: .language) var lang: String?
+  @Option(
+    name: .customShort("c"),
+    help: .localized("Command to run. Can be repeated.", "要运行的命令，可多次指定。", valueName: "line"))
   var lines: [String] = []
 
   mutating func run() throws {
@@ -73,10 +90,9 @@ struct SandboxCommand: ParsableCommand {
     }
     guard let driver = try opening.goOn(progress) else {
       throw Leave(
-        status: 2,
-        message: Text(
-          "kubestep: there is no sandbox to go on with; what is typed in one on a terminal is kept.",
-          "kubestep：没有可以继续的沙箱；在终端里输入的内容会自动保留。")[language])
+        Text(
+          "there is no sandbox to resume; only interactive sessions are saved",
+          "没有可恢复的沙箱；只有交互式会话才会保存"))
     }
     guard lines.isEmpty, !json else { return driver }
     let count = driver.session.eventCount
@@ -118,7 +134,7 @@ struct SandboxCommand: ParsableCommand {
     }
     if let nodes {
       guard (1...5_000).contains(nodes) else {
-        throw Leave(status: 2, message: "kubestep: --nodes takes a number from 1 to 5000")
+        throw Leave(option: "--nodes", outside: 1...5_000)
       }
       setup = .numbered(nodes)
     }

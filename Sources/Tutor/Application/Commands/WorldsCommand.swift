@@ -1,6 +1,7 @@
 import ArgumentParser
 import Cluster
 import Console
+import Resources
 import Terminal
 import Tree
 import Typography
@@ -8,10 +9,14 @@ import Typography
 /// `kubestep worlds [NAME]`: the built-in worlds.
 struct WorldsCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "worlds", abstract: "The built-in worlds; with a name, its YAML to copy and edit.")
+    commandName: "worlds",
+    abstract: localized("List the built-in worlds, or print one as YAML.", "列出内置环境，或输出某个环境的 YAML。"),
+    discussion: localized(
+      "A world defines the machines and the cluster that a session starts with. To customize one, save its YAML, edit it, and pass the file to kubestep sandbox --world.",
+      "环境定义了会话开始时的机器和集群。如需定制，保存并修改其 YAML，再把文件传给 kubestep sandbox --world。"))
 
-  @Argument(help: "A built-in world.") var name: String?
-  @Option(help: "en or zh-Hans.") var lang: String?
+  @Argument(help: .localized("The world to print.", "要输出的环境。")) var name: String?
+  @Option(help: .language) var lang: String?
 
   mutating func run() throws {
     let language = try Languages.chosen(lang)
@@ -26,8 +31,7 @@ struct WorldsCommand: ParsableCommand {
       return
     }
     guard let setup = Worlds.named(name) else {
-      let known = Worlds.all.map(\.name).joined(separator: ", ")
-      throw Leave(status: 2, message: "kubestep: there is no world \(name); there are \(known)")
+      throw Leave(unknown: Text("world", "环境"), name, choices: Worlds.all.map(\.name))
     }
     Output.write(setup.tree.yaml())
   }

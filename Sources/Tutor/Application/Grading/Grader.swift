@@ -39,7 +39,7 @@ package struct Grader {
       if grade.isCompleted { lastInput = lastScoring ?? lastInput }
     } catch {
       let failure = error as? Leave ?? Leave(status: 4, message: "\(error)")
-      let message = Speech.spoken(failure.message).trimmingPrefix("kubestep")
+      let message = failure.message.trimmingPrefix("kubestep")
       grade.fail(String(message.drop(while: ":： ".contains)))
       if ["lesson", "sandbox"].contains(start.kind) { grade.problemExitCode = failure.status }
     }

@@ -2,13 +2,11 @@ import FoundationEssentials
 import Resources
 
 /// Which language a session is in: the flag, else the environment's locale, else English.
-enum Languages {
-  static func chosen(_ flag: String?) throws -> Language {
+package enum Languages {
+  package static func chosen(_ flag: String?) throws -> Language {
     guard let flag else { return ofLocale }
     guard let language = Language(rawValue: flag) else {
-      throw Leave(
-        status: 2,
-        message: "kubestep: --lang takes en or zh-Hans, not \(flag)")
+      throw Leave(unknown: Text("language", "语言"), flag, choices: Language.allCases.map(\.rawValue))
     }
     return language
   }

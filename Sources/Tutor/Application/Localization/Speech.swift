@@ -1,4 +1,3 @@
-import Console
 import FoundationEssentials
 import Glibc
 import Resources
@@ -6,8 +5,8 @@ import Terminal
 import Typography
 
 /// The program's own messages, in the requested language: `--lang`, else the locale's.
-enum Speech {
-  static let language: Language = {
+package enum Speech {
+  package static let language: Language = {
     let words = CommandLine.arguments
     let flag =
       words.firstIndex(of: "--lang").flatMap { $0 + 1 < words.count ? words[$0 + 1] : nil }
@@ -18,55 +17,19 @@ enum Speech {
   /// A message on standard error, at the terminal's width.
   static func message(_ text: String) {
     let profile = TerminalProfile.current()
-    let text = spoken(text)
     Output.message(
       profile.isErrorTerminal ? laidOut(text, columns: TerminalProfile.current().columns) : text)
+  }
+
+  /// Reports a problem that does not end the program.
+  static func warn(path: String? = nil, _ text: Text) {
+    message(Leave(path: path, text).message + "\n")
   }
 
   /// A text for standard output: at the terminal's width, or as it is for a pipe.
   static func fitted(_ text: String) -> String {
     let profile = TerminalProfile.current()
     return profile.isOutputTerminal ? laidOut(text, columns: profile.columns) : text
-  }
-
-  /// Help and messages, which the argument parser and the commands write in English, line by line.
-  static func spoken(_ text: String) -> String {
-    guard language == .chinese else { return text }
-    return text.split(separator: "\n", omittingEmptySubsequences: false).map { line($0) }
-      .joined(separator: "\n")
-  }
-
-  /// A Chinese sentence with the list at its end, `现有：a, b`, joined by the enumeration comma.
-  private static func enumerated(_ sentence: String) -> String {
-    guard
-      let start = ["有：", "可以是 ", "导出为 "].compactMap({ sentence.lastRange(of: $0) }).first?
-        .upperBound
-    else { return sentence }
-    return String(sentence[..<start]) + String(sentence[start...]).replacing(", ", with: "、")
-  }
-
-  private static func line(_ line: Substring) -> String {
-    if let whole = ProgramPhrases.chinese.translated(String(line)) { return enumerated(whole) }
-    for (english, chinese) in ProgramPhrases.heads where line.hasPrefix(english) {
-      return chinese + self.line(line.dropFirst(english.count))
-    }
-    // `  --lang <lang>    en or zh-Hans.`: what stands behind the blanks.
-    guard line.hasPrefix("  ") || line.hasPrefix("-"),
-      let end = line.dropFirst(2).firstRange(of: "  ")
-    else {
-      return String(line)
-    }
-    let meaning = line[end.upperBound...].drop { $0 == " " }
-    // `The seed of everything random. (default: 1)`
-    let given = meaning.lastRange(of: " (default").map { meaning[$0.lowerBound...] } ?? ""
-    let sentence = String(meaning.dropLast(given.count))
-    guard !sentence.isEmpty, let other = ProgramPhrases.chinese.translated(sentence) else {
-      return String(line)
-    }
-    let value = given.dropFirst(" (default".count).dropFirst(2).dropLast()
-    // `learn (default)`: the replacement is as wide, so that the column stays.
-    return String(line[..<meaning.startIndex]).replacing(" (default)", with: "（默认）  ") + other
-      + (given.isEmpty ? "" : value.isEmpty ? "（默认）" : "（默认：\(value)）")
   }
 
   /// The text at the terminal's width, what stands behind an option or a command in a column of its own.
@@ -90,11 +53,5 @@ enum Speech {
     guard let gap = line.dropFirst(2).firstRange(of: "  ") else { return nil }
     let meaning = line[gap.lowerBound...].drop { $0 == " " }
     return meaning.isEmpty ? nil : line[..<meaning.startIndex].displayWidth
-  }
-}
-
-extension StringProtocol {
-  fileprivate func lastRange(of other: String) -> Range<Index>? {
-    ranges(of: other).last
   }
 }

@@ -25,7 +25,7 @@ struct CapturedFiles {
       guard typed.contains(path) else {
         return (path, Text("nobody here has typed its name", "这个文件名不是在这里输入的")[language])
       }
-      return Disk.put(path, bytes).map { (path, $0) }
+      return Disk.put(path, bytes).map { (path, $0.english) }
     }
   }
 }

@@ -50,7 +50,7 @@ enum CourseVerbs {
     } catch let leave as Leave {
       if !leave.message.isEmpty { Speech.message(leave.message + "\n") }
     } catch {
-      Speech.message(Kubestep.fullMessage(for: error, columns: 10_000) + "\n")
+      Speech.message(ParserMessages.text(for: error, in: Kubestep.self) + "\n")
     }
   }
 

@@ -9,17 +9,14 @@ enum Exchange {
 
   /// The questions of a file of GIFT or Aiken; what cannot be read is named on standard error.
   static func read(_ path: String) throws -> [Card] {
-    let found = Disk.read(path)
-    guard let text = found.text else {
-      throw Leave(status: 2, message: "kubestep: \(path): \(found.problem)")
-    }
+    let text: String
+    do { text = try Disk.text(at: path) } catch { throw Leave(path: path, error.text) }
     // Only GIFT has braces around its answers.
     let isAiken = !text.contains("{") && text.uppercased().contains("ANSWER:")
     let (cards, omissions) = isAiken ? Aiken.cards(in: text) : GIFT.cards(in: text)
     for omission in omissions { Speech.message("kubestep: \(path): \(omission)\n") }
     guard !cards.isEmpty else {
-      throw Leave(
-        status: 2, message: "kubestep: \(path): there is no question of GIFT or Aiken in it")
+      throw Leave(path: path, Text("no GIFT or Aiken questions found", "没有找到 GIFT 或 Aiken 格式的题目"))
     }
     return cards
   }
@@ -33,7 +30,7 @@ enum Exchange {
     case "yaml": result = (Practice.text(of: cards), [])
     default: throw unknown(format)
     }
-    for omission in result.omissions { Speech.message("kubestep: left out: \(omission)\n") }
+    for omission in result.omissions { Speech.warn(Text("skipped \(omission)", "已跳过 \(omission)")) }
     Output.write(result.text)
   }
 
@@ -50,8 +47,9 @@ enum Exchange {
       var cards: [Card] = []
       for question in questions {
         guard let card = question.card(seed: seed, language) else {
-          Speech.message(
-            "kubestep: left out: \(question.id): it cannot be asked without a cluster\n")
+          Speech.warn(
+            Text(
+              "skipped \(question.id): the question needs a cluster", "已跳过 \(question.id)：这道题需要集群"))
           continue
         }
         cards.append(card)
@@ -60,10 +58,7 @@ enum Exchange {
     }
   }
 
-  private static func unknown(_ format: String) -> Leave {
-    Leave(
-      status: 2,
-      message:
-        "kubestep: questions are written as \(formats.joined(separator: ", ")), not \(format)")
+  static func unknown(_ format: String) -> Leave {
+    Leave(unknown: Text("export format", "导出格式"), format, choices: formats)
   }
 }

@@ -14,7 +14,9 @@ enum LearnersEditor {
     }
     defer { try? FileManager.default.removeItem(atPath: folder) }
     let path = folder + "/" + edit.name
-    if let problem = Disk.writeWhole(path, edit.text) { return (nil, "open \(path): \(problem)") }
+    if let problem = Disk.writeWhole(path, edit.text) {
+      return (nil, "open \(path): \(problem.english)")
+    }
     let (words, editor) = words(path, edit.program)
     var result = ForegroundProgram.run(words)
     if !edit.program.isEmpty {

@@ -44,7 +44,8 @@ final class MemoryFile {
     } else {
       let aside = path + ".aside-\(time(nil))"
       rename(path, aside)
-      Speech.message("kubestep: \(path) cannot be used; it is kept as \(aside)\n")
+      Speech.warn(
+        path: path, Text("invalid review history; moved to \(aside)", "复习记录无效，已移至 \(aside)"))
     }
   }
 
@@ -61,6 +62,6 @@ final class MemoryFile {
     for (id, score) in scores[taken...] { memory.take(id, score: score, on: Self.today) }
     taken = scores.count
     guard let path, let problem = Disk.writeWhole(path, memory.text) else { return }
-    Speech.message("kubestep: \(path): \(problem)\n")
+    Speech.warn(path: path, problem)
   }
 }

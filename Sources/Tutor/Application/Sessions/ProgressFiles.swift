@@ -114,16 +114,16 @@ struct ProgressFiles {
         if let file = try TranscriptFile.new(folder + "/" + name) { return file }
       }
     } catch {
-      return lose((error as? Leave)?.message ?? "", language)
+      return lose(error.text, language)
     }
     return nil
   }
 
-  private func lose(_ reason: String, _ language: Language) -> TranscriptFile? {
+  private func lose(_ reason: Text, _ language: Language) -> TranscriptFile? {
     Output.message(
       Text(
-        "kubestep: progress cannot be saved in \(folder): \(reason). XDG_STATE_HOME may name another place.\n",
-        "kubestep：无法将进度保存到 \(folder)：\(reason)。可以用 XDG_STATE_HOME 指定其他位置。\n")[language])
+        "kubestep: progress cannot be saved in \(folder): \(reason.english). Set XDG_STATE_HOME to use another folder.\n",
+        "kubestep：无法将进度保存到 \(folder)：\(reason.chinese)。可以用 XDG_STATE_HOME 指定其他位置。\n")[language])
     return nil
   }
 

@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import Resources
 import Terminal
 import Transcripts
 
@@ -22,7 +23,7 @@ final class TranscriptFile {
     let file = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o644)
     var status = stat()
     guard file >= 0, fstat(file, &status) == 0 else {
-      throw Leave(status: 2, message: "kubestep: \(path): \(Disk.reason(errno))")
+      throw Leave(path: path, SystemError().text)
     }
     let named = TranscriptFile(path, file)
     // A device or a pipe holds nothing that could be lost.
@@ -50,17 +51,18 @@ final class TranscriptFile {
 
   private static func taken(_ path: String) -> Leave {
     Leave(
-      status: 2,
-      message:
-        "kubestep: \(path) is there already and is not this session's recording; name a new file")
+      path: path,
+      Text(
+        "the file already exists and is not this session's transcript; choose another name",
+        "文件已存在，且不是本次会话的记录；请换一个文件名"))
   }
 
   /// A new file of the learner's progress; nil where the name is taken.
-  static func new(_ path: String) throws -> TranscriptFile? {
+  static func new(_ path: String) throws(SystemError) -> TranscriptFile? {
     let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0o600)
     guard file >= 0 else {
       if errno == EEXIST { return nil }
-      throw Leave(status: 2, message: Disk.reason(errno))
+      throw SystemError()
     }
     let new = TranscriptFile(path, file)
     _ = new.lock()
@@ -91,16 +93,18 @@ final class TranscriptFile {
     waiting += text
     if Output.writeAll(waiting.utf8, to: file) {
       waiting = ""
-      if !isFirst { Speech.message("kubestep: \(path) is whole again\n") }
+      if !isFirst { Speech.warn(path: path, Text("the transcript is up to date again", "记录已补写完整")) }
       return
     }
-    let reason = Disk.reason(errno)
+    let reason = SystemError().text
     // Half a line would end the recording for whoever reads it.
     if before >= 0 { _ = ftruncate(file, before) }
     guard isFirst else { return }
-    Speech.message(
-      "kubestep: \(path) cannot be written (\(reason)); what you do is kept until it can, or this session ends\n"
-    )
+    Speech.warn(
+      path: path,
+      Text(
+        "cannot be written (\(reason.english)); your work stays in memory until writing succeeds or the session ends",
+        "无法写入（\(reason.chinese)）；内容暂存在内存中，直到写入成功或会话结束"))
   }
 
   func remove() { unlink(path) }

@@ -1,14 +1,18 @@
 import Cluster
 import Console
+import Resources
 
 /// World files on disk.
 enum WorldFiles {
   static func read(_ path: String) throws -> WorldSetup {
-    let found = Disk.read(path)
-    guard let text = found.text else {
-      let known = Worlds.all.map(\.name).joined(separator: ", ")
+    let text: String
+    do { text = try Disk.text(at: path) } catch {
+      let known = Worlds.all.map(\.name).joined(separator: localized(", ", "、"))
       throw Leave(
-        status: 2, message: "kubestep: \(path): \(found.problem); built-in worlds are \(known)")
+        path: path,
+        Text(
+          "\(error.text.english); built-in worlds are \(known)",
+          "\(error.text.chinese)；内置环境有：\(known)"))
     }
     do throws(WorldFileError) { return try WorldSetup(parsing: text) } catch {
       throw Leave(status: 3, message: "kubestep: \(path): \(error.message)")

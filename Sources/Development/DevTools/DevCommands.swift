@@ -5,7 +5,10 @@ import ArgumentParser
 package struct DevCommands: ParsableCommand {
   package static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "kubestep", version: Kubestep.configuration.version,
-    subcommands: [BenchCommand.self, FuzzCommand.self, IntegrityCommand.self, OracleCommand.self])
+    subcommands: [
+      BenchCommand.self, FuzzCommand.self, IntegrityCommand.self, OracleCommand.self,
+      ReferenceCommand.self,
+    ])
 
   package init() {}
 

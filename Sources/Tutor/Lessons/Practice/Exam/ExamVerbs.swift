@@ -3,11 +3,11 @@ import Resources
 import Typography
 
 /// The words of an exam.
-enum ExamVerbs {
-  enum Verb: String, CaseIterable {
+package enum ExamVerbs {
+  package enum Verb: String, CaseIterable {
     case next, task, tasks, flag, submit, objective, lang, help
 
-    var summary: Text {
+    package var summary: Text {
       switch self {
       case .next: Text("on to the next task", "进入下一题")
       case .task:

@@ -2,11 +2,11 @@ import Console
 import Resources
 
 /// The words of an interview; everything else is what the learner says.
-enum InterviewVerbs {
-  enum Verb: String, CaseIterable {
+package enum InterviewVerbs {
+  package enum Verb: String, CaseIterable {
     case show, skip, objective, lang, help
 
-    var summary: Text {
+    package var summary: Text {
       switch self {
       case .show: Text("show me: the cluster in which the answer can be seen", "演示：打开能看到答案的集群")
       case .skip: Text("on to the next question", "跳到下一题")

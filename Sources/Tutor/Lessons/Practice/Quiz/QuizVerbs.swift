@@ -2,11 +2,11 @@ import Console
 import Resources
 
 /// The words of a quiz.
-enum QuizVerbs {
-  enum Verb: String, CaseIterable {
+package enum QuizVerbs {
+  package enum Verb: String, CaseIterable {
     case answer, hint, skip, done, objective, progress, lang, help
 
-    var summary: Text {
+    package var summary: Text {
       switch self {
       case .answer:
         Text(

@@ -1,0 +1,31 @@
+import Application
+
+/// A Markdown page, built block by block.
+struct ReferencePage {
+  private var blocks: [String] = []
+
+  var markdown: String { blocks.joined(separator: "\n\n") + "\n" }
+
+  mutating func heading(_ level: Int, _ title: String) {
+    blocks.append(String(repeating: "#", count: level) + " " + title)
+  }
+
+  mutating func paragraph(_ text: String) { blocks.append(text) }
+
+  /// Adds a table of terms, in Markdown, and their descriptions, in plain text.
+  mutating func table(_ title: String, _ rows: [(term: String, description: String)]) {
+    guard !rows.isEmpty else { return }
+    let lines = rows.map { row in
+      let cells = [row.term, Self.escaped(row.description)]
+      return "| " + cells.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ") + " |"
+    }
+    let header = ["| \(title) | \(localized("Description", "说明")) |", "|---|---|"]
+    blocks.append((header + lines).joined(separator: "\n"))
+  }
+
+  static func escaped(_ text: String) -> String {
+    text.replacing("*", with: "\\*").replacing("<", with: "\\<")
+  }
+
+  static func code(_ names: [String]) -> String { names.map { "`\($0)`" }.joined(separator: ", ") }
+}

@@ -7,9 +7,9 @@ struct BasicsVerb: ConsoleVerb {
   let names = ["basics"]
   let onlyLooks = true
   let summary = Text(
-    "pod, node, ReplicaSet and Service in a minute", "一分钟了解 Pod、节点、ReplicaSet 和 Service")
+    "introduce pods, nodes, ReplicaSets and Services", "一分钟了解 Pod、节点、ReplicaSet 和 Service")
   let usage = Text(
-    "basics\nExplains the four words on a little cluster of its own; yours stays as it is.",
+    "basics\nExplains pods, nodes, ReplicaSets and Services on a separate cluster. Your cluster is not affected.",
     "basics\n用另一个小集群解释这四个词；你的集群保持不变。")
 
   private static let words: [(word: String, meaning: Text)] = [

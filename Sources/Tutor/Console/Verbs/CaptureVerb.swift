@@ -13,9 +13,9 @@ struct CaptureRun: Sendable {
 /// `capture start FILE.pcapng`, `capture stop`: every frame at every interface into one file.
 struct CaptureVerb: ConsoleVerb {
   let names = ["capture"]
-  let summary = Text("write frames to a pcapng file", "把帧写入 pcapng 文件")
+  let summary = Text("write network traffic to a pcapng file", "把帧写入 pcapng 文件")
   let usage = Text(
-    "capture FILE.pcapng COMMAND… | capture start FILE.pcapng | capture stop\nEvery frame at every interface, for Wireshark and tcpdump -r.",
+    "capture FILE.pcapng COMMAND… | capture start FILE.pcapng | capture stop\nCaptures every frame on every interface. Open the file with Wireshark or tcpdump -r.",
     "capture FILE.pcapng 命令… | capture start FILE.pcapng | capture stop\n记录每个接口上的每一帧，供 Wireshark 和 tcpdump -r 读取。"
   )
 

@@ -7,9 +7,9 @@ import Tree
 struct DiffVerb: ConsoleVerb {
   let names = ["diff"]
   let onlyLooks = true
-  let summary = Text("what the last event changed, or all since an event", "最近一个事件改变了什么，或自某事件以来的变化")
+  let summary = Text("show which fields changed", "最近一个事件改变了什么，或自某事件以来的变化")
   let usage = Text(
-    "diff [EVENT]\nShows the fields that the last event changed, or that changed since event EVENT.",
+    "diff [EVENT]\nShows the fields that the last event changed, or all changes since EVENT.",
     "diff [EVENT]\n显示最近事件改变的字段，或自事件 EVENT 以来改变的字段。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {

@@ -5,9 +5,9 @@ import Simulation
 /// `stop PROCESS[@HOST]`: down until start.
 struct StopVerb: ConsoleVerb {
   let names = ["stop"]
-  let summary = Text("stop a component until start", "停止一个组件，直到 start")
+  let summary = Text("stop a process with SIGTERM", "停止一个组件，直到 start")
   let usage = Text.ofFault(
-    "stop PROCESS[@HOST]\nThe component is told to end (SIGTERM) and is down until start.",
+    "stop PROCESS[@HOST]\nSends SIGTERM. The process stays down until you run start.",
     "stop PROCESS[@HOST]\n通知组件退出（SIGTERM），在 start 之前一直停止。"
   )
 
@@ -19,9 +19,9 @@ struct StopVerb: ConsoleVerb {
 /// `start PROCESS[@HOST]`: up again, awake again, quick again.
 struct StartVerb: ConsoleVerb {
   let names = ["start"]
-  let summary = Text("start a stopped component again", "重新启动停止的组件")
+  let summary = Text("restore a stopped, hung or slow process", "重新启动停止的组件")
   let usage = Text.ofFault(
-    "start PROCESS[@HOST]\nThe component comes up again, goes on after hang, and is quick again after slow.",
+    "start PROCESS[@HOST]\nStarts a stopped process, resumes a hung one, or removes the delay from a slow one.",
     "start PROCESS[@HOST]\n重新启动组件；hang 之后继续运行，slow 之后恢复正常速度。"
   )
 
@@ -35,7 +35,7 @@ struct CrashVerb: ConsoleVerb {
   let names = ["crash"]
   let summary = Text("kill a process with SIGKILL", "用 SIGKILL 杀死进程")
   let usage = Text.ofFault(
-    "crash PROCESS[@HOST]\nSIGKILL: whatever supervises the process (systemd, its kubelet, nothing) decides what follows.",
+    "crash PROCESS[@HOST]\nSends SIGKILL. The process's supervisor (systemd or the kubelet), if it has one, decides whether to restart it.",
     "crash PROCESS[@HOST]\nSIGKILL：之后如何由监管它的程序（systemd、kubelet，或没有）决定。"
   )
 
@@ -47,9 +47,9 @@ struct CrashVerb: ConsoleVerb {
 /// `hang PROCESS[@HOST]`: SIGSTOP, until start.
 struct HangVerb: ConsoleVerb {
   let names = ["hang"]
-  let summary = Text("stop a process with SIGSTOP, until start", "用 SIGSTOP 挂起进程，直到 start")
+  let summary = Text("suspend a process with SIGSTOP", "用 SIGSTOP 挂起进程，直到 start")
   let usage = Text.ofFault(
-    "hang PROCESS[@HOST]\nSIGSTOP: the process stays where it is and does nothing until start.",
+    "hang PROCESS[@HOST]\nSends SIGSTOP. The process is suspended until you run start.",
     "hang PROCESS[@HOST]\nSIGSTOP：进程保持原状，直到 start 之前什么也不做。"
   )
 
@@ -61,9 +61,9 @@ struct HangVerb: ConsoleVerb {
 /// `slow PROCESS[@HOST]`: every answer that much later, until start.
 struct SlowVerb: ConsoleVerb {
   let names = ["slow"]
-  let summary = Text("make every answer of a process late", "让进程的每个应答都变慢")
+  let summary = Text("delay a process's responses", "让进程的每个应答都变慢")
   let usage = Text.ofFault(
-    "slow PROCESS[@HOST] [SECONDS]\nEvery answer of the process comes that much later (1 s), until start.",
+    "slow PROCESS[@HOST] [SECONDS]\nDelays every response by SECONDS (default: 1) until you run start.",
     "slow PROCESS[@HOST] [秒]\n进程的每个应答都晚这么久（默认 1 秒），直到 start。"
   )
 
@@ -85,7 +85,7 @@ extension Text {
   fileprivate static func ofFault(_ english: String, _ chinese: String) -> Text {
     Text(
       english
-        + "\nPROCESS is anything that runs: etcd, kube-scheduler, kubelet@node-1, containerd@node-1, dockerd, nginx@POD.",
+        + "\nExamples of PROCESS: etcd, kube-scheduler, kubelet@node-1, containerd@node-1, dockerd, nginx@POD.",
       chinese
         + "\nPROCESS 可以是任何进程，例如 etcd、kube-scheduler、kubelet@node-1、containerd@node-1、dockerd、nginx@POD。"
     )

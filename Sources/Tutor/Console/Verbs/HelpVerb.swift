@@ -6,24 +6,26 @@ struct HelpVerb: ConsoleVerb {
   let names = ["help"]
   let onlyLooks = true
   let summary = Text(
-    "help all: every word; help VERB: more about one", "help all：全部命令；help 命令：详细说明")
-  let usage = Text("help [VERB|all]", "help [命令|all]")
+    "list commands (help all) or explain one (help VERB)", "help all：全部命令；help 命令：详细说明")
+  let usage = Text(
+    "help [VERB|all]\nLists the most common commands, explains one, or lists all of them.",
+    "help [命令|all]\n列出常用命令、说明某个命令，或列出全部命令。")
 
   private static let first: [(word: String, meaning: Text)] = [
-    ("map", Text("a picture: who owns whom, what runs where", "一张图：谁拥有谁，什么在哪里运行")),
-    ("why", Text("why something happened, e.g. why pod/web", "说明原因，例如 why pod/web")),
-    ("undo", Text("take back the last line that changed something", "撤销最近一行有改动的命令")),
-    ("back, step", Text("back in time by one event, and forward", "后退一个事件，前进一个事件")),
+    ("map", Text("draw owners, selectors and pod placement", "一张图：谁拥有谁，什么在哪里运行")),
+    ("why", Text("explain what caused a change, as in why pod/web", "说明原因，例如 why pod/web")),
+    ("undo", Text("undo the last command that changed something", "撤销最近一行有改动的命令")),
+    ("back, step", Text("rewind or advance by one event", "后退一个事件，前进一个事件")),
     (
       "basics",
-      Text("pod, node, ReplicaSet and Service in a minute", "一分钟了解 Pod、节点、ReplicaSet 和 Service")
+      Text("introduce pods, nodes, ReplicaSets and Services", "一分钟了解 Pod、节点、ReplicaSet 和 Service")
     ),
     (
       "lessons, quiz, exam",
-      Text("the course, questions, a mock of the hands-on exams", "课程、测验、模拟实操考试")
+      Text("list the lessons, take a quiz or a practice exam", "课程、测验、模拟实操考试")
     ),
-    ("help all", Text("every word of this prompt", "这里的全部命令")),
-    ("exit", Text("leave", "离开")),
+    ("help all", Text("list all tutor commands", "这里的全部命令")),
+    ("exit", Text("end the session", "结束会话")),
   ]
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
@@ -32,7 +34,7 @@ struct HelpVerb: ConsoleVerb {
       let rows = Self.first.map { ($0.word, $0.meaning[language]) }
       return Outcome(
         out: Text(
-          "Type kubectl and whatever else you would type for real. Besides:\n",
+          "Run kubectl and other commands as you would on a real cluster. Tutor commands:\n",
           "像在真实环境中一样输入 kubectl 等命令。此外还有：\n")[language]
           + Self.text(rows, console))
     }

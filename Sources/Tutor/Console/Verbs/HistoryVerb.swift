@@ -5,9 +5,9 @@ import Typography
 struct HistoryVerb: ConsoleVerb {
   let names = ["history"]
   let onlyLooks = true
-  let summary = Text("the lines that you have typed", "你输入过的命令")
+  let summary = Text("list the commands you have typed", "你输入过的命令")
   let usage = Text(
-    "history [N]\nLists what you have typed, or the last N lines of it. The arrow keys bring lines back, and Ctrl-R looks for one.",
+    "history [N]\nLists your commands, or the last N. Use the arrow keys to recall a command and Ctrl-R to search.",
     "history [N]\n列出你输入过的命令，或其中最后 N 条。方向键可以找回命令，Ctrl-R 可以搜索。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {

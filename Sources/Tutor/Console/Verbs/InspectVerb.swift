@@ -7,9 +7,9 @@ import Tree
 struct InspectVerb: ConsoleVerb {
   let names = ["inspect"]
   let onlyLooks = true
-  let summary = Text("the inside of a component, the store or an object", "组件、存储或对象的内部")
+  let summary = Text("show the internal state of a component or object", "组件、存储或对象的内部")
   let usage = Text(
-    "inspect etcd|queue|kube-apiserver|kube-scheduler|kube-controller-manager|PROCESS@HOST|NODE|OBJECT\nShows the store, what is due, a component's queues, flanneld's table, a kubelet's pods, or an object's versions.",
+    "inspect etcd|queue|kube-apiserver|kube-scheduler|kube-controller-manager|PROCESS@HOST|NODE|OBJECT\nShows the contents of etcd, pending events, a component's queues, flanneld's table, a kubelet's pods, or an object's revisions.",
     "inspect etcd|queue|kube-apiserver|kube-scheduler|kube-controller-manager|PROCESS@HOST|NODE|OBJECT\n显示存储、待处理事件、组件的队列、flanneld 的表、kubelet 的 Pod 或对象的历史版本。"
   )
 

@@ -7,9 +7,9 @@ import Wire
 /// `load N [FROM] URL`: many requests, and where they went.
 struct LoadVerb: ConsoleVerb {
   let names = ["load"]
-  let summary = Text("send many requests and see who answers", "发出许多请求，看谁来应答")
+  let summary = Text("send requests and show which backends respond", "发出许多请求，看谁来应答")
   let usage = Text(
-    "load N [FROM] URL\nSends N requests in a copy of the world and draws who answered them. FROM is a pod or a machine; without it a node asks for what only the cluster knows, and the LAN for the rest.",
+    "load N [FROM] URL\nSends N requests in a copy of the world and charts the responses by backend. FROM is a pod or a machine. By default, requests to cluster-internal addresses come from a node and all others from the LAN.",
     "load N [来源] URL\n在当前环境的副本中发出 N 个请求，画出由谁应答。来源是 Pod 或机器；不写时，集群内部的地址由节点请求，其余由局域网请求。")
 
   private static let most = 10_000

@@ -5,9 +5,10 @@ import Simulation
 /// `unplug HOST`: its cable is out.
 struct UnplugVerb: ConsoleVerb {
   let names = ["unplug"]
-  let summary = Text("pull a machine's network cable", "拔掉一台机器的网线")
+  let summary = Text("disconnect a machine from the network", "拔掉一台机器的网线")
   let usage = Text(
-    "unplug HOST\nNo frame comes or goes until plug.", "unplug HOST\n在 plug 之前没有帧进出。")
+    "unplug HOST\nDrops all traffic to and from the machine until you run plug.",
+    "unplug HOST\n在 plug 之前没有帧进出。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     console.breakMachines(arguments, self, 1...1) { .unplug($0[0]) }
@@ -17,8 +18,8 @@ struct UnplugVerb: ConsoleVerb {
 /// `plug HOST`: its cable is in again.
 struct PlugVerb: ConsoleVerb {
   let names = ["plug"]
-  let summary = Text("put a machine's network cable back", "插回一台机器的网线")
-  let usage = Text("plug HOST\nThe cable is in again.", "plug HOST\n网线重新插上。")
+  let summary = Text("reconnect a machine to the network", "插回一台机器的网线")
+  let usage = Text("plug HOST\nReconnects an unplugged machine.", "plug HOST\n网线重新插上。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     console.breakMachines(arguments, self, 1...1) { .plug($0[0]) }
@@ -28,9 +29,9 @@ struct PlugVerb: ConsoleVerb {
 /// `partition HOST…`: these reach each other and nobody else.
 struct PartitionVerb: ConsoleVerb {
   let names = ["partition"]
-  let summary = Text("wall machines off from the others", "把一些机器与其他机器隔开")
+  let summary = Text("isolate machines from the rest of the network", "把一些机器与其他机器隔开")
   let usage = Text(
-    "partition HOST…\nThese machines reach each other and nobody else, until heal.",
+    "partition HOST…\nLets these machines reach only each other until you run heal.",
     "partition HOST…\n在 heal 之前，这些机器只能互相通信。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
@@ -41,8 +42,8 @@ struct PartitionVerb: ConsoleVerb {
 /// `heal`: every machine reaches every other again.
 struct HealVerb: ConsoleVerb {
   let names = ["heal"]
-  let summary = Text("take partitions away", "取消隔离")
-  let usage = Text("heal\nEvery machine reaches every other again.", "heal\n所有机器重新互通。")
+  let summary = Text("remove all network partitions", "取消隔离")
+  let usage = Text("heal\nRemoves all network partitions.", "heal\n所有机器重新互通。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     console.breakMachines(arguments, self, 0...0) { _ in .heal }

@@ -4,9 +4,10 @@ import Simulation
 /// `mark NAME`: names this place in time.
 struct MarkVerb: ConsoleVerb {
   let names = ["mark"]
-  let summary = Text("name this place in time", "给当前时刻起个名字")
+  let summary = Text("name the current point in time", "给当前时刻起个名字")
   let usage = Text(
-    "mark NAME\nNames this place in time, for goto.", "mark NAME\n给当前时刻起个名字，供 goto 使用。")
+    "mark NAME\nNames the current point in time, so that you can return to it with goto.",
+    "mark NAME\n给当前时刻起个名字，供 goto 使用。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard let name = arguments.first, arguments.count == 1, Int(name) == nil else {
@@ -22,9 +23,9 @@ struct MarkVerb: ConsoleVerb {
 /// `branches`: the courses of events that there are.
 struct BranchesVerb: ConsoleVerb {
   let names = ["branches"]
-  let summary = Text("the courses of events so far", "至今的各条时间线")
+  let summary = Text("list the branches of the timeline", "至今的各条时间线")
   let usage = Text(
-    "branches\nLists the branches: a line typed in the past starts one, and the old future stays.",
+    "branches\nLists the branches of the timeline. Running a command after rewinding starts a new branch and keeps the old one.",
     "branches\n列出分支：在过去输入命令会开始新的分支，原来的未来会保留。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
@@ -45,9 +46,9 @@ struct BranchesVerb: ConsoleVerb {
 /// `branch NAME`: to the end of another branch.
 struct BranchVerb: ConsoleVerb {
   let names = ["branch"]
-  let summary = Text("to another course of events", "转到另一条时间线")
+  let summary = Text("switch to another branch", "转到另一条时间线")
   let usage = Text(
-    "branch NAME\nGoes to where another branch has got to.", "branch NAME\n转到另一分支的末端。")
+    "branch NAME\nSwitches to the latest event of another branch.", "branch NAME\n转到另一分支的末端。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard let name = arguments.first, arguments.count == 1 else {
@@ -67,9 +68,9 @@ struct BranchVerb: ConsoleVerb {
 /// `undo`: takes back the last typed line, whole.
 struct UndoVerb: ConsoleVerb {
   let names = ["undo"]
-  let summary = Text("take back the last line that changed something", "撤销最近一行有改动的命令")
+  let summary = Text("undo the last command that changed something", "撤销最近一行有改动的命令")
   let usage = Text(
-    "undo\nGoes to just before the last line that changed something; lines that only looked are passed over. redo goes forward again.",
+    "undo\nRewinds to just before the last command that changed something, skipping read-only commands. Use redo to reverse this.",
     "undo\n回到最近一行有改动的命令之前，只是查看的命令会跳过。redo 可再次前进。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
@@ -100,8 +101,8 @@ struct UndoVerb: ConsoleVerb {
 /// `redo`: the line that was undone, again.
 struct RedoVerb: ConsoleVerb {
   let names = ["redo"]
-  let summary = Text("do the undone line again", "重做撤销的一行")
-  let usage = Text("redo\nGoes forward to where undo came from.", "redo\n前进到 undo 之前的位置。")
+  let summary = Text("restore the last undone command", "重做撤销的一行")
+  let usage = Text("redo\nReverses the last undo.", "redo\n前进到 undo 之前的位置。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard let last = console.undone.popLast(), last.branch == console.timeline.current else {
@@ -117,9 +118,10 @@ struct RedoVerb: ConsoleVerb {
 struct WhereVerb: ConsoleVerb {
   let names = ["where"]
   let onlyLooks = true
-  let summary = Text("the place in time and what comes next", "当前所处的时刻与接下来的事件")
+  let summary = Text("show the current event and what comes next", "当前所处的时刻与接下来的事件")
   let usage = Text(
-    "where\nShows the event, the clock, the branch, and what is due.", "where\n显示事件、时钟、分支与待处理的事件。")
+    "where\nShows the current event, the clock, the branch and pending events.",
+    "where\n显示事件、时钟、分支与待处理的事件。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     var text = console.whereText()

@@ -4,9 +4,9 @@ import Resources
 /// `ssh HOST`: the lines that follow are typed there, until `exit`.
 struct SSHVerb: ConsoleVerb {
   let names = ["ssh"]
-  let summary = Text("go to a machine or pod, until exit", "登录到机器或 Pod，直到 exit")
+  let summary = Text("open a shell on a machine or in a pod", "登录到机器或 Pod，直到 exit")
   let usage = Text(
-    "ssh HOST [COMMAND…]\nHOST is a node, a machine, or NAMESPACE/POD. on HOST COMMAND… runs one command there.",
+    "ssh HOST [COMMAND…]\nOpens a shell on a node, a machine or NAMESPACE/POD; exit closes it. To run a single command, you can also use on HOST COMMAND.",
     "ssh HOST [命令…]\nHOST 是节点、机器或 NAMESPACE/POD。on HOST 命令… 只在那里运行一条命令。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {

@@ -4,9 +4,9 @@ import Resources
 /// `save FILE`: copies a file of the session to the disk.
 struct SaveVerb: ConsoleVerb {
   let names = ["save"]
-  let summary = Text("copy a file of this session to your disk", "把会话中的文件复制到磁盘")
+  let summary = Text("copy a file from the session to your disk", "把会话中的文件复制到磁盘")
   let usage = Text(
-    "save FILE [NAME]\nWhat > FILE, tee and the editors write stays in the session, so that it can be undone. save copies a file to your disk, under another name if you give one; a file that exists there is not overwritten. Saved under its own name, it is read from the disk from then on.",
+    "save FILE [NAME]\nCopies a file to your disk, optionally as NAME, and never overwrites an existing file. Until then, files written by >, tee or an editor exist only in the session, so that you can undo them. A file saved under its own name is read from disk afterward.",
     "save 文件 [名称]\n>、tee 和编辑器写的文件只在会话中，因此可以撤销。save 把文件复制到磁盘，可另取名称；不会覆盖磁盘上已有的文件。按原名保存后，会话改从磁盘读取它。"
   )
 

@@ -5,9 +5,9 @@ import Simulation
 /// `break ACTOR|KIND|OBJECT|EVENT`.
 struct BreakVerb: ConsoleVerb {
   let names = ["break"]
-  let summary = Text("stop time at an actor, kind, object or event", "在某个参与者、类别、对象或事件处停下")
+  let summary = Text("set or list breakpoints", "在某个参与者、类别、对象或事件处停下")
   let usage = Text(
-    "break [ACTOR|KIND|OBJECT|EVENT]\nStops continue when somebody acts (kube-scheduler, kubelet@node-1, replicaset-controller), when an object of a kind (pods) or one object (pod/web) is written, or after an event. Alone it lists the breakpoints.",
+    "break [ACTOR|KIND|OBJECT|EVENT]\nPauses continue when a component acts (kube-scheduler, kubelet@node-1, replicaset-controller), when any object of a kind (pods) or a specific object (pod/web) is written, or after an event. Without an argument, lists the breakpoints.",
     "break [ACTOR|KIND|OBJECT|EVENT]\n当某个参与者行动（kube-scheduler、kubelet@node-1、replicaset-controller）、某类对象（pods）或某个对象（pod/web）被写入、或到达某个事件时使 continue 停下。单独使用时列出断点。"
   )
 
@@ -28,9 +28,9 @@ struct BreakVerb: ConsoleVerb {
 /// `watch OBJECT PATH`.
 struct WatchVerb: ConsoleVerb {
   let names = ["watch"]
-  let summary = Text("stop time when a field changes", "当某个字段变化时停下")
+  let summary = Text("pause when a field changes", "当某个字段变化时停下")
   let usage = Text(
-    "watch OBJECT PATH\nStops continue when the field changes, e.g. watch pod/web .status.phase",
+    "watch OBJECT PATH\nPauses continue when the field changes. Example: watch pod/web .status.phase",
     "watch OBJECT PATH\n当字段变化时使 continue 停下，例如 watch pod/web .status.phase")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
@@ -53,8 +53,10 @@ struct WatchVerb: ConsoleVerb {
 /// `unbreak [TEXT]`.
 struct UnbreakVerb: ConsoleVerb {
   let names = ["unbreak"]
-  let summary = Text("take a breakpoint or watchpoint away", "去掉断点或观察点")
-  let usage = Text("unbreak [TEXT]\nTakes one away, or all.", "unbreak [TEXT]\n去掉一个，或全部。")
+  let summary = Text("remove a breakpoint or watchpoint", "去掉断点或观察点")
+  let usage = Text(
+    "unbreak [TEXT]\nRemoves a breakpoint or watchpoint. Without an argument, removes all of them.",
+    "unbreak [TEXT]\n去掉一个，或全部。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     let text = arguments.joined(separator: " ")

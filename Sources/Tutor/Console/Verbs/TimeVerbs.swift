@@ -5,9 +5,9 @@ import Simulation
 /// `step [N]`: one event forward.
 struct StepVerb: ConsoleVerb {
   let names = ["step", "s"]
-  let summary = Text("one event forward", "前进一个事件")
+  let summary = Text("advance by one event", "前进一个事件")
   let usage = Text(
-    "step [N]\nHandles the next event, or the next N. Forward over a line that was typed runs it again.",
+    "step [N]\nProcesses the next event, or the next N. Stepping over a command that you typed earlier runs it again.",
     "step [N]\n处理下一个事件，或接下来的 N 个。前进经过输入过的命令时会重新运行它。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
@@ -23,9 +23,9 @@ struct StepVerb: ConsoleVerb {
 /// `back [N]`: one event back.
 struct BackVerb: ConsoleVerb {
   let names = ["back", "b"]
-  let summary = Text("one event back", "后退一个事件")
+  let summary = Text("rewind by one event", "后退一个事件")
   let usage = Text(
-    "back [N]\nUndoes the last event, or the last N. Nothing is lost: step goes forward again.",
+    "back [N]\nRewinds by one event, or by N. Use step to move forward again.",
     "back [N]\n撤回最近一个事件，或最近 N 个。不会丢失任何东西：step 可再次前进。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
@@ -44,9 +44,9 @@ struct BackVerb: ConsoleVerb {
 /// `finish`: until this cascade is quiet.
 struct FinishVerb: ConsoleVerb {
   let names = ["finish"]
-  let summary = Text("run until this cascade is quiet", "运行到这串连锁反应平息")
+  let summary = Text("run until the cluster settles, ignoring breakpoints", "运行到这串连锁反应平息")
   let usage = Text(
-    "finish\nRuns until nothing is due but what repeats (leases, probes) or waits out a back-off; breakpoints do not stop it.",
+    "finish\nRuns until only periodic events (leases, probes) and back-off timers remain. Ignores breakpoints.",
     "finish\n运行到除重复事件（租约、探针）和退避等待之外没有待处理的事件为止；断点不会使其停下。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
@@ -58,9 +58,9 @@ struct FinishVerb: ConsoleVerb {
 /// `continue`: to a breakpoint, a watchpoint, or settled.
 struct ContinueVerb: ConsoleVerb {
   let names = ["continue", "c"]
-  let summary = Text("run to a breakpoint, a watchpoint, or until settled", "运行到断点、观察点或平息为止")
+  let summary = Text("run to a breakpoint or until the cluster settles", "运行到断点、观察点或平息为止")
   let usage = Text(
-    "continue\nLets time run until a breakpoint or watchpoint stops it, or nothing more is due.",
+    "continue\nRuns until a breakpoint or watchpoint triggers, or the cluster settles.",
     "continue\n让时间前进，直到断点或观察点使其停下，或没有待处理的事件。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
@@ -72,9 +72,9 @@ struct ContinueVerb: ConsoleVerb {
 /// `goto EVENT|NAME`: to a place in time.
 struct GotoVerb: ConsoleVerb {
   let names = ["goto"]
-  let summary = Text("to an event or a mark", "转到某个事件或标记")
+  let summary = Text("jump to an event or a mark", "转到某个事件或标记")
   let usage = Text(
-    "goto EVENT|NAME\nGoes to just after an event (by its number), or to a mark.",
+    "goto EVENT|NAME\nJumps to just after the event with that number, or to a mark.",
     "goto EVENT|NAME\n转到某个事件（按编号）之后，或某个标记。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {

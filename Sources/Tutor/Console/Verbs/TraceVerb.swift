@@ -8,7 +8,7 @@ struct TraceVerb: ConsoleVerb {
   let names = ["trace"]
   let summary = Text("follow a packet hop by hop", "逐步跟踪一个数据包")
   let usage = Text(
-    "trace [--bytes] [--size=BYTES] FROM TO | trace --list FROM TO [WORD…]\nSends a probe in a copy of the world and stops at every hop. TO is a pod, an address, a Service or a URL. Enter or next goes on, back goes back, why tells who decided; commands that only look show the machines as they are at this hop; exit leaves. --list gives every frame in a line, or those with all the words (* for any letters); --no-headers leaves out its heading. --size sends a ping with so much data and DF set.",
+    "trace [--bytes] [--size=BYTES] FROM TO | trace --list FROM TO [WORD…]\nSends a probe in a copy of the world and pauses at every hop. TO is a pod, an address, a Service or a URL. Use Enter or next to advance, back to return, why to explain the hop, and exit to finish. Read-only commands show the machines as of the current hop. --list prints one line per frame, keeping those that contain every WORD (* is a wildcard); --no-headers omits the header. --size sends a ping with that payload size and DF set.",
     "trace [--bytes] [--size=字节数] FROM TO | trace --list FROM TO [词…]\n在当前环境的副本中发出探测包，并在每一步停下。TO 是 Pod、地址、Service 或 URL。回车或 next 前进，back 后退，why 说明由谁决定；只做查看的命令显示这一步时各机器的状态；exit 离开。--list 每帧列出一行，给出词时只列出含有全部词的帧（* 表示任意字符）；--no-headers 省略表头。--size 发出带这么多数据、设置 DF 的 ping。"
   )
 

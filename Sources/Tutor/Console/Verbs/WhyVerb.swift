@@ -8,9 +8,9 @@ import Tree
 struct WhyVerb: ConsoleVerb {
   let names = ["why"]
   let onlyLooks = true
-  let summary = Text("why something happened: causes back to a typed line", "说明原因：一直追溯到你输入的命令")
+  let summary = Text("explain what caused a change", "说明原因：一直追溯到你输入的命令")
   let usage = Text(
-    "why [--events] [OBJECT [PATH]]\nTells what led to the latest change (after step or back: to the event that you are at), to the last change of an object, or of one of its fields, e.g. why deploy/web .spec.replicas. --events lists every event on the way.",
+    "why [--events] [OBJECT [PATH]]\nExplains what caused the latest change (after step or back, the current event), or the last change to an object or field, as in why deploy/web .spec.replicas. --events lists every event in the chain.",
     "why [--events] [OBJECT [PATH]]\n说明最近一次变化（step 或 back 之后：当前事件）、对象最近一次变化或其某个字段变化的原因，例如 why deploy/web .spec.replicas。--events 列出途中每个事件。"
   )
 

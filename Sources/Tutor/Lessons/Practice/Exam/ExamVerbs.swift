@@ -9,17 +9,17 @@ package enum ExamVerbs {
 
     package var summary: Text {
       switch self {
-      case .next: Text("on to the next task", "进入下一题")
+      case .next: Text("go to the next task", "进入下一题")
       case .task:
-        Text("task N: go to a task; its cluster is as you left it", "task N：打开某题；集群保持你离开时的样子")
-      case .tasks: Text("all tasks with their weights", "列出所有题目及分值")
+        Text("task N: switch to a task; its cluster keeps its state", "task N：打开某题；集群保持你离开时的样子")
+      case .tasks: Text("list all tasks and their weights", "列出所有题目及分值")
       case .flag:
         Text(
-          "mark this task, to come back to it; once more takes the mark off", "标记本题，以便回头再看；再输入一次取消")
-      case .submit: Text("end the exam and have it judged", "交卷并评分")
-      case .objective: Text("this task's text again", "再次显示本题")
-      case .lang: Text("lang en|zh-Hans: the language", "lang en|zh-Hans：语言")
-      case .help: Text("these words", "显示这些命令")
+          "flag this task for review, or remove the flag", "标记本题，以便回头再看；再输入一次取消")
+      case .submit: Text("end the exam and grade it", "交卷并评分")
+      case .objective: Text("show the task again", "再次显示本题")
+      case .lang: Text("lang en|zh-Hans: switch the language", "lang en|zh-Hans：语言")
+      case .help: Text("list these commands", "显示这些命令")
       }
     }
   }

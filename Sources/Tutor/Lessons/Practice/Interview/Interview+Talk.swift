@@ -8,11 +8,11 @@ package enum InterviewVerbs {
 
     package var summary: Text {
       switch self {
-      case .show: Text("show me: the cluster in which the answer can be seen", "演示：打开能看到答案的集群")
-      case .skip: Text("on to the next question", "跳到下一题")
-      case .objective: Text("the question again", "再次显示问题")
-      case .lang: Text("the other language, or lang en|zh-Hans", "切换语言，也可写 lang en|zh-Hans")
-      case .help: Text("these words", "显示这些命令")
+      case .show: Text("show me: open a cluster that demonstrates the answer", "演示：打开能看到答案的集群")
+      case .skip: Text("go to the next question", "跳到下一题")
+      case .objective: Text("show the question again", "再次显示问题")
+      case .lang: Text("lang [en|zh-Hans]: switch the language", "切换语言，也可写 lang en|zh-Hans")
+      case .help: Text("list these commands", "显示这些命令")
       }
     }
   }

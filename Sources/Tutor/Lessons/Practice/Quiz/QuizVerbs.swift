@@ -10,15 +10,15 @@ package enum QuizVerbs {
       switch self {
       case .answer:
         Text(
-          "answer ANSWER: your answer; mostly the answer alone will do",
+          "answer ANSWER: submit an answer (usually ANSWER is enough)",
           "answer 答案：你的回答；多数时候直接写答案即可")
-      case .hint: Text("a hint; each costs a quarter of the points", "提示；每条扣四分之一的分数")
-      case .skip: Text("on without answering; the answer is shown", "跳过；会显示答案")
-      case .done: Text("what is still missing, where a state is to be reached", "检查还缺什么（操作题）")
-      case .objective: Text("the question again", "再次显示题目")
-      case .progress: Text("your points so far", "目前的得分")
-      case .lang: Text("lang en|zh-Hans: the language", "lang en|zh-Hans：语言")
-      case .help: Text("these words", "显示这些命令")
+      case .hint: Text("show a hint; each costs a quarter of the points", "提示；每条扣四分之一的分数")
+      case .skip: Text("skip the question and show the answer", "跳过；会显示答案")
+      case .done: Text("check a hands-on task and show what is missing", "检查还缺什么（操作题）")
+      case .objective: Text("show the question again", "再次显示题目")
+      case .progress: Text("show your score so far", "目前的得分")
+      case .lang: Text("lang en|zh-Hans: switch the language", "lang en|zh-Hans：语言")
+      case .help: Text("list these commands", "显示这些命令")
       }
     }
   }

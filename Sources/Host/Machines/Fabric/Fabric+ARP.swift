@@ -7,7 +7,7 @@ extension Fabric {
     let here = interface.namespace
     guard let view = try? ARP.View(packet.bytes, 14..<packet.bytes.count),
       let device = self[interface]
-    else { return drop(packet, here, "not ARP for IPv4 over Ethernet") }
+    else { return drop(packet, here, .unsupportedARP) }
     let arp = ARP.Packet(view)
     guard !arp.targetIP.isLoopback, !arp.targetIP.isMulticast else { return }
     if arp.operation == ARP.request {
@@ -15,7 +15,7 @@ extension Fabric {
       let isOwn = self[here].localDevice(arp.targetIP) != nil
       if isOwn {
         if arp.senderIP != .any { learnNeighbour(arp, interface, state: .stale, creates: true) }
-        note(.sent("\(arp.targetIP) is an address of this host: it answers"))
+        note(.sent(.arpReply(address: arp.targetIP)))
         return arpReply(to: arp, interface, device, lineage: packet.lineage)
       }
       if answersByProxy(arp, device, here) {

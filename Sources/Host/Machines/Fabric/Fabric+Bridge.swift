@@ -7,11 +7,11 @@ extension Fabric {
   mutating func bridgeInput(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
     guard let port = self[interface]?.port, self[InterfaceID(here, port.bridge)]?.isUp == true
-    else { return drop(packet, here, "the bridge is down") }
-    guard port.isForwarding else { return drop(packet, here, "the bridge port is not forwarding") }
-    guard packet.bytes.count >= 14 else { return drop(packet, here, "no Ethernet header") }
+    else { return drop(packet, here, .bridgeDown) }
+    guard port.isForwarding else { return drop(packet, here, .ingressPortNotForwarding) }
+    guard packet.bytes.count >= 14 else { return drop(packet, here, .noEthernetHeader) }
     let source = packet.bytes.mac(at: 6)
-    guard !source.isMulticast else { return drop(packet, here, "source address is a group") }
+    guard !source.isMulticast else { return drop(packet, here, .multicastSource) }
     if port.learning { learn(source, on: interface.device, bridge: port.bridge, here) }
     var packet = packet
     packet.bridgeIngress = interface.device
@@ -57,7 +57,7 @@ extension Fabric {
     let target = packet.bytes.mac(at: 0)
     if target.isMulticast {
       let kept = trail
-      note(.sent("for everybody: the bridge itself takes it too"))
+      note(.sent(.bridgeBroadcast))
       bridgeUp(packet, bridge, here)
       trail = kept
       return flood(packet, from: port, bridge: bridge, here)
@@ -122,11 +122,11 @@ extension Fabric {
     guard let state = self[interface]?.port, let mtu = self[interface]?.mtu else { return }
     guard out != port || state.hairpin else {
       let name = self[here].deviceName(out)
-      return drop(packet, here, "\(name) is where it came from, and hairpin is off")
+      return drop(packet, here, .hairpinDisabled(port: name))
     }
-    guard !isWalled(port, out, here) else { return drop(packet, here, "a partition") }
+    guard !isWalled(port, out, here) else { return drop(packet, here, .partition) }
     guard state.isForwarding, self[interface]?.isRunning == true else {
-      return drop(packet, here, "port \(self[here].deviceName(out)) is not forwarding")
+      return drop(packet, here, .egressPortNotForwarding(port: self[here].deviceName(out)))
     }
     var packet = packet
     if port != nil, self[here].hasRules, self[here].bridgeCallsNetfilter, packet.isIPv4 {
@@ -136,7 +136,7 @@ extension Fabric {
     }
     packet.bridgeIngress = nil
     guard packet.bytes.count <= mtu + 18 else {
-      return drop(packet, here, "longer than the MTU of port \(self[here].deviceName(out))")
+      return drop(packet, here, .exceedsPortMTU(port: self[here].deviceName(out)))
     }
     transmit(packet, on: interface)
   }
@@ -152,7 +152,7 @@ extension Fabric {
     case .port(let out):
       note(.forwarding(target, port: self[here].deviceName(out)))
       bridgeForward(packet, from: port, to: out, here)
-    case .local: drop(packet, here, "\(target) is the bridge's own address")
+    case .local: drop(packet, here, .bridgeAddress(mac: target))
     default: flood(packet, from: port, bridge: interface.device, here)
     }
   }

@@ -35,7 +35,7 @@ extension Fabric {
   /// A device takes a frame in (netif_receive_skb).
   mutating func receive(_ packet: Packet, at interface: InterfaceID) {
     guard self[interface]?.isUp == true else {
-      return drop(packet, interface.namespace, "the interface is down")
+      return drop(packet, interface.namespace, .interfaceDown)
     }
     observe(packet, at: interface, .incoming)
     count(interface, received: packet.bytes.count)
@@ -55,18 +55,18 @@ extension Fabric {
     }
     if isEthernet {
       guard packet.bytes.count >= 14 else {
-        return drop(packet, interface.namespace, "shorter than an Ethernet header")
+        return drop(packet, interface.namespace, .truncatedFrame)
       }
       let target = packet.bytes.mac(at: 0)
       let isForUs = target == own || target.isMulticast || packet.bridgeIngress != nil
       if !isForUs {
         self[interface]?.statistics.receivedOtherHost += 1
-        return drop(packet, interface.namespace, "\(target) is another host's address")
+        return drop(packet, interface.namespace, .otherHost(mac: target))
       }
       switch packet.bytes.number16(at: 12) {
       case Ethernet.arp: return arpInput(packet, interface)
       case Ethernet.ipv4: break
-      default: return drop(packet, interface.namespace, "no such protocol here")
+      default: return drop(packet, interface.namespace, .unknownEtherType)
       }
     }
     ipInput(packet, interface)
@@ -76,7 +76,7 @@ extension Fabric {
   mutating func transmit(_ packet: Packet, on interface: InterfaceID, isSeen: Bool = true) {
     guard let kind = self[interface]?.kind else { return }
     guard self[interface]?.isUp == true else {
-      return drop(packet, interface.namespace, "the interface is down")
+      return drop(packet, interface.namespace, .interfaceDown)
     }
     if isSeen { observe(packet, at: interface, .outgoing) }
     switch kind {
@@ -87,7 +87,7 @@ extension Fabric {
       schedule(.frame(interface, packet), after: LinkTiming.loopback)
     case .dummy:
       count(interface, sent: packet.bytes.count)
-      drop(packet, interface.namespace, "a dummy device sends nowhere")
+      drop(packet, interface.namespace, .dummyDevice)
     case .veth(let peer): transmitVeth(packet, interface, to: peer)
     case .bridge:
       count(interface, sent: packet.bytes.count)
@@ -102,25 +102,25 @@ extension Fabric {
     _ packet: Packet, _ interface: InterfaceID, to peer: InterfaceID
   ) {
     guard self[interface]?.hasCarrier == true else {
-      return dropSending(packet, interface, "the link is down")
+      return dropSending(packet, interface, .linkDown)
     }
     var delay = LinkTiming.veth
     if slots[peer.namespace.index].live.isEmpty {
       guard packet.bytes.count <= (slots[peer.namespace.index].plan?.mtu ?? 1500) + 18 else {
-        return dropSending(packet, interface, "longer than the other end's MTU")
+        return dropSending(packet, interface, .exceedsPlannedPeerMTU)
       }
     } else {
       guard self[peer]?.isUp == true, let mtu = self[peer]?.mtu else {
-        return dropSending(packet, interface, "the other end is down")
+        return dropSending(packet, interface, .peerDown)
       }
       guard packet.bytes.count <= mtu + 18 else {
-        return dropSending(packet, interface, "longer than the other end's MTU \(mtu)")
+        return dropSending(packet, interface, .exceedsPeerMTU(mtu: mtu))
       }
       let ground = self[interface.namespace].machine
       let other = self[peer.namespace].machine
       if other != ground {
         guard machines[ground.index].isPlugged, machines[other.index].isPlugged else {
-          return dropSending(packet, interface, "the cable is unplugged")
+          return dropSending(packet, interface, .cableUnplugged)
         }
         delay = LinkTiming.underlay
       }
@@ -130,7 +130,7 @@ extension Fabric {
   }
 
   mutating func dropSending(
-    _ packet: Packet, _ interface: InterfaceID, _ reason: String
+    _ packet: Packet, _ interface: InterfaceID, _ reason: DropReason
   ) {
     self[interface]?.statistics.sentDropped += 1
     drop(packet, interface.namespace, reason)

@@ -25,7 +25,7 @@ extension Fabric {
   ) {
     let here = interface.namespace
     guard self[interface]?.isUp == true, let own = self[interface]?.mac else {
-      return drop(packet, here, "the outgoing interface is down")
+      return drop(packet, here, .egressInterfaceDown)
     }
     guard self[interface]?.isEthernet == true else {
       return transmit(bare(packet), on: interface)
@@ -166,7 +166,7 @@ extension Fabric {
 
   /// A packet got no answer from its next hop (ipv4_link_failure).
   mutating func linkFailure(_ packet: Packet, _ here: NamespaceID, nextHop: IPv4Address) {
-    drop(packet, here, "\(nextHop) did not answer ARP")
+    drop(packet, here, .arpTimeout(address: nextHop))
     sendICMPError(
       ICMP.unreachable, ICMP.hostUnreachable, about: packet, here)
   }
@@ -190,7 +190,7 @@ extension Fabric {
       let own = address.cidr.address
       let arp = ARP.Packet(ARP.request, sender: (device.mac, own), target: (.zero, own))
       trail = []
-      note(.sent("tells its neighbours that \(own) is at \(device.mac)"))
+      note(.sent(.gratuitousARP(address: own, mac: device.mac)))
       transmit(
         Packet(
           arp.frame(to: .broadcast, from: device.mac), network: 14, lineage: newLineage()),

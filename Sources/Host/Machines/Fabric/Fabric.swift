@@ -132,7 +132,7 @@ extension Fabric {
     if outbox.observesFrames { trail.append(hop) }
   }
 
-  mutating func drop(_ packet: Packet, _ namespace: NamespaceID, _ reason: String) {
+  mutating func drop(_ packet: Packet, _ namespace: NamespaceID, _ reason: DropReason) {
     guard outbox.observesFrames else { return }
     outbox.drops.append(
       DropObservation(

@@ -39,30 +39,36 @@ package struct FrameObservation: Sendable {
 
 /// A decision: the table and the entry of it, as the tool that lists the table shows it.
 package enum Hop: Sendable {
-  case sent(String)
+  /// What forwards a packet and decrements its TTL.
+  package enum Forwarder: String, Sendable {
+    case kernel = "the kernel"
+    case flanneld
+  }
+
+  case sent(SendReason)
   case route(RouteDecision, device: String)
   case neighbour(IPv4Address, MACAddress, Neighbour.State)
   case resolving(IPv4Address, device: String)
   case forwarding(MACAddress, port: String)
   case flooded(MACAddress)
   case toBridge(String)
-  case timeToLive(from: UInt8, to: UInt8, by: String)
+  case timeToLive(from: UInt8, to: UInt8, by: Forwarder)
   case encapsulated(MACAddress, remote: IPv4Address)
   case decapsulated(by: String)
   case lease(CIDR, IPv4Address)
   case fragmented(mtu: Int, pieces: Int)
   case reassembled
   case netfilter(table: String, chain: String, rule: String)
-  case translated(String)
+  case translated(isSource: Bool, from: IPv4Address, to: IPv4Address)
   /// A proxy has read a request and opens a connection of its own for it.
   case relayed(request: String, to: String)
-  case delivered(String)
+  case delivered(Recipient)
   case wire(from: String, String)
-  case dropped(String)
+  case dropped(DropReason)
 
   package var text: String {
     switch self {
-    case .sent(let what): what
+    case .sent(let reason): reason.description
     case .route(let decision, let device): "route \(decision.route.text(device: device))"
     case .neighbour(let address, let mac, let state):
       "neighbour \(address) lladdr \(mac) \(state.rawValue)"
@@ -71,14 +77,15 @@ package enum Hop: Sendable {
     case .flooded(let mac):
       mac.isMulticast ? "\(mac) goes to every port" : "\(mac) is in no fdb entry: every port"
     case .toBridge(let name): "addressed to \(name) itself: up to IP"
-    case .timeToLive(let from, let to, let by): "TTL \(from) to \(to) by \(by)"
+    case .timeToLive(let from, let to, let by): "TTL \(from) to \(to) by \(by.rawValue)"
     case .encapsulated(let mac, let remote): "fdb \(mac) dst \(remote): wrapped in VXLAN"
     case .decapsulated(let by): "unwrapped by \(by)"
     case .lease(let subnet, let node): "lease \(subnet) is node \(node)"
     case .fragmented(let mtu, let pieces): "MTU \(mtu): \(pieces) fragments"
     case .reassembled: "fragments put together"
     case .netfilter(let table, let chain, let rule): "\(table) \(chain): \(rule)"
-    case .translated(let text): text
+    case .translated(let isSource, let from, let to):
+      "\(isSource ? "source" : "destination") \(from) becomes \(to) (conntrack)"
     case .relayed(let request, let to): "\(request) goes on to \(to)"
     case .delivered(let to): "delivered to \(to)"
     case .wire(let host, let device): "the other end of \(host)/\(device)"
@@ -92,7 +99,7 @@ package struct DropObservation: Sendable {
   package let at: Instant
   package let namespace: NamespaceID
   package let lineage: UInt64
-  package let reason: String
+  package let reason: DropReason
 }
 
 extension Route {

@@ -19,7 +19,7 @@ extension Fabric {
       return next
     }
     guard case .success(let decision) = lookup(next.destination, in: here) else {
-      drop(next, here, "no route to \(next.destination)")
+      drop(next, here, .noRoute(destination: next.destination))
       return nil
     }
     guard decision.route.device == bridge else {

@@ -96,7 +96,7 @@ extension Fabric {
     self[here].netfilter?.tables[table].chains[chain].bytes += UInt64(packet.ipLength)
     guard self[here].netfilter?.tables[table].chains[chain].policy == .drop else { return true }
     let name = self[here].netfilter?.tables[table].name ?? ""
-    drop(packet, here, "policy DROP of \(name) \(hook.rawValue)")
+    drop(packet, here, .chainPolicy(table: name, chain: hook.rawValue))
     return false
   }
 
@@ -138,7 +138,9 @@ extension Fabric {
       case .accept: return .accept
       case .return: return .return
       case .drop:
-        drop(packet, here, self[here].netfilter?.dropReason(table, chain) ?? "")
+        if let reason = self[here].netfilter?.dropReason(table, chain) {
+          drop(packet, here, reason)
+        }
         return .drop
       case .chain(let name):
         guard let next = self[here].netfilter?.tables[table].position(name) else { continue }
@@ -195,7 +197,7 @@ extension Fabric {
       "icmp-port-unreachable": 3, "icmp-net-prohibited": 9, "icmp-host-prohibited": 10,
       "icmp-admin-prohibited": 13,
     ]
-    drop(packet, here, "REJECT with \(with)" + (comment.map { " (\($0))" } ?? ""))
+    drop(packet, here, .rejected(reply: with + (comment.map { " (\($0))" } ?? "")))
     guard with == "tcp-reset" else {
       return sendICMPError(ICMP.unreachable, codes[with] ?? 3, about: packet, here)
     }

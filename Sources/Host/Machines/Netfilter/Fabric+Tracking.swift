@@ -138,9 +138,7 @@ extension Fabric {
     let before = changesSource ? packet.source : packet.destination
     rewrite(&packet.bytes, packet.network, target, source: changesSource, isQuoted: false)
     let after = changesSource ? packet.source : packet.destination
-    note(
-      .translated(
-        "\(changesSource ? "source" : "destination") \(before) becomes \(after) (conntrack)"))
+    note(.translated(isSource: changesSource, from: before, to: after))
     return packet
   }
 

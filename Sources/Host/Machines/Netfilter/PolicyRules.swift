@@ -72,9 +72,9 @@ extension [Rule] {
 
 extension Netfilter {
   /// Why a rule of a chain drops a packet: where NetworkPolicies were asked before it, none of them allowed it.
-  func dropReason(_ table: Int, _ chain: Int) -> String {
+  func dropReason(_ table: Int, _ chain: Int) -> DropReason {
     let own = tables[table].chains[chain]
-    let plain = "a rule of \(tables[table].name) \(own.name) drops it"
+    let tableName: String = tables[table].name
     var names: [String] = []
     var isEgress = false
     for case .chain(let next) in own.rules.map(\.target) {
@@ -84,9 +84,11 @@ extension Netfilter {
       names.append(words[1].replacing("knp.default.", with: ""))
       isEgress = words[2] == "egress"
     }
-    if names.isEmpty { return plain }
-    let way = isEgress ? "go out" : "come in"
-    return "NetworkPolicy \(names.joined(separator: ", ")) does not let it \(way): \(plain)"
+    if names.isEmpty { return .rule(table: tableName, chain: own.name) }
+    let policies: String = names.joined(separator: ", ")
+    return isEgress
+      ? .egressDenied(policies: policies, table: tableName, chain: own.name)
+      : .ingressDenied(policies: policies, table: tableName, chain: own.name)
   }
 }
 

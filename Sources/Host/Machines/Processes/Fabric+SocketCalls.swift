@@ -53,7 +53,7 @@ extension Fabric {
         return .failure(.invalid, 0)
       }
       trail = []
-      note(.sent("\(socket.ownerName) sends a frame"))
+      note(.sent(.frame(program: socket.ownerName)))
       transmit(
         Packet(bytes, network: 14, lineage: newLineage()), on: InterfaceID(here, device))
       return .done
@@ -191,7 +191,8 @@ extension Fabric {
     let result: Result<IPv4Address, Errno>
     if socket.kind == .icmp {
       result = send(
-        bytes, kind: IPv4.icmp, to: address, options, here, describe: "\(socket.ownerName) sends it"
+        bytes, kind: IPv4.icmp, to: address, options, here,
+        describe: .packet(program: socket.ownerName)
       )
     } else {
       if socket.localPort == 0 {
@@ -199,7 +200,8 @@ extension Fabric {
       }
       let own = self[here].sockets[place].localPort
       result = sendDatagram(
-        bytes, from: own, to: address, port, options, here, describe: "\(socket.ownerName) sends it"
+        bytes, from: own, to: address, port, options, here,
+        describe: .packet(program: socket.ownerName)
       )
     }
     switch result {

@@ -81,7 +81,7 @@ extension Fabric {
     }
     let end = view.fragmentOffset + view.payload.count
     guard end <= 65_515, !view.moreFragments || view.payload.count % 8 == 0 else {
-      drop(packet, here, "a fragment of impossible size")
+      drop(packet, here, .invalidFragmentSize)
       return nil
     }
     if !view.moreFragments { queue.totalLength = end }
@@ -93,7 +93,7 @@ extension Fabric {
       // A repeat is ignored, a true overlap ends the whole packet (RFC 5722's reason holds here too).
       if queue.pieces.contains(where: { $0.offset == view.fragmentOffset }) { return nil }
       if let known { self[here].reassembly.remove(at: known) }
-      drop(packet, here, "fragments overlap")
+      drop(packet, here, .overlappingFragments)
       return nil
     }
     queue.pieces.append((view.fragmentOffset, Array(packet.bytes[view.payload])))
@@ -134,7 +134,7 @@ extension Fabric {
     let queue = self[here].reassembly.remove(at: place)
     trail = []
     guard let first = queue.first else { return }
-    drop(first, here, "fragments are missing")
+    drop(first, here, .missingFragments)
     sendICMPError(ICMP.timeExceeded, 1, about: first, here)
   }
 }

@@ -34,7 +34,7 @@ extension Fabric {
     trail = []
     send(
       message.bytes, kind: IPv4.icmp, to: back, options, here,
-      describe: "ICMP error about \(view.source) > \(view.destination)")
+      describe: .icmpError(source: view.source, destination: view.destination))
   }
 
   /// No errors about errors, groups, or what came as a broadcast.
@@ -73,7 +73,7 @@ extension Fabric {
     let here = interface.namespace
     guard let outer = try? IPv4.View(packet.bytes, packet.network..<packet.bytes.count),
       let view = try? ICMP.View(packet.bytes, outer.payload), view.isChecksumValid
-    else { return drop(packet, here, "a malformed ICMP message") }
+    else { return drop(packet, here, .malformedICMP) }
     switch view.type {
     case ICMP.echoRequest: echo(packet, outer, view, here)
     case ICMP.echoReply: echoReply(packet, outer, view, here)
@@ -86,11 +86,11 @@ extension Fabric {
     _ packet: Packet, _ outer: IPv4.View, _ view: ICMP.View, _ here: NamespaceID
   ) {
     guard setting("net.ipv4.icmp_echo_ignore_all", here) != "1" else {
-      return drop(packet, here, "icmp_echo_ignore_all is 1")
+      return drop(packet, here, .echoIgnored)
     }
     let group =
       outer.destination.isMulticast || self[here].broadcastDevice(outer.destination) != nil
-    guard !group else { return drop(packet, here, "an echo request to everybody") }
+    guard !group else { return drop(packet, here, .broadcastEcho) }
     var reply = ICMP.Message(view)
     reply.type = ICMP.echoReply
     var options = SendOptions()
@@ -99,7 +99,7 @@ extension Fabric {
     options.typeOfService = outer.typeOfService
     options.mark = 0
     options.lineage = packet.lineage
-    note(.delivered("the kernel, which answers the echo request"))
+    note(.delivered(.echoResponder))
     send(reply.bytes, kind: IPv4.icmp, to: outer.source, options, here)
   }
 
@@ -113,7 +113,7 @@ extension Fabric {
     for position in 0..<self[here].sockets.count {
       let socket = self[here].sockets[position]
       guard socket.kind == .icmp, socket.localPort == view.identifier else { continue }
-      note(.delivered("a program that pings"))
+      note(.delivered(.pingSocket))
       give(.datagram(datagram), to: self[here].sockets.key(at: position), here)
     }
     trail = []
@@ -124,7 +124,7 @@ extension Fabric {
     _ packet: Packet, _ outer: IPv4.View, _ view: ICMP.View, _ here: NamespaceID
   ) {
     guard let quoted = try? Quoted(view.bytes, view.payload) else {
-      return drop(packet, here, "an ICMP error that quotes too little")
+      return drop(packet, here, .truncatedICMPError)
     }
     if view.type == ICMP.unreachable, view.code == ICMP.fragmentationNeeded, view.mtu > 0 {
       learnMTU(Int(view.mtu), to: quoted.destination, here)
@@ -132,7 +132,7 @@ extension Fabric {
     let notice = ICMPNotice(
       from: outer.source, type: view.type, code: view.code, mtu: Int(view.mtu), quoted: quoted,
       at: moment)
-    note(.delivered("the socket that sent what it is about"))
+    note(.delivered(.originatingSocket))
     trail = []
     for position in 0..<self[here].sockets.count {
       let socket = self[here].sockets[position]

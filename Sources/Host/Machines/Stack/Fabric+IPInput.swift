@@ -7,8 +7,8 @@ extension Fabric {
     let here = interface.namespace
     do {
       let view = try IPv4.View(packet.bytes, packet.network..<packet.bytes.count)
-      guard view.isChecksumValid else { return drop(packet, here, "wrong header checksum") }
-    } catch { return drop(packet, here, error.reason) }
+      guard view.isChecksumValid else { return drop(packet, here, .badChecksum) }
+    } catch { return drop(packet, here, .malformedIPv4(detail: error.reason)) }
     var packet = packet
     if self[here].hasRules, !packet.hasVisitedPrerouting {
       guard let next = prerouting(packet, interface) else { return }
@@ -23,7 +23,7 @@ extension Fabric {
     let here = interface.namespace
     let destination = packet.destination
     guard !isMartian(packet, interface) else {
-      return drop(packet, here, "martian source \(packet.source)")
+      return drop(packet, here, .martianSource(address: packet.source))
     }
     if destination == .broadcast || destination.isMulticast
       || self[here].broadcastDevice(destination) != nil
@@ -36,12 +36,12 @@ extension Fabric {
         device != 0 || interface.device == 0 || !destination.isLoopback
           || self[interface]?.settings.routeLocalnet == true
       else {
-        return drop(packet, here, "martian destination \(destination)")
+        return drop(packet, here, .martianDestination(address: destination))
       }
       return deliver(packet, interface)
     }
     guard self[here].isForwarding else {
-      return drop(packet, here, "\(destination) is not here, and ip_forward is 0")
+      return drop(packet, here, .forwardingDisabled(destination: destination))
     }
     forward(packet, interface)
   }
@@ -73,19 +73,19 @@ extension Fabric {
     }
     note(decision, here)
     guard packet.timeToLive > 1 else {
-      drop(packet, here, "the TTL is used up")
+      drop(packet, here, .ttlExceeded)
       return sendICMPError(ICMP.timeExceeded, 0, about: packet, here)
     }
     let mtu = mtu(decision, to: destination, learned: false, here)
     if packet.ipLength > mtu, packet.dontFragment {
-      drop(packet, here, "\(packet.ipLength) bytes, MTU \(mtu), and DF is set")
+      drop(packet, here, .fragmentationNeeded(length: packet.ipLength, mtu: mtu))
       return sendICMPError(
         ICMP.unreachable, ICMP.fragmentationNeeded, mtu: mtu, about: packet, here)
     }
     var packet = packet
     let before = packet.timeToLive
     let after = IPv4.decrementTimeToLive(&packet.bytes, at: packet.network)
-    note(.timeToLive(from: before, to: after, by: "the kernel"))
+    note(.timeToLive(from: before, to: after, by: .kernel))
     if self[here].hasRules {
       let out = decision.route.device
       guard let next = hook(.forward, packet, here, in: interface.device, out: out) else { return }
@@ -95,7 +95,7 @@ extension Fabric {
   }
 
   private mutating func refuse(_ packet: Packet, _ reason: Errno, _ here: NamespaceID) {
-    drop(packet, here, "no route to \(packet.destination)")
+    drop(packet, here, .noRoute(destination: packet.destination))
     switch reason {
     case .networkUnreachable:
       sendICMPError(ICMP.unreachable, ICMP.netUnreachable, about: packet, here)
@@ -124,7 +124,7 @@ extension Fabric {
     case IPv4.udp: udpInput(packet, interface)
     case IPv4.tcp: tcpInput(packet, interface)
     default:
-      drop(packet, here, "protocol \(packet.kind) is not known here")
+      drop(packet, here, .unknownProtocol(number: packet.kind))
       sendICMPError(ICMP.unreachable, 2, about: packet, here)
     }
   }

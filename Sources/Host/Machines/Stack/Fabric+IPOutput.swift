@@ -29,7 +29,7 @@ extension Fabric {
   @discardableResult
   mutating func send(
     _ payload: [UInt8], kind: UInt8, to destination: IPv4Address, _ options: SendOptions,
-    _ here: NamespaceID, describe: @autoclosure () -> String = ""
+    _ here: NamespaceID, describe: @autoclosure () -> SendReason? = nil
   ) -> Result<IPv4Address, Errno> {
     let decision: RouteDecision
     switch lookup(destination, in: here) {
@@ -56,10 +56,7 @@ extension Fabric {
       header.packet(payload), network: 0, lineage: options.lineage ?? newLineage())
     packet.isLocal = true
     packet.mark = options.mark
-    if outbox.observesFrames {
-      let text = describe()
-      if !text.isEmpty { note(.sent(text)) }
-    }
+    if outbox.observesFrames, let reason = describe() { note(.sent(reason)) }
     note(decision, here)
     if let reason = sendLocally(packet, decision, here, mtu: mtu) { return .failure(reason) }
     return .success(source)
@@ -81,7 +78,7 @@ extension Fabric {
       packet = next
       if (packet.destination, packet.mark) != before {
         guard case .success(let again) = lookup(packet.destination, in: here) else {
-          drop(packet, here, "no route to \(packet.destination)")
+          drop(packet, here, .noRoute(destination: packet.destination))
           return .networkUnreachable
         }
         decision = again
@@ -110,7 +107,7 @@ extension Fabric {
       return sendToNeighbour(packet, interface, nextHop: decision.nextHop)
     }
     if packet.dontFragment {
-      drop(packet, here, "\(packet.ipLength) bytes, MTU \(mtu), and DF is set")
+      drop(packet, here, .fragmentationNeeded(length: packet.ipLength, mtu: mtu))
       return sendICMPError(
         ICMP.unreachable, ICMP.fragmentationNeeded, mtu: mtu, about: packet, here)
     }

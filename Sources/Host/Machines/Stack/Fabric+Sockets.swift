@@ -156,7 +156,7 @@ extension Fabric {
       options.source = asked.destination
       sendDatagram(
         answer, from: socket.localPort, to: asked.source, asked.sourcePort, options, here,
-        describe: "\(service.name) answers")
+        describe: .reply(program: service.name))
     }
   }
 
@@ -176,7 +176,7 @@ extension Fabric {
       options.source = request.local
       sendDatagram(
         answer.bytes, from: request.localPort, to: request.peer, request.peerPort, options, here,
-        describe: "\(socket.ownerName) answers")
+        describe: .reply(program: socket.ownerName))
       return
     }
     let count = request.bytes.count

@@ -8,13 +8,13 @@ extension Fabric {
     guard let outer = try? IPv4.View(packet.bytes, packet.network..<packet.bytes.count),
       let view = try? TCP.View(packet.bytes, outer.payload),
       view.isChecksumValid(from: outer.source, to: outer.destination)
-    else { return drop(packet, here, "a malformed TCP segment") }
+    else { return drop(packet, here, .malformedTCP) }
     let segment = TCP.Segment(view)
     guard let id = tcpSocket(outer, segment, here), let socket = self[here].sockets[key: id] else {
-      drop(packet, here, "nobody listens on TCP port \(segment.destinationPort)")
+      drop(packet, here, .noTCPListener(port: segment.destinationPort))
       return refuse(segment, outer, here, lineage: packet.lineage)
     }
-    note(.delivered("TCP \(socket.ownerName)"))
+    note(.delivered(.tcpSocket(owner: socket.ownerName)))
     trail = []
     if socket.kind == .listener {
       return listen(segment, outer, id, socket, here, lineage: packet.lineage)
@@ -62,7 +62,7 @@ extension Fabric {
     options.lineage = lineage
     send(
       reply.bytes(from: outer.destination, to: outer.source), kind: IPv4.tcp, to: outer.source,
-      options, here, describe: "TCP reset")
+      options, here, describe: .tcpReset)
   }
 
   /// A listening socket answers a SYN and keeps the half-open connection as a socket of its own.

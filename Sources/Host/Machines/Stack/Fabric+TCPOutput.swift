@@ -50,7 +50,7 @@ extension Fabric {
     options.lineage = lineage
     let result = send(
       segment.bytes(from: socket.local, to: remote), kind: IPv4.tcp, to: remote, options, here,
-      describe: "TCP \(flags.names)")
+      describe: .tcpSegment(flags: flags.names))
     // A SYN that the machine itself drops is sent again: tcp_connect listens to ECONNREFUSED alone.
     if case .failure(.connectionRefused) = result, connection.state == .synSent {
       reset(id, .connectionRefused, here)

@@ -7,7 +7,7 @@ extension Fabric {
   mutating func tunTransmit(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
     guard let tun = self[interface]?.tun, tun.queue.count < Device.Tun.longestQueue else {
-      return dropSending(packet, interface, "the queue of the TUN device is full")
+      return dropSending(packet, interface, .tunQueueFull)
     }
     self[here].devices[interface.device]?.tun?.queue.append(packet)
     trail = []
@@ -49,15 +49,15 @@ extension Fabric {
     note(.lease(lease.subnet, lease.node))
     let before = packet.timeToLive
     let after = IPv4.decrementTimeToLive(&bytes, at: 0)
-    note(.timeToLive(from: before, to: after, by: "flanneld"))
+    note(.timeToLive(from: before, to: after, by: .flanneld))
     // flanneld discards without a word.
-    guard after > 0 else { return drop(packet, here, "the TTL is used up in flanneld") }
+    guard after > 0 else { return drop(packet, here, .ttlExceededInFlanneld) }
     var options = SendOptions()
     options.lineage = packet.lineage
     options.source = socket.local == .any ? nil : socket.local
     sendDatagram(
       bytes, from: socket.localPort, to: lease.node, FlannelBackend.udpPort, options, here,
-      describe: "flanneld wraps it in UDP")
+      describe: .flanneldEncapsulation)
   }
 
   private func relaySocket(of interface: InterfaceID) -> Socket? {
@@ -67,7 +67,7 @@ extension Fabric {
   /// flanneld's own ICMP: never about ICMP, TTL 8, from the device's address (send_net_unreachable).
   private mutating func netUnreachable(about packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
-    drop(packet, here, "no lease covers \(packet.destination)")
+    drop(packet, here, .noLease(destination: packet.destination))
     guard packet.kind != IPv4.icmp, let own = self[interface]?.primaryAddress else { return }
     let quote = packet.datagram.prefix(Int(packet.bytes[packet.network] & 15) * 4 + 8)
     var header = IPv4.Header(from: own, to: packet.source, kind: IPv4.icmp)
@@ -77,7 +77,7 @@ extension Fabric {
     let message = ICMP.Message(
       type: ICMP.unreachable, code: ICMP.netUnreachable, payload: Array(quote))
     trail = []
-    note(.sent("flanneld writes an ICMP error about it"))
+    note(.sent(.flanneldICMPError))
     receive(
       Packet(header.packet(message.bytes), network: 0, lineage: packet.lineage), at: interface)
   }
@@ -107,16 +107,16 @@ extension Fabric {
       trail = []
       guard (try? IPv4.View(datagram.bytes)) != nil else { continue }
       var bytes = datagram.bytes
-      note(.delivered("flanneld"))
+      note(.delivered(.program(name: "flanneld")))
       let before = bytes[8]
       let after = IPv4.decrementTimeToLive(&bytes, at: 0)
-      note(.timeToLive(from: before, to: after, by: "flanneld"))
+      note(.timeToLive(from: before, to: after, by: .flanneld))
       let packet = Packet(bytes, network: 0, lineage: datagram.lineage)
       guard after > 0 else {
-        drop(packet, here, "the TTL is used up in flanneld")
+        drop(packet, here, .ttlExceededInFlanneld)
         continue
       }
-      note(.sent("written into \(self[here].deviceName(interface.device))"))
+      note(.sent(.tunWrite(device: self[here].deviceName(interface.device))))
       receive(packet, at: interface)
     }
   }

@@ -8,9 +8,10 @@ extension Fabric {
     guard let outer = try? IPv4.View(packet.bytes, packet.network..<packet.bytes.count),
       let view = try? UDP.View(packet.bytes, outer.payload),
       view.isChecksumValid(from: outer.source, to: outer.destination)
-    else { return drop(packet, here, "a malformed UDP datagram") }
+    else { return drop(packet, here, .malformedUDP) }
     if let id = udpSocket(outer, view, here) {
-      note(.delivered(self[here].sockets[key: id]?.ownerName ?? "a socket"))
+      let owner: String? = self[here].sockets[key: id]?.ownerName
+      note(.delivered(owner.map(Recipient.program) ?? .unknownSocket))
       trail = self[here].sockets[key: id]?.relay != nil ? trail : []
       return give(
         .datagram(
@@ -23,7 +24,7 @@ extension Fabric {
     if let tunnel = tunnelDevice(port: view.destinationPort, here) {
       return decapsulate(packet, view, outer, on: tunnel, here)
     }
-    drop(packet, here, "nobody listens on UDP port \(view.destinationPort)")
+    drop(packet, here, .noUDPListener(port: view.destinationPort))
     sendICMPError(ICMP.unreachable, ICMP.portUnreachable, about: packet, here)
   }
 
@@ -52,7 +53,7 @@ extension Fabric {
   @discardableResult
   mutating func sendDatagram(
     _ payload: [UInt8], from port: UInt16, to destination: IPv4Address, _ destinationPort: UInt16,
-    _ options: SendOptions, _ here: NamespaceID, describe: @autoclosure () -> String
+    _ options: SendOptions, _ here: NamespaceID, describe: @autoclosure () -> SendReason?
   ) -> Result<IPv4Address, Errno> {
     guard payload.count <= 65_507 else { return .failure(.messageTooLong) }
     var options = options
@@ -95,6 +96,6 @@ extension Fabric {
     in namespace: NamespaceID
   ) {
     sendDatagram(
-      payload, from: sourcePort, to: address, port, SendOptions(), namespace, describe: "")
+      payload, from: sourcePort, to: address, port, SendOptions(), namespace, describe: nil)
   }
 }

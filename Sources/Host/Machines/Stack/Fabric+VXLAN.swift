@@ -16,12 +16,12 @@ extension Fabric {
     } else if case .remote(let address)? = self[interface]?.forwarding[key: .zero]?.target {
       remote = address
     } else {
-      return dropSending(packet, interface, "\(target) is in no fdb entry")
+      return dropSending(packet, interface, .noFDBEntry(mac: target))
     }
     note(.encapsulated(target, remote: remote))
     count(interface, sent: packet.bytes.count)
     guard case .success(let decision) = lookup(remote, in: here) else {
-      return dropSending(packet, interface, "no route to \(remote)")
+      return dropSending(packet, interface, .noRoute(destination: remote))
     }
     let mtu = mtu(decision, to: remote, learned: true, here)
     if packet.ipFrameLength > mtu - VXLAN.overhead, packet.isIPv4 {
@@ -76,20 +76,20 @@ extension Fabric {
   ) {
     guard let header = try? VXLAN.View(packet.bytes, view.payload), header.payload.count >= 14
     else {
-      return drop(packet, here, "a malformed VXLAN packet")
+      return drop(packet, here, .malformedVXLAN)
     }
     let device = self[here].devices.firstIndex {
       $0?.tunnel?.identifier == header.identifier && $0?.tunnel?.port == view.destinationPort
     }
     guard let device, self[here].devices[device]?.isUp == true else {
-      return drop(packet, here, "no VXLAN device for VNI \(header.identifier)")
+      return drop(packet, here, .noVXLANDevice(vni: header.identifier))
     }
     let interface = InterfaceID(here, device)
     var inner = Packet(Array(packet.bytes[header.payload]), network: 14, lineage: packet.lineage)
     inner.mark = packet.mark
     let source = inner.bytes.mac(at: 6)
     guard source != self[interface]?.mac else {
-      return drop(packet, here, "a frame of this host's own")
+      return drop(packet, here, .ownFrame)
     }
     if self[interface]?.tunnel?.learning == true, !source.isMulticast {
       let entry = ForwardingEntry(

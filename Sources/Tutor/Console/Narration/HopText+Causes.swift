@@ -43,7 +43,7 @@ extension HopText {
           "帧是发给网桥 \(name) 自己的，所以交给 \(host) 的 IP 层。")
       case .timeToLive(let from, let to, let by):
         Text(
-          "On \(host), \(by) forwards it and so lowers its TTL from \(from) to \(to).",
+          "On \(host), \(by.rawValue) forwards it and so lowers its TTL from \(from) to \(to).",
           "\(host) 转发了数据包，\(brief)。")
       case .encapsulated(let mac, let remote):
         Text(

@@ -29,7 +29,7 @@ package enum HopText {
       case .encapsulated(let mac, let remote): "\(mac) dst \(remote)"
       case .timeToLive(let from, let to, let by):
         Text("TTL \(from) to \(to)", "TTL 从 \(from) 减到 \(to)")[language]
-          + (by == "flanneld" ? Text(" in flanneld", "，在 flanneld 中")[language] : "")
+          + (by == .flanneld ? Text(" in flanneld", "，在 flanneld 中")[language] : "")
       case .lease(let subnet, let node):
         Text("\(subnet) is at node \(node)", "\(subnet) 在节点 \(node)")[language]
       default: sentence(hop, language)
@@ -54,7 +54,7 @@ package enum HopText {
   package static func sentence(_ hop: Hop, _ language: Language) -> String {
     guard language == .chinese else { return hop.text }
     return switch hop {
-    case .sent(let what): sent(what)
+    case .sent(let reason): reason.chinese
     case .route(let decision, let device): "路由 \(decision.route.text(device: device))"
     case .neighbour(let address, let mac, let state):
       "邻居 \(address) lladdr \(mac) \(state.rawValue)"
@@ -64,48 +64,50 @@ package enum HopText {
       mac.isMulticast ? "\(mac) 发往所有端口" : "转发表中没有 \(mac)：发往所有端口"
     case .toBridge(let name): "发给 \(name) 自己：交给 IP"
     case .timeToLive(let from, let to, let by):
-      "\(by == "the kernel" ? "内核" : by + " ")将 TTL 从 \(from) 减到 \(to)"
+      "\(by == .kernel ? "内核" : by.rawValue + " ")将 TTL 从 \(from) 减到 \(to)"
     case .encapsulated(let mac, let remote): "转发表 \(mac) dst \(remote)：封装成 VXLAN"
     case .decapsulated(let by): "由 \(by) 解封装"
     case .lease(let subnet, let node): "租约 \(subnet) 属于节点 \(node)"
     case .fragmented(let mtu, let pieces): "MTU \(mtu)：分成 \(pieces) 片"
     case .reassembled: "分片已重组"
     case .netfilter(let table, let chain, let rule): "\(table) \(chain)：\(rule)"
-    case .translated(let text):
-      text.replacing("destination ", with: "目的地址 ").replacing("source ", with: "源地址 ")
-        .replacing(" becomes ", with: " 改为 ")
+    case .translated(let isSource, let from, let to):
+      "\(isSource ? "源地址" : "目的地址") \(from) 改为 \(to) (conntrack)"
     case .relayed(let request, let to): "\(request) 转给 \(to)"
-    case .delivered(let to): "交给 \(delivered[to] ?? to)"
+    case .delivered(let to): "交给 \(to.chinese)"
     case .wire(let host, let device): "\(host)/\(device) 的另一端"
-    case .dropped(let why): "丢弃：\(DropText.reason(why, language))"
+    case .dropped(let why): "丢弃：\(why.chinese)"
     }
   }
+}
 
-  private static func sent(_ what: String) -> String {
-    if what.hasSuffix(" sends it") { return "\(what.dropLast(9)) 发出" }
-    if what.hasSuffix(" sends a frame") { return "\(what.dropLast(14)) 发出一帧" }
-    if what.hasSuffix(" is an address of this host: it answers") {
-      return "\(what.dropLast(39)) 是本机地址：应答"
+extension SendReason {
+  fileprivate var chinese: String {
+    switch self {
+    case .packet(let program): "\(program) 发出"
+    case .frame(let program): "\(program) 发出一帧"
+    case .arpReply(let address): "\(address) 是本机地址：应答"
+    case .reply(let program): "\(program) 应答"
+    case .tcpSegment, .tcpReset: description
+    case .bridgeBroadcast: "发给所有人：网桥自己也接收"
+    case .gratuitousARP(let address, let mac): "告知邻居：\(address) is at \(mac)"
+    case .tunWrite(let device): "写入 \(device)"
+    case .icmpError(let source, let destination): "ICMP 差错，关于 \(source) > \(destination)"
+    case .flanneldEncapsulation: "flanneld 把它封装进 UDP"
+    case .flanneldICMPError: "flanneld 为此写入一个 ICMP 差错"
     }
-    if what.hasSuffix(" answers") { return "\(what.dropLast(8)) 应答" }
-    for (english, chinese) in beginnings where what.hasPrefix(english) {
-      return chinese + what.dropFirst(english.count)
-    }
-    return what
   }
+}
 
-  private static let delivered = [
-    "the kernel, which answers the echo request": "内核，由它应答回显请求",
-    "a program that pings": "正在 ping 的程序",
-    "the socket that sent what it is about": "发出原数据包的套接字",
-    "a socket": "一个套接字",
-  ]
-
-  private static let beginnings = [
-    ("for everybody: the bridge itself takes it too", "发给所有人：网桥自己也接收"),
-    ("tells its neighbours that ", "告知邻居："),
-    ("written into ", "写入 "), ("ICMP error about ", "ICMP 差错，关于 "),
-    ("flanneld wraps it in UDP", "flanneld 把它封装进 UDP"),
-    ("flanneld writes an ICMP error about it", "flanneld 为此写入一个 ICMP 差错"),
-  ]
+extension Recipient {
+  fileprivate var chinese: String {
+    switch self {
+    case .echoResponder: "内核，由它应答回显请求"
+    case .pingSocket: "正在 ping 的程序"
+    case .originatingSocket: "发出原数据包的套接字"
+    case .unknownSocket: "一个套接字"
+    case .tcpSocket(let owner): "TCP \(owner)"
+    case .program(let name): name
+    }
+  }
 }

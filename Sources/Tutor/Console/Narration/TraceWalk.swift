@@ -139,8 +139,7 @@ package struct TraceWalk: Sendable {
 
   private func losses(_ language: Language) -> String {
     trace.drops.map { drop in
-      let reason = DropText.reason(drop.reason, language)
-      return Text("  dropped: \(reason)\n", "  丢弃：\(reason)\n")[language]
+      Text("  dropped: \(drop.reason)\n", "  丢弃：\(drop.reason.chinese)\n")[language]
     }
     .joined()
   }

@@ -55,6 +55,7 @@ let support: [Target] = layer(
     library("Tree", ["BigNumbers"]),
     library("GoTemplates", ["Tree"]),
     library("Patterns"),
+    library("Getopt"),
     library("Typography"),
     library("Markdown", ["Tree"]),
     library("Simulation", [heap]),
@@ -65,6 +66,7 @@ let support: [Target] = layer(
   tests: [
     library("Mutations", ["Tree", "Simulation"]),
     tests("TreeTests", ["Tree", "GoTemplates", "Mutations"], data: ["Fixtures"]),
+    tests("GetoptTests", ["Getopt"]),
     tests("TypographyTests", ["Typography"]),
     tests("SimulationTests", ["Simulation"]),
     tests("ManifestTests", ["Manifest", "Mutations"], data: ["Fixtures"]),
@@ -77,7 +79,7 @@ let host: [Target] = layer(
     library("Files", ["Tree", "Simulation"], testable),
     library("TLS", ["BigNumbers", "Hashing", "Tree"], testable),
     library("Servers", ["Files", "Patterns", "TLS"], testable),
-    library("Machines", ["Wire", "Simulation", "TLS"], testable),
+    library("Machines", ["Getopt", "Wire", "Simulation", "TLS"], testable),
     library("Sites", ["Tree"], embedsData: true),
   ],
   tests: [
@@ -113,7 +115,7 @@ let tools: [Target] = layer(
   "Tools",
   sources: [
     library("Flags", ["Resources"]),
-    library("Shell", ["Cluster", "GoTemplates", "Sites"]),
+    library("Shell", ["Cluster", "Getopt", "GoTemplates", "Sites"]),
     library(
       "Kubectl", ["Cluster", "Flags", "GoTemplates", "Manifest", "Sites"], testable,
       embedsData: true),

@@ -1,10 +1,11 @@
+import Getopt
 import Simulation
 import Wire
 
 /// arping of iputils 20221126.
 struct Arping {
   static let tool = HostTool("arping") { host throws(Interruption) in
-    let given = Options(host.arguments.dropFirst(), "0AbDfqUVc:I:i:s:S:T:t:w:")
+    let given = Arguments(host.arguments.dropFirst(), flags: "0AbDfqUV", values: "cIisSTtw")
     guard let name = given.operands.first else {
       throw host.fail("arping: destination required\n", status: 1)
     }
@@ -13,11 +14,11 @@ struct Arping {
     }
     let view = try host.view()
     let word =
-      given.value("I") ?? view.space.devices.compactMap { $0 }.first { $0.kind != .loopback }?.name
+      given["I"] ?? view.space.devices.compactMap { $0 }.first { $0.kind != .loopback }?.name
     guard let word, let index = view.space.device(named: word),
       let device = view.space.devices[index]
     else {
-      throw host.fail("arping: Device \(given.value("I") ?? "") not available.", status: 2)
+      throw host.fail("arping: Device \(given["I"] ?? "") not available.", status: 2)
     }
     guard device.isUp else { throw host.fail("Interface \"\(word)\" is down", status: 2) }
     guard device.isEthernet, device.kind != .loopback else {
@@ -27,7 +28,7 @@ struct Arping {
     let own =
       isAnnouncement
       ? target : given.has("D") ? .any : view.space.address(of: index, towards: target) ?? .any
-    let source = given.value("s").flatMap { IPv4Address(parsing: $0) } ?? own
+    let source = given["s"].flatMap { IPv4Address(parsing: $0) } ?? own
     host.print("ARPING \(target) from \(source) \(word)")
     let socket = try host.socket(.packet)
     _ = try host.call(.attach(socket, device: word, isPromiscuous: false))
@@ -35,7 +36,7 @@ struct Arping {
       target: target, source: source, mac: device.mac, isQuiet: given.has("q"),
       keepsBroadcasting: given.has("b"),
       operation: given.has("A") ? ARP.reply : ARP.request)
-    let count = given.number("c")
+    let count = given.integer("c")
     let deadline = given.microseconds("w")
     let start = try host.now()
     while count.map({ arping.sent < $0 }) ?? true {

@@ -1,17 +1,18 @@
+import Getopt
 import Simulation
 import Wire
 
 /// conntrack 1.4.7.
 enum ConntrackTool {
   static let tool = HostTool("conntrack") { host throws(Interruption) in
-    let given = Options(
+    let given = Arguments(
       host.arguments.dropFirst().filter { $0 != "--dst-nat" && $0 != "--src-nat" },
-      "LDFEISCnjgup:s:d:r:q:o:f:m:")
+      flags: "LDFEISCnjgu", values: "psdrqofm")
     let view = try host.view()
     var filter = view.space.netfilter ?? Netfilter()
     var entries = filter.connections.all(at: view.now)
     let kinds: [String: UInt8] = ["tcp": 6, "udp": 17, "icmp": 1]
-    if let word = given.value("p") {
+    if let word = given["p"] {
       guard let kind = kinds[word] else {
         throw host.fail(
           "conntrack v1.4.7 (conntrack-tools): `\(word)' unsupported protocol\nTry `conntrack -h' or 'conntrack --help' for more information.",
@@ -19,10 +20,10 @@ enum ConntrackTool {
       }
       entries = entries.filter { $0.original.kind == kind }
     }
-    if let address = given.value("s").flatMap({ IPv4Address(parsing: $0) }) {
+    if let address = given["s"].flatMap({ IPv4Address(parsing: $0) }) {
       entries = entries.filter { $0.original.source == address }
     }
-    if let address = given.value("d").flatMap({ IPv4Address(parsing: $0) }) {
+    if let address = given["d"].flatMap({ IPv4Address(parsing: $0) }) {
       entries = entries.filter { $0.original.destination == address }
     }
     if given.has("C") {

@@ -1,3 +1,4 @@
+import Getopt
 import Simulation
 import Wire
 
@@ -12,14 +13,14 @@ struct Netcat {
     return try netcat.run(&host)
   }
 
-  private let given: Options
+  private let given: Arguments
   private let isBusybox: Bool
   private var isVerbose: Bool { given.has("v") }
   private var limit: Int64? { given.microseconds("w") }
 
   private init(_ host: inout HostSystem, isBusybox: Bool) throws(Interruption) {
-    given = Options(
-      host.arguments.dropFirst(), "46bCDdFhklNnrStUuvZzI:i:M:m:O:P:p:q:s:T:V:W:w:X:x:")
+    given = Arguments(
+      host.arguments.dropFirst(), flags: "46bCDdFhklNnrStUuvZz", values: "IiMmOPpqsTVWwXx")
     self.isBusybox = isBusybox
     if let problem = given.problem { throw host.fail("nc: \(problem)\n" + Self.usage) }
   }
@@ -59,8 +60,8 @@ struct Netcat {
     let word = isDatagram ? "udp" : "tcp"
     let socket = try host.socket(isDatagram ? .udp : .tcp)
     if given.has("p") || given.has("s") {
-      let own = given.value("p").flatMap { UInt16($0) } ?? 0
-      let source = given.value("s").flatMap { IPv4Address(parsing: $0) } ?? .any
+      let own = given["p"].flatMap { UInt16($0) } ?? 0
+      let source = given["s"].flatMap { IPv4Address(parsing: $0) } ?? .any
       if let reason = try host.bind(socket, source, own) {
         throw host.fail("nc: bind failed: \(reason.text)")
       }
@@ -68,7 +69,8 @@ struct Netcat {
     if let reason = try host.connect(socket, address, port, timeoutMicroseconds: limit) {
       if isBusybox {
         // A refused connection is reported only with `-vv`.
-        if given.flags.count(where: { $0.letter == "v" }) > (reason == .connectionRefused ? 1 : 0) {
+        if given.options.count(where: { $0.letter == "v" }) > (reason == .connectionRefused ? 1 : 0)
+        {
           host.printError("nc: \(given.operands[0]) (\(address):\(port)): \(reason.text)")
         }
       } else if isVerbose {
@@ -129,7 +131,7 @@ struct Netcat {
   }
 
   private func listen(_ host: inout HostSystem) throws(Interruption) -> Int32 {
-    let words = given.value("p").map { [$0] } ?? given.operands.suffix(1)
+    let words = given["p"].map { [$0] } ?? given.operands.suffix(1)
     guard let port = words.last.flatMap({ UInt16($0) }), port > 0 else {
       throw host.fail("nc: missing port with option -l")
     }

@@ -1,10 +1,11 @@
+import Getopt
 import Wire
 
 /// netstat of net-tools 2.10 and BusyBox: the sockets of a namespace.
 enum Netstat {
   static let tool = HostTool("netstat", showsHolders: true) { host throws(Interruption) in
-    let given = Options(
-      host.arguments.dropFirst().filter { !$0.hasPrefix("--") }, "tulnaperWxi")
+    let given = Arguments(
+      host.arguments.dropFirst().filter { !$0.hasPrefix("--") }, flags: "tulnaperWxi")
     if let problem = given.problem { throw host.fail("netstat: \(problem)") }
     if given.has("r") {
       try RouteTool.show(&host, isNumeric: given.has("n"), false, hasMetric: false)

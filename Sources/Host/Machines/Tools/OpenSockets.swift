@@ -1,3 +1,4 @@
+import Getopt
 import Wire
 
 /// `lsof -i`: which program has which socket (lsof 4.95). Other files of processes are listed by who knows those.
@@ -7,9 +8,9 @@ enum OpenSockets {
     let words = host.arguments.dropFirst().flatMap {
       $0.hasPrefix("-") && $0.hasSuffix("i") ? [$0, ""] : [$0]
     }
-    let given = Options(words, "Pntai:")
+    let given = Arguments(words, flags: "Pnta", values: "i")
     if let problem = given.problem { throw host.fail("lsof: \(problem)") }
-    let filter = given.operands.first ?? given.value("i") ?? ""
+    let filter = given.operands.first ?? given["i"] ?? ""
     let port = filter.split(separator: ":", omittingEmptySubsequences: false).last
       .flatMap { UInt16($0) }
     let wanted = filter.lowercased()

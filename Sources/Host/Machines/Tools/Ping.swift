@@ -1,3 +1,4 @@
+import Getopt
 import Simulation
 import Wire
 
@@ -42,8 +43,8 @@ struct Ping {
   var isInterrupted = false
 
   mutating func run(_ host: inout HostSystem) throws(Interruption) -> Int32 {
-    let given = Options(
-      host.arguments.dropFirst(), "4aAbBdDfhLnOqrRUvVc:e:F:i:I:l:m:M:p:Q:s:S:t:T:w:W:")
+    let given = Arguments(
+      host.arguments.dropFirst(), flags: "4aAbBdDfhLnOqrRUvV", values: "ceFiIlmMpQsStTwW")
     if let problem = given.problem { throw host.fail("ping: \(problem)\n" + Self.usage, status: 2) }
     if given.has("V") {
       host.print(
@@ -66,9 +67,9 @@ struct Ping {
     return received == 0 || deadline != nil && received < count ?? 0 ? 1 : 0
   }
 
-  mutating func read(_ given: Options, _ host: inout HostSystem) throws(Interruption) {
-    for (letter, value) in given.flags {
-      let number = value.flatMap { Int($0) }
+  mutating func read(_ given: Arguments, _ host: inout HostSystem) throws(Interruption) {
+    for (letter, value) in given.options {
+      let number = Int(value)
       switch letter {
       case "c":
         guard let number, number > 0 else {
@@ -81,17 +82,17 @@ struct Ping {
         }
         size = number
       case "i":
-        guard let time = value.flatMap(parseSeconds) else {
-          throw host.fail("ping: option argument contains garbage: \(value ?? "")", status: 2)
+        guard let time = parseSeconds(value) else {
+          throw host.fail("ping: option argument contains garbage: \(value)", status: 2)
         }
         // Less than a millisecond is a flood: a hundred probes a second where no answer comes.
         interval = time < 1_000 ? 10_000 : time
       case "W":
-        guard let time = value.flatMap(parseSeconds) else {
-          throw host.fail("ping: option argument contains garbage: \(value ?? "")", status: 2)
+        guard let time = parseSeconds(value) else {
+          throw host.fail("ping: option argument contains garbage: \(value)", status: 2)
         }
         linger = time == 0 ? 10_000_000 : time
-      case "w": deadline = value.flatMap(parseSeconds)
+      case "w": deadline = parseSeconds(value)
       case "t":
         guard let number, let hops = UInt8(exactly: number) else {
           throw outOfRange(value, 0, "255", &host)
@@ -105,14 +106,14 @@ struct Ping {
           throw outOfRange(value, 0, "65535", &host)
         }
         identifier = id
-      case "p": try readPattern(value ?? "", &host)
+      case "p": try readPattern(value, &host)
       case "M":
         switch value {
         case "do": options.discovery = .require
         case "dont": options.discovery = .never
         case "want": options.discovery = .want
         default:
-          throw host.fail("ping: invalid -M argument: \(value ?? "")", status: 2)
+          throw host.fail("ping: invalid -M argument: \(value)", status: 2)
         }
       case "Q": options.typeOfService = number.flatMap { UInt8(exactly: $0) } ?? 0
       case "m": options.mark = number.map { UInt32(truncatingIfNeeded: $0) } ?? 0
@@ -127,9 +128,9 @@ struct Ping {
 
   /// The error of strtol_or_err for an invalid or out-of-range number.
   private func outOfRange(
-    _ value: String?, _ least: Int, _ most: String, _ host: inout HostSystem
+    _ value: String, _ least: Int, _ most: String, _ host: inout HostSystem
   ) -> Interruption {
-    let text = value ?? ""
+    let text = value
     let range = Int(text) == nil ? "" : ": out of range: \(least) <= value <= \(most)"
     return host.fail("ping: invalid argument: '\(text)'\(range)", status: 1)
   }
@@ -152,11 +153,11 @@ struct Ping {
   }
 
   mutating func open(
-    _ given: Options, _ host: inout HostSystem, _ name: String
+    _ given: Arguments, _ host: inout HostSystem, _ name: String
   ) throws(Interruption) -> SocketID {
     var from = ""
     var source = IPv4Address.any
-    if let word = given.value("I") {
+    if let word = given["I"] {
       if let address = IPv4Address(parsing: word) {
         source = address
         from = " from \(address) :"

@@ -1,9 +1,11 @@
+import Getopt
 import Wire
 
 /// ss of iproute2 6.1.
 enum SocketStatistics {
   static let tool = HostTool("ss", showsHolders: true) { host throws(Interruption) in
-    let given = Options(host.arguments.dropFirst().filter { !$0.hasPrefix("--") }, "ltuanpeioH4swx")
+    let given = Arguments(
+      host.arguments.dropFirst().filter { !$0.hasPrefix("--") }, flags: "ltuanpeioH4swx")
     let view = try host.view()
     let wantsTCP = given.has("t") || !given.has("u")
     let wantsUDP = given.has("u") || !given.has("t")
@@ -25,7 +27,7 @@ enum SocketStatistics {
   }
 
   private static func row(
-    _ socket: Socket, _ kind: String, _ state: String, _ given: Options, _ view: HostView
+    _ socket: Socket, _ kind: String, _ state: String, _ given: Arguments, _ view: HostView
   ) -> [String] {
     let local = socket.local == .any ? "0.0.0.0" : "\(socket.local)"
     let remote = socket.remote.map { "\($0):\(socket.remotePort)" } ?? "0.0.0.0:*"

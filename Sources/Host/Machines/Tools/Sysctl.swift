@@ -1,7 +1,9 @@
+import Getopt
+
 /// sysctl of procps 4.
 enum SysctlTool {
   static let tool = HostTool("sysctl") { host throws(Interruption) in
-    let given = Options(host.arguments.dropFirst(), "abdeNnpqwr:f:")
+    let given = Arguments(host.arguments.dropFirst(), flags: "abdeNnpqw", values: "rf")
     var status: Int32 = 0
     guard !given.operands.isEmpty else {
       throw host.fail("\nUsage:\n sysctl [options] [variable[=value] ...]", status: 1)

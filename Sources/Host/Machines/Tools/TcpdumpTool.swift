@@ -1,15 +1,17 @@
+import Getopt
 import Simulation
 import Wire
 
 /// tcpdump 4.99, live on an interface or on `any`.
 struct TcpdumpTool {
   static let tool = HostTool("tcpdump") { host throws(Interruption) in
-    let given = Options(host.arguments.dropFirst(), "AbdDefhIJKlLnNOpqStuUvxX#i:c:s:w:r:y:B:Q:")
-    if let word = given.value("c"), Int(word).map({ $0 > 0 }) != true {
+    let given = Arguments(
+      host.arguments.dropFirst(), flags: "AbdDefhIJKlLnNOpqStuUvxX#", values: "icswryBQ")
+    if let word = given["c"], Int(word).map({ $0 > 0 }) != true {
       throw host.fail("tcpdump: invalid packet count \(word)", status: 1)
     }
     let view = try host.view()
-    let name = given.value("i") ?? "any"
+    let name = given["i"] ?? "any"
     if name != "any", view.space.device(named: name) == nil {
       throw host.fail("tcpdump: \(name): No such device exists\n(No such device exists)", status: 1)
     }
@@ -33,7 +35,7 @@ struct TcpdumpTool {
       .attach(socket, device: name == "any" ? nil : name, isPromiscuous: !given.has("p")))
     var printer = Tcpdump(showsLink: given.has("e"), isVerbose: isVerbose)
     var count = 0
-    let limit = given.number("c") ?? Int.max
+    let limit = given.integer("c") ?? Int.max
     while count < limit {
       guard case .delivery(.frame(let frame)) = try host.receive(socket) else { break }
       guard filter.accepts(frame.bytes, frame.link) else { continue }
@@ -49,7 +51,7 @@ struct TcpdumpTool {
       }
       if given.has("x") || given.has("X") {
         let start =
-          given.flags.filter { $0.letter == "x" || $0.letter == "X" }.count > 1
+          given.options.filter { $0.letter == "x" || $0.letter == "X" }.count > 1
             || frame.link == .raw ? 0 : 14
         host.print(hex(frame.bytes, from: start, withText: given.has("X")), terminator: "")
       }

@@ -1,3 +1,4 @@
+import Getopt
 import Simulation
 import Wire
 
@@ -32,7 +33,7 @@ struct Traceroute {
   private var probes: [Probe] = []
 
   private mutating func run(_ host: inout HostSystem) throws(Interruption) -> Int32 {
-    let given = Options(host.arguments.dropFirst(), "46dFInrTUf:m:N:p:q:s:i:t:w:z:")
+    let given = Arguments(host.arguments.dropFirst(), flags: "46dFInrTU", values: "fmNpqsitwz")
     if let problem = given.problem {
       let word = problem.split(separator: "'").dropFirst().first.map(String.init) ?? ""
       throw host.fail(
@@ -47,10 +48,10 @@ struct Traceroute {
     }
     usesEcho = given.has("I")
     isNumeric = given.has("n")
-    first = given.number("f") ?? 1
-    last = given.number("m") ?? 30
-    queries = given.number("q") ?? 3
-    simultaneous = max(1, given.number("N") ?? 16)
+    first = given.integer("f") ?? 1
+    last = given.integer("m") ?? 30
+    queries = given.integer("q") ?? 3
+    simultaneous = max(1, given.integer("N") ?? 16)
     wait = given.microseconds("w") ?? 5_000_000
     options.discovery = given.has("F") ? .require : .never
     options.reportsErrors = true

@@ -1,3 +1,4 @@
+import Getopt
 import Simulation
 import TLS
 import Wire
@@ -5,7 +6,7 @@ import Wire
 /// wget of BusyBox 1.36 for http and https URLs.
 struct Wget {
   static let tool = HostTool("wget") { host throws(Interruption) in
-    let options = Options(given(host.arguments), "qcSO:T:U:P:o:Y:t:H:D:")
+    let options = Arguments(given(host.arguments), flags: "qcS", values: "OTUPoYtHD")
     guard options.problem == nil, let url = options.operands.first else {
       throw host.fail(usage, status: 1)
     }
@@ -58,15 +59,15 @@ struct Wget {
   private let patience: Int64
   private var bytes: [UInt8] = []
 
-  private init(_ given: Options, _ url: String) {
+  private init(_ given: Arguments, _ url: String) {
     parts = Curl.split(url)
     isQuiet = given.has("q")
     showsHead = given.has("S")
     let last = parts.path.split(separator: "/", omittingEmptySubsequences: false).last ?? ""
-    output = given.value("O") ?? (last.isEmpty ? "index.html" : String(last))
-    agent = given.value("U") ?? "Wget"
-    headers = given.flags.filter { $0.letter == "H" }.compactMap(\.value)
-    data = given.value("D")
+    output = given["O"] ?? (last.isEmpty ? "index.html" : String(last))
+    agent = given["U"] ?? "Wget"
+    headers = given.all("H")
+    data = given["D"]
     // The default timeout is 15 minutes.
     patience = given.microseconds("T") ?? 900_000_000
   }

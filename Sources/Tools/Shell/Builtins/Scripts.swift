@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 import Simulation
 
 // Builtins that run text or other commands.

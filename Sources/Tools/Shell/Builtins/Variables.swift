@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Simulation
 
 // Builtins about the shell's own state.

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 
 /// Programs that write users and groups: `useradd` and its like of Debian, `adduser` and `addgroup` as busybox and Debian
 /// each have them.

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 
 /// Copies (`cp`) or moves (`mv`) files and folders.
 struct Cp: Command {

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 import Resources
 import Simulation
 

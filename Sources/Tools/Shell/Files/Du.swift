@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 import Tree
 
 /// The room that files take, folder by folder, in blocks of 4 KiB.

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 
 /// `gzip`, `gunzip` and `zcat`: a file with the mark of gzip before its text. It does not get smaller: files here are text.
 struct Gzip: Command {

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 
 /// Symbolic links; hard ones are copies here, since no file has two names.
 struct Ln: Command {

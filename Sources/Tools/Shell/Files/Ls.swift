@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 
 /// `ls`: lists folders, as far as the world knows them.
 struct Ls: Command {

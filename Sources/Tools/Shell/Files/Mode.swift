@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 
 /// A mode as `chmod` takes it: `644`, `u+x,go-w`, `a=r` (POSIX.1-2017, chmod).
 struct Mode {

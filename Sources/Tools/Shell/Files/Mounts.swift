@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 
 /// `mount` without arguments: what is mounted where. Nobody mounts anything by hand here.
 struct MountTool: Command {

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Servers
 
 /// `mysql` and `mariadb`: statements for a server, of a line (`-e`), of standard input, or as they are typed; `mysqladmin

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Servers
 
 /// pg_isready: any answer of the server counts, a refusal of the user too.

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 
 /// Removes files and folders; those of the disk are hidden, not touched.
 struct Rm: Command {

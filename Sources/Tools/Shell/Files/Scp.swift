@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 
 /// `scp`: copies a file between the place at hand and a machine, which `HOST:PATH` names.
 struct Scp: Command {

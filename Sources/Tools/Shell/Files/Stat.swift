@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 import Tree
 
 /// `stat`: prints a file's metadata (coreutils, stat).

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 import Tree
 
 /// `tar`: packs files into an archive, lists it, and unpacks it. What is to be compressed stays as it is.

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 
 /// The small part of awk that picks columns: `/pattern/ {print $1, $NF}`, conditions on fields, BEGIN and END prints.
 struct Awk: IncrementalCommand {

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 
 /// Files one behind the other; `less` and `more` show here the same at once, whatever their options.
 struct Cat: IncrementalCommand {

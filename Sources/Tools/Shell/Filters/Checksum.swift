@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Hashing
 import Servers
 import TLS

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 
 /// Columns of each line.
 struct Cut: IncrementalCommand {

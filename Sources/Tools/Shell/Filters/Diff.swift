@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 
 /// How two texts differ (GNU diff's normal and `-u` forms).
 struct Diff: Command {

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Patterns
 
 /// Lines that match (GNU grep 3.8).

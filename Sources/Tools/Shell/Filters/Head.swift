@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 
 /// The first lines or bytes (GNU coreutils 9.1).
 struct Head: IncrementalCommand {

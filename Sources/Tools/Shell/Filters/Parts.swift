@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 import Hashing
 import Tree
 

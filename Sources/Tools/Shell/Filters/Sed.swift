@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Patterns
 
 /// Edits lines (GNU sed 4.9): `s///`, `p`, `d`, `q`, `=`, `y`, `a`, `i`, `c`, `n`, with addresses.

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Tree
 
 /// `tee`: copies standard input to standard output and to files.

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Simulation
 
 /// The last lines or bytes (GNU coreutils 9.1).

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 
 /// Neighbouring lines that are equal, once.
 struct Uniq: Command {

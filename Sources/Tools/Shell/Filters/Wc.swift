@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 
 /// Counts of lines, words and bytes.
 struct Wc: Command {

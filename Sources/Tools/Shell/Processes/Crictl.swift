@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import GoTemplates
 import Patterns
 import Resources

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 import Simulation
 
 /// How much memory a machine has left (procps, free).

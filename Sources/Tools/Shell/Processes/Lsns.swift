@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 
 /// `lsns` of util-linux: each namespace with the number of its processes and the lowest of them.
 struct Lsns: Command {

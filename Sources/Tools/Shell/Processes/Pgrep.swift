@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Patterns
 
 /// Processes by their command lines (`pgrep`), and signals to them (`pkill`).

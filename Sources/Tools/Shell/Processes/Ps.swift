@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Simulation
 
 /// `ps` of procps 4. BusyBox's lists all processes whatever the options, and takes `-o` alone.

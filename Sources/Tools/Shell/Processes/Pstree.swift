@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Tree
 
 /// `pstree` of psmisc 23.6, without threads, which the model's processes do not have.

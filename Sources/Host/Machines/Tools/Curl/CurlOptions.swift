@@ -1,3 +1,4 @@
+import Getopt
 import TLS
 import Wire
 
@@ -55,13 +56,13 @@ struct CurlOptions {
       default: short.append(Self.long[word].map { "-\($0)" } ?? word)
       }
     }
-    let given = Options(short, "sSiIvfkL4gX:H:d:o:w:m:A:u:")
+    let given = Arguments(short, flags: "sSiIvfkL4g", values: "XHdowmAu")
     if let problem = given.problem {
       throw host.fail(
         "curl: option \(problem)\ncurl: try 'curl --help' or 'curl --manual' for more information",
         status: 2)
     }
-    for (letter, value) in given.flags { take(letter, value) }
+    for (letter, value) in given.options { take(letter, value) }
     urls = given.operands[...]
   }
 
@@ -71,7 +72,7 @@ struct CurlOptions {
     return !urls.isEmpty
   }
 
-  private mutating func take(_ letter: Character, _ value: String?) {
+  private mutating func take(_ letter: Character, _ value: String) {
     switch letter {
     case "s": isSilent = true
     case "S": showsErrors = true
@@ -83,14 +84,14 @@ struct CurlOptions {
     case "f": failsOnError = true
     case "k": isInsecure = true
     case "L": follows = true
-    case "X": method = value ?? method
-    case "H": headers.append(value ?? "")
+    case "X": method = value
+    case "H": headers.append(value)
     case "d":
       body = value
       if method == "GET" { method = "POST" }
-    case "o": outputs.append(value ?? "")
+    case "o": outputs.append(value)
     case "w": format = value
-    case "m": limit = value.flatMap(parseSeconds)
+    case "m": limit = parseSeconds(value)
     default: break
     }
   }

@@ -119,6 +119,8 @@ let tools: [Target] = layer(
     library(
       "Kubectl", ["Cluster", "Flags", "GoTemplates", "Manifest", "Sites"], testable,
       embedsData: true),
+    library("Kubeadm", ["Shell"], unoptimized),
+    library("DatabaseClients", ["Shell"], unoptimized),
     library("Etcdctl", ["Cluster", "Flags"], unoptimized),
     library("Docker", ["Cluster", "Flags", "GoTemplates", "Manifest"], unoptimized),
   ],
@@ -132,8 +134,9 @@ let tutor: [Target] = layer(
   "Tutor",
   sources: [
     library(
-      "Console", ["Shell", "Kubectl", "Docker", "Etcdctl", "Typography"], fileByFile,
-      embedsData: true),
+      "Console",
+      ["Shell", "Kubectl", "Docker", "Etcdctl", "Kubeadm", "DatabaseClients", "Typography"],
+      fileByFile, embedsData: true),
     library("Lessons", ["Console", "Markdown"], unoptimized),
     .target(
       name: "Transcripts", dependencies: ["Lessons"], swiftSettings: unoptimized + testable,

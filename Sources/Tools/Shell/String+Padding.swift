@@ -1,14 +1,14 @@
 extension String {
-  func padded(to width: Int) -> String {
+  package func rightPadded(to width: Int) -> String {
     self + String(repeating: " ", count: max(0, width - unicodeScalars.count))
   }
 
-  func leftPadded(to width: Int, with filler: Character = " ") -> String {
+  package func leftPadded(to width: Int, with filler: Character = " ") -> String {
     String(repeating: filler, count: max(0, width - unicodeScalars.count)) + self
   }
 
   /// Without blanks at both ends.
-  var withoutBlanks: String {
+  package var withoutBlanks: String {
     var scalars = unicodeScalars[...]
     while let first = scalars.first, first == " " || first == "\t" { scalars.removeFirst() }
     while let last = scalars.last, last == " " || last == "\t" { scalars.removeLast() }

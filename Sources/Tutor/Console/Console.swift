@@ -1,6 +1,8 @@
 import Cluster
+import DatabaseClients
 import Docker
 import Etcdctl
+import Kubeadm
 import Kubectl
 import Resources
 import Shell
@@ -126,7 +128,9 @@ package struct Console: Sendable {
 
   /// The shell with every program that the prompt knows.
   package static let shell = Shell(
-    commands: [Kubectl(), Docker(), DockerCompose(), Etcdctl(), Etcdutl()], verbs: Verbs.words)
+    commands: [Kubectl(), Docker(), DockerCompose(), Etcdctl(), Etcdutl(), Kubeadm()]
+      + databaseClients,
+    verbs: Verbs.words)
 
   /// Gives a finished capture to whoever writes the disk; a replay drops it.
   package mutating func hand(out path: String, _ bytes: [UInt8]) {

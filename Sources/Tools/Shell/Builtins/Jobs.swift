@@ -29,7 +29,7 @@ extension Interpretation {
         case 143: "Terminated"
         default: "Exit \(end.status)"
         }
-      system.printError("[\(job.number)]+  \(state.padded(to: 24))\(job.line)")
+      system.printError("[\(job.number)]+  \(state.rightPadded(to: 24))\(job.line)")
     }
   }
 
@@ -56,7 +56,7 @@ extension Interpretation {
       let state =
         stopped.contains(job.pid) ? "Stopped" : system.isRunning(job.pid) ? "Running" : "Done"
       system.print(
-        "[\(job.number)]\(sign)  \(state.padded(to: 24))\(job.line)"
+        "[\(job.number)]\(sign)  \(state.rightPadded(to: 24))\(job.line)"
           + (state == "Running" ? " &" : ""))
     }
   }

@@ -42,7 +42,7 @@ enum FileText {
 extension System {
   /// The users and groups of the place, read like any file: a program that is resumed finds them as it did before,
   /// though it has added some since.
-  mutating func readAccounts() throws(Halt) -> Accounts {
+  package mutating func readAccounts() throws(Halt) -> Accounts {
     if context.place == .workstation { return accounts }
     var texts: [String] = []
     for path in ["/etc/passwd", "/etc/group"] {

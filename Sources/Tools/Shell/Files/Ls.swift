@@ -135,8 +135,8 @@ struct Listing {
       let cells = row.cells
       system.print(
         isBusybox
-          ? "\(cells[0]) \(cells[1].leftPadded(to: 4)) \(cells[2].padded(to: 8)) \(cells[3].padded(to: 8)) \(cells[4].leftPadded(to: 9)) \(row.end)"
-          : "\(cells[0]) \(cells[1].leftPadded(to: widths[1])) \(cells[2].padded(to: widths[2])) \(cells[3].padded(to: widths[3])) \(cells[4].leftPadded(to: widths[4])) \(row.end)"
+          ? "\(cells[0]) \(cells[1].leftPadded(to: 4)) \(cells[2].rightPadded(to: 8)) \(cells[3].rightPadded(to: 8)) \(cells[4].leftPadded(to: 9)) \(row.end)"
+          : "\(cells[0]) \(cells[1].leftPadded(to: widths[1])) \(cells[2].rightPadded(to: widths[2])) \(cells[3].rightPadded(to: widths[3])) \(cells[4].leftPadded(to: widths[4])) \(row.end)"
       )
     }
   }
@@ -161,7 +161,7 @@ extension Listing {
       var line = ""
       for (column, place) in stride(from: row, to: names.count, by: height).enumerated() {
         let isLast = place + height >= names.count
-        line += isLast ? names[place] : names[place].padded(to: widths[column])
+        line += isLast ? names[place] : names[place].rightPadded(to: widths[column])
       }
       return line
     }

@@ -82,7 +82,7 @@ struct Df: Command {
         return place == last
           ? row[place]
           : isText
-            ? row[place].padded(to: max(14, widths[place]))
+            ? row[place].rightPadded(to: max(14, widths[place]))
             : row[place].leftPadded(to: widths[place])
       }
       system.print(cells.joined(separator: " "))
@@ -103,7 +103,7 @@ struct Df: Command {
       }
       let share = space.size == 0 ? 0 : (space.used * 100 + space.size / 2) / space.size
       system.print(
-        "\(mount.source.padded(to: 20)) \(cells.joined(separator: " ")) \(String(share).leftPadded(to: 3))% \(mount.point)"
+        "\(mount.source.rightPadded(to: 20)) \(cells.joined(separator: " ")) \(String(share).leftPadded(to: 3))% \(mount.point)"
       )
     }
     return 0

@@ -85,7 +85,7 @@ struct Stat: Command {
     }
     system.print("  File: \(path)" + (node.target.map { " -> " + $0 } ?? ""))
     system.print(
-      "  Size: \(String(node.size).padded(to: 10))\tBlocks: \(String((node.size + 4095) / 4096 * 8).padded(to: 10)) IO Block: 4096   \(kind(node))"
+      "  Size: \(String(node.size).rightPadded(to: 10))\tBlocks: \(String((node.size + 4095) / 4096 * 8).rightPadded(to: 10)) IO Block: 4096   \(kind(node))"
     )
     system.print(
       "Access: (\(mode)/\(FileText.mode(node)))  Uid: \(owner(node.user, users))   Gid: \(owner(node.group, groups))"

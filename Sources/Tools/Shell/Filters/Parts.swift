@@ -130,10 +130,11 @@ struct Hexdump: Command {
         let pairs = stride(from: 0, to: row.count, by: 2).map {
           row[$0..<min($0 + 2, row.count)].map(hex).joined()
         }
-        system.print("\(number(start)): \(pairs.joined(separator: " ").padded(to: 39))  \(text)")
+        system.print(
+          "\(number(start)): \(pairs.joined(separator: " ").rightPadded(to: 39))  \(text)")
       } else {
         let halves = [row.prefix(8), row.dropFirst(8)].map { half in
-          half.map(hex).joined(separator: " ").padded(to: 23)
+          half.map(hex).joined(separator: " ").rightPadded(to: 23)
         }
         system.print("\(number(start))  \(halves[0])  \(halves[1])  |\(text)|")
       }

@@ -98,7 +98,7 @@ struct Printf: Command {
         return false
       }
       if flags.contains("-") {
-        result += text.padded(to: size)
+        result += text.rightPadded(to: size)
       } else if flags.contains("0"), letter != "s", letter != "b", letter != "c" {
         let sign = text.hasPrefix("-") || text.hasPrefix("+") ? String(text.prefix(1)) : ""
         result +=

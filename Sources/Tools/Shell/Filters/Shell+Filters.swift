@@ -12,11 +12,11 @@ extension Shell {
       Cut(), Date(), Df(), Diff(), PathPart(name: "dirname"), Echo(), Find(), Free(),
       Grep(name: "grep"),
       Grep(name: "egrep"), Grep(name: "fgrep"), Head(), Identity(name: "hostname"),
-      Identity(name: "id"), Journalctl(), JQ(), Kubeadm(), Ln(), Ls(), Mkdir(), MountTool(),
+      Identity(name: "id"), Journalctl(), JQ(), Ln(), Ls(), Mkdir(), MountTool(),
       Cp(name: "mv"), Cat(name: "less"), Cat(name: "more"), Cmp(), Dd(), Du(), Expr(), Mktemp(),
       Paste(), ProgramNumbers(name: "killall"), ProgramNumbers(name: "pidof"), Shuf(), SSHKeygen(),
       Truncate(name: "fallocate"), Truncate(name: "truncate"),
-      Nl(), OpenSSL(), Perl(), PostgresClient(), PostgresReadiness(), RedisClient(),
+      Nl(), OpenSSL(), Perl(),
       Printenv(), Printf(), Pgrep(name: "pgrep"),
       Pgrep(name: "pkill"), Ps(), Pstree(), Lsns(), Nsenter(),
       Readlink(name: "readlink"), Readlink(name: "realpath"),
@@ -32,5 +32,5 @@ extension Shell {
       PythonPackages(name: "pip"), PythonPackages(name: "pip3"), PythonModule(name: "flask"),
       PythonModule(name: "uvicorn"), PythonModule(name: "gunicorn"),
     ] + Editor.all + NetworkTool.all + AccountTool.all + Checksum.all + Hexdump.all
-    + MachineFact.all + MySQLClient.all + Gzip.all
+    + MachineFact.all + Gzip.all
 }

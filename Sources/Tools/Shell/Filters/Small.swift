@@ -184,7 +184,7 @@ struct Column: Command {
     for row in rows {
       try system.spend(bytes: widths.reduce(0, +))
       let cells = row.enumerated().map { place, cell in
-        place == row.count - 1 ? cell : cell.padded(to: widths[place])
+        place == row.count - 1 ? cell : cell.rightPadded(to: widths[place])
       }
       system.print(cells.joined(separator: options["o"] ?? "  "))
     }

@@ -32,7 +32,7 @@ struct PackageList: Command {
     for item in packages.items
     where arguments.count < 2 || arguments.dropFirst().contains(item.name) {
       system.print(
-        "\(item.isHeld ? "hi" : "ii")  \(item.name.padded(to: 14)) \(item.version.padded(to: 12)) \("amd64".padded(to: 12)) \(purposes[item.name] ?? "")"
+        "\(item.isHeld ? "hi" : "ii")  \(item.name.rightPadded(to: 14)) \(item.version.rightPadded(to: 12)) \("amd64".rightPadded(to: 12)) \(purposes[item.name] ?? "")"
       )
     }
     return 0

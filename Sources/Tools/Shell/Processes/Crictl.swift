@@ -201,7 +201,7 @@ struct Crictl: Command {
     }
     for row in rows {
       let cells = row.indices.map { place in
-        place == row.count - 1 ? row[place] : row[place].padded(to: widths[place])
+        place == row.count - 1 ? row[place] : row[place].rightPadded(to: widths[place])
       }
       system.print(cells.joined())
     }

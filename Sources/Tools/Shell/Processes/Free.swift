@@ -27,7 +27,7 @@ struct Free: Command {
     // BusyBox's first column begins one place further left.
     let width = isBusybox ? 11 : 12
     func line(_ title: String, _ cells: [String]) -> String {
-      title.padded(to: 8) + (cells.first ?? "").leftPadded(to: width)
+      title.rightPadded(to: 8) + (cells.first ?? "").leftPadded(to: width)
         + cells.dropFirst().map { $0.leftPadded(to: 12) }.joined()
     }
     system.print(
@@ -94,7 +94,8 @@ struct Top: Command {
       let time =
         "\(used / 6000):\(String(used / 100 % 60 + 100).dropFirst()).\(String(used % 100 + 100).dropFirst())"
       let cells = [
-        String(entry.number).leftPadded(to: 7), users.text(entry.user).padded(to: 8), " 20   0",
+        String(entry.number).leftPadded(to: 7), users.text(entry.user).rightPadded(to: 8),
+        " 20   0",
         String(entry.memory * 3 / 1024).leftPadded(to: 7),
         String(entry.memory / 1024).leftPadded(to: 6),
         String(entry.memory / 2048).leftPadded(to: 6), entry.state,
@@ -130,7 +131,7 @@ extension Top {
       let size = entry.memory * 3 / 1024
       let cells = [
         String(entry.number).leftPadded(to: 5), String(entry.parent).leftPadded(to: 5),
-        users.text(entry.user).padded(to: 8), (entry.state).padded(to: 4),
+        users.text(entry.user).rightPadded(to: 8), (entry.state).rightPadded(to: 4),
         (size > 99_999 ? "\(size / 1024)m" : String(size)).leftPadded(to: 5),
         String(entry.memory * 300 / max(1, memory.total)).leftPadded(to: 3) + "%",
         "  0", String(entry.cpu * 100 / load.capacity).leftPadded(to: 3) + "%", entry.command,

@@ -36,7 +36,8 @@ struct Lsns: Command {
     let widths = (0..<5).map { index in rows.map { $0[index].count }.max() ?? 0 }
     for row in rows {
       let cells = widths.enumerated().map { index, width in
-        index == 1 || index == 4 ? row[index].padded(to: width) : row[index].leftPadded(to: width)
+        index == 1 || index == 4
+          ? row[index].rightPadded(to: width) : row[index].leftPadded(to: width)
       }
       system.print((cells + [row[5]]).joined(separator: " "))
     }

@@ -72,7 +72,7 @@ struct MachineFact: Command {
         ("xt_MASQUERADE", "16384", "2"), ("br_netfilter", "36864", "0"),
         ("bridge", "319488", "1 br_netfilter"), ("overlay", "163840", "12"),
       ] {
-        system.print("\(module.padded(to: 19)) \(size.leftPadded(to: 8))  \(users)")
+        system.print("\(module.rightPadded(to: 19)) \(size.leftPadded(to: 8))  \(users)")
       }
     default: break
     }

@@ -16,7 +16,7 @@ struct Ps: Command {
     if isBusybox, !options.has("o") {
       system.print("PID   USER     TIME  COMMAND")
       for entry in table {
-        let user = users.text(entry.user).padded(to: 8)
+        let user = users.text(entry.user).rightPadded(to: 8)
         system.print("\(String(entry.number).leftPadded(to: 5)) \(user)  0:00 \(entry.command)")
       }
       return 0

@@ -69,7 +69,7 @@ struct PsColumn {
   /// The cell at the column's width; the last one of a row is as long as it is.
   func cell(_ text: String, isLast: Bool) -> String {
     if isNumber { return text.leftPadded(to: width) }
-    return isLast ? text : String(text.prefix(width)).padded(to: width)
+    return isLast ? text : String(text.prefix(width)).rightPadded(to: width)
   }
 }
 

@@ -138,11 +138,11 @@ struct Systemctl: Command {
 
   private func list(_ units: [MachineUnit], _ system: inout System) -> Int32 {
     let width = units.map { $0.name.count + 8 }.max() ?? 0
-    system.print("  \("UNIT".padded(to: width)) LOAD   ACTIVE   SUB     DESCRIPTION")
+    system.print("  \("UNIT".rightPadded(to: width)) LOAD   ACTIVE   SUB     DESCRIPTION")
     for unit in units {
       let state = unit.isRunning ? "active   running" : "inactive dead   "
       system.print(
-        "  \((unit.name + ".service").padded(to: width)) loaded \(state) \(unit.description)")
+        "  \((unit.name + ".service").rightPadded(to: width)) loaded \(state) \(unit.description)")
     }
     system.print("\n\(units.count) loaded units listed.")
     return 0

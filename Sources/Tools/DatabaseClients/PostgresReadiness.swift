@@ -1,6 +1,7 @@
 import Cluster
 import Getopt
 import Servers
+import Shell
 
 /// pg_isready: any answer of the server counts, a refusal of the user too.
 struct PostgresReadiness: Command {

@@ -122,7 +122,7 @@ struct KubeadmCertificates {
 
   /// `Jan 01, 2027 00:00 UTC`.
   private static func date(_ seconds: Int64) -> String {
-    Date.text("%b %d, %Y %H:%M UTC", seconds, microseconds: 0)
+    Timestamp(microseconds: seconds * 1_000_000).formatted("%b %d, %Y %H:%M UTC")
   }
 
   private func show(_ rows: [[String]], _ system: inout System) {

@@ -2,6 +2,7 @@ import Cluster
 import Getopt
 import Resources
 import Servers
+import Shell
 
 /// psql: statements for a PostgreSQL server, of a line or as they are typed.
 struct PostgresClient: Command {
@@ -52,7 +53,9 @@ struct PostgresClient: Command {
     var options = Options()
     options.host = given["h"] ?? variables["PGHOST"] ?? ""
     options.port = given["p"] ?? variables["PGPORT"] ?? "5432"
-    let own = try Names.users(&system).text(system.fileUser.user)
+    let uid: Int64 = system.fileUser.user
+    let own: String =
+      try system.readAccounts().users.first { $0.number == uid }?.name ?? String(uid)
     options.user = given["U"] ?? given.operands.dropFirst().first ?? variables["PGUSER"] ?? own
     options.database = given["d"] ?? given.operands.first ?? variables["PGDATABASE"] ?? options.user
     options.password = variables["PGPASSWORD"] ?? ""

@@ -1,11 +1,12 @@
 import Cluster
 import Resources
+import Shell
 import Tree
 
 /// kubeadm, as far as a cluster that is there needs it: certificates, tokens, upgrades.
-struct Kubeadm: Command {
-  let name = "kubeadm"
-  let isInContainers = false
+package struct Kubeadm: Command {
+  package let name = "kubeadm"
+  package let isInContainers = false
   private static let commands = [
     "certs check-expiration", "certs renew NAME|all",
     "join ADDRESS --token TOKEN --discovery-token-ca-cert-hash HASH", "reset",
@@ -13,7 +14,9 @@ struct Kubeadm: Command {
     "upgrade node", "version",
   ]
 
-  func run(
+  package init() {}
+
+  package func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let rest = Array(arguments.dropFirst())
@@ -77,7 +80,9 @@ struct Kubeadm: Command {
     let widths = (rows.first ?? []).indices.map { column in
       rows.map { $0[column].utf8.count }.max() ?? 0
     }
-    return rows.map { row in zip(row, widths).map { $0.padded(to: $1 + 3) }.joined().withoutBlanks }
-      .joined(separator: "\n")
+    return rows.map { row in
+      zip(row, widths).map { $0.rightPadded(to: $1 + 3) }.joined().withoutBlanks
+    }
+    .joined(separator: "\n")
   }
 }

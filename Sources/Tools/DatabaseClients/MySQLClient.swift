@@ -1,6 +1,7 @@
 import Cluster
 import Getopt
 import Servers
+import Shell
 
 /// `mysql` and `mariadb`: statements for a server, of a line (`-e`), of standard input, or as they are typed; `mysqladmin
 /// ping` asks whether one is there.
@@ -175,7 +176,7 @@ struct MySQLClient: Command {
           let isRight = columns[place].isNumber && !isHead
           let text =
             isRight
-            ? row[place].leftPadded(to: widths[place]) : row[place].padded(to: widths[place])
+            ? row[place].leftPadded(to: widths[place]) : row[place].rightPadded(to: widths[place])
           return " \(text) |"
         }.joined()
     }

@@ -1,0 +1,31 @@
+import Cluster
+import Machines
+
+/// One conversation with a server on the network: all that is said, and all that comes back.
+enum Exchanges {
+  enum Answer {
+    case bytes([UInt8])
+    case failure(String)
+  }
+
+  /// Clients are in the images of their servers, and on machines.
+  static func require(_ server: String, for name: String, _ system: inout System) throws(Halt) {
+    guard case .container = system.context.place, !system.hasServer(server) else { return }
+    throw .exit(127, "sh: \(name): not found")
+  }
+
+  static func ask(
+    _ host: String, _ port: String, _ bytes: [UInt8], _ system: inout System
+  ) throws(Halt) -> Answer {
+    system.beginCapture()
+    let status = try system.runTool(["exchange", host, port], input: Exchange.text(bytes))
+    let output = system.endCapture()
+    switch status {
+    case 0?: return .bytes(Exchange.bytes(output))
+    case Exchange.unknownName?: return .failure("Name or service not known")
+    case Exchange.refused?: return .failure("Connection refused")
+    case nil: return .failure("Network is unreachable")
+    default: return .failure("Connection timed out")
+    }
+  }
+}

@@ -30,21 +30,29 @@ import Testing
     }
   }
 
-  @Test func rowsNameFieldsThatExistOnceEach() {
-    check(FieldTables.topics, columns: 2)
-    check([FieldTables.enumerations], columns: 1)
-    check([FieldTables.typeNames], columns: 1)
+  @Test func everyFileBelongsToATable() {
+    for path in EmbeddedFiles.paths where path.hasPrefix("explain/") {
+      #expect(FieldTables.Table.allCases.contains { path.hasPrefix($0.rawValue) }, "\(path)")
+    }
   }
 
-  private func check(_ tables: [String], columns: Int) {
+  @Test(arguments: FieldTables.Table.allCases)
+  func rowsNameFieldsThatExistOnceEach(table: FieldTables.Table) {
     var unused: Set<String> = []
     for structure in Self.structures {
       for field in structure.fields { unused.insert("\(structure.name).\(field.name)") }
     }
-    for row in tables.flatMap(FieldTables.rows(of:)) {
+    let rows: [FieldTables.Row] = FieldTables.rows(of: table)
+    #expect(!rows.isEmpty)
+    for row in rows {
       let isKnown = unused.remove(row.key) != nil
       #expect(isKnown, "\(row.key) is no field, or has two rows")
-      #expect(row.columns.count == columns, "\(row.key)")
+      switch table {
+      case .descriptions: #expect(!FieldTables.text(of: row.key).english.isEmpty, "\(row.key)")
+      case .enumerations:
+        #expect(FieldTables.values(of: row.key).count == row.value.array?.count, "\(row.key)")
+      case .typeNames: #expect(FieldTables.typeName(of: row.key) != nil, "\(row.key)")
+      }
     }
   }
 }

@@ -29,13 +29,11 @@ extension WorldSetup {
     do throws(StrictYAMLError) { document = try StrictYAML.document(text) } catch {
       throw WorldFileError(line: error.line, problem: error.problem)
     }
-    try self.init(document)
+    try self.init(document.value, FileReader(document))
   }
 
-  private init(_ document: ManifestDocument) throws(WorldFileError) {
+  init(_ root: Value, _ reader: FileReader) throws(WorldFileError) {
     self.init()
-    let reader = FileReader(document)
-    let root = document.value
     try reader.check(root, at: "", fields: Self.sections)
     if let format = root["format"]?.int, format != 1 {
       throw reader.error(

@@ -1,0 +1,2 @@
+- registry.k8s.io/metrics-server/metrics-server:v0.8.0
+- docker.io/rancher/local-path-provisioner:v0.0.31

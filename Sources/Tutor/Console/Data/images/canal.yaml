@@ -1,0 +1,4 @@
+- docker.io/calico/node:v3.30.3
+- docker.io/calico/cni:v3.30.3
+- docker.io/calico/kube-controllers:v3.30.3
+- docker.io/flannel/flannel:v0.24.4

@@ -1,0 +1,6 @@
+- include: images/kubeadm-node.yaml
+- registry.k8s.io/etcd:3.5.16-0
+- registry.k8s.io/kube-apiserver:v1.32.13
+- registry.k8s.io/kube-controller-manager:v1.32.13
+- registry.k8s.io/kube-scheduler:v1.32.13
+- registry.k8s.io/coredns/coredns:v1.11.3

@@ -1,0 +1,6 @@
+- include: preloaded-images
+- registry.k8s.io/kube-proxy:v1.32.13
+- registry.k8s.io/pause:3.10
+- ghcr.io/flannel-io/flannel:v0.26.7
+- ghcr.io/flannel-io/flannel-cni-plugin:v1.6.2-flannel1
+- include: images/addons.yaml

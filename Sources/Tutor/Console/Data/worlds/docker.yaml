@@ -1,0 +1,7 @@
+format: 1
+name: docker
+machines:
+- name: node-1
+- name: node-2
+- name: node-3
+docker: [server-1, server-2, server-3]

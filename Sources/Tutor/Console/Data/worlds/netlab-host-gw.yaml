@@ -1,0 +1,3 @@
+format: 1
+name: netlab-host-gw
+network: {laboratory: host-gw}

@@ -1,0 +1,3 @@
+format: 1
+name: netlab-vxlan
+network: {laboratory: vxlan}

@@ -1,0 +1,4 @@
+format: 1
+name: default
+machines:
+- name: node-1

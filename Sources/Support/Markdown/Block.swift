@@ -3,6 +3,7 @@ package struct Block: Hashable, Sendable {
   package enum Content: Hashable, Sendable {
     case paragraph([Inline])
     case item([Inline])
+    case numberedItem(Int, [Inline])
     /// One of the answers to choose from, by its letter.
     case choice(String, [Inline])
     /// Words of the interview text.
@@ -21,7 +22,7 @@ package struct Block: Hashable, Sendable {
   package var inlines: [Inline] {
     switch content {
     case .paragraph(let parts), .item(let parts), .quote(let parts), .question(let parts): parts
-    case .choice(_, let parts): parts
+    case .choice(_, let parts), .numberedItem(_, let parts): parts
     case .code, .commands: []
     }
   }

@@ -14,6 +14,8 @@ package struct MarkdownReader {
   /// The lines of the file before this text.
   private let before: Int
   private var position = 0
+  /// The latest numbered item under this heading: its number, and the position after it.
+  private var lastItem: (number: Int, end: Int)?
 
   /// - Parameter before: the lines of the file before this text, where it is a part of one.
   package init(_ text: String, before: Int = 0) {
@@ -35,6 +37,7 @@ package struct MarkdownReader {
         return .block(try fence(line, number))
       } else if let level = headingLevel(line) {
         position += 1
+        lastItem = nil
         return .heading(level, String(line.dropFirst(level)).trimmed, line: number)
       } else {
         return .block(try paragraph(number))
@@ -79,23 +82,51 @@ package struct MarkdownReader {
 
   private mutating func paragraph(_ number: Int) throws(MarkdownProblem) -> Block {
     let first = lines[position]
-    let kind = Opening(first)
+    let kind = numberedOpening() ?? Opening(first)
     var text = String(first.dropFirst(kind.length))
     position += 1
     while position < lines.count, let more = continuation(lines[position], of: kind) {
       text = joined(text, more)
       position += 1
     }
+    if case .numbered(let item, _) = kind { lastItem = (item, position) }
     let parts = try InlineReader(number, text.trimmed).parts()
     let content: Block.Content =
       switch kind {
       case .plain: .paragraph(parts)
       case .item: .item(parts)
+      case .numbered(let item, _): .numberedItem(item, parts)
       case .choice(let letter): .choice(letter, parts)
       case .quote: .quote(parts)
       case .question: .question(parts)
       }
     return Block(content: content, line: number)
+  }
+
+  /// The numbered item at the current line. A list has at least two items, because an explanation
+  /// often starts with the answer: `64. A bridge is not a router.`
+  private func numberedOpening() -> Opening? {
+    guard let marker = Self.marker(lines[position]) else { return nil }
+    if let lastItem,
+      marker.number == lastItem.number + 1
+        || lines[lastItem.end..<position].allSatisfy(\.trimmed.isEmpty)
+    {
+      return .numbered(lastItem.number + 1, length: marker.length)
+    }
+    let next = lines[(position + 1)...].first { headingLevel($0) != nil || Self.marker($0) != nil }
+    guard let following = next.flatMap(Self.marker),
+      (0...1).contains(following.number - marker.number)
+    else { return nil }
+    return .numbered(marker.number, length: marker.length)
+  }
+
+  /// The `1. ` or `1) ` that a line starts with.
+  private static func marker(_ line: String) -> (number: Int, length: Int)? {
+    let digits = line.prefix(while: \.isNumber)
+    guard digits.count < 10, let number = Int(digits),
+      [". ", ") "].contains(line[digits.endIndex...].prefix(2))
+    else { return nil }
+    return (number, digits.count + 2)
   }
 
   /// Chinese lines are joined without a blank, others with one.
@@ -111,7 +142,8 @@ package struct MarkdownReader {
       return nil
     }
     if headingLevel(line) != nil { return nil }
-    let next = Opening(line)
+    if case .numbered = kind, Self.marker(line) != nil { return nil }
+    let next = numberedOpening() ?? Opening(line)
     if kind == .quote, next == .quote { return String(line.dropFirst(2)) }
     return next == .plain ? line.trimmed : nil
   }
@@ -120,6 +152,7 @@ package struct MarkdownReader {
 /// How a paragraph begins.
 private enum Opening: Equatable {
   case plain, item, choice(String), quote, question
+  case numbered(Int, length: Int)
 
   init(_ line: String) {
     if line.hasPrefix("- ") {
@@ -142,6 +175,7 @@ private enum Opening: Equatable {
     case .plain: 0
     case .item, .quote, .question: 2
     case .choice: 3
+    case .numbered(_, let length): length
     }
   }
 }

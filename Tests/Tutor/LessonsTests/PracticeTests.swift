@@ -126,10 +126,10 @@ import Testing
   @Test(arguments: [
     (
       "    form: number", "    form: nunber",
-      "questions.yaml:9: questions[0].form: nunber is not one of"
+      "questions.yaml:9: questions[0].form: unsupported value nunber"
     ),
     ("<more>?\"", "<mroe>?\"", "questions.yaml:6: questions[0]: scaled: vars has no mroe"),
-    ("    reach: [{count: pods, equals: 0}]\n", "", "reach is missing"),
+    ("    reach: [{count: pods, equals: 0}]\n", "", "missing required field reach"),
     ("      - {text: Pod, event: {does: creates, kind: pod}}\n", "", "items are 3 to 8"),
     (
       "    source: https://kubernetes.io/docs/concepts/architecture/\n", "",

@@ -1,7 +1,7 @@
 import Foundation
 import Lessons
 
-/// Questions and tasks small enough to read in a test: one of each kind, as the guide in lessons/README.md has them.
+/// Questions and tasks small enough to read in a test: one of each kind.
 enum SmallPractice {
   static let index = """
     format: 1

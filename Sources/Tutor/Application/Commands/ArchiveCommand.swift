@@ -12,6 +12,9 @@ struct ArchiveCommand: ParsableCommand {
       "Run this before you hand out a course. It writes to the course's revisions folder, and transcripts then keep their grades after any edit.",
       "请在发布课程之前运行。存档写入课程的 revisions 目录，此后无论怎样修改课程，已有记录的成绩都不受影响。"))
 
+  @Argument(
+    help: .localized("A course or lesson folder; same as --lessons.", "课程目录，作用与 --lessons 相同。"))
+  var folder: String?
   @Option(help: .lessons) var lessons: String?
   @Option(
     help: .localized(
@@ -30,21 +33,24 @@ struct ArchiveCommand: ParsableCommand {
 
   mutating func run() throws {
     _ = try Languages.chosen(lang)
-    let folder = try CourseFiles.folder(lessons)
-    let files = try CourseFiles.find(folder)
+    let target = try Classroom(folder ?? lessons)
+    var indexes: [String: RevisionIndex] = [:]
     var writes: [(path: String, text: String)] = []
     var changed: [String] = []
     do {
-      var index = try RevisionIndex(files)
-      for content in try contents(of: Classroom(from ?? folder)) {
-        let before = index
+      for content in try contents(of: from.map { try Classroom($0) } ?? target) {
+        let files = archive(for: content, in: target)
+        let before = try indexes[files.root] ?? RevisionIndex(files)
+        var index = before
         let (item, revision) = try index.add(content, release: release, in: files)
-        if let revision { writes.append((item.path, revision.text)) }
-        if index != before { changed.append(item.name) }
+        guard index != before else { continue }
+        if let revision { writes.append((files.location(of: item.path), revision.text)) }
+        writes.append((files.location(of: RevisionIndex.path), index.text))
+        indexes[files.root] = index
+        changed.append(item.name)
       }
-      writes.append((RevisionIndex.path, index.text))
     } catch let problem as LessonProblem {
-      throw Leave(status: 3, message: "kubestep: \(problem.description)")
+      throw Leave(broken: problem)
     }
     let names = changed.joined(separator: ", ")
     guard !changed.isEmpty else {
@@ -55,21 +61,28 @@ struct ArchiveCommand: ParsableCommand {
         Text("not archived: \(names); run kubestep archive", "尚未存档：\(names)；请运行 kubestep archive"),
         status: 1)
     }
-    Disk.makeFolder(folder + "/revisions", mode: 0o777)
     for (path, text) in writes {
-      let file = try AtomicFile(folder + "/" + path, mode: 0o666)
+      Disk.makeFolder(Disk.folder(of: path), mode: 0o777)
+      let file = try AtomicFile(path, mode: 0o666)
       try file.write(text)
       try file.commit()
     }
     Output.write(Speech.fitted(localized("Archived \(names).\n", "已存档：\(names)。\n")))
   }
 
+  /// A standalone lesson keeps its revisions in its own folder, so that they move with it.
+  private func archive(for content: Content, in classroom: Classroom) -> LessonFiles {
+    let item = classroom.course.items.first { Content.subject(ofLesson: $0.id) == content.subject }
+    guard classroom.course.isStandalone, let item else { return classroom.files }
+    return classroom.files.subfolder(item.folder)
+  }
+
   private func contents(of classroom: Classroom) throws -> [Content] {
     let lessons = try classroom.course.present.map {
       Content(try classroom.lesson($0.id), in: classroom.files)
     }
-    guard classroom.files.has("practice.yaml") else { return lessons }
-    return try lessons
-      + ["quiz", "exam", "interview"].map { try Content(classroom.practice(), mode: $0) }
+    guard Practice.exists(in: classroom.files) else { return lessons }
+    let modes = classroom.files.has("practice.yaml") ? ["quiz", "exam", "interview"] : ["quiz"]
+    return try lessons + modes.map { try Content(classroom.practice(), mode: $0) }
   }
 }

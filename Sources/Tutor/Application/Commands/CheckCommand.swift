@@ -1,83 +1,112 @@
 import ArgumentParser
 import Lessons
+import Resources
 import Terminal
 
 /// `kubestep check [LESSON…]`: proves the course.
 struct CheckCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check",
-    abstract:
-      "Prove the course: solutions, wrong attempts, wrong predictions, claims, both languages.")
+    abstract: localized("Check lessons and questions by running them.", "实际运行课程和题目，检查是否有误。"),
+    discussion: localized(
+      "Exit code: 0 no errors, 1 a check failed, 3 a file is invalid. Warnings do not affect it.",
+      "退出码：0 没有错误，1 有检查未通过，3 文件格式有误。警告不影响退出码。"))
 
   @Argument(
-    help:
-      "Lessons (by id, number, folder or file), single questions or exam tasks, or practice for all of these; everything when none is named."
-  )
+    help: .localized(
+      "Lessons (ID, number, folder or file), question or exam task IDs, or 'practice' for all questions and tasks (default: everything).",
+      "课程（ID、编号、目录或文件）、题目或考试任务的 ID；practice 表示所有题目和任务（默认检查全部）。"))
   var names: [String] = []
-  @Option(help: "For how many learners' seeds questions and tasks are proved.") var seeds: Int = 1
-  @Option(help: "The folder of the lessons.") var lessons: String?
+  @Option(
+    help: .localized(
+      "Number of random seeds to try for each question and task.", "每道题目和任务要尝试的随机数种子个数。"))
+  var seeds: Int = 1
+  @Flag(
+    help: .localized(
+      "Apply the built-in course's style rules and treat warnings as errors.",
+      "采用内置课程的风格规范，并把警告视为错误。"))
+  var strict: Bool = false
+  @Option(help: .language) var lang: String?
+  @Option(help: .lessons) var lessons: String?
 
   mutating func run() throws {
-    // `check lessons/05-selectors/en.md`: the lesson that the file belongs to, in the course around it.
-    let places = names.map { CourseFiles.lesson(at: $0) }
-    names = zip(names, places).map { name, place in place?.lesson ?? name }
-    let files = try CourseFiles.find(lessons ?? places.lazy.compactMap { $0?.course }.first)
-    let proof: CourseProof
-    do throws(LessonProblem) { proof = try CourseProof(files) } catch {
-      throw Leave(status: 3, message: "kubestep: \(error.description)")
+    _ = try Languages.chosen(lang)
+    var status: Int32 = 0
+    var targets: [Proving.Target] = []
+    if names.isEmpty { targets = try self.targets(in: CourseFiles.folder(lessons), &status) }
+    let paths = try names.map { try CourseFolder.path(named: $0, lessons: lessons) }
+    for (name, path) in zip(names, paths) {
+      if let path {
+        targets += try self.targets(in: path, &status)
+      } else {
+        let files = try CourseFiles.find(lessons ?? paths.compactMap { $0 }.first)
+        targets.append(Proving.Target(name: try id(of: name, files), folder: files.root))
+      }
     }
-    var worst: Int32 = 0
-    var known: [String] = []
-    for name in names { known.append(try self.known(name, proof, files)) }
-    if names.count == 1, let name = known.first {
-      let item = proof.course.find(name)
-      let result =
-        name == "practice"
-        ? practice(files) : item.map(proof.proof) ?? practice(files, only: [name])
-      return try leave(after: result)
+    if targets.count == 1 {
+      status = max(status, try check(targets[0]))
+    } else {
+      let options =
+        ["--seeds=\(seeds)", "--lang=" + Speech.language.rawValue] + (strict ? ["--strict"] : [])
+      status = max(status, try Proving(targets: targets, options: options).run())
     }
-    if names.isEmpty {
-      let whole = proof.proofOfCourse()
-      if !whole.holds { worst = whole.isBroken ? 3 : 1 }
-      Output.write(whole.text)
-      known = proof.course.present.map(\.id) + ["practice"]
-    }
-    let folder = (lessons ?? places.lazy.compactMap { $0?.course }.first).map { ["--lessons", $0] }
-    worst = max(
-      worst, try Proving(names: known, options: ["--seeds", String(seeds)] + (folder ?? [])).run())
-    if worst > 0 { throw Leave(status: worst) }
+    if status > 0 { throw Leave(status: status) }
   }
 
-  private func leave(after proof: Proof) throws {
-    Output.write(proof.text)
-    if proof.isBroken { throw Leave(status: 3) }
-    if !proof.holds { throw Leave(status: 1) }
+  /// What a folder holds. For a whole course, this first checks the files that its lessons share.
+  private func targets(in path: String, _ status: inout Int32) throws -> [Proving.Target] {
+    let folder = try CourseFolder(path)
+    let proof = try courseProof(folder.files)
+    if folder.lesson == nil || proof.course.isStandalone && folder.files.has("glossary.yaml") {
+      status = max(status, report(proof.proofOfCourse()))
+    }
+    var ids = proof.course.present.filter { $0.folder == folder.lesson ?? $0.folder }.map(\.id)
+    if folder.lesson == nil || proof.course.isStandalone, Practice.exists(in: folder.files),
+      !ids.contains("practice")
+    {
+      ids.append("practice")
+    }
+    return ids.map { Proving.Target(name: $0, folder: folder.files.root) }
   }
 
-  /// The id of what a name stands for: a lesson, a question, an exam task, or `practice`.
-  private func known(
-    _ name: String, _ proof: CourseProof, _ files: LessonFiles
-  ) throws -> String {
+  /// The ID that a name stands for: a lesson, a question, an exam task, or `practice`.
+  private func id(of name: String, _ files: LessonFiles) throws -> String {
+    let course = try CourseFiles.course(files)
     if name == "practice" { return name }
     if let known = try? Practice(files), known.question(name) ?? known.task(name) != nil {
       return name
     }
-    guard let item = proof.course.find(name) else {
-      // A broken file of questions hides all of them.
-      _ = try PracticeFiles.reading { () throws(LessonProblem) in try Practice(files) }
-      throw CourseFiles.unknown(lesson: name, proof.course)
+    // A broken file of questions hides all of them.
+    if course.find(name) == nil, Practice.exists(in: files) {
+      _ = try PracticeFiles.practice(files)
     }
-    guard item.isPresent else {
-      throw Leave(
-        status: 2,
-        message:
-          "kubestep: the lesson \(item.id) is still to come; present: true in course.yaml takes it in"
-      )
-    }
-    return item.id
+    return try CourseFiles.item(name, in: course).id
   }
 
-  private func practice(_ files: LessonFiles, only: [String] = []) -> Proof {
-    PracticeProof.proof(files, seeds: 1...UInt64(max(1, min(seeds, 100_000))), only: only)
+  private func check(_ target: Proving.Target) throws -> Int32 {
+    let proof = try courseProof(CourseFiles.find(target.folder))
+    let isPractice = target.name == "practice"
+    var status: Int32 = 0
+    if let item = proof.course.present.first(where: { $0.id == target.name }) {
+      status = report(proof.proof(of: item))
+      // A lesson may itself be called `practice`.
+      guard isPractice, Practice.exists(in: proof.files) else { return status }
+    }
+    let result = PracticeProof.proof(
+      proof.files, seeds: 1...UInt64(max(1, min(seeds, 100_000))),
+      only: isPractice ? [] : [target.name])
+    return max(status, report(result))
+  }
+
+  private func courseProof(_ files: LessonFiles) throws -> CourseProof {
+    var files = files
+    if strict { files.isStrict = true }
+    do throws(LessonProblem) { return try CourseProof(files) } catch { throw Leave(broken: error) }
+  }
+
+  /// Prints a result and returns its exit code.
+  private func report(_ proof: Proof) -> Int32 {
+    Output.write(proof.text)
+    return proof.isBroken ? 3 : proof.holds ? 0 : 1
   }
 }

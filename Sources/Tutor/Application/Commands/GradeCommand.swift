@@ -55,6 +55,7 @@ struct GradeCommand: ParsableCommand {
     }
     let text = try assignment.map(AssignmentFile.text)
     let file = try text.map { try AssignmentFile($0, path: assignment ?? "", factory) }
+    lessons = factory.folder
     let arguments = workerArguments
     let pool = WorkerPool(
       size: min(jobs ?? ProcessInfo.processInfo.activeProcessorCount, 256), limits: limits

@@ -10,21 +10,29 @@ import Typography
 struct LearnCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "learn",
-    abstract: "A lesson; without a name, where you were, or the first one that is not done.",
-    discussion:
-      "On a terminal it goes on where you were. Without one it reads lines from standard input, starts afresh, and exits with 0 when the lesson was passed, else 1."
+    abstract: localized("Start or resume a lesson.", "开始或继续学习一课。"),
+    discussion: localized(
+      "In a terminal, the lesson resumes where you left off. Otherwise it starts from the beginning and reads standard input; the exit code is 0 if you pass and 1 if you do not.",
+      "在终端中运行时，从上次的位置继续。否则从头开始并读取标准输入；通过时退出码为 0，未通过为 1。")
   )
 
-  @Argument(help: "A lesson, by id or number.") var lesson: String?
-  @Option(help: "en or zh-Hans.") var lang: String?
-  @Option(help: "The seed of everything random.") var seed: UInt64 = 1
-  @Option(help: "Whose progress it is.") var learner: String?
-  @Option(help: "Record the session to a file.") var record: String?
+  @Argument(
+    help: .localized(
+      "Lesson ID, number or folder (default: your current lesson).", "课程的 ID、编号或目录（默认为当前正在学习的一课）。"))
+  var lesson: String?
+  @Option(help: .language) var lang: String?
+  @Option(help: .localized("Random seed.", "随机数种子。")) var seed: UInt64 = 1
+  @Option(help: .localized("Learner ID; each learner has separate progress.", "学习者 ID，每人的进度分别保存。"))
+  var learner: String?
+  @Option(help: .record) var record: String?
   @Option(help: PassMark.help) var pass: PassMark?
-  @Flag(help: "Begin the lesson anew.") var fresh = false
-  @Option(help: "The folder of the lessons.") var lessons: String?
+  @Flag(help: .localized("Start the lesson over.", "从头开始这一课。")) var fresh = false
+  @Option(help: .lessons) var lessons: String?
 
   mutating func run() throws {
+    if let name = lesson, let folder = try CourseFolder.path(named: name, lessons: lessons) {
+      (lesson, lessons) = (nil, folder)
+    }
     let asked = self
     try MainActor.assumeIsolated { try asked.start() }
   }
@@ -34,9 +42,10 @@ struct LearnCommand: ParsableCommand {
     let language = try Languages.chosen(lang)
     let factory = SessionFactory(lessons: lessons)
     let course = try factory.classroom().course
+    let lesson = try lesson ?? factory.classroom().namedLesson
     let isInteractive = profile.isInputTerminal
     let progress =
-      isInteractive || learner != nil ? ProgressFiles(learner: learner) : nil
+      isInteractive || learner != nil ? ProgressFiles(learner: learner, course: course) : nil
     let lessonNames = course.present.map(\.id)
     var overview = progress?.overview(lessonNames, language) ?? ProgressFiles.Overview()
     var name =
@@ -152,10 +161,13 @@ struct LearnCommand: ParsableCommand {
     if let learner { words += ["--learner", learner] }
     if let lessons { words += ["--lessons", lessons] }
     if recording.paths.count > 1 { words += ["--record"] + recording.paths.suffix(1) }
-    return words.map { word in
-      !word.isEmpty && word.allSatisfy { $0.isLetter || $0.isNumber || "-_./".contains($0) }
-        ? word : "'" + word.replacing("'", with: "'\\''") + "'"
-    }.joined(separator: " ")
+    return words.map(Self.shellWord).joined(separator: " ")
+  }
+
+  /// A word, quoted if a shell needs it to be.
+  static func shellWord(_ word: String) -> String {
+    !word.isEmpty && word.allSatisfy { $0.isLetter || $0.isNumber || "-_./".contains($0) }
+      ? word : "'" + word.replacing("'", with: "'\\''") + "'"
   }
 
   /// A quiz, an interview or an exam in the middle of a lesson, as its own command begins it.
@@ -172,7 +184,8 @@ struct LearnCommand: ParsableCommand {
     var stem = path.hasSuffix(".cast") ? String(path.dropLast(5)) : path
     if stem.hasSuffix("-" + lesson) { stem.removeLast(lesson.count + 1) }
     let name = stem + "-" + next + ".cast"
-    Speech.message("kubestep: \(next) is recorded in \(name)\n")
+    Speech.message(
+      localized("kubestep: recording \(next) to \(name)\n", "kubestep：\(next) 将记录到 \(name)\n"))
     return name
   }
 }
@@ -190,7 +203,7 @@ enum CourseList {
         ? Text("  (done)", "（已完成）")
         : overview.notPassed.contains(item.id)
           ? Text("  (over, not passed)", "（已结束，未通过）") : Text("", "")
-      let head = "  \(item.folder.prefix(2))  \(item.id)".padded(to: width)
+      let head = "  \(item.number)  \(item.id)".padded(to: width)
       text += (item.title[language] + state[language]).hanging(behind: head, width: columns)
     }
     let count = course.items.count - course.present.count

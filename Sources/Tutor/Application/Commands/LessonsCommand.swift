@@ -5,18 +5,19 @@ import Tree
 
 /// `kubestep lessons [--json]`: the course.
 struct LessonsCommand: ParsableCommand {
-  static let configuration = CommandConfiguration(commandName: "lessons", abstract: "The course.")
+  static let configuration = CommandConfiguration(
+    commandName: "lessons", abstract: localized("List the lessons.", "列出所有课程。"))
 
-  @Flag(help: "As JSON.") var json = false
-  @Option(help: "en or zh-Hans.") var lang: String?
-  @Option(help: "The folder of the lessons.") var lessons: String?
+  @Flag(help: .localized("Print JSON.", "以 JSON 格式输出。")) var json = false
+  @Option(help: .language) var lang: String?
+  @Option(help: .lessons) var lessons: String?
 
   mutating func run() throws {
     let language = try Languages.chosen(lang)
     let files = try CourseFiles.find(lessons)
     let course = try CourseFiles.course(files)
     guard json else {
-      let progress = ProgressFiles()
+      let progress = ProgressFiles(learner: nil, course: course)
       let overview = progress.overview(course.present.map(\.id), language)
       let profile = TerminalProfile.current()
       let columns = profile.isOutputTerminal ? profile.columns : .max

@@ -14,7 +14,10 @@ extension AssignmentFile {
     return text
   }
 
-  /// Parses an assignment and checks it against the course.
+  /// Parses an assignment and checks it against the course. If it names a lesson folder, the
+  /// factory switches to that folder.
+  ///
+  /// - Parameter path: empty in a grading worker, which gets the folder as `--lessons`.
   init(_ text: String, path: String, _ factory: SessionFactory) throws {
     do {
       try self.init(parsing: text) { time in
@@ -23,16 +26,39 @@ extension AssignmentFile {
         }
         return offset(time.unixSeconds - Int64(offset(time.unixSeconds)))
       }
-      let classroom = try factory.classroom()
-      guard case .lesson(let name) = work else { return }
-      guard let item = classroom.course.find(name), item.isPresent else {
-        let known = classroom.course.present.map(\.id).joined(separator: ", ")
-        throw LessonProblem("", workLine, "unknown lesson \(name); the lessons are \(known)")
-      }
-      work = .lesson(item.id)
-    } catch let problem as LessonProblem {
-      throw Leave(path: path, problem)
+    } catch {
+      throw Leave(path: path, error)
     }
+    guard case .lesson(let name) = work else {
+      _ = try factory.classroom()
+      return
+    }
+    work = .lesson(try lessonID(name, path: path, factory))
+  }
+
+  private func lessonID(_ name: String, path: String, _ factory: SessionFactory) throws -> String {
+    let isPath = name.contains("/") || name.hasPrefix(".")
+    let base = Disk.folder(of: path)
+    let folder = name.hasPrefix("/") || base.isEmpty ? name : base + "/" + name
+    let hasFolder = !path.isEmpty && CourseFolder.isLesson(folder)
+    if !isPath, let item = try factory.classroom().course.find(name), item.isPresent,
+      item.id == name || !hasFolder
+    {
+      return item.id
+    }
+    if hasFolder { factory.folder = folder }
+    let classroom = try factory.classroom()
+    if hasFolder || isPath || path.isEmpty, let id = classroom.namedLesson { return id }
+    let known = classroom.course.present.map(\.id).joined(separator: localized(", ", "、"))
+    let problem =
+      isPath
+      ? Text(
+        "cannot find \(name)/lesson.yaml relative to this file; put the folder there or pass it with --lessons",
+        "找不到 \(name)/lesson.yaml（相对于此文件）；请把课程目录放到该位置，或用 --lessons 指定")
+      : Text(
+        "unknown lesson \(name); the lessons are \(known); for another course, pass --lessons FOLDER",
+        "没有课程 \(name)；现有课程：\(known)；其他课程请用 --lessons 指定目录")
+    throw Leave(path: path, line: workLine, problem)
   }
 }
 

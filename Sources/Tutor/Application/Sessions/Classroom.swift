@@ -8,12 +8,18 @@ package final class Classroom {
   package let course: Course
   let files: LessonFiles
   let glossary: Glossary
+  let isBuiltIn: Bool
+  /// The ID of the lesson whose folder was named instead of a course's.
+  let namedLesson: String?
   private var lessons: [String: Lesson] = [:]
   private var opened: Practice?
 
   init(_ folder: String?) throws {
-    files = try CourseFiles.find(folder)
+    let location = try CourseFolder(CourseFiles.folder(folder))
+    files = location.files
+    isBuiltIn = location.isBuiltIn
     course = try CourseFiles.course(files)
+    namedLesson = course.items.first { $0.folder == location.lesson }?.id
     glossary = try CourseFiles.glossary(files)
   }
 

@@ -1,59 +1,56 @@
 import FoundationEssentials
 import Glibc
 import Lessons
+import Resources
 import Shell
 
 /// Where the course is found: `--lessons`, then `$KUBESTEP_LESSONS`, then beside the binary or above it.
 package enum CourseFiles {
   package static func find(_ flag: String?) throws -> LessonFiles {
-    let folder = try folder(flag)
-    return LessonFiles { path in
-      // The course's own files only: neither a path nor a symbolic link leads out of the folder.
-      Disk.isInside(folder, path) ? Disk.read(folder + "/" + path).text : nil
-    }
+    try CourseFolder(folder(flag)).files
   }
 
   static func folder(_ flag: String?) throws -> String {
     if let flag {
       guard Disk.isFolder(flag) else {
-        throw Leave(status: 2, message: "kubestep: \(flag) is no folder of lessons")
+        throw Leave(path: flag, Text("no such folder", "没有这个目录"))
       }
       return flag
     }
     if let given = ProcessInfo.processInfo.environment["KUBESTEP_LESSONS"], !given.isEmpty {
       guard Disk.isFolder(given) else {
         throw Leave(
-          status: 2, message: "kubestep: KUBESTEP_LESSONS names \(given), which is no folder")
+          path: given,
+          Text("no such folder (set by KUBESTEP_LESSONS)", "没有这个目录（由 KUBESTEP_LESSONS 指定）"))
       }
       return given
     }
-    var place = Disk.binaryFolder
-    for _ in 0..<6 {
-      // Beside the program, or where a package of the system puts them.
-      for folder in ["/lessons", "/share/kubestep/lessons"]
-      where Disk.read(place + folder + "/course.yaml").text != nil { return place + folder }
-      place = Disk.folder(of: place)
-    }
+    if let path = CourseFolder.builtInPath { return path }
     throw Leave(
-      status: 2,
-      message:
-        "kubestep: the lessons are not beside the program; name their folder with --lessons or KUBESTEP_LESSONS"
-    )
+      Text(
+        "cannot find the built-in course; specify its folder with --lessons or KUBESTEP_LESSONS",
+        "找不到内置课程；请用 --lessons 或 KUBESTEP_LESSONS 指定课程目录"))
   }
 
   package static func course(_ files: LessonFiles) throws -> Course {
-    do throws(LessonProblem) { return try Course(files) } catch {
-      throw Leave(status: 3, message: "kubestep: \(error.description)")
+    do throws(LessonProblem) { return try Course(files) } catch { throw Leave(broken: error) }
+  }
+
+  static func item(_ name: String, in course: Course) throws -> Course.Item {
+    guard let item = course.find(name) else { throw unknown(lesson: name, course) }
+    guard item.isPresent else {
+      throw Leave(
+        Text(
+          "lesson \(item.id) is not available yet (course.yaml does not set present: true)",
+          "课程 \(item.id) 尚未推出（course.yaml 中未设置 present: true）"))
     }
+    return item
   }
 
   static func lesson(_ name: String, _ course: Course, _ files: LessonFiles) throws -> Lesson {
-    guard let item = course.find(name) else { throw unknown(lesson: name, course) }
-    guard item.isPresent else {
-      throw Leave(status: 2, message: "kubestep: the lesson \(item.id) is still to come")
-    }
+    let item = try item(name, in: course)
     do throws(LessonProblem) { return try course.lesson(item, files) } catch {
-      throw Leave(status: 3, message: "kubestep: \(error.description)")
+      throw Leave(broken: error)
     }
   }
 
@@ -62,33 +59,38 @@ package enum CourseFiles {
     let lessons = course.present.map(\.id)
     let commands = Kubestep.configuration.subcommands.compactMap { $0.configuration.commandName }
     let near = Spelling.nearest(to: name, among: lessons + commands)
-    let advice = near.map { "did you mean \($0)? There are " } ?? "there are "
+    let advice =
+      near.map { localized("; did you mean \($0)?", "；你是想输入 \($0) 吗？") } ?? localized(".", "。")
+    let list = lessons.joined(separator: localized(", ", "、"))
     return Leave(
-      status: 2,
-      message:
-        "kubestep: there is no lesson \(name); \(advice)\(lessons.joined(separator: ", "))")
+      Text(
+        "unknown lesson \(name)\(advice) Available lessons: \(list)",
+        "没有课程 \(name)\(advice)现有课程：\(list)"))
   }
 
-  /// The course and the lesson's folder that a path leads to, whether to the folder or a file in it; nil for other words.
-  static func lesson(at path: String) -> (course: String, lesson: String)? {
-    guard path.contains("/") || Disk.isFolder(path) || Disk.read(path).text != nil else {
-      return nil
-    }
-    let whole = path.hasPrefix("/") ? path : FileManager.default.currentDirectoryPath + "/" + path
-    var parts = whole.split(separator: "/").filter { $0 != "." }.map(String.init)
-    while parts.count > 1 {
-      let name = parts.removeLast()
-      let folder = "/" + parts.joined(separator: "/")
-      if Disk.read(folder + "/course.yaml").text != nil { return (folder, name) }
-    }
-    return nil
-  }
-
-  /// The glossary; a course may do without.
+  /// The glossary. Standalone lessons without one use that of the built-in course.
   static func glossary(_ files: LessonFiles) throws -> Glossary {
-    guard files.has("glossary.yaml") else { return .empty }
-    do throws(LessonProblem) { return try Glossary(files) } catch {
-      throw Leave(status: 3, message: "kubestep: \(error.description)")
+    guard files.has("glossary.yaml") else {
+      guard !files.standaloneFolders.isEmpty, let path = CourseFolder.builtInPath else {
+        return .empty
+      }
+      return try glossary(find(path))
     }
+    do throws(LessonProblem) { return try Glossary(files) } catch { throw Leave(broken: error) }
+  }
+}
+
+extension Leave {
+  /// An error in a course file.
+  init(broken problem: LessonProblem) {
+    self.init(
+      path: problem.file, line: problem.line, Text(problem.message, problem.message), status: 3)
+  }
+}
+
+extension ProgressFiles {
+  /// Standalone lessons keep their progress apart, because their IDs may be those of a course.
+  init(learner: String?, course: Course) {
+    folder = ProgressFiles(learner: learner).folder + (course.isStandalone ? "/standalone" : "")
   }
 }

@@ -1,5 +1,7 @@
 import Lessons
+import Resources
 import Transcripts
+import Tree
 
 /// The content that a session runs on: the installed course, or an archived revision of it.
 struct Edition {
@@ -24,8 +26,11 @@ struct Edition {
 
 /// Finds and caches the editions of a course.
 final class Editions {
+  /// A revision and the folder whose archive holds it.
+  private typealias Archived = (item: RevisionIndex.Item, files: LessonFiles)
+
   private let classroom: Classroom
-  private var index: RevisionIndex?
+  private var indexes: [String: RevisionIndex] = [:]
   private var loaded: [String: Edition] = [:]
 
   init(_ classroom: Classroom) { self.classroom = classroom }
@@ -34,6 +39,9 @@ final class Editions {
     if let known = loaded[start.subject] { return known }
     let edition: Edition
     if start.kind == "lesson" {
+      guard classroom.course.present.contains(where: { $0.id == start.lesson }) else {
+        throw missingCourse(for: start)
+      }
       let lesson = try classroom.lesson(start.lesson)
       edition = Edition(
         material: .lesson(lesson), digest: Content(lesson, in: classroom.files).digest)
@@ -54,20 +62,24 @@ final class Editions {
     let installed = Result { try self.installed(for: start) }
     let current = try? installed.get()
     if let current, current.digest == content { return [current] }
-    let archived = try revisions().filter { $0.subject == start.subject }.reversed()
+    let archived = try revisions(for: start).reversed()
     let named = archived.first {
       content.isEmpty
-        ? $0.releases.contains(start.provenance.engine) : $0.contents.contains(content)
+        ? $0.item.releases.contains(start.provenance.engine) : $0.item.contents.contains(content)
     }
     var editions: [Edition] = []
     if let named {
-      if let current, named.contents.contains(current.digest) { return [current] }
+      if let current, named.item.contents.contains(current.digest) { return [current] }
       editions = [try load(named)]
       // Only a digest rules out that the release was used with an edited course.
       if !content.isEmpty { return editions }
     }
-    let others = try archived.filter { $0 != named && !$0.contents.contains(current?.digest ?? "") }
-      .map(load)
+    // The built-in course may have unrelated content under the same ID.
+    if classroom.isBuiltIn, start.setup["standalone"] == true { throw missingCourse(for: start) }
+    let others = try archived.filter {
+      $0.item != named?.item && !$0.item.contents.contains(current?.digest ?? "")
+    }
+    .map(load)
     for var edition in [current].compactMap({ $0 }) + others {
       edition.isExact = false
       editions.append(edition)
@@ -75,24 +87,45 @@ final class Editions {
     return editions.isEmpty ? [try installed.get()] : editions
   }
 
-  private func revisions() throws -> [RevisionIndex.Item] {
-    if index == nil {
-      index = try PracticeFiles.reading { () throws(LessonProblem) in
-        try RevisionIndex(classroom.files)
-      }
-    }
-    return index?.items ?? []
+  /// A transcript never says where its course is, so the user has to.
+  private func missingCourse(for start: SessionStart) -> Leave {
+    let content =
+      start.kind == "lesson"
+      ? Text("lesson \(start.lesson)", "课程（\(start.lesson)）") : Text("question bank", "题库")
+    let root = classroom.files.root
+    let place = classroom.isBuiltIn ? Text("the built-in course", "内置课程") : Text(root, " \(root) ")
+    return Leave(
+      Text(
+        "this transcript's \(content.english) is not from \(place.english); pass --lessons FOLDER with the folder that contains its lesson.yaml or course.yaml",
+        "这份记录的\(content.chinese)不在\(place.chinese)中；请用 --lessons 指定其 lesson.yaml 或 course.yaml 所在的目录"
+      ))
   }
 
-  private func load(_ item: RevisionIndex.Item) throws -> Edition {
-    if let known = loaded[item.path] { return known }
-    let material = try PracticeFiles.reading { () throws(LessonProblem) -> Edition.Material in
-      let revision = try Revision(path: item.path, in: classroom.files)
-      if revision.folder.isEmpty { return .practice(try Practice(revision.files)) }
-      return .lesson(try Lesson(folder: revision.folder, in: revision.files))
+  /// The revisions in the lesson's own folder and in the course's archive, oldest first.
+  private func revisions(for start: SessionStart) throws -> [Archived] {
+    let own = classroom.course.items.filter { $0.id == start.lesson && $0.folder != "." }
+    var revisions: [Archived] = []
+    for files in own.map({ classroom.files.subfolder($0.folder) }) + [classroom.files] {
+      let index =
+        try indexes[files.root]
+        ?? PracticeFiles.reading { () throws(LessonProblem) in try RevisionIndex(files) }
+      indexes[files.root] = index
+      revisions += index.items.filter { $0.subject == start.subject }.map { ($0, files) }
     }
-    let edition = Edition(material: material, revision: item.name)
-    loaded[item.path] = edition
+    return revisions
+  }
+
+  private func load(_ archived: Archived) throws -> Edition {
+    let location = archived.files.location(of: archived.item.path)
+    if let known = loaded[location] { return known }
+    let material = try PracticeFiles.reading { () throws(LessonProblem) -> Edition.Material in
+      let revision = try Revision(path: archived.item.path, in: archived.files)
+      let files = revision.files(at: location)
+      if revision.folder.isEmpty { return .practice(try Practice(files)) }
+      return .lesson(try Lesson(folder: revision.folder, in: files))
+    }
+    let edition = Edition(material: material, revision: archived.item.name)
+    loaded[location] = edition
     return edition
   }
 }

@@ -43,6 +43,10 @@ extension SessionFactory {
         let questions = try practice.interviewQuestions().filter { chosen.contains($0.id) }
         // In the order in which they were chosen.
         let ordered = chosen.compactMap { id in questions.first { $0.id == id } }
+        guard !ordered.isEmpty else {
+          throw LessonProblem(
+            classroom.files.root, nil, localized("no interview questions found", "没有找到面试题"))
+        }
         let claims = edition.revision == nil ? try Claims(classroom.files) : nil
         return Interview(ordered, claims, seed: start.seed, on: stage)
       }

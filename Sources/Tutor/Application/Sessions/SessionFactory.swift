@@ -1,6 +1,7 @@
 import Cluster
 import Console
 import Lessons
+import Resources
 import Transcripts
 import Tree
 
@@ -12,7 +13,7 @@ import protocol Console.Session
 /// graded as the others are.
 package final class SessionFactory {
   /// The folder of the lessons, where it was named.
-  private let folder: String?
+  var folder: String? { didSet { (opened, openedEditions) = (nil, nil) } }
   private var opened: Classroom?
   private var openedEditions: Editions?
 
@@ -48,6 +49,9 @@ package final class SessionFactory {
   package func identified(_ start: SessionStart) throws -> SessionStart {
     let edition = try installed(for: start)
     var start = start
+    if !edition.digest.isEmpty, try classroom().course.isStandalone {
+      start.setup["standalone"] = true
+    }
     start.provenance = Provenance()
     start.provenance.content = edition.digest
     start.provenance.steps = edition.lesson?.steps.map(\.id) ?? []
@@ -74,8 +78,7 @@ package final class SessionFactory {
     case "quiz", "interview", "exam": return try practice(start, on: edition)
     default:
       throw Leave(
-        status: 2,
-        message: "kubestep: \(path): there is no session of kind \(start.kind) in this version")
+        path: path, Text("unsupported session type \(start.kind)", "不支持的会话类型 \(start.kind)"))
     }
   }
 
@@ -86,7 +89,8 @@ package final class SessionFactory {
       let isManual = start.setup["manual"]?.bool ?? false
       return Console.sandbox(setup, start.surroundings, isManual: isManual)
     } catch {
-      throw Leave(status: 3, message: "kubestep: \(path): the world in it: \(error.message)")
+      throw Leave(
+        path: path, Text("invalid world: \(error.message)", "环境定义有误：\(error.message)"), status: 3)
     }
   }
 }

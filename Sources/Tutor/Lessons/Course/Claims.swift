@@ -21,6 +21,10 @@ package struct Claims: Sendable {
   package let claims: [Claim]
 
   package init(_ files: LessonFiles) throws(LessonProblem) {
+    guard files.has("claims.yaml") else {
+      claims = []
+      return
+    }
     let root = try DataFile("claims.yaml", in: files).root.only("format", "claims")
     try root.checkFormat()
     claims = try root.required("claims").list().mapping(Claim.init)

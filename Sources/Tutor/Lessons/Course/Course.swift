@@ -8,12 +8,26 @@ package struct Course: Sendable {
     package let folder: String
     package let title: Text
     package let isPresent: Bool
+
+    /// The number that the folder's name starts with, for lists; blank if it has none.
+    package var number: String {
+      let digits = folder.prefix { $0 != "-" }
+      return Int(digits) == nil ? "  " : (digits.count < 2 ? " " : "") + digits
+    }
   }
 
   package let title: Text
   package let items: [Item]
+  /// True for lesson folders without a `course.yaml`.
+  package let isStandalone: Bool
 
   package init(_ files: LessonFiles) throws(LessonProblem) {
+    isStandalone = !files.standaloneFolders.isEmpty
+    if isStandalone {
+      title = Text("Lessons", "课程列表")
+      items = try Self.standaloneItems(files)
+      return
+    }
     let root = try DataFile("course.yaml", in: files).root.only("format", "title", "lessons")
     try root.checkFormat()
     title = try root.required("title").bothLanguages()
@@ -28,11 +42,28 @@ package struct Course: Sendable {
     self.items = items
   }
 
+  private static func standaloneItems(_ files: LessonFiles) throws(LessonProblem) -> [Item] {
+    var items: [Item] = []
+    for folder in files.standaloneFolders {
+      let root = try DataFile(folder + "/lesson.yaml", in: files).root
+      try root.checkFormat()
+      let entry = try root.required("id")
+      let id = try entry.identifier()
+      if let other = items.first(where: { $0.id == id }) {
+        throw entry.problem("\(id) is already the ID of \(files.location(of: other.folder))")
+      }
+      let title = try root.required("title").bothLanguages()
+      items.append(Item(id: id, folder: folder, title: title, isPresent: true))
+    }
+    return items
+  }
+
   package var present: [Item] { items.filter(\.isPresent) }
 
   /// A lesson by its id, its number, its folder, or the beginning of one of them that fits no other.
   package func find(_ text: String) -> Item? {
-    if let exact = items.first(where: { $0.id == text || $0.folder == text }) { return exact }
+    if let exact = items.first(where: { $0.id == text }) { return exact }
+    if let exact = items.first(where: { $0.folder == text }) { return exact }
     if let number = Int(text) {
       return items.first { Int($0.folder.prefix { $0 != "-" }) == number }
     }
@@ -49,8 +80,7 @@ package struct Course: Sendable {
   package func lesson(_ item: Item, _ files: LessonFiles) throws(LessonProblem) -> Lesson {
     let lesson = try Lesson(folder: item.folder, in: files)
     guard lesson.id == item.id else {
-      throw LessonProblem(
-        item.folder + "/lesson.yaml", nil,
+      throw try lesson.definition.required("id").problem(
         "the lesson is called \(lesson.id), but course.yaml calls it \(item.id)")
     }
     return lesson

@@ -5,18 +5,26 @@ import Tree
 /// One YAML file of the course, which knows where everything in it stands.
 final class DataFile: Sendable {
   let path: String
+  /// The path for messages.
+  let location: String
+  let requiresBothLanguages: Bool
   private let document: ManifestDocument
 
   convenience init(_ path: String, in files: LessonFiles) throws(LessonProblem) {
-    try self.init(path, text: files.text(path))
+    try self.init(path, text: files.text(path), in: files)
   }
 
-  init(_ path: String, text: String, allowsDates: Bool = false) throws(LessonProblem) {
+  init(_ path: String, text: String, in files: LessonFiles? = nil, allowsDates: Bool = false)
+    throws(LessonProblem)
+  {
     self.path = path
+    let location = files?.location(of: path) ?? path
+    self.location = location
+    requiresBothLanguages = files?.isStrict ?? false
     do throws(StrictYAMLError) {
       document = try StrictYAML.document(text, allowsDates: allowsDates)
     } catch {
-      throw LessonProblem(path, error.line, error.problem)
+      throw LessonProblem(location, error.line, error.problem)
     }
   }
 
@@ -34,7 +42,7 @@ struct Entry: Sendable {
   var line: Int? { file.line(of: path) }
 
   func problem(_ message: String) -> LessonProblem {
-    LessonProblem(file.path, line, (path.isEmpty ? "" : path + ": ") + message)
+    LessonProblem(file.location, line, (path.isEmpty ? "" : path + ": ") + message)
   }
 
   // MARK: Members
@@ -45,7 +53,7 @@ struct Entry: Sendable {
     guard let fields = value.object else { throw wanted("a mapping") }
     for name in fields.names where !names.contains(name) {
       throw member(name, .null).problem(
-        "is not known here; known are \(names.joined(separator: ", "))")
+        "unknown field; expected one of \(names.joined(separator: ", "))")
     }
     return self
   }
@@ -61,14 +69,24 @@ struct Entry: Sendable {
 
   func required(_ name: String) throws(LessonProblem) -> Entry {
     guard value.object != nil else { throw wanted("a mapping") }
-    guard let found = self[name] else { throw problem("\(name) is missing") }
+    guard let found = self[name] else { throw problem("missing required field \(name)") }
     return found
   }
 
   // MARK: Types
 
   private func wanted(_ type: String) -> LessonProblem {
-    problem("\(type) is wanted, not \(value.typeName)")
+    let found: String =
+      switch value {
+      case .null: "nothing"
+      case .bool: "a boolean"
+      case .int: "an integer"
+      case .decimal: "a decimal number"
+      case .string: "a string"
+      case .array: "a list"
+      case .object: "a mapping"
+      }
+    return problem("expected \(type), found \(found)")
   }
 
   func list() throws(LessonProblem) -> [Entry] {
@@ -79,7 +97,7 @@ struct Entry: Sendable {
   }
 
   func string() throws(LessonProblem) -> String {
-    guard let text = value.string else { throw wanted("text") }
+    guard let text = value.string else { throw wanted("a string") }
     return text
   }
 
@@ -89,14 +107,14 @@ struct Entry: Sendable {
     case .string(let text): text
     case .int(let number): String(number)
     case .bool(let flag): flag ? "true" : "false"
-    default: throw wanted("a word or a number")
+    default: throw wanted("a string or an integer")
     }
   }
 
   func integer(in range: ClosedRange<Int>) throws(LessonProblem) -> Int {
-    guard let number = value.int else { throw wanted("a whole number") }
+    guard let number = value.int else { throw wanted("an integer") }
     guard range.contains(Int(number)) else {
-      throw problem("\(number) is not between \(range.lowerBound) and \(range.upperBound)")
+      throw problem("must be between \(range.lowerBound) and \(range.upperBound), found \(number)")
     }
     return Int(number)
   }
@@ -110,7 +128,7 @@ struct Entry: Sendable {
   func identifier() throws(LessonProblem) -> String {
     let text = try word()
     guard !text.isEmpty, text.utf8.allSatisfy({ $0.isIdentifier }) else {
-      throw problem("\"\(text)\" is no id: lower-case letters, digits and hyphens are")
+      throw problem("invalid ID \"\(text)\": use only lowercase letters, digits and hyphens")
     }
     return text
   }
@@ -121,15 +139,24 @@ struct Entry: Sendable {
     let text = try string()
     guard let found = Choice(rawValue: text) else {
       let known = Choice.allCases.map(\.rawValue).joined(separator: ", ")
-      throw problem("\(text) is not one of \(known)")
+      throw problem("unsupported value \(text); expected one of \(known)")
     }
     return found
   }
 
-  /// `{en: …, zh-Hans: …}`.
+  /// `{en: …, zh-Hans: …}`; unless both are required, also one of them or a string.
   func bothLanguages() throws(LessonProblem) -> Text {
+    if !file.requiresBothLanguages, value.object == nil { return try Text(word(), word()) }
+    return try Text(translation(.english).string(), translation(.chinese).string())
+  }
+
+  /// The member of `{en: …, zh-Hans: …}` for a language, or the other one as a fallback.
+  func translation(_ language: Language) throws(LessonProblem) -> Entry {
     try only("en", "zh-Hans")
-    return try Text(required("en").string(), required("zh-Hans").string())
+    guard !file.requiresBothLanguages,
+      let found = self[language.rawValue] ?? self["en"] ?? self["zh-Hans"]
+    else { return try required(language.rawValue) }
+    return found
   }
 
   /// One line, or a list of them.
@@ -142,7 +169,7 @@ struct Entry: Sendable {
   func checkFormat(upTo newest: Int = 1) throws(LessonProblem) {
     let format = try required("format").integer(in: 1...1_000_000)
     guard format <= newest else {
-      throw problem("this file has format \(format), which needs a newer kubestep")
+      throw try required("format").problem("version \(format) requires a newer kubestep")
     }
   }
 }

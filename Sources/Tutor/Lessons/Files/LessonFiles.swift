@@ -3,15 +3,36 @@ import Tree
 /// Where the course's files are read from; who drives the lessons gives access to them.
 package struct LessonFiles: Sendable {
   private let read: @Sendable (String) -> String?
+  /// The course's folder, as messages name it.
+  package let root: String
+  /// The lesson folders of a course without `course.yaml`; `.` if the root is itself a lesson.
+  package var standaloneFolders: [String] = []
+  /// True if the built-in course's style rules apply, such as having both languages.
+  package var isStrict: Bool
 
-  /// - Parameter read: the text of a file by its path inside `lessons/`, such as `course.yaml`; nil where there is none.
-  package init(_ read: @escaping @Sendable (String) -> String?) { self.read = read }
+  /// - Parameter read: the text of a file by its path inside the root, such as `course.yaml`; nil where there is none.
+  package init(
+    root: String = "lessons", isStrict: Bool = true, _ read: @escaping @Sendable (String) -> String?
+  ) {
+    self.root = root
+    self.isStrict = isStrict
+    self.read = read
+  }
+
+  /// The path by which the user can open a file or folder of the course.
+  package func location(of path: String) -> String {
+    path == "." ? root : root + "/" + path.dropFirst(path.hasPrefix("./") ? 2 : 0)
+  }
+
+  package func subfolder(_ folder: String) -> LessonFiles {
+    LessonFiles(root: location(of: folder), isStrict: isStrict) { read(folder + "/" + $0) }
+  }
 
   package func has(_ path: String) -> Bool { read(path) != nil }
 
   package func text(_ path: String) throws(LessonProblem) -> String {
     guard let text = read(path) else {
-      throw LessonProblem(path, nil, "this file is missing, or is no UTF-8 text")
+      throw LessonProblem(location(of: path), nil, "file not found or not readable")
     }
     return text.withUnixLineEndings
   }
@@ -31,6 +52,6 @@ package struct LessonProblem: Error, Hashable, Sendable, CustomStringConvertible
   }
 
   package var description: String {
-    "lessons/\(file):" + (line.map { "\($0):" } ?? "") + " " + message
+    "\(file):" + (line.map { "\($0):" } ?? "") + " " + message
   }
 }

@@ -5,14 +5,14 @@ import Resources
 import Tree
 
 extension Lesson {
-  /// Reads a lesson's folder: `lesson.yaml` and a text in each language.
+  /// Reads a lesson's folder: `lesson.yaml` and a text in one or both languages.
   package init(folder: String, in files: LessonFiles) throws(LessonProblem) {
     let file = try DataFile(folder + "/lesson.yaml", in: files)
     let root = try file.root.only(
       "format", "id", "version", "title", "minutes", "needs", "world", "steps")
     try root.checkFormat()
     self.folder = folder
-    definition = root.value
+    definition = root
     id = try root.required("id").identifier()
     version = try root.required("version").integer(in: 1...1_000_000)
     title = try root.required("title").bothLanguages()
@@ -32,7 +32,14 @@ extension Lesson {
     }
     guard !steps.isEmpty else { throw root.problem("a lesson without steps teaches nothing") }
     self.steps = steps
-    texts = try Language.allCases.mapping { language throws(LessonProblem) in
+    let languages = Language.allCases.filter {
+      files.isStrict || files.has(folder + "/\($0.rawValue).md")
+    }
+    guard !languages.isEmpty else {
+      throw LessonProblem(files.location(of: folder), nil, "a lesson needs en.md or zh-Hans.md")
+    }
+    self.languages = languages
+    texts = try languages.mapping { language throws(LessonProblem) in
       try LessonText(folder + "/\(language.rawValue).md", in: files)
     }
   }
@@ -65,7 +72,7 @@ extension LessonStart {
       }
       let name = try item.string()
       guard let text = try? files.text(folder + "/" + name) else {
-        throw item.problem("there is no file \(name) in lessons/\(folder)")
+        throw item.problem("there is no file \(name) in \(files.location(of: folder))")
       }
       self.files.append((name, text))
     }
@@ -77,11 +84,17 @@ extension LessonStart {
         continue
       }
       let path = folder + "/" + (try item.string())
-      let text = try files.text(path)
+      guard let text = try? files.text(path) else {
+        throw item.problem("there is no file \(files.location(of: path))")
+      }
+      var line: Int?
       do throws(StrictYAMLError) {
-        for document in try StrictYAML.documents(text) { try add(document.value) }
+        for document in try StrictYAML.documents(text) {
+          line = document.place(of: "")?.line
+          try add(document.value)
+        }
       } catch {
-        throw LessonProblem(path, error.line, error.problem)
+        throw LessonProblem(files.location(of: path), error.line ?? line, error.problem)
       }
     }
     lines = try entry["lines"]?.lines() ?? []

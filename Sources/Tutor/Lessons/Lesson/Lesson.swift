@@ -16,12 +16,14 @@ package struct Lesson: Sendable {
   package let needs: [String]
   package let start: LessonStart
   package let steps: [Step]
+  /// The languages of `texts`; at least one.
+  let languages: [Language]
   package let texts: [LessonText]
   /// The parsed `lesson.yaml`.
-  let definition: Value
+  let definition: Entry
 
   package func text(in language: Language) -> LessonText {
-    texts[Language.allCases.firstIndex(of: language) ?? 0]
+    texts[languages.firstIndex(of: language) ?? 0]
   }
 
   package func index(of step: String) -> Int? { steps.firstIndex { $0.id == step } }

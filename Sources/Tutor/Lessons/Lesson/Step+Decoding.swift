@@ -155,7 +155,7 @@ extension Task {
     solution = try entry.required("solution").lines()
     others =
       try entry["others"]?.list().mapping { item throws(LessonProblem) in try item.lines() } ?? []
-    let hints = try entry.required("hints").list().mapping(Hint.init)
+    let hints = try entry["hints"]?.list().mapping(Hint.init) ?? []
     self.hints = hints
     attempts =
       try entry["attempts"]?.list().mapping { item throws(LessonProblem) in

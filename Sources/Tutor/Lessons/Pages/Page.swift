@@ -84,6 +84,7 @@ struct Page: Sendable {
     var previous: Block.Content?
     for block in blocks {
       if case .item? = previous, case .item = block.content { needsBlank = false }
+      if case .numberedItem? = previous, case .numberedItem = block.content { needsBlank = false }
       if case .choice? = previous, case .choice = block.content { needsBlank = false }
       if case .question? = previous, case .choice = block.content { needsBlank = false }
       show(block, values)
@@ -95,6 +96,7 @@ struct Page: Sendable {
     switch block.content {
     case .paragraph(let parts): paragraph(values.filled(parts))
     case .item(let parts): paragraph(values.filled(parts), first: "- ", rest: "  ")
+    case .numberedItem(let number, let parts): item("\(number). ", parts, values, .text)
     case .choice(let letter, let parts):
       paragraph(values.filled(parts), first: "  \(letter)  ", rest: "     ", style: .question)
     case .question(let parts):

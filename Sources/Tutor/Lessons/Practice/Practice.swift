@@ -1,4 +1,5 @@
 import Resources
+import Tree
 
 /// Everything that is asked and set beside the lessons: `practice.yaml` names its files.
 package struct Practice: Sendable {
@@ -23,10 +24,10 @@ package struct Practice: Sendable {
   let files: LessonFiles
 
   package init(_ files: LessonFiles) throws(LessonProblem) {
-    let root = try DataFile("practice.yaml", in: files).root
+    let root = try Practice.index(of: files)
       .only("format", "topics", "exams", "questions", "tasks", "interview")
     try root.checkFormat()
-    let topics = try root.required("topics").list().mapping { item throws(LessonProblem) in
+    let topics = try (root["topics"]?.list() ?? []).mapping { item throws(LessonProblem) in
       try item.only("id", "name")
       return Topic(
         id: try item.required("id").identifier(),
@@ -48,6 +49,26 @@ package struct Practice: Sendable {
     tasks = try Practice.templates(root["tasks"], "tasks", topics, files)
   }
 
+  /// True if the course has anything to practice.
+  package static func exists(in files: LessonFiles) -> Bool {
+    files.has("practice.yaml") || !questionFiles(in: files).isEmpty
+  }
+
+  /// `practice.yaml`, or else an index of the `questions.yaml` in each lesson's folder.
+  static func index(of files: LessonFiles) throws(LessonProblem) -> Entry {
+    if files.has("practice.yaml") { return try DataFile("practice.yaml", in: files).root }
+    let paths = questionFiles(in: files)
+    guard !paths.isEmpty else {
+      throw LessonProblem(files.root, nil, "no questions: add questions.yaml to a lesson's folder")
+    }
+    let index: Value = ["format": 1, "questions": .array(paths.map(Value.string))]
+    return try DataFile("practice.yaml", text: index.json(escapingHTML: false), in: files).root
+  }
+
+  private static func questionFiles(in files: LessonFiles) -> [String] {
+    ((try? Course(files))?.items ?? []).map { $0.folder + "/questions.yaml" }.filter(files.has)
+  }
+
   init(questions: [Template]) {
     (topics, exams, tasks, interview, files) = ([], [], [], [], LessonFiles { _ in nil })
     self.questions = questions
@@ -60,14 +81,16 @@ package struct Practice: Sendable {
     var templates: [Template] = []
     for name in try names?.list() ?? [] {
       let path = try name.string()
-      guard files.has(path) else { throw name.problem("there is no file lessons/\(path)") }
+      guard files.has(path) else {
+        throw name.problem("there is no file \(files.location(of: path))")
+      }
       let root = try DataFile(path, in: files).root
       if member == "tasks", !topics.contains(where: { $0.id == root.value["topic"]?.string }) {
         throw root.problem("topic names one of \(topics.map(\.id).joined(separator: ", "))")
       }
       for template in try self.templates(in: root, member, files) {
         if let other = templates.first(where: { $0.id == template.id }) {
-          throw template.problem("lessons/\(other.file) has one of this name already")
+          throw template.problem("\(other.location) has one of this name already")
         }
         templates.append(template)
       }

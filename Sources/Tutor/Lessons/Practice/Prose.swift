@@ -35,9 +35,8 @@ package struct Prose: Sendable {
       texts = Language.allCases.map { _ in blocks }
       return
     }
-    try entry.only("en", "zh-Hans")
     texts = try Language.allCases.mapping { language throws(LessonProblem) in
-      let text = try entry.required(language.rawValue)
+      let text = try entry.translation(language)
       return try Prose.blocks(try text.string(), text)
     }
   }
@@ -45,7 +44,7 @@ package struct Prose: Sendable {
   private static func blocks(_ text: String, _ entry: Entry) throws(LessonProblem) -> [Block] {
     var reader = MarkdownReader(text, before: max(0, (entry.line ?? 1) - 1))
     var blocks: [Block] = []
-    while let item = try reader.next(in: entry.file.path) {
+    while let item = try reader.next(in: entry.file.location) {
       guard case .block(let block) = item else {
         throw entry.problem("a heading has no place here")
       }

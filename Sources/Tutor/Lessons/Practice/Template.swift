@@ -19,6 +19,7 @@ package struct Template: Sendable {
 
   package var line: Int? { entry.line }
   package var file: String { entry.file.path }
+  var location: String { entry.file.location }
   var fileValue: Value { entry.file.root.value }
 
   init(

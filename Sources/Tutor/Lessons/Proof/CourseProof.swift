@@ -12,7 +12,7 @@ package struct CourseProof: Sendable {
 
   package func proof(of item: Course.Item) -> Proof {
     do throws(LessonProblem) {
-      return LessonProof.proof(of: try course.lesson(item, files))
+      return LessonProof.proof(of: try course.lesson(item, files), isStrict: files.isStrict)
     } catch {
       var proof = Proof(subject: item.id)
       proof.isBroken = true
@@ -29,15 +29,15 @@ package struct CourseProof: Sendable {
       guard let lesson = try? course.lesson(item, files) else { continue }
       steps += lesson.steps.map { (lesson.id, $0.id) }
       for need in lesson.needs where course.find(need)?.id != need {
-        proof.findings.append(
-          Finding(
-            "course.yaml", nil, "\(lesson.id) leans on \(need), which the course does not have"))
+        let problem = (lesson.definition["needs"] ?? lesson.definition)
+          .problem("the course has no lesson \(need)")
+        proof.add(Finding(problem), .warning, isStrict: files.isStrict)
       }
     }
     proof.count("lessons", course.present.count)
     do throws(LessonProblem) {
       try check(Claims(files), steps, &proof)
-      try check(Glossary(files), &proof)
+      if files.has("glossary.yaml") { try check(Glossary(files), &proof) }
     } catch {
       proof.isBroken = true
       proof.findings.append(Finding(error))
@@ -49,7 +49,8 @@ package struct CourseProof: Sendable {
     _ claims: Claims, _ steps: [(lesson: String, step: String)], _ proof: inout Proof
   ) throws(LessonProblem) {
     func fail(_ claim: Claims.Claim, _ message: String) {
-      proof.findings.append(Finding("claims.yaml", claim.line, "\(claim.id): " + message))
+      proof.findings.append(
+        Finding(files.location(of: "claims.yaml"), claim.line, "\(claim.id): " + message))
     }
     var seen: [String] = []
     for claim in claims.claims {
@@ -70,6 +71,7 @@ package struct CourseProof: Sendable {
       }
     }
     proof.count("claims", claims.claims.count)
+    guard files.isStrict, files.has("claims.yaml") else { return }
     let said = claims.claims.map(\.words).joined().withoutBlanks
     let interview = try files.text("interview.txt").withoutBlanks
     guard said != interview else { return }
@@ -77,7 +79,8 @@ package struct CourseProof: Sendable {
     let rest = String(interview.dropFirst(max(0, same - 10)).prefix(30))
     proof.findings.append(
       Finding(
-        "claims.yaml", nil, "the claims do not say the whole interview text; they part at …\(rest)…"
+        files.location(of: "claims.yaml"), nil,
+        "the claims do not say the whole interview text; they part at …\(rest)…"
       ))
   }
 
@@ -86,7 +89,8 @@ package struct CourseProof: Sendable {
     var seen: [String] = []
     for term in glossary.terms {
       if seen.contains(term.id) {
-        proof.findings.append(Finding("glossary.yaml", term.line, "\(term.id) is given twice"))
+        proof.findings.append(
+          Finding(files.location(of: "glossary.yaml"), term.line, "\(term.id) is given twice"))
       }
       seen.append(term.id)
     }

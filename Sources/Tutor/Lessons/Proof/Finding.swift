@@ -1,5 +1,13 @@
 /// A problem that a proof found, with its location.
 package struct Finding: Hashable, Sendable, CustomStringConvertible {
+  enum Severity {
+    case error
+    /// Probably an oversight. It is an error only in a strict check.
+    case warning
+    /// A convention of the built-in course, which only a strict check reports.
+    case style
+  }
+
   package let problem: LessonProblem
 
   init(_ file: String, _ line: Int?, _ message: String) {
@@ -16,6 +24,7 @@ package struct Proof: Sendable {
   /// A lesson's id, or `course`.
   package let subject: String
   package internal(set) var findings: [Finding] = []
+  var warnings: [Finding] = []
   /// Counts of the things proved, such as `wrong answers refuted`.
   package internal(set) var counts: [(name: String, count: Int)] = []
   /// True when the files cannot be read at all.
@@ -25,11 +34,21 @@ package struct Proof: Sendable {
 
   /// `ok    selectors: 15 steps, …`, or what falls short, a line each.
   package var text: String {
+    let notes = warnings.map { "warn  \(subject): \($0)\n" }.joined()
     guard findings.isEmpty else {
-      return findings.map { "FAIL  \(subject): \($0)\n" }.joined()
+      return notes + findings.map { "FAIL  \(subject): \($0)\n" }.joined()
     }
     let facts = counts.map { "\($0.count) \($0.name)" }.joined(separator: ", ")
-    return "ok    \(subject): \(facts)\n"
+    return notes + "ok    \(subject): \(facts)\n"
+  }
+
+  mutating func add(_ finding: Finding, _ severity: Finding.Severity, isStrict: Bool) {
+    guard !findings.contains(finding), !warnings.contains(finding) else { return }
+    if isStrict || severity == .error {
+      findings.append(finding)
+    } else if severity == .warning {
+      warnings.append(finding)
+    }
   }
 
   mutating func count(_ name: String, _ number: Int = 1) {

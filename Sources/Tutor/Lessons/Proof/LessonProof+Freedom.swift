@@ -36,7 +36,7 @@ extension LessonProof {
             step.line, "after \(lines.joined(separator: "; ")) the learner is stuck at \(step.id)")
         } else if copy.truth != next {
           fail(
-            lesson.steps[place + 1].line,
+            as: .warning, lesson.steps[place + 1].line,
             "after \(lines.joined(separator: "; ")) at \(step.id), the right answer to \(copy.step.id) is another: it needs more under needs"
           )
         }
@@ -62,7 +62,7 @@ extension LessonProof {
 
   /// A learner who has done the steps before in another version of the lesson begins at the same question.
   mutating func checkReturn(to step: Step, _ walkthrough: Walkthrough) {
-    var other = Walkthrough(lesson)
+    var other = Walkthrough(lesson, Surroundings(language: walkthrough.language))
     other.goOn(after: walkthrough.items)
     count("returns")
     let parts = [
@@ -71,7 +71,9 @@ extension LessonProof {
       ("number of points", "\(walkthrough.score.points)", "\(other.score.points)"),
     ]
     for (name, before, after) in parts where before != after {
-      fail(step.line, "who comes back to \(step.id) finds another \(name): \(after), not \(before)")
+      fail(
+        as: .warning, step.line,
+        "who comes back to \(step.id) finds another \(name): \(after), not \(before)")
     }
   }
 }

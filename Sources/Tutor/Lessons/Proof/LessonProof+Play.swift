@@ -6,7 +6,7 @@ import Resources
 extension LessonProof {
   mutating func play(in language: Language) {
     var walkthrough = Walkthrough(lesson, Surroundings(language: language))
-    let isFirst = language == .english
+    let isFirst = language == lesson.languages.first
     for (place, step) in lesson.steps.enumerated() {
       guard walkthrough.index == place else {
         return fail(
@@ -120,10 +120,10 @@ extension LessonProof {
 
   private mutating func refute(_ question: Question, _ step: Step, _ walkthrough: Walkthrough) {
     if question.wrong.isEmpty {
-      fail(step.line, "\(step.id) lists no wrong answers that people give")
+      fail(as: .style, step.line, "\(step.id) lists no wrong answers that people give")
     }
     if case .choices(let choices) = question.truth, question.wrong.count + 1 < choices.count {
-      fail(step.line, "\(step.id): each choice but the right one stands under wrong")
+      fail(as: .style, step.line, "\(step.id): each choice but the right one stands under wrong")
     }
     for wrong in question.wrong {
       guard let words = question.read(wrong) else {
@@ -159,10 +159,10 @@ extension LessonProof {
 
   private mutating func attempt(_ task: Task, _ step: Step, _ walkthrough: Walkthrough) {
     if task.attempts.count < 3 {
-      fail(step.line, "\(step.id) carries fewer than three wrong attempts")
+      fail(as: .style, step.line, "\(step.id) carries fewer than three wrong attempts")
     }
     if !task.hints.contains(where: \.when.isEmpty) {
-      fail(step.line, "\(step.id) has no plain hint")
+      fail(as: .style, step.line, "\(step.id) has no plain hint")
     }
     for road in task.others {
       var copy = walkthrough

@@ -4,7 +4,7 @@ import Resources
 /// Checks that both languages have the same steps, show the same commands, and follow the rules of `Measure`.
 extension LessonProof {
   mutating func checkTexts() {
-    for language in Language.allCases {
+    for language in lesson.languages {
       let text = lesson.text(in: language)
       checkSteps(of: text)
       for step in text.steps { checkMeasure(step, text, language) }
@@ -27,14 +27,19 @@ extension LessonProof {
       fail(text, step.line, "lesson.yaml has no step \(step.id)")
     }
     let order = text.steps.map(\.id).filter { ids.contains($0) }
-    for id in ids where !order.contains(id) { fail(text, nil, "step \(id) has no text") }
+    for step in lesson.steps where !order.contains(step.id) {
+      fail(step.line, "step \(step.id) has no text in \(text.location)")
+    }
     if order.count == ids.count, order != ids {
-      fail(text, nil, "the steps stand in another order than in lesson.yaml")
+      fail(as: .warning, text, nil, "the steps stand in another order than in lesson.yaml")
     }
     for step in lesson.steps {
       guard let words = text.step(step.id) else { continue }
       for name in step.wantedParts where words.part(name) == nil {
-        fail(text, words.line, "\(step.id) has no part  ### \(name)")
+        let isRequired = name.hasPrefix("hint ") || name.hasPrefix("pause ")
+        fail(
+          as: isRequired ? .error : .warning, text, words.line,
+          "\(step.id) has no part  ### \(name)")
       }
       for part in words.parts where !step.allows(part: part.name) {
         fail(text, part.line, "\(step.id) has no use for a part \(part.name)")
@@ -72,7 +77,7 @@ extension LessonProof {
       }
     }
     if commands(one) != commands(other) {
-      fail(text, line, "\(place): the commands are not those of the English text")
+      fail(as: .warning, text, line, "\(place): the commands are not those of the English text")
     }
     let values = { (blocks: [Block]) in
       blocks.flatMap(\.inlines).compactMap { part in
@@ -81,7 +86,7 @@ extension LessonProof {
       .sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
     if values(one) != values(other) {
-      fail(text, line, "\(place): the live values are not those of the English text")
+      fail(as: .warning, text, line, "\(place): the live values are not those of the English text")
     }
   }
 
@@ -95,12 +100,14 @@ extension LessonProof {
       if size > limit {
         let unit = language == .english ? "words" : "characters"
         fail(
-          text, line,
+          as: .style, text, line,
           "\(step.id)\(name.isEmpty ? "" : ", \(name)") has \(size) \(unit); at most \(limit) are read at once"
         )
       }
       for block in blocks {
-        for problem in Measure.problems(in: block, language) { fail(text, block.line, problem) }
+        for problem in Measure.problems(in: block, language) {
+          fail(as: .style, text, block.line, problem)
+        }
       }
     }
   }

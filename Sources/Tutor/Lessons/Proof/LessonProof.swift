@@ -5,33 +5,37 @@ import Resources
 struct LessonProof {
   let lesson: Lesson
   let file: String
+  private let isStrict: Bool
   private(set) var proof: Proof
 
-  private init(_ lesson: Lesson) {
+  private init(_ lesson: Lesson, isStrict: Bool) {
     self.lesson = lesson
-    file = lesson.folder + "/lesson.yaml"
+    file = lesson.definition.file.location
+    self.isStrict = isStrict
     proof = Proof(subject: lesson.id)
   }
 
-  static func proof(of lesson: Lesson) -> Proof {
-    var work = LessonProof(lesson)
+  static func proof(of lesson: Lesson, isStrict: Bool) -> Proof {
+    var work = LessonProof(lesson, isStrict: isStrict)
     work.checkShape()
     work.checkTexts()
     work.checkBeginning()
     // Further checks would only repeat the world's problems.
     guard work.proof.findings.isEmpty else { return work.proof }
-    for language in Language.allCases { work.play(in: language) }
+    for language in lesson.languages { work.play(in: language) }
     guard work.proof.findings.isEmpty else { return work.proof }
     work.wander()
     return work.proof
   }
 
-  mutating func fail(_ line: Int?, _ message: String) {
-    proof.findings.append(Finding(file, line, message))
+  mutating func fail(as severity: Finding.Severity = .error, _ line: Int?, _ message: String) {
+    proof.add(Finding(file, line, message), severity, isStrict: isStrict)
   }
 
-  mutating func fail(_ text: LessonText, _ line: Int?, _ message: String) {
-    proof.findings.append(Finding(text.path, line, message))
+  mutating func fail(
+    as severity: Finding.Severity = .error, _ text: LessonText, _ line: Int?, _ message: String
+  ) {
+    proof.add(Finding(text.location, line, message), severity, isStrict: isStrict)
   }
 
   mutating func count(_ name: String, _ number: Int = 1) { proof.count(name, number) }
@@ -42,21 +46,25 @@ struct LessonProof {
     let steps = lesson.steps
     count("steps", steps.count)
     if !(12...20).contains(steps.count) {
-      fail(nil, "a lesson has 12 to 20 steps, this one \(steps.count)")
+      fail(as: .style, nil, "a lesson has 12 to 20 steps, this one \(steps.count)")
     }
     for (step, next) in zip(steps, steps.dropFirst()) where step.kind == .text && next.kind == .text
     {
-      fail(next.line, "\(step.id) and \(next.id) are two steps of reading in a row")
+      fail(as: .style, next.line, "\(step.id) and \(next.id) are two steps of reading in a row")
     }
-    if steps.last?.kind != .text { fail(steps.last?.line, "the last step sums up what was found") }
+    if steps.last?.kind != .text {
+      fail(as: .style, steps.last?.line, "the last step sums up what was found")
+    }
     if !steps.suffix(3).contains(where: { $0.kind == .task }) {
-      fail(steps.last?.line, "a lesson ends with a task, before its summary")
+      fail(as: .style, steps.last?.line, "a lesson ends with a task, before its summary")
     }
-    if !steps.contains(where: { $0.kind == .predict }) { fail(nil, "nothing is predicted here") }
+    if !steps.contains(where: { $0.kind == .predict }) {
+      fail(as: .style, nil, "nothing is predicted here")
+    }
   }
 
   private mutating func checkBeginning() {
-    check(lesson.start, line: nil)
+    check(lesson.start, line: lesson.definition["world"]?.line)
     for (place, step) in lesson.steps.enumerated() {
       if let world = step.world { check(world, line: step.line) }
       guard !step.before.isEmpty else { continue }

@@ -17,7 +17,7 @@ package struct Content: Sendable {
   package init(_ lesson: Lesson, in files: LessonFiles) {
     subject = Self.subject(ofLesson: lesson.id)
     folder = lesson.folder
-    definitions = [(lesson.folder + "/lesson.yaml", lesson.definition)]
+    definitions = [(lesson.folder + "/lesson.yaml", lesson.definition.value)]
     texts = lesson.texts
     self.files = files
   }
@@ -29,7 +29,7 @@ package struct Content: Sendable {
     texts = []
     files = practice.files
     let member = ["quiz": "questions", "exam": "tasks"][mode] ?? "interview"
-    let root = try DataFile("practice.yaml", in: files).root
+    let root = try Practice.index(of: files)
     var index = root.value
     for other in ["questions", "tasks", "interview"] where other != member { index[other] = nil }
     let templates = practice.questions + practice.tasks

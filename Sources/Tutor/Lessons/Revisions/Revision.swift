@@ -24,7 +24,7 @@ package struct Revision: Hashable, Sendable {
     let text = try files.text(path)
     guard let tree = try? Value(json: text), tree["format"]?.int == 1,
       let folder = tree["folder"]?.string, let entries = tree["files"]?.object
-    else { throw LessonProblem(path, nil, "not a revision in format 1") }
+    else { throw LessonProblem(files.location(of: path), nil, "not a revision in format 1") }
     self.folder = folder
     self.entries = entries
   }
@@ -39,8 +39,10 @@ package struct Revision: Hashable, Sendable {
   }
 
   /// The revision as a course folder, for the usual loaders.
-  package var files: LessonFiles {
-    LessonFiles { path in entries[path].map { $0.string ?? $0.json(escapingHTML: false) } }
+  package func files(at location: String) -> LessonFiles {
+    LessonFiles(root: location, isStrict: false) { path in
+      entries[path].map { $0.string ?? $0.json(escapingHTML: false) }
+    }
   }
 
   private static func withoutProse(_ value: Value) -> Value {

@@ -15,6 +15,8 @@ package struct LessonText: Sendable {
   }
 
   package let path: String
+  /// The path for messages.
+  let location: String
   package private(set) var title = ""
   package private(set) var introduction: [Block] = []
   package private(set) var steps: [StepText] = []
@@ -22,13 +24,14 @@ package struct LessonText: Sendable {
   package func step(_ id: String) -> StepText? { steps.first { $0.id == id } }
 
   package init(_ path: String, in files: LessonFiles) throws(LessonProblem) {
-    try self.init(path, text: files.text(path))
+    try self.init(path, text: files.text(path), location: files.location(of: path))
   }
 
-  package init(_ path: String, text: String) throws(LessonProblem) {
+  package init(_ path: String, text: String, location: String? = nil) throws(LessonProblem) {
     self.path = path
+    self.location = location ?? path
     var reader = MarkdownReader(text)
-    while let item = try reader.next(in: path) {
+    while let item = try reader.next(in: self.location) {
       switch item {
       case .heading(1, let text, _): title = text
       case .heading(2, let text, let line): try begin(text, line)
@@ -36,26 +39,28 @@ package struct LessonText: Sendable {
       case .block(let block): add(block)
       }
     }
-    guard !title.isEmpty else { throw LessonProblem(path, 1, "a text begins with # Title") }
+    guard !title.isEmpty else {
+      throw LessonProblem(self.location, 1, "a text begins with # Title")
+    }
   }
 
   private mutating func begin(_ text: String, _ line: Int) throws(LessonProblem) {
     let parts = text.split(separator: ":", maxSplits: 1).map(String.init)
     guard parts.count == 2, parts[1].first == " " else {
-      throw LessonProblem(path, line, "a step's heading is written  ## step-id: Title")
+      throw LessonProblem(location, line, "a step's heading is written  ## step-id: Title")
     }
     guard step(parts[0]) == nil else {
-      throw LessonProblem(path, line, "\(parts[0]) has a heading already")
+      throw LessonProblem(location, line, "\(parts[0]) has a heading already")
     }
     steps.append(StepText(id: parts[0], title: parts[1].trimmed, line: line))
   }
 
   private mutating func beginPart(_ name: String, _ line: Int) throws(LessonProblem) {
     guard let last = steps.indices.last else {
-      throw LessonProblem(path, line, "### \(name) stands before the first step")
+      throw LessonProblem(location, line, "### \(name) stands before the first step")
     }
     guard steps[last].part(name) == nil else {
-      throw LessonProblem(path, line, "\(steps[last].id) has a part \(name) already")
+      throw LessonProblem(location, line, "\(steps[last].id) has a part \(name) already")
     }
     steps[last].parts.append((name, line, []))
   }

@@ -85,7 +85,7 @@ extension Walkthrough {
       let state =
         item.id == lesson.id ? Text("here", "当前") : isDone ? Text("done", "完成") : Text("", "")
       let head =
-        "  \(item.folder.prefix(2))  \(item.id.padded(to: width))  \(state[language].padded(to: 5))  "
+        "  \(item.number)  \(item.id.padded(to: width))  \(state[language].padded(to: 5))  "
       lines += item.title[language].hanging(behind: head, width: console.columns)
     }
     let more = course.items.count - course.present.count

@@ -249,11 +249,13 @@ extension Walkthrough {
           "通过需要 \(needed) 分（\(mark.percent)%）。open \(lesson.id) 可从头再学一遍。"))
     }
     offerSurprises()
-    say(
-      .note,
-      Text(
-        "interview asks about this lesson as interviewers do: answer aloud, then compare.",
-        "interview 针对本课模拟面试：先自己说出答案，再对照。"))
+    if course?.isStandalone != true {
+      say(
+        .note,
+        Text(
+          "interview asks about this lesson as interviewers do: answer aloud, then compare.",
+          "interview 针对本课模拟面试：先自己说出答案，再对照。"))
+    }
     if let next = course?.next(after: lesson.id) {
       say(
         .note,

@@ -15,6 +15,7 @@ extension Block {
     let code = { (lines: [String]) in lines.map { "    " + $0 }.joined(separator: "\n") }
     switch content {
     case .paragraph(let parts), .question(let parts): return Self.markdown(parts, values)
+    case .numberedItem(let number, let parts): return "\(number). " + Self.markdown(parts, values)
     case .item(let parts): return "- " + Self.markdown(parts, values)
     case .choice(let letter, let parts): return "\(letter). " + Self.markdown(parts, values)
     case .quote(let parts): return "> " + Self.markdown(parts, values)

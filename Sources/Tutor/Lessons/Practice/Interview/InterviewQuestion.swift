@@ -24,11 +24,13 @@ package struct InterviewQuestion: Sendable {
   /// nil where the model cannot show it yet.
   package let demonstration: Demonstration?
   package let line: Int?
+  /// The path of its file, for messages.
+  let location: String
 
   init(_ entry: Entry, worlds: Entry?, folder: String, _ files: LessonFiles) throws(LessonProblem) {
     try entry.only("id", "claims", "ask", "answer", "points", "next", "show")
     id = try entry.required("id").identifier()
-    claims = try entry.required("claims").list().mapping { claim throws(LessonProblem) in
+    claims = try (entry["claims"]?.list() ?? []).mapping { claim throws(LessonProblem) in
       try claim.identifier()
     }
     ask = try Prose(entry.required("ask"))
@@ -37,6 +39,7 @@ package struct InterviewQuestion: Sendable {
     let next = try entry.required("next").only("ask", "answer")
     self.next = (try Prose(next.required("ask")), try Prose(next.required("answer")))
     line = entry.line
+    location = entry.file.location
     guard let show = entry["show"] else {
       demonstration = nil
       return

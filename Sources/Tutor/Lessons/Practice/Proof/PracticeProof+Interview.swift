@@ -14,18 +14,20 @@ extension PracticeProof {
     guard !questions.isEmpty else { return }
     count("interview questions", questions.count)
     for claim in claims.claims where !questions.contains(where: { $0.claims.contains(claim.id) }) {
-      fail("claims.yaml", claim.line, "no question of the interview is about \(claim.id)")
+      fail(
+        as: .style, practice.files.location(of: "claims.yaml"), claim.line,
+        "no question of the interview is about \(claim.id)")
     }
     for question in questions { prove(question) }
   }
 
   private mutating func prove(_ question: InterviewQuestion) {
-    let file = practice.interview.first ?? "practice.yaml"
+    let file = question.location
     for claim in question.claims where !claims.claims.contains(where: { $0.id == claim }) {
       fail(file, question.line, "\(question.id): claims.yaml has no \(claim)")
     }
     if !(3...6).contains(question.points.count) {
-      fail(file, question.line, "\(question.id): an answer has 3 to 6 points to tick")
+      fail(as: .style, file, question.line, "\(question.id): an answer has 3 to 6 points to tick")
     }
     for text in [question.ask, question.answer, question.next.ask, question.next.answer]
       + question.points
@@ -36,7 +38,7 @@ extension PracticeProof {
       let size = Measure.size(of: question.answer[language], language)
       if size > limit {
         fail(
-          file, question.line,
+          as: .style, file, question.line,
           "\(question.id): \(size) words or characters take longer than half a minute")
       }
     }

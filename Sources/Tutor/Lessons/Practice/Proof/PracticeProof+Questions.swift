@@ -8,7 +8,7 @@ extension PracticeProof {
     texts += question.reasons.compactMap { $0 } + question.places
     texts += question.corrections.map(\.words)
     check(texts, template)
-    if question.explanation[.english].isEmpty { fail(template, "explain is missing") }
+    if question.explanation[.english].isEmpty { fail(as: .style, template, "explain is missing") }
     if let world = question.world {
       for problem in world.problems(seed: seed) { fail(template, problem) }
     }
@@ -66,7 +66,7 @@ extension PracticeProof {
       fail(template, "\(right.count) choices are right: \(texts(right, asked))")
     }
     if question.form == .choices, right.count == question.options {
-      fail(template, "every choice is right")
+      fail(as: .style, template, "every choice is right")
     }
     if !asked.stated.isEmpty, asked.stated != right {
       fail(
@@ -74,14 +74,14 @@ extension PracticeProof {
         "the file says \(texts(asked.stated, asked)), the model says \(texts(right, asked))")
     }
     if case .known = question.truth, asked.sources.isEmpty {
-      fail(template, "an answer that the model does not compute needs its source")
+      fail(as: .style, template, "an answer that the model does not compute needs its source")
     }
     let shown = asked.options.map { option in option.text }
     if shown.enumerated().contains(where: { shown[..<$0.offset].contains($0.element) }) {
       fail(template, "two choices read the same")
     }
     if [.number, .word, .list].contains(question.form), question.wrong.isEmpty {
-      fail(template, "no wrong answers that people give are listed")
+      fail(as: .style, template, "no wrong answers that people give are listed")
     }
     for wrong in question.wrong {
       count("wrong answers refuted")

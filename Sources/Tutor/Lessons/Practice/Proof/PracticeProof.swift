@@ -36,13 +36,16 @@ package struct PracticeProof: Sendable {
     self.claims = claims
   }
 
-  mutating func fail(_ file: String, _ line: Int?, _ message: String) {
-    let finding = Finding(file, line, message)
-    if !proof.findings.contains(finding) { proof.findings.append(finding) }
+  mutating func fail(
+    as severity: Finding.Severity = .error, _ file: String, _ line: Int?, _ message: String
+  ) {
+    proof.add(Finding(file, line, message), severity, isStrict: practice.files.isStrict)
   }
 
-  mutating func fail(_ template: Template, _ message: String) {
-    fail(template.file, template.line, "\(template.id): \(message)")
+  mutating func fail(
+    as severity: Finding.Severity = .error, _ template: Template, _ message: String
+  ) {
+    fail(as: severity, template.location, template.line, "\(template.id): \(message)")
   }
 
   mutating func count(_ name: String, _ number: Int = 1) { proof.count(name, number) }
@@ -63,7 +66,7 @@ package struct PracticeProof: Sendable {
       guard template.topic.isEmpty, let known = steps[template.lesson] else { continue }
       if !known.contains(template.step) {
         fail(
-          template,
+          as: template.step.isEmpty ? .style : .error, template,
           "\(template.lesson) has no step \(template.step.isEmpty ? "(step is missing)" : template.step)"
         )
       }
@@ -84,7 +87,9 @@ package struct PracticeProof: Sendable {
         let task = try ExamTask(template, seed: seed)
         check([task.ask, task.explanation] + task.assignment.marks.map(\.words), template)
         let console = begin(task.world, template, seed)
-        if task.assignment.attempts.isEmpty { fail(template, "no wrong road is listed (attempts)") }
+        if task.assignment.attempts.isEmpty {
+          fail(as: .style, template, "no wrong road is listed (attempts)")
+        }
         prove(task.assignment, template, console)
       } catch { proof.findings.append(Finding(error)) }
     }
@@ -119,7 +124,7 @@ package struct PracticeProof: Sendable {
       let earns = (task.share(of: task.judged(in: copy, atRest: isAtRest)) + 5) / 10
       if earns != attempt.earns {
         fail(
-          template.file, attempt.line,
+          template.location, attempt.line,
           "\(template.id): \(attempt.lines.joined(separator: "; ")): earns \(earns), not \(attempt.earns)"
         )
       }
@@ -130,7 +135,7 @@ package struct PracticeProof: Sendable {
 
   /// Checks texts for typographic mistakes.
   mutating func check(_ texts: [Prose], _ template: Template) {
-    for text in texts { check(text, template.file) }
+    for text in texts { check(text, template.location) }
   }
 
   mutating func check(_ text: Prose, _ file: String) {
@@ -138,7 +143,9 @@ package struct PracticeProof: Sendable {
       // One text for both languages is a name or a command.
       if text[.english] == text[.chinese] { continue }
       for block in text[language] {
-        for problem in Measure.problems(in: block, language) { fail(file, block.line, problem) }
+        for problem in Measure.problems(in: block, language) {
+          fail(as: .style, file, block.line, problem)
+        }
       }
     }
   }

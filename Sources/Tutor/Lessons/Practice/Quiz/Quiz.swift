@@ -46,7 +46,8 @@ package struct Quiz: StagedSession {
     throws(LessonProblem)
   {
     guard let first = chosen.first, let template = practice.question(first) else {
-      throw LessonProblem("practice.yaml", nil, "there is no question \(chosen.first ?? "here")")
+      throw LessonProblem(
+        practice.files.root, nil, "there is no question \(chosen.first ?? "here")")
     }
     self.practice = practice
     self.seed = seed
@@ -109,7 +110,7 @@ package struct Quiz: StagedSession {
     let id = chosen[results.count]
     do throws(LessonProblem) {
       guard let template = practice.question(id) else {
-        throw LessonProblem("practice.yaml", nil, "there is no question \(id)")
+        throw LessonProblem(practice.files.root, nil, "there is no question \(id)")
       }
       question = try QuizQuestion(template, seed: seed)
     } catch {

@@ -1,0 +1,41 @@
+# 全部字段见 kubestep 手册的 docs/authoring.md。
+format: 1
+id: "my-lesson"
+version: 1
+title: 为 Deployment 扩容
+minutes: 5
+
+# 课程开始时的集群。
+world:
+  nodes: 2
+  lines:
+    - kubectl create deployment web --image=nginx:1.27 --replicas=2
+
+# 每个步骤对应 zh-Hans.md 中的一节“## ID: 标题”。
+steps:
+  - id: intro
+    kind: text
+
+  # kubestep 运行 experiment 得出答案。needs 不成立时，会先恢复集群。
+  - id: delete-pods
+    kind: predict
+    needs:
+      - {object: deployment/web, path: .spec.replicas, equals: 2}
+      - {count: pods, selector: app=web, equals: 2}
+    form: number
+    experiment: kubectl delete pods -l app=web
+    answer: {count: kubectl get pods -l app=web -o name}
+    wrong: [0]
+
+  # 无论使用什么命令，只要 checks 全部成立，任务就算完成。
+  - id: scale
+    kind: task
+    world: fresh
+    checks:
+      - {object: deployment/web, path: .status.readyReplicas, equals: 3}
+    hints:
+      - {id: command}
+    solution: kubectl scale deployment web --replicas=3
+
+  - id: summary
+    kind: text

@@ -64,8 +64,9 @@ extension APIServer {
       let record = table[ObjectKey(isNamespaced ? request.namespace : "", name)]
       return record.map { selection.matches($0) ? [$0] : [] } ?? []
     }
-    return table.sorted(
-      namespace: request.namespace.isEmpty ? nil : request.namespace, where: selection.matches)
+    return store.list(
+      request.kind, namespace: request.namespace.isEmpty ? nil : request.namespace,
+      fields: selection.fields, where: selection.matches)
   }
 
   private func shown(

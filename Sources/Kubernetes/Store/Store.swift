@@ -8,6 +8,7 @@ public struct Store: Sendable {
   /// One table per kind, at the kind's index.
   public private(set) var tables: [Table]
   public private(set) var history = History()
+  private var eventIndex = EventIndex()
   /// The last revision that wrote an object of a kind, at the kind's index.
   private var latest: [Int64]
   /// Revisions up to this one can no longer be watched from.
@@ -40,7 +41,7 @@ public struct Store: Sendable {
     var metadata = record.metadata
     metadata.resourceVersion = String(revision)
     let written = record.replacingMetadata(metadata)
-    let old = tables[kind].set(written.key, to: written)
+    let old = set(kind, written.key, to: written)
     note(Change(revision: revision, at: now, cause: cause, kind: kind, old: old, new: written))
     return written
   }
@@ -56,7 +57,8 @@ public struct Store: Sendable {
     var metadata = record.metadata
     metadata.resourceVersion = String(revision)
     let written = record.replacingMetadata(metadata)
-    tables[kind].add(written, hash)
+    let slot = tables[kind].add(written, hash)
+    if kind == Catalog.events { eventIndex.update(slot: slot, from: nil, to: written) }
     note(Change(revision: revision, at: now, cause: cause, kind: kind, old: nil, new: written))
     return written
   }
@@ -71,9 +73,29 @@ public struct Store: Sendable {
     var metadata = old.metadata
     metadata.resourceVersion = String(revision)
     let last = old.replacingMetadata(metadata)
-    tables[kind].set(key, to: nil)
+    _ = set(kind, key, to: nil)
     note(Change(revision: revision, at: now, cause: cause, kind: kind, old: last, new: nil))
     return last
+  }
+
+  private mutating func set(_ kind: Int, _ key: ObjectKey, to record: (any Record)?) -> (
+    any Record
+  )? {
+    guard let (slot, old) = tables[kind].place(key, record) else { return nil }
+    if kind == Catalog.events { eventIndex.update(slot: slot, from: old, to: record) }
+    return old
+  }
+
+  /// The wanted objects in key order. `fields` is a selector that `isWanted` implies; it can avoid a scan.
+  public func list(
+    _ kind: Int, namespace: String?, fields: FieldSelector?, where isWanted: (any Record) -> Bool
+  ) -> [any Record] {
+    guard kind == Catalog.events, let name = fields?.exactValue(of: "involvedObject.name") else {
+      return tables[kind].sorted(namespace: namespace, where: isWanted)
+    }
+    return eventIndex.candidates(for: name).compactMap { tables[kind][slot: $0] }
+      .filter { (namespace == nil || $0.namespace == namespace) && isWanted($0) }
+      .sorted { $0.key < $1.key }
   }
 
   /// Counts a write that concerns no object.

@@ -27,10 +27,11 @@ public struct Table: Sendable {
 
   func contains(_ key: ObjectKey, _ hash: Int) -> Bool { slot(key, hash) != nil }
 
-  /// Enters an object that is not there, with its key's hash.
-  mutating func add(_ record: any Record, _ hash: Int) {
+  /// Enters an object that is not there, with its key's hash; returns its slot.
+  mutating func add(_ record: any Record, _ hash: Int) -> Int {
     index.insert(hash, rows.count)
     rows.append(record)
+    return rows.count - 1
   }
 
   /// Puts the newest version of an object in its place, or takes it out; gives back the version before.
@@ -51,8 +52,7 @@ public struct Table: Sendable {
       return (slot, old)
     }
     guard let record else { return nil }
-    add(record, hash)
-    return (rows.count - 1, nil)
+    return (add(record, hash), nil)
   }
 
   /// Every object in the order of creation: the same in every process, unlike the order of a hash table.

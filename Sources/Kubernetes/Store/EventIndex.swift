@@ -1,0 +1,27 @@
+import Resources
+import Simulation
+
+/// The slots of the events table by the name of the involved object.
+struct EventIndex: Sendable {
+  private var index = SlotIndex()
+
+  mutating func update(slot: Int, from old: (any Record)?, to new: (any Record)?) {
+    let (before, after) = (old.flatMap(Self.hash), new.flatMap(Self.hash))
+    guard before != after else { return }
+    if let before { index.remove(before, slot) }
+    if let after { index.insert(after, slot) }
+  }
+
+  /// The slots that may hold an event about an object of this name.
+  func candidates(for name: String) -> [Int] {
+    let hash = ObjectKey("", name).hash
+    var place = index.start(hash)
+    var slots: [Int] = []
+    while let slot = index.next(hash, &place) { slots.append(slot) }
+    return slots
+  }
+
+  private static func hash(_ record: any Record) -> Int? {
+    (record as? Object<ClusterEvent>).map { ObjectKey("", $0.body.involvedObject.name).hash }
+  }
+}

@@ -46,7 +46,7 @@ package struct TimelinePosition: Hashable, Comparable, Sendable {
 /// One course of events: its injections in order, each with the number of events before it, and how far it got.
 package struct Branch: Sendable {
   package var name: String
-  package var injections: [(events: Int, injection: Injection)] = []
+  package var injections = PagedArray<(events: Int, injection: Injection)>()
   /// The furthest place that has been reached.
   package var tip = TimelinePosition(events: 0, injections: 0)
 }

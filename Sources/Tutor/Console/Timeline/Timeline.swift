@@ -12,9 +12,13 @@ package struct Timeline: Sendable {
     let world: World
     /// True for a checkpoint made while the world ran by itself, not at an injection or where the learner stopped.
     let isPassing: Bool
+    /// The number of checkpoints made before this one, including dropped ones.
+    let ordinal: Int
+    let objectCount: Int
 
-    init(place: TimelinePosition, world: World, isPassing: Bool) {
-      (self.place, self.world, self.isPassing) = (place, world, isPassing)
+    init(place: TimelinePosition, world: World, isPassing: Bool, ordinal: Int) {
+      (self.place, self.world, self.isPassing, self.ordinal) = (place, world, isPassing, ordinal)
+      objectCount = world.api.store.tables.reduce(0) { $0 + $1.count }
     }
   }
 
@@ -50,8 +54,8 @@ package struct Timeline: Sendable {
   private var applied: Int { scheduled.count }
   private var checkpoints: [Checkpoint] = []
   private var pace: Pace
-  /// More copies than this and every other old one is dropped.
-  private static let checkpointLimit = 4_000
+  /// The number of checkpoints kept for each doubling of their age. The newest two such groups have no gaps.
+  private static let checkpointDensity: Int = 24
 
   package init(_ world: World, pace: Pace? = nil) {
     self.world = world
@@ -94,6 +98,7 @@ package struct Timeline: Sendable {
     let injection = branch.injections[applied].injection
     let first = world.queue.scheduledCount + 1
     var pid: Int?
+    world.discardForecast()
     switch injection {
     case .line(let line, let context): pid = world.start(Process(line: line, context: context))
     case .input(let process, let line): world.supply(input: line, to: process)
@@ -134,7 +139,11 @@ package struct Timeline: Sendable {
   }
 
   /// Events from one copy to the next: more where much has happened, or a busy network would fill the memory with copies.
-  private var interval: Int { max(pace.interval, world.journal.count / 300) }
+  /// A world that has grown since its start also gets fewer, because each one makes later writes copy more pages.
+  private var interval: Int {
+    let objectCount = checkpoints[checkpoints.count - 1].objectCount
+    return max(pace.interval, world.journal.count / 300, min(objectCount - 500, 2_000))
+  }
 
   private mutating func noteTip() {
     if branch.tip < place { branches[current].tip = place }
@@ -146,14 +155,13 @@ package struct Timeline: Sendable {
     if isPassing, pace.keepsNewest, checkpoints.last?.isPassing == true {
       checkpoints.removeLast()
     }
-    checkpoints.append(Checkpoint(place: here, world: world, isPassing: isPassing))
-    guard checkpoints.count > Self.checkpointLimit else { return }
-    // The newer half stays whole; of the older every other goes.
-    let half = checkpoints.count / 2
-    checkpoints = checkpoints.enumerated().filter {
-      $0.offset == 0 || $0.offset >= half || $0.offset % 2 == 0
+    let ordinal = checkpoints.last.map { $0.ordinal + 1 } ?? 0
+    checkpoints.append(
+      Checkpoint(place: here, world: world, isPassing: isPassing, ordinal: ordinal))
+    // Gaps double with age, so going back replays a small fraction of the distance.
+    checkpoints.removeAll {
+      (ordinal - $0.ordinal) >> $0.ordinal.trailingZeroBitCount >= 2 * Self.checkpointDensity
     }
-    .map(\.element)
   }
 
   // MARK: Back and elsewhere
@@ -180,7 +188,11 @@ package struct Timeline: Sendable {
 
   /// One event towards a place ahead; false once it is reached, and what was typed there is typed.
   mutating func approach(_ target: TimelinePosition) -> Bool {
-    if world.journal.count < target.events, step() != nil { return true }
+    if world.journal.count < target.events {
+      // An injection that lets time pass may reach the target by itself.
+      while hasInjectionHere, world.journal.count != target.events { applyNext() }
+      if world.journal.count == target.events || step() != nil { return true }
+    }
     while applied < min(target.injections, branch.injections.count), hasInjectionHere {
       applyNext()
     }
@@ -198,7 +210,8 @@ package struct Timeline: Sendable {
   /// Keeps the future that has been seen as a branch of its own and goes on with a new one.
   private mutating func fork() {
     var new = Branch(name: "branch-\(branches.count)")
-    new.injections = Array(branch.injections.prefix(applied))
+    new.injections = branch.injections
+    while new.injections.count > applied { new.injections.removeLast() }
     new.tip = place
     branches.append(new)
     current = branches.count - 1

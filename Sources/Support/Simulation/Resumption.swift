@@ -6,7 +6,16 @@ public struct Suspended: Error { public init() {} }
 /// A program is straight-line code. To resume it, it is run again from its start over this log: calls that
 /// are answered return at once, and the first that is not suspends it. So its whole state is a value.
 public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
-  public private(set) var answers: [Answer] = []
+  /// The difference between two states of a tape.
+  public struct Delta: Sendable {
+    let keptCount: Int
+    let appended: [Answer]
+    let pending: Call?
+  }
+
+  public private(set) var answers = PagedArray<Answer>()
+  /// The number of leading answers that have not changed since `rewind` or `takeDelta`.
+  private var keptCount: Int = 0
   /// The call that the program waits for.
   public private(set) var pending: Call?
   /// How many answers this run has used.
@@ -17,6 +26,7 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
   /// To be called before each run.
   public mutating func rewind() {
     position = 0
+    keptCount = answers.count
     pending = nil
   }
 
@@ -38,8 +48,7 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
 
   /// Drops the answers that this run has used: the program will go on from a state of its own instead.
   public mutating func forgetUsed() {
-    answers.removeFirst(position)
-    position = 0
+    replaceUsed(from: 0, with: nil)
   }
 
   /// The answer that the next call gets; nil where it has none yet.
@@ -47,8 +56,34 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
 
   /// Lets one answer stand for all that this run has used since a position.
   public mutating func fold(from start: Int, into answer: Answer) {
-    answers.replaceSubrange(start..<position, with: [answer])
-    position = start + 1
+    replaceUsed(from: start, with: answer)
+  }
+
+  private mutating func replaceUsed(from start: Int, with answer: Answer?) {
+    let unused = Array(answers[position...])
+    truncate(to: start)
+    if let answer { answers.append(answer) }
+    position = answers.count
+    for answer in unused { answers.append(answer) }
+  }
+
+  private mutating func truncate(to count: Int) {
+    if count == 0 { answers = PagedArray() }
+    while answers.count > count { answers.removeLast() }
+    keptCount = min(keptCount, count)
+  }
+
+  /// Returns the changes since `rewind` or the previous call.
+  public mutating func takeDelta() -> Delta {
+    defer { keptCount = answers.count }
+    return Delta(keptCount: keptCount, appended: Array(answers[keptCount...]), pending: pending)
+  }
+
+  /// Repeats the changes that were made to a copy of this tape.
+  public mutating func apply(_ delta: Delta) {
+    truncate(to: delta.keptCount)
+    for answer in delta.appended { answers.append(answer) }
+    pending = delta.pending
   }
 
   /// Answers the pending call within the run that made it, which then goes on.

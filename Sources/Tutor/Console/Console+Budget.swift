@@ -22,7 +22,7 @@ extension Console {
   /// Model time: a day.
   private static let longest = Milliseconds.seconds(86_400)
   private static let mostEvents = 10_000_000
-  /// The limit on program steps, about a second's worth. A command that handles many pods one by one is rerun for each.
+  /// The limit on program steps, about a second's worth. A line may list all pods once for each pod.
   private var mostLabour: Int {
     let pods = timeline.world.api.store.tables[Catalog.pods].count
     return 20_000_000 + 100 * pods * pods

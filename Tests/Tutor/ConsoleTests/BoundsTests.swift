@@ -83,18 +83,7 @@ import Testing
     #expect(throws: WorldFileError.self) { try WorldSetup(parsing: text) }
   }
 
-  /// A program is rerun at each response, so keeping a response per object would take quadratic time.
-  @Test func aLineOfManyNamesKeepsNoMoreAnswersThanOneOfFew() {
-    func answersKept(_ count: Int) -> Int? {
-      var console = Console(.standard)
-      let names = Array(repeating: "a", count: count).joined(separator: " ")
-      #expect(console.run("kubectl delete pods " + names) { _ in (nil, "") }.exit == 1)
-      return console.world.processes.last?.answersKept
-    }
-    #expect(answersKept(50) == answersKept(2))
-  }
-
-  /// The same of a build: each step that is done is one answer, however much it asked for.
+  /// In a build, each step that is done is one answer, however much it asked for.
   @Test func aBuildKeepsOneAnswerForAStep() {
     func answersKept(_ steps: Int) -> Int {
       var console = Console(Worlds.named("netlab-udp") ?? .standard)

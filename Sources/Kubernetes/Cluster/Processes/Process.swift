@@ -63,6 +63,12 @@ package struct Process: Sendable {
   package internal(set) var session = ShellSession()
   /// The amount of output and file changes from replaying the tape that has been applied already.
   var progress = Progress()
+  /// The number of times that the program has resumed since its start or its last checkpoint.
+  var resumeCount: Int = 0
+  /// The value of `resumeCount` from which a run may look ahead.
+  var nextLookahead: Int = Lookahead.threshold
+  /// The largest number of pods that the program has seen, which sets its effort limit.
+  var peakPodCount: Int = 0
   /// Signals that were sent and not taken yet.
   var signals: [String] = []
   var signalsTaken = 0

@@ -6,6 +6,12 @@ package struct RunningProgram: Hashable, Sendable {
 }
 
 extension System {
+  /// Hides the processes that start from here on; returns the value to restore `visibleRunning` to.
+  package mutating func enterSubshell() -> [RunningProgram]? {
+    defer { visibleRunning = visibleRunning ?? running }
+    return visibleRunning
+  }
+
   /// A program starts where this one stands, which waits for it or has become it (`exec`).
   package mutating func begin(program words: [String], replacing: Bool) {
     if replacing, running.last?.place == context.place { running.removeLast() }

@@ -336,10 +336,11 @@ extension System {
 
   /// Notes a change; one that this run makes for the first time is seen from now on.
   private mutating func make(_ change: FileChange) {
-    if writes.count >= progress.writes {
+    if writeCount >= progress.writes {
       disks.make(change)
+      writes.append(change)
       if !writtenPlaces.contains(context.place) { writtenPlaces.append(context.place) }
     }
-    writes.append(change)
+    writeCount += 1
   }
 }

@@ -10,14 +10,30 @@ package enum Sink: Hashable, Sendable {
   case nowhere
 }
 
-/// The output of a run, in order, each piece with its stream.
+/// The output of a run that the world has not seen yet, in order, each piece with its stream.
 struct Pieces: Sendable {
-  private(set) var all: [(stream: Process.Stream, text: String)] = []
+  private var unseen: [(stream: Process.Stream, text: String)] = []
   private var (outputs, errors) = (0, 0)
+  /// The bytes of each stream that this run, an earlier one or a pipe's preview has shown.
+  private(set) var shown: (output: Int, error: Int)
+
+  init(after progress: Process.Progress) { shown = (progress.output, progress.error) }
 
   mutating func append(_ stream: Process.Stream, _ text: String) {
-    all.append((stream, text))
+    let known = stream == .output ? shown.output - outputs : shown.error - errors
     if stream == .output { outputs += text.utf8.count } else { errors += text.utf8.count }
+    guard known < text.utf8.count else { return }
+    shown = (max(shown.output, outputs), max(shown.error, errors))
+    unseen.append(
+      (stream, known == 0 ? text : String(decoding: text.utf8.dropFirst(known), as: UTF8.self)))
+  }
+
+  /// Shows what a preview appended to a copy. The program prints the same bytes later.
+  mutating func include(preview: Pieces) { (unseen, shown) = (preview.unseen, preview.shown) }
+
+  mutating func drain() -> [(stream: Process.Stream, text: String)] {
+    defer { unseen = [] }
+    return unseen
   }
 
   /// How many bytes went to a stream: what a pipe shows line by line is later printed at once.

@@ -14,9 +14,9 @@ package struct FinishedPart: Sendable {
 
 /// Parts that are done once.
 ///
-/// A program is run again from its start at each answer. One that asks for each of many objects would go over all
-/// earlier ones each time; a part that keeps its outcome goes on from there, and only prints again. No part has parts
-/// of its own.
+/// A loop that waits for the world needs no parts: see `Lookahead`. They are for loops that read the real disk, which no
+/// run can look past, and for steps that each need an effort limit of their own. A part that keeps its outcome goes on
+/// from there, and only prints again. No part has parts of its own.
 extension System {
   /// Begins a part, which may capture no output of its own; gives back where its answers begin.
   package mutating func beginPart() -> Int {

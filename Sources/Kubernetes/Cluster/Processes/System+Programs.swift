@@ -26,10 +26,13 @@ extension System {
     context = other
     self.place = place
     self.killMessage = killMessage
+    let beforeTraps = outerTraps
+    outerTraps = beforeTraps ?? session.traps
     session = fresh
     depth += 1
     defer {
       depth -= 1
+      outerTraps = beforeTraps
       context = before
       session = beforeSession
     }

@@ -15,7 +15,7 @@ package struct System: Sendable {
   package var session: ShellSession
   /// The world as it is now, for what is answered on the spot and kept on the tape.
   var world: World { _read { yield sharedWorld.wrappedValue } }
-  let sharedWorld: Shared<World>
+  var sharedWorld: Shared<World>
   var tape: Tape<Call, Answer>
   package let pid: Int
   /// Where standard output and standard error go now.
@@ -23,11 +23,17 @@ package struct System: Sendable {
   package var errorSink = Sink.screen(.error)
   var buffers: [String] = []
   var captured: [Sink] = []
-  var pieces = Pieces()
+  var pieces: Pieces
+  /// The readers of the pipes that the program writes to, outermost first.
+  package var pipeReaders: [PipeReader] = []
+  /// Nil when the run stops at its first unanswered call.
+  var lookahead: Lookahead?
   /// The output of the part that is to be done once and runs now; nil outside of such parts.
   var printedInPart: PagedArray<FinishedPart.Printed>?
-  /// Changes of files in order; the world makes them when the run stops.
+  /// New changes of files in order; the world makes them when the run stops.
   var writes: [FileChange] = []
+  /// The number of file changes in this run, including replayed ones.
+  var writeCount: Int = 0
   /// The places at which this run has made new changes.
   var writtenPlaces: [ProcessContext.Place] = []
   /// The world's disks with what this run has changed.
@@ -40,6 +46,8 @@ package struct System: Sendable {
   private(set) var baseSignals: Int
   /// The effort that this run has spent so far.
   package var effort: Effort
+  /// The steps of `effort` that earlier results of this run account for.
+  var reportedEffort: Int = 0
   /// The moment at which `timeout` ends the command that runs, and whether it has come.
   var deadline: Instant?
   var isOverdue = false
@@ -55,11 +63,17 @@ package struct System: Sendable {
   var killMessage = ""
   /// The processes that this program consists of now, outermost first.
   package var running: [RunningProgram] = []
+  /// The processes outside the outermost subshell, which are all that the world sees; nil outside subshells.
+  package var visibleRunning: [RunningProgram]?
+  /// The traps of the program's own shell while it runs a command at another place.
+  var outerTraps: StringMap?
   /// The standard input for the next line that is run on another machine or in another container.
   package var standardInput = ""
   /// True during a preview, which has no effects: a pipe's last command shows output while its first still waits.
   package var isPreview = false
   fileprivate(set) var checkpoint: (any ProgramState)?
+  /// True when this run has made a checkpoint.
+  private(set) var hasCheckpointed: Bool = false
   private(set) var base = Process.Progress()
 
   init(_ process: Process, _ world: World) {
@@ -72,18 +86,19 @@ package struct System: Sendable {
     tape = process.tape
     tape.rewind()
     progress = process.progress
+    pieces = Pieces(after: process.progress)
     signalsTaken = process.signalsTaken
     baseSignals = process.signalsTaken
     checkpoint = process.checkpoint
-    effort = Effort(pods: world.api.store.tables[Catalog.pods].count)
+    effort = Effort(pods: process.peakPodCount)
   }
 
   mutating func perform(_ call: Call) throws(Halt) -> Answer {
-    if isPreview { throw .suspended }
+    if isPreview || lookahead?.isAbandoned == true { throw .suspended }
     effort.ask()
     try checkEffort()
     let answer: Answer
-    do { answer = try tape.perform(call) } catch { throw .suspended }
+    do { answer = try tape.perform(call) } catch { answer = try lookAhead(past: call) }
     if case .interrupted = answer, let deadline { isOverdue = now() >= deadline }
     if case .interrupted = answer, !call.isWait { throw .brokenPipe }
     return answer
@@ -161,9 +176,10 @@ package struct System: Sendable {
   package mutating func checkpoint(_ state: any ProgramState) {
     guard canCheckpoint else { return }
     checkpoint = state
+    hasCheckpointed = true
     tape.forgetUsed()
     baseSignals = signalsTaken
     base = Process.Progress(
-      output: pieces.count(.output), error: pieces.count(.error), writes: writes.count)
+      output: pieces.count(.output), error: pieces.count(.error), writes: writeCount)
   }
 }

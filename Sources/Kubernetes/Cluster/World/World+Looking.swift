@@ -6,7 +6,10 @@ import Simulation
 // Copies of a world for inspection, and the marks that show whether a copy was changed.
 extension World {
   /// Forgets what is due: only what is done from now on happens, and what follows from that.
-  package mutating func standStill() { queue.removeAll() }
+  package mutating func standStill() {
+    queue.removeAll()
+    discardForecast()
+  }
 
   /// Shows the machines as they were at a moment of another run of the network, such as a packet's present hop.
   package mutating func show(_ fabric: Fabric, at instant: Instant) {

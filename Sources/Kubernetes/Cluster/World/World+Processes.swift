@@ -7,6 +7,7 @@ extension World {
   /// Starts a program; what a learner types comes in here. Its first step is an event of its own.
   @discardableResult
   package mutating func start(_ process: Process, cause: EventID? = nil) -> Int {
+    if cause == nil { discardForecast() }
     let place = process.context.place
     let session = process.role == .container ? freshSession(at: place) : session(at: place)
     return start(process, in: session, cause: cause)
@@ -35,14 +36,19 @@ extension World {
   }
 
   /// Runs a program over the answers that it has had, as far as it gets.
-  mutating func run(_ pid: Int, cause: EventID) {
+  /// - Parameter endsEvent: true when the event does nothing after this call, so that a copy of the world can step on.
+  mutating func run(_ pid: Int, cause: EventID, endsEvent: Bool = false) {
     guard processes[pid].isRunning else { return }
     guard !processes[pid].isFrozen else {
       processes[pid].isHeld = true
       return
     }
-    let run = ProgramRun(processes[pid], self)
-    processes[pid].tape = run.tape
+    guard let result = result(ofResuming: pid, cause: cause, endsEvent: endsEvent) else { return }
+    apply(result, to: pid, cause: cause)
+  }
+
+  mutating func apply(_ run: RunResult, to pid: Int, cause: EventID) {
+    processes[pid].tape.apply(run.tape)
     processes[pid].effort += run.effort
     effort += run.effort
     processes[pid].isTrapping = run.isTrapping
@@ -50,8 +56,10 @@ extension World {
     processes[pid].place = run.place
     processes[pid].killMessage = run.killMessage
     processes[pid].running = run.running
-    show(run.pieces, pid)
-    for change in run.writes.dropFirst(processes[pid].progress.writes) {
+    for (stream, text) in run.pieces {
+      keep(Process.Piece(stream: stream, text: text, at: now), of: pid)
+    }
+    for change in run.writes {
       files.make(change)
       deeds += 1
       if !fileWatchers.isEmpty { tellWatchers(of: change, cause: cause) }
@@ -60,28 +68,20 @@ extension World {
     for place in run.writtenPlaces { checkStorage(at: place, cause: cause) }
     processes[pid].progress = run.progress
     processes[pid].signalsTaken = run.signalsTaken
-    if let checkpoint = run.checkpoint { processes[pid].checkpoint = checkpoint }
+    if let checkpoint = run.checkpoint {
+      processes[pid].checkpoint = checkpoint
+      processes[pid].resumeCount = 0
+      processes[pid].nextLookahead = Lookahead.threshold
+    }
     abandonTool(of: pid)
-    if let status = run.status {
-      if isShell(pid) { sessions[processes[pid].context.place] = run.session }
+    if let (status, session) = run.exit {
+      if isShell(pid) { sessions[processes[pid].context.place] = session }
       end(pid, status, cause: cause)
     } else {
       setDeadline(run.deadline, of: pid, cause: cause)
       wait(pid, cause: cause)
     }
     if !attachments.isEmpty, processes[pid].isRunning { tellAttached(to: pid, cause: cause) }
-  }
-
-  /// Puts what is new of a run's output where it belongs.
-  private mutating func show(_ pieces: Pieces, _ pid: Int) {
-    var seen = processes[pid].progress
-    for (stream, text) in pieces.all {
-      let known = min(stream == .output ? seen.output : seen.error, text.utf8.count)
-      if stream == .output { seen.output -= known } else { seen.error -= known }
-      guard known < text.utf8.count else { continue }
-      let news = known == 0 ? text : String(decoding: text.utf8.dropFirst(known), as: UTF8.self)
-      keep(Process.Piece(stream: stream, text: news, at: now), of: pid)
-    }
   }
 
   /// Puts what a program printed into its container's log, or into its own output.
@@ -229,14 +229,14 @@ extension World {
   mutating func answer(_ pid: Int, _ answer: Answer, cause: EventID) {
     guard processes[pid].isRunning, case .request? = processes[pid].tape.pending else { return }
     processes[pid].tape.resolve(answer)
-    run(pid, cause: cause)
+    run(pid, cause: cause, endsEvent: true)
   }
 
   mutating func deliver(_ notice: WatchNotice, to pid: Int, cause: EventID) {
     guard processes[pid].isRunning else { return }
     if case .nextEvent(let watch, _)? = processes[pid].tape.pending, watch == notice.watch {
       processes[pid].tape.resolve(.event(notice))
-      run(pid, cause: cause)
+      run(pid, cause: cause, endsEvent: true)
     } else {
       processes[pid].inbox.append(notice)
     }
@@ -252,73 +252,6 @@ extension World {
     case .nextEvent(_, let until?)? where now >= until: processes[pid].tape.resolve(.timeout)
     default: return
     }
-    run(pid, cause: cause)
-  }
-}
-
-/// One run of a program over its answers.
-private struct ProgramRun {
-  let tape: Tape<Call, Answer>
-  let pieces: Pieces
-  let writes: [FileChange]
-  let writtenPlaces: [ProcessContext.Place]
-  let progress: Process.Progress
-  let signalsTaken: Int
-  let checkpoint: (any ProgramState)?
-  let session: ShellSession
-  let isTrapping: Bool
-  let isConversing: Bool
-  let place: ProcessContext.Place
-  let killMessage: String
-  let running: [RunningProgram]
-  let effort: Int
-  let deadline: Instant?
-  let status: Int32?
-
-  /// The copy of the world that the program looks at lives no longer than this.
-  init(_ process: Process, _ world: World) {
-    var system = System(process, world)
-    var status: Int32?
-    do throws(Halt) {
-      if case .exchange(let exchange) = process.role {
-        status = try exchange.run(&system)
-      } else if let timeout = process.timeout {
-        let isInTime = try system.limit(to: timeout.time) { system throws(Halt) in
-          status = try world.interpreter.run(process.line, &system)
-        }
-        if !isInTime { throw .exit(1, timeout.message) }
-      } else {
-        status = try world.interpreter.run(process.line, &system)
-      }
-    } catch {
-      switch error {
-      case .suspended: break
-      case .exit(let code, let message):
-        if !message.isEmpty { system.printError(message) }
-        status = code
-      case .spent:
-        // As the kernel ends what takes all of a machine's memory.
-        system.pieces.append(.error, system.spentText() + "\n")
-        status = 137
-      }
-    }
-    tape = system.tape
-    deadline = system.deadline
-    effort = system.effort.steps
-    pieces = system.pieces
-    writes = system.writes
-    writtenPlaces = system.writtenPlaces
-    progress = Process.Progress(
-      output: pieces.count(.output) - system.base.output,
-      error: pieces.count(.error) - system.base.error, writes: writes.count - system.base.writes)
-    signalsTaken = system.baseSignals
-    checkpoint = system.checkpoint
-    session = system.session
-    isConversing = system.conversations > 0
-    place = system.place
-    killMessage = system.killMessage
-    running = system.running
-    isTrapping = system.session.traps["TERM"]?.isEmpty == false
-    self.status = status
+    run(pid, cause: cause, endsEvent: true)
   }
 }

@@ -40,7 +40,7 @@ extension World {
     case .wake(let component, let wake):
       self.wake(component, wake, &effects)
     case .resume(let pid):
-      run(pid, cause: event.id)
+      run(pid, cause: event.id, endsEvent: true)
     case .fabric(let signal):
       effort += Self.costOfFrame
       handle(signal, cause: event.id)

@@ -22,6 +22,7 @@ package struct World: Sendable {
   var doors: [OpenDoor] = []
   var forkPace = StartPace.forks
   var toolPace = StartPace.tools
+  var speculation: Speculation = .idle
   /// The log of actions on machines' services.
   var unitLog = UnitLog()
   /// Programs that wait for a file to be written to.

@@ -20,7 +20,7 @@ extension Session {
       }
     }
     if query.labelSelector != nil || query.fieldSelector != nil {
-      return try once { (session) throws(Halt) in try session.list(query) }
+      return try list(query)
     }
     return try named(query)
   }
@@ -177,8 +177,8 @@ extension Session {
   ) throws(Halt) -> (found: [Target], problems: [Problem]) {
     var found: [Target] = []
     var problems: [Problem] = []
-    let responses = try each(targets) { (target, session) throws(Halt) in
-      target.record == nil ? try session.request(target.request(.get)) : nil
+    let responses = try targets.map { target throws(Halt) in
+      target.record == nil ? try request(target.request(.get)) : nil
     }
     for (var target, response) in zip(targets, responses) {
       if let response {

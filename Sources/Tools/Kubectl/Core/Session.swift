@@ -89,45 +89,6 @@ package struct Session: Sendable {
     return response
   }
 
-  /// Handles objects one after the other and returns the outcome of each.
-  ///
-  /// Every response reruns the line. The loop then resumes after the finished objects, whose output is printed again.
-  @discardableResult
-  mutating func each<Item, Outcome: Sendable>(
-    _ items: [Item], _ part: (Item, inout Session) throws(Halt) -> Outcome
-  ) throws(Halt) -> PagedArray<Outcome> {
-    // Without objects nothing is kept, and what is kept here belongs to the next part.
-    if items.isEmpty { return PagedArray() }
-    let start = system.beginPart()
-    defer { system.endPart() }
-    var done = Done<Outcome>()
-    if let kept = system.keptOutcome() {
-      guard let earlier = kept as? Done<Outcome> else {
-        preconditionFailure("a part of kubectl came to something else before")
-      }
-      done = earlier
-      warned = done.warned
-    }
-    for item in items.dropFirst(done.outcomes.count) {
-      done.outcomes.append(try part(item, &self))
-      done.warned = warned
-      system.keep(done, ofPartFrom: start)
-    }
-    return done.outcomes
-  }
-
-  /// Does something whose outcome is kept for later runs of the line.
-  mutating func once<Outcome: Sendable>(
-    _ part: (inout Session) throws(Halt) -> Outcome
-  ) throws(Halt) -> Outcome {
-    try each([()]) { (_, session) throws(Halt) in try part(&session) }[0]
-  }
-
-  private struct Done<Outcome: Sendable>: Sendable {
-    var outcomes = PagedArray<Outcome>()
-    var warned: [String] = []
-  }
-
   package mutating func print(_ text: String) { system.print(text) }
   /// Prints text that brings its own line breaks.
   package mutating func write(_ text: String) {

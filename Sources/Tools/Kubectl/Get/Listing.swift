@@ -82,7 +82,7 @@ struct Listing {
   }
 
   mutating func fetch(asTable: Bool, _ kubectl: inout Session) throws(Halt) {
-    let responses = try kubectl.each(parts) { (part, kubectl) throws(Halt) in
+    let responses = try parts.map { part throws(Halt) in
       var request = part.request
       request.wantsTable = asTable
       return try kubectl.request(request)

@@ -45,7 +45,7 @@ struct Annotate: Verb {
     if !isAlone, flags.isSet("resource-version") {
       throw kubectl.fail("--resource-version may only be used with a single resource")
     }
-    problems += try kubectl.each(targets) { (target, kubectl) throws(Halt) in
+    problems += try targets.map { target throws(Halt) in
       try annotate(target, words, isAlone: isAlone, flags, &kubectl)
     }.compactMap { $0 }
     if let halt = Problem.halt(problems) { throw halt }

@@ -44,7 +44,7 @@ struct Delete: Verb {
       return 0
     }
     if flags.bool("interactive"), try !isConfirmed(targets, &kubectl) { return 0 }
-    let deletions = try kubectl.each(targets) { (target, kubectl) throws(Halt) -> Deletion in
+    let deletions = try targets.map { target throws(Halt) -> Deletion in
       var uid = target.record?.uid ?? ""
       // A client-side dry run does not even check that a named object exists.
       if dryRun != .client {
@@ -114,7 +114,7 @@ struct Delete: Verb {
     _ kubectl: inout Session
   ) throws(Halt) {
     let deadline = kubectl.deadline(options.timeout)
-    try kubectl.each(going) { (next, kubectl) throws(Halt) in
+    for next in going {
       guard try kubectl.waitUntilGone(next.target, uid: next.uid, until: deadline) else {
         throw kubectl.fail("timed out waiting for the condition on \(next.target.objectName)")
       }

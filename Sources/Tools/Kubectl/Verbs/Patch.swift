@@ -29,7 +29,7 @@ struct Patch: Verb {
     if wanted.isEmpty { throw kubectl.fail("no resources to patch") }
     var problems: [Problem] = []
     if !flags.bool("local") { (wanted, problems) = try kubectl.fetch(wanted) }
-    problems += try kubectl.each(wanted) { (target, kubectl) throws(Halt) in
+    problems += try wanted.map { target throws(Halt) in
       try patch(target, text, type, flags, &kubectl)
     }.compactMap { $0 }
     if let halt = Problem.halt(problems) { throw halt }

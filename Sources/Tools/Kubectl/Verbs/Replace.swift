@@ -32,7 +32,7 @@ struct Replace: Verb {
       if dryRun != .none { throw kubectl.fail("--dry-run can not be used when --force is set") }
       problems += try recreate(read.objects, flags, &kubectl)
     } else {
-      problems += try kubectl.each(read.objects) { (object, kubectl) throws(Halt) in
+      problems += try read.objects.map { object throws(Halt) in
         try replace(object, flags, &kubectl)
       }.compactMap { $0 }
     }

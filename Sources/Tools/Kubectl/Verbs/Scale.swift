@@ -49,7 +49,7 @@ struct ScaleVerb: Verb {
     if targets.count > 1, !flags.string("resource-version").isEmpty {
       throw kubectl.fail("cannot use --resource-version with multiple resources")
     }
-    try kubectl.each(targets) { (target, kubectl) throws(Halt) in
+    for target in targets {
       if dryRun != .client {
         try scale(target, replicas, flags, &kubectl)
         try kubectl.record(target.record?.tree ?? .null, target, flags)

@@ -34,7 +34,7 @@ struct WaitVerb: Verb {
     // A selector chooses, with --all or without.
     let chosen = flags.string("selector").isEmpty ? flags : flags.without("all")
     let targets = try self.targets(condition, chosen, &kubectl)
-    let problems = try kubectl.each(targets) { (target, kubectl) throws(Halt) -> Problem? in
+    let problems = try targets.map { target throws(Halt) -> Problem? in
       let wait = ObjectWait(target: target, condition: condition, time: flags.duration("timeout"))
       switch try wait.run(&kubectl) {
       case .met(let tree):

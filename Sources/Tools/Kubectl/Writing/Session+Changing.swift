@@ -18,8 +18,8 @@ extension Session {
     _ targets: [Target], _ flags: ParsedFlags, operation: String, refusal: String,
     unchanged: ((Target) -> Problem?)? = nil, _ change: (Value, Target) -> Alteration
   ) throws(Halt) -> [Problem] {
-    try each(targets) { (target, session) throws(Halt) in
-      try session.alter(
+    try targets.map { target throws(Halt) in
+      try alter(
         target, flags, operation: operation, refusal: refusal, unchanged: unchanged, change)
     }.flatMap { $0 }
   }

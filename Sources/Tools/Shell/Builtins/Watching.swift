@@ -55,6 +55,8 @@ extension Interpretation {
   ) throws(Halt) -> String {
     system.beginCapture()
     let balance = balance(system)
+    let visible = system.enterSubshell()
+    defer { system.visibleRunning = visible }
     do throws(Halt) {
       _ = try runScript("{ \(line)\n} 2>&1", frame, &system)
       return system.endCapture()

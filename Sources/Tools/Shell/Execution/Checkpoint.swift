@@ -7,7 +7,7 @@ enum Step: Sendable {
   /// A branch of `if` or `case`.
   case branch(Int)
   /// A round of a loop, with the words that are left for `for`.
-  case round(words: [String])
+  case round(words: ArraySlice<String>)
   /// The state to restore after a command with redirections, a subshell or a script.
   case frame(Frame)
   /// The text of `sh -c`, `eval` or `.`.
@@ -127,7 +127,7 @@ extension Interpretation {
   }
 
   /// Called at the start of each round of a loop but the first: keeps the place, and lets time pass at last.
-  mutating func beginRound(_ words: [String], _ system: inout System) throws(Halt) {
+  mutating func beginRound(_ words: ArraySlice<String>, _ system: inout System) throws(Halt) {
     try system.spend()
     rounds += 1
     if !system.canCheckpoint { busyRounds += 1 }

@@ -64,6 +64,8 @@ extension Interpretation {
     _ program: Program, _ system: inout System
   ) throws(Halt) -> Flow {
     let balance = balance(system)
+    let visible = system.enterSubshell()
+    defer { system.visibleRunning = visible }
     do throws(Halt) { return try run(program, &system) } catch {
       restore(balance, &system)
       guard case .exit(let status, let message) = error else { throw error }
@@ -121,16 +123,16 @@ extension Interpretation {
   private mutating func each(
     _ name: String, _ words: [Word]?, _ body: Program, _ system: inout System
   ) throws(Halt) -> Flow {
-    var left: [String]
+    var left: ArraySlice<String>
     var isInside = false
     if case .round(let kept)? = resumption.first {
       resumption.removeFirst()
       left = kept
       isInside = !resumption.isEmpty
     } else if let words {
-      left = try fields(words, &system)
+      left = try fields(words, &system)[...]
     } else {
-      left = system.session.arguments
+      left = system.session.arguments[...]
     }
     loops += 1
     defer { loops -= 1 }

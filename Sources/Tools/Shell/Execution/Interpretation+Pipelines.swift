@@ -37,6 +37,10 @@ extension Interpretation {
     _ stage: Statement, followed: [Statement], _ system: inout System
   ) throws(Halt) {
     let balance = balance(system)
+    let visible = system.enterSubshell()
+    defer { system.visibleRunning = visible }
+    if !followed.isEmpty { system.pipeReaders.append(reader(followed, of: system.innermostBuffer)) }
+    defer { if !followed.isEmpty { system.pipeReaders.removeLast() } }
     do throws(Halt) { _ = try run(stage, &system) } catch {
       restore(balance, &system)
       switch error {
@@ -54,6 +58,15 @@ extension Interpretation {
         system.session.status = 141
       }
     }
+  }
+
+  private func reader(_ stages: [Statement], of pipe: Sink) -> PipeReader {
+    let canClose = stages.contains { stage in
+      guard case .simple(_, let words) = stage.kind else { return false }
+      // A name that needs expansion may turn out to be `head`.
+      return words.first?.bare.map { $0 == "head" } ?? true
+    }
+    return PipeReader(of: pipe, canClose: canClose) { preview(stages, &$0) }
   }
 
   /// Shows what the rest of a pipe makes of the lines so far, while its start waits for more.

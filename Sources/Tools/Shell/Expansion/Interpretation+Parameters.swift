@@ -114,6 +114,8 @@ extension Interpretation {
     if !program.documents.isEmpty { documents = program.documents }
     system.beginCapture()
     let balance = balance(system)
+    let visible = system.enterSubshell()
+    defer { system.visibleRunning = visible }
     let output: String
     do throws(Halt) {
       _ = try run(program, &system)

@@ -53,7 +53,7 @@ struct Apply: Verb {
     if objects.isEmpty, problems.isEmpty { throw kubectl.fail("no objects passed to apply") }
     var applied: [Value] = []
     let isAlone = objects.count == 1
-    let outcomes = try kubectl.each(objects) { (object, kubectl) throws(Halt) -> Outcome in
+    let outcomes = try objects.map { object throws(Halt) -> Outcome in
       var object = object
       object.tree = ChangeCause.recorded(object.tree, flags, self)
       let outcome =

@@ -28,7 +28,7 @@ struct CertificateVerb: Verb {
     let resource = kubectl.resource(kind)
     var targets = flags.positional.map { Target(kind, resource, "", $0) }
     if flags.hasFiles { targets += try kubectl.targets([], flags) }
-    let problems = try kubectl.each(targets) { (target, kubectl) throws(Halt) in
+    let problems = try targets.map { target throws(Halt) in
       try decide(on: target, flags, &kubectl)
     }.compactMap { $0 }
     if let halt = Problem.halt(problems) { throw halt }

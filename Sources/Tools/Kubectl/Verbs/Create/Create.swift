@@ -38,7 +38,7 @@ struct Create: Verb {
       }
       return 0
     }
-    problems += try kubectl.each(objects) { (object, kubectl) throws(Halt) -> Problem? in
+    problems += try objects.map { object throws(Halt) -> Problem? in
       var tree = ChangeCause.recorded(object.tree, flags, self)
       if flags.bool("save-config") { tree = LastApplied.annotated(tree) }
       if dryRun != .client {

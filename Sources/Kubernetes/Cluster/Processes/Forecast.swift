@@ -1,0 +1,94 @@
+import Resources
+import Simulation
+
+/// Identifies the state of the world in which a program resumes.
+struct ResumePoint: Equatable, Sendable {
+  let cause: EventID
+  private let now: Instant
+  private let scheduledCount: UInt64
+  private let pendingCount: Int
+  private let marks: World.Marks
+
+  init(_ world: World, cause: EventID) {
+    self.cause = cause
+    now = world.now
+    scheduledCount = world.queue.scheduledCount
+    pendingCount = world.queue.count
+    marks = world.marks
+  }
+}
+
+/// The results of a program's next runs, computed by a `Lookahead`. Any input from outside the world invalidates them.
+struct Forecast: Sendable {
+  let pid: Int
+  private var results = PagedArray<Shared<(point: ResumePoint, result: RunResult)>>()
+  private var position: Int = 0
+
+  init(pid: Int) { self.pid = pid }
+
+  var isEmpty: Bool { position == results.count }
+
+  mutating func append(_ result: RunResult, at point: ResumePoint) {
+    results.append(Shared(wrappedValue: (point, result)))
+  }
+
+  /// Removes the next result; nil when it was computed for another state of the world.
+  mutating func next(at point: ResumePoint) -> RunResult? {
+    guard !isEmpty, results[position].wrappedValue.point == point else { return nil }
+    position += 1
+    return results[position - 1].wrappedValue.result
+  }
+}
+
+/// A world's role in looking ahead. One program looks ahead at a time, so that many do not each simulate the same events.
+enum Speculation: Sendable {
+  case idle
+  /// The real world, with results that it has yet to reach.
+  indirect case following(Forecast)
+  /// A program's private copy, which records when that program is due instead of running it.
+  indirect case awaiting(pid: Int, due: ResumePoint?)
+}
+
+extension World {
+  /// Drops results that were computed ahead. Call it when changing the world other than by stepping.
+  package mutating func discardForecast() {
+    if case .following = speculation { speculation = .idle }
+  }
+
+  /// The result of resuming a program, from the forecast or from a replay; nil in that program's private copy.
+  mutating func result(ofResuming pid: Int, cause: EventID, endsEvent: Bool) -> RunResult? {
+    processes[pid].resumeCount += 1
+    processes[pid].peakPodCount = max(
+      processes[pid].peakPodCount, api.store.tables[Catalog.pods].count)
+    var looksAhead = false
+    switch speculation {
+    case .awaiting(pid, let due):
+      speculation = .awaiting(pid: pid, due: due ?? ResumePoint(self, cause: cause))
+      return nil
+    case .following(let forecast) where forecast.pid == pid:
+      if let result = follow(forecast, cause: cause) { return result }
+    case .idle:
+      // Containers run for long and in large numbers; they would keep the user's commands from looking ahead.
+      looksAhead =
+        endsEvent && processes[pid].resumeCount >= processes[pid].nextLookahead
+        && !isLogged(processes[pid])
+    case .awaiting, .following: break
+    }
+    if looksAhead {
+      processes[pid].nextLookahead = processes[pid].resumeCount + Lookahead.threshold
+    }
+    let process = processes[pid]
+    var system = System(process, self)
+    if looksAhead { system.lookahead = Lookahead(for: process, in: self, cause: cause) }
+    let result = process.run(&system)
+    guard let forecast = system.forecast(endingWith: result) else { return result }
+    return follow(forecast, cause: cause)
+  }
+
+  private mutating func follow(_ forecast: Forecast, cause: EventID) -> RunResult? {
+    var forecast = forecast
+    let result = forecast.next(at: ResumePoint(self, cause: cause))
+    speculation = result == nil || forecast.isEmpty ? .idle : .following(forecast)
+    return result
+  }
+}

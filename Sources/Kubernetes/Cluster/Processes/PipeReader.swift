@@ -1,0 +1,50 @@
+/// The later stages of a pipeline, which show their output so far whenever the writing stage waits.
+package struct PipeReader: Sendable {
+  fileprivate let pipe: Sink
+  fileprivate let canClose: Bool
+  fileprivate let preview: @Sendable (inout System) -> Bool
+  /// The number of bytes in the pipe at the last preview.
+  fileprivate var previewedSize: Int?
+
+  /// Up to this many bytes, every line is shown as soon as it is written.
+  private static let unbufferedSize: Int = 4_096
+
+  /// - Parameters:
+  ///   - canClose: true when a stage may stop reading early, as `head` does.
+  ///   - preview: prints the output so far; returns true when the stages need no more input.
+  package init(
+    of pipe: Sink, canClose: Bool, preview: @escaping @Sendable (inout System) -> Bool
+  ) {
+    (self.pipe, self.canClose, self.preview) = (pipe, canClose, preview)
+  }
+
+  /// A preview reads the whole pipe, so long output is shown in growing blocks while the writer only sends requests.
+  fileprivate func needsPreview(size: Int, during call: Call) -> Bool {
+    guard let previewedSize else { return true }
+    if !canClose, size > Self.unbufferedSize, case .request = call {
+      return size > previewedSize + previewedSize / 4
+    }
+    return size > previewedSize
+  }
+}
+
+extension System {
+  /// Shows the output of pipelines at a wait that does not suspend the program; false when a reader closes its pipe.
+  mutating func previewPipes(during call: Call) -> Bool {
+    guard outputSink == innermostBuffer else { return true }
+    let size = capturedSoFar.utf8.count
+    for index in pipeReaders.indices.reversed() {
+      let reader = pipeReaders[index]
+      if reader.pipe == outputSink {
+        guard reader.needsPreview(size: size, during: call) else { continue }
+        pipeReaders[index].previewedSize = size
+      } else if !reader.canClose {
+        continue
+      }
+      var trial = self
+      if reader.preview(&trial) { return false }
+      pieces.include(preview: trial.pieces)
+    }
+    return true
+  }
+}

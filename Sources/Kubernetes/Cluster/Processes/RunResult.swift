@@ -1,0 +1,78 @@
+import Files
+import Resources
+import Simulation
+
+/// The effects of a program from the time it resumes until it waits or exits.
+struct RunResult: Sendable {
+  let tape: Tape<Call, Answer>.Delta
+  let pieces: [(stream: Process.Stream, text: String)]
+  let writes: [FileChange]
+  let writtenPlaces: [ProcessContext.Place]
+  let progress: Process.Progress
+  let signalsTaken: Int
+  /// Nil when the run made no checkpoint.
+  let checkpoint: (any ProgramState)?
+  let isTrapping: Bool
+  let isConversing: Bool
+  let place: ProcessContext.Place
+  let killMessage: String
+  let running: [RunningProgram]
+  let effort: Int
+  let deadline: Instant?
+  let exit: (status: Int32, session: ShellSession)?
+
+  /// Takes the effects that have accumulated since the previous result.
+  init(draining system: inout System, status: Int32? = nil) {
+    tape = system.tape.takeDelta()
+    deadline = system.deadline
+    effort = system.effort.steps - system.reportedEffort
+    system.reportedEffort = system.effort.steps
+    pieces = system.pieces.drain()
+    (writes, writtenPlaces) = (system.writes, system.writtenPlaces)
+    (system.writes, system.writtenPlaces) = ([], [])
+    progress = Process.Progress(
+      output: system.pieces.shown.output - system.base.output,
+      error: system.pieces.shown.error - system.base.error,
+      writes: system.writeCount - system.base.writes)
+    signalsTaken = system.baseSignals
+    checkpoint = system.hasCheckpointed ? system.checkpoint : nil
+    isConversing = system.conversations > 0
+    place = system.place
+    killMessage = system.killMessage
+    running = system.visibleRunning ?? system.running
+    isTrapping = (system.outerTraps ?? system.session.traps)["TERM"]?.isEmpty == false
+    exit = status.map { ($0, system.session) }
+  }
+}
+
+extension Process {
+  /// Runs the program over its tape until it suspends or exits.
+  func run(_ system: inout System) -> RunResult {
+    let interpreter = system.world.interpreter
+    var status: Int32?
+    do throws(Halt) {
+      if case .exchange(let exchange) = role {
+        status = try exchange.run(&system)
+      } else if let timeout {
+        let isInTime = try system.limit(to: timeout.time) { system throws(Halt) in
+          status = try interpreter.run(line, &system)
+        }
+        if !isInTime { throw .exit(1, timeout.message) }
+      } else {
+        status = try interpreter.run(line, &system)
+      }
+    } catch {
+      switch error {
+      case .suspended: break
+      case .exit(let code, let message):
+        if !message.isEmpty { system.printError(message) }
+        status = code
+      case .spent:
+        // As the kernel ends what takes all of a machine's memory.
+        system.pieces.append(.error, system.spentText() + "\n")
+        status = 137
+      }
+    }
+    return RunResult(draining: &system, status: status)
+  }
+}

@@ -41,7 +41,7 @@ def workloads(size: int) -> list[Workload]:
         Workload("apply", "kubectl apply -f items.yaml", {"items.yaml": manifest}),
         Workload("label --all", pods + "kubectl label pods --all tier=web"),
         Workload("describe", pods + "kubectl describe pods"),
-        Workload("describe in a pipe", pods + "kubectl describe pods | grep Node:"),
+        Workload("label in a pipe", pods + "kubectl label pods --all tier=web | grep labeled"),
         Workload("delete --all", pods + "kubectl delete pods --all"),
         Workload("shell loop", loop),
         Workload("shell loop in a substitution", f"created=$({loop})"),

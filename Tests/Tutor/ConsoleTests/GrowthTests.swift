@@ -72,6 +72,13 @@ import Testing
     #expect(timeline.world.processes[pid].output.count { $0.text.hasSuffix("ok\n") } == 30)
   }
 
+  @Test func anEndlessLoopInASubstitutionEndsLikeAnyLongLine() {
+    var console = Console(.numbered(1))
+    let result = console.run("x=$(while true; do :; done)") { _ in (nil, "") }
+    #expect(result.exit == 124)
+    #expect(result.err.hasPrefix("This line was ended"), "\(result.err)")
+  }
+
   @Test func aLongSessionKeepsFewCheckpointsAndReachesEveryLine() {
     var console = Console(.numbered(1))
     console.typingTime = .seconds(5)

@@ -46,6 +46,9 @@ struct RunResult: Sendable {
 }
 
 extension Process {
+  /// The number of resumes after which spent effort is no longer attributed to a single burst of work.
+  private static let longRun: Int = 40
+
   /// Runs the program over its tape until it suspends or exits.
   func run(_ system: inout System) -> RunResult {
     let interpreter = system.world.interpreter
@@ -67,6 +70,13 @@ extension Process {
       case .exit(let code, let message):
         if !message.isEmpty { system.printError(message) }
         status = code
+      case .spent where role == .typed && resumeCount > Self.longRun && !system.hasCheckpointed:
+        // The effort accumulated over many waits, so this is the limit of a line, with its status.
+        let message = Text(
+          "This line was ended: it exceeded the work limit for one command. Its changes so far are kept. Split it into smaller commands, or limit the number of iterations.\n",
+          "此行已终止：超出了单条命令的工作量上限。已完成的更改会保留。请拆成几条命令，或限制循环次数。\n")
+        system.pieces.append(.error, message[context.language])
+        status = 124
       case .spent:
         // As the kernel ends what takes all of a machine's memory.
         system.pieces.append(.error, system.spentText() + "\n")

@@ -11,25 +11,12 @@ extension Sites {
       path.last == "local-path-storage.yaml" ? .page(localPathStorage()) : .missing
     // The documentation's init container fetches the first web site there was.
     case ("info.cern.ch", _, _):
-      .page(plainPage("http://info.cern.ch", "Home of the first website"))
+      .page(EmbeddedFiles.render("pages/info.cern.ch.html"))
     case ("example.com", _, _), ("www.example.com", _, _):
       path.joined().isEmpty
-        ? .page(plainPage("Example Domain", "This domain is for use in documents.")) : .missing
+        ? .page(EmbeddedFiles.render("pages/example.com.html")) : .missing
     default: nil
     }
-  }
-
-  private static func plainPage(_ title: String, _ text: String) -> String {
-    """
-    <html>
-    <head><title>\(title)</title></head>
-    <body>
-    <h1>\(title)</h1>
-    <p>\(text)</p>
-    </body>
-    </html>
-
-    """
   }
 
   /// …/kubernetes/ingress-nginx/controller-v1.13.3/deploy/static/provider/cloud/deploy.yaml
@@ -38,9 +25,7 @@ extension Sites {
       return .missing
     }
     let hasCloud = path[6] == "cloud" || path[6] == "aws"
-    return .page(
-      ingressNginx(
-        version: String(path[2].dropFirst(11)), type: hasCloud ? "LoadBalancer" : "NodePort"))
+    return .page(ingressNginx(version: String(path[2].dropFirst(11)), hasCloud: hasCloud))
   }
 
   /// …/projectcalico/calico/v3.30.3/manifests/canal.yaml

@@ -19,7 +19,8 @@ package enum Sites {
     if let page = release(host, path.split(separator: "/").map(String.init)) { return page }
     guard let site = sites.first(where: { $0.host == host }) else { return .unknownSite(host) }
     guard path.hasPrefix(site.folder) else { return .missing }
-    return pages[String(path.dropFirst(site.folder.utf8.count))].map { .page($0) } ?? .missing
+    let name = path.dropFirst(site.folder.utf8.count)
+    return EmbeddedFiles.text("examples/\(name)").map { .page($0) } ?? .missing
   }
 
   /// Where the examples lie.
@@ -29,21 +30,5 @@ package enum Sites {
   ]
 
   /// The paths of all examples, in byte order.
-  package static let names: [String] = pages.keys.sorted {
-    $0.utf8.lexicographicallyPrecedes($1.utf8)
-  }
-
-  private static let pages: [String: String] = {
-    var pages: [String: String] = [:]
-    for text in [
-      administration, applications, configuration, controllers, databases, operations, placement,
-      podResources, pods, podSettings, policies, services, storefronts, surroundings, workloads,
-    ] {
-      for part in ("\n" + text).split(separator: "\n=== ") {
-        let end = part.firstIndex(of: "\n") ?? part.endIndex
-        pages[String(part[..<end])] = String(part[end...].dropFirst()) + "\n"
-      }
-    }
-    return pages
-  }()
+  package static let names: [String] = EmbeddedFiles.paths(in: "examples")
 }

@@ -1,0 +1,19 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: hello-world
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      run: load-balancer-example
+  template:
+    metadata:
+      labels:
+        run: load-balancer-example
+    spec:
+      containers:
+      - name: hello-world
+        image: gcr.io/google-samples/hello-app:2.0
+        ports:
+        - containerPort: 8080

@@ -1,0 +1,11 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: my-service
+  labels:
+    app.kubernetes.io/name: MyApp
+spec:
+  selector:
+    app.kubernetes.io/name: MyApp
+  ports:
+  - port: 80

@@ -126,7 +126,7 @@ import Tree
   @Test func aProbeRunsInTheContainer() {
     var world = world(
       pod(
-        "touch /tmp/healthy; sleep 30; rm -f /tmp/healthy; sleep 600",
+        "echo ok > /tmp/healthy; sleep 30; rm /tmp/healthy; sleep 3600",
         ["livenessProbe": ["exec": ["command": ["cat", "/tmp/healthy"]], "periodSeconds": 5]]))
     #expect(run("ls /tmp", &world) == "healthy\n")
     world.run(until: world.now + .seconds(90))

@@ -32,47 +32,22 @@ metadata:
   name: canal-config
   namespace: kube-system
 data:
-  typha_service_name: none
-  canal_iface: ""
-  masquerade: "true"
-  veth_mtu: "0"
   cni_network_config: |-
     {
-      "name": "k8s-pod-network",
       "cniVersion": "0.3.1",
+      "name": "k8s-pod-network",
       "plugins": [
         {
           "type": "calico",
-          "log_level": "info",
-          "log_file_path": "/var/log/calico/cni/cni.log",
-          "datastore_type": "kubernetes",
           "nodename": "__KUBERNETES_NODE_NAME__",
-          "mtu": __CNI_MTU__,
-          "ipam": {
-              "type": "host-local",
-              "subnet": "usePodCidr"
-          },
-          "policy": {
-              "type": "k8s"
-          },
-          "kubernetes": {
-              "kubeconfig": "__KUBECONFIG_FILEPATH__"
-          }
+          "kubernetes": {"kubeconfig": "__KUBECONFIG_FILEPATH__"},
+          "ipam": {"type": "host-local", "subnet": "usePodCidr"}
         },
-        {
-          "type": "portmap",
-          "snat": true,
-          "capabilities": {"portMappings": true}
-        }
+        {"type": "portmap", "capabilities": {"portMappings": true}}
       ]
     }
   net-conf.json: |
-    {
-      "Network": "10.244.0.0/16",
-      "Backend": {
-        "Type": "vxlan"
-      }
-    }
+    {"Network": "10.244.0.0/16", "Backend": {"Type": "vxlan"}}
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -727,85 +702,25 @@ apiVersion: rbac.authorization.k8s.io/v1
 metadata:
   name: calico-kube-controllers
 rules:
-- {apiGroups: [""], resources: [nodes], verbs: [watch, list, get]}
-- {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
-- apiGroups: [""]
-  resources: [services, services/status]
-  verbs: [get, list, update, watch]
-- {apiGroups: [crd.projectcalico.org], resources: [ipreservations], verbs: [list]}
-- apiGroups: [crd.projectcalico.org]
-  resources: [blockaffinities, ipamblocks, ipamhandles, ipamconfigs, tiers]
-  verbs: [get, list, create, update, delete, watch]
-- {apiGroups: [crd.projectcalico.org], resources: [ippools], verbs: [list, watch]}
-- apiGroups: [crd.projectcalico.org]
-  resources: [hostendpoints]
-  verbs: [get, list, create, update, delete, watch]
-- apiGroups: [crd.projectcalico.org]
-  resources: [clusterinformations]
-  verbs: [get, list, create, update, watch]
-- apiGroups: [crd.projectcalico.org]
-  resources: [kubecontrollersconfigurations]
-  verbs: [get, list, create, update, watch]
+- {apiGroups: [""], resources: [nodes, pods, services], verbs: [get, list, watch]}
+- {apiGroups: [crd.projectcalico.org], resources: ["*"], verbs: ["*"]}
 ---
 kind: ClusterRole
 apiVersion: rbac.authorization.k8s.io/v1
 metadata:
   name: calico-node
 rules:
-- apiGroups: [""]
-  resources: [serviceaccounts/token]
-  resourceNames: [canal, calico-cni-plugin]
-  verbs: [create]
-- {apiGroups: [""], resources: [pods, nodes, namespaces], verbs: [get]}
-- {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [watch, list]}
-- {apiGroups: [""], resources: [endpoints, services], verbs: [watch, list, get]}
-- {apiGroups: [""], resources: [configmaps], verbs: [get]}
-- {apiGroups: [""], resources: [nodes/status], verbs: [patch, update]}
+# Felix reads policies and the objects that they select.
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
-  verbs: [watch, list]
-- apiGroups: [policy.networking.k8s.io]
-  resources: [adminnetworkpolicies, baselineadminnetworkpolicies]
-  verbs: [watch, list]
-- apiGroups: [""]
-  resources: [pods, namespaces, serviceaccounts]
-  verbs: [list, watch]
-- {apiGroups: [""], resources: [pods/status], verbs: [patch]}
-- apiGroups: [crd.projectcalico.org]
-  resources:
-  - globalfelixconfigs
-  - felixconfigurations
-  - bgppeers
-  - bgpfilters
-  - globalbgpconfigs
-  - bgpconfigurations
-  - ippools
-  - ipreservations
-  - ipamblocks
-  - globalnetworkpolicies
-  - stagedglobalnetworkpolicies
-  - networkpolicies
-  - stagednetworkpolicies
-  - stagedkubernetesnetworkpolicies
-  - globalnetworksets
-  - networksets
-  - clusterinformations
-  - hostendpoints
-  - blockaffinities
-  - caliconodestatuses
-  - tiers
   verbs: [get, list, watch]
-- {apiGroups: [crd.projectcalico.org], resources: [tiers], verbs: [create]}
-- apiGroups: [crd.projectcalico.org]
-  resources: [ippools, felixconfigurations, clusterinformations]
-  verbs: [create, update]
-- apiGroups: [crd.projectcalico.org]
-  resources: [caliconodestatuses]
-  verbs: [update]
-- {apiGroups: [""], resources: [nodes], verbs: [get, list, watch]}
-- apiGroups: [crd.projectcalico.org]
-  resources: [bgpconfigurations, bgppeers]
-  verbs: [create, update]
+- apiGroups: [crd.projectcalico.org, policy.networking.k8s.io]
+  resources: ["*"]
+  verbs: [get, list, watch]
+- apiGroups: [""]
+  resources: [namespaces, nodes, pods, serviceaccounts, services]
+  verbs: [get, list, watch]
+- {apiGroups: [""], resources: [nodes/status, pods/status], verbs: [patch, update]}
 ---
 kind: ClusterRole
 apiVersion: rbac.authorization.k8s.io/v1
@@ -886,130 +801,56 @@ metadata:
   labels: {k8s-app: canal}
 spec:
   selector: {matchLabels: {k8s-app: canal}}
-  updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 1}}
   template:
     metadata: {labels: {k8s-app: canal}}
     spec:
-      nodeSelector: {kubernetes.io/os: linux}
-      hostNetwork: true
-      tolerations:
-      - {effect: NoSchedule, operator: Exists}
-      - {key: CriticalAddonsOnly, operator: Exists}
-      - {effect: NoExecute, operator: Exists}
       serviceAccountName: canal
-      securityContext: {seccompProfile: {type: RuntimeDefault}}
-      terminationGracePeriodSeconds: 0
       priorityClassName: system-node-critical
+      hostNetwork: true
+      nodeSelector: {kubernetes.io/os: linux}
+      tolerations: [{operator: Exists}]
+      terminationGracePeriodSeconds: 0
+      volumes:
+      - {name: cni, hostPath: {path: /etc/cni/net.d}}
+      - {name: config, configMap: {name: canal-config}}
       initContainers:
+      # Writes the CNI configuration to the node.
       - name: install-cni
         image: docker.io/calico/cni:<version>
-        imagePullPolicy: IfNotPresent
         command: [/opt/cni/bin/install]
-        envFrom:
-        - {configMapRef: {name: kubernetes-services-endpoint, optional: true}}
         env:
-        - name: CALICO_CNI_SERVICE_ACCOUNT
-          valueFrom: {fieldRef: {fieldPath: spec.serviceAccountName}}
-        - {name: CNI_CONF_NAME, value: "10-canal.conflist"}
+        - {name: CNI_CONF_NAME, value: 10-canal.conflist}
         - name: CNI_NETWORK_CONFIG
-          valueFrom:
-            configMapKeyRef: {name: canal-config, key: cni_network_config}
+          valueFrom: {configMapKeyRef: {name: canal-config, key: cni_network_config}}
         - name: KUBERNETES_NODE_NAME
           valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
-        - name: CNI_MTU
-          valueFrom: {configMapKeyRef: {name: canal-config, key: veth_mtu}}
-        - {name: SLEEP, value: "false"}
-        volumeMounts:
-        - {mountPath: /host/opt/cni/bin, name: cni-bin-dir}
-        - {mountPath: /host/etc/cni/net.d, name: cni-net-dir}
+        volumeMounts: [{name: cni, mountPath: /host/etc/cni/net.d}]
         securityContext: {privileged: true}
       - name: mount-bpffs
         image: docker.io/calico/node:<version>
-        imagePullPolicy: IfNotPresent
-        command: [calico-node, "-init", "-best-effort"]
-        volumeMounts:
-        - {mountPath: /sys/fs, name: sys-fs, mountPropagation: Bidirectional}
-        - mountPath: /var/run/calico
-          name: var-run-calico
-          mountPropagation: Bidirectional
-        - {mountPath: /nodeproc, name: nodeproc, readOnly: true}
+        command: [calico-node, -init]
         securityContext: {privileged: true}
       containers:
+      # Turns NetworkPolicies into iptables rules.
       - name: calico-node
         image: docker.io/calico/node:<version>
-        imagePullPolicy: IfNotPresent
-        envFrom:
-        - {configMapRef: {name: kubernetes-services-endpoint, optional: true}}
-        env:
-        - {name: DATASTORE_TYPE, value: kubernetes}
-        - {name: USE_POD_CIDR, value: "true"}
-        - {name: WAIT_FOR_DATASTORE, value: "true"}
-        - {name: NODENAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
-        - name: CALICO_CNI_SERVICE_ACCOUNT
-          valueFrom: {fieldRef: {fieldPath: spec.serviceAccountName}}
-        - {name: CALICO_NETWORKING_BACKEND, value: none}
-        - {name: CLUSTER_TYPE, value: "k8s,canal"}
-        - {name: FELIX_IPTABLESREFRESHINTERVAL, value: "60"}
-        - {name: IP, value: ""}
-        - {name: CALICO_DISABLE_FILE_LOGGING, value: "true"}
-        - {name: FELIX_DEFAULTENDPOINTTOHOSTACTION, value: ACCEPT}
-        - {name: FELIX_IPV6SUPPORT, value: "false"}
-        - {name: FELIX_HEALTHENABLED, value: "true"}
-        securityContext: {privileged: true}
-        resources: {requests: {cpu: "250m"}}
-        lifecycle: {preStop: {exec: {command: [/bin/calico-node, "-shutdown"]}}}
-        livenessProbe:
-          exec: {command: [/bin/calico-node, "-felix-live"]}
-          periodSeconds: 10
-          initialDelaySeconds: 10
-          failureThreshold: 6
-          timeoutSeconds: 10
+        resources: {requests: {cpu: 250m}}
         readinessProbe:
-          httpGet: {path: /readiness, port: 9099, host: localhost}
-          periodSeconds: 10
+          httpGet: {host: localhost, port: 9099, path: /readiness}
           timeoutSeconds: 10
-        volumeMounts:
-        - {mountPath: /host/etc/cni/net.d, name: cni-net-dir, readOnly: false}
-        - {mountPath: /lib/modules, name: lib-modules, readOnly: true}
-        - {mountPath: /run/xtables.lock, name: xtables-lock, readOnly: false}
-        - {mountPath: /var/run/calico, name: var-run-calico, readOnly: false}
-        - {mountPath: /var/lib/calico, name: var-lib-calico, readOnly: false}
-        - {name: policysync, mountPath: /var/run/nodeagent}
-        - {name: bpffs, mountPath: /sys/fs/bpf}
-        - {name: cni-log-dir, mountPath: /var/log/calico/cni, readOnly: true}
+        livenessProbe:
+          exec: {command: [/bin/calico-node, -felix-live]}
+          initialDelaySeconds: 10
+          timeoutSeconds: 10
+          failureThreshold: 6
+        volumeMounts: [{name: cni, mountPath: /host/etc/cni/net.d}]
+        securityContext: {privileged: true}
+      # Carries pod traffic between nodes.
       - name: kube-flannel
         image: docker.io/flannel/flannel:v0.24.4
-        imagePullPolicy: IfNotPresent
-        command: [/opt/bin/flanneld, "--ip-masq", "--kube-subnet-mgr"]
+        command: [/opt/bin/flanneld, --ip-masq, --kube-subnet-mgr]
+        volumeMounts: [{name: config, mountPath: /etc/kube-flannel}]
         securityContext: {privileged: true}
-        env:
-        - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-        - name: POD_NAMESPACE
-          valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-        - name: FLANNELD_IFACE
-          valueFrom: {configMapKeyRef: {name: canal-config, key: canal_iface}}
-        - name: FLANNELD_IP_MASQ
-          valueFrom: {configMapKeyRef: {name: canal-config, key: masquerade}}
-        volumeMounts:
-        - {mountPath: /run/xtables.lock, name: xtables-lock, readOnly: false}
-        - {name: flannel-cfg, mountPath: /etc/kube-flannel/}
-      volumes:
-      - {name: lib-modules, hostPath: {path: /lib/modules}}
-      - name: var-run-calico
-        hostPath: {path: /var/run/calico, type: DirectoryOrCreate}
-      - name: var-lib-calico
-        hostPath: {path: /var/lib/calico, type: DirectoryOrCreate}
-      - name: xtables-lock
-        hostPath: {path: /run/xtables.lock, type: FileOrCreate}
-      - {name: sys-fs, hostPath: {path: /sys/fs/, type: DirectoryOrCreate}}
-      - {name: bpffs, hostPath: {path: /sys/fs/bpf, type: Directory}}
-      - {name: nodeproc, hostPath: {path: /proc}}
-      - {name: flannel-cfg, configMap: {name: canal-config}}
-      - {name: cni-bin-dir, hostPath: {path: /opt/cni/bin, type: DirectoryOrCreate}}
-      - {name: cni-net-dir, hostPath: {path: /etc/cni/net.d}}
-      - {name: cni-log-dir, hostPath: {path: /var/log/calico/cni}}
-      - name: policysync
-        hostPath: {type: DirectoryOrCreate, path: /var/run/nodeagent}
 ---
 apiVersion: apps/v1
 kind: Deployment

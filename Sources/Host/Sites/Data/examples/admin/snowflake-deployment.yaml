@@ -17,4 +17,3 @@ spec:
       containers:
       - name: snowflake
         image: registry.k8s.io/serve_hostname
-        imagePullPolicy: Always

@@ -14,7 +14,7 @@ spec:
       initContainers:
       - name: log-machine-id
         image: busybox:1.37
-        command: ["sh", "-c", "cat /etc/machine-id > /var/log/machine-id.log"]
+        command: [cp, /etc/machine-id, /var/log/machine-id.log]
         volumeMounts:
         - name: machine-id
           mountPath: /etc/machine-id

@@ -18,14 +18,14 @@ spec:
       - name: logshipper
         image: alpine:latest
         restartPolicy: Always
-        command: [sh, -c, tail -F /opt/logs.txt]
+        command: [tail, -F, /opt/logs.txt]
         volumeMounts:
         - name: data
           mountPath: /opt
       containers:
       - name: myapp
         image: alpine:latest
-        command: [sh, -c, 'while true; do echo "logging" >> /opt/logs.txt; sleep 1; done']
+        command: [sh, -c, 'while :; do echo "heartbeat at $(date +%T)" >> /opt/logs.txt; sleep 1; done']
         volumeMounts:
         - name: data
           mountPath: /opt

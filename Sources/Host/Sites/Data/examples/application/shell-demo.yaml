@@ -12,5 +12,3 @@ spec:
   volumes:
   - name: shared-data
     emptyDir: {}
-  hostNetwork: true
-  dnsPolicy: Default

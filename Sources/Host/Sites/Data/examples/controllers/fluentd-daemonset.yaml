@@ -19,20 +19,12 @@ spec:
         name: fluentd-elasticsearch
     spec:
       tolerations:
-      # so that it runs on control plane nodes too
-      - key: node-role.kubernetes.io/control-plane
-        operator: Exists
-        effect: NoSchedule
-      - key: node-role.kubernetes.io/master
-        operator: Exists
-        effect: NoSchedule
       containers:
       - name: fluentd-elasticsearch
         image: quay.io/fluentd_elasticsearch/fluentd:v2.5.2
         volumeMounts:
         - name: varlog
           mountPath: /var/log
-      terminationGracePeriodSeconds: 30
       volumes:
       - name: varlog
         hostPath:

@@ -25,4 +25,4 @@ spec:
         command: ["bash"]
         args:
         - -c
-        - echo "Hello world!"; sleep 5; exit 42
+        - echo "Exit code 42 fails the whole Job."; sleep 5; exit 42

@@ -6,5 +6,12 @@ spec:
   containers:
   - name: count
     image: busybox:1.28
-    args: [/bin/sh, -c,
-            'i=0; while true; do echo "$i: $(date)"; i=$((i+1)); sleep 1; done']
+    args:
+    - sh
+    - -c
+    - |
+      while :; do
+        tick=$((tick + 1))
+        echo "tick $tick at $(date +%T)"
+        sleep 1
+      done

@@ -26,7 +26,11 @@ spec:
         command:
         - /bin/sh
         - -c
-        - 'while true; do echo "$(date) My preferred color is $(cat /etc/config/color)" > /pod-data/index.html; sleep 10; done'
+        - |
+          while :; do
+            echo "[$(date +%T)] color=$(cat /etc/config/color)" > /pod-data/index.html
+            sleep 10
+          done
       containers:
       - name: nginx
         image: nginx

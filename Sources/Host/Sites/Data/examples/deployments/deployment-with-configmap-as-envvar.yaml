@@ -26,4 +26,8 @@ spec:
         command:
         - /bin/sh
         - -c
-        - 'while true; do echo "$(date) The basket is full of $FRUITS"; sleep 10; done'
+        - |
+          while :; do
+            echo "[$(date +%T)] FRUITS=$FRUITS"
+            sleep 10
+          done

@@ -23,7 +23,11 @@ spec:
         command:
         - /bin/sh
         - -c
-        - 'while true; do echo "$(date) My preferred sport is $(cat /etc/config/sport)"; sleep 10; done'
+        - |
+          while :; do
+            echo "[$(date +%T)] sport=$(cat /etc/config/sport)"
+            sleep 10
+          done
       volumes:
       - name: config-volume
         configMap:

@@ -23,7 +23,11 @@ spec:
         command:
         - /bin/sh
         - -c
-        - 'while true; do echo "$(date) The name of the company is $(cat /etc/config/company_name)"; sleep 10; done'
+        - |
+          while :; do
+            echo "[$(date +%T)] company_name=$(cat /etc/config/company_name)"
+            sleep 10
+          done
       volumes:
       - name: config-volume
         configMap:

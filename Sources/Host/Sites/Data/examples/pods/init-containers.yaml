@@ -11,7 +11,6 @@ spec:
     volumeMounts:
     - name: workdir
       mountPath: /usr/share/nginx/html
-  # run before the others, one after the other
   initContainers:
   - name: install
     image: busybox:1.28
@@ -23,7 +22,6 @@ spec:
     volumeMounts:
     - name: workdir
       mountPath: "/work-dir"
-  dnsPolicy: Default
   volumes:
   - name: workdir
     emptyDir: {}

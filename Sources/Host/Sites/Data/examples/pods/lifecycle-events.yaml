@@ -9,7 +9,7 @@ spec:
     lifecycle:
       postStart:
         exec:
-          command: ["/bin/sh", "-c", "echo Hello from the postStart handler > /usr/share/message"]
+          command: ["/bin/sh", "-c", "echo The postStart hook wrote this line > /usr/share/message"]
       preStop:
         exec:
-          command: ["/bin/sh","-c","nginx -s quit; while killall -0 nginx; do sleep 1; done"]
+          command: [nginx, -s, quit]

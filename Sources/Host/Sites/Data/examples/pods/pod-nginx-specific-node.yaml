@@ -6,5 +6,4 @@ spec:
   containers:
   - name: nginx
     image: nginx
-    imagePullPolicy: IfNotPresent
   nodeName: foo-node

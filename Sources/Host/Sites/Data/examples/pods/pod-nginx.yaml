@@ -8,6 +8,5 @@ spec:
   containers:
   - name: nginx
     image: nginx
-    imagePullPolicy: IfNotPresent
   nodeSelector:
     disktype: ssd

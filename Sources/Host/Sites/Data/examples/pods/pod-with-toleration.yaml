@@ -8,7 +8,6 @@ spec:
   containers:
   - name: nginx
     image: nginx
-    imagePullPolicy: IfNotPresent
   tolerations:
   - key: "example-key"
     operator: "Exists"

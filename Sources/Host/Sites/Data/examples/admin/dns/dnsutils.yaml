@@ -7,5 +7,3 @@ spec:
   containers:
   - name: dnsutils
     image: registry.k8s.io/e2e-test-images/agnhost:2.39
-    imagePullPolicy: IfNotPresent
-  restartPolicy: Always

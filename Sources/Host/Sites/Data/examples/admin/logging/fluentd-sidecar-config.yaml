@@ -4,20 +4,14 @@ metadata:
   name: fluentd-config
 data:
   fluentd.conf: |
+    # Follows both files of the counter Pod and prints each line.
     <source>
       type tail
-      tag count.format1
-      path /var/log/1.log
-      pos_file /var/log/1.log.pos
+      path /var/log/1.log,/var/log/2.log
+      read_from_head true
       format none
+      tag counter
     </source>
-    <source>
-      type tail
-      tag count.format2
-      path /var/log/2.log
-      pos_file /var/log/2.log.pos
-      format none
-    </source>
-    <match **>
-      type google_cloud
+    <match counter>
+      type stdout
     </match>

@@ -10,11 +10,11 @@ spec:
     - /bin/sh
     - -c
     - |
-      i=0
-      while true; do
-        echo "$i: $(date)" >> /var/log/1.log
-        echo "$(date) INFO $i" >> /var/log/2.log
-        i=$((i+1))
+      cd /var/log
+      while :; do
+        tick=$((tick + 1))
+        echo "tick $tick at $(date +%T)" >> 1.log
+        echo "time=$(date +%T) level=info tick=$tick" >> 2.log
         sleep 1
       done
     volumeMounts:

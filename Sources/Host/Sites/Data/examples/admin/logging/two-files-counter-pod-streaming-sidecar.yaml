@@ -9,27 +9,26 @@ spec:
     args:
     - /bin/sh
     - -c
-    - >
-      i=0;
-      while true;
-      do
-        echo "$i: $(date)" >> /var/log/1.log;
-        echo "$(date) INFO $i" >> /var/log/2.log;
-        i=$((i+1));
-        sleep 1;
+    - |
+      cd /var/log
+      while :; do
+        tick=$((tick + 1))
+        echo "tick $tick at $(date +%T)" >> 1.log
+        echo "time=$(date +%T) level=info tick=$tick" >> 2.log
+        sleep 1
       done
     volumeMounts:
     - name: varlog
       mountPath: /var/log
   - name: count-log-1
     image: busybox:1.28
-    args: [/bin/sh, -c, 'tail -n+1 -F /var/log/1.log']
+    args: [tail, -F, -n, "+1", /var/log/1.log]
     volumeMounts:
     - name: varlog
       mountPath: /var/log
   - name: count-log-2
     image: busybox:1.28
-    args: [/bin/sh, -c, 'tail -n+1 -F /var/log/2.log']
+    args: [tail, -F, -n, "+1", /var/log/2.log]
     volumeMounts:
     - name: varlog
       mountPath: /var/log

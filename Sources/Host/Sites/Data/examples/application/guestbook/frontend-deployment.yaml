@@ -22,7 +22,3 @@ spec:
         env:
         - name: GET_HOSTS_FROM
           value: "dns"
-        resources:
-          requests:
-            cpu: 100m
-            memory: 100Mi

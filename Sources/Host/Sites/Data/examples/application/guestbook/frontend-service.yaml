@@ -6,7 +6,7 @@ metadata:
     app: guestbook
     tier: frontend
 spec:
-  # where the cluster has load balancers:
+  # To get an external address, enable the next line.
   # type: LoadBalancer
   selector:
     app: guestbook

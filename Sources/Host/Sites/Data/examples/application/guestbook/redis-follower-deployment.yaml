@@ -23,7 +23,3 @@ spec:
         image: us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower:v2
         ports:
         - containerPort: 6379
-        resources:
-          requests:
-            cpu: 100m
-            memory: 100Mi

@@ -23,7 +23,3 @@ spec:
         image: docker.io/redis:6.0.5
         ports:
         - containerPort: 6379
-        resources:
-          requests:
-            cpu: 100m
-            memory: 100Mi

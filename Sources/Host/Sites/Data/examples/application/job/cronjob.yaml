@@ -11,9 +11,8 @@ spec:
           containers:
           - name: hello
             image: busybox:1.28
-            imagePullPolicy: IfNotPresent
             command:
             - /bin/sh
             - -c
-            - date; echo Hello from the Kubernetes cluster
+            - echo "Scheduled run started on $(date)"
           restartPolicy: OnFailure

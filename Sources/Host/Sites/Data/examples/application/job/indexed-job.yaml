@@ -16,8 +16,9 @@ spec:
         - "bash"
         - "-c"
         - |
-          items=(foo bar baz qux xyz)
-          echo ${items[$JOB_COMPLETION_INDEX]} > /input/data.txt
+          words=(drawer stressed parts lever straw)
+          word=${words[$JOB_COMPLETION_INDEX]}
+          echo "$word" > /input/data.txt
         volumeMounts:
         - mountPath: /input
           name: input

@@ -10,14 +10,14 @@ spec:
       - name: logshipper
         image: alpine:latest
         restartPolicy: Always
-        command: [sh, -c, tail -F /opt/logs.txt]
+        command: [tail, -F, /opt/logs.txt]
         volumeMounts:
         - name: data
           mountPath: /opt
       containers:
       - name: myjob
         image: alpine:latest
-        command: [sh, -c, 'echo "logging" > /opt/logs.txt']
+        command: [sh, -c, 'echo "work finished" > /opt/logs.txt']
         volumeMounts:
         - name: data
           mountPath: /opt

@@ -7,12 +7,11 @@ metadata:
 spec:
   template:
     metadata:
-      name: jobexample
       labels:
         jobgroup: jobexample
     spec:
       containers:
       - name: c
         image: busybox:1.28
-        command: ["sh", "-c", "echo Processing item $ITEM && sleep 5"]
+        command: ["sh", "-c", "echo This Job handles $ITEM; sleep 5"]
       restartPolicy: Never

@@ -21,9 +21,5 @@ spec:
       - name: mongo
         image: mongo:4.2
         args: [--bind_ip, 0.0.0.0]
-        resources:
-          requests:
-            cpu: 100m
-            memory: 100Mi
         ports:
         - containerPort: 27017

@@ -28,7 +28,6 @@ spec:
       - name: mysql
         image: mysql:9
         env:
-        # a Secret would be better
         - name: MYSQL_ROOT_PASSWORD
           value: password
         ports:

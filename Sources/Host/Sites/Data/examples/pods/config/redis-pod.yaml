@@ -9,14 +9,8 @@ spec:
     command:
     - redis-server
     - "/redis-master/redis.conf"
-    env:
-    - name: MASTER
-      value: "true"
     ports:
     - containerPort: 6379
-    resources:
-      limits:
-        cpu: "0.1"
     volumeMounts:
     - mountPath: /redis-master-data
       name: data

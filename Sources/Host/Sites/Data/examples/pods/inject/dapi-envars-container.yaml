@@ -8,7 +8,11 @@ spec:
     image: registry.k8s.io/busybox:1.27.2
     command: [sh, -c]
     args:
-    - while true; do echo; printenv MY_CPU_REQUEST MY_CPU_LIMIT MY_MEM_REQUEST MY_MEM_LIMIT; sleep 10; done
+    - |
+      while :; do
+        env | grep ^MY_ | sort
+        sleep 10
+      done
     resources:
       requests:
         memory: 32Mi

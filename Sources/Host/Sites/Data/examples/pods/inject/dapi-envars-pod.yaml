@@ -8,12 +8,11 @@ spec:
     image: registry.k8s.io/busybox:1.27.2
     command: [ "sh", "-c"]
     args:
-    - while true; do
-        echo -en '\n';
-        printenv MY_NODE_NAME MY_POD_NAME MY_POD_NAMESPACE;
-        printenv MY_POD_IP MY_POD_SERVICE_ACCOUNT;
-        sleep 10;
-      done;
+    - |
+      while :; do
+        env | grep ^MY_ | sort
+        sleep 10
+      done
     env:
     - name: MY_NODE_NAME
       valueFrom:

@@ -8,7 +8,15 @@ spec:
     image: registry.k8s.io/busybox:1.27.2
     command: [sh, -c]
     args:
-    - while true; do echo; for f in /etc/podinfo/*; do cat $f; echo; done; sleep 5; done
+    - |
+      while :; do
+        for file in /etc/podinfo/*; do
+          echo "$file:"
+          cat "$file"
+          echo
+        done
+        sleep 5
+      done
     resources:
       requests:
         memory: 32Mi

@@ -6,7 +6,11 @@ spec:
   containers:
   - name: dependent-envars-demo
     args:
-    - while true; do echo -en '\n'; printf UNCHANGED_REFERENCE=$UNCHANGED_REFERENCE'\n'; printf SERVICE_ADDRESS=$SERVICE_ADDRESS'\n';printf ESCAPED_REFERENCE=$ESCAPED_REFERENCE'\n'; sleep 30; done;
+    - |
+      while :; do
+        env | grep -e _REFERENCE= -e ^SERVICE_ADDRESS=
+        sleep 30
+      done
     command:
     - sh
     - -c
@@ -15,7 +19,7 @@ spec:
     - name: SERVICE_PORT
       value: "80"
     - name: SERVICE_IP
-      value: "172.17.0.1"
+      value: "192.0.2.10"
     - name: UNCHANGED_REFERENCE
       value: "$(PROTOCOL)://$(SERVICE_IP):$(SERVICE_PORT)"
     - name: PROTOCOL

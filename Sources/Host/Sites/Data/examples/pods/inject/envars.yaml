@@ -10,6 +10,6 @@ spec:
     image: gcr.io/google-samples/hello-app:2.0
     env:
     - name: DEMO_GREETING
-      value: "Hello from the environment"
+      value: "Good morning"
     - name: DEMO_FAREWELL
-      value: "Such a sweet sorrow"
+      value: "See you tomorrow"

@@ -11,7 +11,12 @@ spec:
     args:
     - /bin/sh
     - -c
-    - touch /tmp/healthy; sleep 30; rm -f /tmp/healthy; sleep 600
+    - |
+      # The probe passes for the first 30 seconds.
+      echo ok > /tmp/healthy
+      sleep 30
+      rm /tmp/healthy
+      sleep 3600
     livenessProbe:
       exec:
         command:

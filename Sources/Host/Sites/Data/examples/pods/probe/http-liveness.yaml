@@ -15,7 +15,7 @@ spec:
         path: /healthz
         port: 8080
         httpHeaders:
-        - name: Custom-Header
-          value: Awesome
+        - name: X-Probe
+          value: liveness
       initialDelaySeconds: 3
       periodSeconds: 3

@@ -6,7 +6,7 @@ spec:
   containers:
   - name: sec-ctx-demo
     image: busybox:1.28
-    command: [ "sh", "-c", "sleep 1h" ]
+    command: [sleep, "3600"]
     volumeMounts:
     - name: sec-ctx-vol
       mountPath: /data/demo

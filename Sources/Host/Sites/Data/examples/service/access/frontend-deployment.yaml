@@ -19,7 +19,3 @@ spec:
       containers:
       - name: nginx
         image: gcr.io/google-samples/hello-frontend:1.0
-        lifecycle:
-          preStop:
-            exec:
-              command: ["/usr/sbin/nginx","-s","quit"]

@@ -15,4 +15,4 @@ spec:
       containers:
       - name: curlpod
         image: radial/busyboxplus:curl
-        command: ["sh", "-c", "while true; do sleep 1; done"]
+        command: [tail, -f, /dev/null]

@@ -15,7 +15,7 @@
 
 // A session that uses the editor. Sessions can nest; the outer one resumes when the inner one ends.
 struct sitter {
-  History *past;
+  HistoryW *past;
   ce_complete_fn complete;
   void *context;
   struct sitter *outer;
@@ -23,16 +23,22 @@ struct sitter {
 
 static EditLine *editor;
 static struct sitter *sitter;
-static char *prompt_text;
-static bool is_dumb, was_interrupted, was_empty, was_pasted;
+static wchar_t *prompt_text;
+static bool has_utf8, is_dumb, was_interrupted, was_empty, was_pasted;
 // The width that the line was last drawn for.
 static int drawn_columns;
 
-bool ce_force_utf8(void) {
-  setlocale(LC_CTYPE, "");
-  if (strcmp(nl_langinfo(CODESET), "UTF-8") == 0) return true;
-  return setlocale(LC_CTYPE, "C.UTF-8") != NULL && strcmp(nl_langinfo(CODESET), "UTF-8") == 0;
+// libedit needs a UTF-8 locale only to draw non-ASCII characters. Without one it draws escapes.
+static bool select_utf8_locale(void) {
+  static const char *const names[] = {"", "C.UTF-8", "en_US.UTF-8", "zh_CN.UTF-8"};
+  for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+    if (setlocale(LC_CTYPE, names[i]) && strcmp(nl_langinfo(CODESET), "UTF-8") == 0) return true;
+  setlocale(LC_CTYPE, "C");
+  return false;
 }
+
+// The length of the escape that is drawn for a character, such as \U+4F60, or 0 if there is none.
+static int escape_length(wchar_t c) { return has_utf8 || c < 0x80 ? 0 : c > 0xffff ? 8 : 7; }
 
 // Where things stand on the screen, counted from the prompt's first row, as libedit counts.
 struct place {
@@ -43,6 +49,10 @@ static void advance(struct place *at, wchar_t c, int columns) {
   if (c == L'\n') {
     at->row++;
     at->column = 0;
+    return;
+  }
+  if (escape_length(c) > 0) {
+    for (int i = 0; i < escape_length(c); i++) advance(at, L' ', columns);
     return;
   }
   int width = c < 0x20 || c == 0x7f ? 2 : wcwidth(c);
@@ -61,14 +71,9 @@ static void advance(struct place *at, wchar_t c, int columns) {
 static void places(int columns, struct place *cursor, struct place *last) {
   struct place at = {0, 0};
   bool literal = false;
-  mbstate_t state;
-  memset(&state, 0, sizeof state);
-  const char *p = prompt_text ? prompt_text : "";
+  const wchar_t *p = prompt_text ? prompt_text : L"";
   while (*p) {
-    wchar_t c;
-    size_t count = mbrtowc(&c, p, strlen(p), &state);
-    if (count == 0 || count > 8) break;
-    p += count;
+    wchar_t c = *p++;
     if (c == 1) literal = !literal;
     else if (!literal) advance(&at, c, columns);
   }
@@ -100,17 +105,13 @@ static void leave_line(const char *mark) {
 static int row_after_resize(int before, int now) {
   struct place old = {0, 0}, new = {0, 0};
   bool literal = false;
-  mbstate_t state;
-  memset(&state, 0, sizeof state);
-  const char *p = prompt_text ? prompt_text : "";
+  const wchar_t *p = prompt_text ? prompt_text : L"";
   const LineInfoW *line = el_wline(editor);
   const wchar_t *at = line->buffer;
   while (*p || at < line->cursor) {
     wchar_t c;
     if (*p) {
-      size_t count = mbrtowc(&c, p, strlen(p), &state);
-      if (count == 0 || count > 8) break;
-      p += count;
+      c = *p++;
       if (c == 1) literal = !literal;
       if (c == 1 || literal) continue;
     } else {
@@ -137,7 +138,9 @@ static void redraw_for_size(void) {
   if (is_dumb) {
     fputc('\n', stdout);
   } else {
-    int row = row_after_resize(drawn_columns, now);
+    struct place cursor, last;
+    places(now, &cursor, &last);
+    int row = has_utf8 ? row_after_resize(drawn_columns, now) : cursor.row;
     fputc('\r', stdout);
     if (row > 0) fprintf(stdout, "\033[%dA", row);
     fputs("\033[J", stdout);
@@ -159,7 +162,7 @@ static int next_key(EditLine *el, wchar_t *key) {
       ce_signals_drain();
       ce_input_reset();
       was_interrupted = true;
-      const LineInfo *info = el_line(el);
+      const LineInfoW *info = el_wline(el);
       was_empty = info->lastchar == info->buffer;
       leave_line("^C");
       errno = EINTR;
@@ -207,19 +210,21 @@ static int next_key(EditLine *el, wchar_t *key) {
   }
 }
 
-static char *prompt(EditLine *el) {
+static wchar_t *prompt(EditLine *el) {
   (void)el;
-  static char none[] = "";
+  static wchar_t none[] = L"";
   return prompt_text ? prompt_text : none;
 }
 
 static unsigned char complete_key(EditLine *el, int key) {
   (void)key;
-  const LineInfo *line = el_line(el);
+  const LineInfoW *line = el_wline(el);
   if (!sitter || !sitter->complete) return CC_ERROR;
-  size_t length = (size_t)(line->lastchar - line->buffer);
-  size_t cursor = (size_t)(line->cursor - line->buffer);
-  bool bell = sitter->complete(sitter->context, line->buffer, length, cursor);
+  char *text = ce_encode_utf8(line->buffer, line->lastchar);
+  char *before = ce_encode_utf8(line->buffer, line->cursor);
+  bool bell = sitter->complete(sitter->context, text, strlen(text), strlen(before));
+  free(text);
+  free(before);
   return bell ? CC_REFRESH_BEEP : CC_REFRESH;
 }
 
@@ -236,6 +241,10 @@ static void bind_keys(void) {
       {"\\ex", "ed-unassigned"},   {"\\eX", "ed-unassigned"}};
   for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
     el_set(editor, EL_BIND, keys[i][0], keys[i][1], NULL);
+  // In the C locale, libedit would read Latin-1 letters as Meta keys.
+  if (!has_utf8)
+    for (wchar_t c = 0xa0; c <= 0xff; c++)
+      el_wset(editor, EL_BIND, (wchar_t[]){c, 0}, L"ed-insert", NULL);
   el_set(editor, EL_ADDFN, "kubestep-complete", "complete the word before the cursor", complete_key);
   el_set(editor, EL_BIND, "^I", "kubestep-complete", NULL);
 }
@@ -251,14 +260,15 @@ static void set_capabilities(void) {
 }
 
 static int start(const char *program, bool dumb) {
-  if (!ce_force_utf8() || ce_modes_take() != 0) return -1;
+  has_utf8 = select_utf8_locale();
+  if (ce_modes_take() != 0) return -1;
   fflush(stdout);
   editor = el_init_fd(program, stdin, stdout, stderr, STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO);
   if (!editor) return -1;
   is_dumb = dumb;
   el_set(editor, EL_EDITOR, "emacs");
   el_set(editor, EL_SIGNAL, 0);
-  el_set(editor, EL_PROMPT_ESC, prompt, 1);
+  el_wset(editor, EL_PROMPT_ESC, prompt, 1);
   el_set(editor, EL_GETCFN, next_key);
   set_capabilities();
   bind_keys();
@@ -272,13 +282,13 @@ int ce_open(const char *program, bool dumb, ce_complete_fn complete, void *conte
   if (!editor && start(program, dumb) != 0) return -1;
   struct sitter *new = calloc(1, sizeof *new);
   if (!new) return -1;
-  *new = (struct sitter){history_init(), complete, context, sitter};
+  *new = (struct sitter){history_winit(), complete, context, sitter};
   sitter = new;
-  HistEvent event;
+  HistEventW event;
   if (new->past) {
-    history(new->past, &event, H_SETSIZE, 10000);
-    history(new->past, &event, H_SETUNIQUE, 1);
-    el_set(editor, EL_HIST, history, new->past);
+    history_w(new->past, &event, H_SETSIZE, 10000);
+    history_w(new->past, &event, H_SETUNIQUE, 1);
+    el_wset(editor, EL_HIST, history_w, new->past);
   }
   return 0;
 }
@@ -294,22 +304,25 @@ void ce_close(void *context) {
     editor = NULL;
     ce_modes_give_back();
   } else if (sitter->past) {
-    el_set(editor, EL_HIST, history, sitter->past);
+    el_wset(editor, EL_HIST, history_w, sitter->past);
   }
-  if (gone->past) history_end(gone->past);
+  if (gone->past) history_wend(gone->past);
   free(gone);
 }
 
 const char *ce_read(const char *text, int *status) {
   static char empty[] = "";
+  static char *result;
   int count = 0;
   free(prompt_text);
-  prompt_text = strdup(text);
+  prompt_text = ce_decode_utf8(text);
+  for (wchar_t *c = prompt_text; *c; c++)
+    if (escape_length(*c) > 0) *c = L'?';
   was_interrupted = was_pasted = false;
   fflush(stdout);
   ce_resized = 0;
   drawn_columns = columns_now();
-  const char *line = el_gets(editor, &count);
+  const wchar_t *line = el_wgets(editor, &count);
   ce_modes_assert();
   if (was_interrupted) {
     *status = CE_INTERRUPTED;
@@ -322,20 +335,26 @@ const char *ce_read(const char *text, int *status) {
     return empty;
   }
   *status = CE_LINE;
-  return line;
+  free(result);
+  result = ce_encode_utf8(line, line + wcslen(line));
+  return result;
 }
 
 bool ce_line_was_pasted(void) { return was_pasted; }
 bool ce_line_was_empty(void) { return was_empty; }
 
 void ce_history_add(const char *line) {
-  HistEvent event;
-  if (sitter && sitter->past) history(sitter->past, &event, H_ENTER, line);
+  HistEventW event;
+  wchar_t *wide = ce_decode_utf8(line);
+  if (sitter && sitter->past) history_w(sitter->past, &event, H_ENTER, wide);
+  free(wide);
 }
 
 void ce_replace(int characters, const char *text) {
   if (characters > 0) el_deletestr(editor, characters);
-  if (*text) el_insertstr(editor, text);
+  wchar_t *wide = ce_decode_utf8(text);
+  if (*wide) el_winsertstr(editor, wide);
+  free(wide);
 }
 
 void ce_move(int characters) { el_cursor(editor, characters); }

@@ -25,6 +25,10 @@ extern int ce_wake_pipe[2];
 void ce_signals_install(void);
 void ce_signals_drain(void);
 
+// Encoding.c: conversions of valid text that, unlike libc's, need no locale. Free the results.
+wchar_t *ce_decode_utf8(const char *text);
+char *ce_encode_utf8(const wchar_t *start, const wchar_t *end);
+
 // Input.c: keys out of bytes.
 enum { CE_KEY_NONE = -1, CE_KEY_END = -2 };
 void ce_input_reset(void);

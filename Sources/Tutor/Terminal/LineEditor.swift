@@ -21,7 +21,7 @@ import Typography
   private let complete: Completer
   private var lastTab: (line: String, cursor: Int)?
 
-  /// Nil where standard input and output are no terminal, or no UTF-8 locale exists.
+  /// Nil where standard input and output are no terminal.
   package init?(
     profile: TerminalProfile, historyFile: String? = nil,
     complete: @escaping Completer = { _, _ in [] }

@@ -10,7 +10,7 @@ import Testing
     .enabled(if: isRunnable, missing),
     arguments: [
       "editing", "home_and_end", "chinese", "history_persists", "search", "completion",
-      "conversation_within", "paste",
+      "missing_locale", "conversation_within", "paste",
       "interrupt_line", "interrupt_command", "interrupt_pipe", "history_of_several", "type_ahead",
       "end_of_input", "resize", "progress",
       "dumb", "no_terminal", "terminal_restored", "suspend", "suspend_without_job_control",

@@ -12,9 +12,6 @@ enum { CE_LINE = 0, CE_INTERRUPTED = 1, CE_END = 2 };
 /// `ce_write_below`. True when nothing could be added: the bell rings.
 typedef bool (*ce_complete_fn)(void *context, const char *line, size_t length, size_t cursor);
 
-/// Makes LC_CTYPE a UTF-8 locale (the user's, else C.UTF-8); false if the system has none.
-bool ce_force_utf8(void);
-
 /// Takes the terminal of descriptors 0 and 1; 0, or -1 when they are none or libedit refuses. May be called again in the
 /// midst of a conversation, for another one within.
 int ce_open(const char *program, bool dumb, ce_complete_fn complete, void *context);

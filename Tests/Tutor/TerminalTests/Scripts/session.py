@@ -28,7 +28,8 @@ def case(function):
 
 
 class Session:
-    def __init__(self, rows=24, columns=80, **environment):
+    def __init__(self, rows=24, columns=80, prompt=PROMPT, **environment):
+        self.expected_prompt = prompt
         env = {k: v for k, v in os.environ.items() if not k.startswith(("LC_", "LANG", "NO_COLOR"))}
         env |= {"TERM": "xterm-256color", "LC_ALL": "C.UTF-8", "PROBE_PROMPT": "练习$ "}
         env |= {"SWIFT_BACKTRACE": "enable=no"} | environment
@@ -44,7 +45,7 @@ class Session:
         self.child.expect_exact(text)
 
     def prompt(self):
-        self.child.expect(PROMPT)
+        self.child.expect(self.expected_prompt)
 
     def line(self, keys, result):
         self.send(keys)
@@ -105,6 +106,21 @@ def chinese():
         s.line("你好世界\033[D\033[D中文", "你好中文世界")
         s.line("你好\x7f们", "你们")
         s.line("🚀节点\033[H前", "前🚀节点")
+
+
+@case
+def missing_locale() -> None:
+    with tempfile.TemporaryDirectory() as folder:
+        # glibc searches its own locale folder whatever LOCPATH says, so make setlocale fail instead.
+        library = os.path.join(folder, "no-locale.so")
+        subprocess.run(["clang", "-shared", "-fPIC", "-xc", "-", "-o", library], check=True,
+                       input=b"char *setlocale(int category, const char *name) { return 0; }")
+        s = Session(prompt=r"\?\?\$", LD_PRELOAD=library)
+        s.send("你")
+        s.expect("\\U+4F60")
+        s.line("好\x7f们\033[Dé🚀", "你é🚀们")
+        s.line("\033[A!", "你é🚀们!")
+        s.line("你 节\t一", "你 节点一")
 
 
 @case

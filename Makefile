@@ -4,11 +4,14 @@
 
 BINARY := .build/release/kubestep
 SEEDS ?= 50
+PREFIX ?= /usr/local
+# Some shells pass PREFIX=~/.local without expanding it.
+DESTINATION = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))
 # A job in the background ignores SIGINT and SIGQUIT, which the terminal's tests send.
 TESTS = env --default-signal=INT,QUIT SWIFT_BACKTRACE=enable=no .build/release/kubestepPackageTests.xctest --testing-library swift-testing
 PYTEST = $$(scripts/venv pytest==8.4.2 distributed==2025.9.1 pexpect==4.9.0 pyyaml==6.0.2)/pytest
 
-.PHONY: run build dist test-dist test quick-test questions lint oracle bench fuzz integrity safety profile needs needs-test clean
+.PHONY: run build install uninstall reference dist test-dist test quick-test questions lint oracle bench fuzz integrity safety profile needs needs-test clean
 
 run: needs
 	@scripts/run
@@ -16,17 +19,29 @@ run: needs
 build: needs
 	@scripts/build release --product=kubestep $$(scripts/release-flags)
 
-# An archive, a Debian package, a Python wheel and an OCI image, for people without a Swift toolchain.
-dist:
-	@scripts/dist
+# Under sudo, an existing build is installed as it is: root rarely has the toolchain on its PATH.
+install: $(if $(and $(SUDO_USER),$(wildcard $(BINARY))),,build)
+	@scripts/install "$(DESTINATION)" $(BINARY)
 
-# Installs each of them into an empty place and begins a lesson there.
+uninstall:
+	@scripts/install "$(DESTINATION)" --remove
+
+reference: build
+	$(BINARY) reference > docs/commands.md
+
+# An archive, a Debian package, a Python wheel and an OCI image, for people without a Swift toolchain.
+dist: build
+	@scripts/needs libbsd-dev libncurses-dev ncurses-base vim-tiny tzdata python3 binutils gcc
+	@python3 packaging/dist.py .build dist
+
+# Installs each package in dist/, and a fresh clone, and uses it on a pseudo-terminal. CLONE names a folder to keep the clone in.
 test-dist:
-	@scripts/test-dist
+	@scripts/needs git skopeo umoci binutils vim-tiny
+	$(PYTEST) Tests/Development/PackageTests --cases="$(CASES)" $(if $(CLONE),--clone="$(CLONE)")
 
 # The line editor and the YAML and zip readers are system libraries; everything else comes with the packages.
 needs:
-	@scripts/needs libedit-dev libyaml-dev libminizip-dev zlib1g-dev
+	@scripts/needs libedit-dev libyaml-dev libminizip-dev zlib1g-dev python3
 
 needs-test: needs
 	@scripts/needs python3 python3-pexpect asciinema tzdata

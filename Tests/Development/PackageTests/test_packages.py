@@ -1,0 +1,134 @@
+"""Uses each installation on a pseudo-terminal, outside the checkout."""
+
+import json
+import re
+import shutil
+import zipfile
+from pathlib import Path
+
+import pexpect
+import pytest
+from installations import Installation, make_without_building, package, run
+
+UP = "\033[A"
+PROMPT = r"kubestep[^\s>]*>"
+
+
+def enter(terminal: pexpect.spawn, keys: str, result: str, prompt: str = PROMPT) -> None:
+    terminal.expect(prompt)
+    terminal.send(keys + "\r")
+    terminal.expect(result)
+
+
+def finish(terminal: pexpect.spawn) -> int:
+    terminal.expect(pexpect.EOF)
+    return terminal.wait()
+
+
+def grade(kubestep: Installation, *arguments: str) -> list[dict]:
+    terminal = kubestep.spawn("grade", *arguments, "--format", "json", "--output", "grades.json")
+    assert finish(terminal) in (0, 1, 4), terminal.before
+    return json.loads((kubestep.home / "grades.json").read_text())
+
+
+def test_line_editor(kubestep: Installation) -> None:
+    with kubestep.spawn("sandbox") as terminal:
+        enter(terminal, "kubect\tcreate namespace demo", "namespace/demo created")
+        enter(terminal, UP + "2", "namespace/demo2 created")
+        enter(terminal, "echo 你好\x7f们$((6*7))", "你们42")
+        enter(terminal, "quit", "\n")
+        assert finish(terminal) == 0
+
+
+@pytest.mark.cases("image")
+def test_line_editor_without_locale(kubestep: Installation) -> None:
+    locales = kubestep.prefix / "../../usr/lib/locale"
+    hidden = locales.rename(locales.with_name("hidden"))
+    try:
+        test_line_editor(kubestep)
+    finally:
+        hidden.rename(locales)
+
+
+def test_edit(kubestep: Installation) -> None:
+    with kubestep.spawn("sandbox") as terminal:
+        enter(terminal, "kubectl create configmap demo --from-literal=color=green", "created")
+        enter(terminal, "kubectl edit configmap demo", "color.*green")
+        terminal.send(":%s/green/蓝色/\r:wq\r")
+        terminal.expect("configmap/demo edited")
+        enter(terminal, "kubectl get configmap demo -o yaml", "color: 蓝色")
+
+
+@pytest.mark.parametrize("language", ["en", "zh-Hans"])
+def test_lesson_is_resumed_and_graded(kubestep: Installation, language: str) -> None:
+    lesson = ["learn", "selectors", "--lang", language, "--learner", "s01", "--record", "work.cast"]
+    prompt = r"selectors \d+/\d+[^\n]*[>?？]"
+    for page in (2, 3):
+        with kubestep.spawn(*lesson) as terminal:
+            if page == 3:
+                enter(terminal, "3", "plain", prompt)
+            enter(terminal, "", rf"{page}/\d+", prompt)
+            enter(terminal, "quit", "\n", prompt)
+            finish(terminal)
+    assert any((kubestep.home / ".local/state/kubestep").rglob("*.cast"))
+    (row,) = grade(kubestep, "work.cast")
+    assert (row["learner"], row["lesson"], row["status"]) == ("s01", "selectors", "verified")
+
+
+def test_sample_class_with_gb18030_roster(kubestep: Installation) -> None:
+    assert (kubestep.manual / "docs/teaching.md").is_file()
+    shutil.copytree(kubestep.manual / "transcripts", kubestep.home, dirs_exist_ok=True)
+    roster = kubestep.home / "roster.csv"
+    roster.write_text(roster.read_text("utf-8"), "gb18030")
+    rows = grade(kubestep, "generated-class.zip", "--assignment", "assignment.yaml", "--roster", "roster.csv")
+    assert [(row["name"], row["passed"]) for row in rows if row["learner"] == "s03"] == [("示例学生03", True)]
+
+
+@pytest.mark.cases("image")
+@pytest.mark.parametrize(("name", "encoding"), [("示例学生", "gb18030"), ("exposé", "cp437")])
+def test_zip_names(kubestep: Installation, name: str, encoding: str) -> None:
+    # zipfile writes only ASCII and UTF-8 names.
+    placeholder = "#" * len(name.encode(encoding)) + ".cast"
+    path = kubestep.home / "class.zip"
+    with zipfile.ZipFile(path, "w") as archive:
+        archive.write(kubestep.manual / "transcripts/sandbox-shell.cast", placeholder)
+    path.write_bytes(path.read_bytes().replace(placeholder.encode(), f"{name}.cast".encode(encoding)))
+    assert [row["file"] for row in grade(kubestep, "class.zip")] == [f"class.zip/{name}.cast"]
+
+
+@pytest.mark.cases("archive", "deb", "wheel", "image")
+def test_notices(kubestep: Installation) -> None:
+    text = (kubestep.manual / "copyright").read_text()
+    headings = " ".join(re.findall("^===== (.*) =====$", text, re.M))
+    for name in ("Swift runtime", "swift-argument-parser", "swift-collections", "libedit", "libyaml", "zlib", "gcc"):
+        assert name in headings
+    assert "minizip" in text
+
+
+@pytest.mark.cases("image")
+def test_image_notices(kubestep: Installation) -> None:
+    text = (kubestep.manual / "copyright").read_text()
+    assert {"glibc", "vim", "ncurses", "tzdata"} <= set(re.findall("^===== Source package (.*?)=", text, re.M))
+    assert "GNU LESSER GENERAL PUBLIC LICENSE" in text
+
+
+@pytest.mark.cases("deb")
+def test_binary_fits_ubuntu_22_04(kubestep: Installation) -> None:
+    binary = kubestep.prefix / "bin/kubestep"
+    versions = run("readelf", "--version-info", binary)
+    minor = max(map(int, re.findall(r"GLIBC_2\.(\d+)", versions)))
+    assert run("dpkg-deb", "--field", package("*.deb"), "Depends") == f"libc6 (>= 2.{minor})\n"
+    assert f"manylinux_2_{minor}_" in package("*.whl").name
+    assert minor <= 35 and "DT_RELR" not in versions, "build the packages on Debian 12 or Ubuntu 22.04"
+    assert binary.stat().st_size < 45_000_000
+
+
+@pytest.mark.cases("install")
+def test_destdir_and_uninstall(kubestep: Installation, tmp_path: Path) -> None:
+    variables = [f"DESTDIR={tmp_path}", f"PREFIX={kubestep.home}"]
+    make_without_building("install", *variables)
+    binaries = Path(f"{tmp_path}{kubestep.home}/bin")
+    assert (binaries / "kubestep").is_file() and not any(kubestep.home.iterdir())
+    (binaries / "other").touch()
+    make_without_building("uninstall", *variables)
+    assert [path.name for path in tmp_path.rglob("*") if path.is_file()] == ["other"]

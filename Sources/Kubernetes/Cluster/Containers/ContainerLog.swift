@@ -49,12 +49,3 @@ package struct ContainerLog: Sendable {
     return lines
   }
 }
-
-extension World {
-  /// A container's log; nil when it never ran.
-  package func log(
-    node: String, pod: String, container: String
-  ) -> ContainerLog? {
-    log(at: .container(node: node, pod: pod, name: container))
-  }
-}

@@ -88,8 +88,8 @@ extension World {
           "HOSTNAME": name,
         ], folder: "/root")
     case .container:
-      if let order = orderedContainer(at: place)?.order {
-        return ShellSession(environment: order.variables, folder: folder(at: place))
+      if let spec = runtime.standaloneContainer(at: place)?.spec {
+        return ShellSession(environment: spec.variables, folder: folder(at: place))
       }
       guard let view = container(at: place) else {
         return ShellSession(environment: [:], folder: "/")
@@ -100,8 +100,8 @@ extension World {
 
   /// The folder that a container's programs start in.
   func folder(at place: ProcessContext.Place) -> String {
-    if let order = orderedContainer(at: place)?.order {
-      return FilePath.absolute(order.folder, in: "/")
+    if let spec = runtime.standaloneContainer(at: place)?.spec {
+      return FilePath.absolute(spec.folder, in: "/")
     }
     guard let view = container(at: place) else { return "/" }
     let folder = view.spec.workingDir.isEmpty ? view.image?.folder ?? "/" : view.spec.workingDir
@@ -155,5 +155,47 @@ extension World {
       guard let time, let created = $0.metadata.creationTimestamp else { return true }
       return created <= time
     }
+  }
+
+  /// The runtime's view of a container.
+  package func runtimeContainer(at place: ProcessContext.Place) -> RuntimeContainer? {
+    if let container = runtime.standaloneContainer(at: place) {
+      let spec = container.spec
+      return RuntimeContainer(
+        machine: spec.machine, image: spec.image, imageName: spec.imageName,
+        hostName: spec.hostName, address: spec.address, user: spec.user, words: spec.words,
+        startedAt: container.startedAt, isRunning: container.isRunning,
+        isServer: container.isServer, isCommon: false, hasScript: !spec.script.isEmpty)
+    }
+    guard let view = container(at: place), let worker = view.worker[container: view.spec.name]
+    else { return nil }
+    return RuntimeContainer(
+      machine: view.node, image: view.image, imageName: view.spec.image, hostName: view.hostName,
+      address: view.worker.address, user: ContainerIdentity(view.spec, view.pod.spec).fileUser,
+      words: ContainerLine(view.spec, view.image).words, startedAt: worker.startedAt,
+      isRunning: worker.isRunning, isServer: worker.isServer, isCommon: view.isCommon,
+      hasScript: view.spec.command.first?.hasSuffix("entrypoint.sh") ?? true)
+  }
+
+  /// The variables that a container's programs get.
+  func variables(at place: ProcessContext.Place) -> StringMap {
+    if let spec = runtime.standaloneContainer(at: place)?.spec { return spec.variables }
+    return container(at: place).map(environment) ?? StringMap()
+  }
+
+  /// The other containers with which one shares its network.
+  func companions(of place: ProcessContext.Place) -> [ProcessContext.Place] {
+    guard let view = container(at: place) else { return [place] }
+    return view.worker.allContainers.map {
+      .container(node: view.node, pod: view.worker.uid, name: $0.name)
+    }
+  }
+
+  /// The container whose processes a debugging one sees beside its own; nil where it sees only these.
+  func debugTarget(of place: ProcessContext.Place) -> String? {
+    guard let view = container(at: place),
+      view.worker.spot(of: view.spec.name)?.isEphemeral == true
+    else { return nil }
+    return view.pod.spec.target(ofEphemeral: view.spec.name)
   }
 }

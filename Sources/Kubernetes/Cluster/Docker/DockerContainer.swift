@@ -151,3 +151,8 @@ package struct DockerContainer: Hashable, Sendable {
   /// The words that it runs.
   package var line: [String] { configuration.entrypoint + configuration.command }
 }
+
+extension DockerContainer {
+  /// The name of the container's network namespace.
+  var networkNamespace: String { "docker/" + id }
+}

@@ -21,7 +21,7 @@ extension System {
   package mutating func place(of container: DockerContainer) -> ProcessContext.Place {
     let world = world
     let answer = tape.perform(at: {
-      .text(world.dockers.first { $0.containers.contains { $0.id == container.id } }?.host)
+      .text(world.docker.engines.first { $0.containers.contains { $0.id == container.id } }?.host)
     })
     if case .text(let host?) = answer { return World.place(of: container.id, on: host) }
     return World.place(of: container.id, on: World.machineName(of: context.place))
@@ -53,7 +53,7 @@ extension System {
   /// A container's changes over its image, as `docker diff` lists them: A, C or D with a path.
   package mutating func changes(at place: ProcessContext.Place) -> [String] {
     let world = world
-    let answer = tape.perform(at: { .names(world.changes(at: place)) })
+    let answer = tape.perform(at: { .names(DockerDaemon.changes(at: place, world)) })
     if case .names(let lines?) = answer { return lines }
     return []
   }
@@ -117,30 +117,5 @@ extension System {
     let answer = tape.perform(at: { .table(world.processTable(at: place)) })
     guard case .table(let table) = answer else { return (0, 0, 0) }
     return (table.reduce(0) { $0 + $1.memory }, table.reduce(0) { $0 + $1.cpu }, table.count)
-  }
-}
-
-extension World {
-  fileprivate func changes(at place: ProcessContext.Place) -> [String] {
-    guard let order = orderedContainer(at: place)?.order ?? createdContainer(at: place) else {
-      return []
-    }
-    var image = root(of: order)
-    image.disk = nil
-    let below = FileView([image])
-    var kinds: [String: Character] = [:]
-    for (path, entry) in files[Self.layerDisk(place)]?.all(below: "") ?? [] where !path.isEmpty {
-      let isMount = ["/etc/hosts", "/etc/hostname", "/etc/resolv.conf"].contains(path)
-      if isMount || FilePath.isWithin(path, "/dev") || FilePath.isWithin(path, "/proc") { continue }
-      let wasThere = below.node(at: path, Disks()) != nil
-      if entry == .hidden, !wasThere { continue }
-      kinds[path] = entry == .hidden ? "D" : wasThere ? "C" : "A"
-      var folder = FilePath.split(path).folder
-      while !folder.isEmpty {
-        if kinds[folder] == nil, below.node(at: folder, Disks()) != nil { kinds[folder] = "C" }
-        folder = FilePath.split(folder).folder
-      }
-    }
-    return kinds.keys.sortedByBytes().map { "\(kinds[$0] ?? "C") \($0)" }
   }
 }

@@ -1,145 +1,59 @@
-import Files
+import Machines
 import Resources
 import Simulation
-import Tree
 
-// dockerd within the world: requests are events, its containers' programs are the world's.
-extension World {
-  /// The learner's own machine, as engines and the network know it.
-  package static let workstationName = "workstation"
+// Routes events to dockerd.
+extension World: DockerEnvironment {
+  package var dockers: [DockerEngine] { docker.engines }
 
-  /// The machine that a program runs on; a container's is its host.
-  static func machineName(of place: ProcessContext.Place) -> String {
-    switch place {
-    case .workstation: workstationName
-    case .host(let name): name
-    case .container(let node, _, _): node
-    }
-  }
-
-  package func dockerEngine(on host: String) -> DockerEngine? {
-    dockers.first { $0.host == host }
-  }
-
-  /// True where Docker is installed: on the learner's own machine, and on those for which the world says so.
-  func hasDocker(_ host: String) -> Bool {
-    host == Self.workstationName || dockers.contains { $0.host == host }
-  }
-
-  /// dockerd handles a request of a program.
   mutating func carryOut(
     _ request: DockerRequest, on host: String, for pid: Int, cause: EventID
   ) {
-    guard hasDocker(host), isEngineAwake(on: host) else {
-      return resolve(pid, .docker(.unreachable), cause: cause)
-    }
-    let own = Self.machineName(of: processes[pid].context.place)
-    if own != host, let fabric = network?.fabric, let there = fabric.machine(named: host),
-      let here = fabric.machine(named: own) ?? fabric.machine(named: Self.outsideName),
-      !fabric.reaches(here, there)
-    {
-      return resolve(pid, .docker(.noRoute), cause: cause)
-    }
-    if dockerEngine(on: host) == nil {
-      dockers.append(DockerEngine(host: host, seed: networkSeed &+ 0xD0C4E2))
-    }
-    guard let place = dockers.firstIndex(where: { $0.host == host }) else { return }
-    if request.started != nil, faults.isDown(.unit("containerd", on: host)) {
-      let reason =
-        "connection error: desc = \"transport: Error while dialing: dial unix:///run/containerd/containerd.sock: timeout\": unavailable"
-      return resolve(pid, .docker(.failure(500, reason)), cause: cause)
-    }
-    var effects: [DockerEffect] = []
-    if let problem = registryProblem(request, on: host) {
-      return resolve(pid, .docker(problem), cause: cause)
-    }
-    if let answer = answerByFiles(request, place) {
-      return resolve(pid, .docker(answer), cause: cause)
-    }
-    if case .removeNetwork(let name) = request, let swarm = swarm(of: host),
-      swarms[swarm].networks.contains(where: { $0.name == name || $0.id.hasPrefix(name) })
-    {
-      return resolve(
-        pid, .docker(carryOut(.removeNetwork(name), on: host, cause: cause)), cause: cause)
-    }
-    if case .swarm(let request) = request {
-      return resolve(pid, .docker(carryOut(request, on: host, cause: cause)), cause: cause)
-    }
-    var answer = dockers[place].handle(request, from: pid, at: now, registry, &effects)
-    apply(effects, on: host, cause: cause)
-    // A program that could not be started is the request's failure.
-    if let name = request.started, let engine = dockerEngine(on: host),
-      let container = engine.container(name).map({ engine.containers[$0] }),
-      !container.problem.isEmpty
-    {
-      answer = .failure(500, container.problem)
-    }
-    if let answer { resolve(pid, .docker(answer), cause: cause) }
+    DockerDaemon.handle(request, on: host, for: pid, cause: cause, &self)
   }
 
   mutating func wakeDocker(_ wake: DockerWake, on host: String, cause: EventID) {
-    guard let place = dockers.firstIndex(where: { $0.host == host }) else { return }
-    var effects: [DockerEffect] = []
-    switch wake {
-    case .check(let id, let started):
-      return startHealthCheck(of: id, startedAt: started, on: place, cause: cause)
-    case .endCheck(let id, let program):
-      return endHealthCheck(of: id, program, on: host, cause: cause)
-    case .swarm(let wake): return wakeSwarm(wake, of: host, cause: cause)
-    default: dockers[place].wake(wake, at: now, registry, &effects)
-    }
-    apply(effects, on: host, cause: cause)
+    DockerDaemon.wake(wake, on: host, cause: cause, &self)
   }
 
-  mutating func apply(_ effects: [DockerEffect], on host: String, cause: EventID) {
-    for effect in effects {
-      switch effect {
-      case .start(let container): start(container, on: host, cause: cause)
-      case .signal(let id, let name):
-        signal(container: Self.place(of: id, on: host), name, cause: cause)
-      case .freeze(let id, let isFrozen):
-        freeze(container: Self.place(of: id, on: host), isFrozen, cause: cause)
-      case .limit(let id, let memory): orderedContainers[id]?.order.memory = memory
-      case .remove(let id): remove(container: Self.place(of: id, on: host))
-      case .answer(let pid, let answer):
-        if process(pid)?.isRunning == true { resolve(pid, .docker(answer), cause: cause) }
-      case .wake(let wake, let delay):
-        schedule(
-          .docker(wake, host: host), afterMicroseconds: delay.count * 1000, cause: cause,
-          background: wake.isBackground)
-      case .connect(let container, let endpoint):
-        plug(container, endpoint, on: host, cause: cause)
-        // Names and rules follow the network that it is on now.
-        publish(on: host, cause: cause)
-      case .disconnect(let container, let endpoint):
-        unplug(container, endpoint, on: host, cause: cause)
-      case .makeNetwork(let network): makeBridge(network, on: host, cause: cause)
-      case .removeNetwork(let network): removeBridge(network, on: host, cause: cause)
-      case .push(let image, let reference):
-        registry.take(image, as: reference)
-        store(image, as: reference, on: host)
-      }
-    }
+  mutating func passOn(_ signal: String, from pid: Int, cause: EventID?) {
+    DockerDaemon.forwardSignal(signal, from: pid, cause: cause, &self)
   }
-}
 
-extension DockerWake {
-  /// True for checks that repeat and for deadlines: the world counts as settled while they wait.
-  var isBackground: Bool {
-    switch self {
-    case .pulled, .fetched, .remove: false
-    case .kill, .restart, .check, .endCheck: true
-    case .swarm(let wake): wake.isBackground
-    }
+  mutating func checkedInDocker(_ pid: Int, _ status: Int32, cause: EventID?) -> Bool {
+    DockerDaemon.healthCheckExited(pid, status, cause: cause, &self)
   }
-}
 
-extension DockerRequest {
-  /// The container that a request starts.
-  var started: String? {
-    switch self {
-    case .start(let name), .restart(let name, _): name
-    default: nil
+  mutating func scheduleWake(
+    _ wake: DockerWake, on host: String, afterMicroseconds delay: Int64, cause: EventID
+  ) {
+    schedule(
+      .docker(wake, host: host), afterMicroseconds: delay, cause: cause,
+      background: wake.isBackground)
+  }
+
+  mutating func changeFabric(cause: EventID?, _ work: (inout Fabric) -> Void) {
+    change(cause: cause) { fabric, now, out in fabric.within(now, &out) { work(&$0) } }
+  }
+
+  /// True when a program shows the output of running containers, and would end with them.
+  package func showsContainers(_ pid: Int) -> Bool {
+    !docker.engines.isEmpty && !docker.foregroundContainers(of: pid).isEmpty
+  }
+
+  /// True when a program is attached to containers with no end in sight: a user would wait until Ctrl-C.
+  package func isHeldByContainers(_ pid: Int, patience: Milliseconds) -> Bool {
+    guard !docker.engines.isEmpty, isWatching(pid) else { return false }
+    let starts = docker.foregroundContainers(of: pid).compactMap(\.container.startedAt)
+    guard let first = starts.min() else { return false }
+    return isSettled && !hasWorkAhead || now - first > patience
+  }
+
+  /// True when a program waits for an engine that hangs: only `start` will end that.
+  package func waitsForHungEngine(_ pid: Int) -> Bool {
+    guard faults.holdsAny, case .docker(_, let host)? = processes[pid].tape.pending else {
+      return false
     }
+    return faults.isHung(.dockerd(on: host))
   }
 }

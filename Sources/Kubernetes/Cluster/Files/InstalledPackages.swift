@@ -74,16 +74,6 @@ package enum PackageFiles {
   ])
 }
 
-extension World {
-  /// The release that a package brought to a machine.
-  func release(of package: String, on host: String) -> Release {
-    guard case .node(let file)? = files[Self.hostDisk(host), InstalledPackages.path],
-      let text = file.text, let item = InstalledPackages(text)[package]
-    else { return .usual }
-    return Release(item.version) ?? .usual
-  }
-}
-
 extension System {
   /// The packages of Kubernetes that a machine has; nil where it is no node.
   package mutating func packages() -> InstalledPackages? {

@@ -37,8 +37,11 @@ extension World {
       return FileView([root] + kernel.filter { $0.point != "/dev" })
     case .host(let name): return hostView(name)
     case .container:
-      if let order = orderedContainer(at: place)?.order ?? createdContainer(at: place) {
-        return view(of: order)
+      if let spec = runtime.standaloneContainer(at: place)?.spec
+        ?? DockerDaemon.createdContainer(at: place, self)
+      {
+        return spec.fileView(
+          kernelMounts: kernelMounts(over: Self.layerDisk(spec.place), at: spec.place))
       }
       guard let view = container(at: place) else {
         var root = Mount("/", source: "overlay", type: "overlay")
@@ -223,11 +226,24 @@ extension World {
     ]
     var groups = Mount("/sys/fs/cgroup", source: "cgroup2", type: "cgroup2")
     groups.isReadOnly = true
-    groups.layers = [LateFiles { shared.wrappedValue.cgroupFiles(at: place) }]
+    groups.layers = [LateFiles { CgroupFiles.tree(at: place, shared.wrappedValue) }]
     var system = Mount("/sys", source: "sysfs", type: "sysfs")
     system.isReadOnly = true
     system.layers = [LateFiles { FileTree([("/fs", .folder)]) }]
     return [kernel, devices, system, groups]
+  }
+
+  /// The disk on which a machine keeps its own files, volumes among them.
+  package static func disk(of machine: String) -> String {
+    machine == "workstation" ? workstationDisk : hostDisk(machine)
+  }
+
+  /// The release that a package brought to a machine.
+  func release(of package: String, on host: String) -> Release {
+    guard case .node(let file)? = files[Self.hostDisk(host), InstalledPackages.path],
+      let text = file.text, let item = InstalledPackages(text)[package]
+    else { return .usual }
+    return Release(item.version) ?? .usual
   }
 }
 

@@ -3,27 +3,31 @@ import Resources
 import Simulation
 import Tree
 
-// `/sys/fs/cgroup` (cgroup v2). A container sees its own group as the root; a machine sees all of its groups.
-extension World {
-  func cgroupFiles(at place: ProcessContext.Place) -> FileTree {
-    let table = processTable(at: place)
+/// `/sys/fs/cgroup` (cgroup v2). A container sees its own group as the root; a machine sees all of its groups.
+enum CgroupFiles {
+  static func tree(
+    at place: ProcessContext.Place, _ env: some ProcessTableSource
+  ) -> FileTree {
+    let table = ProcessTable.entries(at: place, env)
     if case .container = place {
-      return FileTree(files(in: "", of: table.filter { $0.isolation.container == place }))
+      return FileTree(files(in: "", of: table.filter { $0.isolation.container == place }, env))
     }
     let groups = Dictionary(grouping: table, by: \.isolation.cgroup)
     return FileTree(
       groups.keys.sortedByBytes().filter { $0 != "/" }.flatMap {
-        files(in: $0, of: groups[$0] ?? [])
+        files(in: $0, of: groups[$0] ?? [], env)
       })
   }
 
-  private func files(in folder: String, of members: [ProcessEntry]) -> [(String, FileNode)] {
-    let limits = members.first?.isolation.container.map(limits) ?? Limits()
+  private static func files(
+    in folder: String, of members: [ProcessEntry], _ env: some ProcessTableSource
+  ) -> [(String, FileNode)] {
+    let limits = members.first?.isolation.container.map { Self.limits(of: $0, env) } ?? Limits()
     let texts = [
       ("cgroup.controllers", "cpuset cpu io memory hugetlb pids rdma misc"),
       ("cgroup.procs", members.map { String($0.number) }.joined(separator: "\n")),
       ("cpu.max", (limits.cpu > 0 ? String(max(1000, limits.cpu *| 100)) : "max") + " 100000"),
-      ("cpu.stat", processorStatistics(of: members, limit: limits.cpu)),
+      ("cpu.stat", processorStatistics(of: members, limit: limits.cpu, env)),
       ("cpu.weight", String(limits.weight)),
       ("memory.current", String(members.reduce(0) { $0 +| $1.memory })),
       ("memory.max", limits.memory > 0 ? String(limits.memory / 4096 * 4096) : "max"),
@@ -33,9 +37,11 @@ extension World {
   }
 
   /// `cpu.stat`, of the processes that are still there. A period is 100 ms.
-  private func processorStatistics(of members: [ProcessEntry], limit: Int64) -> String {
+  private static func processorStatistics(
+    of members: [ProcessEntry], limit: Int64, _ env: some ProcessTableSource
+  ) -> String {
     let busy = members.filter { $0.cpu > 0 }.map {
-      (milliseconds: (now - $0.startedAt).count, entry: $0)
+      (milliseconds: (env.now - $0.startedAt).count, entry: $0)
     }
     let used = busy.reduce(0) { $0 +| $1.milliseconds *| $1.entry.cpu }
     let waited = busy.reduce(0) { $0 +| $1.milliseconds *| $1.entry.throttled }
@@ -45,9 +51,11 @@ extension World {
   }
 
   /// Shares a container's limit among its processes, where they want more.
-  func throttle(_ entries: inout [ProcessEntry], at place: ProcessContext.Place) {
+  static func throttle(
+    _ entries: inout [ProcessEntry], at place: ProcessContext.Place, _ env: some ProcessTableSource
+  ) {
     let wanted = entries.reduce(0) { $0 +| $1.cpu }
-    guard wanted > 0, case let limit = limits(of: place).cpu, limit > 0, wanted > limit else {
+    guard wanted > 0, case let limit = limits(of: place, env).cpu, limit > 0, wanted > limit else {
       return
     }
     for index in entries.indices {
@@ -63,14 +71,16 @@ extension World {
     var weight: Int64 = 100
   }
 
-  private func limits(of place: ProcessContext.Place) -> Limits {
-    if case .container(let host, "", let id) = place, let engine = dockerEngine(on: host),
+  private static func limits(
+    of place: ProcessContext.Place, _ env: some ProcessTableSource
+  ) -> Limits {
+    if case .container(let host, "", let id) = place, let engine = env.docker.engine(on: host),
       let index = engine.container(id)
     {
       let limits = engine.containers[index].limits
       return Limits(cpu: limits.cpu, memory: limits.memory)
     }
-    guard let resources = container(at: place)?.spec.resources else { return Limits() }
+    guard let resources = env.container(at: place)?.spec.resources else { return Limits() }
     // The kubelet's `MilliCPUToShares`, then runc 1.2's `ConvertCPUSharesToCgroupV2Value`.
     let shares = max(2, min(256_000, resources.requests["cpu"]?.milliValue ?? 0) * 1024 / 1000)
     return Limits(

@@ -32,10 +32,10 @@ extension Isolation {
 }
 
 // The paths are those of the cgroup driver systemd.
-extension World {
+extension ProcessTable {
   /// The pause process holds the namespaces that a pod's containers share.
-  func isolation(ofSandbox worker: PodWorker) -> Isolation {
-    let (spec, id) = (worker.pod.spec, sandboxID(of: worker.uid))
+  static func sandboxIsolation(of worker: PodWorker) -> Isolation {
+    let (spec, id) = (worker.pod.spec, worker.sandboxID)
     var isolation = Isolation(cgroup: Self.cgroup(of: worker, id), owners: [.mnt: id])
     if !spec.hostNetwork {
       isolation.owners[.net] = id
@@ -49,29 +49,31 @@ extension World {
     return isolation
   }
 
-  func isolation(ofContainer place: ProcessContext.Place) -> Isolation {
-    if let order = orderedContainer(at: place)?.order {
-      var isolation = Isolation(cgroup: "/system.slice/docker-\(order.id).scope", container: place)
+  static func isolation(
+    ofContainer place: ProcessContext.Place, _ env: some ProcessTableSource
+  ) -> Isolation {
+    if let spec = env.runtime.standaloneContainer(at: place)?.spec {
+      var isolation = Isolation(cgroup: "/system.slice/docker-\(spec.id).scope", container: place)
       for kind in [Isolation.Kind.cgroup, .pid, .uts, .ipc, .mnt] {
-        isolation.owners[kind] = order.id
+        isolation.owners[kind] = spec.id
       }
-      if !order.network.isEmpty {
-        (isolation.owners[.net], isolation.network) = (order.network, place)
+      if !spec.network.isEmpty {
+        (isolation.owners[.net], isolation.network) = (spec.network, place)
       }
       return isolation
     }
-    guard let view = container(at: place) else { return Isolation() }
+    guard let view = env.container(at: place) else { return Isolation() }
     func id(_ name: String) -> String {
       (view.worker[container: name]?.containerID ?? "").replacing("containerd://", with: "")
     }
-    var isolation = isolation(ofSandbox: view.worker)
+    var isolation = sandboxIsolation(of: view.worker)
     let own = id(view.spec.name)
     isolation.container = place
     isolation.cgroup = Self.cgroup(of: view.worker, own)
     isolation.owners[.mnt] = own
     isolation.owners[.cgroup] = own
     if isolation.owners[.pid] != nil, view.pod.spec.rest["shareProcessNamespace"]?.bool != true {
-      isolation.owners[.pid] = debugTarget(of: place).map(id) ?? own
+      isolation.owners[.pid] = env.debugTarget(of: place).map(id) ?? own
     }
     return isolation
   }

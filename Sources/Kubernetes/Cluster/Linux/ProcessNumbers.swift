@@ -36,20 +36,24 @@ struct ProcessNumbers {
   }
 }
 
-extension World {
+extension ProcessTable {
   /// The ID at a place of a program, or of the process so many levels below it.
-  func visibleNumber(of pid: Int, level: Int = 0, at place: ProcessContext.Place) -> Int {
+  static func visibleNumber(
+    of pid: Int, level: Int = 0, at place: ProcessContext.Place, _ env: some ProcessTableSource
+  ) -> Int {
     let offset = pid * ProcessNumbers.block + level
     guard case .container = place else { return ProcessNumbers.firstOnMachine + offset }
-    guard containerPrograms[place] == pid, hasOwnProcessIDs(place) else {
+    guard env.runtime.mainProcesses[place] == pid, hasOwnProcessIDs(place, env) else {
       return ProcessNumbers.firstInContainer + offset
     }
     return level == 0 ? 1 : ProcessNumbers.firstChild + level - 1
   }
 
   /// False for a container that has joined the PID namespace of its pod or of another container.
-  private func hasOwnProcessIDs(_ place: ProcessContext.Place) -> Bool {
-    debugTarget(of: place) == nil
-      && container(at: place)?.pod.spec.rest["shareProcessNamespace"]?.bool != true
+  private static func hasOwnProcessIDs(
+    _ place: ProcessContext.Place, _ env: some ProcessTableSource
+  ) -> Bool {
+    env.debugTarget(of: place) == nil
+      && env.container(at: place)?.pod.spec.rest["shareProcessNamespace"]?.bool != true
   }
 }

@@ -100,7 +100,7 @@ extension World {
     if lines.isEmpty { return }
     keepLog(at: place)
     for line in lines {
-      containerLogs[place, default: ContainerLog()].append(
+      runtime.logs[place, default: ContainerLog()].append(
         Process.Piece(stream: .error, text: line + "\n", at: now))
     }
   }

@@ -51,7 +51,7 @@ extension World {
     guard let server = start.server else {
       return resolve(pid, .ended(start.status, output: output, error: error), cause: cause)
     }
-    servers[place] = servers(at: place) + [server]
+    runtime.servers[place] = servers(at: place) + [server]
     wireServers(at: place, cause: cause)
     if server.process == nil {
       return resolve(pid, .ended(start.status, output: output, error: error), cause: cause)

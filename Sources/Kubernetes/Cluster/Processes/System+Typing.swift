@@ -16,8 +16,8 @@ extension System {
     of place: ProcessContext.Place
   ) -> (pid: Int, printed: Int)? {
     let world = world
-    let answer = tape.perform(at: { .number(world.containerPrograms[place] ?? -1) })
-    let count = tape.perform(at: { .number(world.containerLogs[place]?.current.count ?? 0) })
+    let answer = tape.perform(at: { .number(world.runtime.mainProcesses[place] ?? -1) })
+    let count = tape.perform(at: { .number(world.runtime.logs[place]?.current.count ?? 0) })
     guard case .number(let pid) = answer, pid >= 0, case .number(let printed) = count else {
       return nil
     }
@@ -31,7 +31,7 @@ extension System {
       let container = world.runtimeContainer(at: place)
       return .flag(
         container?.isRunning == true
-          && (!world.servers(at: place).isEmpty || world.containerPrograms[place] != nil))
+          && (!world.servers(at: place).isEmpty || world.runtime.mainProcesses[place] != nil))
     })
     if case .flag(let flag) = answer { return flag }
     return false

@@ -42,42 +42,41 @@ package struct ListedImage: Hashable, Sendable {
   package let size: Int64
 }
 
-extension World {
-  package func runtimeListing(of node: String) -> RuntimeListing {
-    var listing = RuntimeListing()
-    guard let kubelet = kubelets[node] else { return listing }
-    listing.isDown = kubelet.reports.isRuntimeDown
+extension RuntimeListing {
+  init(_ kubelet: Kubelet?, _ registry: ImageRegistry) {
+    self.init()
+    guard let kubelet else { return }
+    isDown = kubelet.reports.isRuntimeDown
     for worker in kubelet.workers.values where worker.hasSandbox {
       let since = worker.startTime.map { Instant(unixSeconds: $0.unixSeconds) } ?? .zero
       let sandbox = ListedSandbox(
-        id: sandboxID(of: worker.uid), createdAt: since, isReady: !worker.pod.body.isTerminal,
+        id: worker.sandboxID, createdAt: since, isReady: !worker.pod.body.isTerminal,
         name: worker.pod.name, namespace: worker.pod.namespace, uid: worker.uid,
         address: worker.address)
-      listing.sandboxes.append(sandbox)
+      sandboxes.append(sandbox)
       for container in worker.allContainers
       where !container.containerID.isEmpty {
-        listing.containers.append(
+        containers.append(
           ListedContainer(
             id: container.containerID.replacing("containerd://", with: ""), image: container.image,
             createdAt: container.startedAt ?? since,
             state: container.isAlive ? "Running" : "Exited", name: container.name,
             attempt: container.restarts, exitCode: container.termination?.exitCode ?? 0,
             sandbox: sandbox,
-            place: .container(node: node, pod: worker.uid, name: container.name)))
+            place: .container(node: kubelet.node, pod: worker.uid, name: container.name)))
       }
     }
     // The newest first, as crictl has them.
-    listing.sandboxes.sort {
+    sandboxes.sort {
       $0.createdAt == $1.createdAt ? $0.id.precedes($1.id) : $0.createdAt > $1.createdAt
     }
-    listing.containers.sort {
+    containers.sort {
       $0.createdAt == $1.createdAt ? $0.id.precedes($1.id) : $0.createdAt > $1.createdAt
     }
-    listing.images = kubelet.images.map { $0 }.sortedByBytes().map { name in
+    images = kubelet.images.map { $0 }.sortedByBytes().map { name in
       ListedImage(
         name: name, id: Kubelet.digest(name), size: registry.find(name)?.size ?? 0)
     }
-    return listing
   }
 }
 

@@ -67,7 +67,7 @@ extension World {
   private mutating func keepDown(_ isDown: Bool, _ place: ProcessContext.Place, cause: EventID?) {
     guard case .container(let host, let pod, let name) = place else { return }
     if pod.isEmpty {
-      return changeEngine(on: host, cause: cause) { engine, now, effects in
+      return DockerDaemon.changeEngine(on: host, cause: cause, &self) { engine, now, effects in
         engine.keepDown(isDown, name, at: now, &effects)
       }
     }

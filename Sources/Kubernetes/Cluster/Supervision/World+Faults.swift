@@ -25,7 +25,9 @@ extension World {
       cancelTimers(of: component)
       set(component, down: true, cause: cause)
       log(.stopped, of: component)
-      if case .unit("docker", let host) = component { shutDownEngine(on: host, cause: cause) }
+      if case .unit("docker", let host) = component {
+        DockerDaemon.shutDown(on: host, cause: cause, &self)
+      }
     case .start:
       faults.set(component, delay: 0)
       if faults.isHung(component) { return goOn(component) }
@@ -67,7 +69,8 @@ extension World {
     switch component {
     case .process, .flanneld, .metricsServer, .provisioner, .controller, .standby, .container:
       return
-    case .unit("docker", let host) where !isDown: return restoreEngine(on: host, cause: cause)
+    case .unit("docker", let host) where !isDown:
+      return DockerDaemon.restore(on: host, cause: cause, &self)
     case .unit: return followRuntime(component)
     case .apiServer:
       if !isDown { configureServer() }

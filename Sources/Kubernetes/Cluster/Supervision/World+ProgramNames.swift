@@ -12,7 +12,7 @@ extension World {
   /// The machines that programs run on.
   package var machineNames: [String] {
     if isLaboratory { return network?.fabric.machines.map(\.name) ?? [] }
-    let others = (dockers.map(\.host) + [Self.host].filter(isControlPlaneMachine))
+    let others = (docker.engines.map(\.host) + [Self.host].filter(isControlPlaneMachine))
       .filter { $0 != Self.workstationName && kubelets[$0] == nil }
     return [Self.workstationName] + kubelets.names + others
   }
@@ -72,7 +72,7 @@ extension World {
           ))
       }
     }
-    for engine in dockers {
+    for engine in docker.engines {
       for container in engine.containers where engine.host == host || container.name == host {
         found.append((container.name, Self.place(of: container.id, on: engine.host)))
       }

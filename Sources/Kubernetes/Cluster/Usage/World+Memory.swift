@@ -23,7 +23,7 @@ extension World {
 
   /// The memory that a container may use: its limit, or all that its machine has.
   func memoryLimit(of place: ProcessContext.Place) -> Int64 {
-    if let limit = orderedContainer(at: place)?.order.memory, limit > 0 { return limit }
+    if let limit = runtime.standaloneContainer(at: place)?.spec.memory, limit > 0 { return limit }
     guard case .container(let node, _, _) = place else { return 64 << 30 }
     if let limit = container(at: place)?.spec.resources.limits["memory"]?.value { return limit }
     return api.store.get(Node.self, ObjectKey("", node))?.status.capacity["memory"]?.value
@@ -40,7 +40,7 @@ extension World {
     if memory <= limit, usage(of: place).memory <= limit {
       return resolve(pid, .flag(true), cause: cause)
     }
-    if let main = containerPrograms[place] {
+    if let main = runtime.mainProcesses[place] {
       processes[main].wasKilled = true
       cancelTimers(of: main)
       return end(main, 137, isOutOfMemory: true, cause: cause)

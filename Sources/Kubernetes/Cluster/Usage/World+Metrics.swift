@@ -34,7 +34,7 @@ extension World {
   /// metrics-server asks every kubelet what its containers use.
   mutating func measure(cause: EventID) {
     guard var meter else { return }
-    meter.places.removeAll { !(servers[$0]?.first?.server is MetricsServer) }
+    meter.places.removeAll { !(runtime.servers[$0]?.first?.server is MetricsServer) }
     if meter.places.isEmpty { return self.meter = nil }
     let span = max(1, now.microseconds - meter.last.microseconds)
     let writes = api.store.revision - meter.revision
@@ -59,7 +59,7 @@ extension World {
 
   /// The nodes whose kubelets answer one metrics-server; it logs the others.
   private mutating func scrape(from place: ProcessContext.Place) -> [String] {
-    guard var server = servers[place]?.first?.server as? MetricsServer else { return [] }
+    guard var server = runtime.servers[place]?.first?.server as? MetricsServer else { return [] }
     var reached: [String] = []
     for node in kubelets.names {
       if let problem = scrapeProblem(of: node, server) {
@@ -73,7 +73,7 @@ extension World {
       reached.append(node)
     }
     server.look(hasFound: !reached.isEmpty)
-    servers[place]?[0].server = server
+    runtime.servers[place]?[0].server = server
     return reached
   }
 
@@ -151,7 +151,7 @@ extension World {
     of place: ProcessContext.Place, span: Int64, writes: Int64
   ) -> (cpu: Int64, memory: Int64) {
     let now = usage(of: place)
-    let worked = (processorShares[place]?.news() ?? 0) *| 1_000_000 / span
+    let worked = (runtime.cpuShares[place]?.news() ?? 0) *| 1_000_000 / span
     var cpu = min(now.cpu, 1_000_000) * 1_000_000 + min(worked, 1_000_000_000) * 1_000
     var memory = now.memory
     let program = runtimeContainer(at: place)?.words.first ?? ""
@@ -188,14 +188,14 @@ extension World {
     guard work > 0 || meter != nil else { return }
     // A paced request also counts for the requests that were skipped; slow requests limit their own rate.
     let small = 150 * toolPace.weight
-    processorShares[place, default: ProcessorShare()].compute(
+    runtime.cpuShares[place, default: ProcessorShare()].compute(
       work + small, at: now.microseconds, limit: processorLimit(of: place))
   }
 
   /// How long a server is still busy with what it was asked, in microseconds.
   func wait(for place: ProcessContext.Place) -> Int64 {
     let delay = faults.impairsAny ? faults.delay(of: .container(place)) : 0
-    guard !processorShares.isEmpty, let share = processorShares[place] else { return delay }
+    guard !runtime.cpuShares.isEmpty, let share = runtime.cpuShares[place] else { return delay }
     return delay + max(0, share.busyUntil - now.microseconds)
   }
 }

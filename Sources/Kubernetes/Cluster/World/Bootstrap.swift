@@ -30,7 +30,7 @@ extension World {
       etcd = Etcd(addresses: (1...setup.storeMembers).map { "10.0.0.\(10 + $0)" })
     }
     controllers.balancers.hasCloud = setup.hasCloud
-    dockers = setup.dockerHosts.map {
+    docker.engines = setup.dockerHosts.map {
       DockerEngine(host: $0, seed: setup.seed &+ UInt64($0.utf8.count))
     }
     if setup.hasCalico {

@@ -38,9 +38,9 @@ extension World {
       return nil
     }
     let process = processes[other]
-    let log = containerLogs[process.context.place]
+    let log = runtime.logs[process.context.place]
     // A run that is over may have been followed by another, whose log is in its place.
-    let isCurrent = containerPrograms[process.context.place] == other || !process.isRunning
+    let isCurrent = runtime.mainProcesses[process.context.place] == other || !process.isRunning
     let pieces = isCurrent ? Array((log?.current ?? PagedArray()).dropFirst(seen)) : []
     let prompt = process.isRunning ? process.inputPrompt : nil
     guard !pieces.isEmpty || !process.isRunning || forInput && prompt != nil else { return nil }

@@ -127,7 +127,7 @@ extension World {
 
   /// A server waits in vain for the store: where that is still to come up, it goes on as soon as it does.
   mutating func awaitStore(at place: ProcessContext.Place) {
-    servers[place] = []
+    runtime.servers[place] = []
     guard case .container(let node, _, _) = place, !isStoreServing(on: node) else { return }
     controlPlane?.waiting.append(place)
   }

@@ -23,8 +23,8 @@ extension World {
     guard case .container(let node, let pod, let name) = processes[pid].context.place else {
       return
     }
-    if containerPrograms[processes[pid].context.place] == pid {
-      containerPrograms[processes[pid].context.place] = nil
+    if runtime.mainProcesses[processes[pid].context.place] == pid {
+      runtime.mainProcesses[processes[pid].context.place] = nil
       endJobs(at: processes[pid].context.place)
       tellOwner(
         of: processes[pid].context.place, ended: status, isOutOfMemory: isOutOfMemory, cause: cause)
@@ -125,13 +125,13 @@ extension World {
 
   /// Tells a container's program to end.
   mutating func stopProgram(in place: ProcessContext.Place, cause: EventID) {
-    guard let pid = containerPrograms[place] else { return }
+    guard let pid = runtime.mainProcesses[place] else { return }
     signal(pid, "TERM", cause: cause)
   }
 
   /// Takes a container's programs away.
   mutating func removePrograms(in place: ProcessContext.Place) {
-    if let main = containerPrograms.removeValue(forKey: place) { kill(main, cause: nil) }
+    if let main = runtime.mainProcesses.removeValue(forKey: place) { kill(main, cause: nil) }
     endJobs(at: place)
   }
 
@@ -162,5 +162,4 @@ extension World {
       processes[pid].deadline != nil
     }
   }
-
 }

@@ -33,14 +33,14 @@ extension World {
   private func isMachine(_ name: String) -> Bool {
     kubelets[name] != nil || isControlPlaneMachine(name)
       || name == Self.outsideName && !kubelets.names.isEmpty
-      || dockers.contains { $0.host == name && name != Self.workstationName }
+      || docker.engines.contains { $0.host == name && name != Self.workstationName }
       || network?.fabric.namespace(named: name) != nil && !name.contains("/")
   }
 
   /// True when there is a machine of this name with a cable to pull.
   package func hasMachine(_ name: String) -> Bool {
     network?.fabric.machine(named: name) != nil || kubelets[name] != nil
-      || dockers.contains { $0.host == name }
+      || docker.engines.contains { $0.host == name }
   }
 
   /// True when a machine's program waits for something that will not come, or has run for 15 s with no end in sight.
@@ -88,6 +88,22 @@ extension World {
 
   func pod(_ key: ObjectKey) -> Object<Pod>? {
     api.store.get(Catalog.pods, key) as? Object<Pod>
+  }
+
+  /// The learner's own machine, as engines and the network know it.
+  package static let workstationName = "workstation"
+
+  /// The machine that a program runs on; a container's is its host.
+  static func machineName(of place: ProcessContext.Place) -> String {
+    switch place {
+    case .workstation: workstationName
+    case .host(let name): name
+    case .container(let node, _, _): node
+    }
+  }
+
+  static func place(of id: String, on host: String) -> ProcessContext.Place {
+    .container(node: host, pod: "", name: id)
   }
 }
 

@@ -59,7 +59,7 @@ extension World {
     case .workstation: return network?.fabric.namespace(named: Self.workstationName)
     case .host(let name): return network?.fabric.namespace(named: name)
     case .container:
-      if let order = orderedContainer(at: place)?.order {
+      if let order = runtime.standaloneContainer(at: place)?.spec {
         return network?.fabric.namespace(
           named: order.network.isEmpty ? order.machine : order.network)
       }
@@ -198,8 +198,8 @@ extension World {
   package mutating func apply(_ fault: MachineFault) -> Bool {
     materialiseNetwork()
     // Machines with Docker alone are built when something happens on them.
-    for host in fault.machines where dockers.contains(where: { $0.host == host }) {
-      _ = machine(of: host, cause: nil)
+    for host in fault.machines where docker.engines.contains(where: { $0.host == host }) {
+      _ = DockerNetworking.ensureMachine(of: host, cause: nil, &self)
     }
     let isDone =
       change(cause: nil) { fabric, now, out in
@@ -241,5 +241,4 @@ extension Fabric {
     }
     return true
   }
-
 }

@@ -27,7 +27,7 @@ extension World {
     noteStart(of: process.id)
     let event = schedule(.resume(process.id), afterMicroseconds: delay, cause: cause)
     processes[process.id].startedBy = event
-    if process.role == .container { containerPrograms[process.context.place] = process.id }
+    if process.role == .container { runtime.mainProcesses[process.context.place] = process.id }
     return process.id
   }
 
@@ -87,7 +87,7 @@ extension World {
   /// Puts what a program printed into its container's log, or into its own output.
   mutating func keep(_ piece: Process.Piece, of pid: Int) {
     if isLogged(processes[pid]) {
-      containerLogs[processes[pid].context.place, default: ContainerLog()].append(piece)
+      runtime.logs[processes[pid].context.place, default: ContainerLog()].append(piece)
     } else {
       processes[pid].output.append(piece)
     }
@@ -157,7 +157,7 @@ extension World {
     case .stopContainer(let place)?:
       // crictl's timeout is zero: SIGKILL follows at once for a program that ignores SIGTERM.
       let isServer = signal(container: place, "TERM", cause: cause)
-      if containerPrograms[place] != nil { signal(container: place, "KILL", cause: cause) }
+      if runtime.mainProcesses[place] != nil { signal(container: place, "KILL", cause: cause) }
       resolve(pid, .flag(isServer), cause: cause)
     case .clearRuntime(let host)?:
       deeds += 1

@@ -23,7 +23,7 @@ extension World {
   }
 
   private func withMain(of place: ProcessContext.Place, _ others: [Int]) -> [Int] {
-    guard let main = containerPrograms[place], processes[main].isRunning else { return others }
+    guard let main = runtime.mainProcesses[place], processes[main].isRunning else { return others }
     return (others + [main]).sorted()
   }
 

@@ -46,7 +46,9 @@ extension World {
 
   /// Brings the network to what a node's kubelet has: the CNI plugin's ADD and DEL, and what its containers serve.
   mutating func wirePods(of component: Component, cause: EventID?) {
-    if !dockers.isEmpty, case .kubelet(let host) = component { serveDocker(on: host, cause: cause) }
+    if !docker.engines.isEmpty, case .kubelet(let host) = component {
+      DockerNetworking.updateListeners(on: host, cause: cause, &self)
+    }
     guard network != nil, case .kubelet(let node) = component, let kubelet = kubelets[node] else {
       return
     }
@@ -62,10 +64,10 @@ extension World {
   /// Brings the ports of a container's namespace to what its servers listen on.
   mutating func wireServers(at place: ProcessContext.Place, cause: EventID?) {
     // Docker's have its name server too.
-    if case .container(let host, _, let id) = place, dockerEngine(on: host)?.container(id) != nil {
-      return serveDocker(on: host, cause: cause)
+    if case .container(let host, _, let id) = place, docker.engine(on: host)?.container(id) != nil {
+      return DockerNetworking.updateListeners(on: host, cause: cause, &self)
     }
-    guard let order = orderedContainer(at: place)?.order else {
+    guard let order = runtime.standaloneContainer(at: place)?.spec else {
       if case .container(let node, _, _) = place { wirePods(of: .kubelet(node), cause: cause) }
       return
     }
@@ -109,7 +111,7 @@ extension World {
   private func portMap(of worker: PodWorker) -> PortMap? {
     let ports = worker.pod.spec.containers.flatMap(\.ports).filter { $0.hostPort != 0 }
     guard !ports.isEmpty, let address = IPv4Address(parsing: worker.address) else { return nil }
-    let sandbox = sandboxID(of: worker.uid)
+    let sandbox = worker.sandboxID
     return PortMap(
       sandbox: sandbox,
       chain: "CNI-DN-" + SHA256.hex(of: PortMap.network + sandbox).prefix(21),

@@ -14,8 +14,7 @@ package struct World: Sendable {
   var sharedScheduler: Shared<Scheduler>
   package internal(set) var kubelets: Kubelets
   package internal(set) var processes = PagedArray<Process>()
-  /// The main program of each container that runs one.
-  var containerPrograms = QuickTable<ProcessContext.Place, Int>()
+  var runtime: ContainerRuntime = ContainerRuntime()
   /// All other programs that run, in the order of their numbers.
   var guests: [Int] = []
   /// Ports of machines behind which the API server answers.
@@ -33,23 +32,13 @@ package struct World: Sendable {
   package internal(set) var deeds = 0
   /// The files that were written in the world.
   package internal(set) var files = Disks()
-  /// Containers that no kubelet looks after, by their IDs.
-  var orderedContainers = QuickTable<String, OrderedContainer>()
-  /// The servers of containers that are not, or no longer, like all others of their image.
-  var servers = QuickTable<ProcessContext.Place, [RunningServer]>()
-  /// By image: the cached start of its server when a container sets nothing but the image's name.
-  var commonServers: [String: ServerStart] = [:]
   /// The controllers that run in pods, the oldest first.
   var podControllers: [PodController] = []
   /// The nodes that have Calico's plugin and agent.
   var calico = QuickTable<String, CalicoNode>()
-  /// The processor time of containers whose servers have computed something.
-  var processorShares: [ProcessContext.Place: ProcessorShare] = [:]
   var provisioners: [Provisioner] = []
   /// Nil while no metrics-server runs.
   var meter: UsageMeter?
-  /// The logs of containers.
-  var containerLogs = QuickTable<ProcessContext.Place, ContainerLog>()
   /// The shell state that is kept between two lines, at the workstation and on each host.
   package internal(set) var sessions = QuickTable<ProcessContext.Place, ShellSession>()
   package internal(set) var faults = Faults()
@@ -69,10 +58,7 @@ package struct World: Sendable {
   private(set) var podRange = ""
   /// Steps that programs have taken so far.
   var effort = 0
-  /// The Docker engines of machines, from their first request on.
-  package internal(set) var dockers: [DockerEngine] = []
-  /// The swarms that engines have formed.
-  package internal(set) var swarms: [Swarm] = []
+  var docker: DockerState = DockerState()
   package internal(set) var registry: ImageRegistry
   let interpreter: any Interpreter
 

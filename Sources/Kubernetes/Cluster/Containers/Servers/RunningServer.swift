@@ -61,3 +61,10 @@ struct PagesServer: HTTPServer {
     return page.map { HTTPResponse(200, $0) } ?? HTTPResponse(404, "404 page not found\n")
   }
 }
+
+/// The result of asking a container's servers.
+enum ServerOutcome {
+  case answered(ServerAnswer)
+  case waits(OtherQuestion)
+  case refused
+}

@@ -53,7 +53,7 @@ extension World {
   private func listener(
     on address: String, _ port: UInt16, from place: ProcessContext.Place
   ) -> (place: ProcessContext.Place, port: UInt16)? {
-    if let other = dockerPlace(at: address, from: place) {
+    if let other = docker.container(at: address, from: place) {
       return servers(at: other).contains { $0.ports.contains(port) } ? (other, port) : nil
     }
     if let (uid, node) = pod(at: address, from: place), let worker = kubelets[node]?.worker(uid) {
@@ -120,7 +120,7 @@ extension World {
     if name == "localhost" { return ["127.0.0.1"] }
     let hosts = (try? fileView(at: place).find("/etc/hosts", files))?.node.text ?? ""
     if let address = HostsFile.address(of: name, in: hosts) { return ["\(address)"] }
-    if let found = dockerAddresses(of: name, from: place) { return found }
+    if let found = docker.addresses(of: name, from: place) { return found }
     let own = container(at: place)?.pod.namespace ?? "default"
     for domain in [".\(own).svc.cluster.local", ".svc.cluster.local", ".cluster.local", ""] {
       let found = clusterAddresses(of: name + domain)

@@ -43,20 +43,4 @@ extension World {
     if incoming.content.isEmpty { return .reply(incoming.reply, session, closes: false) }
     return .request(incoming.content, session, before: incoming.reply)
   }
-
-  /// The answer of a port's server to a client that begins to encrypt.
-  mutating func greet(
-    _ hello: ClientHello, at place: ProcessContext.Place, port: UInt16, cause: EventID?
-  ) -> SecureGreeting {
-    var all = servers(at: place)
-    guard let index = all.firstIndex(where: { $0.ports.contains(port) }),
-      let container = runtimeContainer(at: place), !all[index].isFrozen
-    else { return .open }
-    var host = host(
-      container, place, all[index].arguments, all[index].folder, ports: all[index].ports)
-    let greeting = all[index].server.greet(hello, on: port, &host)
-    if type(of: all[index].server).remembers { servers[place] = all }
-    log(host.log, at: place)
-    return greeting
-  }
 }

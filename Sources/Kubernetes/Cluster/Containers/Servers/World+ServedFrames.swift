@@ -31,7 +31,7 @@ extension World {
     }
     guard let (place, port) = target(of: question) else { return }
     if let open = serverDoor(at: place, port) { return serve(question, by: open, cause: cause) }
-    if servers[place]?.contains(where: \.isFrozen) == true {
+    if runtime.servers[place]?.contains(where: \.isFrozen) == true {
       return faults.keep(question, for: place)
     }
     if question.isDatagram, port == DNS.port,
@@ -54,7 +54,7 @@ extension World {
     let (content, before): ([UInt8], [UInt8])
     var session: SecureSession?
     let opened = open(question) { world, hello in
-      world.greet(hello, at: place, port: port, cause: cause)
+      ServerRunner.greet(hello, at: place, port: port, cause: cause, &world)
     }
     switch opened {
     case .incomplete: return
@@ -158,12 +158,14 @@ extension World {
     of question: ServiceQuestion
   ) -> (place: ProcessContext.Place, port: UInt16)? {
     let (host, port) = (question.request.host, question.request.localPort)
-    if let target = dockerTarget(host: host, port: port, turn: Int(question.socket.number)) {
+    if let target = DockerNetworking.backend(
+      host: host, port: port, turn: Int(question.socket.number), self)
+    {
       return target
     }
     // The learner's machine and Docker's networks are not wired by a kubelet.
-    for id in orderedContainers.keys.sortedByBytes() {
-      guard let order = orderedContainers[id]?.order, order.network == host else { continue }
+    for id in runtime.standalone.keys.sortedByBytes() {
+      guard let order = runtime.standalone[id]?.spec, order.network == host else { continue }
       let place = order.place
       if servers(at: place).contains(where: { $0.ports.contains(port) }) { return (place, port) }
     }

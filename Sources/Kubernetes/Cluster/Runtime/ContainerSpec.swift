@@ -3,7 +3,7 @@ import Resources
 import Simulation
 
 /// A container that somebody other than a kubelet has a machine run: dockerd.
-package struct ContainerOrder: Sendable {
+package struct ContainerSpec: Sendable {
   /// Its name to the runtime, unlike any other's on all machines.
   package let id: String
   /// The machine that it runs on; the learner's own is `workstation`.
@@ -43,9 +43,9 @@ package struct ContainerOrder: Sendable {
   package var place: ProcessContext.Place { .container(node: machine, pod: "", name: id) }
 }
 
-/// A container that was ordered, and whether it runs.
-struct OrderedContainer: Sendable {
-  var order: ContainerOrder
+/// A container that belongs to no pod, and its status.
+struct StandaloneContainer: Sendable {
+  var spec: ContainerSpec
   var startedAt: Instant?
   var isRunning = false
   var isServer = false

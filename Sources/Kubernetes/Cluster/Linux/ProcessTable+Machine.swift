@@ -1,11 +1,12 @@
-import Hashing
 import Resources
 import Simulation
 import Tree
 
 // All processes of a machine: its services, the containers of its pods and of Docker, and the commands typed there.
-extension World {
-  func machineTable(_ name: String) -> [ProcessEntry] {
+extension ProcessTable {
+  static func machineTable(
+    _ name: String, _ env: some ProcessTableSource
+  ) -> [ProcessEntry] {
     var entries = [
       ProcessEntry(
         number: 1, parent: 0, user: 0, command: "/sbin/init", startedAt: .zero, memory: 12 << 20,
@@ -14,7 +15,7 @@ extension World {
         number: 2, parent: 0, user: 0, command: "[kthreadd]", startedAt: .zero, target: .kernel,
         isolation: Isolation(cgroup: "/")),
     ]
-    for unit in units(of: name) where unit.isRunning {
+    for unit in env.units(of: name) where unit.isRunning {
       entries.append(
         ProcessEntry(
           number: unit.number, parent: 1, user: 0, command: unit.command, startedAt: unit.since,
@@ -24,9 +25,9 @@ extension World {
     var numbers = ProcessNumbers(isMachine: true)
     for entry in entries { _ = numbers.take(from: entry.number) }
     let typed = programEntries(
-      at: Self.place(ofMachine: name), parent: ProcessNumbers.loginShell, &numbers)
+      at: World.place(ofMachine: name), parent: ProcessNumbers.loginShell, &numbers, env)
     if let since = typed.first?.startedAt {
-      let sshd = entries.first { $0.name == "sshd" && name != Self.workstationName }
+      let sshd = entries.first { $0.name == "sshd" && name != World.workstationName }
       let shell = ProcessEntry(
         number: ProcessNumbers.loginShell, parent: sshd?.number ?? 1, user: typed[0].user,
         command: "-bash",
@@ -34,16 +35,16 @@ extension World {
       entries += [shell] + typed
     }
     let dockerd = entries.first { $0.name == "dockerd" }?.number ?? 1
-    let workers = kubelets[name]?.workers.values.sorted { $0.uid.precedes($1.uid) } ?? []
+    let workers = env.kubelets[name]?.workers.values.sorted { $0.uid.precedes($1.uid) } ?? []
     for worker in workers where worker.hasSandbox && !worker.isQuiet {
-      entries += podTable(worker, on: name, &numbers)
+      entries += podTable(worker, on: name, &numbers, env)
     }
-    for container in dockerEngine(on: name)?.containers ?? [] where container.isRunning {
+    for container in env.docker.engine(on: name)?.containers ?? [] where container.isRunning {
       let since = container.startedAt ?? .zero
       let run = container.id + String(since.microseconds)
       let shim = shim(numbers.take(for: run), container.id, in: "moby", since, .worker)
       entries +=
-        [shim] + table(of: Self.place(of: container.id, on: name), run, below: shim, &numbers)
+        [shim] + table(of: World.place(of: container.id, on: name), run, below: shim, &numbers, env)
       entries += container.ports.enumerated().map { index, port in
         let address = container.endpoints.first?.address ?? ""
         return ProcessEntry(
@@ -57,28 +58,29 @@ extension World {
     return entries.sorted { $0.number < $1.number }
   }
 
-  private func podTable(
-    _ worker: PodWorker, on node: String, _ numbers: inout ProcessNumbers
+  private static func podTable(
+    _ worker: PodWorker, on node: String, _ numbers: inout ProcessNumbers,
+    _ env: some ProcessTableSource
   ) -> [ProcessEntry] {
     let since = worker.startTime.map { Instant(unixSeconds: $0.unixSeconds) } ?? .zero
     let target = ProcessEntry.Target.sandbox(pod: worker.uid)
     let shim = shim(
-      numbers.take(for: worker.uid), sandboxID(of: worker.uid), in: "k8s.io", since, target)
+      numbers.take(for: worker.uid), worker.sandboxID, in: "k8s.io", since, target)
     var entries = [
       shim,
       ProcessEntry(
         number: numbers.take(for: worker.uid), parent: shim.number, user: 65535, command: "/pause",
-        startedAt: since, memory: 1 << 19, target: target, isolation: isolation(ofSandbox: worker)),
+        startedAt: since, memory: 1 << 19, target: target, isolation: sandboxIsolation(of: worker)),
     ]
     for container in worker.allContainers where container.isRunning {
       let place = ProcessContext.Place.container(node: node, pod: worker.uid, name: container.name)
-      entries += table(of: place, container.containerID, below: shim, &numbers)
+      entries += table(of: place, container.containerID, below: shim, &numbers, env)
     }
     return entries
   }
 
   /// The process by which containerd watches over a pod, or over one of Docker's containers.
-  private func shim(
+  private static func shim(
     _ number: Int, _ id: String, in namespace: String, _ since: Instant,
     _ target: ProcessEntry.Target
   ) -> ProcessEntry {
@@ -90,12 +92,12 @@ extension World {
   }
 
   /// A container's processes with the machine's IDs in place of the container's own.
-  private func table(
+  private static func table(
     of place: ProcessContext.Place, _ run: String, below shim: ProcessEntry,
-    _ numbers: inout ProcessNumbers
+    _ numbers: inout ProcessNumbers, _ env: some ProcessTableSource
   ) -> [ProcessEntry] {
     var own = ProcessNumbers(isMachine: false)
-    let inner = containerTable(place, &own)
+    let inner = containerTable(place, &own, env)
     var outer: [Int: Int] = [:]
     for entry in inner { outer[entry.number] = numbers.take(for: run, offset: entry.number) }
     return inner.map { entry in
@@ -104,7 +106,4 @@ extension World {
       return entry
     }
   }
-
-  /// The ID of a pod's sandbox, which follows from the pod's own.
-  func sandboxID(of uid: String) -> String { SHA256.hex(of: "sandbox " + uid) }
 }

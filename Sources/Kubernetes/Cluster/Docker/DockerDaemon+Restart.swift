@@ -5,32 +5,28 @@ extension Component {
 }
 
 // dockerd's own end and start. Without `live-restore` its containers do not outlast them.
-extension World {
-  mutating func changeEngine(
-    on host: String, cause: EventID?,
+extension DockerDaemon {
+  static func changeEngine(
+    on host: String, cause: EventID?, _ env: inout some DockerEnvironment,
     _ work: (inout DockerEngine, Instant, inout [DockerEffect]) -> Void
   ) {
-    guard let index = dockers.firstIndex(where: { $0.host == host }) else { return }
+    guard let index = env.docker.engineIndex(on: host) else { return }
     var effects: [DockerEffect] = []
-    work(&dockers[index], now, &effects)
-    apply(effects, on: host, cause: cause ?? EventID(0))
+    work(&env.docker.engines[index], env.now, &effects)
+    apply(effects, on: host, cause: cause ?? EventID(0), &env)
   }
 
   /// True when a machine's engine takes requests.
-  func isEngineAwake(on host: String) -> Bool {
-    !faults.isAway(.dockerd(on: host))
+  static func isResponsive(
+    on host: String, _ env: some DockerEnvironment
+  ) -> Bool {
+    !env.faults.isAway(.dockerd(on: host))
   }
 
-  /// True when a program waits for an engine that hangs: only `start` will end that.
-  package func waitsForHungEngine(_ pid: Int) -> Bool {
-    guard faults.holdsAny, case .docker(_, let host)? = processes[pid].tape.pending else {
-      return false
-    }
-    return faults.isHung(.dockerd(on: host))
-  }
-
-  mutating func shutDownEngine(on host: String, cause: EventID?) {
-    changeEngine(on: host, cause: cause) { engine, _, effects in
+  static func shutDown(
+    on host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    changeEngine(on: host, cause: cause, &env) { engine, _, effects in
       engine.isShutDown = true
       for (index, container) in engine.containers.enumerated() {
         if container.state == .restarting { engine.containers[index].state = .exited }
@@ -41,9 +37,11 @@ extension World {
   }
 
   /// A new dockerd ends the containers that a killed one has left, and starts those whose policy says so.
-  mutating func restoreEngine(on host: String, cause: EventID?) {
-    shutDownEngine(on: host, cause: cause)
-    changeEngine(on: host, cause: cause) { engine, now, effects in
+  static func restore(
+    on host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    shutDown(on: host, cause: cause, &env)
+    changeEngine(on: host, cause: cause, &env) { engine, now, effects in
       engine.isShutDown = false
       for (index, container) in engine.containers.enumerated() where container.state == .exited {
         let policy = container.limits.restart.policy

@@ -56,93 +56,81 @@ extension Swarm {
 }
 
 // Networks of swarms on their machines: a bridge on each, and VXLAN tunnels between them.
-extension World {
+extension SwarmManager {
   /// Managers know every network of a swarm; a worker gets one with the first task that needs it.
-  mutating func spreadNetworks(ofSwarm place: Int, cause: EventID) {
-    let swarm = swarms[place]
+  static func spreadNetworks(
+    ofSwarm place: Int, cause: EventID, _ env: inout some DockerEnvironment
+  ) {
+    let swarm = env.docker.swarms[place]
     for node in swarm.nodes where !node.hasLeft {
-      guard let engine = dockers.firstIndex(where: { $0.host == node.host }) else { continue }
-      let gone = dockers[engine].networks.filter { network in
+      guard let engine = env.docker.engineIndex(on: node.host) else { continue }
+      let gone = env.docker.engines[engine].networks.filter { network in
         network.tunnel > 0 && !swarm.networks.contains { $0.name == network.name }
       }
       for network in gone {
-        dockers[engine].networks.removeAll { $0.id == network.id }
-        removeBridge(network, on: node.host, cause: cause)
+        env.docker.engines[engine].networks.removeAll { $0.id == network.id }
+        DockerNetworking.removeBridge(network, on: node.host, cause: cause, &env)
       }
       for network in swarm.networks where node.isManager {
-        bring(network, to: node.host, cause: cause)
+        bring(network, to: node.host, cause: cause, &env)
       }
     }
   }
 
-  mutating func bring(_ network: SwarmNetwork, to host: String, cause: EventID?) {
-    guard let engine = dockers.firstIndex(where: { $0.host == host }),
-      !dockers[engine].networks.contains(where: { $0.name == network.name }),
-      let range = CIDR(parsing: network.subnet), let swarm = swarm(of: host)
+  static func bring(
+    _ network: SwarmNetwork, to host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    guard let engine = env.docker.engineIndex(on: host),
+      !env.docker.engines[engine].networks.contains(where: { $0.name == network.name }),
+      let range = CIDR(parsing: network.subnet), let swarm = env.docker.swarm(of: host)
     else { return }
     var own = DockerNetwork(id: network.id, name: network.name, driver: "overlay")
     own.scope = "swarm"
     own.subnet = network.subnet
     own.gateway = range.host(1).description
     own.labels = network.labels
-    own.created = now
+    own.created = env.now
     own.tunnel = network.tunnel
     own.isAttachable = network.isAttachable
-    own.share = swarms[swarm].nodes.firstIndex { $0.host == host && !$0.hasLeft } ?? 0
-    dockers[engine].networks.append(own)
-    makeBridge(own, on: host, cause: cause)
-  }
-
-  /// The containers of a network on all machines of a swarm.
-  func members(
-    of network: String, around host: String
-  ) -> [(host: String, container: DockerContainer, endpoint: DockerEndpoint)] {
-    guard let place = swarm(of: host) else { return [] }
-    let hosts = swarms[place].nodes.filter { !$0.hasLeft }.map(\.host)
-    return dockers.filter { hosts.contains($0.host) }.flatMap { engine in
-      engine.containers.filter(\.isRunning).compactMap { container in
-        container.endpoints.first { $0.network == network && !$0.address.isEmpty }
-          .map { (engine.host, container, $0) }
-      }
-    }
+    own.share = env.docker.swarms[swarm].nodes.firstIndex { $0.host == host && !$0.hasLeft } ?? 0
+    env.docker.engines[engine].networks.append(own)
+    DockerNetworking.makeBridge(own, on: host, cause: cause, &env)
   }
 
   /// Tells every machine behind which other one each address is, as engines tell each other by gossip.
-  mutating func connectTunnels(ofSwarm place: Int, cause: EventID) {
-    for network in swarms[place].networks {
-      guard let first = swarms[place].nodes.first(where: { !$0.hasLeft })?.host else { continue }
-      let all = members(of: network.name, around: first)
+  static func connectTunnels(
+    ofSwarm place: Int, cause: EventID, _ env: inout some DockerEnvironment
+  ) {
+    for network in env.docker.swarms[place].networks {
+      guard let first = env.docker.swarms[place].nodes.first(where: { !$0.hasLeft })?.host else {
+        continue
+      }
+      let all = env.docker.members(of: network.name, around: first)
       for (host, container, endpoint) in all {
         let others = all.filter { $0.host != host }
         let device = container.endpoints.firstIndex { $0.network == endpoint.network } ?? 0
-        let space = Self.networkName(of: container)
-        change(cause: cause) { fabric, now, out in
-          fabric.within(now, &out) { fabric in
-            guard let machine = fabric.machine(named: host) else { return }
-            let here = fabric.machines[machine.index].namespace
-            for other in others {
-              guard let mac = MACAddress(parsing: other.endpoint.mac),
-                let address = IPv4Address(parsing: other.endpoint.address),
-                let there = fabric.machine(named: other.host),
-                let remote = fabric.address(of: "eth0", on: there)
-              else { continue }
-              _ = fabric.apply(
-                .setForwarding(
-                  mac, Self.tunnelName(network.tunnel), .remote(remote), isPermanent: true, .replace
-                ),
-                in: here)
-              guard let inner = fabric.namespace(named: space) else { continue }
-              _ = fabric.apply(
-                .setNeighbour(address, "eth\(device)", mac, .permanent, .replace), in: inner)
-            }
+        let space = container.networkNamespace
+        env.changeFabric(cause: cause) { fabric in
+          guard let machine = fabric.machine(named: host) else { return }
+          let here = fabric.machines[machine.index].namespace
+          for other in others {
+            guard let mac = MACAddress(parsing: other.endpoint.mac),
+              let address = IPv4Address(parsing: other.endpoint.address),
+              let there = fabric.machine(named: other.host),
+              let remote = fabric.address(of: "eth0", on: there)
+            else { continue }
+            _ = fabric.apply(
+              .setForwarding(
+                mac, DockerNetworking.tunnelName(network.tunnel), .remote(remote),
+                isPermanent: true, .replace
+              ),
+              in: here)
+            guard let inner = fabric.namespace(named: space) else { continue }
+            _ = fabric.apply(
+              .setNeighbour(address, "eth\(device)", mac, .permanent, .replace), in: inner)
           }
         }
       }
     }
-  }
-
-  static func tunnelName(_ number: UInt32) -> String {
-    "vx-" + String(repeating: "0", count: max(0, 6 - String(number, radix: 16).count))
-      + String(number, radix: 16)
   }
 }

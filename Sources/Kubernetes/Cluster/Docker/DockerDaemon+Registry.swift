@@ -3,7 +3,7 @@ import Resources
 import Simulation
 
 // Registries that run in containers: `localhost:5000/name` leads to whatever publishes that port.
-extension World {
+extension DockerDaemon {
   private static func localPort(of reference: String) -> UInt16? {
     let parts = ImageName(reference).repository.prefix { $0 != "/" }.split(separator: ":")
     guard parts.count == 2, parts[0] == "localhost" || parts[0] == "127.0.0.1" else { return nil }
@@ -11,13 +11,16 @@ extension World {
   }
 
   /// Why an image can neither be pushed nor pulled: nothing answers at the port that its name has.
-  func registryProblem(_ request: DockerRequest, on host: String) -> DockerAnswer? {
+  static func registryProblem(
+    _ request: DockerRequest, on host: String, _ env: some DockerEnvironment
+  ) -> DockerAnswer? {
     let name: String
     switch request {
     case .pull(let reference), .push(let reference): name = reference
     default: return nil
     }
-    guard let port = Self.localPort(of: name), dockerTarget(host: host, port: port, turn: 0) == nil
+    guard let port = Self.localPort(of: name),
+      DockerNetworking.backend(host: host, port: port, turn: 0, env) == nil
     else { return nil }
     return .failure(
       500,
@@ -26,11 +29,13 @@ extension World {
   }
 
   /// A registry keeps what is pushed to it among its own files.
-  mutating func store(_ image: DockerImage, as reference: String, on host: String) {
+  static func store(
+    _ image: DockerImage, as reference: String, on host: String, _ env: inout some DockerEnvironment
+  ) {
     guard let port = Self.localPort(of: reference),
       case .container(let machine, _, let id)? =
-        dockerTarget(host: host, port: port, turn: 0)?.place,
-      let engine = dockerEngine(on: machine), let index = engine.container(id)
+        DockerNetworking.backend(host: host, port: port, turn: 0, env)?.place,
+      let engine = env.docker.engine(on: machine), let index = engine.container(id)
     else { return }
     let name = ImageName(reference)
     let path = name.repository.drop { $0 != "/" }.dropFirst()
@@ -42,9 +47,9 @@ extension World {
     if let mount {
       let folder =
         mount.kind == .bind ? mount.source : DockerVolume(name: mount.source).mountpoint
-      files[Self.disk(of: machine), folder + file] = node
+      env.files[World.disk(of: machine), folder + file] = node
     } else {
-      files[Self.layerDisk(Self.place(of: id, on: machine)), root + file] = node
+      env.files[World.layerDisk(World.place(of: id, on: machine)), root + file] = node
     }
   }
 }

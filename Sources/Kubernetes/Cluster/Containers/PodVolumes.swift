@@ -1,0 +1,186 @@
+import Files
+import Resources
+import Simulation
+import Store
+import Tree
+
+/// The read-only state that backs a pod's volumes.
+protocol VolumeEnvironment: Sendable {
+  var api: APIServer { get }
+  var files: Disks { get }
+  var machineHosts: String { get }
+  var machineResolver: String { get }
+
+  func session(at place: ProcessContext.Place) -> ShellSession
+  func hostMount(_ point: String, of name: String, folder: String) -> Mount
+}
+
+/// Builds the mounts for a pod's volumes and for the files that the kubelet manages.
+struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
+  /// Shared with the files that are generated when they are read.
+  let snapshot: Shared<Environment>
+  private var env: Environment { _read { yield snapshot.wrappedValue } }
+
+  /// The files that the kubelet and the runtime write for each pod, and the container's termination log.
+  func podFiles(
+    _ container: ContainerView, isReadOnly: Bool
+  ) -> [Mount] {
+    let folder = World.podFolder(container.pod.uid)
+    func mount(_ path: String, _ file: String, _ text: @escaping @Sendable () -> String) -> Mount {
+      var mount = Mount(path, source: "/dev/sda1", type: "ext4")
+      mount.disk = World.hostDisk(container.node)
+      mount.folder = folder + "/" + file
+      mount.isReadOnly = isReadOnly
+      mount.layers = [MadeFiles([folder + "/" + file: text])]
+      return mount
+    }
+    var end = mount(
+      container.spec.rest["terminationMessagePath"]?.string ?? "/dev/termination-log",
+      World.lastWordsFile(container.spec.name), { "" })
+    end.isReadOnly = false
+    end.layers = [FileTree([(end.folder, FileNode(.text(""), mode: 0o666))])]
+    return [
+      mount("/etc/hosts", "etc-hosts", { hosts(container) }),
+      mount("/etc/hostname", "hostname", { container.hostName + "\n" }),
+      mount(
+        "/etc/resolv.conf", "resolv.conf",
+        {
+          ResolverFile.text(
+            container.pod, machine: env.machineResolver,
+            cluster: env.api.services.nameServer)
+        }), end,
+    ]
+  }
+
+  func mount(
+    _ mount: VolumeMount, of volume: Volume, _ container: ContainerView
+  ) -> Mount {
+    let point = FilePath.absolute(mount.mountPath, in: "/")
+    var result = source(of: volume, container, at: point)
+    result.isReadOnly =
+      result.isReadOnly || mount.readOnly || volume.persistentVolumeClaim?.readOnly == true
+    var below = mount.subPath
+    if let text = mount.rest["subPathExpr"]?.string {
+      let variables = env.session(
+        at: .container(
+          node: container.node, pod: container.pod.uid, name: container.spec.name)
+      ).environment
+      below = ContainerEnvironment.expanded(text) { variables[$0] }
+    }
+    guard !below.isEmpty else { return result }
+    // A file of a ConfigMap is a link, of which the target is mounted.
+    var whole = result
+    whole.point = "/"
+    let path = FilePath.absolute(below, in: "/")
+    let found = try? FileView([whole]).find(path, env.files)
+    result.folder += found?.path ?? path
+    result.root = .folder
+    return result
+  }
+
+  func source(
+    of volume: Volume, _ container: ContainerView, at point: String
+  ) -> Mount {
+    let pod = container.pod
+    if let path = volume.hostPath["path"]?.string {
+      return env.hostMount(point, of: container.node, folder: Self.folder(path))
+    }
+    let group = pod.spec.securityContext["fsGroup"]?.int
+    if let claim = volume.persistentVolumeClaim {
+      return claimMount(point, ObjectKey(pod.namespace, claim.claimName), container.node, group)
+    }
+    if VolumeContents.comesFromObjects(volume) {
+      let isMemory = volume.configMap.isNull
+      var mount = Mount(
+        point, source: isMemory ? "tmpfs" : "/dev/sda1", type: isMemory ? "tmpfs" : "ext4")
+      mount.isReadOnly = true
+      // Nearly every container has a token, which takes long to sign, and hardly any program reads it.
+      let isLate = VolumeContents.holdsToken(volume)
+      mount.layers = [
+        isLate
+          ? LateFiles { tree(of: volume, container) }
+          : tree(of: volume, container)
+      ]
+      mount.root = FileNode(
+        .folder, group: group ?? 0, mode: (isMemory ? 0o1777 : 0o777) | (group == nil ? 0 : 0o2000))
+      return mount
+    }
+    let isMemory = volume.emptyDir["medium"]?.string == "Memory"
+    var mount = Mount(
+      point, source: isMemory ? "tmpfs" : "/dev/sda1", type: isMemory ? "tmpfs" : "ext4")
+    mount.disk = World.hostDisk(container.node)
+    mount.folder = World.emptyFolder(volume, of: pod.uid)
+    if isMemory { mount.size = volume.sizeLimit?.value }
+    mount.root = FileNode(.folder, group: group ?? 0, mode: group == nil ? 0o777 : 0o2777)
+    return mount
+  }
+
+  private static func folder(_ path: String) -> String {
+    let path = FilePath.absolute(path, in: "/")
+    return path == "/" ? "" : path
+  }
+
+  /// The volume that a claim is bound to: a folder of the node, or a disk of its own.
+  private func claimMount(
+    _ point: String, _ key: ObjectKey, _ node: String, _ group: Int64?
+  ) -> Mount {
+    let claim = env.api.store.get(PersistentVolumeClaim.self, key)
+    let name = claim?.spec.volumeName ?? ""
+    let volume = env.api.store.get(PersistentVolume.self, ObjectKey("", name))
+    if let spec = volume?.spec,
+      let path = spec.hostPath["path"]?.string ?? spec.rest["local"]?["path"]?.string
+    {
+      return env.hostMount(point, of: node, folder: Self.folder(path))
+    }
+    var mount = Mount(point, source: "/dev/sdb", type: "ext4")
+    mount.disk = "claim/" + (name.isEmpty ? key.namespace + "/" + key.name : name)
+    mount.root = FileNode(.folder, group: group ?? 0, mode: group == nil ? 0o755 : 0o2775)
+    return mount
+  }
+
+  private func tree(of volume: Volume, _ container: ContainerView) -> FileTree {
+    ObjectFiles.tree(
+      files(of: volume, container), volume,
+      group: container.pod.spec.securityContext["fsGroup"]?.int ?? 0,
+      since: container.worker.startTime)
+  }
+
+  /// The files of a volume that is made from objects, as those are now; the kubelet's own delay in noticing is left out.
+  private func files(of volume: Volume, _ view: ContainerView) -> StringMap {
+    VolumeContents.files(of: volume, view) { source, name in
+      let key = ObjectKey(view.pod.namespace, name)
+      return env.api.store.get(source.kind, key).map(PodConfiguration.texts)
+        ?? view.worker.configuration.data(source, name)
+    }
+  }
+
+  /// `/etc/hosts` as the kubelet manages it (`managedHostsFileContent`, `nodeHostsFileContent`).
+  private func hosts(_ view: ContainerView) -> String {
+    var text: String
+    if view.pod.spec.hostNetwork {
+      text = "# Kubernetes-managed hosts file (host network).\n" + env.machineHosts
+    } else {
+      let domain = view.hostDomain
+      let names = domain.isEmpty ? view.hostName : "\(view.hostName).\(domain)\t\(view.hostName)"
+      text = """
+        # Kubernetes-managed hosts file.
+        127.0.0.1\tlocalhost
+        ::1\tlocalhost ip6-localhost ip6-loopback
+        fe00::0\tip6-localnet
+        fe00::0\tip6-mcastprefix
+        fe00::1\tip6-allnodes
+        fe00::2\tip6-allrouters
+        \(view.worker.address)\t\(names)
+
+        """
+    }
+    let aliases = view.pod.spec.rest["hostAliases"]?.array ?? []
+    if aliases.isEmpty { return text }
+    text += "\n# Entries added by HostAliases.\n"
+    for alias in aliases {
+      let names = alias["hostnames"]?.array?.compactMap(\.string) ?? []
+      text += (alias["ip"]?.string ?? "") + "\t" + names.joined(separator: "\t") + "\n"
+    }
+    return text
+  }
+}

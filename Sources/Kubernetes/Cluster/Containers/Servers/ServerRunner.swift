@@ -1,0 +1,250 @@
+import Files
+import Resources
+import Servers
+import Simulation
+import TLS
+import Tree
+
+/// Servers in containers. Most containers of an image serve alike from their first moment on: their server is worked out
+/// once for all of them, and one has a record of its own only from when it is different.
+enum ServerRunner {
+  /// Starts the server that a container was made for.
+  static func startServer(
+    at place: ProcessContext.Place, cause: EventID, _ env: inout some ServerEnvironment
+  ) {
+    guard let container = env.runtimeContainer(at: place) else { return }
+    env.runtime.servers[place] = nil
+    let isCommon = container.isCommon
+    var start = isCommon ? env.runtime.sharedServers[container.imageName] : nil
+    if start == nil {
+      start = run(container.words, container, place, &env)
+      // A start that fails may succeed later, once a name is known.
+      if isCommon, start?.server != nil {
+        env.runtime.sharedServers[container.imageName] = start
+        if let image = ContainerLogging.startedImage(at: place, env) {
+          env.runtime.sharedServers[image] = start
+        }
+      }
+    }
+    guard let start else { return }
+    if let server = start.server {
+      if !isCommon { env.runtime.servers[place] = [server] }
+      if type(of: server.server).servesCluster {
+        env.clusterServerStarted(server, at: place, cause: cause)
+      }
+      return isCommon ? () : ContainerLogging.appendLog(start.log, at: place, &env)
+    }
+    ContainerLogging.appendLog(start.log, at: place, &env)
+    if start.waited > 0 { env.awaitStore(at: place) }
+    env.tellOwner(
+      of: place, ended: start.status, isOutOfMemory: false,
+      afterMicroseconds: 20_000 + start.waited, cause: cause)
+  }
+
+  /// Starts a server in a container.
+  static func run(
+    _ words: [String], _ container: RuntimeContainer, _ place: ProcessContext.Place,
+    process: Int? = nil, session: ShellSession? = nil, _ env: inout some ServerEnvironment
+  ) -> ServerStart {
+    let variables = session?.environment ?? env.variables(at: place)
+    let folder = session?.folder ?? env.folder(at: place)
+    var words = words.map { word in ContainerEnvironment.expanded(word) { variables[$0] } }
+    if let image = container.image, image.isAlias(words.first ?? "") { words[0] = image.program }
+    let program = words.first ?? ""
+    var answers: [OtherAnswer] = []
+    while true {
+      var host = makeHost(
+        container, place, words, folder, variables: variables, answers: answers, env)
+      host.isFromScript = container.hasScript && process == nil
+      do throws(ServerHalt) {
+        let server: any Server
+        if let type = Servers.find(program) {
+          server = try type.init(&host)
+        } else if let image = container.image {
+          server = try PagesServer(image, &host)
+        } else {
+          throw .exit(127)
+        }
+        make(host, at: place, &env)
+        let running = RunningServer(
+          server: server, arguments: words, folder: folder, ports: host.ports,
+          process: host.isDetached ? nil : process, starter: process)
+        // A server that daemonises leaves its container without a main process.
+        if host.isDetached, process == nil {
+          return ServerStart(server: nil, status: 0, log: host.log)
+        }
+        return ServerStart(server: running, status: host.isDetached ? 0 : -1, log: host.log)
+      } catch {
+        if case .exit(let status) = error {
+          make(host, at: place, &env)
+          return ServerStart(
+            server: nil, status: status, log: host.log, waited: host.waited)
+        }
+        guard let question = host.question, answers.count < 100 else {
+          return ServerStart(server: nil, status: 1, log: host.log)
+        }
+        answers.append(env.answer(question, from: place, depth: 0))
+      }
+    }
+  }
+
+  /// The container as its servers see it.
+  static func makeHost(
+    _ container: RuntimeContainer, _ place: ProcessContext.Place, _ words: [String],
+    _ folder: String, ports: [UInt16] = [], variables: StringMap = StringMap(),
+    answers: [OtherAnswer] = [], opensFiles: Bool = true, _ env: some ServerEnvironment
+  ) -> ServerHost {
+    var view = opensFiles ? env.fileView(at: place) : FileView([])
+    if opensFiles, words.first == "etcd" || words.first?.hasPrefix("kube-") == true {
+      // These only look whether their certificates are there: to sign them all for that would take long.
+      let folders = ["/etc/kubernetes", "/etc/kubernetes/pki", "/etc/kubernetes/pki/etcd"]
+      view = FileView(
+        view.mounts.map { mount in
+          var mount = mount
+          mount.layers = mount.layers.map { layer in
+            guard let certificates = layer as? CertificateFiles else { return layer }
+            return FileTree(
+              folders.flatMap { folder in
+                certificates.names(in: folder).filter { $0.contains(".") }
+                  .map { (folder + "/" + $0, FileNode(.text(""))) }
+              })
+          }
+          return mount
+        })
+    }
+    let programFiles = ProgramFiles(
+      view, env.files, user: container.user,
+      time: env.now.unixSeconds)
+    return ServerHost(
+      arguments: words,
+      variables: Dictionary(variables.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 }),
+      hostName: container.hostName,
+      address: container.address, folder: folder,
+      time: Timestamp(microseconds: env.now.unixMicroseconds),
+      release: String(container.imageName.split(separator: ":").last ?? ""), files: programFiles,
+      ports: ports,
+      portsInUse: env.runtime.portsInUse(by: env.companions(of: place), except: ports),
+      answers: answers)
+  }
+
+  /// Applies a server's changes, and passes its signals on to the running server of the same name.
+  private static func make(
+    _ host: ServerHost, at place: ProcessContext.Place, _ env: inout some ServerEnvironment
+  ) {
+    env.writeFiles(host.files.changes)
+    guard !host.signals.isEmpty, let name = host.arguments.first.map({ FilePath.split($0).name })
+    else { return }
+    for signal in host.signals {
+      guard let index = env.servers(at: place).firstIndex(where: { $0.name == name }) else {
+        return
+      }
+      send(signal, toServer: index, at: place, cause: nil, &env)
+    }
+  }
+
+  // MARK: Signals and ends
+
+  /// Gives a server a signal, which may end it.
+  static func send(
+    _ signal: String, toServer index: Int, at place: ProcessContext.Place, cause: EventID?,
+    _ env: inout some ServerEnvironment
+  ) {
+    guard let container = env.runtimeContainer(at: place) else { return }
+    var all = env.servers(at: place)
+    guard all.indices.contains(index) else { return }
+    if signal == "STOP" || signal == "CONT" {
+      return env.inflict(
+        signal == "STOP" ? .hang : .start, on: env.component(ofContainer: place), cause: cause)
+    }
+    // A stopped process runs no handler.
+    if all[index].isFrozen, signal != "KILL" { return }
+    var host = makeHost(
+      container, place, all[index].arguments, all[index].folder, ports: all[index].ports, env)
+    do throws(ServerHalt) {
+      if signal == "KILL" { throw .exit(137) }
+      try all[index].server.receive(signal: signal, &host)
+      let isMoved = all[index].ports != host.ports
+      all[index].ports = host.ports
+      env.runtime.servers[place] = all
+      // A new configuration may open other ports.
+      if isMoved { env.wireServers(at: place, cause: cause) }
+    } catch {
+      if case .exit(let status) = error { endServer(index, at: place, status, cause: cause, &env) }
+    }
+    ContainerLogging.appendLog(host.log, at: place, &env)
+  }
+
+  /// A server ends: with it whoever waits for it, or the container.
+  static func endServer(
+    _ index: Int, at place: ProcessContext.Place, _ status: Int32, isOutOfMemory: Bool = false,
+    cause: EventID?, _ env: inout some ServerEnvironment
+  ) {
+    var all = env.servers(at: place)
+    guard all.indices.contains(index) else { return }
+    let ended = all.remove(at: index)
+    env.runtime.servers[place] = all
+    if let pid = ended.process {
+      env.serverExited(for: pid, status, cause: cause)
+    } else if env.runtimeContainer(at: place)?.isServer == true {
+      env.tellOwner(
+        of: place, ended: status, isOutOfMemory: isOutOfMemory, afterMicroseconds: 0, cause: cause)
+    }
+    env.wireServers(at: place, cause: cause)
+  }
+
+  // MARK: Questions
+
+  /// Hands a request to whatever listens on its port in a container.
+  static func ask(
+    _ place: ProcessContext.Place, _ request: ServerRequest, answers: [OtherAnswer] = [],
+    cause: EventID?, _ env: inout some ServerEnvironment
+  ) -> ServerOutcome {
+    var all = env.servers(at: place)
+    guard let index = all.firstIndex(where: { $0.ports.contains(request.port) }),
+      let container = env.runtimeContainer(at: place)
+    else { return .refused }
+    if all[index].isFrozen { return .answered(.more) }
+    var host = makeHost(
+      container, place, all[index].arguments, all[index].folder, ports: all[index].ports,
+      answers: answers, opensFiles: type(of: all[index].server).opensFiles, env)
+    do throws(ServerHalt) {
+      let answer = try all[index].server.answer(request, &host)
+      // The same bytes come again with those that are missing: nothing has been done yet.
+      if answer == .more { return .answered(.more) }
+      env.writeFiles(host.files.changes)
+      env.note(work: host.work, at: place)
+      if type(of: all[index].server).remembers { env.runtime.servers[place] = all }
+      ContainerLogging.appendLog(host.log, at: place, &env)
+      return .answered(answer)
+    } catch {
+      guard case .exit(let status) = error else {
+        return host.question.map { .waits($0) } ?? .refused
+      }
+      ContainerLogging.appendLog(host.log, at: place, &env)
+      endServer(index, at: place, status, cause: cause, &env)
+      return .refused
+    }
+  }
+
+  /// The answer of a port's server to a client that begins to encrypt.
+  static func greet(
+    _ hello: ClientHello, at place: ProcessContext.Place, port: UInt16, cause: EventID?,
+    _ env: inout some ServerEnvironment
+  ) -> SecureGreeting {
+    var all = env.servers(at: place)
+    guard let index = all.firstIndex(where: { $0.ports.contains(port) }),
+      let container = env.runtimeContainer(at: place), !all[index].isFrozen
+    else { return .open }
+    var host = makeHost(
+      container, place, all[index].arguments, all[index].folder, ports: all[index].ports, env)
+    let greeting = all[index].server.greet(hello, on: port, &host)
+    if type(of: all[index].server).remembers { env.runtime.servers[place] = all }
+    ContainerLogging.appendLog(host.log, at: place, &env)
+    return greeting
+  }
+}
+
+extension Instant {
+  /// Microseconds since 1970.
+  package var unixMicroseconds: Int64 { Self.epochUnixSeconds * 1_000_000 + microseconds }
+}

@@ -1,0 +1,134 @@
+import Files
+import Resources
+import Simulation
+import Tree
+
+/// dockerd: passes requests to a machine's `DockerEngine` and applies the engine's effects.
+enum DockerDaemon {
+  /// dockerd handles a request of a program.
+  static func handle(
+    _ request: DockerRequest, on host: String, for pid: Int, cause: EventID,
+    _ env: inout some DockerEnvironment
+  ) {
+    guard env.docker.isInstalled(on: host), isResponsive(on: host, env) else {
+      return env.resolve(pid, .docker(.unreachable), cause: cause)
+    }
+    let own = World.machineName(of: env.processes[pid].context.place)
+    if own != host, let fabric = env.network?.fabric, let there = fabric.machine(named: host),
+      let here = fabric.machine(named: own) ?? fabric.machine(named: World.outsideName),
+      !fabric.reaches(here, there)
+    {
+      return env.resolve(pid, .docker(.noRoute), cause: cause)
+    }
+    if env.docker.engine(on: host) == nil {
+      env.docker.engines.append(DockerEngine(host: host, seed: env.networkSeed &+ 0xD0C4E2))
+    }
+    guard let place = env.docker.engineIndex(on: host) else { return }
+    if request.started != nil, env.faults.isDown(.unit("containerd", on: host)) {
+      let reason =
+        "connection error: desc = \"transport: Error while dialing: dial unix:///run/containerd/containerd.sock: timeout\": unavailable"
+      return env.resolve(pid, .docker(.failure(500, reason)), cause: cause)
+    }
+    var effects: [DockerEffect] = []
+    if let problem = registryProblem(request, on: host, env) {
+      return env.resolve(pid, .docker(problem), cause: cause)
+    }
+    if let answer = answerByFiles(request, place, &env) {
+      return env.resolve(pid, .docker(answer), cause: cause)
+    }
+    if case .removeNetwork(let name) = request, let swarm = env.docker.swarm(of: host),
+      env.docker.swarms[swarm].networks.contains(where: { $0.name == name || $0.id.hasPrefix(name) }
+      )
+    {
+      return env.resolve(
+        pid, .docker(SwarmManager.handle(.removeNetwork(name), on: host, cause: cause, &env)),
+        cause: cause)
+    }
+    if case .swarm(let request) = request {
+      return env.resolve(
+        pid, .docker(SwarmManager.handle(request, on: host, cause: cause, &env)), cause: cause)
+    }
+    var answer = env.docker.engines[place].handle(
+      request, from: pid, at: env.now, env.registry, &effects)
+    apply(effects, on: host, cause: cause, &env)
+    // A program that could not be started is the request's failure.
+    if let name = request.started, let engine = env.docker.engine(on: host),
+      let container = engine.container(name).map({ engine.containers[$0] }),
+      !container.problem.isEmpty
+    {
+      answer = .failure(500, container.problem)
+    }
+    if let answer { env.resolve(pid, .docker(answer), cause: cause) }
+  }
+
+  static func wake(
+    _ wake: DockerWake, on host: String, cause: EventID, _ env: inout some DockerEnvironment
+  ) {
+    guard let place = env.docker.engineIndex(on: host) else { return }
+    var effects: [DockerEffect] = []
+    switch wake {
+    case .check(let id, let started):
+      return startHealthCheck(of: id, startedAt: started, on: place, cause: cause, &env)
+    case .endCheck(let id, let program):
+      return endHealthCheck(of: id, program, on: host, cause: cause, &env)
+    case .swarm(let wake): return SwarmManager.wake(wake, of: host, cause: cause, &env)
+    default: env.docker.engines[place].wake(wake, at: env.now, env.registry, &effects)
+    }
+    apply(effects, on: host, cause: cause, &env)
+  }
+
+  static func apply(
+    _ effects: [DockerEffect], on host: String, cause: EventID, _ env: inout some DockerEnvironment
+  ) {
+    for effect in effects {
+      switch effect {
+      case .start(let container): start(container, on: host, cause: cause, &env)
+      case .signal(let id, let name):
+        env.signal(container: World.place(of: id, on: host), name, cause: cause)
+      case .freeze(let id, let isFrozen):
+        env.freeze(container: World.place(of: id, on: host), isFrozen, cause: cause)
+      case .limit(let id, let memory): env.runtime.setMemoryLimit(memory, of: id)
+      case .remove(let id): env.remove(container: World.place(of: id, on: host))
+      case .answer(let pid, let answer):
+        if env.process(pid)?.isRunning == true { env.resolve(pid, .docker(answer), cause: cause) }
+      case .wake(let wake, let delay):
+        env.scheduleWake(
+          wake, on: host, afterMicroseconds: delay.count * 1000, cause: cause)
+      case .connect(let container, let endpoint):
+        DockerNetworking.plug(container, endpoint, on: host, cause: cause, &env)
+        // Names and rules follow the network that it is on now.
+        DockerNetworking.publish(on: host, cause: cause, &env)
+      case .disconnect(let container, let endpoint):
+        DockerNetworking.unplug(container, endpoint, on: host, cause: cause, &env)
+      case .makeNetwork(let network):
+        DockerNetworking.makeBridge(network, on: host, cause: cause, &env)
+      case .removeNetwork(let network):
+        DockerNetworking.removeBridge(network, on: host, cause: cause, &env)
+      case .push(let image, let reference):
+        env.registry.take(image, as: reference)
+        store(image, as: reference, on: host, &env)
+      }
+    }
+  }
+}
+
+extension DockerWake {
+  /// True for checks that repeat and for deadlines: the world counts as settled while they wait.
+  var isBackground: Bool {
+    switch self {
+    case .pulled, .fetched, .remove: false
+    case .kill, .restart, .check, .endCheck: true
+    case .swarm(let wake): wake.isBackground
+    }
+  }
+}
+
+extension DockerRequest {
+  /// The container that a request starts.
+  var started: String? {
+    switch self {
+    case .start(let name), .restart(let name, _): name
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,206 @@
+import Hashing
+import Machines
+import Resources
+import Simulation
+import Tree
+import Wire
+
+/// The networks of engines, made of what Linux has: bridges, veth pairs, and rules of iptables.
+enum DockerNetworking {
+  /// Seven digits that tell a device from others.
+  private static func digest(_ text: String) -> String { String(SHA256.hex(of: text).prefix(7)) }
+
+  /// The machine of an engine on the LAN, with its bridge docker0, made when its first container starts.
+  static func ensureMachine(
+    of host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) -> MachineID? {
+    env.materialiseNetwork()
+    if let machine = env.network?.fabric.machine(named: host), hasBridge("docker0", machine, env) {
+      return machine
+    }
+    env.joinLAN(host, cause: cause)
+    guard let engine = env.docker.engine(on: host) else { return nil }
+    for network in engine.networks where !network.subnet.isEmpty {
+      makeBridge(network, on: host, cause: cause, &env)
+    }
+    return env.network?.fabric.machine(named: host)
+  }
+
+  private static func hasBridge(
+    _ name: String, _ machine: MachineID, _ env: some DockerEnvironment
+  ) -> Bool {
+    guard let fabric = env.network?.fabric else { return false }
+    return fabric.space(fabric.machines[machine.index].namespace).device(named: name) != nil
+  }
+
+  /// Does something to a machine's own network.
+  private static func change(
+    _ host: String, cause: EventID?, _ env: inout some DockerEnvironment,
+    _ work: (inout Fabric, NamespaceID) -> Void
+  ) {
+    guard let machine = env.network?.fabric.machine(named: host) else { return }
+    env.changeFabric(cause: cause) { work(&$0, $0.machines[machine.index].namespace) }
+  }
+
+  static func makeBridge(
+    _ network: DockerNetwork, on host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    guard let subnet = CIDR(parsing: network.subnet),
+      let gateway = IPv4Address(parsing: network.gateway)
+    else { return }
+    change(host, cause: cause, &env) { fabric, here in
+      guard fabric.space(here).device(named: network.bridge) == nil else { return }
+      var device = Device(
+        network.bridge, .bridge, mac: MACAddress(0x0242_0000_0000 | UInt64(gateway.bits)), mtu: 1500
+      )
+      device.isUp = true
+      device.bridge = Device.Bridge(isMTUSet: true)
+      _ = fabric.addDevice(device, in: here)
+      _ = fabric.apply(
+        .addAddress(CIDR(gateway, subnet.length), network.bridge, .universe), in: here)
+      if network.tunnel > 0 {
+        fabric.addTunnel(
+          Self.tunnelName(network.tunnel), number: network.tunnel, to: network.bridge, in: here)
+      }
+    }
+    publish(on: host, cause: cause, &env)
+  }
+
+  static func removeBridge(
+    _ network: DockerNetwork, on host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    change(host, cause: cause, &env) { fabric, here in
+      _ = fabric.apply(.deleteDevice(network.bridge), in: here)
+      if network.tunnel > 0 {
+        _ = fabric.apply(.deleteDevice(Self.tunnelName(network.tunnel)), in: here)
+      }
+    }
+    publish(on: host, cause: cause, &env)
+  }
+
+  /// Connects a running container to a network: a veth pair whose end on the machine is a port of the bridge.
+  static func plug(
+    _ container: DockerContainer, _ endpoint: DockerEndpoint, on host: String, cause: EventID?,
+    _ env: inout some DockerEnvironment
+  ) {
+    guard let machine = ensureMachine(of: host, cause: cause, &env),
+      let network = env.docker.engine(on: host)?.networks.first(where: {
+        $0.name == endpoint.network
+      }),
+      let address = IPv4Address(parsing: endpoint.address),
+      let mac = MACAddress(parsing: endpoint.mac)
+    else { return }
+    let name = container.networkNamespace
+    let end = "veth" + Self.digest(container.id + endpoint.network)
+    env.changeFabric(cause: cause) { fabric in
+      let here = fabric.machines[machine.index].namespace
+      let space = fabric.namespace(named: name) ?? fabric.addNamespace(name, on: machine)
+      let number = fabric.space(space).devices.count - 1
+      // Tunnelled packets need room for the tunnel's headers.
+      let mtu = network.tunnel > 0 ? 1450 : 1500
+      var outer = Device(end, .dummy, mac: MACAddress(mac.bits ^ 0x4000_0000), mtu: mtu)
+      var inner = Device("eth\(number)", .dummy, mac: mac, mtu: mtu)
+      outer.isUp = true
+      inner.isUp = true
+      fabric.link(outer, in: here, inner, in: space)
+      if let index = fabric.space(here).device(named: end),
+        let bridge = fabric.space(here).device(named: network.bridge)
+      {
+        fabric.enslave(index, to: bridge, here)
+      }
+      _ = fabric.apply(
+        .addAddress(CIDR(address, endpoint.prefixLength), "eth\(number)", .universe), in: space)
+      if number == 0, let gateway = IPv4Address(parsing: endpoint.gateway), !network.isInternal,
+        let device = fabric.space(space).device(named: "eth0")
+      {
+        _ = fabric.apply(
+          .addRoute(Route(.everything, via: gateway, device: device), .replace), in: space)
+      }
+    }
+  }
+
+  static func unplug(
+    _ container: DockerContainer, _ endpoint: DockerEndpoint, on host: String, cause: EventID?,
+    _ env: inout some DockerEnvironment
+  ) {
+    let end = "veth" + Self.digest(container.id + endpoint.network)
+    change(host, cause: cause, &env) { fabric, here in
+      _ = fabric.apply(.deleteDevice(end), in: here)
+    }
+  }
+
+  /// Writes the machine's rules anew: addresses of containers are hidden behind it, and published ports lead to them.
+  static func publish(
+    on host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    guard let engine = env.docker.engine(on: host),
+      let machine = env.network?.fabric.machine(named: host),
+      let tool = HostTools.find("iptables-restore")
+    else { return }
+    let text = DockerRules.text(engine)
+    env.changeFabric(cause: cause) { fabric in
+      let here = fabric.machines[machine.index].namespace
+      let id = fabric.start(tool, arguments: ["iptables-restore"], input: text, in: here)
+      fabric.reap(id)
+    }
+    updateListeners(on: host, cause: cause, &env)
+  }
+
+  static func tunnelName(_ number: UInt32) -> String {
+    "vx-" + String(repeating: "0", count: max(0, 6 - String(number, radix: 16).count))
+      + String(number, radix: 16)
+  }
+
+  /// Lets what runs in containers be reached: its own ports in each, and docker-proxy's on the machine.
+  static func updateListeners(
+    on host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    guard let engine = env.docker.engine(on: host), env.network?.fabric.machine(named: host) != nil
+    else {
+      return
+    }
+    var outer: [PodService] = []
+    // Containers on the same networks know the same names.
+    var names: [[String]: Machines.Service] = [:]
+    for container in engine.containers where container.isRunning {
+      let place = World.place(of: container.id, on: host)
+      var inner = env.servers(at: place).flatMap { server in
+        server.ports.map { PodService($0, Machines.Service(answeredOutside: server.name)) }
+      }
+      let networks = container.endpoints.map(\.network)
+      let known = names[networks] ?? env.docker.nameServer(for: container, engine)
+      names[networks] = known
+      inner.append(PodService(DNS.port, known, kind: .udp))
+      let (services, name) = (inner, container.networkNamespace)
+      env.changeFabric(cause: cause) { fabric in
+        // It answers from the names of the moment.
+        if let space = fabric.namespace(named: name) { fabric.stopServing(DNS.port, in: space) }
+        fabric.setServices(services, of: name)
+      }
+      outer += container.ports.map {
+        PodService($0.host, Machines.Service(answeredOutside: "docker-proxy"))
+      }
+    }
+    outer += SwarmManager.publishedPorts(on: host, env).map {
+      PodService($0, Machines.Service(answeredOutside: "dockerd"))
+    }
+    env.changeFabric(cause: cause) { $0.setServices(outer, of: host) }
+  }
+
+  /// The container that a question of the network is for, with its own port: that of a container, or a published one.
+  static func backend(
+    host: String, port: UInt16, turn: Int, _ env: some DockerEnvironment
+  ) -> (place: ProcessContext.Place, port: UInt16)? {
+    for engine in env.docker.engines {
+      for container in engine.containers where container.isRunning {
+        if host == container.networkNamespace {
+          return (World.place(of: container.id, on: engine.host), port)
+        }
+        if host == engine.host, let own = container.ports.first(where: { $0.host == port }) {
+          return (World.place(of: container.id, on: engine.host), own.container)
+        }
+      }
+    }
+    return SwarmManager.backend(host: host, port: port, turn: turn, env)
+  }
+}

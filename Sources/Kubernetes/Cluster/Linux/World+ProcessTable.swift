@@ -1,0 +1,90 @@
+import Machines
+import Resources
+import Simulation
+
+// Routes signals and socket lookups by process ID.
+extension World: ProcessTableSource {
+  package func processTable(at place: ProcessContext.Place) -> [ProcessEntry] {
+    ProcessTable.entries(at: place, self)
+  }
+
+  func visibleNumber(of pid: Int, level: Int = 0, at place: ProcessContext.Place) -> Int {
+    ProcessTable.visibleNumber(of: pid, level: level, at: place, self)
+  }
+
+  /// Sends a signal to a process by its number at a place; false where there is none.
+  mutating func signal(
+    number: Int, at place: ProcessContext.Place, _ name: String, cause: EventID
+  ) -> Bool {
+    let table = processTable(at: place)
+    guard let entry = table.first(where: { $0.number == number }) else {
+      return false
+    }
+    // The first process of a PID namespace is safe from SIGKILL and SIGSTOP of that namespace (pid_namespaces(7)).
+    if number == 1, name == "KILL" || name == "STOP" { return true }
+    switch entry.target {
+    case .program(let pid): return signal(pid, name, cause: cause)
+    case .child(let pid):
+      if ["STOP", "CONT"].contains(name) { return signal(pid, name, cause: cause) }
+      breakOff(pid, cause: cause)
+    case .server(let place, let index):
+      send(name, toServer: index, at: place, cause: cause)
+    case .unit(let component):
+      switch name {
+      case "STOP": inflict(.hang, on: component, cause: cause)
+      case "CONT": inflict(.start, on: component, cause: cause)
+      case "KILL": exit(component, 137, cause: cause)
+      case "TERM", "INT", "QUIT": exit(component, 0, cause: cause)
+      default: break
+      }
+    case .sandbox where name == "STOP" || name == "CONT": break
+    case .sandbox(let pod):
+      guard case .host(let node) = place, let worker = kubelets[node]?.worker(pod) else {
+        return false
+      }
+      for container in worker.containers where container.isRunning {
+        tellOwner(
+          of: .container(node: node, pod: pod, name: container.name), ended: 137, cause: cause)
+      }
+    case .worker where ["KILL", "TERM", "INT", "QUIT"].contains(name):
+      if case .server(let home, let index)? = table.first(where: { $0.number == entry.parent })?
+        .target
+      {
+        send("CHLD", toServer: index, at: home, cause: cause)
+      }
+    case .kernel, .worker, .loginShell: break
+    }
+    return true
+  }
+
+  /// Gives each socket of a network namespace the ID of its process as seen from a place, for `ss -p` and its like.
+  mutating func nameHolders(in space: NamespaceID, seenFrom place: ProcessContext.Place) {
+    guard let owners = network?.owners, let machine = network?.fabric.view(of: space).machine else {
+      return
+    }
+    var table = processTable(at: place)
+    // `on POD` has the pod's network and the machine's processes.
+    if case .host(let name) = place, name != machine {
+      table += ProcessTable.machineTable(machine, self)
+    }
+    let isOfMachine = network?.fabric.namespace(named: machine) == space
+    let near = table.filter { entry in
+      entry.isolation.network.map { networkNamespace(at: $0) == space } ?? isOfMachine
+    }
+    let listeners = Dictionary(near.flatMap { entry in entry.ports.map { ($0, entry) } }) {
+      first, _ in first
+    }
+    let doors = doors.filter { $0.host == machine && isOfMachine }
+    network?.change { fabric in
+      fabric.nameHolders(in: space) { socket in
+        let pid =
+          socket.owner.flatMap { owners[$0.number] }
+          ?? doors.first { $0.door.port == socket.localPort }?.pid
+        let program = pid.map { pid in table.last { $0.target.program == pid } }
+        let server =
+          listeners[socket.localPort] ?? near.first { $0.name == socket.ownerName.prefix(15) }
+        return (program ?? server).map { ($0.number, $0.name) }
+      }
+    }
+  }
+}

@@ -1,0 +1,110 @@
+import Files
+import Resources
+import Simulation
+
+/// Starts, signals, pauses and removes containers.
+enum ContainerLifecycle {
+  /// Starts a container; gives back why it cannot, in runc's words. One that ran before keeps its files and its log.
+  static func start(
+    _ spec: ContainerSpec, cause: EventID, _ env: inout some LifecycleEnvironment
+  ) -> String? {
+    var spec = spec
+    let place = spec.place
+    let program = spec.words.first ?? ""
+    let isServer = spec.image?.serves(program) ?? false
+    if !isServer, let problem = startProblem(of: program, spec, env) {
+      guard let words = Self.entrypointFailure(of: spec) else { return problem }
+      spec.words = words
+    }
+    env.runtime.markRunning(spec, isServer: isServer, at: env.now)
+    env.sessions[place] = nil
+    if isServer {
+      env.startServer(at: place, cause: cause)
+      return nil
+    }
+    var context = ProcessContext()
+    context.place = place
+    context.isInteractive = spec.isInteractive
+    context.isTerminal = spec.hasTerminal
+    env.start(
+      Process(
+        line: spec.words.map(shellQuoted).joined(separator: " "), context: context,
+        role: .container), cause: cause)
+    return nil
+  }
+
+  /// nginx's script runs before anybody looks for the program: the shell that reads it says what `exec "$@"` on its line 47
+  /// does not find. Nil for other images.
+  private static func entrypointFailure(of spec: ContainerSpec) -> [String]? {
+    guard spec.script == "/docker-entrypoint.sh", spec.image?.command.first == "nginx" else {
+      return nil
+    }
+    let word = spec.words.first { $0 != "exec" } ?? ""
+    let message = "\(spec.script): 47: exec: \(word): not found"
+    return ["sh", "-c", "echo \(shellQuoted(message)) >&2; exit 127"]
+  }
+
+  private static func startProblem(
+    of program: String, _ spec: ContainerSpec, _ env: some LifecycleEnvironment
+  ) -> String? {
+    if env.registry.canStart(program, spec.image) { return nil }
+    // A program that the image's own layers hold.
+    let view = FileView([spec.rootMount])
+    let path =
+      program.contains("/")
+      ? FilePath.absolute(program, in: spec.folder) : SystemPackage.path(of: program)
+    for path in [path, "/usr/sbin/" + program] where (try? view.find(path, env.files)) != nil {
+      return nil
+    }
+    let reason =
+      program.contains("/")
+      ? "stat \(program): no such file or directory" : "executable file not found in $PATH"
+    return
+      "failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: exec: \(quoted(program)): \(reason)"
+  }
+
+  /// Sends a signal to a container's first program; false where none runs.
+  @discardableResult
+  static func signal(
+    container place: ProcessContext.Place, _ name: String, cause: EventID?,
+    _ env: inout some LifecycleEnvironment
+  ) -> Bool {
+    if let pid = env.runtime.mainProcesses[place] { return env.signal(pid, name, cause: cause) }
+    guard let index = env.servers(at: place).firstIndex(where: { $0.process == nil }) else {
+      return false
+    }
+    env.send(name, toServer: index, at: place, cause: cause)
+    return true
+  }
+
+  /// Stops all programs of a container where they are, or lets them go on (`docker pause`).
+  static func freeze(
+    container place: ProcessContext.Place, _ isFrozen: Bool, cause: EventID?,
+    _ env: inout some LifecycleEnvironment
+  ) {
+    for pid in env.programs(at: place) { env.freeze(pid, isFrozen, cause: cause) }
+    env.runtime.servers[place] = env.servers(at: place).map { server in
+      var server = server
+      server.isFrozen = isFrozen
+      return server
+    }
+    if isFrozen { return }
+    for question in env.faults.takeQuestions(for: place) {
+      env.serve(question, answers: [], cause: cause)
+    }
+  }
+
+  /// Takes a container away with its files and its log.
+  static func remove(
+    container place: ProcessContext.Place, _ env: inout some LifecycleEnvironment
+  ) {
+    guard case .container(_, "", let id) = place else { return }
+    env.endFaults(at: place)
+    env.runtime.removeStandalone(id)
+    env.runtime.servers[place] = nil
+    env.removePrograms(in: place)
+    env.files.remove(World.layerDisk(place))
+    env.runtime.logs[place] = nil
+    env.sessions[place] = nil
+  }
+}

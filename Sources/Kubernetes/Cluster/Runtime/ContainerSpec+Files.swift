@@ -1,0 +1,36 @@
+import Files
+
+extension ContainerSpec {
+  var rootMount: Mount {
+    var root = Mount("/", source: "overlay", type: "overlay")
+    root.disk = World.layerDisk(place)
+    root.isReadOnly = isReadOnly
+    root.layers = layers
+    root.layers.append(BaseFiles.layer(of: image?.base ?? .debian))
+    return root
+  }
+
+  func fileView(kernelMounts: [Mount]) -> FileView {
+    var view = FileView([rootMount])
+    let disk = World.layerDisk(place)
+    for mount in kernelMounts { view.add(mount) }
+    let (name, own) = (hostName, address)
+    let hosts = hosts
+    func file(_ path: String, _ text: @escaping @Sendable () -> String) {
+      var mount = Mount(path, source: "/dev/sda1", type: "ext4")
+      mount.disk = disk
+      mount.folder = path
+      mount.layers = [MadeFiles([path: text])]
+      view.add(mount)
+    }
+    file("/etc/hostname") { name + "\n" }
+    file("/etc/hosts") {
+      "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"
+        + hosts.map { "\($0.address)\t\($0.name)\n" }.joined()
+        + (own.isEmpty ? "" : "\(own)\t\(name)\n")
+    }
+    file("/etc/resolv.conf") { "nameserver 127.0.0.11\noptions ndots:0\n" }
+    for mount in mounts { view.add(mount) }
+    return view
+  }
+}

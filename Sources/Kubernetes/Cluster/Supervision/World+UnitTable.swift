@@ -1,0 +1,91 @@
+import Simulation
+
+// The table of services. A row here gives a service its unit file, its place in `ps` and `ss`, its log, and every fault.
+extension World {
+  /// The services that a machine is made with, by name; none where the name is no machine with a supervisor.
+  func standingUnits(of host: String) -> [MachineUnit] {
+    let isNode = kubelets[host] != nil
+    let isOfLaboratory = isLaboratory && isOfNetwork("flanneld", on: host)
+    guard isNode || isOfLaboratory || docker.isInstalled(on: host) || isControlPlaneMachine(host)
+    else {
+      return []
+    }
+    var units: [MachineUnit] = []
+    func add(
+      _ name: String, _ description: String, _ command: String, pid: Int, mebibytes: Int64,
+      restart: Int64, ports: [UnitPort] = [], as component: Component? = nil
+    ) {
+      units.append(
+        MachineUnit(
+          name: name, description: description, command: command, number: pid,
+          memory: mebibytes << 20, restartSeconds: restart,
+          component: component ?? .unit(name, on: host), ports: ports))
+    }
+    add(
+      "systemd-journald", "Journal Service", "/lib/systemd/systemd-journald", pid: 241,
+      mebibytes: 16, restart: 0)
+    add(
+      "cron", "Regular background program processing daemon", "/usr/sbin/cron -f", pid: 538,
+      mebibytes: 2, restart: 0)
+    if !isLaboratory {
+      add(
+        "ssh", "OpenBSD Secure Shell server",
+        "sshd: /usr/sbin/sshd -D [listener] 0 of 10-100 startups", pid: 587, mebibytes: 8,
+        restart: 0, ports: [.ssh])
+    }
+    if isNode || docker.isInstalled(on: host) {
+      add(
+        "containerd", "containerd container runtime", "/usr/bin/containerd", pid: 612,
+        mebibytes: 48, restart: 5)
+    }
+    if docker.isInstalled(on: host) {
+      add(
+        "docker", "Docker Application Container Engine",
+        "/usr/bin/dockerd --containerd=/run/containerd/containerd.sock", pid: 698, mebibytes: 76,
+        restart: 2)
+    }
+    if isNode {
+      add(
+        "kubelet", "kubelet: The Kubernetes Node Agent",
+        "/usr/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml",
+        pid: 741, mebibytes: 84, restart: 10, ports: [.kubeletHealth, .kubelet], as: .kubelet(host))
+    }
+    if isOfLaboratory || isNode && controlPlane == nil {
+      add(
+        "flanneld", "flanneld overlay network", "/opt/bin/flanneld --ip-masq --kube-subnet-mgr",
+        pid: 655, mebibytes: 14, restart: 2)
+    }
+    if isNode, controlPlane == nil {
+      add(
+        "kube-proxy", "Kubernetes Network Proxy",
+        "/usr/local/bin/kube-proxy --proxy-mode=iptables --cluster-cidr=\(podRange)", pid: 668,
+        mebibytes: 16, restart: 2, ports: [.proxyMetrics])
+    }
+    if isControlPlaneMachine(host) {
+      for (index, member) in etcd.members.enumerated() {
+        add(
+          Component.etcd(index).name, "etcd key-value store",
+          "/usr/local/bin/etcd --name=\(member.name)", pid: 620 + index, mebibytes: 45, restart: 5,
+          as: .etcd(index))
+      }
+      add(
+        "kube-apiserver", "Kubernetes API Server",
+        "/usr/local/bin/kube-apiserver --etcd-servers=http://127.0.0.1:2379 --secure-port=6443 --authorization-mode=Node,RBAC",
+        pid: 702, mebibytes: 250, restart: 5, as: .apiServer)
+      add(
+        "kube-controller-manager", "Kubernetes Controller Manager",
+        "/usr/local/bin/kube-controller-manager --leader-elect=true --cluster-cidr=\(podRange)",
+        pid: 724, mebibytes: 50, restart: 5, as: .controllerManager)
+      add(
+        "kube-scheduler", "Kubernetes Scheduler",
+        "/usr/local/bin/kube-scheduler --leader-elect=true", pid: 733, mebibytes: 22, restart: 5,
+        as: .scheduler)
+    }
+    return units.sorted { $0.name.precedes($1.name) }
+  }
+
+  /// True for the machine that is no Node and runs the control plane as services. A provider's is out of reach.
+  func isControlPlaneMachine(_ host: String) -> Bool {
+    host == Self.host && controlPlane == nil && !isManaged && !kubelets.names.isEmpty
+  }
+}

@@ -70,9 +70,7 @@ extension DockerDaemon {
   }
 
   /// The users and groups of a container's own files.
-  private static func accounts(
-    of spec: ContainerSpec, _ env: some DockerEnvironment
-  ) -> Accounts {
+  private static func accounts(of spec: ContainerSpec, _ env: some DockerEnvironment) -> Accounts {
     let view = FileView([spec.rootMount])
     func text(_ path: String) -> String { (try? view.find(path, env.files))?.node.text ?? "" }
     return Accounts(passwd: text("/etc/passwd"), group: text("/etc/group"))

@@ -103,9 +103,7 @@ extension DockerDaemon {
       base: archive.comment, on: engine, &env)
   }
 
-  static func changes(
-    at place: ProcessContext.Place, _ env: some DockerEnvironment
-  ) -> [String] {
+  static func changes(at place: ProcessContext.Place, _ env: some DockerEnvironment) -> [String] {
     guard
       let spec = env.runtime.standaloneContainer(at: place)?.spec
         ?? createdContainer(at: place, env)

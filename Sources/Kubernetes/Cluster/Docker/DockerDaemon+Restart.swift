@@ -17,15 +17,11 @@ extension DockerDaemon {
   }
 
   /// True when a machine's engine takes requests.
-  static func isResponsive(
-    on host: String, _ env: some DockerEnvironment
-  ) -> Bool {
+  static func isResponsive(on host: String, _ env: some DockerEnvironment) -> Bool {
     !env.faults.isAway(.dockerd(on: host))
   }
 
-  static func shutDown(
-    on host: String, cause: EventID?, _ env: inout some DockerEnvironment
-  ) {
+  static func shutDown(on host: String, cause: EventID?, _ env: inout some DockerEnvironment) {
     changeEngine(on: host, cause: cause, &env) { engine, _, effects in
       engine.isShutDown = true
       for (index, container) in engine.containers.enumerated() {
@@ -37,9 +33,7 @@ extension DockerDaemon {
   }
 
   /// A new dockerd ends the containers that a killed one has left, and starts those whose policy says so.
-  static func restore(
-    on host: String, cause: EventID?, _ env: inout some DockerEnvironment
-  ) {
+  static func restore(on host: String, cause: EventID?, _ env: inout some DockerEnvironment) {
     shutDown(on: host, cause: cause, &env)
     changeEngine(on: host, cause: cause, &env) { engine, now, effects in
       engine.isShutDown = false

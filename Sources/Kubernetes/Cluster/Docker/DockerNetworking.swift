@@ -130,9 +130,7 @@ enum DockerNetworking {
   }
 
   /// Writes the machine's rules anew: addresses of containers are hidden behind it, and published ports lead to them.
-  static func publish(
-    on host: String, cause: EventID?, _ env: inout some DockerEnvironment
-  ) {
+  static func publish(on host: String, cause: EventID?, _ env: inout some DockerEnvironment) {
     guard let engine = env.docker.engine(on: host),
       let machine = env.network?.fabric.machine(named: host),
       let tool = HostTools.find("iptables-restore")

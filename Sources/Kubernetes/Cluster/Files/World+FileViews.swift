@@ -6,7 +6,7 @@ import Simulation
 import Tree
 
 // The file tree of each place: one for the workstation, one a machine, one a container.
-extension World {
+extension World: HardwareSource {
   private static let workstationFiles = FileTree([
     ("/etc/hostname", FileNode(.text("workstation\n"))), ("/home", .folder),
     (ShellSession.home, FileNode(.folder, user: 1000, group: 1000)), ("/tmp", .sharedFolder),
@@ -94,9 +94,13 @@ extension World {
     if kubelets[name] != nil { layers.append(PackageFiles.layer) }
     layers.append(UnitFiles { world.standingUnits(of: name) })
     if controlPlane == nil, kubelets[name] != nil {
-      layers.append(MadeFiles(["/var/lib/kubelet/config.yaml": { world.kubeletConfiguration }]))
+      layers.append(
+        MadeFiles(["/var/lib/kubelet/config.yaml": { KubeletStartup.configuration(world) }]))
     } else if kubelets[name] != nil {
-      layers += [kubeletFiles(of: name), Self.agentFiles(of: name), Self.agentPrograms]
+      layers += [
+        KubeletStartup.kubeletFiles(of: name, self), KubeletStartup.agentFiles(of: name),
+        KubeletStartup.agentPrograms,
+      ]
     }
     if let certificates = certificates(of: name) {
       layers.append(
@@ -108,24 +112,6 @@ extension World {
       layers.append(NetworkFiles(texts: fabric.machines[machine.index].files))
     }
     return layers
-  }
-
-  /// The settings of every kubelet, as kubeadm writes them.
-  var kubeletConfiguration: String {
-    let tree: Value = [
-      "apiVersion": "kubelet.config.k8s.io/v1beta1",
-      "authentication": [
-        "anonymous": ["enabled": false],
-        "webhook": ["cacheTTL": "0s", "enabled": true],
-        "x509": ["clientCAFile": "/etc/kubernetes/pki/ca.crt"],
-      ],
-      "authorization": ["mode": "Webhook"], "cgroupDriver": "systemd",
-      "clusterDNS": [.string(api.services.nameServer)], "clusterDomain": "cluster.local",
-      "containerRuntimeEndpoint": "unix:///var/run/containerd/containerd.sock",
-      "healthzBindAddress": "127.0.0.1", "healthzPort": 10248, "kind": "KubeletConfiguration",
-      "rotateCertificates": true, "staticPodPath": "/etc/kubernetes/manifests",
-    ]
-    return tree.yaml()
   }
 
   /// The certificates of a machine that kubeadm has made a control plane; nil for any other.
@@ -151,65 +137,6 @@ extension World {
       .joined()
   }
 
-  /// The kernel's information files, such as `/proc/uptime`.
-  var procFiles: MadeFiles {
-    let now = now
-    return MadeFiles([
-      "/proc/uptime": {
-        let up = now.microseconds / 10_000
-        let fraction = String(up % 100 + 100).dropFirst()
-        return "\(up / 100).\(fraction) \(up / 100).\(fraction)\n"
-      },
-      "/proc/loadavg": { "0.00 0.01 0.05 1/100 7\n" },
-      "/proc/version": {
-        "Linux version 6.1.0-32-amd64 (debian-kernel@lists.debian.org) (gcc-12 (Debian 12.2.0-14) 12.2.0, GNU ld (GNU Binutils for Debian) 2.40) #1 SMP PREEMPT_DYNAMIC Debian 6.1.129-1 (2025-03-06)\n"
-      },
-    ])
-  }
-
-  /// The kernel's view of processors and memory: the machine's, in containers too.
-  private static func hardwareFiles(
-    _ world: Shared<World>, _ place: ProcessContext.Place
-  ) -> MadeFiles {
-    MadeFiles([
-      "/proc/mounts": {
-        world.wrappedValue.fileView(at: place).mounts.map {
-          "\($0.source) \($0.point) \($0.type) \($0.isReadOnly ? "ro" : "rw"),relatime 0 0\n"
-        }.joined()
-      },
-      "/proc/cpuinfo": {
-        let count = world.wrappedValue.processors(at: place)
-        return (0..<count).map { number in
-          """
-          processor\t: \(number)
-          vendor_id\t: GenuineIntel
-          cpu family\t: 6
-          model\t\t: 85
-          model name\t: Intel(R) Xeon(R) CPU @ 2.20GHz
-          cpu MHz\t\t: 2200.000
-          cpu cores\t: \(count)
-
-          """
-        }.joined(separator: "\n")
-      },
-      "/proc/meminfo": {
-        let (total, used) = world.wrappedValue.machineMemory(at: place)
-        let cache = min(total - used, total / 6)
-        let rows: [(String, Int64)] = [
-          ("MemTotal", total), ("MemFree", total - used - cache), ("MemAvailable", total - used),
-          ("Buffers", cache / 10), ("Cached", cache * 9 / 10), ("SwapCached", 0), ("SwapTotal", 0),
-          ("SwapFree", 0),
-        ]
-        return rows.map { name, bytes in
-          let (title, number) = (name + ":", String(bytes / 1024))
-          return title
-            + String(repeating: " ", count: max(1, 24 - title.utf8.count - number.utf8.count))
-            + number + " kB\n"
-        }.joined()
-      },
-    ])
-  }
-
   /// File systems that are no disk; what is written to them goes with the machine or container.
   func kernelMounts(
     over disk: String, at place: ProcessContext.Place, in world: Shared<World>? = nil
@@ -222,7 +149,8 @@ extension World {
     kernel.folder = "/proc"
     let shared = world ?? Shared(wrappedValue: self)
     kernel.layers = [
-      ProcFiles(shared: shared, place: place), Self.hardwareFiles(shared, place), procFiles,
+      ProcFiles(shared: shared, place: place), KernelFiles.hardware(shared, place),
+      KernelFiles.status(at: now),
     ]
     var groups = Mount("/sys/fs/cgroup", source: "cgroup2", type: "cgroup2")
     groups.isReadOnly = true
@@ -245,9 +173,7 @@ extension World {
     else { return .usual }
     return Release(item.version) ?? .usual
   }
-}
 
-extension World {
   /// Puts a file into the home of the learner's own machine, as if it had always been there.
   package mutating func place(file path: String, _ text: String) {
     files[Self.workstationDisk, FilePath.absolute(path, in: ShellSession.home)] = .node(

@@ -5,9 +5,7 @@ import Tree
 
 /// `/sys/fs/cgroup` (cgroup v2). A container sees its own group as the root; a machine sees all of its groups.
 enum CgroupFiles {
-  static func tree(
-    at place: ProcessContext.Place, _ env: some ProcessTableSource
-  ) -> FileTree {
+  static func tree(at place: ProcessContext.Place, _ env: some ProcessTableSource) -> FileTree {
     let table = ProcessTable.entries(at: place, env)
     if case .container = place {
       return FileTree(files(in: "", of: table.filter { $0.isolation.container == place }, env))

@@ -4,9 +4,7 @@ import Tree
 
 // All processes of a machine: its services, the containers of its pods and of Docker, and the commands typed there.
 extension ProcessTable {
-  static func machineTable(
-    _ name: String, _ env: some ProcessTableSource
-  ) -> [ProcessEntry] {
+  static func machineTable(_ name: String, _ env: some ProcessTableSource) -> [ProcessEntry] {
     var entries = [
       ProcessEntry(
         number: 1, parent: 0, user: 0, command: "/sbin/init", startedAt: .zero, memory: 12 << 20,

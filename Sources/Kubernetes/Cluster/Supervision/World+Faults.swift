@@ -165,7 +165,7 @@ extension World {
       return
     }
     if case .kubelet(let host) = component, let fault = kubeletFault(on: host) {
-      note(fault, on: host)
+      unitLog.note(fault, on: host, at: now)
       if !fault.isAlive {
         schedule(
           .wake(component, .restart), afterMicroseconds: restartTime(of: component),

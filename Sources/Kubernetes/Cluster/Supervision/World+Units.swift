@@ -2,7 +2,7 @@ import Machines
 import Simulation
 
 // The state of machines' services, and the effects of their ends and starts.
-extension World {
+extension World: UnitEnvironment {
   /// The first process ID of a service that was started again; containers have lower ones.
   private static let firstLaterNumber = 40_007
 
@@ -123,5 +123,18 @@ extension World {
     default: break
     }
     return faults.state(of: component)
+  }
+
+  /// True for the machine that is no Node and runs the control plane as services. A provider's is out of reach.
+  func isControlPlaneMachine(_ host: String) -> Bool {
+    host == Self.host && controlPlane == nil && !isManaged && !kubelets.names.isEmpty
+  }
+
+  func kubeletFault(on host: String) -> KubeletFault? {
+    KubeletStartup.fault(on: host, self)
+  }
+
+  func standingUnits(of host: String) -> [MachineUnit] {
+    UnitTable.units(of: host, self)
   }
 }

@@ -6,9 +6,7 @@ import Simulation
 /// is read, or when the server logs something of its own.
 enum ContainerLogging {
   /// The output of a container; nil when it never ran.
-  static func log(
-    at place: ProcessContext.Place, _ env: some RuntimeEnvironment
-  ) -> ContainerLog? {
+  static func log(at place: ProcessContext.Place, _ env: some RuntimeEnvironment) -> ContainerLog? {
     env.runtime.logs[place] ?? commonLog(at: place, env)
   }
 
@@ -25,9 +23,7 @@ enum ContainerLogging {
   }
 
   /// Gives a container a log of its own.
-  static func keepLog(
-    at place: ProcessContext.Place, _ env: inout some RuntimeEnvironment
-  ) {
+  static func keepLog(at place: ProcessContext.Place, _ env: inout some RuntimeEnvironment) {
     if env.runtime.logs[place] == nil, let log = commonLog(at: place, env) {
       env.runtime.logs[place] = log
     }

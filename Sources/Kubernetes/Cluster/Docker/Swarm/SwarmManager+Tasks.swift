@@ -10,18 +10,14 @@ extension SwarmManager {
 
   // MARK: Time
 
-  static func scheduleSwarmBeat(
-    _ place: Int, cause: EventID, _ env: inout some DockerEnvironment
-  ) {
+  static func scheduleSwarmBeat(_ place: Int, cause: EventID, _ env: inout some DockerEnvironment) {
     env.scheduleWake(
       .swarm(.beat), on: bell(place, env), afterMicroseconds: Self.beat.count * 1000,
       cause: cause)
   }
 
   /// The machine in whose name a swarm is woken.
-  private static func bell(
-    _ place: Int, _ env: some DockerEnvironment
-  ) -> String {
+  private static func bell(_ place: Int, _ env: some DockerEnvironment) -> String {
     env.docker.swarms[place].nodes.first { !$0.hasLeft }?.host ?? ""
   }
 
@@ -43,9 +39,7 @@ extension SwarmManager {
   }
 
   /// Lets a manager lead that more than half of the managers can reach; the present one stays if it can.
-  static func electLeader(
-    ofSwarm place: Int, _ env: inout some DockerEnvironment
-  ) {
+  static func electLeader(ofSwarm place: Int, _ env: inout some DockerEnvironment) {
     let managers = env.docker.swarms[place].nodes.filter { $0.isManager }
     let able = managers.filter { one in
       !one.hasLeft
@@ -188,9 +182,7 @@ extension SwarmManager {
       afterMicroseconds: 300_000 + size / 40, cause: cause)
   }
 
-  private static func prepared(
-    _ id: String, _ place: Int, _ env: inout some DockerEnvironment
-  ) {
+  private static func prepared(_ id: String, _ place: Int, _ env: inout some DockerEnvironment) {
     guard let task = env.docker.swarms[place].task(id),
       env.docker.swarms[place].tasks[task].isWanted,
       let node = env.docker.swarms[place].nodes.first(where: {
@@ -258,9 +250,7 @@ extension SwarmManager {
   // MARK: Published ports
 
   /// The ports that a node answers on for services, wherever their tasks run.
-  static func publishedPorts(
-    on host: String, _ env: some DockerEnvironment
-  ) -> [UInt16] {
+  static func publishedPorts(on host: String, _ env: some DockerEnvironment) -> [UInt16] {
     guard !env.docker.swarms.isEmpty, let place = env.docker.swarm(of: host) else { return [] }
     return env.docker.swarms[place].services.filter { !targets($0, place, from: host, env).isEmpty }
       .flatMap(\.spec.template.ports).map(\.host)
@@ -298,9 +288,7 @@ extension SwarmManager {
   // MARK: Machines
 
   /// True where packets pass between two machines, and both engines run.
-  static func reaches(
-    _ left: String, _ right: String, _ env: some DockerEnvironment
-  ) -> Bool {
+  static func reaches(_ left: String, _ right: String, _ env: some DockerEnvironment) -> Bool {
     if !DockerDaemon.isResponsive(on: left, env) || !DockerDaemon.isResponsive(on: right, env) {
       return false
     }

@@ -1,12 +1,14 @@
 import Simulation
 
-// The table of services. A row here gives a service its unit file, its place in `ps` and `ss`, its log, and every fault.
-extension World {
+/// The table of services. A row here gives a service its unit file, its place in `ps` and `ss`, its log, and every fault.
+enum UnitTable {
   /// The services that a machine is made with, by name; none where the name is no machine with a supervisor.
-  func standingUnits(of host: String) -> [MachineUnit] {
-    let isNode = kubelets[host] != nil
-    let isOfLaboratory = isLaboratory && isOfNetwork("flanneld", on: host)
-    guard isNode || isOfLaboratory || docker.isInstalled(on: host) || isControlPlaneMachine(host)
+  static func units(of host: String, _ env: some UnitEnvironment) -> [MachineUnit] {
+    let isNode = env.kubelets[host] != nil
+    let isOfLaboratory = env.isLaboratory && env.isOfNetwork("flanneld", on: host)
+    guard
+      isNode || isOfLaboratory || env.docker.isInstalled(on: host)
+        || env.isControlPlaneMachine(host)
     else {
       return []
     }
@@ -27,18 +29,18 @@ extension World {
     add(
       "cron", "Regular background program processing daemon", "/usr/sbin/cron -f", pid: 538,
       mebibytes: 2, restart: 0)
-    if !isLaboratory {
+    if !env.isLaboratory {
       add(
         "ssh", "OpenBSD Secure Shell server",
         "sshd: /usr/sbin/sshd -D [listener] 0 of 10-100 startups", pid: 587, mebibytes: 8,
         restart: 0, ports: [.ssh])
     }
-    if isNode || docker.isInstalled(on: host) {
+    if isNode || env.docker.isInstalled(on: host) {
       add(
         "containerd", "containerd container runtime", "/usr/bin/containerd", pid: 612,
         mebibytes: 48, restart: 5)
     }
-    if docker.isInstalled(on: host) {
+    if env.docker.isInstalled(on: host) {
       add(
         "docker", "Docker Application Container Engine",
         "/usr/bin/dockerd --containerd=/run/containerd/containerd.sock", pid: 698, mebibytes: 76,
@@ -50,19 +52,19 @@ extension World {
         "/usr/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml",
         pid: 741, mebibytes: 84, restart: 10, ports: [.kubeletHealth, .kubelet], as: .kubelet(host))
     }
-    if isOfLaboratory || isNode && controlPlane == nil {
+    if isOfLaboratory || isNode && env.controlPlane == nil {
       add(
         "flanneld", "flanneld overlay network", "/opt/bin/flanneld --ip-masq --kube-subnet-mgr",
         pid: 655, mebibytes: 14, restart: 2)
     }
-    if isNode, controlPlane == nil {
+    if isNode, env.controlPlane == nil {
       add(
         "kube-proxy", "Kubernetes Network Proxy",
-        "/usr/local/bin/kube-proxy --proxy-mode=iptables --cluster-cidr=\(podRange)", pid: 668,
+        "/usr/local/bin/kube-proxy --proxy-mode=iptables --cluster-cidr=\(env.podRange)", pid: 668,
         mebibytes: 16, restart: 2, ports: [.proxyMetrics])
     }
-    if isControlPlaneMachine(host) {
-      for (index, member) in etcd.members.enumerated() {
+    if env.isControlPlaneMachine(host) {
+      for (index, member) in env.etcd.members.enumerated() {
         add(
           Component.etcd(index).name, "etcd key-value store",
           "/usr/local/bin/etcd --name=\(member.name)", pid: 620 + index, mebibytes: 45, restart: 5,
@@ -74,7 +76,7 @@ extension World {
         pid: 702, mebibytes: 250, restart: 5, as: .apiServer)
       add(
         "kube-controller-manager", "Kubernetes Controller Manager",
-        "/usr/local/bin/kube-controller-manager --leader-elect=true --cluster-cidr=\(podRange)",
+        "/usr/local/bin/kube-controller-manager --leader-elect=true --cluster-cidr=\(env.podRange)",
         pid: 724, mebibytes: 50, restart: 5, as: .controllerManager)
       add(
         "kube-scheduler", "Kubernetes Scheduler",
@@ -82,10 +84,5 @@ extension World {
         as: .scheduler)
     }
     return units.sorted { $0.name.precedes($1.name) }
-  }
-
-  /// True for the machine that is no Node and runs the control plane as services. A provider's is out of reach.
-  func isControlPlaneMachine(_ host: String) -> Bool {
-    host == Self.host && controlPlane == nil && !isManaged && !kubelets.names.isEmpty
   }
 }

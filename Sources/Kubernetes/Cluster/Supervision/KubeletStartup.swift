@@ -12,27 +12,26 @@ struct KubeletFault: Hashable, Sendable {
   var isAlive = false
 }
 
-// A node's kubelet begins with files that people edit: how it is started, its settings, and where the API server is.
-extension World {
+/// A node's kubelet begins with files that people edit: how it is started, its settings, and where the API server is.
+enum KubeletStartup {
   private static let settings = "/var/lib/kubelet/config.yaml"
   private static let access = "/etc/kubernetes/kubelet.conf"
   private static let bootstrap = "/etc/kubernetes/bootstrap-kubelet.conf"
   private static let dropIn = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf"
 
   /// The files that kubeadm has left on every machine for its kubelet.
-  func kubeletFiles(of host: String) -> MadeFiles {
-    let world = self
+  static func kubeletFiles(of host: String, _ env: some UnitEnvironment) -> MadeFiles {
     // A control plane has its certificates among others.
-    if controlPlane?.nodes.contains(host) == true {
+    if env.controlPlane?.nodes.contains(host) == true {
       return MadeFiles([
-        Self.settings: { world.kubeletConfiguration }, Self.dropIn: { Self.start },
-        Self.access: { world.kubeletAccess(host) },
+        Self.settings: { configuration(env) }, Self.dropIn: { Self.start },
+        Self.access: { kubeletAccess(host, env) },
       ])
     }
     return MadeFiles([
-      Self.settings: { world.kubeletConfiguration }, Self.dropIn: { Self.start },
-      Self.access: { world.kubeletAccess(host) },
-      "/etc/kubernetes/pki/ca.crt": { world.serverCertificates.certificate("ca")?.pem ?? "" },
+      Self.settings: { configuration(env) }, Self.dropIn: { Self.start },
+      Self.access: { kubeletAccess(host, env) },
+      "/etc/kubernetes/pki/ca.crt": { env.serverCertificates.certificate("ca")?.pem ?? "" },
     ])
   }
 
@@ -62,8 +61,8 @@ extension World {
     })
 
   /// The text that kubeadm gives one of those files when the machine joins; nil where it has no such file.
-  fileprivate func kubeletFile(_ path: String, of host: String) -> String? {
-    guard case .node(let file)? = kubeletFiles(of: host)[path] else { return nil }
+  static func kubeletFile(_ path: String, of host: String, _ env: some UnitEnvironment) -> String? {
+    guard case .node(let file)? = kubeletFiles(of: host, env)[path] else { return nil }
     return file.text
   }
 
@@ -79,7 +78,7 @@ extension World {
 
     """
 
-  private func kubeletAccess(_ host: String) -> String {
+  private static func kubeletAccess(_ host: String, _ env: some UnitEnvironment) -> String {
     let certificate = "/var/lib/kubelet/pki/kubelet-client-current.pem"
     let user = "system:node:" + host
     let tree: Value = [
@@ -88,7 +87,7 @@ extension World {
         [
           "name": "kubernetes",
           "cluster": [
-            "certificate-authority": "/etc/kubernetes/pki/ca.crt", "server": .string(serverURL),
+            "certificate-authority": "/etc/kubernetes/pki/ca.crt", "server": .string(env.serverURL),
           ],
         ]
       ],
@@ -111,10 +110,10 @@ extension World {
   }
 
   /// The fault that keeps a machine's kubelet from working; nil when there is none.
-  func kubeletFault(on host: String) -> KubeletFault? {
-    guard controlPlane != nil else { return nil }
-    let view = fileView(at: .host(host))
-    func text(_ path: String) -> String? { (try? view.find(path, files))?.node.text }
+  static func fault(on host: String, _ env: some UnitEnvironment) -> KubeletFault? {
+    guard env.controlPlane != nil else { return nil }
+    let view = env.fileView(at: .host(host))
+    func text(_ path: String) -> String? { (try? view.find(path, env.files))?.node.text }
     let lines = (text(Self.dropIn) ?? Self.start).split(separator: "\n")
     let command = lines.last { $0.hasPrefix("ExecStart=/") }?.dropFirst(10) ?? ""
     let program = String(command.prefix { $0 != " " })
@@ -126,7 +125,7 @@ extension World {
           "failed to load kubelet config file, path: \(Self.settings), error: failed to load Kubelet config file \(Self.settings), error failed to read kubelet config file \(goQuoted(Self.settings)), error: open \(Self.settings): no such file or directory"
       )
     }
-    let (tree, problem) = interpreter.manifest(settings)
+    let (tree, problem) = env.interpreter.manifest(settings)
     guard let tree else {
       return KubeletFault(
         words:
@@ -145,9 +144,9 @@ extension World {
           "failed to run Kubelet: unable to load bootstrap kubeconfig: stat \(Self.bootstrap): no such file or directory"
       )
     }
-    let server = text(Self.access).flatMap { interpreter.manifest($0).value }?["clusters"]?[0]?[
+    let server = text(Self.access).flatMap { env.interpreter.manifest($0).value }?["clusters"]?[0]?[
       "cluster"]?["server"]?.string
-    guard let server, server != serverURL else { return nil }
+    guard let server, server != env.serverURL else { return nil }
     let place = server.split(separator: "/").last.map(String.init) ?? server
     return KubeletFault(
       words:
@@ -155,8 +154,37 @@ extension World {
       isAlive: true)
   }
 
+  /// The settings of every kubelet, as kubeadm writes them.
+  static func configuration(_ env: some UnitEnvironment) -> String {
+    let tree: Value = [
+      "apiVersion": "kubelet.config.k8s.io/v1beta1",
+      "authentication": [
+        "anonymous": ["enabled": false],
+        "webhook": ["cacheTTL": "0s", "enabled": true],
+        "x509": ["clientCAFile": "/etc/kubernetes/pki/ca.crt"],
+      ],
+      "authorization": ["mode": "Webhook"], "cgroupDriver": "systemd",
+      "clusterDNS": [.string(env.api.services.nameServer)], "clusterDomain": "cluster.local",
+      "containerRuntimeEndpoint": "unix:///var/run/containerd/containerd.sock",
+      "healthzBindAddress": "127.0.0.1", "healthzPort": 10248, "kind": "KubeletConfiguration",
+      "rotateCertificates": true, "staticPodPath": "/etc/kubernetes/manifests",
+    ]
+    return tree.yaml()
+  }
+}
+
+extension System {
+  /// The text that kubeadm writes into one of the kubelet's files when the machine joins.
+  package mutating func joinedFile(_ path: String) -> String {
+    guard case .host(let name) = context.place else { return "" }
+    let world = world
+    return signed { KubeletStartup.kubeletFile(path, of: name, world) ?? "" }
+  }
+}
+
+extension UnitLog {
   /// The supervisor has tried to start a kubelet, in vain: it tries again after ten seconds.
-  mutating func note(_ fault: KubeletFault, on host: String) {
+  mutating func note(_ fault: KubeletFault, on host: String, at now: Instant) {
     let stamp = Timestamp(microseconds: now.unixMicroseconds).klogText
     let unit = "systemd[1]: kubelet.service: "
     var lines: [String] = []
@@ -175,15 +203,6 @@ extension World {
       ]
     }
     if !fault.isAlive { lines.append(unit + "Failed with result 'exit-code'.") }
-    for line in lines { unitLog.say(line, unit: "kubelet", host: host, at: now, isWhole: true) }
-  }
-}
-
-extension System {
-  /// The text that kubeadm writes into one of the kubelet's files when the machine joins.
-  package mutating func joinedFile(_ path: String) -> String {
-    guard case .host(let name) = context.place else { return "" }
-    let world = world
-    return signed { world.kubeletFile(path, of: name) ?? "" }
+    for line in lines { say(line, unit: "kubelet", host: host, at: now, isWhole: true) }
   }
 }

@@ -1,0 +1,109 @@
+import Files
+import Machines
+import Resources
+import Wire
+
+/// The read-only state that `EndpointResolver` searches.
+protocol EndpointSource {
+  var api: APIServer { get }
+  var kubelets: Kubelets { get }
+  var docker: DockerState { get }
+  var files: Disks { get }
+
+  func fileView(at place: ProcessContext.Place) -> FileView
+  func container(at place: ProcessContext.Place) -> ContainerView?
+  func servers(at place: ProcessContext.Place) -> [RunningServer]
+  func slices(of service: Object<Resources.Service>) -> [Object<EndpointSlice>]
+}
+
+/// Resolves names to addresses, and addresses to listening containers, without sending packets.
+enum EndpointResolver {
+  /// The container that answers on a port of an address: a pod's, or one behind a Service.
+  static func listener(
+    on address: String, _ port: UInt16, from place: ProcessContext.Place, _ env: some EndpointSource
+  ) -> (place: ProcessContext.Place, port: UInt16)? {
+    if let other = env.docker.container(at: address, from: place) {
+      return env.servers(at: other).contains { $0.ports.contains(port) } ? (other, port) : nil
+    }
+    if let (uid, node) = pod(at: address, from: place, env),
+      let worker = env.kubelets[node]?.worker(uid)
+    {
+      if let found = listener(in: worker, node, port, env) { return (found, port) }
+      guard worker.pod.spec.hostNetwork, let others = env.kubelets[node]?.workers.values else {
+        return nil
+      }
+      // The pods of a machine's own network reach each other as its programs do.
+      for other in others where other.pod.spec.hostNetwork {
+        if let found = listener(in: other, node, port, env) { return (found, port) }
+      }
+      return nil
+    }
+    let services = env.api.store.tables[Catalog.services].records.lazy.compactMap {
+      $0 as? Object<Resources.Service>
+    }
+    guard let service = services.first(where: { $0.spec.clusterIP == address }),
+      let wanted = service.spec.ports.first(where: { $0.port == Int32(port) })
+    else { return nil }
+    return env.slices(of: service).ready(on: wanted).first.flatMap {
+      listener(on: $0.address, UInt16(truncatingIfNeeded: $0.port), from: place, env)
+    }
+  }
+
+  private static func listener(
+    in worker: PodWorker, _ node: String, _ port: UInt16, _ env: some EndpointSource
+  ) -> ProcessContext.Place? {
+    for container in worker.containers {
+      let place = ProcessContext.Place.container(
+        node: node, pod: worker.uid, name: container.name)
+      if env.servers(at: place).contains(where: { $0.ports.contains(port) }) { return place }
+    }
+    return nil
+  }
+
+  private static func pod(
+    at address: String, from place: ProcessContext.Place, _ env: some EndpointSource
+  ) -> (uid: String, node: String)? {
+    if case .container(let node, let uid, _) = place,
+      address.hasPrefix("127.") || env.kubelets[node]?.worker(uid)?.address == address
+    {
+      return (uid, node)
+    }
+    for node in env.kubelets.names {
+      guard let kubelet = env.kubelets[node], let number = IPv4Text.number(address),
+        number > kubelet.podNetwork, number - kubelet.podNetwork < 256
+      else { continue }
+      return kubelet.workers.values.first { $0.address == address && $0.hasSandbox }
+        .map { ($0.uid, node) }
+    }
+    return nil
+  }
+
+  /// The addresses of a name, as a pod's resolver finds them: itself, `/etc/hosts`, CoreDNS with the search list.
+  static func addresses(
+    of name: String, from place: ProcessContext.Place, _ env: some EndpointSource
+  ) -> [String] {
+    if IPv4Address(parsing: name) != nil { return [name] }
+    if name == "localhost" { return ["127.0.0.1"] }
+    let hosts = (try? env.fileView(at: place).find("/etc/hosts", env.files))?.node.text ?? ""
+    if let address = HostsFile.address(of: name, in: hosts) { return ["\(address)"] }
+    if let found = env.docker.addresses(of: name, from: place) { return found }
+    let own = env.container(at: place)?.pod.namespace ?? "default"
+    for domain in [".\(own).svc.cluster.local", ".svc.cluster.local", ".cluster.local", ""] {
+      let found = clusterAddresses(of: name + domain, env)
+      if !found.isEmpty { return found }
+    }
+    return []
+  }
+
+  /// CoreDNS' answer to a full name, from the one Service that it speaks of.
+  private static func clusterAddresses(of name: String, _ env: some EndpointSource) -> [String] {
+    // `web.shop.svc.cluster.local`, or a pod's own name before it.
+    let labels = name.split(separator: ".").map(String.init)
+    guard labels.count >= 5 else { return [] }
+    let key = ObjectKey(labels[labels.count - 4], labels[labels.count - 5])
+    guard let service = env.api.store.get(Resources.Service.self, key) else { return [] }
+    var names = ClusterNames()
+    names.set(key.text, ClusterNames.Service(service, env.slices(of: service)))
+    return names.answer(DNS.Message(question: name, identifier: 0)).addresses.map { "\($0)" }
+  }
+}

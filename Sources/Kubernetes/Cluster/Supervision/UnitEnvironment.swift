@@ -1,0 +1,20 @@
+import Files
+
+/// The read-only state that determines a machine's systemd units and whether its kubelet can start.
+protocol UnitEnvironment: Sendable {
+  var kubelets: Kubelets { get }
+  var docker: DockerState { get }
+  var controlPlane: ControlPlane? { get }
+  var api: APIServer { get }
+  var etcd: Etcd { get }
+  var podRange: String { get }
+  var serverURL: String { get }
+  var serverCertificates: ClusterCertificates { get }
+  var isLaboratory: Bool { get }
+  var files: Disks { get }
+  var interpreter: any Interpreter { get }
+
+  func fileView(at place: ProcessContext.Place) -> FileView
+  func isOfNetwork(_ name: String, on host: String) -> Bool
+  func isControlPlaneMachine(_ host: String) -> Bool
+}

@@ -9,6 +9,7 @@ package struct Remark: Hashable, Sendable {
     case viewedSolution = "viewed-solution"
     case importedQuestions = "imported-questions"
     case earlierSteps = "earlier-steps"
+    case assignmentNotChecked = "assignment-not-checked"
     case notOnRoster = "not-on-roster"
 
     /// The best status that a submission with this remark can have.

@@ -5,14 +5,15 @@ import Typography
 extension Grade {
   /// The grade for people to read.
   package func text(in language: Language, isDetailed: Bool = false) -> String {
-    var rows = items.filter { isDetailed || $0.maximum > 0 }
+    var rows = [verdict[language]] + messages
+    rows += items.filter { isDetailed || $0.maximum > 0 }
       .map { $0.summary(in: language, isDetailed: isDetailed) }
     if points.maximum > 0 {
       rows.append(
         Text("score \(points.score.points) of \(points.maximum.points)", "得分 \(points.text)")[
           language])
     }
-    rows += [verdict[language]] + messages + notes(isDetailed: isDetailed).map { $0[language] }
+    rows += notes(isDetailed: isDetailed).map { $0[language] }
     return heading(in: language).inOneLine + "\n" + rows.map { "  \($0.inOneLine)\n" }.joined()
   }
 
@@ -37,7 +38,7 @@ extension Grade {
     var parts = [[student.isEmpty ? learner : student, name].joined(separator: " ").trimmed]
     if !seed.isEmpty {
       let mode = Text(kind, chineseTerms[kind] ?? kind)[language]
-      parts.append([mode, lesson, lessonVersion].filter { !$0.isEmpty }.joined(separator: " "))
+      parts.append([mode, lesson].filter { !$0.isEmpty }.joined(separator: " "))
       parts.append(Text("seed \(seed)", "种子 \(seed)")[language])
       if let minutes { parts.append(Text("\(minutes)-minute limit", "限时 \(minutes) 分钟")[language]) }
       parts.append(Text(counted(lines, "line"), "\(lines) 条输入")[language])

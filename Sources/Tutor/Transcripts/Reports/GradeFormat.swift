@@ -15,6 +15,7 @@ package struct GradeReport: Sendable {
   private var count: Int = 0
   private var passed: Int = 0
   private var statuses: [Grade.Status: Int] = [:]
+  private var flags: [Remark.Code: Int] = [:]
   private var bestScore: Int = 0
 
   package init(_ format: GradeFormat, language: Language = .english, isDetailed: Bool = false) {
@@ -45,6 +46,7 @@ package struct GradeReport: Sendable {
     let separator = count == 0 ? "\n" : ",\n"
     count += 1
     statuses[grade.status, default: 0] += 1
+    for code in Set(grade.remarks.map(\.code)) { flags[code, default: 0] += 1 }
     if grade.hasPassed == true { passed += 1 }
     if grade.isCredited { bestScore = max(bestScore, grade.points.score) }
     switch format {
@@ -85,10 +87,15 @@ package struct GradeReport: Sendable {
     let total = Text(
       "\n\(passed) of \(count) passed (\(counts.joined(separator: ", "))).\n",
       "\n共 \(count) 份，通过 \(passed) 份（\(counts.joined(separator: "，"))）。\n")
+    let (late, duplicate) = (flags[.late] ?? 0, flags[.duplicate] ?? 0)
+    let flagged =
+      late + duplicate == 0
+      ? Text.none
+      : Text("To review: \(late) late, \(duplicate) duplicate.\n", "需复核：迟交 \(late) 份，重复 \(duplicate) 份。\n")
     let caveat = Text(
       "A transcript proves what its inputs earn, but not who typed them or when.\n",
       "记录只能证明这些输入应得多少分，不能证明由谁输入、何时输入。\n")
-    return (count > 1 ? total[language] : "") + caveat[language]
+    return (count > 1 ? total[language] + flagged[language] : "") + caveat[language]
   }
 
   private static func csv(_ row: [String]) -> String {

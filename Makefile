@@ -27,7 +27,7 @@ uninstall:
 	@scripts/install "$(DESTINATION)" --remove
 
 reference: build
-	$(BINARY) reference > docs/commands.md
+	$(BINARY) reference --lang en > docs/commands.md
 
 # An archive, a Debian package, a Python wheel and an OCI image, for people without a Swift toolchain.
 dist: build
@@ -44,7 +44,7 @@ needs:
 	@scripts/needs libedit-dev libyaml-dev libminizip-dev zlib1g-dev python3
 
 needs-test: needs
-	@scripts/needs python3 python3-pexpect asciinema tzdata
+	@scripts/needs python3 python3-pexpect asciinema strace tzdata
 
 lint:
 	@swift format lint --strict -r Sources Tests Package.swift

@@ -11,9 +11,14 @@ from release import output
 COMMON_LICENSES = Path("/usr/share/common-licenses")
 INTRODUCTION = """Third-party notices
 
-This package links or bundles the software below, unmodified. Each notice applies to that software only.
+This package links or bundles the software below. Each notice applies to that software only.
 Where a heading names a source package, `apt-get source NAME=VERSION` on the distribution
 that it was taken from downloads the source code.
+"""
+ADD_ONS = """The simulated clusters and add-ons reproduce, in reduced form, the API objects that these projects install:
+Kubernetes (kubeadm, kube-proxy), minikube, metrics-server, ingress-nginx, Gateway API, CoreDNS, flannel, Calico,
+NGINX Gateway Fabric and Local Path Provisioner. Each is published by its authors under the Apache License 2.0;
+see /usr/share/common-licenses/Apache-2.0 below.
 """
 
 
@@ -40,6 +45,7 @@ def license_text(folder: Path) -> str:
 def collect(files: list[Path], checkouts: Path) -> bytes:
     """The notices for these files and all Swift packages. Exits if the origin of a file is unknown."""
     sections = {folder.name: license_text(folder) for folder in sorted(checkouts.iterdir())}
+    sections["Add-on manifests"] = ADD_ONS
     system_files: list[Path] = []
     for file in files:
         if toolchain := re.match(r"(.*)/lib/(swift|swift_static|clang)/", str(file)):

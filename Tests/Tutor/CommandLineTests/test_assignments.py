@@ -88,6 +88,7 @@ def test_a_quiz_resumes_and_has_one_attempt():
     assert start([], "--fresh").returncode == 2
     row = check()
     assert (verdict(row), row["lines"], row["remarks"]) == (("verified", 0, 3, False), 3, [])
+    assert list(remarks(grade("a.cast")[0])) == ["assignment-not-checked"]
 
 
 @pytest.mark.parametrize(("minutes", "is_over"), [(10, False), (31, True)])

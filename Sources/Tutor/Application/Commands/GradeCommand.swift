@@ -145,9 +145,19 @@ struct GradeCommand: ParsableCommand {
       try destination.write(format == .text && output == nil ? Speech.fitted(text) : text)
     }
     var exitCode: Int32 = 0
+    var learners: Set<String> = []
     try write(report.opening)
     try gradebook.read { grade in
       exitCode = max(exitCode, grade.exitStatus)
+      if format == .gradescope, !grade.learner.isEmpty, learners.insert(grade.learner).inserted,
+        learners.count == 2
+      {
+        warn(
+          grade.file,
+          localized(
+            "a second learner; a Gradescope report has one score, so grade each student separately",
+            "出现了第二位学习者；Gradescope 报告只有一个总分，请为每位学生分别评分"))
+      }
       try write(report.entry(grade))
     }
     try write(report.closing)

@@ -32,6 +32,12 @@ package struct Grader {
     guard let start = transcript.start else { return Grade(file, status: .unreadable) }
     var grade = describe(transcript, start, file: file)
     assignment?.check(start, factory, &grade)
+    if assignment == nil, !start.assignment.isEmpty {
+      grade.add(
+        .assignmentNotChecked,
+        "add --assignment to apply the setup, pass mark and deadline of \(start.assignment)",
+        "加上 --assignment 才会检查作业 \(start.assignment) 的内容、及格线和截止时间")
+    }
     willReplay(grade)
     var lastInput = transcript.lines.count
     do {

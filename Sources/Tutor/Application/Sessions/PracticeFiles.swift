@@ -51,9 +51,8 @@ final class MemoryFile {
 
   /// Days since 1970, in the learner's own time zone.
   static var today: Int {
-    let now = Date()
-    return Int(now.timeIntervalSince1970 + Double(TimeZone.current.secondsFromGMT(for: now)))
-      / 86_400
+    let now = Recording.date
+    return (Int(now) + LocalTime.offset(at: now)) / 86_400
   }
 
   /// Takes in the answers that are new.

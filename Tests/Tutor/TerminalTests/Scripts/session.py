@@ -420,18 +420,14 @@ def suspend_without_job_control():
 
 @case
 def start_up():
-    times = []
     with tempfile.TemporaryDirectory() as folder:
         path = os.path.join(folder, "history")
         with open(path, "w") as file:
             file.writelines(f"kubectl get pods --namespace n{i}\n" for i in range(10000))
-        for _ in range(10):
-            began = time.monotonic()
-            s = Session(PROBE_HISTORY=path)
-            times.append(time.monotonic() - began)
-            s.child.close(force=True)
-    print(f"start to prompt: {min(times) * 1000:.0f} ms at best, "
-          f"{sorted(times)[5] * 1000:.0f} ms median")
+        s = Session(PROBE_HISTORY=path)
+        s.child.send("\x1b[A")
+        s.child.expect("n9999")
+        s.child.close(force=True)
 
 
 if sys.argv[2] == "list":

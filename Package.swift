@@ -67,6 +67,7 @@ let support: [Target] = layer(
     library("Mutations", ["Tree", "Simulation"]),
     tests("TreeTests", ["Tree", "GoTemplates", "Mutations"], data: ["Fixtures"]),
     tests("GetoptTests", ["Getopt"]),
+    tests("HashingTests", ["Hashing"]),
     tests("TypographyTests", ["Typography"]),
     tests("SimulationTests", ["Simulation"]),
     tests("ManifestTests", ["Manifest", "Mutations"], data: ["Fixtures"]),

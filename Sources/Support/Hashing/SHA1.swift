@@ -4,7 +4,7 @@ package enum SHA1 {
     var state: [UInt32] = [0x6745_2301, 0xefcd_ab89, 0x98ba_dcfe, 0x1032_5476, 0xc3d2_e1f0]
     var message = Array(input) + [0x80]
     while message.count % 64 != 56 { message.append(0) }
-    message += (0..<8).map { UInt8(truncatingIfNeeded: input.count * 8 >> (56 - 8 * $0)) }
+    message += (0..<8).map { UInt8(truncatingIfNeeded: (input.count * 8) >> (56 - 8 * $0)) }
     for start in stride(from: 0, to: message.count, by: 64) {
       absorb(message[start..<start + 64], &state)
     }

@@ -16,7 +16,7 @@ import Testing
   func lengthsAroundThePadding(length: Int, md5: String, sha1: String, sha256: String) {
     let input = [UInt8](repeating: 97, count: length)
     let prefix = { (bytes: [UInt8]) in bytes.prefix(8).reduce(UInt64(0)) { $0 << 8 | UInt64($1) } }
-    #expect(prefix(MD5.bytes(of: input)) == UInt64(md5, radix: 16))
+    #expect(prefix(MD5.hash(input)) == UInt64(md5, radix: 16))
     #expect(prefix(SHA1.bytes(of: input)) == UInt64(sha1, radix: 16))
     #expect(prefix(SHA256.bytes(of: input)) == UInt64(sha256, radix: 16))
   }

@@ -1,4 +1,3 @@
-import FoundationEssentials
 import Lessons
 import Resources
 import Submissions
@@ -21,9 +20,7 @@ extension AssignmentFile {
   init(_ text: String, path: String, _ factory: SessionFactory) throws {
     do {
       try self.init(parsing: text) { time in
-        let offset = { (seconds: Int64) in
-          TimeZone.current.secondsFromGMT(for: Date(timeIntervalSince1970: Double(seconds)))
-        }
+        let offset = LocalTime.offset
         return offset(time.unixSeconds - Int64(offset(time.unixSeconds)))
       }
     } catch {

@@ -12,10 +12,10 @@ package struct CertificateAuthority: Sendable {
     serial: [0x4B], known: knownSignature)
   /// Every world begins with this certificate, and to sign it took a quarter of the time until the prompt.
   package static let knownSignature =
-    "et370csiwqBOl4P3kVVGzr0ZA9q0rByegWRnoKZ+pD8/a8PHQP3geHXuQknfd+dUXpvD54TAyQCjSOkgdg36efRAvUSDPGSTPNKnsj2hsSNd"
-    + "NBZpgeH7/s6VwWwgp18v3afzRcTtFdo/IQllQH5auS4HX61TcbphczDOo2agQPNoe4BsmN/mkIkZ+4VIhL8c7rSH6/JFcn82yQebaPb2EFdZ"
-    + "iyyea94lW/yz0sxC55pFUVgBgQnHIzGzjVyFx8R8g4m3RjnRV0bwnrJE5quO7v/2HYGlnfVJfZrce5A4JNZmCCzMfgf7mSHfWPqjMR785xIc"
-    + "xQqFrfviVB60OFFnYA=="
+    "qGtBAQyUt2rNQRIZKtMzr5jumVZg74qb2yf6TuPJv3atZKADkfVNMuTrfPcb7aQ9doOVAn19MJPlWtmfRNzQSV/5RT3WBz2cPj0W1+X6HPsZ"
+    + "z2fxPpqtDMThENYnU6LXzjvGf49DY8cmEr+0GifDKFxvO14cOpFl01MZUfQV8xbTg3Rpmd5cJ0yDDx37HzlpRTWBzfR3Gb1eA3lARtBjckSA"
+    + "ajY/AVAJbAbgGDGK8BnJ+AP79wiZM21ZH3KdL/cm2wrdOgXLA1xO+Nxck2zN4mcR1hdKig1+uIhBTdleZ7iLpEV6Ny7aniu/iGMvno+hZEGe"
+    + "JNh8uKKI8EQY7FF7eQ=="
 
   package let name: DistinguishedName
   package let key: RSAKey

@@ -34,11 +34,13 @@ def typed_lines(count: int) -> Workload:
 
 def workloads(size: int) -> list[Workload]:
     manifest = "\n---\n".join(f"apiVersion: v1\nkind: Secret\nmetadata:\n  name: item-{index}" for index in range(size))
+    files = {f"{index}.yaml": text for index, text in enumerate(manifest.split("---"))}
     steps = "\n".join(f"RUN touch /step-{index}" for index in range(size // 10))
     pods = f"kubectl create deployment app --image=nginx --replicas={size}\n"
     loop = f"for n in $(seq {size}); do kubectl create configmap item-$n; done"
     return [
         Workload("apply", "kubectl apply -f items.yaml", {"items.yaml": manifest}),
+        Workload("apply a folder", "kubectl apply -f .", files),
         Workload("label --all", pods + "kubectl label pods --all tier=web"),
         Workload("describe", pods + "kubectl describe pods"),
         Workload("label in a pipe", pods + "kubectl label pods --all tier=web | grep labeled"),

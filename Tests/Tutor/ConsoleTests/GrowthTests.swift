@@ -72,6 +72,20 @@ import Testing
     #expect(timeline.world.processes[pid].output.count { $0.text.hasSuffix("ok\n") } == 30)
   }
 
+  @Test func aFolderOfManifestsIsReadInLinearWork() {
+    let work = [40, 400].map { count in
+      var console = Console(.numbered(1))
+      let result = console.run("kubectl apply -f items") { path in
+        if path == "items" { return (nil, "is a directory") }
+        if path == "items/" { return ((0..<count).map { "c\($0).yaml\n" }.joined(), "") }
+        return ("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: \(path.dropFirst(6))}\n", "")
+      }
+      #expect(result.out.split(separator: "\n").count { $0.hasSuffix(" created") } == count)
+      return console.world.labour
+    }
+    #expect(work[1] < 15 * work[0])
+  }
+
   @Test func anEndlessLoopInASubstitutionEndsLikeAnyLongLine() {
     var console = Console(.numbered(1))
     let result = console.run("x=$(while true; do :; done)") { _ in (nil, "") }

@@ -13,6 +13,8 @@ package enum Call: Sendable {
   /// A file outside of the world, relative to where the session was started; a path that ends in `/` is a folder,
   /// whose text is its names, one a line, those of folders with a `/`.
   case diskFile(String)
+  /// Several such files, answered together.
+  case diskFiles([String])
   /// A text for the learner's own editor.
   case edit(Edit)
   /// A line that is typed for the program.
@@ -65,6 +67,8 @@ package enum Answer: Sendable {
   case slept
   /// A file's text; nil where there is none, with the reason that the system gave.
   case file(String?, problem: String)
+  /// One `file` for each path of `diskFiles`.
+  case batch([Answer])
   /// The text as the learner left it; nil where there is no editor, with what went wrong with one that there is.
   case edited(String?, problem: String)
   /// The line without its end; nil at the end of input.

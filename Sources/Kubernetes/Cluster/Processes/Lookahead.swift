@@ -65,7 +65,7 @@ extension System {
       conversations == 0, levels < Lookahead.levelLimit
     else { return false }
     switch call {
-    case .diskFile, .edit, .input, .stay: return false
+    case .diskFile, .diskFiles, .edit, .input, .stay: return false
     default: return true
     }
   }

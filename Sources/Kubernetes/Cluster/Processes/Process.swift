@@ -141,8 +141,14 @@ package struct Process: Sendable {
   package var isSleeping: Bool { if case .sleep? = tape.pending { true } else { false } }
   /// The file of the disk that it needs, which only the outside can give.
   package var wantedFile: String? {
-    if case .diskFile(let path)? = tape.pending { path } else { nil }
+    switch tape.pending {
+    case .diskFile(let path)?: path
+    case .diskFiles(let paths)?: paths[receivedFiles.count]
+    default: nil
+    }
   }
+  /// The files of a pending batch that have arrived.
+  var receivedFiles: [Answer] = []
 
   /// The prompt for the line that the process waits for; nil when it is not waiting for input.
   package var inputPrompt: String? {

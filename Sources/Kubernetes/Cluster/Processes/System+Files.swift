@@ -96,7 +96,7 @@ extension System {
     case .problem(let problem): return .missing(problem == .missing ? "" : problem.text)
     default: break
     }
-    guard case .file(let text, let problem) = try perform(.diskFile(World.diskPath(whole))) else {
+    guard case .file(let text, let problem) = try diskFile(World.diskPath(whole)) else {
       preconditionFailure("a file was answered by something else")
     }
     return text.map { .text($0) } ?? .missing(problem)

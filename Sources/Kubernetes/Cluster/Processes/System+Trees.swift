@@ -7,6 +7,7 @@ extension System {
   package mutating func files(below path: String) throws(Halt) -> [TarArchive.Entry] {
     let whole = absolute(path)
     var found: [TarArchive.Entry] = []
+    defer { prefetched = [:] }
     try collect(whole, "", &found, depth: 0)
     return found
   }
@@ -30,7 +31,9 @@ extension System {
     }
     found.append(TarArchive.Entry(inside, node))
     guard node.isFolder else { return }
-    for entry in try entries(in: path) {
+    let children = try entries(in: path)
+    try prefetch(children.filter { !$0.isFolder }.prefix(20_000).map { path + "/" + $0.name })
+    for entry in children {
       let next = (path == "/" ? "" : path) + "/" + entry.name
       try collect(
         next, inside.isEmpty ? entry.name : inside + "/" + entry.name, &found, depth: depth + 1)

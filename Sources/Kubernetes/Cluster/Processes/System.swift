@@ -40,6 +40,8 @@ package struct System: Sendable {
   var disks: Disks
   /// The file tree that was looked at last.
   var seenFiles: SeenFiles?
+  /// Disk files that were read in a batch and not used yet, by path.
+  var prefetched: [String: Answer] = [:]
   var progress: Process.Progress
   /// Signals that were taken, since the world's beginning.
   var signalsTaken: Int

@@ -190,6 +190,7 @@ extension World {
         .dockerRequest(request, host: host, pid: pid),
         afterMicroseconds: Self.messageDelay + faults.delay(of: .dockerd(on: host)),
         cause: cause)
+    case .diskFiles?: processes[pid].receivedFiles = []
     case .diskFile?, nil: break
     }
   }
@@ -214,7 +215,7 @@ extension World {
   /// Gives a waiting program what the outside read for it.
   package mutating func supply(file path: String, _ text: String?, problem: String = "") {
     for pid in guests where processes[pid].wantedFile == path {
-      processes[pid].tape.resolve(.file(text, problem: problem))
+      guard processes[pid].receive(file: .file(text, problem: problem)) else { continue }
       schedule(.resume(pid), cause: processes[pid].startedBy)
     }
   }

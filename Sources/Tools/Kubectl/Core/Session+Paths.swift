@@ -64,13 +64,16 @@ extension Session {
     _ folder: String, _ isRecursive: Bool, _ texts: inout [(source: String, text: String)],
     _ problems: inout [Problem]
   ) throws(Halt) {
-    for (name, isFolder) in try system.entries(in: folder) {
+    let entries = try system.entries(in: folder).filter { entry in
+      entry.isFolder || [".json", ".yaml", ".yml"].contains { entry.name.hasSuffix($0) }
+    }
+    try system.prefetch(entries.filter { !$0.isFolder }.map { joined(folder, $0.name) })
+    for (name, isFolder) in entries {
       let path = joined(folder, name)
       if isFolder {
         if isRecursive { try readFolder(path, true, &texts, &problems) }
         continue
       }
-      guard [".json", ".yaml", ".yml"].contains(where: { name.hasSuffix($0) }) else { continue }
       switch try read(path) {
       case .text(let text): texts.append((path, text))
       case .missing(let reason): problems.append(.message("open \(path): \(reason)"))

@@ -91,7 +91,9 @@ package struct GradeReport: Sendable {
     let flagged =
       late + duplicate == 0
       ? Text.none
-      : Text("To review: \(late) late, \(duplicate) duplicate.\n", "需复核：迟交 \(late) 份，重复 \(duplicate) 份。\n")
+      : Text(
+        "To review: \(late) late, \(duplicate) duplicate.\n",
+        "需复核：迟交 \(late) 份，重复 \(duplicate) 份。\n")
     let caveat = Text(
       "A transcript proves what its inputs earn, but not who typed them or when.\n",
       "记录只能证明这些输入应得多少分，不能证明由谁输入、何时输入。\n")

@@ -184,7 +184,8 @@ final class SessionDriver {
     folding = RowFolding()
     recording.typed(line, &session)
     captured.note(line)
-    let before = session
+    // Keeping a copy duplicates the history on each line, so it is done only where Ctrl-C needs it.
+    let before: (any Session)? = hasEditor ? session : nil
     var unsubmitted: String? = line
     hasFileProblem = false
     isTellingCauses = line.split(separator: " ").first == "why"
@@ -229,12 +230,14 @@ final class SessionDriver {
   }
 
   /// Carries a line on; nil where Ctrl-C has put the session back to `before`.
-  private func advance(submitting line: String?, events: Int, _ before: any Session) -> Advance? {
+  private func advance(submitting line: String?, events: Int, _ before: (any Session)?) -> Advance?
+  {
     let work: SessionThread.Work = { session in
       if let line { session.submit(line) }
       return session.advance(events: events)
     }
-    return hasEditor ? SessionThread.run(&session, fallback: before, work) : work(&session)
+    guard let before else { return work(&session) }
+    return SessionThread.run(&session, fallback: before, work)
   }
 
   private func abandon() {

@@ -103,6 +103,12 @@ def test_stepping_is_live_and_leaves_the_recording_alone():
     assert child.wait() == 0
 
 
+def test_options_are_not_silently_ignored():
+    assert "answer: b" in run("grade", learn(), *MINE, "--format", "junit", "--detail").stdout
+    result = run("play", "a.cast", *MINE, "--step", "--speed", 5)
+    assert result.returncode == 0 and "--speed has no effect" in result.stderr
+
+
 def test_conversions():
     original = Path(learn()).read_text()
     text = run("transcript", "convert", "a.cast", "--to", "text").stdout

@@ -69,6 +69,12 @@ struct PlayCommand: ParsableCommand {
     if let at, !(1...max(1, transcript.lines.count)).contains(at) {
       throw Leave(option: "--at", outside: 1...max(1, transcript.lines.count))
     }
+    if Double(speed) != 1 {
+      Output.message(
+        localized(
+          "kubestep: --speed has no effect with --step or --at\n",
+          "kubestep：使用 --step 或 --at 时，--speed 不起作用\n"))
+    }
     try LivePlayback(transcript, SessionFactory(lessons: lessons), isStepping: step, firstPause: at)
       .run()
   }

@@ -3,7 +3,7 @@ import Resources
 
 /// JUnit XML: a suite for each transcript, with cases for the replay, each item and the verdict.
 extension Grade {
-  func testSuite(in language: Language) -> String {
+  func testSuite(in language: Language, isDetailed: Bool) -> String {
     let name = [learner, file].filter { !$0.isEmpty }.joined(separator: " ")
     let remarks = messages.joined(separator: "; ")
     var cases: [(name: String, failure: String?)] = [("replay", isCredited ? nil : remarks)]
@@ -12,11 +12,13 @@ extension Grade {
       return (item.id, isPassed ? nil : item.summary(in: language, isDetailed: false))
     }
     if let hasPassed { cases.append(("pass mark", hasPassed ? nil : verdict[language])) }
+    let details = isDetailed ? items.map { $0.summary(in: language, isDetailed: true) } : []
+    let output = (messages + details).map(\.xmlText).joined(separator: "\n")
     let failures = cases.count { $0.failure != nil }
     return
       "  <testsuite name=\"\(name.xmlText)\" tests=\"\(cases.count)\" failures=\"\(failures)\">\n"
       + cases.map { testCase($0.name, failure: $0.failure) }.joined()
-      + (remarks.isEmpty ? "" : "    <system-out>\(remarks.xmlText)</system-out>\n")
+      + (output.isEmpty ? "" : "    <system-out>\(output)</system-out>\n")
       + "  </testsuite>\n"
   }
 

@@ -58,7 +58,7 @@ package struct GradeReport: Sendable {
     case .markdown:
       return grade.rows(isDetailed: isDetailed)
         .map { "| " + $0.map(\.markdownCell).joined(separator: " | ") + " |\n" }.joined()
-    case .junit: return grade.testSuite(in: language)
+    case .junit: return grade.testSuite(in: language, isDetailed: isDetailed)
     case .gradescope:
       return separator
         + grade.gradescopeTests(in: language, isDetailed: isDetailed)

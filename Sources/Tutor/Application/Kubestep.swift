@@ -42,9 +42,7 @@ package enum Main {
     // If descriptor 0, 1 or 2 is closed, the next file opened would be mistaken for that standard stream.
     for file in Int32(0)...2 where fcntl(file, F_GETFD) < 0 { _ = open("/dev/null", O_RDWR) }
     do {
-      var command = try root.parseAsRoot()
-      defer { LiveView.finish() }
-      try command.run()
+      try runCommand(of: root)
     } catch let leave as Leave {
       if !leave.message.isEmpty { Speech.message(leave.message + "\n") }
       exit(leave.status)
@@ -64,6 +62,25 @@ package enum Main {
       // A usage error exits with 2 here, not with the argument parser's 64.
       exit(code.rawValue == 64 ? 2 : code.rawValue)
     }
+  }
+
+  @MainActor private static func runCommand(of root: any ParsableCommand.Type) throws {
+    do {
+      var command = try root.parseAsRoot()
+      defer { LiveView.finish() }
+      try command.run()
+    } catch {
+      // Lines that follow a session which fails to start were meant for its prompt.
+      let status: Int32 = (error as? Leave)?.status ?? root.exitCode(for: error).rawValue
+      if status != 0, opensPrompt(CommandLine.arguments.dropFirst()) { TypeAhead.discardAtExit() }
+      throw error
+    }
+  }
+
+  /// True unless the arguments name a subcommand that never prompts, or give the sandbox its lines.
+  private static func opensPrompt(_ arguments: ArraySlice<String>) -> Bool {
+    let others: [String] = ["lessons", "worlds", "grade", "check", "transcript", "archive", "new"]
+    return !others.contains(arguments.first ?? "") && !arguments.contains("-c")
   }
 }
 

@@ -273,6 +273,7 @@ static int start(const char *program, bool dumb) {
   set_capabilities();
   bind_keys();
   ce_signals_install();
+  ce_type_ahead_discard_at_exit();
   if (!dumb) ce_modes_paste(true);
   return 0;
 }

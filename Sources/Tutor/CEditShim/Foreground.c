@@ -7,8 +7,6 @@
 
 #include "State.h"
 
-extern char **environ;
-
 // The spawn attributes of a foreground program: no signal ignored, none blocked.
 static void attributes(posix_spawnattr_t *attributes) {
   static const int keys[] = {SIGINT, SIGQUIT, SIGTSTP, SIGTTIN, SIGTTOU, SIGWINCH, SIGPIPE};
@@ -24,7 +22,7 @@ static void attributes(posix_spawnattr_t *attributes) {
 
 // The program shares our process group, as it would a shell's child's: ^Z stops both, and whoever
 // continues us continues both.
-int ce_run_foreground(char *const arguments[]) {
+int ce_run_foreground(char *const arguments[], char *const environment[]) {
   struct sigaction ignore = {.sa_handler = SIG_IGN}, interrupt, quit;
   posix_spawnattr_t how;
   pid_t child;
@@ -35,7 +33,7 @@ int ce_run_foreground(char *const arguments[]) {
   sigaction(SIGINT, &ignore, &interrupt);
   sigaction(SIGQUIT, &ignore, &quit);
   attributes(&how);
-  int problem = posix_spawnp(&child, arguments[0], NULL, &how, arguments, environ);
+  int problem = posix_spawnp(&child, arguments[0], NULL, &how, arguments, environment);
   posix_spawnattr_destroy(&how);
   if (problem == 0)
     while (waitpid(child, &status, 0) < 0 && errno == EINTR) {

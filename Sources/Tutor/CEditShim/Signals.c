@@ -59,6 +59,7 @@ static void stop(int number) {
 // Gives the terminal back, then lets what was in force before (the default, or a backtracer) end
 // the process.
 static void die(int number) {
+  ce_type_ahead_discard();
   ce_modes_give_back();
   for (int i = 0; i < FATAL; i++)
     if (fatal[i] == number) sigaction(number, &before[i], NULL);
@@ -98,6 +99,19 @@ void ce_interrupts_install(void) {
 
 bool ce_interrupts_installed(void) { return interrupts_installed; }
 
+void ce_fatal_signals_install(void) {
+  static bool installed;
+  if (installed) return;
+  installed = true;
+  for (int i = 0; i < FATAL; i++) {
+    sigaction(fatal[i], NULL, &before[i]);
+    if (before[i].sa_handler != SIG_IGN) handle(fatal[i], die, SA_ONSTACK, NULL);
+    // A key's signal is no crash: no backtracer is to ask the person about it.
+    if (fatal[i] == SIGQUIT) before[i].sa_handler = SIG_DFL;
+    unblock(fatal[i]);
+  }
+}
+
 void ce_signals_install(void) {
   ce_interrupts_install();
   if (session_installed) return;
@@ -107,13 +121,7 @@ void ce_signals_install(void) {
   struct sigaction old;
   sigaction(SIGTSTP, NULL, &old);
   if (old.sa_handler != SIG_IGN) handle(SIGTSTP, stop, SA_RESTART, NULL);
-  for (int i = 0; i < FATAL; i++) {
-    sigaction(fatal[i], NULL, &before[i]);
-    if (before[i].sa_handler != SIG_IGN) handle(fatal[i], die, SA_ONSTACK, NULL);
-    // A key's signal is no crash: no backtracer is to ask the person about it.
-    if (fatal[i] == SIGQUIT) before[i].sa_handler = SIG_DFL;
-    unblock(fatal[i]);
-  }
+  ce_fatal_signals_install();
   unblock(SIGWINCH);
   unblock(SIGCONT);
   unblock(SIGTSTP);

@@ -23,7 +23,11 @@ void ce_modes_lend(bool lent);
 extern volatile sig_atomic_t ce_interrupted, ce_resized, ce_continued;
 extern int ce_wake_pipe[2];
 void ce_signals_install(void);
+void ce_fatal_signals_install(void);
 void ce_signals_drain(void);
+
+// TypeAhead.c
+void ce_type_ahead_discard(void);
 
 // Encoding.c: conversions of valid text that, unlike libc's, need no locale. Free the results.
 wchar_t *ce_decode_utf8(const char *text);

@@ -11,12 +11,13 @@ import Glibc
   }
 
   /// Gives the terminal over as it was found, waits, and takes it back; Ctrl-C is the program's meanwhile.
-  package static func run(_ arguments: [String]) -> End {
+  package static func run(_ arguments: [String], environment: [String: String]) -> End {
     guard !arguments.isEmpty else { return .notFound }
-    var words: [UnsafeMutablePointer<CChar>?] = arguments.map { strdup($0) }
-    words.append(nil)
-    defer { for word in words { free(word) } }
-    switch ce_run_foreground(&words) {
+    var words: [UnsafeMutablePointer<CChar>?] = arguments.map { strdup($0) } + [nil]
+    var variables: [UnsafeMutablePointer<CChar>?] =
+      environment.map { strdup("\($0.key)=\($0.value)") } + [nil]
+    defer { for word in words + variables { free(word) } }
+    switch ce_run_foreground(&words, &variables) {
     case 0: return .done
     case -1: return .notFound
     default: return .failed

@@ -25,6 +25,7 @@ import Glibc
   ) {
     self.file = file
     self.warn = warn
+    if file == STDIN_FILENO { TypeAhead.discardAtExit() }
   }
 
   /// The next line. With `Interrupts` installed, Ctrl-C ends the waiting.

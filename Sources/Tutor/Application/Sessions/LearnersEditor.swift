@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import Resources
 import Terminal
 
 import struct Cluster.Edit
@@ -8,7 +9,7 @@ import struct Cluster.Edit
 @MainActor
 enum LearnersEditor {
   /// The text as it was left; nil with what went wrong, in kubectl's words.
-  static func edit(_ edit: Edit) -> (text: String?, problem: String) {
+  static func edit(_ edit: Edit, _ language: Language) -> (text: String?, problem: String) {
     guard let folder = makeFolder() else {
       return (nil, "a temporary file could not be made: \(String(cString: strerror(errno)))")
     }
@@ -17,14 +18,29 @@ enum LearnersEditor {
     if let problem = Disk.writeWhole(path, edit.text) {
       return (nil, "open \(path): \(problem.english)")
     }
-    let (words, editor) = words(path, edit.program)
-    var result = ForegroundProgram.run(words)
+    let stubs: String? = makeFolder()
+    defer { if let stubs { try? FileManager.default.removeItem(atPath: stubs) } }
+    guard let stubs,
+      let environment = EditorEnvironment.make(
+        in: stubs, from: ProcessInfo.processInfo.environment, language)
+    else { return (nil, "a temporary file could not be made: \(String(cString: strerror(errno)))") }
+    var (words, editor) = words(path, edit.program)
     if !edit.program.isEmpty {
       // If the requested editor, such as `nano`, is missing, try the others.
-      for other in ["editor", "vi", "nano", "vim"] where result == .notFound {
-        result = ForegroundProgram.run([other, path])
+      let wanted: String = words.first ?? ""
+      if InstalledEditor(wanted) == nil,
+        let other = ["editor", "vi", "nano", "vim"].first(where: { InstalledEditor($0) != nil })
+      {
+        (words, editor) = ([other, path], other)
+      }
+      let isThroughShell: Bool = editor.contains(" -c ")
+      if let missing = [edit.program, wanted].first(where: { InstalledEditor($0) == nil }),
+        !isThroughShell, let opened = InstalledEditor(words.first ?? "")
+      {
+        announce(opened, replacing: missing, language)
       }
     }
+    let result = ForegroundProgram.run(words, environment: environment)
     // The editor as it is named in the environment, without the file.
     let shown = "\"" + editor + "\""
     switch result {
@@ -37,15 +53,28 @@ enum LearnersEditor {
     return (text, "")
   }
 
+  private static func announce(
+    _ editor: InstalledEditor, replacing missing: String, _ language: Language
+  ) {
+    Speech.message(editor.notice(replacing: missing)[language] + "\n")
+    // A full-screen editor hides the notice, so leave time to read keys that the user does not expect.
+    let keys: Text? = InstalledEditor.keys(of: editor.name)
+    if keys != nil, keys != InstalledEditor.keys(of: missing) { sleep(4) }
+  }
+
+  /// The editor that the environment names.
+  private static func named(_ program: String) -> String? {
+    (program.isEmpty ? ["KUBE_EDITOR", "EDITOR", "VISUAL"] : ["EDITOR", "VISUAL"])
+      .compactMap { ProcessInfo.processInfo.environment[$0] }.first { !$0.isEmpty }
+  }
+
   /// The editor with its arguments, as kubectl's `editor.NewDefaultEditor` takes them apart. `vi`, `nano` and `code` stand for
   /// the learner's own one too, where the environment names it.
   private static func words(
     _ path: String, _ program: String
   ) -> (words: [String], editor: String) {
     let environment = ProcessInfo.processInfo.environment
-    let named = (program.isEmpty ? ["KUBE_EDITOR", "EDITOR", "VISUAL"] : ["EDITOR", "VISUAL"]).lazy
-      .compactMap { environment[$0] }
-      .first { !$0.isEmpty }
+    let named = named(program)
     if named == nil, !program.isEmpty {
       // Visual Studio Code would leave at once, with the file still open.
       return (program == "code" ? [program, "--wait", path] : [program, path], program)

@@ -82,7 +82,11 @@ final class SessionDriver {
       if hasEditor { WarmUp.start(for: session) }
       let prompt = (playbackPosition ?? "") + recording.asks(&session)
       viewFeed.show(session)
-      switch source.readLine(prompt: profile.styled(prompt, .bold)) {
+      var read = source.readLine(prompt: profile.styled(prompt, .bold))
+      if source.isInteractive, session is Exam, !hasInnerPlace, playbackPosition == nil {
+        read = ExamExit.confirmed(read, from: source, session.surroundings.language)
+      }
+      switch read {
       case .endOfInput:
         if source.isInteractive, hasInnerPlace, playbackPosition == nil {
           // Ctrl-D leaves the current shell, or returns from the past.
@@ -278,7 +282,7 @@ final class SessionDriver {
   /// Opens the editor on a text; only interactive sessions have an editor.
   private func answer(_ edit: Edit) {
     guard hasEditor else { return session.supply(edited: nil, problem: "") }
-    let edited = LearnersEditor.edit(edit)
+    let edited = LearnersEditor.edit(edit, session.surroundings.language)
     recording.edited(edited.text, problem: edited.problem)
     session.supply(edited: edited.text, problem: edited.problem)
   }

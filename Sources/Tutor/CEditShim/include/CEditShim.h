@@ -45,7 +45,10 @@ bool ce_interrupt_pending(void);
 int ce_wait_readable(int descriptor);
 
 /// Runs a program that has the terminal meanwhile: its exit status, or -1 where there is no such program.
-int ce_run_foreground(char *const arguments[]);
+int ce_run_foreground(char *const arguments[], char *const environment[]);
+
+/// Discards unread terminal input when the process exits or a signal ends it. Idempotent.
+void ce_type_ahead_discard_at_exit(void);
 
 /// The width of the terminal at a descriptor, 0 when it has none.
 int ce_columns(int descriptor);

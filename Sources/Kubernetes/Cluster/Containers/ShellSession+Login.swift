@@ -15,7 +15,8 @@ extension ShellSession {
   static func rootLogin(on name: String) -> ShellSession {
     ShellSession(
       environment: [
-        "HOME": "/root", "USER": "root", "PATH": "/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin",
+        "HOME": "/root", "USER": "root",
+        "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
         "HOSTNAME": name, "PWD": "/root",
       ], folder: "/root")
   }

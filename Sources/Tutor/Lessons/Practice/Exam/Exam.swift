@@ -91,8 +91,16 @@ package struct Exam: StagedSession {
     let clock = "\(hours):\(twoDigits(rest / 60)):\(twoDigits(rest % 60))"
     let place = Text("exam", "考试")[language] + " \(current + 1)/\(tasks.count) \(clock)"
     if isConfirming { return place + Text(" yes or no? ", " 是或否？ ")[language] }
-    if let shell = stage.foreground.promptElsewhere { return place + " " + shell }
+    if let shell = promptConsole.promptElsewhere { return place + " " + shell }
     return place + (flagged[current] ? " ? " : " ") + "> "
+  }
+
+  package var isElsewhere: Bool { promptConsole.isElsewhere }
+
+  /// The console that the next command goes to. A task that has had no command has no open shell,
+  /// so its world need not be built.
+  private var promptConsole: Console {
+    clocks[current].waited > 0 ? stage.console : stage.foreground
   }
 
   private func twoDigits(_ number: Int) -> String { number < 10 ? "0\(number)" : String(number) }
@@ -148,6 +156,8 @@ package struct Exam: StagedSession {
       var console = task.beginning(seed: seed, language)
       guard !isLegacy else { return console }
       var world = console.world
+      // The alias serves only the login shell; the program also serves sudo, xargs and scripts.
+      world.install(script: "#!/bin/sh\nexec kubectl \"$@\"\n", at: "/usr/local/bin/k")
       for name in world.machineNames where name != World.workstationName {
         var session = world.memory(at: .host(name))
         session.aliases["k"] = "kubectl"
@@ -198,9 +208,7 @@ package struct Exam: StagedSession {
           "\(word) is a tutor command, so it is not available in an exam.",
           "\(word) 是教程的命令：考试中只有集群本身提供的命令。"))
     }
-    // A nested shell does not inherit the alias.
-    let expandsAlias = line.hasPrefix("k ") && isInNestedShell && !stage.isLegacy
-    schedule(expandsAlias ? "kubectl" + line.dropFirst() : line)
+    schedule(line)
   }
 
   /// True when the exam handles the verb here: a shell in a container has its own commands, but none that ends an exam.

@@ -66,6 +66,10 @@ extension Console {
       keep(pid, worker: worker, isContainer: true)
       return nil
     }
+    if isWatching, timeline.world.syncsFiles(worker) {
+      keep(pid, worker: worker)
+      return nil
+    }
     let isForeground = timeline.world.showsContainers(worker)
     if isWatching, isManual, pause == nil, !isForeground {
       // The watch goes on by itself, with the prompt back.
@@ -76,15 +80,7 @@ extension Console {
       !timeline.world.hasWorkAhead || age(of: process) > Self.longestWatch
     {
       // Nothing more will come: the sandbox ends a watch as Ctrl-C would.
-      timeline.inject(.interrupt(process: worker))
-      // `fg` has nothing left to wait for.
-      if worker != pid {
-        timeline.inject(.interrupt(process: pid))
-        forget(job: worker)
-      }
-      take(pid)
-      exit = 0
-      activity = .idle
+      endForeground(pid, worker: worker)
       return nil
     }
     if timeline.world.isServing(worker) || timeline.world.waitsForHungEngine(worker),
@@ -96,10 +92,7 @@ extension Console {
     if endOverdue(pid) { return nil }
     if isEndless(process), !isManual, !timeline.world.hasDeadline(of: pid) {
       // The learner cannot press Ctrl-C in model time, so the sandbox interrupts the program.
-      timeline.inject(.interrupt(process: pid))
-      take(pid)
-      exit = 0
-      activity = .idle
+      endForeground(pid, worker: pid)
       return nil
     }
     guard let entry = timeline.step() else {
@@ -108,6 +101,20 @@ extension Console {
     }
     stop(at: entry)
     return nil
+  }
+
+  /// Ends a command that a real terminal would wait for until Ctrl-C, and says so.
+  private mutating func endForeground(_ pid: Int, worker: Int) {
+    let isSilent: Bool = timeline.world.watchesObjects(worker)
+    timeline.inject(.interrupt(process: worker))
+    // `fg` has nothing left to wait for.
+    if worker != pid {
+      timeline.inject(.interrupt(process: pid))
+      forget(job: worker)
+    }
+    take(pid)
+    say(isSilent ? Outcome() : laidOut(Outcome(err: Foreground.notice[language])))
+    activity = .idle
   }
 
   /// Forgets a job that ended under `fg`, so that it is not reported again.

@@ -83,7 +83,10 @@ extension ComposeRun {
       }
       let isPolling = quiet < Self.quietSeconds && polls < Self.pollingSeconds
       // As with `docker logs --follow`, built-in servers offer no output to wait for.
-      if programs.isEmpty, running.isEmpty || !isPolling || polls == 0 && !aborts { return nil }
+      if programs.isEmpty, running.isEmpty || !isPolling || polls == 0 && !aborts {
+        if !running.isEmpty { docker.system.stopFollowing() }
+        return nil
+      }
       if let (index, pid) = programs.first, running.count == 1 || !isPolling,
         try !docker.system.attached(to: pid, seen: seen[index], forInput: false).isOver
       {

@@ -23,9 +23,11 @@ struct DockerLogsVerb: DockerVerb {
     let place = docker.system.place(of: container)
     let all = docker.system.log(at: place)
     for line in choice.cut(all) { print(line, container, choice, &docker) }
-    guard flags.bool("follow"), flags.string("until").isEmpty, container.isRunning,
-      let program = docker.system.mainProgram(of: place)
-    else { return 0 }
+    guard flags.bool("follow"), flags.string("until").isEmpty, container.isRunning else { return 0 }
+    guard let program = docker.system.mainProgram(of: place) else {
+      docker.system.stopFollowing()
+      return 0
+    }
     var seen = 0
     while true {
       let news = try docker.system.attached(to: program.pid, seen: seen, forInput: false)

@@ -1,0 +1,35 @@
+import Resources
+
+/// Commands that hold a real terminal until Ctrl-C.
+package enum Foreground {
+  /// The tutor's message for one that ends by itself here.
+  package static let notice: Text = Text(
+    "(On a real machine this command keeps running until you press Ctrl-C. Here the prompt returns, and its later output is not shown.)\n",
+    "（在真实的机器上，这条命令会一直运行，按 Ctrl-C 才会停止。这里直接回到提示符，不再显示它之后的输出。）\n")
+}
+
+extension System {
+  /// Says that a command returns where the real one would follow more output. Redirections do not apply.
+  package mutating func stopFollowing() {
+    guard world.process(pid)?.role == .typed, deadline == nil else { return }
+    write(Foreground.notice[context.language], to: .screen(.error))
+  }
+}
+
+extension World {
+  /// True for `docker compose watch` and `up --watch`, which act on files that later commands change.
+  package func syncsFiles(_ pid: Int) -> Bool {
+    guard case .fileChange? = processes[pid].tape.pending else { return false }
+    return processes[pid].running.contains { $0.words.first?.contains("docker") == true }
+  }
+
+  /// True for `kubectl get --watch` and `watch`.
+  package func watchesObjects(_ pid: Int) -> Bool {
+    guard case .nextEvent? = processes[pid].tape.pending else {
+      return processes[pid].running.contains { $0.words.first == "watch" }
+    }
+    // A pipeline's stages are not listed as running programs.
+    let line: [String] = processes[pid].line.split(separator: " ").map(String.init)
+    return (line + processes[pid].running.flatMap(\.words)).contains("get")
+  }
+}

@@ -40,6 +40,7 @@ package struct Shell: Interpreter {
       interpretation.restore(checkpoint, &system)
     } else if system.depth == 0 {
       interpretation.reportJobs(&system)
+      if let text = try system.readPipedInput() { interpretation.input = Input(text) }
     }
     // The caller may have chosen another working directory, as `docker exec -w` does.
     if system.machineName == nil { system.session.variables["PWD"] = system.session.folder }

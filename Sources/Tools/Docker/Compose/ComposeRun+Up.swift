@@ -211,13 +211,15 @@ extension ComposeRun {
     let id = try create(order, service, &docker)
     let container = try docker.container(id)
     docker.showProgress()
+    let isPiped: Bool = !flags.bool("detach") && docker.openPipe(to: container)
     _ = try docker.ask(.start(id))
     if flags.bool("detach") {
       docker.system.print(id)
       return 0
     }
     return try DockerAttachment(
-      container: container, isInteractive: order.isInteractive, hasTerminal: order.hasTerminal
+      container: container, isInteractive: order.isInteractive, hasTerminal: order.hasTerminal,
+      isPiped: isPiped
     ).run(&docker)
   }
 

@@ -13,7 +13,10 @@ struct DockerAttachment {
   /// When the client attached to a program that was already running.
   var attachedAt: Instant?
 
-  private static let pipedInput: String = "input piped to a container's program"
+  /// True when the program waits for all of the client's input; see `DockerClient.openPipe`.
+  var isPiped: Bool = false
+
+  private static let unreadInput: String = "input piped to a server or an interpreter"
 
   /// Passes lines and output on until the program ends, and gives back its exit status. The container itself may be gone by
   /// then (`--rm`).
@@ -21,12 +24,12 @@ struct DockerAttachment {
     let place = docker.system.place(of: container)
     if passesSignals { _ = try docker.try(.attach(container.id, .signal)) }
     guard let program = docker.system.mainProgram(of: place) else {
-      if isInteractive, !docker.input.isEmpty { docker.report(feature: Self.pipedInput) }
+      if isInteractive, !docker.input.isEmpty { docker.report(feature: Self.unreadInput) }
       return try follow(place, &docker)
     }
     let types = isInteractive && docker.system.context.isInteractive && docker.input.isEmpty
-    var given = Lines.split(isInteractive ? docker.input : "")[...]
-    var seen = 0
+    var given = ClientInput(isInteractive ? docker.input : "")
+    var seen = isPiped ? program.printed : 0
     while true {
       let news = try docker.system.attached(
         to: program.pid, seen: seen, forInput: types || !given.isEmpty || isInteractive)
@@ -36,14 +39,11 @@ struct DockerAttachment {
           piece.text, to: isOutput ? docker.system.outputSink : docker.system.errorSink)
       }
       seen += news.pieces.count
-      if news.isOver, !given.isEmpty, given.startIndex == 0 {
-        docker.report(feature: Self.pipedInput)
-      }
       if news.isOver { return try docker.system.end(of: program.pid)?.status ?? 130 }
       guard let prompt = news.prompt else { continue }
-      if let line = given.popFirst() {
+      if let line = given.next(for: prompt) {
         try docker.system.feed(line, to: program.pid)
-      } else if types {
+      } else if types, prompt != System.pipePrompt {
         try docker.system.feed(try docker.system.readLine(prompt: prompt), to: program.pid)
       } else {
         try docker.system.feed(nil, to: program.pid)
@@ -70,5 +70,14 @@ struct DockerAttachment {
     if case .success(.ended(let code)) = try docker.try(.wait(container.id)) { status = code }
     show(&docker)
     return status
+  }
+}
+
+extension DockerClient {
+  /// Makes a container that is about to start wait for piped input; false if it is to get none.
+  mutating func openPipe(to container: DockerContainer) -> Bool {
+    guard container.order.isInteractive, !container.isRunning, !input.isEmpty else { return false }
+    system.openPipe(to: system.place(of: container))
+    return true
   }
 }

@@ -58,17 +58,15 @@ struct DockerExecVerb: DockerVerb {
     if !variables.isEmpty {
       line = "env " + variables.map(shellQuoted).joined(separator: " ") + " " + line
     }
-    if flags.bool("interactive"), docker.input.utf8.last == 10 {
-      line += " <<'DOCKER-INPUT'\n\(docker.input)DOCKER-INPUT"
-    } else if flags.bool("interactive"), !docker.input.isEmpty {
-      line = "printf %s \(shellQuoted(docker.input)) | " + line
-    }
     if flags.isSet("workdir") {
       let folder = flags.string("workdir")
       try check(workingDirectory: folder, in: context, &docker)
       line = "cd \(shellQuoted(folder)) && " + line
     }
-    guard flags.bool("detach") else { return try docker.system.run(line, in: context) }
+    guard flags.bool("detach") else {
+      docker.system.standardInput = flags.bool("interactive") ? docker.input : ""
+      return try docker.system.run(line, in: context)
+    }
     let hidden = line + " > /dev/null 2>&1"
     _ = try docker.system.within(context) { system throws(Halt) in try system.spawn(hidden) }
     return 0

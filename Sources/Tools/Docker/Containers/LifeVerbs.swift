@@ -102,10 +102,11 @@ struct StartVerb: DockerVerb {
     }
     let container = try docker.container(flags.positional[0])
     let earlier = docker.system.log(at: docker.system.place(of: container)).count
+    let isPiped: Bool = flags.bool("interactive") && docker.openPipe(to: container)
     _ = try docker.ask(.start(container.id))
     return try DockerAttachment(
       container: container, isInteractive: flags.bool("interactive"),
-      hasTerminal: container.order.hasTerminal, earlierLines: earlier
+      hasTerminal: container.order.hasTerminal, earlierLines: earlier, isPiped: isPiped
     ).run(&docker)
   }
 }

@@ -27,6 +27,7 @@ struct RunVerb: DockerVerb {
     let id = try CreateVerb.create(order, flags, &docker)
     let isDetached = flags.bool("detach")
     let printed = isDetached ? nil : try docker.container(id)
+    let isPiped: Bool = printed.map { docker.openPipe(to: $0) } ?? false
     if case .failure(let refusal) = try docker.try(.start(id)) { throw Self.failure(refusal) }
     guard let container = printed else {
       docker.system.print(id)
@@ -34,7 +35,7 @@ struct RunVerb: DockerVerb {
     }
     return try DockerAttachment(
       container: container, isInteractive: order.isInteractive, hasTerminal: order.hasTerminal,
-      passesSignals: flags.bool("sig-proxy")
+      passesSignals: flags.bool("sig-proxy"), isPiped: isPiped
     ).run(&docker)
   }
 

@@ -183,11 +183,11 @@ package enum DockerLimitations {
           "真实的 macvlan 和 ipvlan 驱动会把容器直接接入主机所在的局域网。"),
         instead: Text("Use a bridge network and publish ports.", "请改用 bridge 网络并发布端口。")),
       .init(
-        ["input piped to a container's program"],
+        ["input piped to a server or an interpreter"],
         real: Text("Docker passes it to the program's standard input.", "真实的 Docker 会把它传给程序的标准输入。"),
         instead: Text(
-          "Here only a shell reads it. Start the container, then pipe the input to docker exec -i.",
-          "这里只有 shell 能读到；请先启动容器，再用管道传给 docker exec -i。")),
+          "Here python, node and servers do not read it. Mount a file and pass its path.",
+          "这里的 python、node 和各种服务器不读取标准输入；请挂载文件并传入路径。")),
       .init(
         ["-v /var/run/docker.sock"],
         real: Text(

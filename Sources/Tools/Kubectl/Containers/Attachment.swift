@@ -5,11 +5,25 @@ import Tree
 
 /// Standard input and output of a container's program, on a terminal or not (`kubectl/pkg/cmd/attach`).
 struct Attachment {
-  let pod: Value
+  var pod: Value
   let container: String
   let stdin: Bool
   let tty: Bool
   let isQuiet: Bool
+  /// True when the program waits for all of kubectl's input; see `openPipe`.
+  var isPiped: Bool = false
+
+  /// Makes a container that has not started yet wait for piped input, if there is any.
+  mutating func openPipe(_ kubectl: inout Session) {
+    isPiped = stdin && !kubectl.input.isEmpty
+    if isPiped { kubectl.system.openPipe(to: place) }
+  }
+
+  /// Reports piped input that the container, which has started, does not wait for.
+  func reportUnreadInput(_ kubectl: inout Session) {
+    guard isPiped, kubectl.system.mainProgram(of: place) == nil else { return }
+    kubectl.system.report(KubectlLimitations.commands["run -i with a server or an interpreter"])
+  }
 
   /// The container as the pod's spec has it.
   private var spec: Value? {
@@ -64,12 +78,15 @@ struct Attachment {
   private func converse(
     _ pid: Int, _ printed: Int, _ kubectl: inout Session
   ) throws(Halt) {
-    let types = stdin && spec?["stdin"]?.bool == true && kubectl.system.context.isInteractive
-    var given = Lines.split(stdin ? kubectl.input : "")[...]
+    var types =
+      stdin && spec?["stdin"]?.bool == true && kubectl.system.context.isInteractive
+      && kubectl.input.isEmpty
+    let closesInput: Bool = stdin && spec?["stdinOnce"]?.bool == true
+    var given = ClientInput(stdin ? kubectl.input : "")
     var seen = printed
     while true {
       let news = try kubectl.system.attached(
-        to: pid, seen: seen, forInput: types || !given.isEmpty)
+        to: pid, seen: seen, forInput: types || !given.isEmpty || closesInput)
       for piece in news.pieces {
         kubectl.system.write(
           piece.text,
@@ -78,12 +95,14 @@ struct Attachment {
       seen += news.pieces.count
       if news.isOver { return }
       guard let prompt = news.prompt else { continue }
-      if let line = given.popFirst() {
+      if let line = given.next(for: prompt) {
         try kubectl.system.feed(line, to: pid)
-      } else if types, kubectl.input.isEmpty {
+      } else if types, prompt != System.pipePrompt {
         try kubectl.system.feed(try kubectl.system.readLine(prompt: prompt), to: pid)
-      } else if spec?["stdinOnce"]?.bool == true {
+      } else if closesInput {
         try kubectl.system.feed(nil, to: pid)
+      } else {
+        types = false
       }
     }
   }

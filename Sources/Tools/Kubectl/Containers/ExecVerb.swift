@@ -61,10 +61,8 @@ struct ExecVerb: Verb {
         "Internal error occurred: error executing command in container: failed to exec in container: failed to start exec \(goQuoted(identity.hexadecimal(words: 4))): OCI runtime exec failed: exec failed: unable to start container process: \(problem): unknown"
       )
     }
-    var line = command.map(shellQuoted).joined(separator: " ")
-    if flags.bool("stdin"), !kubectl.input.isEmpty {
-      line += " <<'KUBECTL-INPUT'\n\(kubectl.input)KUBECTL-INPUT"
-    }
+    let line = command.map(shellQuoted).joined(separator: " ")
+    kubectl.system.standardInput = flags.bool("stdin") ? kubectl.input : ""
     // With its container a program is killed (SIGKILL).
     let status = try kubectl.system.run(line, in: context, killMessage: Self.ending(137))
     if status != 0 { kubectl.warn(Self.ending(status)) }

@@ -43,6 +43,12 @@ package enum KubectlLimitations {
           "Use kubectl patch, or export the object, change the file and apply it.",
           "请使用 kubectl patch，或导出对象、修改文件后再 apply。")),
       LimitationTable.Row(
+        ["run -i with a server or an interpreter"],
+        real: Text("It passes piped input to the program.", "它会把管道输入传给程序。"),
+        instead: Text(
+          "Here python, node and servers do not read it. Mount a ConfigMap and pass the file's path.",
+          "这里的 python、node 和各种服务器不读取标准输入；请挂载 ConfigMap 并传入文件路径。")),
+      LimitationTable.Row(
         ["krew"],
         real: Text(
           "It is a plugin manager, which works after you install it separately.",

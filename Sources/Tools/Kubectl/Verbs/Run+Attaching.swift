@@ -16,12 +16,17 @@ extension Run {
     to pod: Value, _ flags: ParsedFlags, _ kubectl: inout Session
   ) throws(Halt) -> Int32 {
     let target = try target(of: pod, &kubectl)
+    let container = pod.items("spec", "containers").first?.text("name") ?? ""
+    var attachment: Attachment = Attachment(
+      pod: pod, container: container, stdin: flags.bool("stdin"), tty: flags.bool("tty"),
+      isQuiet: flags.bool("quiet"))
+    attachment.openPipe(&kubectl)
     let deadline = kubectl.deadline(flags.duration("pod-running-timeout"))
     guard let running = try wait(for: target, until: deadline, &kubectl, Self.hasStarted) else {
       throw kubectl.fail("timed out waiting for the condition")
     }
-    let container = running.items("spec", "containers").first?.text("name") ?? ""
-    try show(running, container, flags, &kubectl)
+    attachment.pod = running
+    try show(attachment, &kubectl)
     let restart = running.text("spec", "restartPolicy")
     if flags.bool("leave-stdin-open") || restart == "Always" { return 0 }
     let ended = try wait(for: target, until: nil, &kubectl) {
@@ -58,14 +63,11 @@ extension Run {
   }
 
   /// The container's program, or its log where there is no program any more.
-  private func show(
-    _ pod: Value, _ container: String, _ flags: ParsedFlags, _ kubectl: inout Session
-  ) throws(Halt) {
+  private func show(_ attachment: Attachment, _ kubectl: inout Session) throws(Halt) {
+    let (pod, container): (Value, String) = (attachment.pod, attachment.container)
+    attachment.reportUnreadInput(&kubectl)
     if pod.text("status", "phase") == "Running" {
-      let problem = try Attachment(
-        pod: pod, container: container, stdin: flags.bool("stdin"), tty: flags.bool("tty"),
-        isQuiet: flags.bool("quiet")
-      ).run(&kubectl)
+      let problem = try attachment.run(&kubectl)
       guard let problem else { return }
       kubectl.warn(
         "warning: couldn't attach to pod/\(pod.name), falling back to streaming logs: \(problem)")

@@ -168,7 +168,7 @@ extension Interpretation {
     _ name: String, _ arguments: [String], _ system: inout System
   ) throws(Halt) -> Int32 {
     if let command = shell.command(FilePath.plain(name)), hasProgram(name, &system) {
-      return try command.run(arguments, input: input.rest, &system)
+      return try run(command, arguments, &system)
     }
     // The image's own: `nginx -s reload`.
     if system.hasServer(name) { return try system.serve([name] + arguments) }

@@ -75,6 +75,10 @@ struct Crictl: Command {
       guard words.count > 1 else { throw .exit(1, "FATA[0000] command should be specified") }
       var context = system.context
       context.place = container.place
+      let flags = rest.prefix { $0.hasPrefix("-") }
+      if flags.contains(where: ["-i", "-it", "-ti", "--interactive"].contains) {
+        system.standardInput = input
+      }
       return try system.run(
         words.dropFirst().map(shellQuoted).joined(separator: " "), in: context)
     case "inspect", "inspectp":

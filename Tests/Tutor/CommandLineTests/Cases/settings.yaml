@@ -132,7 +132,7 @@
   source: docker container run reference, --interactive
   steps:
     - {run: echo 'echo hi' | docker run -i --rm alpine sh, has: '^hi$'}
-    - {run: echo hi | docker run -i --rm alpine cat, notes: input piped}
+    - {run: echo hi | docker run -i --rm alpine cat, has: '^hi$'}
 
 - id: sed-appends-indented-lines
   source: GNU sed 4.9

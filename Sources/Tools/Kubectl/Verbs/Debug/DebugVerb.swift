@@ -87,6 +87,10 @@ struct DebugVerb: Verb {
   ) throws(Halt) {
     let target = Target(
       Catalog.pods, kubectl.resource(Catalog.pods), pod.text("metadata", "namespace"), pod.name)
+    var attachment: Attachment = Attachment(
+      pod: pod, container: container, stdin: debugOptions.hasInput, tty: debugOptions.hasTerminal,
+      isQuiet: debugOptions.isQuiet)
+    attachment.openPipe(&kubectl)
     let watch = try kubectl.watch(target)
     var current = pod
     while !LogSource(pod: current, container: container).hasBegun {
@@ -95,12 +99,10 @@ struct DebugVerb: Verb {
       }
       current = notice.record.tree
     }
+    attachment.pod = current
+    attachment.reportUnreadInput(&kubectl)
     if LogSource(pod: current, container: container).status?.has("state", "running") == true {
-      let problem = try Attachment(
-        pod: current, container: container, stdin: debugOptions.hasInput,
-        tty: debugOptions.hasTerminal,
-        isQuiet: debugOptions.isQuiet
-      ).run(&kubectl)
+      let problem = try attachment.run(&kubectl)
       guard let problem else { return }
       kubectl.warn(
         "warning: couldn't attach to pod/\(pod.name), falling back to streaming logs: \(problem)")

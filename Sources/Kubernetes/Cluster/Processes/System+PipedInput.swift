@@ -1,0 +1,45 @@
+import Files
+
+// Input that a client pipes to the main process of a container (`docker run -i`, `kubectl run -i`).
+//
+// A command gets its whole input when it starts, so the process has to wait for the client. The client
+// says so before the container starts, by leaving its process ID in a file that no mount shows.
+extension System {
+  /// The prompt of a main process that waits for all of its input rather than a line. It is never shown.
+  package static let pipePrompt: String = "<stdin>"
+
+  /// Makes the container's next main process wait, and take the first text that is fed to it as its input.
+  package mutating func openPipe(to place: ProcessContext.Place) { setPipe(of: place, String(pid)) }
+
+  /// In a container's main process, waits for the input that a client pipes to it; nil without such a client.
+  package mutating func readPipedInput() throws(Halt) -> String? {
+    guard hasOpenInput, let spot = Self.pipe(of: context.place) else { return nil }
+    var isOpen: Bool = false
+    if case .node(let node)? = disks[spot.disk, spot.path], let client = Int(node.text ?? "") {
+      isOpen = world.process(client)?.isRunning == true
+    }
+    guard case .flag(true) = tape.perform(at: { .flag(isOpen) }) else { return nil }
+    // A restarted container does not get the input again.
+    setPipe(of: context.place, "")
+    return try awaitAttachedInput()
+  }
+
+  /// True in the main process of a container whose standard input is open (`-i`, `stdin: true`).
+  package var hasOpenInput: Bool { context.isInteractive && world.process(pid)?.role == .container }
+
+  /// Waits until a client attaches, and returns all that is piped to that client.
+  package mutating func awaitAttachedInput() throws(Halt) -> String {
+    try readLine(prompt: Self.pipePrompt) ?? ""
+  }
+
+  private mutating func setPipe(of place: ProcessContext.Place, _ client: String) {
+    guard let spot = Self.pipe(of: place) else { return }
+    make(.set(spot, .node(FileNode(.text(client)))))
+  }
+
+  /// Leaves out the node, because a pod has none when its client opens the pipe.
+  private static func pipe(of place: ProcessContext.Place) -> FileSpot? {
+    guard case .container(_, let pod, let name) = place else { return nil }
+    return FileSpot(disk: "pipes", path: "/\(pod).\(name)")
+  }
+}

@@ -1,0 +1,29 @@
+import Cluster
+
+// The standard input of a program.
+extension Interpretation {
+  /// Filters that read standard input when they have no operand, and those that always do.
+  private static let filters: [String] = [
+    "base64", "cat", "head", "md5sum", "sha256sum", "sort", "tail", "uniq", "wc",
+  ]
+  private static let pureFilters: [String] = ["tee", "tr"]
+
+  func run(
+    _ command: any Command, _ arguments: [String], _ system: inout System
+  ) throws(Halt) -> Int32 {
+    var text: String = input.rest
+    if input.isTyped, system.hasOpenInput, system.conversations == 0,
+      Self.pureFilters.contains(command.name)
+        || Self.filters.contains(command.name) && arguments.allSatisfy({ $0.hasPrefix("-") })
+    {
+      text = try system.awaitAttachedInput()
+    }
+    // A client whose input is an empty pipe or file passes on its end, not the keyboard.
+    let isInteractive: Bool = system.context.isInteractive
+    defer { system.context.isInteractive = isInteractive }
+    if !input.isTyped, ["docker", "docker-compose", "kubectl"].contains(command.name) {
+      system.context.isInteractive = false
+    }
+    return try command.run(arguments, input: text, &system)
+  }
+}

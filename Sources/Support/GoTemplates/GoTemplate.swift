@@ -32,10 +32,14 @@ public struct GoTemplate: Hashable, Sendable {
   /// The template's output for a document.
   /// - Parameter allowingMissingKeys: whether a member that is not there is `<no value>`; else it is
   ///   an error.
+  /// - Parameter printer: the text of a value that Go does not hold as JSON maps and lists, by its path
+  ///   in the document; nil for the default. An element of a list or map has the path component `*`.
   public func output(
-    for document: Value, allowingMissingKeys: Bool = true
+    for document: Value, allowingMissingKeys: Bool = true,
+    printer: @escaping (_ value: Value, _ path: [String]) -> String? = { _, _ in nil }
   ) throws(GoTemplateError) -> String {
-    var execution = GoTemplateExecution(self, allowsMissingKeys: allowingMissingKeys)
+    var execution = GoTemplateExecution(
+      self, allowsMissingKeys: allowingMissingKeys, printer: printer)
     try execution.run(document)
     return execution.output
   }

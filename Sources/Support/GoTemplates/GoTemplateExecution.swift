@@ -9,6 +9,8 @@ struct GoTemplateExecution {
     var isInterface = false
     /// True when a number is an `int`, as those written in a template, and not an `int64`.
     var isNative = false
+    /// Where the value is in the document; nil if the template computed it.
+    var path: [String]?
 
     /// The Go type of the thing inside.
     var innerType: String { isNative ? "int" : value?.goType ?? "<nil>" }
@@ -19,6 +21,7 @@ struct GoTemplateExecution {
 
   private let template: GoTemplate
   private let allowsMissingKeys: Bool
+  private let printer: (Value, [String]) -> String?
   private(set) var output = ""
   private var variables: [(name: String, datum: Datum)] = []
   /// The position and source of the node being evaluated, for error messages.
@@ -29,13 +32,16 @@ struct GoTemplateExecution {
   private static let maximumSteps = 500_000
   private static let maximumDepth = 100
 
-  init(_ template: GoTemplate, allowsMissingKeys: Bool) {
+  init(
+    _ template: GoTemplate, allowsMissingKeys: Bool, printer: @escaping (Value, [String]) -> String?
+  ) {
+    self.printer = printer
     self.template = template
     self.allowsMissingKeys = allowsMissingKeys
   }
 
   mutating func run(_ document: Value) throws(GoTemplateError) {
-    let dot = Datum(value: document)
+    let dot = Datum(value: document, path: [])
     variables = [("$", dot)]
     _ = try walk(template.nodes, dot)
   }
@@ -50,7 +56,9 @@ struct GoTemplateExecution {
       case .text(let text): output += text
       case .action(let pipe):
         let datum = try evaluate(pipe, dot)
-        if pipe.variables.isEmpty { output += datum.value.map { printed($0) } ?? "<no value>" }
+        if pipe.variables.isEmpty {
+          output += typedText(datum) ?? datum.value.map { printed($0) } ?? "<no value>"
+        }
       case .condition(let pipe, let isWith, let then, let otherwise):
         let mark = variables.count
         let datum = try evaluate(pipe, dot)
@@ -71,6 +79,10 @@ struct GoTemplateExecution {
       }
     }
     return nil
+  }
+
+  private func typedText(_ datum: Datum) -> String? {
+    datum.path.flatMap { printer(datum.value ?? .null, $0) }
   }
 
   private func printed(_ value: Value) -> String {
@@ -114,7 +126,7 @@ struct GoTemplateExecution {
     }
     for (index, value) in try items() {
       isEmpty = false
-      let element = Datum(value: value, isInterface: true)
+      let element = Datum(value: value, isInterface: true, path: datum.path.map { $0 + ["*"] })
       if let last = pipe.variables.last {
         set(last, element, pipe)
         if pipe.variables.count > 1 {
@@ -145,7 +157,7 @@ struct GoTemplateExecution {
       datum = try evaluate(command, dot, final: datum)
       // The thing inside, as Go digs it out of an interface.
       if datum?.isInterface == true {
-        datum = Datum(value: datum?.value == .null ? nil : datum?.value)
+        datum = Datum(value: datum?.value == .null ? nil : datum?.value, path: datum?.path)
       }
     }
     let result = datum ?? Datum()
@@ -242,7 +254,7 @@ struct GoTemplateExecution {
       if !allowsMissingKeys { throw error("map has no entry for key \(goQuoted(name))") }
       return Datum()
     }
-    return Datum(value: member, isInterface: true)
+    return Datum(value: member, isInterface: true, path: datum.path.map { $0 + [name] })
   }
 
   private mutating func argument(
@@ -286,9 +298,15 @@ struct GoTemplateExecution {
       values.append(datum)
     }
     if let final { values.append(final) }
+    if ["print", "printf", "println"].contains(name) {
+      values = values.map { datum in typedText(datum).map { Datum(value: .string($0)) } ?? datum }
+    }
+    let path: [String]? =
+      name == "index"
+      ? values.first?.path.map { $0 + values.dropFirst().map { $0.value?.string ?? "*" } } : nil
     do throws(GoTemplateFunctions.Failure) {
       let value = try GoTemplateFunctions.call(name, values, operands.first)
-      return Datum(value: value, isInterface: name == "index", isNative: name == "len")
+      return Datum(value: value, isInterface: name == "index", isNative: name == "len", path: path)
     } catch {
       place = (command.position, command.source)
       throw self.error("error calling \(name): \(error.message)")

@@ -47,7 +47,8 @@ struct DockerInspectVerb: DockerVerb {
       }
     }
     if let template {
-      for tree in found { try docker.print(tree, with: template) }
+      let type: InspectType? = InspectType.isForJSON(format) ? nil : .object
+      for tree in found { try docker.print(tree, as: type, with: template) }
     } else if format == "json" {
       docker.system.print(Value.array(found).json())
     } else {
@@ -120,9 +121,25 @@ extension DockerClient {
     """.split(whereSeparator: \.isWhitespace)
 
   /// Prints an object with a template. A real field that the object lacks gets a note.
-  mutating func print(_ tree: Value, with template: GoTemplate) throws(Halt) {
+  mutating func print(_ tree: Value, as type: InspectType? = nil, with template: GoTemplate)
+    throws(Halt)
+  {
+    var incomplete: [String]?
     do throws(GoTemplateError) {
-      system.print(try template.output(for: tree, allowingMissingKeys: false))
+      let text: String = try template.output(for: tree, allowingMissingKeys: false) { value, path in
+        guard value == .null || value.array != nil || value.object != nil,
+          let type = type?.type(at: path)
+        else { return nil }
+        let text: String? = type.printed(value)
+        if text == nil { incomplete = path }
+        return text
+      }
+      system.print(text)
+      if let incomplete {
+        report(
+          feature: "docker inspect --format",
+          shownAs: "\(verb.title) --format {{.\(incomplete.joined(separator: "."))}} without json")
+      }
     } catch {
       let text = error.description
       guard let field = Self.unsimulatedFields.first(where: { text.hasSuffix("key \"\($0)\"") })

@@ -53,14 +53,22 @@ struct Packages: ImageSpecificCommand {
       !word.hasPrefix("-") && !Self.optionsWithValue.contains(before)
     }.map(\.1)
     if let option = arguments.first(
-      where: ["-s", "--simulate", "--dry-run", "-d", "--download-only", "--help", "--version"]
-        .contains)
+      where: [
+        "-s", "--simulate", "--dry-run", "-d", "--download-only", "--help", "--version", "-h",
+      ]
+      .contains)
     {
       throw system.unsimulated("\(name) \(option)")
     }
+    if words.isEmpty, let option = arguments.first, ["-v", "-V"].contains(option) {
+      throw system.unsimulated("\(name) \(option)")
+    }
     guard let verb = words.first else { throw .exit(1, "\(name): no command") }
+    let sink: Sink = system.outputSink
+    defer { system.outputSink = sink }
     switch verb {
     case "update":
+      if Self.quietLevel(arguments) > (isAlpine ? 0 : 1) { system.outputSink = .nowhere }
       system.print(
         isAlpine
           ? "fetch https://dl-cdn.alpinelinux.org/alpine/v3.22/main/x86_64/APKINDEX.tar.gz\nOK: 25413 distinct packages available"
@@ -86,7 +94,8 @@ struct Packages: ImageSpecificCommand {
       }
       let plain = names.map { String($0.prefix { !"=<>~@".contains($0) }) }
       return try install(
-        plain, answer: Self.assumesYes(arguments, &system) ? "y" : input, isAlpine, &system)
+        plain, answer: Self.assumesYes(arguments, &system) ? "y" : input, arguments, isAlpine,
+        &system)
     // Every package is up to date, and nothing is cached or left over.
     case "upgrade", "dist-upgrade", "full-upgrade", "clean", "autoclean", "autoremove", "cache":
       return 0
@@ -101,16 +110,28 @@ struct Packages: ImageSpecificCommand {
     }
   }
 
+  /// `-qq`, `-q -q`, `-q=2` and `--quiet=2` are all level 2.
+  private static func quietLevel(_ arguments: [String]) -> Int {
+    arguments.map { $0.replacing("--quiet", with: "-q") }.reduce(0) { level, word in
+      guard word.hasPrefix("-"), !word.hasPrefix("--") else { return level }
+      if word.hasPrefix("-q"), let given = UInt8(word.dropFirst(2).trimmingPrefix("=")) {
+        return Int(given)
+      }
+      return level + word.count { $0 == "q" }
+    }
+  }
+
   private static func assumesYes(_ arguments: [String], _ system: inout System) -> Bool {
     let folder = "/etc/apt/apt.conf.d"
     let settings = (system.names(in: folder) ?? []).compactMap {
       system.worldFile(folder + "/" + $0)
     }
-    return (arguments + settings).contains { word in
-      word.lowercased().contains("assume-yes") || word == "--yes"
-        || word.hasPrefix("-") && !word.hasPrefix("--")
-          && (word.contains("y") || word.contains("qq"))
-    }
+    return quietLevel(arguments) > 1
+      || (arguments + settings).contains { word in
+        word.lowercased().contains("assume-yes") || word == "--yes"
+          || word.hasPrefix("-") && !word.hasPrefix("--")
+            && word.contains("y")
+      }
   }
 
   private func remove(_ packages: [String], _ system: inout System) {
@@ -137,7 +158,8 @@ struct Packages: ImageSpecificCommand {
   }
 
   private func install(
-    _ packages: [String], answer: String, _ isAlpine: Bool, _ system: inout System
+    _ packages: [String], answer: String, _ arguments: [String], _ isAlpine: Bool,
+    _ system: inout System
   ) throws(Halt) -> Int32 {
     let (base, isContainer) = (system.imageBase, system.machineName == nil)
     // Images bring no lists of packages: without `update` none is found.
@@ -175,7 +197,9 @@ struct Packages: ImageSpecificCommand {
         ?? (!programs.isEmpty && programs.allSatisfy { system.hasPackaged($0) })
       if !isPresent { new.append(package) }
     }
-    if !isAlpine {
+    // At this level apt prints nothing of its own and does not ask; dpkg still prints.
+    let isQuiet: Bool = Self.quietLevel(arguments) > (isAlpine ? 0 : 1)
+    if !isAlpine, !isQuiet {
       system.print(
         "Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done"
       )
@@ -187,7 +211,10 @@ struct Packages: ImageSpecificCommand {
           "The following NEW packages will be installed:\n  \(new.joined(separator: " "))")
       }
       system.print("0 upgraded, \(new.count) newly installed, 0 to remove and 0 not upgraded.")
-      if new.contains(where: RealPackages.hasDependencies) { try confirm(answer, &system) }
+      let recommends: Bool = !arguments.contains("--no-install-recommends")
+      if new.contains(where: { RealPackages.hasDependencies($0, withRecommended: recommends) }) {
+        try confirm(answer, &system)
+      }
     }
     let inert = new.filter { !isSimulated($0) && !RealPackages.isPassive($0) }
     if !inert.isEmpty {
@@ -216,6 +243,7 @@ struct Packages: ImageSpecificCommand {
       }
     }
     if isAlpine {
+      if isQuiet { return 0 }
       for (place, package) in new.enumerated() {
         system.print("(\(place + 1)/\(new.count)) Installing \(package)")
       }

@@ -19,7 +19,9 @@ enum RealPackages {
   static func isPassive(_ name: String) -> Bool { passive.contains(name) }
 
   /// True if apt installs other packages along with it on a minimal system, and therefore asks first.
-  static func hasDependencies(_ name: String) -> Bool { !standalone.contains(name) }
+  static func hasDependencies(_ name: String, withRecommended: Bool) -> Bool {
+    !standalone.contains(name) && (withRecommended || !recommending.contains(name))
+  }
 
   /// The programs of a package that is not simulated.
   static func programs(of name: String) -> [String] {
@@ -59,10 +61,17 @@ enum RealPackages {
   /// Packages whose dependencies a minimal Debian already has.
   private static let standalone: [String] = WordList.split(
     """
-    apt-transport-https bash bzip2 coreutils dos2unix dumb-init findutils gettext-base gosu grep
-    gzip less lsb-release lsof make net-tools netcat-traditional passwd psmisc sed sudo tar tini
-    traceroute tree tzdata unzip xz-utils
+    acl apparmor apt-transport-https apt-utils attr bash bash-completion bridge-utils bsdextrautils
+    btop busybox bzip2 coreutils cpio debian-archive-keyring dos2unix dumb-init e2fsprogs
+    etcd-client figlet findutils fzf gettext-base gosu grep gzip hey iperf iputils-tracepath less
+    lsb-release lz4 m4 make net-tools netcat-traditional ninja-build p7zip passwd patch pigz psmisc
+    pv ripgrep sed shellcheck stress sudo tar tini traceroute tree tzdata unzip util-linux
+    uuid-runtime whois xz-utils zstd
     """)
+
+  /// Packages that need nothing more either, but recommend others.
+  private static let recommending: [String] = WordList.split(
+    "neofetch runc sshpass wireguard-tools zip")
 
   /// Prefixes of libraries, modules and versioned packages.
   private static let families: [String] = WordList.split(

@@ -23,6 +23,10 @@ extension Arguments {
       if RealOptions.withoutEffect.contains(word) { long[word] = "\0" }
       if let letter, flags.contains(letter) || values.contains(letter) { long[word] = letter }
     }
+    for option in unknown where option.hasPrefix("--") {
+      let prefix: String = String(option.dropFirst(2))
+      if let word = real.expansion(of: prefix) { long[prefix] = long[word] }
+    }
     self.init(arguments, flags: flags, values: values, long: long)
   }
 
@@ -47,6 +51,9 @@ extension System {
     long: [String: Character] = [:], status: Int32 = 1, ignored: String = ""
   ) throws(Halt) -> Arguments {
     let options = Arguments(arguments, for: name, flags: flags, values: values, long: long)
+    for (letter, value) in options.options where flags.contains(letter) && !value.isEmpty {
+      note("\(name) -\(letter) (\(value))", kind: "ignored options")
+    }
     return try checked(options, of: name, status: status, ignored: ignored)
   }
 

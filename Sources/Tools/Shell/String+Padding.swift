@@ -15,3 +15,7 @@ extension String {
     return String(scalars)
   }
 }
+
+extension String {
+  var paddedForBase64: String { self + String(repeating: "=", count: (4 - utf8.count % 4) % 4) }
+}

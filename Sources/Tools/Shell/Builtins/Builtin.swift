@@ -37,6 +37,7 @@ extension Interpretation {
     let balance = balance(system)
     system.session.status = builtin == .exit || builtin == .return ? system.session.status : 0
     do throws(Halt) {
+      try system.screenOptions(arguments, of: builtin.rawValue)
       return try perform(builtin, arguments, frame, &system)
     } catch {
       guard case .exit(let status, let message) = error, !Self.isSpecial(builtin),

@@ -240,14 +240,18 @@ extension Interpretation {
     var options: [String] = []
     var rest = arguments[...]
     while let word = rest.first, word.hasPrefix("-"), word.count > 1 {
-      options.append(rest.removeFirst())
-      if ["-I", "-n", "-L", "-P", "-d"].contains(word), let value = rest.popFirst() {
+      rest.removeFirst()
+      options.append(word == "-i" || word == "--replace" ? "-I{}" : word)
+      let letters: Substring = word.dropFirst().drop { "r0tx".contains($0) }
+      if ["I", "n", "L", "P", "d", "-max-args", "-max-procs", "-delimiter"].contains(letters),
+        let value = rest.popFirst()
+      {
         options.append(value)
       }
     }
     let parsed = try system.options(
       options, of: "xargs", flags: "r0tx", values: "InLPd", ignored: "P")
-    let words = xargsWords(parsed)
+    let words = xargsWords(parsed, input.rest)
     let command = rest.isEmpty ? ["echo"] : Array(rest)
     if words.isEmpty, parsed.has("r") { return .next }
     var groups: [[String]]
@@ -256,6 +260,15 @@ extension Interpretation {
       for word in words {
         groups.append(command.map { part in part.replacing(mark, with: word) })
         try system.spend(bytes: groups[groups.count - 1].reduce(0) { $0 + $1.utf8.count })
+      }
+    } else if let size = try parsed.number("L"), size > 0, !parsed.has("0"), !parsed.has("d"),
+      !words.isEmpty
+    {
+      let lines: [[String]] = Lines.split(input.rest).map { xargsWords(parsed, $0) }.filter {
+        !$0.isEmpty
+      }
+      groups = stride(from: 0, to: lines.count, by: size).map {
+        command + lines[$0...].prefix(size).joined()
       }
     } else {
       let lines = try parsed.number("L")
@@ -279,23 +292,23 @@ extension Interpretation {
     return .next
   }
 
-  private func xargsWords(_ options: Arguments) -> [String] {
+  private func xargsWords(_ options: Arguments, _ text: String) -> [String] {
     if options.has("0") {
-      return input.rest.unicodeScalars.split(separator: "\0").map { String($0) }
+      return text.unicodeScalars.split(separator: "\0").map { String($0) }
     }
     if let mark = options["d"]?.unicodeScalars.first {
       let mark: Unicode.Scalar = options["d"] == "\\n" ? "\n" : mark
-      return input.rest.unicodeScalars.split(separator: mark).map { String($0) }
+      return text.unicodeScalars.split(separator: mark).map { String($0) }
     }
     if options["I"] != nil {
-      return Lines.split(input.rest).map { $0.withoutBlanks }.filter { !$0.isEmpty }
+      return Lines.split(text).map { $0.withoutBlanks }.filter { !$0.isEmpty }
     }
     var words: [String] = []
     var word = ""
     var hasWord = false
     var quote: Unicode.Scalar?
     var isEscaped = false
-    for scalar in input.rest.unicodeScalars {
+    for scalar in text.unicodeScalars {
       if isEscaped {
         word.unicodeScalars.append(scalar)
         isEscaped = false

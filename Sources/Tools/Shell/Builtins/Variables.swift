@@ -44,6 +44,7 @@ extension Interpretation {
       let name = String(word[..<(sign ?? word.endIndex)])
       if word.hasPrefix("-") { throw system.unsimulated("\(builtin.rawValue) \(word)", status: 2) }
       guard isName(name) else { throw .exit(2, "\(place): export: \(name): bad variable name") }
+      if builtin != .export { makeLocal(name, &system) }
       if let sign {
         system.session.variables[name] = String(word[word.index(after: sign)...])
       }
@@ -90,7 +91,9 @@ extension Interpretation {
 
   mutating func set(_ arguments: [String], _ system: inout System) throws(Halt) {
     if arguments.isEmpty {
-      for (name, text) in system.session.variables { system.print("\(name)=\(shellQuoted(text))") }
+      for (name, text) in system.session.variables where !name.contains(" ") {
+        system.print("\(name)=\(shellQuoted(text))")
+      }
       return
     }
     var rest = arguments[...]

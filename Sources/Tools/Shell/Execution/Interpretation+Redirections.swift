@@ -26,7 +26,18 @@ extension Interpretation {
   private mutating func redirect(
     _ redirection: Redirection, to target: String, _ system: inout System
   ) throws(Halt) -> Bool {
+    if isBash(system), redirection.operator != "<<<",
+      let device = ["/dev/tcp", "/dev/udp"].first(where: { target.hasPrefix($0 + "/") })
+    {
+      system.note(device)
+      system.printError("bash: \(target): not supported")
+      return false
+    }
     switch redirection.operator {
+    case ">&"
+    where !isDash(system) && redirection.descriptor == nil && Int(target) == nil && target != "-":
+      return try redirect(
+        Redirection(operator: "&>", target: redirection.target), to: target, &system)
     case "<<<":
       guard isBash(system) else {
         throw .exit(2, "\(place): Syntax error: redirection unexpected")
@@ -102,8 +113,8 @@ extension Interpretation {
     }
     switch path {
     case "/dev/null": return .nowhere
-    case "/dev/stdout", "/proc/1/fd/1", "/proc/self/fd/1": return system.outputSink
-    case "/dev/stderr", "/proc/1/fd/2", "/proc/self/fd/2": return system.errorSink
+    case "/dev/stdout", "/dev/fd/1", "/proc/1/fd/1", "/proc/self/fd/1": return system.outputSink
+    case "/dev/stderr", "/dev/fd/2", "/proc/1/fd/2", "/proc/self/fd/2": return system.errorSink
     case "": return refuse(.missing)
     default: break
     }

@@ -19,7 +19,10 @@ extension Interpretation {
         try assign(assignment, &system)
         continue
       }
-      values.append((assignment.name, try text(assignment.value, &system)))
+      let value: String = try text(assignment.value, &system)
+      values.append((assignment.name, value))
+      // In `a=1 b=$a`, each assignment sees those before it.
+      if words.isEmpty { try assign(assignment.name, value, &system) }
     }
     if system.session.isTracing {
       let shown = values.map { "\($0.name)=\(traced($0.value))" } + fields.map(traced)
@@ -168,6 +171,7 @@ extension Interpretation {
     _ name: String, _ arguments: [String], _ system: inout System
   ) throws(Halt) -> Int32 {
     if let command = shell.command(FilePath.plain(name)), hasProgram(name, &system) {
+      try system.screenOptions(arguments, of: command.name)
       return try run(command, arguments, &system)
     }
     // The image's own: `nginx -s reload`.
@@ -208,6 +212,7 @@ extension Interpretation {
     documents = function.documents
     var flow = Flow.next
     for statement in function.body { flow = try run(statement, &system) }
+    restoreLocals(&system)
     documents = before
     path.removeLast()
     calls -= 1

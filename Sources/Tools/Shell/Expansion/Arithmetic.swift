@@ -8,11 +8,17 @@ struct Arithmetic {
   private let text: [Unicode.Scalar]
   private var position = 0
   private var depth = 0
+  /// Positive within an operand that `&&`, `||` or `?:` does not evaluate.
+  private var skipping: Int = 0
+  /// The number of variables whose values were evaluated as expressions.
+  private var expansions: Int = 0
+  private let dialect: Dialect
   private let lookUp: (String) -> String?
   /// The assignments that the expression makes, in order.
   private(set) var assignments: [(name: String, value: Int64)] = []
 
-  init(_ text: String, lookUp: @escaping (String) -> String?) {
+  init(_ text: String, dialect: Dialect, lookUp: @escaping (String) -> String?) {
+    self.dialect = dialect
     self.text = Array(text.unicodeScalars)
     self.lookUp = lookUp
   }
@@ -65,22 +71,29 @@ struct Arithmetic {
     if let (name, sign) = assignmentStart() {
       let right = try ternary()
       let value = sign.isEmpty ? right : try apply(sign, number(of: name), right)
-      assignments.append((name, value))
+      assign(name, value)
       return value
     }
     let condition = try binary(0)
     guard takes("?") else { return condition }
+    if condition == 0 { skipping += 1 }
     let first = try ternary()
+    skipping += condition == 0 ? -1 : 1
     guard takes(":") else { throw Failure(message: "arithmetic expression: expecting ':'") }
     let second = try ternary()
+    if condition != 0 { skipping -= 1 }
     return condition != 0 ? first : second
+  }
+
+  private mutating func assign(_ name: String, _ value: Int64) {
+    if skipping == 0 { assignments.append((name, value)) }
   }
 
   /// `name =`, `name +=` at this place.
   private mutating func assignmentStart() -> (name: String, sign: String)? {
     let start = position
     if let name = name() {
-      for sign in ["+", "-", "*", "/", "%", ""]
+      for sign in ["+", "-", "*", "/", "%", "<<", ">>", "&", "|", "^", ""]
       where takes(sign + "=", not: sign.isEmpty ? "=" : "") {
         return (name, sign)
       }
@@ -108,18 +121,39 @@ struct Arithmetic {
   ]
 
   private mutating func binary(_ level: Int) throws(Failure) -> Int64 {
-    guard level < Self.levels.count else { return try unary() }
+    guard level < Self.levels.count else { return try power() }
     var left = try binary(level + 1)
     repeating: while true {
       for (sign, followers) in Self.levels[level] where takes(sign, not: followers) {
-        left = try apply(sign, left, try binary(level + 1))
+        let isSkipped: Bool = sign == "&&" && left == 0 || sign == "||" && left != 0
+        if isSkipped { skipping += 1 }
+        let right: Int64 = try binary(level + 1)
+        if isSkipped { skipping -= 1 }
+        left = try apply(sign, left, right)
         continue repeating
       }
       return left
     }
   }
 
+  /// `**`, which groups from the right. dash lacks it.
+  private mutating func power() throws(Failure) -> Int64 {
+    var base: Int64 = try unary()
+    guard dialect != .dash, takes("**") else { return base }
+    depth += 1
+    defer { depth -= 1 }
+    var exponent: Int64 = try power()
+    guard exponent >= 0 || skipping > 0 else { throw Failure(message: "exponent less than 0") }
+    var result: Int64 = 1
+    while exponent > 0 {
+      if exponent & 1 == 1 { result &*= base }
+      (base, exponent) = (base &* base, exponent >> 1)
+    }
+    return result
+  }
+
   private func apply(_ sign: String, _ left: Int64, _ right: Int64) throws(Failure) -> Int64 {
+    if skipping > 0 { return 0 }
     switch sign {
     case "+": return left &+ right
     case "-": return left &- right
@@ -152,7 +186,7 @@ struct Arithmetic {
     let start = position
     if let step = step(), let name = name() {
       let value = try number(of: name) &+ step
-      assignments.append((name, value))
+      assign(name, value)
       return value
     }
     position = start
@@ -160,7 +194,8 @@ struct Arithmetic {
     if takes("-") { return 0 &- (try unary()) }
     if takes("+") { return try unary() }
     if takes("(") {
-      let value = try ternary()
+      var value = try ternary()
+      while takes(",") { value = try ternary() }
       guard takes(")") else { throw Failure(message: "arithmetic expression: expecting ')'") }
       return value
     }
@@ -170,7 +205,7 @@ struct Arithmetic {
       guard takes("]") else { throw unexpected() }
     }
     let value = try number(of: name)
-    if let step = step() { assignments.append((name, value &+ step)) }
+    if let step = step() { assign(name, value &+ step) }
     return value
   }
 
@@ -179,12 +214,21 @@ struct Arithmetic {
     takes("++", not: "0123456789") ? 1 : takes("--", not: "0123456789") ? -1 : nil
   }
 
-  private func number(of name: String) throws(Failure) -> Int64 {
+  private mutating func number(of name: String) throws(Failure) -> Int64 {
     if let value = assignments.last(where: { $0.name == name })?.value { return value }
     let text = lookUp(name) ?? ""
-    if text.isEmpty { return 0 }
-    guard let number = Int64(text) else { throw Failure(message: "Illegal number: \(text)") }
-    return number
+    if text.isEmpty || skipping > 0 { return 0 }
+    if let number = Int64(text) { return number }
+    guard dialect != .dash, text.utf8.count < 200 else {
+      throw Failure(message: "Illegal number: \(text)")
+    }
+    // In bash and ash, a value is itself an expression.
+    guard expansions < 20 else { throw Failure(message: "expression recursion level exceeded") }
+    var inner: Arithmetic = Arithmetic(text, dialect: dialect, lookUp: lookUp)
+    (inner.depth, inner.expansions, inner.assignments) = (depth, expansions + 1, assignments)
+    let value: Int64 = try inner.value()
+    (expansions, assignments) = (inner.expansions, inner.assignments)
+    return value
   }
 
   private mutating func literal() throws(Failure) -> Int64 {
@@ -195,7 +239,11 @@ struct Arithmetic {
     }
     guard !digits.isEmpty else { throw missing() }
     var number: Int64?
-    if digits.lowercased().hasPrefix("0x") {
+    if dialect != .dash, let radix = Int(digits), (2...36).contains(radix), takes("#") {
+      let rest: ArraySlice<Unicode.Scalar> = text[position...].prefix(while: isNamePart)
+      position += rest.count
+      number = Int64(String(scalars: rest), radix: radix)
+    } else if digits.lowercased().hasPrefix("0x") {
       number = Int64(digits.dropFirst(2), radix: 16)
     } else if digits.count > 1, digits.hasPrefix("0") {
       number = Int64(digits, radix: 8)
@@ -214,14 +262,15 @@ extension Interpretation {
     // Each operand is looked at for every operator.
     try system.spend(10 * text.utf8.count)
     var drawn: [String] = []
-    for name in text.unicodeScalars.split(whereSeparator: { !isNamePart($0) })
-    where String(name) == "RANDOM" {
-      if let number = try random(&system) { drawn.append(number) }
+    var provided: [String: String] = [:]
+    for name in text.unicodeScalars.split(whereSeparator: { !isNamePart($0) }).map(String.init) {
+      if name == "RANDOM", let number = try random(&system) { drawn.append(number) }
+      provided[name] = shellVariable(name, &system)
     }
     let snapshot = system
     let look = self
-    var sum = Arithmetic(text) {
-      ($0 == "RANDOM" ? drawn.popLast() : nil) ?? look.variable($0, snapshot)
+    var sum = Arithmetic(text, dialect: system.dialect) {
+      ($0 == "RANDOM" ? drawn.popLast() : nil) ?? provided[$0] ?? look.variable($0, snapshot)
     }
     do {
       let result = try sum.value()

@@ -44,6 +44,7 @@ extension Interpretation {
   mutating func list(_ parameter: Parameter, _ system: inout System) throws(Halt) -> [String] {
     var texts = system.session.arguments
     if parameter.index != nil {
+      if let text = shellVariable(parameter.name, &system) { return [text] }
       texts = try indices(of: parameter.name, &system).map {
         parameter.isIndices
           ? String($0)

@@ -35,6 +35,7 @@ extension Interpretation {
     -> String?
   {
     if parameter.name == "RANDOM", let text = try random(&system) { return text }
+    if let text = shellVariable(parameter.name, &system) { return text }
     let index = parameter.listSign == nil ? parameter.index : nil
     return variable(try element(index, of: parameter.name, &system), system)
   }
@@ -112,6 +113,19 @@ extension Interpretation {
   mutating func substitute(
     _ program: Program, _ system: inout System
   ) throws(Halt) -> String {
+    var program: Program = program
+    // `$(<FILE)` is bash's short form of `$(cat FILE)`.
+    if isBash(system), program.items.count == 1, var operand = program.items[0].operands.first,
+      case .simple(let assignments, let words)? = operand.pipeline.stages.first?.kind,
+      assignments.isEmpty, words.isEmpty,
+      operand.pipeline.stages[0].redirections.map(\.operator) == ["<"]
+    {
+      var pipeline: Pipeline = operand.pipeline
+      pipeline.stages[0].kind = .simple(
+        assignments: [], words: [Word(parts: [.text("cat", isQuoted: false)])])
+      operand = Item.Operand(runsOnSuccess: nil, pipeline: pipeline)
+      program.items[0].operands[0] = operand
+    }
     var text = try output(of: program, &system).unicodeScalars
     while text.last == "\n" { text.removeLast() }
     return String(text)

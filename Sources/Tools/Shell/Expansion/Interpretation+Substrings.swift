@@ -51,6 +51,13 @@ extension Interpretation {
     if field.scalars.isEmpty, sign.last == "/" { return scalars }
     let glob = Glob(field)
     let new = Array(try text(parameter.second ?? Word(), &system).unicodeScalars)
+    if isBash(system),
+      parameter.second?.parts.contains(where: {
+        if case .text(let text, false) = $0 { text.contains("&") } else { false }
+      }) == true
+    {
+      system.note("bash ${NAME/PATTERN/&}")
+    }
     // Without a star, a match is no longer than its pattern.
     let longest = field.scalars.contains("*") ? scalars.count : field.scalars.count
     var (result, start): ([Unicode.Scalar], Int) = ([], 0)

@@ -47,7 +47,7 @@ extension Interpretation {
       switch part {
       case .text(let text, let isQuoted):
         var text = text
-        if place == 0, !isQuoted { text = tilde(text, system, &current) }
+        if place == 0, !isQuoted { text = tilde(text, &system, &current) }
         // The word within `${x:-word}` is split as a value would be.
         if isInner, !isQuoted {
           add(text, false, splitting, &fields, &current, system)
@@ -67,7 +67,10 @@ extension Interpretation {
           // Quotes around an empty list make no field.
           if texts.isEmpty, sign == "@", word.parts.count == 2 { current.isKept = false }
           spread(
-            sign == "*" && isQuoted ? [texts.joined(separator: " ")] : texts, isQuoted, splitting,
+            sign == "*" && isQuoted
+              ? [
+                texts.joined(separator: String((system.session.variables["IFS"] ?? " ").prefix(1)))
+              ] : texts, isQuoted, splitting,
             &fields, &current, system)
           continue
         }
@@ -104,12 +107,17 @@ extension Interpretation {
   }
 
   /// `~` at a word's start is the home folder.
-  private func tilde(_ text: String, _ system: System, _ current: inout Field) -> String {
-    guard text == "~" || text.hasPrefix("~/"), let home = system.session.variables["HOME"] else {
+  private func tilde(_ text: String, _ system: inout System, _ current: inout Field) -> String {
+    guard text.hasPrefix("~") else { return text }
+    let name: String = String(text.dropFirst().prefix { $0 != "/" })
+    let variable: String? =
+      name.isEmpty ? "HOME" : isBash(system) ? ["+": "PWD", "-": "OLDPWD"][name] : nil
+    guard let home = variable.flatMap({ system.session.variables[$0] }) else {
+      if isName(name), (try? system.readAccounts().find(name)) != nil { system.note("~" + name) }
       return text
     }
     current.append(home, quoted: true)
-    return String(text.dropFirst())
+    return String(text.dropFirst(1 + name.count))
   }
 
   /// Adds a value, in fields where blanks stand in it unquoted.

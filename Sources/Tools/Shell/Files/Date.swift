@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Resources
 import Simulation
 import Tree
@@ -10,40 +11,30 @@ struct Date: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    var format = "%a %b %e %H:%M:%S UTC %Y"
+    let options: Arguments = try system.checked(
+      Arguments(
+        arguments.map(Self.withPrecision), for: name, flags: "uR", values: "dsI3",
+        long: ["rfc-3339": "3", "rfc-2822": "R", "rfc-822": "R"]), of: name)
     let now = system.now()
     var seconds = now.unixSeconds
-    var setsClock = false
-    var rest = arguments[...]
-    while let word = rest.popFirst() {
-      switch word {
-      case "-u", "--utc", "--universal": break
-      case "-R": format = "%a, %d %b %Y %H:%M:%S +0000"
-      case "-Iseconds", "-Is", "--iso-8601=seconds": format = "%Y-%m-%dT%H:%M:%S+00:00"
-      case "-I", "--iso-8601": format = "%Y-%m-%d"
-      case "-d", "--date", "-s", "--set":
-        let text = rest.popFirst() ?? ""
-        guard let number = Self.seconds(text, now: now.unixSeconds), number.magnitude < 1 << 38
-        else {
-          throw .exit(1, "date: invalid date ‘\(text)’")
-        }
-        setsClock = setsClock || word == "-s" || word == "--set"
-        seconds = number
-      default:
-        if word.hasPrefix("+") {
-          format = String(word.dropFirst())
-        } else if word.hasPrefix("-") {
-          let option = word.hasPrefix("--") ? word.prefix { $0 != "=" } : word.prefix(2)
-          throw system.rejection(
-            of: String(option), by: name, "date: invalid option -- '\(word.dropFirst())'")
-        } else {
-          throw .exit(1, "date: invalid date ‘\(word)’")
-        }
+    let setsClock: Bool = options.has("s")
+    if let text = options["s"] ?? options["d"] {
+      switch DateInput.parse(text, now: seconds, isBusybox: system.imageBase.isBusybox) {
+      case .time(let time): seconds = time
+      case .invalid: throw .exit(1, "date: invalid date ‘\(text)’")
+      case .unsupported: throw system.unsimulated("date -d '\(text)'")
       }
+    }
+    let format: String = try format(options, &system)
+    if !options.has("u"), let zone = system.session.environment["TZ"],
+      !["", "UTC", "UTC0", "Etc/UTC"].contains(zone)
+    {
+      system.note("TZ=\(zone) date", kind: "ignored options")
     }
     let status = setsClock ? setClock(&system) : 0
     let micro = now.microseconds % 1_000_000
-    system.print(Self.text(format, seconds, microseconds: micro))
+    let isGiven: Bool = setsClock || options.has("d")
+    system.print(Self.text(format, seconds, microseconds: isGiven ? 0 : micro))
     return status
   }
 
@@ -57,20 +48,49 @@ struct Date: Command {
     return isBusybox ? 0 : 1
   }
 
-  /// Reads `now`, `@0`, `2030-01-01 12:00`, `19 APR 2012 11:14:00`, or a day or a time alone.
-  private static func seconds(_ text: String, now: Int64) -> Int64? {
-    if text == "now" { return now }
-    if text.hasPrefix("@") { return Int64(text.dropFirst()) }
-    var words = text.lowercased().split(separator: " ").map(String.init)
-    var time = words.last?.contains(":") == true ? words.removeLast() : "00:00"
-    if time.count == 5 { time += ":00" }
-    let months = "jan feb mar apr may jun jul aug sep oct nov dec".split(separator: " ")
-    if words.count == 3, let month = months.firstIndex(of: words[1].prefix(3)) {
-      words = [words[2], String(month + 1), words[0]].map { $0.leftPadded(to: 2, with: "0") }
+  /// Gives `-I` its default precision, because its value is optional.
+  private static func withPrecision(_ word: String) -> String {
+    word == "--iso-8601" ? "-Idate" : word == "-I" || word == "-uI" ? word + "date" : word
+  }
+
+  private static let precisions: KeyValuePairs<String, String> = [
+    "date": "%F", "hours": "%FT%H+00:00", "minutes": "%FT%R+00:00", "seconds": "%FT%T+00:00",
+    "ns": "%FT%T,%N+00:00",
+  ]
+
+  private func format(_ options: Arguments, _ system: inout System) throws(Halt) -> String {
+    if let word = options.operands.first {
+      guard word.hasPrefix("+") else {
+        if word.count >= 8, word.allSatisfy({ $0.isWholeNumber || $0 == "." }) {
+          throw system.unsimulated("date MMDDhhmm")
+        }
+        throw .exit(1, "date: invalid date ‘\(word)’")
+      }
+      let format: String = word.dropFirst().replacing("%:z", with: "+00:00").replacing(
+        "%r", with: "%I:%M:%S %p"
+      ).description
+      for part in format.replacing("%%", with: "").split(
+        separator: "%", omittingEmptySubsequences: false
+      ).dropFirst() {
+        let conversion: Substring = part.trimmingPrefix("-")
+        if let letter = conversion.first, "CEGOPUVWXgklqx_^#:0123456789".contains(letter),
+          conversion.dropFirst().first != "N"
+        {
+          system.note("date +%\(letter)")
+        }
+      }
+      return format
     }
-    let day =
-      words.isEmpty ? Self.text("%Y-%m-%d", now, microseconds: 0) : words.joined(separator: "-")
-    return (try? Timestamp(parsing: "\(day)T\(time)Z"))?.seconds
+    guard let precision = options["I"] ?? options["3"] else {
+      return options.has("R") ? "%a, %d %b %Y %T +0000" : "%a %b %e %T UTC %Y"
+    }
+    guard let format = Self.precisions.first(where: { $0.key.hasPrefix(precision) })?.value else {
+      throw .exit(
+        1,
+        "date: invalid argument ‘\(precision)’ for ‘--\(options.has("I") ? "iso-8601" : "rfc-3339")’"
+      )
+    }
+    return options.has("I") ? format : format.replacing("FT", with: "F ").replacing(",", with: ".")
   }
 
   static func text(_ format: String, _ seconds: Int64, microseconds: Int64) -> String {

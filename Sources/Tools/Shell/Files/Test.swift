@@ -22,6 +22,9 @@ struct Test: Command {
     var depth = 0
     let result = try or(&words, &depth, &system)
     guard words.isEmpty else {
+      if name == "[[", words.first == "(" {
+        throw system.unsimulated("bash [[ @(PATTERN) ]]", status: 2)
+      }
       throw .exit(2, "\(name): \(words.first ?? ""): unexpected operator")
     }
     return result ? 0 : 1
@@ -52,7 +55,7 @@ struct Test: Command {
   }
 
   private static let binaries = [
-    "=", "==", "!=", "=~", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "<", ">", "-nt", "-ot",
+    "=", "==", "!=", "=~", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "<", ">", "-nt", "-ot", "-ef",
   ]
 
   private func primary(
@@ -84,6 +87,13 @@ struct Test: Command {
     case "-e", "-f", "-d", "-s", "-r", "-w", "-x", "-L", "-h":
       words.removeFirst()
       return try file(first, word, &system)
+    case "-v" where system.dialect == .bash:
+      words.removeFirst()
+      return system.session.variables[word] != nil
+    case "-b", "-c", "-g", "-G", "-k", "-N", "-O", "-p", "-S", "-u":
+      words.removeFirst()
+      if try file("-e", word, &system) { system.note("test " + first) }
+      return false
     case "-t":
       words.removeFirst()
       return system.context.isTerminal
@@ -133,8 +143,16 @@ struct Test: Command {
       } catch { throw .exit(2, "\(name): \(error.message)") }
     case "<": return left.precedes(right)
     case ">": return right.precedes(left)
-    case "-nt", "-ot": return false
+    case "-nt", "-ot", "-ef": throw system.unsimulated("test " + sign, status: 2)
     default: break
+    }
+    if name == "[[", Int64(left.withoutBlanks) == nil || Int64(right.withoutBlanks) == nil,
+      system.dialect == .bash
+    {
+      if left.isEmpty || right.isEmpty {
+        return try compare(left.isEmpty ? "0" : left, sign, right.isEmpty ? "0" : right, &system)
+      }
+      throw system.unsimulated("bash [[ EXPRESSION \(sign) EXPRESSION ]]", status: 2)
     }
     guard let first = Int64(left.withoutBlanks) else {
       throw .exit(2, "\(name): Illegal number: \(left)")

@@ -13,7 +13,7 @@ struct Texts {
     for name in names {
       // /dev/zero never ends, so a program that buffers it grows until the kernel kills it.
       if system.absolute(name) == "/dev/zero" { throw try system.exhaustMemory() }
-      if name == "-" {
+      if name == "-" || name == "/dev/stdin" {
         all.append((name, input))
         continue
       }
@@ -39,7 +39,12 @@ struct Texts {
     if system.imageBase.isBusybox {
       return "\(program): can't open '\(name)': \(reason)"
     }
-    return "\(program): \(name): \(reason)"
+    switch program {
+    case "head", "tail": return "\(program): cannot open '\(name)' for reading: \(reason)"
+    case "sed": return "sed: can't read \(name): \(reason)"
+    case "sort": return "sort: cannot read: \(name): \(reason)"
+    default: return "\(program): \(name): \(reason)"
+    }
   }
 
   var joined: String { all.map(\.text).joined() }

@@ -23,9 +23,16 @@ struct Awk: IncrementalCommand {
     var run = AwkRun(rules, separator: options["F"], system.effort)
     for word in options.all("v") {
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-      if parts.count == 2 { run.variables[String(parts[0])] = .text(String(parts[1])) }
+      if parts.count == 2 {
+        run.variables[String(parts[0])] = .input(
+          Escapes.decode(String(parts[1]), octalNeedsZero: false).text)
+      }
     }
     let files = Array(options.operands.dropFirst())
+    if files.contains(where: { $0.contains("=") && isName(String($0.prefix { $0 != "=" })) }) {
+      throw system.unsimulated("awk NAME=VALUE without -v", status: 2)
+    }
+    if run.variables["RS"] != nil { throw system.unsimulated("awk RS", status: 2) }
     run.begin()
     var status: Int32 = 0
     if run.readsInput {

@@ -136,6 +136,7 @@ struct AwkReader {
     var rules: [AwkRule] = []
     skipEnds()
     while token != .end {
+      if token == .name("function") { throw unsupported("function") }
       var pattern = AwkRule.Pattern.always
       if takes(name: "BEGIN") {
         pattern = .begin
@@ -216,9 +217,7 @@ struct AwkReader {
       items.append(try expression())
       guard takes(",") else { break }
     }
-    if token == .sign(">") {
-      throw unsupported("print >")
-    }
+    for sign in [">", "|"] where token == .sign(sign) { throw unsupported("print " + sign) }
     return items
   }
 
@@ -229,6 +228,8 @@ struct AwkReader {
     defer { depth -= 1 }
     guard depth < 60 else { throw failure("too many levels of nesting") }
     let left = try or()
+    if token == .sign("^") { throw unsupported("^") }
+    if token == .name("in") { throw unsupported("in") }
     if takes("?") {
       let first = try expression()
       try expect(":")
@@ -347,7 +348,8 @@ struct AwkReader {
       }
       if [
         "close", "cos", "exp", "getline", "gsub", "log", "match", "rand", "sin", "split", "sprintf",
-        "sqrt", "srand", "strftime", "sub", "system", "systime",
+        "sqrt", "srand", "strftime", "sub", "system", "systime", "atan2", "fflush", "gensub",
+        "ARGC", "CONVFMT", "FILENAME", "FNR", "IGNORECASE", "OFMT", "RS",
       ].contains(name) {
         throw unsupported(name)
       }

@@ -15,6 +15,7 @@ struct Cat: IncrementalCommand {
       ignored: "seTtv")
     let texts = try Texts(options.operands, input: input, of: name, &system)
     var text = texts.joined
+    if options.has("A") { text = String(decoding: text.utf8.flatMap(Self.visible), as: UTF8.self) }
     if options.has("n") || options.has("b") || options.has("E") || options.has("A") {
       var number = 0
       var result = ""
@@ -30,6 +31,14 @@ struct Cat: IncrementalCommand {
     }
     if !text.isEmpty { system.print(text, terminator: "") }
     return texts.status
+  }
+
+  /// A byte in the `^` and `M-` notation of `-A`.
+  private static func visible(_ byte: UInt8) -> [UInt8] {
+    let low: UInt8 = byte & 127
+    if byte == 10 { return [byte] }
+    return (byte > 127 ? Array("M-".utf8) : [])
+      + (low < 32 || low == 127 ? [UInt8(ascii: "^"), low ^ 64] : [low])
   }
 
   func progress(_ arguments: [String], input: String) -> FilterProgress? {

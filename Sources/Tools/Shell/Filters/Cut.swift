@@ -7,10 +7,10 @@ struct Cut: IncrementalCommand {
 
   private func parse(_ arguments: [String]) -> Arguments {
     Arguments(
-      arguments, for: name, flags: "sn", values: "dfcb",
+      arguments, for: name, flags: "sn!", values: "dfcb,",
       long: [
         "delimiter": "d", "fields": "f", "characters": "c", "bytes": "b", "only-delimited": "s",
-        "output-delimiter": "o", "complement": "C",
+        "output-delimiter": ",", "complement": "!",
       ])
   }
 
@@ -31,13 +31,19 @@ struct Cut: IncrementalCommand {
         1,
         "cut: the delimiter must be a single character\nTry 'cut --help' for more information.")
     }
+    if options.has(","), !options.has("f") {
+      system.note("cut --output-delimiter without -f", kind: "ignored options")
+    }
+    let isComplement: Bool = options.has("!")
     let texts = try Texts(options.operands, input: input, of: name, &system)
     for line in texts.lines {
       try system.spend(line.utf8.count * (8 + ranges.count) / 64)
       guard options["f"] != nil else {
         var kept = String.UnicodeScalarView()
         for (place, scalar) in line.unicodeScalars.enumerated()
-        where ranges.contains(where: { $0.contains(place + 1) }) { kept.append(scalar) }
+        where ranges.contains(where: { $0.contains(place + 1) }) != isComplement {
+          kept.append(scalar)
+        }
         system.print(String(kept))
         continue
       }
@@ -47,9 +53,9 @@ struct Cut: IncrementalCommand {
         continue
       }
       let chosen = fields.enumerated().filter { place, _ in
-        ranges.contains { $0.contains(place + 1) }
+        ranges.contains { $0.contains(place + 1) } != isComplement
       }
-      system.print(chosen.map { String($0.element) }.joined(separator: delimiter))
+      system.print(chosen.map { String($0.element) }.joined(separator: options[","] ?? delimiter))
     }
     return texts.status
   }

@@ -1,4 +1,5 @@
 import Cluster
+import Files
 import Getopt
 import Patterns
 
@@ -12,6 +13,7 @@ struct Grep: IncrementalCommand {
     "quiet": "q", "silent": "q", "after-context": "A", "before-context": "B", "context": "C",
     "regexp": "e", "max-count": "m", "files-with-matches": "l", "no-filename": "h",
     "with-filename": "H", "line-regexp": "x", "recursive": "r", "basic-regexp": "G",
+    "include": "+", "exclude": "!", "exclude-dir": "/",
   ]
 
   private func parse(_ arguments: [String]) -> Arguments {
@@ -21,7 +23,7 @@ struct Grep: IncrementalCommand {
         ? "-C" + word.dropFirst() : word
     }
     return Arguments(
-      words, for: name, flags: "ivcnEFowqlLhHxsrGzaI", values: "ABCem", long: Self.long)
+      words, for: name, flags: "ivcnEFPowqlLhHxsrRGzaI", values: "ABCem+!/", long: Self.long)
   }
 
   /// The compiled search patterns.
@@ -75,38 +77,76 @@ struct Grep: IncrementalCommand {
       }
       patterns = [operands.removeFirst()]
     }
-    let search = try compile(patterns, options)
-    if options.has("r"), operands.isEmpty { operands = ["."] }
-    let files = options.has("r") ? try tree(operands, &system) : operands
+    let search = try compile(patterns, options, &system)
+    let isRecursive: Bool = options.has("r") || options.has("R")
+    var files: [String] =
+      isRecursive ? try tree(operands.isEmpty ? ["."] : operands, options, &system) : operands
+    let hasSeveral: Bool = operands.count > 1 || files != operands
+    if isRecursive, operands.isEmpty { files = files.map { String($0.trimmingPrefix("./")) } }
+    files.removeAll {
+      Self.matches($0, options.all("!")) || options.has("+") && !Self.matches($0, options.all("+"))
+    }
+    if files.isEmpty, isRecursive || !operands.isEmpty { return 1 }
+    let errorSink: Sink = system.errorSink
+    if options.has("s") { system.errorSink = .nowhere }
+    defer { system.errorSink = errorSink }
     let texts = try Texts(files, input: input, of: name, &system)
-    let isNamed = options.has("H") || options.has("r") || (files.count > 1 && !options.has("h"))
+    let isNamed = options.has("H") || hasSeveral && !options.has("h")
     var hasMatch = false
     for (file, text) in texts.all {
       let label = file == "-" ? "(standard input)" : file
       let found = try report(
-        Lines.split(text), search, options, isNamed ? label : "", label, &system)
+        Lines.split(text), search, options, isNamed ? label : "", label, followsMatch: hasMatch,
+        &system)
       hasMatch = hasMatch || found
     }
     if texts.hasFailed, !(options.has("q") && hasMatch) { return 2 }
     return hasMatch ? 0 : 1
   }
 
-  private func compile(_ patterns: [String], _ options: Arguments) throws(Halt) -> Search {
+  private func compile(_ patterns: [String], _ options: Arguments, _ system: inout System)
+    throws(Halt) -> Search
+  {
+    if system.imageBase.isBusybox {
+      if options.has("P") { throw .exit(2, "grep: invalid option -- 'P'") }
+      if let option = options.options.first(where: { "+!/".contains($0.letter) }) {
+        let word: String =
+          option.letter == "+" ? "include" : option.letter == "!" ? "exclude" : "exclude-dir"
+        throw .exit(2, "grep: unrecognized option '--\(word)'")
+      }
+    }
+    let syntax: Expression.Syntax =
+      options.has("P") ? .perl : options.has("E") || name == "egrep" ? .extended : .basic
     var search = Search(isWord: options.has("w"), isLine: options.has("x"))
     for pattern in patterns.flatMap({ Lines.parts($0) }) {
+      if syntax == .perl,
+        let feature = ["\\K", "\\Q", "(?<=", "(?<!"].first(where: { pattern.contains($0) })
+      {
+        throw system.unsimulated("grep -P " + feature, status: 2)
+      }
       do throws(Expression.Failure) {
         search.expressions.append(
-          options.has("F")
+          options.has("F") || name == "fgrep"
             ? try Regex(literal: pattern, foldsCase: options.has("i"))
-            : try Regex(pattern, extended: options.has("E"), foldsCase: options.has("i")))
+            : try Regex(pattern, syntax, foldsCase: options.has("i")))
       } catch {
+        if error.message.hasPrefix("back-references") {
+          system.note("\(name) with back-references")
+        }
         throw .exit(2, "\(name): \(error.message)")
       }
     }
     return search
   }
 
-  private func tree(_ paths: [String], _ system: inout System) throws(Halt) -> [String] {
+  /// True if a glob matches the last component of the path.
+  private static func matches(_ path: String, _ globs: [String]) -> Bool {
+    globs.contains { Glob($0).matches(Array(FilePath.split(path).name.unicodeScalars)) }
+  }
+
+  private func tree(_ paths: [String], _ options: Arguments, _ system: inout System) throws(Halt)
+    -> [String]
+  {
     var files: [String] = []
     for path in paths {
       try system.spend(20)
@@ -114,18 +154,20 @@ struct Grep: IncrementalCommand {
         files.append(path)
         continue
       }
-      let prefix = path == "." ? "" : path.hasSuffix("/") ? path : path + "/"
+      if path != ".", Self.matches(path, options.all("/")) { continue }
+      let prefix = path.hasSuffix("/") ? path : path + "/"
       let inner = names.map { prefix + $0 }.filter {
-        !system.isLink($0) && system.absolute($0) != "/dev/zero"
+        (!system.isLink($0) || options.has("R") && system.known($0) != .folder)
+          && system.absolute($0) != "/dev/zero"
       }
-      files += try tree(inner, &system)
+      files += try tree(inner, options, &system)
     }
     return files
   }
 
   private func report(
     _ lines: [String], _ search: Search, _ options: Arguments, _ label: String, _ file: String,
-    _ system: inout System
+    followsMatch: Bool, _ system: inout System
   ) throws(Halt) -> Bool {
     let limit = try options.number("m") ?? .max
     let context = try options.number("C") ?? 0
@@ -161,7 +203,9 @@ struct Grep: IncrementalCommand {
         continue
       }
       let start = max(printed + 1, number - before)
-      if before + after > 0, printed >= 0, start > printed + 1 { system.print("--") }
+      if before + after > 0, printed >= 0 ? start > printed + 1 : followsMatch {
+        system.print("--")
+      }
       for place in start..<number { system.print(prefix(place, "-") + lines[place]) }
       system.print(prefix(number, ":") + line)
       printed = number

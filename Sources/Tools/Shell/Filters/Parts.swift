@@ -107,7 +107,7 @@ struct Hexdump: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
-      arguments, of: name, flags: name == "xxd" ? "pu" : "Cv", values: "nls")
+      arguments, of: name, flags: name == "xxd" ? "pu" : "Cv", values: "nls", ignored: "su")
     let texts = try Texts(options.operands, input: input, of: name, &system)
     var bytes = Array(texts.joined.utf8)
     if let limit = try options.number(name == "xxd" ? "l" : "n") {

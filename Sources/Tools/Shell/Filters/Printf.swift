@@ -10,9 +10,22 @@ struct Printf: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     var rest = arguments[...]
+    if rest.first == "-v", system.dialect == .bash {
+      guard rest.count > 2, isName(arguments[1]) else {
+        throw system.unsimulated("printf -v", status: 2)
+      }
+      let made = fill(arguments[2], Array(rest.dropFirst(3)))
+      for error in made.errors { system.printError(error) }
+      guard made.text.utf8.count < 1 << 16 else { throw system.unsimulated("printf -v", status: 2) }
+      system.session.variables[arguments[1]] = made.text
+      return made.status
+    }
     if rest.first == "--" { rest.removeFirst() }
     guard let format = rest.popFirst() else {
       throw .exit(2, "printf: usage: printf format [arguments]")
+    }
+    if system.dialect == .bash, format.contains("%("), format.contains(")T") {
+      throw system.unsimulated("printf %(…)T")
     }
     let made = fill(format, Array(rest))
     for error in made.errors { system.printError(error) }

@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Patterns
 
-/// Edits lines (GNU sed 4.9): `s///`, `p`, `d`, `q`, `=`, `y`, `a`, `i`, `c`, `n`, with addresses.
+/// Edits lines (GNU sed 4.9): every command except those that use files or run programs, and `l`.
 struct Sed: IncrementalCommand {
   let name = "sed"
 
@@ -17,9 +17,8 @@ struct Sed: IncrementalCommand {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    // The suffix of the backup is attached to -i.
-    let backup = arguments.first { $0.hasPrefix("-i") && $0.count > 2 }
-    let options = try system.checked(parse(arguments.map { $0 == backup ? "-i" : $0 }), of: name)
+    let (words, backup) = Self.separatingBackup(arguments)
+    let options = try system.checked(parse(words), of: name)
     var operands = options.operands
     var scripts = options.all("e")
     for file in options.all("f") { scripts.append(try system.readFile(file)) }
@@ -31,35 +30,49 @@ struct Sed: IncrementalCommand {
     }
     var reader = SedReader(
       scripts.joined(separator: "\n"), extended: options.has("E") || options.has("r"))
-    let commands = try reader.commands()
+    defer { if let feature = reader.unsupportedFeature { system.note("sed " + feature) } }
+    let commands = try reader.script()
+    let isSilent: Bool = options.has("n")
+    if options.has("i"), operands.isEmpty { throw .exit(1, "sed: no input files") }
     let texts = try Texts(operands, input: input, of: name, &system)
     var status = texts.hasFailed ? Int32(2) : 0
-    if options.has("i") {
-      for (file, text) in texts.all {
-        var run = SedRun(commands, Lines.split(text), isSilent: options.has("n"), system.effort)
-        if let code = run.run() { status = code }
-        system.effort = run.effort
-        try system.checkEffort()
-        try system.copyUp(file)
-        if let backup { system.writeFile(file + backup.dropFirst(2), text) }
-        system.writeFile(file, run.output)
+    let isSeparate: Bool = options.has("i") || options.has("s")
+    let streams: [[(name: String, text: String)]] =
+      isSeparate ? texts.all.map { [$0] } : [texts.all]
+    for files in streams {
+      guard let (file, text) = files.last else { continue }
+      var run = SedRun(
+        commands, files.flatMap { Lines.split($0.text) }, isSilent: isSilent, system.effort)
+      if let code = run.run(endsInNewline: text.isEmpty || text.utf8.last == 10) { status = code }
+      system.effort = run.effort
+      try system.checkEffort()
+      guard options.has("i") else {
+        system.print(run.output, terminator: "")
+        continue
       }
-      return status
+      try system.copyUp(file)
+      if let backup { system.writeFile(file + backup, text) }
+      system.writeFile(file, run.output)
     }
-    var run = SedRun(commands, texts.lines, isSilent: options.has("n"), system.effort)
-    if let code = run.run() { status = code }
-    system.effort = run.effort
-    try system.checkEffort()
-    if texts.joined.utf8.last != 10, run.output.hasSuffix("\n"), !texts.joined.isEmpty {
-      run.output.removeLast()
-    }
-    system.print(run.output, terminator: "")
     return status
+  }
+
+  /// Removes the backup suffix, which is attached to the option: `-i.bak`, `-Ei.bak`, `--in-place=.bak`.
+  private static func separatingBackup(_ arguments: [String]) -> ([String], suffix: String?) {
+    var suffix: String?
+    let words: [String] = arguments.map { word in
+      let flags: Substring = word.dropFirst().prefix { "nErsu".contains($0) }
+      let option: String = word.hasPrefix("--") ? "--in-place=" : "-\(flags)i"
+      guard word.hasPrefix(option), word != option else { return word }
+      suffix = String(word.dropFirst(option.count))
+      return "-\(flags)i"
+    }
+    return (words, suffix)
   }
 
   func progress(_ arguments: [String], input: String) -> FilterProgress? {
     guard let options = parse(arguments).valid, !options.has("i"),
-      !options.options.contains(where: { $0.value.contains("$") }),
+      !options.options.contains(where: { $0.value.contains("$") || $0.value.contains("N") }),
       !options.operands.contains(where: { $0.contains("$") || $0.contains("N") })
     else { return nil }
     return .wantsMore
@@ -80,13 +93,19 @@ struct SedCommand {
     case substitute(Regex, replacement: [Piece], nth: Int, isGlobal: Bool, prints: Bool)
     case translate([Unicode.Scalar], [Unicode.Scalar])
     case text(Character, String)
-    case block([SedCommand])
-    case nothing
+    /// `{`, with the number of commands after it that belong to it.
+    case block(Int)
+    case label(String)
+    /// `b`, or `t` and `T`, which depend on whether a substitution was made.
+    case branch(String, ifSubstituted: Bool?)
+    case printFirstLine, deleteFirstLine, clear, quitSilently(Int32)
   }
 
   enum Piece {
     case text(String)
     case group(Int)
+    /// The letter of `\U`, `\L`, `\E`, `\u` or `\l`.
+    case conversion(Unicode.Scalar)
   }
 
   var first: Address?
@@ -95,6 +114,8 @@ struct SedCommand {
   var action: Action
   /// Its place among all commands, for the state of ranges.
   var number = 0
+
+  var label: String? { if case .label(let name) = action { name } else { nil } }
 }
 
 /// The lines of a sed run and what becomes of them.
@@ -109,6 +130,9 @@ struct SedRun {
   /// Ranges that are open, by their command's number, with the last line where that is known.
   private var open: [Int: Int] = [:]
   private var appended = ""
+  private var hasSubstituted: Bool = false
+  /// The size of the output after the last input line was printed.
+  private var endOfLastLine: Int?
   private(set) var effort: Effort
 
   init(_ commands: [SedCommand], _ lines: [String], isSilent: Bool, _ effort: Effort) {
@@ -116,36 +140,73 @@ struct SedRun {
     self.commands = commands
     self.lines = lines
     self.isSilent = isSilent
+    // The range `0,/RE/` is open before the first line.
+    for command in commands { if case .line(0)? = command.first { open[command.number] = -1 } }
   }
 
-  private enum Flow { case next, endCycle, delete, quit(Int32) }
+  private enum Flow { case next, restart, delete, quit(Int32), quitSilently(Int32) }
 
-  /// Gives back the status of `q`.
-  mutating func run() -> Int32? {
+  /// Returns the exit code of `q`. A last line without a newline is printed without one.
+  mutating func run(endsInNewline: Bool) -> Int32? {
+    defer {
+      if !endsInNewline, endOfLastLine == output.utf8.count { output.unicodeScalars.removeLast() }
+    }
+    var isRestarting: Bool = false
     while place < lines.count, !effort.isSpent {
-      space = lines[place]
-      appended = ""
-      let flow = run(commands)
-      if case .delete = flow {} else if !isSilent { output += space + "\n" }
+      if !isRestarting { (space, hasSubstituted) = (lines[place], false) }
+      (appended, isRestarting) = ("", false)
+      let flow = runCycle()
+      switch flow {
+      case .quitSilently(let status): return status
+      case .restart: isRestarting = true
+      case .delete: break
+      case .next, .quit: if !isSilent { printSpace() }
+      }
       output += appended
       if case .quit(let status) = flow { return status }
-      place += 1
+      if !isRestarting { place += 1 }
     }
     return nil
   }
 
-  private mutating func run(_ commands: [SedCommand]) -> Flow {
-    for command in commands where selects(command) != command.isNegated {
+  private mutating func printSpace() {
+    output += space + "\n"
+    if place + 1 == lines.count { endOfLastLine = output.utf8.count }
+  }
+
+  private mutating func runCycle() -> Flow {
+    var next: Int = 0
+    while next < commands.count {
+      let command: SedCommand = commands[next]
+      next += 1
+      guard selects(command) != command.isNegated else {
+        if case .block(let count) = command.action { next += count }
+        continue
+      }
       effort.spend(bytes: 8 + space.utf8.count + held.utf8.count)
       if effort.isSpent { return .delete }
       switch command.action {
-      case .print: output += space + "\n"
+      case .print: printSpace()
       case .delete: return .delete
       case .quit(let status): return .quit(status)
+      case .quitSilently(let status): return .quitSilently(status)
+      case .clear: space = ""
+      case .printFirstLine: output += (Lines.parts(space).first ?? "") + "\n"
+      case .deleteFirstLine:
+        let parts: [String] = Lines.parts(space)
+        space = parts.dropFirst().joined(separator: "\n")
+        return parts.count > 1 ? .restart : .delete
+      case .branch(let label, let condition):
+        let isTaken: Bool = condition == nil || condition == hasSubstituted
+        if condition != nil { hasSubstituted = false }
+        effort.spend(commands.count)
+        if isTaken { next = commands.firstIndex { $0.label == label } ?? commands.count }
       case .number: output += "\(place + 1)\n"
       case .next:
         guard place + 1 < lines.count else { return isSilent ? .delete : .quit(0) }
-        if !isSilent { output += space + "\n" }
+        if !isSilent { printSpace() }
+        output += appended
+        appended = ""
         place += 1
         space = lines[place]
       case .joinNext:
@@ -159,23 +220,24 @@ struct SedRun {
       case .exchange: swap(&space, &held)
       case .substitute(let regex, let pieces, let nth, let isGlobal, let prints):
         guard substitute(regex, pieces, nth, isGlobal) else { continue }
-        if prints { output += space + "\n" }
+        hasSubstituted = true
+        if prints { printSpace() }
       case .translate(let from, let to):
         space = String(
           scalars:
             space.unicodeScalars.map { scalar in
               from.firstIndex(of: scalar).map { to[$0] } ?? scalar
             })
-      case .text("a", let text): appended += text + "\n"
-      case .text("i", let text): output += text + "\n"
+      case .text("a", let text):
+        effort.spend(bytes: text.utf8.count)
+        appended += text + "\n"
+      case .text("i", let text):
+        effort.spend(bytes: text.utf8.count)
+        output += text + "\n"
       case .text(_, let text):
         if open[command.number] == nil || command.isNegated { output += text + "\n" }
         return .delete
-      case .block(let inner):
-        let flow = run(inner)
-        if case .next = flow { continue }
-        return flow
-      case .nothing: break
+      case .block, .label: break
       }
     }
     return .next
@@ -237,17 +299,8 @@ struct SedRun {
       from = end > start ? end : end + 1
       guard count >= nth else { continue }
       result.append(contentsOf: text[copied..<start])
-      for piece in pieces {
-        switch piece {
-        case .text(let text):
-          effort.spend(bytes: text.utf8.count)
-          result.append(contentsOf: text.unicodeScalars)
-        case .group(let number):
-          if 2 * number + 1 < found.count, found[2 * number] >= 0, found[2 * number + 1] >= 0 {
-            result.append(contentsOf: text[found[2 * number]..<found[2 * number + 1]])
-          }
-        }
-      }
+      let replacement: [Unicode.Scalar] = expand(pieces, found, text)
+      result.append(contentsOf: replacement)
       copied = end
       hasChanged = true
       if !isGlobal { break }
@@ -256,5 +309,37 @@ struct SedRun {
     result.append(contentsOf: text[copied...])
     space = String(scalars: result)
     return true
+  }
+
+  /// The replacement for one match.
+  private mutating func expand(
+    _ pieces: [SedCommand.Piece], _ found: [Int], _ text: [Unicode.Scalar]
+  ) -> [Unicode.Scalar] {
+    var result: [Unicode.Scalar] = []
+    var mode: Unicode.Scalar = "E"
+    var once: Unicode.Scalar?
+    for piece in pieces {
+      var part: [Unicode.Scalar] = []
+      switch piece {
+      case .conversion(let letter):
+        if letter == "u" || letter == "l" { once = letter } else { mode = letter }
+      case .text(let text):
+        effort.spend(bytes: text.utf8.count)
+        part = Array(text.unicodeScalars)
+      case .group(let number):
+        if 2 * number + 1 < found.count, found[2 * number] >= 0, found[2 * number + 1] >= 0 {
+          part = Array(text[found[2 * number]..<found[2 * number + 1]])
+        }
+      }
+      for scalar in part {
+        switch once ?? mode {
+        case "U", "u": result += scalar.properties.uppercaseMapping.unicodeScalars
+        case "L", "l": result += scalar.properties.lowercaseMapping.unicodeScalars
+        default: result.append(scalar)
+        }
+        once = nil
+      }
+    }
+    return result
   }
 }

@@ -9,6 +9,8 @@ struct SedReader {
   private var count = 0
   private var depth = 0
   private var lastPattern: Regex?
+  /// The real feature that made the script fail, if it was not a mistake.
+  private(set) var unsupportedFeature: String?
 
   init(_ text: String, extended: Bool) {
     self.text = Array(text.unicodeScalars)
@@ -21,7 +23,23 @@ struct SedReader {
     .exit(1, "sed: -e expression #1, char \(position): \(message)")
   }
 
-  mutating func commands() throws(Halt) -> [SedCommand] {
+  private mutating func unsupported(_ feature: String) -> Halt {
+    unsupportedFeature = feature
+    return .exit(1, "sed \(feature): not supported")
+  }
+
+  /// All commands in one list, in which those of a block follow its `{`.
+  mutating func script() throws(Halt) -> [SedCommand] {
+    let commands: [SedCommand] = try commands()
+    let labels: Set<String> = Set(commands.compactMap(\.label))
+    for case .branch(let label, _) in commands.map(\.action)
+    where !label.isEmpty && !labels.contains(label) {
+      throw .exit(1, "sed: can't find label for jump to `\(label)'")
+    }
+    return commands
+  }
+
+  private mutating func commands() throws(Halt) -> [SedCommand] {
     var result: [SedCommand] = []
     while true {
       while let scalar = current, " \t\n;".unicodeScalars.contains(scalar) { position += 1 }
@@ -41,7 +59,7 @@ struct SedReader {
         }
         continue
       }
-      result.append(try command())
+      result += try command()
     }
   }
 
@@ -49,7 +67,7 @@ struct SedReader {
     while current == " " || current == "\t" { position += 1 }
   }
 
-  private mutating func command() throws(Halt) -> SedCommand {
+  private mutating func command() throws(Halt) -> [SedCommand] {
     count += 1
     let number = count
     let first = try address()
@@ -61,6 +79,9 @@ struct SedReader {
       second = try address(isSecond: true)
       if second == nil { throw failure("unexpected `,'") }
     }
+    if case .line(0)? = first {
+      guard case .pattern? = second else { throw failure("invalid usage of line address 0") }
+    }
     skipBlanks()
     var isNegated = false
     while current == "!" {
@@ -70,14 +91,33 @@ struct SedReader {
     }
     guard let letter = current else { throw failure("missing command") }
     position += 1
-    let action = try action(letter)
+    let inner: [SedCommand] = letter == "{" ? try block() : []
+    let action: SedCommand.Action = letter == "{" ? .block(inner.count) : try action(letter)
     skipBlanks()
-    if let next = current, !"\n;}#".unicodeScalars.contains(next) {
+    if letter != ":", let next = current, !"\n;}#".unicodeScalars.contains(next) {
       position += 1
       throw failure("extra characters after command")
     }
-    return SedCommand(
-      first: first, second: second, isNegated: isNegated, action: action, number: number)
+    return [
+      SedCommand(
+        first: first, second: second, isNegated: isNegated, action: action, number: number)
+    ] + inner
+  }
+
+  private mutating func block() throws(Halt) -> [SedCommand] {
+    guard depth < 50 else { throw failure("too many levels of nesting") }
+    depth += 1
+    defer { depth -= 1 }
+    return try commands()
+  }
+
+  private mutating func label() -> String {
+    skipBlanks()
+    let name: ArraySlice<Unicode.Scalar> = text[position...].prefix {
+      !" \t\n;}".unicodeScalars.contains($0)
+    }
+    position += name.count
+    return String(scalars: name)
   }
 
   private mutating func number() -> Int? {
@@ -105,24 +145,38 @@ struct SedReader {
     case "+" where isSecond:
       position += 1
       return .step(number() ?? 0, 0)
+    case "~" where isSecond: throw unsupported("ADDRESS,~N")
     default:
       guard let line = number() else { return nil }
-      guard current == "~" else {
-        if line == 0, !isSecond { throw failure("invalid usage of line address 0") }
-        return .line(line)
-      }
+      guard current == "~" else { return .line(line) }
       position += 1
       return .step(line, number() ?? 0)
     }
   }
 
   /// Text up to a mark, where a backslash before the mark means the mark.
-  private mutating func part(until mark: Unicode.Scalar, _ problem: String) throws(Halt) -> String {
+  private mutating func part(until mark: Unicode.Scalar, _ problem: String, isRegex: Bool = false)
+    throws(Halt) -> String
+  {
     var result = String.UnicodeScalarView()
-    while let scalar = current, scalar != mark {
+    var bracketEnd: Int = -1
+    while let scalar = current, scalar != mark || position <= bracketEnd {
+      if isRegex, scalar == "[", position > bracketEnd { bracketEnd = endOfBracket() ?? -1 }
       position += 1
+      if position <= bracketEnd, scalar == "\\", let next = current,
+        !"nrtx".unicodeScalars.contains(next)
+      {
+        result.append(scalar)
+        if next == "\\" { result.append(next); position += 1 }
+        continue
+      }
       if scalar == "\\", let next = current {
         position += 1
+        if next != mark, let character = characterEscape(next) {
+          if !isRegex, "&\\".unicodeScalars.contains(character) { result.append("\\") }
+          result.append(character)
+          continue
+        }
         if next != mark { result.append("\\") }
         result.append(next)
       } else {
@@ -134,13 +188,39 @@ struct SedReader {
     return String(result)
   }
 
+  /// The character of an escape such as `\r` or `\x1b`, whose letter was just read.
+  private mutating func characterEscape(_ letter: Unicode.Scalar) -> Unicode.Scalar? {
+    let controls: [Unicode.Scalar: UInt8] = ["a": 7, "f": 12, "n": 10, "r": 13, "t": 9, "v": 11]
+    let radixes: [Unicode.Scalar: Int] = ["x": 16, "o": 8, "d": 10]
+    guard let radix = radixes[letter] else { return controls[letter].map { Unicode.Scalar($0) } }
+    let digits: ArraySlice<Unicode.Scalar> = text[position...].prefix(radix == 16 ? 2 : 3).prefix {
+      Int(String($0), radix: radix) != nil
+    }
+    guard let code = UInt8(String(scalars: digits), radix: radix) else { return nil }
+    position += digits.count
+    return Unicode.Scalar(code)
+  }
+
+  /// The `]` of the bracket expression that starts here, in which the delimiter is literal.
+  private func endOfBracket() -> Int? {
+    var rest: ArraySlice<Unicode.Scalar> = text[position...].dropFirst().prefix(1000)
+    if rest.first == "^" { rest.removeFirst() }
+    if rest.first == "]" { rest.removeFirst() }
+    while let scalar = rest.popFirst(), scalar != "\n" {
+      if scalar == "]" { return rest.startIndex - 1 }
+      if scalar == "[", rest.first == ":" { rest = rest.drop { $0 != "]" }.dropFirst() }
+    }
+    return nil
+  }
+
   private mutating func pattern(until mark: Unicode.Scalar) throws(Halt) -> Regex {
-    let text = try part(until: mark, "unterminated address regex")
+    let text = try part(until: mark, "unterminated address regex", isRegex: true)
     var foldsCase = false
     if current == "I" {
       foldsCase = true
       position += 1
     }
+    if current == "M" { throw unsupported("/RE/M") }
     return try compiled(text, foldsCase)
   }
 
@@ -154,6 +234,7 @@ struct SedReader {
       lastPattern = regex
       return regex
     } catch {
+      if error.message.hasPrefix("back-references") { throw unsupported("with back-references") }
       throw failure(error.message)
     }
   }
@@ -172,13 +253,17 @@ struct SedReader {
     case "x": return .exchange
     case "q", "Q":
       skipBlanks()
-      return .quit(Int32(truncatingIfNeeded: number() ?? 0))
-    case "{":
-      guard depth < 50 else { throw failure("too many levels of nesting") }
-      depth += 1
-      let inner = try commands()
-      depth -= 1
-      return .block(inner)
+      let status: Int32 = Int32(truncatingIfNeeded: number() ?? 0)
+      return letter == "q" ? .quit(status) : .quitSilently(status)
+    case "P": return .printFirstLine
+    case "D": return .deleteFirstLine
+    case "z": return .clear
+    case ":":
+      let name: String = label()
+      guard !name.isEmpty else { throw failure("\":\" lacks a label") }
+      return .label(name)
+    case "b", "t", "T": return .branch(label(), ifSubstituted: letter == "b" ? nil : letter == "t")
+    case "e", "F", "l", "r", "R", "v", "w", "W": throw unsupported("command \(letter)")
     case "s": return try substitution()
     case "y": return try translation()
     case "a", "i", "c": return .text(Character(letter), insertedText())
@@ -224,7 +309,7 @@ struct SedReader {
       throw failure("unterminated `s' command")
     }
     position += 1
-    let pattern = try part(until: mark, "unterminated `s' command")
+    let pattern = try part(until: mark, "unterminated `s' command", isRegex: true)
     let replacement = try part(until: mark, "unterminated `s' command")
     var (isGlobal, prints, foldsCase, nth) = (false, false, false, 1)
     flags: while let flag = current {
@@ -232,6 +317,7 @@ struct SedReader {
       case "g": isGlobal = true
       case "p": prints = true
       case "i", "I": foldsCase = true
+      case "e", "m", "M", "w": throw unsupported("s///\(flag)")
       case "1"..."9":
         nth = number() ?? 1
         continue flags
@@ -267,8 +353,9 @@ struct SedReader {
         case "0"..."9":
           flush(&result)
           result.append(.group(Int(next.value - 48)))
-        case "n": plain += "\n"
-        case "t": plain += "\t"
+        case "U", "L", "E", "u", "l":
+          flush(&result)
+          result.append(.conversion(next))
         default: plain.unicodeScalars.append(next)
         }
       } else {

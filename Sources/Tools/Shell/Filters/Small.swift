@@ -141,8 +141,18 @@ struct Base64Filter: Command {
     let texts = try Texts(options.operands, input: input, of: name, &system)
     if texts.hasFailed { return 1 }
     if options.has("d") {
-      let plain = texts.joined.utf8.filter { $0 != 10 && $0 != 13 }
+      let isData: (UInt8) -> Bool = {
+        Unicode.Scalar($0).properties.isAlphabetic && $0 < 128 || "0123456789+/".utf8.contains($0)
+      }
+      let plain: [UInt8] = texts.joined.utf8.filter {
+        options.has("i") ? isData($0) || $0 == 61 : $0 != 10 && $0 != 13
+      }
       guard let bytes = Base64.decoded(String(decoding: plain, as: UTF8.self)) else {
+        // What precedes the error is still decoded, which people rely on for the unpadded parts of a token.
+        let start: String = String(decoding: plain.prefix(while: isData), as: UTF8.self)
+        let bytes: [UInt8] =
+          Base64.decoded(start.paddedForBase64) ?? Base64.decoded(String(start.dropLast())) ?? []
+        system.print(String(decoding: bytes, as: UTF8.self), terminator: "")
         throw .exit(1, "base64: invalid input")
       }
       system.print(String(decoding: bytes, as: UTF8.self), terminator: "")

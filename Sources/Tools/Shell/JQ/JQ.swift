@@ -25,7 +25,10 @@ struct JQ: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try options(arguments, &system)
-    guard let filter = options.operands.first else {
+    // Without a filter, jq formats its input, unless both input and output are the terminal.
+    let isInteractive: Bool =
+      input.isEmpty && system.context.isTerminal && system.outputSink == .screen(.output)
+    guard let filter = options.operands.first ?? (isInteractive ? nil : ".") else {
       throw .exit(2, "Usage:\tjq [OPTIONS] FILTER [FILES...]")
     }
     let node: JQNode
@@ -88,6 +91,7 @@ struct JQ: Command {
           throw .exit(2, "jq: Cannot indent more than 7 characters")
         }
         options.indent = count
+      case "--unbuffered": break
       case _ where word.hasPrefix("--"):
         guard let letter = Self.long[String(word.dropFirst(2))] else {
           throw system.rejection(of: word, by: name, Self.unknownOption, status: 2)
@@ -126,13 +130,16 @@ struct JQ: Command {
     var (line, seen) = (0, 0)
     let newline = UInt8(ascii: "\n")
     do throws(JSONError) {
-      while let value = try reader.next() {
+      var start: Int = 0
+      while try reader.next() != nil {
+        var source: ArraySlice<UInt8> = bytes[start..<reader.offset]
+        start = reader.offset
         // Whole lines are read, the one that a value ends on too.
         while seen < bytes.count, seen < reader.offset || seen > 0 && bytes[seen - 1] != newline {
           if bytes[seen] == newline { line += 1 }
           seen += 1
         }
-        values.append((Datum(value), "<stdin>:\(line)"))
+        values.append((Datum(validJSON: &source), "<stdin>:\(line)"))
       }
     } catch { return (values, error.message) }
     return (values, nil)

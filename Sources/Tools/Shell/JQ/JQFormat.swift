@@ -15,7 +15,7 @@ enum JQFormat {
       return cells.joined(separator: name == "csv" ? "," : "\t")
     case "base64": return Base64.encoded(value.text.utf8)
     case "base64d":
-      guard let bytes = Base64.decoded(value.text) else {
+      guard let bytes = Base64.decoded(value.text.paddedForBase64) else {
         throw .message("\(value.kind) (\(value.brief)) is not valid base64 data")
       }
       return String(decoding: bytes, as: UTF8.self)

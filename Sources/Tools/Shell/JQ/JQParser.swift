@@ -118,6 +118,7 @@ struct JQParser {
     guard depth < 60 else { throw .syntax("too many levels of nesting") }
     let left = try comma()
     if try take("as") {
+      if [.symbol("{"), .symbol("[")].contains(try peek()) { throw .syntax("destructuring") }
       guard case .variable(let name) = try peek() else { throw try unexpected() }
       token = nil
       try expect("|")

@@ -14,6 +14,14 @@ extension JQRun {
         try give(input)
       }
     case ("map", 1): try run(.array(.pipe(.each(.identity), arguments[0])), input, give)
+    case ("map_values", 1):
+      let value: JQNode = .call("first", arguments)
+      guard case .object(let members) = input.value else {
+        return try call("map", [value], input, give)
+      }
+      var result: Datum.Members = Datum.Members()
+      for key in members.keys { result[key] = try values(value, members[key] ?? .null).first }
+      try give(Spot(value: .object(result)))
     case ("first", 1):
       if let value = try values(arguments[0], input.value).first { try give(Spot(value: value)) }
     case ("last", 1):
@@ -63,6 +71,7 @@ extension JQRun {
       try give(Spot(value: .bool(name == "any" ? flags.contains(true) : !flags.contains(false))))
     case ("sort_by", 1), ("group_by", 1), ("unique_by", 1), ("min_by", 1), ("max_by", 1):
       try give(Spot(value: arranged(name, arguments[0], input.value)))
+    case ("values", 0): if input.value != .null { try give(input) }
     case (_, 0):
       if !Self.shallow.contains(name) { try effort.spend(reading: input.value) }
       try give(Spot(value: Self.function(name, input.value)))
@@ -277,6 +286,8 @@ extension JQRun {
     case ("index", .string(let text), .string(let other)):
       guard let found = text.firstRange(of: other) else { return .null }
       return .number(Decimal(Int64(text[..<found.lowerBound].unicodeScalars.count)))
+    case ("index", .array(let items), _) where argument.kind != "array":
+      return items.firstIndex(of: argument).map { .number(Decimal(Int64($0))) } ?? .null
     case ("startswith", _, _), ("endswith", _, _):
       throw .message("\(name)() requires string inputs")
     case ("join", _, _), ("split", _, _), ("test", _, _), ("index", _, _):
@@ -315,7 +326,7 @@ extension JQRun {
   // MARK: Regular expressions
 
   private static func expression(_ pattern: String) throws(JQFailure) -> Regex {
-    do throws(Expression.Failure) { return try Regex(pattern, extended: true) } catch {
+    do throws(Expression.Failure) { return try Regex(pattern, .perl) } catch {
       throw .message("\(pattern) (at offset 0) is not a valid regex")
     }
   }

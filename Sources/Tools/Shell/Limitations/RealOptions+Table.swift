@@ -1,6 +1,16 @@
 extension RealOptions {
   /// The options that `--help` lists on Debian 12, in BusyBox 1.35 and in crictl 1.32.
   static let table: [String: RealOptions] = [
+    "addgroup": RealOptions(
+      "hv", busybox: "Sg",
+      "allow-all-names allow-bad-names conf debug firstgid force-badname gid lastgid quiet system"),
+    "adduser": RealOptions(
+      "hv", busybox: "DGHSghksu",
+      """
+      add-extra-groups allow-all-names allow-bad-names comment conf debug disabled-login
+      disabled-password firstgid firstuid force-badname gecos gid group home ingroup lastgid lastuid
+      no-create-home quiet shell system uid
+      """),
     "awk": RealOptions(
       "FWfv", busybox: nil,
       "assign=v field-separator=F file=f posix"),
@@ -107,7 +117,11 @@ extension RealOptions {
       null=0 one-file-system=x separate-dirs=S si summarize=s threshold=t time time-style total=c
       """),
     "env": RealOptions(
-      "0CSiuv", busybox: "0iu", "chdir=C ignore-environment=i null=0 split-string=S unset=u"),
+      "0CSiuv", busybox: "0iu",
+      """
+      block-signal chdir=C debug=v default-signal ignore-environment=i ignore-signal
+      list-signal-handling null=0 split-string=S unset=u
+      """),
     "fallocate": RealOptions(
       "Vcdhilnopvxz", busybox: "lo",
       """
@@ -272,6 +286,13 @@ extension RealOptions {
     "pidof": RealOptions(
       "Scdnoqswxz", busybox: nil,
       ""),
+    "pkill": RealOptions(
+      "AFGLOPUVcefghinoqrstux", busybox: "Pefilnosvx",
+      """
+      cgroup count=c echo=e euid=u exact=x full=f group=G ignore-ancestors=A ignore-case=i
+      logpidfile=L newest=n ns nslist older=O oldest=o parent=P pgroup=g pidfile=F queue=q
+      runstates=r session=s signal terminal=t uid=U
+      """),
     "ps": RealOptions(
       "ACFGHLMNOPTUVXacdefgjklmnopqrstuvwxy", busybox: nil,
       """

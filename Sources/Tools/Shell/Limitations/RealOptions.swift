@@ -19,7 +19,8 @@ struct RealOptions: Sendable {
   }
 
   private static let relatives: [String: String] = [
-    "egrep": "grep", "fgrep": "grep", "gunzip": "gzip", "zcat": "gzip", "pkill": "pgrep",
+    "egrep": "grep", "fgrep": "grep", "gunzip": "gzip", "zcat": "gzip",
+    "hd": "hexdump",
     "sha1sum": "md5sum", "sha256sum": "md5sum", "sha512sum": "md5sum", "rmmod": "modprobe",
   ]
 
@@ -34,6 +35,12 @@ struct RealOptions: Sendable {
     }
   }
 
+  /// The long name that `prefix` is or abbreviates without ambiguity, as in getopt_long(3).
+  func expansion(of prefix: String) -> String? {
+    let names: [String] = long.map(\.name).filter { $0.hasPrefix(prefix) }
+    return names.contains(prefix) ? prefix : names.count == 1 ? names.first : nil
+  }
+
   /// - Parameter option: `-x` or `--name`.
   func contains(_ option: String, isBusybox: Bool) -> Bool {
     let applet: String? = isBusybox ? busyboxLetters : nil
@@ -42,6 +49,6 @@ struct RealOptions: Sendable {
     }
     if option == "--help" { return true }
     if option == "--version" { return applet == nil }
-    return long.contains { "--" + $0.name == option }
+    return expansion(of: String(option.dropFirst(2).prefix { $0 != "=" })) != nil
   }
 }

@@ -41,6 +41,9 @@ enum RealSubcommands {
     isempty isnan label leaf_paths limit localtime log log10 log2 match mktime nan now nth path
     paths pow recurse repeat rindex scan setpath splits sqrt stderr strftime strptime todate
     todateiso8601 tostream transpose until utf8bytelength walk while
+    all any ceil destructuring exp10 finites gsub input_line_number
+    isinfinite isnormal iterables normals range round scalars split strflocaltime sub
+    test trunc
     """)
 
   static let npm: [String] = WordList.split(

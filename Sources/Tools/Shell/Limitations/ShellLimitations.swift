@@ -44,6 +44,19 @@ package enum ShellLimitations {
           "A real shell opens and duplicates any file descriptor.", "真实的 shell 可以打开和复制任意文件描述符。"),
         instead: Text("Use standard input, output and error, or a file.", "请使用标准输入、标准输出、标准错误或文件。")),
       LimitationTable.Row(
+        ["variables that the shell maintains"],
+        real: Text(
+          "A real shell sets and updates this variable itself; this one does not.",
+          "真实的 shell 会自动设置并更新这个变量，这里不会。"),
+        instead: Text(
+          "Use `date +%s` to measure time, and `set -o pipefail` to detect a failure in a pipeline.",
+          "计时可用 `date +%s`；检测管道中的失败可用 `set -o pipefail`。")),
+      LimitationTable.Row(
+        ["/dev/tcp", "/dev/udp"],
+        real: Text("Real bash opens a network connection for this path.", "真实的 bash 会为这个路径建立网络连接。"),
+        instead: Text(
+          "Test the port with `nc -z HOST PORT` or `curl`.", "请用 `nc -z HOST PORT` 或 `curl` 测试端口。")),
+      LimitationTable.Row(
         ["details of files on the real disk"],
         real: Text(
           "It would also list the files that are only on your real disk.", "它本应同时列出只存在于真实磁盘上的文件。"),

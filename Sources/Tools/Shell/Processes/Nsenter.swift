@@ -12,12 +12,28 @@ struct Nsenter: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let own = arguments.prefix { $0.hasPrefix("-") || Int($0) != nil }
+    // A namespace can be named by its file instead: `--net=/proc/1/ns/net`, `-n/proc/1/ns/net`.
+    var targeted: [String] = []
+    for word in own {
+      guard let slash = word.firstIndex(of: "/") else {
+        targeted.append(word)
+        continue
+      }
+      let parts: [Substring] = word[slash...].split(separator: "/")
+      guard parts.count == 4, parts[0] == "proc", parts[2] == "ns" else {
+        throw system.unsimulated("nsenter " + word)
+      }
+      targeted += [String(word[..<slash].prefix { $0 != "=" }), "-t", String(parts[1])]
+    }
     let options = try system.options(
-      Array(own), of: name, flags: "amnupiC", values: "t",
+      targeted, of: name, flags: "amnupiC", values: "t",
       long: [
         "target": "t", "all": "a", "mount": "m", "net": "n", "uts": "u", "pid": "p", "ipc": "i",
         "cgroup": "C",
       ])
+    guard options.all("t").allSatisfy({ $0 == options["t"] }) else {
+      throw system.unsimulated("nsenter with namespaces of several processes")
+    }
     let space = options.has("n") ? "net" : "mnt"
     guard let number = try options.number("t") else {
       throw .exit(1, "nsenter: neither filename nor target pid supplied for ns/\(space)")

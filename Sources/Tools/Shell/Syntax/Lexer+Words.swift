@@ -159,6 +159,10 @@ extension Lexer {
         return .arithmetic(word, isQuoted: isQuoted)
       }
       return .command(try substitution(), isQuoted: isQuoted)
+    case "[" where dialect == .bash:
+      throw bashOnly("$[…]", otherwise: badSubstitution())
+    case "\"" where dialect == .bash && !isQuoted:
+      throw bashOnly("$\"…\"", otherwise: badSubstitution())
     case "{":
       position += 2
       return .parameter(try braced(isQuoted: isQuoted), isQuoted: isQuoted)
@@ -204,6 +208,9 @@ extension Lexer {
     if current == "#", let next = ahead(1), next != "}", !"-:=+?%#".unicodeScalars.contains(next) {
       isLength = true
       position += 1
+    }
+    if current == "!", let next = ahead(1), next == "#" || isDigit(next) {
+      throw bashOnly("${!NAME}", otherwise: badSubstitution())
     }
     let isIndices = current == "!" && ahead(1).map(isNameStart) == true
     if isIndices { position += 1 }

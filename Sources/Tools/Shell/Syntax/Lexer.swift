@@ -105,6 +105,11 @@ struct Lexer {
       return .symbol(symbol)
     }
     let word = try word()
+    if dialect == .bash, current == "<" || current == ">", let text = word.bare,
+      text.hasPrefix("{"), text.hasSuffix("}"), isName(String(text.dropFirst().dropLast()))
+    {
+      throw bashOnly("{NAME}>FILE", otherwise: failure("redirection unexpected"))
+    }
     if let digits = word.bare, let number = Int(digits), number < 10, digits.count == 1,
       current == "<" || current == ">"
     {

@@ -39,7 +39,7 @@
   - {run: ls -j, exit: 2, has: invalid option -- 'j'}
   - {run: ls -F, exit: 0, notes: ls -F}
   - {run: ls --color=auto --reverse /etc, exit: 0}
-  - {run: echo a | grep -P a, exit: 2, notes: grep -P}
+  - {run: echo a | grep -b a, exit: 2, notes: grep -b}
   - {run: docker run --rm alpine:3.20 grep -P a /etc/passwd, has: invalid option}
   - {run: 'find . -exec ls {} \;', exit: 1, notes: xargs}
   - {run: find . -nmae x, exit: 1, has: unknown predicate}

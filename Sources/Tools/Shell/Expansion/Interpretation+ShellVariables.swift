@@ -29,6 +29,7 @@ extension Interpretation {
     case "IFS": return " \t\n"
     case "UID", "EUID": return String(system.fileUser.user)
     case "OSTYPE": return system.imageBase == .alpine ? "linux-musl" : "linux-gnu"
+    case "HOSTNAME": return system.hostName
     case "HOSTTYPE": return "x86_64"
     case "EPOCHSECONDS" where !system.isPreview: return String(system.now().unixSeconds)
     case "BASH_SOURCE" where system.session.isScript && calls <= 2: return system.session.name

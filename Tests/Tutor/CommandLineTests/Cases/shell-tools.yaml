@@ -162,6 +162,8 @@
   - run: SECONDS=0; echo $((SECONDS + 1))
     notes:
     - SECONDS
+  - run: test "$HOSTNAME" = "$(hostname)"
+    exit: 0
   - run: echo $BASH_VERSION
     notes:
     - BASH_VERSION

@@ -58,10 +58,7 @@ struct EtcdFlags: Sendable {
 
   /// The endpoints that the line asks, each with the index of the member that answers there.
   func endpoints(_ reply: StoreReply, _ system: System) -> [(name: String, member: Int?)] {
-    var names =
-      flags.isSet("endpoints")
-      ? flags.list("endpoints")
-      : (system.session.variables["ETCDCTL_ENDPOINTS"] ?? "").split(separator: ",").map(String.init)
+    var names: [String] = givenEndpoints(system)
     guard case .members(let etcd, _, _) = reply else {
       return (names.isEmpty ? ["127.0.0.1:2379"] : names).map { ($0, nil) }
     }
@@ -81,6 +78,19 @@ struct EtcdFlags: Sendable {
         isLocal ? local ?? 0 : members.firstIndex { $0.address == host || $0.name == host }
       return (name, index.flatMap { members[$0].isUp && name.hasSuffix(":2379") ? $0 : nil })
     }
+  }
+
+  private func givenEndpoints(_ system: System) -> [String] {
+    flags.isSet("endpoints")
+      ? flags.list("endpoints")
+      : (system.session.variables["ETCDCTL_ENDPOINTS"] ?? "").split(separator: ",").map(String.init)
+  }
+
+  /// True when endpoints are given, and the default one is not among them.
+  func namesRemoteEndpoints(_ system: System) -> Bool {
+    let names: [String] = givenEndpoints(system)
+    return !names.isEmpty
+      && !names.contains { $0.contains("127.0.0.1:2379") || $0.contains("localhost:2379") }
   }
 
   /// The keys that `KEY [END]`, `--prefix` and `--from-key` mean.

@@ -51,7 +51,9 @@ package struct Etcdctl: Command {
     }
     for limitation in flags.limitations { system.report(limitation) }
     if command.asksMembers { try identify(flags, &system) }
-    if command.needsEndpoint(flags), system.storeHasPeers { try connect(flags, &system) }
+    if command.needsEndpoint(flags), system.storeHasPeers || flags.namesRemoteEndpoints(system) {
+      try connect(flags, &system)
+    }
     return try command.run(flags, input: input, &system)
   }
 
@@ -85,7 +87,11 @@ package struct Etcdctl: Command {
         throw .exit(128, "Error: open \(path): no such file or directory")
       }
     }
-    if paths.count == 3 { return }
+    if paths.count == 3 {
+      let files: [String] = paths.map(system.absolute)
+      let credentials = EtcdCredentials(authority: files[0], certificate: files[1], key: files[2])
+      if try credentials.areAccepted(&system) { return }
+    }
     try system.sleep(.seconds(5))
     throw EtcdFlags.silence
   }

@@ -10,6 +10,9 @@ struct KubeadmTokens {
   private static let day: Int64 = 86_400
 
   func run(_ arguments: [String], _ system: inout System) throws(Halt) -> Int32 {
+    if ["create", "delete", "list"].contains(arguments.first) {
+      try system.requireTokenKubeconfig()
+    }
     switch arguments.first {
     case "create": return try create(Array(arguments.dropFirst()), &system)
     case "delete": return try delete(Array(arguments.dropFirst()), &system)

@@ -16,7 +16,9 @@ struct KubeadmUpgrade {
   func run(_ arguments: [String], _ system: inout System) throws(Halt) -> Int32 {
     let rest = Array(arguments.dropFirst())
     switch arguments.first {
-    case "plan": return try KubeadmPlan(own: own).run(&system)
+    case "plan":
+      try system.requireAdminKubeconfig()
+      return try KubeadmPlan(own: own).run(&system)
     case "apply": return try apply(rest, &system)
     case "node": return try upgradeNode(&system)
     default: throw Kubeadm.unknown(["upgrade"] + arguments)
@@ -43,6 +45,7 @@ struct KubeadmUpgrade {
         "preflight",
         "\(system.hostName) is no control-plane node: there it is 'kubeadm upgrade node'")
     }
+    try system.requireAdminKubeconfig()
     system.print("[upgrade] Running cluster health checks")
     system.print(
       "[upgrade/preflight] You have chosen to upgrade the cluster version to \"\(target.text)\"")

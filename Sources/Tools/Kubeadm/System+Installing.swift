@@ -11,6 +11,7 @@ extension System {
   ) throws(Halt) -> (status: Int32, text: String) {
     var shell = ProcessContext()
     shell.place = .host(node)
+    shell.hasOwnKubeconfig = true
     beginCapture()
     let status: Int32
     do throws(Halt) { status = try run("{ unset KUBECONFIG; \(line); } 2>&1", in: shell) } catch {
@@ -63,13 +64,13 @@ extension System {
 
   var kubeconfigPath: String {
     session.environment["KUBECONFIG"]?.split(separator: ":").first.map(String.init)
-      ?? ShellSession.home + "/.kube/config"
+      ?? (session.environment["HOME"] ?? ShellSession.home) + "/.kube/config"
   }
 
   /// Replaces the kubeconfig entries that are named `name` with those of the world's cluster, or removes them.
   mutating func updateKubeconfig(_ name: String, isPresent: Bool) throws(Halt) {
     let path: String = kubeconfigPath
-    let own: Value = installation().kubeconfig
+    let own: Value = installation().kubeconfig.tree
     var tree: Value = ["apiVersion": "v1", "kind": "Config", "preferences": [:]]
     if let text = worldFile(path), !text.isEmpty {
       guard let found = document(text), found.object != nil else {

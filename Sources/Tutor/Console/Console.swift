@@ -51,6 +51,8 @@ package struct Console: Sendable {
   package let seed: UInt64
   /// True when the prompt returns as soon as a command ends, with the cascade still to come.
   package var isManual: Bool
+  /// True in a copy that runs a check, which does not use the learner's credentials.
+  package var isChecking: Bool = false
   /// Model time that passes before a line is taken in, as it does while somebody types it; none in lessons,
   /// where time belongs to the learner.
   package var typingTime = Milliseconds.zero
@@ -247,6 +249,7 @@ package struct Console: Sendable {
     context.language = language
     context.isTerminal = isTerminal
     context.isInteractive = true
+    context.hasOwnKubeconfig = isChecking
     context.columns = columns
     return context
   }

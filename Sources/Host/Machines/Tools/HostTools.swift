@@ -24,7 +24,7 @@ package enum HostTools {
   }
 
   /// Tools that other programs use, and that have no name at a prompt.
-  private static let inner = [Exchange.tool, SecureClient.tool, PortForwarding.tool]
+  private static let inner = [Exchange.tool, SecureClient.tool, PortForwarding.tool, Dialer.tool]
 
   package static func find(_ name: String) -> HostTool? {
     if let version = versions.first(where: { $0.name == name }) { return version }

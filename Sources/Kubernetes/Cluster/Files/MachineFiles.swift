@@ -14,6 +14,7 @@ protocol MachineFileSource: UnitEnvironment, HardwareSource, ProcFileSource, Pod
   func hostName(of place: ProcessContext.Place) -> String
   func standingUnits(of host: String) -> [MachineUnit]
   func certificates(of host: String) -> ClusterCertificates?
+  func kubeconfig(at place: ProcessContext.Place) -> Kubeconfig
 }
 
 /// Builds the mounts of the workstation and of other machines, and the kernel's file systems.
@@ -32,6 +33,9 @@ enum MachineFiles {
     root.disk = World.workstationDisk
     root.layers = [
       Self.workstationFiles,
+      KubeconfigFile(home: ShellSession.home, owner: 1000) {
+        shared.wrappedValue.kubeconfig(at: .workstation)
+      },
       UnitFiles { shared.wrappedValue.standingUnits(of: World.workstationName) },
     ]
     let kernel = kernelMounts(over: World.workstationDisk, at: .workstation, shared)
@@ -69,6 +73,7 @@ enum MachineFiles {
         "/etc/resolv.conf": { env.machineResolver },
       ]),
       BaseFiles.debian, configurationFolders,
+      KubeconfigFile(home: "/root", owner: 0) { env.kubeconfig(at: .host(name)) },
     ]
     if env.kubelets[name] != nil { layers.append(PackageFiles.layer) }
     layers.append(UnitFiles { env.standingUnits(of: name) })

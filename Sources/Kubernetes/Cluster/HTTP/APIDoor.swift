@@ -89,8 +89,10 @@ extension World {
 
   /// The API port on which a request arrived; nil when the request is for another server.
   func door(for question: ServiceQuestion) -> OpenDoor? {
-    if doors.isEmpty { return nil }
     let (host, port) = (question.request.host, question.request.localPort)
+    if port == Self.serverPort, host == Self.outsideName {
+      return OpenDoor(pid: nil, host: host, door: Self.ownDoor)
+    }
     return doors.first { $0.host == host && $0.door.port == port }
   }
 

@@ -50,6 +50,7 @@ final class ImageRecipe: Sendable {
     small: Int64? = nil, entrypoint: [String] = [], runs command: [String] = [],
     ports: [Int32] = [], environment: StringMap = [:], folder: String = "/", user: Int64 = 0,
     files: StringMap = [:], links: StringMap = [:], folders: [String] = [],
+    groupWritableFolders: [String] = [],
     presets: [String: StringMap] = [:], users: [ImageUser] = [],
     pages: [Int32: [String: String]] = [:], greeting: [String] = [],
     endsWith status: Int32? = nil, isServer: Bool? = nil, tools: String = "",
@@ -70,6 +71,7 @@ final class ImageRecipe: Sendable {
     self.folder = folder
     self.user = user
     var nodes = folders.map { ($0, FileNode.folder) }
+    nodes += groupWritableFolders.map { ($0, FileNode(.folder, mode: 0o775)) }
     nodes += links.map { ($0.key, FileNode(.link($0.value))) }
     nodes += files.map { ($0.key, FileNode(.text($0.value))) }
     if base == .ubuntu || base == .redhat {

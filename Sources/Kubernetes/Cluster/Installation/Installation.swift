@@ -23,25 +23,12 @@ package struct Installation: Sendable {
     setup.nodes.first.flatMap { $0.labels["minikube.k8s.io/name"] == nil ? nil : $0 }
   }
 
-  /// The kubeconfig that applies until the learner's own is written, with the names that the installer uses.
-  package var kubeconfig: Value {
-    let name: String? = minikube?.name ?? gke?.context
-    let (cluster, user) = (name ?? "kubernetes", name ?? "kubernetes-admin")
-    let context: Value = .string(name ?? "kubernetes-admin@kubernetes")
-    let server: Value = [
-      "server": "https://127.0.0.1:6443", "certificate-authority-data": "DATA+OMITTED",
-    ]
-    let credentials: Value = [
-      "client-certificate-data": "DATA+OMITTED", "client-key-data": "DATA+OMITTED",
-    ]
-    return [
-      "apiVersion": "v1", "kind": "Config", "preferences": [:], "current-context": context,
-      "clusters": [["name": .string(cluster), "cluster": server]],
-      "contexts": [
-        ["name": context, "context": ["cluster": .string(cluster), "user": .string(user)]]
-      ],
-      "users": [["name": .string(user), "user": credentials]],
-    ]
+  /// The kubeconfig of the current cluster, with the names that its installer uses.
+  package var kubeconfig: Kubeconfig { Kubeconfig(name: minikube?.name ?? gke?.context) }
+
+  /// The kubeconfig that the world's machines start with.
+  var initialKubeconfig: Kubeconfig {
+    Kubeconfig(name: minikube?.name ?? GKECluster(setup)?.context)
   }
 }
 

@@ -20,6 +20,8 @@ package struct ProcessContext: Hashable, Sendable {
   package var account: FileUser?
   /// The place whose network it uses, where that is not its own (`nsenter -n`).
   package var network: Place?
+  /// True for checks and installers, whose kubectl does not depend on the learner's credentials.
+  package var hasOwnKubeconfig: Bool = false
 
   package init() {}
 }

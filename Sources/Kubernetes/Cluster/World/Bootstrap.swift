@@ -110,7 +110,7 @@ extension World {
     var subset = EndpointSubset()
     let planes = setup.controlPlanes
     let machines = setup.nodes.filter { planes.contains($0.name) && !$0.address.isEmpty }
-    let given = machines.isEmpty ? ["192.168.49.2"] : machines.map(\.address)
+    let given = machines.isEmpty ? ["\(Self.remoteServerAddress)"] : machines.map(\.address)
     subset.addresses = given.map { text in
       var address = EndpointAddress()
       address.ip = text

@@ -22,6 +22,7 @@ extension World {
     let bridged = names.filter { calico[$0]?.since != .zero }
     fabric.within(now, &out) {
       $0.build(machines, zones, range, supervised: !areAgentsPods, bridged: bridged)
+      addRemoteAPIServer(to: &$0)
     }
     network = WorldNetwork(fabric)
     noteMachineLeases()

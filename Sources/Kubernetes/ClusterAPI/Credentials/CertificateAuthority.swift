@@ -42,7 +42,7 @@ package struct CertificateAuthority: Sendable {
   ///   - hosts: the names that a server answers to, as `subjectAltName` lists them.
   package func sign(
     _ subject: DistinguishedName, _ open: PublicKey, purpose: String, hosts: String = "",
-    from now: Int64, seconds: Int64, serial: [UInt8]
+    from now: Int64, seconds: Int64, serial: [UInt8], known: String = ""
   ) -> Certificate? {
     var body = CertificateBody(subject, open, serial: serial, from: now - 300, days: 0)
     body.notAfter = now +| seconds
@@ -52,7 +52,7 @@ package struct CertificateAuthority: Sendable {
     ]
     if !hosts.isEmpty { wanted.append(("subjectAltName", hosts)) }
     body.extensions = extensions(wanted, of: open)
-    return body.signed(by: name, key)
+    return body.signed(by: name, key, known: known)
   }
 
   private func extensions(

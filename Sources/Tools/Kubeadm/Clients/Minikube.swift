@@ -199,7 +199,7 @@ package struct Minikube: Command {
     let clusters: [Value]? = system.worldFile(system.kubeconfigPath).map {
       system.document($0)?["clusters"]?.array ?? []
     }
-    let isConfigured: Bool = clusters?.contains { $0["name"]?.string == node } ?? true
+    let isConfigured: Bool = clusters?.contains { $0["name"]?.string == node } ?? false
     func state(_ isRunning: Bool) -> String { isRunning ? "Running" : "Stopped" }
     system.print(
       """

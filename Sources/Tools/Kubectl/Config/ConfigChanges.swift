@@ -29,7 +29,7 @@ struct ConfigDeleteVerb: Verb {
       )
     }
     configuration.set(noun, name, nil)
-    configuration.write(&kubectl.system, flags)
+    try configuration.write(&kubectl.system, flags)
     kubectl.print("deleted \(noun) \(name) from \(file)")
     return 0
   }
@@ -62,7 +62,7 @@ struct ConfigRenameVerb: Verb {
     if configuration.currentContext == old {
       configuration.tree["current-context"] = .string(new)
     }
-    configuration.write(&kubectl.system, flags)
+    try configuration.write(&kubectl.system, flags)
     kubectl.print("Context \(goQuoted(old)) renamed to \(goQuoted(new)).")
     return 0
   }
@@ -134,7 +134,7 @@ struct ConfigEntryVerb: Verb {
       }
     }
     configuration.set(noun, name, entry)
-    configuration.write(&kubectl.system, flags)
+    try configuration.write(&kubectl.system, flags)
     kubectl.print("\(title) \(goQuoted(name)) set.")
     return 0
   }
@@ -176,7 +176,7 @@ struct ConfigPropertyVerb: Verb {
       configuration.set(noun, parts[1], entry)
     default: throw kubectl.fail("unable to parse \(words[0]) after [] at api.Config")
     }
-    configuration.write(&kubectl.system, flags)
+    try configuration.write(&kubectl.system, flags)
     kubectl.print("Property \(goQuoted(words[0])) \(sets ? "set" : "unset").")
     return 0
   }

@@ -128,7 +128,7 @@ struct ConfigUseContextVerb: Verb {
       throw kubectl.fail("no context exists with the name: \(goQuoted(name))")
     }
     configuration.tree["current-context"] = .string(name)
-    configuration.write(&kubectl.system, flags)
+    try configuration.write(&kubectl.system, flags)
     kubectl.print("Switched to context \(goQuoted(name)).")
     return 0
   }
@@ -163,7 +163,7 @@ struct ConfigSetContextVerb: Verb {
       context[key] = value.isEmpty ? nil : .string(value)
     }
     configuration.set("context", name, context)
-    configuration.write(&kubectl.system, flags)
+    try configuration.write(&kubectl.system, flags)
     kubectl.print("Context \(goQuoted(name)) \(isNew ? "created" : "modified").")
     return 0
   }

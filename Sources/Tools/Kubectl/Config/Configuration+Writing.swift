@@ -78,12 +78,17 @@ extension Configuration {
     }
   }
 
-  func write(_ system: inout System, _ flags: ParsedFlags) {
-    system.writeFile(Self.file(flags, system), tree.yaml())
+  func write(_ system: inout System, _ flags: ParsedFlags) throws(Halt) {
+    let file: String = Self.file(flags, system)
+    let folder: String = FilePath.split(system.absolute(file)).folder
+    if system.known(folder) == .removed { system.makeFolders(folder) }
+    if let problem = system.writeFile(file, tree.yaml()) {
+      throw .failure("error: open \(file): \(problem.text.lowercased())")
+    }
   }
 
   /// The kubeconfig file that the command line refers to.
   static func file(_ flags: ParsedFlags, _ system: System) -> String {
-    files(flags, system).first ?? path
+    files(flags, system).first ?? defaultFile(system)
   }
 }

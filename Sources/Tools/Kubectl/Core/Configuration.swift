@@ -8,9 +8,8 @@ struct Configuration {
   var tree: Value
   /// From `--cluster` and `--server`.
   var overrides: (cluster: String, server: String) = ("", "")
-
-  /// Where it lies in the world.
-  static let path = "/home/learner/.kube/config"
+  /// The namespace for a context that names none.
+  var defaultNamespace: String = "default"
 
   private static let empty: Value = [
     "apiVersion": "v1", "kind": "Config", "preferences": [:], "current-context": "",
@@ -22,7 +21,12 @@ struct Configuration {
     let given = flags.string("kubeconfig")
     let listed = (system.session.environment["KUBECONFIG"] ?? "").split(separator: ":").map(
       String.init)
-    return !given.isEmpty ? [given] : listed.isEmpty ? [path] : listed
+    return !given.isEmpty ? [given] : listed.isEmpty ? [defaultFile(system)] : listed
+  }
+
+  static func defaultFile(_ system: System) -> String {
+    let home: String = system.session.environment["HOME"] ?? ""
+    return home + (home.isEmpty || home.hasSuffix("/") ? "" : "/") + ".kube/config"
   }
 
   /// Adds the entries of a later file; the first definition of a name wins.
@@ -36,7 +40,7 @@ struct Configuration {
   }
 
   /// Without a context or a server, kubectl tries localhost:8080.
-  var namesNoServer: Bool { cluster == nil && overrides.server.isEmpty }
+  var namesNoServer: Bool { overrides.server.isEmpty && (cluster?.text("server") ?? "").isEmpty }
 
   /// `kubectl config` creates a file that is missing, so it passes false for `mustExist`.
   static func read(_ system: inout System, _ flags: ParsedFlags, mustExist: Bool = false)
@@ -44,16 +48,26 @@ struct Configuration {
   {
     var trees: [Value] = []
     for file in files(flags, system) {
-      var text = file == path ? system.worldFile(path) : nil
-      if file != path, case .text(let found) = try system.find(file) { text = found }
-      if let text {
+      switch try find(file, &system) {
+      case .text(Kubeconfig.usual.text): trees.append(Kubeconfig.usual.tree)
+      case .text(let text):
         do throws(ManifestError) {
           trees.append(try Manifest(yamlFile: text).documents.first?.value ?? empty)
         } catch { throw .failure("error: error loading config file \"\(file)\": \(error.message)") }
-      } else if file == path {
-        trees.append(system.installation().kubeconfig)
-      } else if flags.isSet("kubeconfig"), mustExist {
-        throw .failure("error: stat \(file): no such file or directory")
+        guard trees.last?.object != nil else {
+          throw .failure(
+            "error: error loading config file \"\(file)\": couldn't get version/kind; json parse error"
+          )
+        }
+      case .folder:
+        throw .failure("error: error loading config file \"\(file)\": read \(file): is a directory")
+      case .missing(FileProblem.denied.text):
+        throw .failure(
+          "error: error loading config file \"\(file)\": open \(file): permission denied")
+      case .missing:
+        if flags.isSet("kubeconfig"), mustExist {
+          throw .failure("error: stat \(file): no such file or directory")
+        }
       }
     }
     var configuration = Configuration(tree: trees.first ?? empty)
@@ -64,9 +78,14 @@ struct Configuration {
     return configuration
   }
 
+  /// The default file is never looked up on the real disk.
+  private static func find(_ file: String, _ system: inout System) throws(Halt) -> FileFinding {
+    file == defaultFile(system) && system.known(file) == nil ? .missing("") : try system.find(file)
+  }
+
   /// Ends the program where the line names what the file does not have.
   func check(_ flags: ParsedFlags, _ verb: any Verb) throws(Halt) {
-    let name = flags.string("context")
+    let name = currentContext
     if !name.isEmpty, context(name) == nil {
       // Verbs that look up the namespace first report the whole configuration as invalid.
       let needsNoNamespace = ["version", "cluster-info", "api-resources", "api-versions"]
@@ -97,34 +116,27 @@ struct Configuration {
     tree["contexts"]?.array?.first { $0["name"]?.string == name }?["context"]
   }
 
-  private var cluster: Value? {
-    let own = context(currentContext)?.text("cluster") ?? ""
-    return entry("cluster", overrides.cluster.isEmpty ? own : overrides.cluster)
+  var clusterName: String {
+    overrides.cluster.isEmpty ? context(currentContext)?.text("cluster") ?? "" : overrides.cluster
   }
+
+  var cluster: Value? { entry("cluster", clusterName) }
 
   /// The address of the current context's cluster.
   var server: String {
-    overrides.server.isEmpty
-      ? cluster?["server"]?.string ?? "https://127.0.0.1:6443" : overrides.server
+    if namesNoServer { return "http://localhost:8080" }
+    return overrides.server.isEmpty ? cluster?.text("server") ?? "" : overrides.server
   }
 
-  /// Requests reach the simulated cluster whatever the file says, so any other address gets a note.
   func reportLimitations(_ system: inout System) {
-    let own = ["127.0.0.1", "localhost", "192.168.56.", "192.168.49.", "10.96.0.1", "kubernetes"]
-    if !own.contains(where: { server.hasPrefix("https://" + $0) })
-      || !["6443", "8443", "443"].contains(
-        server.split(separator: ":").last?.prefix(while: \.isNumber))
-    {
-      system.report(KubectlLimitations.kubeconfig["server", shownAs: "server: " + server])
-    }
-    if cluster?.has("proxy-url") == true {
-      system.report(KubectlLimitations.kubeconfig["proxy-url"])
+    for key in ["proxy-url", "tls-server-name"] where cluster?.has(key) == true {
+      system.report(KubectlLimitations.kubeconfig[key])
     }
   }
 
   /// The namespace of the current context.
   var namespace: String {
     let name = context(currentContext)?["namespace"]?.string ?? ""
-    return name.isEmpty ? "default" : name
+    return name.isEmpty ? defaultNamespace : name
   }
 }

@@ -26,21 +26,23 @@ package struct Session: Sendable {
   package var manager: String
   /// Whom `--as` names.
   private let impersonated: User?
-  /// The user's credentials; nil for the administrator of a new cluster.
+  /// The user's credentials; nil for the certificate of `User.admin`.
   let credentials: Credentials?
   /// From `--request-timeout`; zero leaves the timeout to the server.
   private let timeout: Milliseconds
-  private let namesNoServer: Bool
+  /// Nil when the configuration names no server.
+  private let endpoint: Endpoint?
+  private var isConnected: Bool = false
   private(set) var warned: [String] = []
 
   init(
-    _ system: System, _ configuration: Configuration, _ credentials: Credentials?,
-    _ flags: ParsedFlags, input: String, verb: any Verb
+    _ system: System, _ configuration: Configuration, _ endpoint: Endpoint?,
+    _ credentials: Credentials?, _ flags: ParsedFlags, input: String, verb: any Verb
   ) throws(Halt) {
     self.credentials = credentials
     sharedSystem = Shared(wrappedValue: system)
     server = configuration.server
-    namesNoServer = configuration.namesNoServer
+    self.endpoint = endpoint
     isNamespaceSet = flags.isSet("namespace")
     namespace = flags.string("namespace")
     if namespace.isEmpty { namespace = configuration.namespace }
@@ -84,7 +86,7 @@ package struct Session: Sendable {
 
   /// Sends a request as the user that the line names, and shows the warnings of the answer.
   package mutating func request(_ request: Request) throws(Halt) -> Response {
-    if namesNoServer {
+    guard let endpoint else {
       throw .failure(
         "The connection to the server localhost:8080 was refused - did you specify the right host or port?"
       )
@@ -94,8 +96,16 @@ package struct Session: Sendable {
     if let credentials { request.credentials = credentials }
     if request.manager == "kubectl" { request.manager = manager }
     if timeout > .zero { request.timeout = timeout }
-    var response = try system.request(request)
+    let failure: Status? = isConnected ? nil : try endpoint.connect(timeout: timeout, &system)
+    isConnected = failure == nil
+    var response: Response
+    if let failure {
+      response = Response(.failure(failure))
+    } else {
+      response = try system.request(request)
+    }
     if var status = response.failure, status.code == 0 {
+      if status.reason == Status.connectionRefused.reason { status = endpoint.refusal }
       status.transport = unanswered(request, status)
       response.body = .failure(status)
     }

@@ -74,7 +74,7 @@ package enum KubectlLimitations {
         real: Text("It writes a Go profile of kubectl itself.", "它会写出 kubectl 自身的 Go 性能剖析文件。"),
         instead: Text("Leave the flag out.", "请去掉该选项。")),
       LimitationTable.Row(
-        ["--certificate-authority", "--tls-server-name"],
+        ["--tls-server-name"],
         real: Text(
           "It changes how kubectl verifies the API server's certificate.",
           "它会改变 kubectl 校验 API 服务器证书的方式。"),
@@ -174,11 +174,18 @@ package enum KubectlLimitations {
       LimitationTable.Row(
         ["server"],
         real: Text(
-          "kubectl connects to that address, and fails if no API server is there.",
-          "kubectl 会连接该地址；如果那里没有 API 服务器，就会失败。"),
+          "kubectl sends its requests to the program at that address, which is not the API server.",
+          "kubectl 会把请求发给该地址上的程序，而它并不是 API 服务器。"),
         instead: Text(
-          "Here every request goes to the simulated cluster; test an address with curl.",
-          "这里的请求总是发往模拟集群；可以用 curl 测试某个地址。")),
+          "Here the requests go to the simulated cluster; test that program with curl.",
+          "这里的请求仍会发往模拟集群；可以用 curl 测试那个程序。")),
+      LimitationTable.Row(
+        ["tls-server-name"],
+        real: Text(
+          "kubectl expects that name in the API server's certificate.",
+          "kubectl 会要求 API 服务器的证书包含该名称。"),
+        instead: Text(
+          "Use curl --cacert to try certificate verification.", "可以用 curl --cacert 练习证书校验。")),
       LimitationTable.Row(
         ["proxy-url"],
         real: Text("kubectl connects through that proxy.", "kubectl 会通过该代理连接。"),

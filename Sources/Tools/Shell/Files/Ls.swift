@@ -1,6 +1,7 @@
 import Cluster
 import Files
 import Getopt
+import Tree
 
 /// `ls`: lists folders, as far as the world knows them.
 struct Ls: Command {
@@ -84,7 +85,13 @@ struct Listing {
       }
       return []
     }
-    var names = all.filter { options.has("a") || options.has("A") || !$0.hasPrefix(".") }
+    // Recursive commands skip the kubeconfig that the workstation starts with, but `ls` shows its folder.
+    let hasKubeconfig: Bool =
+      system.context.place == .workstation && system.absolute(folder) == ShellSession.home
+      && !all.contains(".kube") && system.known(ShellSession.home + "/.kube") == .folder
+    var names = (hasKubeconfig ? (all + [".kube"]).sortedByBytes() : all).filter {
+      options.has("a") || options.has("A") || !$0.hasPrefix(".")
+    }
     if options.has("a") { names = [".", ".."] + names }
     let prefix = folder.hasSuffix("/") ? folder : folder + "/"
     if options.has("t") {

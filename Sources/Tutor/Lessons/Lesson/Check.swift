@@ -74,6 +74,7 @@ extension Check {
     package func output(of line: String) -> (text: String, out: String, exit: Int32) {
       var copy = console
       copy.isTerminal = false
+      copy.isChecking = true
       copy.clearStops()
       _ = copy.drain()
       copy.isManual = true

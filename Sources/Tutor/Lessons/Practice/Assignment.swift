@@ -84,7 +84,9 @@ extension Console {
       $0.aliases = StringMap()
       $0.functions = StringMap()
     }
-    type(["rm -f ~/.kube/config"])
+    var restored: World = world
+    restored.restoreKubeconfig()
+    timeline = Timeline(restored)
   }
 
   /// Lets time pass without a trial run or checkpoints, which a copy that is thrown away does not need.

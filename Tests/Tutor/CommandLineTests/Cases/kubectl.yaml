@@ -31,7 +31,7 @@
   steps:
   - {run: 'kubectl get namespaces --server=https://127.0.0.1:6443', exit: 0}
   - kubectl config set-cluster kubernetes --server=https://127.0.0.1:6553
-  - {run: kubectl get namespaces, notes: '127.0.0.1:6553'}
+  - {run: kubectl get namespaces, has: '127.0.0.1:6553 was refused', exit: 1}
 
 - id: kubeconfig-of-a-control-plane
   source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/

@@ -66,7 +66,7 @@ enum ImagePrograms {
     ("grafana/grafana", "grafana-cli"),
     ("prom/prometheus", "promtool"),
     ("caddy", "xcaddy"),
-    ("docker", "dockerd dockerd-entrypoint.sh"),
+    ("docker", "docker dockerd dockerd-entrypoint.sh"),
     (
       "nicolaka/netshoot",
       "ab drill ethtool fortio grpcurl httpie iperf iperf3 mtr nmap nping socat tshark"

@@ -49,6 +49,7 @@ extension ImageRegistry {
       tools: "git openssh-client"),
     ImageRecipe(
       "bitnami/kubectl", ImageTags("1.25 1.26 1.27 1.28 1.29 1.30 1.31 1.32 1.33"), megabytes: 90,
-      entrypoint: ["kubectl"], runs: ["--help"], user: 1001, tools: "curl jq"),
+      entrypoint: ["kubectl"], runs: ["--help"], environment: ["HOME": "/"], user: 1001,
+      groupWritableFolders: ["/.kube"], tools: "curl jq"),
   ]
 }

@@ -1,0 +1,73 @@
+import Cluster
+import Flags
+import Resources
+import Tree
+
+// Where a command that talks to the API server gets its settings (client-go's `DeferredLoadingClientConfig`).
+extension Configuration {
+  private static let accountFolder: String = "/var/run/secrets/kubernetes.io/serviceaccount/"
+  private static let connectionFlags: [String] = [
+    "kubeconfig", "context", "cluster", "user", "server", "token", "client-certificate",
+  ]
+
+  /// The flags and kubeconfig files, else the pod's ServiceAccount.
+  static func load(_ system: inout System, _ flags: ParsedFlags, _ verb: any Verb) throws(Halt)
+    -> Configuration
+  {
+    if usesOwnKubeconfig(&system, flags, verb) {
+      var own: Configuration = Configuration(tree: system.initialKubeconfig().tree)
+      do throws(Halt) { own.defaultNamespace = try read(&system, flags).namespace } catch {
+        guard case .exit = error else { throw error }
+      }
+      return own
+    }
+    var configuration: Configuration = try read(&system, flags, mustExist: true)
+    try configuration.check(flags, verb)
+    try configuration.addServiceAccount(&system, flags)
+    return configuration
+  }
+
+  /// A check or an installer has its own identity, unless the command selects one or asks about the user's.
+  private static func usesOwnKubeconfig(
+    _ system: inout System, _ flags: ParsedFlags, _ verb: any Verb
+  ) -> Bool {
+    guard system.context.hasOwnKubeconfig else { return false }
+    if case .container = system.context.place { return false }
+    if verb.path == ["auth", "whoami"] || verb.path == ["auth", "can-i"], !flags.isSet("as") {
+      return false
+    }
+    let selectsIdentity: Bool = connectionFlags.contains { name in
+      flags.isSet(name) && !verb.flags.contains { $0.name == name }
+    }
+    return !selectsIdentity && system.inheritsKubeconfigVariable()
+  }
+
+  private mutating func addServiceAccount(_ system: inout System, _ flags: ParsedFlags) throws(Halt)
+  {
+    let variables: StringMap = system.session.environment
+    guard let host = variables["KUBERNETES_SERVICE_HOST"], !host.isEmpty,
+      let port = variables["KUBERNETES_SERVICE_PORT"], !port.isEmpty,
+      let token = system.worldFile(Self.accountFolder + "token")
+    else { return }
+    let names: [String?] = [
+      variables["POD_NAMESPACE"], system.worldFile(Self.accountFolder + "namespace"),
+    ]
+    if let name = names.compactMap({ $0?.split(whereSeparator: \.isWhitespace).first }).first {
+      defaultNamespace = String(name)
+    }
+    // Any setting that differs from the defaults turns the fallback off, even one that names no server.
+    guard namesNoServer, !flags.isSet("as"),
+      ["", "0", "0s"].contains(flags.string("request-timeout"))
+    else { return }
+    var cluster: Value = ["server": .string("https://\(host):\(port)")]
+    if system.worldFile(Self.accountFolder + "ca.crt") != nil {
+      cluster["certificate-authority"] = .string(Self.accountFolder + "ca.crt")
+    }
+    let name: String = "in-cluster"
+    defaultNamespace = namespace
+    set("cluster", name, cluster)
+    set("user", name, ["token": .string(String(token.prefix { !$0.isWhitespace }))])
+    set("context", name, ["cluster": .string(name), "user": .string(name)])
+    tree["current-context"] = .string(name)
+  }
+}

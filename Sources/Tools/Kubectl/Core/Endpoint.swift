@@ -1,0 +1,101 @@
+import Cluster
+import Flags
+import Resources
+import Simulation
+import TLS
+import Tree
+
+/// The server that kubectl connects to, and the certificate authorities that it trusts.
+struct Endpoint: Sendable {
+  private enum Trust { case cluster, other }
+
+  /// The host and port as they are written in the URL.
+  let authority: String
+  private let isSecure: Bool
+  private let trust: Trust
+
+  /// The timeout of client-go's dialer.
+  private static let dialTimeout: Milliseconds = .seconds(30)
+
+  init(_ configuration: Configuration, _ flags: ParsedFlags, _ system: inout System) throws(Halt) {
+    let server: String = configuration.server
+    isSecure = !server.hasPrefix("http://")
+    let rest: Substring =
+      server.firstRange(of: "://").map { server[$0.upperBound...] } ?? server[...]
+    authority = String(rest.prefix { $0 != "/" })
+    trust = isSecure ? try Self.trust(configuration, flags, &system) : .other
+  }
+
+  private static func trust(
+    _ configuration: Configuration, _ flags: ParsedFlags, _ system: inout System
+  ) throws(Halt) -> Trust {
+    let cluster: Value = configuration.cluster ?? .emptyObject
+    var (path, data) = (
+      cluster.text("certificate-authority"), cluster.text("certificate-authority-data")
+    )
+    let skipsByFlag: Bool = flags.bool("insecure-skip-tls-verify")
+    if skipsByFlag || flags.isSet("certificate-authority") {
+      (path, data) = (flags.string("certificate-authority"), "")
+    }
+    let skips: Bool =
+      skipsByFlag
+      || cluster["insecure-skip-tls-verify"] == .bool(true) && !flags.isSet("certificate-authority")
+    if path.isEmpty, data.isEmpty { return skips ? .cluster : .other }
+    if skips {
+      throw .failure(
+        "error: specifying a root certificates file with the insecure flag is not allowed")
+    }
+    if data == Kubeconfig.authorityData { return .cluster }
+    var text: String = String(decoding: Base64.decoded(data) ?? [], as: UTF8.self)
+    if data.isEmpty {
+      guard case .text(let found) = try system.find(path) else {
+        throw .failure(
+          "error: unable to read certificate-authority \(path) for \(configuration.clusterName) due to open \(path): no such file or directory"
+        )
+      }
+      text = found
+    }
+    guard let certificates = Certificate.all(in: text), !certificates.isEmpty else {
+      throw .failure("error: unable to load root certificates: unable to parse bytes as PEM block")
+    }
+    return certificates.contains { $0 == CertificateAuthority.clusterCertificate }
+      ? .cluster : .other
+  }
+
+  var refusal: Status {
+    Status(
+      0, Status.connectionRefused.reason,
+      "The connection to the server \(authority) was refused - did you specify the right host or port?"
+    )
+  }
+
+  /// Connects and verifies the server's certificate; returns the failure, if any.
+  func connect(timeout: Milliseconds, _ system: inout System) throws(Halt) -> Status? {
+    let parts: [Substring] = authority.split(separator: ":", maxSplits: 1)
+    guard let host = parts.first,
+      let port = parts.count == 2 ? UInt16(parts[1]) : isSecure ? 443 : 80
+    else { return Self.failure("dial tcp: address \(parts.last ?? ""): invalid port") }
+    let isLimited: Bool = timeout > .zero && timeout < Self.dialTimeout
+    switch try system.connect(
+      toAPIServer: String(host), port, timeout: isLimited ? timeout : Self.dialTimeout)
+    {
+    case .failed(let error):
+      if error.hasSuffix("connection refused") { return refusal }
+      return isLimited && error.hasSuffix("i/o timeout") ? .deadlineExceeded : Self.failure(error)
+    case .otherServer:
+      system.report(KubectlLimitations.kubeconfig["server", shownAs: "server: " + authority])
+      return nil
+    case .apiServer:
+      guard isSecure else {
+        return Status(400, "BadRequest", "the server rejected our request for an unknown reason")
+      }
+      if trust == .cluster { return nil }
+      return Self.failure(
+        "tls: failed to verify certificate: x509: certificate signed by unknown authority")
+    }
+  }
+
+  private static func failure(_ error: String) -> Status {
+    Status(0, Status.unreachableReason, "Unable to connect to the server: " + error)
+  }
+}

@@ -20,7 +20,7 @@ extension DockerDaemon {
   /// The root file system of a machine. Generated files are left out, since they retain the world.
   private static func hostRoot(_ host: String, _ env: some DockerEnvironment) -> Mount {
     var root = env.fileView(at: World.place(ofMachine: host)).mounts[0]
-    root.layers.removeAll { !($0 is FileTree) }
+    root.layers.removeAll { !($0 is FileTree || $0 is KubeconfigFile) }
     if host == World.workstationName, let shared = env.files[sharedDisk] {
       root.layers.append(shared)
     }

@@ -33,9 +33,8 @@ enum MachineFiles {
     root.disk = World.workstationDisk
     root.layers = [
       Self.workstationFiles,
-      KubeconfigFile(home: ShellSession.home, owner: 1000) {
-        shared.wrappedValue.kubeconfig(at: .workstation)
-      },
+      KubeconfigFile(
+        home: ShellSession.home, owner: 1000, shared.wrappedValue.kubeconfig(at: .workstation)),
       UnitFiles { shared.wrappedValue.standingUnits(of: World.workstationName) },
     ]
     let kernel = kernelMounts(over: World.workstationDisk, at: .workstation, shared)
@@ -73,7 +72,7 @@ enum MachineFiles {
         "/etc/resolv.conf": { env.machineResolver },
       ]),
       BaseFiles.debian, configurationFolders,
-      KubeconfigFile(home: "/root", owner: 0) { env.kubeconfig(at: .host(name)) },
+      KubeconfigFile(home: "/root", owner: 0, env.kubeconfig(at: .host(name))),
     ]
     if env.kubelets[name] != nil { layers.append(PackageFiles.layer) }
     layers.append(UnitFiles { env.standingUnits(of: name) })

@@ -64,9 +64,9 @@ struct KubeconfigFile: FileLayer {
   private let home: String
   private let folder: String
   private let owner: Int64
-  private let kubeconfig: @Sendable () -> Kubeconfig
+  private let kubeconfig: Kubeconfig
 
-  init(home: String, owner: Int64, _ kubeconfig: @escaping @Sendable () -> Kubeconfig) {
+  init(home: String, owner: Int64, _ kubeconfig: Kubeconfig) {
     (self.home, self.owner, self.kubeconfig) = (home, owner, kubeconfig)
     folder = home + "/.kube"
   }
@@ -75,7 +75,7 @@ struct KubeconfigFile: FileLayer {
     guard path.hasPrefix(folder) else { return nil }
     if path == folder { return .node(FileNode(.folder, user: owner, group: owner, mode: 0o750)) }
     guard path == folder + "/config" else { return nil }
-    return .node(FileNode(.text(kubeconfig().text), user: owner, group: owner, mode: 0o600))
+    return .node(FileNode(.text(kubeconfig.text), user: owner, group: owner, mode: 0o600))
   }
 
   func names(in path: String) -> [String] {

@@ -88,6 +88,8 @@
   source: https://hub.docker.com/r/bitnami/kubectl
   steps:
   - {run: docker run --rm bitnami/kubectl get nodes, has: 'localhost:8080', exit: 1}
+  - {run: 'docker run --rm --network host -v ~/.kube/config:/.kube/config bitnami/kubectl get nodes', has: permission denied, exit: 1}
+  - {run: 'docker run --rm --network host -u 1000 -v ~/.kube:/.kube bitnami/kubectl get nodes', has: node-3, exit: 0}
   - cp ~/.kube/config shared; chmod 644 shared
   - {run: 'docker run --rm -v $PWD/shared:/.kube/config bitnami/kubectl get nodes', has: '127.0.0.1:6443 was refused', exit: 1}
   - {run: 'docker run --rm --network host -v $PWD/shared:/.kube/config bitnami/kubectl get nodes', has: node-3, exit: 0}

@@ -85,15 +85,7 @@ struct Configuration {
 
   /// Ends the program where the line names what the file does not have.
   func check(_ flags: ParsedFlags, _ verb: any Verb) throws(Halt) {
-    let name = currentContext
-    if !name.isEmpty, context(name) == nil {
-      // Verbs that look up the namespace first report the whole configuration as invalid.
-      let needsNoNamespace = ["version", "cluster-info", "api-resources", "api-versions"]
-      throw .failure(
-        needsNoNamespace.contains(verb.path[0])
-          ? "error: context \(goQuoted(name)) does not exist"
-          : "Error in configuration: context was not found for specified context: \(name)")
-    }
+    if flags.isSet("context") { try checkContext(verb) }
     for (flag, list, problem) in [
       ("cluster", "clusters", "no server found for cluster"),
       ("user", "users", "auth info"),
@@ -107,6 +99,19 @@ struct Configuration {
       }
       throw .failure(
         "error: \(problem) \(goQuoted(name))" + (flag == "user" ? " does not exist" : ""))
+    }
+    try checkContext(verb)
+  }
+
+  private func checkContext(_ verb: any Verb) throws(Halt) {
+    let name = currentContext
+    if !name.isEmpty, context(name) == nil {
+      // Verbs that look up the namespace first report the whole configuration as invalid.
+      let needsNoNamespace = ["version", "cluster-info", "api-resources", "api-versions"]
+      throw .failure(
+        needsNoNamespace.contains(verb.path[0])
+          ? "error: context \(goQuoted(name)) does not exist"
+          : "Error in configuration: context was not found for specified context: \(name)")
     }
   }
 

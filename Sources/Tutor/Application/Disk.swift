@@ -134,13 +134,14 @@ package enum Disk {
     close(folder)
   }
 
+  static var homeFolder: String { ProcessInfo.processInfo.environment["HOME"] ?? "/tmp" }
+
   /// `$XDG_STATE_HOME/kubestep`, where progress and history live.
   static var stateFolder: String {
     let environment = ProcessInfo.processInfo.environment
-    let home = environment["HOME"] ?? "/tmp"
     let state =
       environment["XDG_STATE_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil }
-      ?? home + "/.local/state"
+      ?? homeFolder + "/.local/state"
     return state + "/kubestep"
   }
 

@@ -37,7 +37,7 @@ extension ReferencePage {
         "Linux",
         [
           MissingPrograms.tables, ShellLimitations.tables, NetworkToolLimitations.tables,
-          URLLimitations.tables,
+          URLLimitations.tables, [WorkstationFiles.limitations],
         ]
       ),
     ]

@@ -5,10 +5,6 @@ import Resources
 extension System {
   private static let mostSharedFiles: Int = 2_000
   private static let mostSharedBytes: Int = 16 << 20
-  /// These belong to the simulated machine, and are never copied from the real one.
-  private static let systemFolders: [Substring] = [
-    "bin", "boot", "dev", "etc", "lib", "proc", "run", "sbin", "sys", "usr", "var",
-  ]
 
   /// Updates the files that the bind mounts of a container have on the real disk.
   /// Returns the sources that are too large to be copied in full.
@@ -21,10 +17,10 @@ extension System {
       guard let engine = world.docker.engine(on: World.workstationName),
         let index = engine.container(name)
       else { return .names([]) }
-      return .names(engine.containers[index].mounts.filter { $0.kind == .bind }.map(\.source))
+      return .names(engine.containers[index].mounts.filter(Self.isOnRealDisk).map(\.source))
     })
     guard case .names(let all?) = answer else { return [] }
-    return try share(all.filter(Self.isOnRealDisk))
+    return try share(all)
   }
 
   /// Reads the small bind mounts of running containers again, so that a request sees edits made outside.
@@ -34,10 +30,10 @@ extension System {
     let answer = tape.perform(at: {
       guard let shared = world.files[DockerDaemon.sharedDisk] else { return .names([]) }
       let running = world.docker.engine(on: World.workstationName)?.containers.filter(\.isRunning)
-      let sources = (running ?? []).flatMap(\.mounts).filter { $0.kind == .bind }.map(\.source)
+      let sources = (running ?? []).flatMap(\.mounts).filter(Self.isOnRealDisk).map(\.source)
       return .names(
         sources.filter { source in
-          Self.isOnRealDisk(source) && (1...200).contains(shared.all(below: source).count)
+          (1...200).contains(shared.all(below: source).count)
             && world.files.bytes(below: source, of: DockerDaemon.sharedDisk) <= 256 << 10
         })
     })
@@ -68,8 +64,7 @@ extension System {
   package mutating func shareBindSources(of order: DockerOrder, on machine: String) throws(Halt) {
     guard usesOwnDisk(machine) else { return }
     var files: [TarArchive.Entry] = []
-    for mount in order.mounts
-    where mount.kind == .bind && !mount.createsSource && Self.isOnRealDisk(mount.source) {
+    for mount in order.mounts where !mount.createsSource && Self.isOnRealDisk(mount) {
       files += try readDisk(below: mount.source, isRecursive: false).files
     }
     if !files.isEmpty { _ = try ask(docker: .shareFiles(files, replacing: []), on: machine) }
@@ -79,9 +74,9 @@ extension System {
     context.place == .workstation && (machine.isEmpty || machine == World.workstationName)
   }
 
-  private static func isOnRealDisk(_ path: String) -> Bool {
-    let parts = path.split(separator: "/")
-    return path.hasPrefix("/") && parts.count > 1 && !systemFolders.contains(parts[0])
+  private static func isOnRealDisk(_ mount: DockerMount) -> Bool {
+    mount.kind == .bind && !mount.isSystemPath && mount.source.hasPrefix("/")
+      && mount.source.split(separator: "/").count > 1
   }
 
   /// Reads breadth first, so that the limit cuts off the deepest files. Paths are absolute.

@@ -37,8 +37,8 @@ enum MachineFiles {
         home: ShellSession.home, owner: 1000, shared.wrappedValue.kubeconfig(at: .workstation)),
       UnitFiles { shared.wrappedValue.standingUnits(of: World.workstationName) },
     ]
-    let kernel = kernelMounts(over: World.workstationDisk, at: .workstation, shared)
-    return FileView([root] + kernel.filter { $0.point != "/dev" })
+    root.layers += WorkstationFiles.layers(shared)
+    return FileView([root] + kernelMounts(over: World.workstationDisk, at: .workstation, shared))
   }
 
   static func view(of name: String, _ env: some MachineFileSource) -> FileView {

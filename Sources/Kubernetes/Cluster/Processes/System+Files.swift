@@ -323,6 +323,7 @@ extension System {
       effort.spend(bytes: text.utf8.count / (text.utf8.suffix(64).allSatisfy { $0 == 0 } ? 16 : 1))
     }
     if isPreview || effort.isSpent { return nil }
+    reportRootRights(at: path, work)
     let (isOutside, time) = (context.place == .workstation, world.now.unixSeconds)
     let answer = ask { view, disks, user throws(FileProblem) in
       do throws(FileProblem) {

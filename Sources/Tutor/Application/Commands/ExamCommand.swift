@@ -31,6 +31,7 @@ struct ExamCommand: ParsableCommand {
       "Learner ID. Each learner has separate progress.", "学习者 ID，各学习者的进度分别保存。", valueName: "id"))
   var learner: String?
   @Option(help: .language) var lang: String?
+  @OptionGroup var reading: AllowReadOptions
   @Option(help: .record) var record: String?
   @Flag(help: .localized("Print only the result, as JSON.", "只输出 JSON 格式的结果。")) var json = false
   @Flag(
@@ -49,6 +50,7 @@ struct ExamCommand: ParsableCommand {
   }
 
   @MainActor private func start() throws {
+    try reading.apply()
     let language = try Languages.chosen(lang)
     let factory = SessionFactory(lessons: lessons)
     let practice = try factory.classroom().practice(for: "exam")

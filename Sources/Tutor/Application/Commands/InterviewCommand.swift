@@ -42,6 +42,7 @@ struct InterviewCommand: ParsableCommand {
       "Learner ID. Each learner has separate progress.", "学习者 ID，各学习者的进度分别保存。", valueName: "id"))
   var learner: String?
   @Option(help: .language) var lang: String?
+  @OptionGroup var reading: AllowReadOptions
   @Option(help: .record) var record: String?
   @Option(help: .lessons) var lessons: String?
 
@@ -51,6 +52,7 @@ struct InterviewCommand: ParsableCommand {
   }
 
   @MainActor private func start() throws {
+    try reading.apply()
     let language = try Languages.chosen(lang)
     if let export, !["markdown", "md"].contains(export) {
       throw Leave(unknown: Text("export format", "导出格式"), export, choices: ["markdown"])

@@ -21,6 +21,7 @@ struct LearnCommand: ParsableCommand {
       "Lesson ID, number or folder (default: your current lesson).", "课程的 ID、编号或目录（默认为当前正在学习的一课）。"))
   var lesson: String?
   @Option(help: .language) var lang: String?
+  @OptionGroup var reading: AllowReadOptions
   @Option(help: .localized("Random seed.", "随机数种子。")) var seed: UInt64 = 1
   @Option(help: .localized("Learner ID; each learner has separate progress.", "学习者 ID，每人的进度分别保存。"))
   var learner: String?
@@ -39,6 +40,7 @@ struct LearnCommand: ParsableCommand {
   }
 
   @MainActor private func start() throws {
+    try reading.apply()
     let profile = TerminalProfile.current()
     let language = try Languages.chosen(lang)
     let factory = SessionFactory(lessons: lessons)
@@ -171,6 +173,7 @@ struct LearnCommand: ParsableCommand {
     var words = ["kubestep", "learn", walkthrough.lesson.id]
     if let learner { words += ["--learner", learner] }
     if let lessons { words += ["--lessons", lessons] }
+    words += reading.paths.flatMap { ["--allow-read", $0] }
     if recording.paths.count > 1 { words += ["--record"] + recording.paths.suffix(1) }
     return words.map(Self.shellWord).joined(separator: " ")
   }

@@ -25,6 +25,7 @@ struct PlayCommand: ParsableCommand {
       "播放到指定的输入（从 1 开始计数），然后由你接着操作。", valueName: "number")) var at: Int?
   @Option(help: .lessons) var lessons: String?
   @Option(help: .language) var lang: String?
+  @OptionGroup var reading: AllowReadOptions
   @OptionGroup var view: ViewOptions
 
   mutating func run() throws {
@@ -33,6 +34,7 @@ struct PlayCommand: ParsableCommand {
   }
 
   @MainActor private func start() throws {
+    try reading.apply()
     let language = try Languages.chosen(lang)
     let transcript = try TranscriptFiles.read(file)
     guard let factor = Double(speed), factor == 0 || (0.001...1_000_000).contains(factor) else {

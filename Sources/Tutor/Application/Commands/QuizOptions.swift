@@ -22,6 +22,7 @@ struct QuizOptions: ParsableArguments {
       "Learner ID. Each learner has separate progress.", "学习者 ID，各学习者的进度分别保存。", valueName: "id"))
   var learner: String?
   @Option(help: .language) var lang: String?
+  @OptionGroup var reading: AllowReadOptions
   @Option(help: .record) var record: String?
   @Flag(
     help: .localized(
@@ -32,6 +33,7 @@ struct QuizOptions: ParsableArguments {
   @MainActor func start(
     topics: [String], scope: Scope, imported: (practice: Practice, text: String)? = nil
   ) throws {
+    try reading.apply()
     let language = try Languages.chosen(lang)
     let factory = SessionFactory(lessons: lessons)
     let practice = try imported?.practice ?? factory.classroom().practice(for: "quiz")

@@ -39,6 +39,7 @@ struct SandboxCommand: ParsableCommand {
       "Print one JSON object per command, with the keys line, out, err and exit.",
       "每条命令输出一个 JSON 对象，包含 line、out、err 和 exit。")) var json = false
   @Option(help: .language) var lang: String?
+  @OptionGroup var reading: AllowReadOptions
   @OptionGroup var view: ViewOptions
   @Option(
     name: .customShort("c"),
@@ -51,6 +52,7 @@ struct SandboxCommand: ParsableCommand {
   }
 
   @MainActor private func start() throws {
+    try reading.apply()
     let profile = TerminalProfile.current()
     let setup = try worldSetup()
     let language = try Languages.chosen(lang)
@@ -79,7 +81,7 @@ struct SandboxCommand: ParsableCommand {
       throw Leave(status: driver.run(historyName: "sandbox.history"))
     }
     for line in lines where driver.takeViewCommand(line) == nil && !driver.takeCourseVerb(line) {
-      driver.take(line)
+      if !driver.takeTranscriptVerb(line) { driver.take(line) }
     }
     let status = driver.end()
     if profile.isInputTerminal { LiveView.waitBeforeExit() }

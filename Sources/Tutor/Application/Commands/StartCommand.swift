@@ -22,6 +22,7 @@ struct StartCommand: ParsableCommand {
   @Option(help: .record) var record: String?
   @Flag(help: .localized("Start an assigned lesson over.", "从头重做布置的课程。")) var fresh: Bool = false
   @Option(help: .language) var lang: String?
+  @OptionGroup var reading: AllowReadOptions
   @Option(help: .lessons) var lessons: String?
 
   mutating func run() throws {
@@ -31,6 +32,7 @@ struct StartCommand: ParsableCommand {
   }
 
   @MainActor private func start() throws {
+    try reading.apply()
     guard (1...80).contains(learner.utf8.count) else {
       throw Leave(Text("--learner takes an ID of 1 to 80 bytes", "--learner 应为 1 到 80 字节的学号"))
     }
@@ -160,6 +162,7 @@ struct StartCommand: ParsableCommand {
       }
     }
     if let path = driver.recording.paths.last {
+      Output.write(driver.recording.diskFiles.summary(session.surroundings.language))
       Output.write(Greeting.handIn(path, session.surroundings.language))
     }
     if !hasPassed { throw Leave(status: 1) }

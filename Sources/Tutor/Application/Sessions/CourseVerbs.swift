@@ -52,6 +52,8 @@ enum CourseVerbs {
       case "progress": ["lessons"]
       default: [verb]
       }
+    let allowed: [String] = AllowReadOptions.allowed
+    defer { AllowReadOptions.allowed = allowed }
     do {
       var command = try Kubestep.parseAsRoot(arguments + words + ["--lang", language.rawValue])
       try command.run()

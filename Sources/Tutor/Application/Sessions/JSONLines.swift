@@ -27,6 +27,7 @@ enum JSONLines {
       if isError { outcome.err += text } else { outcome.out += text }
     }
     driver.noteSink = { outcome.notes.append($0) }
+    if driver.takeTranscriptVerb(line) { return outcome }
     driver.take(line)
     outcome.exit = driver.hasFileProblem ? 1 : driver.session.exit
     return outcome

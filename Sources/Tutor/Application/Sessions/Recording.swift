@@ -14,6 +14,8 @@ final class Recording {
   /// The file that holds the session as far as `stop`.
   private(set) var stoppedPath: String?
 
+  private(set) var diskFiles: RecordedFiles = RecordedFiles()
+
   /// Where it is written.
   var paths: [String] { files.map(\.path) }
 
@@ -36,6 +38,7 @@ final class Recording {
       elapsed: isTimed ? (Self.date - transcript.startDate) * 1_000 : 0)
     self.files = files
     isEmpty = transcript.lines.isEmpty
+    diskFiles = RecordedFiles(transcript)
     sync()
   }
 
@@ -68,6 +71,7 @@ final class Recording {
   }
 
   func read(_ path: String, _ text: String?, problem: String) {
+    if stoppedPath == nil { diskFiles.add(path, text) }
     recorder.read(path, text, problem: problem)
   }
   func edited(_ text: String?, problem: String) { recorder.edited(text, problem: problem) }

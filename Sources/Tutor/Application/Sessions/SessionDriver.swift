@@ -26,6 +26,7 @@ final class SessionDriver {
   /// True when lines come from a person at the terminal.
   private var hasEditor = false
   private var captured = CapturedFiles()
+  private var policy: ReadPolicy = ReadPolicy(allowing: AllowReadOptions.allowed)
   /// Programs know nothing of the window; their lines are broken where they are shown.
   private var folding = RowFolding()
   /// True while `why` prints: the command that began it all is coloured.
@@ -124,7 +125,7 @@ final class SessionDriver {
   private var hasInnerPlace: Bool { session.isElsewhere || session.isLookingBack }
 
   /// `transcript`, `transcript off`: where the session is written down, and the end of that; false for other lines.
-  private func takeTranscriptVerb(_ line: String) -> Bool {
+  func takeTranscriptVerb(_ line: String) -> Bool {
     let words = line.split(separator: " ")
     guard words.first == "transcript", words.count < 3, !session.isElsewhere else { return false }
     let path = recording.paths.last
@@ -144,7 +145,11 @@ final class SessionDriver {
       }
     if words.count == 2, words[1] != "on", !isAssignment { recording.stop() }
     let columns = session.surroundings.columns
-    Output.write(Speech.laidOut(text[session.surroundings.language] + "\n", columns: columns))
+    let language: Language = session.surroundings.language
+    let report: String =
+      Speech.laidOut(text[language] + "\n", columns: columns)
+      + ((path ?? recording.stoppedPath) == nil ? "" : recording.diskFiles.summary(language))
+    if let sink { sink(report, false) } else { Output.write(report) }
     return true
   }
 
@@ -205,6 +210,8 @@ final class SessionDriver {
     folding = RowFolding()
     recording.typed(line, &session)
     captured.note(line)
+    policy.isConfined = isAssignment || session is Exam
+    policy.begin(line, running: console?.world.runningCommands ?? [])
     // Keeping a copy duplicates the history on each line, so it is done only where Ctrl-C needs it.
     let before: (any Session)? = hasEditor ? session : nil
     var unsubmitted: String? = line
@@ -230,8 +237,9 @@ final class SessionDriver {
         break
       }
       if case .wantsFile(let path) = state {
-        let found =
-          writeFiles(readingBack: path).map { (text: String?.none, problem: $0) } ?? Disk.read(path)
+        policy.walks.resume(console?.world.commands(waitingFor: path) ?? [])
+        let problem: String? = writeFiles(readingBack: path)
+        let found: ReadPolicy.Result = problem.map { (nil, $0) } ?? policy.read(path)
         recording.read(path, found.text, problem: found.problem)
         session.supply(file: path, found.text, problem: found.problem)
       }
@@ -245,11 +253,16 @@ final class SessionDriver {
       progress?.report(count)
     }
     progress?.finish()
+    for notice in policy.notices.drain() {
+      Speech.message(notice[session.surroundings.language] + "\n")
+    }
     viewFeed.add(session, input: line)
     writeFiles()
     recording.finished(session)
     afterLine?(session)
   }
+
+  private var console: Console? { session as? Console ?? (session as? any StyledSession)?.console }
 
   /// Carries a line on; nil where Ctrl-C has put the session back to `before`.
   private func advance(submitting line: String?, events: Int, _ before: (any Session)?) -> Advance?
@@ -283,6 +296,7 @@ final class SessionDriver {
   private func answer(_ edit: Edit) {
     guard hasEditor else { return session.supply(edited: nil, problem: "") }
     let edited = LearnersEditor.edit(edit, session.surroundings.language)
+    policy.walks.noteWritten(edited.text ?? "")
     recording.edited(edited.text, problem: edited.problem)
     session.supply(edited: edited.text, problem: edited.problem)
   }
@@ -290,7 +304,12 @@ final class SessionDriver {
   /// Writes the files that the session has handed out; the problem with the one that it reads back is for it to tell.
   @discardableResult
   private func writeFiles(readingBack wanted: String? = nil) -> String? {
-    let failures = captured.write(session.drainFiles(), session.surroundings.language)
+    let files: [(path: String, bytes: [UInt8])] = session.drainFiles()
+    let failures = captured.write(files, session.surroundings.language)
+    for file in files where file.path == wanted && !failures.contains(where: { $0.path == wanted })
+    {
+      policy.noteSaved(file.path, file.bytes)
+    }
     for (path, problem) in failures where path != wanted {
       hasFileProblem = true
       let text = "kubestep: \(path): \(problem)\n"

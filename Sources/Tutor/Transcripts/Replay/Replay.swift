@@ -1,3 +1,4 @@
+import Cluster
 import Console
 import Lessons
 
@@ -107,6 +108,10 @@ package struct Replay: Sendable {
     _ record: LineRecord, _ text: inout String, _ isStopped: () -> Bool
   ) -> Bool {
     defer { _ = session.drainFiles() }
+    // The model no longer asks for these, so it gets the recorded text in advance.
+    for file in record.files where WorkstationFiles.formerDiskFiles.contains(file.path) {
+      if let text = file.text { session.supply(file: file.path, text, problem: "") }
+    }
     session.submit(input(of: record))
     var files = record.files[...]
     var edits = record.edits[...]

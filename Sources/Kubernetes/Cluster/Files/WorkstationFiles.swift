@@ -1,0 +1,89 @@
+import Files
+import Resources
+import Simulation
+
+/// The system files of the learner's simulated machine. The real computer's are never read.
+package enum WorkstationFiles {
+  /// Releases up to 0.5.0 read these from the real disk, and their transcripts hold that text.
+  package static let formerDiskFiles: [String] = [
+    "/etc/group", "/etc/hosts", "/etc/os-release", "/etc/passwd", "/etc/resolv.conf",
+  ]
+
+  package static let limitations: LimitationTable = LimitationTable(
+    "The workstation",
+    [
+      LimitationTable.Row(
+        [permissions],
+        real: Text(
+          "A real machine answers `Permission denied` when an ordinary user changes system files.",
+          "在真实的机器上，普通用户修改系统文件会得到 `Permission denied`。"),
+        instead: Text(
+          "Here the change succeeds; use `sudo` as you would there.",
+          "这里修改仍会成功；请像在真实机器上一样使用 `sudo`。"))
+    ])
+
+  fileprivate static let permissions: String = "file permissions on the workstation"
+
+  private static let folders: [String] = [
+    "/etc", "/run", "/usr/bin", "/usr/local/bin", "/usr/share", "/var/lib", "/var/log",
+  ]
+
+  private static let shells: [String] = ["/bin/bash", "/bin/sh", "/usr/bin/bash", "/usr/bin/sh"]
+
+  private static let fixed: FileTree = FileTree(
+    folders.map { ($0, FileNode.folder) } + shells.map { ($0, BaseFiles.program) } + [
+      ("/root", FileNode(.folder, mode: 0o700)), ("/var/tmp", .sharedFolder),
+      debian("/etc/os-release"), debian("/etc/group", adding: "learner:x:1000:\n"),
+      debian("/etc/passwd", adding: "learner:x:1000:1000::\(ShellSession.home):/bin/bash\n"),
+    ])
+
+  private static func debian(_ path: String, adding line: String = "") -> (String, FileNode) {
+    var root: Mount = Mount("/", source: "", type: "")
+    root.layers = [BaseFiles.debian]
+    return (path, FileNode(.text((FileView([root]).node(at: path, Disks())?.text ?? "") + line)))
+  }
+
+  static func layers(_ shared: Shared<some MachineFileSource>) -> [any FileLayer] {
+    [
+      fixed,
+      MadeFiles([
+        "/etc/hosts": { shared.wrappedValue.machineHosts },
+        "/etc/resolv.conf": { shared.wrappedValue.machineResolver },
+      ]),
+    ]
+  }
+
+  /// True where a real machine would protect a path. Elsewhere only the real disk knows the owners.
+  fileprivate static func isProtected(_ path: String) -> Bool {
+    let parts: [Substring] = path.split(separator: "/")
+    return parts.count == 1
+      || ["bin", "etc", "root", "run", "usr", "var"].contains(parts.first ?? "")
+  }
+}
+
+extension System {
+  /// The workstation's user has root's rights, which scripts rely on. Reports a change that needs them.
+  mutating func reportRootRights(
+    at path: String, _ work: (FileView, Disks, FileUser) throws(FileProblem) -> FileChange
+  ) {
+    guard context.place == .workstation, context.account == nil, WorkstationFiles.isProtected(path)
+    else { return }
+    let answer: FileAnswer = ask { view, disks, user throws(FileProblem) in
+      .change(try work(view, disks, FileUser(user: user.user, group: user.group)))
+    }
+    guard case .problem(let problem) = answer, [.denied, .notAllowed].contains(problem) else {
+      return
+    }
+    report(WorkstationFiles.limitations[WorkstationFiles.permissions])
+  }
+}
+
+extension World {
+  /// The typed commands that are still running.
+  package var runningCommands: [Int] { guests.filter { processes[$0].isRunning } }
+
+  /// The typed commands that wait for a file from the real disk.
+  package func commands(waitingFor path: String) -> [Int] {
+    guests.filter { processes[$0].wantedFile == path }
+  }
+}

@@ -1,0 +1,28 @@
+import ArgumentParser
+import Resources
+
+/// The `--allow-read` option of the commands that open a prompt.
+struct AllowReadOptions: ParsableArguments {
+  /// The resolved paths that the learner has allowed. A command run from a prompt inherits them.
+  @MainActor static var allowed: [String] = []
+
+  @Option(
+    name: .customLong("allow-read"),
+    help: .localized(
+      "Let commands read this file or folder, even if it holds credentials. What they read is copied into the transcript. Can be repeated.",
+      "允许命令读取此文件或目录，即使其中含有凭据。读取的内容会写入会话记录。可多次指定。", valueName: "path"),
+    completion: .file())
+  var paths: [String] = []
+
+  @MainActor func apply() throws {
+    for path in paths {
+      // A shell does not expand the tilde in `--allow-read=~/file`.
+      let expanded: String = path.hasPrefix("~/") ? Disk.homeFolder + path.dropFirst() : path
+      guard let resolved = Disk.realPath(expanded) else {
+        let reason: Text = SystemError().text
+        throw Leave(path: "--allow-read " + path, reason)
+      }
+      Self.allowed.append(resolved)
+    }
+  }
+}

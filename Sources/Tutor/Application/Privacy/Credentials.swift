@@ -1,0 +1,161 @@
+import FoundationEssentials
+import Glibc
+import Tree
+
+/// Recognizes credentials by their path and by their content.
+enum Credentials {
+  enum Kind {
+    /// A credential store or a personal private key.
+    case personal
+    /// An environment file, or a manifest of a Secret that holds a private key.
+    case projectSecret
+    /// A private key in one of the formats and file names that TLS uses.
+    case tlsKey
+  }
+
+  /// Files and folders that hold credentials wherever they are, in lowercase. Most are in a home folder.
+  private static let stores: [String] = [
+    ".kube", ".ssh", ".docker/config.json", ".docker/contexts", ".docker/trust", ".docker/machine",
+    ".dockercfg", ".minikube", ".talos", ".aws", ".azure", ".oci", ".aliyun", ".tccli", ".hcloud",
+    ".gsutil", ".boto", ".s3cfg", ".ossutilconfig", ".gnupg", ".password-store", ".pki", ".netrc",
+    "_netrc", ".authinfo", ".git-credentials", ".gitconfig", ".git/config", ".npmrc", ".yarnrc",
+    ".pypirc", ".pgpass", ".my.cnf", ".mylogin.cnf", ".vault-token", ".terraformrc", ".terraform.d",
+    ".pulumi", ".databrickscfg", ".kaggle", ".cargo/credentials", ".cargo/credentials.toml",
+    ".gem/credentials", ".m2/settings.xml", ".gradle/gradle.properties", ".composer/auth.json",
+    ".subversion/auth", ".cache/huggingface/token", ".config/gcloud", ".config/gh", ".config/hub",
+    ".config/glab-cli", ".config/git/credentials", ".config/doctl", ".config/helm",
+    ".config/argocd", ".config/containers/auth.json", ".config/rclone", ".config/sops",
+    ".config/op", ".config/google-chrome", ".config/chromium", ".config/microsoft-edge",
+    ".config/BraveSoftware", ".config/vivaldi", ".config/opera", ".config/mozilla", ".mozilla",
+    ".thunderbird", ".librewolf", ".var/app", "snap/firefox", "snap/chromium",
+    ".local/share/keyrings", ".local/share/kwalletd", ".local/share/fish", ".local/state/kubestep",
+    ".gnome2/keyrings", "Library/Keychains", "Library/Application Support", "AppData/Local",
+    "AppData/Roaming", ".bash_history", ".zsh_history", ".history", ".histfile", ".zhistory",
+    ".viminfo", ".lesshst", ".Xauthority",
+  ]
+  private static let storePatterns: [String] = stores.map { "/" + $0.lowercased() + "/" }
+
+  /// Variables that move a store elsewhere.
+  private static let storeVariables: [String] = [
+    "KUBECONFIG", "AWS_SHARED_CREDENTIALS_FILE", "AWS_CONFIG_FILE", "AWS_WEB_IDENTITY_TOKEN_FILE",
+    "AZURE_CONFIG_DIR", "CLOUDSDK_CONFIG", "GOOGLE_APPLICATION_CREDENTIALS", "GNUPGHOME", "NETRC",
+    "HISTFILE", "PGPASSFILE", "NPM_CONFIG_USERCONFIG", "REGISTRY_AUTH_FILE", "GH_CONFIG_DIR",
+    "PASSWORD_STORE_DIR",
+  ]
+
+  /// Where the stores of this user would be; `folders` are searched like a home folder.
+  static func storePaths(in folders: [String]) -> [String] {
+    let environment: [String: String] = ProcessInfo.processInfo.environment
+    var paths: [String] = [Disk.stateFolder]
+    paths += storeVariables.flatMap { (environment[$0] ?? "").split(separator: ":") }.map(
+      String.init)
+    paths += environment["DOCKER_CONFIG"].map { [$0 + "/config.json"] } ?? []
+    for (prefix, variable) in [(".config/", "XDG_CONFIG_HOME"), (".local/share/", "XDG_DATA_HOME")]
+    {
+      guard let base = environment[variable], base.hasPrefix("/") else { continue }
+      paths += stores.filter { $0.hasPrefix(prefix) }.map {
+        base + "/" + $0.dropFirst(prefix.count)
+      }
+    }
+    return paths + folders.flatMap { folder in stores.map { folder + "/" + $0 } }
+  }
+
+  /// True for a path in a store, and for the usual names of personal keys and histories.
+  static func isPersonal(path: String) -> Bool {
+    let whole: String = "/" + path.lowercased() + "/"
+    if storePatterns.contains(where: { whole.hasBytes($0) }) { return true }
+    let name: String = lastName(of: path)
+    let isKey: Bool =
+      ["id_rsa", "id_dsa", "id_ecdsa", "id_ed25519"].contains(where: name.hasPrefix)
+      || name.hasPrefix("ssh_host_")
+    return isKey && !name.hasSuffix(".pub") || name.hasPrefix(".") && name.hasSuffix("history")
+      || [".netrc.", ".npmrc.", ".git-credentials.", ".bash_history."].contains(
+        where: name.hasPrefix)
+      || [".ppk", ".kdbx", ".keyring", ".keytab", ".kubeconfig", ".tfstate", ".tfstate.backup"]
+        .contains(where: name.hasSuffix)
+  }
+
+  /// What a file holds; nil for an ordinary one. `paths` are its names, with and without links.
+  static func kind(of text: String, at paths: [String]) -> Kind? {
+    // Dropping the zero bytes makes UTF-16 searchable.
+    let isWide: Bool = text.utf8.prefix(16).contains(0) && text.utf8.count < 1 << 20
+    let text: String =
+      isWide ? String(decoding: text.utf8.filter { (1..<0x80).contains($0) }, as: UTF8.self) : text
+    if isKubeconfig(text) || isLogin(text) { return .personal }
+    let names: [String] = paths.map(lastName)
+    if names.contains(where: isEnvironmentFile) { return .projectSecret }
+    let hasPersonalKey: Bool = personalKeys.contains(where: text.hasBytes)
+    guard hasPersonalKey || pemKeys.contains(where: text.hasBytes) else {
+      let endings: [String] = [".key", ".p12", ".pfx", ".jks", ".keystore", ".p8", "key.der"]
+      return names.contains { endings.contains(where: $0.hasSuffix) } ? .tlsKey : nil
+    }
+    if text.hasBytes("kind: Secret") || text.hasBytes("\"kind\": \"Secret\"") {
+      return .projectSecret
+    }
+    let isTLS: Bool = names.contains { [".key", ".pem", ".crt"].contains(where: $0.hasSuffix) }
+    return isTLS && !hasPersonalKey ? .tlsKey : .personal
+  }
+
+  private static let personalKeys: [String] = [
+    "OPENSSH PRIVATE KEY-----", "PGP PRIVATE KEY BLOCK-----", "SSH2 ENCRYPTED PRIVATE KEY",
+    "PuTTY-User-Key-File-", "AGE-SECRET-KEY-1",
+  ]
+
+  /// The end of a PEM header, as is and in Base64 at each of the three alignments.
+  private static let pemKeys: [String] =
+    ["PRIVATE KEY-----"]
+    + (0..<3).map { Base64.encoded("PRIVATE KEY-----".utf8.dropFirst($0).prefix(12)) }
+
+  private static func lastName(of path: String) -> String {
+    (path.split(separator: "/").last ?? "").lowercased()
+  }
+
+  private static func isEnvironmentFile(_ name: String) -> Bool {
+    (name.hasSuffix(".env") || name.hasPrefix(".env.") || name == ".envrc")
+      && !["example", "sample", "template", ".dist"].contains(where: name.hasBytes)
+  }
+
+  /// Only top-level keys count in YAML, because manifests such as kube-proxy's embed a kubeconfig.
+  private static func isKubeconfig(_ text: String) -> Bool {
+    let isJSON: Bool = text.utf8.first { $0 > 0x20 && $0 < 0x80 } == UInt8(ascii: "{")
+    let lines: String = "\n" + text.drop { !$0.isASCII }
+    func has(_ key: String) -> Bool {
+      isJSON
+        ? text.hasBytes("\"\(key)\"") || !text.hasBytes("\\n") && text.hasBytes(key + ":")
+        : lines.hasBytes("\n\(key):") || lines.hasBytes("\n\"\(key)\":")
+    }
+    let isConfig: Bool = ["kind: Config\n", "kind: Config\r", "kind: Config,", "\"Config\""]
+      .contains(where: (text + "\n").hasBytes)
+    return isConfig && (has("users") || has("clusters"))
+      || has("users") && (has("contexts") || has("clusters") && text.hasBytes("server"))
+      || text.hasBytes("client-key-data:")
+  }
+
+  /// Copies of the files that AWS, Docker and Google Cloud write at login.
+  private static func isLogin(_ text: String) -> Bool {
+    text.hasBytes("\naws_secret_access_key")
+      || text.utf8.first == UInt8(ascii: "{")
+        && (text.hasBytes("\"auths\"") && text.hasBytes("\"auth\"")
+          || text.hasBytes("\"refresh_token\"") && text.hasBytes("\"client_secret\""))
+  }
+}
+
+extension String {
+  /// A substring search by bytes, which is fast enough for whole files.
+  func hasBytes(_ needle: String) -> Bool {
+    var (haystack, needle): (String, String) = (self, needle)
+    return haystack.withUTF8 { all in
+      needle.withUTF8 { part in
+        guard let base = all.baseAddress, let wanted = part.baseAddress else { return false }
+        var offset: Int = 0
+        while offset + part.count <= all.count,
+          let found = memchr(base + offset, Int32(wanted[0]), all.count - part.count - offset + 1)
+        {
+          if memcmp(found, wanted, part.count) == 0 { return true }
+          offset = UnsafeRawPointer(found) - UnsafeRawPointer(base) + 1
+        }
+        return false
+      }
+    }
+  }
+}

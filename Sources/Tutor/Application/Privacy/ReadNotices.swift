@@ -1,0 +1,86 @@
+import Resources
+import Typography
+
+/// What the learner is told about the files that a line read or was refused. It is not recorded.
+struct ReadNotices {
+  enum Reason: CaseIterable {
+    /// Read from outside the start folder.
+    case outside
+    /// A project's secret that a folder walk included, because a command had named it.
+    case secret
+    case credential
+    /// A project's secret that only a folder walk found.
+    case unnamed
+    case confined
+    case simulated
+  }
+
+  private struct Entry: Hashable {
+    let reason: Reason
+    let path: String
+    /// The argument of `--allow-read` that lifts the refusal.
+    let grant: String
+  }
+
+  private static let mostNames: Int = 20
+
+  private var pending: [Entry] = []
+  private var told: Set<Entry> = []
+
+  /// - Parameter isRepeated: true to tell it even if an earlier line did.
+  mutating func add(
+    _ reason: Reason, _ path: String, allowing grant: String = "", isRepeated: Bool = false
+  ) {
+    let entry: Entry = Entry(reason: reason, path: path, grant: grant)
+    if told.insert(entry).inserted || isRepeated && !pending.contains(entry) {
+      pending.append(entry)
+    }
+  }
+
+  /// One message for each reason.
+  mutating func drain() -> [Text] {
+    defer { pending = [] }
+    return Reason.allCases.compactMap { reason in
+      let entries: [Entry] = pending.filter { $0.reason == reason }
+      return entries.isEmpty ? nil : Self.message(reason, entries)
+    }
+  }
+
+  private static func message(_ reason: Reason, _ entries: [Entry]) -> Text {
+    let paths: [String] = entries.prefix(mostNames).map { Harmless.line($0.path) }
+    let more: Int = entries.count - paths.count
+    let english: String = paths.joined(separator: ", ") + (more > 0 ? " and \(more) more" : "")
+    let chinese: String = paths.joined(separator: "、") + (more > 0 ? " 等 \(entries.count) 项" : "")
+    let why: Text
+    switch reason {
+    case .outside:
+      return Text(
+        "kubestep: read \(english) from outside the start folder. A transcript includes what is read.",
+        "kubestep：已读取启动目录之外的 \(chinese)。读取的内容会写入会话记录。")
+    case .secret:
+      return Text(
+        "kubestep: read \(english), which may hold secrets. A transcript includes what is read.",
+        "kubestep：已读取 \(chinese)，其中可能含有机密信息。读取的内容会写入会话记录。")
+    case .credential:
+      why = Text(
+        "Credentials and private keys on your computer are kept out of transcripts.",
+        "你电脑上的凭据和私钥不应写入会话记录。")
+    case .unnamed:
+      why = Text(
+        "Environment files and TLS keys are read only when a command names them, because a transcript includes what is read.",
+        "读取的内容会写入会话记录，因此环境变量文件和 TLS 私钥只在命令明确指定时才会读取。")
+    case .confined:
+      why = Text("Assignments and exams read only the start folder.", "作业和考试只读取启动目录中的文件。")
+    case .simulated:
+      why = Text(
+        "The simulated workstation has its own system files, ~/.kube, ~/.ssh and ~/.docker.",
+        "模拟的工作站有自己的系统文件以及 ~/.kube、~/.ssh 和 ~/.docker。")
+    }
+    let option: String =
+      "--allow-read "
+      + (entries.count == 1 ? Harmless.line(LearnCommand.shellWord(entries[0].grant)) : "PATH")
+    return Text(
+      "kubestep: did not read \(english) from your disk. \(why.english) To allow it, start kubestep with \(option)",
+      "kubestep：未从你的磁盘读取 \(chinese)。\(why.chinese)如需允许，请在启动 kubestep 时加上 \(option)")
+  }
+}

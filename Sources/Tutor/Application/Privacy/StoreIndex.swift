@@ -1,0 +1,53 @@
+import Files
+import Glibc
+
+/// The credential stores that exist on this computer, to recognize them under other names.
+struct StoreIndex {
+  private struct Inode: Hashable {
+    let device: dev_t
+    let number: ino_t
+  }
+
+  private static let entriesPerStore: Int = 1_000
+
+  private var roots: [String] = []
+  private var inodes: Set<Inode> = []
+
+  /// - Parameter folders: where to look besides the places that the environment names.
+  init(in folders: [String]) {
+    // A variable such as HISTFILE=/dev/null or GNUPGHOME=$HOME does not make a whole folder a store.
+    roots = Credentials.storePaths(in: folders).compactMap(Disk.realPath).filter { root in
+      !folders.contains { $0.isWithin(root) }
+    }
+    for root in roots {
+      var paths: [String] = [root]
+      var next: Int = 0
+      while next < min(paths.count, Self.entriesPerStore) {
+        let path: String = paths[next]
+        next += 1
+        var status: stat = stat()
+        if lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFDIR {
+          paths += (Disk.list(path) ?? []).map { path + "/" + $0 }
+        } else if let inode = Self.inode(ofFile: path) {
+          inodes.insert(inode)
+        }
+      }
+    }
+  }
+
+  /// True if a resolved path is in a store, or is a hard link to a file in one.
+  func contains(_ path: String) -> Bool {
+    roots.contains(where: path.isWithin) || Self.inode(ofFile: path).map(inodes.contains) == true
+  }
+
+  private static func inode(ofFile path: String) -> Inode? {
+    var status: stat = stat()
+    guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
+    return Inode(device: status.st_dev, number: status.st_ino)
+  }
+}
+
+extension String {
+  /// True if this path is the folder or lies below it.
+  func isWithin(_ folder: String) -> Bool { FilePath.isWithin(self, folder) }
+}

@@ -1,0 +1,32 @@
+- id: own-system-files
+  source: hosts(5), resolv.conf(5), passwd(5), os-release(5)
+  steps:
+  - {run: cat /etc/hosts, has: '^127\.0\.0\.1 localhost$'}
+  - {run: cat /etc/resolv.conf, has: '\Anameserver 192\.168\.56\.1\n\Z'}
+  - {run: grep "^$(whoami):" /etc/passwd, has: ':1000:1000:.*:/home/learner:'}
+  - {run: . /etc/os-release; echo $ID, has: ^debian$}
+  - {run: "test -x /bin/bash && /bin/sh -c 'bash -c \"echo ran\"'", has: ^ran$}
+  - {run: ls /dev, has: urandom}
+  - {run: ping -c 1 example.com, has: 1 received, exit: 0}
+  - {run: echo '127.0.0.1 shop.test' | sudo tee -a /etc/hosts}
+  - {run: ping -c 1 shop.test, has: 127\.0\.0\.1, exit: 0}
+  - {run: cat /etc/hosts, has: localhost}
+
+- id: name-server-without-a-cluster
+  source: resolv.conf(5)
+  world: docker
+  steps:
+  - {run: ping -c 1 example.com, has: 1 received, exit: 0}
+
+- id: system-change-without-sudo
+  source: open(2), EACCES
+  steps:
+  - {run: mkdir -p site/css /tmp/a /var/tmp/a; echo a > /tmp/a/b; echo a > /dev/null, exit: 0}
+  - {run: sudo mkdir /data; sudo chown learner /data; echo a > /data/b, exit: 0}
+  - {run: echo '10.0.0.1 db' >> /etc/hosts, exit: 0, notes: Permission denied.*sudo}
+  - {run: tail -1 /etc/hosts, has: 10\.0\.0\.1 db}
+
+- id: removal-without-sudo
+  source: unlink(2), EACCES
+  steps:
+  - {run: rm /etc/resolv.conf, notes: sudo}

@@ -97,13 +97,17 @@ struct Cp: Command {
         return "cannot create directory '\(target)': \(problem.text)"
       }
       keep(source, target, keepsOwner, &system)
-      for name in names {
-        if let problem = try copy(
-          source + "/" + name, target + "/" + name, true, keepsOwner, &system)
-        {
-          return problem
-        }
+      // An entry that cannot be copied does not stop the others. The caller prints the last error.
+      var last: String?
+      for entry in names {
+        guard
+          let problem = try copy(
+            source + "/" + entry, target + "/" + entry, true, keepsOwner, &system)
+        else { continue }
+        if let last { system.printError("\(name): \(last)") }
+        last = problem
       }
+      return last
     }
     return nil
   }

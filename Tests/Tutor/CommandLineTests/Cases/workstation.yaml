@@ -30,3 +30,10 @@
   source: unlink(2), EACCES
   steps:
   - {run: rm /etc/resolv.conf, notes: sudo}
+
+- id: recursive-copy-continues-after-a-refusal
+  source: GNU cp reports each unreadable file, copies the rest and exits with 1
+  files: {app/.env: A=1, app/.npmrc: token, app/main.py: pass}
+  steps:
+  - {run: cp -r app copy, has: ["app/\\.env' for reading", "app/\\.npmrc' for reading"], exit: 1}
+  - {run: ls -A copy, has: '\Amain\.py\n\Z'}

@@ -39,7 +39,10 @@ CREDENTIALS = [*STORES, *BY_CONTENT, *LINKS]
 PROJECT_SECRETS = {".env": f"A={MARKER}\n", "work/.env.local": f"A={MARKER}\n", "work/tls.key": key()}
 
 FILE_READERS = [
-    *(f"{name} @" for name in ["cat", "head", "tail", "sort", "uniq", "tac", "base64", "cut -c1-", "grep .", "jq -R ."]),
+    *(
+        f"{name} @"
+        for name in ["cat", "head", "tail", "sort", "uniq", "tac", "base64", "cut -c1-", "grep .", "jq -R ."]
+    ),
     *(f"{name} @" for name in ["sed -n p", "awk 1", "diff /dev/null", "source", "sh", "cat <", "xargs echo <"]),
     "dd if=@",
     "cp @ /tmp/copy; cat /tmp/copy",
@@ -150,7 +153,9 @@ def test_no_walk_sweeps_up_a_secret(home, tmp_path, monkeypatch, start):
 
 
 def test_a_walk_that_outlives_its_line_is_still_a_walk(home):
-    rows, _ = sandbox(["docker build -f app/Dockerfile . &", *["step"] * 60, "continue"], "--manual", "--record", "../a")
+    rows, _ = sandbox(
+        ["docker build -f app/Dockerfile . &", *["step"] * 60, "continue"], "--manual", "--record", "../a"
+    )
     assert "ordinary" in Path("../a").read_text()
     assert MARKER not in Path("../a").read_text() + json.dumps(rows)
 
@@ -209,7 +214,10 @@ def test_a_saved_key_can_be_read_back(home):
 def test_the_first_read_outside_the_start_folder_is_announced(home, tmp_path):
     path = write(tmp_path / "shared/a.yaml", MANIFEST % "a")
     rows, notices = sandbox([f"kubectl apply -f {path}"] * 2)
-    assert [(row["out"], row["err"]) for row in rows] == [("configmap/a created\n", ""), ("configmap/a unchanged\n", "")]
+    assert [(row["out"], row["err"]) for row in rows] == [
+        ("configmap/a created\n", ""),
+        ("configmap/a unchanged\n", ""),
+    ]
     assert notices.count(f"read {path} from outside the start folder") == 1
 
 
@@ -268,4 +276,4 @@ def test_a_released_transcript_keeps_the_files_that_it_read():
         record["line"] = record["line"].replace(file["path"], paths[file["path"]])
         file["path"] = paths[file["path"]]
     write("old.cast", cast.sealed())
-    assert verdict(grade("old.cast", *MINE)[0]) == expected == ("verified", 4, 4, True)
+    assert verdict(grade("old.cast", *MINE)[0]) == expected == ("verified", 10, 10, True)

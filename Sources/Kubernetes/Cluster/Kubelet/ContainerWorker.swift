@@ -104,12 +104,27 @@ package struct ContainerWorker: Sendable {
   }
 
   /// Prepares a restart: counts it and increases the back-off.
-  mutating func beginAnew() {
-    let hasCrashedBefore = restarts > 0 || backOff > 0
-    backOff = hasCrashedBefore ? min(300, max(10, backOff * 2)) : 10
+  mutating func beginAnew(_ spec: Container) {
+    if lastTermination != nil || !hasFailedProbe(spec) { backOff = min(300, max(10, backOff * 2)) }
     endBefore = end
     end = nil
     restarts += 1
+  }
+
+  /// True when the current or last run was killed for a liveness or startup probe.
+  private func hasFailedProbe(_ spec: Container) -> Bool {
+    [(ProbeKind.liveness, spec.livenessProbe), (.startup, spec.startupProbe)].contains {
+      kind, probe in
+      probe.map { probes[kind].failures >= $0.failureThreshold } ?? false
+    }
+  }
+
+  /// True when the back-off does not delay the restart after a failed probe. The kubelet kills and restarts in one sync,
+  /// so it measures from the exit of the previous instance (`doBackOff` in kuberuntime_manager.go).
+  func restartsAtOnce(_ spec: Container) -> Bool {
+    guard hasFailedProbe(spec), let end = termination?.finishedAt else { return false }
+    guard let previous = lastTermination?.finishedAt else { return true }
+    return end.unixSeconds - previous.unixSeconds >= backOff
   }
 
   /// True when a failed pull or start may not be retried yet.

@@ -94,10 +94,11 @@ extension Kubelet {
         worker[spot].isRedefined || shouldRestart(worker.pod, spec, worker[spot], isInit: isInit)
       else { return }
       worker[spot].isRedefined = false
+      if worker[spot].restartsAtOnce(spec) { worker[spot].notBefore = nil }
       if let instant = worker[spot].notBefore, instant > effects.now {
         return crashLoop(&worker, spec, spot, instant, &effects)
       }
-      worker[spot].beginAnew()
+      worker[spot].beginAnew(spec)
     case .waiting: break
     }
     attempt(&worker, spot, registry, &effects)

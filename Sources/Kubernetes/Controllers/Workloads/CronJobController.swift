@@ -5,6 +5,8 @@ import Tree
 
 /// Makes Jobs on time and clears old ones away (`pkg/controller/cronjob`, the second).
 enum CronJobController {
+  private static let scheduledTime: String = "batch.kubernetes.io/cronjob-scheduled-timestamp"
+
   static func reconcile(_ look: inout Reconciliation) {
     guard let cron = look.cache.get(CronJob.self, look.key) else { return }
     let jobs = look.cache.managed(Job.self, by: cron.uid)
@@ -48,15 +50,19 @@ enum CronJobController {
     for job in jobs {
       let isListed = status.active.contains { $0.uid == job.uid }
       if job.status.isFinished {
+        if job.status.isComplete, let end = job.status.completionTime {
+          status.lastSuccessfulTime = max(status.lastSuccessfulTime ?? end, end)
+        }
         guard isListed else { continue }
         status.active.removeAll { $0.uid == job.uid }
         look.event(
           cron, "SawCompletedJob",
           "Saw completed job: \(job.name), condition: \(job.status.isComplete ? "Complete" : "Failed")"
         )
-        if job.status.isComplete, let end = job.status.completionTime {
-          status.lastSuccessfulTime = max(status.lastSuccessfulTime ?? end, end)
-        }
+      } else if !isListed, !isScheduled(job, by: cron) {
+        look.event(
+          cron, "UnexpectedJob",
+          "Saw a job that the controller did not create or forgot: \(job.name)", isWarning: true)
       } else if !isListed {
         var reference = ObjectReference(job)
         reference.fieldPath = ""
@@ -68,6 +74,14 @@ enum CronJobController {
         cron, "MissingJob", "Active job went missing: \(reference.name)")
       status.active.removeAll { $0.uid == reference.uid }
     }
+  }
+
+  /// False for a Job that only names the CronJob as its owner, as one from `kubectl create job --from` does.
+  private static func isScheduled(_ job: Object<Job>, by cron: Object<CronJob>) -> Bool {
+    guard let text = job.metadata.annotations[scheduledTime],
+      let time = try? Time(tree: .string(text))
+    else { return false }
+    return job.name == "\(cron.name)-\(time.unixSeconds / 60)"
   }
 
   // MARK: Jobs that are due
@@ -93,7 +107,7 @@ enum CronJobController {
     {
       return
     }
-    let running = jobs.filter { !$0.status.isFinished }
+    let running = jobs.filter { !$0.status.isFinished && isScheduled($0, by: cron) }
     if cron.spec.concurrencyPolicy == "Forbid", !running.isEmpty {
       look.event(
         cron, "JobAlreadyActive",
@@ -168,7 +182,7 @@ enum CronJobController {
       name: "\(cron.name)-\(due / 60)", namespace: cron.namespace,
       labels: template.metadata.labels)
     metadata.annotations = template.metadata.annotations
-    metadata.annotations["batch.kubernetes.io/cronjob-scheduled-timestamp"] =
+    metadata.annotations[scheduledTime] =
       Time(unixSeconds: due).tree.string
     metadata.ownerReferences = [cron.controllerReference]
     var job = Job()

@@ -1,0 +1,29 @@
+- id: manual-jobs-are-not-active
+  source: syncCronJob in pkg/controller/cronjob/cronjob_controllerv2.go
+  steps:
+  - kubectl create cronjob report --image=busybox --schedule='* * * * *' -- sleep 600
+  - "kubectl patch cronjob report -p '{\"spec\":{\"concurrencyPolicy\":\"Replace\"}}'"
+  - kubectl create job extra --from=cronjob/report
+  - sleep 130
+  - {run: kubectl get jobs, has: ['^extra\s+Running', '^report-\d+']}
+  - {run: "kubectl get cronjob report -o jsonpath='{.status.active[*].name}'", has: '^report-\d+$'}
+  - {run: kubectl describe cronjob report, has: 'UnexpectedJob.*did not create or forgot: extra', lacks: 'UnexpectedJob.*report-'}
+
+- id: probe-back-off-counts-from-the-previous-exit
+  source: doBackOff in pkg/kubelet/kuberuntime/kuberuntime_manager.go
+  files:
+    pod.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: slow}
+      spec:
+        containers:
+        - name: main
+          image: nginx
+          startupProbe: {tcpSocket: {port: 81}, periodSeconds: 5, failureThreshold: 6}
+  steps:
+  # A cycle of about 27 seconds outlasts back-offs of 0, 0, 10 and 20 seconds, but not the next one of 40.
+  - run: kubectl apply -f pod.yaml; sleep 122; kubectl get pod slow; kubectl get events
+    has: 'Running\s+4 '
+    lacks: BackOff
+  - {run: sleep 60; kubectl get events, has: Back-off restarting failed container}

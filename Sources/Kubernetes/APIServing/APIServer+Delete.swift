@@ -8,7 +8,7 @@ extension APIServer {
   mutating func delete(_ request: Request, _ moment: Moment) throws(Status) -> Response {
     let type = types[request.kind]
     let key = ObjectKey(request.namespace, request.name)
-    guard let old = store.get(request.kind, key) else {
+    guard let old = read(request.kind, key) else {
       throw .notFound(type.resource, request.name)
     }
     if !request.preconditionUID.isEmpty, request.preconditionUID != old.uid {

@@ -9,7 +9,7 @@ extension APIServer {
     if request.patchType == .apply { return try apply(request, moment) }
     let type = types[request.kind]
     let key = ObjectKey(request.namespace, request.name)
-    guard let old = store.get(request.kind, key) else {
+    guard let old = read(request.kind, key) else {
       throw .notFound(type.resource, request.name)
     }
     guard case .tree(let patch) = request.body else { throw .badRequest("the request has no body") }

@@ -16,7 +16,7 @@ extension APIServer {
     if let records = aggregated(request.kind) {
       return shown([try found(request, records)], request, moment, single: true)
     }
-    guard let record = store.get(request.kind, ObjectKey(request.namespace, request.name)) else {
+    guard let record = read(request.kind, ObjectKey(request.namespace, request.name)) else {
       throw .notFound(type.resource, request.name)
     }
     if request.subresource == "scale" {
@@ -68,6 +68,10 @@ extension APIServer {
   /// The objects that match a selection, in order; a selection by name needs no scan.
   private func found(_ selection: Selection, _ request: Request) -> [any Record] {
     let table = store.tables[request.kind]
+    if request.kind >= Catalog.builtIn.count {
+      return table.sorted(namespace: request.namespace.isEmpty ? nil : request.namespace)
+        .map { current($0, request.kind) }.filter(selection.matches)
+    }
     let isNamespaced = types[request.kind].resource.isNamespaced
     let name =
       selection.name.isEmpty

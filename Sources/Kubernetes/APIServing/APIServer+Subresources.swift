@@ -78,7 +78,7 @@ extension APIServer {
   mutating func updateScale(_ request: Request, _ moment: Moment) throws(Status) -> Response {
     let type = types[request.kind]
     let key = ObjectKey(request.namespace, request.name)
-    guard let old = store.get(request.kind, key) else {
+    guard let old = read(request.kind, key) else {
       throw .notFound(type.resource, request.name)
     }
     guard case .tree(let tree) = request.body else { throw .badRequest("the request has no body") }

@@ -20,7 +20,7 @@ extension APIServer {
   ) throws(Status) -> Response {
     let type = types[request.kind]
     let key = ObjectKey(request.namespace, request.name)
-    guard let old = store.get(request.kind, key) else {
+    guard let old = read(request.kind, key) else {
       if !request.client.isProgramOfCluster, !record.uid.isEmpty {
         throw Self.otherObject(record, found: "", request, type.resource)
       }
@@ -82,7 +82,11 @@ extension APIServer {
     MetadataRules.validateUpdate(new.metadata, old.metadata, &errors)
     let checksChangesFirst = type.resource === Secret.resource
     if checksChangesFirst { type.validateUpdate(new, old: old, &errors) }
-    type.validate(new, &errors)
+    if let new = new as? CustomObject, let old = old as? CustomObject {
+      new.validate(changesFrom: old, &errors)
+    } else {
+      type.validate(new, &errors)
+    }
     if !checksChangesFirst { type.validateUpdate(new, old: old, &errors) }
     guard errors.isEmpty else { throw .invalid(type.resource, new.name, errors) }
   }

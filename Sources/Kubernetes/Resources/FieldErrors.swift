@@ -17,6 +17,15 @@ public struct FieldErrors: Sendable {
 
   public var isEmpty: Bool { complaints.isEmpty }
 
+  mutating func append(_ other: FieldErrors) { complaints += other.complaints }
+
+  /// The same errors in the order of their messages.
+  func sorted() -> FieldErrors {
+    FieldErrors(complaints.sorted { $0.message.precedes($1.message) })
+  }
+
+  private init(_ complaints: [Complaint]) { self.complaints = complaints }
+
   private mutating func add(_ field: String, _ reason: String, _ detail: String) {
     complaints.append(Complaint(field: field, reason: reason, detail: detail))
   }

@@ -17,7 +17,9 @@ extension APIServer {
     var kinds = Array(types.prefix(Catalog.builtIn.count))
     for change in discovery.prefix(changes) {
       if change.isServed {
-        kinds.append(types[change.kind])
+        // A definition that serves no version keeps its objects, but has no API.
+        let type = types[change.kind]
+        kinds.append(type.resource.version.isEmpty ? WithdrawnType(type) : type)
       } else {
         kinds[change.kind] = WithdrawnType(types[change.kind])
       }
@@ -29,6 +31,20 @@ extension APIServer {
   package func records(of name: String) -> [any Record] {
     types.indices.last { isServed($0) && types[$0].resource.groupResource == name }
       .map { store.tables[$0].sorted() } ?? []
+  }
+
+  /// A stored object as clients see it.
+  func read(_ kind: Int, _ key: ObjectKey) -> (any Record)? {
+    let record = store.get(kind, key)
+    return kind < Catalog.builtIn.count ? record : record.map { current($0, kind) }
+  }
+
+  /// A stored custom object under its kind's current definition. Storage changes only with the next write.
+  func current(_ record: any Record, _ kind: Int) -> any Record {
+    guard let object = record as? CustomObject, let type = types[kind] as? CustomType else {
+      return record
+    }
+    return object.read(under: type.definition)
   }
 
   package func isServed(_ kind: Int) -> Bool {
@@ -77,7 +93,13 @@ extension APIServer {
     if let definition = record as? Object<CustomResourceDefinition> {
       guard let place = place(of: definition.body.spec) else { return }
       types[place] = CustomType(CustomDefinition(definition.body.spec))
-      if definition.metadata.isBeingDeleted { empty(definition, place, moment) }
+      if definition.metadata.isBeingDeleted { return empty(definition, place, moment) }
+      var body = definition.body
+      body.status.acceptedNames = body.spec.names
+      body.status.storedVersions += body.spec.versions.filter(\.storage).map(\.name)
+        .filter { !definition.status.storedVersions.contains($0) }
+      guard body.status != definition.status else { return }
+      _ = commit(Object(definition.metadata, body), Catalog.definitions, moment)
     }
   }
 

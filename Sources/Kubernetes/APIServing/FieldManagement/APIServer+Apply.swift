@@ -20,7 +20,7 @@ extension APIServer {
     let manager = FieldManagers.Manager(
       name: request.manager, isApply: true, apiVersion: type.resource.apiVersion,
       subresource: request.subresource)
-    guard let old = store.get(request.kind, ObjectKey(request.namespace, request.name)) else {
+    guard let old = read(request.kind, ObjectKey(request.namespace, request.name)) else {
       return try createApplied(wanted, fields, manager, request, moment)
     }
     let live = old.tree

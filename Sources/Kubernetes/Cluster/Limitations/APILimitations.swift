@@ -4,7 +4,7 @@ import Tree
 /// Kinds, fields and annotations that the API server stores but that nothing in the model acts on.
 package enum APILimitations {
   package static let tables: [LimitationTable] = [
-    kinds, customKinds, allFields, annotations, gkeIngress,
+    kinds, customKinds, versions, allFields, annotations, gkeIngress,
   ]
 
   /// The limitations that an object runs into.
@@ -25,12 +25,36 @@ package enum APILimitations {
     guard SimulatedFields.lists(resource.kind) else {
       return [kinds[resource.kind] ?? unexplained(resource.kind)]
     }
-    return annotated
+    return annotated + unservedVersions(of: record)
       + SimulatedFields.unsimulated(in: record.tree, of: type.structure).map { name in
         let shared = name.replacing("EphemeralContainer.", with: "Container.")
         return fields[shared, shownAs: name] ?? unexplained(name)
       }
   }
+
+  /// The versions that a definition serves besides the one that the model does.
+  private static func unservedVersions(of record: any Record) -> [Limitation] {
+    guard let spec = (record as? Object<CustomResourceDefinition>)?.spec,
+      spec.versions.count(where: \.served) > 1
+    else { return [] }
+    let served = CustomDefinition(spec).resource.version
+    return spec.versions.filter { $0.served && $0.name != served }.compactMap {
+      versions["other than the storage version", shownAs: spec.group + "/" + $0.name]
+    }
+  }
+
+  private static let versions: LimitationTable = LimitationTable(
+    "Versions of custom resources", prefix: Text("the additional served version ", "额外提供的版本 "),
+    [
+      .init(
+        ["other than the storage version"],
+        real: Text(
+          "A real API server serves the same objects under every served version.",
+          "真实的 API 服务器会在每个 served 版本下提供同一批对象。"),
+        instead: Text(
+          "Here a definition serves one version; mark the one that you want with storage: true.",
+          "这里每个定义只提供一个版本；请给需要的版本设置 storage: true。"))
+    ])
 
   /// The limitations that an object runs into only on GKE.
   static func limitationsOnGKE(of record: any Record) -> [Limitation] {

@@ -32,6 +32,17 @@ public final class CustomObject: Record {
     CustomObject(definition, metadata, content)
   }
 
+  /// The object as the server reads it from storage under a definition: pruned, and with its defaults.
+  public func read(under current: CustomDefinition) -> CustomObject {
+    if current === definition { return self }
+    return CustomObject(current, metadata, current.schema.defaulted(current.schema.pruned(content)))
+  }
+
+  /// Validates the values that an update changes.
+  public func validate(changesFrom old: CustomObject, _ errors: inout FieldErrors) {
+    definition.schema.validate(content, old: old.content, at: "", &errors)
+  }
+
   public func setting(_ path: [String], to value: Value) -> CustomObject {
     var content = content
     content.set(path[...], to: value)

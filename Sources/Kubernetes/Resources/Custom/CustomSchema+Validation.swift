@@ -2,12 +2,14 @@ import Tree
 
 /// Validates a value, with the messages of `k8s.io/kube-openapi/pkg/validation`.
 extension CustomSchema {
-  func validate(_ value: Value, at path: String, _ errors: inout FieldErrors) {
+  /// A value that an update leaves as `old` passes, even under a stricter schema (ratcheting, KEP-4008).
+  func validate(_ value: Value, old: Value? = nil, at path: String, _ errors: inout FieldErrors) {
+    if value == old { return }
     if value.isNull, tree["nullable"]?.bool == true { return }
     guard hasRightType(value, at: path, &errors) else { return }
     validateEnumeration(value, at: path, &errors)
     switch value {
-    case .object(let members): validate(members, at: path, &errors)
+    case .object(let members): validate(members, old: old, at: path, &errors)
     case .array(let elements): validate(elements, at: path, &errors)
     case .string(let text): validate(text, at: path, &errors)
     case .int, .decimal: validateNumber(value, at: path, &errors)
@@ -60,14 +62,15 @@ extension CustomSchema {
 
   // MARK: Objects and arrays
 
-  private func validate(_ members: Fields, at path: String, _ errors: inout FieldErrors) {
-
+  private func validate(
+    _ members: Fields, old: Value?, at path: String, _ errors: inout FieldErrors
+  ) {
     let properties = tree["properties"]?.object ?? Fields()
     for (name, member) in members {
       if let property = properties[name] {
-        CustomSchema(property).validate(member, at: place(path, name), &errors)
+        CustomSchema(property).validate(member, old: old?[name], at: place(path, name), &errors)
       } else if let additional = tree["additionalProperties"], additional.object != nil {
-        CustomSchema(additional).validate(member, at: place(path, name), &errors)
+        CustomSchema(additional).validate(member, old: old?[name], at: place(path, name), &errors)
       }
     }
     for name in tree["required"]?.array?.compactMap(\.string) ?? [] where members[name] == nil {

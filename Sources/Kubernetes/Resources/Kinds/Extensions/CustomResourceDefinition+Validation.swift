@@ -37,18 +37,24 @@ extension CustomResourceDefinition {
       for problem in NameRules.dns1035Label(version.name) {
         errors.invalid(path + ".name", string: version.name, problem)
       }
-      if version.validation["openAPIV3Schema"]?.object == nil {
+      if let schema = version.validation["openAPIV3Schema"], schema.object != nil {
+        if let place = self.path(of: "schema", shared: "validation", index, \.validation) {
+          SchemaRules.validate(
+            schema, at: place + ".openAPIV3Schema",
+            hasStatus: version.subresources["status"]?.object != nil, &errors)
+        }
+      } else {
         errors.required(path + ".schema.openAPIV3Schema", "schemas are required")
       }
-      for (place, column) in version.additionalPrinterColumns.enumerated() {
-        let there = "\(path).additionalPrinterColumns[\(place)]"
-        if column.name.isEmpty { errors.required(there + ".name") }
-        if column.type.isEmpty {
-          errors.required(
-            there + ".type",
-            "must be one of boolean, date, integer, number, string")
+      if let scale = version.subresources["scale"], scale.object != nil,
+        let place = self.path(of: "subresources", index, \.subresources)
+      {
+        Self.validate(scale: scale, at: place + ".scale", &errors)
+      }
+      if let place = self.path(of: "additionalPrinterColumns", index, \.additionalPrinterColumns) {
+        for (number, column) in version.additionalPrinterColumns.enumerated() {
+          Self.validate(column, at: "\(place)[\(number)]", &errors)
         }
-        if column.jsonPath.isEmpty { errors.required(there + ".jsonPath") }
       }
     }
     let stored = spec.versions.filter(\.storage).count
@@ -56,6 +62,60 @@ extension CustomResourceDefinition {
       errors.invalid(
         "spec.versions", "[]apiextensions.CustomResourceDefinitionVersion{}",
         "must have exactly one version marked as storage version")
+    }
+  }
+
+  /// The path of a version's field in errors. The server moves a field that all versions share up to the spec, and
+  /// validates it once; nil for its repetitions.
+  private func path<Field: Equatable>(
+    of name: String, shared: String? = nil, _ index: Int, _ field: (DefinitionVersion) -> Field
+  ) -> String? {
+    guard spec.versions.allSatisfy({ field($0) == field(spec.versions[0]) }) else {
+      return "spec.versions[\(index)].\(name)"
+    }
+    return index == 0 ? "spec." + (shared ?? name) : nil
+  }
+
+  private static let relativePath: String = "must be a simple json path starting with ."
+
+  private static func validate(
+    _ column: PrinterColumn, at path: String, _ errors: inout FieldErrors
+  ) {
+    let types: [String] = ["boolean", "date", "integer", "number", "string"]
+    let formats: [String] = [
+      "byte", "date", "date-time", "double", "float", "int32", "int64", "password",
+    ]
+    func choice(_ values: [String]) -> String { "must be one of " + values.joined(separator: ",") }
+    if column.name.isEmpty { errors.required(path + ".name") }
+    if column.type.isEmpty {
+      errors.required(path + ".type", choice(types))
+    } else if !types.contains(column.type) {
+      errors.invalid(path + ".type", string: column.type, choice(types))
+    }
+    if !column.format.isEmpty, !formats.contains(column.format) {
+      errors.invalid(path + ".format", string: column.format, choice(formats))
+    }
+    if column.jsonPath.isEmpty {
+      errors.required(path + ".JSONPath")
+    } else if !column.jsonPath.hasPrefix(".") {
+      errors.invalid(path + ".JSONPath", string: column.jsonPath, relativePath)
+    }
+  }
+
+  private static func validate(scale: Value, at path: String, _ errors: inout FieldErrors) {
+    for (key, roots) in [
+      ("specReplicasPath", [".spec"]), ("statusReplicasPath", [".status"]),
+      ("labelSelectorPath", [".spec", ".status"]),
+    ] {
+      let (place, value): (String, String) = (path + "." + key, scale[key]?.string ?? "")
+      if value.isEmpty {
+        if key != "labelSelectorPath" { errors.required(place) }
+      } else if !value.hasPrefix(".") {
+        errors.invalid(place, string: value, relativePath)
+      } else if !roots.contains(where: { value.hasPrefix($0 + ".") }) {
+        let choice: String = (roots.count > 1 ? "either " : "") + roots.joined(separator: " or ")
+        errors.invalid(place, string: value, "should be a json path under " + choice)
+      }
     }
   }
 
@@ -70,6 +130,15 @@ extension CustomResourceDefinition {
       } else {
         for problem in NameRules.dns1035Label(value.lowercased()) {
           errors.invalid(path, string: value, problem)
+        }
+      }
+    }
+    for (field, names) in [
+      ("shortNames", spec.names.shortNames), ("categories", spec.names.categories),
+    ] {
+      for (index, name) in names.enumerated() {
+        for problem in NameRules.dns1035Label(name) {
+          errors.invalid("spec.names.\(field)[\(index)]", string: name, problem)
         }
       }
     }
@@ -90,6 +159,11 @@ extension CustomResourceDefinition {
     }
     if spec.names.plural != old.spec.names.plural {
       errors.invalid("spec.names.plural", string: spec.names.plural, "field is immutable")
+    }
+    for (index, name) in old.status.storedVersions.enumerated()
+    where !spec.versions.contains(where: { $0.name == name }) {
+      errors.invalid(
+        "status.storedVersions[\(index)]", string: name, "must appear in spec.versions")
     }
     guard isEstablished else { return }
     if spec.scope != old.spec.scope {

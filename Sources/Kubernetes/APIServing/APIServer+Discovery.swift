@@ -31,7 +31,7 @@ extension APIServer {
   }
 
   /// The API server's address as it tells it: the endpoint of the Service `kubernetes`.
-  private var ownAddress: String {
+  var ownAddress: String {
     let endpoints = store.get(Endpoints.self, ObjectKey("default", "kubernetes"))
     let subset = endpoints?.body.subsets.first
     let address = subset?.addresses.first?.ip ?? "127.0.0.1"
@@ -39,7 +39,7 @@ extension APIServer {
   }
 
   private var resources: [Resource] {
-    types.map(\.resource).filter { !$0.kind.isEmpty } + [Catalog.newEvents]
+    kinds(after: discovery.count).map(\.resource).filter { !$0.kind.isEmpty } + [Catalog.newEvents]
   }
 
   /// The groups by their priority (`pkg/controlplane`); those of custom kinds come last.
@@ -55,6 +55,9 @@ extension APIServer {
     for resource in resources where !resource.group.isEmpty && !found.contains(resource.group) {
       found.append(resource.group)
     }
+    for service in unavailableServices where !found.contains(service.group) {
+      found.append(service.group)
+    }
     return ranked.filter(found.contains) + found.filter { !ranked.contains($0) }.sortedByBytes()
   }
 
@@ -63,6 +66,8 @@ extension APIServer {
     for resource in resources where resource.group == name && !versions.contains(resource.version) {
       versions.append(resource.version)
     }
+    versions += unavailableServices.filter { $0.group == name && !versions.contains($0.version) }
+      .map(\.version)
     let entries = versions.map { version -> Value in
       ["groupVersion": .string(name + "/" + version), "version": .string(version)]
     }

@@ -17,15 +17,34 @@ extension APIServer {
     }
     switch path.split(separator: "?").first {
     case "/"?: return Response(.tree(["paths": .array(paths.map { .string($0) })]))
-    case "/version"?: return Response(.tree(release.tree))
+    case "/version"?, "/version/"?: return Response(.tree(release.tree))
     case "/openapi/v2"?, "/openapi/v3"?: return Response(.tree(.emptyObject))
+    case "/.well-known/openid-configuration"?, "/.well-known/openid-configuration/"?:
+      return Response(.tree(.string(issuerDocument)))
     case let place?:
+      if unavailableServices.contains(where: {
+        (place + "/").hasPrefix("/apis/\($0.group)/\($0.version)/")
+      }) {
+        return Response(
+          .failure(
+            Status(
+              503, "ServiceUnavailable", "the server is currently unable to handle the request")))
+      }
       if let found = discovery(at: String(place)) { return Response(.tree(found)) }
       fallthrough
     default:
       return Response(
         .failure(Status(404, "NotFound", "the server could not find the requested resource")))
     }
+  }
+
+  /// The OpenID discovery document of the ServiceAccount issuer (`pkg/serviceaccount/openidmetadata.go`).
+  private var issuerDocument: String {
+    """
+    {"issuer":"\(ServiceAccountToken.audience)","jwks_uri":"https://\(ownAddress)/openid/v1/jwks",\
+    "response_types_supported":["id_token"],"subject_types_supported":["public"],\
+    "id_token_signing_alg_values_supported":["RS256"]}
+    """
   }
 
   /// All that `/` names, in order.
@@ -35,7 +54,7 @@ extension APIServer {
       "/metrics",
       "/openapi/v2", "/openapi/v3", "/openapi/v3/", "/openid/v1/jwks", "/version",
     ]
-    for type in types where !type.resource.group.isEmpty {
+    for type in kinds(after: discovery.count) where !type.resource.group.isEmpty {
       let group = "/apis/" + type.resource.group
       for path in [group, group + "/" + type.resource.version] where !paths.contains(path) {
         paths.append(path)

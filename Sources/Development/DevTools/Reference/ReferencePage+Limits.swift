@@ -23,7 +23,7 @@ extension ReferencePage {
         [
           KubectlLimitations.tables, APILimitations.tables, ComponentLimitations.tables,
           KubeletLimitations.tables, MonitoringLimitations.tables, KubeadmLimitations.tables,
-          EtcdLimitations.tables,
+          EtcdLimitations.tables, AddOnLimitations.tables,
         ]
       ),
       (
@@ -37,7 +37,7 @@ extension ReferencePage {
         "Linux",
         [
           MissingPrograms.tables, ShellLimitations.tables, NetworkToolLimitations.tables,
-          URLLimitations.tables, [WorkstationFiles.limitations],
+          URLLimitations.tables, PathLimitations.tables, [WorkstationFiles.limitations],
         ]
       ),
     ]

@@ -74,16 +74,40 @@ extension APIServer {
       return ("ServicePortError", "\(title) is not listening on port \(wanted)")
     }
     let subsets = store.get(Endpoints.self, key)?.body.subsets ?? []
-    let isBacked = subsets.contains { subset in
+    let backing = subsets.first { subset in
       !subset.addresses.isEmpty && subset.ports.contains { $0.name == port.name }
     }
-    guard isBacked else {
+    guard let address = backing?.addresses.first,
+      let target = backing?.ports.first(where: { $0.name == port.name })
+    else {
       return (
         "MissingEndpoints",
         "endpoints for \(title) have no addresses with port name \"\(port.name)\""
       )
     }
+    // metrics-server is the only simulated program that serves an API group.
+    let groupVersion = (spec["group"]?.string ?? "") + "/" + (spec["version"]?.string ?? "")
+    let pod = store.get(Pod.self, ObjectKey(namespace, address.targetRef?.name ?? ""))
+    guard groupVersion == "metrics.k8s.io/v1beta1",
+      pod?.spec.containers.contains(where: { $0.image.contains("metrics-server") }) ?? true
+    else {
+      return (
+        "FailedDiscoveryCheck",
+        "failing or missing response from https://\(address.ip):\(target.port)/apis/\(groupVersion)"
+      )
+    }
     return ("Passed", "all checks passed")
+  }
+
+  /// The group versions whose server does not respond.
+  var unavailableServices: [(group: String, version: String)] {
+    guard aggregation != nil else { return [] }
+    return store.tables[Catalog.apiServices].sorted().compactMap { record in
+      guard let service = record as? Object<APIService>, service.spec["service"]?.object != nil,
+        !isAvailable(service)
+      else { return nil }
+      return (service.spec["group"]?.string ?? "", service.spec["version"]?.string ?? "")
+    }
   }
 
   private func isAvailable(_ service: Object<APIService>) -> Bool {

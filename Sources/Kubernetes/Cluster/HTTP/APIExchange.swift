@@ -66,11 +66,12 @@ package struct APIExchange: Hashable, Sendable {
     }
     apiRequest.credentials = door.isOwn ? Self.credentials(of: request) : door.credentials
     let response = try system.request(apiRequest)
+    if [200, 404].contains(response.code) { system.report(path.limitation) }
     if !apiRequest.path.isEmpty, response.failure?.code == 404 { return Self.missing }
     if response.failure?.code == 0 { return HTTPResponse(502, reason: "Bad Gateway") }
     if response.failure == nil {
       if let rest = path.proxied {
-        return try PodProxy(rest, port: path.proxiedPort).answer(request, response, types, &system)
+        return try PodProxy(rest, to: path.proxyTarget).answer(request, response, types, &system)
       }
       if apiRequest.subresource == "log", let log = log(path, response, &system) { return log }
     }

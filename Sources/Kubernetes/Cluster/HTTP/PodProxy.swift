@@ -5,23 +5,22 @@ import Simulation
 
 /// A request that the API server passes on to a pod, straight or by a Service: `…/pods/NAME:PORT/proxy/PATH`.
 struct PodProxy {
-  /// A number or a name; empty where the path names none.
-  private let port: String
+  private let target: ProxyTarget
   private let path: String
 
-  init(_ path: String, port: String) { (self.path, self.port) = (path, port) }
+  init(_ path: String, to target: ProxyTarget) { (self.path, self.target) = (path, target) }
 
   func answer(
     _ request: HTTPRequest, _ response: Response, _ types: [any KindType], _ system: inout System
   ) throws(Halt) -> HTTPResponse {
     if let node = response.record as? Object<Node> {
-      return KubeletProxy(path, port: port).answer(node.name, types, &system)
+      return KubeletProxy(path, port: target.port).answer(node.name, types, &system)
     }
     let goal: (address: String, port: Int32, node: String)
     do throws(Status) {
       goal =
         if let pod = response.record as? Object<Pod> { try place(of: pod) } else {
-          try system.endpoint(of: response.record, port: port)
+          try system.endpoint(of: response.record, target)
         }
     } catch {
       return HTTPResponse(
@@ -34,7 +33,9 @@ struct PodProxy {
     inner.headers["Connection"] = "close"
     var context = system.context
     context.place = .host(system.apiServerNode ?? goal.node)
-    let words = [Exchange.tool.name, goal.address, String(goal.port)]
+    let words =
+      [Exchange.tool.name, goal.address, String(goal.port)]
+      + (target.isSecure ? [Exchange.secure] : [])
     let input = Exchange.text(inner.bytes)
     system.beginCapture()
     let status = try system.within(context) { system throws(Halt) in
@@ -47,21 +48,36 @@ struct PodProxy {
       return answer
     }
     let reason = status == Exchange.refused ? "connection refused" : "no route to host"
-    let failure = Status(
-      503, "ServiceUnavailable",
-      "error trying to reach service: dial tcp \(goal.address):\(goal.port): connect: \(reason)")
+    let failure = Self.unreachable(
+      status == Exchange.notSecure
+        ? "tls: first record does not look like a TLS handshake"
+        : status == 0 ? "EOF" : "dial tcp \(goal.address):\(goal.port): connect: \(reason)")
     return HTTPResponse(
       503, headers: HTTPHeaders([("Content-Type", "application/json")]),
       body: Array(APIDocument.text(Response(.failure(failure)), types, isPretty: true).utf8))
   }
 
-  /// Without a port, the first that a container names.
+  private static func unreachable(_ reason: String) -> Status {
+    Status(503, "ServiceUnavailable", "error trying to reach service: " + reason)
+  }
+
+  /// Without a port, the first that a container declares. The names of a pod's ports are not looked up.
   private func place(
     of pod: Object<Pod>
   ) throws(Status) -> (address: String, port: Int32, node: String) {
-    let first = pod.spec.containers.lazy.flatMap(\.ports).first?.containerPort ?? 80
-    guard !pod.body.status.podIP.isEmpty else { throw .badRequest("address not allowed") }
-    return (pod.body.status.podIP, Int32(port) ?? first, pod.spec.nodeName)
+    let first = pod.spec.containers.lazy.flatMap(\.ports).first?.containerPort
+    let address = pod.body.status.podIP
+    guard !address.isEmpty else { throw .badRequest("address not allowed") }
+    if target.port.isEmpty {
+      return (address, first ?? (target.isSecure ? 443 : 80), pod.spec.nodeName)
+    }
+    guard let port = UInt16(target.port) else {
+      throw Self.unreachable(
+        Int(target.port) == nil
+          ? "dial tcp: lookup \(address):\(target.port): no such host"
+          : "dial tcp: address \(target.port): invalid port")
+    }
+    return (address, Int32(port), pod.spec.nodeName)
   }
 }
 
@@ -72,7 +88,7 @@ extension System {
   )? {
     guard let rest = path.proxied else { return nil }
     let request = HTTPRequest("GET", rest, headers: HTTPHeaders([("Host", "kubernetes")]))
-    let answer = try PodProxy(rest, port: path.proxiedPort).answer(
+    let answer = try PodProxy(rest, to: path.proxyTarget).answer(
       request, response, kinds(), &self)
     return (answer.status, answer.body)
   }
@@ -80,30 +96,35 @@ extension System {
   /// The node that the API server runs on; nil where it runs out of sight.
   fileprivate var apiServerNode: String? { world.controlPlaneNode }
 
-  /// A ready pod behind a Service's port, as the API server picks it.
+  /// A ready pod behind a Service's port, which is matched by its number or its exact name (`ResourceLocation`).
   fileprivate mutating func endpoint(
-    of record: (any Record)?, port name: String
+    of record: (any Record)?, _ target: ProxyTarget
   ) throws(Status) -> (address: String, port: Int32, node: String) {
     guard let service = record as? Object<Resources.Service> else {
       throw .badRequest("the resource cannot be proxied to")
     }
-    let ports = service.spec.ports
-    let wanted = ports.first {
-      name.isEmpty ? ports.count == 1 : $0.name == name || String($0.port) == name
+    let number = Int64(target.port)
+    let wanted = service.spec.ports.first {
+      number == nil ? $0.name == target.port : Int64($0.port) == number
     }
-    guard let wanted else {
+    if let number, wanted == nil {
       throw Status(
         503, "ServiceUnavailable",
-        "no service port \(quoted(name)) found for service \(quoted(service.name))")
+        "no service port \(number) found for service \(quoted(service.name))")
     }
     let world = world
     let answer = tape.perform(at: {
-      let pod = world.slices(of: service).ready(on: wanted).first
-      return .names(pod.map { [$0.address, String($0.port), $0.node] })
+      if let wanted, let pod = world.slices(of: service).ready(on: wanted).first {
+        return .names([pod.address, String(pod.port), pod.node])
+      }
+      // The error names the whole target only if the Service has endpoints of some kind.
+      let subsets = world.api.store.get(Endpoints.self, service.key)?.body.subsets ?? []
+      return .names(subsets.isEmpty ? nil : [])
     })
     guard case .names(let found?) = answer, found.count == 3 else {
+      let name = if case .names(nil) = answer { service.name } else { target.text }
       throw Status(
-        503, "ServiceUnavailable", "no endpoints available for service \(quoted(service.name))")
+        503, "ServiceUnavailable", "no endpoints available for service \(quoted(name))")
     }
     return (found[0], Int32(found[1]) ?? 80, found[2])
   }

@@ -36,21 +36,12 @@ package struct ResourcePath {
     return "/" + rest + (isFolder && !rest.isEmpty ? "/" : "") + query
   }
 
-  /// The port of `pods/web:8080/proxy`, a number or a name; empty where there is none.
-  package var proxiedPort: String {
-    let words = nameWords
-    return words.count == 2 ? words[1] : words.count == 3 ? words[2] : ""
-  }
+  /// The target of a path that is `proxied`.
+  var proxyTarget: ProxyTarget { ProxyTarget(parts[resourcePlace + 1]) }
 
-  /// The name of `pods/web:8080/proxy` or `services/https:web:443/proxy`.
-  private var objectName: String {
-    let words = nameWords
-    return words.count == 3 ? words[1] : words.first ?? ""
-  }
-
-  private var nameWords: [String] {
-    parts[resourcePlace + 1].split(separator: ":", omittingEmptySubsequences: false)
-      .map(String.init)
+  /// The note for a standard endpoint that the model lacks.
+  package var limitation: Limitation? {
+    PathLimitations.endpoint("/" + parts.joined(separator: "/"))
   }
 
   /// Where the resource's name stands among the parts.
@@ -82,13 +73,25 @@ package struct ResourcePath {
       return resource.plural == parts[place] && resource.group == group
         && resource.version == parts[start - 1]
     }
-    guard let kind = found else { return nil }
+    guard let kind = found else {
+      if group.isEmpty || types.contains(where: { $0.resource.group == group }) { return nil }
+      // An APIService may claim the group.
+      var request = Request(.get, Catalog.namespaces)
+      request.path = target
+      return request
+    }
     var request = Request(
       try verb(method, isNamed: parts.count > place + 1), kind,
       namespace: place > start ? parts[start + 1] : "",
       name: parts.count > place + 1 ? parts[place + 1] : "")
     request.subresource = parts.count > place + 2 ? parts[place + 2] : ""
-    if request.subresource == "proxy" { request.name = objectName }
+    if request.subresource == "proxy" {
+      guard proxyTarget.isValid else {
+        throw .badRequest(
+          "invalid \(types[kind].resource.singular) request \(quoted(request.name))")
+      }
+      request.name = proxyTarget.name
+    }
     if let body { request.body = .tree(body) }
     take(type, into: &request)
     return request

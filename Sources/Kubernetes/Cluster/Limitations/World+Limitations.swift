@@ -25,12 +25,18 @@ extension World {
     }
   }
 
-  /// Reports what a user's write has added that has no effect. `index` is the first of the changes that it committed.
-  mutating func reportLimitations(ofChangesFrom index: Int) {
+  /// Reports what a user's request runs into. `index` is the first of the changes that it committed.
+  mutating func reportLimitations(of request: Request, changesFrom index: Int) {
+    if let limitation = AddOnLimitations.limitation(of: request, api) {
+      limitations.report(limitation)
+    }
     let isGKE = self.isGKE
     for index in index..<api.store.history.endIndex {
       let change = api.store.history[index]
       limitations.report(addedBy: change, api.types[change.kind], isGKE: isGKE)
+      for limitation in AddOnLimitations.limitations(after: change, api) {
+        limitations.report(limitation)
+      }
     }
   }
 

@@ -38,15 +38,7 @@ struct ControllerHome: Sendable {
   /// The words of its command line.
   let arguments: [String]
 
-  var user: User {
-    let account = pod.spec.serviceAccountName
-    return User(
-      "system:serviceaccount:\(pod.namespace):\(account.isEmpty ? "default" : account)",
-      groups: [
-        "system:serviceaccounts", "system:serviceaccounts:" + pod.namespace,
-        "system:authenticated",
-      ])
-  }
+  var user: User { User(serviceAccount: pod.spec.serviceAccountName, in: pod.namespace) }
 
   /// The value of a flag: `nginx` of `--gatewayclass=nginx`.
   func option(_ name: String) -> String? {

@@ -135,7 +135,7 @@ extension System {
     at path: String, followsLast: Bool = true, isRead: Bool = true
   ) -> FileAnswer {
     let isOutside = context.place == .workstation
-    return ask { view, disks, user throws(FileProblem) in
+    let answer = ask { view, disks, user throws(FileProblem) in
       do throws(FileProblem) {
         let found = try view.find(path, disks, as: user, followsLast: followsLast)
         guard !isRead || found.node.isFolder || user.may(.read, found.node) else { throw .denied }
@@ -145,6 +145,11 @@ extension System {
         throw error
       }
     }
+    if case .problem(.missing) = answer {
+      let limitation = PathLimitations.kernelFile(path) { names(in: $0) != nil }
+      report(limitation)
+    }
+    return answer
   }
 
   /// A file's text: the world's own, else the disk's.

@@ -57,8 +57,9 @@ enum MetricsScraper {
       return []
     }
     var reached: [String] = []
+    let refusal = refusal(of: place, env)
     for node in env.kubelets.names {
-      if let problem = scrapeProblem(of: node, server, env) {
+      if let problem = scrapeProblem(of: node, server, env) ?? refusal {
         let line = MetricsServer.line(
           "E", "scraper.go:149",
           "\"Failed to scrape node\" err=\(goQuoted(problem)) node=\"\(node)\"",
@@ -72,6 +73,21 @@ enum MetricsScraper {
     server.look(hasFound: !reached.isEmpty)
     env.runtime.servers[place]?[0].server = server
     return reached
+  }
+
+  /// Why the kubelets reject the ServiceAccount of a metrics-server; nil where they accept it.
+  private static func refusal(
+    of place: ProcessContext.Place, _ env: some MonitoringEnvironment
+  ) -> String? {
+    guard case .container(let node, let uid, _) = place,
+      let pod = env.kubelets[node]?.worker(uid)?.pod
+    else { return nil }
+    let account = pod.spec.serviceAccountName
+    guard env.api.store.get(ServiceAccount.self, ObjectKey(pod.namespace, account)) != nil else {
+      return "request failed, status: \"401 Unauthorized\""
+    }
+    return env.api.allows(User(serviceAccount: account, in: pod.namespace), "get", "nodes/metrics")
+      ? nil : "request failed, status: \"403 Forbidden\""
   }
 
   /// Why a kubelet gives no figures; nil where it does.

@@ -74,7 +74,7 @@ extension World {
       } else {
         response = api.handle(request, at: now, cause: event.id)
       }
-      if !request.client.isProgramOfCluster { reportLimitations(ofChangesFrom: before) }
+      if !request.client.isProgramOfCluster { reportLimitations(of: request, changesFrom: before) }
       if network != nil {
         recordLeases(since: before)
         noteServices(since: before)

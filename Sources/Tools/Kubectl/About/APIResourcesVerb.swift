@@ -41,7 +41,7 @@ struct APIResourcesVerb: Verb {
     let resources = chosen(flags, &kubectl)
     if output == "name" {
       for resource in resources { kubectl.print(resource.groupResource) }
-      return 0
+      return try finish(&kubectl)
     }
     var rows: [[String]] = []
     if !flags.bool("no-headers") {
@@ -60,7 +60,19 @@ struct APIResourcesVerb: Verb {
       rows.append(row)
     }
     kubectl.write(TableWriter.text(rows))
-    return 0
+    return try finish(&kubectl)
+  }
+
+  /// Fails, after the list, if the server of an aggregated API does not respond.
+  private func finish(_ kubectl: inout Session) throws(Halt) -> Int32 {
+    guard case .tree(let list) = try kubectl.ask("/apis?timeout=32s").body else { return 0 }
+    let served = kubectl.kinds().map(\.resource.apiVersion) + [Catalog.newEvents.apiVersion]
+    let stale = (list["groups"]?.array ?? []).flatMap { $0["versions"]?.array ?? [] }
+      .compactMap { $0["groupVersion"]?.string }.filter { !served.contains($0) }
+    if stale.isEmpty { return 0 }
+    let errors = stale.sortedByBytes().map { "\($0): stale GroupVersion discovery: \($0)" }
+    throw kubectl.fail(
+      "unable to retrieve the complete list of server APIs: " + errors.joined(separator: ", "))
   }
 
   private static func columns(_ output: String) -> [String] {

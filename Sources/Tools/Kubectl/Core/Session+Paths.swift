@@ -21,6 +21,7 @@ extension Session {
       } else if path.hasPrefix("http://") || path.hasPrefix("https://") {
         let answer = Sites.get(path)
         if case .page(let text) = answer {
+          system.report(PathLimitations.example(at: path))
           texts.append((path, text))
           continue
         }

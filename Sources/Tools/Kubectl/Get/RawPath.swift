@@ -38,7 +38,9 @@ struct RawPath {
       throw kubectl.fail(error)
     }
     guard let apiRequest else { throw kubectl.fail(Self.missing) }
-    let response = try kubectl.demand(apiRequest)
+    let response = try kubectl.request(apiRequest)
+    if [200, 404].contains(response.code) { kubectl.system.report(path.limitation) }
+    if let status = response.failure { throw kubectl.fail(status) }
     if apiRequest.verb == .delete, let record = response.record, !record.metadata.isBeingDeleted,
       apiRequest.kind != Catalog.pods
     {

@@ -153,6 +153,7 @@ struct Kustomization {
     _ entry: String, to objects: inout [KustomizedObject], _ kubectl: inout Session
   ) throws(Halt) {
     if let text = Sites.resource(entry) {
+      kubectl.system.report(PathLimitations.example(at: entry))
       objects += try Self.objects(of: text, at: entry)
       return
     }

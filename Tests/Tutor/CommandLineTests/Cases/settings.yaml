@@ -7,7 +7,7 @@
     - kubectl autoscale deployment web --max=3 --cpu-percent=50
     - kubectl create cronjob tick --image=busybox --schedule='0 1 * * *' -- date
     - kubectl create ingress web --rule='a.test/*=web:80'
-    - kubectl apply -f https://k8s.io/examples/application/web/web.yaml
+    - {run: kubectl apply -f https://k8s.io/examples/application/web/web.yaml, notes: stand-in}
     - {run: kubectl label node node-1 tier=a, exit: 0}
 
 - id: field-without-effect

@@ -23,7 +23,5 @@
           startupProbe: {tcpSocket: {port: 81}, periodSeconds: 5, failureThreshold: 6}
   steps:
   # A cycle of about 27 seconds outlasts back-offs of 0, 0, 10 and 20 seconds, but not the next one of 40.
-  - run: kubectl apply -f pod.yaml; sleep 122; kubectl get pod slow; kubectl get events
-    has: 'Running\s+4 '
-    lacks: BackOff
-  - {run: sleep 60; kubectl get events, has: Back-off restarting failed container}
+  - run: kubectl apply -f pod.yaml; sleep 122; kubectl get pod slow; sleep 25; kubectl describe pod slow
+    has: ['Running\s+4 ', 'Reason:\s+CrashLoopBackOff', 'Restart Count:\s+4']

@@ -104,8 +104,9 @@ let kubernetes: [Target] = layer(
     library("Scheduling", ["ClusterAPI", heap], testable),
     library("Controllers", ["ClusterAPI", deque], testable),
     library(
-      "Cluster", ["APIServing", "Scheduling", "Controllers", "Machines", "Servers", deque], testable
-    ),
+      "Cluster",
+      ["APIServing", "Scheduling", "Controllers", "Machines", "Servers", "Sites", deque],
+      testable),
   ],
   tests: [
     tests("ResourcesTests", ["Resources", "Mutations"]),

@@ -23,6 +23,11 @@ package enum Sites {
     return EmbeddedFiles.text("examples/\(name)").map { .page($0) } ?? .missing
   }
 
+  /// True for a host of which the model has every page, so that any other is a real 404.
+  package static func isComplete(_ host: some StringProtocol) -> Bool {
+    host == "example.com" || host == "www.example.com"
+  }
+
   /// Where the examples lie.
   private static let sites: [(host: String, folder: String)] = [
     ("k8s.io", "/examples/"), ("kubernetes.io", "/examples/"),

@@ -5,7 +5,7 @@ extension Console {
   /// The words in which programs tell that a name was not found.
   private static let failedLookups = [
     "bad address '", "Could not resolve host", "can't resolve '", "no servers could be reached",
-    "Temporary failure in name resolution",
+    "Temporary failure in name resolution", "Resolving timed out",
   ]
 
   /// Tells a person at a terminal why a lookup has failed, where the cluster has no DNS.

@@ -3,11 +3,35 @@ import Wire
 extension Service {
   /// The resolver that a LAN's router offers.
   package static let resolver = Service("resolver") { request in
-    (try? DNS.Message(parsing: request.bytes)).map { (ClusterNames.forwarded($0).bytes, false) }
+    guard let question = try? DNS.Message(parsing: request.bytes),
+      request.local != clusterDNS || isForInternet(question.name)
+    else { return nil }
+    return (ClusterNames.forwarded(question).bytes, false)
+  }
+
+  fileprivate static let clusterDNS: IPv4Address = IPv4Address(10, 96, 0, 10)
+
+  /// True for a public name, with or without one of a pod's search domains.
+  private static func isForInternet(_ name: String) -> Bool {
+    var labels: [Substring] = name.split(separator: ".")
+    guard labels.suffix(2) == ["cluster", "local"] else { return OutsideHosts.isPublic(name) }
+    labels.removeLast(2)
+    if labels.last == "svc" { labels.removeLast() }
+    // `NAME.shop` may be a Service in a namespace, so only known hosts count here.
+    return [labels[...], labels.dropLast()].contains {
+      OutsideHosts.address(of: $0.joined(separator: ".")) != nil
+    }
   }
 }
 
 extension Fabric {
+  /// Lets pods resolve internet names in a cluster that has no DNS add-on. Queries for Services still time out.
+  package mutating func resolveInternetNamesForPods(on router: MachineID) {
+    let here: NamespaceID = machines[router.index].namespace
+    guard let loopback = self[here].device(named: "lo") else { return }
+    _ = addAddress(CIDR(Service.clusterDNS, 32), to: loopback, scope: .universe, here)
+  }
+
   package mutating func setName(_ key: String, _ service: ClusterNames.Service?) {
     names.set(key, service)
   }

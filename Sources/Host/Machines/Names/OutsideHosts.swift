@@ -1,16 +1,36 @@
 import Wire
 
-/// The few machines of the Internet that the model has: they can be looked up and pinged, and each serves one page.
+/// The few internet hosts that the model has. They can be resolved and pinged, and they accept HTTP and HTTPS.
 package enum OutsideHosts {
-  static let all: [(name: String, address: IPv4Address)] = [
+  /// Sites that people use to test connectivity.
+  private static let sites: [(name: String, address: IPv4Address)] = [
     ("google.com", IPv4Address(142, 250, 185, 78)), ("docker.com", IPv4Address(141, 193, 213, 20)),
     ("github.com", IPv4Address(140, 82, 121, 3)), ("kubernetes.io", IPv4Address(3, 33, 186, 135)),
     ("example.com", IPv4Address(23, 192, 228, 80)), ("baidu.com", IPv4Address(110, 242, 68, 66)),
     ("neverssl.com", IPv4Address(34, 223, 124, 45)), ("k8s.io", IPv4Address(34, 107, 204, 206)),
     ("dns.google", IPv4Address(8, 8, 8, 8)), ("one.one.one.one", IPv4Address(1, 1, 1, 1)),
+    ("info.cern.ch", IPv4Address(188, 184, 67, 127)),
   ]
 
-  private static let resolvers: [String] = [
+  /// Hosts of downloads and package repositories.
+  private static let fileHosts: [(name: String, address: IPv4Address)] = [
+    ("raw.githubusercontent.com", IPv4Address(185, 199, 108, 133)),
+    ("dl.k8s.io", IPv4Address(34, 107, 204, 206)), ("pkgs.k8s.io", IPv4Address(34, 107, 204, 206)),
+    ("deb.debian.org", IPv4Address(151, 101, 2, 132)),
+    ("dl-cdn.alpinelinux.org", IPv4Address(151, 101, 2, 132)),
+    ("archive.ubuntu.com", IPv4Address(185, 125, 190, 81)),
+    ("pypi.org", IPv4Address(151, 101, 0, 223)),
+    ("registry.npmjs.org", IPv4Address(104, 16, 0, 35)),
+    ("registry.yarnpkg.com", IPv4Address(104, 16, 0, 35)),
+    ("get.helm.sh", IPv4Address(13, 107, 246, 45)), ("get.k3s.io", IPv4Address(104, 21, 32, 1)),
+    ("get.docker.com", IPv4Address(18, 66, 147, 35)),
+    ("download.docker.com", IPv4Address(18, 66, 147, 35)),
+    ("storage.googleapis.com", IPv4Address(142, 250, 185, 91)),
+  ]
+
+  static let all: [(name: String, address: IPv4Address)] = sites + fileHosts
+
+  fileprivate static let resolvers: [String] = [
     "8.8.8.8", "8.8.4.4", "1.1.1.1", "1.0.0.1", "9.9.9.9", "208.67.222.222", "208.67.220.220",
     "114.114.114.114", "114.114.115.115", "223.5.5.5", "223.6.6.6", "119.29.29.29", "180.76.76.76",
   ]
@@ -25,66 +45,74 @@ package enum OutsideHosts {
     "224.0.0.0/3",
   ].compactMap { CIDR(parsing: $0) }
 
-  private static let publicDomains: [Substring] = [
-    "com", "org", "net", "edu", "gov", "info", "io", "co", "me", "ai", "sh", "so", "tv", "cc",
-    "xyz",
-    "top", "biz", "cn", "hk", "tw", "jp", "kr", "sg", "in", "ru", "de", "fr", "nl", "uk", "eu",
-    "ch",
-    "it", "es", "se", "pl", "cz", "us", "ca", "br", "au", "ms", "gg", "google",
-  ]
+  /// True for a name that the real internet may have. Subdomains of the documentation domains (RFC 2606) do not exist.
+  package static func isPublic(_ name: some StringProtocol) -> Bool {
+    let labels: [Substring] = name.lowercased().split(separator: ".")
+    guard labels.count > 1, let last = labels.last, TopLevelDomains.contains(last) else {
+      return false
+    }
+    let isExample: Bool =
+      labels[labels.count - 2] == "example" && ["com", "net", "org"].contains(last)
+    return !isExample || labels.count == 2 || labels.dropLast(2) == ["www"]
+  }
 
-  /// True for a host that the model lacks but the real internet may have. Names reserved for documentation (RFC 2606)
-  /// do not exist, and `NAME.dev` more likely means a Service in a namespace.
+  /// True for a host that the model lacks but the real internet may have.
   static func isUnsimulated(_ host: String) -> Bool {
     if let address = IPv4Address(parsing: host) {
-      return !all.contains { $0.address == address } && !reserved.contains { $0.contains(address) }
+      return name(of: address) == nil && !isResolver(host)
+        && !reserved.contains { $0.contains(address) }
     }
-    let labels = host.lowercased().split(separator: ".")
-    guard labels.count > 1, let last = labels.last, labels[labels.count - 2] != "example",
-      address(of: labels.joined(separator: ".")) == nil
-    else { return false }
-    return publicDomains.contains(last) || labels.count > 2 && ["dev", "app"].contains(last)
-  }
-
-  /// The URL by which such a host is asked. No authority of the model vouches for them, so they answer on port 443
-  /// without TLS: the packets still take their way, through every policy.
-  package static func unencrypted(_ url: String) -> String {
-    let parts = Curl.split(url)
-    guard parts.scheme == "https", address(of: parts.host) != nil else { return url }
-    return "http://\(parts.host):\(parts.port)\(parts.path)"
-  }
-
-  /// A web server whose every page names its site.
-  fileprivate static func site(_ name: String) -> Service {
-    Service(name) { request in
-      let page = "<html><head><title>\(name)</title></head><body><h1>\(name)</h1></body></html>\n"
-      let head =
-        "HTTP/1.1 200 OK\r\nContent-Type: text/html\r\nContent-Length: \(page.utf8.count)\r\nConnection: close\r\n\r\n"
-      return (Array((request.bytes.starts(with: "HEAD".utf8) ? head : head + page).utf8), true)
-    }
+    return isPublic(host) && address(of: host) == nil
   }
 
   /// The address of a name, with or without `www.`.
-  static func address(of name: String) -> IPv4Address? {
-    let plain = name.hasPrefix("www.") ? String(name.dropFirst(4)) : name
+  package static func address(of name: String) -> IPv4Address? {
+    let plain: String = canonical(name)
     return all.first { $0.name == plain }?.address
+  }
+
+  /// The first host that has an address.
+  package static func name(of address: IPv4Address) -> String? {
+    all.first { $0.address == address }?.name
+  }
+
+  /// True for a host that only serves files, and so has no home page in the model.
+  package static func isFileHost(_ name: String) -> Bool { fileHosts.contains { $0.name == name } }
+
+  /// A name in lowercase, without `www.` and a trailing dot.
+  package static func canonical(_ name: String) -> String {
+    let lower: String = name.lowercased()
+    return String(
+      lower.dropFirst(lower.hasPrefix("www.") ? 4 : 0).dropLast(lower.hasSuffix(".") ? 1 : 0))
+  }
+
+  /// True if a command's argument is one of these hosts, or a URL of one.
+  package static func isNamed(in argument: String) -> Bool {
+    address(of: Curl.split(argument).host) != nil
   }
 }
 
 extension Fabric {
-  /// Lets the router of a LAN stand for the Internet behind it.
+  /// Lets the router of a LAN stand for the internet behind it, and resolve its names. A second call does nothing.
   package mutating func addOutsideHosts(behind router: MachineID) {
     let here = machines[router.index].namespace
-    guard let loopback = self[here].device(named: "lo") else { return }
-    for host in OutsideHosts.all {
+    guard let loopback = self[here].device(named: "lo"), let first = OutsideHosts.all.first,
+      self[here].localDevice(first.address) == nil
+    else { return }
+    for host in OutsideHosts.all where self[here].localDevice(host.address) == nil {
       _ = addAddress(CIDR(host.address, 32), to: loopback, scope: .universe, here)
       for port: UInt16 in [80, 443] {
         var socket = Socket(.listener)
         (socket.local, socket.localPort) = (host.address, port)
-        socket.service = OutsideHosts.site(host.name)
+        socket.service = Service(answeredOutside: host.name)
         _ = open(socket, here)
       }
     }
+    for address in OutsideHosts.resolvers.compactMap({ IPv4Address(parsing: $0) })
+    where self[here].localDevice(address) == nil {
+      _ = addAddress(CIDR(address, 32), to: loopback, scope: .universe, here)
+    }
+    serve(.resolver, on: DNS.port, kind: .udp, in: here)
     // Packets for any other address, a Service's among them, are lost out there without a word.
     var rest = Route(CIDR(.any, 0), device: loopback)
     rest.kind = .blackhole

@@ -12,7 +12,7 @@ package enum HostTools {
   /// Tools that come in more than one version, as `busybox/NAME` or `bind/NAME`.
   private static let versions = [
     Ping.busybox, Netcat.busybox, Telnet.busybox, InterfaceTool.busybox, RouteTool.busybox,
-    ARPTool.busybox, NameLookup.busybox, NameLookup.bind, OldNameLookup.tool,
+    ARPTool.busybox, NameLookup.busybox, NameLookup.bind, OldNameLookup.tool, Wget.gnu,
   ]
 
   /// Resolves a tool's name to the version that a container has.
@@ -24,7 +24,9 @@ package enum HostTools {
   }
 
   /// Tools that other programs use, and that have no name at a prompt.
-  private static let inner = [Exchange.tool, SecureClient.tool, PortForwarding.tool, Dialer.tool]
+  private static let inner = [
+    Exchange.tool, SecureClient.tool, PortForwarding.tool, ConnectionFailure.tool, Dialer.tool,
+  ]
 
   package static func find(_ name: String) -> HostTool? {
     if let version = versions.first(where: { $0.name == name }) { return version }

@@ -2,28 +2,33 @@ import Wire
 
 /// getaddrinfo(3) of glibc for IPv4: /etc/hosts, then the servers of /etc/resolv.conf with its search list.
 extension HostSystem {
-  package mutating func resolve(_ name: String) throws(Interruption) -> IPv4Address? {
+  /// - Parameter deadline: the time in microseconds at which the caller gives up.
+  package mutating func resolve(_ name: String, deadline: Int64? = nil) throws(Interruption)
+    -> IPv4Address?
+  {
     if let address = IPv4Address(parsing: name) ?? Self.shortened(name) {
       literalTarget = address
       return address
     }
     nameProblem = "Temporary failure in name resolution"
     if let known = try listedAddress(name) { return known }
-    return try lookUp(name, [DNS.address, DNS.address6])?.addresses.first
+    return try lookUp(name, [DNS.address, DNS.address6], deadline: deadline)?.addresses.first
   }
 
   /// res_search(3): the first name of the search list that has what is asked for.
   ///
   /// All types are asked for at once, as getaddrinfo(3) does with IPv4 and IPv6.
   mutating func lookUp(
-    _ name: String, _ types: [UInt16], at server: IPv4Address? = nil
+    _ name: String, _ types: [UInt16], at server: IPv4Address? = nil, deadline: Int64? = nil
   ) throws(Interruption) -> DNS.Message? {
     guard case .text(let text) = try call(.read(path: "/etc/resolv.conf")) else { return nil }
     let settings = ResolverSettings(text)
     var isAbsent = false
     var candidates = settings.candidates(name)[...]
     while let candidate = candidates.popFirst() {
-      guard let found = try ask(server.map { [$0] } ?? settings.servers, candidate, types, settings)
+      guard
+        let found = try ask(
+          server.map { [$0] } ?? settings.servers, candidate, types, settings, deadline)
       else {
         // No server responds: skip the rest of the search list and try only the name as given.
         nameProblem = "Temporary failure in name resolution"
@@ -87,17 +92,21 @@ extension HostSystem {
 
   /// Sends a name's queries to each server in turn; nil if no server responds.
   private mutating func ask(
-    _ servers: [IPv4Address], _ name: String, _ types: [UInt16], _ settings: ResolverSettings
+    _ servers: [IPv4Address], _ name: String, _ types: [UInt16], _ settings: ResolverSettings,
+    _ deadline: Int64?
   ) throws(Interruption) -> [DNS.Message]? {
     for _ in 0..<settings.attempts {
       for server in servers {
+        var patience: Int64 = Int64(settings.timeoutSeconds) * 1_000_000
+        if let deadline { patience = min(patience, deadline - (try now().microseconds)) }
+        guard patience > 0 else { return nil }
         var questions: [DNS.Message] = []
         for type in types {
           let identifier = UInt16(try random(below: 65_536))
           questions.append(DNS.Message(question: name, identifier: identifier, type: type))
         }
         if case .answers(let found) = try exchange(
-          questions, with: server, patience: Int64(settings.timeoutSeconds) * 1_000_000),
+          questions, with: server, patience: patience),
           found.count == questions.count
         {
           return found

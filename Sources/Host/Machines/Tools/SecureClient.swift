@@ -90,6 +90,7 @@ struct SecureClient {
   private func check(
     _ flight: ServerFlight, at now: Int64, _ host: inout HostSystem
   ) -> Int {
+    let anchors: [Certificate] = anchors + PublicAuthority.anchors(for: flight.certificates)
     let (path, problem) = Trust(anchors).check(flight.certificates, at: now)
     var code = 0
     if let problem {

@@ -3,14 +3,17 @@ import Simulation
 import TLS
 import Wire
 
-/// wget of BusyBox 1.36 for http and https URLs.
+/// wget for http and https URLs, with the messages and exit codes of BusyBox 1.36 or of GNU Wget 1.21.
 struct Wget {
-  static let tool = HostTool("wget") { host throws(Interruption) in
+  static let tool = HostTool("wget") { host throws(Interruption) in try run(isGNU: false, &host) }
+  static let gnu = HostTool("gnu/wget") { host throws(Interruption) in try run(isGNU: true, &host) }
+
+  private static func run(isGNU: Bool, _ host: inout HostSystem) throws(Interruption) -> Int32 {
     let options = Arguments(given(host.arguments), flags: "qcS", values: "OTUPoYtHD")
     guard options.problem == nil, let url = options.operands.first else {
       throw host.fail(usage, status: 1)
     }
-    var wget = Wget(options, url)
+    var wget = Wget(options, url, isGNU: isGNU)
     // BusyBox's `redir_limit`.
     for _ in 0..<16 {
       let answer = try wget.fetch(&host)
@@ -35,6 +38,7 @@ struct Wget {
   }
 
   private var parts: Curl.Parts
+  private let isGNU: Bool
   private let isQuiet: Bool
   private let showsHead: Bool
   private let output: String
@@ -44,7 +48,8 @@ struct Wget {
   private let patience: Int64
   private var bytes: [UInt8] = []
 
-  private init(_ given: Arguments, _ url: String) {
+  private init(_ given: Arguments, _ url: String, isGNU: Bool) {
+    self.isGNU = isGNU
     parts = Curl.split(url)
     isQuiet = given.has("q")
     showsHead = given.has("S")
@@ -81,15 +86,27 @@ struct Wget {
       throw host.fail("wget: not an http or ftp url: \(host.arguments.last ?? "")", status: 1)
     }
     guard let address = try host.resolve(parts.host) else {
-      throw host.fail("wget: bad address '\(name)'", status: 1)
+      throw fail(
+        "bad address '\(name)'",
+        gnu:
+          "Resolving \(parts.host) (\(parts.host))... failed: \(host.nameProblem).\nwget: unable to resolve host address ‘\(parts.host)’",
+        &host)
     }
-    say("Connecting to \(name) (\(address):\(parts.port))", &host)
+    var connecting: String = "Connecting to \(address):\(parts.port)... "
+    if !isGNU {
+      say("Connecting to \(name) (\(address):\(parts.port))", &host)
+    } else if IPv4Address(parsing: parts.host) == nil {
+      say("Resolving \(parts.host) (\(parts.host))... \(address)", &host)
+      connecting = "Connecting to \(parts.host) (\(parts.host))|\(address)|:\(parts.port)... "
+    }
     let socket = try host.socket(.tcp)
     if let reason = try host.connect(socket, address, parts.port, timeoutMicroseconds: patience) {
-      if reason == .timedOut { throw host.fail("wget: download timed out", status: 1) }
-      throw host.fail(
-        "wget: can't connect to remote host (\(address)): \(reason.text)", status: 1)
+      throw fail(
+        reason == .timedOut
+          ? "download timed out" : "can't connect to remote host (\(address)): \(reason.text)",
+        gnu: connecting + "failed: \(reason.text).", &host)
     }
+    if isGNU { say(connecting + "connected.", &host) }
     var channel = Channel(socket)
     if parts.scheme == "https" { try secure(&channel, &host) }
     if let reason = try channel.send(Array(request.utf8), &host) {
@@ -99,7 +116,10 @@ struct Wget {
     try channel.close(&host)
     guard let answer = CurlAnswer(bytes, isToHead: false, isOver: true),
       answer.head.hasPrefix("HTTP/")
-    else { throw host.fail("wget: error getting response", status: 1) }
+    else { throw fail("error getting response", gnu: Self.waiting + "No data received.", &host) }
+    if isGNU {
+      say(Self.waiting + answer.head.prefix { $0 != "\r\n" }.drop { $0 != " " }.dropFirst(), &host)
+    }
     if showsHead {
       for line in answer.head.split(separator: "\r\n", omittingEmptySubsequences: false).dropLast()
       { host.printError("  \(line)") }
@@ -107,15 +127,29 @@ struct Wget {
     return answer
   }
 
-  /// Encrypts the connection without verifying the server's certificate.
+  private static let waiting: String = "HTTP request sent, awaiting response... "
+
+  /// GNU wget has an exit code for each class of error, and `-q` hides its errors too.
+  private func fail(
+    _ busybox: String, gnu: String, status: Int32 = 4, _ host: inout HostSystem
+  ) -> Interruption {
+    guard isGNU else { return host.fail("wget: " + busybox, status: 1) }
+    say(gnu, &host)
+    return .exited(status)
+  }
+
+  /// Encrypts the connection. Only GNU wget verifies the server's certificate.
   private func secure(_ channel: inout Channel, _ host: inout HostSystem) throws(Interruption) {
-    if !host.arguments.contains("--no-check-certificate") {
+    let verifies: Bool = !host.arguments.contains("--no-check-certificate")
+    if verifies, !isGNU, OutsideHosts.address(of: parts.host) == nil {
       host.printError("wget: note: TLS certificate validation not implemented")
     }
     let hello = ClientHello(
       to: parts.host, protocols: [], version: .tls12, seed: try host.secretSeed())
     switch try channel.greet(hello, patience: patience, &host) {
-    case .success(let flight): try channel.accept(flight, &host)
+    case .success(let flight):
+      if verifies, isGNU { try verify(flight.certificates, &host) }
+      try channel.accept(flight, &host)
     case .failure(.alert(let number)):
       throw host.fail(
         "wget: got bad TLS record (len:2) while expecting handshake record: alert \(number)",
@@ -123,6 +157,20 @@ struct Wget {
     case .failure:
       throw host.fail(
         "wget: got bad TLS record (len:0) while expecting handshake record", status: 1)
+    }
+  }
+
+  private func verify(_ chain: [Certificate], _ host: inout HostSystem) throws(Interruption) {
+    let anchors: [Certificate] =
+      (Certificate.all(in: host.input) ?? []) + PublicAuthority.anchors(for: chain)
+    let now: Int64 = try host.now().unixSeconds
+    if Trust(anchors, acceptsAnyAnchor: true).check(chain, at: now).problem != nil {
+      say("ERROR: The certificate of ‘\(parts.host)’ is not trusted.", &host)
+      throw .exited(5)
+    }
+    if chain.first?.match(host: parts.host) == Certificate.HostMatch.none {
+      say("The certificate's owner does not match hostname ‘\(parts.host)’", &host)
+      throw .exited(5)
     }
   }
 
@@ -138,8 +186,13 @@ struct Wget {
         if more.isEmpty { return }
         bytes += more
       case .failure(let reason, _):
-        throw host.fail("wget: error getting response: \(reason.text)", status: 1)
-      default: throw host.fail("wget: download timed out", status: 1)
+        throw fail(
+          "error getting response: \(reason.text)",
+          gnu: Self.waiting + "Read error (\(reason.text)) in headers.", &host)
+      default:
+        throw fail(
+          "download timed out", gnu: Self.waiting + "Read error (Connection timed out) in headers.",
+          &host)
       }
     }
   }
@@ -147,20 +200,35 @@ struct Wget {
   private func keep(_ answer: CurlAnswer, _ host: inout HostSystem) throws(Interruption) -> Int32 {
     guard answer.status < 400 else {
       let first = answer.head.prefix { $0 != "\r\n" }
-      throw host.fail("wget: server returned error: \(first)", status: 1)
+      let reason: Substring = first.split(separator: " ", maxSplits: 2).last ?? ""
+      throw fail(
+        "server returned error: \(first)", gnu: "ERROR \(answer.status): \(reason).\n",
+        status: answer.status == 401 ? 6 : 8, &host)
     }
     if host.arguments.contains("--spider") {
-      say("remote file exists", &host)
+      say(isGNU ? "Remote file exists.\n" : "remote file exists", &host)
       return 0
     }
     let body = String(decoding: answer.body, as: UTF8.self)
-    say(isForStandardOutput ? "writing to stdout" : "saving to '\(output)'", &host)
+    let size = String(body.utf8.count)
+    if isGNU {
+      let type: Substring = answer.value("content-type")?.prefix { $0 != ";" } ?? ""
+      say("Length: \(size)" + (type.isEmpty ? "" : " [\(type)]"), &host)
+      say("Saving to: ‘\(isForStandardOutput ? "STDOUT" : output)’\n", &host)
+    } else {
+      say(isForStandardOutput ? "writing to stdout" : "saving to '\(output)'", &host)
+    }
     if isForStandardOutput {
       host.print(body, terminator: "")
     } else if output != "/dev/null" {
       host.save(body, as: output)
     }
-    let size = String(body.utf8.count)
+    if isGNU {
+      say(
+        (isForStandardOutput ? "written to stdout" : "‘\(output)’ saved") + " [\(size)/\(size)]\n",
+        &host)
+      return 0
+    }
     let label = String(output.prefix(20))
     say(
       label + String(repeating: " ", count: 20 - label.count) + " 100% |"

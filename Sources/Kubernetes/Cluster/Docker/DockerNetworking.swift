@@ -10,7 +10,7 @@ enum DockerNetworking {
   /// Seven digits that tell a device from others.
   private static func digest(_ text: String) -> String { String(SHA256.hex(of: text).prefix(7)) }
 
-  /// The machine of an engine on the LAN, with its bridge docker0, made when its first container starts.
+  /// The machine of an engine on the LAN, with its bridge docker0, made on first use.
   static func ensureMachine(
     of host: String, cause: EventID?, _ env: inout some DockerEnvironment
   ) -> MachineID? {
@@ -19,11 +19,30 @@ enum DockerNetworking {
       return machine
     }
     env.joinLAN(host, cause: cause)
-    guard let engine = env.docker.engine(on: host) else { return nil }
+    guard let engine = engine(on: host, env) else { return nil }
     for network in engine.networks where !network.subnet.isEmpty {
       makeBridge(network, on: host, cause: cause, &env)
     }
     return env.network?.fabric.machine(named: host)
+  }
+
+  /// Sets up what dockerd would have at boot, before a network command runs on its machine.
+  static func prepareHost(
+    for arguments: [String], at place: ProcessContext.Place, cause: EventID?,
+    _ env: inout some DockerEnvironment
+  ) {
+    if case .container = place { return }
+    let host: String = World.machineName(of: place)
+    // HTTP clients cannot see the bridge, so the workstation's requests do not pay for it.
+    let isClient: Bool = ["curl", "gnu/wget", ConnectionFailure.tool.name].contains(arguments.first)
+    guard env.docker.isInstalled(on: host), !isClient || place != .workstation else { return }
+    _ = ensureMachine(of: host, cause: cause, &env)
+  }
+
+  /// A machine's engine, or the state that it will have before its first request.
+  private static func engine(on host: String, _ env: some DockerEnvironment) -> DockerEngine? {
+    env.docker.engine(on: host)
+      ?? (env.docker.isInstalled(on: host) ? DockerEngine(host: host, seed: 0) : nil)
   }
 
   private static func hasBridge(
@@ -167,7 +186,7 @@ enum DockerNetworking {
 
   /// Writes the machine's rules anew: addresses of containers are hidden behind it, and published ports lead to them.
   static func publish(on host: String, cause: EventID?, _ env: inout some DockerEnvironment) {
-    guard let engine = env.docker.engine(on: host),
+    guard let engine = engine(on: host, env),
       let machine = env.network?.fabric.machine(named: host),
       let tool = HostTools.find("iptables-restore")
     else { return }

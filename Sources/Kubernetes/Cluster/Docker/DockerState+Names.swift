@@ -1,4 +1,5 @@
 import Machines
+import Resources
 import Wire
 
 // Name and address lookup on Docker networks.
@@ -49,6 +50,26 @@ extension DockerState {
     else { return nil }
     return known(to: engine.containers[index], engine).filter { $0.name == name }
       .map { "\($0.address)" }
+  }
+
+  /// The note for a command that shows the address of a Swarm service.
+  func virtualIPNote(for arguments: [String], at place: ProcessContext.Place) -> Limitation? {
+    guard !swarms.isEmpty, let tool = arguments.first?.split(separator: "/").last,
+      ["nslookup", "dig", "getent", "ping"].contains(tool),
+      let service = arguments.dropFirst().first(where: {
+        addresses(of: "tasks." + $0, from: place)?.isEmpty == false
+      })
+    else { return nil }
+    return NetworkToolLimitations.swarm["SERVICE", shownAs: service]
+  }
+
+  /// The source address that a container sees when docker-proxy accepted the connection; nil for a direct one.
+  func proxyAddress(acceptedOn machine: String, for place: ProcessContext.Place) -> String? {
+    guard case .container(machine, "", let id) = place, let engine = engine(on: machine),
+      let index = engine.container(id)
+    else { return nil }
+    return engine.externalEndpoint(of: engine.networkOwner(of: engine.containers[index]))
+      .flatMap { $0.gateway.isEmpty ? nil : $0.gateway }
   }
 
   /// Docker's name server at 127.0.0.11.

@@ -1,3 +1,4 @@
+import Machines
 import Resources
 
 /// Addresses on the internet that the model has no copy of.
@@ -17,17 +18,14 @@ package enum URLLimitations {
           "请在 kubestep 之外把它下载到启动目录，再使用本地副本。"))
     ])
 
-  private static let publicSuffixes: [Substring] =
-    "ai app cc cloud cn co com de dev edu fr gov info io jp ly me ms net org rs run sh tech top uk xyz"
-    .split(separator: " ")
-
   /// The note for a URL that could not be fetched; nil if its host cannot be on the internet. The scheme is optional.
   package static func limitation(for url: String) -> Limitation? {
-    let labels: [Substring] = parts(of: url).host.split(separator: ".")
-    guard labels.count > 1, let suffix = labels.last, publicSuffixes.contains(suffix),
-      labels[labels.count - 2] != "example"
-    else { return nil }
-    return addresses["any other URL", shownAs: url]
+    guard OutsideHosts.isPublic(parts(of: url).host) else { return nil }
+    return note(for: url)
+  }
+
+  package static func note(for url: String) -> Limitation? {
+    addresses["any other URL", shownAs: url]
   }
 
   /// The host of a URL, without user and port, and what follows it.

@@ -5,7 +5,8 @@ extension System {
   package mutating func runTool(
     _ arguments: [String], input: String
   ) throws(Halt) -> Int32? {
-    if arguments.first == "curl" || arguments.first == "wget" { try refreshBindMounts() }
+    let name: Substring = arguments.first?.split(separator: "/").last ?? ""
+    if name == "curl" || name == "wget" { try refreshBindMounts() }
     guard
       case .number(let tool) = try perform(
         .startTool(arguments, input: input, context.network ?? context.place)),
@@ -22,8 +23,12 @@ extension System {
           continue
         }
         if let problem = writeFile(file, piece.text) {
-          write("\(arguments.first ?? ""): \(file): \(problem.text)\n", to: errorSink)
-          return 1
+          if name == "curl" {
+            write("curl: (23) Failure writing output to destination\n", to: errorSink)
+            return 23
+          }
+          write("\(name): \(file): \(problem.text)\n", to: errorSink)
+          return 3
         }
       }
       if let status { return status }

@@ -75,16 +75,10 @@ extension World {
     _ arguments: [String], _ input: String, at place: ProcessContext.Place, for pid: Int,
     cause: EventID
   ) {
-    materialiseNetwork()
-    if place == .workstation, !kubelets.names.isEmpty {
-      joinLAN(Self.workstationName, cause: cause)
-      openServerDoor(cause: cause)
-    }
-    if case .host(let name) = place, isControlPlaneMachine(name) { joinLAN(name, cause: cause) }
-    guard let space = networkNamespace(at: place),
+    guard let space = prepareNetwork(for: arguments, at: place, cause: cause),
       let tool = arguments.first.flatMap(HostTools.find)
     else { return resolve(pid, .number(-1), cause: cause) }
-    provideNames(at: place, in: space)
+    if let note = docker.virtualIPNote(for: arguments, at: place) { limitations.report(note) }
     let user = fileUser(at: processes[pid].place)
     let rights: NetworkRights =
       user.has(.all) ? .all : user.has(.netAdmin) ? .administration : .none
@@ -102,6 +96,25 @@ extension World {
     resolve(pid, .number(number), cause: cause)
   }
 
+  /// Builds the parts of the network that a command needs, and returns its namespace; nil where there is no network.
+  mutating func prepareNetwork(
+    for arguments: [String], at place: ProcessContext.Place, cause: EventID?
+  ) -> NamespaceID? {
+    materialiseNetwork()
+    if place == .workstation, !kubelets.names.isEmpty {
+      joinLAN(Self.workstationName, cause: cause)
+      openServerDoor(cause: cause)
+    }
+    if case .host(let name) = place, isControlPlaneMachine(name) { joinLAN(name, cause: cause) }
+    connectLaboratory(for: arguments, at: place, cause: cause)
+    if !isLaboratory {
+      DockerNetworking.prepareHost(for: arguments, at: place, cause: cause, &self)
+    }
+    guard let space = networkNamespace(at: place) else { return nil }
+    provideNames(at: place, in: space)
+    return space
+  }
+
   /// Gives the programs of a namespace the files by which a place finds names.
   mutating func provideNames(at place: ProcessContext.Place, in space: NamespaceID) {
     for (path, text) in nameFiles(at: place) {
@@ -112,7 +125,7 @@ extension World {
   /// The output of a machine's program after the first `seen` bytes; nil when there is nothing new.
   mutating func toolAnswer(_ number: Int, seen: Int) -> Answer? {
     guard let process = network?.fabric.processes[number] else { return .toolOutput([], 255) }
-    for limitation in process.output.limitations { limitations.report(limitation) }
+    for limitation in process.output.limitations { report(toolNote: limitation) }
     let new = ToolPiece.pieces(of: process.output, after: seen)
     guard let status = process.exitStatus else {
       return new.isEmpty ? nil : .toolOutput(new, nil)

@@ -20,9 +20,13 @@ extension World {
     let zones = machines.map { zone(of: $0.node) }
     // Where Calico's plugin came first, no pod needs a bridge.
     let bridged = names.filter { calico[$0]?.since != .zero }
+    let lacksDNS: Bool = lacksClusterDNS
     fabric.within(now, &out) {
       $0.build(machines, zones, range, supervised: !areAgentsPods, bridged: bridged)
       addRemoteAPIServer(to: &$0)
+      if lacksDNS, let lan = $0.machine(named: Self.outsideName) {
+        $0.resolveInternetNamesForPods(on: lan)
+      }
     }
     network = WorldNetwork(fabric)
     noteMachineLeases()
@@ -164,7 +168,6 @@ extension Fabric {
     let router = Self.router(kubelets)
     let lan = addUnderlay(router)
     addOutsideHosts(behind: lan)
-    serve(.resolver, on: DNS.port, kind: .udp, in: machines[lan.index].namespace)
     for (index, kubelet) in kubelets.enumerated() {
       let own = CIDR(Self.address(of: kubelet, index, behind: router), router.length)
       addMachine(kubelet, address: own, range, on: lan, hasBridge: bridged.contains(kubelet.node))

@@ -19,18 +19,19 @@ extension Session {
       if path == "-" {
         texts.append(("STDIN", input))
       } else if path.hasPrefix("http://") || path.hasPrefix("https://") {
+        if let error = try system.goDialError(for: path) {
+          errors.append(.message("Get \(goQuoted(path)): \(error)"))
+          continue
+        }
         let answer = Sites.get(path)
         if case .page(let text) = answer {
           system.report(PathLimitations.example(at: path))
           texts.append((path, text))
           continue
         }
-        let limitation = URLLimitations.limitation(for: path)
-        system.report(limitation)
-        if limitation != nil {
+        if !Sites.isComplete(URLLimitations.parts(of: path).host) {
+          system.report(URLLimitations.note(for: path))
           errors.append(.message("unable to read URL \(goQuoted(path))"))
-        } else if case .unknownSite(let host) = answer {
-          errors.append(.message("Get \(goQuoted(path)): dial tcp: lookup \(host): no such host"))
         } else {
           errors.append(
             .message(

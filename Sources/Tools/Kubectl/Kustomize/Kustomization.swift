@@ -20,6 +20,7 @@ struct Kustomization {
   ) throws(Halt) -> [Value] {
     do throws(Halt) {
       if let text = Sites.kustomization(folder) {
+        try connect(to: folder, &kubectl)
         return try Self.objects(of: text, at: folder).sorted(by: KustomizedObject.precedes)
           .map(\.tree)
       }
@@ -105,6 +106,12 @@ struct Kustomization {
     }
   }
 
+  /// Fails if kubectl cannot reach the host of a remote location.
+  private static func connect(to location: String, _ kubectl: inout Session) throws(Halt) {
+    guard let error = try kubectl.system.goDialError(for: location) else { return }
+    throw .failure("Get \(goQuoted(location)): \(error)")
+  }
+
   /// Fails with a note if a location is on the internet and not a local path.
   private static func refuse(remote location: String, at path: String, _ kubectl: inout Session)
     throws(Halt)
@@ -154,6 +161,7 @@ struct Kustomization {
   ) throws(Halt) {
     if let text = Sites.resource(entry) {
       kubectl.system.report(PathLimitations.example(at: entry))
+      try Self.connect(to: entry, &kubectl)
       objects += try Self.objects(of: text, at: entry)
       return
     }

@@ -40,6 +40,11 @@ struct Git: Command {
         "fatal: destination path '\(folder)' already exists and is not an empty directory.")
     }
     system.printError("Cloning into '\(folder)'...")
+    if address.hasPrefix("http://") || address.hasPrefix("https://"),
+      let error = try system.gitDialError(for: address)
+    {
+      throw .exit(128, error)
+    }
     guard let files = Sites.repository(address) else {
       guard let limitation = URLLimitations.limitation(for: address) else {
         throw .exit(128, "fatal: repository '\(address)' does not exist")

@@ -49,8 +49,8 @@ struct Identity: Command {
           : "hostname: you must be root to change the host name")
     }
     let host = system.hostName
-    if options.has("i") || options.has("I"), let address = system.address {
-      return system.print(address)
+    if options.has("i") || options.has("I") {
+      return try HostAddresses.print(all: options.has("I"), &system)
     }
     if options.has("s") { return system.print(String(host.prefix { $0 != "." })) }
     guard "fAd".contains(where: options.has) else { return system.print(host) }

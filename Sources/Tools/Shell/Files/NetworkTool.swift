@@ -15,7 +15,6 @@ struct NetworkTool: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    if let download = Download(name, arguments) { return try download.run(&system) }
     try requireCapability(&system)
     var (arguments, input) = (arguments, input)
     // Rules may lie where the learner works: machines have few files of their own.
@@ -29,12 +28,15 @@ struct NetworkTool: Command {
     if name == "curl", arguments.contains(where: { $0.hasPrefix("https://") || $0 == "-L" }) {
       input = try Self.trusted(arguments, &system)
     }
-    if name == "curl" || name == "wget" { arguments = arguments.map(OutsideHosts.unencrypted) }
     var tool = name
     if case .container = system.context.place {
       let hasBindTools = Self.bindImages.contains { system.isInImage(of: $0) }
       let isApplet = system.imageBase.isBusybox && !(name == "nslookup" && hasBindTools)
       tool = HostTools.name(name, busybox: isApplet ? system.busyboxRelease : nil)
+    }
+    if name == "wget", Self.hasGNUWget(&system) {
+      tool = "gnu/wget"
+      input = try Self.trusted([], &system)
     }
     if let status = try system.runTool([tool] + arguments, input: input) { return status }
     guard case .workstation = system.context.place else {
@@ -45,6 +47,14 @@ struct NetworkTool: Command {
       Text(
         "\(name) runs on a machine or in a pod: on HOST \(name) …",
         "\(name) 在机器上或 Pod 中运行：on HOST \(name) …")[system.context.language])
+  }
+
+  private static func hasGNUWget(_ system: inout System) -> Bool {
+    // `on` also takes pods and the namespaces of a lab, which have no image to go by.
+    if case .host(let name) = system.context.place {
+      return !name.contains("/") && system.address != nil
+    }
+    return !system.imageBase.isBusybox
   }
 
   /// Ends the tools that need a capability even to look.

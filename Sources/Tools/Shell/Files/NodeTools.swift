@@ -99,6 +99,10 @@ struct NodePackages: ImageSpecificCommand {
     if !leavesTools {
       for (name, version) in tree["devDependencies"]?.object ?? Fields() { wanted[name] = version }
     }
+    let absent: [String] = wanted.map(\.key).filter {
+      system.known("node_modules/" + $0) != .folder
+    }
+    try PackageRepository.requireRegistry(for: absent, isYarn: isYarn, &system)
     system.report(
       PackageLimitations.limitation(installing: wanted.map(\.key), simulated: Self.simulated))
     try system.sleep(.seconds(2))
@@ -132,6 +136,7 @@ struct NodePackages: ImageSpecificCommand {
 
   private func installGlobally(_ packages: [String], _ system: inout System) throws(Halt) -> Int32 {
     let names = packages.map { String($0.prefix(1) + $0.dropFirst().prefix { $0 != "@" }) }
+    try PackageRepository.requireRegistry(for: names, isYarn: name == "yarn", &system)
     system.report(PackageLimitations.limitation(installing: names, simulated: Self.simulated))
     try system.sleep(.seconds(2))
     for name in names {

@@ -69,6 +69,11 @@ struct PythonPackages: ImageSpecificCommand {
       throw .exit(
         1, "ERROR: You must give at least one requirement to install (see \"pip help install\")")
     }
+    let absent: [String] = wanted.filter { requirement in
+      let name: Substring = requirement.prefix { $0.isLetter || $0.isNumber || "-_.".contains($0) }
+      return system.known(ScriptPackages.pythonFolder + "/" + name.lowercased()) != .folder
+    }
+    if !arguments.contains("--no-index") { try PackageRepository.requirePyPI(for: absent, &system) }
     try system.sleep(.seconds(2))
     var folder = ""
     for part in ScriptPackages.pythonFolder.split(separator: "/") {

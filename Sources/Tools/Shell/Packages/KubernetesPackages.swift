@@ -59,6 +59,7 @@ struct KubernetesPackages {
         100,
         "E: Held packages were changed and -y was used without --allow-change-held-packages.")
     }
+    try PackageRepository.requireSystem(for: changes.map(\.old.name), &system)
     for (old, version) in changes {
       system.print(
         "Preparing to unpack .../\(old.name)_\(version)_amd64.deb ...\nUnpacking \(old.name) (\(version)) over (\(old.version)) ..."

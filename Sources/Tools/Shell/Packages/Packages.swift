@@ -69,6 +69,7 @@ struct Packages: ImageSpecificCommand {
     switch verb {
     case "update":
       if Self.quietLevel(arguments) > (isAlpine ? 0 : 1) { system.outputSink = .nowhere }
+      if let status = try PackageRepository.failedUpdate(&system) { return status }
       system.print(
         isAlpine
           ? "fetch https://dl-cdn.alpinelinux.org/alpine/v3.22/main/x86_64/APKINDEX.tar.gz\nOK: 25413 distinct packages available"
@@ -216,6 +217,7 @@ struct Packages: ImageSpecificCommand {
         try confirm(answer, &system)
       }
     }
+    try PackageRepository.requireSystem(for: new, &system)
     let inert = new.filter { !isSimulated($0) && !RealPackages.isPassive($0) }
     if !inert.isEmpty {
       system.report(

@@ -23,7 +23,8 @@ extension Curl {
     case .failure(let failure): throw try refuse(failure, hello, channel, parts, &host)
     case .success(let flight):
       // With `-k` and without `-v` the certificate need not be verified.
-      let anchors = Certificate.all(in: host.input) ?? []
+      var anchors = Certificate.all(in: host.input) ?? []
+      if options.trustedFile == nil { anchors += PublicAuthority.anchors(for: flight.certificates) }
       let now = try host.now().unixSeconds
       let problem =
         options.isInsecure && !options.isVerbose

@@ -13,6 +13,7 @@ struct Curl {
       do throws(Interruption) { status = try curl.run(&host) } catch {
         guard case .exited(let failure) = error else { throw error }
         status = failure
+        if !options.url.isEmpty { try curl.writeOut(curl.lastAnswer, size: 0, &host) }
       }
     } while options.advance()
     return status
@@ -22,6 +23,11 @@ struct Curl {
   let start: Instant
   /// The variables of `--write-out` that describe the connection.
   var variables: [(name: String, value: String)] = []
+  private var lastAnswer: CurlAnswer?
+
+  private init(options: CurlOptions, start: Instant) {
+    (self.options, self.start) = (options, start)
+  }
 
   private mutating func run(_ host: inout HostSystem) throws(Interruption) -> Int32 {
     guard !options.url.isEmpty else {
@@ -36,6 +42,7 @@ struct Curl {
     for _ in 0...50 {
       let parts = Self.split(url)
       let answer = try fetch(parts, method, &host)
+      lastAnswer = answer
       guard options.follows, let place = answer.place, (300..<400).contains(answer.status) else {
         return try show(answer, &host)
       }
@@ -72,14 +79,22 @@ struct Curl {
     }
     if known != nil { note("Hostname \(parts.host) was found in DNS cache", &host) }
     var found = known?.address
-    if found == nil { found = try host.resolve(parts.host) }
+    let limit: Int64? = [options.connectLimit, options.limit].compactMap { $0 }.min()
+    let deadline: Int64? = limit.flatMap { $0 > 0 ? start.microseconds +| $0 : nil }
+    variables = [("url_effective", parts.origin + parts.path)]
+    if found == nil { found = try host.resolve(parts.host, deadline: deadline) }
     guard let address = found else {
+      let now: Int64 = try host.now().microseconds
+      if let deadline, now >= deadline {
+        let spent: Int64 = (now - start.microseconds) / 1000
+        throw complain(&host, 28, "Resolving timed out after \(spent) milliseconds")
+      }
       throw complain(&host, 6, "Could not resolve host: \(parts.host)")
     }
     let socket = try host.socket(.tcp)
     let begin = try host.now()
     note("  Trying \(address):\(parts.port)...", &host)
-    let patience = [options.connectLimit, options.limit].compactMap { $0 }.min() ?? 300_000_000
+    let patience = limit ?? 300_000_000
     if let reason = try host.connect(socket, address, parts.port, timeoutMicroseconds: patience) {
       let spent = (try host.now().microseconds - begin.microseconds) / 1000
       if reason == .timedOut, options.connectLimit != nil || options.limit != nil {

@@ -123,7 +123,6 @@ extension Curl {
 
   /// Prints or keeps an answer, as the options say.
   func show(_ answer: CurlAnswer, _ host: inout HostSystem) throws(Interruption) -> Int32 {
-    let total = try host.now().microseconds - start.microseconds
     if options.failsOnError, answer.status >= 400 {
       throw complain(&host, 22, "The requested URL returned error: \(answer.status)")
     }
@@ -132,18 +131,40 @@ extension Curl {
     write(cookies(in: answer), to: options.cookieJar, &host)
     let text = String(decoding: answer.body, as: UTF8.self)
     if let output = options.output, output != "-" {
-      if output != "/dev/null" { host.save(text, as: output) }
+      if output != "/dev/null" {
+        host.save(text, as: output)
+        showProgress(answer.body.count, &host)
+      }
     } else if !options.onlyHead {
       host.print(text, terminator: "")
     }
-    if let format = options.format {
-      let line = written(format, answer, total, text.utf8.count)
-      for part in line.split(separator: "%{", omittingEmptySubsequences: false).dropFirst() {
-        host.report(NetworkToolLimitations.skipped("curl -w %{\(part.prefix { $0 != "}" })}"))
-      }
-      host.print(line, terminator: "")
-    }
+    try writeOut(answer, size: text.utf8.count, &host)
     return 0
+  }
+
+  /// Prints the text of `--write-out`, which follows failed transfers too.
+  func writeOut(_ answer: CurlAnswer?, size: Int, _ host: inout HostSystem) throws(Interruption) {
+    guard let format = options.format else { return }
+    let line = written(format, answer, try host.now().microseconds - start.microseconds, size)
+    for part in line.split(separator: "%{", omittingEmptySubsequences: false).dropFirst() {
+      host.report(NetworkToolLimitations.skipped("curl -w %{\(part.prefix { $0 != "}" })}"))
+    }
+    host.print(line, terminator: "")
+  }
+
+  /// The last state of the progress meter.
+  private func showProgress(_ count: Int, _ host: inout HostSystem) {
+    guard !options.isSilent, !host.arguments.contains("--no-progress-meter") else { return }
+    if host.arguments.contains("-#") {
+      return host.printError(String(repeating: "#", count: 72) + " 100.0%")
+    }
+    let size: String = leftPadded(count < 100_000 ? "\(count)" : "\(count / 1024)k", 5)
+    host.printError(
+      """
+        % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current
+                                       Dload  Upload   Total   Spent    Left  Speed
+      100 \(size)  100 \(size)    0     0  \(size)      0 --:--:-- --:--:-- --:--:-- \(size)
+      """)
   }
 
   private func write(_ text: @autoclosure () -> String, to file: String?, _ host: inout HostSystem)
@@ -170,17 +191,24 @@ extension Curl {
   }
 
   private func written(
-    _ format: String, _ answer: CurlAnswer, _ total: Int64, _ size: Int
+    _ format: String, _ answer: CurlAnswer?, _ total: Int64, _ size: Int
   ) -> String {
     let seconds = Self.seconds(total)
-    return variables.reduce(format) { $0.replacing("%{\($1.name)}", with: $1.value) }
-      .replacing("%{http_code}", with: "\(answer.status)")
-      .replacing("%{response_code}", with: "\(answer.status)")
-      .replacing("%{time_total}", with: seconds)
-      .replacing("%{content_type}", with: answer.value("content-type") ?? "")
-      .replacing("%{size_download}", with: "\(size)")
-      .replacing("%{redirect_url}", with: answer.place ?? "").replacing("\\n", with: "\n")
-      .replacing("\\t", with: "\t")
+    let code: String = answer.map { "\($0.status)" } ?? "000"
+    let unconnected: [(name: String, value: String)] = [
+      ("remote_ip", ""), ("remote_port", "0"), ("url_effective", options.url),
+      ("time_namelookup", "0.000000"), ("time_connect", "0.000000"),
+    ]
+    return (variables + unconnected).reduce(format) {
+      $0.replacing("%{\($1.name)}", with: $1.value)
+    }
+    .replacing("%{http_code}", with: code)
+    .replacing("%{response_code}", with: code)
+    .replacing("%{time_total}", with: seconds)
+    .replacing("%{content_type}", with: answer?.value("content-type") ?? "")
+    .replacing("%{size_download}", with: "\(size)")
+    .replacing("%{redirect_url}", with: answer?.place ?? "").replacing("\\n", with: "\n")
+    .replacing("\\t", with: "\t")
   }
 
   /// Where the header ends, and the length that it announces.

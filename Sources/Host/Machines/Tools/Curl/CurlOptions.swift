@@ -45,6 +45,7 @@ struct CurlOptions {
       case "--connect-timeout": connectLimit = words.popFirst().flatMap(parseSeconds)
       case "--cacert": trustedFile = words.popFirst()
       case "--tls-max": if words.popFirst() == "1.2" { newest = .tls12 }
+      case "-#", "--no-progress-meter": continue
       case "--http1.1": speaksHTTP2 = false
       case "--url": short.append(words.popFirst() ?? "")
       case "--data-raw": short += ["-d", words.popFirst() ?? ""]

@@ -3,8 +3,28 @@ import Messages
 /// What the network commands do not simulate.
 package enum NetworkToolLimitations {
   package static let tables: [LimitationTable] = [
-    LimitationTable("Options of network commands", optionRows), keywords, internet, kernel,
+    LimitationTable("Options of network commands", optionRows), keywords, internet, swarm, kernel,
   ]
+
+  package static let swarm: LimitationTable = LimitationTable(
+    "Swarm service discovery",
+    prefix: Text("the virtual IP of the Swarm service ", "Swarm 服务的虚拟 IP："),
+    [
+      .init(
+        ["SERVICE"],
+        real: Text(
+          "A service's name resolves to one virtual IP, which balances connections across its tasks. Only tasks.SERVICE lists the tasks.",
+          "真实环境中，服务名只解析为一个虚拟 IP，由它把连接分发给各个任务；只有 tasks.SERVICE 才会列出所有任务。"),
+        instead: Text(
+          "Here both names list the tasks, as with --endpoint-mode dnsrr.",
+          "这里两个名称都会列出所有任务，相当于 --endpoint-mode dnsrr。"))
+    ])
+
+  /// The last label of the host that a note about the internet names; nil for any other note.
+  package static func domain(in note: Limitation) -> String? {
+    guard note.real == internet["HOST", shownAs: ""]?.real else { return nil }
+    return note.subject[.english].split(separator: ".").last.map(String.init)
+  }
 
   private static let real: Text = Text("The real command supports it.", "真实的命令支持它。")
   private static let instead: Text = Text(

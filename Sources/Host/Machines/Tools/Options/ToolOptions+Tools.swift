@@ -30,10 +30,10 @@ extension ToolOptions {
         L|location|location-trusted X|request: H|header: d|data|data-ascii|data-binary: data-raw:
         data-urlencode: json: G|get o|output: O|remote-name w|write-out: m|max-time: A|user-agent:
         u|user: e|referer: b|cookie: c|cookie-jar: D|dump-header: url: oauth2-bearer:
-        connect-timeout: cacert: tls-max: http1.1 resolve: V|version
+        connect-timeout: cacert: tls-max: http1.1 resolve: V|version #|progress-bar no-progress-meter
         """,
       harmless: """
-        4|ipv4 g|globoff q|disable N|no-buffer #|progress-bar no-progress-meter http2 1|tlsv1
+        4|ipv4 g|globoff q|disable N|no-buffer http2 1|tlsv1
         tlsv1.0 tlsv1.1 tlsv1.2 tlsv1.3 basic noproxy: no-keepalive keepalive-time: tcp-nodelay
         path-as-is proto: proto-redir: ssl-no-revoke
         """,

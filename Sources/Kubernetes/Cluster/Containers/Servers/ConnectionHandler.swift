@@ -41,9 +41,10 @@ enum ConnectionHandler {
     case .request(let bytes, let opened, let first):
       (content, session, before) = (bytes, opened, first)
     }
+    let proxy: String? = env.docker.proxyAddress(acceptedOn: question.request.host, for: place)
     let request = ServerRequest(
       connection: UInt64(question.socket.number) << 32 | UInt64(question.namespace.index),
-      port: port, peer: "\(question.request.peer)", bytes: content, session: session)
+      port: port, peer: proxy ?? "\(question.request.peer)", bytes: content, session: session)
     switch ServerRunner.ask(place, request, answers: answers, cause: cause, &env) {
     case .answered(.bytes(let bytes, let closes)):
       var sealed = bytes

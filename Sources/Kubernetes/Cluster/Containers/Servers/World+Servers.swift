@@ -10,6 +10,7 @@ import Tree
 extension World: ConnectionEnvironment {
   mutating func serve(_ question: ServiceQuestion, answers: [OtherAnswer] = [], cause: EventID?) {
     if let open = door(for: question) { return serve(question, by: open, cause: cause) }
+    if serveInternet(question, cause: cause) { return }
     if serveGKEIngress(question, cause: cause) || serveUnit(question, cause: cause) { return }
     if let page = proxyPage(for: question) {
       return reply(page.bytes(), to: question, closes: true, cause: cause)

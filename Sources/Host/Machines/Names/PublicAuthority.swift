@@ -1,0 +1,43 @@
+import Simulation
+import TLS
+
+/// The certificate authority of the simulated internet, which clients trust by default.
+package enum PublicAuthority {
+  private static let name: DistinguishedName = DistinguishedName([
+    ("O", "kubestep"), ("CN", "Simulated Internet Root CA"),
+  ])
+  private static let key: RSAKey? = RSAKey(bits: 2048, seed: Array("internet root".utf8))
+  private static let root: Certificate? = key.flatMap {
+    sign(name, $0, serial: 1, [("basicConstraints", "critical,CA:TRUE")])
+  }
+
+  /// One certificate for all hosts, because each signature is expensive.
+  package static let identity: SecureIdentity? = {
+    let hosts: String = OutsideHosts.all.map {
+      "DNS:\($0.name),DNS:www.\($0.name)"
+        + (OutsideHosts.isResolver("\($0.address)") ? ",IP:\($0.address)" : "")
+    }.joined(separator: ",")
+    let subject = DistinguishedName([("O", "kubestep"), ("CN", "Simulated Internet")])
+    guard let own = RSAKey(bits: 2048, seed: Array("internet hosts".utf8)),
+      let certificate = sign(
+        subject, own, serial: 2, [("extendedKeyUsage", "serverAuth"), ("subjectAltName", hosts)])
+    else { return nil }
+    return (try? KeyPair(certificate: certificate.pem, key: own.pem)).map { SecureIdentity($0) }
+  }()
+
+  /// The default trust anchors that matter for a server's chain.
+  static func anchors(for chain: [Certificate]) -> [Certificate] {
+    chain.last?.issuer == name ? root.map { [$0] } ?? [] : []
+  }
+
+  private static func sign(
+    _ subject: DistinguishedName, _ own: RSAKey, serial: UInt8,
+    _ extensions: [(name: String, value: String)]
+  ) -> Certificate? {
+    guard let key else { return nil }
+    var body = CertificateBody(
+      subject, own.open, serial: [serial], from: Instant.epochUnixSeconds - 86_400, days: 7300)
+    body.extensions = CertificateExtension.all(extensions, key: own.open, issuer: key.open)
+    return body.signed(by: name, key)
+  }
+}

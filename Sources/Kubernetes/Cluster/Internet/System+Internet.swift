@@ -1,0 +1,47 @@
+import Machines
+import Simulation
+
+extension System {
+  /// Resolves a host and connects to it from this place, for clients whose protocol is not simulated.
+  ///
+  /// A success takes no simulated time. A failure takes as long as its timeouts.
+  package mutating func connectionFailure(to host: String, port: UInt16) throws(Halt)
+    -> ConnectionFailure?
+  {
+    let (world, place) = (world, context.network ?? context.place)
+    let answer = tape.perform(at: {
+      let result = world.tryConnection(to: host, port: port, from: place)
+      return .names([result.output, "\(result.microseconds / 1000)"])
+    })
+    guard case .names(let words?) = answer, words.count == 2,
+      let failure = ConnectionFailure(output: words[0])
+    else { return nil }
+    if let time = Int64(words[1]), time > 0 { try sleep(Milliseconds(time)) }
+    return failure
+  }
+
+  /// The error of Go's HTTP client if it cannot connect to a URL's host.
+  ///
+  /// Nil also for a host that the model lacks and the internet may have, which needs a note instead.
+  package mutating func goDialError(for url: String) throws(Halt) -> String? {
+    try dial(url).map { $0.failure.goText(host: $0.host, port: $0.port) }
+  }
+
+  /// The same for git, which uses libcurl.
+  package mutating func gitDialError(for url: String) throws(Halt) -> String? {
+    try dial(url).map {
+      "fatal: unable to access '\(url)/': " + $0.failure.curlText(host: $0.host, port: $0.port)
+    }
+  }
+
+  private mutating func dial(_ url: String) throws(Halt) -> (
+    failure: ConnectionFailure, host: String, port: UInt16
+  )? {
+    let (name, path) = URLLimitations.parts(of: url)
+    let host: String = String(name)
+    if OutsideHosts.isPublic(host), OutsideHosts.address(of: host) == nil { return nil }
+    let given: UInt16? = url.dropLast(path.count).split(separator: ":").last.flatMap { UInt16($0) }
+    let port: UInt16 = given ?? (url.hasPrefix("http://") ? 80 : 443)
+    return try connectionFailure(to: host, port: port).map { ($0, host, port) }
+  }
+}

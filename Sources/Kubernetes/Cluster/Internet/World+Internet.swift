@@ -1,0 +1,113 @@
+import Files
+import Machines
+import Resources
+import Servers
+import Simulation
+import TLS
+
+// Routes requests to the simulated internet.
+extension World {
+  /// Responds to a request to an internet host; false if the request is for something else.
+  mutating func serveInternet(_ question: ServiceQuestion, cause: EventID?) -> Bool {
+    guard question.request.host == Self.outsideName,
+      let host = OutsideHosts.name(of: question.request.local)
+    else { return false }
+    let isSecure: Bool = question.request.localPort == 443
+    let opened: TLSTermination.Opened = open(question) { _, _ in
+      isSecure ? PublicAuthority.identity.map { .identity($0) } ?? .open : .open
+    }
+    switch opened {
+    case .incomplete: break
+    case .reply(let bytes, let session, let closes):
+      reply(bytes, to: question, closes: closes, session: session, cause: cause)
+    case .request(let content, var session, let before):
+      let reading: HTTPRequest.Reading = HTTPRequest.read(content)
+      if reading == .incomplete { break }
+      var bytes: [UInt8] = HTTPResponse(400).bytes()
+      if case .request(let request, _) = reading, isSecure == (session != nil) {
+        switch InternetSite.reply(to: request, defaultHost: host, isSecure: isSecure) {
+        case .response(let response): bytes = response.bytes(toHead: request.method == "HEAD")
+        case .unsimulated(let url):
+          // Closing without a response makes every client fail, and save nothing.
+          if let note = URLLimitations.limitation(for: url) { limitations.report(note) }
+          bytes = []
+        }
+      }
+      if !bytes.isEmpty { bytes = session?.seal(bytes) ?? bytes }
+      bytes += session?.farewell() ?? []
+      reply(before + bytes, to: question, closes: true, session: session, cause: cause)
+    }
+    return true
+  }
+
+  /// Connects a network lab to the internet, when one of its commands names an internet host.
+  mutating func connectLaboratory(
+    for arguments: [String], at place: ProcessContext.Place, cause: EventID?
+  ) {
+    guard isLaboratory, arguments.contains(where: OutsideHosts.isNamed),
+      let router = network?.fabric.machine(named: Self.outsideName)
+    else { return }
+    changeFabric(cause: cause) { $0.addOutsideHosts(behind: router) }
+    if place == .workstation { joinLAN(Self.workstationName, cause: cause) }
+    guard let space = networkNamespace(at: place) else { return }
+    network?.change {
+      $0.setFile("/etc/resolv.conf", ResolverFile.ofMachine(server: "8.8.8.8"), in: space)
+    }
+  }
+
+  /// Reports a tool's note, unless it takes a name in one of the cluster's namespaces for an internet host.
+  mutating func report(toolNote note: Limitation) {
+    if let domain = NetworkToolLimitations.domain(in: note),
+      api.store.get(Catalog.namespaces, ObjectKey("", domain)) != nil
+    {
+      return
+    }
+    limitations.report(note)
+  }
+
+  /// Connects to a host in a copy of the world, in which only the network runs.
+  ///
+  /// - Returns: the output of `ConnectionFailure.tool`, and the time that it took.
+  func tryConnection(
+    to host: String, port: UInt16, from place: ProcessContext.Place
+  ) -> (output: String, microseconds: Int64) {
+    if OutsideHosts.address(of: host) != nil, port == 80 || port == 443, hasDefaultNetwork(place) {
+      return ("", 0)
+    }
+    var copy: World = self
+    copy.discardForecast()
+    copy.queue.cancel { signal in
+      switch signal.body {
+      case .fabric, .answer: false
+      default: true
+      }
+    }
+    copy.network?.owners = [:]
+    let arguments: [String] = [ConnectionFailure.tool.name, host, "\(port)"]
+    guard let space = copy.prepareNetwork(for: arguments, at: place, cause: nil) else {
+      return (ConnectionFailure.noNetwork, 0)
+    }
+    var id: ProcessID?
+    copy.changeFabric(cause: nil) {
+      id = $0.start(ConnectionFailure.tool, arguments: arguments, in: space)
+    }
+    for _ in 0..<Self.mostConnectionEvents {
+      guard let process = id.flatMap({ copy.network?.fabric.processes[$0.number] }) else { break }
+      if process.exitStatus != nil {
+        return (process.output.text, copy.now.microseconds - now.microseconds)
+      }
+      guard copy.advance() else { break }
+    }
+    return (ConnectionFailure.noNetwork, copy.now.microseconds - now.microseconds)
+  }
+
+  private static let mostConnectionEvents: Int = 50_000
+
+  /// True for a machine whose routes, rules and name files cannot have changed. This avoids building a large world's network.
+  private func hasDefaultNetwork(_ place: ProcessContext.Place) -> Bool {
+    if case .container = place { return false }
+    let name: String = Self.machineName(of: place)
+    return network == nil && !name.contains("/")
+      && ["/etc/hosts", "/etc/resolv.conf"].allSatisfy { files[Self.disk(of: name), $0] == nil }
+  }
+}

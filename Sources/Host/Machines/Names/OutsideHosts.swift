@@ -35,6 +35,9 @@ package enum OutsideHosts {
     "114.114.114.114", "114.114.115.115", "223.5.5.5", "223.6.6.6", "119.29.29.29", "180.76.76.76",
   ]
 
+  /// The header of a response for a URL that the model has no copy of. Its value is the URL.
+  package static let unsimulatedHeader: String = "Kubestep-Not-Simulated"
+
   /// True for the address of a well-known public resolver.
   package static func isResolver(_ address: String) -> Bool { resolvers.contains(address) }
 
@@ -93,6 +96,9 @@ package enum OutsideHosts {
 }
 
 extension Fabric {
+  /// The LAN's router, which is the first machine of every network.
+  package var router: MachineID? { machines.isEmpty ? nil : MachineID(0) }
+
   /// Lets the router of a LAN stand for the internet behind it, and resolve its names. A second call does nothing.
   package mutating func addOutsideHosts(behind router: MachineID) {
     let here = machines[router.index].namespace

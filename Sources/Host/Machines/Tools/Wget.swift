@@ -17,6 +17,7 @@ struct Wget {
     // BusyBox's `redir_limit`.
     for _ in 0..<16 {
       let answer = try wget.fetch(&host)
+      try answer.requireSimulated(by: "wget", &host)
       guard (300..<400).contains(answer.status), let place = answer.place else {
         return try wget.keep(answer, &host)
       }

@@ -9,8 +9,8 @@ import TLS
 extension World {
   /// Responds to a request to an internet host; false if the request is for something else.
   mutating func serveInternet(_ question: ServiceQuestion, cause: EventID?) -> Bool {
-    guard question.request.host == Self.outsideName,
-      let host = OutsideHosts.name(of: question.request.local)
+    guard let host = OutsideHosts.name(of: question.request.local), let fabric = network?.fabric,
+      fabric.machine(named: question.request.host) == fabric.router
     else { return false }
     let isSecure: Bool = question.request.localPort == 443
     let opened: TLSTermination.Opened = open(question) { _, _ in
@@ -28,12 +28,14 @@ extension World {
         switch InternetSite.reply(to: request, defaultHost: host, isSecure: isSecure) {
         case .response(let response): bytes = response.bytes(toHead: request.method == "HEAD")
         case .unsimulated(let url):
-          // Closing without a response makes every client fail, and save nothing.
           if let note = URLLimitations.limitation(for: url) { limitations.report(note) }
-          bytes = []
+          let headers: HTTPHeaders = HTTPHeaders([
+            (OutsideHosts.unsimulatedHeader, url), ("Content-Length", "0"),
+          ])
+          bytes = HTTPResponse(501, headers: headers).bytes()
         }
       }
-      if !bytes.isEmpty { bytes = session?.seal(bytes) ?? bytes }
+      bytes = session?.seal(bytes) ?? bytes
       bytes += session?.farewell() ?? []
       reply(before + bytes, to: question, closes: true, session: session, cause: cause)
     }
@@ -45,7 +47,7 @@ extension World {
     for arguments: [String], at place: ProcessContext.Place, cause: EventID?
   ) {
     guard isLaboratory, arguments.contains(where: OutsideHosts.isNamed),
-      let router = network?.fabric.machine(named: Self.outsideName)
+      let router = network?.fabric.router
     else { return }
     changeFabric(cause: cause) { $0.addOutsideHosts(behind: router) }
     if place == .workstation { joinLAN(Self.workstationName, cause: cause) }

@@ -19,8 +19,8 @@ extension World {
     let length = Fabric.router(kubelets.names.compactMap { kubelets[$0] }).length
     change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { fabric in
-        guard let lan = fabric.machine(named: Self.outsideName),
-          let router = fabric.address(of: "br0", on: lan)
+        guard let lan = fabric.router,
+          let router = fabric.address(of: "br0", on: lan) ?? fabric.address(of: "sw0", on: lan)
         else { return }
         let count = fabric.machines.count
         let range = CIDR(router, length)

@@ -6,12 +6,12 @@
   - {run: curl -sv https://www.example.com/, has: [SSL certificate verify ok, Example Domain]}
   - {run: curl -s example.com, has: Example Domain}
   - {run: "curl -sf -w '%{http_code}' https://example.com/none", exit: 22, has: ^404$}
-  - {run: curl -s -o /none/page http://example.com, exit: 23}
+  - {run: curl -s -o /tmp http://example.com, exit: 23}
   - {run: wget -q https://example.com/none, exit: 8}
   - {run: wget -q http://nobody.invalid/, exit: 4}
   - {run: curl -sLO https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml, exit: 0}
   - {run: grep -c DaemonSet kube-flannel.yml, exit: 0}
-  - {run: curl -sLO https://dl.k8s.io/release/stable.txt, exit: 52, notes: dl.k8s.io/release}
+  - {run: curl -sLO https://dl.k8s.io/release/stable.txt, exit: 1, notes: dl.k8s.io/release}
   - {run: ls stable.txt, has: No such file}
 
 - id: egress-policy-applies-to-every-client
@@ -80,6 +80,7 @@
   steps:
   - {run: curl -s https://example.com, has: Example Domain}
   - {run: git clone https://github.com/docker/getting-started-app.git, exit: 0}
+  - {run: docker run --rm alpine apk add curl, exit: 0}
 
 - id: any-top-level-domain-gets-the-note
   source: https://www.iana.org/domains/root/db

@@ -187,7 +187,7 @@
   steps:
   - kubectl apply -f outside.yaml
   - kubectl run box --image=nginx:1.27
-  - {run: kubectl exec box -- curl -s -m 3 outside, has: example\.com}
+  - {run: kubectl exec box -- curl -s -m 3 outside, has: Example Domain}
 
 - id: gateway-ignored-field
   source: Gateway API reference, HTTPRouteRule

@@ -42,6 +42,7 @@ struct Curl {
     for _ in 0...50 {
       let parts = Self.split(url)
       let answer = try fetch(parts, method, &host)
+      try answer.requireSimulated(by: "curl", &host)
       lastAnswer = answer
       guard options.follows, let place = answer.place, (300..<400).contains(answer.status) else {
         return try show(answer, &host)

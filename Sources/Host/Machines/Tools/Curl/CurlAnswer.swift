@@ -14,6 +14,14 @@ struct CurlAnswer {
   /// Where a redirect leads.
   var place: String? { value("location") }
 
+  /// Exits if the model has no copy of the URL, so that the client saves nothing. The server has reported the note.
+  func requireSimulated(by tool: String, _ host: inout HostSystem) throws(Interruption) {
+    guard status == 501, let url = value(OutsideHosts.unsimulatedHeader.lowercased()) else {
+      return
+    }
+    throw host.fail("\(tool): unable to fetch \(url)")
+  }
+
   func value(_ name: String) -> String? {
     let line = head.split(separator: "\r\n").first { $0.lowercased().hasPrefix(name + ":") }
     return line.map { String($0.dropFirst(name.count + 1)).trimmed }

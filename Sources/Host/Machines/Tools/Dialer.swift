@@ -10,8 +10,7 @@ package enum Dialer {
       return 2
     }
     guard let address = try host.resolve(words[1]) else {
-      let isTemporary: Bool = host.nameProblem.hasPrefix("Temporary")
-      host.print("dial tcp: lookup \(words[1]): \(isTemporary ? "i/o timeout" : "no such host")")
+      host.print(ConnectionFailure.lookup(host.nameProblem).goText(host: words[1], port: port))
       return 1
     }
     let socket: SocketID = try host.socket(.tcp)
@@ -21,9 +20,8 @@ package enum Dialer {
       host.print("\(address)")
       return 0
     }
-    let reason: String =
-      failure == .timedOut ? "i/o timeout" : "connect: " + failure.text.lowercased()
-    host.print("dial tcp \(address):\(port): \(reason)")
+    let error: ConnectionFailure = .connect(address: "\(address)", reason: failure.text)
+    host.print(error.goText(host: words[1], port: port))
     return 1
   }
 }

@@ -26,7 +26,11 @@ extension World {
       var bytes: [UInt8] = HTTPResponse(400).bytes()
       if case .request(let request, _) = reading, isSecure == (session != nil) {
         switch InternetSite.reply(to: request, defaultHost: host, isSecure: isSecure) {
-        case .response(let response): bytes = response.bytes(toHead: request.method == "HEAD")
+        case .response(let response):
+          if response.status == 200, let note = PathLimitations.example(at: host + request.target) {
+            limitations.report(note)
+          }
+          bytes = response.bytes(toHead: request.method == "HEAD")
         case .unsimulated(let url):
           if let note = URLLimitations.limitation(for: url) { limitations.report(note) }
           let headers: HTTPHeaders = HTTPHeaders([

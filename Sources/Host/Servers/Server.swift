@@ -75,6 +75,12 @@ extension Server {
   package static var memory: Int64 { 8 << 20 }
 }
 
+/// A server with timed work. Servers have no timers, so it does that work when it next runs.
+package protocol TimedServer: Server {
+  /// Does the work that has become due. Called before every signal, including SIGKILL.
+  mutating func catchUp(_ host: inout ServerHost)
+}
+
 /// Why a server's function stops before its end.
 package enum ServerHalt: Error, Hashable, Sendable {
   /// The program ends with a status.

@@ -3,7 +3,7 @@ import Messages
 /// What the small interpreters and the database servers lack.
 package enum ServerLimitations {
   package static let tables: [LimitationTable] = [
-    languages, sql, settings, redisCommands, redisSettings, agnhost,
+    languages, sql, systemTables, options, settings, redisCommands, redisSettings, agnhost,
   ]
 
   static let languages: LimitationTable = LimitationTable(
@@ -48,6 +48,40 @@ package enum ServerLimitations {
     return isUnsupported ? sql["WITH", shownAs: names.prefix(2).joined(separator: " ")] : nil
   }
 
+  private static let systemTables: LimitationTable = LimitationTable(
+    "System tables of databases", prefix: Text("the system table ", "系统表 "),
+    [
+      LimitationTable.Row(
+        ["information_schema", "mysql", "performance_schema", "pg_catalog", "sys"],
+        real: Text(
+          "A real server describes its users, tables and state in system tables.",
+          "真实的数据库用系统表记录用户、表和运行状态。"),
+        instead: Text(
+          "Here, use SHOW DATABASES and SHOW TABLES in mysql, or \\l and \\dt in psql.",
+          "在这里请使用 mysql 的 SHOW DATABASES 和 SHOW TABLES，或 psql 的 \\l 和 \\dt。"))
+    ])
+
+  /// The note for a missing table, if its name is that of a system table.
+  static func systemTable(_ name: String) -> Limitation? {
+    systemTables[name.hasPrefix("pg_") ? "pg_catalog" : name.prefixed(upTo: "."), shownAs: name]
+  }
+
+  private static let options: LimitationTable = LimitationTable(
+    "Options of programs in images",
+    [
+      LimitationTable.Row(
+        ["other options of database clients and interpreters"],
+        real: Text("The real program supports it.", "真实的程序支持这种用法。"),
+        instead: Text("Here it has no effect.", "这里它不起作用。"))
+    ])
+
+  /// The note for a real option, such as `psql --csv`.
+  package static func option(_ name: String) -> Limitation? {
+    options["other options of database clients and interpreters", shownAs: name]
+  }
+
+  package static var redisDatabases: Limitation? { redisCommands["ACL", shownAs: "SELECT"] }
+
   static let settings: LimitationTable = LimitationTable(
     "Database settings",
     [
@@ -71,7 +105,7 @@ package enum ServerLimitations {
     [
       LimitationTable.Row(
         words(
-          "ACL BGREWRITEAOF BITCOUNT BLPOP BRPOP CLUSTER COPY DISCARD DUMP EVAL EVALSHA EXEC GEOADD GEODIST GETBIT GETEX GETRANGE HMGET HSCAN HSETNX INCRBYFLOAT LASTSAVE LATENCY LINSERT LMOVE LREM LSET LTRIM MEMORY MODULE MONITOR MOVE MSETNX MULTI OBJECT PFADD PFCOUNT PSUBSCRIBE PUBLISH PUBSUB RANDOMKEY RENAMENX REPLICAOF RESTORE RPOPLPUSH SCRIPT SDIFF SETBIT SETRANGE SINTER SLAVEOF SLOWLOG SMOVE SORT SPOP SRANDMEMBER SSCAN SUBSCRIBE SUNION TOUCH WAIT WATCH XADD XLEN XRANGE XREAD ZCOUNT ZPOPMAX ZPOPMIN ZRANGEBYSCORE ZRANK ZREVRANGE ZREVRANK"
+          "ACL BITCOUNT BLPOP BRPOP CLUSTER COPY DISCARD DUMP EVAL EVALSHA EXEC GEOADD GEODIST GETBIT GETEX GETRANGE HMGET HSCAN HSETNX INCRBYFLOAT LATENCY LINSERT LMOVE LREM LSET LTRIM MEMORY MODULE MONITOR MOVE MSETNX MULTI OBJECT PFADD PFCOUNT PSUBSCRIBE PUBLISH PUBSUB RANDOMKEY RENAMENX REPLICAOF RESTORE RPOPLPUSH SCRIPT SDIFF SETBIT SETRANGE SINTER SLAVEOF SLOWLOG SMOVE SORT SPOP SRANDMEMBER SSCAN SUBSCRIBE SUNION TOUCH WAIT WATCH XADD XLEN XRANGE XREAD ZCOUNT ZPOPMAX ZPOPMIN ZRANGEBYSCORE ZRANK ZREVRANGE ZREVRANK"
         ), real: Text("A real Redis server has it.", "真实的 Redis 支持这条命令。"),
         instead: Text(
           "Here, use the basic commands for strings, lists, hashes and sets.",

@@ -3,7 +3,7 @@ package enum Servers {
   private static let all: [(name: String, type: any Server.Type)] = [
     ("agnhost", Agnhost.self), ("apache2-foreground", Apache.self),
     ("coredns", CoreDNS.self),
-    ("echo-server", EchoServer.self), ("hello", HelloWorld.self), ("hello-app", HelloApp.self),
+    ("echo-server", RequestEcho.self), ("hello", HelloWorld.self), ("hello-app", HelloApp.self),
     ("etcd", ClusterProgram.self), ("http-echo", HTTPEcho.self),
     ("httpd", BusyboxHTTPD.self),
     ("httpd-foreground", Apache.self), ("kube-apiserver", ClusterProgram.self),

@@ -8,7 +8,9 @@ import Shell
 struct MySQLClient: Command {
   let name: String
 
-  static let all: [any Command] = ["mysql", "mariadb", "mysqladmin"].map { MySQLClient(name: $0) }
+  static let all: [any Command] = ["mysql", "mariadb", "mysqladmin", "mariadb-admin"].map {
+    MySQLClient(name: $0)
+  }
 
   private struct Options {
     var host = ""
@@ -28,14 +30,19 @@ struct MySQLClient: Command {
     if !system.hasServer("mariadbd") { try Exchanges.require("mysqld", for: name, &system) }
     // `-pWORD` takes a word only where it stands right behind.
     let asks = arguments.contains { $0 == "-p" || $0 == "--password" }
-    let given = try Arguments(
-      arguments.filter { $0 != "-p" && $0 != "--password" }, of: name, flags: "BNstvfAbr",
+    let given: Arguments = Arguments(
+      arguments.filter { $0 != "-p" && $0 != "--password" }, flags: "BNstvfAbrV",
       values: "hPupeDS",
       long: [
         "host": "h", "port": "P", "user": "u", "password": "p", "execute": "e", "database": "D",
         "table": "t", "batch": "B", "skip-column-names": "N", "silent": "s", "protocol": "S",
-        "socket": "S",
+        "socket": "S", "version": "V", "verbose": "v", "force": "f", "raw": "r",
       ])
+    try ClientOptions.check(given, of: name, real: ClientOptions.mysql, &system)
+    if given.has("V") {
+      system.print(banner(system))
+      return 0
+    }
     var options = Options()
     options.host = given["h"] ?? ""
     options.port = given["P"] ?? "3306"
@@ -43,12 +50,12 @@ struct MySQLClient: Command {
     options.password = given["p"] ?? system.session.variables["MYSQL_PWD"] ?? ""
     options.hasNames = !given.has("N")
     options.isTable = given.has("t") || system.context.isTerminal && !given.has("B")
-    if given["p"] != nil, name != "mariadb" {
+    if given["p"] != nil, !name.hasPrefix("mariadb") {
       system.printError(
         "\(name): [Warning] Using a password on the command line interface can be insecure.")
     }
     if asks { options.password = try system.readLine(prompt: "Enter password: ") ?? "" }
-    if name == "mysqladmin" { return try administer(given.operands, options, &system) }
+    if name.hasSuffix("admin") { return try administer(given.operands, options, &system) }
     options.database = given["D"] ?? given.operands.first ?? ""
     if let text = given["e"] { return try send(text, options, &system) }
     if !input.isEmpty { return try send(input, options, &system) }
@@ -56,10 +63,28 @@ struct MySQLClient: Command {
     return try converse(&options, &system)
   }
 
+  private func banner(_ system: System) -> String {
+    if let version = ClientOptions.version("MARIADB_VERSION", system) {
+      return "\(name) from \(version)-MariaDB, client 15.2 for debian-linux-gnu (x86_64)"
+    }
+    let version: String = ClientOptions.version("MYSQL_VERSION", system) ?? "8.4.6"
+    return version.hasPrefix("5.")
+      ? "\(name)  Ver \(name == "mysql" ? "14.14" : "8.42") Distrib \(version), for Linux (x86_64)"
+      : "\(name)  Ver \(version) for Linux on x86_64 (MySQL Community Server - GPL)"
+  }
+
   private func administer(
     _ words: [String], _ options: Options, _ system: inout System
   ) throws(Halt) -> Int32 {
     guard words.first == "ping" else {
+      let real: String =
+        "create debug drop extended-status kill password processlist refresh reload shutdown status variables version"
+      if let word = words.first,
+        word.hasPrefix("flush-") || real.split(separator: " ").contains(word[...])
+      {
+        system.report(ServerLimitations.option("\(name) \(word)"))
+        return 1
+      }
       throw .exit(1, "mysqladmin: Unknown command: '\(words.first ?? "")'")
     }
     let answers = try ask("select 1", options, &system)

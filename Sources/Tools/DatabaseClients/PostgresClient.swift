@@ -43,12 +43,22 @@ struct PostgresClient: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Exchanges.require("postgres", for: name, &system)
-    let given = try Arguments(
-      arguments, of: name, flags: "tAqwWXl", values: "hpUdcf",
+    let given: Arguments = Arguments(
+      arguments, flags: "tAqwWXlV", values: "hpUdcfvFoP",
       long: [
         "host": "h", "port": "p", "username": "U", "dbname": "d", "command": "c",
-        "tuples-only": "t", "no-align": "A",
+        "tuples-only": "t", "no-align": "A", "version": "V", "file": "f", "list": "l",
+        "quiet": "q", "no-password": "w", "password": "W", "no-psqlrc": "X", "set": "v",
+        "variable": "v", "field-separator": "F", "output": "o", "pset": "P",
       ])
+    try ClientOptions.check(given, of: name, real: ClientOptions.psql, &system)
+    for option in given.options where "vFoP".contains(option.letter) {
+      system.report(ServerLimitations.option("psql -\(option.letter)"))
+    }
+    if given.has("V") {
+      system.print("psql (PostgreSQL) \(Self.version(system))")
+      return 0
+    }
     let variables = system.session.variables
     var options = Options()
     options.host = given["h"] ?? variables["PGHOST"] ?? ""
@@ -62,6 +72,12 @@ struct PostgresClient: Command {
     options.showsRowsOnly = given.has("t")
     options.isUnaligned = given.has("A")
     options.statements = given.has("l") ? ["\\l"] : given.all("c")
+    for file in given.all("f") where file != "-" {
+      guard case .text(let text) = try system.find(file) else {
+        throw .exit(1, "psql: error: \(file): No such file or directory")
+      }
+      options.statements.append(text)
+    }
     if options.statements.isEmpty, !input.isEmpty { options.statements = [input] }
     var status: Int32 = 0
     for statement in options.statements { status = try send(statement, options, &system) }
@@ -69,8 +85,12 @@ struct PostgresClient: Command {
     return try converse(options, &system)
   }
 
+  static func version(_ system: System) -> String {
+    ClientOptions.version("PG_VERSION", system) ?? "17.6"
+  }
+
   private func converse(_ options: Options, _ system: inout System) throws(Halt) -> Int32 {
-    system.print("psql (17.6)\nType \"help\" for help.\n")
+    system.print("psql (\(Self.version(system)))\nType \"help\" for help.\n")
     var text = ""
     while let line = try system.readLine(
       prompt: options.database + (text.isEmpty ? "=# " : "-# "))

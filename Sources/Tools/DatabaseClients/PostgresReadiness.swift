@@ -11,11 +11,17 @@ struct PostgresReadiness: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Exchanges.require("postgres", for: name, &system)
-    let given = try Arguments(
-      arguments, of: name, flags: "q", values: "hpUdt",
+    let given: Arguments = Arguments(
+      arguments, flags: "qV", values: "hpUdt",
       long: [
         "host": "h", "port": "p", "username": "U", "dbname": "d", "timeout": "t", "quiet": "q",
+        "version": "V",
       ])
+    try ClientOptions.check(given, of: name, real: "-? --help", &system)
+    if given.has("V") {
+      system.print("pg_isready (PostgreSQL) \(PostgresClient.version(system))")
+      return 0
+    }
     let host = given["h"] ?? system.session.variables["PGHOST"]
     let port = given["p"] ?? system.session.variables["PGPORT"] ?? "5432"
     var out = PostgresMessages()

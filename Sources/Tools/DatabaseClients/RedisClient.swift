@@ -11,6 +11,7 @@ struct RedisClient: Command {
     var port = "6379"
     var password = ""
     var isRaw = false
+    var isFormatted: Bool = false
     var command: [String] = []
   }
 
@@ -27,12 +28,20 @@ struct RedisClient: Command {
       case "-h": options.host = words.popFirst() ?? options.host
       case "-p": options.port = words.popFirst() ?? options.port
       case "-a", "--pass": options.password = words.popFirst() ?? ""
-      case "-n", "-r", "-i", "-u": _ = words.popFirst()
+      case "-n":
+        if words.popFirst() != "0" { system.report(ServerLimitations.redisDatabases) }
+      case "-u": Self.read(url: words.popFirst() ?? "", into: &options)
+      case "-r", "-i", "-s", "-d", "-t", "--user", "--cacert", "--cert", "--key", "--pattern",
+        "--rdb", "--eval":
+        system.report(ServerLimitations.option("redis-cli " + word))
+        _ = words.popFirst()
+      case "--no-auth-warning", "-c": continue
+      case "--no-raw": options.isFormatted = true
       case "--raw": options.isRaw = true
       case "-v", "--version":
-        system.print("redis-cli 7.4.6")
+        system.print("redis-cli " + (ClientOptions.version("REDIS_VERSION", system) ?? "7.4.6"))
         return 0
-      default: continue
+      default: system.report(ServerLimitations.option("redis-cli " + word))
       }
     }
     options.command = Array(words)
@@ -46,6 +55,16 @@ struct RedisClient: Command {
       options.command = Self.words(line)
       if !options.command.isEmpty { _ = try send(options, &system) }
     }
+  }
+
+  /// Reads `redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]`.
+  private static func read(url: String, into options: inout Options) {
+    let parts: [Substring] = (url.split(separator: "/").dropFirst().first ?? "").split(
+      separator: "@")
+    if parts.count > 1 { options.password = String(parts[0].split(separator: ":").last ?? "") }
+    let address: [Substring] = (parts.last ?? "").split(separator: ":")
+    if let host = address.first { options.host = String(host) }
+    if address.count > 1 { options.port = String(address[1]) }
   }
 
   /// The words of a line; quotes hold one together.
@@ -88,7 +107,7 @@ struct RedisClient: Command {
       }
       let place = options.password.isEmpty ? 0 : 1
       guard replies.indices.contains(place) else { return 0 }
-      let isFormatted = system.context.isTerminal && !options.isRaw
+      let isFormatted = options.isFormatted || system.context.isTerminal && !options.isRaw
       system.print(isFormatted ? Self.formatted(replies[place]) : Self.raw(replies[place]))
       return 0
     }

@@ -22,6 +22,7 @@ struct Nginx: Server {
     // The words of the image's own line, which its script begins. An nginx from a package has no script.
     if host.arguments == ["nginx", "-g", "daemon off;"],
       host.files.entry(at: "/usr/sbin/nginx") == nil
+        || host.files.entry(at: "/docker-entrypoint.sh") != nil
     {
       NginxEntrypoint.run(&host)
     }

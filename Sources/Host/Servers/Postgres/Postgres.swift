@@ -38,6 +38,7 @@ struct Postgres: Server {
       throw .exit(1)
     }
     if host.files.entry(at: folder + "/PG_VERSION") == nil {
+      try refuseOlderLayout(&host)
       try initialise(&host)
     } else {
       host.print(
@@ -51,6 +52,40 @@ struct Postgres: Server {
       "LOG:  could not bind IPv4 address \"\(address)\": Address already in use")
     say("listening on IPv4 address \"\(address)\", port \(port)", &host)
     say("database system is ready to accept connections", &host)
+  }
+
+  /// `17`, or `9.6` before version 10.
+  private var major: String {
+    version.split(separator: ".").prefix(version.hasPrefix("9.") ? 2 : 1).joined(separator: ".")
+  }
+
+  /// From version 18 on, the entrypoint script refuses to ignore data or a mount where older images kept theirs.
+  private func refuseOlderLayout(_ host: inout ServerHost) throws(ServerHalt) {
+    let home: String = "/var/lib/postgresql"
+    guard host.isFromScript, folder == "\(home)/\(major)/docker" else { return }
+    var found: [String] =
+      ([home, home + "/data"] + host.files.list(home).map { "\(home)/\($0)/docker" })
+      .filter { host.files.entry(at: $0 + "/PG_VERSION") != nil }
+    if found.isEmpty, Int(major) ?? 0 >= 18,
+      host.files.view.mounts.contains(where: { $0.point == home + "/data" })
+    {
+      found = [home + "/data (unused mount/volume)"]
+    }
+    guard !found.isEmpty else { return }
+    host.print(
+      """
+      Error: in 18+, these Docker images are configured to store database data in a
+             format which is compatible with "pg_ctlcluster" (specifically, using
+             major-version-specific directory names).
+
+             Counter to that, there appears to be PostgreSQL data in:
+               \(found.joined(separator: " "))
+
+             The suggested container configuration for 18+ is to place a single mount
+             at /var/lib/postgresql which will then place PostgreSQL data in a
+             subdirectory.
+      """, isError: true)
+    throw .exit(1)
   }
 
   /// The address and port that the server's options select. Other options get a note.
@@ -75,7 +110,7 @@ struct Postgres: Server {
   /// Opens an existing database, whose superuser is the one that it was created with.
   private mutating func restore(_ host: inout ServerHost) throws(ServerHalt) {
     let created: String = ((try? host.read(folder + "/PG_VERSION")) ?? "").trimmingNewlines
-    guard created.isEmpty || created == version.prefixed(upTo: ".") else {
+    guard created.isEmpty || created == major else {
       host.print(
         "FATAL:  database files are incompatible with server\nDETAIL:  The data directory was initialized by PostgreSQL version \(created), which is not compatible with this version \(version).",
         isError: true)
@@ -106,8 +141,9 @@ struct Postgres: Server {
       throw .exit(1)
     }
     do throws(FileProblem) {
+      host.files.makeFolders(FilePath.split(folder).folder)
       try host.makeFolder(folder)
-      try host.write(folder + "/PG_VERSION", version.prefixed(upTo: ".") + "\n")
+      try host.write(folder + "/PG_VERSION", major + "\n")
       try host.makeFolder(folder + "/base")
       try host.write(
         folder + "/base/pg_authid",
@@ -242,6 +278,9 @@ struct Postgres: Server {
           "\(HTTPDate(host.time.seconds).dashed).000 UTC [60] ERROR:  \(error.text)\n\(HTTPDate(host.time.seconds).dashed).000 UTC [60] STATEMENT:  \(statement)",
           isError: true)
         out.fail(error, "ERROR")
+        if error.code == "42P01", let table = error.text.split(separator: "\"").dropFirst().first {
+          host.report(ServerLimitations.systemTable(String(table)))
+        }
         if ["0A000", "42601", "42883", "42703"].contains(error.code) {
           host.report(
             ServerLimitations.limitation(of: statement, isUnsupported: error.code == "0A000"))

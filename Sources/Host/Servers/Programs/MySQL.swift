@@ -11,6 +11,7 @@ struct MySQL: Server {
   private static let folder = "/var/lib/mysql"
   private var data: MySQLData
   private let version: String
+  private(set) var account: FileUser?
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
     let isMaria = host.variables["MARIADB_VERSION"] != nil
@@ -36,6 +37,7 @@ struct MySQL: Server {
         host.diagnoseIgnoredPassword(name)
       }
     }
+    account = host.stepDown(to: "mysql", owning: Self.folder)
     let port: UInt16 = settings["port"].flatMap { UInt16($0) } ?? 3306
     try host.open(
       port, on: settings["bind-address"] ?? "0.0.0.0",
@@ -154,6 +156,7 @@ struct MySQL: Server {
       )
       return .bytes(MySQLMessage.answer([.failure(problem)]), closes: true)
     }
+    host.files = host.files.seen(by: account)
     let before = data
     var results: [Result<SQLDatabase.Result, MySQLProblem>] = []
     let place = isLocal ? "localhost" : "%"
@@ -185,6 +188,9 @@ struct MySQL: Server {
 extension MySQLProblem {
   /// The note for a failure that may come from a limit of the small SQL engine.
   fileprivate func limitation(of statement: String) -> Limitation? {
+    if number == 1146, let name = text.split(separator: "'").dropFirst().first {
+      return ServerLimitations.systemTable(String(name))
+    }
     guard [1054, 1064, 1235].contains(number) else { return nil }
     return ServerLimitations.limitation(of: statement, isUnsupported: number == 1235)
   }

@@ -14,6 +14,14 @@ struct NodeServer: HTTPServer {
       host.print("v" + (host.variables["NODE_VERSION"] ?? "22.21.0"))
       throw .exit(0)
     }
+    if words.count == 2, words.first == "-p" || words.first == "--print", let code = words.last {
+      script = try ScriptServer(.javaScript, "[eval]", code: "console.log(\(code))", &host)
+      return
+    }
+    for word in words.prefix(while: { $0.hasPrefix("-") })
+    where !["-e", "--eval", "--watch"].contains(word) {
+      host.report(ServerLimitations.option("node " + word.prefixed(upTo: "=")))
+    }
     if let place = words.firstIndex(of: "-e") ?? words.firstIndex(of: "--eval") {
       let code = words.indices.contains(place + 1) ? words[place + 1] : ""
       script = try ScriptServer(.javaScript, "[eval]", code: code, &host)

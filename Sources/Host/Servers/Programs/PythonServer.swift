@@ -18,8 +18,19 @@ struct PythonServer: HTTPServer {
   init(_ host: inout ServerHost) throws(ServerHalt) {
     version = host.variables["PYTHON_VERSION"] ?? "3.11.2"
     var words = Array(host.arguments.dropFirst())
-    words.removeAll { ["-u", "-B", "-O"].contains($0) }
-    if words.first == "--version" || words.first == "-V" {
+    // Interpreter options come before the script. These change nothing that is simulated.
+    while let word = words.first, word.count > 1, word.hasPrefix("-") {
+      let rest: Substring = word.dropFirst().drop { "bBEIOqsSu".contains($0) }
+      if rest == "c" || rest == "m" { words[0] = "-" + rest }
+      guard rest.isEmpty || "WXdiPvx".contains(rest.prefix(1)) else { break }
+      if !rest.isEmpty { host.report(ServerLimitations.option("python -" + rest.prefix(1))) }
+      words = Array(words.dropFirst(rest == "W" || rest == "X" ? 2 : 1))
+    }
+    if ["-h", "-?", "--help"].contains(words.first) {
+      host.report(ServerLimitations.option("python --help"))
+      throw .exit(0)
+    }
+    if ["--version", "-V", "-VV"].contains(words.first) {
       host.print("Python \(version)")
       throw .exit(0)
     }

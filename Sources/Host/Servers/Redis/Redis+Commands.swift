@@ -48,10 +48,26 @@ extension Redis {
     case "ROLE": .list([.text("master"), .number(0), .list([])])
     case "COMMAND": .list([])
     case "HELLO": .texts(["server", "redis", "version", version])
-    case "INFO": .text(information(now))
+    case "INFO": .text(information(words, now))
     default: nil
     }
   }
+
+  /// The sections of INFO with these names, or all of them.
+  private func information(_ names: [String], _ now: Int64) -> String {
+    let wanted: [String] = names.map { $0.lowercased() }
+    if wanted.isEmpty || wanted.contains(where: ["all", "default", "everything"].contains) {
+      return information(now)
+    }
+    return information(now).split(separator: "# ").filter { section in
+      wanted.contains(section.prefix { $0.isLetter }.lowercased())
+    }.map { "# " + $0 }.joined()
+  }
+
+  /// The real sections of INFO that are not simulated.
+  static let omittedSections: [String] = [
+    "clients", "cluster", "commandstats", "cpu", "errorstats", "latencystats", "modules", "stats",
+  ]
 
   private func information(_ now: Int64) -> String {
     """
@@ -66,6 +82,12 @@ extension Redis {
     # Memory\r
     maxmemory:\(settings["maxmemory"] ?? "0")\r
     maxmemory_policy:\(settings["maxmemory-policy"] ?? "")\r
+    \r
+    # Persistence\r
+    loading:0\r
+    rdb_changes_since_last_save:\(changes)\r
+    rdb_last_save_time:\(lastSave)\r
+    aof_enabled:\(isAppendOnly ? 1 : 0)\r
     \r
     # Replication\r
     role:master\r

@@ -2,7 +2,7 @@ import Files
 import Messages
 import Tree
 
-/// redis-server: keys in memory, saved to a file on a clean shutdown.
+/// redis-server: keys in memory, with snapshots and an append-only file.
 struct Redis: Server {
   var keys: [String: RedisValue] = [:]
   /// The expiry times of keys, in milliseconds since 1970.
@@ -11,11 +11,19 @@ struct Redis: Server {
     "maxmemory": "0", "maxmemory-policy": "noeviction", "appendonly": "no", "port": "6379",
     "save": "3600 1 300 100 60 10000", "requirepass": "", "dir": "/data",
     "dbfilename": "dump.rdb", "bind": "* -::*", "databases": "16", "timeout": "0",
-    "maxclients": "10000", "loglevel": "notice",
+    "maxclients": "10000", "loglevel": "notice", "appendfilename": "appendonly.aof",
+    "appenddirname": "appendonlydir", "appendfsync": "everysec",
   ]
   let version: String
   let start: Int64
   let account: FileUser?
+  /// The number of changes since the last snapshot.
+  var changes: Int64 = 0
+  /// The times of the last snapshot and the last change, in seconds since 1970.
+  var lastSave: Int64 = 0
+  var lastChange: Int64 = 0
+  /// False until a `save` directive replaces the defaults. Further ones add to it.
+  private var hasOwnSavePoints: Bool = false
   /// Connections that have given the password.
   private var admitted: Set<UInt64> = []
 
@@ -31,6 +39,17 @@ struct Redis: Server {
       host.print("Redis server v=\(version) sha=00000000:0 malloc=jemalloc-5.3.0 bits=64")
       throw .exit(0)
     }
+    if words.first == "--help" || words.first == "-h" {
+      host.report(ServerLimitations.option("redis-server --help"))
+      throw .exit(1)
+    }
+    lastSave = start
+    settings["dir"] = host.folder
+    if isOlder(than: [6, 2]), !words.isEmpty { settings["save"] = "" }
+    if host.files.entry(at: "/opt/bitnami/scripts/redis") != nil {
+      settings["save"] = ""
+      host.report(ServerLimitations.setting("bitnami/redis appendonly yes"))
+    }
     Self.say("oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo", "*", &host)
     Self.say(
       "Redis version=\(version), bits=64, commit=00000000, modified=0, pid=1, just started", "*",
@@ -45,12 +64,16 @@ struct Redis: Server {
         "#", &host)
     }
     while let word = words.popFirst() {
-      var values: [String] = []
+      // One argument may hold both the name and its values.
+      let parts: [String] = word.split(separator: " ").map(String.init)
+      var values: [String] = Array(parts.dropFirst())
       while let next = words.first, !next.hasPrefix("--") {
         values.append(next)
         words.removeFirst()
       }
-      try set(String(word.drop { $0 == "-" }), values.joined(separator: " "), "command line", &host)
+      try set(
+        String((parts.first ?? "").drop { $0 == "-" }), values.joined(separator: " "),
+        "command line", &host)
     }
     let port = settings["port"] ?? "6379"
     let addresses: [String] = (settings["bind"] ?? "").split(separator: " ")
@@ -60,15 +83,15 @@ struct Redis: Server {
       UInt16(port) ?? 6379, on: addresses.first { !ServerHost.isLoopback($0) } ?? "127.0.0.1",
       "1:M # Warning: Could not create server TCP listening socket *:\(port): bind: Address already in use"
     )
-    load(&host)
     Self.say("Running mode=standalone, port=\(port).", "*", &host)
     Self.say("Server initialized", "*", &host)
+    try load(&host)
     Self.say("Ready to accept connections tcp", "*", &host)
   }
 
   func titles(_ arguments: [String]) -> [String] { ["\(arguments[0]) *:\(settings["port"] ?? "")"] }
 
-  private static func say(_ text: String, _ mark: String, _ host: inout ServerHost) {
+  static func say(_ text: String, _ mark: String, _ host: inout ServerHost) {
     host.print("1:M \(HTTPDate(host.time.seconds).spaced).000 \(mark) \(text)")
   }
 
@@ -76,7 +99,8 @@ struct Redis: Server {
 
   private mutating func read(_ path: String, _ host: inout ServerHost) throws(ServerHalt) {
     let text: String
-    do throws(FileProblem) { text = try host.read(FilePath.absolute(path, in: "/data")) } catch {
+    do throws(FileProblem) { text = try host.read(FilePath.absolute(path, in: host.folder)) } catch
+    {
       host.print(
         "1:C \(HTTPDate(host.time.seconds).spaced).000 # Fatal error, can't open config file '\(path)': \(error.text)"
       )
@@ -96,7 +120,7 @@ struct Redis: Server {
   ) throws(ServerHalt) {
     let name = name.lowercased()
     let value =
-      value.hasPrefix("\"") && value.hasSuffix("\"") && value.utf8.count > 1
+      ["\"", "'"].contains(value.first) && value.last == value.first && value.utf8.count > 1
       ? String(value.dropFirst().dropLast()) : value
     let limitation = ServerLimitations.redisSettings[name]
     if !["", "no"].contains(value) { host.report(limitation) }
@@ -109,13 +133,29 @@ struct Redis: Server {
       )
       throw .exit(1)
     }
-    settings[name] = name == "maxmemory" ? Self.bytes(value) ?? value : value
+    switch name {
+    case "maxmemory": settings[name] = Self.bytes(value) ?? value
+    case "save":
+      let earlier: String = hasOwnSavePoints && !value.isEmpty ? settings[name] ?? "" : ""
+      settings[name] = earlier.isEmpty ? value : earlier + " " + value
+      hasOwnSavePoints = true
+    case "dir":
+      let folder: String = FilePath.absolute(value, in: settings[name] ?? "/")
+      guard host.files.entry(at: folder)?.isFolder == true else {
+        host.print(
+          "\n*** FATAL CONFIG FILE ERROR (Redis \(version)) ***\nReading the configuration file, at \(place)\n>>> 'dir \(value)'\nNo such file or directory"
+        )
+        throw .exit(1)
+      }
+      settings[name] = folder
+    default: settings[name] = value
+    }
   }
 
   /// Settings that are taken and change nothing here.
   private static let others: Set<String> = [
     "protected-mode", "daemonize", "pidfile", "always-show-logo", "stop-writes-on-bgsave-error",
-    "masterauth", "masteruser", "appendfilename", "appenddirname", "appendfsync",
+    "masterauth", "masteruser",
     "no-appendfsync-on-rewrite", "hz", "dynamic-hz", "maxmemory-samples", "notify-keyspace-events",
     "supervised", "set-proc-title", "proc-title-template", "locale-collate", "disable-thp",
     "jemalloc-bg-thread", "unixsocketperm", "lua-time-limit", "ignore-warnings",
@@ -148,6 +188,7 @@ struct Redis: Server {
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer {
     var (rest, text) = (request.bytes[...], "")
+    catchUp(&host)
     while !rest.isEmpty {
       var words: [String] = []
       if rest.first == UInt8(ascii: "*") {
@@ -162,18 +203,14 @@ struct Redis: Server {
       }
       guard let name = words.first?.uppercased() else { continue }
       if name == "QUIT" { return .bytes(Array((text + "+OK\r\n").utf8), closes: true) }
-      if name == "SHUTDOWN" {
-        save(&host)
-        throw .exit(0)
-      }
-      text += reply(name, Array(words.dropFirst()), request, &host).wire
+      text += try reply(name, Array(words.dropFirst()), request, &host).wire
     }
     return .bytes(Array(text.utf8), closes: false)
   }
 
   private mutating func reply(
     _ name: String, _ words: [String], _ request: ServerRequest, _ host: inout ServerHost
-  ) -> RedisReply {
+  ) throws(ServerHalt) -> RedisReply {
     let password = settings["requirepass"] ?? ""
     if settings["protected-mode"] == "yes", password.isEmpty, !request.peer.hasPrefix("127.") {
       return .error(
@@ -197,68 +234,42 @@ struct Redis: Server {
     }
     let now = host.time.microseconds / 1000
     for (key, end) in ends where end <= now { (keys[key], ends[key]) = (nil, nil) }
-    if name == "SAVE" || name == "BGSAVE" {
-      if !save(&host), name == "SAVE" { return .error("ERR") }
-      return name == "SAVE" ? .ok : .simple("Background saving started")
+    switch name {
+    case "SAVE": return save(&host) ? .ok : .error("ERR")
+    case "BGSAVE":
+      save(&host)
+      return .simple("Background saving started")
+    case "LASTSAVE": return .number(lastSave)
+    case "BGREWRITEAOF":
+      try? writeAppendOnlyFile(&host)
+      return .simple("Background append only file rewriting started")
+    case "SHUTDOWN":
+      try shutDown(saves: ["SAVE": true, "NOSAVE": false][words.first?.uppercased() ?? ""], &host)
+      return .error("ERR Errors trying to SHUTDOWN. Check logs.")
+    case "SELECT" where words != ["0"]: host.report(ServerLimitations.redisDatabases)
+    case "INFO":
+      for word in words where Self.omittedSections.contains(word.lowercased()) {
+        host.report(ServerLimitations.redisCommands["ACL", shownAs: "INFO " + word])
+      }
+    case "CONFIG" where words.first?.uppercased() == "REWRITE":
+      host.report(ServerLimitations.redisCommands["ACL", shownAs: "CONFIG REWRITE"])
+    default: host.report(ServerLimitations.redisCommands[name])
     }
-    host.report(ServerLimitations.redisCommands[name])
-    return run(name, words, now: now)
-  }
-
-  // MARK: The file
-
-  private var path: String {
-    (settings["dir"] ?? "/data") + "/" + (settings["dbfilename"] ?? "dump.rdb")
-  }
-
-  /// Keeps all keys as the commands that make them.
-  @discardableResult
-  private func save(_ host: inout ServerHost) -> Bool {
-    host.files = host.files.seen(by: account)
-    var text = "REDIS0012\n"
-    for key in keys.keys.sortedByBytes() {
-      let words: [String] =
-        switch keys[key] {
-        case .text(let value)?: ["SET", key, value]
-        case .list(let items)?: ["RPUSH", key] + items
-        case .hash(let fields)?:
-          ["HSET", key] + fields.keys.sortedByBytes().flatMap { [$0, fields[$0] ?? ""] }
-        case .set(let members)?: ["SADD", key] + Array(members).sortedByBytes()
-        case .sorted(let members)?:
-          ["ZADD", key] + members.keys.sortedByBytes().flatMap { ["\(members[$0] ?? 0)", $0] }
-        case nil: []
-        }
-      text += RedisReply.texts(words).wire
-      if let end = ends[key] { text += RedisReply.texts(["PEXPIREAT", key, "\(end)"]).wire }
-    }
-    do throws(FileProblem) {
-      try host.write(path, text)
-      Self.say("DB saved on disk", "*", &host)
-      return true
-    } catch {
-      Self.say(
-        "Failed opening the temp RDB file temp-1.rdb (in server root dir \(settings["dir"] ?? "")) for saving: \(error.text)",
-        "#", &host)
-      return false
-    }
-  }
-
-  private mutating func load(_ host: inout ServerHost) {
-    guard let text = try? host.read(path), text.hasPrefix("REDIS") else { return }
-    var rest = Array(text.utf8).drop { $0 != UInt8(ascii: "*") }
-    while let (reply, more) = RedisReply.read(rest), case .list(let items) = reply {
-      let words = items.map { if case .text(let word?) = $0 { word } else { "" } }
-      if let name = words.first { _ = run(name, Array(words.dropFirst()), now: 0) }
-      rest = more
-    }
-    Self.say("DB loaded from disk: 0.000 seconds", "*", &host)
+    let wasAppendOnly: Bool = isAppendOnly
+    let reply: RedisReply = run(name, words, now: now)
+    if case .error = reply { return reply }
+    let isWrite: Bool = Self.writingCommands.contains(name[...])
+    if isWrite { (changes, lastChange) = (changes + 1, host.time.seconds) }
+    if isAppendOnly, isWrite || !wasAppendOnly { try? writeAppendOnlyFile(&host) }
+    if name == "FLUSHALL", !savePoints.isEmpty { save(&host) }
+    catchUp(&host)
+    return reply
   }
 
   mutating func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt) {
     guard ["TERM", "INT"].contains(signal) else { return }
-    Self.say("User requested shutdown...", "#", &host)
-    if settings["save"]?.isEmpty == false || settings["appendonly"] == "yes" { save(&host) }
-    Self.say("Redis is now ready to exit, bye bye...", "#", &host)
-    throw .exit(0)
+    host.print(
+      "1:signal-handler (\(host.time.seconds)) Received SIG\(signal) scheduling shutdown...")
+    try shutDown(&host)
   }
 }

@@ -80,7 +80,8 @@ extension ScriptRun {
   }
   private mutating func value(of reply: RedisReply) throws(ScriptStop) -> ScriptValue {
     switch reply {
-    case .simple(let text): return language == .python && text == "OK" ? .flag(true) : .text(text)
+    case .simple(let text):
+      return language == .python && ["OK", "PONG"].contains(text) ? .flag(true) : .text(text)
     case .error(let text):
       throw error(language == .python ? "ResponseError" : "Error", text)
     case .number(let number): return .number(number)

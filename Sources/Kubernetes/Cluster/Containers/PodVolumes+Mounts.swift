@@ -53,9 +53,7 @@ extension PodVolumes {
   private static func overlay(_ point: String, of container: ContainerView, disk: String) -> Mount {
     var root = Mount(point, source: "overlay", type: "overlay")
     root.disk = disk
-    root.layers = [
-      container.image?.layer ?? FileTree(), BaseFiles.layer(of: container.image?.base ?? .debian),
-    ]
+    root.layers = [container.image?.layer ?? FileTree()] + ImageFiles.layers(below: container.image)
     return root
   }
 }

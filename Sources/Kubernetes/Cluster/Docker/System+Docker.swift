@@ -80,9 +80,7 @@ extension System {
       if case .node(let node)? = layer.files[path] { return node.text ?? "" }
     }
     let base = world.registry.find(image.base)
-    let below: [any FileLayer] = [
-      base?.layer ?? FileTree(), BaseFiles.layer(of: base?.base ?? .debian),
-    ]
+    let below: [any FileLayer] = [base?.layer ?? FileTree()] + ImageFiles.layers(below: base)
     for layer in below {
       if case .node(let node)? = layer[path] { return node.text ?? "" }
     }

@@ -73,12 +73,33 @@ package struct Image: Sendable {
     Servers.find(program)?.aliases.contains(FilePath.split(name).name) ?? false
   }
 
+  /// True for an image that was built and pushed in this world.
+  var isPushed: Bool { recipe.isPushed }
+
+  /// The first number of the version, or the first two before PostgreSQL 10.
+  var majorVersion: String {
+    let hasTwo: Bool = repository == "docker.io/library/postgres" && version.hasPrefix("9.")
+    return version.split(separator: ".").prefix(hasTwo ? 2 : 1).joined(separator: ".")
+  }
+
+  /// From PostgreSQL 18 on, the data is in a directory for each major version, below a single volume.
+  private var hasVersionedData: Bool {
+    repository == "docker.io/library/postgres" && Int(majorVersion) ?? 0 >= 18
+  }
+
   /// The variables that it sets.
   package var environment: StringMap {
-    let series = String(version.prefix { $0 != "." })
+    let minor: String = version.split(separator: ".").prefix(2).joined(separator: ".")
     let own = StringMap(
       recipe.environment.map { name, text in
-        (name, text.replacing("{version}", with: version).replacing("{series}", with: series))
+        if name == "PGDATA", hasVersionedData {
+          return (name, "/var/lib/postgresql/\(majorVersion)/docker")
+        }
+        return (
+          name,
+          text.replacing("{version}", with: version).replacing("{series}", with: majorVersion)
+            .replacing("{minor}", with: minor)
+        )
       })
     return recipe.presets[tag].map { own.merging($0) } ?? own
   }
@@ -91,10 +112,13 @@ package struct Image: Sendable {
 
   /// Its own files over those of its base.
   package var layer: FileTree {
-    if match.isAlpine { return recipe.alpineLayer ?? recipe.layer }
-    var layer: FileTree = recipe.layer
-    for (path, text) in SystemRelease.files(of: recipe, match.version) {
-      layer[path] = .node(FileNode(.text(text)))
+    var layer: FileTree = match.isAlpine ? recipe.alpineLayer ?? recipe.layer : recipe.layer
+    if hasVersionedData {
+      layer.forget(below: "/var/lib/postgresql/data")
+      if case .node(var home)? = layer["/var/lib/postgresql"] {
+        home.mode = 0o1777
+        layer["/var/lib/postgresql"] = .node(home)
+      }
     }
     return layer
   }
@@ -102,11 +126,17 @@ package struct Image: Sendable {
   /// The paths that the real image declares with `VOLUME`.
   package var volumes: [String] {
     switch stock.repository {
-    case "docker.io/library/postgres": ["/var/lib/postgresql/data"]
+    case "docker.io/library/postgres":
+      [stock.hasVersionedData ? "/var/lib/postgresql" : "/var/lib/postgresql/data"]
     case "docker.io/library/mysql", "docker.io/library/mariadb": ["/var/lib/mysql"]
     case "docker.io/library/redis": ["/data"]
     case "docker.io/library/mongo": ["/data/configdb", "/data/db"]
     case "docker.io/library/registry": ["/var/lib/registry"]
+    case "docker.io/library/rabbitmq": ["/var/lib/rabbitmq"]
+    case "docker.io/library/cassandra": ["/var/lib/cassandra"]
+    case "docker.io/library/zookeeper": ["/data", "/datalog", "/logs"]
+    case "docker.io/jenkins/jenkins": ["/var/jenkins_home"]
+    case "docker.io/prom/prometheus": ["/prometheus"]
     default: []
     }
   }

@@ -13,7 +13,7 @@ final class ImageRecipe: Sendable {
   let command: [String]
   /// The ports that it declares; its program listens on the first.
   let ports: [Int32]
-  /// `{version}` stands for the release, `{series}` for its first number.
+  /// `{version}` stands for the release, `{series}` for its major version and `{minor}` for its first two numbers.
   let environment: StringMap
   /// Variables that a tag sets beside them.
   let presets: [String: StringMap]
@@ -43,6 +43,8 @@ final class ImageRecipe: Sendable {
   let flavors: [(word: String, recipe: ImageRecipe)]
   /// True when it stands in for an image outside the catalogue.
   let isPlaceholder: Bool
+  /// True when it was built and pushed in this world.
+  let isPushed: Bool
 
   // Not inlined: a copy in each row of the catalogue would only cost the compiler time.
   @inline(never) init(
@@ -74,9 +76,6 @@ final class ImageRecipe: Sendable {
     nodes += groupWritableFolders.map { ($0, FileNode(.folder, mode: 0o775)) }
     nodes += links.map { ($0.key, FileNode(.link($0.value))) }
     nodes += files.map { ($0.key, FileNode(.text($0.value))) }
-    if base == .ubuntu || base == .redhat {
-      nodes.append(("/etc/os-release", FileNode(.text(base.release))))
-    }
     layer = FileTree(nodes + ImageUser.files(users, on: base))
     alpineLayer = users.isEmpty ? nil : FileTree(nodes + ImageUser.files(users, on: .alpine))
     self.status = status
@@ -90,6 +89,7 @@ final class ImageRecipe: Sendable {
     stockScript = script.hasSuffix("entrypoint.sh") || script.hasSuffix("entrypoint") ? script : ""
     self.flavors = flavors
     self.isPlaceholder = isPlaceholder
+    isPushed = false
   }
 
   /// An image that somebody has built on one of the catalogue, and pushed.
@@ -132,6 +132,7 @@ final class ImageRecipe: Sendable {
     stockScript = isReplaced ? "" : script
     flavors = []
     isPlaceholder = below?.isPlaceholder ?? false
+    isPushed = true
   }
 
   /// Bytes over the network; tags differ a little, as in reality.

@@ -104,6 +104,11 @@ package struct ImageRegistry: Sendable {
     return builds[name.repository + ":" + name.tag]?.image
   }
 
+  /// Everything that was pushed, in byte order of the names.
+  var pushedImages: [(repository: String, image: DockerImage)] {
+    builds.keys.sortedByBytes().compactMap { builds[$0] }.map { ($0.recipe.repository, $0.image) }
+  }
+
   /// Takes in what somebody pushes: from now on everybody can pull it.
   mutating func take(_ image: DockerImage, as reference: String) {
     let name = ImageName(reference)

@@ -6,7 +6,7 @@ final class ContainerLaunch: Sendable {
   private let name: String
   let line: [String]
   let isServer: Bool
-  /// False when the image does not have the line's program.
+  /// False when the image does not have the line's program. With `needsCreation`, the node decides instead.
   let isPossible: Bool
   /// True when the server is like all others of its image.
   let isCommon: Bool
@@ -21,17 +21,23 @@ final class ContainerLaunch: Sendable {
     let program = line.first ?? ""
     let isServer = image?.serves(program) ?? false
     (self.line, self.isServer) = (line, isServer)
-    isPossible =
-      !line.isEmpty
-      && (isServer || registry.canStart(program, image) || Kubelet.isFile(program, spec, image))
     isCommon = isServer && ContainerView.isCommon(spec, pod) && PodController.program(line) == nil
     needsCreation =
-      spec.volumeMounts.contains { !$0.mountPath.hasPrefix("/var/run/secrets/kubernetes.io") }
+      spec.hasOwnMounts || spec.env.contains { $0.name == "PATH" }
+      || program.contains("/") && !registry.canStart(program, image)
       || registry.hasBuilds || spec.lacksMemory || !SecurityProfile.all(of: spec, pod).isEmpty
+    isPossible = !line.isEmpty && (needsCreation || registry.canStart(program, image))
   }
 
   /// True when this is the launch of that container too.
   func fits(_ container: String, of pod: Object<Pod>) -> Bool {
     name == container && podSpec.isIdentical(to: pod.body.sharedSpec)
+  }
+}
+
+extension Container {
+  /// True when it mounts more than its ServiceAccount's token.
+  var hasOwnMounts: Bool {
+    volumeMounts.contains { !$0.mountPath.hasPrefix("/var/run/secrets/kubernetes.io") }
   }
 }

@@ -97,17 +97,6 @@ extension Kubelet {
     sync(&worker, registry, &effects)
   }
 
-  /// True for the path of a script that the image holds, or that a volume may hold.
-  static func isFile(_ program: String, _ spec: Container, _ image: Image?) -> Bool {
-    guard program.contains("/"), let image, image.base.hasShell else { return false }
-    let path = FilePath.absolute(
-      program, in: spec.workingDir.isEmpty ? image.folder : spec.workingDir)
-    return image.layer[path] != nil
-      || spec.volumeMounts.contains {
-        FilePath.isWithin(path, FilePath.absolute($0.mountPath, in: "/"))
-      }
-  }
-
   private mutating func failStart(
     _ worker: inout PodWorker, _ spec: Container, _ spot: PodWorker.Spot, _ problem: String,
     _ effects: inout Effects

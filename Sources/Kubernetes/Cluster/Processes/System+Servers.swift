@@ -31,8 +31,8 @@ extension System {
       guard image.isPlaceholder || FilePath.split(name).name == image.recipe.stockScript
       else { return true }
       // The user's own script of that name runs instead.
-      if case .text? = known(name.contains("/") ? name : "/usr/local/bin/" + name) { return false }
-      return true
+      let text: String? = worldFile(name.contains("/") ? name : "/usr/local/bin/" + name)
+      return text == nil || text == ImageFiles.stockScript
     }
     guard let path = ServerPackage(FilePath.split(name).name, on: imageBase)?.programs.first,
       Servers.find(name) != nil,

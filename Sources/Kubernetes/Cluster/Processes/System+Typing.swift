@@ -82,14 +82,11 @@ extension System {
 extension World {
   /// Why runc cannot run a further program in a container; nil if it can.
   fileprivate func startProblem(of program: String, at place: ProcessContext.Place) -> String? {
-    if registry.canStart(program, runtimeContainer(at: place)?.image) { return nil }
     let lookup: ProgramLookup = programLookup(at: place)
     if let (path, problem) = lookup.problem(program) {
       return problem.message(path) ?? ExecProblem.denial(of: program)
     }
     if lookup.has(program) { return nil }
-    return program.contains("/")
-      ? "exec: \(quoted(program)): stat \(program): no such file or directory"
-      : "exec: \(quoted(program)): executable file not found in $PATH"
+    return ExecProblem.absence(of: program)
   }
 }

@@ -14,16 +14,26 @@ enum ContainerLifecycle {
       view: spec.fileView(kernelMounts: []), disks: env.files, folder: spec.folder,
       searchPath: spec.variables["PATH"] ?? "", image: spec.image, registry: env.registry)
     var followsScript: Bool = !spec.script.isEmpty && spec.words.first != spec.script
+    if followsScript, lookup.search.isLost(spec.script) {
+      return creationFailure + ExecProblem.absence(of: spec.script)
+    }
     if followsScript, lookup.script(spec.script) != nil {
       // The image has replaced the stock entrypoint script with its own.
       spec.words.insert(spec.script, at: 0)
       followsScript = false
     }
     let program = spec.words.first ?? ""
-    let isServer = spec.image?.serves(program) == true && lookup.script(program) == nil
+    // The entrypoint script reports a lost program itself, with exit code 127.
+    let isLost: Bool = lookup.search.isLost(program)
+    let isServer =
+      spec.image?.serves(program) == true && lookup.script(program) == nil
+      && (followsScript || !isLost)
     var failingLine: String?
-    if !isServer, let problem = startProblem(of: program, spec, lookup) {
-      if let limitation = MissingPrograms.limitation(program, on: spec.image?.base ?? .distroless) {
+    if !isServer, !(followsScript && isLost), let problem = startProblem(of: program, spec, lookup)
+    {
+      if !isLost,
+        let limitation = MissingPrograms.limitation(program, on: spec.image?.base ?? .distroless)
+      {
         env.limitations.report(limitation, affecting: spec.id)
       }
       guard let words = Self.entrypointFailure(of: spec) else { return creationFailure + problem }
@@ -74,10 +84,7 @@ enum ContainerLifecycle {
   ) -> String? {
     // An image built from scratch has only its own files.
     if spec.imageName.isEmpty ? lookup.file(program) != nil : lookup.has(program) { return nil }
-    let reason =
-      program.contains("/")
-      ? "stat \(program): no such file or directory" : "executable file not found in $PATH"
-    return "exec: \(quoted(program)): \(reason)"
+    return ExecProblem.absence(of: program)
   }
 
   /// Sends a signal to a container's first program; false where none runs.

@@ -7,7 +7,7 @@ extension ContainerSpec {
     root.isReadOnly = isReadOnly
     root.layers = layers
     let isFromScratch = image == nil && imageName.isEmpty && !layers.isEmpty
-    if !isFromScratch { root.layers.append(BaseFiles.layer(of: image?.base ?? .debian)) }
+    if !isFromScratch { root.layers += ImageFiles.layers(below: image) }
     return root
   }
 

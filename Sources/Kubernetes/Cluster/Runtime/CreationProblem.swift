@@ -65,12 +65,28 @@ enum CreationProblem: Sendable {
     return nil
   }
 
-  /// Why runc cannot start a container's process: it has too little memory, or its script lacks the execute bit.
+  /// Why runc cannot start a container's process: it has too little memory, or its program is missing or not executable.
   static func startProblem(
-    of view: ContainerView, _ registry: ImageRegistry, lookup: () -> ProgramLookup
+    of view: ContainerView, _ registry: ImageRegistry, _ notes: inout [Limitation?],
+    lookup: ProgramLookup
   ) -> CreationProblem? {
     if view.spec.lacksMemory { return .start(outOfMemory) }
-    guard let (program, _, problem) = view.execProblem(registry, lookup: lookup),
+    let line: ContainerLine = ContainerLine(view.spec, view.image)
+    let script: String? =
+      line.followsScript ? view.spec.command.first ?? view.image?.entrypoint.first : nil
+    var missing: String? = script.flatMap { lookup.search.isLost($0) ? $0 : nil }
+    if missing == nil, let program = line.words.first, !lookup.has(program) {
+      let isLost: Bool = lookup.search.isLost(program)
+      // The entrypoint script reports a lost program itself, with exit code 127.
+      if script == nil || !isLost { missing = program }
+      if !isLost {
+        notes.append(view.image.flatMap { MissingPrograms.limitation(program, on: $0.base) })
+      }
+    }
+    if let missing {
+      return .start(runcError("error during container init: " + ExecProblem.absence(of: missing)))
+    }
+    guard let (program, _, problem) = view.execProblem(registry, lookup: { lookup }),
       problem == .notExecutable
     else { return nil }
     return .start(runcError("error during container init: " + ExecProblem.denial(of: program)))

@@ -23,6 +23,13 @@ enum ExecProblem: Hashable, Sendable {
     message(path).map { "echo \(shellQuoted($0)) >&2; exit 255" }
   }
 
+  /// runc's reason for a program that it cannot find.
+  static func absence(of program: String) -> String {
+    "exec: \(quoted(program)): "
+      + (program.contains("/")
+        ? "stat \(program): no such file or directory" : "executable file not found in $PATH")
+  }
+
   /// runc's reason for a file without the execute bit.
   static func denial(of program: String) -> String {
     program.contains("/")
@@ -31,39 +38,30 @@ enum ExecProblem: Hashable, Sendable {
   }
 }
 
-/// Looks up a container's programs in its files.
+/// Decides which programs a container can start.
 struct ProgramLookup {
-  let view: FileView
-  let disks: Disks
-  let folder: String
-  let searchPath: String
-  let image: Image?
+  let search: ProgramSearch
   let registry: ImageRegistry
 
-  /// The file that a program's name or path refers to.
-  func file(_ program: String) -> (path: String, node: FileNode)? {
-    let paths: [String] =
-      program.contains("/")
-      ? [program] : searchPath.split(separator: ":").prefix(64).map { "\($0)/\(program)" }
-    for path in paths {
-      let found = try? view.find(FilePath.absolute(path, in: folder), disks)
-      if let node = found?.node, node.text != nil { return (path, node) }
-    }
-    return nil
+  init(
+    view: FileView, disks: Disks, folder: String, searchPath: String, image: Image?,
+    registry: ImageRegistry
+  ) {
+    search = ProgramSearch(
+      view: view, disks: disks, folder: folder, searchPath: searchPath, image: image)
+    self.registry = registry
+  }
+
+  func file(_ program: String) -> (path: String, node: FileNode)? { search.file(program) }
+
+  func script(_ program: String) -> (path: String, text: String, isExecutable: Bool)? {
+    search.script(program)
   }
 
   /// True when the container has a program, from its image or installed since.
   func has(_ program: String) -> Bool {
-    registry.canStart(program, image) || file(program) != nil
-      || program.hasPrefix("/bin/") && file("/usr" + program) != nil
-  }
-
-  /// The script that a program refers to; nil for a binary or a missing file.
-  func script(_ program: String) -> (path: String, text: String, isExecutable: Bool)? {
-    guard let (path, node) = file(program), let text = node.text, !text.isEmpty,
-      !text.utf8.starts(with: "\u{7F}ELF".utf8)
-    else { return nil }
-    return (path, text, node.mode & 0o111 != 0)
+    file(program) != nil || program.hasPrefix("/bin/") && file("/usr" + program) != nil
+      || registry.canStart(program, search.image?.stock) && !search.isLost(program)
   }
 
   /// Why a script cannot be executed, with its path; nil if it can, or if the program is not a script.

@@ -225,7 +225,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
         KubeletStartup.text(of: $0, on: view.node, self)
       }
       ?? mountProblem(of: view, place)
-      ?? CreationProblem.startProblem(of: view, registry) { programLookup(at: place) }
+      ?? CreationProblem.startProblem(of: view, registry, &notes, lookup: programLookup(at: place))
     let registry = registry
     answerKubelet(of: view.node, cause: cause) { kubelet, effects in
       for note in notes { effects.report(note) }

@@ -145,20 +145,23 @@ struct PushVerb: DockerVerb {
   }
 
   private func push(_ name: String, isQuiet: Bool, _ docker: inout DockerClient) throws(Halt) {
-    func show(_ image: DockerImage, _ state: String) {
-      for layer in image.layers.reversed() where !layer.isEmpty && !isQuiet {
+    func show(_ image: DockerImage, _ states: [String]) {
+      for (layer, state) in zip(image.layers.filter { !$0.isEmpty }, states).reversed()
+      where !isQuiet {
         docker.system.print("\(layer.digest.dropFirst(7).prefix(12)): \(state)")
       }
     }
-    if case .success(.image(let image)) = try docker.try(.image(name)),
-      !docker.mayPush(ImageName(name).repository)
-    {
-      show(image, "Preparing")
-      throw .failure("denied: requested access to the resource is denied")
+    var states: [String] = []
+    if case .success(.image(let image)) = try docker.try(.image(name)) {
+      guard docker.mayPush(ImageName(name).repository) else {
+        show(image, image.layers.map { _ in "Preparing" })
+        throw .failure("denied: requested access to the resource is denied")
+      }
+      states = docker.system.pushStates(of: image, to: name)
     }
     switch try docker.try(.push(name)) {
     case .success(.image(let image)) where !isQuiet:
-      show(image, "Pushed")
+      show(image, states)
       docker.system.print(
         "\(ImageName(name).tag): digest: \(image.manifestDigest) size: \(image.layers.count * 212 + 316)"
       )

@@ -22,11 +22,14 @@ extension Interpretation {
       let isSimulated =
         hasProgram(name, &system) || system.hasServer(name)
         || (self.builtin(named: name, &system) != nil && !isBuiltin)
+      let isLost: Bool = override(of: name, &system) == .lost
       let file =
-        isSimulated
+        isSimulated && !isInContainer(system)
         ? nil : system.executable(name).flatMap { system.worldFile($0) == nil ? nil : $0 }
-      let isProgram = isSimulated || file != nil
-      if !isProgram, !isBuiltin, !isFunction { system.report(limitation(ofCommand: name, &system)) }
+      let isProgram = isSimulated && !isLost || file != nil
+      if !isProgram, !isBuiltin, !isFunction, !isLost {
+        system.report(limitation(ofCommand: name, &system))
+      }
       let path =
         file
         ?? (name == "kubectl"

@@ -57,8 +57,18 @@ extension Interpretation {
       shebang.interpreter, words + [path] + arguments, frame, replacing: replacing, &system)
   }
 
+  /// What a container's files make of a command name. The shell's own builtins need no file.
+  func override(of name: String, _ system: inout System) -> ProgramOverride? {
+    guard isInContainer(system), Builtin(rawValue: name)?.isProgram != false,
+      !["[", "[[", "echo", "false", "kill", "printf", "pwd", "test", "time", "true"].contains(name)
+    else { return nil }
+    return system.override(ofProgram: name)
+  }
+
   private func canRun(_ name: String, _ system: inout System) -> Bool {
-    builtin(named: name, &system) != nil || hasProgram(name, &system) || system.hasServer(name)
+    if override(of: name, &system) == .lost { return false }
+    return builtin(named: name, &system) != nil || hasProgram(name, &system)
+      || system.hasServer(name)
       || system.executable(name).flatMap { system.worldFile($0) } != nil
   }
 }

@@ -139,6 +139,17 @@ extension Interpretation {
       system.session.arguments = frame.arguments
       return flow
     }
+    switch override(of: name, &system) {
+    case .lost?:
+      system.printError(notFound(name, system))
+      system.session.status = 127
+      return .next
+    case .script(let file)?:
+      if let flow = try runFile(file, arguments, frame, replacing: replacing, &system) {
+        return flow
+      }
+    case nil: break
+    }
     let balance = balance(system)
     if let builtin = builtin(named: name, &system) {
       if builtin.isProcess {

@@ -18,7 +18,13 @@ struct NodePackages: ImageSpecificCommand {
     var words = arguments.filter { !$0.hasPrefix("-") }
     let flags = arguments.filter { $0.hasPrefix("-") }
     if flags.contains("--version") || flags.contains("-v") {
-      system.print(isYarn ? "1.22.22" : "10.9.3")
+      let node: Int =
+        Int((system.session.variables["NODE_VERSION"] ?? "").prefix { $0 != "." }) ?? 22
+      let bundled: [(node: Int, npm: String)] = [
+        (24, "11.6.1"), (22, "10.9.3"), (20, "10.8.2"), (19, "9.6.3"), (18, "10.8.2"),
+        (16, "8.19.4"), (15, "7.7.6"), (8, "6.14.18"),
+      ]
+      system.print(isYarn ? "1.22.22" : bundled.first { $0.node <= node }?.npm ?? "3.10.10")
       return 0
     }
     let verb = words.isEmpty ? (isYarn ? "install" : "help") : words.removeFirst()

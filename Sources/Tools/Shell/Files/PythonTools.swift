@@ -12,6 +12,12 @@ struct PythonPackages: ImageSpecificCommand {
 
   func isPresent(_ system: inout System) -> Bool { system.hasServer("python3") }
 
+  /// The version of pip in the images of older Python releases.
+  private static let bundled: [String: String] = [
+    "2.7": "20.0.2", "3.4": "19.0.3", "3.5": "20.2.3", "3.6": "21.2.4", "3.7": "23.0.1",
+    "3.8": "23.0.1", "3.9": "23.0.1", "3.10": "23.0.1", "3.11": "24.0", "3.12": "25.0.1",
+  ]
+
   private static let latest = [
     "flask": "3.1.2", "redis": "6.4.0", "fastapi": "0.119.0", "uvicorn": "0.37.0",
     "gunicorn": "23.0.0", "requests": "2.32.5", "django": "5.2.7", "numpy": "2.3.3",
@@ -22,8 +28,12 @@ struct PythonPackages: ImageSpecificCommand {
   ) throws(Halt) -> Int32 {
     guard isPresent(&system) else { throw system.missingProgram(name) }
     var words = arguments[...]
-    if words.first == "--version" {
-      system.print("pip 25.2 from \(ScriptPackages.pythonFolder)/pip (python 3.13)")
+    if words.first == "--version" || words.first == "-V" {
+      let python: String = (system.session.variables["PYTHON_VERSION"] ?? "3.13")
+        .split(separator: ".").prefix(2).joined(separator: ".")
+      system.print(
+        "pip \(Self.bundled[python] ?? "25.2") from /usr/local/lib/python\(python)/site-packages/pip (python \(python))"
+      )
       return 0
     }
     let verb = words.popFirst() ?? "help"

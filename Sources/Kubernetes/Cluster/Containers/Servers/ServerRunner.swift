@@ -56,6 +56,17 @@ enum ServerRunner {
     words = line.words
     if let image = container.image, image.isAlias(words.first ?? "") { words[0] = image.program }
     let program = words.first ?? ""
+    if process == nil, !container.isCommon,
+      ProgramSearch(
+        view: env.fileView(at: place), disks: env.files, folder: folder,
+        searchPath: variables["PATH"] ?? ProgramSearch.defaultPath, image: container.image
+      ).isLost(program)
+    {
+      let script: String = container.image?.entrypoint.first ?? "sh"
+      let message: String = "\(script): exec: \(program): not found\n"
+      return ServerStart(
+        server: nil, status: 127, log: [ServerHost.LogPiece(text: message, isError: true)])
+    }
     for limitation in container.image.map({ ImageLimitations.ignored(variables, by: $0) }) ?? [] {
       env.report(limitation, at: place, process: process)
     }
@@ -190,8 +201,13 @@ enum ServerRunner {
     host.isFirstProcess = env.isFirstProcess(all[index], at: place)
     host.loopbackPorts = all[index].loopbackPorts
     do throws(ServerHalt) {
+      if var server = all[index].server as? any TimedServer {
+        server.catchUp(&host)
+        all[index].server = server
+      }
       if signal == "KILL" { throw .exit(137) }
       try all[index].server.receive(signal: signal, &host)
+      env.writeFiles(host.files.changes)
       let isMoved = all[index].ports != host.ports || all[index].loopbackPorts != host.loopbackPorts
       all[index].ports = host.ports
       all[index].loopbackPorts = host.loopbackPorts
@@ -199,7 +215,10 @@ enum ServerRunner {
       // A new configuration may open other ports.
       if isMoved { env.wireServers(at: place, cause: cause) }
     } catch {
-      if case .exit(let status) = error { endServer(index, at: place, status, cause: cause, &env) }
+      if case .exit(let status) = error {
+        env.writeFiles(host.files.changes)
+        endServer(index, at: place, status, cause: cause, &env)
+      }
     }
     report(host, at: place, &env)
     ContainerLogging.appendLog(host.log, at: place, &env)
@@ -252,6 +271,7 @@ enum ServerRunner {
       guard case .exit(let status) = error else {
         return host.question.map { .waits($0) } ?? .refused
       }
+      env.writeFiles(host.files.changes)
       report(host, at: place, &env)
       ContainerLogging.appendLog(host.log, at: place, &env)
       endServer(index, at: place, status, cause: cause, &env)

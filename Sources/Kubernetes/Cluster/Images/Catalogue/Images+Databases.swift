@@ -36,7 +36,7 @@ extension ImageRegistry {
         names: [("lts", "8.4"), ("innovation", "9.4")],
         variants: "debian oracle oraclelinux8 oraclelinux9 bookworm"),
       on: .redhat, megabytes: 230, entrypoint: ["docker-entrypoint.sh"], runs: ["mysqld"],
-      ports: [3306, 33060], environment: ["MYSQL_VERSION": "{version}"],
+      ports: [3306, 33060], environment: ["MYSQL_MAJOR": "{minor}", "MYSQL_VERSION": "{version}"],
       folders: ["/var/lib/mysql"],
       users: [ImageUser(name: "mysql", number: 999, home: "/var/lib/mysql")],
       greeting: ["[System] [Server] /usr/sbin/mysqld: ready for connections."]),
@@ -47,7 +47,7 @@ extension ImageRegistry {
         names: [("lts", "11.8")], variants: "focal jammy noble ubi9"), on: .ubuntu, megabytes: 120,
       entrypoint: ["docker-entrypoint.sh"], runs: ["mariadbd"], ports: [3306],
       environment: ["MARIADB_VERSION": "{version}"], folders: ["/var/lib/mysql"],
-      users: [ImageUser(name: "mysql", number: 999, home: "/home/mysql")],
+      users: [ImageUser(name: "mysql", number: 999, home: "/home/mysql", owns: "/var/lib/mysql")],
       greeting: ["[Note] mariadbd: ready for connections."]),
     ImageRecipe(
       "library/mongo",
@@ -55,7 +55,7 @@ extension ImageRegistry {
         "3.4.24 3.6.23 4.0.28 4.2.24 4.4.29 5.0.31 6.0.26 7.0.25 8.0.15",
         variants: "bionic focal jammy noble"), on: .ubuntu, megabytes: 280,
       entrypoint: ["docker-entrypoint.sh"], runs: ["mongod"], ports: [27017],
-      environment: ["MONGO_VERSION": "{version}"], tools: "procps"),
+      environment: ["MONGO_MAJOR": "{minor}", "MONGO_VERSION": "{version}"], tools: "procps"),
     ImageRecipe(
       "library/adminer", ImageTags("4.8.1 5.4.1", variants: "standalone"), on: .alpine,
       megabytes: 45, entrypoint: ["entrypoint.sh"], runs: ["php", "-S", "[::]:8080"], ports: [8080],
@@ -67,17 +67,19 @@ extension ImageRegistry {
     ImageRecipe(
       "library/memcached", ImageTags("1.4.39 1.5.22 1.6.39", variants: "alpine"), megabytes: 31,
       small: 4, entrypoint: ["docker-entrypoint.sh"], runs: ["memcached"], ports: [11211],
+      environment: ["MEMCACHED_VERSION": "{version}"],
       user: 11211),
     ImageRecipe(
       "library/rabbitmq",
       ImageTags(
         "3.8.34 3.9.29 3.10.25 3.11.28 3.12.14 3.13.7 4.0.9 4.1.4",
         variants: "alpine management"), on: .ubuntu, megabytes: 105, small: 60,
-      entrypoint: ["docker-entrypoint.sh"], runs: ["rabbitmq-server"], ports: [5672, 15672]),
+      entrypoint: ["docker-entrypoint.sh"], runs: ["rabbitmq-server"], ports: [5672, 15672],
+      environment: ["RABBITMQ_VERSION": "{version}"]),
     ImageRecipe(
       "library/cassandra", ImageTags("3.0.32 3.11.19 4.0.19 4.1.10 5.0.5"), on: .ubuntu,
       megabytes: 170, entrypoint: ["docker-entrypoint.sh"], runs: ["cassandra", "-f"],
-      ports: [9042], tools: "iproute2 procps"),
+      ports: [9042], environment: ["CASSANDRA_VERSION": "{version}"], tools: "iproute2 procps"),
     ImageRecipe(
       "library/zookeeper", ImageTags("3.6.4 3.7.2 3.8.4 3.9.4"), on: .ubuntu, megabytes: 140,
       entrypoint: ["docker-entrypoint.sh"], runs: ["zkServer.sh", "start-foreground"],
@@ -91,7 +93,8 @@ extension ImageRegistry {
       user: 1000),
     ImageRecipe(
       "library/influxdb", ImageTags("1.8.10 1.11.8 2.7.12", variants: "alpine"), megabytes: 120,
-      small: 60, entrypoint: ["entrypoint.sh"], runs: ["influxd"], ports: [8086]),
+      small: 60, entrypoint: ["entrypoint.sh"], runs: ["influxd"], ports: [8086],
+      environment: ["INFLUXDB_VERSION": "{version}"]),
     ImageRecipe(
       "library/nats", ImageTags("2.9.25 2.10.29 2.11.10 2.12.1", variants: "alpine"),
       on: .distroless, megabytes: 7, small: 9, entrypoint: ["/nats-server"], ports: [4222, 8222]),

@@ -55,10 +55,11 @@ extension ImageRegistry {
         "1.60.0 1.70.0 1.75.0 1.80.1 1.85.1 1.90.0",
         variants: "alpine slim",
         hasEveryMinor: true),
-      megabytes: 560, small: 280, runs: ["bash"], isForBuilding: true),
+      megabytes: 560, small: 280, runs: ["bash"], environment: ["RUST_VERSION": "{version}"],
+      isForBuilding: true),
     ImageRecipe(
       "library/gcc", ImageTags("9.5.0 10.5.0 11.5.0 12.5.0 13.4.0 14.3.0 15.2.0"), megabytes: 500,
-      runs: ["bash"], isForBuilding: true),
+      runs: ["bash"], environment: ["GCC_VERSION": "{version}"], isForBuilding: true),
     ImageRecipe(
       "library/maven",
       ImageTags(

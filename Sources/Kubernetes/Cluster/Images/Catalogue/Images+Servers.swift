@@ -49,7 +49,8 @@ extension ImageRegistry {
     ImageRecipe(
       "library/haproxy", ImageTags("2.4.30 2.6.23 2.8.16 3.0.12 3.1.9 3.2.7", variants: "alpine"),
       megabytes: 42, small: 14, entrypoint: ["docker-entrypoint.sh"],
-      runs: ["haproxy", "-f", "/usr/local/etc/haproxy/haproxy.cfg"], user: 99, isServer: true),
+      runs: ["haproxy", "-f", "/usr/local/etc/haproxy/haproxy.cfg"],
+      environment: ["HAPROXY_VERSION": "{version}"], user: 99, isServer: true),
     ImageRecipe(
       "library/traefik",
       ImageTags(
@@ -70,6 +71,7 @@ extension ImageRegistry {
         variants:
           "jdk8 jdk11 jdk17 jdk21 jre8 jre11 jre17 jre21 temurin openjdk corretto jammy noble"),
       on: .ubuntu, megabytes: 200, runs: ["catalina.sh", "run"], ports: [8080],
+      environment: ["TOMCAT_MAJOR": "{series}", "TOMCAT_VERSION": "{version}"],
       folder: "/usr/local/tomcat", tools: "curl wget"),
     ImageRecipe(
       "library/wordpress",

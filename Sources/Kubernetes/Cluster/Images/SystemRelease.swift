@@ -1,7 +1,7 @@
 /// The distribution that an image's tag selects, and the standard files that depend on it.
 struct SystemRelease {
   private let image: Image
-  /// `12.11`, `24.04` or `3.22.1`.
+  /// `12.11`, `24.4` or `3.22.1`.
   private let version: String
   private let codename: String
 
@@ -52,7 +52,8 @@ struct SystemRelease {
       .first
     version =
       image.repository == repository && !image.version.isEmpty ? image.version : selected ?? usual
-    codename = tags.name(of: name == "debian" ? String(version.prefix { $0 != "." }) : version)
+    let major: String = String(version.prefix { $0 != "." })
+    codename = tags.name(of: name == "ubuntu" ? major + ".04" : major)
   }
 
   private func commonFile(_ path: String) -> String? {

@@ -83,6 +83,7 @@ extension DockerDaemon {
       adding: container.order.addedCapabilities, dropping: container.order.droppedCapabilities,
       isPrivileged: container.order.isPrivileged)
     spec.variables = container.configuration.variables
+    if spec.variables["PATH"] == nil { spec.variables["PATH"] = ProgramSearch.defaultPath }
     if spec.variables["HOSTNAME"] == nil { spec.variables["HOSTNAME"] = container.hostName }
     if container.order.hasTerminal, spec.variables["TERM"] == nil {
       spec.variables["TERM"] = "xterm"

@@ -39,3 +39,10 @@
     - {run: "docker run -q --rm node:20-alpine3.19 cat /etc/apk/repositories", has: v3\.19/main}
     - {run: "docker run -q --rm redis:6 redis-cli --version", has: redis-cli 6\.2}
     - {run: "docker run -q --rm postgres:14 psql --version", has: '\) 14\.'}
+
+- id: an-imported-image-gets-the-default-path
+  source: CreateDaemonEnvironment in moby's container/container.go
+  steps:
+    - docker run -q -d --name web nginx:1.27
+    - docker export web > web.tar; docker import web.tar flat:1
+    - {run: "docker run --rm flat:1 env", has: "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}

@@ -41,7 +41,7 @@
   source: https://man7.org/linux/man-pages/man5/hosts.5.html and iptables-extensions(8)
   world: kubeadm
   steps:
-  - echo '127.0.0.1 k8s.io github.com' >> /etc/hosts
+  - echo '127.0.0.1 k8s.io github.com' | sudo tee -a /etc/hosts
   - {run: kubectl apply -f https://k8s.io/examples/pods/simple-pod.yaml, exit: 1, has: '127.0.0.1:443: connect: connection refused'}
   - {run: git clone https://github.com/docker/getting-started-app.git, exit: 128, has: Failed to connect to github.com port 443}
   - {run: ssh node-1 apt-get update, has: Fetched}

@@ -133,7 +133,6 @@ extension Fabric {
   }
 
   mutating func drop(_ packet: Packet, _ namespace: NamespaceID, _ reason: DropReason) {
-    guard outbox.observesFrames else { return }
     outbox.drops.append(
       DropObservation(
         at: moment, namespace: namespace, lineage: packet.lineage, reason: reason))

@@ -78,6 +78,8 @@ enum EtcdCluster {
   ) {
     if let formerLeader, env.etcd.leader == nil {
       env.writeEtcdLog(env.etcdLog.loss(ofLeader: formerLeader))
+      env.record(
+        .etcdLeaderLost(env.etcd.members[formerLeader].name, hasQuorum: env.etcd.hasQuorum))
     }
     if !env.etcd.isReachable, env.storeAccess.lostAt == nil { env.storeAccess.lostAt = env.now }
     env.api.health.hasStore = env.etcd.leader != nil
@@ -92,6 +94,7 @@ enum EtcdCluster {
 
   private static func makeLeader(_ index: Int, cause: EventID, _ env: inout some EtcdEnvironment) {
     env.etcd.elect(index)
+    env.record(.etcdLeaderElected(env.etcd.members[index].name, term: env.etcd.term))
     logElection(&env)
     // A new leader does not know how much time the leases had left.
     for lease in env.etcd.leases.indices { EtcdLessor.renewLease(at: lease, cause: cause, &env) }

@@ -2,7 +2,7 @@ import Files
 import Simulation
 
 /// The state that etcd works on, and where it reports its effects.
-protocol EtcdEnvironment {
+protocol EtcdEnvironment: OccurrenceRecorder {
   var etcd: Etcd { get set }
   /// Its store holds the keys that are API objects, and the revision.
   var api: APIServer { get set }

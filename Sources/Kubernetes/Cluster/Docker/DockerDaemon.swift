@@ -29,6 +29,8 @@ enum DockerDaemon {
         "connection error: desc = \"transport: Error while dialing: dial unix:///run/containerd/containerd.sock: timeout\": unavailable"
       return env.resolve(pid, .docker(.failure(500, reason)), cause: cause)
     }
+    let images: [DockerImage]? = request.changesTags ? env.docker.engines[place].images : nil
+    defer { if let images { recordTags(since: images, by: request, on: host, &env) } }
     var effects: [DockerEffect] = []
     if let problem = registryProblem(request, on: host, env) {
       return env.resolve(pid, .docker(problem), cause: cause)
@@ -95,7 +97,12 @@ enum DockerDaemon {
     _ effects: [DockerEffect], on host: String, cause: EventID, _ env: inout some DockerEnvironment
   ) {
     for effect in effects {
+      // A signal can end its container at once, and a start can fail.
+      let isStart: Bool = if case .start = effect { true } else { false }
+      if !isStart { record(effect, on: host, &env) }
+      defer { if isStart { record(effect, on: host, &env) } }
       switch effect {
+      case .record: break
       case .populateVolumes(let container): populateVolumes(of: container, on: host, &env)
       case .makeVolume(let volume):
         env.files[World.disk(of: host), volume.mountpoint] = .node(.folder)

@@ -10,7 +10,7 @@ package enum BuildRequest: Sendable {
   /// Fetches the layers that a build begins with.
   case fetch(String)
   /// Keeps the steps that a build has done.
-  case keep(DockerImage)
+  case keep(DockerImage, steps: [BuildStep] = [])
   case prune
 }
 
@@ -31,7 +31,8 @@ extension DockerEngine {
       effects.append(
         .wake(.fetched(name, pid: pid), after: Milliseconds(600 + found.size / 40_000)))
       return nil
-    case .keep(let image):
+    case .keep(let image, let finished):
+      if !finished.isEmpty { effects.append(.record(.stageBuilt(finished))) }
       func keys(_ image: DockerImage) -> [String] {
         image.layers.map { $0.cacheKey.isEmpty ? $0.digest : $0.cacheKey }
       }

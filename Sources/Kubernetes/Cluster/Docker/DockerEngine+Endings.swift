@@ -48,6 +48,8 @@ extension DockerEngine {
     let container = containers[place]
     guard container.isRunning || container.state == .restarting else { return }
     let isRestart = container.delay == -1
+    effects += container.recording(
+      .containerExited(container.name, exitCode: status, isOutOfMemory: isOutOfMemory))
     containers[place].exitCode = status
     containers[place].isOutOfMemory = isOutOfMemory
     containers[place].finishedAt = now
@@ -117,6 +119,7 @@ extension DockerEngine {
       effects.append(.disconnect(container, endpoint))
     }
     effects.append(.remove(container: id))
+    effects += container.recording(.containerRemoved(container.name))
     guard removesVolumes else { return }
     let unused = volumes.filter { volume in
       volume.isAnonymous && container.mounts.contains { $0.source == volume.name }

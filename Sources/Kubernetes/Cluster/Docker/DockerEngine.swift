@@ -24,6 +24,8 @@ enum DockerEffect: Sendable {
   case removeNetwork(DockerNetwork)
   /// An image goes to a registry, from which everybody can pull it.
   case push(DockerImage, reference: String)
+  /// A change that needs no action, for the journal.
+  case record(DockerOccurrence)
 }
 
 /// A moment for which an engine has set its clock.

@@ -8,7 +8,7 @@ import Store
 ///
 /// A call into the runtime can report a container's exit back to dockerd before it returns, so Docker's
 /// state is reached through the environment and is never held across such a call.
-protocol DockerEnvironment {
+protocol DockerEnvironment: OccurrenceRecorder {
   var docker: DockerState { get set }
   var registry: ImageRegistry { get set }
   var files: Disks { get set }

@@ -115,7 +115,13 @@ extension DockerEngine {
     let kept =
       output.utf8.count > 4096 ? String(output.unicodeScalars.prefix(4096)) + "..." : output
     let check = DockerHealth.Check(start: start, end: now, status: status, output: kept)
+    let before = containers[place].health?.status
     containers[place].health?.take(check, rule, startedAt: began)
+    if let health = containers[place].health, status != 0 || health.status != before {
+      let name: String = containers[place].name
+      effects.append(
+        .record(.healthChecked(name, hasPassed: status == 0, status: "\(health.status)")))
+    }
     let pause = rule.pause(containers[place].health, at: now, startedAt: began)
     effects.append(.wake(.check(container: id, startedAt: began), after: pause))
   }

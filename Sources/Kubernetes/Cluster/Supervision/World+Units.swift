@@ -15,7 +15,12 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
 
   mutating func log(_ change: UnitLog.Change, of component: Component) {
     guard let (unit, host) = UnitStatus.unit(of: component, self) else { return }
+    let count: Int = unitLog.entries.count
     unitLog.note(UnitLog.Entry(host: host, unit: unit.name, at: now, change: change))
+    if unitLog.entries.count > count {
+      let exitCode: Int32? = if case .ended(let code) = change { code } else { nil }
+      record(.service(unit.name, host: host, isRunning: change == .started, exitCode: exitCode))
+    }
     if network != nil { setPorts(of: unit, on: host, open: change == .started) }
   }
 

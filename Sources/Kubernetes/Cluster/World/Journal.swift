@@ -38,6 +38,11 @@ package struct Journal: Sendable {
   /// By event number: the number of its cause; 0 where it has none or is still to come.
   private var causes = PagedArray<UInt32>()
 
+  /// In order. Those of forgotten events are dropped with them.
+  package private(set) var occurrences: PagedArray<JournaledOccurrence> = PagedArray()
+  /// True from the start of an event until its entry is appended.
+  var isDuringEvent: Bool = false
+
   package init(generationSize: Int = 500_000) { self.generationSize = generationSize }
 
   /// How many events have happened.
@@ -49,7 +54,11 @@ package struct Journal: Sendable {
       firstNumber += older.count
       older = newer
       newer = PagedArray()
+      var kept: PagedArray<JournaledOccurrence> = PagedArray()
+      for item in occurrences where item.eventCount >= firstNumber { kept.append(item) }
+      occurrences = kept
     }
+    isDuringEvent = false
     let id = Int(entry.id.number)
     while places.count <= id {
       places.append(-1)
@@ -58,6 +67,11 @@ package struct Journal: Sendable {
     places[id] = Int32(count)
     if let cause = entry.cause { causes[id] = UInt32(cause.number) }
     newer.append(consume entry)
+  }
+
+  mutating func record(_ occurrence: Occurrence) {
+    occurrences.append(
+      JournaledOccurrence(eventCount: count, isDuringEvent: isDuringEvent, occurrence: occurrence))
   }
 
   /// The n-th event that happened, from 0; nil when it is forgotten or yet to come.

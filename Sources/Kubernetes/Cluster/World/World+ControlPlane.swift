@@ -197,7 +197,8 @@ extension World: ControlPlaneEnvironment {
     } else {
       controlPlane?.proxies.removeAll { $0 == node }
     }
-    if network != nil { runProxy(isUp, on: node) }
+    if network == nil { return record(.proxy(host: node, isRunning: isUp)) }
+    runProxy(isUp, on: node)
   }
 
   func systemContainer(

@@ -33,7 +33,8 @@ extension World {
         .fabric(signal), afterMicroseconds: delay, cause: cause, background: signal.isDeadline)
     }
     for frame in out.frames { network?.frames.append(frame) }
-    if !out.drops.isEmpty { network?.drops += out.drops }
+    if !out.drops.isEmpty, network?.isObserved == true { network?.drops += out.drops }
+    for drop in out.drops { record(.packetDropped(drop)) }
     if network?.firstServer == nil { network?.firstServer = out.served.first }
     for question in out.questions { serve(question, cause: cause) }
     for id in out.exits { finishExchange(id.number, cause: cause) }

@@ -28,6 +28,7 @@ extension World {
   /// Starts or stops a node's kube-proxy.
   mutating func runProxy(_ isUp: Bool, on host: String) {
     tellOfServices()
+    record(.proxy(host: host, isRunning: isUp))
     change(cause: nil) { fabric, now, out in
       guard let machine = fabric.machine(named: host) else { return }
       fabric.within(now, &out) { fabric in

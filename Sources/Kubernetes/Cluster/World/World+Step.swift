@@ -15,6 +15,7 @@ extension World {
     guard let event = queue.next() else { return false }
     let before = api.store.revision
     var effects = Effects(now: now, event: event.id)
+    journal.isDuringEvent = true
     handle(event, &effects)
     journal.append(
       JournalEntry(

@@ -33,6 +33,8 @@ struct BuildPosition {
   /// The number of the current step, and of all steps that the progress display shows.
   var number: Int = 0
   let total: Int
+  /// The finished steps that make layers.
+  var steps: [BuildStep] = []
 
   func title(_ text: String) -> String {
     let padding = String(repeating: " ", count: max(0, String(total).count - String(number).count))

@@ -46,7 +46,10 @@ extension Builder {
     }
     try docker.system.spend(bytes: layer.createdBy.utf8.count)
     if usesCache(in: position.stage), var old = cached(layer.cacheKey) {
-      if step.changesFiles { progress.cached(title, &docker) }
+      if step.changesFiles {
+        progress.cached(title, &docker)
+        position.steps.append(BuildStep(Self.title(of: step, position.state), isCached: true))
+      }
       old.author = layer.author
       return position.add(old)
     }
@@ -59,6 +62,7 @@ extension Builder {
     }
     layer.size = DockerLayer.size(of: layer.files)
     progress.step(title, output: output, since: began, &docker)
+    position.steps.append(BuildStep(Self.title(of: step, position.state), isCached: false))
     position.add(layer)
   }
 

@@ -154,12 +154,12 @@ struct Builder {
       let before = position.image
       do throws(Halt) { try run(step, &position, &docker) } catch {
         // The steps before a failing one stay cached.
-        if case .exit = error { _ = try docker.ask(.build(.keep(before))) }
+        if case .exit = error { _ = try docker.ask(.build(.keep(before, steps: position.steps))) }
         throw error
       }
       docker.system.keep(FinishedStep(builder: self, position: position), ofPartFrom: start)
     }
-    _ = try docker.ask(.build(.keep(position.image)))
+    _ = try docker.ask(.build(.keep(position.image, steps: position.steps)))
     stages[index].result = position
     cache.append(position.image)
   }

@@ -112,6 +112,11 @@ package struct Console: Sendable {
   var saved: [String: String] = [:]
   /// True when the learner has moved to an event, forward or back, and done nothing since.
   private(set) var isAtEvent = false
+  var changeCursor: Shared<ChangeCursor>?
+  /// `changes` and `rewind` do not go back beyond this point.
+  var earliestChange: TimelinePosition = TimelinePosition(events: 0, injections: 0)
+  /// True once `step` or `back` has pointed to `forward` and `rewind`.
+  package var hasSuggestedChanges: Bool = false
   /// The maps as they were last seen.
   var glances: [Glance] = []
   /// True when each hop of a trace also shows the packet's bytes.
@@ -199,12 +204,15 @@ package struct Console: Sendable {
       if verb.isFilterable(words), let end = line.firstIndex(where: { "|>".contains($0) }) {
         return pass(verb, self.words(of: line[..<end]), on: String(line[end...]))
       }
-      if !verb.onlyLooks { isAtEvent = ["step", "back", "goto"].contains(verb.names[0]) }
+      if !verb.onlyLooks {
+        isAtEvent = verb is MoveByChangesVerb || ["step", "back", "goto"].contains(verb.names[0])
+      }
       var outcome = outcome(of: verb, Array(words.dropFirst()))
       outcome.out = aloud(outcome.out)
       if isTerminal, verb is WhyVerb, outcome.exit == 0 {
         outcome.out = recollection.marked(outcome.out, of: line, with: changeMark)
       }
+      if verb is StepVerb || verb is BackVerb, outcome.exit == 0 { suggestChanges() }
       say(laidOut(outcome))
       takeLeft()
     } else if isStill || isTerminal && recollection.knows(line) {

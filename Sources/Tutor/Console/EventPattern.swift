@@ -19,9 +19,26 @@ package struct EventPattern: Hashable, Sendable {
   /// A part of the sentence that the actor notes in English.
   package var note: String?
 
+  /// A visible change. With it, `actor`, `kind` and `name` are those of that change.
+  package var change: VisibleChange.Kind?
+
   package init() {}
 
+  package func matches(_ change: VisibleChange, _ world: World) -> Bool {
+    if let wanted = self.change, wanted != change.kind { return false }
+    if let actor, change.actor != actor, !change.actor.hasPrefix(actor + "@") { return false }
+    if let kind {
+      guard let own = change.subject.objectKind, world.api.type(own).resource.isCalled(kind) else {
+        return false
+      }
+    }
+    return name.map(change.subject.name.isLike) ?? true
+  }
+
   package func matches(_ entry: JournalEntry, _ world: World) -> Bool {
+    if change != nil {
+      return ChangeReader(world).changes(in: entry).contains { matches($0, world) }
+    }
     if let actor, !Narrator.actors(of: entry).contains(actor) { return false }
     if let note, !entry.notes.contains(where: { $0.text.english.contains(note) }) { return false }
     guard deed != nil || kind != nil || name != nil || path != nil else { return true }

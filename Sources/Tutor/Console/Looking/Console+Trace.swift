@@ -9,9 +9,11 @@ extension Console {
   mutating func walk(_ words: [String]) -> Bool {
     guard let walk = traceWalk else { return false }
     switch words.first {
-    case nil, "next", "n", "step", "s": return move(1, Array(words.dropFirst()))
-    case "back", "b": return move(-1, Array(words.dropFirst()))
+    case nil, "next", "n", "step", "s", "forward": return move(1, Array(words.dropFirst()))
+    case "back", "b", "rewind": return move(-1, Array(words.dropFirst()))
     case "finish", "continue", "c": return move(walk.count, [])
+    case "changes" where words.count == 1:
+      say(Outcome(out: walk.list([], language).rows.map { $0 + "\n" }.joined()))
     case "why" where words.count == 1: say(laidOut(Outcome(out: reasons(of: walk))))
     case "map" where words.count == 1, "where" where words.count == 1:
       say(Outcome(out: walk.map(language, isAccessible: isAccessible, columns: columns)))
@@ -36,8 +38,11 @@ extension Console {
 
   private var traceHelp: String {
     let rows = [
-      (Text("Enter, step", "回车、step")[language], Text("go to the packet's next hop", "数据包前进一步")),
-      ("back", Text("go back one hop", "后退一步")),
+      (
+        Text("Enter, forward", "回车、forward")[language],
+        Text("go to the packet's next hop", "数据包前进一步")
+      ),
+      ("rewind", Text("go back one hop", "后退一步")),
       ("why", Text("explain why the packet is here", "数据包为什么到了这里")),
       ("map", Text("show the whole path", "完整的路径")),
       ("on HOST …", Text("inspect a machine as of this hop", "查看某台机器在这一步的状态")),

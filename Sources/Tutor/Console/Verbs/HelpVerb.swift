@@ -16,7 +16,8 @@ struct HelpVerb: ConsoleVerb {
     ("view", ViewHelp.summary),
     ("why", Text("explain what caused a change, as in why pod/web", "说明原因，例如 why pod/web")),
     ("undo", Text("undo the last command that changed something", "撤销最近一行有改动的命令")),
-    ("back, step", Text("rewind or advance by one event", "后退一个事件，前进一个事件")),
+    ("changes", ChangesVerb().summary),
+    ("rewind, forward", Text("go back or advance by one change", "后退或前进一个变化")),
     (
       "basics",
       Text("introduce pods, nodes, ReplicaSets and Services", "一分钟了解 Pod、节点、ReplicaSet 和 Service")

@@ -27,6 +27,7 @@ extension ConsoleVerb {
 /// The verbs of the debugger, by what they are about: time, places in time, stops, looking.
 package enum Verbs {
   package static let all: [any ConsoleVerb] = [
+    ChangesVerb(), MoveByChangesVerb.forward, MoveByChangesVerb.rewind,
     StepVerb(), BackVerb(), FinishVerb(), ContinueVerb(), GotoVerb(), MarkVerb(), BranchesVerb(),
     BranchVerb(), UndoVerb(), RedoVerb(), BreakVerb(), WatchVerb(), UnbreakVerb(), WhyVerb(),
     DiffVerb(), WhereVerb(), InspectVerb(), MapVerb(), StopVerb(), StartVerb(), CrashVerb(),

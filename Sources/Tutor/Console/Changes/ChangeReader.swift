@@ -1,0 +1,109 @@
+import Cluster
+import Resources
+import Simulation
+import Typography
+
+/// Derives visible changes from a world's journal. It reads only what the journal and the store's
+/// history have kept, so the world does no extra work for it.
+package struct ChangeReader {
+  let world: World
+
+  package init(_ world: World) { self.world = world }
+
+  /// The changes that one event made, in order. Packets need the events before them: see `PacketReader`.
+  package func changes(in entry: JournalEntry) -> [VisibleChange] {
+    guard let number = world.journal.number(of: entry.id) else { return [] }
+    return changes(in: entry, number: number)
+  }
+
+  /// - Parameter number: the entry's index in the journal.
+  func changes(in entry: JournalEntry, number: Int) -> [VisibleChange] {
+    var found: [VisibleChange] = rejection(in: entry)
+    for revision in entry.revisions {
+      guard let write = world.api.store.change(revision) else { continue }
+      let objects: ObjectChanges = ObjectChanges(write, entry, self)
+      for var change in objects.all {
+        change.revision = revision
+        found.append(change)
+      }
+    }
+    found += occurrences(after: number, duringEvent: true).flatMap(Self.changes)
+    for index in found.indices { (found[index].at, found[index].event) = (entry.at, entry.id) }
+    return found
+  }
+
+  /// The occurrences that followed a number of events: in the next event, or before it.
+  func occurrences(after count: Int, duringEvent: Bool) -> [Occurrence] {
+    let all: PagedArray<JournaledOccurrence> = world.journal.occurrences
+    var (low, high): (Int, Int) = (0, all.count)
+    while low < high {
+      let middle: Int = (low + high) / 2
+      if all[middle].eventCount < count { low = middle + 1 } else { high = middle }
+    }
+    guard low < all.count, all[low].eventCount == count else { return [] }
+    return all[low...].prefix { $0.eventCount == count }
+      .filter { $0.isDuringEvent == duringEvent }.map(\.occurrence)
+  }
+
+  /// The program or controller whose request made a write.
+  func actor(of entry: JournalEntry) -> String {
+    guard case .request(let request, _) = entry.signal.body else {
+      if case .resume(let pid) = entry.signal.body { return program(pid) }
+      return "kube-apiserver"
+    }
+    if case .process(let pid) = request.client { return program(pid) }
+    // A reconciliation sends its requests from one event.
+    if let cause = entry.cause, case .wake(_, .work(let name))? = world.journal[cause]?.signal.body
+    {
+      return String(name.name.prefix { $0 != " " })
+    }
+    return request.client.title(world)
+  }
+
+  /// The API client in a command line, which may start with a loop, `sudo` or `ssh`.
+  private func program(_ pid: Int) -> String {
+    let words: [Substring] = (world.process(pid)?.line ?? "").split { " \n;|(\"'".contains($0) }
+    let clients: [Substring] = ["kubectl", "k", "kubeadm", "minikube", "gcloud", "etcdctl", "curl"]
+    let name: Substring = words.first(where: clients.contains) ?? words.first ?? "a script"
+    return name == "k" ? "kubectl" : String(name)
+  }
+
+  /// A typed command's request that the API server refused.
+  private func rejection(in entry: JournalEntry) -> [VisibleChange] {
+    guard case .response(let response, .process(let pid), _) = entry.signal.body,
+      let failure = response.failure, [401, 403, 422, 429].contains(failure.code),
+      case .request(let request, _)? = entry.cause.flatMap({ world.journal[$0] })?.signal.body,
+      request.path.isEmpty
+    else { return [] }
+    let (client, message): (String, String) = (program(pid), failure.message.oneLine)
+    return [
+      VisibleChange(
+        .rejected, Text(name: "kube-apiserver"),
+        Text("rejects a request from \(client): \(message)", "拒绝了 \(client) 的请求：\(message)"),
+        .object(kind: request.kind, ObjectKey(request.namespace, request.name)))
+    ]
+  }
+
+  /// The nodes whose kube-proxy was not running when an event happened.
+  func stoppedProxies(at entry: JournalEntry) -> [String] {
+    let number: Int = world.journal.number(of: entry.id) ?? 0
+    var stopped: [String] = []
+    for item in world.journal.occurrences where item.eventCount <= number {
+      switch item.occurrence {
+      case .proxy(let host, let isRunning), .service("kube-proxy", let host, let isRunning, _):
+        stopped.removeAll { $0 == host }
+        if !isRunning { stopped.append(host) }
+      default: continue
+      }
+    }
+    return stopped
+  }
+}
+
+extension String {
+  /// A component's message, short enough for a sentence.
+  var oneLine: String {
+    let line: String = split(whereSeparator: \.isNewline).joined(separator: " ")
+    return (line.hasSuffix(".") ? String(line.dropLast()) : line).truncated(to: 150)
+  }
+}

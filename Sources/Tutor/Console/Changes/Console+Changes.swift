@@ -1,0 +1,229 @@
+import Cluster
+import Resources
+import Simulation
+import Typography
+
+/// The stop that `forward` or `rewind` has moved to.
+struct ChangeCursor: Sendable {
+  var log: ChangeLog
+  /// The number of changes that have happened.
+  var count: Int
+  /// Where the move ended. The count is stale at any other point in time.
+  var place: TimelinePosition
+  let start: TimelinePosition
+}
+
+// Moves through time by visible changes, and describes them.
+extension Console {
+  /// The visible changes of this branch, and how many of them have happened.
+  package var changes: (log: ChangeLog, count: Int) {
+    let cursor: ChangeCursor = currentCursor
+    return (cursor.log, cursor.count)
+  }
+
+  /// The change that `forward` or `rewind` stopped at; nil once time has moved in another way.
+  package var shownChange: VisibleChange? {
+    guard let cursor = changeCursor?.wrappedValue, cursor.place == timeline.place, cursor.count > 0,
+      cursor.log.isCurrent(for: timeline)
+    else { return nil }
+    return cursor.log.changes[cursor.count - 1]
+  }
+
+  private var currentCursor: ChangeCursor {
+    let start: TimelinePosition = max(
+      earliestChange, TimelinePosition(events: timeline.start, injections: 0))
+    let here: TimelinePosition = timeline.place
+    if var cursor = changeCursor?.wrappedValue, cursor.start == start,
+      cursor.log.isCurrent(for: timeline)
+    {
+      if cursor.place != here { (cursor.count, cursor.place) = (cursor.log.count(at: here), here) }
+      return cursor
+    }
+    let log: ChangeLog = ChangeLog(timeline, from: min(start, timeline.branch.tip))
+    return ChangeCursor(log: log, count: log.count(at: here), place: here, start: start)
+  }
+
+  /// Hides what has happened so far from `changes` and `rewind`, as when a lesson's step begins.
+  package mutating func beginChanges() {
+    earliestChange = timeline.place
+    changeCursor = nil
+  }
+
+  /// Moves by a number of changes, back if it is negative, and describes the stop.
+  mutating func move(byChanges distance: Int) -> Outcome {
+    var cursor: ChangeCursor = currentCursor
+    while cursor.count + distance > cursor.log.changes.count, cursor.log.extend() {}
+    let target: Int = min(max(0, cursor.count + distance), cursor.log.changes.count)
+    let isShort: Bool = target != cursor.count + distance
+    let minutes: Int64 = ChangeLog.horizon.count / 60_000
+    let limit: Text =
+      distance > 0
+      ? Text(
+        "No more changes are coming in the next \(minutes) minutes.", "接下来的 \(minutes) 分钟内不会再有变化。")
+      : Text("There are no earlier changes.", "没有更早的变化了。")
+    defer { changeCursor = Shared(wrappedValue: cursor) }
+    guard target != cursor.count else { return .refused(limit[language], exit: 1) }
+    let stop: TimelinePosition = cursor.log.stops[target]
+    // A read-only line can add an injection at the tip, which is no reason to stay in the past.
+    let isTip: Bool =
+      target == cursor.log.changes.count && stop.events == timeline.branch.tip.events
+    timeline.go(to: isTip ? timeline.branch.tip : stop)
+    (cursor.count, cursor.place) = (target, timeline.place)
+    shownEvent = world.journal.last?.id
+    return Outcome(out: page(at: cursor), err: isShort ? limit[language] + "\n" : "")
+  }
+
+  /// The same text for a stop, from whichever side it is reached.
+  private func page(at cursor: ChangeCursor) -> String {
+    let (log, count): (ChangeLog, Int) = (cursor.log, cursor.count)
+    var text: String = ""
+    if count > 0, let command = log.command(ofChange: count - 1) {
+      let change: VisibleChange = log.changes[count - 1]
+      text += row(change, number: count - command.changes.lowerBound, since: command.at)
+      text += picture(of: change.subject)
+      if let cause = cause(of: change, in: log.world) {
+        text += labeled(Text("Cause: ", "起因："), cause)
+      }
+    } else {
+      text += Text("Nothing has changed yet.\n", "还没有任何变化。\n")[language]
+      text += picture(of: log.changes[0].subject)
+    }
+    // A change that has not happened yet is not given away.
+    guard count < log.changes.count, log.changes[count].place <= timeline.branch.tip,
+      let next = log.command(ofChange: count)
+    else { return text }
+    let isNewCommand: Bool = next.changes.lowerBound == count && !next.line.isEmpty
+    return text
+      + labeled(
+        Text("Next:  ", "下一步："),
+        isNewCommand ? "$ " + next.line.oneLine : log.changes[count].text[language])
+  }
+
+  private func labeled(_ label: Text, _ text: String) -> String {
+    prose(text, behind: "  " + label[language])
+  }
+
+  /// Output that is not a terminal's keeps each sentence on one line.
+  private func prose(_ text: String, behind head: String) -> String {
+    guard isTerminal else { return head + text + "\n" }
+    let indent: String = String(repeating: " ", count: head.displayWidth)
+    return text.wrapped(width: columns, indent: head, continuation: indent).map { $0 + "\n" }
+      .joined()
+  }
+
+  /// `  3.   +50s  node-lifecycle-controller marks node-2 NotReady`.
+  func row(_ change: VisibleChange, number: Int, since start: Instant, isMarked: Bool = false)
+    -> String
+  {
+    let time: String = Self.elapsed(from: start, to: change.at)
+    let head: String =
+      isAccessible
+      ? (isMarked ? Text("Current: ", "当前：")[language] : "") + "\(number). \(time), "
+      : (isMarked ? "»" : " ") + "\(number).".padded(to: 4, alignment: .right) + " "
+        + time.padded(to: 6, alignment: .right) + "  "
+    return prose(change.text[language], behind: head)
+  }
+
+  /// `+0.4s`, `+50s`, `+5m50s`.
+  package static func elapsed(from start: Instant, to end: Instant) -> String {
+    let tenths: Int64 = max(0, end.microseconds - start.microseconds) / 100_000
+    let seconds: Int64 = tenths / 10
+    if seconds < 10 { return "+\(seconds).\(tenths % 10)s" }
+    if seconds < 120 { return "+\(seconds)s" }
+    return "+\(seconds / 60)m" + (seconds % 60 == 0 ? "" : "\(seconds % 60)s")
+  }
+
+  package func picture(of subject: VisibleChange.Subject) -> String {
+    ChangePicture(world: world, language: language)
+      .text(of: subject, columns: columns, isAccessible: isAccessible)
+  }
+
+  /// The nearest cause of a change: a controller's reason, an earlier change, or the typed line.
+  package func cause(of change: VisibleChange, in world: World) -> String? {
+    let reader: ChangeReader = ChangeReader(world)
+    guard var entry = change.event.flatMap({ world.journal[$0] }) else { return nil }
+    if change.kind == .packet || change.kind == .dropped { return nil }
+    if let first = reader.changes(in: entry).first,
+      [.ruleAdded, .ruleRemoved].contains(change.kind)
+    {
+      return first.sentence[language]
+    }
+    // A periodic timer's chain of causes is as long as the world is old.
+    for _ in 0..<40 {
+      if case .resume(let pid) = entry.signal.body, let process = world.process(pid),
+        process.role == .typed
+      {
+        return "$ " + process.line.oneLine
+      }
+      guard let next = entry.cause.flatMap({ world.journal[$0] }) else { return nil }
+      entry = next
+      if let note = entry.notes.first,
+        change.kind != .bound || change.subject.objectKind != Catalog.pods
+      {
+        return note.text[language]
+      }
+      if let earlier = reader.changes(in: entry).last(where: {
+        $0.kind != .ruleAdded && $0.kind != .ruleRemoved
+      }) {
+        return earlier.sentence[language]
+      }
+    }
+    return nil
+  }
+
+  // MARK: The list
+
+  /// The last command that was not read-only, or in the past the one that is under way.
+  package func lastCommand(in log: ChangeLog, count: Int) -> ChangeLog.Command? {
+    if timeline.isInPast, count < log.changes.count, shownChange != nil || count == 0 {
+      let isBetween: Bool = log.command(ofChange: count)?.changes.lowerBound == count
+      return log.command(ofChange: isBetween ? count : count - 1)
+    }
+    var past: Timeline = timeline
+    for command in log.commands.reversed() where command.before < timeline.place {
+      guard command.changes.isEmpty, case .line(let line, let context)? = command.injection else {
+        return command
+      }
+      past.go(to: command.before)
+      if !onlyLooked(line, context, in: past.world) { return command }
+    }
+    return nil
+  }
+
+  mutating func listChanges() -> Outcome {
+    let cursor: ChangeCursor = currentCursor
+    changeCursor = Shared(wrappedValue: cursor)
+    let log: ChangeLog = cursor.log
+    guard let command = lastCommand(in: log, count: cursor.count),
+      !command.line.isEmpty || !command.changes.isEmpty
+    else {
+      return Outcome(
+        out: Text("No command has changed anything yet.\n", "还没有命令带来任何变化。\n")[language])
+    }
+    var text: String = command.line.isEmpty ? "" : "$ " + command.line.oneLine + "\n"
+    let shown: [Int] = command.changes.filter { log.changes[$0].place <= timeline.branch.tip }
+    let isRewound: Bool = cursor.count <= shown.last ?? -1
+    for index in shown {
+      text += row(
+        log.changes[index], number: index - command.changes.lowerBound + 1, since: command.at,
+        isMarked: isRewound && index == cursor.count - 1)
+    }
+    if shown.isEmpty {
+      let none: Text = Text(
+        "No visible changes. Type forward to wait for the next one.",
+        "没有可见的变化。输入 forward 可等待下一个变化。")
+      text += prose(none[language], behind: "")
+    }
+    return Outcome(out: text)
+  }
+
+  /// Points from `step` and `back` to the commands that skip heartbeats, once in a session.
+  mutating func suggestChanges() {
+    guard !hasSuggestedChanges else { return }
+    hasSuggestedChanges = true
+    let text: Text = Text(
+      "(step and back move by internal events. forward and rewind move by visible changes, and changes lists them.)\n",
+      "（step 和 back 按内部事件移动。forward 和 rewind 按可见的变化移动，changes 可列出这些变化。）\n")
+    say(laidOut(Outcome(err: text[language])))
+  }
+}

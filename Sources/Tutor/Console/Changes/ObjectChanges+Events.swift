@@ -1,0 +1,65 @@
+import Cluster
+import Resources
+
+// Kubernetes Events that tell of something that no object's spec or status shows.
+extension ObjectChanges {
+  /// Warnings that repeat a change of status.
+  private static let redundantWarnings: [String] = [
+    "BackOff", "Evicted", "Failed", "FailedScheduling", "NodeNotReady",
+  ]
+  private static let notableEvents: [String] = [
+    "DeletingLoadBalancer", "EnsuringLoadBalancer", "ExternalProvisioning", "Provisioning",
+    "UpdatedLoadBalancer", "WaitForFirstConsumer", "WaitForPodScheduled",
+  ]
+
+  var events: [VisibleChange] {
+    guard let event = (write.new as? Object<ClusterEvent>)?.body else { return [] }
+    let (reason, object): (String, ObjectReference) = (event.reason, event.involvedObject)
+    let isWarning: Bool = event.type == "Warning" && !Self.redundantWarnings.contains(reason)
+    let isProbeKill: Bool = reason == "Killing" && event.message.contains(" probe")
+    guard isWarning || isProbeKill || reason == "Pulling" || Self.notableEvents.contains(reason),
+      let kind = reader.world.api.types.firstIndex(where: { $0.resource.kind == object.kind })
+    else { return [] }
+    let key: ObjectKey = ObjectKey(object.namespace, object.name)
+    let name: Text = Self.name(object.kind, key)
+    let message: String = event.message.oneLine
+    let source: String = event.source.component
+    let actor: String = source.isEmpty || source == "kubelet" ? self.actor : source
+    func change(_ what: VisibleChange.Kind, _ english: String, _ chinese: String) -> [VisibleChange]
+    {
+      // The pods of one controller differ only in their suffix.
+      let group: String =
+        kind == Catalog.pods ? key.name.split(separator: "-").dropLast().joined() : ""
+      return [
+        VisibleChange(
+          what, Text(name: actor), Text(english, chinese), .object(kind: kind, key),
+          key: (group.isEmpty ? key.name : group) + reason + Self.probe(in: message).english)
+      ]
+    }
+    let probe: Text = Self.probe(in: message)
+    if reason == "Unhealthy" {
+      return change(
+        .probeFailed, "runs the \(probe.english) probe of \(name.english), and it fails",
+        "对 \(name.chinese) 执行\(probe.chinese)探针，探测失败")
+    }
+    if isProbeKill {
+      return change(
+        .killing, "kills the container of \(name.english), which failed its \(probe.english) probe",
+        "终止 \(name.chinese) 的容器，因为\(probe.chinese)探针失败")
+    }
+    if reason == "Pulling" {
+      let image: Substring = message.split(separator: "\"").last ?? ""
+      return change(
+        .pulling, "pulls \(image) for \(name.english)", "为 \(name.chinese) 拉取镜像 \(image)")
+    }
+    return change(
+      isWarning ? .warning : .event, "reports \(reason) for \(name.english): \(message)",
+      "报告 \(name.chinese) 的 \(reason) 事件：\(message)")
+  }
+
+  private static func probe(in message: String) -> Text {
+    let start: String = message.prefix(120).lowercased()
+    let kinds: [Text] = [Text("liveness", "存活"), Text("readiness", "就绪"), Text("startup", "启动")]
+    return kinds.first { start.contains($0.english + " probe") } ?? Text("", "")
+  }
+}

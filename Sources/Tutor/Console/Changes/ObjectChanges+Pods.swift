@@ -1,0 +1,133 @@
+import Cluster
+import Resources
+
+// The life of a pod, as its spec and status show it.
+extension ObjectChanges {
+  func pod(_ old: Object<Pod>, _ new: Object<Pod>) -> [VisibleChange] {
+    let (english, chinese): (String, String) = (name.english, name.chinese)
+    var found: [VisibleChange] = scheduling(old, new)
+    let earlier: [ContainerStatus] = old.status.initContainerStatuses + old.status.containerStatuses
+    let statuses: [ContainerStatus] =
+      new.status.initContainerStatuses + new.status.containerStatuses
+    for status in statuses {
+      let title: Text =
+        statuses.count == 1
+        ? Text("the container of \(english)", "\(chinese) 的容器")
+        : Text("container \(status.name) of \(english)", "\(chinese) 的容器 \(status.name) ")
+      found += container(
+        earlier.first { $0.name == status.name } ?? ContainerStatus(), status, title,
+        isTerminating: new.metadata.isBeingDeleted)
+    }
+    // A pod that is being deleted always stops, and its endpoint is already gone.
+    guard !new.metadata.isBeingDeleted else { return found }
+    let phase: String = new.status.phase
+    if phase != old.status.phase, phase == "Succeeded" || phase == "Failed" {
+      let message: String = new.status.message.oneLine
+      return found + [
+        new.status.reason == "Evicted"
+          ? change(.evicted, "evicts \(english): \(message)", "驱逐 \(chinese)：\(message)")
+          : change(.completed, "marks \(english) \(phase)", "将 \(chinese) 标记为 \(phase)")
+      ]
+    }
+    if old.isMarkedReady != new.isMarkedReady {
+      found.append(
+        new.isMarkedReady
+          ? change(.ready, "marks \(english) ready", "将 \(chinese) 标记为就绪")
+          : change(.notReady, "marks \(english) not ready", "将 \(chinese) 标记为未就绪"))
+    }
+    return found
+  }
+
+  /// A pod's deletion by the Eviction API, for a taint, or to make room; nil for any other deletion.
+  var eviction: VisibleChange? {
+    guard let pod = write.new as? Object<Pod>, case .request(let request, _) = entry.signal.body
+    else { return nil }
+    let node: String = pod.spec.nodeName
+    if request.client == .scheduler {
+      return change(
+        .evicted, "preempts \(name.english) on \(node)", "抢占 \(node) 上的 \(name.chinese)")
+    }
+    guard request.subresource == "eviction" || actor == ControllerName.taintEviction.name else {
+      return nil
+    }
+    return change(.evicted, "evicts \(name.english) from \(node)", "从 \(node) 驱逐 \(name.chinese)")
+  }
+
+  private func scheduling(_ old: Object<Pod>, _ new: Object<Pod>) -> [VisibleChange] {
+    let node: String = new.spec.nodeName
+    if node != old.spec.nodeName {
+      let pod: String = new.namespace == "default" ? new.name : new.key.text
+      return [change(.bound, "binds \(pod) to \(node)", "将 \(pod) 绑定到 \(node)")]
+    }
+    func reason(_ pod: Object<Pod>) -> String? {
+      pod.status.conditions.first { $0.type == "PodScheduled" && $0.status == "False" }?.message
+    }
+    guard let message = reason(new), message != reason(old) else { return [] }
+    let cause: String = String(message.split(separator: " preemption:").first ?? "").oneLine
+    return [
+      change(
+        .unschedulable, "finds no node for \(name.english): \(cause)",
+        "无法为 \(name.chinese) 找到节点：\(cause)")
+    ]
+  }
+
+  private func container(
+    _ old: ContainerStatus, _ new: ContainerStatus, _ title: Text, isTerminating: Bool
+  ) -> [VisibleChange] {
+    let (english, chinese): (String, String) = (title.english, title.chinese)
+    let last: String = chinese.trimmed
+    var found: [VisibleChange] = []
+    // One status can report both an exit and the restart after it.
+    let seen: [ContainerTerminated?] = [old.state.terminated, old.lastState.terminated]
+    func exit(_ end: ContainerTerminated?) {
+      guard let end, !seen.contains(end), !isTerminating || end.exitCode == 137 else { return }
+      let reason: String = ["Error", "Completed"].contains(end.reason) ? "" : end.reason
+      found.append(
+        change(
+          .exited,
+          "reports that \(english) exited with code \(end.exitCode)"
+            + (reason.isEmpty ? "" : " (\(reason))"),
+          "报告 \(chinese)已退出，退出码为 \(end.exitCode)" + (reason.isEmpty ? "" : "（\(reason)）")))
+    }
+    exit(new.lastState.terminated)
+    let count: Int32 = new.restartCount
+    if count > old.restartCount {
+      found.append(
+        change(.restarted, "restarts \(english) (restart \(count))", "重启 \(last)（第 \(count) 次）"))
+    } else if new.state.running != nil, old.state.running == nil {
+      found.append(change(.started, "starts \(english)", "启动 \(last)"))
+    }
+    exit(new.state.terminated)
+    guard let waiting = new.state.waiting, waiting.reason != old.state.waiting?.reason else {
+      return found
+    }
+    switch waiting.reason {
+    case "ContainerCreating", "PodInitializing": break
+    case "CrashLoopBackOff":
+      found.append(
+        change(
+          .backOff, "waits before restarting \(english) (CrashLoopBackOff)",
+          "暂缓重启 \(last)（CrashLoopBackOff）"))
+    case "ImagePullBackOff":
+      found.append(
+        change(
+          .backOff, "waits before pulling \(new.image) again for \(name.english)",
+          "暂缓为 \(name.chinese) 重新拉取 \(new.image)"))
+    case "ErrImagePull":
+      found.append(
+        change(
+          .waiting, "can't pull \(new.image) for \(name.english) (ErrImagePull)",
+          "无法为 \(name.chinese) 拉取 \(new.image)（ErrImagePull）"))
+    default:
+      let reason: String = waiting.message.isEmpty ? waiting.reason : waiting.message.oneLine
+      found.append(change(.waiting, "can't start \(english): \(reason)", "无法启动 \(last)：\(reason)"))
+    }
+    return found
+  }
+}
+
+extension Object<Pod> {
+  var isMarkedReady: Bool {
+    self.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+  }
+}

@@ -1,0 +1,89 @@
+import Cluster
+import Resources
+
+// A Service's ready endpoints, and the proxy rules that follow them.
+extension ObjectChanges {
+  var endpoints: [VisibleChange] {
+    guard let service = write.record.metadata.labels[EndpointSlice.serviceLabel] else { return [] }
+    let key: ObjectKey = ObjectKey(write.key.namespace, service)
+    let name: String = Self.name("Service", key).english
+    let (old, new): ([Endpoint], [Endpoint]) = (Self.ready(write.old), Self.ready(write.new))
+    let (before, after): (Set<[String]>, Set<[String]>) = (
+      Set(old.map(\.addresses)), Set(new.map(\.addresses))
+    )
+    let added: [Endpoint] = new.filter { !before.contains($0.addresses) }
+    let removed: [Endpoint] = old.filter { !after.contains($0.addresses) }
+    guard !added.isEmpty || !removed.isEmpty else { return [] }
+    func change(_ kind: VisibleChange.Kind, by actor: String, _ text: Text) -> VisibleChange {
+      VisibleChange(kind, Text(name: actor), text, .object(kind: Catalog.services, key))
+    }
+    var found: [VisibleChange] = []
+    if !added.isEmpty {
+      let pods: Text = Self.list(added.map(\.title))
+      found.append(
+        change(
+          .endpointAdded, by: actor,
+          Text(
+            "adds \(pods.english) to the ready endpoints of \(name)",
+            "将 \(pods.chinese) 加入 \(name) 的就绪端点")))
+    }
+    if !removed.isEmpty {
+      let pods: Text = Self.list(removed.map(\.title))
+      found.append(
+        change(
+          .endpointRemoved, by: actor,
+          Text(
+            "removes \(pods.english) from the ready endpoints of \(name)",
+            "将 \(pods.chinese) 移出 \(name) 的就绪端点")))
+    }
+    guard let nodes = proxyNodes(for: key) else { return found }
+    if !added.isEmpty {
+      let addresses: Text = Self.list(added.flatMap(\.addresses))
+      found.append(
+        change(
+          .ruleAdded, by: "kube-proxy",
+          Text(
+            "on \(nodes.english) adds \(addresses.english) to its rules for \(name)",
+            "在\(nodes.chinese)上将 \(addresses.chinese) 加入 \(name) 的转发规则")))
+    }
+    if !removed.isEmpty {
+      let addresses: Text = Self.list(removed.flatMap(\.addresses))
+      found.append(
+        change(
+          .ruleRemoved, by: "kube-proxy",
+          Text(
+            "on \(nodes.english) removes \(addresses.english) from its rules for \(name)",
+            "在\(nodes.chinese)上将 \(addresses.chinese) 移出 \(name) 的转发规则")))
+    }
+    return found
+  }
+
+  /// The nodes whose rules follow a Service's endpoints; nil if no node's do.
+  private func proxyNodes(for key: ObjectKey) -> Text? {
+    let isHeadless: Bool =
+      write.record.metadata.labels["service.kubernetes.io/headless"] != nil
+      || reader.world.api.store.get(Service.self, key)?.spec.clusterIP == "None"
+    let stopped: [String] = reader.stoppedProxies(at: entry)
+    guard !isHeadless, stopped.count < reader.world.kubelets.names.count else { return nil }
+    guard !stopped.isEmpty else { return Text("every node", "每个节点") }
+    let names: Text = Self.list(stopped)
+    return Text("every node except \(names.english)", "除 \(names.chinese) 以外的节点")
+  }
+
+  private static func ready(_ record: (any Record)?) -> [Endpoint] {
+    (record as? Object<EndpointSlice>)?.body.endpoints.filter { $0.conditions.ready != false } ?? []
+  }
+
+  private static func list(_ names: [String]) -> Text {
+    let shown: ArraySlice<String> = names.prefix(3)
+    let more: Int = names.count - shown.count
+    return Text(
+      shown.joined(separator: ", ") + (more > 0 ? " and \(more) more" : ""),
+      shown.joined(separator: "、") + (more > 0 ? " 等 \(names.count) 项" : ""))
+  }
+}
+
+extension Endpoint {
+  /// The pod's name, or else the address.
+  var title: String { targetRef?.name ?? addresses.joined(separator: ",") }
+}

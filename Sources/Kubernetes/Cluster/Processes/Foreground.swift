@@ -10,9 +10,14 @@ package enum Foreground {
 
 extension System {
   /// Says that a command returns where the real one would follow more output. Redirections do not apply.
-  package mutating func stopFollowing() {
+  package mutating func stopFollowing(saying notice: Text = Foreground.notice) {
     guard world.process(pid)?.role == .typed, deadline == nil else { return }
-    write(Foreground.notice[context.language], to: .screen(.error))
+    write(notice[context.language], to: .screen(.error))
+  }
+
+  /// True when standard output is a terminal, not a pipe or a file.
+  package var printsToTerminal: Bool {
+    if case .screen = outputSink { context.isTerminal } else { false }
   }
 }
 
@@ -23,13 +28,15 @@ extension World {
     return processes[pid].running.contains { $0.words.first?.contains("docker") == true }
   }
 
-  /// True for `kubectl get --watch` and `watch`.
+  /// True while `kubectl get --watch` or `kubectl events --watch` waits for a change.
   package func watchesObjects(_ pid: Int) -> Bool {
-    guard case .nextEvent? = processes[pid].tape.pending else {
-      return processes[pid].running.contains { $0.words.first == "watch" }
-    }
+    guard case .nextEvent(_, nil)? = processes[pid].tape.pending else { return false }
     // A pipeline's stages are not listed as running programs.
     let line: [String] = processes[pid].line.split(separator: " ").map(String.init)
-    return (line + processes[pid].running.flatMap(\.words)).contains("get")
+    let words: [String] = line + processes[pid].running.flatMap(\.words)
+    return (words.contains("get") || words.contains("events"))
+      && words.contains { word in
+        word.hasPrefix("--") ? word.hasPrefix("--watch") : word.first == "-" && word.contains("w")
+      }
   }
 }

@@ -4,6 +4,7 @@ import Store
 import TLS
 import Tree
 
+import struct Machines.Fabric
 import enum Machines.Netlab
 import struct Wire.CIDR
 import struct Wire.IPv4Address
@@ -134,7 +135,7 @@ extension World {
     let network = range.host(UInt32(index) << 8).bits
     let address =
       machine.address.isEmpty
-      ? IPv4Text.text(0x7F00_0100 + UInt32(index + 1)) : machine.address
+      ? "\(Fabric.address(at: index, behind: Fabric.router(setup.nodes.count)))" : machine.address
     var kubelet = Kubelet(
       node: machine.name, address: address, podNetwork: network,
       images: machine.images ?? ImageRegistry.preloaded,

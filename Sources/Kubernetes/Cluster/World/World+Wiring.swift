@@ -209,13 +209,17 @@ extension Fabric {
   /// The address of a node on the LAN: its own where that fits, or else one by its index.
   static func address(of kubelet: Kubelet, _ index: Int, behind router: CIDR) -> IPv4Address {
     let given = IPv4Address(parsing: kubelet.address).flatMap { router.contains($0) ? $0 : nil }
-    return given ?? router.network.host(UInt32(router.length == 24 ? 11 + index : 257 + index))
+    return given ?? address(at: index, behind: router)
+  }
+
+  static func address(at index: Int, behind router: CIDR) -> IPv4Address {
+    router.network.host(UInt32(router.length == 24 ? 11 + index : 257 + index))
   }
 
   /// The router of the nodes' LAN: the first address of the network that they were given, or of one that has room.
   static func router(_ kubelets: [Kubelet]) -> CIDR {
     if let first = kubelets.first.flatMap({ IPv4Address(parsing: $0.address) }),
-      first.bits >> 24 != 127,
+      first.bits >> 24 != 127, kubelets.count <= 200 || !router(kubelets.count).contains(first),
       kubelets.allSatisfy({ (IPv4Address(parsing: $0.address)?.bits ?? 0) >> 8 == first.bits >> 8 })
     {
       return CIDR(IPv4Address(first.bits & 0xFFFF_FF00 | 1), 24)
@@ -223,7 +227,7 @@ extension Fabric {
     return router(kubelets.count)
   }
 
-  private static func router(_ count: Int) -> CIDR {
+  static func router(_ count: Int) -> CIDR {
     count <= 200 ? CIDR(IPv4Address(192, 168, 56, 1), 24) : CIDR(IPv4Address(172, 30, 0, 1), 16)
   }
 

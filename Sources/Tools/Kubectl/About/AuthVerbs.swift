@@ -42,7 +42,9 @@ struct CanIVerb: Verb {
   let arguments = "VERB [TYPE | TYPE/NAME | NONRESOURCEURL] [options]"
   let summary = Text("Check whether an action is allowed.", "检查某个操作是否被允许。")
   let flags = [
-    FlagSpec.allNamespaces, FlagSpec("list", nil, .bool), FlagSpec("no-headers", nil, .bool),
+    FlagSpec.allNamespaces,
+    FlagSpec("list", nil, .bool, help: Text("List all allowed actions.", "列出所有允许的操作。")),
+    FlagSpec("no-headers", nil, .bool, help: Text("Omit the header.", "不显示表头。")),
     FlagSpec("quiet", "q", .bool, help: Text("Print nothing.", "不输出。")),
     FlagSpec("subresource", help: Text("A subresource such as log.", "子资源，例如 log。")),
   ]

@@ -13,8 +13,12 @@ struct TopVerb: Verb {
   let flags: [FlagSpec]
 
   private static let shared = [
-    FlagSpec.labelSelector, FlagSpec("no-headers", nil, .bool), FlagSpec("sort-by"),
-    FlagSpec("show-capacity", nil, .bool),
+    FlagSpec.labelSelector,
+    FlagSpec("no-headers", nil, .bool, help: Text("Omit the header.", "不显示表头。")),
+    FlagSpec("sort-by", help: Text("Sort by cpu or memory.", "按 cpu 或 memory 排序。")),
+    FlagSpec(
+      "show-capacity", nil, .bool,
+      help: Text("Compare with capacity instead of allocatable.", "以容量而不是可分配量为基准。")),
     FlagSpec("use-protocol-buffers", nil, .bool, default: "true"),
   ]
 
@@ -27,8 +31,10 @@ struct TopVerb: Verb {
     summary: Text("Display resource (CPU/memory) usage of pods.", "显示 Pod 的资源用量。"),
     arguments: "[NAME | -l label] [options]",
     flags: shared + [
-      FlagSpec.allNamespaces, FlagSpec.fieldSelector, FlagSpec("containers", nil, .bool),
-      FlagSpec("sum", nil, .bool),
+      FlagSpec.allNamespaces, FlagSpec.fieldSelector,
+      FlagSpec(
+        "containers", nil, .bool, help: Text("Show each container of a pod.", "显示 Pod 中每个容器的用量。")),
+      FlagSpec("sum", nil, .bool, help: Text("Add a row with the total.", "增加一行合计。")),
     ])
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

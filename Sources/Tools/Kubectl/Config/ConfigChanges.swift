@@ -85,7 +85,11 @@ struct ConfigEntryVerb: Verb {
       FlagSpec("exec-arg", nil, .stringList), FlagSpec("exec-env", nil, .stringArray),
       FlagSpec("exec-interactive-mode"), FlagSpec("exec-provide-cluster-info", nil, .bool),
     ]
-    return [FlagSpec("embed-certs", nil, .bool)]
+    return [
+      FlagSpec(
+        "embed-certs", nil, .bool,
+        help: Text("Embed the certificate files in the kubeconfig.", "把证书文件内嵌到 kubeconfig 中。"))
+    ]
       + (noun == "user" ? plugins : [FlagSpec("proxy-url")])
   }
 

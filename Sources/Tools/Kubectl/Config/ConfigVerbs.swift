@@ -9,9 +9,10 @@ struct ConfigViewVerb: Verb {
   let summary = Text("Display merged kubeconfig settings.", "显示 kubeconfig 的内容。")
   let flags =
     [
-      FlagSpec("flatten", nil, .bool), FlagSpec("merge", nil, .bool, default: "true"),
+      FlagSpec("flatten", nil, .bool, help: Text("Embed referenced files.", "内嵌所引用的文件。")),
+      FlagSpec("merge", nil, .bool, default: "true"),
       FlagSpec("minify", nil, .bool, help: Text("Only the current context.", "仅当前上下文。")),
-      FlagSpec("raw", nil, .bool),
+      FlagSpec("raw", nil, .bool, help: Text("Show certificate data and secrets.", "显示证书数据和敏感信息。")),
     ] + FlagSpec.output
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
@@ -54,7 +55,8 @@ struct ConfigListVerb: Verb {
   var flags: [FlagSpec] {
     guard path[1] == "get-contexts" else { return [] }
     return [
-      FlagSpec("no-headers", nil, .bool), FlagSpec("output", "o", help: Text("name.", "name。")),
+      FlagSpec("no-headers", nil, .bool, help: Text("Omit the header.", "不显示表头。")),
+      FlagSpec("output", "o", help: Text("name.", "name。")),
     ]
   }
 

@@ -10,7 +10,9 @@ struct ExplainVerb: Verb {
   let summary = Text("Get documentation for a resource.", "查看资源字段的文档。")
   let flags = [
     FlagSpec("api-version", help: Text("The group and version.", "API 组与版本。")),
-    FlagSpec("output", "o", default: "plaintext"),
+    FlagSpec(
+      "output", "o", default: "plaintext",
+      help: Text("plaintext or plaintext-openapiv2.", "plaintext 或 plaintext-openapiv2。")),
     FlagSpec("recursive", nil, .bool, help: Text("Only the names, of all levels.", "列出各级字段名。")),
   ]
 

@@ -22,7 +22,7 @@ struct GetVerb: Verb {
       FlagSpec(
         "output-watch-events", nil, .bool,
         help: Text("Show the kind of each watch event.", "显示监视事件的类型。")),
-      FlagSpec("raw"),
+      FlagSpec("raw", help: Text("Request this path from the API server.", "直接向 API 服务器请求此路径。")),
       FlagSpec("server-print", nil, .bool, default: "true"),
       FlagSpec("show-kind", nil, .bool, help: Text("Show the kind before each name.", "在名称前显示类别。")),
       FlagSpec("show-labels", nil, .bool, help: Text("Show all labels.", "显示所有标签。")),

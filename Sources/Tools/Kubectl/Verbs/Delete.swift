@@ -14,7 +14,9 @@ struct Delete: Verb {
     FlagSpec.files + DeletionOptions.flags
     + [
       FlagSpec.labelSelector, FlagSpec.fieldSelector, FlagSpec.all, FlagSpec.allNamespaces,
-      FlagSpec.dryRun, FlagSpec("output", "o"), FlagSpec("raw"),
+      FlagSpec.dryRun,
+      FlagSpec("output", "o", help: Text("Use name for shorter output.", "设为 name 可缩短输出。")),
+      FlagSpec("raw"),
       FlagSpec("interactive", "i", .bool),
       FlagSpec(
         "ignore-not-found", nil, .bool,

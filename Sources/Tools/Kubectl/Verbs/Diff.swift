@@ -12,7 +12,10 @@ struct Diff: Verb {
     FlagSpec.files
     + [
       FlagSpec.labelSelector, FlagSpec("field-manager"),
-      FlagSpec("server-side", nil, .bool), FlagSpec("force-conflicts", nil, .bool),
+      FlagSpec(
+        "server-side", nil, .bool, help: Text("Compare with a server-side apply.", "按服务端应用的结果比较。")),
+      FlagSpec(
+        "force-conflicts", nil, .bool, help: Text("Take over conflicting fields.", "接管有冲突的字段。")),
       FlagSpec("prune", nil, .bool), FlagSpec("prune-allowlist", nil, .stringArray),
       FlagSpec("concurrency", nil, .int, default: "1"),
       FlagSpec("show-managed-fields", nil, .bool),

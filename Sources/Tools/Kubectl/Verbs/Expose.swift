@@ -21,8 +21,14 @@ struct Expose: Verb {
       FlagSpec("selector", help: Text("Labels of the pods.", "Pod 的标签。")),
       FlagSpec("labels", "l", help: Text("Labels of the Service.", "Service 的标签。")),
       FlagSpec("cluster-ip", help: Text("Its address, or None.", "集群 IP，或 None。")),
-      FlagSpec("external-ip"), FlagSpec("load-balancer-ip"), FlagSpec("session-affinity"),
-      FlagSpec("overrides"), FlagSpec("override-type", default: "merge"),
+      FlagSpec("external-ip", help: Text("An additional external IP address.", "额外的外部 IP 地址。")),
+      FlagSpec(
+        "load-balancer-ip",
+        help: Text("The address to request for the load balancer.", "为负载均衡器申请的地址。")),
+      FlagSpec("session-affinity", help: Text("None or ClientIP.", "None 或 ClientIP。")),
+      FlagSpec(
+        "overrides", help: Text("JSON to merge into the generated object.", "合并到所生成对象中的 JSON。")),
+      FlagSpec("override-type", default: "merge"),
       FlagSpec.saveConfig, FlagSpec.record,
     ]
 

@@ -13,7 +13,9 @@ struct Label: Verb {
     FlagSpec.files + FlagSpec.writing
     + [
       FlagSpec.overwrite, FlagSpec.all, FlagSpec.allNamespaces, FlagSpec.labelSelector,
-      FlagSpec.fieldSelector, FlagSpec.local, FlagSpec.record, FlagSpec("resource-version"),
+      FlagSpec.fieldSelector, FlagSpec.local, FlagSpec.record,
+      FlagSpec(
+        "resource-version", help: Text("Update only at this resource version.", "仅在资源版本匹配时更新。")),
       FlagSpec("list", nil, .bool, help: Text("Show the labels.", "显示标签。")),
     ]
 

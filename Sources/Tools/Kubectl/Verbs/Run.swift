@@ -27,9 +27,17 @@ struct Run: Verb {
       FlagSpec(
         "overrides", help: Text("JSON to merge into the pod.", "合并到 Pod 中的 JSON。")),
       FlagSpec("override-type", default: "merge"),
-      FlagSpec("image-pull-policy"), FlagSpec("privileged", nil, .bool),
-      FlagSpec("rm", nil, .bool), FlagSpec("stdin", "i", .bool), FlagSpec("tty", "t", .bool),
-      FlagSpec("attach", nil, .bool), FlagSpec("quiet", "q", .bool),
+      FlagSpec(
+        "image-pull-policy",
+        help: Text("Always, IfNotPresent or Never.", "Always、IfNotPresent 或 Never。")),
+      FlagSpec(
+        "privileged", nil, .bool, help: Text("Run the container in privileged mode.", "以特权模式运行容器。")),
+      FlagSpec("rm", nil, .bool, help: Text("Delete the pod when it exits.", "退出后删除 Pod。")),
+      FlagSpec("stdin", "i", .bool, help: Text("Keep standard input open.", "保持标准输入打开。")),
+      FlagSpec("tty", "t", .bool, help: Text("Allocate a terminal.", "分配终端。")),
+      FlagSpec("attach", nil, .bool, help: Text("Attach to the pod once it runs.", "Pod 运行后连接到它。")),
+      FlagSpec(
+        "quiet", "q", .bool, help: Text("Omit kubectl's own messages.", "不显示 kubectl 自身的提示。")),
       FlagSpec("leave-stdin-open", nil, .bool), FlagSpec("grace-period", nil, .int, default: "-1"),
       FlagSpec("pod-running-timeout", nil, .duration, default: "1m0s"),
       FlagSpec("timeout", nil, .duration), FlagSpec("wait", nil, .bool),

@@ -1,10 +1,14 @@
 import Cluster
+import Resources
 import Simulation
 
 // `watch [-n SECONDS] COMMAND…` repeats a command (procps' watch.c).
 extension Interpretation {
   /// `watch` ends after this many milliseconds without new output: Ctrl-C cannot be pressed in model time.
   private static let patience: Int64 = 60_000
+  /// It also ends after this many milliseconds, or this many frames, of output that keeps changing.
+  private static let longestWatch: Int64 = 120_000
+  private static let mostFrames: Int = 20
 
   mutating func watch(
     _ arguments: [String], _ frame: Frame, _ system: inout System
@@ -29,25 +33,36 @@ extension Interpretation {
     guard !rest.isEmpty else { throw .exit(1, "Usage:\n watch [options] command") }
     let line = rest.joined(separator: " ")
     var last: String?
-    var quiet: Int64 = 0
-    while quiet < Self.patience {
+    var (quiet, elapsed, frames): (Int64, Int64, Int) = (0, 0, 0)
+    while quiet < Self.patience, elapsed < Self.longestWatch, frames < Self.mostFrames {
+      if last != nil {
+        rounds = 0
+        try system.sleep(Milliseconds(interval))
+        elapsed += interval
+      }
       let text = try output(of: line, frame, &system)
-      let core = Self.ageless(text)
+      let core = text.split(separator: "\n").map(Ages.removed).joined(separator: "\n")
       if core == last {
         quiet += interval
-      } else {
-        if hasTitle {
-          system.print("Every \(interval / 1000).\(interval / 100 % 10)s: \(line)\n")
-        }
-        system.print(text)
-        if last != nil, endsAtChange { return .next }
-        (last, quiet) = (core, 0)
+        continue
       }
-      rounds = 0
-      try system.sleep(Milliseconds(interval))
+      if system.printsToTerminal { system.print(Shell.clearing, terminator: "") }
+      if hasTitle { system.print("Every \(interval / 1000).\(interval / 100 % 10)s: \(line)\n") }
+      system.print(text)
+      if last != nil, endsAtChange { return .next }
+      (last, quiet, frames) = (core, 0, frames + 1)
     }
+    system.stopFollowing(saying: quiet < Self.patience ? Self.watchLimit : Self.watchUnchanged)
     return .next
   }
+
+  private static let watchUnchanged: Text = Text(
+    "(watch ended because the output did not change for \(patience / 1000) simulated seconds. The real one runs until you press Ctrl-C.)\n",
+    "（输出在 \(patience / 1000) 秒模拟时间内没有变化，watch 已结束。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n")
+  private static let watchLimit: Text = Text(
+    "(watch ended at its limit of \(longestWatch / 1000) simulated seconds or \(mostFrames) screens. The real one runs until you press Ctrl-C.)\n",
+    "（watch 已达到上限：\(longestWatch / 1000) 秒模拟时间或 \(mostFrames) 屏输出。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n"
+  )
 
   /// The output of a command line, including its errors.
   private mutating func output(
@@ -66,17 +81,5 @@ extension Interpretation {
       guard case .exit(_, let message) = error else { throw error }
       return text + message
     }
-  }
-
-  /// A text with its ages removed: `5s`, `2m30s`.
-  private static func ageless(_ text: String) -> String {
-    text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
-      line.split(separator: " ").filter { word in
-        !("smhd".contains(word.last ?? " ")
-          && word.allSatisfy { $0.isNumber || "smhd".contains($0) })
-      }
-      .joined(separator: " ")
-    }
-    .joined(separator: "\n")
   }
 }

@@ -13,14 +13,20 @@ struct DebugVerb: Verb {
   var flags: [FlagSpec] { Self.own + Self.kept }
 
   private static let own: [FlagSpec] = [
-    FlagSpec("arguments-only", nil, .bool), FlagSpec("attach", nil, .bool),
+    FlagSpec("arguments-only", nil, .bool),
+    FlagSpec(
+      "attach", nil, .bool, help: Text("Attach to the container once it runs.", "容器运行后连接到它。")),
     FlagSpec("container", "c", help: Text("The debug container's name.", "调试容器的名称。")),
     FlagSpec(
       "copy-to", help: Text("Debug a copy of the pod, with this name.", "调试 Pod 的副本，并以此命名。")),
-    FlagSpec("custom"), FlagSpec("env", nil, .stringArray),
+    FlagSpec("custom"),
+    FlagSpec(
+      "env", nil, .stringArray, help: Text("Environment variables for the container.", "容器的环境变量。")),
     FlagSpec("filename", "f", .stringList),
     FlagSpec("image", help: Text("The debug container's image.", "调试容器的镜像。")),
-    FlagSpec("image-pull-policy"),
+    FlagSpec(
+      "image-pull-policy",
+      help: Text("Always, IfNotPresent or Never.", "Always、IfNotPresent 或 Never。")),
     FlagSpec(
       "profile", default: "legacy",
       help: Text(
@@ -32,7 +38,9 @@ struct DebugVerb: Verb {
     FlagSpec(
       "set-image", nil, .stringList,
       help: Text("Other images for the copy's containers.", "为副本的容器更换镜像。")),
-    FlagSpec("share-processes", nil, .bool, default: "true"),
+    FlagSpec(
+      "share-processes", nil, .bool, default: "true",
+      help: Text("Share the process namespace in the copy.", "在副本中共享进程命名空间。")),
     FlagSpec("stdin", "i", .bool, help: Text("Keep standard input open.", "保持标准输入打开。")),
     FlagSpec("target", help: Text("See the processes of this container.", "查看该容器的进程。")),
     FlagSpec("tty", "t", .bool, help: Text("Give it a terminal.", "分配终端。")),

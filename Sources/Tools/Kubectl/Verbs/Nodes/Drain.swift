@@ -21,7 +21,11 @@ struct Drain: Verb {
     FlagSpec(
       "disable-eviction", nil, .bool,
       help: Text("Delete, whatever the budgets say.", "直接删除，不遵守中断预算。")),
-    FlagSpec("grace-period", nil, .int, default: "-1"),
+    FlagSpec(
+      "grace-period", nil, .int, default: "-1",
+      help: Text(
+        "Seconds for each pod to stop; negative uses the pod's own value.",
+        "留给每个 Pod 停止的秒数；负数表示使用 Pod 自身的设置。")),
     FlagSpec("pod-selector", help: Text("Only these pods.", "仅限这些 Pod。")),
     FlagSpec("timeout", nil, .duration, help: Text("How long to try.", "尝试的时限。")),
     FlagSpec("skip-wait-for-delete-timeout", nil, .int), FlagSpec("chunk-size", nil, .int),

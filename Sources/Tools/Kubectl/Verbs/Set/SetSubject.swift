@@ -12,8 +12,13 @@ struct SetSubject: Verb {
   let flags =
     FlagSpec.setting.filter { $0.name != "record" }
     + [
-      FlagSpec("user", nil, .stringArray), FlagSpec("group", nil, .stringArray),
-      FlagSpec("serviceaccount", nil, .stringArray),
+      FlagSpec("user", nil, .stringArray, help: Text("A user to bind.", "要绑定的用户。")),
+      FlagSpec("group", nil, .stringArray, help: Text("A group to bind.", "要绑定的组。")),
+      FlagSpec(
+        "serviceaccount", nil, .stringArray,
+        help: Text(
+          "A service account to bind, as NAMESPACE:NAME.", "要绑定的 ServiceAccount，格式为 NAMESPACE:NAME。"
+        )),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

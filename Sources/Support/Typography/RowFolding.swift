@@ -1,110 +1,191 @@
-/// Folds program output to a terminal's width: a table breaks between columns, at the same ones in each row, and other
-/// lines between words. A word wider than the screen stays whole, so that it can be copied.
+/// Fits the tables in program output to a terminal's width. The columns that fit stay a table, and the others follow
+/// each row as `NAME: value`. Other output is left for the terminal to wrap, so that a copied line stays one line.
 package struct RowFolding: Sendable {
-  /// Of the last table; rows that come later are broken as the first ones were.
-  private var columns: [Int] = []
-  private var breaks: [Int] = []
+  /// The last header. It also applies to rows that come later, as those of a watch do.
+  private var table: Table?
+  /// True within a table that is drawn with `+` and `|` and is too wide to keep its frame.
+  private var isUnframing: Bool = false
   /// True when the last output did not end in a newline, so that the terminal continues that line.
-  private var isWithinLine = false
+  private var isWithinLine: Bool = false
+
+  /// What the console appends to a changed row; it is not a part of the last cell.
+  private static let changeMark: String = "  ◂"
 
   package init() {}
 
   package mutating func text(_ text: String, width: Int) -> String {
-    let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-    let isFitting = lines.allSatisfy { $0.utf8.count <= width || $0.displayWidth <= width }
-    defer { isWithinLine = !(lines.last?.isEmpty ?? true) }
-    if isFitting, !isWithinLine, lines.count > 2 || breaks.isEmpty { return text }
-    var result: [String] = []
-    var rest = lines[...]
-    if isWithinLine, let begun = rest.popFirst() { result.append(String(begun)) }
-    while let line = rest.first {
-      let indent = Self.indent(of: line)
-      let run = rest.prefix { !$0.isEmpty && Self.indent(of: $0) == indent }
-      if run.isEmpty { result.append("") } else { result += rows(run.map(Array.init), width) }
-      rest = rest.dropFirst(max(run.count, 1))
+    var lines: [Substring] = text.split(separator: "\n", omittingEmptySubsequences: false)
+    var result: [String] = isWithinLine ? [String(lines.removeFirst())] : []
+    if !text.isEmpty { isWithinLine = text.last != "\n" }
+    lines = unframed(lines, width)
+    for (number, line) in lines.enumerated() {
+      if line.hasSuffix(Self.changeMark),
+        let rows = table?.folded(
+          line.dropLast(Self.changeMark.count), width - Self.changeMark.count)
+      {
+        result += rows.prefix(1).map { $0 + Self.changeMark } + rows.dropFirst()
+      } else if let found = Table(header: line, above: lines[(number + 1)...], width) {
+        table = found
+        result.append(found.head(of: line))
+      } else if let rows = table?.folded(line, width) {
+        result += rows
+      } else if Self.isRemark(line) {
+        result += line.folded(width: width, continuation: String(line.prefix { $0 == " " }))
+      } else {
+        result.append(String(line))
+      }
     }
     return result.joined(separator: "\n")
   }
 
-  private static func indent(of line: Substring) -> Int { line.prefix { $0 == " " }.count }
+  /// True for the tutor's own prose among a program's output.
+  private static func isRemark(_ line: Substring) -> Bool {
+    let text: Substring = line.drop { $0 == " " }
+    return text.hasPrefix("kubestep: ") || text.hasPrefix("kubestep：") || text.hasPrefix("（")
+      || text.hasPrefix("(") && text.hasSuffix(".)")
+  }
 
-  private mutating func rows(_ rows: [[Character]], _ width: Int) -> [String] {
-    let isMore = !columns.isEmpty && rows.allSatisfy { isRow($0) }
-    if !isMore {
-      columns = Self.columns(of: rows)
-      breaks = Self.breaks(columns, rows, width)
+  /// Turns a framed table that is too wide into plain columns.
+  private mutating func unframed(_ lines: [Substring], _ width: Int) -> [Substring] {
+    var result: [Substring] = []
+    for (number, line) in lines.enumerated() {
+      let text: Substring = line.drop { $0 == " " }
+      if text.hasPrefix("+-"), text.allSatisfy({ $0 == "+" || $0 == "-" }) {
+        let next: Substring = lines.dropFirst(number + 1).first ?? ""
+        if let header = Self.plain(next), !header.contains(where: \.isLowercase) {
+          isUnframing = line.count > width
+        }
+        if !isUnframing { result.append(line) }
+      } else {
+        result.append(isUnframing ? Self.plain(line) ?? line : line)
+      }
     }
-    return rows.flatMap { folded($0, width) }
+    return result
   }
 
-  /// True when a line's cells start at the last table's columns.
-  private func isRow(_ line: [Character]) -> Bool {
-    columns.allSatisfy { $0 < line.count && line[$0] != " " && Self.isGap(before: $0, line) }
-  }
-
-  private static func isGap(before column: Int, _ line: [Character]) -> Bool {
-    column - 1 >= line.count || line[column - 1] == " " && line[column - 2] == " "
-  }
-
-  /// Where cells begin in the first row, with a gap before them in all others.
-  private static func columns(of rows: [[Character]]) -> [Int] {
-    guard let header = rows.first, let begin = header.firstIndex(where: { $0 != " " }) else {
-      return []
+  private static func plain(_ line: Substring) -> Substring? {
+    guard line.last == "|", let start = line.firstIndex(of: "|") else { return nil }
+    let cells: [String] = line[start...].split(separator: "|").map { cell in
+      let text: String = Table.trimmed(cell)
+      return text + String(repeating: " ", count: cell.count - text.count)
     }
-    return header.indices.dropFirst(begin + 2).filter { place in
-      header[place] != " " && rows.allSatisfy { isGap(before: place, $0) }
+    return line[..<start] + Table.trimmed(cells.joined())
+  }
+}
+
+/// The columns of a table, and how many of them fit the terminal.
+private struct Table: Sendable {
+  /// The indent of the lines that continue a row.
+  private static let hanging: Int = 4
+  /// The least width at which a wrapped last column is easy to read.
+  private static let leastWords: Int = 28
+
+  private let names: [String]
+  private let starts: [Int]
+  private var kept: Int
+
+  /// Fails unless the line is a header: names in capitals, or names with dashes below them.
+  init?(header: Substring, above rest: ArraySlice<Substring>, _ width: Int) {
+    let isUnderlined: Bool = rest.first.map(Self.isRule) ?? false
+    guard isUnderlined || header.first(where: \.isLetter)?.isUppercase == true else { return nil }
+    let characters: [Character] = Array(header)
+    starts = Self.starts(in: characters)
+    names = Self.cells(of: characters, at: starts)
+    kept = starts.count
+    let isNamed: Bool = names.allSatisfy { name in
+      name.contains(where: \.isLetter) && !name.prefix { $0 != "(" }.contains(where: \.isLowercase)
+    }
+    guard starts.count > 1, isNamed || isUnderlined else { return nil }
+    let rows: [Substring] = Array(rest.prefix { !$0.isEmpty && isAligned(Array($0)) })
+    guard !rows.isEmpty || rest.first?.isEmpty != false else { return nil }
+    for row in [header] + rows where row.utf8.count > width {
+      kept = fitting(Array(row), starts, width)
     }
   }
 
-  /// The columns that go to a further line. The last one stays where its words have room to go on below each other.
-  private static func breaks(_ columns: [Int], _ rows: [[Character]], _ width: Int) -> [Int] {
-    var breaks: [Int] = []
-    let indent = rows.first?.prefix { $0 == " " }.count ?? 0
-    var (start, lead) = (0, 0)
-    for (number, column) in columns.enumerated() {
-      let isLast = number == columns.count - 1
-      let next = isLast ? Int.max : columns[number + 1]
-      let end =
-        rows.map { row in
-          row.prefix(next).lastIndex { $0 != " " } ?? 0
-        }.max() ?? 0
-      guard lead + end + 1 - start > width else { continue }
-      if isLast, width - lead - (column - start) >= leastWords { continue }
-      breaks.append(column)
-      (start, lead) = (column, indent + hanging)
+  /// The part of an aligned line that stays in columns.
+  func head(of line: Substring) -> String { Self.head(Array(line), starts, kept) }
+
+  /// The screen lines of a row; nil for a line that is not a row of this table.
+  func folded(_ line: Substring, _ width: Int) -> [String]? {
+    guard kept < starts.count || line.utf8.count > width else { return nil }
+    let row: [Character] = Array(line)
+    // The columns of a watch grow with its rows.
+    let places: [Int] = isAligned(row) ? starts : Self.starts(in: row)
+    guard places.count == starts.count, row.count > places[1] else { return nil }
+    let count: Int = fitting(row, places, width)
+    let cells: [String] = Self.cells(of: row, at: places)
+    if count == places.count, let last = places.last, line.displayWidth > width {
+      let parts: [String] = cells[count - 1].folded(width: width - last, continuation: "")
+      let indent = String(repeating: " ", count: last)
+      return parts.enumerated().map { ($0 == 0 ? String(row.prefix(last)) : indent) + $1 }
     }
-    return breaks
-  }
-
-  /// The indent of continuation lines.
-  private static let hanging = 4
-  /// The least width at which wrapped words are easy to read.
-  private static let leastWords = 28
-
-  private func folded(_ row: [Character], _ width: Int) -> [String] {
-    let indent = row.prefix { $0 == " " }.count + Self.hanging
-    let lead = String(repeating: " ", count: indent)
-    let ends = breaks + [row.count]
-    var lines: [String] = []
-    var start = 0
-    for end in ends where start < row.count {
-      var line = (start == 0 ? "" : lead) + String(row[start..<min(end, row.count)])
-      while end < row.count, line.last == " " { line.removeLast() }
-      let last = columns.last.map { $0 >= start ? $0 - start + (start == 0 ? 0 : indent) : 0 } ?? 0
-      let hangs = end == row.count && last > 0 && width - last >= Self.leastWords
-      start = end
-      if line.allSatisfy({ $0 == " " }), !lines.isEmpty { continue }
-      lines += Self.words(line, width, hangs ? String(repeating: " ", count: last) : lead)
+    var lines: [String] = [Self.head(row, places, count)]
+    if Self.isRule(line) { return lines }
+    let indent = String(repeating: " ", count: starts[0] + Self.hanging)
+    for (name, cell) in zip(names, cells).dropFirst(count) where !cell.isEmpty {
+      let pair: String = "\(name): \(cell)"
+      if lines.count > 1, let last = lines.last, last.displayWidth + 3 + pair.displayWidth <= width
+      {
+        lines[lines.count - 1] += "   " + pair
+      } else if Self.isBreakable(cell, within: width - indent.count - 2) {
+        lines += (indent + pair).folded(width: width, continuation: indent + "  ")
+      } else {
+        lines.append(indent + pair)
+      }
     }
     return lines
   }
 
-  private static func words(_ line: String, _ width: Int, _ continuation: String) -> [String] {
-    guard line.displayWidth > width else { return [line] }
-    let room = width - continuation.count
-    let isBreakable = line.split(separator: " ").allSatisfy { word in
-      word.displayWidth <= room || word.contains { DisplayWidth.of($0) == 2 }
+  /// How many columns of a row stay. The last one stays if its words have room to wrap below each other.
+  private func fitting(_ row: [Character], _ places: [Int], _ width: Int) -> Int {
+    if kept == places.count, let last = places.last, width - last >= Self.leastWords,
+      Self.isBreakable(String(row.dropFirst(last)), within: width - last)
+    {
+      return kept
     }
-    return isBreakable ? line.folded(width: width, continuation: continuation) : [line]
+    var count: Int = kept
+    while count > 1, Self.head(row, places, count).displayWidth > width { count -= 1 }
+    return count
+  }
+
+  private func isAligned(_ row: [Character]) -> Bool {
+    starts.dropFirst().allSatisfy { $0 > row.count || row[$0 - 1] == " " && row[$0 - 2] == " " }
+  }
+
+  private static func isBreakable(_ text: String, within room: Int) -> Bool {
+    text.split(separator: " ").allSatisfy { $0.displayWidth <= room }
+  }
+
+  private static func isRule(_ line: Substring) -> Bool {
+    line.contains("-") && line.allSatisfy { $0 == "-" || $0 == " " }
+  }
+
+  /// Where cells begin: at the first word, and after each gap of two spaces or more.
+  private static func starts(in row: [Character]) -> [Int] {
+    guard let first = row.firstIndex(where: { $0 != " " }) else { return [] }
+    return [first]
+      + row.indices.dropFirst(first + 2).filter {
+        row[$0] != " " && row[$0 - 1] == " " && row[$0 - 2] == " "
+      }
+  }
+
+  private static func cells(of row: [Character], at starts: [Int]) -> [String] {
+    zip(starts, starts.dropFirst() + [row.count]).map { start, end in
+      trimmed(String(row.prefix(end).dropFirst(start)))
+    }
+  }
+
+  private static func head(_ row: [Character], _ starts: [Int], _ count: Int) -> String {
+    guard count < starts.count else { return String(row) }
+    var head: ArraySlice<Character> = row.prefix(starts[count])
+    while head.last == " " { head.removeLast() }
+    return String(head)
+  }
+
+  static func trimmed(_ text: some StringProtocol) -> String {
+    var result = String(text.drop { $0 == " " })
+    while result.last == " " { result.removeLast() }
+    return result
   }
 }

@@ -76,6 +76,9 @@ extension Console {
       leave(pid)
       return nil
     }
+    if isWatching, timeline.world.watchesObjects(worker), followWatch(pid, worker: worker) {
+      return nil
+    }
     if !isForeground, isWatching, timeline.world.isSettled,
       !timeline.world.hasWorkAhead || age(of: process) > Self.longestWatch
     {
@@ -104,8 +107,7 @@ extension Console {
   }
 
   /// Ends a command that a real terminal would wait for until Ctrl-C, and says so.
-  private mutating func endForeground(_ pid: Int, worker: Int) {
-    let isSilent: Bool = timeline.world.watchesObjects(worker)
+  mutating func endForeground(_ pid: Int, worker: Int, saying notice: Text = Foreground.notice) {
     timeline.inject(.interrupt(process: worker))
     // `fg` has nothing left to wait for.
     if worker != pid {
@@ -113,7 +115,7 @@ extension Console {
       forget(job: worker)
     }
     take(pid)
-    say(isSilent ? Outcome() : laidOut(Outcome(err: Foreground.notice[language])))
+    say(laidOut(Outcome(err: notice[language])))
     activity = .idle
   }
 
@@ -191,7 +193,7 @@ extension Console {
 
   private static let mostTraffic = 5_000
 
-  private mutating func stop(at entry: JournalEntry, atBreaks: Bool = true) {
+  mutating func stop(at entry: JournalEntry, atBreaks: Bool = true) {
     if !left.isEmpty { takeLeft() }
     if let pause, pause.matches(entry, timeline.world) {
       if case .program(let pid) = activity { take(pid) }

@@ -21,6 +21,9 @@ package enum Output {
   /// Empties the screen, as `clear` does.
   package static func clearScreen() { send("\u{1B}[H\u{1B}[2J", to: STDOUT_FILENO) }
 
+  /// Waits long enough for the screen to be seen before it is redrawn.
+  package static func holdFrame() { usleep(300_000) }
+
   /// Draws over the last line of standard error; an empty text takes it away.
   static func overdraw(_ text: String) {
     send("\r\u{1B}[K" + Harmless.line(text), to: STDERR_FILENO)

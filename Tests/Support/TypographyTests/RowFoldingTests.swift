@@ -2,7 +2,7 @@ import Testing
 import Typography
 
 @Suite struct RowFoldingTests {
-  @Test func breaksATableBetweenColumns() {
+  @Test func labelsTheColumnsThatDoNotFit() {
     let table = """
       NAME    READY   STATUS    IP           NODE     GATES
       web-1   1/1     Running   10.244.0.3   node-1   <none>
@@ -13,17 +13,16 @@ import Typography
     #expect(
       folding.text(table, width: 40) == """
         NAME    READY   STATUS    IP
-            NODE     GATES
         web-1   1/1     Running   10.244.0.3
-            node-1   <none>
+            NODE: node-1   GATES: <none>
         db      1/1     Running   10.244.0.2
-            node-2   <none>
+            NODE: node-2   GATES: <none>
 
         """)
     // A watch goes on with rows, and other lines have nothing to do with the table.
     #expect(
       folding.text("db      0/1     Error     10.244.0.2   node-2   <none>\n", width: 40)
-        == "db      0/1     Error     10.244.0.2\n    node-2   <none>\n")
+        == "db      0/1     Error     10.244.0.2\n    NODE: node-2   GATES: <none>\n")
     #expect(folding.text("the end\n", width: 40) == "the end\n")
     #expect(folding.text(table, width: 80) == table)
   }
@@ -48,12 +47,28 @@ import Typography
         """)
   }
 
-  @Test func breaksOtherLinesBetweenWordsAndNotWithin() {
+  @Test func leavesOtherLinesToTheTerminal() {
     var folding = RowFolding()
-    #expect(folding.text("one two three four\n", width: 12) == "one two\n    three\n    four\n")
-    #expect(folding.text("token: abcdefghijklmnop\n", width: 12) == "token: abcdefghijklmnop\n")
-    // A line that a program prints piece by piece is left to the terminal to wrap.
+    let join =
+      "kubeadm join 192.168.56.10:6443 --token abc --discovery-token-ca-cert-hash sha256:1\n"
+    #expect(folding.text(join, width: 30) == join)
     #expect(folding.text("one ", width: 12) == "one ")
     #expect(folding.text("two three four\nfive\n", width: 12) == "two three four\nfive\n")
+  }
+
+  @Test func dropsTheFrameOfAWideTable() {
+    let table = """
+      +----------------+------------------+-----------+
+      |    ENDPOINT    |        ID        | IS LEADER |
+      +----------------+------------------+-----------+
+      | 127.0.0.1:2379 | 8e9e05c52164694d |      true |
+      +----------------+------------------+-----------+
+
+      """
+    var folding = RowFolding()
+    #expect(
+      folding.text(table, width: 40)
+        == "ENDPOINT        ID\n127.0.0.1:2379  8e9e05c52164694d\n    IS LEADER: true\n")
+    #expect(folding.text(table, width: 80) == table)
   }
 }

@@ -27,7 +27,7 @@ final class SessionDriver {
   private var hasEditor = false
   private var captured = CapturedFiles()
   private var policy: ReadPolicy = ReadPolicy(allowing: AllowReadOptions.allowed)
-  /// Programs know nothing of the window; their lines are broken where they are shown.
+  /// Programs know nothing of the window; their tables are fitted where they are shown.
   private var folding = RowFolding()
   /// True while `why` prints: the command that began it all is coloured.
   private var isTellingCauses = false
@@ -355,6 +355,11 @@ final class SessionDriver {
   private func show(_ piece: (isError: Bool, text: String)) {
     // The escape sequence of `clear` bypasses the output filter.
     if piece.text == Shell.clearing, sink == nil { return Output.clearScreen() }
+    if sink == nil, piece.text.contains("\u{1B}") {
+      let frames: [Substring] = piece.text.split(
+        separator: Shell.clearing, omittingEmptySubsequences: false)
+      if frames.count > 1 { return show(frames: frames, isError: piece.isError) }
+    }
     let shown = folded(piece.text)
     guard sink == nil, profile.hasColor, isTellingCauses || shown.contains(" ◂") else {
       return show(StyledText(shown), piece.text, isError: piece.isError)
@@ -367,6 +372,16 @@ final class SessionDriver {
         line.contains(" ◂")
         ? profile.styled(text, .yellow) : isOrigin ? profile.styled(text, .cyan) : StyledText(text)
       show(styled, text, isError: piece.isError)
+    }
+  }
+
+  /// Draws each frame of `watch` over the one before it, long enough to be seen. The first element precedes the frames.
+  private func show(frames: [Substring], isError: Bool) {
+    let redraws: Bool = profile.isOutputTerminal && !profile.isDumb && !profile.isAccessible
+    for (number, frame) in frames.enumerated() {
+      if number > 0, redraws { Output.clearScreen() }
+      show((isError: isError, text: (number > 0 && !redraws ? "\n" : "") + frame))
+      if number > 0, number <= 20, redraws, hasEditor { Output.holdFrame() }
     }
   }
 

@@ -56,7 +56,15 @@ extension Console {
   }
 
   /// The mark after an output line that has changed since it was last shown.
-  var changeMark: String { isAccessible ? Text("(changed)", "（有变化）")[language] : "◂" }
+  var changeMark: Recollection.Mark {
+    guard !isAccessible else {
+      return .init(sign: Text("(changed)", "（有变化）")[language], legend: "")
+    }
+    let legend: Text = Text(
+      "(◂ marks the lines that changed since you last ran this command.)\n",
+      "（◂ 标出自上次运行这条命令以来有变化的行。）\n")
+    return .init(sign: "◂", legend: legend[language])
+  }
 
   /// Variables, the working folder and `$?` stay for the next line.
   private mutating func keep(_ look: Look) {

@@ -13,7 +13,13 @@ extension LessonProof {
 
   /// - Parameter walkthrough: the lesson after it has printed `spans`.
   mutating func checkScreen(_ spans: [Span], _ walkthrough: Walkthrough) {
-    let (step, text) = (walkthrough.step, spans.map(\.text).joined())
+    var folding = RowFolding()
+    let step = walkthrough.step
+    let text: String = spans.map { span in
+      [.output, .error, .keyLine].contains(span.style)
+        ? folding.text(span.text, width: Self.columns) : span.text
+    }
+    .joined()
     let lines = text.drop { $0 == "\n" }.split(separator: "\n", omittingEmptySubsequences: false)
     let rows = lines.dropLast().reduce(0) { sum, line in
       sum + max(1, (String(line).displayWidth + Self.columns - 1) / Self.columns)

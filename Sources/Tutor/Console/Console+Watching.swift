@@ -1,0 +1,77 @@
+import Cluster
+import Resources
+import Simulation
+import Store
+import Tree
+
+// Runs `kubectl get --watch` and `kubectl events --watch` for as long as changes are coming.
+extension Console {
+  /// The most model time that a watch takes, and how far ahead it looks for a change.
+  private static let watchMinutes: Int64 = 10
+  /// The most events of one look ahead.
+  private static let mostEventsAhead: Int = 100_000
+
+  /// Runs up to the watch's next change, or ends the watch and says why. Returns false while the cluster is at work.
+  mutating func followWatch(_ pid: Int, worker: Int) -> Bool {
+    let span = Milliseconds.seconds(Self.watchMinutes * 60)
+    let end: Instant = (timeline.world.process(worker)?.startedAt ?? timeline.world.now) + span
+    guard timeline.world.now <= end else {
+      endForeground(pid, worker: worker, saying: Self.limitReached)
+      return true
+    }
+    guard timeline.world.isSettled else { return false }
+    let ahead = lookAhead(for: worker, until: timeline.world.now + span)
+    guard let events = ahead.events else {
+      endForeground(pid, worker: worker, saying: Self.nothing(in: ahead.at - timeline.world.now))
+      return true
+    }
+    guard ahead.at <= end else {
+      endForeground(pid, worker: worker, saying: Self.limitReached)
+      return true
+    }
+    for _ in 0..<events {
+      guard case .program = activity, let entry = timeline.step() else { break }
+      stop(at: entry)
+    }
+    return true
+  }
+
+  /// The number of events up to the watch's next change, and its time; without a change, the time that was covered.
+  private func lookAhead(for worker: Int, until horizon: Instant) -> (events: Int?, at: Instant) {
+    var copy: World = timeline.world
+    for count in 1...Self.mostEventsAhead {
+      guard let next = copy.queue.nextInstant, next <= horizon, let entry = copy.step() else {
+        return (nil, horizon)
+      }
+      if case .watchEvent(let notice, .process(worker)) = entry.signal.body, !isHeartbeat(notice) {
+        return (count, copy.now)
+      }
+    }
+    return (nil, copy.now)
+  }
+
+  /// True for a kubelet's periodic report that changes nothing in the node's row. A watch does not wait for those.
+  private func isHeartbeat(_ notice: WatchNotice) -> Bool {
+    guard notice.kind == Catalog.nodes, notice.type == .modified,
+      let old = timeline.world.api.store.tables[Catalog.nodes][notice.record.key]
+    else { return false }
+    let (new, now) = (notice.record, timeline.world.now)
+    return old.cells(now) == new.cells(now) && old.tree["spec"] == new.tree["spec"]
+      && old.metadata.labels == new.metadata.labels
+  }
+
+  private static let limitReached: Text = Text(
+    "(The watch ended at its limit of \(watchMinutes) simulated minutes. Run it again to see more. A real watch runs until you press Ctrl-C.)\n",
+    "（watch 已达到 \(watchMinutes) 分钟模拟时间的上限，再次运行可以继续观察。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n")
+
+  private static func nothing(in time: Milliseconds) -> Text {
+    let seconds: Int64 = time.count / 1000
+    let span: Text =
+      seconds >= 120
+      ? Text("\(seconds / 60) minutes", "\(seconds / 60) 分钟")
+      : Text("\(seconds) seconds", "\(seconds) 秒")
+    return Text(
+      "(The watch ended because no change is coming in the next \(span.english). A real watch runs until you press Ctrl-C.)\n",
+      "（接下来 \(span.chinese)内不会再有变化，watch 已结束。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n")
+  }
+}

@@ -38,6 +38,7 @@ def test_marks_ignore_ages_and_are_explained_once():
 
 def test_watch_redraws(monkeypatch):
     monkeypatch.setenv("TERM", "xterm")
+    monkeypatch.setenv("NO_COLOR", "1")
     _, shown = screens("unplug node-2", "watch kubectl get nodes")
     frames = shown.split("\x1b[H\x1b[2J")[1:]
     assert ["NotReady" in frame for frame in frames] == [False, True]

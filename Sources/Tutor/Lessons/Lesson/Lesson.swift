@@ -116,28 +116,3 @@ package struct Walk: Sendable {
     if case .hop? = pauses.first?.stop { run.dropLast() } else { run }
   }
 }
-
-/// A state to be reached, by whatever road.
-package struct Task: Sendable {
-  package struct Hint: Sendable {
-    package let id: String
-    /// Checks that detect the mistake which this hint is for; empty for a general hint.
-    package let when: [Check]
-    /// True when the hint is shown unasked as soon as its condition holds after a command.
-    package let isPrompt: Bool
-  }
-
-  package struct Attempt: Sendable {
-    package let lines: [String]
-    /// The hint that this attempt must trigger.
-    package let draws: String
-    package let line: Int?
-  }
-
-  package let checks: [Check]
-  package let hints: [Hint]
-  package let solution: [String]
-  /// Alternative solutions.
-  package let others: [[String]]
-  package let attempts: [Attempt]
-}

@@ -153,33 +153,3 @@ extension Question.Truth {
     }
   }
 }
-
-extension Task {
-  fileprivate init(_ entry: Entry) throws(LessonProblem) {
-    checks = try Check.list(entry.required("checks"))
-    guard !checks.isEmpty else { throw entry.problem("a task without checks is never solved") }
-    solution = try entry.required("solution").lines()
-    others =
-      try entry["others"]?.list().mapping { item throws(LessonProblem) in try item.lines() } ?? []
-    let hints = try entry["hints"]?.list().mapping(Hint.init) ?? []
-    self.hints = hints
-    attempts =
-      try entry["attempts"]?.list().mapping { item throws(LessonProblem) in
-        try item.only("lines", "draws")
-        let draws = try item.required("draws").identifier()
-        guard hints.contains(where: { $0.id == draws }) else {
-          throw item.problem("this task has no hint \(draws)")
-        }
-        return Attempt(lines: try item.required("lines").lines(), draws: draws, line: item.line)
-      } ?? []
-  }
-}
-
-extension Task.Hint {
-  fileprivate init(_ entry: Entry) throws(LessonProblem) {
-    try entry.only("id", "when", "prompt")
-    id = try entry.required("id").identifier()
-    when = try Check.list(entry["when"])
-    isPrompt = try entry["prompt"]?.flag() ?? false
-  }
-}

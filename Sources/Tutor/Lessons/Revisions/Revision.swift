@@ -47,7 +47,10 @@ package struct Revision: Hashable, Sendable {
 
   private static func withoutProse(_ value: Value) -> Value {
     switch value {
-    case .array(let items): return .array(items.map(withoutProse))
+    case .array(let items):
+      // A goal only labels its checks.
+      let plain: [Value] = items.flatMap { $0["goal"] == nil ? [$0] : $0["when"]?.array ?? [$0] }
+      return .array(plain.map(withoutProse))
     case .object(let fields) where fields.names == ["en", "zh-Hans"]:
       return .object(Fields(fields.map { ($0.key, .string(commands(in: $0.value.string ?? ""))) }))
     case .object(let fields):

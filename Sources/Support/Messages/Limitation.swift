@@ -18,8 +18,15 @@ public struct Limitation: Hashable, Sendable {
     self.init(Text(subject, subject), real: real, instead: instead)
   }
 
+  /// A likely mistake of the user's, which is reported in place of a limitation that it resembles.
+  public init(mistake: Text) { self.init(mistake, real: .none, instead: .none) }
+
+  /// The diagnosis, if this is a mistake rather than a limitation.
+  public var mistake: Text? { real == .none && instead == .none ? subject : nil }
+
   public var note: Text {
-    Text(
+    if let mistake { return Text("kubestep: " + mistake.english, "kubestep: " + mistake.chinese) }
+    return Text(
       "kubestep: not simulated: \(subject.english). \(real.english) \(instead.english)",
       "kubestep: 未模拟：\(subject.chinese)。\(real.chinese)\(instead.chinese)")
   }

@@ -6,6 +6,10 @@ package struct Surroundings: Hashable, Sendable {
   package var columns = 80
   /// True when output goes to a terminal.
   package var isTerminal = false
+  /// True when a person types the input, so that a lesson can ask for confirmation.
+  package var isInteractive: Bool = false
+  /// True for inputs recorded by 0.5.0 or earlier, where every `hint` cost a point.
+  package var hasLegacyScoring: Bool = false
   /// True when the output can show styles.
   package var isStyled = false
   /// Sentences in place of boxes.

@@ -62,6 +62,8 @@ extension Surroundings {
   var tree: Value {
     var tree: Value = ["lang": .string(language.rawValue), "columns": .int(Int64(columns))]
     if isTerminal { tree["terminal"] = true }
+    if isInteractive { tree["interactive"] = true }
+    if !hasLegacyScoring { tree["scoring"] = 2 }
     if mark != .lesson { tree["mark"] = .int(Int64(mark.percent)) }
     if isStyled { tree["styled"] = true }
     if isAccessible { tree["accessible"] = true }
@@ -75,6 +77,8 @@ extension Surroundings {
     else { return nil }
     self.init(language: language, columns: Int(columns))
     isTerminal = tree["terminal"]?.bool ?? false
+    isInteractive = tree["interactive"]?.bool ?? false
+    hasLegacyScoring = tree["scoring"] == nil
     if let percent = tree["mark"]?.int { mark = PassMark(percent: Int(clamping: percent)) }
     isStyled = tree["styled"]?.bool ?? false
     isAccessible = tree["accessible"]?.bool ?? false

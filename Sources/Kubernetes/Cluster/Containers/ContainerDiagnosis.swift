@@ -13,16 +13,13 @@ enum ContainerDiagnosis {
     }
   }
 
-  static func image(_ reference: String, _ registry: ImageRegistry, isOnlyLocal: Bool) -> Text? {
+  static func image(_ reference: String, _ registry: ImageRegistry, note: Limitation?) -> Text? {
     if registry.find(reference)?.isPlaceholder == true {
       return Text(
         "The image \(reference) runs as a placeholder, so its real program is not running.",
         "镜像 \(reference) 以占位容器运行，其中真正的程序并没有运行。")
     }
-    guard isOnlyLocal else { return registry.limitation(pulling: reference)?.explanation }
-    return Text(
-      "The image \(reference) exists only in a Docker engine. Nodes pull from registries, so push it to one.",
-      "镜像 \(reference) 只存在于 Docker 引擎中。节点从镜像仓库拉取镜像，请先把它推送到仓库。")
+    return note?.explanation
   }
 
   /// The first problem with a script that a command line names.
@@ -54,9 +51,10 @@ enum ContainerDiagnosis {
 extension Limitation {
   /// The limitation as `why` states it.
   package var explanation: Text {
-    Text(
-      "The simulation has a limit here. Not simulated: \(subject.english). \(real.english) \(instead.english)",
-      "这里受到了模拟的限制，未模拟：\(subject.chinese)。\(real.chinese)\(instead.chinese)")
+    mistake
+      ?? Text(
+        "The simulation has a limit here. Not simulated: \(subject.english). \(real.english) \(instead.english)",
+        "这里受到了模拟的限制，未模拟：\(subject.chinese)。\(real.chinese)\(instead.chinese)")
   }
 }
 

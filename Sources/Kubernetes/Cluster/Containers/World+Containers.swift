@@ -128,7 +128,7 @@ extension World: VolumeEnvironment {
 
   /// Why an image is not what its real counterpart would be; nil for the catalogue's images and for typos.
   package func diagnosis(ofImage reference: String) -> Text? {
-    ContainerDiagnosis.image(reference, registry, isOnlyLocal: isOnlyLocal(reference))
+    ContainerDiagnosis.image(reference, registry, note: limitation(pulling: reference))
   }
 
   private func scriptDiagnoses(at place: ProcessContext.Place) -> [Text] {

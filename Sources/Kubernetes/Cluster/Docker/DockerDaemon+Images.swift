@@ -11,7 +11,10 @@ extension DockerDaemon {
     _ request: DockerRequest, _ engine: Int, _ env: inout some DockerEnvironment
   ) -> DockerAnswer? {
     switch request {
-    case .pull(let name), .build(.resolve(let name)): env.reportUnknownImage(name)
+    case .pull(let name): env.reportUnknownImage(name)
+    case .build(.resolve(let name)) where env.docker.engines[engine].image(name) == nil:
+      env.reportUnknownImage(name)
+    case .push(let name), .tag(let name, _): env.reportMissingImage(name, on: engine)
     default: break
     }
     return switch request {

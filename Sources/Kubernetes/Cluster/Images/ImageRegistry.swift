@@ -81,6 +81,9 @@ package struct ImageRegistry: Sendable {
       || placeholders.keys.contains { $0.hasPrefix(repository + ":") }
   }
 
+  /// The full names of the pushed images, in byte order.
+  var pushedNames: [String] { builds.keys.sortedByBytes() }
+
   func hasPushed(_ repository: String) -> Bool {
     builds.keys.contains { $0.hasPrefix(repository + ":") }
   }

@@ -14,14 +14,9 @@ extension ImageRegistry {
 }
 
 extension DockerEnvironment {
-  /// True when an engine has built or tagged an image under this name, which no registry has.
-  func isOnlyLocal(_ reference: String) -> Bool {
-    registry.find(reference) == nil && docker.engines.contains { $0.image(reference) != nil }
-  }
-
-  /// The note for an image outside the catalogue, unless it is the learner's own.
+  /// The note for a pull that fails: a mistake with one of the learner's images, or an image outside the catalogue.
   func limitation(pulling reference: String) -> Limitation? {
-    isOnlyLocal(reference) ? nil : registry.limitation(pulling: reference)
+    mistake(pulling: reference) ?? registry.limitation(pulling: reference)
   }
 
   /// Reports that a pull has failed for an image that may exist in a real registry.

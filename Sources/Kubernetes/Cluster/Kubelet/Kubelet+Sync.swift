@@ -249,7 +249,8 @@ extension Kubelet {
   ) {
     guard var container = worker[container: spec.name] else { return }
     let problem = registry.refusal(of: spec.image)
-    effects.report(registry.limitation(pulling: spec.image))
+    // The world, which knows the Docker engines too, decides on the note.
+    effects.report(ImageLimitations.unknown(spec.image))
     container.phase = .waiting
     container.reason = "ErrImagePull"
     container.message = problem

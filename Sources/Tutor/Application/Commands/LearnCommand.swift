@@ -61,6 +61,7 @@ struct LearnCommand: ParsableCommand {
     var record = record
     // After an interview or a quiz the learner is where they were, also at a lesson's end.
     var isReturning = false
+    var isRetrying: Bool = false
     try view.start(language)
     while let id = name {
       let found = try factory.classroom().lesson(id)
@@ -73,13 +74,14 @@ struct LearnCommand: ParsableCommand {
       var around = Surroundings.ofLesson(profile, language, completed: overview.completed)
       around.mark = pass ?? .lesson
       let opened: LessonOpening.Opened
-      do { opened = try open(opening, around, isInteractive, isReturning) } catch let leave as Leave
-        where record != self.record
+      do { opened = try open(opening, around, isInteractive && !isRetrying, isReturning) } catch let
+        leave as Leave
+        where record != self.record && !leave.message.isEmpty
       {
         // Only the first lesson's recording was requested; a later lesson opens even if it cannot be recorded.
         Speech.message(leave.message + "\n")
         opening.record = nil
-        opened = try open(opening, around, isInteractive, isReturning)
+        opened = try open(opening, around, isInteractive && !isRetrying, isReturning)
       }
       if greets {
         let isFirstTime =
@@ -90,10 +92,12 @@ struct LearnCommand: ParsableCommand {
         )
         greets = false
       }
-      let last = run(opened, profile)
+      let last = run(opened, profile) { progress?.overview(lessonNames, language).progress ?? [:] }
       isReturning = false
       status = last?.hasPassed == true ? 0 : 1
       name = nil
+      // The ending of a failed lesson offers `open` as the way to start over.
+      isRetrying = last?.handover == .open(found.id) && last?.isComplete == true && status != 0
       if case .practise(let kind, let words)? = last?.handover, isInteractive {
         practise(kind, words, last?.language ?? language)
         name = found.id
@@ -118,8 +122,17 @@ struct LearnCommand: ParsableCommand {
     Interrupts.install()
     let id = opening.lesson.id
     if let last = progress.attempts(id, around.language).first {
-      return last.isComplete && !isReturning
-        ? try opening.begin(around) : try opening.goOn(last, progress, around)
+      let isFinished: Bool = (last.isComplete || last.hasPassed) && !isReturning
+      if isFinished {
+        switch FinishedLesson.ask(opening.lesson, last.progress, around.language) {
+        case .review: break
+        case .restart: return try opening.begin(around)
+        case .quit: throw Leave(status: 0)
+        }
+      }
+      var opened: LessonOpening.Opened = try opening.goOn(last, progress, around)
+      opened.isReview = isFinished
+      return opened
     }
     if let before = progress.before(id), !before.isComplete {
       return try opening.begin(around, after: before.items)
@@ -129,15 +142,18 @@ struct LearnCommand: ParsableCommand {
   }
 
   @MainActor private func run(
-    _ opened: LessonOpening.Opened, _ profile: TerminalProfile
+    _ opened: LessonOpening.Opened, _ profile: TerminalProfile,
+    savedProgress: @escaping () -> [String: CourseList.Progress]
   ) -> Walkthrough? {
     let driver = SessionDriver(
       opened.walkthrough, profile: profile, recording: opened.recording)
+    if profile.isInputTerminal { driver.savedProgress = savedProgress }
     if let note = opened.note {
       Output.write(Speech.fitted(note[opened.walkthrough.language] + "\n\n"))
     }
     if opened.isBack {
       driver.greet()
+      if opened.isReview { driver.remark(FinishedLesson.reviewAdvice) }
     } else if let advice = opened.walkthrough.prerequisiteAdvice {
       if profile.isInputTerminal {
         driver.remark(advice)

@@ -16,18 +16,22 @@ struct LessonsCommand: ParsableCommand {
     let language = try Languages.chosen(lang)
     let files = try CourseFiles.find(lessons)
     let course = try CourseFiles.course(files)
+    let progress: [String: CourseList.Progress] = ProgressFiles(learner: nil, course: course)
+      .overview(course.present.map(\.id), language).progress
     guard json else {
-      let progress = ProgressFiles(learner: nil, course: course)
-      let overview = progress.overview(course.present.map(\.id), language)
       let profile = TerminalProfile.current()
       let columns = profile.isOutputTerminal ? profile.columns : .max
-      var states: [String: CourseList.Progress] = [:]
-      for id in overview.started { states[id] = .started }
-      for id in overview.notPassed { states[id] = .notPassed }
-      for id in overview.completed { states[id] = .passed }
-      return Output.write(CourseList(course, progress: states).text(language, columns: columns))
+      return Output.write(CourseList(course, progress: progress).text(language, columns: columns))
     }
-    let summaries = try course.present.map { try CourseFiles.lesson($0.id, course, files).summary }
+    let summaries: [Value] = try course.present.map { item in
+      var summary: Value = try CourseFiles.lesson(item.id, course, files).summary
+      guard let saved = progress[item.id] else { return summary }
+      var result: Value = ["state": .string(saved.state.rawValue)]
+      result["score"] = saved.score.map { .int(Int64($0.points)) }
+      result["maximum"] = saved.score.map { .int(Int64($0.possible)) }
+      summary["progress"] = result
+      return summary
+    }
     let tree: Value = ["lessons": .array(summaries)]
     Output.write(tree.json(escapingHTML: false) + "\n")
   }

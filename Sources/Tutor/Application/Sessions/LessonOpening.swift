@@ -29,6 +29,8 @@ struct LessonOpening {
     var newFile: TranscriptFile?
     /// True when the learner resumes the lesson and should be told where they are.
     var isBack = false
+    /// True when the learner has chosen to review a finished lesson.
+    var isReview: Bool = false
     var note: Text?
   }
 

@@ -23,14 +23,26 @@ struct ProgressFiles {
     let changed: Int
 
     var isComplete: Bool { transcript.lines.last?.record.isComplete ?? false }
-    /// True when it was finished with the mark reached; steps done in another version of the lesson are left out.
-    var hasPassed: Bool {
+    var hasPassed: Bool { progress.state == .passed }
+
+    /// The state and the score. A pass stays when the lesson gains steps later.
+    var progress: CourseList.Progress {
       let around =
         transcript.lines.compactMap(\.record.surroundings).last ?? transcript.start?.surroundings
-      let items = transcript.items.filter { $0.outcome != .earlier }
-      return transcript.lines.last?.record.isFinished == true
-        && (around?.mark ?? .lesson).isReached(
-          by: items.reduce(0) { $0 +| $1.score }, of: items.reduce(0) { $0 +| $1.maximum })
+      let parts: [CourseList.Progress] = transcript.parts.map { part in
+        // Steps done in another version of the lesson are left out.
+        let items: [ScoredItem] = transcript.items(in: part).filter { $0.outcome != .earlier }
+        let points: Int = items.reduce(0) { $0 +| $1.score }
+        let possible: Int = items.reduce(0) { $0 +| $1.maximum }
+        let lines: ArraySlice<Transcript.Line> = transcript.lines[part.range]
+        let hasPassed: Bool =
+          lines.contains(where: \.record.isFinished)
+          && (around?.mark ?? .lesson).isReached(by: points, of: possible)
+        return CourseList.Progress(
+          hasPassed ? .passed : isComplete ? .notPassed : .started,
+          score: (points / 1_000, possible / 1_000))
+      }
+      return parts.last { $0.state == .passed } ?? parts.last ?? CourseList.Progress(.started)
     }
     /// How much has been done in it.
     fileprivate var extent: (Int, Int, Int) {
@@ -44,8 +56,9 @@ struct ProgressFiles {
     /// The lessons that are over and not passed.
     var notPassed: [String] = []
     /// The lesson that was touched last and is not done.
-    var started: [String] = []
     var last: String?
+    /// By lesson ID: the best finished attempt, or else the one in progress.
+    var progress: [String: CourseList.Progress] = [:]
   }
 
   let folder: String
@@ -171,21 +184,24 @@ struct ProgressFiles {
   func overview(_ lessons: [String], _ language: Language) -> Overview {
     var completed: [String] = []
     var notPassed: [String] = []
-    var started: [String] = []
+    var progress: [String: CourseList.Progress] = [:]
     var last: (lesson: String, time: Int)?
     for lesson in lessons {
       let attempts = attempts(lesson, language)
-      if attempts.contains(where: \.hasPassed) || before(lesson)?.isComplete == true {
-        completed.append(lesson)
-      } else if attempts.contains(where: \.isComplete) {
-        notPassed.append(lesson)
+      let results: [CourseList.Progress] = attempts.map(\.progress)
+      let best = { (state: CourseList.Progress.State) in
+        results.filter { $0.state == state }.max { $0.score?.points ?? 0 < $1.score?.points ?? 0 }
       }
+      let earlier: CourseList.Progress? =
+        before(lesson)?.isComplete == true ? CourseList.Progress(.passed) : nil
+      progress[lesson] = best(.passed) ?? earlier ?? best(.notPassed) ?? results.first
+      if progress[lesson]?.state == .passed { completed.append(lesson) }
+      if progress[lesson]?.state == .notPassed { notPassed.append(lesson) }
       guard let first = attempts.first, !first.isComplete, !first.hasPassed else { continue }
-      started.append(lesson)
       if last.map({ $0.time < first.changed }) ?? true { last = (lesson, first.changed) }
     }
     return Overview(
-      completed: completed, notPassed: notPassed, started: started, last: last?.lesson)
+      completed: completed, notPassed: notPassed, last: last?.lesson, progress: progress)
   }
 
   /// A lesson's progress as version 0.2 saved it: results without the lines that earned them.

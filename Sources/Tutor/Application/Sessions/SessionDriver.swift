@@ -42,6 +42,9 @@ final class SessionDriver {
   /// Called after each line with the session as it is then.
   var afterLine: (@MainActor (any Session) -> Void)?
 
+  /// The learner's saved progress, for `lessons` in a lesson. Other lessons' scores are not recorded.
+  var savedProgress: (() -> [String: CourseList.Progress])?
+
   var viewFeed: ViewFeed = ViewFeed()
 
   /// A file that was begun for the learner; of no use when nothing is typed.
@@ -163,6 +166,10 @@ final class SessionDriver {
 
   /// Does what a line asks of the course where the session has no such words itself; false where it asks for nothing.
   func takeCourseVerb(_ line: String) -> Bool {
+    if let savedProgress, let lesson = session as? Walkthrough, lesson.asksForLessons(line) {
+      Output.write(lesson.lessonList(savedProgress()))
+      return true
+    }
     guard !session.isElsewhere else { return false }
     // Of a quiz and an interview most lines are answers in the learner's own words.
     guard

@@ -24,6 +24,7 @@ extension Surroundings {
     var around = Surroundings(profile, language)
     around.columns = min(widestLesson, profile.columns)
     around.isStyled = profile.hasColor
+    around.isInteractive = profile.isInputTerminal
     around.completed = completed
     return around
   }

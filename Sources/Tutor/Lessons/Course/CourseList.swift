@@ -3,15 +3,45 @@ import Typography
 
 /// The list of lessons: the core track and then the others, each with its prerequisites and the learner's progress.
 package struct CourseList: Sendable {
-  package enum Progress: Sendable { case current, started, passed, notPassed }
+  package struct Progress: Sendable {
+    package enum State: String, Sendable {
+      case started = "in-progress"
+      case passed
+      case notPassed = "not-passed"
+    }
+
+    package let state: State
+    /// Nil if the score is not known.
+    package let score: (points: Int, possible: Int)?
+
+    package init(_ state: State, score: (points: Int, possible: Int)? = nil) {
+      self.state = state
+      self.score = score
+    }
+
+    fileprivate var remarks: [Text] {
+      let word: Text =
+        switch state {
+        case .started: Text("in progress", "进行中")
+        case .passed: Text("done", "已完成")
+        case .notPassed: Text("not passed", "未通过")
+        }
+      guard let (points, possible) = score, possible > 0 else { return [word] }
+      return [word, Text("\(points)/\(possible)", "\(points)/\(possible) 分")]
+    }
+  }
 
   private let course: Course
   private let progress: [String: Progress]
+  private let current: String?
 
-  /// - Parameter progress: by lesson ID.
-  package init(_ course: Course, progress: [String: Progress]) {
+  /// - Parameters:
+  ///   - progress: by lesson ID.
+  ///   - current: the ID of the lesson that is open.
+  package init(_ course: Course, progress: [String: Progress], current: String? = nil) {
     self.course = course
     self.progress = progress
+    self.current = current
   }
 
   package func text(_ language: Language, columns: Int) -> String {
@@ -37,16 +67,19 @@ package struct CourseList: Sendable {
     let needs = course.prerequisites(of: item).map { need in
       need.number.trimmed.isEmpty ? need.id : need.number.trimmed
     }
+    var remarks: [Text] = item.id == current ? [Text("current", "当前")] : []
+    remarks += progress[item.id]?.remarks ?? []
+    if remarks.isEmpty, !needs.isEmpty {
+      remarks = [
+        Text("after \(needs.joined(separator: ", "))", "先学 \(needs.joined(separator: "、"))")
+      ]
+    }
     let remark: Text =
-      switch progress[item.id] {
-      case .current: Text(" (current)", "（当前）")
-      case .started: Text(" (in progress)", "（进行中）")
-      case .passed: Text(" (done)", "（已完成）")
-      case .notPassed: Text(" (not passed)", "（未通过）")
-      case nil where needs.isEmpty: .none
-      case nil:
-        Text(" (after \(needs.joined(separator: ", ")))", "（先学 \(needs.joined(separator: "、"))）")
-      }
+      remarks.isEmpty
+      ? .none
+      : Text(
+        " (\(remarks.map(\.english).joined(separator: ", ")))",
+        "（\(remarks.map(\.chinese).joined(separator: "，"))）")
     return (item.title[language] + remark[language])
       .hanging(behind: "  \(item.number)  \(item.id.padded(to: width))  ", width: columns)
   }

@@ -14,6 +14,7 @@ package struct Stage: Sendable {
   package var isLegacy: Bool = false
   var isStyled = false
   var isHeadless: Bool = false
+  var isInteractive: Bool = false
   /// True when a person presses Enter to read on; with input from a file the session goes on by itself.
   package var isPaced = true
   /// The console's line that is under way.
@@ -48,12 +49,14 @@ package struct Stage: Sendable {
       var around = foreground.surroundings
       around.isStyled = isStyled
       around.isHeadless = isHeadless
+      around.isInteractive = isInteractive
       return around
     }
     set {
       foreground.surroundings = newValue
       isStyled = newValue.isStyled
       isHeadless = newValue.isHeadless
+      isInteractive = newValue.isInteractive
     }
   }
 

@@ -20,6 +20,7 @@ struct LessonProof {
   static func proof(of lesson: Lesson, isStrict: Bool) -> Proof {
     var work = LessonProof(lesson, isStrict: isStrict)
     work.checkShape()
+    work.checkGoals()
     work.checkTexts()
     work.checkBeginning()
     // Further checks would only repeat the world's problems.

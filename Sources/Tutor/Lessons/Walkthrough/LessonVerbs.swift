@@ -22,7 +22,7 @@ package enum LessonVerbs {
       summary: Text("show the previous pause, with the cluster as it was", "回看上一个暂停处及当时的集群")),
     Verb(names: ["objective"], summary: Text("show the current step again", "再次显示这一步的内容")),
     Verb(names: ["answer"], summary: Text("answer ANSWER: submit an answer", "answer 答案：你的回答")),
-    Verb(names: ["hint"], summary: Text("show a hint; each costs one point", "提示；每条扣一分")),
+    Verb(names: ["hint"], summary: Text("show a hint; a new one may cost a point", "提示；新提示可能扣一分")),
     Verb(names: ["done"], summary: Text("check the task and show what is missing", "任务完成了吗，还缺什么")),
     Verb(
       names: ["solution"], summary: Text("show the solution (asks for confirmation)", "显示解答（会先询问）")),

@@ -18,8 +18,10 @@ package struct StepResult: Hashable, Sendable {
   package let possible: Int
   package var state = State.open
   package var attempts = 0
-  /// Hints that were asked for.
+  /// The hints that were charged for.
   package var hints = 0
+  /// The IDs of the hints whose text has been shown, whether asked for or not.
+  var seenHints: [String] = []
   package var sawSolution = false
   /// True when the hints ran out and the solution was shown, at the cost of a hint.
   var sawSolutionAsHint: Bool = false
@@ -105,7 +107,10 @@ extension StepResult {
     case .text, .walk, .predict: points = 0
     case .question where sawSolution: points = 0
     case .question: points = attempts <= 1 ? possible : attempts == 2 ? possible / 2 : 0
-    case .task: points = sawSolution ? 0 : max(min(1, possible), possible - hints)
+    case .task: points = worth
     }
   }
+
+  /// What a task earns if it is solved now.
+  var worth: Int { sawSolution ? 0 : max(min(1, possible), possible - hints) }
 }

@@ -9,7 +9,7 @@ extension Walkthrough {
     let rows: [(String, Text)] = [
       ("Enter", Text("continue the lesson", "继续课程")),
       ("previous", Text("show the previous pause", "回看上一个暂停处")),
-      ("hint", Text("show a hint; each costs one point", "给出提示；每条扣一分")),
+      ("hint", Text("show a hint; a new one may cost a point", "给出提示；新提示可能扣一分")),
       ("skip", Text("skip this step and show the answer", "不作答，直接看答案并继续")),
       ("map", Text("draw the current state", "画出当前状态")),
       ("view", ViewHelp.summary),
@@ -69,24 +69,44 @@ extension Walkthrough {
   private func stateWord(_ result: StepResult, isReached: Bool) -> Text {
     switch result.state {
     case .open: isReached ? Text("current", "进行中") : Text("-", "-")
+    case .right where result.kind == .question && result.points < result.possible:
+      Text("retried", "重答")
+    case .right where result.kind == .task: Text("solved", "完成")
     case .right: result.possible > 0 ? Text("correct", "正确") : Text("done", "完成")
-    case .wrong: result.isSurprise ? Text("missed", "未猜中") : Text("missed", "未答对")
+    case .wrong: result.isSurprise ? Text("guessed", "已预测") : Text("missed", "未答对")
     case .skipped: Text("skipped", "跳过")
     }
   }
 
+  /// The list with what a transcript knows of the learner's progress, which is no other lesson's score.
   mutating func showLessons() {
-    guard let course else {
-      let id = lesson.id
-      return page { $0.verbatim(.text, id + "\n") }
+    let progress: [(String, CourseList.Progress)] = completed.map {
+      ($0, CourseList.Progress(.passed))
     }
-    var progress: [String: CourseList.Progress] = [:]
-    for id in completed { progress[id] = .passed }
-    progress[lesson.id] = .current
-    let lines = CourseList(course, progress: progress).text(language, columns: console.columns)
+    let lines: String = lessonList(Dictionary(progress) { first, _ in first })
     page { $0.verbatim(.text, lines) }
-    say(
-      .note, Text("To start a lesson, type open and its name or number.", "输入 open 加课程名或编号即可开始一课。"))
+  }
+
+  /// True when the line would list the lessons.
+  package func asksForLessons(_ line: String) -> Bool {
+    guard let (name, argument) = LessonVerbs.find(line.trimmed) else { return false }
+    return (name == "lessons" || name == "open" && argument.isEmpty) && confirmation == nil
+      && console.shellPrompt == nil && answer(in: line) == nil
+  }
+
+  package func lessonList(_ saved: [String: CourseList.Progress]) -> String {
+    guard let course else { return lesson.id + "\n" }
+    var progress: [String: CourseList.Progress] = saved
+    if progress[lesson.id] == nil {
+      progress[lesson.id] = CourseList.Progress(
+        hasPassed ? .passed : isComplete ? .notPassed : .started,
+        score: (keptScore.points, score.possible))
+    }
+    let advice: Text = Text(
+      "To start a lesson, type open and its name or number.", "输入 open 加课程名或编号即可开始一课。")
+    return CourseList(course, progress: progress, current: lesson.id)
+      .text(language, columns: console.columns)
+      + advice[language].hanging(behind: "", width: console.columns)
   }
 
   /// Names the prerequisites that the learner has not passed; nil if there are none.

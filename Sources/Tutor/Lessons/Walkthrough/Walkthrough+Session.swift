@@ -20,7 +20,7 @@ extension Walkthrough: StyledSession {
   }
   package var lineForInterrupt: String? { console.lineForInterrupt }
   package var rounds: Int { console.rounds }
-  package var items: [ScoredItem] { score.steps.map(\.item) }
+  package var items: [ScoredItem] { keptScore.steps.map(\.item) }
   package mutating func digest() -> String { console.digest() }
 
   package var surroundings: Surroundings {
@@ -28,6 +28,8 @@ extension Walkthrough: StyledSession {
       var around = console.surroundings
       around.isStyled = isStyled
       around.isHeadless = isHeadless
+      around.isInteractive = isInteractive
+      around.hasLegacyScoring = hasLegacyScoring
       around.completed = completed
       around.mark = mark
       return around
@@ -36,6 +38,8 @@ extension Walkthrough: StyledSession {
       console.surroundings = newValue
       isStyled = newValue.isStyled
       isHeadless = newValue.isHeadless
+      isInteractive = newValue.isInteractive
+      hasLegacyScoring = newValue.hasLegacyScoring
       completed = newValue.completed
       mark = newValue.mark
     }

@@ -240,6 +240,7 @@ extension Walkthrough {
           "You scored \(score.points) of \(score.possible) points.",
           "任务得分：\(score.points)/\(score.possible)。"))
     }
+    sayLosses()
     if !hasPassed {
       let needed = mark.needed(of: score.possible)
       say(

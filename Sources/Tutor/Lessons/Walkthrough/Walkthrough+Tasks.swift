@@ -21,24 +21,16 @@ extension Walkthrough {
     show(hint: hint)
   }
 
+  /// True in a task that is solved already, whose points no longer change.
+  var isPracticing: Bool { !hasLegacyScoring && score.steps[index].state == .right }
+
   private mutating func solved() {
     score.steps[index].attempts += 1
-    score.steps[index].settle(.right)
+    if !isPracticing { score.steps[index].settle(.right) }
     page { $0.verbatim(.text, "\n") }
     say(.right, Text("Solved.", "完成。"))
     show(part: "solved")
     sayDone()
-  }
-
-  private mutating func show(hint: Task.Hint) {
-    lastHint = hint.id
-    page { $0.verbatim(.text, "\n") }
-    let blocks = text?.part("hint " + hint.id) ?? []
-    let values = values
-    page { page in
-      page.say(.hint, Text("Hint:", "提示：")[page.language])
-      page.show(blocks, values)
-    }
   }
 
   /// `done`: asks whether the task is solved; a free look at what is wrong with this attempt.
@@ -46,51 +38,19 @@ extension Walkthrough {
     guard let task = currentTask, phase == .working else {
       return say(.note, Text("There is no task to check here.", "这里没有需要检查的任务。"))
     }
-    let here = scene
-    if task.checks.allHold(in: here) { return solved() }
+    let here: Check.Scene = scene
+    var cache: Check.OutputCache = [:]
+    let results: [Bool] = task.goals.map { $0.checks.allHold(in: here, &cache) }
+    guard results.contains(false) else { return solved() }
     score.steps[index].attempts += 1
-    let shortfall = task.checks.lazy.compactMap { $0.shortfall(in: here) }.first
-    say(
-      .wrong,
-      Text(
-        "Not yet." + (shortfall.map { " " + $0.english } ?? ""),
-        "还没有完成。" + (shortfall?.chinese ?? "")))
-    if let hint = diagnosis(of: task) { show(hint: hint) }
-  }
-
-  /// The hint that looks at what is wrong with this attempt.
-  private func diagnosis(of task: Task) -> Task.Hint? {
-    let scene = Check.Scene(console, lastLine: lastLine, lastExit: console.exit)
-    return task.hints.first { !$0.when.isEmpty && $0.when.allHold(in: scene) }
-  }
-
-  /// `hint`: first what is wrong with this attempt, then a plainer word, then the command.
-  mutating func hint() {
-    guard let task = currentTask, phase == .working else {
-      if phase == .asking {
-        if !show(part: "hint") {
-          say(
-            .hint,
-            Text(
-              "Try it out: any command works here, and undo reverts it.",
-              "试一试：任何命令都可以用，undo 可以撤销。"))
-        }
-        return
+    say(.wrong, Text("Not yet.", "还没有完成。"))
+    let (language, values) = (language, values)
+    page { page in
+      for (parts, isMet) in task.goals.checklist(results, in: here, language) {
+        page.item(page.checkbox(isMet), parts, values, isMet ? .right : .text)
       }
-      return say(.note, Text("Press Enter to continue.", "按回车即可继续。"))
     }
-    score.steps[index].hints += 1
-    if let hint = diagnosis(of: task), !hintsShown.contains(hint.id) {
-      hintsShown.append(hint.id)
-      return show(hint: hint)
-    }
-    if let hint = task.hints.first(where: { $0.when.isEmpty && !hintsShown.contains($0.id) }) {
-      hintsShown.append(hint.id)
-      return show(hint: hint)
-    }
-    score.steps[index].sawSolutionAsHint = true
-    say(.hint, Text("Solution:", "做法："))
-    showSolution(task)
+    if let hint = diagnosis(of: task) { show(hint: hint) }
   }
 
   mutating func showSolution(_ task: Task) {
@@ -102,10 +62,12 @@ extension Walkthrough {
 
   /// `solution`: shown after a yes; the step's points go with it.
   mutating func solution() {
-    guard currentTask != nil, phase == .working else {
+    guard let task = currentTask, phase == .working else {
       if phase == .asking { return skipQuestion() }
       return say(.note, Text("There is nothing to solve here.", "这里没有要解答的题目。"))
     }
+    // Only a terminal skips the question, because a script has its answer on the next line.
+    if isInteractive, isPracticing || hasSeenSolution { return showSolutionAsHint(task) }
     confirmation = .solution
     say(
       .note,
@@ -116,8 +78,10 @@ extension Walkthrough {
 
   /// `skip` at a task: the lesson does it.
   mutating func skipTask(_ task: Task) {
-    score.steps[index].sawSolution = true
-    score.steps[index].settle(.skipped)
+    if !isPracticing {
+      score.steps[index].sawSolution = true
+      score.steps[index].settle(.skipped)
+    }
     if console.differs(from: beginning) { putBack(to: beginning) }
     for line in task.solution { show(line) }
     page { $0.verbatim(.text, "\n") }

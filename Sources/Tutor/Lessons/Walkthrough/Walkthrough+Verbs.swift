@@ -87,6 +87,7 @@ extension Walkthrough {
       case .solution:
         score.steps[index].sawSolution = true
         if let task = currentTask { showSolution(task) }
+      case .solutionAsHint: if let task = currentTask { showSolutionAsHint(task) }
       case .reset: reset()
       }
       return true

@@ -7,7 +7,7 @@ extension Walkthrough {
 
   /// The steps that the learner has been at.
   private var reached: Int {
-    home.first.map { $0.isComplete ? $0.score.steps.count - 1 : $0.index } ?? index
+    isComplete ? score.steps.count - 1 : home.first?.index ?? index
   }
 
   /// `visit STEP`, by its number or id; `visit` alone goes to what surprised the learner, one after the other.
@@ -61,17 +61,27 @@ extension Walkthrough {
     go(toStep: toVisit.removeFirst())
   }
 
+  /// The score that counts. A visit can only improve a finished step.
+  var keptScore: Score { hasLegacyScoring ? score : scoreAfterVisit }
+
+  private var scoreAfterVisit: Score {
+    guard let here = home.first else { return score }
+    var kept: Score = here.score
+    for (place, result) in score.steps.enumerated() {
+      // What a visit reveals about a step that is still open is charged, too.
+      let isOpen: Bool = !hasLegacyScoring && kept.steps[place].state == .open
+      if isOpen || result.isBetter(than: kept.steps[place]) { kept.steps[place] = result }
+    }
+    if kept.steps[here.index].state == .open, score.steps[here.index].sawSolution {
+      kept.steps[here.index].sawSolution = true
+    }
+    return kept
+  }
+
   /// Back to where the learner was, with what was reached meanwhile.
   mutating func comeHome() {
     guard var here = home.first else { return }
-    for (place, result) in score.steps.enumerated()
-    where result.isBetter(than: here.score.steps[place]) {
-      here.score.steps[place] = result
-    }
-    // A solution that was shown during the visit counts for a step that is still open.
-    if here.score.steps[here.index].state == .open, score.steps[here.index].sawSolution {
-      here.score.steps[here.index].sawSolution = true
-    }
+    here.score = scoreAfterVisit
     here.pieces = pieces
     here.handover = handover
     here.surroundings = surroundings
@@ -93,8 +103,8 @@ extension Walkthrough {
     say(
       .note,
       Text(
-        "You missed \(places.count == 1 ? "one prediction" : "\(places.count) predictions") (\(places.count == 1 ? "step" : "steps") \(numbers.joined(separator: ", ", last: " and "))). Type visit to try again, or visit \(numbers[0]) for one step.",
-        "有 \(places.count) 个结果与你的预测不同（第 \(numbers.joined(separator: "、")) 步）。visit 可以再试一次；visit \(numbers[0]) 可回到第 \(numbers[0]) 步。"
+        "Predictions cost no points. To try \(places.count == 1 ? "the one in step" : "those in steps") \(numbers.joined(separator: ", ", last: " and ")) again, type visit.",
+        "预测不扣分。想再试试第 \(numbers.joined(separator: "、")) 步的预测，请输入 visit。"
       ))
   }
 }

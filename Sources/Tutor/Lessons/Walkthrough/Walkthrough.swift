@@ -23,7 +23,7 @@ package struct Walkthrough: Sendable {
   }
 
   /// The pending question that a bare yes or no answers.
-  enum Confirmation: Hashable, Sendable { case solution, reset }
+  enum Confirmation: Hashable, Sendable { case solution, solutionAsHint, reset }
 
   /// A request that only the program driving the lesson can carry out.
   package enum Handover: Hashable, Sendable {
@@ -47,6 +47,8 @@ package struct Walkthrough: Sendable {
   package var mark: PassMark
 
   var isHeadless: Bool
+  var isInteractive: Bool
+  var hasLegacyScoring: Bool
   /// The indices of the steps to take, in order.
   var route: [Int]
   /// True when the route is a transcript's rather than the lesson's.
@@ -100,6 +102,8 @@ package struct Walkthrough: Sendable {
     completed = surroundings.completed
     mark = surroundings.mark
     isHeadless = surroundings.isHeadless
+    isInteractive = surroundings.isInteractive
+    hasLegacyScoring = surroundings.hasLegacyScoring
     route = Array(lesson.steps.indices)
     console = lesson.beginning(seed: seed, surroundings.language)
     namedWorlds = ["fresh": ConsoleSnapshot(console)]
@@ -117,7 +121,9 @@ package struct Walkthrough: Sendable {
   package var step: Step { lesson.steps[index] }
   package var isComplete: Bool { (home.first?.phase ?? phase) == .complete }
   /// True when the lesson is over and its points reach the mark.
-  package var hasPassed: Bool { isFinished && mark.isReached(by: score.points, of: score.possible) }
+  package var hasPassed: Bool {
+    isFinished && mark.isReached(by: keptScore.points, of: score.possible)
+  }
   package var isFree: Bool { world != nil }
   /// True when the learner traces a packet of their own choice, not the lesson's.
   var isFollowingOwnPacket: Bool { console.traceWalk.map { !$0.isOfLesson } ?? false }
@@ -138,7 +144,7 @@ package struct Walkthrough: Sendable {
     let place = "\(lesson.id) \(shown + 1)/\(lesson.steps.count)"
     let words =
       switch confirmation {
-      case .solution?, .reset?: Text("yes or no? ", "yes 还是 no？ ")
+      case .solution?, .solutionAsHint?, .reset?: Text("yes or no? ", "yes 还是 no？ ")
       case nil where shownPause != nil: Text("earlier > ", "回看 > ")
       case nil where isFree: Text("free > ", "free > ")
       case nil where isFollowingOwnPacket: Text("trace > ", "trace > ")

@@ -267,7 +267,7 @@
   - kubectl run version --image=registry.example.com/app:1 --restart=Never -- python -c 'print(6 * 7)'
   - {run: kubectl logs version, has: ^42$}
   - docker tag registry.example.com/app:1 me/app:1
-  - kubectl run local --image=me/app:1
+  - {run: 'kubectl run local --image=me/app:1', notes: was never pushed}
   - {run: why pod/local, has: exists only in a Docker engine}
 - id: wrapper-around-the-stock-entrypoint
   source: https://github.com/docker-library/postgres (docker-entrypoint.sh)

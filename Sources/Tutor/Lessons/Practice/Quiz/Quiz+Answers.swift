@@ -171,9 +171,11 @@ extension Quiz {
 extension Stage {
   /// The marks of a task, each with whether it is earned.
   mutating func list(_ task: Assignment, _ earned: [Bool]) {
-    let (yes, no) = (Text("yes", "是")[language], Text("no", "否")[language])
+    let page: Page = Page(
+      columns: foreground.columns, isAccessible: foreground.isAccessible, isStyled: isStyled,
+      language: language)
     for (mark, isEarned) in zip(task.marks, earned) {
-      item("  " + (isEarned ? yes : no).padded(to: 4), mark.words, isEarned ? .right : .wrong)
+      item(page.checkbox(isEarned), mark.words, isEarned ? .right : .wrong)
     }
   }
 

@@ -27,14 +27,16 @@ steps:
     answer: {count: kubectl get pods -l app=web -o name}
     wrong: [0]
 
-  # Any commands that make the checks pass solve the task.
+  # Any commands that make the checks pass solve the task. `done` lists the goals.
   - id: scale
     kind: task
     world: fresh
     checks:
-      - {object: deployment/web, path: .status.readyReplicas, equals: 3}
+      - goal: "`web` has three ready replicas."
+        when:
+          - {object: deployment/web, path: .status.readyReplicas, equals: 3}
     hints:
-      - {id: command}
+      - {id: command, free: true}
     solution: kubectl scale deployment web --replicas=3
 
   - id: summary

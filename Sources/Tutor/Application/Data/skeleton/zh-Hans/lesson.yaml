@@ -27,14 +27,16 @@ steps:
     answer: {count: kubectl get pods -l app=web -o name}
     wrong: [0]
 
-  # 无论使用什么命令，只要 checks 全部成立，任务就算完成。
+  # 无论使用什么命令，只要 checks 全部成立，任务就算完成。done 会列出各个 goal。
   - id: scale
     kind: task
     world: fresh
     checks:
-      - {object: deployment/web, path: .status.readyReplicas, equals: 3}
+      - goal: "`web` 有三个就绪的副本。"
+        when:
+          - {object: deployment/web, path: .status.readyReplicas, equals: 3}
     hints:
-      - {id: command}
+      - {id: command, free: true}
     solution: kubectl scale deployment web --replicas=3
 
   - id: summary

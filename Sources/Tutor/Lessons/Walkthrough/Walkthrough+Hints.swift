@@ -1,0 +1,92 @@
+import Console
+import Resources
+
+/// Hints, and what they cost.
+extension Walkthrough {
+  /// `hint`: the free hints, what is wrong with this attempt, the general hints, and then the solution.
+  mutating func hint() {
+    guard let task = currentTask, phase == .working else {
+      guard phase == .asking else {
+        return say(.note, Text("Press Enter to continue.", "按回车即可继续。"))
+      }
+      if show(part: "hint") { return }
+      return say(
+        .hint,
+        Text(
+          "Try it out: any command works here, and undo reverts it.",
+          "试一试：任何命令都可以用，undo 可以撤销。"))
+    }
+    let general: [Task.Hint] = task.hints.filter(\.when.isEmpty)
+    let relevant: [Task.Hint] = (diagnosis(of: task).map { [$0] } ?? []) + general
+    if hasLegacyScoring { return legacyHint(task, relevant) }
+    let unseen: [Task.Hint] = relevant.filter { !score.steps[index].seenHints.contains($0.id) }
+    if let hint = unseen.first(where: \.isFree) ?? unseen.first {
+      return show(hint: hint, cost: hint.isFree ? Self.free : charge())
+    }
+    guard isInteractive, !hasSeenSolution else { return showSolutionAsHint(task) }
+    for hint in relevant { show(hint: hint, cost: Self.repeated) }
+    confirmation = .solutionAsHint
+    var trial: Walkthrough = self
+    let cost: Text = trial.charge()
+    page { $0.blank() }
+    say(
+      .note,
+      Text(
+        "There are no more hints. Show the solution\(cost.english)? (yes or no)",
+        "没有更多提示了。要显示解答吗\(cost.chinese)？（yes 或 no）"))
+  }
+
+  /// Every request costs a point, and only `hint` and unasked hints count as shown.
+  private mutating func legacyHint(_ task: Task, _ relevant: [Task.Hint]) {
+    score.steps[index].hints += 1
+    if let hint = relevant.first(where: { !hintsShown.contains($0.id) }) {
+      hintsShown.append(hint.id)
+      return show(hint: hint)
+    }
+    score.steps[index].sawSolutionAsHint = true
+    say(.hint, Text("Solution:", "做法："))
+    showSolution(task)
+  }
+
+  var hasSeenSolution: Bool {
+    score.steps[index].sawSolution || score.steps[index].sawSolutionAsHint
+  }
+
+  mutating func showSolutionAsHint(_ task: Task) {
+    let cost: Text = hasSeenSolution ? Self.repeated : charge()
+    if !isPracticing { score.steps[index].sawSolutionAsHint = true }
+    say(.hint, Text("Solution\(cost.english):", "做法\(cost.chinese)："))
+    showSolution(task)
+  }
+
+  /// The hint that addresses what is wrong with this attempt.
+  func diagnosis(of task: Task) -> Task.Hint? {
+    let scene: Check.Scene = Check.Scene(console, lastLine: lastLine, lastExit: console.exit)
+    return task.hints.first { !$0.when.isEmpty && $0.when.allHold(in: scene) }
+  }
+
+  /// - Parameter cost: a remark in parentheses; a hint that was not asked for has none.
+  mutating func show(hint: Task.Hint, cost: Text = .none) {
+    lastHint = hint.id
+    if !score.steps[index].seenHints.contains(hint.id) {
+      score.steps[index].seenHints.append(hint.id)
+    }
+    page { $0.verbatim(.text, "\n") }
+    say(.hint, Text("Hint\(cost.english):", "提示\(cost.chinese)："))
+    show(part: "hint " + hint.id)
+  }
+
+  private static let free: Text = Text(" (free)", "（不扣分）")
+  private static let repeated: Text = Text(" (repeated, free)", "（重复显示，不扣分）")
+
+  /// Counts a hint and says what it costs. A task keeps its last point.
+  private mutating func charge() -> Text {
+    guard !isPracticing else { return Self.free }
+    let before: Int = score.steps[index].worth
+    score.steps[index].hints += 1
+    let (worth, possible) = (score.steps[index].worth, score.steps[index].possible)
+    guard worth < before else { return Self.free }
+    return Text(
+      " (costs 1 point, leaving \(worth) of \(possible))", "（扣 1 分，本题还可得 \(worth)/\(possible) 分）")
+  }
+}

@@ -1,0 +1,41 @@
+import Resources
+import Typography
+
+extension Walkthrough {
+  /// Lists the steps that earned less than their points, each with the reason.
+  mutating func sayLosses() {
+    let (language, text, columns) = (language, lesson.text(in: language), console.columns)
+    var lines: String = ""
+    for (place, result) in score.steps.enumerated() where result.points < result.possible {
+      let (lost, reason) = (result.possible - result.points, result.reasonForLoss)
+      let title: String = text.step(result.id)?.title ?? result.id
+      let row: Text = Text(
+        "Step \(place + 1) (\(title)): \(lost) \(lost == 1 ? "point" : "points") for \(reason.english).",
+        "第 \(place + 1) 步（\(title)）：\(reason.chinese)，扣 \(lost) 分。")
+      lines += row[language].hanging(behind: "  ", width: columns)
+    }
+    guard !lines.isEmpty else { return }
+    say(.note, Text("Where you lost points:", "失分情况："))
+    page { $0.verbatim(.note, lines) }
+  }
+}
+
+extension StepResult {
+  fileprivate var reasonForLoss: Text {
+    if state == .open { return Text("leaving it unfinished", "未完成") }
+    if state == .skipped { return Text("skipping it", "跳过") }
+    if kind == .question, state == .wrong || attempts > 1 {
+      let count: Int = state == .right ? attempts - 1 : attempts
+      return count > 1
+        ? Text("\(count) wrong answers", "答错 \(count) 次") : Text("a wrong answer", "答错")
+    }
+    if sawSolution { return Text("viewing the solution", "查看了解答") }
+    let count: Int = hints - (sawSolutionAsHint ? 1 : 0)
+    let used: Text = Text(count == 1 ? "a hint" : "\(count) hints", "使用了 \(count) 条提示")
+    guard sawSolutionAsHint else {
+      return count > 0 ? used : Text("an earlier attempt", "沿用之前的成绩")
+    }
+    guard count > 0 else { return Text("viewing the solution", "查看了解答") }
+    return Text(used.english + " and the solution", used.chinese + "并查看了解答")
+  }
+}

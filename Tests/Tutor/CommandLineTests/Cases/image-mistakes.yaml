@@ -1,0 +1,38 @@
+- id: docker-near-misses
+  source: Docker's documentation of image references (a name without a tag means latest)
+  steps:
+  - docker pull nginx:1.27
+  - docker tag nginx:1.27 store/front:3
+  - {run: docker run -d store/front, exit: 125, notes: 'no image store/front:latest. A name without a tag means :latest. You have store/front:3'}
+  - {run: 'docker run -d store/front:4', exit: 125, notes: 'no image store/front:4. You have store/front:3'}
+  - {run: 'docker run -d front:3', exit: 125, notes: 'You have store/front:3'}
+  - {run: 'docker run -d store/fornt:3', exit: 125, notes: 'You have store/front:3'}
+  - {run: docker push store/front, exit: 1, notes: 'You have store/front:3; docker tag'}
+  - {run: 'docker tag store/front:5 other:1', exit: 1, notes: 'You have store/front:3'}
+  - {run: 'docker run -d bitnami/kafka:3.7', exit: 125, notes: 'not simulated: the image bitnami/kafka'}
+  - {run: 'docker run -d store/front:3', exit: 0}
+
+- id: build-from-own-image
+  source: Dockerfile reference, FROM (the tag defaults to latest)
+  files:
+    good/Dockerfile: "FROM store/base:3\n"
+    bad/Dockerfile: "FROM store/base\n"
+  steps:
+  - docker pull nginx:1.27
+  - docker tag nginx:1.27 store/base:3
+  - {run: docker build -t good good, exit: 0}
+  - {run: docker build -t bad bad, exit: 1, notes: 'You have store/base:3'}
+
+- id: kubernetes-near-misses
+  source: kubernetes.io/docs/concepts/containers/images (nodes pull from registries)
+  steps:
+  - docker pull nginx:1.27
+  - docker tag nginx:1.27 store/front:3
+  - {run: 'kubectl run a --image=store/front:3; sleep 10', notes: 'store/front:3 exists only in a Docker engine and was never pushed'}
+  - {run: 'kubectl run b --image=store/front; sleep 10', notes: 'You have store/front:3, in Docker only'}
+  - kubectl delete pod a b
+  - docker run -d -p 5000:5000 registry:2
+  - docker tag store/front:3 localhost:5000/store/front:3
+  - {run: 'docker push localhost:5000/store/front:3', exit: 0}
+  - {run: 'kubectl run c --image=localhost:5000/store/front:4; sleep 10', notes: 'The registry has localhost:5000/store/front:3'}
+  - {run: why pod/c, has: 'The\s+registry\s+has', lacks: simulat}

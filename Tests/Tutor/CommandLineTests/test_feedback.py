@@ -43,7 +43,8 @@ def saved():
 
 
 def test_done_lists_goals(monkeypatch):
-    task(checks=[{"goal": {"en": "Web stays.", "zh-Hans": "保留 web。"}, "when": [WEB]}, {"goal": "Both.", "when": [WEB, ONE]}])
+    stays = {"goal": {"en": "Web stays.", "zh-Hans": "保留 web。"}, "when": [WEB]}
+    task(checks=[stays, {"goal": "Both.", "when": [WEB, ONE]}])
     assert "Not yet.\n  [x] Web stays.\n  [ ] Both.\n" in play("", "done")
     assert "[x] 保留 web。" in play("", "done", words=["--lang", "zh-Hans"])
     assert "10 of 10" in play(*SOLUTION)
@@ -68,7 +69,10 @@ def test_strict_check_wants_readable_goals(text):
     assert "goal" not in run("check", "mine/demo").stdout
 
 
-@pytest.mark.parametrize("item", [{"goal": "A."}, {"when": [ONE]}, {"goal": "A.", "when": []}, {"goal": " ", "when": [ONE]}])
+INCOMPLETE = [{"goal": "A."}, {"when": [ONE]}, {"goal": "A.", "when": []}, {"goal": " ", "when": [ONE]}]
+
+
+@pytest.mark.parametrize("item", INCOMPLETE)
 def test_incomplete_goals_are_errors(item):
     task(checks=[item])
     result = run("learn", "demo", *MINE)

@@ -1418,3 +1418,52 @@ terms:
     meaning:
       en: "A scope for the names of objects in a cluster, and for quotas and permissions. It doesn't isolate network traffic by itself."
       zh-Hans: "集群中对象名称的作用域，也是配额和权限的边界。命名空间本身不隔离网络流量。"
+  - id: yaml
+    name: {en: "YAML", zh-Hans: "YAML"}
+    aliases: ["yml"]
+    meaning:
+      en: "A text format for structured data that uses indentation for nesting. Kubernetes manifests and Compose files are written in it."
+      zh-Hans: "一种用缩进表示层级的结构化数据文本格式。Kubernetes 清单和 Compose 文件都用它编写。"
+  - id: json
+    name: {en: "JSON", zh-Hans: "JSON"}
+    meaning:
+      en: "A text format for structured data that uses braces and brackets. kubectl prints an object in it with -o json."
+      zh-Hans: "一种用花括号和方括号表示结构的数据文本格式。kubectl 加上 -o json 即可按这种格式输出对象。"
+  - id: jsonpath
+    name: {en: "JSONPath", zh-Hans: "JSONPath"}
+    meaning:
+      en: "A syntax for selecting fields of an object, as in kubectl get pod web -o jsonpath='{.status.podIP}'."
+      zh-Hans: "从对象中选取字段的语法，例如 kubectl get pod web -o jsonpath='{.status.podIP}'。"
+  - id: cidr
+    name: {en: "CIDR", zh-Hans: "CIDR"}
+    aliases: ["classless inter-domain routing", "网段", "无类别域间路由"]
+    meaning:
+      en: "A notation for a range of IP addresses. In 10.244.1.0/24, the first 24 bits are fixed, which leaves 256 addresses."
+      zh-Hans: "表示 IP 地址范围的写法。10.244.1.0/24 表示前 24 位固定，共 256 个地址。"
+  - id: ip-address
+    name: {en: "IP address", zh-Hans: "IP 地址"}
+    aliases: ["ip"]
+    meaning:
+      en: "The number that identifies a network interface, such as 10.244.1.2. Nodes, pods and most Services each have one."
+      zh-Hans: "标识网络接口的编号，例如 10.244.1.2。节点、Pod 和大多数 Service 都有自己的 IP 地址。"
+  - id: port
+    name: {en: "port", zh-Hans: "端口"}
+    meaning:
+      en: "A number from 1 to 65535 that selects one program's TCP or UDP socket at an IP address. HTTP uses port 80 by default."
+      zh-Hans: "1 到 65535 之间的编号，用来区分同一 IP 地址上不同程序的 TCP 或 UDP 套接字。HTTP 默认使用 80 端口。"
+  - id: api
+    name: {en: "API", zh-Hans: "API"}
+    aliases: ["application programming interface"]
+    meaning:
+      en: "The requests that a program accepts from other programs. kubectl and the cluster's components all use the Kubernetes API."
+      zh-Hans: "一个程序提供给其他程序调用的接口。kubectl 和集群的各个组件都通过 Kubernetes API 工作。"
+  - id: resource
+    name: {en: "resource", zh-Hans: "资源"}
+    meaning:
+      en: "Either a kind of API object, such as pods, or the CPU and memory that a container asks for in its resources field."
+      zh-Hans: "既可以指一类 API 对象（例如 pods），也可以指容器在 resources 字段中申请的 CPU 和内存。"
+  - id: nginx
+    name: {en: "nginx", zh-Hans: "nginx"}
+    meaning:
+      en: "A web server and reverse proxy. The course often uses its image as an example application."
+      zh-Hans: "一款 Web 服务器和反向代理。课程中常用它的镜像作为示例应用。"

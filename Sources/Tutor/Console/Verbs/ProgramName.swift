@@ -14,14 +14,21 @@ struct ProgramName {
 
   var text: String { program + (host.map { "@" + $0 } ?? "") }
 
+  private static let abbreviations: [String: String] = [
+    "ccm": "cloud-controller-manager", "cloudcontroller": "cloud-controller-manager",
+    "kcm": "kube-controller-manager", "kas": "kube-apiserver", "sched": "kube-scheduler",
+    "kubeproxy": "kube-proxy",
+  ]
+
   /// Takes `scheduler` and `api-server` too, as people say them.
   init(_ typed: String) {
     let parts = typed.split(separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
     let short = { (text: String) in text.lowercased().filter { $0 != "-" } }
     let name = String(parts.first ?? "")
     program =
-      ["kube-apiserver", "kube-scheduler", "kube-controller-manager"].first {
-        short($0) == "kube" + short(name)
+      Self.abbreviations[short(name)]
+      ?? ["kube-apiserver", "kube-scheduler", "kube-controller-manager"].first {
+        ["kube" + short(name), short(name)].contains(short($0))
       } ?? name
     host = parts.count > 1 ? String(parts[1]) : nil
   }
@@ -65,7 +72,7 @@ struct ProgramName {
       hosts.append(host)
     }
     guard let first = hosts.first else {
-      throw Problem("\(program) is no component that runs here.", "这里没有运行名为 \(program) 的组件。")
+      throw Problem("No component named \(program) is running here.", "这里没有运行名为 \(program) 的组件。")
     }
     if hosts.count == 1 { return first }
     throw Problem(

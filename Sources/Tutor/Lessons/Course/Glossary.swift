@@ -39,30 +39,55 @@ package struct Glossary: Sendable {
     terms.map { $0.name[language] }.joined(separator: language == .english ? ", " : "、")
   }
 
-  /// Terms that a word means: exactly, else by a part of their names.
+  /// The terms with this name or alias, or else those with a word that starts with it.
   package func find(_ text: String) -> [Term] {
-    let word = text.lowercased()
-    let exact = terms.filter { $0.words.contains(word) }
-    return exact.isEmpty ? terms.filter { $0.words.contains { $0.contains(word) } } : exact
+    let exact: [Term] = terms(named: text)
+    let word: String = text.lowercased()
+    guard exact.isEmpty else { return exact }
+    return terms.filter { term in
+      (term.names + term.aliases).contains { name in
+        word.hasHan
+          ? name.lowercased().contains(word)
+          : (" " + name.lowercased().replacing("-", with: " ")).contains(" " + word)
+      }
+    }
+  }
+
+  /// The terms with this name, then those with this alias. Case, spaces, hyphens and plurals are ignored.
+  func terms(named text: String) -> [Term] {
+    let key = { (name: String) in name.lowercased().filter { $0 != " " && $0 != "-" } }
+    let (all, word): ([Term], String) = (terms, key(text.bare))
+    let singulars: [String] = [("s", ""), ("es", ""), ("ies", "y")]
+      .filter { word.count > 3 && word.hasSuffix($0.0) }
+      .map { String(word.dropLast($0.0.count)) + $0.1 }
+    for form in [word] + singulars {
+      let named: [Term] = all.filter { $0.names.contains { key($0) == form } }
+      let aliased: [Term] = all.filter { term in
+        term.aliases.contains { key($0) == form } && !named.contains { $0.id == term.id }
+      }
+      if !named.isEmpty || !aliased.isEmpty { return named + aliased }
+    }
+    return []
   }
 }
 
 extension Glossary.Term {
-  /// The name with that of the other language behind it, neither saying again what the other has in brackets.
+  /// The name. A Chinese name is followed by the English one, without repeating what is in parentheses.
   func heading(in language: Language) -> String {
+    guard language == .chinese else { return name.english }
     let parts = { (name: String) in name.split { "()（）".contains($0) }.map { String($0).trimmed } }
     let own = parts(name[language])
-    let others = parts(name[language == .english ? .chinese : .english]).filter { other in
+    let others = parts(name.english).filter { other in
       !own.contains { $0.lowercased() == other.lowercased() }
     }
     let rest = others + own.dropFirst()
     guard let first = own.first, !rest.isEmpty else { return name[language] }
-    return Text(
-      "\(first)  (\(rest.joined(separator: ", ")))", "\(first)（\(rest.joined(separator: "，"))）")[
-        language]
+    return "\(first)（\(rest.joined(separator: "，"))）"
   }
 
-  fileprivate var words: [String] {
-    ([id, name.english, name.chinese] + aliases).map { $0.lowercased() }
+  /// The ID and the names, whole and split at parentheses.
+  fileprivate var names: [String] {
+    let whole: [String] = [name.english, name.chinese]
+    return [id] + whole + whole.flatMap { $0.split { "()（）".contains($0) }.map(String.init) }
   }
 }

@@ -90,6 +90,7 @@ final class SessionDriver {
       if source.isInteractive, session is Exam, !hasInnerPlace, playbackPosition == nil {
         read = ExamExit.confirmed(read, from: source, session.surroundings.language)
       }
+      guard let read = guide(source).screen(read) else { continue }
       switch read {
       case .endOfInput:
         if source.isInteractive, hasInnerPlace, playbackPosition == nil {
@@ -196,8 +197,15 @@ final class SessionDriver {
     Output.write(profile.styled(Speech.fitted(text[session.surroundings.language] + "\n"), .dim))
   }
 
+  private func guide(_ source: any LineSource) -> PromptGuide {
+    PromptGuide(session: session, source: source) { [self] spans in
+      for span in spans { show(profile.colored(span), span.text, isError: false) }
+    }
+  }
+
   /// The line with those that an open quote or a here-document takes in; nil when Ctrl-C abandons it.
   private func whole(_ line: String, _ source: any LineSource) -> String? {
+    if !session.isWhole(line), !guide(source).continues(line) { return line }
     var text = line
     while !session.isWhole(text) {
       switch source.readLine(prompt: "> ") {

@@ -32,7 +32,7 @@ extension AnswerReader {
   }
 
   /// True for `how many seconds` and `in millicores`, but not for `a minute later`.
-  private static func asks(_ words: [String], in unit: PhraseList) -> Bool {
+  static func asks(_ words: [String], in unit: PhraseList) -> Bool {
     words.indices.dropFirst().contains { index in
       ["many", "in", "少", "几", "以", "按", "位", "用", "是", "个"].contains(words[index - 1])
         && !unit.lengths(in: words, at: index).isEmpty
@@ -40,7 +40,7 @@ extension AnswerReader {
   }
 
   /// `30s` as `30` and `s`.
-  private static func separatingUnit(_ word: String) -> [String] {
+  static func separatingUnit(_ word: String) -> [String] {
     let digits = word.prefix { $0.isASCII && $0.isNumber || $0 == "." || $0 == "," }
     let unit = word.dropFirst(digits.count)
     guard !digits.isEmpty, !unit.isEmpty, unit.allSatisfy({ $0.isLetter || $0 == "%" }) else {

@@ -86,7 +86,7 @@ extension AnswerReader {
 
   // MARK: Yes and no
 
-  private static func polarity(of words: [String]) -> Bool? {
+  static func polarity(of words: [String]) -> Bool? {
     Vocabulary.yes.contains(words) ? true : Vocabulary.no.contains(words) ? false : nil
   }
 
@@ -163,7 +163,7 @@ extension AnswerReader {
     }
     guard content.text.count >= 2, !Vocabulary.questions.contains(core.words),
       !Vocabulary.qualifiers.contains(core.words)
-        || ["nothing", "nobody", "neither", "none"].contains(core.text),
+        || ["nothing", "nobody", "neither", "none", "half"].contains(core.text),
       let letter = onlyLetter(where: { Self.comparable(choices[$0]).contains(given) }),
       let index = letters.firstIndex(of: letter)
     else { return nil }

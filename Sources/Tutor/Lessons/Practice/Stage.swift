@@ -7,7 +7,7 @@ import Typography
 /// The shared part of a quiz, an interview and an exam: a world to type into, and pages to print.
 package struct Stage: Sendable {
   /// The console, or a stand-in with the learner's display settings while `pending` is not built.
-  private(set) var foreground: Console
+  package private(set) var foreground: Console
   /// The world of the current question or task, until it is first changed.
   package private(set) var pending: DeferredConsole?
   /// True in a session that 0.4.0 began: worlds are built at once, and an exam's clock does not run them.

@@ -99,7 +99,7 @@ package struct Exam: StagedSession {
 
   /// The console that the next command goes to. A task that has had no command has no open shell,
   /// so its world need not be built.
-  private var promptConsole: Console {
+  var promptConsole: Console {
     clocks[current].waited > 0 ? stage.console : stage.foreground
   }
 

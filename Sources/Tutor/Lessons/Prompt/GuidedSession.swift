@@ -1,0 +1,200 @@
+import Console
+import Resources
+
+/// A session that can tell a confused learner what to do next, without changing its state.
+protocol GuidedSession: Session {
+  /// The console that knows the command names and the current prompt.
+  var promptConsole: Console { get }
+  /// False while sentences are the expected input.
+  var expectsCommands: Bool { get }
+  var allowsGlossary: Bool { get }
+  /// The reader of the open question, if there is one.
+  var openReader: AnswerReader? { get }
+  /// How to answer the open question.
+  var reminder: [Span] { get }
+  /// The current step or task, and the commands that help with it.
+  var guidance: [Span] { get }
+  func reading(_ line: String) -> AnswerReader.Reading
+  /// True for the session's own commands.
+  func handles(_ line: String) -> Bool
+}
+
+extension GuidedSession {
+  var expectsCommands: Bool { true }
+  var allowsGlossary: Bool { true }
+  var openReader: AnswerReader? { nil }
+  var reminder: [Span] { [] }
+
+  /// False while a program other than a shell, such as a database client, reads the lines.
+  var isListening: Bool {
+    guard expectsCommands else { return false }
+    guard let prompt = promptConsole.shellPrompt else { return true }
+    return ["# ", "$ "].contains(where: prompt.hasSuffix)
+      && !["=# ", "-# ", "'# ", "(# ", "*# ", "!# "].contains(where: prompt.hasSuffix)
+  }
+
+  func spans(_ write: (inout Page) -> Void) -> [Span] {
+    let around: Surroundings = surroundings
+    var page: Page = Page(
+      columns: around.columns, isAccessible: around.isAccessible, isStyled: around.isStyled,
+      language: around.language)
+    write(&page)
+    return page.spans
+  }
+
+  fileprivate func note(_ english: String, _ chinese: String) -> [Span] {
+    spans { $0.say(.note, Text(english, chinese)[$0.language]) }
+  }
+
+  fileprivate var shellNote: [Span] {
+    guard promptConsole.shellPrompt != nil else { return [] }
+    return note(
+      "(You're in another shell. Type exit to leave it.)", "（你正在另一个 Shell 中，输入 exit 可退出。）")
+  }
+}
+
+extension GuidedSession where Self: StyledSession {
+  /// What a copy of the session prints.
+  fileprivate func preview(_ action: (inout Self) -> Void) -> [Span] {
+    var copy: Self = self
+    action(&copy)
+    return copy.takeSpans()
+  }
+}
+
+extension Console: GuidedSession {
+  var promptConsole: Console { self }
+  func reading(_ line: String) -> AnswerReader.Reading { .none }
+
+  func handles(_ line: String) -> Bool {
+    line.hasPrefix("glossary ") || line.hasPrefix("术语 ")
+      || [.lessons, .glossary].contains(ControlWord.find(line)?.word)
+  }
+
+  var guidance: [Span] {
+    note(
+      "This is the sandbox, so there is no task: try any kubectl or docker command. Type basics for an introduction, map to see the cluster, why to explain the last result, glossary TERM for a definition, or help for more.",
+      "这里是沙盒，没有任务，可以随意尝试 kubectl 或 docker 命令。输入 basics 查看入门介绍，map 查看集群，why 了解上一个结果的原因，glossary 术语 查询含义，help 查看更多命令。"
+    ) + shellNote
+  }
+}
+
+extension Walkthrough: GuidedSession {
+  var promptConsole: Console { console }
+
+  var openReader: AnswerReader? {
+    guard phase == .asking, !isFree, confirmation == nil, console.shellPrompt == nil else {
+      return nil
+    }
+    return currentQuestion.map(reader(of:))
+  }
+
+  func handles(_ line: String) -> Bool {
+    if LessonVerbs.find(line) != nil || LessonVerbs.asksForHelp(line) { return true }
+    if ControlWord.find(line) != nil || line.lowercased().hasPrefix("answer") { return true }
+    if line.hasPrefix("help "), line.split(separator: " ").count == 2,
+      LessonVerbs.find(String(line.dropFirst(5))) != nil
+    {
+      return true
+    }
+    guard confirmation != nil else { return false }
+    let plain: PlainLine = PlainLine(line, at: console)
+    return !plain.isQuestion && !plain.isPlea && !plain.hasOpenQuote
+  }
+
+  var reminder: [Span] {
+    preview { copy in
+      if let question = copy.currentQuestion { copy.say(.note, copy.remindersFor(question)) }
+    }
+  }
+
+  var guidance: [Span] {
+    if confirmation != nil { return note("(Type yes or no.)", "（请输入 yes 或 no。）") }
+    if isFree {
+      return note(
+        "You're outside the lesson. Try any command, or type return to continue the lesson.",
+        "现在不在课程进度中。可以随意尝试命令，或输入 return 继续课程。") + shellNote
+    }
+    if phase == .complete {
+      return note(
+        "This lesson is over. Type lessons to choose another, glossary TERM for a definition, or quit to exit.",
+        "本课已结束。输入 lessons 选择其他课程，glossary 术语 查询含义，quit 退出。")
+    }
+    let offer: [Span] =
+      switch phase {
+      case .working:
+        note(
+          "(Asking is free. Type done to see what is still missing, hint for a hint, why to explain the last result, or glossary TERM for a definition.)",
+          "（提问不扣分。输入 done 查看还缺什么，hint 获取提示，why 了解上一个结果的原因，glossary 术语 查询含义。）")
+      case .asking:
+        note(
+          "(That didn't count as an attempt. Type hint for a hint, skip to see the answer, or glossary TERM for a definition.)",
+          "（这次不算作答。输入 hint 获取提示，skip 查看答案，glossary 术语 查询含义。）")
+      default:
+        note(
+          "(Type previous to look back, glossary TERM for a definition, or help for the commands.)",
+          "（输入 previous 回看，glossary 术语 查询含义，help 查看命令。）")
+      }
+    return preview { $0.showOpening() } + offer + shellNote
+  }
+}
+
+extension Quiz: GuidedSession {
+  var promptConsole: Console { stage.foreground }
+
+  var openReader: AnswerReader? {
+    guard phase == .asking, case .question(let asked) = question.content, !stage.isBusy else {
+      return nil
+    }
+    return reader(of: asked)
+  }
+
+  func handles(_ line: String) -> Bool {
+    ControlWord.find(line) != nil
+      || QuizVerbs.find(line) != nil && !line.lowercased().hasPrefix("help ")
+      || line.hasPrefix("glossary ")
+  }
+
+  var reminder: [Span] { preview { $0.remind() } }
+
+  var guidance: [Span] {
+    let offer: [Span] = note(
+      "(That didn't count as an attempt. Type hint for a hint, or skip to move on.)",
+      "（这次不算作答。输入 hint 获取提示，skip 跳过。）")
+    return preview { $0.welcomeBack() } + (phase == .asking ? offer : []) + shellNote
+  }
+}
+
+extension Exam: GuidedSession {
+  var expectsCommands: Bool { !isOutOfTime }
+  var allowsGlossary: Bool { false }
+  func reading(_ line: String) -> AnswerReader.Reading { .none }
+
+  func handles(_ line: String) -> Bool {
+    ControlWord.find(line) != nil || ExamVerbs.find(line).map { $0.verb != .help } == true
+      || isConfirming && AnswerReader.confirmation(line) != nil
+  }
+
+  var guidance: [Span] {
+    if isConfirming { return note("(Type yes or no.)", "（请输入 yes 或 no。）") }
+    return preview { $0.perform(.objective, "") }
+      + note(
+        "(An exam has no hints or glossary. Type flag to mark this task, next to move on, or help for the commands.)",
+        "（考试中没有提示和术语表。输入 flag 标记本题，next 进入下一题，help 查看命令。）") + shellNote
+  }
+}
+
+extension Interview: GuidedSession {
+  var promptConsole: Console { stage.foreground }
+  var expectsCommands: Bool { phase == .over }
+  func reading(_ line: String) -> AnswerReader.Reading { .none }
+
+  func handles(_ line: String) -> Bool {
+    ControlWord.find(line) != nil || controlWord(in: line) != nil || line.hasPrefix("glossary ")
+  }
+
+  var guidance: [Span] {
+    note("(Press Enter to continue, or type help for the commands.)", "（按回车继续，或输入 help 查看命令。）")
+      + shellNote
+  }
+}

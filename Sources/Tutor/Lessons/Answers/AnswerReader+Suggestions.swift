@@ -60,8 +60,8 @@ extension AnswerReader {
       shared[index].count == most && shared[index].allSatisfy(choices[index].contains)
     }
     guard best.count == 1, let index = best.first else { return nil }
-    // A tie is broken only by a negation of the same keywords.
-    let isTied: Bool = shared.contains { $0.count == most && $0 != shared[index] }
+    // A tie is broken by a negation only when the choices have all of the line's keywords.
+    let isTied: Bool = most < given.count && shared.count { $0.count == most } > 1
     let words: [String] = Phrase(line).words
     let namesOther: Bool = words.contains {
       $0 != "a" && $0 != letters[index] && letters.contains($0)

@@ -113,12 +113,11 @@ package struct ChangeLog: Sendable {
 
   private func time(at place: TimelinePosition) -> Instant {
     let injections = future.wrappedValue.branch.injections
-    if place.injections > 0, injections[place.injections - 1].events == place.events,
+    let last: Instant = world.journal[place.events - 1]?.at ?? .zero
+    guard place.injections > 0,
       case .advance(let instant) = injections[place.injections - 1].injection
-    {
-      return instant
-    }
-    return world.journal[place.events - 1]?.at ?? .zero
+    else { return last }
+    return max(last, instant)
   }
 
   private func read(from start: TimelinePosition, to end: TimelinePosition) -> [VisibleChange] {

@@ -109,7 +109,9 @@ extension ChangePicture {
       let node: String = pod.spec.nodeName
       let restarts: Int32 = summary.restarts
       cells += [
-        "\(summary.ready)/\(summary.total) \(summary.reason)",
+        // A lost node's containers keep their last status, although the pod is marked not ready.
+        summary.reason == "Running" && summary.ready == summary.total && !pod.isMarkedReady
+          ? say("not ready", "未就绪") : "\(summary.ready)/\(summary.total) \(summary.reason)",
         (node.isEmpty ? say("no node", "未调度") : node)
           + (restarts == 0 ? "" : say(", restarts: \(restarts)", "，重启 \(restarts) 次")),
       ]

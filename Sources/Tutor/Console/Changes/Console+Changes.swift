@@ -29,6 +29,11 @@ extension Console {
     return cursor.log.changes[cursor.count - 1]
   }
 
+  /// True while `rewind` has left the console in the past.
+  package var isRewound: Bool {
+    changeCursor?.wrappedValue.place == timeline.place && isLookingBack
+  }
+
   private var currentCursor: ChangeCursor {
     let start: TimelinePosition = max(
       earliestChange, TimelinePosition(events: timeline.start, injections: 0))
@@ -96,7 +101,7 @@ extension Console {
     return text
       + labeled(
         Text("Next:  ", "下一步："),
-        isNewCommand ? "$ " + next.line.oneLine : log.changes[count].text[language])
+        isNewCommand ? "$ " + next.line.firstLine : log.changes[count].text[language])
   }
 
   private func labeled(_ label: Text, _ text: String) -> String {
@@ -133,6 +138,28 @@ extension Console {
     return "+\(seconds / 60)m" + (seconds % 60 == 0 ? "" : "\(seconds % 60)s")
   }
 
+  /// An event that made no visible change, such as a status update, in words.
+  package func plainSentence(for entry: JournalEntry) -> String {
+    guard let write = entry.revisions.lazy.compactMap(world.api.store.change).first else {
+      return familiar(Narrator.sentence(entry, world, language))
+    }
+    let objects: ObjectChanges = ObjectChanges(write, entry, ChangeReader(world))
+    let (english, chinese): (String, String) = (objects.name.english, objects.name.chinese)
+    let action: Text =
+      write.old == nil
+      ? Text("creates \(english)", "创建 \(chinese)")
+      : write.new == nil
+        ? Text("deletes \(english)", "删除 \(chinese)") : Text("updates \(english)", "更新 \(chinese)")
+    return objects.actor + " " + action[language]
+  }
+
+  /// The object that an event wrote.
+  package func subject(of entry: JournalEntry) -> VisibleChange.Subject? {
+    entry.revisions.lazy.compactMap(world.api.store.change).first.map {
+      .object(kind: $0.kind, $0.key)
+    }
+  }
+
   package func picture(of subject: VisibleChange.Subject) -> String {
     ChangePicture(world: world, language: language)
       .text(of: subject, columns: columns, isAccessible: isAccessible)
@@ -153,9 +180,16 @@ extension Console {
       if case .resume(let pid) = entry.signal.body, let process = world.process(pid),
         process.role == .typed
       {
-        return "$ " + process.line.oneLine
+        return "$ " + process.line.firstLine
       }
       guard let next = entry.cause.flatMap({ world.journal[$0] }) else { return nil }
+      // A work queue's next item follows the last one in time, but is not caused by it.
+      if case .wake = entry.signal.body, case .response = next.signal.body { return nil }
+      if case .wake(_, let wake) = entry.signal.body,
+        [.monitorNodes, .elect, .heartbeat, .measure].contains(wake)
+      {
+        return nil
+      }
       entry = next
       if let note = entry.notes.first,
         change.kind != .bound || change.subject.objectKind != Catalog.pods
@@ -200,7 +234,7 @@ extension Console {
       return Outcome(
         out: Text("No command has changed anything yet.\n", "还没有命令带来任何变化。\n")[language])
     }
-    var text: String = command.line.isEmpty ? "" : "$ " + command.line.oneLine + "\n"
+    var text: String = command.line.isEmpty ? "" : "$ " + command.line.firstLine + "\n"
     let shown: [Int] = command.changes.filter { log.changes[$0].place <= timeline.branch.tip }
     let isRewound: Bool = cursor.count <= shown.last ?? -1
     for index in shown {
@@ -225,5 +259,12 @@ extension Console {
       "(step and back move by internal events. forward and rewind move by visible changes, and changes lists them.)\n",
       "（step 和 back 按内部事件移动。forward 和 rewind 按可见的变化移动，changes 可列出这些变化。）\n")
     say(laidOut(Outcome(err: text[language])))
+  }
+}
+
+extension String {
+  /// A command line, short enough for a heading.
+  fileprivate var firstLine: String {
+    (contains("\n") ? prefix { $0 != "\n" } + " …" : self).truncated(to: 150)
   }
 }

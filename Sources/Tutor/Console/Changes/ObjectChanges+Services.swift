@@ -43,8 +43,8 @@ extension ObjectChanges {
         change(
           .ruleAdded, by: "kube-proxy",
           Text(
-            "on \(nodes.english) adds \(addresses.english) to its rules for \(name)",
-            "在\(nodes.chinese)上将 \(addresses.chinese) 加入 \(name) 的转发规则")))
+            "\(nodes.english)adds \(addresses.english) to its rules for \(name)",
+            "\(nodes.chinese)将 \(addresses.chinese) 加入 \(name) 的转发规则")))
     }
     if !removed.isEmpty {
       let addresses: Text = Self.list(removed.flatMap(\.addresses))
@@ -52,22 +52,22 @@ extension ObjectChanges {
         change(
           .ruleRemoved, by: "kube-proxy",
           Text(
-            "on \(nodes.english) removes \(addresses.english) from its rules for \(name)",
-            "在\(nodes.chinese)上将 \(addresses.chinese) 移出 \(name) 的转发规则")))
+            "\(nodes.english)removes \(addresses.english) from its rules for \(name)",
+            "\(nodes.chinese)将 \(addresses.chinese) 移出 \(name) 的转发规则")))
     }
     return found
   }
 
-  /// The nodes whose rules follow a Service's endpoints; nil if no node's do.
+  /// The nodes whose rules do not follow a Service's endpoints, in words; nil if no node's do.
   private func proxyNodes(for key: ObjectKey) -> Text? {
     let isHeadless: Bool =
       write.record.metadata.labels["service.kubernetes.io/headless"] != nil
       || reader.world.api.store.get(Service.self, key)?.spec.clusterIP == "None"
     let stopped: [String] = reader.stoppedProxies(at: entry)
     guard !isHeadless, stopped.count < reader.world.kubelets.names.count else { return nil }
-    guard !stopped.isEmpty else { return Text("every node", "每个节点") }
+    guard !stopped.isEmpty else { return Text("", "") }
     let names: Text = Self.list(stopped)
-    return Text("every node except \(names.english)", "除 \(names.chinese) 以外的节点")
+    return Text("(not on \(names.english)) ", "（不包括 \(names.chinese) 上的）")
   }
 
   private static func ready(_ record: (any Record)?) -> [Endpoint] {

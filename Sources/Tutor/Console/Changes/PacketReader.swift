@@ -19,6 +19,8 @@ struct PacketReader {
 
   /// The events of typed commands, and of the traffic that they started.
   private var commandEvents: Set<UInt64> = []
+  /// The packets that only keep an exchange going, so that their loss is no news either.
+  private var minorPackets: Set<UInt64> = []
   private var flights: [UInt64: Flight] = [:]
 
   /// Appends an event's changes. An arrival replaces the same packet's earlier one with nil.
@@ -34,7 +36,8 @@ struct PacketReader {
     {
       new.append(change)
     }
-    for case .packetDropped(let drop) in reader.occurrences(after: number, duringEvent: true) {
+    for case .packetDropped(let drop) in reader.occurrences(after: number, duringEvent: true)
+    where !minorPackets.contains(drop.lineage) {
       let place: String = Self.name(of: drop.namespace, fabric, reader.world)
       let flight: Flight? = flights[drop.lineage]
       let title: Text = flight?.packet.title ?? Text("a packet", "数据包")
@@ -71,15 +74,18 @@ struct PacketReader {
     of packet: Packet, at interface: InterfaceID, _ fabric: Fabric, _ world: World,
     _ found: inout [VisibleChange?]
   ) -> VisibleChange? {
-    guard let summary = PacketSummary(packet) else { return nil }
+    guard let summary = PacketSummary(packet) else {
+      minorPackets.insert(packet.lineage)
+      return nil
+    }
     let here: String = Self.name(of: interface.namespace, fabric, world)
     let earlier: Flight? = flights[packet.lineage]
     var flight: Flight =
       earlier
       ?? Flight(
-        path: [Self.sender(to: interface, fabric, world) ?? summary.source], packet: summary)
-    guard let from = flight.path.last, from != here else { return nil }
-    flight.path = flight.path.suffix(11) + [here]
+        path: [Self.sender(to: interface, fabric, world) ?? here], packet: summary)
+    guard let from = flight.path.last, from != here || earlier == nil else { return nil }
+    if from != here { flight.path = flight.path.suffix(11) + [here] }
     flight.packet = summary
     defer { flights[packet.lineage] = flight }
     let title: Text = summary.title
@@ -98,7 +104,8 @@ struct PacketReader {
     if let before = earlier?.packet {
       let edits: [Text] = summary.edits(since: before)
       action = Text(
-        (edits.map(\.english) + ["forwards the packet to \(here)"]).joined(separator: " and "),
+        edits.map(\.english).joined(separator: ", ") + (edits.isEmpty ? "" : " and ")
+          + "forwards the packet to \(here)",
         (edits.map(\.chinese) + ["将数据包转发到 \(here)"]).joined(separator: "，"))
     }
     return VisibleChange(.packet, Text(name: from), action, .packet(flight.path), key: from + here)

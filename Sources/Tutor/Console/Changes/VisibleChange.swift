@@ -64,7 +64,8 @@ package struct VisibleChange: Sendable {
     self.kind = kind
     self.actor = actor.english
     self.subject = subject
-    let space: String = actor.chinese.last?.isASCII == false ? "" : " "
+    let space: String =
+      actor.chinese.last?.isASCII == false || action.chinese.first == "（" ? "" : " "
     sentence = Text(actor.english + " " + action.english, actor.chinese + space + action.chinese)
     repetitionKey = key ?? subject.name
   }

@@ -120,6 +120,7 @@ extension Lesson {
       "steps": .int(Int64(steps.count)),
       "tasks": .int(Int64(steps.count { $0.kind == .task })),
       "questions": .int(Int64(steps.count { $0.kind == .predict || $0.kind == .question })),
+      "walks": .int(Int64(steps.count { $0.kind == .walk })),
       "minutes": .int(Int64(minutes)),
       "needs": .array(needs.map { .string($0) }),
     ]

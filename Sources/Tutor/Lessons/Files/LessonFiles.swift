@@ -10,6 +10,8 @@ package struct LessonFiles: Sendable {
   package var standaloneFolders: [String] = []
   /// True if the built-in course's style rules apply, such as having both languages.
   package var isStrict: Bool
+  /// True for the course that ships with kubestep, which is strict without being asked.
+  let isBuiltIn: Bool
   /// Keeps the worlds of these files once they are built; nil where each is needed only once.
   var worldCache: WorldCache?
 
@@ -19,6 +21,7 @@ package struct LessonFiles: Sendable {
   ) {
     self.root = root
     self.isStrict = isStrict
+    isBuiltIn = isStrict
     self.read = read
   }
 

@@ -82,6 +82,9 @@ package struct Step: Sendable {
   /// Where the step stands in `lesson.yaml`.
   package let line: Int?
 
+  /// Empty unless the step is a walk.
+  var walkPauses: [Walk.Pause] { if case .walk(let walk) = content { walk.pauses } else { [] } }
+
   /// The lines that bring the world from the step's beginning to its end as the lesson means it.
   package var lines: [String] {
     switch content {
@@ -90,29 +93,5 @@ package struct Step: Sendable {
     case .predict(let question), .question(let question): question.experiment
     case .task(let task): task.solution
     }
-  }
-}
-
-/// Something happens on the model, and time stops at events that have names.
-package struct Walk: Sendable {
-  package struct Pause: Sendable {
-    package let id: String
-    package let stop: Stop
-    package let claims: [Check]
-  }
-
-  /// Where time stops.
-  package enum Stop: Sendable {
-    case event(EventPattern)
-    /// At the next hop of the walk's trace whose row has all these words.
-    case hop([String])
-  }
-
-  package let run: [String]
-  package let pauses: [Pause]
-
-  /// The lines that change the world: a trace runs in a copy of it.
-  var lines: [String] {
-    if case .hop? = pauses.first?.stop { run.dropLast() } else { run }
   }
 }

@@ -32,7 +32,7 @@ extension Step {
     case .walk:
       try entry.only(
         "id", "kind", "world", "before", "needs", "claims", "proves", "mark", "scene", "run",
-        "pauses")
+        "then", "pauses")
       content = .walk(try Walk(entry))
     case .predict, .question:
       try entry.only(
@@ -67,57 +67,8 @@ extension Step.Kind {
   }
 }
 
-extension Walk {
-  fileprivate init(_ entry: Entry) throws(LessonProblem) {
-    run = try entry.required("run").lines()
-    pauses = try entry.required("pauses").list().mapping(Pause.init)
-    guard !pauses.isEmpty, !run.isEmpty else {
-      throw entry.problem("a walk needs a line to run and pauses to stop at")
-    }
-    let isTrace = run.last?.hasPrefix("trace ") ?? false
-    for (pause, item) in zip(pauses, try entry.required("pauses").list()) {
-      if case .hop = pause.stop, !isTrace {
-        throw item.problem("only a walk whose last line is  trace FROM TO  comes by hops")
-      }
-      if case .event = pause.stop, isTrace {
-        throw item.problem("a walk along a trace pauses at hops")
-      }
-    }
-  }
-}
-
-extension Walk.Pause {
-  fileprivate init(_ entry: Entry) throws(LessonProblem) {
-    try entry.only("id", "event", "hop", "claims")
-    id = try entry.required("id").identifier()
-    if let words = try entry["hop"]?.string() {
-      stop = .hop(words.split(separator: " ").map(String.init))
-    } else {
-      stop = .event(try EventPattern(entry.required("event")))
-    }
-    claims = try Check.list(entry["claims"])
-  }
-}
-
-extension EventPattern {
-  init(_ entry: Entry) throws(LessonProblem) {
-    self.init()
-    try entry.only("by", "does", "kind", "name", "path", "becomes", "note")
-    actor = try entry["by"]?.string()
-    deed = try entry["does"]?.choice(Deed.self)
-    kind = try entry["kind"]?.string()
-    name = try entry["name"]?.string()
-    path = try entry["path"]?.string()
-    value = try entry["becomes"]?.word()
-    note = try entry["note"]?.string()
-    guard self != EventPattern() else {
-      throw entry.problem("an event says at least one of by, does, kind, name, path, note")
-    }
-  }
-}
-
 extension Question {
-  fileprivate init(_ entry: Entry) throws(LessonProblem) {
+  init(_ entry: Entry) throws(LessonProblem) {
     form = try entry.required("form").choice(Form.self)
     experiment = try entry["experiment"]?.lines() ?? []
     let answer = try entry.required("answer")

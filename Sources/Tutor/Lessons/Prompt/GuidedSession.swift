@@ -83,7 +83,7 @@ extension Walkthrough: GuidedSession {
   var promptConsole: Console { console }
 
   var openReader: AnswerReader? {
-    guard phase == .asking, !isFree, confirmation == nil, console.shellPrompt == nil else {
+    guard isAsking, !isFree, confirmation == nil, console.shellPrompt == nil else {
       return nil
     }
     return currentQuestion.map(reader(of:))
@@ -135,6 +135,12 @@ extension Walkthrough: GuidedSession {
           "(Type previous to look back, glossary TERM for a definition, or help for the commands.)",
           "（输入 previous 回看，glossary 术语 查询含义，help 查看命令。）")
       }
+    if case .paused = phase, waitingPause != nil {
+      return preview { $0.showPause() }
+        + note(
+          "(Type hint for a free hint, skip to move on, or glossary TERM for a definition.)",
+          "（输入 hint 获取提示（不扣分），skip 继续，glossary 术语 查询含义。）") + shellNote
+    }
     return preview { $0.showOpening() } + offer + shellNote
   }
 }

@@ -14,7 +14,8 @@ package struct CourseProof: Sendable {
     var files = files
     files.worldCache = WorldCache()
     do throws(LessonProblem) {
-      return LessonProof.proof(of: try course.lesson(item, files), isStrict: files.isStrict)
+      return LessonProof.proof(
+        of: try course.lesson(item, files), isStrict: files.isStrict, isBuiltIn: files.isBuiltIn)
     } catch {
       var proof = Proof(subject: item.id)
       proof.isBroken = true

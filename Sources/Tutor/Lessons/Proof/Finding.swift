@@ -6,6 +6,8 @@ package struct Finding: Hashable, Sendable, CustomStringConvertible {
     case warning
     /// A convention of the built-in course, which only a strict check reports.
     case style
+    /// A rule for the built-in course alone. Other lessons keep passing a strict check without it.
+    case course
   }
 
   package let problem: LessonProblem

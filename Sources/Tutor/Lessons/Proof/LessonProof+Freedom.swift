@@ -55,8 +55,8 @@ extension LessonProof {
   private func leave(_ walkthrough: inout Walkthrough) {
     let place = walkthrough.index
     if walkthrough.phase == .asking || walkthrough.phase == .working { walkthrough.type("skip") }
-    for _ in 0..<20 where walkthrough.index == place && !walkthrough.isComplete {
-      walkthrough.type("")
+    for _ in 0..<60 where walkthrough.index == place && !walkthrough.isComplete {
+      walkthrough.type(walkthrough.waitingPause == nil ? "" : "skip")
     }
   }
 

@@ -12,7 +12,7 @@ extension LessonProof {
   private mutating func check(_ goal: Goal, of step: Step) {
     guard let text = goal.text else {
       return fail(
-        as: .style, goal.line,
+        as: .course, goal.line,
         "\(step.id): put this check under a goal: {goal: TEXT, when: [CHECKS]}")
     }
     for language in Language.allCases {

@@ -38,7 +38,7 @@ extension LessonProof {
     }
   }
 
-  private mutating func checkClaims(
+  mutating func checkClaims(
     _ claims: [Check], _ walkthrough: Walkthrough, _ step: Step, _ moment: String
   ) {
     for claim in claims {
@@ -80,23 +80,8 @@ extension LessonProof {
     }
   }
 
-  // MARK: Walks
-
-  private mutating func play(_ walk: Walk, _ step: Step, _ walkthrough: inout Walkthrough) {
-    for (number, pause) in walk.pauses.enumerated() {
-      type("", &walkthrough, step)
-      guard walkthrough.phase == .paused(number) else {
-        return fail(step.line, "the walk does not come to its pause \(pause.id)")
-      }
-      count("pauses")
-      checkClaims(pause.claims, walkthrough, step, "at the pause \(pause.id)")
-    }
-    guard lesson.text(in: .english).step(step.id)?.part("explain") != nil else { return }
-    type("", &walkthrough, step)
-  }
-
   /// Types a line; everything that its text quotes must have a value.
-  private mutating func type(_ line: String, _ walkthrough: inout Walkthrough, _ step: Step) {
+  mutating func type(_ line: String, _ walkthrough: inout Walkthrough, _ step: Step) {
     let spans = walkthrough.run(line) { Console.noDisk($0) }
     let printed = spans.map(\.text).joined()
     // What the learner's own commands print is not part of a pause.

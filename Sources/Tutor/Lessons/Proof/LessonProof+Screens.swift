@@ -12,7 +12,7 @@ extension LessonProof {
   private static let plainOutputRows: Int = 5
 
   /// - Parameter walkthrough: the lesson after it has printed `spans`.
-  mutating func checkScreen(_ spans: [Span], _ walkthrough: Walkthrough) {
+  mutating func checkScreen(_ spans: [Span], _ walkthrough: Walkthrough, needsMark: Bool = true) {
     var folding = RowFolding()
     let step = walkthrough.step
     let text: String = spans.map { span in
@@ -38,7 +38,9 @@ extension LessonProof {
     }
     let output = spans.filter { $0.style == .output }.map(\.text).joined().count { $0 == "\n" }
     // The page of a packet's hop marks its own changes.
-    if output > Self.plainOutputRows, marked.isEmpty, walkthrough.console.traceWalk == nil {
+    if needsMark, output > Self.plainOutputRows, marked.isEmpty,
+      walkthrough.console.traceWalk == nil
+    {
       fail(
         as: .style, step.line, "\(place) has \(output) lines of output; name the key line in mark")
     }

@@ -128,7 +128,8 @@ extension Step {
   fileprivate func allows(part name: String) -> Bool {
     if wantedParts.contains(name) { return true }
     return switch kind {
-    case .walk: name == "explain"
+    case .walk:
+      name == "explain" || walkPauses.contains { $0.inspection != nil && name == "seen " + $0.id }
     case .predict, .question: ["right", "wrong", "hint", "skipped"].contains(name)
     case .text, .task: false
     }

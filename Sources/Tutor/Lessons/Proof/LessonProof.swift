@@ -6,21 +6,24 @@ struct LessonProof {
   let lesson: Lesson
   let file: String
   private let isStrict: Bool
+  private let isBuiltIn: Bool
   private(set) var proof: Proof
   /// The marks that have matched a line of output.
   var shownMarks: [(step: String, mark: String)] = []
 
-  private init(_ lesson: Lesson, isStrict: Bool) {
+  private init(_ lesson: Lesson, isStrict: Bool, isBuiltIn: Bool) {
+    self.isBuiltIn = isBuiltIn
     self.lesson = lesson
     file = lesson.definition.file.location
     self.isStrict = isStrict
     proof = Proof(subject: lesson.id)
   }
 
-  static func proof(of lesson: Lesson, isStrict: Bool) -> Proof {
-    var work = LessonProof(lesson, isStrict: isStrict)
+  static func proof(of lesson: Lesson, isStrict: Bool, isBuiltIn: Bool = false) -> Proof {
+    var work = LessonProof(lesson, isStrict: isStrict, isBuiltIn: isBuiltIn)
     work.checkShape()
     work.checkGoals()
+    work.checkWalks()
     work.checkTexts()
     work.checkBeginning()
     // Further checks would only repeat the world's problems.
@@ -33,6 +36,7 @@ struct LessonProof {
   }
 
   mutating func fail(as severity: Finding.Severity = .error, _ line: Int?, _ message: String) {
+    guard severity != .course || isBuiltIn else { return }
     proof.add(Finding(file, line, message), severity, isStrict: isStrict)
   }
 
@@ -56,10 +60,12 @@ struct LessonProof {
     {
       fail(as: .style, next.line, "\(step.id) and \(next.id) are two steps of reading in a row")
     }
-    let runs = steps.split { $0.kind == .task }
+    let runs = steps.split { $0.kind == .task || $0.walkPauses.contains { $0.inspection != nil } }
     for run in runs where run.count > 2 {
       let ids = run.map(\.id).joined(separator: ", ")
-      fail(as: .style, run.first?.line, "\(ids): at least every third step must be a task")
+      fail(
+        as: .style, run.first?.line,
+        "\(ids): at least every third step must be a task, or a walk with inspect")
     }
     if steps.last?.kind != .text {
       fail(as: .style, steps.last?.line, "the last step sums up what was found")
@@ -67,7 +73,9 @@ struct LessonProof {
     if !steps.suffix(3).contains(where: { $0.kind == .task }) {
       fail(as: .style, steps.last?.line, "a lesson ends with a task, before its summary")
     }
-    if !steps.contains(where: { $0.kind == .predict }) {
+    if !steps.contains(where: {
+      $0.kind == .predict || $0.walkPauses.contains { $0.prediction != nil }
+    }) {
       fail(as: .style, nil, "nothing is predicted here")
     }
   }

@@ -1,12 +1,13 @@
 import Cluster
 import Console
+import Markdown
 import Resources
 
 /// Predictions and questions.
 extension Walkthrough {
   /// Takes a line as the answer to what is being asked; false where it is something else.
   mutating func takeAnswer(_ line: String) -> Bool {
-    guard phase == .asking, !isFree, let question = currentQuestion else { return false }
+    guard isAsking, !isFree, let question = currentQuestion else { return false }
     let reading = reading(line)
     if AnswerReader.isShrug(line), reading.words == nil {
       say(
@@ -21,7 +22,7 @@ extension Walkthrough {
       if !AnswerReader.isLiteral(line, words) {
         say(.note, reader(of: question).echo(words))
       }
-      answer(words, question)
+      if phase == .asking { answer(words, question) } else { guess(words) }
     case .notOffered:
       say(.note, AnswerReader.notUnderstood)
       say(.note, remindersFor(question))
@@ -32,7 +33,7 @@ extension Walkthrough {
 
   /// Reads a line as a possible answer to the open question.
   func reading(_ line: String) -> AnswerReader.Reading {
-    guard phase == .asking, !isFree, console.shellPrompt == nil, let question = currentQuestion,
+    guard isAsking, !isFree, console.shellPrompt == nil, let question = currentQuestion,
       !LessonVerbs.asksForHelp(line), ControlWord.find(line) == nil
     else { return .none }
     if let verb = LessonVerbs.find(line), verb.name != "answer" { return .none }
@@ -42,7 +43,7 @@ extension Walkthrough {
   package func answer(in line: String) -> [String]? { reading(line.trimmed).words }
 
   package func wouldRejectAnswer(_ line: String) -> Bool {
-    phase == .asking && LessonVerbs.find(line)?.name ?? "answer" == "answer"
+    isAsking && LessonVerbs.find(line)?.name ?? "answer" == "answer"
       && answer(in: line) == nil
   }
 
@@ -50,7 +51,7 @@ extension Walkthrough {
   func reader(of question: Question) -> AnswerReader {
     var reader = AnswerReader(question.form, letters: choices, wordings: wordings)
     reader.prompts = Language.allCases.compactMap { language in
-      lesson.text(in: language).step(step.id)?.opening.map { $0.inlines.map(\.words).joined() }
+      questionBlocks(in: language, at: currentPause).map { $0.inlines.map(\.words).joined() }
         .last { $0.narrowed.contains("?") }
     }
     if question.form == .word || question.form == .list {
@@ -59,19 +60,10 @@ extension Walkthrough {
     return reader
   }
 
-  /// The letters of the choices that stand in the step's text.
-  var choices: [String] {
-    text?.opening.compactMap { block in
-      if case .choice(let letter, _) = block.content { letter } else { nil }
-    } ?? []
-  }
+  /// The letters of the open question's choices.
+  var choices: [String] { questionBlocks.choices.map(\.letter) }
 
-  /// The texts of the step's choices.
-  private var wordings: [String] {
-    text?.opening.compactMap { block in
-      if case .choice = block.content { block.inlines.map(\.words).joined() } else { nil }
-    } ?? []
-  }
+  private var wordings: [String] { questionBlocks.choices.map(\.wording) }
 
   /// True when a line that begins with this word is a command; it may be misspelt only if more words follow.
   private func isCommand(_ word: String, isAlone: Bool) -> Bool {
@@ -101,9 +93,11 @@ extension Walkthrough {
   }
 
   /// The right answer as the end of a sentence. A choice is repeated in words.
-  private var truthText: String {
-    if truth.count == 1, let place = choices.firstIndex(of: truth[0]) {
-      let wording = wordings[place].trimmed
+  private var truthText: String { truthText(in: questionBlocks) }
+
+  func truthText(in blocks: [Block]) -> String {
+    if truth.count == 1, let choice = blocks.choices.first(where: { $0.letter == truth[0] }) {
+      let wording = choice.wording.trimmed
       let end = wording.last.map(".。".contains) == true ? "" : Text(".", "。")[language]
       return truth[0] + Text(": ", "：")[language] + wording + end
     }
@@ -173,5 +167,14 @@ extension Console {
       return true
     }
     return changes.contains { $0.kind != Catalog.leases && $0.kind != Catalog.events }
+  }
+}
+
+extension [Block] {
+  fileprivate var choices: [(letter: String, wording: String)] {
+    compactMap { block in
+      guard case .choice(let letter, _) = block.content else { return nil }
+      return (letter, block.inlines.map(\.words).joined())
+    }
   }
 }

@@ -6,34 +6,36 @@ extension Walkthrough {
   /// Goes on to the next hop with all the words.
   mutating func goTo(hop words: [String], _ pause: Int, _ walk: Walk) {
     if pause == 0, let line = walk.run.last { page { $0.commandLine(line) } }
-    guard var trace = openTrace(walk), trace.go(to: words, from: pause == 0 ? 0 : hopPlace + 1)
+    guard var trace = openTrace(walk), trace.go(to: words, from: pause == 0 ? 0 : walkState.hop + 1)
     else {
       sayItDidNotHappen()
       return endWalk()
     }
-    hopPlace = trace.position
+    walkState.hop = trace.position
     phase = .paused(pause)
-    pausedAt = console.world.journal.count
     console.traceWalk = trace
+    beginPause(walk.pauses[pause])
     showStop(at: pause, walk)
   }
 
   private mutating func showStop(at pause: Int, _ walk: Walk) {
     showHop(walk)
     show(part: "pause " + walk.pauses[pause].id)
-    say(.note, Text("(Press Enter to continue, or look around.)", "（按回车继续，也可以先查看一下）"))
+    sayWhatIsWanted()
   }
 
   /// The page of the hop where the walk is.
   mutating func showHop(_ walk: Walk) {
-    guard !isHeadless, var trace = openTrace(walk), trace.go(to: [], from: hopPlace) else { return }
+    guard !isHeadless, var trace = openTrace(walk), trace.go(to: [], from: walkState.hop) else {
+      return
+    }
     let text = console.page(of: trace)
     page { $0.verbatim(.output, text + "\n") }
   }
 
   /// Enter after `back`: returns to the lesson's hop; false when the learner is already there or beyond.
   mutating func returnToHop(_ walk: Walk, _ pause: Int) -> Bool {
-    guard let trace = console.traceWalk, trace.position < hopPlace else { return false }
+    guard let trace = console.traceWalk, trace.position < walkState.hop else { return false }
     console.traceWalk = nil
     takeUpTrace()
     showStop(at: pause, walk)
@@ -44,7 +46,7 @@ extension Walkthrough {
   mutating func takeUpTrace() {
     guard case .paused(let pause) = phase, console.traceWalk == nil, !isFree,
       let walk = currentWalk, case .hop = walk.pauses[pause].stop,
-      var trace = openTrace(walk), trace.go(to: [], from: hopPlace)
+      var trace = openTrace(walk), trace.go(to: [], from: walkState.hop)
     else { return }
     console.traceWalk = trace
   }

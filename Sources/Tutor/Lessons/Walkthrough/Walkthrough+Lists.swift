@@ -13,6 +13,8 @@ extension Walkthrough {
       ("skip", Text("skip this step and show the answer", "不作答，直接看答案并继续")),
       ("map", Text("draw the current state", "画出当前状态")),
       ("view", ViewHelp.summary),
+      ("changes", Text("list what the last command changed", "列出上一条命令带来的变化")),
+      ("rewind, forward", Text("go back or advance by one change", "后退或前进一个变化")),
       ("why", Text("explain what caused a change, as in why pod/web", "说明原因，例如 why pod/web")),
       ("undo", Text("undo the last command that changed something", "撤销你最近一行有改动的命令")),
       (
@@ -168,6 +170,6 @@ extension Walkthrough {
   }
 
   private var answers: [(text: String, summary: String)] {
-    phase == .asking ? choices.map { ($0, "") } : []
+    isAsking ? choices.map { ($0, "") } : []
   }
 }

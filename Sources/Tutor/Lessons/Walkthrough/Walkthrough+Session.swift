@@ -7,7 +7,7 @@ extension Walkthrough: StyledSession {
   package var isOver: Bool { handover != nil }
   package var isElsewhere: Bool { console.isElsewhere || isFree || isVisiting }
   package var isLookingBack: Bool {
-    if case .paused = phase, stop?.place == console.timeline.place { return false }
+    if case .paused = phase, walkState.stop?.place == console.timeline.place { return false }
     return console.isLookingBack
   }
   package mutating func drainFiles() -> [(path: String, bytes: [UInt8])] { console.drainFiles() }
@@ -15,7 +15,7 @@ extension Walkthrough: StyledSession {
 
   package func isWhole(_ line: String) -> Bool {
     LessonVerbs.find(line) != nil || confirmation != nil
-      || phase == .asking && AnswerReader.isShrug(line) || console.isWhole(line)
+      || isAsking && AnswerReader.isShrug(line) || console.isWhole(line)
       || reading(line) != .none
   }
   package var lineForInterrupt: String? { console.lineForInterrupt }

@@ -8,7 +8,7 @@ extension Walkthrough {
   var currentQuestion: Question? {
     switch step.content {
     case .predict(let question), .question(let question): question
-    default: nil
+    default: waitingPause?.prediction?.question
     }
   }
 
@@ -21,10 +21,16 @@ extension Walkthrough {
       console.timeline.go(to: console.timeline.branch.tip)
       say(.note, Text("(You're back where you were.)", "（回到原来的位置。）"))
     }
+    // The next step continues from the present, not from a change that was only looked at.
+    if console.isRewound, currentPause == nil {
+      console.timeline.go(to: console.timeline.branch.tip)
+    }
     switch phase {
     case .reading:
       if currentWalk == nil { finishStep() } else { beginWalk() }
-    case .paused(let pause): if !returnToStop(pause) { walk(to: pause + 1) }
+    case .paused(let pause):
+      if returnToStop(pause) { return }
+      if walkState.isWaiting { sayWhatIsWanted() } else { walk(to: pause + 1) }
     case .asking: remindOfAnswer()
     case .working:
       say(
@@ -100,6 +106,7 @@ extension Walkthrough {
 
   private mutating func beginStep() {
     console.stand()
+    console.beginChanges()
     if isHeadless { console.timeline.reduceCheckpoints() }
     beginning = console
     rehearsal = nil
@@ -107,7 +114,7 @@ extension Walkthrough {
     truth = []
     hintsShown = []
     lastHint = nil
-    pausedAt = console.world.journal.count
+    walkState = WalkState()
     switch step.content {
     case .text, .walk: phase = .reading
     case .predict(let question), .question(let question):
@@ -136,6 +143,7 @@ extension Walkthrough {
     var other = other
     other.typed = console.typed
     other.language = console.language
+    other.hasSuggestedChanges = console.hasSuggestedChanges
     other.columns = console.columns
     other.isAccessible = console.isAccessible
     other.isTerminal = console.isTerminal
@@ -152,27 +160,34 @@ extension Walkthrough {
         lesson: lesson.id, step: index + 1, of: lesson.steps.count, title: text?.title ?? "")
       page.show(text?.opening ?? [], values)
     }
+    showPause()
+  }
+
+  /// The current pause of a walk, if there is one, and what to type.
+  mutating func showPause() {
     if case .paused(let pause) = phase, let walk = currentWalk {
       page { $0.blank() }
       if case .hop = walk.pauses[pause].stop { showHop(walk) }
+      showChange(at: walk.pauses[pause])
       show(part: "pause " + walk.pauses[pause].id)
     }
     sayWhatIsWanted()
   }
 
-  private mutating func sayWhatIsWanted() {
+  mutating func sayWhatIsWanted() {
     switch phase {
     case .reading:
       if let line = currentWalk?.run.last {
+        let lines: [String] = [line] + (currentWalk?.then ?? [])
         page { page in
           page.blank()
-          page.commandLine(line)
+          for line in lines { page.commandLine(line) }
         }
         say(.note, Text("(Press Enter to run it up to the first pause.)", "（按回车运行，停在第一个暂停处）"))
       } else {
         say(.note, Text("(Press Enter to continue.)", "（按回车继续）"))
       }
-    case .paused: say(.note, Text("(Press Enter to continue, or look around.)", "（按回车继续，也可以先查看一下）"))
+    case .paused: say(.note, pauseReminder)
     case .asking: remindOfAnswer()
     case .working:
       say(
@@ -189,7 +204,8 @@ extension Walkthrough {
   mutating func sayWhatIsExpected() {
     switch phase {
     case .asking: if let question = currentQuestion { say(.note, remindersFor(question)) }
-    case .reading, .paused, .over: say(.note, Text("(Press Enter to continue.)", "（按回车继续。）"))
+    case .paused: say(.note, pauseReminder)
+    case .reading, .over: say(.note, Text("(Press Enter to continue.)", "（按回车继续。）"))
     case .working, .complete: break
     }
   }

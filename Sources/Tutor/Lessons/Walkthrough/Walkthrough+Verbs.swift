@@ -42,7 +42,7 @@ extension Walkthrough {
       }
       return true
     }
-    perform(name, argument)
+    if !perform(atPause: name) { perform(name, argument) }
     return true
   }
 
@@ -160,7 +160,7 @@ extension Walkthrough {
       // Solved once: it can be practised, and its points stay.
       phase = .working
     }
-    pausedAt = console.world.journal.count
+    walkState = WalkState()
     hintsShown = hintsShown.filter { !$0.hasPrefix("unasked ") }
     showOpening()
   }

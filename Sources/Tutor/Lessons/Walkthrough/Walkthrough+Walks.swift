@@ -3,19 +3,25 @@ import Console
 import Resources
 import Typography
 
-/// Walks: something happens, and time stops at the events that have names.
+/// Walks: something happens, and time stops at the changes that have names.
 extension Walkthrough {
   mutating func beginWalk() {
     guard let walk = currentWalk, let last = walk.run.last else { return }
     for line in walk.run.dropLast() { show(line) }
+    walkState = WalkState(
+      position: WalkState.Position(event: console.world.journal.count - 1),
+      startedAt: console.world.now, remainingLines: walk.then)
     if case .hop(let words) = walk.pauses[0].stop { return goTo(hop: words, 0, walk) }
     leaveMachines()
     console.isManual = true
-    pausedAt = console.world.journal.count
-    page { $0.commandLine(last) }
     console.pause = walk.pauses[0].event
-    console.submit(last)
+    start(last)
     run(to: 0, walk)
+  }
+
+  private mutating func start(_ line: String) {
+    page { $0.commandLine(line) }
+    console.submit(line)
   }
 
   /// Goes on to a pause; past the last one the walk is over.
@@ -24,24 +30,29 @@ extension Walkthrough {
     guard pause < walk.pauses.count else { return endWalk() }
     if case .hop(let words) = walk.pauses[pause].stop { return goTo(hop: words, pause, walk) }
     // A command that was typed at the last pause may have let the event happen already.
-    if let place = place(of: walk.pauses[pause].event) { return arrive(at: pause, walk, place) }
+    if let place = position(of: walk.pauses[pause].event) { return arrive(at: pause, walk, place) }
     console.pause = walk.pauses[pause].event
     console.proceed()
     run(to: pause, walk)
   }
 
   private mutating func run(to pause: Int, _ walk: Walk) {
-    finishConsole()
-    collectIndented()
-    let isReached = console.isPaused && console.pause == nil
+    while true {
+      finishConsole()
+      // A fault returns the prompt at once, before its effects.
+      if console.pause != nil {
+        console.settle()
+        finishConsole()
+      }
+      collectIndented()
+      guard console.pause != nil, !walkState.remainingLines.isEmpty else { break }
+      start(walkState.remainingLines.removeFirst())
+    }
     console.pause = nil
-    if isReached {
-      arrive(at: pause, walk, console.world.journal.count - 1)
-    } else if let place = place(of: walk.pauses[pause].event) {
+    if let place = position(of: walk.pauses[pause].event) {
       arrive(at: pause, walk, place)
-    } else if pause + 1 < walk.pauses.count,
-      walk.pauses[(pause + 1)...].contains(where: { place(of: $0.event) != nil })
-    {
+    } else if walk.pauses[(pause + 1)...].contains(where: { position(of: $0.event) != nil }) {
+      walkState.guess = nil
       self.walk(to: pause + 1)
     } else {
       sayItDidNotHappen()
@@ -50,6 +61,7 @@ extension Walkthrough {
   }
 
   mutating func sayItDidNotHappen() {
+    walkState.guess = nil
     say(
       .note,
       Text(
@@ -57,86 +69,118 @@ extension Walkthrough {
         "这里没有发生，因为途中改动了别的东西。reset 可重新开始这一步。"))
   }
 
-  /// The event since the last pause that fits; events are counted in the order of happening.
-  private func place(of event: EventPattern?) -> Int? {
-    guard let event else { return nil }
-    let journal = console.world.journal
-    guard pausedAt < journal.count else { return nil }
-    return (pausedAt..<journal.count).first { number in
-      journal[number].map { event.matches($0, console.world) } ?? false
+  /// The first match after a position, by default after the last pause.
+  func position(of pattern: EventPattern?, after start: WalkState.Position? = nil)
+    -> WalkState.Position?
+  {
+    guard let pattern else { return nil }
+    let (world, start): (World, WalkState.Position) = (console.world, start ?? walkState.position)
+    for number in stride(from: max(0, start.event), to: world.journal.count, by: 1) {
+      guard let entry = world.journal[number] else { continue }
+      guard pattern.change != nil else {
+        if number > start.event, pattern.matches(entry, world) {
+          return WalkState.Position(event: number)
+        }
+        continue
+      }
+      for (index, change) in ChangeReader(world).changes(in: entry).enumerated() {
+        let position: WalkState.Position = WalkState.Position(event: number, change: index)
+        if position > start, pattern.matches(change, world) { return position }
+      }
     }
+    return nil
   }
 
-  private mutating func arrive(at pause: Int, _ walk: Walk, _ place: Int) {
+  private mutating func arrive(at pause: Int, _ walk: Walk, _ position: WalkState.Position) {
     phase = .paused(pause)
     // If the learner let time run on, go back to the event: the stop's text is true of that moment.
-    if place + 1 < console.world.journal.count { console.timeline.go(toEvent: place + 1) }
-    stop = (console.timeline.current, console.timeline.place, pausedAt)
-    pausedAt = place + 1
+    if position.event + 1 < console.world.journal.count {
+      console.timeline.go(toEvent: position.event + 1)
+    }
+    walkState.stop = (console.timeline.current, console.timeline.place, walkState.position)
+    walkState.position = position
     console.stand()
+    beginPause(walk.pauses[pause])
     showStop(pause, walk)
   }
 
-  /// Shows the event at the last stop, and the lesson's text about it.
+  /// Shows the change at the last stop, and the lesson's text about it.
   private mutating func showStop(_ pause: Int, _ walk: Walk) {
     guard !isHeadless else { return }
-    if let entry = console.world.journal[pausedAt - 1] {
-      let (line, changes) = (console.line(for: entry), differences(of: entry))
-      page { page in
-        page.note(line.trimmed)
-        page.verbatim(.note, changes)
-      }
-    }
-    page { $0.verbatim(.text, "\n") }
+    showChange(at: walk.pauses[pause])
     show(part: "pause " + walk.pauses[pause].id)
-    say(.note, Text("(Press Enter to continue, or look around.)", "（按回车继续，也可以先查看一下）"))
+    sayWhatIsWanted()
   }
 
-  /// Enter after `back`: returns to the stop that the learner left; false when already there or beyond.
+  /// The sentence and the picture of the last stop.
+  mutating func showChange(at pause: Walk.Pause) {
+    guard !isHeadless, let pattern = pause.event,
+      let entry = console.world.journal[walkState.position.event]
+    else { return }
+    let changes: [VisibleChange] = ChangeReader(console.world).changes(in: entry)
+    let index: Int = walkState.position.change
+    let change: VisibleChange? =
+      changes.indices.contains(index)
+      ? changes[index] : changes.first { pattern.matches($0, console.world) } ?? changes.first
+    let head: String = "  " + Console.elapsed(from: walkState.startedAt, to: entry.at) + "  "
+    let sentence: String = change?.sentence[language] ?? console.plainSentence(for: entry)
+    let lines: [String] = sentence.wrapped(
+      width: console.columns, indent: head, continuation: String(repeating: " ", count: head.count))
+    let subject: VisibleChange.Subject? = change?.subject ?? console.subject(of: entry)
+    let picture: String = subject.map(console.picture) ?? ""
+    let field: String = pattern.path.map { difference(at: $0, in: entry) } ?? ""
+    page { page in
+      page.verbatim(.emphasis, lines.map { $0 + "\n" }.joined())
+      page.verbatim(.note, field)
+      page.verbatim(.text, picture + "\n")
+    }
+  }
+
+  /// The old and new value of the field that a pause waits for.
+  private func difference(at path: String, in entry: JournalEntry) -> String {
+    for change in entry.revisions.compactMap({ console.world.api.store.change($0) }) {
+      let values: [String] = [change.old, change.new].map { $0?.tree.value(at: path)?.brief ?? "-" }
+      guard values[0] != values[1] else { continue }
+      return console.aloud("\(path): \(values[0]) -> \(values[1])").truncated(to: 160)
+        .hanging(behind: "    ", width: console.columns)
+    }
+    return ""
+  }
+
+  /// Enter after `back` or `rewind`: returns to the stop that the learner left; false when already there or beyond.
   mutating func returnToStop(_ pause: Int) -> Bool {
     guard let walk = currentWalk else { return false }
     if case .hop = walk.pauses[pause].stop { return returnToHop(walk, pause) }
-    guard let stop else { return false }
+    guard let stop = walkState.stop else { return false }
     let timeline = console.timeline
     if timeline.current == stop.branch, timeline.place < stop.place {
       console.timeline.go(to: stop.place)
+      // After an inspection that rewinds, the learner has asked to continue.
+      guard walkState.isWaiting || walk.pauses[pause].inspection == nil else { return false }
       showStop(pause, walk)
       return true
     }
     guard !timeline.includes(stop.place, of: stop.branch) else { return false }
     // Something else was done in the past: the event is looked for anew, and may not come.
-    pausedAt = min(stop.from, timeline.place.events)
+    walkState.position = min(stop.from, WalkState.Position(event: timeline.place.events - 1))
     self.walk(to: pause)
     return true
   }
 
-  /// The event's changes, field by field; creations and deletions need no details.
-  private func differences(of entry: JournalEntry) -> String {
-    let changes = entry.revisions.compactMap { console.world.api.store.change($0) }
-    return changes.flatMap { change -> [String] in
-      guard let old = change.old, let new = change.new else { return [] }
-      let lines = TreeDifference.lines(old.tree, new.tree).filter { line in
-        ![".status.conditions", ".metadata.ownerReferences", ".metadata.generation"].contains {
-          line.hasPrefix($0)
-        } && !["containerID: ", "imageID: "].contains { line.contains($0) }
-      }
-      // Container statuses and pod IPs are shown only when nothing else changed.
-      let isDetail = { (line: String) in
-        [".status.containerStatuses", ".status.podIPs"].contains { line.hasPrefix($0) }
-      }
-      let (before, after) = (old.metadata.ownerText, new.metadata.ownerText)
-      let main = lines.filter { !isDetail($0) }
-      return (main.isEmpty ? lines : main)
-        + (before == after ? [] : [".metadata.ownerReferences: \(before) -> \(after)"])
-    }
-    .prefix(6).map {
-      console.aloud($0).truncated(to: 160).hanging(behind: "      ", width: console.columns)
-    }.joined()
-  }
-
   mutating func endWalk() {
+    walkState.isWaiting = false
+    console.isManual = false
+    console.pause = nil
+    if console.isPaused {
+      console.proceed()
+      finishConsole()
+      collectIndented()
+    }
+    for line in walkState.remainingLines { show(line) }
+    walkState.remainingLines = []
     rest()
     collectIndented()
+    judgeGuess()
     if text?.part("explain") != nil {
       page { $0.verbatim(.text, "\n") }
       show(part: "explain")
@@ -169,20 +213,5 @@ extension Walkthrough {
       }
     }
     for piece in whole { page { $0.output(piece.text, isError: piece.isError) } }
-  }
-}
-
-extension Walk.Pause {
-  /// The event that time stops at; nil at a hop.
-  fileprivate var event: EventPattern? {
-    if case .event(let event) = stop { event } else { nil }
-  }
-}
-
-extension Metadata {
-  /// The owners as `ReplicaSet/web`; `-` where there are none.
-  fileprivate var ownerText: String {
-    ownerReferences.isEmpty
-      ? "-" : ownerReferences.map { "\($0.kind)/\($0.name)" }.joined(separator: ", ")
   }
 }

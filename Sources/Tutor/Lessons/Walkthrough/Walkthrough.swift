@@ -75,12 +75,7 @@ package struct Walkthrough: Sendable {
   var world: Console?
   /// The console's line that is under way.
   var running: String?
-  /// The journal's length at the last pause of a walk.
-  var pausedAt = 0
-  /// The place in its trace of a walk's last pause.
-  var hopPlace = 0
-  /// Where time stood at a walk's last pause, and from where on its event was looked for.
-  var stop: (branch: Int, place: TimelinePosition, from: Int)?
+  var walkState: WalkState = WalkState()
   /// The lesson as it is where the learner left it to visit an earlier step; one at most.
   var home: [Walkthrough] = []
   /// Steps that are to be visited next.
@@ -148,7 +143,7 @@ package struct Walkthrough: Sendable {
       case nil where shownPause != nil: Text("earlier > ", "回看 > ")
       case nil where isFree: Text("free > ", "free > ")
       case nil where isFollowingOwnPacket: Text("trace > ", "trace > ")
-      case nil where phase == .asking: Text("answer? ", "回答？ ")
+      case nil where isAsking: Text("answer? ", "回答？ ")
       case nil: Text("> ", "> ")
       }
     if confirmation == nil, let shell = console.shellPrompt { return place + " " + shell }
@@ -193,9 +188,11 @@ package struct Walkthrough: Sendable {
     running = nil
     takeUpTrace()
     let isGuided = guide(after: line)
-    if exit == Self.notFound, !isFree, !isGuided || phase == .asking { sayWhatIsExpected() }
+    if exit == Self.notFound, !isFree, !isGuided || isAsking { sayWhatIsExpected() }
     let start = pieces.count
-    judge(after: line)
+    judgeInspection(by: line)
+    // A state that the learner has only rewound to is not an attempt.
+    if !console.isRewound { judge(after: line) }
     keepPause(printedFrom: start)
     return .finished
   }
@@ -245,6 +242,7 @@ package struct Walkthrough: Sendable {
   mutating func collect() {
     for piece in console.drain() {
       pieces.append(Span(piece.isError ? .error : .output, piece.text))
+      if walkState.isWaiting { walkState.output += piece.text }
     }
   }
 }

@@ -1,0 +1,93 @@
+import Console
+import Resources
+
+extension Walk {
+  init(_ entry: Entry) throws(LessonProblem) {
+    run = try entry.required("run").lines()
+    then = try entry["then"]?.lines() ?? []
+    pauses = try entry.required("pauses").list().mapping(Pause.init)
+    guard !pauses.isEmpty, !run.isEmpty else {
+      throw entry.problem("a walk needs a line to run and pauses to stop at")
+    }
+    let isTrace: Bool = run.last?.hasPrefix("trace ") ?? false
+    if isTrace, let then = entry["then"] { throw then.problem("a walk along a trace has no then") }
+    for (pause, item) in zip(pauses, try entry.required("pauses").list()) {
+      if case .hop = pause.stop, !isTrace {
+        throw item.problem("only a walk whose last line is  trace FROM TO  comes by hops")
+      }
+      if isTrace, pause.event != nil || pause.prediction?.next.isEmpty == false {
+        throw item.problem("a walk along a trace pauses at hops, and has no events")
+      }
+    }
+  }
+}
+
+extension Walk.Pause {
+  fileprivate init(_ entry: Entry) throws(LessonProblem) {
+    try entry.only("id", "event", "hop", "claims", "predict", "inspect")
+    id = try entry.required("id").identifier()
+    if let words = try entry["hop"]?.string() {
+      stop = .hop(words.split(separator: " ").map(String.init))
+    } else {
+      stop = .event(try EventPattern(entry.required("event")))
+    }
+    claims = try Check.list(entry["claims"])
+    prediction = try entry["predict"].mapping(Walk.Prediction.init)
+    inspection = try entry["inspect"].mapping(Walk.Inspection.init)
+    if prediction != nil, inspection != nil {
+      throw entry.problem("a pause has either predict or inspect, not both")
+    }
+  }
+}
+
+extension Walk.Prediction {
+  fileprivate init(_ entry: Entry) throws(LessonProblem) {
+    guard let choices = entry["next"] else {
+      try entry.only("form", "answer")
+      (question, next) = (try Question(entry), [])
+      guard [.number, .choice, .choices].contains(question.form) else {
+        throw entry.problem("the form of a prediction at a pause is number, choice or choices")
+      }
+      return
+    }
+    try entry.only("next")
+    next = try choices.list().mapping(EventPattern.init).prefix(9).enumerated().map {
+      (AnswerReader.letter(at: $0), $1)
+    }
+    guard (2...8).contains(next.count) else {
+      throw choices.problem("next lists 2 to 8 events, one for each choice")
+    }
+    question = Question(
+      form: .choice, experiment: [], truth: .choices(next.map { ($0.letter, []) }), wrong: [],
+      options: next.count)
+  }
+}
+
+extension Walk.Inspection {
+  fileprivate init(_ entry: Entry) throws(LessonProblem) {
+    try entry.only("command", "shows")
+    command = try entry.required("command").string()
+    shows = try entry["shows"]?.word()
+  }
+}
+
+extension EventPattern {
+  init(_ entry: Entry) throws(LessonProblem) {
+    self.init()
+    try entry.only("change", "by", "does", "kind", "name", "path", "becomes", "note")
+    change = try entry["change"]?.choice(VisibleChange.Kind.self)
+    actor = try entry["by"]?.string()
+    deed = try entry["does"]?.choice(Deed.self)
+    kind = try entry["kind"]?.string()
+    name = try entry["name"]?.string()
+    path = try entry["path"]?.string()
+    value = try entry["becomes"]?.word()
+    note = try entry["note"]?.string()
+    guard self != EventPattern() else {
+      throw entry.problem("an event says at least one of change, by, does, kind, name, path, note")
+    }
+    if change != nil, deed != nil || path != nil || value != nil || note != nil {
+      throw entry.problem("change goes only with by, kind and name")
+    }
+  }
+}

@@ -1,0 +1,53 @@
+import Console
+
+/// Commands run on the model, and time stops at named changes for the learner to predict or inspect.
+package struct Walk: Sendable {
+  package struct Pause: Sendable {
+    package let id: String
+    package let stop: Stop
+    package let claims: [Check]
+    package let prediction: Prediction?
+    package let inspection: Inspection?
+
+    /// The event that time stops at; nil at a hop.
+    var event: EventPattern? { if case .event(let event) = stop { event } else { nil } }
+  }
+
+  /// Where time stops.
+  package enum Stop: Sendable {
+    case event(EventPattern)
+    /// At the next hop of the walk's trace whose row has all these words.
+    case hop([String])
+  }
+
+  /// An unscored question that the next pause, or the end of the walk, answers.
+  package struct Prediction: Sendable {
+    let question: Question
+    /// If not empty, the right choice is the one whose event comes first.
+    let next: [(letter: String, event: EventPattern)]
+  }
+
+  /// Something for the learner to find out with a command.
+  package struct Inspection: Sendable {
+    /// One way to find it, for `hint` and `skip`.
+    let command: String
+    /// Any command whose output contains this counts. Without it, any use of the same program does.
+    let shows: String?
+
+    func isDone(by line: String, printing output: String) -> Bool {
+      guard let shows else { return line.prefix { $0 != " " } == command.prefix { $0 != " " } }
+      return output.contains(shows)
+    }
+  }
+
+  /// The pauses begin during the last of these.
+  package let run: [String]
+  /// Lines that follow `run`, such as `sleep`. The pauses continue through them.
+  package let then: [String]
+  package let pauses: [Pause]
+
+  /// The lines that change the world: a trace runs in a copy of it.
+  var lines: [String] {
+    if case .hop? = pauses.first?.stop { run.dropLast() } else { run + then }
+  }
+}

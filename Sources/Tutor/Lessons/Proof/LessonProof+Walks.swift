@@ -1,0 +1,82 @@
+import Console
+import Resources
+
+/// Plays a walk to each pause, with its predictions and inspections.
+extension LessonProof {
+  /// The built-in course teaches by walks, and none of them is only pressing Enter.
+  mutating func checkWalks() {
+    var count: Int = 0
+    for step in lesson.steps {
+      guard case .walk(let walk) = step.content else { continue }
+      count += 1
+      for pause in walk.pauses.prefix(max(1, walk.pauses.count - 1))
+      where pause.prediction == nil && pause.inspection == nil {
+        fail(as: .course, step.line, "\(step.id): the pause \(pause.id) needs predict or inspect")
+      }
+    }
+    if count < 2 { fail(as: .course, nil, "a lesson has at least two walks, this one \(count)") }
+  }
+
+  mutating func play(_ walk: Walk, _ step: Step, _ walkthrough: inout Walkthrough) {
+    let explains: Bool = lesson.text(in: .english).step(step.id)?.part("explain") != nil
+    type("", &walkthrough, step)
+    for (number, pause) in walk.pauses.enumerated() {
+      guard walkthrough.phase == .paused(number) else {
+        return fail(step.line, "the walk does not come to its pause \(pause.id)")
+      }
+      count("pauses")
+      checkClaims(pause.claims, walkthrough, step, "at the pause \(pause.id)")
+      let isLast: Bool = number == walk.pauses.count - 1
+      if let prediction = pause.prediction {
+        guard explains || !isLast else {
+          return fail(step.line, "\(step.id) ends with a prediction, so it needs  ### explain")
+        }
+        play(prediction, at: pause, step, &walkthrough)
+        continue
+      }
+      if let inspection = pause.inspection { play(inspection, at: pause, step, &walkthrough) }
+      if explains || !isLast { type("", &walkthrough, step) }
+    }
+  }
+
+  private mutating func play(
+    _ prediction: Walk.Prediction, at pause: Walk.Pause, _ step: Step,
+    _ walkthrough: inout Walkthrough
+  ) {
+    let place: String = "\(step.id), pause \(pause.id)"
+    if case .choices(let choices) = prediction.question.truth,
+      choices.map(\.id) != walkthrough.choices
+    {
+      fail(step.line, "\(place): the text and lesson.yaml offer different choices")
+    }
+    // A skipped prediction has the longest screen, because it repeats the right choice.
+    walkthrough.truth = []
+    type("skip", &walkthrough, step)
+    count("predictions at pauses")
+    let truth: [String] = walkthrough.truth
+    if truth.isEmpty || prediction.question.form == .choice && truth.count > 1 {
+      fail(step.line, "\(place) has \(truth.count) right answers: \(truth.joined(separator: " "))")
+    }
+  }
+
+  private mutating func play(
+    _ inspection: Walk.Inspection, at pause: Walk.Pause, _ step: Step,
+    _ walkthrough: inout Walkthrough
+  ) {
+    let before: Console = walkthrough.console
+    let spans: [Span] = walkthrough.run(inspection.command) { Console.noDisk($0) }
+    count("inspections")
+    let place: String = "\(step.id), pause \(pause.id)"
+    guard walkthrough.waitingPause == nil else {
+      let output: String = spans.map(\.text).joined().trimmed
+      return fail(step.line, "\(place): \(inspection.command) printed something else: \(output)")
+    }
+    if walkthrough.console.timeline.branch.injections.count
+      > before.timeline.branch.injections.count,
+      walkthrough.console.differs(from: before)
+    {
+      fail(as: .warning, step.line, "\(place): \(inspection.command) changes the world")
+    }
+    checkScreen(spans, walkthrough, needsMark: false)
+  }
+}

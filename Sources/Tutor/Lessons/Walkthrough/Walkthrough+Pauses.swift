@@ -1,0 +1,121 @@
+import Console
+import Markdown
+import Resources
+
+/// What the learner does at a walk's pause: predict the next change, or inspect the state.
+extension Walkthrough {
+  var currentPause: Walk.Pause? {
+    if case .paused(let pause) = phase { currentWalk?.pauses[pause] } else { nil }
+  }
+
+  /// The pause that waits for a prediction or an inspection.
+  var waitingPause: Walk.Pause? { walkState.isWaiting ? currentPause : nil }
+
+  /// True while a line can be an answer.
+  var isAsking: Bool { phase == .asking || waitingPause?.prediction != nil }
+
+  /// The text that holds the open question and its choices.
+  var questionBlocks: [Block] { questionBlocks(in: language, at: currentPause) }
+
+  func questionBlocks(in language: Language, at pause: Walk.Pause?) -> [Block] {
+    let text: LessonText.StepText? = lesson.text(in: language).step(step.id)
+    return (pause.map { text?.part("pause " + $0.id) } ?? text?.opening) ?? []
+  }
+
+  /// On arrival at a pause.
+  mutating func beginPause(_ pause: Walk.Pause) {
+    judgeGuess()
+    walkState.isWaiting = pause.prediction != nil || pause.inspection != nil
+  }
+
+  /// What to type at a pause.
+  var pauseReminder: Text {
+    if let question = waitingPause?.prediction?.question { return remindersFor(question) }
+    guard waitingPause != nil else {
+      return Text("(Press Enter to continue, or look around.)", "（按回车继续，也可以先查看一下）")
+    }
+    return Text(
+      "(Time is paused. Type a command to find out; hint is free.)", "（时间已暂停。请输入命令查看；hint 不扣分。）")
+  }
+
+  // MARK: Predictions
+
+  /// Takes the learner's guess, or nil for none, and runs on to what answers it.
+  mutating func guess(_ words: [String]?) {
+    guard case .paused(let pause) = phase else { return }
+    walkState.isWaiting = false
+    walkState.guess = WalkState.Guess(pause: pause, words: words, from: walkState.position)
+    if let stop = walkState.stop, console.timeline.current == stop.branch,
+      console.timeline.place < stop.place
+    {
+      console.timeline.go(to: stop.place)
+    }
+    walk(to: pause + 1)
+  }
+
+  /// Compares the pending guess with what has happened.
+  mutating func judgeGuess() {
+    guard let guess = walkState.guess.take(), let pause = currentWalk?.pauses[guess.pause],
+      let prediction = pause.prediction
+    else { return }
+    if prediction.next.isEmpty {
+      truth = prediction.question.right(after: console, firstEvent: guess.from.event + 1)
+    } else {
+      let positions: [(letter: String, position: WalkState.Position)] = prediction.next.compactMap {
+        choice in position(of: choice.event, after: guess.from).map { (choice.letter, $0) }
+      }
+      truth = positions.min { $0.position < $1.position }.map { [$0.letter] } ?? []
+    }
+    guard !truth.isEmpty else { return }
+    guard let words = guess.words, prediction.question.share(of: words, right: truth) == 1_000
+    else {
+      let result: String = truthText(in: questionBlocks(in: language, at: pause))
+      return say(
+        guess.words == nil ? .note : .wrong, Text("The result is \(result)", "实际结果是 \(result)"))
+    }
+    say(.right, Text("Correct.", "正确。"))
+  }
+
+  // MARK: Inspections
+
+  /// After one of the learner's lines.
+  mutating func judgeInspection(by line: String) {
+    defer { walkState.output = "" }
+    guard !isFree, let inspection = waitingPause?.inspection,
+      inspection.isDone(by: line, printing: walkState.output),
+      inspection.shows != nil || console.exit == 0
+    else { return }
+    finishInspection()
+  }
+
+  private mutating func finishInspection() {
+    guard let pause = waitingPause else { return }
+    walkState.isWaiting = false
+    page { $0.verbatim(.text, "\n") }
+    show(part: "seen " + pause.id)
+    sayWhatIsWanted()
+  }
+
+  /// `hint`, `skip`, `solution` and `done` at a waiting pause; false for anything else.
+  mutating func perform(atPause verb: String) -> Bool {
+    guard let pause = waitingPause else { return false }
+    switch (verb, pause.inspection) {
+    case ("skip", nil), ("solution", nil): guess(nil)
+    case ("hint", nil):
+      say(
+        .hint,
+        Text(
+          "A guess is free. You can look around first: changes lists what has happened so far.",
+          "猜错不扣分。也可以先查看一下：changes 会列出到目前为止的变化。"))
+    case ("skip", let inspection?):
+      show(inspection.command)
+      finishInspection()
+    case ("hint", let inspection?), ("solution", let inspection?):
+      say(.hint, Text("Try this, or type skip to have it run for you:", "试试这条命令，或输入 skip 代为执行："))
+      page { $0.commandLine(inspection.command) }
+    case ("done", _): sayWhatIsWanted()
+    default: return false
+    }
+    return true
+  }
+}

@@ -813,7 +813,7 @@ topics:
     step: restore
   - topic: "The kubelet and CRI"
     fact: "The kubelet watches for its pods and has the container runtime run them through CRI."
-    source: "https://kubernetes.io/docs/concepts/architecture/cri/"
+    source: "https://kubernetes.io/docs/concepts/containers/cri/"
     lesson: kubelet
     step: scene
   - topic: "Container restarts"
@@ -893,12 +893,12 @@ topics:
     step: beyond
   - topic: "Horizontal pod autoscaling"
     fact: "The HPA scales replicas by the ratio of the current metric to its target."
-    source: "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/"
+    source: "https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/"
     lesson: monitoring
     step: formula
   - topic: "Scale-down stabilization"
     fact: "By default the HPA scales down only after five minutes."
-    source: "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/"
+    source: "https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/"
     lesson: monitoring
     step: scale-down
   - topic: "gke"

@@ -329,7 +329,7 @@ questions:
   - id: old-controller
     step: controller
     # ReplicationControllerSpec.selector is map[string]string: k8s.io/api/core/v1, types.go.
-    source: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#api-objects
+    source: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#set-references-in-api-objects
     form: choices
     ask:
       en: "Which of these selectors does a ReplicaSet support, but a ReplicationController doesn't?"

@@ -1,7 +1,7 @@
 format: 1
 
 questions:
-  # https://kubernetes.io/docs/concepts/architecture/cri/
+  # https://kubernetes.io/docs/concepts/containers/cri/
   - id: kubelet-starts-a-pod
     lesson: kubelet
     topics: [kubelet, pod-creation]

@@ -14,7 +14,7 @@ world:
   files: [status-page.yaml, api.yaml, report.yaml, batch.yaml, stubborn.yaml, worker.yaml]
 
 steps:
-  # /concepts/architecture/cri/ and /tasks/debug/debug-cluster/crictl/
+  # /concepts/containers/cri/ and /tasks/debug/debug-cluster/crictl/
   - id: scene
     kind: text
     mark: [nginx]

@@ -107,7 +107,7 @@ questions:
 
   - id: cri-layers
     step: scene
-    source: https://kubernetes.io/docs/concepts/architecture/cri/
+    source: https://kubernetes.io/docs/concepts/containers/cri/
     form: match
     ask: {en: Match each component with its job on a node., zh-Hans: 把节点上的组件与各自的职责对应起来。}
     pairs:

@@ -99,7 +99,7 @@ questions:
         en: Resource usage and object state are separate signals. The model doesn't run Prometheus, which would record both over time.
         zh-Hans: 资源用量和对象状态是两类不同的信号。Prometheus 可以持续记录这些数据，但模型不运行 Prometheus。
 
-  # https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
+  # https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
   - id: how-the-hpa-works
     lesson: monitoring
     topics: [autoscaling]
@@ -138,7 +138,7 @@ questions:
         en: Usage is twice the target, so the HPA doubled the replicas.
         zh-Hans: 用量是目标值的两倍，所以 HPA 把副本数翻了一倍。
 
-  # https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
+  # https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
   - id: hpa-does-not-scale
     lesson: monitoring
     topics: [autoscaling]

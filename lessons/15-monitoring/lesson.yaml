@@ -1,6 +1,6 @@
 # Monitoring and autoscaling: usage from cAdvisor to the HorizontalPodAutoscaler.
 # "pipeline" is https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-metrics-pipeline/,
-# "hpa" is https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/,
+# "hpa" is https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/,
 # and "heapster" is https://github.com/kubernetes-retired/heapster.
 format: 1
 id: monitoring

@@ -130,7 +130,7 @@ questions:
 
   - id: hpa-replicas
     step: formula
-    source: https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#algorithm-details
+    source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/#algorithm-details
     vars: {copies: [3, 5, 7], low: <copies> * 3 / 2, wanted: <low> + 1}
     form: number
     ask:
@@ -144,7 +144,7 @@ questions:
 
   - id: hpa-tolerance
     step: formula
-    source: https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#algorithm-details
+    source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/#algorithm-details
     vars: {copies: [4, 6], value: [52, 53], more: <copies> + 1}
     form: number
     ask:
@@ -158,7 +158,7 @@ questions:
 
   - id: hpa-unknown
     step: requests
-    source: https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
+    source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
     form: choice
     ask:
       en: "`kubectl top pods` works, but an HPA's CPU utilization stays unknown. What's the most likely cause?"
@@ -176,7 +176,7 @@ questions:
 
   - id: hpa-slow-scale-down
     step: scale-down
-    source: https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#default-behavior
+    source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/#default-behavior
     form: choice
     ask:
       en: "Traffic stopped two minutes ago and CPU usage is near zero, but the HPA hasn't removed any pods. Why?"

@@ -86,8 +86,10 @@ class Terminal:
 
     def __init__(self, *words, output=None):
         self.master, self.slave = pty.openpty()
+        # A test run in the background or under nohup ignores signals that these tests send.
+        command = ["env", "--default-signal=HUP,INT,QUIT", KUBESTEP, *words]
         self.process = subprocess.Popen(
-            [KUBESTEP, *words], stdin=self.slave, stdout=output or self.slave, stderr=self.slave, start_new_session=True
+            command, stdin=self.slave, stdout=output or self.slave, stderr=self.slave, start_new_session=True
         )
 
     def read(self):

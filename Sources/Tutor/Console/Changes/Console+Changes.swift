@@ -165,46 +165,6 @@ extension Console {
       .text(of: subject, columns: columns, isAccessible: isAccessible)
   }
 
-  /// The nearest cause of a change: a controller's reason, an earlier change, or the typed line.
-  package func cause(of change: VisibleChange, in world: World) -> String? {
-    let reader: ChangeReader = ChangeReader(world)
-    guard var entry = change.event.flatMap({ world.journal[$0] }) else { return nil }
-    if change.kind == .packet || change.kind == .dropped { return nil }
-    if let first = reader.changes(in: entry).first,
-      [.ruleAdded, .ruleRemoved].contains(change.kind)
-    {
-      return first.sentence[language]
-    }
-    // A periodic timer's chain of causes is as long as the world is old.
-    for _ in 0..<40 {
-      if case .resume(let pid) = entry.signal.body, let process = world.process(pid),
-        process.role == .typed
-      {
-        return "$ " + process.line.firstLine
-      }
-      guard let next = entry.cause.flatMap({ world.journal[$0] }) else { return nil }
-      // A work queue's next item follows the last one in time, but is not caused by it.
-      if case .wake = entry.signal.body, case .response = next.signal.body { return nil }
-      if case .wake(_, let wake) = entry.signal.body,
-        [.monitorNodes, .elect, .heartbeat, .measure].contains(wake)
-      {
-        return nil
-      }
-      entry = next
-      if let note = entry.notes.first,
-        change.kind != .bound || change.subject.objectKind != Catalog.pods
-      {
-        return note.text[language]
-      }
-      if let earlier = reader.changes(in: entry).last(where: {
-        $0.kind != .ruleAdded && $0.kind != .ruleRemoved
-      }) {
-        return earlier.sentence[language]
-      }
-    }
-    return nil
-  }
-
   // MARK: The list
 
   /// The last command that was not read-only, or in the past the one that is under way.
@@ -264,7 +224,7 @@ extension Console {
 
 extension String {
   /// A command line, short enough for a heading.
-  fileprivate var firstLine: String {
+  var firstLine: String {
     (contains("\n") ? prefix { $0 != "\n" } + " …" : self).truncated(to: 150)
   }
 }

@@ -17,11 +17,11 @@ extension Console {
 
   /// The causes of an event, as a short story or event by event.
   func chain(to id: EventID, withEvents: Bool) -> String {
+    guard withEvents else { return story(of: id, in: world) }
     var entries = causes(of: id)
     let root = root(of: entries.first?.id ?? id)
     let forgotten = root.distance + (entries.isEmpty ? 1 : 0)
     var text = "  " + origin(of: root.id) + "\n"
-    if !withEvents, silence(in: entries) == nil { return text + story(of: entries) }
     if forgotten > 0 {
       // Going back to that point replays the events, so they are in the journal again.
       let number = world.journal.number(of: entries.first?.id ?? id).map { $0 + 1 } ?? 0
@@ -39,11 +39,11 @@ extension Console {
           "  -> kubelet@\(silence.node) has not reported since then\n",
           "  -> 此后 kubelet@\(silence.node) 再无消息\n")[language]
     }
-    return text + (withEvents ? lines(for: entries) : story(of: entries))
+    return text + lines(for: entries)
   }
 
   /// The root cause of an event, and how many steps away it is.
-  private func root(of event: EventID) -> (id: EventID, distance: Int) {
+  func root(of event: EventID) -> (id: EventID, distance: Int) {
     var (id, distance) = (event, 0)
     while let cause = world.journal.cause(of: id) {
       id = cause
@@ -66,13 +66,17 @@ extension Console {
     for place in entries.indices.reversed() {
       guard
         let node = entries[place].notes.lazy.compactMap(\.silentNode).first
-          ?? unreachableNode(in: entries[place]),
-        let number = world.journal.number(of: entries[place].id)
+          ?? unreachableNode(in: entries[place])
       else { continue }
-      let fault = timeline.injections(before: number).first { silences($0, node) }
-      return fault?.line.map { (place, node, $0) }
+      return line(silencing: node, before: entries[place].id).map { (place, node, $0) }
     }
     return nil
+  }
+
+  /// The last typed line before an event that cut a node's kubelet off.
+  func line(silencing node: String, before event: EventID) -> String? {
+    let number: Int = world.journal.number(of: event) ?? .max
+    return timeline.injections(before: number).first { silences($0, node) }?.line
   }
 
   /// The node that an event has tainted as unreachable for the pods on it.

@@ -20,7 +20,7 @@ extension Console {
         : Text(
           "Container \(name) exited with code \(container.exitCode) at \(clock(moment))\n",
           "容器 \(name) 于 \(clock(moment)) 退出，退出码 \(container.exitCode)\n")
-      let story = event(of: container, on: engine.host, at: moment).map {
+      let story = lastStartOrExit(of: name, on: engine.host).map {
         chain(to: $0, withEvents: withEvents)
       }
       return headline[language] + (story ?? "") + diagnosisText(of: container, on: engine)
@@ -28,22 +28,16 @@ extension Console {
     return nil
   }
 
-  /// The event that started or ended a container at a moment: one of its engine, or else of its own program.
-  private func event(of container: DockerContainer, on host: String, at moment: Instant) -> EventID?
-  {
-    let place = ProcessContext.Place.container(node: host, pod: "", name: container.id)
-    let journal = world.journal
-    var own: EventID?
-    for number in (journal.firstKept..<journal.count).reversed() {
-      guard let entry = journal[number], entry.at >= moment else { break }
-      if entry.at > moment { continue }
-      switch entry.signal.body {
-      case .docker(_, host), .dockerRequest(_, host, _): return entry.id
-      case .resume(let pid), .wake(.process(let pid), _):
-        if own == nil, world.process(pid)?.context.place == place { own = entry.id }
+  /// The event that last started or ended a container; nil if a fault did, between events.
+  private func lastStartOrExit(of name: String, on host: String) -> EventID? {
+    for item in world.journal.occurrences.reversed() {
+      switch item.occurrence {
+      case .docker(.containerStarted(name, _), host), .docker(.containerExited(name, _, _), host),
+        .docker(.containerFailedToStart(name, _), host):
+        return item.isDuringEvent ? world.journal[item.eventCount]?.id : nil
       default: continue
       }
     }
-    return own
+    return nil
   }
 }

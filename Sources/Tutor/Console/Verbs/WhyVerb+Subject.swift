@@ -55,13 +55,47 @@ extension Console {
     return nil
   }
 
+  /// The arguments with the object as `NAMESPACE:KIND/NAME`; nil if `-n` has no value.
+  ///
+  /// The namespace comes from `-n`, `--namespace` or `NAMESPACE/KIND/NAME`. Without one, an object that
+  /// is not in `default` is found in the only other namespace that has it.
+  func qualified(_ arguments: [String]) -> [String]? {
+    var (words, rest): ([String], ArraySlice<String>) = ([], arguments[...])
+    var namespace: String?
+    while let word = rest.popFirst() {
+      if word == "-n" || word == "--namespace" {
+        guard let value = rest.popFirst() else { return nil }
+        namespace = value
+      } else if let prefix = ["--namespace=", "-n=", "-n"].first(where: word.hasPrefix) {
+        namespace = String(word.dropFirst(prefix.count))
+      } else {
+        words.append(word)
+      }
+    }
+    guard let first = words.first, !first.contains(":") else { return words }
+    let parts: [Substring] = first.split(separator: "/")
+    if parts.count == 3 {
+      (namespace, words[0]) = (String(parts[0]), parts[1] + "/" + parts[2])
+    }
+    words = withKind(words, in: namespace ?? "default")
+    guard let object = object(in: words) else { return words }
+    if namespace == nil, lastChange(of: object.kind, object.key, nil) == nil {
+      let found: [any Record] = world.api.store.tables[object.kind].sorted(namespace: nil) {
+        $0.name == object.key.name
+      }
+      if found.count == 1 { namespace = found[0].namespace }
+    }
+    guard let namespace, !namespace.isEmpty else { return words }
+    return [namespace + ":" + object.name] + object.rest
+  }
+
   /// `web` as `deployment/web`: a bare name stands for the first thing on the map that has it.
-  func withKind(_ words: [String]) -> [String] {
+  private func withKind(_ words: [String], in namespace: String) -> [String] {
     guard let name = words.first, !name.contains("/"), kind(name) == nil else { return words }
     let kinds = Panorama.kinds + [Catalog.index(of: Node.self)]
     let found = kinds.first { kind in
       let isNamespaced = world.api.type(kind).resource.isNamespaced
-      return world.api.store.get(kind, ObjectKey(isNamespaced ? "default" : "", name)) != nil
+      return world.api.store.get(kind, ObjectKey(isNamespaced ? namespace : "", name)) != nil
     }
     guard let found else { return words }
     return [world.api.type(found).resource.singular + "/" + name] + words.dropFirst()

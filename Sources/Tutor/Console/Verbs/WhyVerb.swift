@@ -10,16 +10,22 @@ struct WhyVerb: ConsoleVerb {
   let onlyLooks = true
   let summary = Text("explain what caused a change", "说明原因：一直追溯到你输入的命令")
   let usage = Text(
-    "why [--events] [OBJECT [PATH]]\nExplains what caused the latest change (after step or back, the current event), or the last change to an object or field, as in why deploy/web .spec.replicas. --events lists every event in the chain.",
-    "why [--events] [OBJECT [PATH]]\n说明最近一次变化（step 或 back 之后：当前事件）、对象最近一次变化或其某个字段变化的原因，例如 why deploy/web .spec.replicas。--events 列出途中每个事件。"
+    "why [--events] [-n NAMESPACE] [OBJECT [PATH]]\nExplains the most significant result of the last command, or the change that you moved to. With an object, explains its latest change and what it is waiting for; with a path, the last change of that field, as in why deploy/web .spec.replicas. --events lists every internal event in the chain.",
+    "why [--events] [-n 命名空间] [对象 [字段路径]]\n说明上一条命令最重要的结果，或当前停留的那个变化。指定对象时，说明该对象最近一次变化的原因，以及它在等待什么；再加上字段路径，则说明该字段最近一次变化的原因，例如 why deploy/web .spec.replicas。--events 列出因果链上的每个内部事件。"
   )
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     let withEvents = arguments.contains("--events")
-    let arguments = console.withKind(arguments.filter { $0 != "--events" })
+    guard let arguments = console.qualified(arguments.filter { $0 != "--events" }) else {
+      return console.misused(self, Text("-n needs a namespace.", "-n 后面需要命名空间。"))
+    }
     if arguments.isEmpty {
       if let outage = console.outage { return Outcome(out: outage) }
-      guard let entry = console.eventInQuestion else {
+      if !withEvents, let change = console.changeInQuestion {
+        return Outcome(out: console.explanation(of: change))
+      }
+      let event = console.changeInQuestion?.event.flatMap { console.world.journal[$0] }
+      guard let entry = event ?? console.eventInQuestion else {
         return Outcome(
           out: Text(
             "Nothing has happened yet.\nwhy OBJECT explains how an object reached its state, as in why node/node-1.\n",
@@ -43,7 +49,17 @@ struct WhyVerb: ConsoleVerb {
     guard let change = console.lastChange(of: object.kind, object.key, path) else {
       return console.neverSet(object.kind, object.key, object.name, path)
     }
-    var text = console.explanation(of: change, path, withEvents: withEvents)
+    var text: String
+    if path == nil, !withEvents,
+      let latest = CauseFinder(console.world).latestChange(of: object.kind, object.key),
+      let event = latest.event
+    {
+      text =
+        Narrator.subject(change.record) + Text(":\n", "：\n")[console.language]
+        + console.story(of: event, change: latest, in: console.world)
+    } else {
+      text = console.explanation(of: change, path, withEvents: withEvents)
+    }
     if object.kind == Catalog.pods, path == nil,
       let verdict = console.world.scheduler.verdict(of: object.key)
     {
@@ -54,10 +70,7 @@ struct WhyVerb: ConsoleVerb {
     }
     if path == nil, let record = console.world.api.store.get(object.kind, object.key) {
       // What is wrong now comes first, because that is what the learner is looking for.
-      let cause =
-        console.diagnosisText(of: record) + console.waitingText(of: record)
-        + ExposureText(console.world, console.language).text(of: record)
-      text = cause + text
+      text = console.presentCauses(of: record) + text
       text += PolicyText(console.world, console.language).text(of: record)
     }
     return Outcome(out: text)
@@ -65,6 +78,34 @@ struct WhyVerb: ConsoleVerb {
 }
 
 extension Console {
+  /// What is wrong with an object now, or what it is waiting for.
+  fileprivate func presentCauses(of record: any Record) -> String {
+    diagnosisText(of: record) + pendingText(of: record) + waitingText(of: record)
+      + ExposureText(world, language).text(of: record)
+  }
+
+  /// A visible change with its causes, and what holds its object up.
+  fileprivate func explanation(of change: VisibleChange) -> String {
+    var text: String = change.sentence[language] + Text(".\n", "。\n")[language]
+    guard let event = change.event else {
+      return text
+        + Text("Type forward to see what follows from that.\n", "输入 forward 可查看随后发生的变化。\n")[
+          language]
+    }
+    text += story(of: event, change: change, in: world)
+    switch change.subject {
+    case .object(let kind, let key):
+      return text + (world.api.store.get(kind, key).map(presentCauses) ?? "")
+    case .container(let name, let host):
+      let engine: DockerEngine? = world.dockers.first { $0.host == host }
+      guard let engine, let container = engine.containers.first(where: { $0.name == name }) else {
+        return text
+      }
+      return text + diagnosisText(of: container, on: engine)
+    default: return text
+    }
+  }
+
   /// The newest change that set or changed the field; of the whole object where there is no path.
   package func lastChange(of kind: Int, _ key: ObjectKey, _ path: String?) -> Change? {
     let history = world.api.store.history

@@ -1,0 +1,207 @@
+import Cluster
+import Resources
+import Simulation
+import Store
+
+/// Follows a visible change back through the changes that led to it.
+///
+/// The journal records which event scheduled which, but that is not always a reason: a work queue's next
+/// item follows the previous one, and a periodic check follows its timer. There the search continues
+/// with the latest change of the same object instead.
+struct CauseFinder {
+  struct Causes {
+    /// The earliest first, ending with the change that was asked about.
+    var changes: [VisibleChange] = []
+    /// The reason that the last change's controller gave for it.
+    var reason: Text?
+    /// The earliest event that was reached.
+    var root: EventID
+    /// The node whose missing heartbeats began it all.
+    var silentNode: String?
+  }
+
+  private let reader: ChangeReader
+  private var world: World { reader.world }
+
+  private static let mostEvents: Int = 100_000
+  private static let periodicWakes: [Wake] = [.monitorNodes, .elect, .heartbeat, .measure]
+
+  init(_ world: World) { reader = ChangeReader(world) }
+
+  /// - Parameters:
+  ///   - change: one of the event's changes; by default its last.
+  ///   - limit: the most changes to return.
+  func causes(of id: EventID, change: VisibleChange? = nil, limit: Int = 30) -> Causes {
+    var causes: Causes = Causes(root: id)
+    guard var entry = world.journal[id] else { return causes }
+    var steps: [VisibleChange] = (change ?? mainChange(in: entry)).map { [$0] } ?? []
+    if let rule = change, rule.isRule, let endpoint = mainChange(in: entry) {
+      steps.append(endpoint)
+    }
+    for _ in 0..<Self.mostEvents {
+      causes.root = entry.id
+      causes.silentNode = entry.notes.lazy.compactMap(\.silentNode).first
+      // The scheduler's note only repeats its binding.
+      if steps.count <= 1, causes.reason == nil, !entry.isScheduling {
+        causes.reason = entry.notes.first?.text
+      }
+      // What a command did earlier is not the cause of what it does next.
+      guard causes.silentNode == nil, steps.count < limit,
+        steps.last?.event != entry.id || !entry.isCommandRequest,
+        let next = entry.cause.flatMap({ world.journal[$0] })
+      else { break }
+      let earlier: VisibleChange? = mainChange(in: next)
+      guard let later = steps.last else {
+        steps += earlier.map { [$0] } ?? []
+        entry = next
+        continue
+      }
+      var isDetour: Bool = earlier.map { !isRelated($0, later) } ?? false
+      if case .wake(_, let wake) = entry.signal.body, Self.periodicWakes.contains(wake) {
+        isDetour = true
+      }
+      // A controller acts on its whole cache, which can be newer than the change that woke it.
+      let mayBeStale: Bool = earlier != nil && isControlledCreation(later)
+      if isDetour || mayBeStale, let other = latestChange(leadingTo: later),
+        let event = other.event.flatMap({ world.journal[$0] }), isDetour || event.at >= next.at
+      {
+        steps.append(other)
+        entry = event
+        continue
+      }
+      if let earlier, !isDetour { steps.append(earlier) }
+      entry = next
+    }
+    causes.changes = steps.reversed()
+    return causes
+  }
+
+  /// The newest visible change of an object, or of a pod or ReplicaSet that it controls.
+  func latestChange(of kind: Int, _ key: ObjectKey) -> VisibleChange? {
+    let isWorkload: Bool = Self.isWorkload(kind) && kind != Catalog.pods
+    for write in world.api.store.history.reversed() where write.key.namespace == key.namespace {
+      let isOwn: Bool = write.kind == kind && write.key == key
+      let isDependent: Bool =
+        isWorkload && Self.isWorkload(write.kind)
+        && owners(of: write.record).contains { $0 == (kind, key.name) }
+      let isSlice: Bool =
+        kind == Catalog.services && write.kind == Catalog.endpointSlices
+        && write.record.metadata.labels[EndpointSlice.serviceLabel] == key.name
+      guard isOwn || isDependent || isSlice, let entry = write.cause.flatMap({ world.journal[$0] }),
+        let change = reader.changes(in: entry).last(where: { $0.revision == write.revision })
+      else { continue }
+      return change
+    }
+    return nil
+  }
+
+  private func mainChange(in entry: JournalEntry) -> VisibleChange? {
+    reader.changes(in: entry).last { !$0.isRule }
+  }
+
+  private func latestChange(leadingTo later: VisibleChange) -> VisibleChange? {
+    guard let end = later.event.flatMap(world.journal.number) else { return nil }
+    let node: String? = (record(of: later) as? Object<Pod>)?.spec.nodeName
+    for number in (max(0, end - Self.mostEvents)..<end).reversed() {
+      guard let entry = world.journal[number], let earlier = mainChange(in: entry) else { continue }
+      let kind: Int? = earlier.subject.objectKind
+      if later.kind == .evicted, kind == Catalog.nodes, earlier.subject.name == node {
+        return earlier
+      }
+      if later.kind == .evicted, later.actor == ControllerName.taintEviction.name { continue }
+      if kind == later.subject.objectKind, earlier.subject.name == later.subject.name {
+        return earlier
+      }
+      if Self.isWorkload(kind), Self.isWorkload(later.subject.objectKind),
+        earlier.kind != later.kind,
+        root(of: earlier) == root(of: later), isRelated(earlier, later)
+      {
+        return earlier
+      }
+    }
+    return nil
+  }
+
+  /// False if an earlier change concerns something else, and so can only have preceded the later one.
+  private func isRelated(_ earlier: VisibleChange, _ later: VisibleChange) -> Bool {
+    let isSameName: Bool = earlier.subject.name == later.subject.name
+    guard let first = earlier.subject.objectKind, let second = later.subject.objectKind else {
+      if case (.container, .container) = (earlier.subject, later.subject) { return isSameName }
+      return earlier.kind != .leader
+    }
+    if first == second, isSameName { return true }
+    if second == Catalog.nodes { return false }
+    if first == Catalog.pods, second == Catalog.pods {
+      // One pod makes room for another, or is replaced by it.
+      if later.kind == .bound { return [.deleted, .evicted, .completed].contains(earlier.kind) }
+      let losses: [VisibleChange.Kind] = [
+        .terminating, .evicted, .deleted, .released, .completed, .labeled,
+      ]
+      let isCause: Bool =
+        later.kind == .created
+        ? losses.contains(earlier.kind) || earlier.kind == .ready
+        : later.kind == .terminating && earlier.kind != .terminating
+      return isCause
+        && (root(of: earlier) == root(of: later) || earlier.kind == .released
+          || earlier.kind == .labeled)
+    }
+    if Self.isWorkload(first), Self.isWorkload(second) {
+      return root(of: earlier) == root(of: later)
+    }
+    return first != second && first != Catalog.services
+  }
+
+  private func isControlledCreation(_ change: VisibleChange) -> Bool {
+    change.kind == .created && change.subject.objectKind == Catalog.pods
+      && record(of: change)?.metadata.controller != nil
+  }
+
+  private static func isWorkload(_ kind: Int?) -> Bool {
+    kind.map { $0 != Catalog.services && Panorama.kinds.contains($0) } ?? false
+  }
+
+  /// The object that a change concerns. An Event's is looked up, because the write is the Event itself.
+  private func record(of change: VisibleChange) -> (any Record)? {
+    guard case .object(let kind, let key) = change.subject else { return nil }
+    let write: Change? = change.revision.flatMap(world.api.store.change)
+    return write?.kind == kind ? write?.record : world.api.store.get(kind, key)
+  }
+
+  /// The namespace and name of the top-level workload.
+  private func root(of change: VisibleChange) -> String {
+    guard let record = record(of: change) else { return change.subject.name }
+    return record.namespace + "/" + (owners(of: record).last?.name ?? record.name)
+  }
+
+  /// An object's controller, that one's controller, and so on.
+  private func owners(of record: any Record) -> [(kind: Int, name: String)] {
+    var found: [(kind: Int, name: String)] = []
+    var next: (any Record)? = record
+    while found.count < 3, let owner = next?.metadata.controller,
+      let kind = Panorama.kinds.first(where: { world.api.type($0).resource.kind == owner.kind })
+    {
+      found.append((kind, owner.name))
+      next = world.api.store.get(kind, ObjectKey(record.namespace, owner.name))
+    }
+    return found
+  }
+}
+
+extension VisibleChange {
+  /// A proxy rule follows from the endpoint change in the same event.
+  fileprivate var isRule: Bool { kind == .ruleAdded || kind == .ruleRemoved }
+}
+
+extension JournalEntry {
+  fileprivate var isCommandRequest: Bool {
+    if case .request(let request, _) = signal.body {
+      !request.client.isProgramOfCluster
+    } else {
+      false
+    }
+  }
+
+  fileprivate var isScheduling: Bool {
+    if case .wake(.scheduler, _) = signal.body { true } else { false }
+  }
+}

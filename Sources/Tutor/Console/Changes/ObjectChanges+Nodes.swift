@@ -49,9 +49,10 @@ extension ObjectChanges {
       (record as? Object<Lease>)?.spec.holderIdentity ?? ""
     }
     let new: String = holder(write.new)
-    guard write.key.namespace != "kube-node-lease", !new.isEmpty, new != holder(write.old) else {
-      return []
-    }
+    // Kubelets and API servers each keep a Lease of their own, which elects nobody.
+    guard write.key.namespace != "kube-node-lease", !write.key.name.hasPrefix("apiserver-"),
+      !new.isEmpty, new != holder(write.old)
+    else { return [] }
     // A holder's identity is its host name and a UUID.
     let host: String = String(new.prefix { $0 != "_" })
     return [

@@ -79,7 +79,8 @@ struct PacketReader {
       return nil
     }
     let here: String = Self.name(of: interface.namespace, fabric, world)
-    let earlier: Flight? = flights[packet.lineage]
+    // A response keeps the lineage of its request.
+    let earlier: Flight? = flights[packet.lineage].flatMap { $0.packet.category == summary.category ? $0 : nil }
     var flight: Flight =
       earlier
       ?? Flight(

@@ -135,7 +135,7 @@ extension Fabric {
   mutating func drop(_ packet: Packet, _ namespace: NamespaceID, _ reason: DropReason) {
     outbox.drops.append(
       DropObservation(
-        at: moment, namespace: namespace, lineage: packet.lineage, reason: reason))
+        at: moment, namespace: namespace, packet: packet, reason: reason))
     trail = []
   }
 

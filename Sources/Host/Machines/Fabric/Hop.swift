@@ -98,8 +98,10 @@ package enum Hop: Sendable {
 package struct DropObservation: Sendable {
   package let at: Instant
   package let namespace: NamespaceID
-  package let lineage: UInt64
+  package let packet: Packet
   package let reason: DropReason
+
+  package var lineage: UInt64 { packet.lineage }
 }
 
 extension Route {

@@ -37,8 +37,8 @@ public struct Note: Hashable, Sendable {
     switch content {
     case .silent(let node):
       return Text(
-        "\(node) has not renewed its lease for 50 seconds: nobody knows how it is.",
-        "\(node) 已有 50 秒没有续约：其状态未知。")
+        "\(node) has not renewed its Lease for 50 seconds, so its status is unknown.",
+        "\(node) 已有 50 秒没有续约 Lease，因此状态未知。")
     case .text(let text): return text
     case .placed(let node):
       let pod = subject?.name ?? ""

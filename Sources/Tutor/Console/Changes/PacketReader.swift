@@ -19,8 +19,6 @@ struct PacketReader {
 
   /// The events of typed commands, and of the traffic that they started.
   private var commandEvents: Set<UInt64> = []
-  /// The packets that only keep an exchange going, so that their loss is no news either.
-  private var minorPackets: Set<UInt64> = []
   private var flights: [UInt64: Flight] = [:]
 
   /// Appends an event's changes. An arrival replaces the same packet's earlier one with nil.
@@ -36,12 +34,11 @@ struct PacketReader {
     {
       new.append(change)
     }
-    for case .packetDropped(let drop) in reader.occurrences(after: number, duringEvent: true)
-    where !minorPackets.contains(drop.lineage) {
+    for case .packetDropped(let drop) in reader.occurrences(after: number, duringEvent: true) {
+      guard let summary = PacketSummary(drop.packet) else { continue }
       let place: String = Self.name(of: drop.namespace, fabric, reader.world)
-      let flight: Flight? = flights[drop.lineage]
-      let title: Text = flight?.packet.title ?? Text("a packet", "数据包")
-      let path: [String] = flight?.path ?? []
+      let (flight, title): (Flight?, Text) = (flights[drop.lineage], summary.title)
+      let path: [String] = flight?.packet.category == summary.category ? flight?.path ?? [] : []
       new.append(
         VisibleChange(
           .dropped, Text(name: place),
@@ -74,13 +71,12 @@ struct PacketReader {
     of packet: Packet, at interface: InterfaceID, _ fabric: Fabric, _ world: World,
     _ found: inout [VisibleChange?]
   ) -> VisibleChange? {
-    guard let summary = PacketSummary(packet) else {
-      minorPackets.insert(packet.lineage)
-      return nil
-    }
+    guard let summary = PacketSummary(packet) else { return nil }
     let here: String = Self.name(of: interface.namespace, fabric, world)
     // A response keeps the lineage of its request.
-    let earlier: Flight? = flights[packet.lineage].flatMap { $0.packet.category == summary.category ? $0 : nil }
+    let earlier: Flight? = flights[packet.lineage].flatMap {
+      $0.packet.category == summary.category ? $0 : nil
+    }
     var flight: Flight =
       earlier
       ?? Flight(

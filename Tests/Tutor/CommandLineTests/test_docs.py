@@ -53,9 +53,11 @@ def test_architecture_names_every_target():
 
 
 @pytest.mark.parametrize(("readme", "language"), READMES.items())
-def test_lesson_excerpt(readme, language):
+def test_first_example(readme, language):
     [excerpt] = re.findall(r"(?s)```console\n(.+?)```", (ROOT / readme).read_text())
-    run("learn", "selectors", "--lang", language, "--record", "a.cast", lines=["", "2"])
+    lines = re.findall(r"(?m)^kubestep…?> (.+)", excerpt)
+    assert "forward" in lines
+    run("sandbox", "--lang", language, "--record", "a.cast", lines=lines)
     screen = run("transcript", "convert", "a.cast", "--to", "text").stdout
     for part in excerpt.split("…\n"):
         assert part in screen

@@ -96,6 +96,15 @@ extension Scheduler {
     let condition = PodCondition(
       type: "DisruptionTarget", status: "True", reason: "PreemptionByScheduler",
       message: "\(profile): preempting to accommodate a higher priority pod")
-    patchStatus(pod, condition: condition, nomination: nil, &effects)
+    // The cache does not follow a running pod's status, so an update would overwrite it.
+    var status: PodStatus = PodStatus()
+    status.set(condition, at: Time(effects.now))
+    var request: Request = Request(.patch, Catalog.pods, namespace: pod.namespace, name: pod.name)
+    request.subresource = "status"
+    request.user = .scheduler
+    request.manager = "kube-scheduler"
+    request.patchType = .strategic
+    request.body = .tree(["status": ["conditions": status.tree["conditions"] ?? []]])
+    effects.send(request, Ticket(0))
   }
 }

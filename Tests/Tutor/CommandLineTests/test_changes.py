@@ -262,3 +262,16 @@ def test_the_authoring_guide_lists_every_change_that_a_walk_can_wait_for():
     guide = (ROOT / "docs/authoring.md").read_text()
     assert len(kinds) > 40
     assert {kind for kind in kinds if f"`{kind}`" not in guide} <= {"fault", "packet", "dropped", "not", "nonsense"}
+
+
+def test_preemption_leaves_the_status_of_its_victim_alone():
+    def pod(name, priority):
+        container = {"name": "app", "image": "nginx:1.27", "resources": {"requests": {"cpu": "3"}}}
+        spec = {"priorityClassName": priority, "containers": [container]}
+        manifest = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec}
+        return f"echo '{json.dumps(manifest)}' | kubectl apply -f -"
+
+    lines = ["kubectl create priorityclass high --value=9", pod("low", ""), pod("urgent", "high") + "; sleep 9"]
+    found = changes(*lines, options=["--world", "single"])
+    assert_in_order(found, "kube-scheduler preempts pod low", "finishes deleting pod low", "binds urgent")
+    assert not [sentence for sentence in found if re.search("(marks|starts) .*pod low", sentence)]

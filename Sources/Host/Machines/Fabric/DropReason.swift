@@ -109,9 +109,9 @@ package enum DropReason: Sendable, CustomStringConvertible {
     case .noUDPListener(let port): "nobody listens on UDP port \(port)"
     case .chainPolicy(let table, let chain): "policy DROP of \(table) \(chain)"
     case .ingressDenied(let policies, let table, let chain):
-      "NetworkPolicy \(policies) does not let it come in: a rule of \(table) \(chain) drops it"
+      "NetworkPolicy \(policies) does not allow this ingress traffic (\(table) \(chain))"
     case .egressDenied(let policies, let table, let chain):
-      "NetworkPolicy \(policies) does not let it go out: a rule of \(table) \(chain) drops it"
+      "NetworkPolicy \(policies) does not allow this egress traffic (\(table) \(chain))"
     case .rule(let table, let chain): "a rule of \(table) \(chain) drops it"
     case .rejected(let reply): "REJECT with \(reply)"
     case .malformedIPv4(let detail): detail

@@ -34,6 +34,11 @@ struct CauseFinder {
   func causes(of id: EventID, change: VisibleChange? = nil, limit: Int = 30) -> Causes {
     var causes: Causes = Causes(root: id)
     guard var entry = world.journal[id] else { return causes }
+    if change?.kind == .probeFailed, let revision = change?.revision,
+      let event = world.api.store.change(revision)?.new as? Object<ClusterEvent>
+    {
+      causes.reason = Text(name: event.body.message.oneLine)
+    }
     var steps: [VisibleChange] = (change ?? mainChange(in: entry)).map { [$0] } ?? []
     if let rule = change, rule.isRule, let endpoint = mainChange(in: entry) {
       steps.append(endpoint)
@@ -60,6 +65,7 @@ struct CauseFinder {
       if case .wake(_, let wake) = entry.signal.body, Self.periodicWakes.contains(wake) {
         isDetour = true
       }
+      if case .wake(_, .runtime(_, _, .probe)) = entry.signal.body { isDetour = true }
       // A controller acts on its whole cache, which can be newer than the change that woke it.
       let mayBeStale: Bool = earlier != nil && isControlledCreation(later)
       if isDetour || mayBeStale, let other = latestChange(leadingTo: later),

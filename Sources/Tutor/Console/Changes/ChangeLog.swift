@@ -44,12 +44,13 @@ package struct ChangeLog: Sendable {
     inputCount = Self.inputCount(of: timeline)
     stops = [start]
     let lines = timeline.lines.filter { $0.before >= start }
-    let starts: [TimelinePosition] = [start] + lines.map(\.before)
+    let starts: [TimelinePosition] = [start] + lines.map { max(start, beforeTyping($0.before)) }
     for (index, from) in starts.enumerated() {
       let injection: Injection? = index == 0 ? nil : lines[index - 1].injection
+      let before: TimelinePosition = index == 0 ? start : lines[index - 1].before
       commands.append(
         Command(
-          line: injection?.line ?? "", injection: injection, before: from, at: time(at: from),
+          line: injection?.line ?? "", injection: injection, before: before, at: time(at: before),
           changes: changes.count..<changes.count))
       let end: TimelinePosition = index + 1 < starts.count ? starts[index + 1] : timeline.place
       let found: [VisibleChange] = read(from: from, to: end)
@@ -109,6 +110,14 @@ package struct ChangeLog: Sendable {
     stops += grouped.map(\.place)
     let last: Int = commands.count - 1
     commands[last].changes = commands[last].changes.lowerBound..<changes.count
+  }
+
+  /// In the sandbox, a second passes while a line is typed. Its changes are listed with that line.
+  private func beforeTyping(_ place: TimelinePosition) -> TimelinePosition {
+    guard place.injections > 0,
+      case (let events, .advance) = future.wrappedValue.branch.injections[place.injections - 1]
+    else { return place }
+    return TimelinePosition(events: events, injections: place.injections - 1)
   }
 
   private func time(at place: TimelinePosition) -> Instant {

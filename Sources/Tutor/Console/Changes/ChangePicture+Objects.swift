@@ -10,14 +10,17 @@ extension ChangePicture {
     guard let record = world.api.store.get(kind, key) else {
       let last: (any Record)? = world.api.store.history.reversed().prefix(2_000)
         .first { $0.kind == kind && $0.key == key }?.old
+      if let last, owner(of: last) == nil, Panorama.kinds.contains(kind) {
+        // What a deleted owner leaves behind is for the garbage collector.
+        return marking([], orGone: title) + family(of: last, marking: "").dropFirst()
+      }
       let rows: [Row] =
         last.flatMap(owner).map { family(of: $0, marking: "") } ?? neighbors(kind, key)
       return marking(rows, orGone: title)
     }
     if let service = record as? Object<Service> { return endpoints(of: service) }
     if Panorama.kinds.contains(kind) {
-      let rows: [Row] = family(of: record, marking: record.uid)
-      return rows.count == 1 && kind == Catalog.pods ? neighbors(kind, key) : rows
+      return family(of: record, marking: record.uid)
     }
     let tree: Value = record.tree
     if kind == Catalog.autoscalers, let name = tree.value(at: ".spec.scaleTargetRef.name")?.string,
@@ -118,7 +121,7 @@ extension ChangePicture {
     } else if let service = record as? Object<Service> {
       cells += [service.spec.clusterIP, service.spec.type == "ClusterIP" ? "" : service.exposure]
     } else if record.metadata.isBeingDeleted {
-      cells += ["Terminating", record.metadata.finalizers.joined(separator: ", ")]
+      cells.append("Terminating")
     } else {
       cells.append(record.progress.isEmpty ? state(of: record.tree) : record.progress)
     }
@@ -130,6 +133,13 @@ extension ChangePicture {
       let now: Value? = tree.value(
         at: ".status.currentMetrics[0].resource.current.averageUtilization")
       return "\(now?.brief ?? "?")%/\(target.brief)%"
+    }
+    func words(_ list: Value?) -> String {
+      (list?.array ?? []).compactMap { ($0["name"] ?? $0).string }.joined(separator: ",")
+    }
+    if let role = tree["roleRef"]?["name"]?.string { return words(tree["subjects"]) + " → " + role }
+    if let rules = tree["rules"]?.array {
+      return rules.map { words($0["verbs"]) + " " + words($0["resources"]) }.joined(separator: "; ")
     }
     let paths: [String] = [
       ".status.phase", ".spec.volumeName", ".spec.rules[0].host",

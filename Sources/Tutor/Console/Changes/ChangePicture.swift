@@ -38,16 +38,19 @@ struct ChangePicture {
 
   func say(_ english: String, _ chinese: String) -> String { Text(english, chinese)[language] }
 
-  /// Keeps the first row and those around the marked one.
+  /// Keeps the marked row, the first one and the rows that have branches, then those near the mark.
   private func trimmed(_ rows: [Row]) -> [Row] {
     guard rows.count > Self.mostRows else { return rows }
-    let room: Int = Self.mostRows - 2
     let marked: Int = rows.firstIndex(where: \.isMarked) ?? 0
-    let start: Int = max(1, min(marked - room / 2, rows.count - room))
-    let more: Int = rows.count - room - 1
-    return [rows[0]] + rows[start..<start + room] + [
-      Row(cells: [say("… and \(more) more", "……另有 \(more) 项")])
-    ]
+    func distance(_ index: Int) -> Int {
+      let hasBranches: Bool =
+        index + 1 < rows.count && rows[index + 1].branch.count > rows[index].branch.count
+      return index == marked ? 0 : index == 0 || hasBranches ? 1 : 1 + abs(index - marked)
+    }
+    let kept: [Int] = rows.indices.sorted { (distance($0), $0) < (distance($1), $1) }
+      .prefix(Self.mostRows - 1).sorted()
+    let more: Int = rows.count - kept.count
+    return kept.map { rows[$0] } + [Row(cells: [say("… and \(more) more", "……另有 \(more) 项")])]
   }
 
   private func rows(of subject: VisibleChange.Subject) -> [Row] {
@@ -133,8 +136,14 @@ struct ChangePicture {
   private func components(_ name: String, on host: String) -> [Row] {
     let status: ClusterStatus = ClusterStatus(world)
     func row(_ part: ComponentStatus, on node: String, isMarked: Bool) -> Row {
-      let state: String =
-        part.condition == .running ? say("running", "运行中") : part.condition.text[language]
+      // The new holder of a Lease has not seen the response yet.
+      let holder: String? = world.api.store.get(Lease.self, ObjectKey("kube-system", part.name))?
+        .spec.holderIdentity
+      let isElected: Bool =
+        [.waitsForLease, .standsBy].contains(part.condition)
+        && holder?.hasPrefix(node + "_") == true
+      let condition: ComponentStatus.Condition = isElected ? .leads : part.condition
+      let state: String = condition == .running ? say("running", "运行中") : condition.text[language]
       return Row(cells: [part.name + (node.isEmpty ? "" : "@" + node), state], isMarked: isMarked)
     }
     if name.hasPrefix("etcd") {

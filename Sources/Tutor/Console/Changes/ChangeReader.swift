@@ -1,7 +1,6 @@
 import Cluster
 import Resources
 import Simulation
-import Typography
 
 /// Derives visible changes from a world's journal. It reads only what the journal and the store's
 /// history have kept, so the world does no extra work for it.
@@ -48,8 +47,10 @@ package struct ChangeReader {
   /// The program or controller whose request made a write.
   func actor(of entry: JournalEntry) -> String {
     guard case .request(let request, _) = entry.signal.body else {
-      if case .resume(let pid) = entry.signal.body { return program(pid) }
-      return "kube-apiserver"
+      switch entry.signal.body {
+      case .resume(let pid), .wake(.process(let pid), _): return program(pid)
+      default: return "kube-apiserver"
+      }
     }
     if case .process(let pid) = request.client { return program(pid) }
     // A reconciliation sends its requests from one event.
@@ -65,7 +66,9 @@ package struct ChangeReader {
     let words: [Substring] = (world.process(pid)?.line ?? "").split { " \n;|(\"'".contains($0) }
     let clients: [Substring] = ["kubectl", "k", "kubeadm", "minikube", "gcloud", "etcdctl", "curl"]
     let name: Substring = words.first(where: clients.contains) ?? words.first ?? "a script"
-    return name == "k" ? "kubectl" : String(name)
+    guard case .container(let node, let uid, _)? = world.process(pid)?.context.place, !uid.isEmpty
+    else { return name == "k" ? "kubectl" : String(name) }
+    return "\(name)@\(world.kubelets[node]?.worker(uid)?.pod.name ?? "pod")"
   }
 
   /// A typed command's request that the API server refused.
@@ -104,6 +107,8 @@ extension String {
   /// A component's message, short enough for a sentence.
   var oneLine: String {
     let line: String = split(whereSeparator: \.isNewline).joined(separator: " ")
-    return (line.hasSuffix(".") ? String(line.dropLast()) : line).truncated(to: 150)
+    guard line.count > 150 else { return line.hasSuffix(".") ? String(line.dropLast()) : line }
+    let start: Substring = line.prefix(149)
+    return (start.lastIndex(of: " ").map { start[...$0] } ?? start) + "…"
   }
 }

@@ -95,7 +95,12 @@ extension ObjectChanges {
       found.append(
         change(.restarted, "restarts \(english) (restart \(count))", "重启 \(last)（第 \(count) 次）"))
     } else if new.state.running != nil, old.state.running == nil {
-      found.append(change(.started, "starts \(english)", "启动 \(last)"))
+      // A new mirror pod, or the first status after an outage, reports a start that is long past.
+      let start: Int64 = new.state.running?.startedAt?.unixSeconds ?? .max
+      found.append(
+        start < Time(entry.at).unixSeconds - 2
+          ? change(.started, "reports that \(english) is running", "报告 \(chinese)正在运行")
+          : change(.started, "starts \(english)", "启动 \(last)"))
     }
     exit(new.state.terminated)
     guard let waiting = new.state.waiting, waiting.reason != old.state.waiting?.reason else {

@@ -7,13 +7,7 @@ extension ObjectChanges {
     guard let service = write.record.metadata.labels[EndpointSlice.serviceLabel] else { return [] }
     let key: ObjectKey = ObjectKey(write.key.namespace, service)
     let name: String = Self.name("Service", key).english
-    let (old, new): ([Endpoint], [Endpoint]) = (Self.ready(write.old), Self.ready(write.new))
-    let (before, after): (Set<[String]>, Set<[String]>) = (
-      Set(old.map(\.addresses)), Set(new.map(\.addresses))
-    )
-    let added: [Endpoint] = new.filter { !before.contains($0.addresses) }
-    let removed: [Endpoint] = old.filter { !after.contains($0.addresses) }
-    guard !added.isEmpty || !removed.isEmpty else { return [] }
+    var (added, removed): ([Endpoint], [Endpoint]) = difference(in: Self.ready)
     func change(_ kind: VisibleChange.Kind, by actor: String, _ text: Text) -> VisibleChange {
       VisibleChange(kind, Text(name: actor), text, .object(kind: Catalog.services, key))
     }
@@ -36,7 +30,8 @@ extension ObjectChanges {
             "removes \(pods.english) from the ready endpoints of \(name)",
             "将 \(pods.chinese) 移出 \(name) 的就绪端点")))
     }
-    guard let nodes = proxyNodes(for: key) else { return found }
+    (added, removed) = difference(in: Self.routed)
+    guard !added.isEmpty || !removed.isEmpty, let nodes = proxyNodes(for: key) else { return found }
     if !added.isEmpty {
       let addresses: Text = Self.list(added.flatMap(\.addresses))
       found.append(
@@ -68,6 +63,26 @@ extension ObjectChanges {
     guard !stopped.isEmpty else { return Text("", "") }
     let names: Text = Self.list(stopped)
     return Text("(not on \(names.english)) ", "（不包括 \(names.chinese) 上的）")
+  }
+
+  private func difference(in list: ((any Record)?) -> [Endpoint])
+    -> (added: [Endpoint], removed: [Endpoint])
+  {
+    let (old, new): ([Endpoint], [Endpoint]) = (list(write.old), list(write.new))
+    let before: Set<[String]> = Set(old.map(\.addresses))
+    let after: Set<[String]> = Set(new.map(\.addresses))
+    return (
+      new.filter { !before.contains($0.addresses) }, old.filter { !after.contains($0.addresses) }
+    )
+  }
+
+  /// Without a ready endpoint, kube-proxy uses the terminating ones that still serve.
+  private static func routed(_ record: (any Record)?) -> [Endpoint] {
+    let ready: [Endpoint] = ready(record)
+    guard ready.isEmpty, let slice = record as? Object<EndpointSlice> else { return ready }
+    return slice.body.endpoints.filter {
+      $0.conditions.serving == true && $0.conditions.terminating == true
+    }
   }
 
   private static func ready(_ record: (any Record)?) -> [Endpoint] {

@@ -38,7 +38,14 @@ struct ObjectChanges {
     return metadata(old, new) + spec(old, new) + status(old.tree, new.tree)
   }
 
-  var actor: String { reader.actor(of: entry) }
+  var actor: String {
+    let actor: String = reader.actor(of: entry)
+    // The model's binder also does the work of the two controllers that protect storage in use.
+    guard actor == ControllerName.volumeBinder.name, write.record.metadata.isBeingDeleted,
+      write.old?.metadata.finalizers != write.new?.metadata.finalizers
+    else { return actor }
+    return write.record.resource.singular + "-protection-controller"
+  }
 
   var isByCommand: Bool {
     guard case .request(let request, _) = entry.signal.body else { return false }

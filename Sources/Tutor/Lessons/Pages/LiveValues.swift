@@ -30,8 +30,11 @@ struct LiveValues: Sendable {
     switch first {
     case "points": return String(score.points)
     case "possible": return String(score.possible)
-    case "predictions": return String(score.steps.count { $0.kind == .predict })
-    case "right": return String(score.steps.count { $0.kind == .predict && $0.state == .right })
+    case "predictions":
+      return String(score.steps.reduce(0) { $0 + ($1.kind == .predict ? 1 : $1.pausePredictions) })
+    case "right":
+      let atPauses: Int = score.steps.reduce(0) { $0 + $1.guesses.values.count { $0 } }
+      return String(score.steps.count { $0.kind == .predict && $0.state == .right } + atPauses)
     case "tasks": return String(score.steps.count { $0.kind == .task })
     case "solved": return String(score.steps.count { $0.kind == .task && $0.state == .right })
     case "answer": return score.steps.first { $0.id == about }.map { $0.answer ?? "-" }

@@ -31,7 +31,13 @@ package struct StepResult: Hashable, Sendable {
   /// True when the step was done before, in another version of the lesson.
   package var isEarlier = false
 
+  /// The number of predictions at a walk's pauses.
+  let pausePredictions: Int
+  /// Whether the learner's first guess was right, by the pause's index.
+  var guesses: [Int: Bool] = [:]
+
   package init(_ step: Step) {
+    pausePredictions = step.walkPauses.count { $0.prediction != nil }
     id = step.id
     kind = step.kind
     possible = step.points

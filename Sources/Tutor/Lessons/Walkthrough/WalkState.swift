@@ -33,6 +33,8 @@ struct WalkState: Sendable {
   /// True until the learner has made the pause's prediction or inspection.
   var isWaiting: Bool = false
   var guess: Guess?
+  /// True if a pause was never reached. The step then stays open, so that `reset` restarts it.
+  var hasFailed: Bool = false
   /// What the learner's line has printed, while an inspection waits.
   var output: String = ""
 }

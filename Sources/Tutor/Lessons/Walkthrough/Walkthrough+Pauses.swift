@@ -67,8 +67,13 @@ extension Walkthrough {
       truth = positions.min { $0.position < $1.position }.map { [$0.letter] } ?? []
     }
     guard !truth.isEmpty else { return }
-    guard let words = guess.words, prediction.question.share(of: words, right: truth) == 1_000
-    else {
+    let isRight: Bool? = guess.words.map {
+      prediction.question.share(of: $0, right: truth) == 1_000
+    }
+    if score.steps[index].guesses[guess.pause] == nil {
+      score.steps[index].guesses[guess.pause] = isRight
+    }
+    guard isRight == true else {
       let result: String = truthText(in: questionBlocks(in: language, at: pause))
       return say(
         guess.words == nil ? .note : .wrong, Text("The result is \(result)", "实际结果是 \(result)"))

@@ -177,8 +177,8 @@ extension Walkthrough {
   mutating func sayWhatIsWanted() {
     switch phase {
     case .reading:
-      if let line = currentWalk?.run.last {
-        let lines: [String] = [line] + (currentWalk?.then ?? [])
+      if let walk = currentWalk {
+        let lines: [String] = walk.run + walk.then
         page { page in
           page.blank()
           for line in lines { page.commandLine(line) }

@@ -62,6 +62,7 @@ extension Walkthrough {
 
   mutating func sayItDidNotHappen() {
     walkState.guess = nil
+    walkState.hasFailed = true
     say(
       .note,
       Text(
@@ -184,6 +185,8 @@ extension Walkthrough {
     if text?.part("explain") != nil {
       page { $0.verbatim(.text, "\n") }
       show(part: "explain")
+      sayDone()
+    } else if walkState.hasFailed {
       sayDone()
     } else {
       finishStep()

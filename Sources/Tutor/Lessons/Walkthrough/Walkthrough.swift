@@ -171,6 +171,12 @@ package struct Walkthrough: Sendable {
     }
     // A shell in a container has its lines for itself, until exit.
     if console.shellPrompt == nil, takeAnswer(line) || perform(verb: line) { return }
+    if waitingPause?.inspection != nil, !isFree, console.shellPrompt == nil,
+      ["b", "c"].contains(line)
+    {
+      // These are short for back and continue, but here they are more likely meant as an answer.
+      return sayWhatIsWanted()
+    }
     if line == currentWalk?.run.last, phase == .reading, !isFree { return goOn() }
     takeUpTrace()
     if refuseToGoBack(line) { return }

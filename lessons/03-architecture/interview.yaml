@@ -145,13 +145,13 @@ questions:
     ask: {en: "How does the scheduler choose a node?", zh-Hans: 调度器如何选择节点？}
     answer:
       en: "It watches for pods that have no node. For each one, it filters out nodes that can't run the pod, because of insufficient resources, untolerated taints or affinity rules, for example. Then it scores the rest on things like resource balance and spreading, and binds the pod to the best node. It goes by resource requests, not actual usage. The scheduler doesn't start the pod; the kubelet does. It doesn't rebalance running pods either."
-      zh-Hans: "调度器监听还没有节点的 Pod。先过滤，也叫预选，排除资源不足、污点不能容忍或亲和性不满足的节点；再打分，也叫优选，考虑资源是否均衡、副本是否分散等因素；最后把 Pod 绑定到得分最高的节点。资源看的是 requests，不是实际用量。启动 Pod 是 kubelet 的事，调度器也不会重新平衡已经在运行的 Pod。"
+      zh-Hans: "调度器监听还没有节点的 Pod。先过滤，也叫预选，排除资源不足、污点不能容忍或亲和性不满足的节点；再打分，也叫优选，考虑资源是否均衡、副本是否分散等因素；最后把 Pod 绑定到得分最高的节点。资源看的是资源请求，不是实际用量。启动 Pod 是 kubelet 的事，调度器也不会重新平衡已经在运行的 Pod。"
     points:
       - en: It filters, scores and binds.
         zh-Hans: 先过滤，再打分，最后绑定
         keywords: "filter|predicate|过滤|预选 + score|rank|打分|优选"
       - en: It uses requests, not actual usage.
-        zh-Hans: 依据 requests，而不是实际用量
+        zh-Hans: 依据资源请求，而不是实际用量
         keywords: "request|请求量|资源请求"
       - en: It takes taints and affinity into account.
         zh-Hans: 还要考虑污点和亲和性

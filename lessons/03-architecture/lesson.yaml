@@ -3,7 +3,7 @@
 # https://kubernetes.io/docs/concepts/overview/components/ and "nodes" is https://kubernetes.io/docs/concepts/architecture/nodes/.
 format: 1
 id: architecture
-version: 3
+version: 4
 title: {en: Cluster architecture, zh-Hans: 集群架构}
 minutes: 25
 scene: cluster
@@ -23,6 +23,7 @@ steps:
       - {count: pods, equals: 0}
 
   # https://kubernetes.io/docs/concepts/security/controlling-access/; https://kubernetes.io/docs/concepts/architecture/controller/.
+  # Defaults: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy.
   - id: journey
     kind: walk
     needs:
@@ -31,28 +32,35 @@ steps:
     run: kubectl create deployment web --image=nginx:1.25
     pauses:
       - id: stored
-        event: {by: kube-apiserver, does: creates, kind: deployment, name: web}
+        event: {change: created, kind: deployment, name: web}
         claims:
           - {count: rs, equals: 0}
           - {count: pods, equals: 0}
+        inspect: {command: kubectl get deployment web -o yaml | grep -A4 strategy, shows: RollingUpdate}
       - id: replicaset
-        event: {does: creates, kind: rs, name: web-*}
+        event: {change: created, kind: rs, name: web-*}
         claims:
           - {count: pods, equals: 0}
+        predict:
+          next: [{change: started, kind: pod}, {change: bound}, {change: created, kind: pod}]
       - id: pod
-        event: {does: creates, kind: pod, name: web-*}
+        event: {change: created, kind: pod, name: web-*}
         claims:
           - {count: pods, owner: none, equals: 0}
           - {lines: "kubectl get pods --field-selector spec.nodeName= -o name", equals: 1}
+        predict:
+          next: [{change: bound, by: kube-scheduler}, {change: bound, by: kubelet}, {change: bound, by: replicaset-controller}]
       - id: bound
-        event: {does: changes, kind: pod, name: web-*, path: .spec.nodeName}
+        event: {change: bound, kind: pod, name: web-*}
         claims:
           - {lines: "kubectl get pods --field-selector spec.nodeName= -o name", equals: 0}
           - {lines: "kubectl get pods --field-selector status.phase=Running -o name", equals: 0}
+        inspect: {command: kubectl get events, shows: Created pod}
       - id: running
-        event: {does: changes, kind: pod, name: web-*, path: .status.phase, becomes: Running}
+        event: {change: started, kind: pod, name: web-*}
+        inspect: {command: kubectl get pods -o wide, shows: "10.244."}
       - id: counted
-        event: {does: changes, kind: deployment, name: web, path: .status.readyReplicas, becomes: "1"}
+        event: {change: available, kind: deployment, name: web}
     proves:
       - {lines: "kubectl get pods -l app=web --field-selector status.phase=Running -o name", equals: 1}
 
@@ -65,8 +73,12 @@ steps:
       - {object: deployment/web, path: .status.readyReplicas, equals: 1}
       - {not: [{output: map cluster, contains: ✗}]}
     checks:
-      - {object: deployment/web, path: .spec.replicas, equals: 3}
-      - {object: deployment/web, path: .status.readyReplicas, equals: 3}
+      - goal: {en: "The Deployment web asks for three replicas.", zh-Hans: "Deployment web 期望 3 个副本。"}
+        when:
+          - {object: deployment/web, path: .spec.replicas, equals: 3}
+      - goal: {en: "All three are ready.", zh-Hans: "3 个副本全部就绪。"}
+        when:
+          - {object: deployment/web, path: .status.readyReplicas, equals: 3}
     hints:
       - id: by-hand
         prompt: true
@@ -82,7 +94,7 @@ steps:
           - any:
               - {object: deployment/web, path: .spec.replicas, equals: 2}
               - {object: deployment/web, path: .spec.replicas, atLeast: 4}
-      - id: scale
+      - {id: scale, free: true}
     solution: kubectl scale deployment web --replicas=3
     others:
       - ["kubectl patch deployment web -p '{\"spec\":{\"replicas\":3}}'"]
@@ -123,36 +135,37 @@ steps:
     kind: task
     points: 1
     world: fresh
-    mark: [Completed]
     before:
       - kubectl apply -f web.yaml
       - kubectl run brief --image=busybox:1.36 --restart=Never -- sleep 20
     claims:
       - {object: pod/brief, path: .status.phase, equals: Running}
     checks:
-      - any: [{output: grep brief watch.log, contains: Running}]
-      - any: [{output: grep brief watch.log, contains: Completed}]
+      - goal: {en: You have watched the pods until brief exited., zh-Hans: 已监听 Pod，直到 brief 退出。}
+        when:
+          - any: [{typed: "k* get *po* -w*"}, {typed: "k* get *po* --watch*"}, {typed: "k* get -w* po*"}, {typed: "k* get --watch* po*"}]
+          - {failed: false}
+          - {object: pod/brief, path: .status.phase, equals: Succeeded}
     hints:
-      - id: too-late
+      - id: polling
         prompt: true
-        when: [{output: grep brief watch.log, contains: Completed}]
+        when: [{typed: "watch *"}]
       - id: missed
         prompt: true
         when: [{object: pod/brief, path: .status.phase, equals: Succeeded}]
       - id: list-only
         prompt: true
-        when: [{typed: "* get po*watch.log"}, {object: pod/brief, path: .status.phase, equals: Running}]
-      - id: flag
-    solution: kubectl get pods --watch > watch.log
+        when: [{typed: "k* get po*"}, {failed: false}]
+      - {id: flag, free: true}
+    solution: kubectl get pods --watch
     others:
-      - [kubectl get po -w >> watch.log]
-      - [kubectl get pods --watch, undo, kubectl get pod brief -w > watch.log]
-      - [kubectl get pods > watch.log, kubectl get pods -w > watch.log]
+      - [kubectl get po -w]
+      - [kubectl get pods, kubectl get -w pod brief]
+      - [sleep 30, undo, kubectl get pod/brief --watch -o wide]
     attempts:
-      - {lines: kubectl get pods > watch.log, draws: list-only}
-      - {lines: kubectl get pods --watch, draws: missed}
+      - {lines: kubectl get pods, draws: list-only}
+      - {lines: watch kubectl get pods, draws: polling}
       - {lines: sleep 30, draws: missed}
-      - {lines: [kubectl get pods --watch, kubectl get pods --watch > watch.log], draws: too-late}
 
   # https://kubernetes.io/docs/reference/kubectl/; https://kubernetes.io/docs/concepts/architecture/#kube-apiserver: it scales
   # horizontally.
@@ -214,7 +227,9 @@ steps:
     claims:
       - {output: kubectl get pods, contains: in the time allotted}
     checks:
-      - any: [{output: kubectl get --raw /readyz, equals: ok}]
+      - goal: {en: "The cluster can serve kubectl's requests again.", zh-Hans: "集群又能处理 kubectl 的请求了。"}
+        when:
+          - any: [{output: kubectl get --raw /readyz, equals: ok}]
     hints:
       - id: not-refused
         prompt: true
@@ -239,7 +254,7 @@ steps:
     kind: predict
     form: number
     world: fresh
-    mark: [3/3]
+    mark: [Running]
     before: [kubectl apply -f web.yaml]
     claims:
       - {count: pods, selector: app=web, equals: 3}
@@ -255,30 +270,34 @@ steps:
   # Level-based logic: https://github.com/kubernetes/design-proposals-archive/blob/main/architecture/principles.md#control-logic.
   # https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/: --leader-elect-lease-duration, 15s.
   - id: late
-    kind: predict
-    form: choice
-    mark: [late-]
+    kind: walk
     needs:
       - {count: pods, selector: app=web, equals: 2}
       - {object: deployment/web, path: .spec.replicas, equals: 3}
       - {object: deployment/late, exists: false}
       - {output: kubectl get componentstatuses scheduler, contains: Healthy}
-    experiment:
-      - kubectl create deployment late --image=httpd:2.4
-      - start kube-controller-manager
-      - sleep 30
-      - kubectl get pods
-    answer:
-      choices:
-        - id: a
-          when: [{object: deployment/late, exists: false}]
-        - id: b
-          when: [{object: deployment/late}, {count: pods, selector: app=late, equals: 0}]
-        - id: c
-          when: [{count: pods, selector: app=late, equals: 1}]
-    wrong: [a, b]
+    run: kubectl create deployment late --image=httpd:2.4
+    then: [start kube-controller-manager, sleep 30]
+    pauses:
+      - id: stored
+        event: {change: created, kind: deployment, name: late}
+        claims: [{object: deployment/web, path: .status.readyReplicas, equals: 3}]
+        inspect: {command: kubectl get deployments, shows: 0/1}
+      - id: leader
+        event: {change: leader, by: kube-controller-manager}
+        claims: [{count: pods, equals: 2}]
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{count: pods, selector: app=late, equals: 1}, {count: pods, selector: app=web, equals: 3}]}
+              - {id: b, when: [{count: pods, selector: app=late, equals: 0}, {count: pods, selector: app=web, equals: 3}]}
+              - {id: c, when: [{count: pods, equals: 2}]}
+      - id: caught-up
+        event: {change: created, kind: pod, name: late-*}
     proves:
-      - {count: pods, selector: app=web, equals: 3}
+      - {object: deployment/web, path: .status.readyReplicas, equals: 3}
+      - {object: deployment/late, path: .status.readyReplicas, equals: 1}
 
   # https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/: filtering, scoring and binding.
   - id: scheduler
@@ -290,8 +309,12 @@ steps:
     claims:
       - {count: pods, selector: app=web, equals: 3}
     checks:
-      - {object: deployment/web, path: .spec.replicas, equals: 5}
-      - {lines: "kubectl get pods -l app=web --field-selector spec.nodeName= -o name", equals: 2}
+      - goal: {en: "web asks for five replicas.", zh-Hans: "web 期望 5 个副本。"}
+        when:
+          - {object: deployment/web, path: .spec.replicas, equals: 5}
+      - goal: {en: "Two of its pods have no node.", zh-Hans: "其中 2 个 Pod 没有节点。"}
+        when:
+          - {lines: "kubectl get pods -l app=web --field-selector spec.nodeName= -o name", equals: 2}
     hints:
       - id: too-late
         prompt: true
@@ -303,6 +326,7 @@ steps:
       - id: not-kubelet
         prompt: true
         when: [{typed: "stop kubelet*"}]
+      - {id: forms, free: true}
       - id: order
     solution: [stop kube-scheduler, kubectl scale deployment web --replicas=5]
     others:
@@ -350,8 +374,12 @@ steps:
     mark: [NotReady]
     before: [kubectl apply -f web.yaml]
     checks:
-      - {output: kubectl get node node-2 --no-headers, contains: NotReady}
-      - {output: on node-2 systemctl is-active kubelet, equals: inactive}
+      - goal: {en: "The kubelet on node-2 is stopped.", zh-Hans: "node-2 的 kubelet 已停止。"}
+        when:
+          - {output: on node-2 systemctl is-active kubelet, equals: inactive}
+      - goal: {en: "node-2 shows as NotReady.", zh-Hans: "node-2 显示为 NotReady。"}
+        when:
+          - {output: kubectl get node node-2 --no-headers, contains: NotReady}
     hints:
       - id: other-node
         prompt: true
@@ -367,6 +395,7 @@ steps:
         when: [{typed: "sleep *"}, {output: on node-2 systemctl is-active kubelet, equals: active}]
       - id: too-soon
         when: [{output: on node-2 systemctl is-active kubelet, equals: inactive}]
+      - {id: time, free: true}
       - id: stop-and-wait
     solution: [on node-2 systemctl stop kubelet, sleep 60]
     others:
@@ -383,20 +412,31 @@ steps:
   # https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions: 300 seconds by default.
   - id: silence
     kind: walk
-    mark: [Terminating]
     needs:
       - {output: kubectl get node node-2 --no-headers, contains: NotReady}
       - {output: on node-2 systemctl is-active kubelet, equals: inactive}
       - {lines: "kubectl get pods -l app=web -o name", equals: 3}
       - {count: pods, selector: app=web, equals: 3}
     run: sleep 330
+    then: [on node-2 systemctl start kubelet, sleep 5]
     pauses:
       - id: told-to-go
-        event: {does: changes, kind: pod, name: web-*, path: .metadata.deletionTimestamp}
+        event: {change: evicted, kind: pod, name: web-*}
+        predict:
+          next: [{change: deleted, kind: pod}, {change: created, kind: pod}]
       - id: replaced
-        event: {does: creates, kind: pod, name: web-*}
+        event: {change: ready, kind: pod, name: web-*}
+        claims: [{lines: on node-2 crictl ps -q, equals: 1}]
+        inspect: {command: on node-2 crictl ps, shows: ATTEMPT}
+      - id: back
+        event: {change: ready, kind: node, name: node-2}
+        predict:
+          next: [{change: deleted, kind: pod}, {change: terminating, kind: pod}, {change: ready, kind: pod}]
+      - id: confirmed
+        event: {change: deleted, kind: pod, name: web-*}
     proves:
       - {lines: "kubectl get pods -l app=web --field-selector status.phase=Running,spec.nodeName!=node-2 -o name", equals: 3}
+      - {lines: on node-2 crictl ps -q, equals: 0}
 
   # https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/: deleting the mirror pod does not stop the static pod.
   - id: static
@@ -428,9 +468,13 @@ steps:
       - sleep 25
       - kubectl scale deployment web --replicas=5
     checks:
-      - {object: deployment/web, path: .spec.replicas, equals: 5}
-      - {object: deployment/web, path: .status.readyReplicas, equals: 5}
-      - any: [{object: "kube-system:pod/kube-scheduler-control-plane"}]
+      - goal: {en: "All five of web's pods are ready.", zh-Hans: "web 的 5 个 Pod 全部就绪。"}
+        when:
+          - {object: deployment/web, path: .spec.replicas, equals: 5}
+          - {object: deployment/web, path: .status.readyReplicas, equals: 5}
+      - goal: {en: "The cause is fixed the way it would be on a real kubeadm cluster.", zh-Hans: "已按真实 kubeadm 集群的做法消除故障原因。"}
+        when:
+          - any: [{object: "kube-system:pod/kube-scheduler-control-plane"}]
     hints:
       - id: deleted
         prompt: true
@@ -478,10 +522,15 @@ steps:
     claims:
       - {output: kubectl get node node-3 --no-headers, contains: " Ready "}
     checks:
-      - {object: deployment/web, path: .status.updatedReplicas, equals: 3}
-      - {output: "kubectl get pods -l app=web -o jsonpath={.items[*].spec.containers[0].image}", equals: "nginx:1.27 nginx:1.27 nginx:1.27"}
-      - {object: deployment/web, path: .status.readyReplicas, equals: 3}
-      - any: [{output: on node-3 systemctl is-active kubelet, equals: active}]
+      - goal: {en: "web has three ready nginx:1.27 pods and no old ones.", zh-Hans: "web 有 3 个就绪的 nginx:1.27 Pod，没有旧 Pod。"}
+        when:
+          - {object: deployment/web, path: .status.updatedReplicas, equals: 3}
+          - {output: "kubectl get pods -l app=web -o jsonpath={.items[*].spec.containers[0].image}", equals: "nginx:1.27 nginx:1.27 nginx:1.27"}
+          - {object: deployment/web, path: .status.readyReplicas, equals: 3}
+      - goal: {en: "Both failed components are working again.", zh-Hans: "两个故障组件都已恢复。"}
+        when:
+          - {count: rs, atLeast: 2}
+          - {output: on node-3 systemctl is-active kubelet, equals: active}
     hints:
       - id: again
         prompt: true

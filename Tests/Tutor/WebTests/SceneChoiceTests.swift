@@ -50,10 +50,10 @@ import Web
     run.type("kubectl get nodes")
     #expect(run.requests.map { $0["label"] } == ["list nodes"])
     let opening = run.frame.summary["step"]
-    for _ in 0..<3 { run.type("") }
+    for line in ["", "", "kubectl get deployment web -o yaml", ""] { run.type(line) }
     let (request, cluster) = (try #require(run.requests.last), run.things("cluster"))
     #expect(run.frame.summary["step"]?["id"] == "journey")
-    run.type("")
+    run.type("c")
     #expect(run.requests.last != request)
     #expect(run.frame.tree["command"]?.string?.hasPrefix("kubectl create deployment web") == true)
     run.type("previous")

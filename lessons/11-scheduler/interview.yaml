@@ -7,7 +7,7 @@ questions:
       en: What are the steps of a scheduling cycle, and what if no node fits?
       zh-Hans: 一次调度分哪几步？没有合适的节点怎么办？
     answer:
-      en: It takes an unscheduled Pod from its priority queue and runs two phases. Filtering removes nodes that lack the requested resources or violate a taint, affinity or volume constraint. Scoring ranks the rest, for example by free capacity and by how well replicas are spread. It binds the Pod to the top node through the API server, and that node's kubelet starts it. If no node passes, it tries preemption, and if that doesn't help, the Pod stays Pending.
+      en: It takes an unscheduled pod from its priority queue and runs two phases. Filtering removes nodes that lack the requested resources or violate a taint, affinity or volume constraint. Scoring ranks the rest, for example by free capacity and by how well replicas are spread. It binds the pod to the top node through the API server, and that node's kubelet starts it. If no node passes, it tries preemption, and if that doesn't help, the pod stays Pending.
       zh-Hans: 调度器从优先级队列里取出待调度的 Pod，分两个阶段处理。先过滤，排除资源不够，或者不满足污点、亲和性、存储卷约束的节点；再打分，按剩余资源、副本分散程度等排名。最后通过 API 服务器把 Pod 绑定到得分最高的节点，由该节点的 kubelet 启动。没有节点通过过滤就尝试抢占，还不行就保持 Pending。
     points:
       - en: Filtering, then scoring.
@@ -24,7 +24,7 @@ questions:
         en: How would you change its behavior?
         zh-Hans: 怎样定制调度行为？
       answer:
-        en: I'd start with rules in the Pod spec. Beyond that, I'd add a profile with different plugins or weights and select it with `schedulerName`. A custom plugin is the last resort.
+        en: I'd start with rules in the pod spec. Beyond that, I'd add a profile with different plugins or weights and select it with `schedulerName`. A custom plugin is the last resort.
         zh-Hans: 先用 Pod 自身的调度规则；不够的话，加一个插件或权重不同的 profile，用 `schedulerName` 选用；最后才考虑自己写插件。
     show:
       world: {nodes: 2, age: 5}
@@ -33,24 +33,24 @@ questions:
         - kubectl run web --image=nginx:1.27; sleep 5
         - kubectl describe pod web | grep -o 'Successfully assigned.*'
       words:
-        en: Filtering removed the tainted node, so the Pod was bound to the other one.
+        en: Filtering removed the tainted node, so the pod was bound to the other one.
         zh-Hans: 带污点的节点被过滤掉，Pod 绑定到了另一个节点。
 
   - id: pending-on-idle-nodes
     lesson: scheduler
     topics: [pending-pods, requests-and-limits]
     ask:
-      en: A Pod is Pending, but the nodes are idle. Why?
+      en: A pod is Pending, but the nodes are idle. Why?
       zh-Hans: 节点很空闲，Pod 为什么还是 Pending？
     answer:
-      en: 'I''d read the FailedScheduling event first. If it says Insufficient cpu, the nodes are full by requests: the scheduler compares requests with allocatable resources and ignores usage. The free capacity may also be fragmented across nodes. Then I''d right-size the requests or add nodes. Other common causes are an untolerated taint, an affinity rule and an unbound volume. If there''s no event at all, I''d check the scheduler and the Pod''s schedulerName.'
-      zh-Hans: 先看 FailedScheduling 事件。如果是 Insufficient cpu，说明节点按请求量算已经满了：调度器比较的是请求量和可分配资源，不看实际用量；也可能是剩余资源太零碎。这时要调准请求量，或者加节点。其他常见原因有污点、亲和性和 PVC 未绑定。如果连事件都没有，就查调度器本身和 schedulerName。
+      en: 'I''d read the FailedScheduling event first. If it says Insufficient cpu, the nodes are full by requests: the scheduler compares requests with allocatable resources and ignores usage. The free capacity may also be fragmented across nodes. Then I''d right-size the requests or add nodes. Other common causes are an untolerated taint, an affinity rule and an unbound volume. If there''s no event at all, I''d check the scheduler and the pod''s schedulerName.'
+      zh-Hans: 先看 FailedScheduling 事件。如果是 Insufficient cpu，说明节点按资源请求算已经满了：调度器比较的是资源请求和可分配资源，不看实际用量；也可能是剩余资源太零碎。这时要调准资源请求，或者加节点。其他常见原因有污点、亲和性和 PVC 未绑定。如果连事件都没有，就查调度器本身和 schedulerName。
     points:
-      - en: Start with the Pod's events.
+      - en: Start with the pod's events.
         zh-Hans: 先看 Pod 的事件
         keywords: "event|describe|FailedScheduling|事件"
       - en: Requests count, not usage.
-        zh-Hans: 看请求量，不看用量
+        zh-Hans: 看资源请求，不看用量
         keywords: "request|请求量|资源请求"
       - en: Taints, affinity and volumes also filter nodes.
         zh-Hans: 污点、亲和性和存储卷也参与过滤
@@ -58,10 +58,10 @@ questions:
     next:
       ask:
         en: Do limits affect scheduling?
-        zh-Hans: limit 会影响调度吗？
+        zh-Hans: 资源限制会影响调度吗？
       answer:
         en: Not directly. But if you set a limit without a request, the request defaults to the limit.
-        zh-Hans: 不直接影响。但如果只写 limit 不写 request，request 会默认等于 limit。
+        zh-Hans: 不直接影响。但如果只写资源限制不写资源请求，资源请求会默认等于资源限制。
     show:
       world:
         nodes: 1
@@ -81,7 +81,7 @@ questions:
       en: What's the difference between taints and node affinity?
       zh-Hans: 污点和节点亲和性有什么区别？
     answer:
-      en: 'Node affinity is set on the Pod and attracts it to nodes with certain labels, either as a requirement or as a preference. A taint is set on the node and repels every Pod that doesn''t tolerate it. A toleration only permits a Pod to run there; it doesn''t send it there. So for dedicated nodes, such as a GPU pool, I use both: a taint to keep other Pods off, and affinity to keep mine on.'
+      en: 'Node affinity is set on the pod and attracts it to nodes with certain labels, either as a requirement or as a preference. A taint is set on the node and repels every pod that doesn''t tolerate it. A toleration only permits a pod to run there; it doesn''t send it there. So for dedicated nodes, such as a GPU pool, I use both: a taint to keep other pods off, and affinity to keep mine on.'
       zh-Hans: 节点亲和性写在 Pod 上，让 Pod 去带特定标签的节点，分硬性和软性两种。污点加在节点上，排斥所有没有相应容忍度的 Pod。容忍度只是允许，并不会把 Pod 引过去。所以做 GPU 这类专用节点池时，我会两样都用：污点挡住别的 Pod，亲和性限定自己的 Pod。
     points:
       - en: Affinity attracts, and taints repel.
@@ -95,10 +95,10 @@ questions:
         keywords: "both|dedicated|together|专用|两样|配合|结合"
     next:
       ask:
-        en: Which of them affects running Pods?
+        en: Which of them affects running pods?
         zh-Hans: 哪一种会影响运行中的 Pod？
       answer:
-        en: A NoExecute taint. It evicts Pods that don't tolerate it, and `tolerationSeconds` can delay that. Affinity is ignored once the Pod is running.
+        en: A NoExecute taint. It evicts pods that don't tolerate it, and `tolerationSeconds` can delay that. Affinity is ignored once the pod is running.
         zh-Hans: NoExecute 污点。没有相应容忍度的 Pod 会被驱逐，`tolerationSeconds` 可以推迟驱逐。亲和性在 Pod 运行后就不再检查。
     show:
       world: {nodes: 1, age: 5}
@@ -107,7 +107,7 @@ questions:
         - kubectl run web --image=nginx:1.27; sleep 5
         - kubectl describe pod web | grep -o '0/1 nodes[^.]*'
       words:
-        en: The only node repels a Pod that has no toleration.
+        en: The only node repels a pod that has no toleration.
         zh-Hans: 唯一的节点带有污点，没有容忍度的 Pod 无法调度。
 
   - id: spreading-replicas
@@ -117,7 +117,7 @@ questions:
       en: How do you spread replicas across nodes or zones?
       zh-Hans: 怎样把副本打散到不同的节点或可用区？
     answer:
-      en: The scheduler spreads them by default, but only as a preference. For a guarantee, I use topology spread constraints with the zone or hostname label, a maxSkew of 1, and DoNotSchedule. Required Pod anti-affinity also works, but it allows only one replica per domain, so it can block scaling and rolling updates. Both apply only at scheduling time, so Pods aren't rebalanced after a zone recovers.
+      en: The scheduler spreads them by default, but only as a preference. For a guarantee, I use topology spread constraints with the zone or hostname label, a maxSkew of 1, and DoNotSchedule. Required pod anti-affinity also works, but it allows only one replica per domain, so it can block scaling and rolling updates. Both apply only at scheduling time, so pods aren't rebalanced after a zone recovers.
       zh-Hans: 调度器默认就会打散，但只是倾向。要有保证，我会用拓扑分布约束：按可用区或主机名分组，maxSkew 设为 1，策略选 DoNotSchedule。硬性 Pod 反亲和也行，但每个拓扑域只能放一个副本，可能卡住扩容和滚动更新。这些规则都只在调度时生效，可用区恢复后不会自动重新平衡。
     points:
       - en: Default spreading is a preference.
@@ -134,7 +134,7 @@ questions:
         en: How do you rebalance afterward?
         zh-Hans: 事后怎样重新平衡？
       answer:
-        en: I restart the rollout, or run the descheduler, which evicts Pods so that their replacements are scheduled again.
+        en: I restart the rollout, or run the descheduler, which evicts pods so that their replacements are scheduled again.
         zh-Hans: 执行一次滚动重启，或者用 descheduler 驱逐 Pod，让新建的 Pod 重新调度。
     show:
       world: {nodes: 2, age: 15, objects: [web.yaml]}
@@ -151,7 +151,7 @@ questions:
       en: How do priority and preemption work?
       zh-Hans: 优先级和抢占是怎么回事？
     answer:
-      en: A PriorityClass gives a Pod a number, and higher numbers are scheduled first. If no node can take the Pod, the scheduler looks for one where removing lower-priority Pods would make room. It deletes those victims gracefully, sets nominatedNodeName, and schedules the Pod once they're gone. It tries to respect PodDisruptionBudgets, but that's best effort. With preemptionPolicy set to Never, a Pod goes ahead in the queue without displacing anything.
+      en: A PriorityClass gives a pod a number, and higher numbers are scheduled first. If no node can take the pod, the scheduler looks for one where removing lower-priority pods would make room. It deletes those victims gracefully, sets nominatedNodeName, and schedules the pod once they're gone. It tries to respect PodDisruptionBudgets, but that's best effort. With preemptionPolicy set to Never, a pod goes ahead in the queue without displacing anything.
       zh-Hans: PriorityClass 给 Pod 一个优先级，数值大的先调度。没有节点放得下时，调度器会找一个删掉低优先级 Pod 就能腾出位置的节点，优雅删除这些 Pod，并设置 nominatedNodeName，等位置空出来再调度。抢占会尽量遵守 PDB，但不保证。preemptionPolicy 设为 Never 时，Pod 只插队，不抢占。
     points:
       - en: Priority orders the queue.
@@ -169,7 +169,7 @@ questions:
         zh-Hans: 这和节点压力驱逐是一回事吗？
       answer:
         en: No. The scheduler preempts based on requests. The kubelet evicts when the node is actually short of memory or disk.
-        zh-Hans: 不是。抢占由调度器按请求量决定；节点压力驱逐由 kubelet 在内存或磁盘真正不足时发起。
+        zh-Hans: 不是。抢占由调度器按资源请求决定；节点压力驱逐由 kubelet 在内存或磁盘真正不足时发起。
     show:
       world: {nodes: 1, age: 15, objects: [batch.yaml], files: [checkout.yaml]}
       run:
@@ -177,7 +177,7 @@ questions:
         - kubectl apply -f checkout.yaml; sleep 15
         - kubectl get pods
       words:
-        en: The node was full, so a batch Pod was preempted. Its replacement is Pending.
+        en: The node was full, so a batch pod was preempted. Its replacement is Pending.
         zh-Hans: 节点已满，一个 batch Pod 被抢占，补建的 Pod 只能 Pending。
 
   # https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
@@ -186,16 +186,16 @@ questions:
     topics: [requests-and-limits]
     ask:
       en: What's the difference between requests and limits?
-      zh-Hans: requests 和 limits 有什么区别？
+      zh-Hans: 资源请求和资源限制有什么区别？
     answer:
       en: A request is what the scheduler reserves for a container, and it also sets the container's share of CPU under contention. A limit is a ceiling that the kernel enforces through cgroups. At the CPU limit, the container is throttled. Over the memory limit, it's OOM-killed. Limits can add up to more than the node has, which is overcommitment. Together, the two determine the QoS class. I set requests from measured usage, and I always set a memory limit.
-      zh-Hans: requests 是调度时为容器预留的资源，也决定 CPU 争抢时的权重。limits 是上限，由内核通过 cgroup 强制执行：CPU 到了上限会被限流，内存超限会被 OOM 杀掉。limits 之和可以超过节点容量，也就是超卖。这两个值还决定 QoS 等级。我会按实测用量设置 requests，并且一定设置内存上限。
+      zh-Hans: 资源请求是调度时为容器预留的资源，也决定 CPU 争抢时的权重。资源限制是上限，由内核通过 cgroup 强制执行：CPU 到了上限会被限流，内存超限会被 OOM 杀掉。资源限制之和可以超过节点容量，也就是超卖。这两个值还决定 QoS 等级。我会按实测用量设置资源请求，并且一定设置内存上限。
     points:
       - en: Requests are used for scheduling.
-        zh-Hans: requests 用于调度
+        zh-Hans: 资源请求用于调度
         keywords: "schedule|reserve|guarantee|调度|预留|保证"
       - en: Limits are a ceiling that cgroups enforce.
-        zh-Hans: limits 是由 cgroup 执行的上限
+        zh-Hans: 资源限制是由 cgroup 执行的上限
         keywords: "ceiling|maximum|max|cap|cgroup|上限|最多|最大"
       - en: CPU is throttled, but memory is OOM-killed.
         zh-Hans: CPU 超限被限流，内存超限被杀
@@ -209,7 +209,7 @@ questions:
         zh-Hans: 两个都不设置会怎样？
       answer:
         en: Unless a LimitRange supplies defaults, it's BestEffort. The scheduler reserves nothing for it, and it's among the first to be evicted under memory pressure.
-        zh-Hans: 如果没有 LimitRange 补默认值，Pod 就是 BestEffort。调度器不为这个 Pod 预留资源，节点内存紧张时也最容易被驱逐。
+        zh-Hans: 如果没有 LimitRange 补默认值，Pod 就是 BestEffort。调度器不为这个 Pod 预留资源，节点内存紧张时它也最容易被驱逐。
     show:
       world: {nodes: 1, age: 5, lines: ["kubectl create deployment web --image=nginx:1.27"]}
       run:
@@ -217,4 +217,4 @@ questions:
         - kubectl describe node node-1 | grep -A5 'Allocated resources'
       words:
         en: The limit is twice the node's CPU, but only the request had to fit.
-        zh-Hans: limit 是节点 CPU 的两倍，但调度只要求 request 放得下。
+        zh-Hans: 资源限制是节点 CPU 的两倍，但调度只要求资源请求放得下。

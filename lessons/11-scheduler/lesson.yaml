@@ -2,7 +2,7 @@
 # unless a full address is given. Each node has 4 CPUs and 8Gi of memory, all of it allocatable.
 format: 1
 id: scheduler
-version: 1
+version: 2
 title: {en: The scheduler, zh-Hans: 调度器}
 minutes: 25
 scene: cluster
@@ -17,25 +17,17 @@ world:
 steps:
   # kube-scheduler/: the scheduler watches for Pods without a node, and binds each one.
   - id: pending
-    kind: task
-    points: 1
+    kind: question
+    form: choice
     claims:
       - {object: pod/report, path: .status.phase, equals: Pending}
       - {object: deployment/api, path: .status.readyReplicas, equals: 3}
-    checks: [{output: cat reason.txt, contains: Insufficient cpu}]
-    hints:
-      - {id: logs, prompt: true, when: [{typed: "k* logs*"}]}
-      - {id: save, prompt: true, when: [{any: [{typed: "k* *events*"}, {typed: "k* describe*"}]}, {failed: false}, {not: [{typed: "*reason.txt*"}]}]}
-      - {id: no-reason, prompt: true, when: [{typed: "*reason.txt*"}]}
-      - {id: events}
-    solution: kubectl events --for pod/report | tee reason.txt
-    others:
-      - [kubectl describe pod report > reason.txt]
-      - [kubectl get events | grep report > reason.txt]
-    attempts:
-      - {lines: kubectl logs report, draws: logs}
-      - {lines: kubectl events --for pod/report, draws: save}
-      - {lines: kubectl get pod report -o wide | tee reason.txt, draws: no-reason}
+    answer:
+      choices:
+        - {id: a, when: [{output: &events kubectl events --for pod/report, contains: untolerated taint}]}
+        - {id: b, when: [{output: *events, contains: Insufficient memory}]}
+        - {id: c, when: [{output: *events, contains: Insufficient cpu}]}
+    wrong: [a, b]
 
   # https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#how-pods-with-resource-requests-are-scheduled
   - id: full
@@ -52,14 +44,40 @@ steps:
     proves: [{object: deployment/worker, path: .status.readyReplicas, equals: 3}]
 
   # scheduling-framework/, "QueueingHint": a cluster event moves an unschedulable Pod back to the queue.
+  # kubernetes/kubernetes, pkg/scheduler/scheduler.go, newPodInformer: the scheduler counts every pod that has not terminated.
+  - id: retry
+    kind: walk
+    world: fresh
+    run: kubectl scale deployment api --replicas=2
+    then: sleep 20
+    pauses:
+      - id: terminating
+        event: {change: terminating, kind: pod, name: api-*}
+        claims: [{object: pod/report, path: .status.phase, equals: Pending}]
+        predict:
+          next: [{change: bound, name: report}, {change: deleted, kind: pod, name: api-*}]
+      - id: room
+        event: {change: deleted, kind: pod, name: api-*}
+        claims: [{lines: "kubectl get pods --field-selector spec.nodeName=node-3 -o name", equals: 0}]
+        inspect: {command: kubectl describe node node-3 | grep cpu, shows: "0 (0%)"}
+      - id: bound
+        event: {change: bound, kind: pod, name: report}
+    proves: [{object: pod/report, path: .status.phase, equals: Running}]
+
   - id: requests
     kind: task
     points: 2
     world: fresh
     checks:
-      - {object: deployment/api, path: .spec.replicas, equals: 3}
-      - {object: deployment/api, path: ".spec.template.spec.containers[0].resources.requests.cpu", equals: 500m}
-      - {object: pod/report}
+      - goal: {en: "`api` still has three replicas.", zh-Hans: "`api` 仍有 3 个副本。"}
+        when:
+          - {object: deployment/api, path: .spec.replicas, equals: 3}
+      - goal: {en: "Each replica requests `500m` of CPU.", zh-Hans: "每个副本请求 `500m` CPU。"}
+        when:
+          - {object: deployment/api, path: ".spec.template.spec.containers[0].resources.requests.cpu", equals: 500m}
+      - goal: {en: "The pod `report` still exists.", zh-Hans: "Pod `report` 仍然存在。"}
+        when:
+          - {object: pod/report}
     hints:
       - id: scaled
         prompt: true
@@ -70,7 +88,7 @@ steps:
       - id: unit
         prompt: true
         when: [{object: deployment/api, path: ".spec.template.spec.containers[0].resources.requests.cpu", equals: "500"}]
-      - id: set
+      - {id: set, free: true}
     solution: kubectl set resources deployment api --requests=cpu=500m
     others:
       - [kubectl set resources deploy/api --requests=cpu=0.5]
@@ -104,14 +122,20 @@ steps:
     claims: [{object: pod/db, path: .status.phase, equals: Pending}]
     mark: ["key: disk"]
     checks:
-      - {object: node/node-2, path: .metadata.labels.disk, equals: ssd}
-      - {count: nodes, selector: disk, equals: 1}
-      - {object: pod/db}
+      - goal: {en: "node-2 has the label that `db` needs.", zh-Hans: "node-2 带有 `db` 需要的标签。"}
+        when:
+          - {object: node/node-2, path: .metadata.labels.disk, equals: ssd}
+      - goal: {en: "No other node has that label.", zh-Hans: "其他节点没有这个标签。"}
+        when:
+          - {count: nodes, selector: disk, equals: 1}
+      - goal: {en: "The pod `db` still exists.", zh-Hans: "Pod `db` 仍然存在。"}
+        when:
+          - {object: pod/db}
     hints:
       - {id: pod, prompt: true, when: [{object: pod/db, path: .metadata.labels.disk}]}
       - {id: other-node, prompt: true, when: [{count: nodes, selector: "disk,kubernetes.io/hostname!=node-2", atLeast: 1}]}
       - {id: no-match, prompt: true, when: [{typed: "*label no*node-2*"}]}
-      - {id: label}
+      - {id: label, free: true}
     solution: kubectl label node node-2 disk=ssd
     others:
       - [kubectl label nodes/node-2 disk=ssd --overwrite]
@@ -157,14 +181,18 @@ steps:
     points: 2
     world: {nodes: 3, age: 20, objects: [web.yaml], files: [trainer.yaml]}
     checks:
-      - {output: &taints "kubectl get node node-3 -o jsonpath='{range .spec.taints[*]}{.key}={.value}:{.effect}{end}'", equals: "gpu=true:NoSchedule"}
-      - {object: node/node-1, path: .spec.taints, exists: false}
-      - {object: node/node-2, path: .spec.taints, exists: false}
+      - goal: {en: "node-3 has one taint, `gpu=true`, which blocks new pods and evicts none.", zh-Hans: "node-3 只有污点 `gpu=true`，阻止新 Pod 调度，但不驱逐。"}
+        when:
+          - {output: &taints "kubectl get node node-3 -o jsonpath='{range .spec.taints[*]}{.key}={.value}:{.effect}{end}'", equals: "gpu=true:NoSchedule"}
+      - goal: {en: "The other nodes have no taints.", zh-Hans: "其他节点没有污点。"}
+        when:
+          - {object: node/node-1, path: .spec.taints, exists: false}
+          - {object: node/node-2, path: .spec.taints, exists: false}
     hints:
       - {id: other-node, prompt: true, when: [{any: [{object: node/node-1, path: .spec.taints}, {object: node/node-2, path: .spec.taints}]}, {not: [{typed: "*cordon*"}]}]}
       - {id: cordon, prompt: true, when: [{object: node/node-3, path: .spec.unschedulable}]}
       - {id: other-taint, prompt: true, when: [{object: node/node-3, path: .spec.taints}]}
-      - {id: syntax}
+      - {id: syntax, free: true}
     solution: kubectl taint node node-3 gpu=true:NoSchedule
     others:
       - [kubectl taint nodes -l kubernetes.io/hostname=node-3 gpu=true:NoSchedule]
@@ -189,6 +217,44 @@ steps:
     wrong: [3, 0]
     proves: [{lines: "kubectl get pods -l app=trainer --field-selector spec.nodeName=node-3 -o name", equals: 1}]
 
+  # https://kubernetes.io/docs/reference/kubernetes-api/definitions/toleration-v1/: a toleration matches key, value and effect, an
+  # empty effect matches all, and NoExecute evicts running pods.
+  # kubernetes/kubernetes, pkg/controller/tainteviction; the default tolerations: taint-and-toleration/, "Taint based Evictions".
+  - id: no-execute
+    kind: walk
+    world:
+      nodes: 3
+      age: 20
+      objects: [web.yaml, trainer.yaml]
+      files: [web.yaml, trainer.yaml]
+      lines: [sleep 5, kubectl taint node node-3 gpu=true:NoSchedule]
+    claims: [{lines: "kubectl get pods --field-selector spec.nodeName=node-3 -o name", equals: 2}]
+    run: kubectl taint node node-3 gpu=true:NoExecute
+    then: sleep 5
+    pauses:
+      - id: tainted
+        event: {change: tainted, kind: node, name: node-3}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{lines: &leaving "kubectl get pods | grep Terminating", equals: 0}]}
+              - {id: b, when: [{lines: *leaving, equals: 1}]}
+              - {id: c, when: [{lines: *leaving, equals: 2}]}
+      - id: evicted
+        event: {change: evicted, kind: pod, name: trainer-*}
+        inspect: {command: kubectl describe pods -l app=trainer | grep -A2 Tolerations | tail -3, shows: node.kubernetes.io/not-ready}
+      - id: replacement
+        event: {change: created, kind: pod, name: web-*}
+        predict:
+          next: [{change: unschedulable, name: web-*}, {change: bound, name: web-*}]
+      - id: no-node
+        event: {change: unschedulable, kind: pod, name: web-*}
+    proves:
+      - {lines: "kubectl get pods --field-selector spec.nodeName=node-3 -o name", equals: 0}
+      - {object: deployment/web, path: .status.readyReplicas, equals: 2}
+      - {object: deployment/trainer, path: .status.readyReplicas, equals: 3}
+
   # pod-priority-preemption/, "PriorityClass": a Pod without a class has priority 0 unless a class is the global default.
   - id: priority
     kind: task
@@ -196,12 +262,14 @@ steps:
     world: {nodes: 1, age: 20, objects: [batch.yaml], files: [checkout.yaml]}
     claims: [{output: kubectl describe node node-1, contains: "4 (100%)"}]
     checks:
-      - {object: priorityclass/critical, path: .value, equals: 1000}
+      - goal: {en: "The class that `checkout` asks for exists, with the value 1000.", zh-Hans: "`checkout` 引用的 PriorityClass 已存在，数值为 1000。"}
+        when:
+          - {object: priorityclass/critical, path: .value, equals: 1000}
     hints:
       - {id: value, prompt: true, when: [{object: priorityclass/critical}]}
       - {id: missing, prompt: true, when: [{typed: "*apply*checkout*"}]}
       - {id: name, prompt: true, when: [{typed: "*create p*value*"}, {failed: false}]}
-      - {id: create}
+      - {id: create, free: true}
     solution: kubectl create priorityclass critical --value=1000
     others:
       - [kubectl create pc critical --value 1000 --description=checkout]
@@ -219,14 +287,23 @@ steps:
       objects: [batch.yaml]
       files: [checkout.yaml]
       lines: [kubectl create priorityclass critical --value=1000]
-    run: kubectl apply -f checkout.yaml; sleep 5
+    run: kubectl apply -f checkout.yaml
+    then: sleep 5
     pauses:
+      - id: created
+        event: {change: created, kind: pod, name: checkout}
+        predict:
+          form: number
+          answer: {count: kubectl get pods | grep Terminating}
       - id: victim
-        event: {does: changes, kind: pod, name: batch-*, path: .metadata.deletionTimestamp}
-      - id: nominated
-        event: {does: changes, kind: pod, name: checkout, path: .status.nominatedNodeName, becomes: node-1}
+        event: {change: unschedulable, kind: pod, name: checkout}
+        inspect: {command: kubectl get pod checkout -o wide, shows: node-1}
+      - id: replacement
+        event: {change: created, kind: pod, name: batch-*}
+        predict:
+          next: [{change: bound, name: batch-*}, {change: bound, name: checkout}]
       - id: bound
-        event: {does: changes, kind: pod, name: checkout, path: .spec.nodeName}
+        event: {change: bound, kind: pod, name: checkout}
     proves:
       - {object: pod/checkout, path: .status.phase, equals: Running}
       - {lines: "kubectl get pods -l app=batch --field-selector status.phase=Pending -o name", equals: 1}
@@ -299,18 +376,26 @@ steps:
         - kubectl taint node node-3 node-4 pci=true:NoSchedule
         - kubectl label node node-3 node-4 pci=true
     checks:
-      - &tainted {lines: "kubectl get nodes -l pci=true -o yaml | grep 'key: pci'", equals: 2}
-      - {object: deployment/payments, path: .status.readyReplicas, equals: 2}
-      - {count: pods, selector: app=payments, equals: 2}
-      - &selects
-        any:
-          - {object: deployment/payments, path: .spec.template.spec.nodeSelector}
-          - {object: deployment/payments, path: .spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution}
-      - {lines: "kubectl get pods -l app=payments -o custom-columns=:.spec.nodeName | grep 'node-[34]' | sort -u", equals: 2}
-      - &separates
-        any:
-          - {output: &anti-affinity "kubectl get deployment payments -o jsonpath='{.spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution}'", contains: payments}
-          - {output: "kubectl get deployment payments -o jsonpath='{range .spec.template.spec.topologySpreadConstraints[*]}{.maxSkew} {.whenUnsatisfiable} {.labelSelector}{\"\\n\"}{end}' | grep '^1 DoNotSchedule'", contains: payments}
+      - goal: {en: "node-3 and node-4 are still reserved.", zh-Hans: "node-3 和 node-4 仍是专用节点。"}
+        when:
+          - &tainted {lines: "kubectl get nodes -l pci=true -o yaml | grep 'key: pci'", equals: 2}
+      - goal: {en: "`payments` has two pods, and both are ready.", zh-Hans: "`payments` 有 2 个 Pod，且都已就绪。"}
+        when:
+          - {object: deployment/payments, path: .status.readyReplicas, equals: 2}
+          - {count: pods, selector: app=payments, equals: 2}
+      - goal: {en: "A rule keeps them on the reserved nodes, and each of those nodes runs one.", zh-Hans: "有规则把副本限定在专用节点上，且每个专用节点各运行一个。"}
+        when:
+          - &selects
+            any:
+              - {object: deployment/payments, path: .spec.template.spec.nodeSelector}
+              - {object: deployment/payments, path: .spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution}
+          - {lines: "kubectl get pods -l app=payments -o custom-columns=:.spec.nodeName | grep 'node-[34]' | sort -u", equals: 2}
+      - goal: {en: "A rule guarantees that they're on different nodes.", zh-Hans: "有规则保证两个副本不在同一个节点上。"}
+        when:
+          - &separates
+            any:
+              - {output: &anti-affinity "kubectl get deployment payments -o jsonpath='{.spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution}'", contains: payments}
+              - {output: "kubectl get deployment payments -o jsonpath='{range .spec.template.spec.topologySpreadConstraints[*]}{.maxSkew} {.whenUnsatisfiable} {.labelSelector}{\"\\n\"}{end}' | grep '^1 DoNotSchedule'", contains: payments}
     hints:
       - {id: untainted, prompt: true, when: [{not: [*tainted]}]}
       - id: no-toleration

@@ -24,7 +24,7 @@ questions:
             spec: {replicas: <copies>, selector: {matchLabels: {app: <app>}}, template: {metadata: {labels: {app: <app>}}, spec: {containers: [{name: web, image: 'nginx:1.27', resources: {requests: {cpu: 1500m}}}]}}}
     form: number
     ask:
-      en: The only node has 4 allocatable CPUs and no Pods. A Deployment has <copies> replicas. Each requests 1500m of CPU but uses almost none. How many will run?
+      en: The only node has 4 allocatable CPUs and no pods. A Deployment has <copies> replicas. Each requests 1500m of CPU but uses almost none. How many will run?
       zh-Hans: 唯一的节点有 4 核可分配 CPU，上面没有 Pod。某个 Deployment 有 <copies> 个副本，每个请求 1500m CPU，实际几乎不用。有几个能运行？
     run: kubectl apply -f app.yaml
     answer:
@@ -33,11 +33,11 @@ questions:
       - answer: <copies>
         because:
           en: That would be true if the scheduler counted usage, but it counts requests.
-          zh-Hans: 按实际用量确实放得下，但调度器计算的是请求量。
+          zh-Hans: 按实际用量确实放得下，但调度器计算的是资源请求。
       - 3
     explain:
-      en: Two Pods request 3000m, and a third would exceed 4000m. The scheduler counts requests, so a node can be idle and full at the same time.
-      zh-Hans: 两个 Pod 共请求 3000m，再加一个就超过 4000m 了。调度器计算的是请求量，所以节点即使很空闲，也可能已经占满。
+      en: Two pods request 3000m, and a third would exceed 4000m. The scheduler counts requests, so a node can be idle and full at the same time.
+      zh-Hans: 两个 Pod 共请求 3000m，再加一个就超过 4000m 了。调度器计算的是资源请求，所以节点即使很空闲，也可能已经占满。
 
   - id: no-node-fits
     step: node-affinity
@@ -62,7 +62,7 @@ questions:
             spec: {nodeSelector: {<key>: fast}, containers: [{name: web, image: 'nginx:1.27'}]}
     form: choice
     ask:
-      en: 'The Pod <pod> has the nodeSelector `<key>: fast`, but no node has that label. A minute later, you add the label to node-2. What happens to the Pod?'
+      en: 'The pod <pod> has the nodeSelector `<key>: fast`, but no node has that label. A minute later, you add the label to node-2. What happens to the pod?'
       zh-Hans: 'Pod <pod> 的 nodeSelector 是 `<key>: fast`，但没有节点带这个标签。一分钟后，你给 node-2 打上该标签，这个 Pod 会怎样？'
     run:
       - kubectl apply -f pod.yaml
@@ -94,7 +94,7 @@ questions:
           - object: pod/<pod>
             exists: false
     explain:
-      en: An unschedulable Pod stays Pending, and the scheduler retries it when the cluster changes. Its events say what's missing.
+      en: An unschedulable pod stays Pending, and the scheduler retries it when the cluster changes. Its events say what's missing.
       zh-Hans: 无法调度的 Pod 会保持 Pending，集群发生变化时调度器会重试。缺什么条件，可以看 Pod 的事件。
 
   - id: label-taken-away
@@ -123,7 +123,7 @@ questions:
     before: kubectl apply -f pod.yaml
     form: choice
     ask:
-      en: 'The Pod <pod> is running on node-2, the only node that matches its nodeSelector `<key>: fast`. You remove that label from the node. What happens to the Pod?'
+      en: 'The pod <pod> is running on node-2, the only node that matches its nodeSelector `<key>: fast`. You remove that label from the node. What happens to the pod?'
       zh-Hans: 'Pod <pod> 运行在 node-2 上，只有这个节点匹配 nodeSelector `<key>: fast`。删掉节点的这个标签后，Pod 会怎样？'
     run:
       - kubectl label node node-2 <key>-
@@ -146,7 +146,7 @@ questions:
                 path: .status.phase
                 equals: Running
     explain:
-      en: Node selectors and affinity are checked when the Pod is placed. A later label change doesn't evict it.
+      en: Node selectors and affinity are checked when the pod is placed. A later label change doesn't evict it.
       zh-Hans: nodeSelector 和亲和性只在调度时检查，之后修改标签不会驱逐 Pod。
 
   - id: by-the-scheduler
@@ -170,7 +170,7 @@ questions:
             spec: {nodeName: node-1, containers: [{name: web, image: 'nginx:1.27'}]}
     form: choice
     ask:
-      en: 'The only node has the taint `team=web:NoSchedule`. The Pod <pod> has no toleration, but its manifest sets `nodeName: node-1`. What happens to it?'
+      en: 'The only node has the taint `team=web:NoSchedule`. The pod <pod> has no toleration, but its manifest sets `nodeName: node-1`. What happens to it?'
       zh-Hans: '唯一的节点带有污点 `team=web:NoSchedule`。Pod <pod> 没有容忍度，但清单里写了 `nodeName: node-1`。这个 Pod 会怎样？'
     run: kubectl apply -f pod.yaml
     choices:
@@ -196,7 +196,7 @@ questions:
           - object: pod/<pod>
             exists: false
     explain:
-      en: The scheduler only handles Pods without a node, so `nodeName` bypasses it. The kubelet doesn't enforce NoSchedule taints.
+      en: The scheduler only handles pods without a node, so `nodeName` bypasses it. The kubelet doesn't enforce NoSchedule taints.
       zh-Hans: 调度器只处理还没有节点的 Pod，写了 `nodeName` 就绕过了调度器，而 kubelet 不检查 NoSchedule 污点。
 
   - id: one-per-node
@@ -260,14 +260,14 @@ questions:
       - kubectl scale deployment <app> --replicas=8
     choices:
       - text:
-          en: The Pods on node-1 keep running.
+          en: The pods on node-1 keep running.
           zh-Hans: node-1 上已有的 Pod 继续运行。
         right: true
         when:
           - lines: kubectl get pods -o wide | grep node-1 | grep Running
             atLeast: 1
       - text:
-          en: New Pods go to node-2.
+          en: New pods go to node-2.
           zh-Hans: 新 Pod 都调度到 node-2。
         right: true
         when:
@@ -282,13 +282,13 @@ questions:
           - output: kubectl get nodes
             contains: NotReady
       - text:
-          en: The Pods on node-1 are evicted.
+          en: The pods on node-1 are evicted.
           zh-Hans: node-1 上的 Pod 被驱逐。
         when:
           - lines: kubectl get pods -o wide | grep node-1
             equals: 0
     explain:
-      en: Cordoning works like a NoSchedule taint. `drain` also evicts the existing Pods, and `uncordon` reopens the node.
+      en: Cordoning works like a NoSchedule taint. `drain` also evicts the existing pods, and `uncordon` reopens the node.
       zh-Hans: cordon 的效果相当于 NoSchedule 污点。`drain` 还会驱逐已有的 Pod，`uncordon` 则恢复调度。
 
   - id: filter-score-bind
@@ -296,11 +296,11 @@ questions:
     source: https://kubernetes.io/docs/concepts/scheduling-eviction/scheduling-framework/
     form: order
     ask:
-      en: Put the scheduler's steps for one Pod in order.
+      en: Put the scheduler's steps for one pod in order.
       zh-Hans: 请按顺序排列调度器处理一个 Pod 的步骤。
     items:
       - text:
-          en: Take the Pod from the queue.
+          en: Take the pod from the queue.
           zh-Hans: 从队列中取出 Pod。
       - text:
           en: Filter out the nodes that can't run it.
@@ -309,10 +309,10 @@ questions:
           en: Score the remaining nodes.
           zh-Hans: 给剩下的节点打分。
       - text:
-          en: Bind the Pod to the best node.
+          en: Bind the pod to the best node.
           zh-Hans: 把 Pod 绑定到得分最高的节点。
     explain:
-      en: After binding, the kubelet on that node sees the Pod and starts its containers.
+      en: After binding, the kubelet on that node sees the pod and starts its containers.
       zh-Hans: 绑定之后，该节点的 kubelet 会看到这个 Pod 并启动容器。
 
   - id: no-execute-evicts
@@ -329,7 +329,7 @@ questions:
         - kubectl run <app> --image=nginx:1.27
     form: choice
     ask:
-      en: The Pod <app> is running on node-1 and has only the default tolerations. You add the taint `repair=true:NoExecute` to node-1. What happens to the Pod?
+      en: The pod <app> is running on node-1 and has only the default tolerations. You add the taint `repair=true:NoExecute` to node-1. What happens to the pod?
       zh-Hans: Pod <app> 运行在 node-1 上，只有默认的容忍度。给 node-1 加上污点 `repair=true:NoExecute` 后，这个 Pod 会怎样？
     run:
       - kubectl taint node node-1 repair=true:NoExecute
@@ -357,7 +357,7 @@ questions:
             path: .status.phase
             equals: Pending
     explain:
-      en: NoExecute evicts running Pods that don't tolerate it. This Pod has no controller, so it isn't replaced.
+      en: NoExecute evicts running pods that don't tolerate it. This pod has no controller, so it isn't replaced.
       zh-Hans: NoExecute 会驱逐没有相应容忍度的 Pod。这个 Pod 不归任何控制器管理，所以不会重建。
 
   - id: toleration-only-permits
@@ -365,7 +365,7 @@ questions:
     source: https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
     form: choice
     ask:
-      en: Only your training Pods may use the GPU nodes, and they must never run anywhere else. What do you need?
+      en: Only your training pods may use the GPU nodes, and they must never run anywhere else. What do you need?
       zh-Hans: GPU 节点只给训练任务用，训练任务也只能运行在 GPU 节点上。需要怎样配置？
     choices:
       - text:
@@ -382,7 +382,7 @@ questions:
           en: A PriorityClass with a high value.
           zh-Hans: 使用数值很高的 PriorityClass。
     explain:
-      en: The taint keeps other Pods off the nodes, and the affinity keeps your Pods on them.
+      en: The taint keeps other pods off the nodes, and the affinity keeps your pods on them.
       zh-Hans: 污点挡住其他 Pod，亲和性把训练任务限定在这些节点上。
 
   - id: when-preemption-happens
@@ -390,18 +390,18 @@ questions:
     source: https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
     form: choice
     ask:
-      en: You create a high-priority Pod. node-1 is full of low-priority Pods, and node-2 has room and passes every filter. What does the scheduler do?
+      en: You create a high-priority pod. node-1 is full of low-priority pods, and node-2 has room and passes every filter. What does the scheduler do?
       zh-Hans: 你创建了一个高优先级的 Pod。node-1 被低优先级的 Pod 占满，node-2 还有空间，也能通过所有过滤。调度器会怎么做？
     choices:
       - text:
-          en: It binds the Pod to node-2 and preempts nothing.
+          en: It binds the pod to node-2 and preempts nothing.
           zh-Hans: 绑定到 node-2，不发生抢占。
         right: true
       - text:
-          en: It preempts a Pod on node-1.
+          en: It preempts a pod on node-1.
           zh-Hans: 抢占 node-1 上的一个 Pod。
       - text:
-          en: It moves a Pod from node-1 to node-2.
+          en: It moves a pod from node-1 to node-2.
           zh-Hans: 把 node-1 上的一个 Pod 迁到 node-2。
     explain:
       en: The scheduler tries preemption only when no node passes filtering.
@@ -419,7 +419,7 @@ questions:
       age: 30
     form: choice
     ask:
-      en: 'The Pod <app> sets `schedulerName: packer`, but no scheduler or profile has that name. What happens?'
+      en: 'The pod <app> sets `schedulerName: packer`, but no scheduler or profile has that name. What happens?'
       zh-Hans: 'Pod <app> 设置了 `schedulerName: packer`，但没有叫这个名字的调度器或 profile。结果会怎样？'
     run:
       - kubectl run <app> --image=nginx:1.27 --overrides='{"spec":{"schedulerName":"packer"}}'
@@ -449,7 +449,7 @@ questions:
           - object: pod/<app>
             exists: false
     explain:
-      en: A scheduler ignores Pods that don't name one of its profiles. If a Pending Pod has no events, check `schedulerName` and whether the scheduler is running.
+      en: A scheduler ignores pods that don't name one of its profiles. If a Pending pod has no events, check `schedulerName` and whether the scheduler is running.
       zh-Hans: 调度器会忽略没有选用自己 profile 的 Pod。Pod 处于 Pending 却没有事件时，要检查 `schedulerName` 以及调度器是否在运行。
 
   - id: most-allocated
@@ -461,15 +461,15 @@ questions:
       zh-Hans: 把打分策略改成 `MostAllocated`，目的是什么？
     choices:
       - text:
-          en: To pack Pods onto fewer nodes, so that empty nodes can be removed.
+          en: To pack pods onto fewer nodes, so that empty nodes can be removed.
           zh-Hans: 把 Pod 集中到更少的节点上，以便回收空节点。
         right: true
       - text:
           en: To let requests exceed a node's allocatable resources.
-          zh-Hans: 允许请求量超过节点的可分配资源。
+          zh-Hans: 允许资源请求超过节点的可分配资源。
       - text:
           en: To schedule by actual CPU usage.
           zh-Hans: 按实际的 CPU 用量调度。
     explain:
       en: It only changes how the feasible nodes are ranked. Filtering still compares requests with allocatable resources.
-      zh-Hans: 这只改变候选节点的排名，过滤阶段仍然比较请求量和可分配资源。
+      zh-Hans: 这只改变候选节点的排名，过滤阶段仍然比较资源请求和可分配资源。

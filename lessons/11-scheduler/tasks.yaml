@@ -21,7 +21,7 @@ tasks:
       zh-Hans: 跨可用区分布副本
     ask:
       en: |
-        The nodes have the label `topology.kubernetes.io/zone`. Give the Deployment `<app>` a topology spread constraint so that its Pod counts differ by at most 1 between zones, even if a Pod has to stay Pending.
+        The nodes have the label `topology.kubernetes.io/zone`. Give the Deployment `<app>` a topology spread constraint so that its pod counts differ by at most 1 between zones, even if a pod has to stay Pending.
 
         Run 4 ready replicas with that constraint, using both zones. Don't change the nodes' zone labels.
       zh-Hans: |
@@ -30,7 +30,7 @@ tasks:
         在该约束下运行 4 个就绪的副本，两个可用区都要用到。不要修改节点的可用区标签。
     marks:
       - points: 2
-        words: {en: A hard constraint limits the zone skew of the Deployment's Pods to 1, zh-Hans: 硬性约束把该 Deployment 的 Pod 在可用区之间的偏差限制为 1}
+        words: {en: A hard constraint limits the zone skew of the Deployment's pods to 1, zh-Hans: 硬性约束把该 Deployment 的 Pod 在可用区之间的偏差限制为 1}
         when:
           - {object: deploy/<app>, path: .spec.template.spec.topologySpreadConstraints, matches: [{topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]}
           - any:
@@ -60,7 +60,7 @@ tasks:
           - kubectl scale deployment <app> --replicas=4
         earns: 33
     explain:
-      en: 'Use `topologySpreadConstraints` with `maxSkew: 1`, the zone label as `topologyKey`, `whenUnsatisfiable: DoNotSchedule`, and a `labelSelector` that matches the Pods.'
+      en: 'Use `topologySpreadConstraints` with `maxSkew: 1`, the zone label as `topologyKey`, `whenUnsatisfiable: DoNotSchedule`, and a `labelSelector` that matches the pods.'
       zh-Hans: '在 `topologySpreadConstraints` 中设置 `maxSkew: 1` 和 `whenUnsatisfiable: DoNotSchedule`，以可用区标签作为 `topologyKey`，并让 `labelSelector` 匹配这些 Pod。'
 
   - id: prefer-ssd-nodes
@@ -82,10 +82,10 @@ tasks:
       en: Turn a requirement into a preference
       zh-Hans: 把硬性要求改为软性偏好
     ask:
-      en: The Pods of the Deployment `<app>` require nodes labeled `disk=ssd`, but those nodes haven't arrived yet. Make `disk=ssd` a preference instead, and get both replicas ready. Don't add a `disk` label to any node.
+      en: The pods of the Deployment `<app>` require nodes labeled `disk=ssd`, but those nodes haven't arrived yet. Make `disk=ssd` a preference instead, and get both replicas ready. Don't add a `disk` label to any node.
       zh-Hans: Deployment `<app>` 的 Pod 要求节点带有 `disk=ssd` 标签，但这批节点还没到货。请把 `disk=ssd` 改为软性偏好，并让两个副本都就绪。不要给任何节点添加 `disk` 标签。
     marks:
-      - words: {en: The Pods prefer nodes with disk=ssd instead of requiring them, zh-Hans: Pod 优先选择带 disk=ssd 的节点，但不再强制要求}
+      - words: {en: The pods prefer nodes with disk=ssd instead of requiring them, zh-Hans: Pod 优先选择带 disk=ssd 的节点，但不再强制要求}
         when:
           - object: deploy/<app>
             path: .spec.template.spec
@@ -140,7 +140,7 @@ tasks:
       en: Take over a node with a taint
       zh-Hans: 用污点独占节点
     ask:
-      en: Give `node-2` a taint with the key `team` and the value `<team>` that also evicts running Pods. The Deployment `<app>` must have a ready Pod on `node-2` that can stay there indefinitely. All 4 replicas of `batch` must be ready on other nodes.
+      en: Give `node-2` a taint with the key `team` and the value `<team>` that also evicts running pods. The Deployment `<app>` must have a ready pod on `node-2` that can stay there indefinitely. All 4 replicas of `batch` must be ready on other nodes.
       zh-Hans: 请给 `node-2` 添加一个会驱逐已有 Pod 的污点，键为 `team`，值为 `<team>`。Deployment `<app>` 必须在 `node-2` 上有就绪的 Pod，并且能一直留在该节点；`batch` 的 4 个副本必须全部在其他节点上就绪。
     marks:
       - words: {en: "node-2 has the taint, and batch is ready elsewhere", zh-Hans: node-2 带有该污点，batch 已在其他节点就绪}
@@ -169,5 +169,5 @@ tasks:
           - kubectl taint node node-2 team=<team>:NoSchedule
         earns: 0
     explain:
-      en: Only the NoExecute effect evicts running Pods. Add a toleration to `<app>` first, so that its Pod isn't evicted too.
+      en: Only the NoExecute effect evicts running pods. Add a toleration to `<app>` first, so that its pod isn't evicted too.
       zh-Hans: 只有 NoExecute 会驱逐运行中的 Pod。先给 `<app>` 加上容忍度，以免一起被驱逐。

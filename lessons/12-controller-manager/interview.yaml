@@ -13,7 +13,7 @@ questions:
       en: What does the controller manager do?
       zh-Hans: 控制器管理器做什么？
     answer:
-      en: It runs the built-in controllers in one process. Each is a loop that watches objects through the API server and reconciles the actual state with the desired state. They manage ReplicaSets and Pods, maintain EndpointSlices, react to failed nodes, collect garbage and finish namespace deletion. With several instances, only the elected leader is active. If it's down, existing Pods keep running, but scaling, rollouts and Pod replacement stop.
+      en: It runs the built-in controllers in one process. Each is a loop that watches objects through the API server and reconciles the actual state with the desired state. They manage ReplicaSets and pods, maintain EndpointSlices, react to failed nodes, collect garbage and finish namespace deletion. With several instances, only the elected leader is active. If it's down, existing pods keep running, but scaling, rollouts and pod replacement stop.
       zh-Hans: 控制器管理器在一个进程里运行各种内置控制器。每个控制器都是一个循环，通过 API 服务器 Watch 对象，把实际状态调谐到期望状态，比如管理 ReplicaSet 和 Pod、维护 EndpointSlice、处理节点故障、做垃圾回收、清理命名空间。多实例时只有 Leader 工作。这个组件挂了，已有的 Pod 不受影响，但扩缩容、滚动更新和 Pod 重建都会停下。
     points:
       - en: Many controllers in one process.
@@ -33,7 +33,7 @@ questions:
         en: Are crashed containers restarted while it's down?
         zh-Hans: 控制器管理器挂了，崩溃的容器还会重启吗？
       answer:
-        en: Yes, the kubelet does that. But a deleted Pod isn't replaced, and EndpointSlices go stale.
+        en: Yes, the kubelet does that. But a deleted pod isn't replaced, and EndpointSlices go stale.
         zh-Hans: 会，重启容器是 kubelet 的事。但被删除的 Pod 不会补上，EndpointSlice 也不再更新。
     show:
       world: shop
@@ -45,7 +45,7 @@ questions:
         - sleep 30
         - kubectl get deployment shop
       words:
-        en: The API server accepted the change right away, but the Pods appeared only after the controllers were back.
+        en: The API server accepted the change right away, but the pods appeared only after the controllers were back.
         zh-Hans: API 服务器立即接受了变更，但直到控制器恢复，Pod 才补齐。
 
   - id: list-watch
@@ -79,7 +79,7 @@ questions:
       run:
         - (sleep 2; kubectl scale deployment shop --replicas=4 > /dev/null) & timeout 8 kubectl get pods --watch --output-watch-events
       words:
-        en: A watch reports the existing Pods first, and then each change as it happens.
+        en: A watch reports the existing pods first, and then each change as it happens.
         zh-Hans: Watch 先给出已有的 Pod，再逐条推送之后的变化。
 
   - id: cascading-deletion
@@ -89,7 +89,7 @@ questions:
       en: How does cascading deletion work?
       zh-Hans: 级联删除是怎样实现的？
     answer:
-      en: Dependents point to their owners in ownerReferences, and the garbage collector deletes an object once all its owners are gone. With background deletion, kubectl's default, the owner disappears first and the dependents follow. With foreground deletion, a finalizer keeps the owner until its dependents are gone. With orphan, the references are removed and the dependents keep running, which is useful for recreating a StatefulSet without restarting its Pods.
+      en: Dependents point to their owners in ownerReferences, and the garbage collector deletes an object once all its owners are gone. With background deletion, kubectl's default, the owner disappears first and the dependents follow. With foreground deletion, a finalizer keeps the owner until its dependents are gone. With orphan, the references are removed and the dependents keep running, which is useful for recreating a StatefulSet without restarting its pods.
       zh-Hans: 依赖对象通过 ownerReferences 指向属主，属主都不存在了，垃圾收集器就删除依赖对象。kubectl 默认用 background：先删属主，再在后台清理。foreground 用 finalizer 留住属主，等依赖对象删完再删。orphan 只去掉属主引用，依赖对象继续运行，适合在不重启 Pod 的前提下重建 StatefulSet。
     points:
       - en: Owner references.
@@ -116,7 +116,7 @@ questions:
         - kubectl delete replicasets --all; sleep 5
         - kubectl get pods
       words:
-        en: The orphaned ReplicaSet outlived its Deployment. Deleting it normally took its Pods with it.
+        en: The orphaned ReplicaSet outlived its Deployment. Deleting it normally took its pods with it.
         zh-Hans: 使用 orphan 时 ReplicaSet 保留了下来；按默认方式删除 ReplicaSet，Pod 也随之删除。
 
   - id: stuck-terminating

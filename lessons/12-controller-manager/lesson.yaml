@@ -1,7 +1,7 @@
 # The controller manager in Kubernetes 1.32. Sources are pages under https://kubernetes.io/docs/ unless they name a repository.
 format: 1
 id: controller-manager
-version: 1
+version: 2
 title: {en: The controller manager, zh-Hans: 控制器管理器}
 minutes: 25
 scene: objects
@@ -22,6 +22,7 @@ steps:
 
   # reference/using-api/api-concepts/#efficient-detection-of-changes;
   # kubernetes/sample-controller, docs/controller-client-go.md.
+  # observedGeneration: reference/kubernetes-api/workload-resources/replica-set-v1/#ReplicaSetStatus.
   - id: list-watch
     kind: walk
     needs:
@@ -30,12 +31,15 @@ steps:
     run: kubectl scale deployment shop --replicas=3
     pauses:
       - id: stored
-        event: {does: changes, kind: deployment, name: shop, path: .spec.replicas}
+        event: {change: scaled, kind: deployment, name: shop}
         claims: [{count: pods, equals: 2}]
+        predict:
+          next: [{change: created, kind: pod}, {change: scaled, kind: rs}, {change: created, kind: rs}]
       - id: replicaset
-        event: {does: changes, kind: rs, name: shop-*, path: .spec.replicas}
+        event: {change: scaled, kind: rs, name: shop-*}
+        inspect: {command: kubectl get replicasets -o yaml | grep -i generation, shows: "generation: 2"}
       - id: pod
-        event: {does: creates, kind: pod, name: shop-*}
+        event: {change: created, kind: pod, name: shop-*}
     proves: [{count: pods, equals: 3}]
 
   - id: stop
@@ -45,12 +49,16 @@ steps:
       - {object: deployment/shop, path: .spec.replicas, equals: 3}
       - {count: pods, equals: 3}
     checks:
-      - {object: deployment/shop, path: .spec.replicas, equals: 10}
-      - {count: pods, equals: 3}
+      - goal: {en: "`shop` asks for 10 replicas.", zh-Hans: "`shop` 期望 10 个副本。"}
+        when:
+          - {object: deployment/shop, path: .spec.replicas, equals: 10}
+      - goal: {en: "It still has only three pods.", zh-Hans: "实际仍然只有 3 个 Pod。"}
+        when:
+          - {count: pods, equals: 3}
     hints:
       - {id: scheduler, prompt: true, when: [{typed: "stop *scheduler*"}]}
       - {id: too-early, prompt: true, when: [{count: pods, atLeast: 4}]}
-      - {id: both}
+      - {id: both, free: true}
     solution: [stop kube-controller-manager, kubectl scale deployment shop --replicas=10]
     others:
       - [stop kube-controller-manager, "kubectl patch deployment shop -p '{\"spec\":{\"replicas\":10}}'"]
@@ -61,26 +69,27 @@ steps:
 
   # kubernetes/community, contributors/devel/sig-api-machinery/controllers.md: level driven, not edge driven.
   - id: level-triggered
-    kind: predict
+    kind: walk
     scene: objects
-    form: choice
     needs:
       - {object: deployment/shop, path: .spec.replicas, equals: 10}
       - {count: pods, equals: 3}
       - {lines: &created "kubectl get events --field-selector reason=SuccessfulCreate -o name", equals: 3}
-    mark: [4/4]
-    experiment:
-      - kubectl scale deployment shop --replicas=4
-      - start kube-controller-manager
-      - sleep 30
-      - inspect deployment-controller | tail -1
-      - kubectl get deployment shop
-    answer:
-      choices:
-        - {id: a, when: [{lines: *created, equals: 10}]}
-        - {id: b, when: [{lines: *created, equals: 4}, {count: pods, equals: 4}]}
-        - {id: c, when: [{count: pods, equals: 3}]}
-    wrong: [a, c]
+    run: kubectl scale deployment shop --replicas=4
+    then: [start kube-controller-manager, sleep 30]
+    pauses:
+      - id: leader
+        event: {change: leader, by: kube-controller-manager}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: &desired "kubectl get rs -o jsonpath={.items[*].spec.replicas}", equals: "4"}]}
+              - {id: b, when: [{output: *desired, equals: "10"}]}
+              - {id: c, when: [{output: *desired, equals: "3"}]}
+      - id: scaled
+        event: {change: scaled, kind: rs, name: shop-*}
+    proves: [{lines: *created, equals: 4}, {count: pods, equals: 4}]
 
   # concepts/services-networking/endpoint-slices/; https://kubernetes.io/blog/2025/04/24/endpoints-deprecation/
   - id: endpoints
@@ -103,12 +112,15 @@ steps:
     world: fresh
     before: kubectl set selector service shop app=store
     checks:
-      - {lines: "kubectl get endpointslices -l kubernetes.io/service-name=shop -o yaml | grep 'ready: true'", equals: 2}
-      - {object: service/shop, path: .spec.selector.app, equals: shop}
+      - goal: {en: "Both of the Deployment's pods are ready endpoints of `shop`, with their labels unchanged.", zh-Hans: "两个 Pod 都是 `shop` 的就绪端点，且标签没有改动。"}
+        when:
+          - {lines: "kubectl get endpointslices -l kubernetes.io/service-name=shop -o yaml | grep 'ready: true'", equals: 2}
+          - {object: service/shop, path: .spec.selector.app, equals: shop}
     hints:
       - {id: output, prompt: true, when: [{any: [{typed: "*delete endpoint*"}, {typed: "*edit endpoint*"}]}]}
       - {id: pods, prompt: true, when: [{count: pods, selector: app=store, atLeast: 1}]}
       - {id: no-match, prompt: true, when: [{typed: "*set selector*app=*"}, {failed: false}]}
+      - {id: form, free: true}
       - {id: selector}
     solution: kubectl set selector service shop app=shop
     others:
@@ -125,13 +137,19 @@ steps:
     scene: objects
     world: fresh
     run: kubectl delete deployment shop
+    then: sleep 5
     pauses:
       - id: owner
-        event: {does: deletes, kind: deployment, name: shop}
+        event: {change: deleted, kind: deployment, name: shop}
         claims: [{count: rs, equals: 1}, {count: pods, equals: 2}]
+        predict:
+          next: [{change: terminating, kind: pod}, {change: deleted, kind: service}, {change: deleted, kind: rs}]
       - id: dependent
-        event: {does: deletes, kind: rs, name: shop-*}
+        event: {change: deleted, kind: rs, name: shop-*}
         claims: [{count: pods, equals: 2}]
+        inspect: {command: kubectl describe pods | grep Controlled, shows: ReplicaSet}
+      - id: pods
+        event: {change: terminating, kind: pod, name: shop-*}
     proves: [{count: pods, equals: 0}, {object: service/shop}]
 
   # tasks/administer-cluster/use-cascading-deletion/#set-orphan-deletion-policy
@@ -140,9 +158,13 @@ steps:
     points: 2
     world: fresh
     checks:
-      - {object: deployment/shop, exists: false}
-      - {count: pods, selector: app=shop, equals: 2}
-      - {count: rs, owner: none, equals: 1}
+      - goal: {en: "The Deployment `shop` is deleted.", zh-Hans: "Deployment `shop` 已删除。"}
+        when:
+          - {object: deployment/shop, exists: false}
+      - goal: {en: "Its ReplicaSet and both pods remain.", zh-Hans: "ReplicaSet 和两个 Pod 都还在。"}
+        when:
+          - {count: pods, selector: app=shop, equals: 2}
+          - {count: rs, owner: none, equals: 1}
     hints:
       - {id: gone, prompt: true, when: [{count: pods, equals: 0}]}
       - {id: cascade}
@@ -179,7 +201,10 @@ steps:
     kind: task
     points: 2
     needs: [{object: configmap/ledger, path: .metadata.deletionTimestamp}]
-    checks: [{object: configmap/ledger, exists: false}]
+    checks:
+      - goal: {en: "The ConfigMap `ledger` is gone.", zh-Hans: "ConfigMap `ledger` 已彻底删除。"}
+        when:
+          - {object: configmap/ledger, exists: false}
     hints:
       - {id: force, prompt: true, when: [{typed: "*delete*"}]}
       - {id: merge, prompt: true, when: [{typed: "*patch*[]*"}]}
@@ -220,21 +245,47 @@ steps:
       - {count: pods, namespace: kube-system, selector: component=kube-controller-manager, equals: 3}
       - {object: &lease "kube-system:lease/kube-controller-manager", path: .spec.holderIdentity, contains: cp-1_}
     checks:
-      - any:
-          - {object: *lease, path: .spec.holderIdentity, contains: cp-2_}
-          - {object: *lease, path: .spec.holderIdentity, contains: cp-3_}
+      - goal: {en: The instance that was the leader is stopped., zh-Hans: 原来的 Leader 已停止。}
+        when: [{lines: on cp-1 crictl ps -q --name kube-controller-manager, equals: 0}]
+      - goal: {en: Both standbys are running., zh-Hans: 两个备用实例都在运行。}
+        when:
+          - &second {lines: on cp-2 crictl ps -q --name kube-controller-manager, equals: 1}
+          - &third {lines: on cp-3 crictl ps -q --name kube-controller-manager, equals: 1}
     hints:
-      - {id: standby, prompt: true, when: [{any: [{typed: "stop *manager@cp-2"}, {typed: "stop *manager@cp-3"}]}]}
-      - {id: wait, when: [{any: [{typed: "stop *manager@cp-1"}, {typed: "stop *manager"}]}]}
+      - {id: standby, prompt: true, when: [{not: [*second, *third]}]}
       - {id: mirror, prompt: true, when: [{typed: "*delete po*"}]}
       - {id: holder}
-    solution: [stop kube-controller-manager@cp-1, sleep 30]
+    solution: stop kube-controller-manager@cp-1
     others:
       - [ssh cp-1 mv /etc/kubernetes/manifests/kube-controller-manager.yaml /tmp/, sleep 30]
+      - [stop kube-controller-manager@cp-2, start kube-controller-manager@cp-2, sleep 30, stop kube-controller-manager@cp-1]
     attempts:
       - {lines: stop kube-controller-manager@cp-2, draws: standby}
-      - {lines: stop kube-controller-manager@cp-1, draws: wait}
+      - {lines: stop kube-controller-manager@cp-3, draws: standby}
       - {lines: kubectl -n kube-system delete pod kube-controller-manager-cp-1, draws: mirror}
+
+  - id: failover
+    kind: walk
+    scene: cluster
+    world: ha
+    before:
+      - kubectl create deployment shop --image=nginx:1.27 --replicas=2
+      - sleep 10
+      - stop kube-controller-manager@cp-1
+    run: kubectl scale deployment shop --replicas=3
+    then: sleep 30
+    pauses:
+      - id: waiting
+        event: {change: scaled, kind: deployment, name: shop}
+        claims: [{object: *lease, path: .spec.holderIdentity, contains: cp-1_}]
+        predict:
+          next: [{change: scaled, kind: rs}, {change: leader, by: kube-controller-manager}]
+      - id: elected
+        event: {change: leader, by: kube-controller-manager}
+        inspect: {command: kubectl -n kube-system describe lease kube-controller-manager | grep -A5 Spec, shows: cp-2_}
+      - id: working
+        event: {change: created, kind: pod, name: shop-*}
+    proves: [{object: deployment/shop, path: .status.readyReplicas, equals: 3}]
 
   # kubernetes/client-go, tools/leaderelection; OnStoppedLeading in cmd/kube-controller-manager/app/controllermanager.go.
   - id: lost-lease
@@ -261,8 +312,12 @@ steps:
     points: 3
     world: kubeadm
     checks:
-      - {object: *lease, path: .spec.leaseDurationSeconds, equals: 60}
-      - &deadline {output: "ssh control-plane cat /etc/kubernetes/manifests/kube-controller-manager.yaml", contains: "--leader-elect-renew-deadline=40s"}
+      - goal: {en: "The controller manager holds a 60-second Lease.", zh-Hans: "控制器管理器持有的 Lease 时长为 60 秒。"}
+        when:
+          - {object: *lease, path: .spec.leaseDurationSeconds, equals: 60}
+      - goal: {en: "Its manifest sets a renew deadline of 40 seconds.", zh-Hans: "清单中的续约期限为 40 秒。"}
+        when:
+          - &deadline {output: "ssh control-plane cat /etc/kubernetes/manifests/kube-controller-manager.yaml", contains: "--leader-elect-renew-deadline=40s"}
     hints:
       - id: crashing
         prompt: true
@@ -309,9 +364,13 @@ steps:
       lines: [kubectl delete namespace preview --wait=false, sleep 20]
     claims: [{object: ns/preview, path: .status.phase, equals: Terminating}]
     checks:
-      - {object: ns/preview, exists: false}
-      - &no-secret {object: "preview:secret/db-password", exists: false}
-      - &no-account {object: "preview:serviceaccount/uploader", exists: false}
+      - goal: {en: "The namespace `preview` is gone.", zh-Hans: "命名空间 `preview` 已删除。"}
+        when:
+          - {object: ns/preview, exists: false}
+      - goal: {en: "None of its objects are left behind.", zh-Hans: "其中的对象没有残留。"}
+        when:
+          - &no-secret {object: "preview:secret/db-password", exists: false}
+          - &no-account {object: "preview:serviceaccount/uploader", exists: false}
     hints:
       - {id: forced, prompt: true, when: [{object: ns/preview, exists: false}]}
       - {id: wait, when: [*no-secret, *no-account]}

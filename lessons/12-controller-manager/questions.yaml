@@ -21,7 +21,7 @@ questions:
         - kubectl create deployment <app> --image=nginx:1.27 --replicas=<copies>
     form: number
     ask:
-      en: kube-controller-manager is down. You scale the Deployment <app> from <copies> replicas to <more>. How many Pods are there a minute later?
+      en: kube-controller-manager is down. You scale the Deployment <app> from <copies> replicas to <more>. How many pods are there a minute later?
       zh-Hans: kube-controller-manager 停了。把 Deployment <app> 从 <copies> 个副本扩到 <more> 个，一分钟后有几个 Pod？
     run:
       - stop kube-controller-manager
@@ -36,7 +36,7 @@ questions:
           zh-Hans: 期望状态变了，但没有控制器来执行。
       - 0
     explain:
-      en: The API server stores the new count, but controllers create the Pods. They catch up when the controller manager returns.
+      en: The API server stores the new count, but controllers create the pods. They catch up when the controller manager returns.
       zh-Hans: API 服务器保存了新的副本数，但创建 Pod 要靠控制器。控制器管理器恢复后会补齐。
 
   - id: chain-of-a-deployment
@@ -68,20 +68,20 @@ questions:
           does: creates
           kind: rs
       - text:
-          en: A controller creates a Pod.
+          en: A controller creates a pod.
           zh-Hans: 控制器创建 Pod。
         event:
           does: creates
           kind: pod
       - text:
-          en: The scheduler binds the Pod to a node.
+          en: The scheduler binds the pod to a node.
           zh-Hans: 调度器把 Pod 绑定到节点。
         event:
           does: changes
           kind: pod
           path: .spec.nodeName
       - text:
-          en: The kubelet reports that the Pod is running.
+          en: The kubelet reports that the pod is running.
           zh-Hans: kubelet 上报 Pod 已运行。
         event:
           does: changes
@@ -121,7 +121,7 @@ questions:
       - sleep 60
     choices:
       - text:
-          en: It's deleted, along with its Pods.
+          en: It's deleted, along with its pods.
           zh-Hans: 连同 Pod 一起被删除。
         right: true
         when:
@@ -188,7 +188,7 @@ questions:
         - kubectl create deployment <app> --image=nginx:1.27 --replicas=2
     form: number
     ask:
-      en: The Deployment <app> has 2 Pods. While the controller manager is down, you scale it to 0, then to 9, and then to <last>. How many Pods are created after the controller manager restarts?
+      en: The Deployment <app> has 2 pods. While the controller manager is down, you scale it to 0, then to 9, and then to <last>. How many pods are created after the controller manager restarts?
       zh-Hans: Deployment <app> 有 2 个 Pod。控制器管理器停止期间，你先后把副本数改为 0、9 和 <last>。控制器管理器恢复后，会新建几个 Pod？
     run:
       - stop kube-controller-manager
@@ -203,7 +203,7 @@ questions:
       - 9
       - <last>
     explain:
-      en: 'Controllers are level-triggered. They see only the current state: 2 Pods exist and <last> are wanted.'
+      en: 'Controllers are level-triggered. They see only the current state: 2 pods exist and <last> are wanted.'
       zh-Hans: 控制器是水平触发的，只看当前状态：现有 2 个，期望 <last> 个。
 
   - id: deleted-slice
@@ -221,7 +221,7 @@ questions:
         - kubectl expose deployment <app> --port=80
     form: choice
     ask:
-      en: You delete the EndpointSlice of the Service <app>, which has a selector and two ready Pods. What happens?
+      en: You delete the EndpointSlice of the Service <app>, which has a selector and two ready pods. What happens?
       zh-Hans: Service <app> 带有选择器，后端有两个就绪的 Pod。删掉对应的 EndpointSlice 会怎样？
     run:
       - kubectl delete endpointslices -l kubernetes.io/service-name=<app>
@@ -236,7 +236,7 @@ questions:
             selector: kubernetes.io/service-name=<app>
             equals: 1
       - text:
-          en: The Service has no endpoints until a Pod restarts.
+          en: The Service has no endpoints until a pod restarts.
           zh-Hans: Pod 重启之前，Service 一直没有端点。
         when:
           - count: endpointslices
@@ -249,7 +249,7 @@ questions:
           - object: service/<app>
             exists: false
     explain:
-      en: The EndpointSlice controller derives the slice from the Service and its Pods, so it replaces a missing one.
+      en: The EndpointSlice controller derives the slice from the Service and its pods, so it replaces a missing one.
       zh-Hans: EndpointSlice 是控制器根据 Service 和 Pod 生成的，缺了就会补上。
 
   - id: what-cascades
@@ -281,7 +281,7 @@ questions:
           - count: rs
             equals: 0
       - text:
-          en: The Pods.
+          en: The pods.
           zh-Hans: Pod。
         right: true
         when:
@@ -311,7 +311,7 @@ questions:
         - kubectl create deployment <app> --image=nginx:1.27 --replicas=2
     form: choice
     ask:
-      en: You delete the Deployment <app>, which has 2 replicas, with `--cascade=orphan`. Then you delete both of its Pods. What happens?
+      en: You delete the Deployment <app>, which has 2 replicas, with `--cascade=orphan`. Then you delete both of its pods. What happens?
       zh-Hans: Deployment <app> 有 2 个副本。先用 `--cascade=orphan` 删除 Deployment，再删除这两个 Pod，结果会怎样？
     run:
       - kubectl delete deployment <app> --cascade=orphan
@@ -319,14 +319,14 @@ questions:
       - sleep 10
     choices:
       - text:
-          en: Two new Pods are created.
+          en: Two new pods are created.
           zh-Hans: 新建两个 Pod。
         right: true
         when:
           - count: pods
             equals: 2
       - text:
-          en: No Pods are left.
+          en: No pods are left.
           zh-Hans: 一个 Pod 也不剩。
         when:
           - count: pods
@@ -420,8 +420,8 @@ questions:
           en: CoreDNS and kube-proxy.
           zh-Hans: CoreDNS 和 kube-proxy。
       - text:
-          en: The resource requests of application Pods.
-          zh-Hans: 业务 Pod 的资源请求量。
+          en: The resource requests of application pods.
+          zh-Hans: 业务 Pod 的资源请求。
     explain:
       en: Renewing a Lease is a write through the API server to etcd. If it doesn't succeed within the renew deadline, the leader exits.
       zh-Hans: 续约是一次经 API 服务器写入 etcd 的请求。在续约期限内没有成功，Leader 就会退出。

@@ -15,15 +15,15 @@ tasks:
       - sleep 30
       - kubectl create deployment <app> --image=nginx:1.27 --replicas=2
     title:
-      en: A Deployment without Pods
+      en: A Deployment without pods
       zh-Hans: 没有 Pod 的 Deployment
     ask:
-      en: Since a change on the node `control-plane`, new Deployments get no Pods. Fix the cause so that the Deployment `<app>` has 2 ready replicas. Every controller that is enabled now, including `bootstrapsigner` and `tokencleaner`, must stay enabled.
+      en: Since a change on the node `control-plane`, new Deployments get no pods. Fix the cause so that the Deployment `<app>` has 2 ready replicas. Every controller that is enabled now, including `bootstrapsigner` and `tokencleaner`, must stay enabled.
       zh-Hans: 节点 `control-plane` 上做过一次变更之后，新建的 Deployment 都没有 Pod。请修复根因，使 Deployment `<app>` 有 2 个就绪的副本。目前已启用的控制器（包括 `bootstrapsigner` 和 `tokencleaner`）都要保持启用。
     marks:
       - points: 2
         words:
-          en: Deployments get Pods again, and <app> has 2 ready replicas
+          en: Deployments get pods again, and <app> has 2 ready replicas
           zh-Hans: Deployment 能正常创建 Pod，<app> 有 2 个就绪的副本
         when:
           - &ready {rolledOut: deploy/<app>, replicas: 2}
@@ -51,7 +51,7 @@ tasks:
       - lines: ssh control-plane "sed -i '/--controllers=/d' /etc/kubernetes/manifests/kube-controller-manager.yaml"
         earns: 67
     explain:
-      en: The ReplicaSet exists but has no Pods or events, so its controller isn't running. Remove `-replicaset` from `--controllers` in the static Pod manifest.
+      en: The ReplicaSet exists but has no pods or events, so its controller isn't running. Remove `-replicaset` from `--controllers` in the static pod manifest.
       zh-Hans: ReplicaSet 存在，却没有 Pod 也没有事件，说明对应的控制器没在运行。请在静态 Pod 清单的 `--controllers` 中去掉 `-replicaset`。
 
   - id: node-monitor-grace-period
@@ -87,7 +87,7 @@ tasks:
       - lines: ssh control-plane "sed -i 's/.*--leader-elect=true/&\n    - --node-monitor-grace-period=<seconds>/' /etc/kubernetes/manifests/kube-controller-manager.yaml"
         earns: 0
     explain:
-      en: Add `--node-monitor-grace-period=<seconds>s` to kube-controller-manager's static Pod manifest. The value needs a unit.
+      en: Add `--node-monitor-grace-period=<seconds>s` to kube-controller-manager's static pod manifest. The value needs a unit.
       zh-Hans: 在 kube-controller-manager 的静态 Pod 清单中添加 `--node-monitor-grace-period=<seconds>s`，数值必须带单位。
 
   - id: terminating-namespace

@@ -39,17 +39,21 @@ def name(number: int) -> str:
 
 
 def inputs(profile: str, rng: random.Random) -> list[str]:
+    def guess(form: str) -> str:
+        return f"answer {rng.choice('0123' if form == 'n' else 'ab')}"
+
     def guesses(forms: str) -> list[str]:
-        answers = [rng.choice("0123" if form == "n" else "ab") for form in forms]
-        return [line for answer in answers for line in (f"answer {answer}", "")]
+        return [line for form in forms for line in (guess(form), "")]
 
     first = [*rng.sample(LOOKS, 2), "", *guesses("n"), BACKUP, "", *guesses("n")]
     first += {"hints": ["hint", GOLD], "solution": ["solution", "yes", GOLD]}.get(profile, [GOLD])
-    first += ["", *guesses("cn")]
+    first += ["", *guesses("c"), "", guess("c"), "kubectl describe pod plain", "", *guesses("n")]
     if profile == "stops":
         return first
-    second = [RELEASE, "", *guesses("cn"), SELECT, "", *guesses("cn"), *REPLACE, "", *guesses("n")]
-    second += [*[""] * 5, rng.choice(LOOKS)]
+    second = [RELEASE, "", *guesses("c"), "", guess("c"), guess("c"), "kubectl describe rs web", "", ""]
+    second += [SELECT, "", *guesses("cn"), *REPLACE, ""]
+    second += ["", guess("n"), guess("c"), "kubectl describe pods -l app=web", "", ""]
+    second += ["", "kubectl get rs -o wide", "", *guesses("c"), "", rng.choice(LOOKS)]
     second += ["skip" if profile in ("skips", "edits") else SET_FREE, ""]
     return [*first, *second, "quit" if profile == "quits on summary" else ""]
 

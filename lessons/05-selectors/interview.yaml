@@ -13,7 +13,7 @@ questions:
     ask: {en: "How does a ReplicaSet differ from a ReplicationController?", zh-Hans: "ReplicaSet 和 ReplicationController 有什么区别？"}
     answer:
       en: "Both keep a specified number of pod replicas running. The ReplicationController is the legacy API, and its selector is a simple map, so it can only test for equality. The ReplicaSet replaced it and adds set-based selectors through matchExpressions. In practice I don't create either one directly. I use a Deployment, which manages a ReplicaSet for each revision and gives me rolling updates and rollbacks."
-      zh-Hans: "作用都是维持指定数量的 Pod 副本。ReplicationController 是早期的 API，选择器只是键值映射，只能做等值匹配；ReplicaSet 是后来的替代方案，通过 matchExpressions 支持基于集合的选择器。实际工作中我不会直接创建这两种对象，而是用 Deployment，由 Deployment 为每个版本管理一个 ReplicaSet，实现滚动更新和回滚。"
+      zh-Hans: "作用都是维持指定数量的 Pod 副本。ReplicationController 是早期的 API，选择器只是键值映射，只能做等值匹配；ReplicaSet 是后来的替代方案，通过 matchExpressions 支持基于集合的选择器。实际工作中我不会直接创建这两种对象，而是用 Deployment，由 Deployment 为每个修订版本管理一个 ReplicaSet，实现滚动更新和回滚。"
     points:
       - en: Both maintain a number of replicas.
         zh-Hans: 都用来维持副本数
@@ -34,7 +34,7 @@ questions:
       run: ["kubectl set image deployment/shop nginx=nginx:1.28", "kubectl get rs -o wide"]
       words:
         en: "There's one ReplicaSet for each revision. The old one is scaled to zero and kept for rollbacks."
-        zh-Hans: "每个版本对应一个 ReplicaSet。旧的缩容到 0，留着用于回滚。"
+        zh-Hans: "每个修订版本对应一个 ReplicaSet。旧的缩容到 0，留着用于回滚。"
 
   - id: equality-based
     lesson: selectors

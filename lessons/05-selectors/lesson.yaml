@@ -4,7 +4,7 @@
 # "replicaset" is https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/.
 format: 1
 id: selectors
-version: 2
+version: 3
 title: {en: Labels and selectors, zh-Hans: 标签与选择器}
 minutes: 25
 scene: objects
@@ -55,8 +55,16 @@ steps:
       - {count: pods, selector: env=qa, equals: 2}
       - {count: pods, selector: backup, equals: 0}
     checks:
-      - {count: pods, selector: "backup=off,env=qa", equals: 2}
-      - {count: pods, selector: backup, equals: 2}
+      - goal:
+          en: The pods in environments other than prod have `backup=off`.
+          zh-Hans: prod 以外各环境的 Pod 都带有 `backup=off`。
+        when:
+          - {count: pods, selector: "backup=off,env=qa", equals: 2}
+      - goal:
+          en: No other pod has a backup label.
+          zh-Hans: 其他 Pod 没有 backup 标签。
+        when:
+          - {count: pods, selector: "backup,env!=qa", equals: 0}
     hints:
       - id: production
         prompt: true
@@ -95,8 +103,16 @@ steps:
       - {count: pods, equals: 5}
       - {count: pods, selector: tier, equals: 0}
     checks:
-      - {count: pods, selector: "tier=gold,env in (prod,qa)", equals: 4}
-      - {count: pods, selector: tier, equals: 4}
+      - goal:
+          en: Every pod in prod or qa has `tier=gold`.
+          zh-Hans: prod 和 qa 的所有 Pod 都带有 `tier=gold`。
+        when:
+          - {count: pods, selector: "tier=gold,env in (prod,qa)", equals: 4}
+      - goal:
+          en: No other pod has a tier label.
+          zh-Hans: 其他 Pod 没有 tier 标签。
+        when:
+          - {count: pods, selector: "tier,env notin (prod,qa)", equals: 0}
     hints:
       - id: both-values
         prompt: true
@@ -169,19 +185,32 @@ steps:
 
   # replicaset, "Non-Template Pod acquisitions": a ReplicaSet acquires matching pods that have no controller.
   - id: adoption
-    kind: predict
+    kind: walk
+    scene: objects
     mark: ["operator: In", "plain  "]
-    form: number
     needs:
       - {count: pods, equals: 5}
       - {count: rs, equals: 0}
       - {count: pods, selector: app, equals: 0}
-    experiment:
+    run:
       - kubectl label pod plain app=web
       - kubectl apply -f web-rs.yaml
-      - kubectl get pods -l app=web
-    answer: {count: "kubectl get pods -l app=web --field-selector metadata.name!=plain -o name"}
-    wrong: [3, 0]
+    pauses:
+      - id: created
+        event: {change: created, kind: rs}
+        predict:
+          next:
+            - {change: created, kind: pod}
+            - {change: terminating, name: plain}
+            - {change: adopted, name: plain}
+      - id: adopted
+        event: {change: adopted, name: plain}
+        inspect: {command: kubectl get pod plain -o yaml | grep -A6 ownerReferences, shows: ReplicaSet}
+      - id: first-pod
+        event: {change: created, kind: pod}
+        predict:
+          form: number
+          answer: {count: "kubectl get pods -l app=web --field-selector metadata.name!=plain -o name"}
     proves:
       - {count: pods, selector: app=web, owner: rs/web, equals: 3}
       - {object: pod/plain, path: ".metadata.ownerReferences[0].name", equals: web}
@@ -197,9 +226,21 @@ steps:
       - {count: pods, selector: app=web, owner: rs/web, equals: 3}
       - {object: pod/plain, path: ".metadata.ownerReferences[0].name", equals: web}
     checks:
-      - {object: pod/plain, path: .status.phase, equals: Running}
-      - {object: pod/plain, path: ".metadata.ownerReferences[0]", exists: false}
-      - {count: pods, selector: app=web, owner: rs/web, equals: 3}
+      - goal:
+          en: plain is still running.
+          zh-Hans: plain 仍在运行。
+        when:
+          - {object: pod/plain, path: .status.phase, equals: Running}
+      - goal:
+          en: plain no longer belongs to the ReplicaSet.
+          zh-Hans: plain 已脱离 ReplicaSet。
+        when:
+          - {object: pod/plain, path: ".metadata.ownerReferences[0]", exists: false}
+      - goal:
+          en: The ReplicaSet has three pods.
+          zh-Hans: ReplicaSet 有 3 个 Pod。
+        when:
+          - {count: pods, selector: app=web, owner: rs/web, equals: 3}
     hints:
       - id: deleted
         prompt: true
@@ -256,16 +297,33 @@ steps:
 
   # https://kubernetes.io/docs/tasks/administer-cluster/use-cascading-deletion/#set-orphan-deletion-policy
   - id: orphans
-    kind: predict
-    form: number
+    kind: walk
+    scene: objects
     needs:
       - {count: pods, owner: rs/rival, equals: 2}
       - {count: pods, owner: rs/web, equals: 3}
-    experiment:
-      - kubectl delete rs rival --cascade=orphan
-      - kubectl get pods -l app=web
-    answer: {count: "kubectl get pods -l app=web -o name"}
-    wrong: [5, 2]
+    run: kubectl delete rs rival --cascade=orphan
+    pauses:
+      - id: released
+        event: {change: released, name: rival-*}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{count: pods, selector: app=web, owner: none, equals: 2}]}
+              - {id: b, when: [{count: pods, owner: rs/web, atLeast: 4}]}
+      - id: adopted
+        event: {change: adopted, name: rival-*}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{count: pods, selector: app=web, equals: 3}]}
+              - {id: b, when: [{count: pods, selector: app=web, equals: 5}, {object: rs/web, path: .spec.replicas, equals: 5}]}
+              - {id: c, when: [{count: pods, selector: app=web, equals: 5}, {object: rs/web, path: .spec.replicas, equals: 3}]}
+      - id: deleted
+        event: {change: deleted, kind: pod}
+        inspect: {command: kubectl describe rs web | grep Deleted, shows: Deleted pod}
     proves:
       - {object: rs/rival, exists: false}
       - {count: pods, owner: rs/web, equals: 3}
@@ -281,10 +339,18 @@ steps:
       - {count: pods, selector: tier=gold, equals: 4}
       - {object: service/prod, path: .spec.selector.env, equals: Prod}
     checks:
-      - {count: pods, selector: env=prod, equals: 2}
-      - any:
-          - {output: "kubectl get endpoints prod -o jsonpath={.subsets[*].addresses[*].targetRef.name}", equals: a1 a2}
-          - {output: "kubectl get endpoints prod -o jsonpath={.subsets[*].addresses[*].targetRef.name}", equals: a2 a1}
+      - goal:
+          en: The Service's endpoints are a1 and a2.
+          zh-Hans: Service 的端点是 a1 和 a2。
+        when:
+          - any:
+              - {output: "kubectl get endpoints prod -o jsonpath={.subsets[*].addresses[*].targetRef.name}", equals: a1 a2}
+              - {output: "kubectl get endpoints prod -o jsonpath={.subsets[*].addresses[*].targetRef.name}", equals: a2 a1}
+      - goal:
+          en: The pods keep their labels.
+          zh-Hans: Pod 的标签保持不变。
+        when:
+          - {count: pods, selector: env=prod, equals: 2}
     hints:
       - id: relabeled
         prompt: true
@@ -362,9 +428,21 @@ steps:
       - {object: rs/web, path: ".spec.selector.matchExpressions[0].operator", equals: In}
       - {output: kubectl apply -f web-v2.yaml, contains: field is immutable}
     checks:
-      - {object: rs/web, path: .spec.selector.matchLabels.app, equals: web}
-      - {count: pods, selector: app=web, owner: rs/web, equals: 3}
-      - any: [{lines: "kubectl get pods -l app=web -o yaml | grep example.com/cache", equals: 3}]
+      - goal:
+          en: web has the selector from web-v2.yaml.
+          zh-Hans: web 使用 web-v2.yaml 中的选择器。
+        when:
+          - {object: rs/web, path: .spec.selector.matchLabels.app, equals: web}
+      - goal:
+          en: web owns three pods.
+          zh-Hans: web 拥有 3 个 Pod。
+        when:
+          - {count: pods, selector: app=web, owner: rs/web, equals: 3}
+      - goal:
+          en: The original three pods are still running.
+          zh-Hans: 原来的 3 个 Pod 仍在运行。
+        when:
+          - any: [{lines: "kubectl get pods -l app=web -o yaml | grep example.com/cache", equals: 3}]
     hints:
       - id: pods-lost
         prompt: true
@@ -388,25 +466,42 @@ steps:
 
   # replicaset, "Deleting just a ReplicaSet": a ReplicaSet does not update existing pods to match its template.
   - id: template
-    kind: predict
-    form: number
+    kind: walk
+    scene: objects
     needs:
       - {count: pods, owner: rs/web, equals: 3}
       - {object: rs/web, path: ".spec.template.spec.containers[0].image", equals: "nginx:1.27"}
-    experiment:
-      - kubectl set image rs/web web=nginx:1.28
-      - kubectl get pods -l app=web -o custom-columns='IMAGE:.spec.containers[0].image'
-    answer:
-      count: kubectl get pods -l app=web -o jsonpath='{range .items[?(@.spec.containers[0].image=="nginx:1.28")]}{.metadata.name}{"\n"}{end}'
-    wrong: [3, 1]
+    run: kubectl set image rs/web web=nginx:1.28
+    then:
+      - sleep 60
+      - kubectl label $(kubectl get pods -l app=web -o name | head -1) app-
+    pauses:
+      - id: updated
+        event: {change: updated, kind: rs}
+        predict:
+          form: number
+          answer:
+            count: &updated kubectl get pods -l app=web -o jsonpath='{range .items[?(@.spec.containers[0].image=="nginx:1.28")]}{.metadata.name}{"\n"}{end}'
+      - id: released
+        event: {change: released, kind: pod}
+        claims: [{lines: *updated, equals: 0}]
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{lines: *updated, equals: 1}]}
+              - {id: b, when: [{lines: *updated, equals: 0}]}
+      - id: replaced
+        event: {change: created, kind: pod}
+        inspect: {command: "kubectl describe pods -l app=web | grep Image:", shows: "nginx:1.28"}
     proves:
-      - {object: rs/web, path: ".spec.template.spec.containers[0].image", equals: "nginx:1.28"}
+      - {lines: *updated, equals: 1}
+      - {count: pods, owner: rs/web, equals: 3}
 
   # https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#pod-template-hash-label
   - id: rollout
     kind: walk
     scene: objects
-    mark: [POD-TEMPLATE-HASH]
     needs:
       - {object: deploy/shop, exists: false}
     run:
@@ -414,13 +509,21 @@ steps:
       - kubectl set image deployment/shop web=nginx:1.28
     pauses:
       - id: second
-        event: {does: creates, kind: rs, name: shop-*}
+        event: {change: created, kind: rs, name: shop-*}
         claims:
           - {count: rs, selector: app=shop, equals: 2}
+        inspect: {command: kubectl describe rs -l app=shop | grep ^Selector, shows: pod-template-hash}
       - id: first-pod
-        event: {does: creates, kind: pod, name: shop-*}
-      - id: zero
-        event: {does: changes, kind: rs, name: shop-*, path: .spec.replicas, becomes: 0}
+        event: {change: created, kind: pod, name: shop-*}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{lines: &endpoints "kubectl get endpointslices -l kubernetes.io/service-name=shop -o yaml | grep 'ready: true'", equals: 1}]}
+              - {id: b, when: [{lines: *endpoints, equals: 3}]}
+              - {id: c, when: [{lines: *endpoints, equals: 4}]}
+      - id: endpoint
+        event: {change: endpoint-added, name: shop}
     proves:
       - {count: pods, selector: "app=shop,pod-template-hash", equals: 3}
       - {count: rs, selector: "app=shop,pod-template-hash", equals: 2}
@@ -435,13 +538,25 @@ steps:
       - {count: pods, selector: app=shop, equals: 3}
       - {object: service/shop, path: .spec.selector.app, equals: shop}
     checks:
-      - {object: deploy/shop, path: .spec.replicas, equals: 3}
-      - {object: deploy/shop, path: .status.readyReplicas, equals: 3}
-      - {count: pods, selector: app=shop, owner: none, equals: 1}
-      - {count: pods, selector: app=shop, equals: 4}
-      - {lines: "kubectl get endpoints shop -o jsonpath='{range .subsets[*].addresses[*]}{.ip}{\"\\n\"}{end}'", equals: 4}
-      # A pod that was created by hand has no generateName.
-      - any: [{lines: "kubectl get pods -l app=shop -o yaml | grep generateName", equals: 4}]
+      - goal:
+          en: One of shop's original pods keeps running without an owner.
+          zh-Hans: shop 原有的一个 Pod 继续运行，且没有属主。
+        when:
+          - {count: pods, selector: app=shop, owner: none, equals: 1}
+          - {count: pods, selector: app=shop, equals: 4}
+          # A pod that was created by hand has no generateName.
+          - any: [{lines: "kubectl get pods -l app=shop -o yaml | grep generateName", equals: 4}]
+      - goal:
+          en: The Service sends traffic to that pod and to the three replicas.
+          zh-Hans: Service 把流量转发给这个 Pod 和 3 个副本。
+        when:
+          - {lines: "kubectl get endpoints shop -o jsonpath='{range .subsets[*].addresses[*]}{.ip}{\"\\n\"}{end}'", equals: 4}
+      - goal:
+          en: The Deployment has three ready replicas of its own.
+          zh-Hans: Deployment 有自己的 3 个就绪副本。
+        when:
+          - {object: deploy/shop, path: .spec.replicas, equals: 3}
+          - {object: deploy/shop, path: .status.readyReplicas, equals: 3}
     hints:
       - id: deployment-gone
         prompt: true

@@ -379,7 +379,7 @@ questions:
         zh-Hans: "看看 `kubectl get rs --show-labels` 的输出。"
     explain:
       en: "`pod-template-hash` is computed from the pod template, so each version has a different value."
-      zh-Hans: "`pod-template-hash` 由 Pod 模板计算得出，每个版本的值都不同。"
+      zh-Hans: "`pod-template-hash` 由 Pod 模板计算得出，每个修订版本的值都不同。"
 
   - id: template-of-a-set
     step: template

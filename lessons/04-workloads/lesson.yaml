@@ -7,7 +7,7 @@
 #   job          workloads/controllers/job/
 format: 1
 id: workloads
-version: 1
+version: 2
 title: {en: Workloads and rollouts, zh-Hans: 工作负载与滚动更新}
 minutes: 25
 scene: objects
@@ -26,9 +26,19 @@ steps:
     kind: task
     points: 2
     checks:
-      - {object: pod/once, path: .status.phase, equals: Succeeded}
-      - {output: kubectl logs once, equals: hello}
+      - goal:
+          en: The pod `once` has finished successfully.
+          zh-Hans: Pod `once` 已成功结束。
+        when:
+          - {object: pod/once, path: .status.phase, equals: Succeeded}
+      - goal:
+          en: It printed `hello`.
+          zh-Hans: Pod 输出了 `hello`。
+        when:
+          - {output: kubectl logs once, equals: hello}
     hints:
+      - id: template
+        free: true
       - id: restarts
         prompt: true
         when: [{object: pod/once, path: .spec.restartPolicy, equals: Always}]
@@ -49,45 +59,63 @@ steps:
   # lifecycle, "Container restart policy": Always is the default; the first restart is immediate, then the delay doubles from 10 seconds to 300.
   # deployment, "Pod Template": Always is the only policy allowed.
   - id: restart-policy
-    kind: predict
-    form: choice
+    kind: walk
     world: {nodes: 1, age: 10}
-    mark: [CrashLoopBackOff]
-    experiment:
-      - kubectl run again --image=busybox:1.36 -- echo hello
-      - sleep 60
-      - kubectl get pods
-      - kubectl get pod again -o custom-columns=PHASE:.status.phase
-    answer:
-      choices:
-        - {id: a, when: [{object: pod/again, path: .status.phase, equals: Succeeded}]}
-        - {id: b, when: [{object: pod/again, path: ".status.containerStatuses[0].restartCount", atLeast: 2}]}
-        - {id: c, when: [{object: pod/again, exists: false}]}
-    wrong: [a, c]
+    run: kubectl run again --image=busybox:1.36 -- echo hello
+    then: sleep 60
+    pauses:
+      - id: exited
+        event: {change: exited, name: again}
+        predict:
+          next:
+            - {change: completed, name: again}
+            - {change: restarted, name: again}
+            - {change: terminating, name: again}
+      - id: back-off
+        event: {change: back-off, name: again}
+        inspect: {command: "kubectl get pod again -o custom-columns=PHASE:.status.phase", shows: Running}
     proves:
       - {object: pod/again, path: .status.phase, equals: Running}
+      - {object: pod/again, path: ".status.containerStatuses[0].restartCount", equals: 3}
 
   # probes, "Readiness probe"; lifecycle, "Container probes": the kubelet runs them; httpGet succeeds from 200 to 399.
+  # successThreshold defaults to 1 (Probe in k8s.io/api/core/v1).
   - id: readiness
-    kind: predict
-    form: choice
-    world: {nodes: 1, age: 10, objects: [shop.yaml], files: [shop.yaml]}
-    mark: [0/1]
-    experiment:
-      - kubectl exec shop -- rm /usr/share/nginx/html/index.html
-      - sleep 30
-      - kubectl get pod shop
-    answer:
-      choices:
-        - {id: a, when: [{object: pod/shop, path: ".status.containerStatuses[0].restartCount", atLeast: 1}]}
-        - {id: b, when: [{object: pod/shop, exists: false}]}
-        - id: c
-          when:
-            - {object: pod/shop, path: ".status.containerStatuses[0].ready", equals: "false"}
-            - {object: pod/shop, path: ".status.containerStatuses[0].restartCount", equals: 0}
-    wrong: [a, b]
+    kind: walk
+    world:
+      nodes: 1
+      age: 10
+      objects: [shop.yaml]
+      files: [shop.yaml]
+      lines: [kubectl label pod shop app=shop, kubectl expose pod shop --port=80]
+    run: kubectl exec shop -- rm /usr/share/nginx/html/index.html
+    then:
+      - sleep 20
+      - kubectl exec shop -- touch /usr/share/nginx/html/index.html
+      - sleep 10
+    pauses:
+      - id: first-failure
+        event: {change: probe-failed, name: shop}
+        claims: [{object: pod/shop, path: ".status.containerStatuses[0].ready", equals: "true"}]
+        predict:
+          next:
+            - {change: restarted, name: shop}
+            - {change: terminating, name: shop}
+            - {change: not-ready, name: shop}
+      - id: not-ready
+        event: {change: not-ready, name: shop}
+        inspect: {command: kubectl events --for pod/shop | grep probe, shows: "404"}
+      - id: removed
+        event: {change: endpoint-removed, name: shop}
+        predict:
+          next:
+            - {change: endpoint-added, name: shop}
+            - {change: restarted, name: shop}
+      - id: added
+        event: {change: endpoint-added, name: shop}
     proves:
-      - {output: "kubectl exec shop -- touch /usr/share/nginx/html/index.html; sleep 10; kubectl get pod shop", contains: 1/1}
+      - {object: pod/shop, path: ".status.containerStatuses[0].ready", equals: "true"}
+      - {object: pod/shop, path: ".status.containerStatuses[0].restartCount", equals: 0}
 
   # probes, "Liveness probe"; https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
   # warns that a badly chosen liveness probe causes cascading failures.
@@ -97,9 +125,15 @@ steps:
     world: {nodes: 1, age: 10, objects: [cart.yaml], files: [cart.yaml]}
     mark: [will be restarted]
     checks:
-      - {object: pod/cart, path: ".status.containerStatuses[0].restartCount", atLeast: 1}
-      - {output: kubectl events --for pod/cart, contains: failed liveness probe}
+      - goal:
+          en: cart's container has been restarted because its liveness probe failed.
+          zh-Hans: cart 的容器因存活探针失败而重启。
+        when:
+          - {object: pod/cart, path: ".status.containerStatuses[0].restartCount", atLeast: 1}
+          - {output: kubectl events --for pod/cart, contains: failed liveness probe}
     hints:
+      - id: template
+        free: true
       - id: deleted
         prompt: true
         when: [{object: pod/cart, exists: false}]
@@ -120,20 +154,28 @@ steps:
       - {output: kubectl exec cart -- ls /usr/share/nginx/html, contains: index.html}
 
   - id: slow-start
-    kind: predict
-    form: choice
+    kind: walk
     world: {nodes: 1, age: 10, files: [slow-liveness.yaml]}
-    mark: [slow-]
-    experiment:
-      - kubectl apply -f slow-liveness.yaml
-      - sleep 120
-      - kubectl get pods
-    answer:
-      choices:
-        - {id: a, when: [{output: "kubectl get pods -o jsonpath={.items[0].status.containerStatuses[0].restartCount}", equals: 0}]}
-        - {id: b, when: [{output: "kubectl get pods -o jsonpath={.items[0].status.containerStatuses[0].restartCount}", equals: 1}]}
-        - {id: c, when: [{output: "kubectl get pods -o jsonpath={.items[0].status.containerStatuses[0].restartCount}", atLeast: 3}]}
-    wrong: [a, b]
+    run: kubectl apply -f slow-liveness.yaml
+    then: sleep 120
+    pauses:
+      - id: started
+        event: {change: started, name: slow-*}
+        predict:
+          next:
+            - {change: killing, name: slow-*}
+            - {change: ready, name: slow-*}
+      - id: killed
+        event: {change: killing, name: slow-*}
+        inspect: {command: kubectl events | grep Liveness, shows: refused}
+      - id: restarted
+        event: {change: restarted, name: slow-*}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{object: deploy/slow, path: .status.readyReplicas, equals: 1}]}
+              - {id: b, when: [{output: "kubectl get pods -o jsonpath={.items[0].status.containerStatuses[0].restartCount}", atLeast: 3}]}
 
   # probes, "Startup probe": the other probes wait until it succeeds; if it fails, the kubelet kills the container.
   - id: startup
@@ -142,15 +184,25 @@ steps:
     world: {nodes: 1, age: 10, files: [slow.yaml], lines: [kubectl apply -f slow.yaml, sleep 30]}
     mark: [failureThreshold]
     checks:
-      - {object: deploy/slow, path: .metadata.generation, atLeast: 2}
-      - {object: deploy/slow, path: ".spec.template.spec.containers[0].startupProbe"}
-      - {object: deploy/slow, path: ".spec.template.spec.containers[0].livenessProbe.failureThreshold", equals: 3}
-      - {object: deploy/slow, path: ".spec.template.spec.containers[0].command[2]", contains: sleep 40}
-      - output: >-
-          sleep 100; kubectl get pods -l app=slow
-          -o jsonpath='{.items[*].status.containerStatuses[0].ready} {.items[*].status.containerStatuses[0].restartCount}'
-        equals: true 0
+      - goal:
+          en: The updated Deployment starts its pod without a restart.
+          zh-Hans: Deployment 更新后，Pod 无需重启就能完成启动。
+        when:
+          - {object: deploy/slow, path: .metadata.generation, atLeast: 2}
+          - output: >-
+              sleep 100; kubectl get pods -l app=slow
+              -o jsonpath='{.items[*].status.containerStatuses[0].ready} {.items[*].status.containerStatuses[0].restartCount}'
+            equals: true 0
+      - goal:
+          en: The startup probe is still there, and the liveness probe and the command are unchanged.
+          zh-Hans: 启动探针仍然保留，存活探针和启动命令保持不变。
+        when:
+          - {object: deploy/slow, path: ".spec.template.spec.containers[0].startupProbe"}
+          - {object: deploy/slow, path: ".spec.template.spec.containers[0].livenessProbe.failureThreshold", equals: 3}
+          - {object: deploy/slow, path: ".spec.template.spec.containers[0].command[2]", contains: sleep 40}
     hints:
+      - id: template
+        free: true
       - id: liveness-changed
         prompt: true
         when:
@@ -183,10 +235,29 @@ steps:
     run: kubectl set image deployment/web nginx=nginx:1.27
     pauses:
       - id: new-replicaset
-        event: {does: creates, kind: replicaset}
+        event: {change: created, kind: replicaset}
         claims: [{count: replicasets, equals: 2}]
+        inspect: {command: kubectl describe replicasets | grep -E '^Name:|Image', shows: "nginx:1.26"}
+      - id: old-pod
+        event: {change: terminating, kind: pod}
+        predict:
+          form: number
+          answer:
+            output: &new kubectl get rs -o jsonpath='{.items[?(@.spec.template.spec.containers[0].image=="nginx:1.27")].spec.replicas}'
       - id: first-ready
-        event: {does: changes, kind: replicaset, path: .status.availableReplicas, becomes: 1}
+        event: {change: ready, kind: pod}
+        claims: [{output: *new, equals: 2}]
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: *new, equals: 3}]}
+              - id: b
+                when:
+                  - output: kubectl get rs -o jsonpath='{.items[?(@.spec.template.spec.containers[0].image=="nginx:1.26")].spec.replicas}'
+                    equals: 2
+      - id: scaled
+        event: {change: scaled, kind: replicaset}
     proves:
       - {object: deploy/web, path: .status.updatedReplicas, equals: 4}
       - {object: deploy/web, path: .spec.strategy.rollingUpdate.maxSurge, equals: 25%}
@@ -219,9 +290,17 @@ steps:
       - {count: replicasets, equals: 3}
     mark: ["4 "]
     checks:
-      - {object: deploy/web, path: ".spec.template.spec.containers[0].image", equals: "nginx:1.27"}
-      - {object: deploy/web, path: .spec.replicas, equals: 4}
-      - {output: kubectl rollout status deployment/web --timeout=20s, contains: successfully}
+      - goal:
+          en: web uses nginx 1.27.
+          zh-Hans: web 使用 nginx 1.27。
+        when:
+          - {object: deploy/web, path: ".spec.template.spec.containers[0].image", equals: "nginx:1.27"}
+      - goal:
+          en: The rollout is complete, with four ready pods.
+          zh-Hans: 发布已完成，4 个 Pod 全部就绪。
+        when:
+          - {object: deploy/web, path: .spec.replicas, equals: 4}
+          - {output: kubectl rollout status deployment/web --timeout=20s, contains: successfully}
     hints:
       - id: too-far
         prompt: true
@@ -269,9 +348,15 @@ steps:
       - {object: statefulset/db, path: .status.readyReplicas, equals: 3}
     mark: [data-db-2]
     checks:
-      - {object: statefulset/db, path: .spec.replicas, equals: 2}
-      - {count: pods, selector: app=db, equals: 2}
+      - goal:
+          en: db is scaled down to two replicas.
+          zh-Hans: db 已缩容到 2 个副本。
+        when:
+          - {object: statefulset/db, path: .spec.replicas, equals: 2}
+          - {count: pods, selector: app=db, equals: 2}
     hints:
+      - id: template
+        free: true
       - id: pod-returns
         prompt: true
         when: [{typed: "*delete po*"}, {failed: false}]
@@ -313,8 +398,16 @@ steps:
     points: 2
     world: {nodes: 2, age: 10, files: [import.yaml]}
     checks:
-      - {object: job/report, path: .status.succeeded, equals: 1}
-      - {output: kubectl logs job/report, equals: sent}
+      - goal:
+          en: The Job `report` has succeeded.
+          zh-Hans: Job `report` 已成功完成。
+        when:
+          - {object: job/report, path: .status.succeeded, equals: 1}
+      - goal:
+          en: It printed `sent`.
+          zh-Hans: Job 输出了 `sent`。
+        when:
+          - {output: kubectl logs job/report, equals: sent}
     hints:
       - id: bare-pod
         prompt: true
@@ -367,12 +460,20 @@ steps:
     claims:
       - {object: deploy/web, path: .status.readyReplicas, equals: 3}
     checks:
-      - {object: deploy/web, path: ".spec.template.spec.containers[0].image", equals: "nginx:1.27"}
-      - {object: deploy/web, path: ".spec.template.spec.containers[0].readinessProbe.httpGet"}
-      - {object: deploy/web, path: .spec.replicas, equals: 4}
-      # With four replicas, any percentage below 25 rounds down to zero.
-      - {lines: "kubectl get deploy web -o jsonpath={.spec.strategy.rollingUpdate.maxUnavailable} | grep -E '^(0|1?[0-9]%|2[0-4]%)$'", equals: 1}
-      - {output: kubectl rollout status deployment/web --timeout=20s, contains: successfully}
+      - goal:
+          en: web is back on the most recent revision that worked, with four ready pods.
+          zh-Hans: web 已回到最近一个正常的修订版本，4 个 Pod 全部就绪。
+        when:
+          - {object: deploy/web, path: ".spec.template.spec.containers[0].image", equals: "nginx:1.27"}
+          - {object: deploy/web, path: ".spec.template.spec.containers[0].readinessProbe.httpGet"}
+          - {object: deploy/web, path: .spec.replicas, equals: 4}
+          - {output: kubectl rollout status deployment/web --timeout=20s, contains: successfully}
+      - goal:
+          en: The next bad release would leave all four pods serving.
+          zh-Hans: 下次发布失败时，4 个 Pod 仍然都能提供服务。
+        when:
+          # With four replicas, any percentage below 25 rounds down to zero.
+          - {lines: "kubectl get deploy web -o jsonpath={.spec.strategy.rollingUpdate.maxUnavailable} | grep -E '^(0|1?[0-9]%|2[0-4]%)$'", equals: 1}
     hints:
       - id: too-far
         prompt: true

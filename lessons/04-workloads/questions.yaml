@@ -30,7 +30,7 @@ questions:
         $ kubectl get rs
         ```
       zh-Hans: |
-        Pod 模板的每个版本各有一个 ReplicaSet。旧的留着供回滚使用，保留几个由 `revisionHistoryLimit` 决定，默认是 10。
+        Pod 模板的每个修订版本各有一个 ReplicaSet。旧的留着供回滚使用，保留几个由 `revisionHistoryLimit` 决定，默认是 10。
 
         ```console
         $ kubectl get rs
@@ -60,12 +60,12 @@ questions:
     choices:
       - text: "1.25"
         when: [{object: deploy/<app>, path: ".spec.template.spec.containers[0].image", equals: "nginx:1.25"}]
-        because: {en: "After the first rollback, the previous revision is the one with 1.27.", zh-Hans: 第一次回滚之后，“上一个版本”就成了 1.27。}
+        because: {en: "After the first rollback, the previous revision is the one with 1.27.", zh-Hans: 第一次回滚之后，“上一个修订版本”就成了 1.27。}
       - {text: "1.26", when: [{object: deploy/<app>, path: ".spec.template.spec.containers[0].image", equals: "nginx:1.26"}]}
       - {text: "1.27", right: true, when: [{object: deploy/<app>, path: ".spec.template.spec.containers[0].image", equals: "nginx:1.27"}]}
     explain:
       en: A rollback makes an old template the newest revision, so the second rollback undoes the first. To go further back, use `--to-revision`.
-      zh-Hans: 回滚会把旧模板变成最新的版本，所以第二次回滚撤销的是第一次。想回到更早的版本，要用 `--to-revision`。
+      zh-Hans: 回滚会把旧模板变成最新的修订版本，所以第二次回滚撤销的是第一次。想回到更早的修订版本，要用 `--to-revision`。
 
   - id: broken-update
     step: bad-release

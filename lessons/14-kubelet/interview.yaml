@@ -77,28 +77,28 @@ questions:
     ask: {en: "What are the QoS classes?", zh-Hans: "QoS 有哪几个等级？"}
     answer:
       en: "There are three, derived from requests and limits. A pod is Guaranteed if every container sets CPU and memory limits, with equal requests, BestEffort if none has any, and otherwise Burstable. The class sets the OOM score, so when a node runs out of memory, the kernel favors killing BestEffort containers. Eviction by the kubelet is ranked differently, by usage above requests and by priority."
-      zh-Hans: "有三个，由 request 和 limit 推算得出。所有容器的 CPU、内存都设置了相等的 request 和 limit，是 Guaranteed；全都没设置，是 BestEffort；其余是 Burstable。等级决定 OOM 分数，节点内存耗尽时内核优先杀 BestEffort。kubelet 驱逐则看用量是否超过 request 以及优先级。"
+      zh-Hans: "有三个，由资源请求和资源限制推算得出。所有容器的 CPU、内存都设置了相等的资源请求和资源限制，是 Guaranteed；全都没设置，是 BestEffort；其余是 Burstable。等级决定 OOM 分数，节点内存耗尽时内核优先杀 BestEffort。kubelet 驱逐则看用量是否超过资源请求以及优先级。"
     points:
       - en: Guaranteed, Burstable and BestEffort
         zh-Hans: Guaranteed、Burstable、BestEffort
         keywords: "Guaranteed + Burstable + BestEffort"
       - en: The class is derived from requests and limits.
-        zh-Hans: 由 request 和 limit 推算得出
+        zh-Hans: 由资源请求和资源限制推算得出
         keywords: "request|请求 + limit|限制|上限"
       - en: It determines the OOM score.
         zh-Hans: 决定 OOM 分数
         keywords: "OOM|kill|out of memory|杀|内存不足"
     next:
-      ask: {en: "Would you always set a CPU limit?", zh-Hans: "CPU limit 一定要设吗？"}
+      ask: {en: "Would you always set a CPU limit?", zh-Hans: "CPU 资源限制一定要设吗？"}
       answer:
         en: "No. A CPU limit throttles the container even when the node is idle, which can hurt latency. I always set requests and a memory limit, and add CPU limits where I need strict isolation."
-        zh-Hans: "不一定。即使节点空闲，CPU limit 也会造成限流，影响延迟。request 和内存 limit 我一定会设，CPU limit 只在需要严格隔离时才加。"
+        zh-Hans: "不一定。即使节点空闲，CPU 资源限制也会造成限流，影响延迟。资源请求和内存资源限制我一定会设，CPU 资源限制只在需要严格隔离时才加。"
     show:
       world: {nodes: 1, age: 20, lines: ["kubectl run web --image=nginx:1.27"]}
       run: ["kubectl get pods -o custom-columns=POD:.metadata.name,QOS:.status.qosClass"]
       words:
         en: "A pod with no requests or limits is BestEffort."
-        zh-Hans: "没有 request 和 limit 的 Pod 是 BestEffort。"
+        zh-Hans: "没有资源请求和资源限制的 Pod 是 BestEffort。"
 
   # https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/
   - id: oomkilled-or-evicted
@@ -107,13 +107,13 @@ questions:
     ask: {en: "How does OOMKilled differ from Evicted?", zh-Hans: "OOMKilled 和 Evicted 有什么区别？"}
     answer:
       en: "OOMKilled is the kernel killing a container, usually because it hit its memory limit. It exits with 137, and the kubelet restarts it in the same pod. Evicted is the kubelet terminating a whole pod, typically because the node is low on memory or disk. That pod stays Failed, and its controller creates a new one. For the first, I look at the limit and for leaks. For the second, I look at node conditions and whether requests are realistic."
-      zh-Hans: "OOMKilled 是内核杀容器，通常因为达到了内存 limit，退出码 137，kubelet 会在原 Pod 里重启容器。Evicted 是 kubelet 终止整个 Pod，通常因为节点内存或磁盘不足，Pod 变为 Failed，由控制器另建。遇到 OOMKilled，我查 limit 和内存泄漏；遇到 Evicted，查节点状况和 request 是否合理。"
+      zh-Hans: "OOMKilled 是内核杀容器，通常因为达到了内存资源限制，退出码 137，kubelet 会在原 Pod 里重启容器。Evicted 是 kubelet 终止整个 Pod，通常因为节点内存或磁盘不足，Pod 变为 Failed，由控制器另建。遇到 OOMKilled，我查资源限制和内存泄漏；遇到 Evicted，查节点状况和资源请求是否合理。"
     points:
       - en: The kernel OOM-kills; the kubelet evicts.
         zh-Hans: OOM Kill 由内核执行，驱逐由 kubelet 执行
         keywords: "kernel|cgroup|内核 + kubelet"
       - en: A container's limit versus pressure on the node
-        zh-Hans: 一个是容器达到 limit，一个是节点资源不足
+        zh-Hans: 一个是容器达到资源限制，一个是节点资源不足
         keywords: "limit|上限|限制 + node|pressure|节点"
       - en: A restart in place versus a replacement pod
         zh-Hans: 一个原地重启，一个另建 Pod

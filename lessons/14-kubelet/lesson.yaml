@@ -2,7 +2,7 @@
 # Sources below that start with a slash are under https://kubernetes.io/docs.
 format: 1
 id: kubelet
-version: 1
+version: 2
 title: {en: The kubelet, zh-Hans: kubelet}
 minutes: 25
 scene: cluster
@@ -11,7 +11,7 @@ world:
   nodes: 1
   age: 20
   objects: [web.yaml]
-  files: [status-page.yaml, api.yaml, report.yaml, batch.yaml, stubborn.yaml, worker.yaml]
+  files: [status-page.yaml, api.yaml, report.yaml, worker.yaml]
 
 steps:
   # /concepts/containers/cri/ and /tasks/debug/debug-cluster/crictl/
@@ -28,7 +28,11 @@ steps:
     points: 2
     mark: [web]
     checks:
-      - {object: pod/web, path: ".status.containerStatuses[0].restartCount", atLeast: 1}
+      - goal:
+          en: web's container was stopped and has been restarted in the same pod.
+          zh-Hans: web 的容器已被停掉，并在同一个 Pod 里重启。
+        when:
+          - {object: pod/web, path: ".status.containerStatuses[0].restartCount", atLeast: 1}
     hints:
       - id: deleted
         prompt: true
@@ -50,24 +54,29 @@ steps:
       - {lines: [ssh node-1, crictl stop nginx], draws: needs-id}
 
   # /reference/node/node-status/#heartbeats; --node-monitor-grace-period is 50 s as of 1.32.
+  # The same page, #condition: Ready is Unknown when the node controller has not heard from the node.
   - id: kubelet-down
-    kind: predict
-    form: choice
+    kind: walk
     world: fresh
-    mark: [NotReady, nginx]
-    experiment:
-      - on node-1 systemctl stop kubelet; sleep 60
-      - kubectl get nodes
-      - on node-1 crictl ps | cut -c1-16,61-90
-    answer:
-      choices:
-        - id: a
-          when: [{lines: on node-1 crictl ps -q, equals: 0}]
-        - id: b
-          when: [{lines: on node-1 crictl ps -q, equals: 1}, {output: kubectl get nodes, contains: NotReady}]
-        - id: c
-          when: [{not: [{output: kubectl get nodes, contains: NotReady}]}]
-    wrong: [a, c]
+    mark: [nginx]
+    run: on node-1 systemctl stop kubelet
+    then: sleep 60
+    pauses:
+      - id: stopped
+        event: {change: exited}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{lines: on node-1 crictl ps -q, equals: 0}]
+              - id: b
+                when: [{lines: on node-1 crictl ps -q, equals: 1}, {output: kubectl get nodes, contains: NotReady}]
+              - id: c
+                when: [{not: [{output: kubectl get nodes, contains: NotReady}]}]
+      - id: not-ready
+        event: {change: not-ready, kind: node}
+        inspect: {command: kubectl describe node node-1 | grep ' Ready ', shows: stopped posting}
 
   # /tasks/configure-pod-container/static-pod/
   - id: static-pod
@@ -77,8 +86,12 @@ steps:
     before: on node-1 mkdir -p /etc/kubernetes/manifests
     mark: [status-page-node-1]
     checks:
-      - {object: pod/status-page-node-1, path: .status.phase, equals: Running}
-      - {output: kubectl get pod status-page-node-1 -o yaml, contains: kubernetes.io/config.mirror}
+      - goal:
+          en: status-page is running as a static pod on node-1.
+          zh-Hans: status-page 以静态 Pod 的方式在 node-1 上运行。
+        when:
+          - {object: pod/status-page-node-1, path: .status.phase, equals: Running}
+          - {output: kubectl get pod status-page-node-1 -o yaml, contains: kubernetes.io/config.mirror}
     hints:
       - id: applied
         prompt: true
@@ -147,9 +160,19 @@ steps:
     needs:
       - {object: deploy/api}
     checks:
-      - {output: "kubectl get pods -l app=api -o jsonpath='{.items[*].status.qosClass}'", equals: Guaranteed}
-      - {object: deploy/api, path: .status.readyReplicas, equals: 1}
+      - goal:
+          en: api's pod has the QoS class Guaranteed.
+          zh-Hans: api 的 Pod 的 QoS 等级是 Guaranteed。
+        when:
+          - {output: "kubectl get pods -l app=api -o jsonpath='{.items[*].status.qosClass}'", equals: Guaranteed}
+      - goal:
+          en: The pod is ready.
+          zh-Hans: Pod 已就绪。
+        when:
+          - {object: deploy/api, path: .status.readyReplicas, equals: 1}
     hints:
+      - id: template
+        free: true
       - id: immutable
         prompt: true
         when: [{typed: "kubectl set resources pod*"}]
@@ -170,21 +193,30 @@ steps:
 
   # /concepts/configuration/manage-resources-containers/#requests-and-limits
   - id: limits
-    kind: predict
-    form: choice
-    mark: [OOMKilled]
-    experiment:
-      - kubectl apply -f report.yaml; sleep 20
-      - kubectl describe pod -l app=report | grep -A2 'Last State'
-    answer:
-      choices:
-        - id: a
-          when: [{output: kubectl describe pod -l app=report, contains: Evicted}]
-        - id: b
-          when: [{output: kubectl describe pod -l app=report, contains: OOMKilled}]
-        - id: c
-          when: [{output: "kubectl get pods -l app=report -o jsonpath={..restartCount}", equals: "0"}]
-    wrong: [a, c]
+    kind: walk
+    run: kubectl apply -f report.yaml
+    then: sleep 20
+    pauses:
+      - id: started
+        event: {change: started, name: report-*}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: kubectl describe pod -l app=report, contains: Evicted}]}
+              - {id: b, when: [{output: kubectl describe pod -l app=report, contains: OOMKilled}]}
+              - {id: c, when: [{output: "kubectl get pods -l app=report -o jsonpath={..exitCode}", equals: ""}]}
+      - id: killed
+        event: {change: exited, name: report-*}
+        predict:
+          next:
+            - {change: restarted, name: report-*}
+            - {change: created, kind: pod}
+      - id: restarted
+        event: {change: restarted, name: report-*}
+        inspect: {command: kubectl describe pod -l app=report | grep -A2 'Last State', shows: OOMKilled}
+      - id: back-off
+        event: {change: back-off, name: report-*}
 
   - id: fix-oom
     kind: task
@@ -193,9 +225,21 @@ steps:
     needs:
       - {object: deploy/report}
     checks:
-      - &limited {lines: "kubectl get deploy report -o jsonpath={..limits.memory} | grep '^[1-9]'", equals: 1}
-      - {output: "kubectl get deploy report -o jsonpath={..command}", contains: 200M}
-      - {output: "sleep 5; kubectl get pods -l app=report -o jsonpath={..ready},{..restartCount}", equals: "true,0"}
+      - goal:
+          en: report's container stays up.
+          zh-Hans: report 的容器稳定运行。
+        when:
+          - {output: "sleep 5; kubectl get pods -l app=report -o jsonpath={..ready},{..restartCount}", equals: "true,0"}
+      - goal:
+          en: It still has a memory limit.
+          zh-Hans: 容器仍有内存资源限制。
+        when:
+          - &limited {lines: "kubectl get deploy report -o jsonpath={..limits.memory} | grep '^[1-9]'", equals: 1}
+      - goal:
+          en: Its command is unchanged.
+          zh-Hans: 启动命令保持不变。
+        when:
+          - {output: "kubectl get deploy report -o jsonpath={..command}", contains: 200M}
     hints:
       - id: no-limit
         prompt: true
@@ -230,8 +274,12 @@ steps:
     claims:
       - {object: node/node-1, path: .status.allocatable.memory, equals: 7Gi}
     checks:
-      - {object: node/node-1, path: .status.allocatable.memory, equals: 6656Mi}
-      - {output: kubectl get --raw /api/v1/nodes/node-1/proxy/configz, contains: systemReserved}
+      - goal:
+          en: The running kubelet reserves 512Mi for the operating system.
+          zh-Hans: 运行中的 kubelet 为操作系统预留了 512Mi。
+        when:
+          - {object: node/node-1, path: .status.allocatable.memory, equals: 6656Mi}
+          - {output: kubectl get --raw /api/v1/nodes/node-1/proxy/configz, contains: systemReserved}
     hints:
       - id: broken
         prompt: true
@@ -260,25 +308,34 @@ steps:
   # then priority, then usage relative to requests. The QoS class does not determine the order.
   # See rankMemoryPressure in pkg/kubelet/eviction/helpers.go.
   - id: eviction
-    kind: predict
-    form: choice
+    kind: walk
     world:
       <<: *reserved
       objects: [tenants.yaml]
-    mark: [Evicted]
-    experiment:
-      - kubectl apply -f batch.yaml; sleep 20
-      - kubectl get pods -o custom-columns=POD:.metadata.name,REASON:.status.reason
-    answer:
-      choices:
-        - id: a
-          when: [{object: pod/db, path: .status.reason, equals: Evicted}]
-        - id: b
-          when: [{object: pod/cache, path: .status.reason, equals: Evicted}]
-        - id: c
-          when: [{object: pod/batch, path: .status.reason, equals: Evicted}]
-    wrong: [a, b]
+    run: kubectl apply -f batch.yaml
+    then: sleep 20
+    pauses:
+      - id: started
+        event: {change: started, name: batch}
+        predict:
+          next:
+            - {change: evicted, name: db}
+            - {change: evicted, name: cache}
+            - {change: evicted, name: batch}
+      - id: evicted
+        event: {change: evicted, name: batch}
+        inspect: {command: kubectl describe node node-1 | grep MemoryPressure, shows: InsufficientMemory}
+      - id: tainted
+        event: {change: tainted, kind: node}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{object: pod/batch, path: ".status.containerStatuses[0].restartCount", atLeast: 1}]}
+              - {id: b, when: [{object: pod/batch, path: .status.phase, equals: Failed}]}
+              - {id: c, when: [{object: pod/batch, exists: false}]}
     proves:
+      - {object: pod/batch, path: .status.reason, equals: Evicted}
       - {lines: kubectl describe pods | grep 'QoS.*Burstable', equals: 3}
 
   # The same page: #node-conditions, #node-condition-oscillation (5m).
@@ -292,9 +349,19 @@ steps:
     claims:
       - {output: kubectl describe node node-1, contains: "memory-pressure:NoSchedule"}
     checks:
-      - {not: [{object: pod/batch}]}
-      - &healthy {lines: kubectl get pods db cache 2>&1 | grep Running, equals: 2}
+      - goal:
+          en: The failed pods are gone.
+          zh-Hans: 失败的 Pod 已清理。
+        when:
+          - {not: [{object: pod/batch}]}
+      - goal:
+          en: The other pods are still running.
+          zh-Hans: 其他 Pod 仍在运行。
+        when:
+          - &healthy {lines: kubectl get pods db cache 2>&1 | grep Running, equals: 2}
     hints:
+      - id: template
+        free: true
       - id: too-many
         prompt: true
         when: [{not: [*healthy]}]
@@ -311,23 +378,39 @@ steps:
       - {lines: kubectl delete pods --field-selector=status.phase=Evicted, draws: phase}
 
   # /concepts/workloads/pods/pod-lifecycle/#pod-termination; pid_namespaces(7) for signals to PID 1.
+  # #pod-termination-flow: the endpoints of a terminating pod are marked not ready while it shuts down.
   - id: termination
-    kind: predict
-    form: choice
-    world: fresh
-    before: kubectl apply -f stubborn.yaml
-    mark: [real]
-    experiment:
-      - time kubectl delete pod stubborn
-    answer:
-      choices:
-        - id: a
-          when: [{output: &after25 "kubectl run probe --image=busybox:1.36 -- sleep 86400; sleep 5; kubectl delete pod probe --wait=false; sleep 25; kubectl get pod probe", contains: NotFound}]
-        - id: b
-          when: [{output: *after25, contains: Terminating}, {not: [{object: pod/stubborn}]}]
-        - id: c
-          when: [{object: pod/stubborn}]
-    wrong: [a, c]
+    kind: walk
+    world:
+      nodes: 1
+      age: 20
+      objects: [web.yaml, stubborn.yaml]
+      # With no other ready pod, a real kube-proxy would keep using the terminating one.
+      lines: [kubectl label pods web stubborn app=shop, kubectl expose pod web --name=shop --port=80]
+    run: kubectl delete pod stubborn
+    pauses:
+      - id: terminating
+        event: {change: terminating, name: stubborn}
+        predict:
+          next:
+            - {change: exited, name: stubborn}
+            - {change: endpoint-removed, name: shop}
+      - id: removed
+        event: {change: endpoint-removed, name: shop}
+        inspect: {command: on node-1 crictl ps, shows: main}
+      - id: no-traffic
+        event: {change: rule-removed, name: shop}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{object: pod/stubborn, path: &code ".status.containerStatuses[0].state.terminated.exitCode", equals: 143}]}
+              - {id: b, when: [{object: pod/stubborn, path: *code, equals: 0}]}
+              - {id: c, when: [{object: pod/stubborn, path: *code, equals: 137}]}
+      - id: killed
+        event: {change: exited, name: stubborn}
+    proves:
+      - {object: pod/stubborn, exists: false}
 
   # /concepts/containers/container-lifecycle-hooks/#hook-handler-execution: the grace period covers the hook and the shutdown.
   - id: graceful
@@ -337,11 +420,27 @@ steps:
     before: kubectl apply -f worker.yaml
     mark: [shutdown takes]
     checks:
-      - {object: deploy/worker, path: .spec.template.spec.terminationGracePeriodSeconds, atLeast: 55}
-      - {object: deploy/worker, path: .spec.template.spec.terminationGracePeriodSeconds, atMost: 90}
-      - &hook {object: deploy/worker, path: ".spec.template.spec.containers[0].lifecycle.preStop.sleep.seconds", equals: 15}
-      - &command {output: "kubectl get deploy worker -o jsonpath={..command}", contains: sleep 40}
-      - {object: deploy/worker, path: .status.readyReplicas, atLeast: 1}
+      - goal:
+          en: The pods have enough time to shut down cleanly.
+          zh-Hans: Pod 有足够的时间正常退出。
+        when:
+          - {object: deploy/worker, path: .spec.template.spec.terminationGracePeriodSeconds, atLeast: 55}
+      - goal:
+          en: They get no more than 90 seconds.
+          zh-Hans: 退出时间不超过 90 秒。
+        when:
+          - {object: deploy/worker, path: .spec.template.spec.terminationGracePeriodSeconds, atMost: 90}
+      - goal:
+          en: The command and the hook are unchanged.
+          zh-Hans: 启动命令和钩子保持不变。
+        when:
+          - &hook {object: deploy/worker, path: ".spec.template.spec.containers[0].lifecycle.preStop.sleep.seconds", equals: 15}
+          - &command {output: "kubectl get deploy worker -o jsonpath={..command}", contains: sleep 40}
+      - goal:
+          en: worker has a ready pod.
+          zh-Hans: worker 有就绪的 Pod。
+        when:
+          - {object: deploy/worker, path: .status.readyReplicas, atLeast: 1}
     hints:
       - id: hook-changed
         prompt: true

@@ -118,7 +118,7 @@ questions:
       - left: crictl
         right: {en: Lets you query the runtime directly, zh-Hans: 供运维人员直接查询运行时}
       - left: {en: The Linux kernel, zh-Hans: Linux 内核}
-        right: {en: Enforces CPU and memory limits, zh-Hans: 强制执行 CPU 和内存 limit}
+        right: {en: Enforces CPU and memory limits, zh-Hans: 强制执行 CPU 和内存资源限制}
     explain:
       en: The kubelet and crictl are both CRI clients of the runtime. The runtime sets up cgroups, and the kernel enforces them.
       zh-Hans: kubelet 和 crictl 都是运行时的 CRI 客户端。运行时配置 cgroup，由内核负责执行。
@@ -154,12 +154,12 @@ questions:
     form: word
     ask:
       en: A pod's only container has limits of <cpu> CPU and <memory> memory. Its requests are omitted, so they default to the limits. What is the pod's QoS class?
-      zh-Hans: Pod 只有一个容器，CPU limit 为 <cpu>，内存 limit 为 <memory>。清单没写 request，因此默认等于 limit。这个 Pod 的 QoS 等级是什么？
+      zh-Hans: Pod 只有一个容器，CPU 资源限制为 <cpu>，内存资源限制为 <memory>。清单没写资源请求，因此默认等于资源限制。这个 Pod 的 QoS 等级是什么？
     answer: {output: "kubectl get pod app -o jsonpath={.status.qosClass}"}
     wrong: [Burstable, BestEffort]
     explain:
       en: After defaulting, requests equal limits for both CPU and memory, so the pod is Guaranteed.
-      zh-Hans: 补上默认值后，CPU 和内存的 request 都等于 limit，所以是 Guaranteed。
+      zh-Hans: 补上默认值后，CPU 和内存的资源请求都等于资源限制，所以是 Guaranteed。
 
   - id: qos-with-sidecar
     step: qos
@@ -171,7 +171,7 @@ questions:
     form: word
     ask:
       en: In a pod's main container, requests equal limits for CPU and memory. Its sidecar has neither. What is the pod's QoS class?
-      zh-Hans: 主容器的 CPU 和内存都设置了相等的 request 和 limit，sidecar 则什么都没设置。这个 Pod 的 QoS 等级是什么？
+      zh-Hans: 主容器的 CPU 和内存都设置了相等的资源请求和资源限制，sidecar 则什么都没设置。这个 Pod 的 QoS 等级是什么？
     answer: {output: "kubectl get pod app -o jsonpath={.status.qosClass}"}
     wrong: [Guaranteed, BestEffort]
     explain:
@@ -189,7 +189,7 @@ questions:
     form: number
     ask:
       en: A container with a memory limit of <limit>Mi tries to use <used>Mi. What is its exit code?
-      zh-Hans: 容器的内存 limit 是 <limit>Mi，程序却要使用 <used>Mi。容器的退出码是多少？
+      zh-Hans: 容器的内存资源限制是 <limit>Mi，程序却要使用 <used>Mi。容器的退出码是多少？
     answer: {output: "kubectl get pod app -o jsonpath={..terminated.exitCode}"}
     wrong: [{answer: 143, because: {en: That's SIGTERM. An OOM kill gives no warning., zh-Hans: 143 对应 SIGTERM，而 OOM Kill 不会事先通知。}}, 1]
     explain:
@@ -208,7 +208,7 @@ questions:
     form: number
     ask:
       en: A node has 8Gi of memory. kubeReserved is 1Gi, systemReserved is <system>Gi, and the hard eviction threshold is <threshold>Gi. How many Gi can pods request?
-      zh-Hans: 节点有 8Gi 内存，kubeReserved 为 1Gi，systemReserved 为 <system>Gi，硬驱逐阈值为 <threshold>Gi。Pod 的 request 合计最多是多少 Gi？
+      zh-Hans: 节点有 8Gi 内存，kubeReserved 为 1Gi，systemReserved 为 <system>Gi，硬驱逐阈值为 <threshold>Gi。Pod 的资源请求合计最多是多少 Gi？
     answer: {output: "kubectl get node node-1 -o jsonpath={.status.allocatable.memory} | tr -d Gi"}
     wrong: [<partial>, 8]
     explain:
@@ -223,15 +223,15 @@ questions:
       en: A node is under memory pressure, and its pods all have the same priority. Which one does the kubelet evict first?
       zh-Hans: 节点内存不足，各 Pod 的优先级相同。kubelet 会先驱逐哪一个？
     choices:
-      - text: {en: A Burstable pod that requests 1Gi and uses 3Gi, zh-Hans: Burstable，request 为 1Gi，实际使用 3Gi}
+      - text: {en: A Burstable pod that requests 1Gi and uses 3Gi, zh-Hans: Burstable，资源请求为 1Gi，实际使用 3Gi}
         right: true
       - text: {en: A BestEffort pod that uses 50Mi, zh-Hans: BestEffort，实际使用 50Mi}
-        because: {en: "It's above its request of zero, but only by 50Mi.", zh-Hans: 这个 Pod 的 request 为零，但只超出了 50Mi。}
-      - text: {en: A Guaranteed pod that requests 4Gi and uses 3.5Gi, zh-Hans: Guaranteed，request 为 4Gi，实际使用 3.5Gi}
-        because: {en: It's within its request., zh-Hans: 这个 Pod 没有超过 request。}
+        because: {en: "It's above its request of zero, but only by 50Mi.", zh-Hans: 这个 Pod 的资源请求为零，但只超出了 50Mi。}
+      - text: {en: A Guaranteed pod that requests 4Gi and uses 3.5Gi, zh-Hans: Guaranteed，资源请求为 4Gi，实际使用 3.5Gi}
+        because: {en: It's within its request., zh-Hans: 这个 Pod 没有超过资源请求。}
     explain:
       en: At equal priority, the pod that exceeds its request by the most goes first, whatever its QoS class.
-      zh-Hans: 优先级相同时，超出 request 最多的 Pod 先被驱逐，与 QoS 等级无关。
+      zh-Hans: 优先级相同时，超出资源请求最多的 Pod 先被驱逐，与 QoS 等级无关。
 
   - id: time-after-prestop
     step: graceful

@@ -80,7 +80,7 @@ questions:
       zh-Hans: "先确认同节点的 Pod 互通、节点之间也互通。再在两端用 `ip route get` 查对端 Pod 的路由，因为包是否进入 Overlay 由路由表决定。VXLAN 模式下还要看邻居表、FDB 和 flanneld 的日志。都没问题就在两端抓 UDP 8472 的包：发出去却收不到，多半是防火墙或安全组；只有大包不通，就查 MTU。"
     points:
       - en: Rule out the local bridge and the underlay.
-        zh-Hans: 先排除本机网桥和底层网络
+        zh-Hans: 先排除本节点网桥和底层网络
         keywords: "same-node|underlay|nodes can reach|ping the node|同节点|底层网络|节点之间"
       - en: Check routes in both directions, then the neighbor table and FDB.
         zh-Hans: 检查双向路由，再查邻居表和 FDB
@@ -110,7 +110,7 @@ questions:
     ask: {en: "How does flannel know which node a pod is on?", zh-Hans: "flannel 怎么知道 Pod 在哪个节点上？"}
     answer:
       en: "From the pod's subnet. kube-controller-manager assigns each node a podCIDR, and pods get their IPs from their node's range. flanneld runs as a DaemonSet, watches Node objects and programs the kernel with a route to each remote node's subnet. It doesn't track individual pods, and it makes no API calls to forward a packet. So existing pod traffic keeps flowing even when the API server is down."
-      zh-Hans: "看 Pod IP 属于哪个子网。kube-controller-manager 给每个节点分配一个 podCIDR，Pod 的 IP 都从所在节点的网段里分配。flanneld 以 DaemonSet 方式运行，监听 Node 对象，把到各个远端子网的路由写进内核。flanneld 不记录单个 Pod，转发时也不查询 API Server，所以即使 API Server 宕机，现有流量也不受影响。"
+      zh-Hans: "看 Pod IP 属于哪个子网。kube-controller-manager 给每个节点分配一个 podCIDR，Pod 的 IP 都从所在节点的网段里分配。flanneld 以 DaemonSet 方式运行，监听 Node 对象，把到各个远端子网的路由写进内核。flanneld 不记录单个 Pod，转发时也不查询 API 服务器，所以即使 API 服务器宕机，现有流量也不受影响。"
     points:
       - en: Each node has a podCIDR.
         zh-Hans: 每个节点有一个 podCIDR
@@ -119,7 +119,7 @@ questions:
         zh-Hans: flanneld 监听的是 Node，不是 Pod
         keywords: "watch|监听 + Node|节点"
       - en: Forwarding doesn't depend on the API server.
-        zh-Hans: 转发不依赖 API Server
+        zh-Hans: 转发不依赖 API 服务器
         keywords: "API server|etcd|control plane|API 服务器|控制平面 + down|no API calls|without|宕机|不依赖|不查询"
     next:
       ask: {en: "What happens if flanneld crashes?", zh-Hans: "flanneld 挂了会怎样？"}
@@ -140,7 +140,7 @@ questions:
     ask: {en: "What happens when a VXLAN packet arrives at the destination node?", zh-Hans: "VXLAN 包到达目标节点后，是怎么处理的？"}
     answer:
       en: "The kernel receives it on UDP port 8472, matches the VNI to flannel.1 and strips the outer headers. flanneld isn't involved. The inner packet then goes through the node's routing table, which sends the local pod subnet to the bridge. If the node doesn't have the pod's MAC address cached, it sends an ARP request and the pod replies. The bridge then delivers the frame over the pod's veth pair."
-      zh-Hans: "内核在 UDP 8472 端口收到包，根据 VNI 找到 flannel.1，去掉外层首部，整个过程不经过 flanneld。内层的包再查节点的路由表，本机 Pod 子网的路由指向网桥。如果还没有缓存 Pod 的 MAC 地址，节点会先发 ARP 请求，由 Pod 应答。最后网桥经 veth pair 把帧送进 Pod。"
+      zh-Hans: "内核在 UDP 8472 端口收到包，根据 VNI 找到 flannel.1，去掉外层首部，整个过程不经过 flanneld。内层的包再查节点的路由表，本节点 Pod 子网的路由指向网桥。如果还没有缓存 Pod 的 MAC 地址，节点会先发 ARP 请求，由 Pod 应答。最后网桥经 veth pair 把帧送进 Pod。"
     points:
       - en: The kernel decapsulates it.
         zh-Hans: 内核解封装

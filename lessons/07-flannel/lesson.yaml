@@ -4,7 +4,7 @@
 # pkg/backend/udp are in https://github.com/flannel-io/flannel.
 format: 1
 id: flannel
-version: 2
+version: 3
 title: {en: Cross-node traffic with flannel, zh-Hans: flannel 跨节点通信}
 minutes: 25
 scene: packet
@@ -55,10 +55,15 @@ steps:
       - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 0 received}
       - {output: on node1 ip route get 10.244.2.3, contains: via 192.168.56.1 dev eth0}
     checks:
-      - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
-      - {output: on node1 ip route get 10.244.2.3, contains: dev flannel0}
-      - {output: on node1 ip route get 203.0.113.7, contains: dev eth0}
+      - goal: {en: "pod1 reaches pod4 through flannel0.", zh-Hans: "pod1 能经 flannel0 访问 pod4。"}
+        when:
+          - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
+          - {output: on node1 ip route get 10.244.2.3, contains: dev flannel0}
+      - goal: {en: "Internet traffic still leaves through eth0.", zh-Hans: "访问外网的流量仍从 eth0 发出。"}
+        when:
+          - {output: on node1 ip route get 203.0.113.7, contains: dev eth0}
     hints:
+      - {id: template, free: true}
       - id: bridge
         prompt: true
         when: [{output: on node1 ip route get 10.244.2.3, contains: dev cbr0}]
@@ -86,16 +91,28 @@ steps:
   # pkg/backend/udp/udp_network_amd64.go opens a TUN device, which carries IP packets without an Ethernet header:
   # https://docs.kernel.org/networking/tuntap.html. backends: udp is for debugging and very old kernels.
   - id: devices
-    kind: predict
-    mark: [node1/flannel0]
-    form: number
+    kind: walk
     world: fresh
     claims:
       - {output: on node1 ip -d link show flannel0, contains: tun type tun}
-      - {output: trace --list pod1 pod4 node1/cbr0 in ICMP, contains: "98  64"}
-    experiment: trace --list pod1 pod4 node1/* request
-    answer: {output: "trace --list --no-headers pod1 pod4 node1/flannel0 out ICMP | tr -s ' ' | cut -d' ' -f5"}
-    wrong: [98, 112]
+    run: trace pod1 pod4
+    pauses:
+      - id: router
+        hop: node1/cbr0 in ICMP
+        claims:
+          - {output: trace --list pod1 pod4 node1/cbr0 in ICMP, contains: "98  64"}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{output: trace --list pod1 pod4 node1/flannel0 out ICMP, contains: "98  63"}]
+              - id: b
+                when: [{output: trace --list pod1 pod4 node1/flannel0 out ICMP, contains: "84  64"}]
+              - id: c
+                when: [{output: trace --list pod1 pod4 node1/flannel0 out ICMP, contains: "84  63"}]
+      - id: tun
+        hop: node1/flannel0 out ICMP
 
   # Ports: backends and pkg/backend/udp (8285). 28 bytes: an IPv4 header of 20 (RFC 791) and a UDP header of 8 (RFC 768).
   - id: wrap
@@ -103,20 +120,25 @@ steps:
     world: fresh
     run: trace pod1 pod4
     pauses:
-      - id: router
-        hop: node1/cbr0 in ICMP
-        claims:
-          - {output: trace --list pod1 pod4 node1/cbr0 in ICMP, contains: "98  64"}
       - id: tun
         hop: node1/flannel0 out ICMP
-        claims:
-          - {output: trace --list pod1 pod4 node1/flannel0 out ICMP, contains: "84  63"}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{output: trace --list pod1 pod4 node1/eth0 out UDP, contains: "> 192.168.56.12"}]
+              - id: b
+                when: [{output: trace --list pod1 pod4 node1/eth0 out UDP, contains: "> 10.244.2.1"}]
+              - id: c
+                when: [{output: trace --list pod1 pod4 node1/eth0 out UDP, contains: "> 10.244.2.3"}]
       - id: wrapped
         hop: node1/eth0 out UDP
         claims:
           - {output: inspect flanneld@node1, contains: "10.244.2.0/24 -> 192.168.56.12"}
           - {output: trace --list pod1 pod4 node1/eth0 out UDP, contains: "126  62"}
           - {output: trace --list pod1 pod4 node1/eth0 out UDP, contains: UDP 8285 192.168.56.11 > 192.168.56.12}
+        inspect: {command: on node2 ss -ulnp, shows: "192.168.56.12:8285"}
       - id: wire
         hop: sw/p1 in UDP
         claims:
@@ -135,9 +157,15 @@ steps:
       - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 0 received}
       - {output: on node1 ping -c 1 -W 1 192.168.56.12, contains: 1 received}
     checks:
-      - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
-      - {output: on node2 iptables -S INPUT, contains: "-p udp -j DROP"}
-      - {output: "on node2 iptables -S INPUT | grep udp | grep ACCEPT", contains: "8285"}
+      - goal: {en: "pod1 can ping pod4.", zh-Hans: "pod1 能 ping 通 pod4。"}
+        when:
+          - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
+      - goal: {en: "node2 still has its DROP rule.", zh-Hans: "node2 上的 DROP 规则还在。"}
+        when:
+          - {output: on node2 iptables -S INPUT, contains: "-p udp -j DROP"}
+      - goal: {en: "A rule on node2 accepts flannel's port.", zh-Hans: "node2 上有规则放行 flannel 的端口。"}
+        when:
+          - {output: "on node2 iptables -S INPUT | grep udp | grep ACCEPT", contains: "8285"}
     hints:
       - id: removed
         prompt: true
@@ -193,30 +221,35 @@ steps:
 
   # RFC 826: the host that has the address replies to the ARP request.
   - id: last-hop
-    kind: predict
-    mark: [is-at]
-    form: choice
+    kind: walk
     world: fresh
     claims:
       - {not: [{output: on node2 ip neigh, contains: 10.244.2.3}]}
-      - {output: trace --list pod1 pod4 node2/cbr0 out ICMP, contains: "98  60"}
       - {output: on node2 ip -o link show veth1, contains: "02:00:00:00:02:a1"}
-    experiment:
-      - trace --list pod1 pod4 pod4/eth0
-      - on pod1 ping -c 1 10.244.2.3 | grep ttl
-    answer:
-      choices:
-        - id: a
-          when: [{output: on node2 ip neigh, contains: "10.244.2.3 dev cbr0 lladdr 02:00:00:00:02:a1"}]
-        - id: b
-          when: [{output: on node2 ip neigh, contains: "10.244.2.3 dev cbr0 lladdr 0a:58:0a:f4:02:03"}]
-        - id: c
-          when: [{output: on node2 ip neigh, contains: "10.244.2.3 dev cbr0 lladdr 0a:58:0a:f4:02:01"}]
-    wrong: [a, c]
+    run: trace pod1 pod4
+    pauses:
+      - id: unwrapped
+        hop: node2/flannel0 in ICMP
+        inspect: {command: on node2 ip route get 10.244.2.3, shows: dev cbr0}
+      - id: asked
+        hop: node2/cbr0 out who-has
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{output: trace --list pod1 pod4 node2/cbr0 in is-at, contains: "02:00:00:00:02:a1"}]
+              - id: b
+                when: [{output: trace --list pod1 pod4 node2/cbr0 in is-at, contains: "0a:58:0a:f4:02:03"}]
+              - id: c
+                when: [{output: trace --list pod1 pod4 node2/cbr0 in is-at, contains: "0a:58:0a:f4:02:01"}]
+      - id: arrived
+        hop: pod4/eth0 in ICMP
+        claims:
+          - {output: trace --list pod1 pod4 pod4/eth0 in ICMP, contains: "98  60"}
     proves:
       - {output: on pod4 ip link show eth0, contains: "0a:58:0a:f4:02:03"}
       - {not: [{output: on node2 ip addr show veth1, contains: "inet "}]}
-      - {output: on node2 bridge fdb show br cbr0, contains: "0a:58:0a:f4:02:03 dev veth1"}
 
   # A nonpersistent TUN device and its routes disappear when its process exits: https://docs.kernel.org/networking/tuntap.html.
   - id: lost-route
@@ -232,8 +265,11 @@ steps:
       - not: [{output: on node1 ip route, contains: 10.244.0.0/16}]
       - not: [{output: on node1 ip link, contains: flannel0}]
     checks:
-      - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
+      - goal: {en: "pod1 can ping pod4.", zh-Hans: "pod1 能 ping 通 pod4。"}
+        when:
+          - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
     hints:
+      - {id: template, free: true}
       - id: no-device
         prompt: true
         when: [{typed: "*ip route *flannel0*"}, {failed: true}]
@@ -316,8 +352,11 @@ steps:
       - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 0 received}
       - not: [{output: on node1 ip link, contains: flannel}]
     checks:
-      - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
+      - goal: {en: "pod1 can ping pod4.", zh-Hans: "pod1 能 ping 通 pod4。"}
+        when:
+          - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
     hints:
+      - {id: template, free: true}
       - id: no-next-hop
         prompt: true
         when:
@@ -368,25 +407,28 @@ steps:
     world: netlab-vxlan
     run: trace pod1 pod4
     pauses:
+      - id: router
+        hop: node1/cbr0 in ICMP
+        # No check can read a frame's MAC addresses. The claims of the next pause pin the entries that decide them.
+        predict: {form: choice, answer: {known: c}}
       - id: inner
         hop: node1/flannel.1 out ICMP
         claims:
           - {output: on node1 ip route, contains: 10.244.2.0/24 via 10.244.2.0 dev flannel.1 onlink}
           - {output: on node1 ip neigh, contains: "10.244.2.0 dev flannel.1 lladdr 0e:f1:a0:00:00:02 PERMANENT"}
+          - {output: on node2 ip link show flannel.1, contains: "0e:f1:a0:00:00:02"}
+        inspect: {command: on node1 bridge fdb show dev flannel.1, shows: dst 192.168.56.12}
       - id: outer
         hop: node1/eth0 out UDP
         claims:
           - {output: on node1 bridge fdb show dev flannel.1, contains: "0e:f1:a0:00:00:02 dst 192.168.56.12"}
           - {output: trace --list pod1 pod4 node1/eth0 out UDP, contains: "148  63"}
+        inspect: {command: on node2 ip -d link show flannel.1, shows: dstport 8472}
       - id: out
         hop: node2/flannel.1 in ICMP
         claims:
           - {output: on node2 ip -d link show flannel.1, contains: vxlan id 1 }
-          - {output: on node2 ip -d link show flannel.1, contains: dstport 8472}
           - {output: on node2 ip addr show flannel.1, contains: 10.244.2.0/32}
-      - id: there
-        hop: pod4/eth0 in ICMP
-        claims:
           - {output: trace --list pod1 pod4 pod4/eth0 in ICMP, contains: "98  62"}
 
   # flanneld rewrites its entries when it starts: handleSubnetEvents in pkg/backend/vxlan/vxlan_network.go.
@@ -400,8 +442,11 @@ steps:
       - {output: on node1 ping -c 1 -W 1 192.168.56.12, contains: 1 received}
       - {output: on node1 ip route get 10.244.2.3, contains: dev flannel.1}
     checks:
-      - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
+      - goal: {en: "pod1 can ping pod4.", zh-Hans: "pod1 能 ping 通 pod4。"}
+        when:
+          - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
     hints:
+      - {id: template, free: true}
       - id: nothing-left
         prompt: true
         when: [{not: [{output: on node1 bridge fdb show dev flannel.1, contains: dst}]}]
@@ -463,9 +508,13 @@ steps:
       - {output: on pod1 ping -c 1 -W 1 192.168.56.1, contains: 0 received}
       - not: [{output: on sw ip route, contains: "10.244."}]
     checks:
-      - {output: on pod1 ping -c 1 -W 1 192.168.56.1, contains: 1 received}
-      - {output: trace --list pod1 192.168.56.1 node1/eth0 out ICMP, contains: "192.168.56.11 > 192.168.56.1"}
-      - {output: trace --list pod1 pod4 pod4/eth0 in ICMP, contains: "10.244.1.2 > 10.244.2.3"}
+      - goal: {en: "pod1 reaches the router, using node1's address.", zh-Hans: "pod1 能以 node1 的地址访问路由器。"}
+        when:
+          - {output: on pod1 ping -c 1 -W 1 192.168.56.1, contains: 1 received}
+          - {output: trace --list pod1 192.168.56.1 node1/eth0 out ICMP, contains: "192.168.56.11 > 192.168.56.1"}
+      - goal: {en: "pod4 still sees pod1's own IP.", zh-Hans: "pod4 看到的仍是 pod1 的 IP。"}
+        when:
+          - {output: trace --list pod1 pod4 pod4/eth0 in ICMP, contains: "10.244.1.2 > 10.244.2.3"}
     hints:
       - id: too-much
         prompt: true
@@ -515,9 +564,14 @@ steps:
       - {output: on pod1 ping -c 1 10.244.2.3, contains: 1 received}
       - {output: on pod1 ping -c 1 -W 1 -M do -s 1422 10.244.2.3, contains: 0 received}
     checks:
-      - {output: on pod1 ping -c 1 -W 1 -M do -s 1422 10.244.2.3, contains: 1 received}
-      - not: [{output: on node2 ip link show eth0, contains: mtu 1400}]
+      - goal: {en: "The 1450-byte ping from pod1 to pod4 works.", zh-Hans: "pod1 发往 pod4 的 1450 字节 ping 包能通。"}
+        when:
+          - {output: on pod1 ping -c 1 -W 1 -M do -s 1422 10.244.2.3, contains: 1 received}
+      - goal: {en: "The misconfigured interface is fixed.", zh-Hans: "配置有误的网卡已修复。"}
+        when:
+          - not: [{output: on node2 ip link show eth0, contains: mtu 1400}]
     hints:
+      - {id: template, free: true}
       - id: pod-gives-up
         prompt: true
         when: [{output: on pod1 ping -c 1 -W 1 -M do -s 1422 10.244.2.3, contains: message too long}]

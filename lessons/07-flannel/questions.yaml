@@ -86,7 +86,7 @@ questions:
     form: choices
     ask:
       en: "The API server is down. What still works?"
-      zh-Hans: "API Server 宕机了，下面哪些操作不受影响？"
+      zh-Hans: "API 服务器宕机了，下面哪些操作不受影响？"
     run: stop kube-apiserver
     choices:
       - text: {en: "A ping from a pod on node-1 to a pod on node-2", zh-Hans: node-1 上的 Pod ping node-2 上的 Pod}
@@ -101,7 +101,7 @@ questions:
         when: [{output: kubectl create deployment web --image=nginx, contains: created}]
     explain:
       en: "The data plane keeps working, because the nodes already have their routes. You can't read or change Kubernetes objects until the API server is back."
-      zh-Hans: "节点上的路由都还在，所以数据平面照常工作。但在 API Server 恢复之前，无法读取或修改 Kubernetes 对象。"
+      zh-Hans: "节点上的路由都还在，所以数据平面照常工作。但在 API 服务器恢复之前，无法读取或修改 Kubernetes 对象。"
 
   - id: which-route
     step: route

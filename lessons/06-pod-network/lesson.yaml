@@ -3,7 +3,7 @@
 # https://kubernetes.io/docs/concepts/workloads/pods/ and "bridge plugin" is https://www.cni.dev/plugins/current/main/bridge/.
 format: 1
 id: pod-network
-version: 2
+version: 3
 title: {en: Pod networking, zh-Hans: Pod 网络}
 minutes: 25
 scene: packet
@@ -52,8 +52,12 @@ steps:
       - {output: on node1 ip -o link, contains: "6: vethdf16babf@if2"}
       - {output: on pod2 ip -o link, contains: eth0@if6}
     checks:
-      - {output: on node1 ip link show vethdf16babf, contains: state DOWN}
-      - {output: on pod1 ping -c 1 -W 1 10.244.0.1, contains: 1 received}
+      - goal: {en: "pod2's interface on node1 is down.", zh-Hans: "pod2 在 node1 上的网卡已关闭。"}
+        when:
+          - {output: on node1 ip link show vethdf16babf, contains: state DOWN}
+      - goal: {en: "pod1 is still connected.", zh-Hans: "pod1 的网络不受影响。"}
+        when:
+          - {output: on pod1 ping -c 1 -W 1 10.244.0.1, contains: 1 received}
     hints:
       - id: wrong-pod
         prompt: true
@@ -127,9 +131,13 @@ steps:
     claims:
       - {output: on pod1 ping -c 1 -W 1 10.244.0.3, contains: 0 received}
     checks:
-      - {output: on pod1 ping -c 1 -W 1 10.244.0.3, contains: 1 received}
-      - {output: on pod2 ip link show eth0, contains: "0a:58:0a:f4:00:03"}
-      - not: [{output: on pod1 ip neigh show 10.244.0.3, contains: PERMANENT}]
+      - goal: {en: "pod1 can ping pod2 at its real MAC address.", zh-Hans: "pod1 能用 pod2 原有的 MAC 地址 ping 通 pod2。"}
+        when:
+          - {output: on pod1 ping -c 1 -W 1 10.244.0.3, contains: 1 received}
+          - {output: on pod2 ip link show eth0, contains: "0a:58:0a:f4:00:03"}
+      - goal: {en: "pod1 has no permanent entry for pod2.", zh-Hans: "pod1 里没有 pod2 的静态表项。"}
+        when:
+          - not: [{output: on pod1 ip neigh show 10.244.0.3, contains: PERMANENT}]
     hints:
       - id: flush
         prompt: true
@@ -159,39 +167,57 @@ steps:
         claims:
           - {lines: trace --list --no-headers pod1 pod2 node1/veth* out who-has, equals: 2}
           - {lines: trace --list --no-headers pod1 pod2 node1/cni0 in who-has, equals: 1}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{lines: trace --list --no-headers pod1 pod2 */pod2/eth0 out is-at, equals: 1}]
+              - id: b
+                when: [{lines: trace --list --no-headers pod1 pod2 node1/cni0 out is-at, equals: 1}]
+              - id: c
+                when: [{lines: trace --list --no-headers pod1 pod2 out is-at, equals: 0}]
       - id: answered
-        hop: "*/pod2/eth0 out is-at"
-      - id: passed
-        hop: node1/veth* out request
-        claims:
-          - {output: trace --list pod1 pod2 node1/veth* out request, contains: "98  64"}
+        hop: "*/pod1/eth0 in is-at"
+        inspect: {command: on pod1 ip neigh, shows: "lladdr 0a:58:0a:f4:00:03"}
+      - id: sent
+        hop: "*/pod1/eth0 out request"
+        # No check can read a frame's MAC addresses; the next pause shows them.
+        predict: {form: choice, answer: {known: c}}
       - id: arrived
         hop: "*/pod2/eth0 in request"
         claims:
           - {output: trace --list pod1 pod2 */pod2/eth0 in request, contains: "98  64"}
+          - {output: trace --list pod1 pod2 */pod2/eth0 in request, contains: "10.244.0.2 > 10.244.0.3"}
+          - {lines: trace --list --no-headers pod1 pod2 node1/cni0 ICMP, equals: 0}
 
   # Linux net/bridge/br_fdb.c, br_fdb_update. The default aging time is 300 seconds (BR_DEFAULT_AGEING_TIME).
   - id: learned
-    kind: predict
-    mark: ["00:03 dev"]
-    form: choice
+    kind: walk
     world: fresh
     claims:
+      - not: [{output: on node1 bridge fdb show br cni0, contains: "0a:58:0a:f4:00:02"}]
       - not: [{output: on node1 bridge fdb show br cni0, contains: "0a:58:0a:f4:00:03"}]
-    experiment:
-      - on pod1 ping -c 1 10.244.0.3 | grep packets
-      - on node1 bridge fdb show br cni0 | grep 0a:58:0a:f4:00
-    answer:
-      choices:
-        - id: a
-          when: [{output: "on node1 bridge fdb show br cni0 | grep 0a:58:0a:f4:00:03", contains: permanent}]
-        - id: b
-          when: [{output: "on node1 bridge fdb show br cni0 | grep -v permanent", contains: "0a:58:0a:f4:00:03 dev veth"}]
-        - id: c
-          when: [{not: [{output: on node1 bridge fdb show br cni0, contains: "0a:58:0a:f4:00:03"}]}]
-    wrong: [a, c]
-    proves:
-      - {output: on pod2 ip link show eth0, contains: "0a:58:0a:f4:00:03"}
+    run: trace pod1 pod2
+    pauses:
+      - id: flooded
+        hop: "*/pod2/eth0 in who-has"
+        inspect: {command: on node1 bridge fdb | grep 0a:58, shows: "0a:58:0a:f4:00:02 dev veth"}
+      - id: replied
+        hop: "*/pod2/eth0 out is-at"
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{lines: trace --list --no-headers pod1 pod2 node1/cni0 in is-at, equals: 1}]
+              - id: b
+                when:
+                  - {lines: trace --list --no-headers pod1 pod2 node1/veth* out is-at, equals: 1}
+                  - {lines: trace --list --no-headers pod1 pod2 node1/cni0 is-at, equals: 0}
+      - id: switched
+        hop: node1/veth* out is-at
+        inspect: {command: on node1 bridge fdb | grep 0a:58, shows: "0a:58:0a:f4:00:03 dev veth"}
 
   # ip-link(8): "master DEVICE" attaches an interface to a bridge.
   - id: unplugged
@@ -203,8 +229,11 @@ steps:
       - {output: on pod1 ping -c 1 -W 1 10.244.0.3, contains: 0 received}
       - {output: on pod2 ip link show eth0, contains: LOWER_UP}
     checks:
-      - {output: on pod1 ping -c 1 -W 1 10.244.0.3, contains: 1 received}
+      - goal: {en: "pod1 can ping pod2.", zh-Hans: "pod1 能 ping 通 pod2。"}
+        when:
+          - {output: on pod1 ping -c 1 -W 1 10.244.0.3, contains: 1 received}
     hints:
+      - {id: template, free: true}
       - id: already-up
         prompt: true
         when: [{typed: "*link set *up"}]
@@ -238,28 +267,6 @@ steps:
       - {lines: trace --list --no-headers pod1 pod2 ICMP reply, equals: 4}
       - {lines: trace --list --no-headers pod2 pod1 node1/cni0 ICMP, equals: 0}
 
-  # Measured: a known unicast frame goes from port to port, and the cni0 interface receives broadcasts and frames for the node.
-  # tcpdump(1) puts the interface in promiscuous mode unless -p is given, and then captures bridged frames too.
-  - id: seen-on-cni0
-    kind: predict
-    mark: [node1/cni0]
-    form: choice
-    world: fresh
-    experiment:
-      - trace --list pod1 pod2 node1/* in | sed 's/ echo//'
-    answer:
-      choices:
-        - id: a
-          when: [{lines: trace --list --no-headers pod1 pod2 node1/cni0 ICMP, equals: 2}]
-        - id: b
-          when: [{lines: trace --list --no-headers pod1 pod2 node1/cni0 ICMP, equals: 1}]
-        - id: c
-          when: [{lines: trace --list --no-headers pod1 pod2 node1/cni0 ICMP, equals: 0}]
-    wrong: [a, b]
-    proves:
-      - {lines: trace --list --no-headers pod1 pod2 node1/cni0, equals: 1}
-      - {lines: trace --list --no-headers pod1 pod2 node1/veth* ICMP, equals: 4}
-
   # bridge plugin, isGateway: the bridge gets an IP address, which the pods use as their gateway.
   - id: addresses
     kind: task
@@ -273,8 +280,12 @@ steps:
       - {output: on pod1 ping -c 1 -W 1 192.168.56.11, contains: 0 received}
       - {lines: "on node1 ip -4 -o addr | grep veth", equals: 0}
     checks:
-      - {output: on node1 ip addr show cni0, contains: 10.244.0.1/24}
-      - {output: on pod1 ping -c 1 -W 1 192.168.56.11, contains: 1 received}
+      - goal: {en: "The gateway address is back on node1.", zh-Hans: "node1 上的网关地址已恢复。"}
+        when:
+          - {output: on node1 ip addr show cni0, contains: 10.244.0.1/24}
+      - goal: {en: "pod1 can reach 192.168.56.11.", zh-Hans: "pod1 能访问 192.168.56.11。"}
+        when:
+          - {output: on pod1 ping -c 1 -W 1 192.168.56.11, contains: 1 received}
     hints:
       - id: wrong-interface
         prompt: true
@@ -307,81 +318,95 @@ steps:
     kind: task
     points: 2
     world: {nodes: [node1], age: 30, objects: [duo.yaml]}
-    claims:
-      - {output: kubectl exec duo -c helper -- wget -qO- localhost, contains: Welcome to nginx}
     checks:
-      - {output: kubectl exec duo -c helper -- cat /tmp/page, contains: Welcome to nginx}
+      - goal: {en: "nginx has served its home page to helper.", zh-Hans: "helper 已取得 nginx 的首页。"}
+        # Only helper has wget.
+        when: [{lines: "kubectl logs duo -c web | grep ' 200 ' | grep Wget", atLeast: 1}]
     hints:
+      - {id: template, free: true}
       - id: container-name
         prompt: true
-        when: [{any: [{typed: "*wget*//web*"}, {typed: "*wget*page web*"}]}]
+        when: [{any: [{typed: "*wget*//web*"}, {typed: "*wget* web*"}]}]
       - id: on-the-node
         prompt: true
         when: [{typed: "on node1 *localhost*"}]
       - id: wrong-container
         prompt: true
-        when: [{typed: "kubectl exec*/tmp/page*"}, {not: [{typed: "*helper*"}]}]
+        when: [{typed: "kubectl exec*localhost*"}, {not: [{typed: "*helper*"}]}]
       - id: loopback
-    solution: kubectl exec duo -c helper -- wget -O /tmp/page http://localhost
+    solution: kubectl exec duo -c helper -- wget -qO- http://localhost | grep title
     others:
       - ["kubectl exec duo -c helper -- sh -c 'wget -qO- 127.0.0.1:80 > /tmp/page'"]
+      - [kubectl exec duo -c helper -- wget -O /tmp/page http://localhost]
     attempts:
-      - {lines: "kubectl exec duo -c helper -- wget -O /tmp/page http://web", draws: container-name}
-      - {lines: "on node1 curl -o /tmp/page http://localhost", draws: on-the-node}
-      - {lines: "kubectl exec duo -- curl -so /tmp/page http://localhost", draws: wrong-container}
+      - {lines: "kubectl exec duo -c helper -- wget -qO- http://web", draws: container-name}
+      - {lines: "on node1 curl http://localhost", draws: on-the-node}
+      - {lines: "kubectl exec duo -- curl -so /dev/null http://localhost", draws: wrong-container}
 
   # The runtime creates the sandbox before any container (CRI, RunPodSandbox). With containerd on Linux, a pause container holds
   # its namespaces: https://github.com/kubernetes/kubernetes/tree/master/build/pause.
   - id: pause
-    kind: predict
-    mark: [eth0@]
-    form: choice
+    kind: walk
     before: on clock ip -o link show eth0 > veth-before
     world: {nodes: [node1], age: 5, objects: [pods.yaml, clock.yaml]}
     claims:
       - {object: pod/clock, path: .status.podIP, equals: 10.244.0.4}
       - {object: pod/clock, path: ".status.containerStatuses[0].restartCount", equals: 0}
-      - {output: cat veth-before, contains: eth0@if}
-    experiment:
-      - sleep 60
-      - kubectl get pod clock
-      - on clock ip -br addr show eth0
-    answer:
-      choices:
-        - id: a
-          when: [{object: pod/clock, path: .status.podIP, equals: 10.244.0.5}]
-        - id: b
-          when:
-            - {object: pod/clock, path: .status.podIP, equals: 10.244.0.4}
-            - {output: 'test "$(cat veth-before)" = "$(on clock ip -o link show eth0)" && echo same', equals: same}
-        - id: c
-          when:
-            - {object: pod/clock, path: .status.podIP, equals: 10.244.0.4}
-            - not: [{output: 'test "$(cat veth-before)" = "$(on clock ip -o link show eth0)" && echo same', equals: same}]
-    wrong: [a, c]
+      - {output: cat veth-before, contains: eth0@if5}
+    mark: [eth0@]
+    run: sleep 60
+    pauses:
+      - id: exited
+        event: {change: exited, name: clock}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{object: pod/clock, path: .status.podIP, equals: 10.244.0.5}]
+              - id: b
+                when:
+                  - {object: pod/clock, path: .status.podIP, equals: 10.244.0.4}
+                  - {output: 'test "$(cat veth-before)" = "$(on clock ip -o link show eth0)" && echo same', equals: same}
+              - id: c
+                when:
+                  - {object: pod/clock, path: .status.podIP, equals: 10.244.0.4}
+                  - not: [{output: 'test "$(cat veth-before)" = "$(on clock ip -o link show eth0)" && echo same', equals: same}]
+      - id: restarted
+        event: {change: restarted, name: clock}
+        inspect: {command: on clock ip -br addr show eth0, shows: eth0@if}
     proves:
       - {object: pod/clock, path: ".status.containerStatuses[0].restartCount", equals: 1}
 
   # The runtime calls CNI ADD and DEL: https://www.cni.dev/docs/spec/. host-local allocates the next free address after the last one
   # that it reserved: plugins/ipam/host-local/backend/allocator in https://github.com/containernetworking/plugins.
   - id: replaced
-    kind: predict
-    mark: [10.244.0.4]
-    form: choice
+    kind: walk
     world: fresh
     claims:
       - {object: pod/pod2, path: .status.podIP, equals: 10.244.0.3}
-    experiment:
-      - kubectl delete pod pod2
-      - kubectl apply -f pod2.yaml
-      - kubectl get pods -o custom-columns=POD:.metadata.name,IP:.status.podIP
-    answer:
-      choices:
-        - id: a
-          when: [{object: pod/pod2, path: .status.podIP, equals: 10.244.0.3}]
-        - id: b
-          when: [{object: pod/pod2, path: .status.podIP, equals: 10.244.0.4}]
-    wrong: [a]
+    run: [kubectl delete pod pod2, kubectl apply -f pod2.yaml]
+    pauses:
+      - id: created
+        event: {change: created, kind: pod, name: pod2}
+        claims:
+          - {lines: on node1 bridge link, equals: 1}
+        inspect: {command: on node1 bridge link, shows: veth6f850852}
+      - id: bound
+        event: {change: bound, name: pod2}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{output: on pod2 ip addr, contains: 10.244.0.3/24}]
+              - id: b
+                when: [{output: on pod2 ip addr, contains: 10.244.0.4/24}]
+      - id: ready
+        event: {change: ready, kind: pod, name: pod2}
+        claims:
+          - {lines: on node1 bridge link, equals: 2}
+        inspect: {command: on pod2 ip -br addr, shows: 10.244.0.4}
 
   # Deleting the last address of an interface also removes its routes: Linux net/ipv4/fib_frontend.c, fib_inetaddr_event (measured).
   - id: nobody-answers
@@ -396,10 +421,17 @@ steps:
       - {output: on pod1 ping -c 1 10.244.0.3, contains: Host Unreachable}
       - {lines: on pod2 ip route, equals: 0}
     checks:
-      - {output: "on pod1 curl -s http://10.244.0.3/", contains: Welcome to nginx}
-      - {output: on pod2 ping -c 1 -W 1 192.168.56.11, contains: 1 received}
-      - {object: pod/pod2, path: .status.podIP, equals: 10.244.0.3}
+      - goal: {en: "pod1 can fetch pod2's web page.", zh-Hans: "pod1 能打开 pod2 的网页。"}
+        when:
+          - {output: "on pod1 curl -s http://10.244.0.3/", contains: Welcome to nginx}
+      - goal: {en: "pod2 can ping node1.", zh-Hans: "pod2 能 ping 通 node1。"}
+        when:
+          - {output: on pod2 ping -c 1 -W 1 192.168.56.11, contains: 1 received}
+      - goal: {en: "pod2 hasn't been recreated.", zh-Hans: "pod2 没有被重建。"}
+        when:
+          - {object: pod/pod2, path: .status.podIP, equals: 10.244.0.3}
     hints:
+      - {id: template, free: true}
       - id: wrong-owner
         prompt: true
         when: [{output: on node1 ip addr show cni0, contains: 10.244.0.3}]

@@ -110,7 +110,7 @@ questions:
       - text: {en: "It stays Pending.", zh-Hans: 一直是 Pending。}
         right: true
         when: [{object: pod/second, path: .status.phase, equals: Pending}]
-      - text: {en: "The API server rejects it.", zh-Hans: "被 API Server 拒绝。"}
+      - text: {en: "The API server rejects it.", zh-Hans: "被 API 服务器拒绝。"}
         when: [{object: pod/second, exists: false}]
     explain:
       en: "Each pod has its own ports, but host ports belong to the node. The scheduler can't find a node where the port is free, as `kubectl describe pod second` shows."

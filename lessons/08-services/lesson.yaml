@@ -5,7 +5,7 @@
 # https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/.
 format: 1
 id: services
-version: 2
+version: 3
 title: {en: Services, zh-Hans: Service}
 minutes: 25
 scene: objects
@@ -31,9 +31,14 @@ steps:
     points: 2
     before: kubectl create deployment blog --image=nginx:1.27
     checks:
-      - {output: kubectl exec client -- curl -s -m 2 http://blog:8080, contains: Welcome to nginx}
-      - {object: service/blog, path: .spec.selector.app, equals: blog}
+      - goal: {en: "client gets nginx's page from `http://blog:8080`.", zh-Hans: "client 能通过 `http://blog:8080` 打开 nginx 的页面。"}
+        when:
+          - {output: kubectl exec client -- curl -s -m 2 http://blog:8080, contains: Welcome to nginx}
+      - goal: {en: "The Service blog selects blog's pods.", zh-Hans: "Service blog 选中的是 blog 的 Pod。"}
+        when:
+          - {object: service/blog, path: .spec.selector.app, equals: blog}
     hints:
+      - {id: template, free: true}
       - id: other-pods
         prompt: true
         when: [{object: service/blog}, {not: [{object: service/blog, path: .spec.selector.app, equals: blog}]}]
@@ -76,19 +81,36 @@ steps:
   # virtual IPs, "iptables proxy mode": destination NAT. Conntrack reverses it for replies:
   # https://www.netfilter.org/documentation/HOWTO/NAT-HOWTO-6.html
   - id: packet
-    kind: predict
-    form: choice
-    mark: [ACK 10.96.7.7]
-    experiment: "trace --list --no-headers client svc/web 'default/*' TCP | tr -s ' ' | cut -d' ' -f3,4,8-"
-    answer:
-      choices:
-        - id: a
-          when: [{output: "trace --list client svc/web */client/eth0 in TCP", contains: "ACK 10.244.1."}]
-        - id: b
-          when: [{output: "trace --list client svc/web */client/eth0 in TCP", contains: "ACK 10.96.7.7"}]
-        - id: c
-          when: [{output: "trace --list client svc/web */client/eth0 in TCP", contains: "ACK 192.168."}]
-    wrong: [a, c]
+    kind: walk
+    run: trace client svc/web
+    pauses:
+      - id: sent
+        hop: "*/client/eth0 out SYN"
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{output: "trace --list client svc/web node-1/flannel.1 out TCP", contains: "> 10.244.1."}]
+              - id: b
+                when: [{output: "trace --list client svc/web node-2/flannel.1 in TCP", contains: "> 10.96.7.7"}]
+      - id: translated
+        hop: node-1/flannel.1 out SYN
+        inspect: {command: on node-1 conntrack -L -p tcp, shows: SYN_SENT}
+      - id: reply
+        hop: "*/web-*/eth0 out ACK"
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{output: "trace --list client svc/web */client/eth0 in TCP", contains: "ACK 10.244.1."}]
+              - id: b
+                when: [{output: "trace --list client svc/web */client/eth0 in TCP", contains: "ACK 10.96.7.7"}]
+              - id: c
+                when: [{output: "trace --list client svc/web */client/eth0 in TCP", contains: "ACK 192.168."}]
+      - id: restored
+        hop: "*/client/eth0 in ACK"
     proves:
       - {lines: trace --list --no-headers client svc/web node-2/* TCP 10.96.7.7, equals: 0}
 
@@ -100,8 +122,10 @@ steps:
       - {count: pods, selector: app=web, equals: 3}
       - {object: service/web, path: .spec.selector.app, equals: web}
     checks:
-      - {count: pods, selector: app=web, equals: 4}
-      - {lines: "on node-1 iptables-save -t nat | grep 'default/web ->'", equals: 4}
+      - goal: {en: "web has exactly four endpoints.", zh-Hans: "web 正好有 4 个端点。"}
+        when:
+          - {count: pods, selector: app=web, equals: 4}
+          - {lines: "on node-1 iptables-save -t nat | grep 'default/web ->'", equals: 4}
     hints:
       - id: too-many
         prompt: true
@@ -166,8 +190,12 @@ steps:
       - {not: [{output: kubectl exec client -- curl -s -m 2 http://web, contains: Welcome}]}
       - {output: on node-2 curl -s -m 2 http://10.96.7.7, contains: Welcome}
     checks:
-      - {output: kubectl exec client -- curl -s -m 2 http://web, contains: Welcome}
-      - {object: pod/client, path: .spec.nodeName, equals: node-1}
+      - goal: {en: "`http://web` works for client.", zh-Hans: "client 能访问 `http://web`。"}
+        when:
+          - {output: kubectl exec client -- curl -s -m 2 http://web, contains: Welcome}
+      - goal: {en: "client is still on node-1.", zh-Hans: "client 仍在 node-1 上。"}
+        when:
+          - {object: pod/client, path: .spec.nodeName, equals: node-1}
     hints:
       - id: not-a-pod
         prompt: true
@@ -188,35 +216,71 @@ steps:
 
   # https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/#conditions
   - id: ready
-    kind: predict
-    form: number
+    kind: walk
     world: fresh
-    mark: [slow false]
-    experiment:
-      - kubectl apply -f slow.yaml
-      - "kubectl get endpointslices -l kubernetes.io/service-name=web -o jsonpath='{range ..endpoints[*]}{.targetRef.name} {.conditions.ready}{\"\\n\"}{end}'"
-    answer: {count: "on node-1 iptables-save -t nat | grep 'default/web ->'"}
-    wrong: [4, 0]
+    run: kubectl apply -f slow.yaml
+    then: [kubectl exec slow -- touch /usr/share/nginx/html/ready, sleep 5]
+    pauses:
+      - id: failing
+        event: {change: probe-failed, name: slow}
+        claims:
+          - {lines: "on node-1 iptables-save -t nat | grep 'default/web ->'", equals: 3}
+          - {output: kubectl get endpointslices -l kubernetes.io/service-name=web -o yaml, contains: "ready: false"}
+        inspect: {command: kubectl describe service web | grep Endpoints, shows: "10.244.1.3"}
+      - id: ready
+        event: {change: ready, kind: pod, name: slow}
+        predict: {next: [{change: rule-added, name: web}, {change: updated, kind: service}, {change: endpoint-added, name: web}]}
+      - id: listed
+        event: {change: endpoint-added, name: web}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{lines: "on node-1 iptables-save -t nat | grep 'default/web ->'", equals: 4}, {lines: "on node-2 iptables-save -t nat | grep 'default/web ->'", equals: 4}]
+              - id: b
+                when: [{lines: "on node-1 iptables-save -t nat | grep 'default/web ->'", equals: 4}, {lines: "on node-2 iptables-save -t nat | grep 'default/web ->'", equals: 3}]
+      - id: routed
+        event: {change: rule-added, name: web}
+        inspect: {command: on node-2 iptables-save | grep -o 'web -> .*:80', shows: "10.244.0.4:80"}
     proves:
-      - {object: pod/slow, path: .status.phase, equals: Running}
+      - {object: pod/slow, path: .status.podIP, equals: 10.244.0.4}
+      - {object: pod/slow, path: .spec.nodeName, equals: node-1}
 
   # pkg/proxy/iptables: a Service port that "has no endpoints" gets a REJECT rule.
+  # Three failures in a row: failureThreshold, in
+  # https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/.
   - id: nobody
-    kind: predict
-    form: choice
-    experiment:
-      - kubectl scale deployment web --replicas=0
-      - kubectl exec client -- curl -sS -m 3 http://web
-      - on node-1 iptables-save | grep -o 'default/web has.*REJECT'
-    answer:
-      choices:
-        - id: a
-          when: [{output: "kubectl exec client -- curl -sS -m 3 http://web", contains: (28)}]
-        - id: b
-          when: [{output: "kubectl exec client -- curl -sS -m 3 http://web", contains: (7)}]
-        - id: c
-          when: [{output: "kubectl exec client -- curl -sS -m 3 http://web", contains: "503"}]
-    wrong: [a, c]
+    kind: walk
+    before: [kubectl scale deployment web --replicas=0, sleep 2]
+    needs:
+      - {object: pod/slow, path: ".status.containerStatuses[0].ready", equals: true}
+      - {lines: "on node-1 iptables-save -t nat | grep 'default/web ->'", equals: 1}
+    run: [kubectl exec slow -- rm /usr/share/nginx/html/ready, sleep 8]
+    then: kubectl exec client -- curl -sS -m 3 http://web
+    pauses:
+      - id: failing
+        event: {change: probe-failed, name: slow}
+        predict: {next: [{change: restarted, name: slow}, {change: endpoint-removed, name: web}, {change: terminating, name: slow}]}
+      - id: unlisted
+        event: {change: endpoint-removed, name: web}
+        inspect: {command: kubectl get pod slow, shows: Running}
+      - id: rejected
+        event: {change: rule-removed, name: web}
+        claims:
+          - {output: "on node-1 iptables-save | grep 'default/web has'", contains: REJECT}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{output: "kubectl exec client -- curl -sS -m 3 http://web", contains: "503"}]
+              - id: b
+                when: [{output: "kubectl exec client -- curl -sS -m 3 http://web", contains: (28)}]
+              - id: c
+                when: [{output: "kubectl exec client -- curl -sS -m 3 http://web", contains: (7)}]
+    proves:
+      - {object: pod/slow, path: ".status.containerStatuses[0].restartCount", equals: 0}
 
   # https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
   - id: repair
@@ -225,11 +289,16 @@ steps:
     world: fresh
     before: kubectl apply -f api.yaml
     checks:
-      - {output: kubectl exec client -- curl -s -m 2 http://api, contains: Welcome to nginx}
-      - {count: pods, selector: app=api, equals: 2}
-      - {object: deploy/api, path: .spec.template.metadata.labels.tier, equals: back}
-      - {object: service/api, path: ".spec.ports[0].port", equals: 80}
+      - goal: {en: "`http://api` works for client.", zh-Hans: "client 能访问 `http://api`。"}
+        when:
+          - {output: kubectl exec client -- curl -s -m 2 http://api, contains: Welcome to nginx}
+          - {object: service/api, path: ".spec.ports[0].port", equals: 80}
+      - goal: {en: "The Deployment and its pods are unchanged.", zh-Hans: "Deployment 和 Pod 没有改动。"}
+        when:
+          - {count: pods, selector: app=api, equals: 2}
+          - {object: deploy/api, path: .spec.template.metadata.labels.tier, equals: back}
     hints:
+      - {id: template, free: true}
       - id: pods-changed
         prompt: true
         when: [{not: [{count: pods, selector: "app=api,tier=back", equals: 2}]}]
@@ -305,9 +374,14 @@ steps:
     needs:
       - {count: pods, selector: app=web, equals: 3}
     checks:
-      - {object: service/web-pods, path: .spec.clusterIP, equals: None}
-      - {lines: "kubectl exec client -- nslookup web-pods.default.svc.cluster.local | grep 10.244", equals: 3}
+      - goal: {en: "web-pods is a headless Service.", zh-Hans: "web-pods 是 Headless Service。"}
+        when:
+          - {object: service/web-pods, path: .spec.clusterIP, equals: None}
+      - goal: {en: "Its name resolves to the three web pods.", zh-Hans: "域名能解析出 web 的 3 个 Pod。"}
+        when:
+          - {lines: "kubectl exec client -- nslookup web-pods.default.svc.cluster.local | grep 10.244", equals: 3}
     hints:
+      - {id: template, free: true}
       - id: has-an-ip
         prompt: true
         when: [{object: service/web-pods}, {not: [{object: service/web-pods, path: .spec.clusterIP, equals: None}]}]
@@ -348,24 +422,31 @@ steps:
 
   # service, "type: NodePort"; https://kubernetes.io/docs/tutorials/services/source-ip/
   - id: door
-    kind: predict
-    scene: cluster
-    form: choice
+    kind: walk
     needs:
       - {count: pods, selector: app=web, equals: 3}
       - {object: service/web-public, exists: false}
     claims:
       - {lines: "kubectl get pods -l app=web -o wide | grep node-2", equals: 3}
-    experiment:
-      - kubectl apply -f nodeport.yaml
-      - on lan curl -s http://192.168.56.11:30080 | grep title
-    answer:
-      choices:
-        - id: a
-          when: [{not: [{output: "on lan curl -s -m 2 http://192.168.56.11:30080", contains: Welcome}]}]
-        - id: b
-          when: [{output: "on lan curl -s -m 2 http://192.168.56.11:30080", contains: Welcome}]
-    wrong: [a]
+    run: [kubectl apply -f nodeport.yaml, trace lan 192.168.56.11:30080]
+    pauses:
+      - id: arrived
+        hop: lan/port1 out SYN
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [{not: [{output: "on lan curl -s -m 2 http://192.168.56.11:30080", contains: Welcome}]}]
+              - id: b
+                when: [{output: "on lan curl -s -m 2 http://192.168.56.11:30080", contains: Welcome}]
+      - id: delivered
+        hop: "*/web-*/eth0 in SYN"
+        claims:
+          - {output: "trace --list lan 192.168.56.11:30080 */web-*/eth0 in SYN", contains: "SYN 10.244.0.0 >"}
+        inspect: {command: on node-1 ip -br addr, shows: 10.244.0.0/32}
+      - id: returned
+        hop: lan/port1 in ACK
     proves:
       - not: [{output: "kubectl patch service web-public -p '{\"spec\":{\"externalTrafficPolicy\":\"Local\"}}' && on lan curl -s -m 2 http://192.168.56.11:30080", contains: Welcome}]
 
@@ -375,11 +456,15 @@ steps:
     points: 6
     world: fresh
     checks:
-      - {output: "on lan curl -s -m 2 http://192.168.56.11:30090", contains: Welcome to nginx}
-      - {output: "on lan curl -s -m 2 http://192.168.56.12:30090", contains: Welcome to nginx}
-      - {output: kubectl get services -n shop, contains: ":30090"}
-      - {output: "kubectl get service cart -n shop -o jsonpath={.spec.type}", equals: ClusterIP}
-      - {output: kubectl exec client -- curl -s -m 2 http://cart.shop, contains: Welcome to nginx}
+      - goal: {en: "The cart pods respond on port 30090 of every node.", zh-Hans: "通过每个节点的 30090 端口都能访问 cart 的 Pod。"}
+        when:
+          - {output: "on lan curl -s -m 2 http://192.168.56.11:30090", contains: Welcome to nginx}
+          - {output: "on lan curl -s -m 2 http://192.168.56.12:30090", contains: Welcome to nginx}
+          - {output: kubectl get services -n shop, contains: ":30090"}
+      - goal: {en: "The Service cart works as before.", zh-Hans: "Service cart 保持原样，可以正常访问。"}
+        when:
+          - {output: "kubectl get service cart -n shop -o jsonpath={.spec.type}", equals: ClusterIP}
+          - {output: kubectl exec client -- curl -s -m 2 http://cart.shop, contains: Welcome to nginx}
     hints:
       - id: cart-changed
         prompt: true

@@ -203,7 +203,7 @@ questions:
     wrong: [0, 2]
     explain:
       en: "With `Cluster`, the default, every node forwards to any ready pod, and SNAT hides the client's IP. With `Local`, a node forwards only to its own pods, and the client's IP is preserved."
-      zh-Hans: "默认的 `Cluster` 策略下，每个节点都能转发给任意就绪的 Pod，但 SNAT 会隐藏客户端 IP。`Local` 策略下，节点只转发给本机的 Pod，并保留客户端 IP。"
+      zh-Hans: "默认的 `Cluster` 策略下，每个节点都能转发给任意就绪的 Pod，但 SNAT 会隐藏客户端 IP。`Local` 策略下，节点只转发给本节点的 Pod，并保留客户端 IP。"
 
   - id: way-through-a-service
     step: packet

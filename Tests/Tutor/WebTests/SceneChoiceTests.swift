@@ -20,7 +20,7 @@ import Web
   @Test func stepsNameOrSuggestTheirScene() throws {
     let expected: [(String, String, SceneKind)] = [
       ("08-services", "expose", .objects), ("08-services", "packet", .packet),
-      ("08-services", "kube-proxy", .cluster), ("08-services", "door", .cluster),
+      ("08-services", "kube-proxy", .cluster), ("08-services", "address", .cluster),
       ("04-workloads", "rolling-update", .objects), ("02-images-and-containers", "start", .docker),
     ]
     for (folder, id, scene) in expected {

@@ -48,10 +48,10 @@ questions:
     ask: {en: "What is resourceVersion, and what is it used for?", zh-Hans: resourceVersion 是什么？有什么用？}
     answer:
       en: It identifies a version of an object, and it comes from the etcd revision that last modified the object's key. It has two uses. Updates use it for optimistic concurrency, so if the object has changed since I read it, I get a 409 Conflict and retry. Watches use it as a position, so a client can list once and then receive every later change, even across a reconnect.
-      zh-Hans: resourceVersion 标识对象的版本，来自 etcd 中最近一次修改该键时的 revision。用途有两个。一是乐观锁：读取之后对象被别人改过，更新就会返回 409 Conflict，需要重新读取再试。二是标记 watch 的位置：客户端 list 一次，之后就能收到所有变更，断线也能续上。
+      zh-Hans: resourceVersion 标识对象的版本，来自 etcd 中最近一次修改该键时的修订版本。用途有两个。一是乐观锁：读取之后对象被别人改过，更新就会返回 409 Conflict，需要重新读取再试。二是标记 watch 的位置：客户端 list 一次，之后就能收到所有变更，断线也能续上。
     points:
       - en: It comes from etcd's global revision.
-        zh-Hans: 来自 etcd 的全局 revision
+        zh-Hans: 来自 etcd 的全局修订版本
         keywords: "revision|etcd"
       - en: A stale update gets 409 Conflict.
         zh-Hans: 版本过期的更新返回 409 Conflict
@@ -141,13 +141,14 @@ questions:
         zh-Hans: 第一列就是 `member remove` 需要的 ID。替换期间，其余两个成员仍构成多数派。
 
   # https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+  # https://etcd.io/docs/v3.5/op-guide/recovery/#restoring-with-revision-bump
   - id: etcd-backup-strategy
     lesson: etcd
     topics: [etcd]
     ask: {en: "How do you back up and restore etcd?", zh-Hans: 如何备份和恢复 etcd？}
     answer:
-      en: I run `etcdctl snapshot save` against one healthy member, on a schedule and before upgrades. Snapshots contain Secrets, so I encrypt them and store them off the cluster. To restore, I stop the API servers, run `etcdutl snapshot restore` into a new data directory on every member, point etcd at it, and restart the control plane. That rolls back the whole cluster, so I rehearse it regularly.
-      zh-Hans: 定时以及每次升级前，对一个健康的成员执行 `etcdctl snapshot save`。快照里有 Secret，要加密后存到集群之外。恢复时先停止 API 服务器，在每个成员上用 `etcdutl snapshot restore` 生成新的数据目录，让 etcd 改用该目录，再重启控制平面。恢复会回滚整个集群，所以要定期演练。
+      en: I run `etcdctl snapshot save` against one healthy member, on a schedule and before upgrades. Snapshots contain Secrets, so I encrypt them and store them off the cluster. To restore, I stop the API servers, run `etcdutl snapshot restore` into a new data directory on every member, point etcd at it, and restart the control plane. I pass `--bump-revision` and `--mark-compacted`, so that revisions don't go backward and controllers rebuild their caches. A restore rolls back the whole cluster, so I rehearse it regularly.
+      zh-Hans: 定时及升级前用 `etcdctl snapshot save` 保存快照，加密后存到集群之外。恢复时先停止 API 服务器，在每个成员上用 `etcdutl snapshot restore` 生成新的数据目录，并加 `--bump-revision` 和 `--mark-compacted`，以免控制器沿用旧缓存。再切换目录，重启控制平面。整个集群都会回滚，要定期演练。
     points:
       - en: Take snapshots regularly and store them securely elsewhere.
         zh-Hans: 定期保存快照，加密后异地存放
@@ -171,4 +172,4 @@ questions:
       run: ["etcdctl snapshot save backup.db 2>/dev/null", etcdutl snapshot status backup.db -w table]
       words:
         en: A snapshot is a single file that holds the whole store as of one revision.
-        zh-Hans: 快照是单个文件，包含某个 revision 时的全部数据。
+        zh-Hans: 快照是单个文件，包含某个修订版本时的全部数据。

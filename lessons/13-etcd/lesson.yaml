@@ -3,7 +3,7 @@
 # https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/.
 format: 1
 id: etcd
-version: 1
+version: 2
 title: {en: etcd, zh-Hans: etcd}
 minutes: 25
 scene: cluster
@@ -26,66 +26,76 @@ steps:
   # https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/: resources are stored
   # unencrypted by default. kube-apiserver --storage-media-type defaults to protobuf.
   - id: secret
-    kind: task
+    kind: question
+    form: word
     points: 2
     before: [stop kube-apiserver]
     needs:
       - {output: etcdctl get /registry/secrets/default/db-login, contains: c3dvcmRmaXNo}
-    checks:
-      - any:
-          - {output: cat secret.json, contains: c3dvcmRmaXNo}
-          - {output: cat secret.json, contains: swordfish}
-    hints:
-      - id: api-down
-        prompt: true
-        when: [{typed: "kubectl *"}, {failed: true}]
-      - id: only-key
-        prompt: true
-        when: [{output: cat secret.json, contains: /registry/secrets}]
-      - id: empty
-        prompt: true
-        when: [{typed: "etcdctl*secret.json"}, {lines: cat secret.json, equals: 0}]
-      - id: key-layout
-    solution: etcdctl get /registry/secrets/default/db-login --print-value-only > secret.json
-    others:
-      - [etcdctl get /registry/secrets/default --prefix > secret.json]
-    attempts:
-      - {lines: kubectl get secret db-login -o json > secret.json, draws: api-down}
-      - {lines: etcdctl get /registry/secrets/default/db-login --keys-only > secret.json, draws: only-key}
-      - {lines: etcdctl get db-login --print-value-only > secret.json, draws: empty}
+    answer: {output: etcdctl get /registry/secrets/default/db-login --print-value-only | jq -r .data.password | base64 -d}
+    wrong: [c3dvcmRmaXNo]
 
   # etcd/learning/api/, "Revisions" and "Key-Value pair". resourceVersion: k8s.io/apiserver,
   # pkg/storage/etcd3/store.go; clients treat it as opaque (API concepts, "Resource versions").
   - id: revision
-    kind: predict
-    form: number
+    kind: walk
     world: fresh
-    needs:
-      - {lines: etcdctl get /demo --prefix, equals: 0}
-    experiment:
-      - etcdctl put /demo/color red; etcdctl put /demo/size XL; etcdctl put /demo/color green
-      - etcdctl get /demo/color -w json | jq -c '.kvs[0] | del(.key, .value)'
+    run: kubectl create configmap color
+    then:
+      - kubectl create configmap size
+      - kubectl label configmap color shade=green
+      - etcdctl get /registry/configmaps/default/color -w json | jq -c '.kvs[0] | del(.key, .value)'
     mark: [mod_revision]
-    answer: {output: "etcdctl get /demo/color -w json | jq '.kvs[0] | .mod_revision - .create_revision'"}
-    wrong: [1]
+    pauses:
+      - id: first
+        event: {change: created, kind: configmap, name: color}
+        inspect: {command: "etcdctl get /registry/configmaps/default/color -w json", shows: create_revision}
+      - id: second
+        event: {change: created, kind: configmap, name: size}
+        predict:
+          form: number
+          answer: {output: "etcdctl get /registry/configmaps/default/color -w json | jq '.kvs[0] | .mod_revision - .create_revision'"}
     proves:
-      - {output: "etcdctl get /demo/color -w json | jq '.kvs[0] | .mod_revision - .create_revision'", equals: "2"}
+      - {output: "etcdctl get /registry/configmaps/default/color -w json | jq '.kvs[0] | .mod_revision - .create_revision'", equals: "2"}
       - output: >-
-          test $(kubectl get cm settings -o jsonpath={.metadata.resourceVersion}) =
-          $(etcdctl get /registry/configmaps/default/settings -w json | jq .kvs[0].mod_revision) && echo same
+          test $(kubectl get cm color -o jsonpath={.metadata.resourceVersion}) =
+          $(etcdctl get /registry/configmaps/default/color -w json | jq .kvs[0].mod_revision) && echo same
         equals: same
 
   # etcd/learning/api_guarantees/, "Watch APIs": ordered, reliable and resumable.
   - id: watch
-    kind: predict
-    form: number
-    needs:
-      - {output: "etcdctl get /demo/color -w json | jq .kvs[0].version", equals: "2"}
-      - {lines: etcdctl get /demo/color --rev 1, equals: 0}
-    experiment: timeout 1 etcdctl watch /demo/color --rev 1
-    mark: [PUT]
-    answer: {count: timeout 1 etcdctl watch /demo/color --rev 1 | grep PUT}
-    wrong: [0, 1]
+    kind: walk
+    scene: objects
+    world:
+      nodes: 1
+      age: 13
+      lines:
+        - kubectl create deployment web --image=nginx:1.27
+        - kubectl rollout status deployment web
+    before:
+      - REV=$(etcdctl get /registry/pods/default/ --prefix -w json | jq '.header.revision + 1')
+    run: etcdctl del /registry/pods/default/ --prefix
+    pauses:
+      - id: deleted
+        event: {change: deleted, kind: pod, name: web-*}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{count: pods, equals: 0}]}
+              - {id: b, when: [{count: pods, equals: 1}]}
+      - id: replaced
+        event: {change: created, kind: pod, name: web-*}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{lines: &replay "timeout 1 etcdctl watch /registry/pods/default/ --prefix --rev $REV | grep -E '^(PUT|DELETE)'", atLeast: 3}]}
+              - {id: b, when: [{lines: *replay, equals: 1}]}
+              - {id: c, when: [{lines: *replay, equals: 0}]}
+      - id: ready
+        event: {change: available, kind: deployment, name: web}
+        inspect: {command: *replay, shows: DELETE}
 
   # etcd/dev-guide/interacting_v3/, "Read past version of keys".
   - id: history
@@ -95,7 +105,9 @@ steps:
       - kubectl create configmap release --from-literal=tag=v41-7f3a
       - kubectl patch configmap release -p '{"data":{"tag":"latest"}}'
     checks:
-      - {object: configmap/release, path: .data.tag, equals: v41-7f3a}
+      - goal: {en: "The ConfigMap `release` has its previous tag again.", zh-Hans: "ConfigMap `release` 已恢复为原来的 tag。"}
+        when:
+          - {object: configmap/release, path: .data.tag, equals: v41-7f3a}
     hints:
       - id: deleted
         prompt: true
@@ -106,6 +118,7 @@ steps:
       - id: too-early
         prompt: true
         when: [{any: [{typed: "etcdctl get*--rev 1"}, {typed: "etcdctl get*--rev=1"}]}]
+      - {id: commands, free: true}
       - id: replay
     solution:
       - timeout 1 etcdctl watch /registry/configmaps/default/release --rev 1 | grep -o '"tag":"[^"]*"'
@@ -124,11 +137,10 @@ steps:
   - id: compaction
     kind: predict
     form: choice
-    needs:
-      - {output: "etcdctl get /demo/color -w json | jq .kvs[0].version", equals: "2"}
-      - {lines: etcdctl get /demo/color --rev 1, equals: 0}
     before:
-      - OLD=$(etcdctl get /demo/color -w json | jq .kvs[0].create_revision)
+      - etcdctl put /demo/color red
+      - OLD=$(etcdctl get /demo/color -w json | jq .kvs[0].mod_revision)
+      - etcdctl put /demo/color green
       - NEW=$(etcdctl get /demo/color -w json | jq .kvs[0].mod_revision)
     experiment:
       - etcdctl compact $NEW
@@ -169,8 +181,10 @@ steps:
     kind: task
     points: 2
     checks:
-      - output: for id in $(etcdctl lease list | tail -n +2); do etcdctl lease timetolive $id --keys; done | grep -F 'TTL(60s)'
-        contains: /demo/worker
+      - goal: {en: "`/demo/worker` is attached to a 60-second lease.", zh-Hans: "`/demo/worker` 已绑定 60 秒的租约。"}
+        when:
+          - output: for id in $(etcdctl lease list | tail -n +2); do etcdctl lease timetolive $id --keys; done | grep -F 'TTL(60s)'
+            contains: /demo/worker
     hints:
       - id: wrong-ttl
         prompt: true
@@ -203,98 +217,87 @@ steps:
       - export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
       - kubectl create deployment web --image=nginx:1.27
       - kubectl create service clusterip web --tcp=80 --clusterip=10.96.0.80
+      - etcdctl move-leader $(etcdctl member list | grep cp-3 | cut -d, -f1)
     mark: ["true"]
     claims:
       - {lines: etcdctl member list, equals: 3}
-      - {output: "etcdctl endpoint status | grep 56.11 | cut -d, -f5", contains: "true"}
-
-  # etcdctl/README.md, MOVE-LEADER.
-  - id: move-leader
-    kind: task
-    points: 2
-    needs:
-      - {lines: etcdctl endpoint health | grep 'is healthy', equals: 3}
-      - {output: "etcdctl endpoint status | grep 56.11 | cut -d, -f5", contains: "true"}
-    checks:
-      - {output: "etcdctl endpoint status --cluster | grep 56.13 | cut -d, -f5", contains: "true"}
-      - {lines: etcdctl endpoint health --cluster | grep 'is healthy', equals: 3}
-    hints:
-      - id: member-down
-        prompt: true
-        when: [{output: etcdctl endpoint health --cluster, contains: unhealthy}]
-      - id: wrong-member
-        prompt: true
-        when: [{output: "etcdctl endpoint status --cluster | grep 56.12 | cut -d, -f5", contains: "true"}]
-      - id: not-leader
-        prompt: true
-        when: [{typed: "etcdctl*--endpoints*"}, {typed: "*move-leader*"}, {failed: true}]
-      - id: by-id
-        prompt: true
-        when: [{typed: "etcdctl*move-leader*"}, {failed: true}]
-      - id: find-id
-    solution: etcdctl move-leader $(etcdctl member list | grep cp-3 | cut -d, -f1)
-    others:
-      - [etcdctl member list, etcdctl move-leader 16946dc3570ef393]
-      - - ssh cp-1
-        - etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key move-leader 16946dc3570ef393
-    attempts:
-      - {lines: etcdctl move-leader cp-3, draws: by-id}
-      - {lines: "etcdctl --endpoints 192.168.56.13:2379 move-leader 16946dc3570ef393", draws: not-leader}
-      - {lines: etcdctl move-leader 2c14ec94752d5694, draws: wrong-member}
-      - {lines: stop etcd@cp-1, draws: member-down}
+      - {output: "etcdctl endpoint status | grep 56.13 | cut -d, -f5", contains: "true"}
 
   # etcd/op-guide/failures/, "Leader failure"; etcd/tuning/: the election timeout is 1000 ms.
+  # etcdctl/README.md, MOVE-LEADER.
   - id: election
-    kind: predict
-    form: choice
+    kind: walk
     needs:
       - {lines: etcdctl endpoint health | grep 'is healthy', equals: 3}
       - {output: "etcdctl endpoint status | grep 56.13 | cut -d, -f5", contains: "true"}
       - {object: configmap/first, exists: false}
-    experiment:
-      - stop etcd@cp-3
-      - kubectl create configmap first
-      - kubectl logs -n kube-system etcd-cp-1 --tail=5 | jq -r .msg
-    mark: [became leader]
-    answer:
-      choices:
-        - {id: a, when: [{object: configmap/first, exists: false}]}
-        - {id: b, when: [{object: configmap/first}]}
-    wrong: [a]
+    run: stop etcd@cp-3
+    then: kubectl create configmap first
+    pauses:
+      - id: lost
+        event: {change: leader-lost, by: etcd}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: etcdctl put probe 1, contains: deadline exceeded}]}
+              - {id: b, when: [{lines: &leaders "etcdctl endpoint status 2>/dev/null | grep ', true, '", equals: 2}]}
+              - {id: c, when: [{lines: *leaders, equals: 1}]}
+      - id: elected
+        event: {change: leader, by: etcd}
+        inspect: {command: kubectl logs -n kube-system etcd-cp-1 --tail=5 | jq -r .msg, shows: became candidate}
+      - id: written
+        event: {change: created, kind: configmap, name: first}
 
   # etcd/op-guide/failures/, "Majority failure"; operating, "Prerequisites": pods that are already
   # scheduled may keep running, and no new ones can be scheduled.
   - id: quorum
-    kind: predict
-    form: choice
+    kind: walk
     needs:
       - {lines: etcdctl endpoint health 2>/dev/null | grep 'is healthy', equals: 2}
-      - {output: on node-1 curl -sI 10.96.0.80, contains: 200 OK}
-    experiment:
-      - stop etcd@cp-2
+      - &serving {output: on node-1 curl -sI 10.96.0.80, contains: 200 OK}
+      - {object: configmap/second, exists: false}
+    run: stop etcd@cp-2
+    then:
       - kubectl create configmap second
       - on node-1 curl -sI 10.96.0.80 | head -1
-    answer:
-      choices:
-        - {id: a, when: [{output: etcdctl put probe 1, equals: OK}]}
-        - id: b
-          when:
-            - {output: etcdctl put probe 1, contains: deadline exceeded}
-            - {output: on node-1 curl -sI 10.96.0.80, contains: 200 OK}
-        - {id: c, when: [{not: [{output: on node-1 curl -sI 10.96.0.80, contains: 200 OK}]}]}
-    wrong: [a, c]
+      - start etcd@cp-2
+      - kubectl create configmap third
+    pauses:
+      - id: lost
+        event: {change: leader-lost, by: etcd}
+        claims:
+          - {output: etcdctl put probe 1, contains: deadline exceeded}
+          - *serving
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{object: configmap/second}]}
+              - {id: b, when: [{object: configmap/second, exists: false}, *serving]}
+              - {id: c, when: [{not: [*serving]}]}
+      - id: back
+        event: {change: leader, by: etcd}
+        inspect: {command: etcdctl endpoint health, shows: is healthy}
+      - id: written
+        event: {change: created, kind: configmap, name: third}
 
   # etcd/op-guide/runtime-configuration/; etcd/faq/, "Should I add a member before removing an
   # unhealthy member?"; operating, "Replacing a failed etcd member".
   - id: recover
     kind: task
+    before: [stop etcd@cp-2]
     needs:
       - {lines: etcdctl member list, equals: 3}
       - {output: etcdctl put probe 1, contains: deadline exceeded}
     checks:
-      - {lines: etcdctl member list, equals: 2}
-      - {lines: "etcdctl member list | grep 'cp-[12]'", equals: 2}
-      - {output: etcdctl put probe 1, equals: OK}
+      - goal: {en: "cp-1 and cp-2 are the only members.", zh-Hans: "成员只有 cp-1 和 cp-2。"}
+        when:
+          - {lines: etcdctl member list, equals: 2}
+          - {lines: "etcdctl member list | grep 'cp-[12]'", equals: 2}
+      - goal: {en: "etcd accepts writes.", zh-Hans: "etcd 可以写入。"}
+        when:
+          - {output: etcdctl put probe 1, equals: OK}
     hints:
       - id: no-quorum
         prompt: true
@@ -306,6 +309,7 @@ steps:
         when:
           - {output: etcdctl put probe 1, equals: OK}
           - {output: etcdctl member list, contains: cp-3}
+      - {id: commands, free: true}
       - id: order
     solution:
       - start etcd@cp-2
@@ -334,7 +338,9 @@ steps:
       - kubectl create secret generic payment -n shop --from-literal=token=tk-48213
       - kubectl create deployment shop -n shop --image=nginx:1.27 --replicas=2
     checks:
-      - {output: "on control-plane sh -c 'etcdutl snapshot status /opt/backup.db > /dev/null && echo valid'", equals: valid}
+      - goal: {en: "`/opt/backup.db` on control-plane is a valid snapshot.", zh-Hans: "control-plane 上的 `/opt/backup.db` 是有效的快照。"}
+        when:
+          - {output: "on control-plane sh -c 'etcdutl snapshot status /opt/backup.db > /dev/null && echo valid'", equals: valid}
     hints:
       - id: certificates
         prompt: true
@@ -359,33 +365,23 @@ steps:
         draws: wrong-place
       - {lines: [ssh control-plane, kubectl get all -n shop -o yaml > /opt/backup.db], draws: not-a-snapshot}
 
-  # etcd/op-guide/recovery/, "Restoring a cluster": a restore creates new data directories.
-  - id: data-directory
-    kind: predict
-    form: choice
-    needs:
-      - {output: "on control-plane sh -c 'etcdutl snapshot status /opt/backup.db > /dev/null && echo valid'", equals: valid}
-    before: [kubectl delete namespace shop, sleep 15]
-    experiment:
-      - on control-plane etcdutl snapshot restore /opt/backup.db --data-dir /tmp/test 2>/dev/null
-      - kubectl get namespace shop
-    answer:
-      choices:
-        - {id: a, when: [{object: namespace/shop}]}
-        - {id: b, when: [{object: namespace/shop, exists: false}]}
-    wrong: [a]
-
   # operating, "Restoring an etcd cluster": stop the API servers, restore every member, restart the
-  # components. etcd/op-guide/recovery/, "Revision Difference": --bump-revision, --mark-compacted.
+  # components. etcd/op-guide/recovery/: a restore creates new data directories; "Revision Difference"
+  # and "Restoring with revision bump" recommend --bump-revision and --mark-compacted for Kubernetes.
   - id: restore
     kind: task
     points: 5
+    before: [kubectl delete namespace shop, sleep 15]
     needs:
       - {object: namespace/shop, exists: false}
-      - {output: on control-plane ls /opt, contains: backup.db}
+      - {output: "on control-plane sh -c 'etcdutl snapshot status /opt/backup.db > /dev/null && echo valid'", equals: valid}
     checks:
-      - {output: "kubectl get secret payment -n shop -o jsonpath={.data.token} | base64 -d", equals: tk-48213}
-      - {object: "shop:deployment/shop"}
+      - goal: {en: "The Secret `payment` is back in `shop`, with its data.", zh-Hans: "`shop` 中的 Secret `payment` 及其数据已找回。"}
+        when:
+          - {output: "kubectl get secret payment -n shop -o jsonpath={.data.token} | base64 -d", equals: tk-48213}
+      - goal: {en: "The Deployment `shop` is back.", zh-Hans: "Deployment `shop` 已找回。"}
+        when:
+          - {object: "shop:deployment/shop"}
     hints:
       - id: recreated
         prompt: true
@@ -402,6 +398,7 @@ steps:
         when: [{not: [{output: on control-plane ls /etc/kubernetes/manifests, contains: etcd.yaml}]}]
       - id: wait
         when: [{lines: "on control-plane grep -x '.* path: /var/lib/etcd' /etc/kubernetes/manifests/etcd.yaml", equals: 0}]
+      - {id: commands, free: true}
       - id: two-parts
     solution:
       - on control-plane etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-new

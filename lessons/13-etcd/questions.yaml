@@ -41,11 +41,11 @@ questions:
     run: etcdctl put /a 1; for i in $(seq <others>); do etcdctl put /b$i 1; done; etcdctl put /a 2
     answer: {output: "etcdctl get /a -w json | jq '.kvs[0] | .mod_revision - .create_revision'"}
     wrong:
-      - {answer: 1, because: {en: Writes to other keys take revisions too., zh-Hans: 写入其他键也会占用 revision。}}
+      - {answer: 1, because: {en: Writes to other keys take revisions too., zh-Hans: 写入其他键也会占用修订版本。}}
       - {answer: <others>, because: {en: The update itself takes one more., zh-Hans: 最后那次更新还要再占用一个。}}
     explain:
       en: The revision is one counter for the whole store, and every write increments it.
-      zh-Hans: revision 是整个存储共用的计数器，每次写入都加 1。
+      zh-Hans: 修订版本是整个存储共用的计数器，每次写入都加 1。
 
   - id: etcd-watch-replay
     step: watch
@@ -68,7 +68,7 @@ questions:
       - {answer: <writes>, because: {en: The deletion is an event too., zh-Hans: 删除也是一个事件。}}
     explain:
       en: A watch replays every change since the given revision, including deletions.
-      zh-Hans: watch 会重放指定 revision 以来的每一次变更，包括删除。
+      zh-Hans: watch 会重放指定修订版本以来的每一次变更，包括删除。
 
   - id: etcd-watch-gone
     step: compaction

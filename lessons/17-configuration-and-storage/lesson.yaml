@@ -2,7 +2,7 @@
 # "configmap" and "secret" are in configuration/; "volumes", "persistent-volumes" and "storage-classes" are in storage/.
 format: 1
 id: configuration-and-storage
-version: 1
+version: 2
 title: {en: Configuration and storage, zh-Hans: 配置与存储}
 minutes: 25
 scene: objects
@@ -11,47 +11,41 @@ world:
   nodes: 1
   age: 10
   files: [shop.yaml]
-  lines: [kubectl apply -f shop.yaml, sleep 10]
 
 steps:
   # configmap, "Motivation" and "ConfigMaps and Pods": the pod and the ConfigMap must be in the same namespace.
   - id: scene
-    kind: text
-    mark: [not found]
-    claims:
-      - {output: kubectl get pods, contains: ContainerCreating}
-      - {output: kubectl get events, contains: configmap "settings" not found}
-
-  - id: configmap
-    kind: task
-    points: 2
+    kind: walk
     needs:
-      - {count: pods, selector: app=shop, equals: 1}
       - {object: configmap/settings, exists: false}
-    checks:
-      - {object: configmap/settings, path: .data.LOG_LEVEL, equals: info}
-    hints:
-      - id: wrong-data
-        prompt: true
-        when: [{object: configmap/settings}]
-      - id: wrong-name
-        prompt: true
-        when: [{count: configmaps, atLeast: 2}]
-      - id: general
-    solution: kubectl create configmap settings --from-literal=LOG_LEVEL=info
-    others:
-      - ["echo LOG_LEVEL=info > app.env", kubectl create cm settings --from-env-file=app.env]
-    attempts:
-      - {lines: kubectl create configmap settings, draws: wrong-data}
-      - {lines: kubectl create configmap settings --from-literal=log_level=info, draws: wrong-data}
-      - {lines: kubectl create configmap shop --from-literal=LOG_LEVEL=info, draws: wrong-name}
+      - {object: deploy/shop, exists: false}
+    run: kubectl apply -f shop.yaml
+    then:
+      - kubectl create configmap settings --from-literal=LOG_LEVEL=info
+      - sleep 130
+    pauses:
+      - id: bound
+        event: {change: bound, kind: pod, name: shop-*}
+        predict: {next: [{change: started, kind: pod, name: shop-*}, {change: warning, kind: pod, name: shop-*}]}
+      - id: stuck
+        event: {change: warning, kind: pod, name: shop-*}
+        claims:
+          - {output: sleep 5; kubectl get pods, contains: ContainerCreating}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{lines: &creations "kubectl get events | grep SuccessfulCreate", equals: 1}]}
+              - {id: b, when: [{lines: *creations, atLeast: 2}]}
+      - id: started
+        event: {change: ready, kind: pod, name: shop-*}
+        inspect: {command: kubectl exec deploy/shop -- ls /config, shows: LOG_LEVEL}
 
   # volumes, "configMap" and "Using subPath".
   - id: consume
     kind: text
-    before: sleep 130
     mark: ["configMapRef", "mountPath"]
-    claims:
+    needs:
       - &environment-info {output: kubectl exec deploy/shop -- printenv LOG_LEVEL, equals: info}
       - {output: kubectl exec deploy/shop -- cat /config/LOG_LEVEL, equals: info}
       - {output: kubectl exec deploy/shop -- cat /etc/level, equals: info}
@@ -89,9 +83,13 @@ steps:
     points: 2
     needs: [*environment-info, {object: configmap/settings, path: .data.LOG_LEVEL, equals: debug}]
     checks:
-      - *environment-debug
-      - *file-debug
-      - &no-literal {not: [{output: "kubectl get deployment shop -o jsonpath={.spec.template.spec.containers[0].env[*].value}", contains: debug}]}
+      - goal: {en: "The container sees `debug` in the variable and in both files.", zh-Hans: "容器在环境变量和两个文件里都读到 `debug`。"}
+        when:
+          - *environment-debug
+          - *file-debug
+      - goal: {en: "The value still comes from the ConfigMap.", zh-Hans: "这个值仍然来自 ConfigMap。"}
+        when:
+          - &no-literal {not: [{output: "kubectl get deployment shop -o jsonpath={.spec.template.spec.containers[0].env[*].value}", contains: debug}]}
     hints:
       - id: hard-coded
         prompt: true
@@ -116,9 +114,13 @@ steps:
     points: 3
     needs: [*environment-debug, {object: secret/db, exists: false}]
     checks:
-      - &first-password {object: secret/db, path: .data.DB_PASSWORD, equals: dHVsaXAtNDI=}
-      - &first-password-used {output: kubectl exec deploy/shop -- printenv DB_PASSWORD, equals: tulip-42}
-      - &from-secret {output: "kubectl get deployment shop -o jsonpath='{..secretKeyRef.name} {..secretRef.name}'", contains: db}
+      - goal: {en: "The Secret `db` has `DB_PASSWORD=tulip-42`.", zh-Hans: "Secret `db` 包含 `DB_PASSWORD=tulip-42`。"}
+        when:
+          - &first-password {object: secret/db, path: .data.DB_PASSWORD, equals: dHVsaXAtNDI=}
+      - goal: {en: "The `shop` container gets `DB_PASSWORD` from that Secret.", zh-Hans: "`shop` 容器从这个 Secret 获得 `DB_PASSWORD`。"}
+        when:
+          - &first-password-used {output: kubectl exec deploy/shop -- printenv DB_PASSWORD, equals: tulip-42}
+          - &from-secret {output: "kubectl get deployment shop -o jsonpath='{..secretKeyRef.name} {..secretRef.name}'", contains: db}
     hints:
       - id: hard-coded
         prompt: true
@@ -165,9 +167,13 @@ steps:
     before: sleep 60
     needs: [*first-password, *first-password-used]
     checks:
-      - &second-password {object: secret/db, path: .data.DB_PASSWORD, equals: bWFwbGUtNzc=}
-      - {output: kubectl exec deploy/shop -- printenv DB_PASSWORD, equals: maple-77}
-      - *from-secret
+      - goal: {en: "The Secret `db` has the password `maple-77`.", zh-Hans: "Secret `db` 中的密码是 `maple-77`。"}
+        when:
+          - &second-password {object: secret/db, path: .data.DB_PASSWORD, equals: bWFwbGUtNzc=}
+      - goal: {en: "The running container has the new password from the Secret.", zh-Hans: "运行中的容器从 Secret 拿到了新密码。"}
+        when:
+          - {output: kubectl exec deploy/shop -- printenv DB_PASSWORD, equals: maple-77}
+          - *from-secret
     hints:
       - id: hard-coded
         prompt: true
@@ -177,6 +183,7 @@ steps:
         when: [{object: secret/db, path: .data.DB_PASSWORD, equals: bWFwbGUtNzcK}]
       - id: stale
         when: [*second-password]
+      - {id: commands, free: true}
       - id: general
     solution:
       - kubectl patch secret db -p '{"stringData":{"DB_PASSWORD":"maple-77"}}'
@@ -194,58 +201,93 @@ steps:
 
   # volumes, "emptyDir": the data survives container crashes, and is deleted when the pod is removed from its node.
   - id: empty-dir
-    kind: predict
-    form: choice
+    kind: walk
     world:
-      nodes: 2
+      nodes: 1
       age: 10
-      files: [orders.yaml, claim.yaml]
+      files: [orders.yaml]
       lines:
-        - &provisioner kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/v0.0.31/deploy/local-path-storage.yaml
         - kubectl apply -f orders.yaml
         - sleep 20
         - kubectl exec deploy/orders -- touch /data/order-1 /tmp/order-1
-    mark: [/data/order-1]
-    claims:
-      - {lines: "kubectl exec deploy/orders -- find /data /tmp -name order-1", equals: 2}
-    experiment:
-      - kubectl exec deploy/orders -- nginx -s stop
-      - sleep 20; kubectl get pods
-      - kubectl exec deploy/orders -- find /data /tmp -name 'order*'
-    answer:
-      choices:
-        - id: a
-          when: [{lines: "kubectl exec deploy/orders -- find /data /tmp -name order-1", equals: 2}]
-        - id: b
-          when: [{output: "kubectl exec deploy/orders -- find /data /tmp -name order-1", equals: /data/order-1}]
-        - id: c
-          when: [{lines: "kubectl exec deploy/orders -- find /data /tmp -name order-1", equals: 0}]
-    wrong: [a, c]
+    needs:
+      - {lines: &orders "kubectl exec deploy/orders -- find /data /tmp -name order-1", equals: 2}
+    run: kubectl exec deploy/orders -- nginx -s stop
+    pauses:
+      - id: exited
+        event: {change: exited, kind: pod, name: orders-*}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{lines: *orders, equals: 2}]}
+              - {id: b, when: [{output: *orders, equals: /data/order-1}]}
+              - {id: c, when: [{lines: *orders, equals: 0}]}
+      - id: restarted
+        event: {change: ready, kind: pod, name: orders-*}
+        inspect: {command: kubectl exec deploy/orders -- ls /data /tmp, shows: order-1}
     proves:
       - {output: "kubectl rollout restart deployment orders; sleep 40; kubectl exec deploy/orders -- ls /data/order-1", contains: No such file}
 
   # persistent-volumes, "Introduction" and "Provisioning"; storage-classes, "Volume binding mode".
+  # A local-path volume has node affinity: https://github.com/rancher/local-path-provisioner
+  # The scheduler waits for the volume in PreBind: pkg/scheduler/framework/plugins/volumebinding/volume_binding.go.
   - id: claims
-    kind: text
-    claims:
-      - {object: storageclass/local-path, path: .volumeBindingMode, equals: WaitForFirstConsumer}
+    kind: walk
+    world:
+      nodes: 2
+      age: 10
+      files: [demo-claim.yaml, demo-pod.yaml]
+      lines:
+        - &provisioner kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/v0.0.31/deploy/local-path-storage.yaml
+        - sleep 20
+    run: kubectl apply -f demo-claim.yaml
+    then: kubectl apply -f demo-pod.yaml
+    pauses:
+      - id: pending
+        event: {change: created, kind: pvc, name: demo}
+        inspect: {command: kubectl get storageclass, shows: WaitForFirstConsumer}
+      - id: consumer
+        event: {change: created, kind: pod, name: demo}
+        claims:
+          - {count: persistentvolumes, equals: 0}
+        predict:
+          next: [{change: bound, kind: pod, name: demo}, {change: bound, kind: pvc}, {change: created, kind: pv}]
+      - id: provisioned
+        event: {change: created, kind: pv}
+        inspect: {command: kubectl describe pv | grep -A2 Affinity, shows: kubernetes.io/hostname}
+      - id: mounted
+        event: {change: started, kind: pod, name: demo}
+        claims:
+          - {object: pvc/demo, path: .status.phase, equals: Bound}
 
   # persistent-volumes, "Claims As Volumes" and "Binding".
   - id: mount
     kind: task
     points: 3
+    world:
+      nodes: 2
+      age: 10
+      files: [orders.yaml, claim.yaml]
+      lines: [*provisioner, kubectl apply -f orders.yaml, sleep 20]
     mark: ["storage: 1Gi"]
     needs:
       - &one-pod {count: pods, selector: app=orders, equals: 1}
       - {count: persistentvolumeclaims, equals: 0}
     checks:
-      - &bound {object: pvc/orders-data, path: .status.phase, equals: Bound}
-      - &mounted
-        output: >-
-          kubectl get deployment orders -o jsonpath="{.spec.template.spec.volumes[?(@.name=='$(kubectl get deployment orders
-          -o jsonpath='{.spec.template.spec.containers[0].volumeMounts[?(@.mountPath=="/data")].name}')')].persistentVolumeClaim.claimName}"
-        equals: orders-data
-      - {object: deploy/orders, path: .status.readyReplicas, atLeast: 1}
+      - goal: {en: "The PVC `orders-data` is bound.", zh-Hans: "PVC `orders-data` 已绑定。"}
+        when:
+          - &bound {object: pvc/orders-data, path: .status.phase, equals: Bound}
+      - goal: {en: "`orders` mounts it at `/data`.", zh-Hans: "`orders` 把这个 PVC 挂载到 `/data`。"}
+        when:
+          - &mounted
+            output: >-
+              kubectl get deployment orders -o jsonpath="{.spec.template.spec.volumes[?(@.name=='$(kubectl get deployment orders
+              -o jsonpath='{.spec.template.spec.containers[0].volumeMounts[?(@.mountPath=="/data")].name}')')].persistentVolumeClaim.claimName}"
+            equals: orders-data
+      - goal: {en: "`orders` has a ready pod.", zh-Hans: "`orders` 有就绪的 Pod。"}
+        when:
+          - {object: deploy/orders, path: .status.readyReplicas, atLeast: 1}
     hints:
       - id: no-claim
         when: [*mounted, {object: pvc/orders-data, exists: false}]
@@ -257,6 +299,7 @@ steps:
         when: [*mounted, {object: pvc/orders-data, path: .status.phase, equals: Pending}]
       - id: pending
         when: [{object: pvc/orders-data, path: .status.phase, equals: Pending}]
+      - {id: commands, free: true}
       - id: general
     solution:
       - "sed -i 's/emptyDir: {}/persistentVolumeClaim: {claimName: orders-data}/' orders.yaml"
@@ -295,25 +338,32 @@ steps:
 
   # persistent-volumes, "Reclaiming" and "Storage Object in Use Protection"; storage-classes, "Reclaim policy".
   - id: reclaim
-    kind: predict
-    form: choice
+    kind: walk
     needs: [*bound, {count: pods, selector: app=orders, equals: 2}]
     claims:
       - {output: "kubectl get pv -o jsonpath={.items[*].spec.persistentVolumeReclaimPolicy}", equals: Delete}
-    experiment:
-      - kubectl delete deployment orders
-      - kubectl get pv -o name
-      - kubectl delete pvc orders-data
-      - kubectl get pv
-    answer:
-      choices:
-        - id: a
-          when: [{count: persistentvolumes, equals: 0}, {object: pvc/orders-data}]
-        - id: b
-          when: [{count: persistentvolumes, equals: 0}, {object: pvc/orders-data, exists: false}]
-        - id: c
-          when: [{count: persistentvolumes, equals: 1}]
-    wrong: [a, c]
+    run: kubectl delete pvc orders-data --wait=false
+    then: [sleep 60, kubectl delete deployment orders]
+    pauses:
+      - id: terminating
+        event: {change: terminating, kind: pvc, name: orders-data}
+        inspect: {command: kubectl describe pvc orders-data | grep -A1 Used, shows: Used By}
+      - id: unused
+        event: {change: deleted, kind: deployment, name: orders}
+        claims:
+          - {object: pvc/orders-data}
+          - {output: kubectl get pv, contains: Bound}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{object: pvc/orders-data, exists: false}, {output: kubectl get pv, contains: Terminating}]}
+              - {id: b, when: [{object: pvc/orders-data, exists: false}, {not: [{output: kubectl get pv, contains: Terminating}]}]}
+              - {id: c, when: [{object: pvc/orders-data}]}
+      - id: reclaimed
+        event: {change: terminating, kind: pv}
+    proves:
+      - {count: persistentvolumes, equals: 0}
 
   # https://kubernetes.io/docs/tasks/administer-cluster/change-pv-reclaim-policy/
   - id: retain
@@ -330,8 +380,12 @@ steps:
         - kubectl rollout status deployment orders
         - kubectl exec deploy/orders -- sh -c 'echo order 1001 > /data/orders.txt'
     checks:
-      - &retained {output: "kubectl get pv -o jsonpath={.items[*].spec.persistentVolumeReclaimPolicy}", equals: Retain}
-      - &has-orders {output: kubectl exec deploy/orders -- cat /data/orders.txt, contains: order 1001}
+      - goal: {en: "The volume would survive the deletion of its PVC.", zh-Hans: "即使删除 PVC，卷也会保留。"}
+        when:
+          - &retained {output: "kubectl get pv -o jsonpath={.items[*].spec.persistentVolumeReclaimPolicy}", equals: Retain}
+      - goal: {en: "`/data/orders.txt` still holds the order.", zh-Hans: "`/data/orders.txt` 里的订单还在。"}
+        when:
+          - &has-orders {output: kubectl exec deploy/orders -- cat /data/orders.txt, contains: order 1001}
     hints:
       - id: class
         prompt: true
@@ -388,12 +442,16 @@ steps:
       - *one-pod
       - {output: "kubectl get pv -o jsonpath={.items[*].status.phase}", equals: Released}
     checks:
-      - {object: pvc/orders-data, path: .status.phase, equals: Bound}
-      - {not: [{output: kubectl get pv, contains: Released}]}
-      - {output: "kubectl get pv | grep Retain | grep Bound", contains: default/orders-data}
-      # The scheduler retries the pod after a backoff.
-      - {output: "sleep 20; kubectl exec deploy/orders -- cat /data/orders.txt", contains: order 1001}
-      - *mounted
+      - goal: {en: "The PVC `orders-data` is bound to the retained volume.", zh-Hans: "PVC `orders-data` 已绑定保留下来的卷。"}
+        when:
+          - {object: pvc/orders-data, path: .status.phase, equals: Bound}
+          - {not: [{output: kubectl get pv, contains: Released}]}
+          - {output: "kubectl get pv | grep Retain | grep Bound", contains: default/orders-data}
+      - goal: {en: "`orders` mounts it, and `/data/orders.txt` holds the old order.", zh-Hans: "`orders` 挂载了这个卷，`/data/orders.txt` 里是原来的订单。"}
+        when:
+          # The scheduler retries the pod after a backoff.
+          - {output: "sleep 20; kubectl exec deploy/orders -- cat /data/orders.txt", contains: order 1001}
+          - *mounted
     hints:
       - id: pv-deleted
         prompt: true

@@ -183,7 +183,7 @@ terms:
     name: {en: "static pod", zh-Hans: "静态 Pod"}
     meaning:
       en: "A pod that the kubelet runs from a file on its node, usually in /etc/kubernetes/manifests. The API shows a read-only copy, called a mirror pod."
-      zh-Hans: "kubelet 根据本机文件运行的 Pod，文件通常放在 /etc/kubernetes/manifests。API 中显示的只读副本叫镜像 Pod。"
+      zh-Hans: "kubelet 根据本节点上的文件运行的 Pod，文件通常放在 /etc/kubernetes/manifests。API 中显示的只读副本叫镜像 Pod。"
   - id: network-namespace
     name: {en: "network namespace", zh-Hans: "网络命名空间"}
     aliases: ["netns", "root network", "根网络", "根网络命名空间", "root network namespace", "hostnetwork"]
@@ -548,7 +548,7 @@ terms:
     aliases: ["roll back", "rollout undo", "deployment revision", "修订版本"]
     meaning:
       en: "Rolling out an earlier revision of the pod template again, with kubectl rollout undo. A Deployment doesn't roll back by itself."
-      zh-Hans: "用 kubectl rollout undo 把 Pod 模板的某个旧版本重新发布一次。Deployment 不会自动回滚。"
+      zh-Hans: "用 kubectl rollout undo 把 Pod 模板的某个旧修订版本重新发布一次。Deployment 不会自动回滚。"
   - id: statefulset
     name: {en: "StatefulSet", zh-Hans: "StatefulSet"}
     aliases: ["sts", "有状态应用"]
@@ -842,7 +842,7 @@ terms:
     aliases: ["external traffic policy", "traffic policy", "source ip", "client ip", "流量策略", "源 ip"]
     meaning:
       en: "How nodes forward a Service's external traffic. Cluster uses any ready pod, with SNAT. Local uses only the node's own pods and preserves the client IP."
-      zh-Hans: "决定节点如何转发 Service 的外部流量。Cluster 可转发给任意就绪的 Pod，并做 SNAT；Local 只转发给本机的 Pod，保留客户端源 IP。"
+      zh-Hans: "决定节点如何转发 Service 的外部流量。Cluster 可转发给任意就绪的 Pod，并做 SNAT；Local 只转发给本节点的 Pod，保留客户端源 IP。"
   - id: load-balancer-health-check
     name: {en: "load balancer health check", zh-Hans: "负载均衡器健康检查"}
     aliases: ["healthchecknodeport"]
@@ -878,7 +878,7 @@ terms:
     aliases: ["request", "requests", "请求量"]
     meaning:
       en: "The CPU or memory that a container reserves on its node. The scheduler counts requests, not usage."
-      zh-Hans: "容器在节点上预留的 CPU 或内存。调度器计算的是请求量，不是实际用量。"
+      zh-Hans: "容器在节点上预留的 CPU 或内存。调度器计算的是资源请求，不是实际用量。"
   - id: allocatable
     name: {en: "allocatable", zh-Hans: "可分配资源"}
     aliases: ["可分配", "kubereserved", "systemreserved", "资源预留"]
@@ -981,23 +981,23 @@ terms:
       en: "The controller that deletes the contents of a Terminating namespace and then removes its finalizer."
       zh-Hans: "清空处于 Terminating 的命名空间，再移除其 finalizer 的控制器。"
   - id: etcd-revision
-    name: {en: "etcd revision", zh-Hans: "etcd revision（修订版本号）"}
+    name: {en: "etcd revision", zh-Hans: "etcd 修订版本"}
     aliases: ["mod_revision", "create_revision", "mvcc", "修订版本", "多版本并发控制"]
     meaning:
       en: "etcd's store-wide counter, which increases with every write. etcd keeps earlier versions of each key (MVCC), so clients can read or watch from a past revision. It's unrelated to a Deployment's rollout revision."
-      zh-Hans: "etcd 的全局计数器，每次写入都递增。etcd 保留键的历史版本（MVCC），客户端可以从过去的 revision 读取或 watch。与 Deployment 的发布版本号无关。"
+      zh-Hans: "etcd 的全局计数器，每次写入都递增。etcd 保留键的历史版本（MVCC），客户端可以从过去的修订版本读取或 watch。与 Deployment 的修订版本无关。"
   - id: resource-version
     name: {en: "resourceVersion", zh-Hans: "resourceVersion"}
     aliases: ["resource version", "资源版本"]
     meaning:
       en: "The metadata field that identifies a version of an object. It comes from the etcd revision, and it's used to detect conflicting updates and to resume watches."
-      zh-Hans: "标识对象版本的元数据字段，来自 etcd 的 revision，用于检测更新冲突和续传 watch。"
+      zh-Hans: "标识对象版本的元数据字段，来自 etcd 的修订版本，用于检测更新冲突和续传 watch。"
   - id: compaction
     name: {en: "compaction", zh-Hans: "压缩"}
     aliases: ["compact", "410 gone", "历史压缩"]
     meaning:
       en: "Discarding etcd's history before a revision. Current values stay. The API server requests it every five minutes by default."
-      zh-Hans: "丢弃 etcd 中某个 revision 之前的历史版本，不影响当前值。API 服务器默认每 5 分钟发起一次。"
+      zh-Hans: "丢弃 etcd 中某个修订版本之前的历史版本，不影响当前值。API 服务器默认每 5 分钟发起一次。"
   - id: defragmentation
     name: {en: "defragmentation", zh-Hans: "碎片整理"}
     aliases: ["defrag"]
@@ -1039,7 +1039,7 @@ terms:
     aliases: ["snapshot", "backup", "restore", "etcdctl", "etcdutl", "data directory", "快照", "备份", "数据目录"]
     meaning:
       en: "A file that holds all of etcd's data as of one revision. You save it with etcdctl and restore it to a new data directory with etcdutl. It doesn't include the data in volumes."
-      zh-Hans: "包含 etcd 在某个 revision 时全部数据的文件。用 etcdctl 保存，用 etcdutl 恢复到新的数据目录。不包含卷中的数据。"
+      zh-Hans: "包含 etcd 在某个修订版本时全部数据的文件。用 etcdctl 保存，用 etcdutl 恢复到新的数据目录。不包含卷中的数据。"
   - id: encryption-at-rest
     name: {en: "encryption at rest", zh-Hans: "静态加密"}
     aliases: ["encryptionconfiguration", "落盘加密"]
@@ -1065,7 +1065,7 @@ terms:
       en: "The API object that a kubelet creates to make a static pod visible. Deleting it doesn't stop the pod."
       zh-Hans: "kubelet 为静态 Pod 创建的 API 对象，仅供查看，删除后 Pod 仍会继续运行。"
   - id: resource-limit
-    name: {en: "resource limit", zh-Hans: "资源限制（limit）"}
+    name: {en: "resource limit", zh-Hans: "资源限制"}
     aliases: ["limit", "limits", "资源限制"]
     meaning:
       en: "The most CPU or memory that a container may use. The kernel enforces it by throttling or with an OOM kill."
@@ -1075,19 +1075,19 @@ terms:
     aliases: ["qos", "guaranteed", "burstable", "besteffort", "服务质量", "qos 类"]
     meaning:
       en: "Guaranteed, Burstable or BestEffort, derived from a pod's requests and limits. It determines the OOM score of the pod's containers."
-      zh-Hans: "根据 request 和 limit 推算出的等级：Guaranteed、Burstable 或 BestEffort，决定容器的 OOM 分数。"
+      zh-Hans: "根据资源请求和资源限制推算出的等级：Guaranteed、Burstable 或 BestEffort，决定容器的 OOM 分数。"
   - id: cpu-throttling
     name: {en: "CPU throttling", zh-Hans: "CPU 限流"}
     aliases: ["throttling", "throttled", "限流"]
     meaning:
       en: "The kernel pauses a container that has used its CPU limit until the next period begins."
-      zh-Hans: "容器用完 CPU limit 对应的配额后，内核暂停其运行，直到下一个周期。"
+      zh-Hans: "容器用完 CPU 资源限制对应的配额后，内核暂停其运行，直到下一个周期。"
   - id: node-pressure-eviction
     name: {en: "node-pressure eviction", zh-Hans: "节点压力驱逐"}
     aliases: ["evicted", "memorypressure", "diskpressure", "evictionhard", "驱逐阈值"]
     meaning:
       en: "The kubelet terminates pods when its node runs low on memory, disk space or process IDs. Pods that exceed their requests go first."
-      zh-Hans: "节点的内存、磁盘或进程号不足时，kubelet 终止部分 Pod，优先选择用量超过 request 的 Pod。"
+      zh-Hans: "节点的内存、磁盘或进程号不足时，kubelet 终止部分 Pod，优先选择用量超过资源请求的 Pod。"
   - id: grace-period
     name: {en: "grace period", zh-Hans: "宽限期"}
     aliases: ["graceful termination", "terminationgraceperiodseconds", "prestop", "sigterm", "优雅终止"]
@@ -1159,7 +1159,7 @@ terms:
     aliases: ["cpu utilization"]
     meaning:
       en: "For an HPA, the pods' usage as a percentage of their requests."
-      zh-Hans: "在 HPA 中，指 Pod 的用量占 request 的百分比。"
+      zh-Hans: "在 HPA 中，指 Pod 的用量占资源请求的百分比。"
   - id: stabilization-window
     name: {en: "stabilization window", zh-Hans: "稳定窗口"}
     aliases: ["flapping"]
@@ -1320,8 +1320,8 @@ terms:
     name: {en: "ServiceAccount", zh-Hans: "ServiceAccount"}
     aliases: ["sa", "service account", "服务账号", "服务账户"]
     meaning:
-      en: "A namespaced identity for programs. By default, the kubelet mounts a short-lived token for it into each pod that uses it."
-      zh-Hans: "供程序使用的身份，属于某个命名空间。默认情况下，kubelet 会把该账号的短期令牌挂载到 Pod 中。"
+      en: "A namespaced identity for programs. By default, each pod that uses it gets a mounted token, which is bound to the pod and rotated by the kubelet."
+      zh-Hans: "供程序使用的身份，属于某个命名空间。默认情况下，kubelet 会把该账号的令牌挂载到 Pod 中；令牌与 Pod 绑定，并会自动轮换。"
   - id: rbac
     name: {en: "RBAC", zh-Hans: "RBAC"}
     aliases: ["role-based access control", "can-i", "基于角色的访问控制"]

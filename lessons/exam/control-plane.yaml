@@ -181,7 +181,7 @@ tasks:
       - {lines: "ssh control-plane \"sed -i 's/:v1.32.*/:v1.33.<patch>/' /etc/kubernetes/manifests/kube-*.yaml\"", earns: 0}
     explain:
       en: Upgrade kubeadm first, because it can't install a newer minor version than its own. `kubeadm upgrade apply` replaces the static Pods. Then drain the node, upgrade the kubelet and kubectl packages, restart the kubelet and uncordon. `kubectl get nodes` shows the kubelet's version, not the API server's.
-      zh-Hans: kubeadm 不能安装比自身更高的次要版本，所以要先升级 kubeadm。`kubeadm upgrade apply` 会替换静态 Pod。之后排空节点，升级 kubelet 和 kubectl 软件包，重启 kubelet，再恢复调度。`kubectl get nodes` 显示的是 kubelet 的版本，不是 API Server 的版本。
+      zh-Hans: kubeadm 不能安装比自身更高的次要版本，所以要先升级 kubeadm。`kubeadm upgrade apply` 会替换静态 Pod。之后排空节点，升级 kubelet 和 kubectl 软件包，重启 kubelet，再恢复调度。`kubectl get nodes` 显示的是 kubelet 的版本，不是 API 服务器的版本。
 
   - id: scheduler-broken
     weight: 6

@@ -140,7 +140,7 @@ tasks:
 
         Keep the names, the CronJob's schedule, image and command, and the Ingress's host, path and backend. The path must match as a prefix.
       zh-Hans: |
-        清单文件 `~/legacy.yaml` 使用了该集群已不再提供的 API 版本。请把文件更新到当前版本，并应用到 `default` 命名空间。
+        清单 `~/legacy.yaml` 使用了该集群已不再提供的 API 版本。请把文件更新到当前版本，并应用到 `default` 命名空间。
 
         保持对象名称不变，CronJob 的调度时间、镜像和命令不变，Ingress 的域名、路径和后端不变。路径须按前缀匹配。
     marks:

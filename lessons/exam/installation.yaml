@@ -237,7 +237,7 @@ tasks:
         请让 kube-apiserver 和 kube-scheduler 重新以静态 Pod 的形式在三个节点上运行并就绪。可以用 `ssh` 登录各节点。
     marks:
       - points: 2
-        words: {en: All three API servers are ready, zh-Hans: 三个 API Server 都已就绪}
+        words: {en: All three API servers are ready, zh-Hans: 三个 API 服务器都已就绪}
         when:
           - {objects: pods, namespace: kube-system, selector: component=kube-apiserver, matches: {$count: 3, $every: {metadata: {ownerReferences: [{kind: Node}]}, status: {conditions: [{type: Ready, status: "True"}]}}}}
           - {output: ssh cp-<index> curl -sk -m 2 https://127.0.0.1:6443/readyz, equals: ok}
@@ -261,7 +261,7 @@ tasks:
         earns: 0
     explain:
       en: The load balancer and leader election hide a failed replica, so check each node with `kubectl get pods -n kube-system -o wide`. One API server had the wrong etcd port, and one scheduler manifest was missing.
-      zh-Hans: 负载均衡器和选主机制会掩盖单个副本的故障，所以要用 `kubectl get pods -n kube-system -o wide` 逐个节点检查。这里一个 API Server 的 etcd 端口写错了，一个调度器的清单文件被移走了。
+      zh-Hans: 负载均衡器和选主机制会掩盖单个副本的故障，所以要用 `kubectl get pods -n kube-system -o wide` 逐个节点检查。这里一个 API 服务器的 etcd 端口写错了，一个调度器的清单被移走了。
 
   - id: define-a-resource
     weight: 5
@@ -281,7 +281,7 @@ tasks:
         为命名空间级别的资源类型 `Backup` 创建 CustomResourceDefinition：
 
         - API 版本为 `<group>/v1`，复数名称为 `backups`，简称为 `bk`；
-        - `spec.retentionDays` 必须是整数，API Server 应拒绝其他类型。
+        - `spec.retentionDays` 必须是整数，API 服务器应拒绝其他类型。
 
         然后在 `default` 命名空间中创建名为 `nightly` 的 Backup，`retentionDays` 设为 <days>。
     marks:
@@ -341,7 +341,7 @@ tasks:
         earns: 0
     explain:
       en: A CRD is named `PLURAL.GROUP`. The API server validates custom resources against the version's schema and prunes fields that the schema doesn't list.
-      zh-Hans: CRD 的名称格式是 `复数名称.API组`。API Server 按对应版本的 schema 校验自定义资源，并裁剪掉 schema 中没有的字段。
+      zh-Hans: CRD 的名称格式是 `复数名称.API组`。API 服务器按对应版本的 schema 校验自定义资源，并裁剪掉 schema 中没有的字段。
 
   - id: use-a-custom-resource
     weight: 4

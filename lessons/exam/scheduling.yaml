@@ -84,18 +84,18 @@ tasks:
       age: 30
       objects:
         - {apiVersion: apps/v1, kind: Deployment, metadata: {name: <app>}, spec: {replicas: <copies>, selector: {matchLabels: {app: <app>}}, template: {metadata: {labels: {app: <app>}}, spec: {containers: [{name: web, image: "nginx:1.27", resources: {requests: {cpu: <cpu>}}}]}}}}
-    title: {en: Right-size a CPU request, zh-Hans: 调整 CPU 请求}
+    title: {en: Right-size a CPU request, zh-Hans: 调整 CPU 资源请求}
     ask:
       en: |
         Some Pods of the Deployment `<app>` are Pending. Update the Deployment so that its container still requests CPU, but no more than 200m, and all <copies> replicas are ready. Keep the image.
       zh-Hans: |
-        Deployment `<app>` 有 Pod 处于 Pending 状态。请修改 Deployment，使容器仍然设有 CPU 请求，但不超过 200m，并且 <copies> 个副本全部就绪。不要更换镜像。
+        Deployment `<app>` 有 Pod 处于 Pending 状态。请修改 Deployment，使容器仍然设有 CPU 资源请求，但不超过 200m，并且 <copies> 个副本全部就绪。不要更换镜像。
     marks:
       - words: {en: "All <copies> replicas are updated and ready, with the same image", zh-Hans: "<copies> 个副本全部更新并就绪，镜像未变"}
         when:
           - {rolledOut: deploy/<app>, replicas: <copies>}
           - {container: deploy/<app>, matches: {image: "nginx:1.27"}}
-      - words: {en: The CPU request is above zero and at most 200m, zh-Hans: CPU 请求大于 0 且不超过 200m}
+      - words: {en: The CPU request is above zero and at most 200m, zh-Hans: CPU 资源请求大于 0 且不超过 200m}
         when: [{container: deploy/<app>, every: true, matches: {resources: {requests: {cpu: {$atLeast: 1m, $atMost: 200m}}}}}]
     solution: kubectl set resources deployment <app> --requests=cpu=200m
     others:

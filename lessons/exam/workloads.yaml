@@ -36,7 +36,7 @@ tasks:
       - {lines: [kubectl delete deployment <app>, "kubectl create deployment <app> --image=nginx:1.26 --replicas=<copies>"], earns: 50}
     explain:
       en: "`kubectl rollout undo` returns to the previous revision. `kubectl rollout history` lists the revisions, and `--to-revision=N` selects another one."
-      zh-Hans: "`kubectl rollout undo` 回滚到上一个版本。`kubectl rollout history` 可以列出历史版本，加 `--to-revision=N` 可回滚到指定版本。"
+      zh-Hans: "`kubectl rollout undo` 回滚到上一个修订版本，加 `--to-revision=N` 可回滚到指定的修订版本。`kubectl rollout history` 可以列出所有修订版本。"
 
   # With fewer than 4 replicas, the default maxUnavailable of 25% already rounds down to 0.
   - id: careful-updates
@@ -270,12 +270,12 @@ tasks:
       zh-Hans: |
         为 Deployment `<app>` 配置自动扩缩容。
 
-        - 把容器的 CPU request 设为 `100m`。
+        - 把容器的 CPU 资源请求设为 `100m`。
         - 创建 HorizontalPodAutoscaler，副本数最少 <low> 个、最多 <high> 个，目标平均 CPU 利用率为 <cpu>%。
 
         至少要有 <low> 个副本就绪。
     marks:
-      - words: {en: "The container requests `100m` of CPU", zh-Hans: "容器的 CPU request 为 `100m`"}
+      - words: {en: "The container requests `100m` of CPU", zh-Hans: "容器的 CPU 资源请求为 `100m`"}
         when: [{container: deploy/<app>, every: true, matches: {resources: {requests: {cpu: 100m}}}}]
       - points: 2
         words: {en: "An HPA keeps <low> to <high> replicas at <cpu>% CPU utilization, and at least <low> are ready", zh-Hans: "HPA 的副本数范围为 <low> 到 <high>，目标 CPU 利用率为 <cpu>%，至少 <low> 个副本就绪"}
@@ -317,4 +317,4 @@ tasks:
       - {lines: [kubectl set resources deployment <app> --requests=cpu=100m, kubectl scale deployment <app> --replicas=<low>], earns: 33}
     explain:
       en: "Use `kubectl set resources` and `kubectl autoscale`. CPU utilization is a percentage of the request. Without a request, `kubectl get hpa` shows `<unknown>` and the HPA can't scale on CPU."
-      zh-Hans: "可以用 `kubectl set resources` 和 `kubectl autoscale` 完成。CPU 利用率是用量占 request 的百分比；没有设置 request 时，`kubectl get hpa` 显示 `<unknown>`，HPA 无法按 CPU 扩缩容。"
+      zh-Hans: "可以用 `kubectl set resources` 和 `kubectl autoscale` 完成。CPU 利用率是用量占资源请求的百分比；没有设置资源请求时，`kubectl get hpa` 显示 `<unknown>`，HPA 无法按 CPU 扩缩容。"

@@ -10,7 +10,7 @@ questions:
     ask: {en: "An application on Kubernetes is broken. How do you troubleshoot it?", zh-Hans: Kubernetes 上的应用出了故障，你的排查思路是什么？}
     answer:
       en: First I check the impact and what changed. If a release caused it, I save the logs and roll back. Then kubectl get shows how far the pods got, and whether the failures share a node. I use describe for the events and the last state, and logs with --previous if a container restarted. From that I form one hypothesis, change one thing, and repeat the request that failed. Finally, I put the fix in the manifests.
-      zh-Hans: 先确认影响范围和最近的变更，如果是发布引起的，就保存日志后先回滚止损。然后用 kubectl get 看 Pod 卡在哪一步、故障是否集中在某个节点，用 describe 看事件和上一次的退出状态，容器重启过就看 logs --previous。根据这些提出一个假设，只改一处，再用最初失败的请求验证。最后把修复同步到 YAML 文件里。
+      zh-Hans: 先确认影响范围和最近的变更，如果是发布引起的，就保存日志后先回滚止损。然后用 kubectl get 看 Pod 卡在哪一步、故障是否集中在某个节点，用 describe 看事件和上一次的退出状态，容器重启过就看 logs --previous。根据这些提出一个假设，只改一处，再用最初失败的请求验证。最后把修复同步到清单里。
     points:
       - en: Check the impact and recent changes.
         zh-Hans: 先看影响范围和最近的变更
@@ -92,7 +92,7 @@ questions:
       ask: {en: "The image pulls on your laptop. Why not in the cluster?", zh-Hans: 镜像在你的电脑上能拉取，为什么集群里不行？}
       answer:
         en: The node does the pulling, with its own network and credentials, and possibly another CPU architecture. An image pull Secret also has to be in the pod's namespace.
-        zh-Hans: 拉镜像的是节点，网络和凭据都与本机不同，CPU 架构也可能不一样。另外，拉取镜像用的 Secret 必须和 Pod 在同一个命名空间。
+        zh-Hans: 拉镜像的是节点，网络和凭据都与你的电脑不同，CPU 架构也可能不一样。另外，拉取镜像用的 Secret 必须和 Pod 在同一个命名空间。
     show:
       world: shop
       run: ["kubectl describe pod -l app=web | grep -o 'failed to resolve.*'"]
@@ -106,7 +106,7 @@ questions:
     ask: {en: "A pod is in CrashLoopBackOff. What do you do?", zh-Hans: Pod 处于 CrashLoopBackOff，你会怎么排查？}
     answer:
       en: It's a symptom. The container keeps exiting, and the kubelet waits longer before each restart. I start with Last State in describe. For an application error, like exit code 1, I read logs --previous, and it's usually configuration or a dependency. OOMKilled points to the memory limit or a leak. If the events show failed liveness probes, the kubelet is killing it. Exit code 0 without those events means that the main process finished, so I check the command.
-      zh-Hans: 这只是现象：容器反复退出，kubelet 每次重启前等得更久。我先看 describe 里的 Last State。如果是应用报错，比如退出码 1，就看 logs --previous，多半是配置或依赖的问题；如果是 OOMKilled，就查内存上限和内存泄漏；如果事件里有存活探针失败，说明是被 kubelet 杀掉的；退出码是 0 又没有这类事件，说明主进程自己结束了，要检查启动命令。
+      zh-Hans: 这只是现象：容器反复退出，kubelet 每次重启前等得更久。我先看 describe 里的 Last State。如果是应用报错，比如退出码 1，就看 logs --previous，多半是配置或依赖的问题；如果是 OOMKilled，就查内存限制和内存泄漏；如果事件里有存活探针失败，说明是被 kubelet 杀掉的；退出码是 0 又没有这类事件，说明主进程自己结束了，要检查启动命令。
     points:
       - en: It's a restart delay, not a cause.
         zh-Hans: 它表示在等待重启，不是原因
@@ -173,16 +173,16 @@ questions:
       zh-Hans: 容器反复 OOMKilled，你会怎么处理？
     answer:
       en: I confirm it in describe, where Last State shows the reason and exit code 137. Then I compare its memory usage over time with its limit. If usage levels off or spikes with load, the limit is too low, so I raise it, along with the request. If it climbs steadily, it's a leak, and I take a heap profile. For a JVM, I check that the heap leaves room for native memory. If it died below its limit, the node itself ran out.
-      zh-Hans: 先用 describe 确认 Last State 的原因和退出码 137，再看监控，对比内存用量和 limit。如果用量平稳或者随流量出现尖峰，说明 limit 太低，就连同 request 一起调高；如果持续上涨，多半是内存泄漏，要抓堆转储。Java 应用还要给堆外内存留余量。没到 limit 就被杀，说明是节点内存耗尽。
+      zh-Hans: 先用 describe 确认 Last State 的原因和退出码 137，再看监控，对比内存用量和资源限制。如果用量平稳或者随流量出现尖峰，说明限制太低，就连同资源请求一起调高；如果持续上涨，多半是内存泄漏，要抓堆转储。Java 应用还要给堆外内存留余量。没到限制就被杀，说明是节点内存耗尽。
     points:
       - en: Confirm the last state and exit code 137.
         zh-Hans: 确认 Last State 和退出码 137
         keywords: "describe|137|last state"
       - en: Compare memory usage with the limit.
-        zh-Hans: 对比内存用量和 limit
+        zh-Hans: 对比内存用量和资源限制
         keywords: "limit|上限|限制"
       - en: Tell a leak from a limit that's too low.
-        zh-Hans: 区分内存泄漏和 limit 过低
+        zh-Hans: 区分内存泄漏和资源限制过低
         keywords: "leak|profile|heap|泄漏|泄露|堆"
       - en: Check whether the node ran out of memory.
         zh-Hans: 检查节点内存是否耗尽
@@ -204,7 +204,7 @@ questions:
         - kubectl describe pod report | grep -E 'OOMKilled|Exit Code|200M|memory'
       words:
         en: The process allocates 200 MB, and its limit is 128 MiB.
-        zh-Hans: 进程要分配 200 MB 内存，而上限只有 128 MiB。
+        zh-Hans: 进程要分配 200 MB 内存，而内存限制只有 128 MiB。
 
   # https://kubernetes.io/docs/reference/node/node-status/
   - id: debug-not-ready

@@ -7,7 +7,7 @@
 #   lifecycle      concepts/workloads/pods/pod-lifecycle/
 format: 1
 id: troubleshooting
-version: 1
+version: 2
 title: {en: Troubleshooting, zh-Hans: 故障排查}
 minutes: 25
 scene: objects
@@ -25,54 +25,17 @@ steps:
   # debug-pods, "My pod stays pending". Events expire after an hour by default: --event-ttl in
   # https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/
   - id: events
-    kind: task
+    kind: question
     scene: cluster
+    form: word
     points: 1
     needs: &pending
       - {output: kubectl get pods -l app=search, contains: Pending}
       - {output: kubectl describe pod -l app=search, contains: Insufficient cpu}
-    checks:
-      - {output: cat search.txt, contains: Insufficient cpu}
-    hints:
-      - id: no-logs
-        prompt: true
-        when: [{typed: "k* logs*"}]
-      - id: deployment
-        prompt: true
-        when: [{typed: "*describe deploy*"}]
-      - id: not-saved
-        when: [{output: cat search.txt, contains: No such file}]
-      - id: other-pod
-        prompt: true
-        when: [{not: [{output: cat search.txt, contains: No such file}]}]
-      - id: general
-    solution: kubectl describe pod -l app=search | tee search.txt
-    others:
-      - [kubectl events --types=Warning > search.txt]
-      - [kubectl describe pod search, kubectl describe pod search > search.txt]
-    attempts:
-      - {lines: kubectl logs deployment/search, draws: no-logs}
-      - {lines: kubectl describe deployment search | tee search.txt, draws: deployment}
-      - {lines: kubectl describe pod -l app=web | tee search.txt, draws: other-pod}
-      - {lines: kubectl describe pod -l app=search, draws: not-saved}
+    answer: {output: "kubectl describe pod -l app=search | grep -o 'Insufficient [a-z]*' | head -1 | cut -d' ' -f2"}
+    wrong: [memory]
 
   # resources, "How Pods with resource requests are scheduled": requests count, even when actual usage is low.
-  - id: delete-it
-    kind: predict
-    scene: cluster
-    form: choice
-    needs: *pending
-    mark: [Pending]
-    experiment:
-      - kubectl delete pod -l app=search
-      - kubectl get pods -l app=search
-    answer:
-      choices:
-        - {id: a, when: [{output: kubectl get pods -l app=search, contains: Running}]}
-        - {id: b, when: [{output: kubectl get pods -l app=search, contains: Pending}]}
-        - {id: c, when: [{count: pods, selector: app=search, equals: 0}]}
-    wrong: [a, c]
-
   # resources, "CPU resource units". debug-pods and https://kubernetes.io/docs/concepts/scheduling-eviction/ for the other causes.
   - id: pending
     kind: task
@@ -80,10 +43,15 @@ steps:
     points: 3
     needs: *pending
     checks:
-      - {object: deploy/search, path: ".spec.template.spec.containers[0].resources.requests.cpu", equals: 500m}
-      - {object: deploy/search, path: .spec.replicas, atLeast: 1}
-      - {output: kubectl rollout status deployment/search --timeout=20s, contains: successfully}
+      - goal: {en: "`search` requests half a core.", zh-Hans: "`search` 的资源请求是半个核。"}
+        when:
+          - {object: deploy/search, path: ".spec.template.spec.containers[0].resources.requests.cpu", equals: 500m}
+      - goal: {en: "Its pod is running.", zh-Hans: "search 的 Pod 正常运行。"}
+        when:
+          - {object: deploy/search, path: .spec.replicas, atLeast: 1}
+          - {output: kubectl rollout status deployment/search --timeout=20s, contains: successfully}
     hints:
+      - {id: command, free: true}
       - id: no-request
         prompt: true
         when: [{not: [{output: "kubectl get deployment search -o jsonpath={..resources.requests}", contains: cpu}]}]
@@ -105,19 +73,25 @@ steps:
         draws: no-request
 
   # images, "ImagePullBackOff": the kubelet keeps trying, with a delay of up to five minutes.
-  - id: no-logs
-    kind: predict
-    form: choice
+  - id: delete-it
+    kind: walk
+    scene: cluster
     needs: &unpulled
       - {object: deploy/web, path: ".spec.template.spec.containers[0].image", equals: "nginx:v1.27"}
       - {output: kubectl get pods -l app=web, contains: Image}
-    experiment: kubectl logs deployment/web
-    answer:
-      choices:
-        - {id: a, when: [{output: kubectl logs deployment/web, contains: docker-entrypoint}]}
-        - {id: b, when: [{output: kubectl logs deployment/web, contains: "docker.io/library"}]}
-        - {id: c, when: [{output: kubectl logs deployment/web, contains: is waiting to start}]}
-    wrong: [a, b]
+    run: kubectl delete pod -l app=web
+    then: sleep 5
+    pauses:
+      - id: pulling
+        event: {change: pulling, name: web-*}
+        predict: {next: [{change: started, name: web-*}, {change: waiting, name: web-*}]}
+      - id: failed
+        event: {change: waiting, name: web-*}
+        inspect: {command: kubectl logs deployment/web, shows: is waiting to start}
+      - id: back-off
+        event: {change: back-off, name: web-*}
+        claims:
+          - {output: kubectl get pods -l app=web, contains: ImagePullBackOff}
 
   # The messages are containerd's. Docker Hub gives the same error for a missing and a private repository.
   # images, "Specifying imagePullSecrets on a Pod".
@@ -126,10 +100,15 @@ steps:
     points: 3
     needs: *unpulled
     checks:
-      - {object: deploy/web, path: ".spec.template.spec.containers[0].image", contains: "nginx:1.27"}
-      - {object: deploy/web, path: .spec.replicas, atLeast: 1}
-      - {output: kubectl rollout status deployment/web --timeout=30s, contains: successfully}
+      - goal: {en: "`web` uses nginx 1.27.", zh-Hans: "`web` 使用 nginx 1.27。"}
+        when:
+          - {object: deploy/web, path: ".spec.template.spec.containers[0].image", contains: "nginx:1.27"}
+      - goal: {en: "Its pod is running.", zh-Hans: "web 的 Pod 正常运行。"}
+        when:
+          - {object: deploy/web, path: .spec.replicas, atLeast: 1}
+          - {output: kubectl rollout status deployment/web --timeout=30s, contains: successfully}
     hints:
+      - {id: command, free: true}
       - id: container-name
         prompt: true
         when: [{typed: "*set image* web=*"}, {failed: true}]
@@ -150,44 +129,41 @@ steps:
 
   # debug-running, "Examining pod logs". While the kubelet backs off, plain logs shows the terminated container too:
   # validateContainerLogStatus in https://github.com/kubernetes/kubernetes/blob/release-1.32/pkg/kubelet/kubelet_pods.go
+  # lifecycle, "Container restart policy": the delay doubles from 10 seconds up to five minutes.
   - id: previous
-    kind: task
-    points: 1
-    needs: &crashing
-      - {output: kubectl logs deployment/db --previous, contains: POSTGRES_PASSWORD}
-      - {count: pods, selector: app=db, equals: 1}
-    mark: [Exit Code]
-    checks:
-      - {output: cat db.log, contains: POSTGRES_PASSWORD}
-    hints:
-      - id: not-saved
-        prompt: true
-        when: [{typed: "*logs*db*"}, {failed: false}, {output: cat db.log, contains: No such file}]
-      - id: name
-        prompt: true
-        when: [{any: [{typed: "*logs db"}, {typed: "*logs db *"}, {typed: "*logs -* db"}, {typed: "*logs -* db *"}]}]
-      - id: no-exec
-        prompt: true
-        when: [{typed: "*exec*"}]
-      - id: general
-    solution: kubectl logs deployment/db --previous | tee db.log
-    others:
-      - [kubectl logs -p -l app=db > db.log]
-    attempts:
-      - {lines: kubectl logs deployment/db --previous, draws: not-saved}
-      - {lines: kubectl logs db --previous | tee db.log, draws: name}
-      - {lines: kubectl exec deployment/db -- ls, draws: no-exec}
+    kind: walk
+    scene: cluster
+    world: {nodes: 2, age: 30}
+    run: kubectl create deployment db --image=postgres:16
+    then: sleep 5
+    pauses:
+      - id: exited
+        event: {change: exited, name: db-*}
+        predict: {next: [{change: restarted, name: db-*}, {change: created, kind: pod}, {change: bound, kind: pod}]}
+      - id: restarted
+        event: {change: restarted, name: db-*}
+        inspect: {command: kubectl logs deployment/db --previous, shows: POSTGRES_PASSWORD}
+      - id: back-off
+        event: {change: back-off, name: db-*}
+        inspect: {command: "kubectl describe pod -l app=db | grep -A2 'Last State'", shows: Exit Code}
 
   # https://hub.docker.com/_/postgres, "POSTGRES_PASSWORD" and "POSTGRES_HOST_AUTH_METHOD".
   - id: crash
     kind: task
     points: 3
-    needs: *crashing
+    needs:
+      - {output: kubectl logs deployment/db --previous, contains: POSTGRES_PASSWORD}
+      - {count: pods, selector: app=db, equals: 1}
     checks:
-      - {output: "kubectl get deployment db -o jsonpath={..containers[0].image}", contains: postgres}
-      - not: [{output: kubectl set env deployment/db --list, contains: =trust}]
-      - {output: "sleep 20; kubectl exec deployment/db -- pg_isready", contains: accepting connections}
+      - goal: {en: "`db` runs PostgreSQL with authentication on.", zh-Hans: "`db` 运行 PostgreSQL，且没有关闭认证。"}
+        when:
+          - {output: "kubectl get deployment db -o jsonpath={..containers[0].image}", contains: postgres}
+          - not: [{output: kubectl set env deployment/db --list, contains: =trust}]
+      - goal: {en: "The database stays up and accepts connections.", zh-Hans: "数据库稳定运行，可以接受连接。"}
+        when:
+          - {output: "sleep 20; kubectl exec deployment/db -- pg_isready", contains: accepting connections}
     hints:
+      - {id: command, free: true}
       - id: trust
         prompt: true
         when: [{output: kubectl set env deployment/db --list, contains: =trust}]
@@ -227,14 +203,19 @@ steps:
     points: 3
     world: *worker
     checks:
-      - {object: deploy/worker, path: .metadata.generation, atLeast: 2}
-      - {object: deploy/worker, path: ".spec.template.spec.containers[0].resources.limits.memory"}
-      - {object: deploy/worker, path: ".spec.template.spec.containers[0].command[4]", equals: 150M}
-      - output: >-
-          sleep 40; kubectl get pods -l app=worker
-          -o jsonpath='{.items[*].status.containerStatuses[0].ready} {.items[*].status.containerStatuses[0].restartCount}'
-        equals: true 0
+      - goal: {en: "The worker keeps its command and has a memory limit.", zh-Hans: "worker 的启动命令未改，仍有内存限制。"}
+        when:
+          - {object: deploy/worker, path: ".spec.template.spec.containers[0].resources.limits.memory"}
+          - {object: deploy/worker, path: ".spec.template.spec.containers[0].command[4]", equals: 150M}
+      - goal: {en: "The worker runs without restarting.", zh-Hans: "worker 稳定运行，不再重启。"}
+        when:
+          - {object: deploy/worker, path: .metadata.generation, atLeast: 2}
+          - output: >-
+              sleep 40; kubectl get pods -l app=worker
+              -o jsonpath='{.items[*].status.containerStatuses[0].ready} {.items[*].status.containerStatuses[0].restartCount}'
+            equals: true 0
     hints:
+      - {id: command, free: true}
       - id: no-limit
         prompt: true
         when: [{object: deploy/worker, path: ".spec.template.spec.containers[0].resources.limits.memory", exists: false}]
@@ -259,35 +240,42 @@ steps:
   # debug-service, "Does the Service work by DNS name?" and "Does the Service have any EndpointSlices?".
   # curl's exit codes: https://curl.se/libcurl/c/libcurl-errors.html
   - id: unreachable
-    kind: predict
-    form: choice
+    kind: walk
+    world: {nodes: 2, age: 30, objects: [client.yaml, cart.yaml]}
+    claims:
+      - {output: kubectl exec client -- curl -sS -m 2 cart, contains: Welcome to nginx}
+    run: kubectl exec deployment/cart -- rm /usr/share/nginx/html/index.html
+    then: sleep 20
+    pauses:
+      - id: probe
+        event: {change: probe-failed, name: cart-*}
+        predict:
+          next: [{change: restarted, name: cart-*}, {change: created, kind: pod}, {change: endpoint-removed, name: cart}]
+      - id: endpoint
+        event: {change: endpoint-removed, name: cart}
+        inspect: {command: kubectl get pods -l app=cart, shows: 0/1}
+    proves:
+      - {output: kubectl exec client -- curl -sS -m 2 cart, contains: (7)}
+
+  # https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
+  - id: not-ready
+    kind: task
+    points: 3
     world: &api
       nodes: 2
       age: 30
       objects: [client.yaml, api-service.yaml]
       files: [api.yaml]
       lines: [kubectl apply -f api.yaml, sleep 20]
-    mark: [Endpoints]
-    claims:
-      - {output: kubectl exec client -- curl -sS -m 2 api, contains: (7)}
-    experiment: kubectl describe service api | grep -E 'Selector|Endpoints'
-    answer:
-      choices:
-        - {id: a, when: [{output: kubectl exec client -- curl -sS -m 2 api, contains: (6)}]}
-        - {id: b, when: [{output: kubectl get endpoints api -o yaml, contains: notReadyAddresses}]}
-        - {id: c, when: [{output: "kubectl get pods -l app=api -o jsonpath={..restartCount}", atLeast: 1}]}
-    wrong: [a, c]
-
-  # https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
-  - id: not-ready
-    kind: task
-    points: 3
-    world: *api
     checks:
-      - {object: deploy/api, path: ".spec.template.spec.containers[0].readinessProbe"}
-      - {object: deploy/api, path: .metadata.generation, atLeast: 2}
-      - {object: deploy/api, path: .spec.replicas, atLeast: 1}
-      - {output: kubectl rollout status deployment/api --timeout=20s, contains: successfully}
+      - goal: {en: "`api` still has a readiness probe.", zh-Hans: "`api` 仍有就绪探针。"}
+        when:
+          - {object: deploy/api, path: ".spec.template.spec.containers[0].readinessProbe"}
+      - goal: {en: "Its pod is ready.", zh-Hans: "api 的 Pod 已就绪。"}
+        when:
+          - {object: deploy/api, path: .metadata.generation, atLeast: 2}
+          - {object: deploy/api, path: .spec.replicas, atLeast: 1}
+          - {output: kubectl rollout status deployment/api --timeout=20s, contains: successfully}
     hints:
       - id: no-probe
         prompt: true
@@ -320,8 +308,11 @@ steps:
       - {object: deploy/api, path: .status.readyReplicas, equals: 1}
     mark: [":8080"]
     checks:
-      - {output: kubectl exec client -- curl -s -m 2 api, contains: Welcome to nginx}
+      - goal: {en: "`curl api` works from `client`.", zh-Hans: "在 `client` 里执行 `curl api` 成功。"}
+        when:
+          - {output: kubectl exec client -- curl -s -m 2 api, contains: Welcome to nginx}
     hints:
+      - {id: command, free: true}
       - id: no-service
         prompt: true
         when: [{object: service/api, exists: false}]
@@ -344,15 +335,43 @@ steps:
       - {lines: kubectl set selector service api app=nginx, draws: selector}
       - {lines: "kubectl patch service api --type=merge -p '{\"spec\":{\"ports\":[{\"port\":8080}]}}'", draws: service-port}
 
+  # The node controller, heartbeats and eviction: https://kubernetes.io/docs/concepts/architecture/nodes/
+  # describe node, then the kubelet's log: https://github.com/feiskyer/kubernetes-handbook/blob/master/en/troubleshooting/index.md
+  - id: node-down
+    kind: walk
+    scene: cluster
+    world:
+      nodes: 2
+      age: 30
+      lines: ["kubectl create deployment web --image=nginx:1.27 --replicas=2", kubectl expose deployment web --port=80, sleep 5]
+    run: on node-2 systemctl stop kubelet
+    then: sleep 60
+    pauses:
+      - id: not-ready
+        event: {change: not-ready, kind: node}
+        predict:
+          next: [{change: exited, name: web-*}, {change: endpoint-removed, name: web}, {change: created, kind: pod}]
+      - id: endpoint
+        event: {change: endpoint-removed, name: web}
+        claims:
+          - {lines: kubectl get pods | grep Running, equals: 2}
+        inspect: {command: kubectl describe node node-2 | grep Ready, shows: Kubelet stopped posting}
+
   - id: incident
     kind: task
     points: 8
     world: {nodes: 2, age: 30, objects: [client.yaml, pay.yaml]}
     checks:
-      - {output: "kubectl get deployment pay -n billing -o jsonpath={..resources.requests}", contains: memory}
-      - {output: "kubectl get deployment pay -n billing -o jsonpath={..containers[0]}", contains: livenessProbe}
-      - {output: "sleep 15; kubectl exec client -- curl -s -m 2 pay.billing", contains: Welcome to nginx}
-      - {output: "sleep 40; kubectl get pods -n billing -l app -o jsonpath={..restartCount} | tr -d '0 '", equals: ""}
+      - goal: {en: "No setting of `pay` has been removed.", zh-Hans: "没有删除 `pay` 的配置项。"}
+        when:
+          - {output: "kubectl get deployment pay -n billing -o jsonpath={..resources.requests}", contains: memory}
+          - {output: "kubectl get deployment pay -n billing -o jsonpath={..containers[0]}", contains: livenessProbe}
+      - goal: {en: "`pay.billing` returns the welcome page.", zh-Hans: "`pay.billing` 返回欢迎页。"}
+        when:
+          - {output: "sleep 15; kubectl exec client -- curl -s -m 2 pay.billing", contains: Welcome to nginx}
+      - goal: {en: "The pod stays up.", zh-Hans: "Pod 稳定运行。"}
+        when:
+          - {output: "sleep 40; kubectl get pods -n billing -l app -o jsonpath={..restartCount} | tr -d '0 '", equals: ""}
     hints:
       - id: removed
         prompt: true

@@ -118,7 +118,7 @@ questions:
     step: killed
     world: {nodes: 1, age: 30, objects: [worker.yaml]}
     form: number
-    ask: {en: "A container's main process exceeds the memory limit, and the kernel kills it. Which exit code does the pod report?", zh-Hans: 容器的主进程超出内存上限，被内核杀掉。Pod 里记录的退出码是多少？}
+    ask: {en: "A container's main process exceeds the memory limit, and the kernel kills it. Which exit code does the pod report?", zh-Hans: 容器的主进程超出内存限制，被内核杀掉。Pod 里记录的退出码是多少？}
     run: kubectl describe pod -l app=worker | grep -A2 'Last State'
     answer: {output: "kubectl get pods -o jsonpath={..lastState.terminated.exitCode}"}
     wrong:
@@ -155,7 +155,7 @@ questions:
     choices:
       - {text: {en: a failing liveness probe, zh-Hans: 存活探针失败}, right: true}
       - {text: {en: a failing readiness probe, zh-Hans: 就绪探针失败}, because: {en: Readiness probes don't cause restarts., zh-Hans: 就绪探针不会触发重启。}}
-      - {text: {en: a memory limit that's too low, zh-Hans: 内存上限太低}, because: {en: An OOM kill leaves no time for a graceful shutdown., zh-Hans: 被 OOM 杀掉的进程来不及优雅退出。}}
+      - {text: {en: a memory limit that's too low, zh-Hans: 内存限制太低}, because: {en: An OOM kill leaves no time for a graceful shutdown., zh-Hans: 被 OOM 杀掉的进程来不及优雅退出。}}
     explain:
       en: When a liveness probe fails, the kubelet asks the container to stop, and a well-behaved server exits cleanly. Look for `Liveness probe failed` in the events.
       zh-Hans: 存活探针失败后，kubelet 会先通知容器停止，服务于是正常退出。可以到事件里找 `Liveness probe failed`。

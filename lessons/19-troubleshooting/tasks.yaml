@@ -32,12 +32,12 @@ tasks:
       zh-Hans: |
         Deployment `<app>` 的容器反复重启。请把 Kubernetes 记录的上一次终止原因（一个单词）写入初始目录下的 `reason.txt`。
 
-        然后修复 Deployment，让容器稳定运行。不要修改镜像、启动命令和参数，也不要去掉内存上限。
+        然后修复 Deployment，让容器稳定运行。不要修改镜像、启动命令和参数，也不要去掉内存限制。
     marks:
       - words: {en: reason.txt contains only the termination reason, zh-Hans: reason.txt 的内容就是终止原因}
         when: [{lines: "cat reason.txt | tr -cd A-Za-z | grep -ixE '(reason)?oomkilled'", equals: 1}]
       - points: 3
-        words: {en: "The container stays up, with its image, its command and a memory limit", zh-Hans: 容器稳定运行，镜像和启动命令未改，仍有内存上限}
+        words: {en: "The container stays up, with its image, its command and a memory limit", zh-Hans: 容器稳定运行，镜像和启动命令未改，仍有内存限制}
         when:
           - {container: deploy/<app>, matches: {image: polinux/stress, commandLine: stress --vm 1 --vm-bytes <size>M --vm-hang 1, resources: {limits: {memory: {$atLeast: <size>Mi}}}}}
           - {object: deploy/<app>, path: .status.readyReplicas, atLeast: 1}
@@ -52,7 +52,7 @@ tasks:
       - {lines: [echo OOMKilled > reason.txt, "kubectl patch deployment <app> --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/resources\"}]'"], earns: 25}
     explain:
       en: "`kubectl describe pod` shows OOMKilled under `Last State`. The command allocates <size> MiB, and the limit was 100Mi."
-      zh-Hans: "`kubectl describe pod` 的 `Last State` 显示 OOMKilled：启动命令要分配 <size> MiB，而上限只有 100Mi。"
+      zh-Hans: "`kubectl describe pod` 的 `Last State` 显示 OOMKilled：启动命令要分配 <size> MiB，而内存限制只有 100Mi。"
 
   - id: pending-then-unpullable
     weight: 5

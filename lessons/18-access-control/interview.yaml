@@ -74,7 +74,7 @@ questions:
     ask: {en: "How does a pod authenticate to the API server?", zh-Hans: Pod 如何向 API 服务器认证？}
     answer:
       en: With its ServiceAccount, which is the namespace's default account unless you set another. The kubelet mounts a token that's time-limited and bound to that pod, and rotates it. Client libraries pick it up and send it as a bearer token. That only establishes identity; permissions come from RBAC. I give each application its own account, and turn off token mounting for pods that don't call the API.
-      zh-Hans: 靠 ServiceAccount，不指定就用命名空间的 default 账号。kubelet 会挂载一个与该 Pod 绑定的短期令牌，并自动轮换；客户端库读取后作为 Bearer Token 发送。令牌只解决身份问题，权限还要靠 RBAC 授予。我会给每个应用单独建账号，不访问 API 的 Pod 则关闭令牌的自动挂载。
+      zh-Hans: 靠 ServiceAccount，不指定就用命名空间的 default 账号。kubelet 会挂载一个与该 Pod 绑定、会过期的令牌，并自动轮换；客户端库读取后作为 Bearer Token 发送。令牌只解决身份问题，权限还要靠 RBAC 授予。我会给每个应用单独建账号，不访问 API 的 Pod 则关闭令牌的自动挂载。
     points:
       - en: Each pod runs under a ServiceAccount.
         zh-Hans: Pod 以 ServiceAccount 的身份运行
@@ -91,8 +91,8 @@ questions:
     next:
       ask: {en: "Why doesn't a new ServiceAccount have a token Secret?", zh-Hans: 为什么新建的 ServiceAccount 没有对应的 Secret？}
       answer:
-        en: Since 1.24, Kubernetes no longer generates those, because they never expired. Pods get short-lived tokens from the TokenRequest API, and you can request one with kubectl create token.
-        zh-Hans: 那种令牌永不过期，所以从 1.24 起不再自动生成。Pod 通过 TokenRequest API 获得短期令牌，也可以用 kubectl create token 手动申请。
+        en: Since 1.24, Kubernetes no longer generates those, because they never expired. Pods get tokens from the TokenRequest API that are bound to the pod and rotated, and you can request one with kubectl create token.
+        zh-Hans: 那种令牌永不过期，所以从 1.24 起不再自动生成。Pod 通过 TokenRequest API 获得与自身绑定、自动轮换的令牌，也可以用 kubectl create token 手动申请。
     show:
       world: {nodes: 1, age: 10, lines: ["kubectl run web --image=nginx:1.27", sleep 10]}
       words: {en: The kubelet mounts the credentials into the container., zh-Hans: kubelet 把凭据挂载到了容器里。}
@@ -140,8 +140,8 @@ questions:
     topics: [network-policy]
     ask: {en: "How do NetworkPolicies work?", zh-Hans: NetworkPolicy 的原理是什么？}
     answer:
-      en: By default, all pods can talk to each other, even across namespaces. Once a policy selects a pod for ingress or egress, only traffic that some policy allows gets through in that direction. Rules match pod labels, namespace labels or IP ranges, plus ports, and they're additive. The network plugin does the enforcing, so with plain flannel they have no effect. I start with default deny, then allow DNS and the flows that each application needs.
-      zh-Hans: 默认所有 Pod 互通，跨命名空间也一样。Pod 一旦被入站或出站策略选中，该方向就变成白名单，只有放行的流量能通过。规则按 Pod 标签、命名空间标签或网段加端口匹配，多条策略取并集。策略由网络插件执行，只装 flannel 是不生效的。我一般先配默认拒绝，再放行 DNS 和业务需要的流量。
+      en: By default, all pods can talk to each other, even across namespaces. Once a policy selects a pod for ingress or egress, only traffic that some policy allows gets through in that direction, apart from traffic with the pod's own node. Rules match pod labels, namespace labels or IP ranges, plus ports, and they're additive. The network plugin does the enforcing, so with plain flannel they have no effect. I start with default deny, then allow DNS and the flows that each application needs.
+      zh-Hans: 默认所有 Pod 互通，跨命名空间也一样。Pod 一旦被入站或出站策略选中，该方向就变成白名单，只有放行的流量能通过，与所在节点之间的流量除外。规则按 Pod 标签、命名空间标签或网段加端口匹配，多条策略取并集。策略由网络插件执行，只装 flannel 是不生效的。我一般先配默认拒绝，再放行 DNS 和业务需要的流量。
     points:
       - en: All traffic is allowed by default.
         zh-Hans: 默认全部放行

@@ -4,7 +4,7 @@
 # "network-policies" is in concepts/services-networking/; "security-context" is in tasks/configure-pod-container/.
 format: 1
 id: access-control
-version: 1
+version: 2
 title: {en: Access control, zh-Hans: 访问控制}
 minutes: 25
 scene: objects
@@ -12,6 +12,7 @@ needs: [services, configuration-and-storage]
 world:
   nodes: 1
   age: 10
+  files: [audit.yaml]
   lines:
     - kubectl create deployment reporter --image=nginx:1.27
     - kubectl create namespace shop
@@ -45,15 +46,21 @@ steps:
     proves:
       - {output: kubectl get pods --user=stale, contains: Unauthorized}
 
-  # service-accounts, "Default service accounts" and "Assign a ServiceAccount to a Pod".
+  # service-accounts, "Default service accounts" and "Assign a ServiceAccount to a Pod". The mounted token is valid for a year
+  # by default, or until its pod is deleted: kube-apiserver's --service-account-extend-token-expiration, and
+  # https://github.com/kubernetes/kubernetes/pull/95667
   - id: service-account
     kind: task
     points: 2
     needs:
       - {output: "kubectl get pods -l app=reporter -o jsonpath={.items[*].spec.serviceAccountName}", equals: default}
     checks:
-      - &account {object: serviceaccount/reporter}
-      - &assigned {output: "kubectl get pods -l app=reporter -o jsonpath={.items[*].spec.serviceAccountName}", equals: reporter}
+      - goal: {en: "The ServiceAccount `reporter` exists.", zh-Hans: "ServiceAccount `reporter` 已创建。"}
+        when:
+          - &account {object: serviceaccount/reporter}
+      - goal: {en: "The Deployment's pod runs under it.", zh-Hans: "Deployment 的 Pod 使用该账号运行。"}
+        when:
+          - &assigned {output: "kubectl get pods -l app=reporter -o jsonpath={.items[*].spec.serviceAccountName}", equals: reporter}
     hints:
       - id: missing
         prompt: true
@@ -81,26 +88,62 @@ steps:
 
   # rbac, "Role and ClusterRole" and "Referring to subjects".
   - id: rbac
-    kind: text
-    claims:
-      - *account
-      - &cannot-list {output: "kubectl auth can-i list pods --as=system:serviceaccount:default:reporter", equals: "no"}
+    kind: walk
+    before: kubectl create serviceaccount audit
+    needs:
+      - {object: serviceaccount/audit}
+      - {output: "kubectl auth can-i list services --as=system:serviceaccount:default:audit", equals: "no"}
+    run: kubectl apply -f audit.yaml
+    then:
+      - sleep 5
+      - kubectl create role list-services --verb=list --resource=services
+      - sleep 15
+      - kubectl create rolebinding audit --role=list-services --serviceaccount=default:audit
+      - sleep 20
+    pauses:
+      - id: denied
+        event: {change: exited, name: audit-*}
+        inspect: {command: kubectl logs job/audit, shows: Forbidden}
+      - id: role
+        event: {change: created, kind: role}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: kubectl get pods -l job-name=audit, contains: Completed}]}
+              - {id: b, when: [{lines: kubectl get pods -l job-name=audit | grep Error, equals: 2}]}
+      - id: binding
+        event: {change: created, kind: rolebinding}
+        inspect: {command: "kubectl auth can-i list services --as=system:serviceaccount:default:audit", shows: "yes"}
+      - id: allowed
+        event: {change: exited, name: audit-*}
+        claims:
+          - {output: kubectl get pods -l job-name=audit, contains: Completed}
+          - {lines: kubectl get pods -l job-name=audit | grep Error, equals: 2}
 
-  # rbac, "Command-line utilities". A binding's roleRef is immutable, and its role and subjects need not exist.
+  # rbac, "Command-line utilities". A binding's roleRef is immutable, and its subjects need not exist. Its role
+  # need not either, for a user who may bind any role: rbac, "Restrictions on role binding creation or update".
   - id: grant
     kind: task
     points: 3
-    needs: [*account, *cannot-list]
+    needs:
+      - *account
+      - {output: "kubectl auth can-i list pods --as=system:serviceaccount:default:reporter", equals: "no"}
     checks:
-      - &can-list {output: "kubectl auth can-i list pods --as=system:serviceaccount:default:reporter", equals: "yes"}
-      - &can-get {output: "kubectl auth can-i get pods --as=system:serviceaccount:default:reporter", equals: "yes"}
-      - &only-pods
-        lines: >-
-          kubectl auth can-i --list --as=system:serviceaccount:default:reporter
-          | grep -vE '^(Resources|selfsubject| )|^pods .*\[(get|list| )*\]$'
-        equals: 0
-      - &only-here {output: "kubectl auth can-i list pods -n kube-system --as=system:serviceaccount:default:reporter", equals: "no"}
+      - goal: {en: "`reporter` can get and list pods in `default`.", zh-Hans: "`reporter` 可以在 `default` 中对 Pod 执行 get 和 list。"}
+        when:
+          - &can-list {output: "kubectl auth can-i list pods --as=system:serviceaccount:default:reporter", equals: "yes"}
+          - &can-get {output: "kubectl auth can-i get pods --as=system:serviceaccount:default:reporter", equals: "yes"}
+      - goal: {en: "It has no other permissions.", zh-Hans: "该账号没有其他权限。"}
+        when:
+          - &only-pods
+            lines: >-
+              kubectl auth can-i --list --as=system:serviceaccount:default:reporter
+              | grep -vE '^(Resources|selfsubject| )|^pods .*\[(get|list| )*\]$'
+            equals: 0
+          - &only-here {output: "kubectl auth can-i list pods -n kube-system --as=system:serviceaccount:default:reporter", equals: "no"}
     hints:
+      - {id: command, free: true}
       - id: too-much
         prompt: true
         when: [{not: [*only-pods, *only-here]}]
@@ -108,9 +151,9 @@ steps:
         prompt: true
         when: [{any: [*can-list, *can-get]}, {not: [*can-list, *can-get]}]
       - id: binding
-        when: [{count: rolebindings, atLeast: 1}]
+        when: [{count: rolebindings, atLeast: 2}]
       - id: unbound
-        when: [{count: roles, atLeast: 1}]
+        when: [{count: roles, atLeast: 2}]
       - id: general
     solution:
       - &role kubectl create role pod-reader --verb=get,list --resource=pods
@@ -159,11 +202,17 @@ steps:
       - kubectl create rolebinding releases --clusterrole=edit --user=priya -n shop
     needs: [{object: "shop:rolebinding/jane"}]
     checks:
-      - &no-secrets {output: kubectl auth can-i get secrets --as=jane -n shop, equals: "no"}
-      - {output: kubectl auth can-i delete pods --as=jane -n shop, equals: "no"}
-      - &jane-views {output: kubectl auth can-i list pods --as=jane -n shop, equals: "yes"}
-      - &omar {output: kubectl auth can-i list pods --as=omar -n shop, equals: "yes"}
-      - &priya {output: kubectl auth can-i get secrets --as=priya -n shop, equals: "yes"}
+      - goal: {en: "Jane has no more than `view` in `shop`.", zh-Hans: "Jane 在 `shop` 中的权限不超过 `view`。"}
+        when:
+          - &no-secrets {output: kubectl auth can-i get secrets --as=jane -n shop, equals: "no"}
+          - {output: kubectl auth can-i delete pods --as=jane -n shop, equals: "no"}
+      - goal: {en: "Jane still has `view`.", zh-Hans: "Jane 仍有 `view` 权限。"}
+        when:
+          - &jane-views {output: kubectl auth can-i list pods --as=jane -n shop, equals: "yes"}
+      - goal: {en: "Everyone else's access is unchanged.", zh-Hans: "其他人的权限不变。"}
+        when:
+          - &omar {output: kubectl auth can-i list pods --as=omar -n shop, equals: "yes"}
+          - &priya {output: kubectl auth can-i get secrets --as=priya -n shop, equals: "yes"}
     hints:
       - id: others
         prompt: true
@@ -209,9 +258,15 @@ steps:
     points: 3
     needs: [{output: kubectl get pods, contains: CreateContainerConfigError}]
     checks:
-      - &user {output: kubectl exec deploy/worker -- id -u, equals: "1000"}
-      - {output: kubectl exec deploy/worker -- touch /tmp/test, contains: Read-only file system}
-      - &non-root {output: "kubectl get deployment worker -o jsonpath={.spec..runAsNonRoot}", contains: "true"}
+      - goal: {en: "`worker` runs as user 1000.", zh-Hans: "`worker` 以 UID 1000 运行。"}
+        when:
+          - &user {output: kubectl exec deploy/worker -- id -u, equals: "1000"}
+      - goal: {en: "Its root filesystem is read-only.", zh-Hans: "根文件系统只读。"}
+        when:
+          - {output: kubectl exec deploy/worker -- touch /tmp/test, contains: Read-only file system}
+      - goal: {en: "`runAsNonRoot` is still on.", zh-Hans: "`runAsNonRoot` 仍然开启。"}
+        when:
+          - &non-root {output: "kubectl get deployment worker -o jsonpath={.spec..runAsNonRoot}", contains: "true"}
     hints:
       - id: check-removed
         prompt: true
@@ -237,33 +292,33 @@ steps:
 
   # pod-security-standards; pod-security-admission, "Pod Security Admission labels for namespaces".
   - id: pod-security
-    kind: predict
-    form: choice
+    kind: walk
     needs:
       - *user
       - {not: [{output: "kubectl get deployment worker -o jsonpath={.spec}", contains: seccompProfile}]}
       - {output: "kubectl get namespace default -o jsonpath={.metadata.labels} | grep -c pod-security", equals: "0"}
-    mark: [Running]
-    experiment:
-      - kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
-      - kubectl get pods
-    answer:
-      choices:
-        - id: a
-          when: [{count: pods, selector: app=worker, equals: 0}]
-        - id: b
-          when:
-            - {object: deploy/worker, path: .status.readyReplicas, equals: 1}
-            - &enforced {output: kubectl get namespace default --show-labels, contains: enforce=restricted}
-        - id: c
-          when: [{not: [*enforced]}]
-    wrong: [a, c]
+    before: sleep 5
+    run: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
+    then:
+      - sleep 60
+      - kubectl delete pods -l app=worker
+    pauses:
+      - id: enforced
+        event: {change: labeled, kind: namespace}
+        claims:
+          - &enforced {output: kubectl get namespace default --show-labels, contains: enforce=restricted}
+        predict: {next: [{change: evicted, name: worker-*}, {change: killing, name: worker-*}, {change: terminating, by: kubectl}]}
+      - id: deleted
+        event: {change: terminating, name: worker-*}
+        predict: {next: [{change: warning}, {change: created, kind: pod}]}
+      - id: rejected
+        event: {change: warning}
+        inspect: {command: kubectl events | grep FailedCreate, shows: must set}
 
   # pod-security-standards, "Restricted"; pod-security-admission, "Workload resources and Pod templates".
   - id: restricted
     kind: task
     points: 4
-    before: kubectl delete pods -l app=worker
     mark: [securityContext]
     needs:
       - *enforced
@@ -271,11 +326,17 @@ steps:
       - {count: pods, selector: app=worker, equals: 0}
       - {output: kubectl get events, contains: violates PodSecurity}
     checks:
-      - *enforced
-      - {object: deploy/worker, path: .status.readyReplicas, atLeast: 1}
-      - {output: "kubectl get pods -l app=worker -o jsonpath={..allowPrivilegeEscalation}", contains: "false"}
-      - {output: "kubectl get pods -l app=worker -o jsonpath={..capabilities.drop}", contains: ALL}
-      - {output: "kubectl get pods -l app=worker -o jsonpath={..seccompProfile.type}", contains: RuntimeDefault}
+      - goal: {en: "`restricted` is still enforced.", zh-Hans: "仍在强制执行 `restricted`。"}
+        when:
+          - *enforced
+      - goal: {en: "`worker` is running.", zh-Hans: "`worker` 正常运行。"}
+        when:
+          - {object: deploy/worker, path: .status.readyReplicas, atLeast: 1}
+      - goal: {en: "Its pod meets the standard, with the `RuntimeDefault` profile.", zh-Hans: "Pod 符合标准，seccomp 使用 `RuntimeDefault`。"}
+        when:
+          - {output: "kubectl get pods -l app=worker -o jsonpath={..allowPrivilegeEscalation}", contains: "false"}
+          - {output: "kubectl get pods -l app=worker -o jsonpath={..capabilities.drop}", contains: ALL}
+          - {output: "kubectl get pods -l app=worker -o jsonpath={..seccompProfile.type}", contains: RuntimeDefault}
     hints:
       - id: relaxed
         prompt: true
@@ -333,8 +394,9 @@ steps:
     wrong: [a, c]
 
   # network-policies, "The two sorts of pod isolation": policies are additive, and replies are allowed implicitly.
+  # Its introduction: traffic to and from a pod's own node is always allowed.
   - id: enforced
-    kind: text
+    kind: walk
     world: canal
     before:
       - *api
@@ -357,9 +419,23 @@ steps:
         EOF
       - kubectl apply -f deny.yaml -f allow-db.yaml
       - sleep 10
-    mark: [timed out]
     claims:
       - {output: kubectl exec web -- nc -zv -w 2 api 80, contains: timed out}
+      - {output: "on node-2 nc -zv -w 2 $(kubectl get pod api -o jsonpath={.status.podIP}) 80", contains: succeeded}
+    run: trace web api:80
+    pauses:
+      - id: sent
+        hop: default/web/eth0 out TCP SYN
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: kubectl exec web -- nc -zv -w 2 api 80, contains: refused}]}
+              - {id: b, when: [{output: kubectl exec web -- wget -qO- -T 2 api, contains: "403"}]}
+              - {id: c, when: [{output: kubectl exec web -- nc -zv -w 2 api 80, contains: timed out}]}
+      - id: dropped
+        hop: node-2/flannel.1 in TCP SYN
+        inspect: {command: kubectl describe networkpolicy default-deny, shows: isolated for ingress}
 
   # network-policies, "Behavior of to and from selectors", the NetworkPolicy reference (no ports means all ports) and "Default deny all egress traffic" (DNS).
   - id: allow
@@ -369,12 +445,20 @@ steps:
       - {count: pods, selector: "app in (web,api,batch,db)", equals: 4}
       - {count: networkpolicies, equals: 2}
     checks:
-      - &default-deny {object: networkpolicy/default-deny}
-      - &db-policy {object: networkpolicy/allow-db, path: .spec.podSelector.matchLabels.app, equals: db}
-      - &web-label {object: pod/web, path: .metadata.labels.app, equals: web}
-      - *web-connects
-      - {not: [&batch-connects {output: kubectl exec batch -- nc -zv -w 2 api 80, contains: " open"}]}
-      - &one-port {output: "kubectl exec web -- nc -zv -w 2 $(kubectl get pod api -o jsonpath={.status.podIP}) 8080", contains: timed out}
+      - goal: {en: "The existing policies and the label of `web` are in place.", zh-Hans: "现有的策略和 `web` 的标签保持不变。"}
+        when:
+          - &default-deny {object: networkpolicy/default-deny}
+          - &db-policy {object: networkpolicy/allow-db, path: .spec.podSelector.matchLabels.app, equals: db}
+          - &web-label {object: pod/web, path: .metadata.labels.app, equals: web}
+      - goal: {en: "`web` can connect to `api` on port 80.", zh-Hans: "`web` 可以访问 `api` 的 80 端口。"}
+        when:
+          - *web-connects
+      - goal: {en: "`batch` is blocked.", zh-Hans: "`batch` 不能访问。"}
+        when:
+          - {not: [&batch-connects {output: kubectl exec batch -- nc -zv -w 2 api 80, contains: " open"}]}
+      - goal: {en: "Other ports are blocked.", zh-Hans: "其他端口不能访问。"}
+        when:
+          - &one-port {output: "kubectl exec web -- nc -zv -w 2 $(kubectl get pod api -o jsonpath={.status.podIP}) 8080", contains: timed out}
     hints:
       - id: deny-removed
         prompt: true
@@ -430,20 +514,26 @@ steps:
         - kubectl create deployment web --image=nginx:1.27 -n shop
         - kubectl create clusterrolebinding pipeline-setup --clusterrole=cluster-admin --serviceaccount=ci:deployer
     checks:
-      - {object: "ci:serviceaccount/deployer"}
-      - &deploys
-        lines: for verb in get list patch; do kubectl auth can-i $verb deployments -n shop --as=system:serviceaccount:ci:deployer; done | grep yes
-        equals: 3
-      - &only-deployments
-        lines: >-
-          kubectl auth can-i --list -n shop --as=system:serviceaccount:ci:deployer
-          | grep -vE '^(Resources|selfsubject| )|^deployments.apps .*\[(get|list|patch| )*\]$'
-        equals: 0
-      - &only-shop
-        lines: >-
-          for space in ci default; do kubectl auth can-i --list -n $space --as=system:serviceaccount:ci:deployer; done
-          | grep -vE '^(Resources|selfsubject| )'
-        equals: 0
+      - goal: {en: "`deployer` can get, list and patch Deployments in `shop`.", zh-Hans: "`deployer` 可以在 `shop` 中对 Deployment 执行 get、list 和 patch。"}
+        when:
+          - {object: "ci:serviceaccount/deployer"}
+          - &deploys
+            lines: for verb in get list patch; do kubectl auth can-i $verb deployments -n shop --as=system:serviceaccount:ci:deployer; done | grep yes
+            equals: 3
+      - goal: {en: "It can do nothing else in `shop`.", zh-Hans: "该账号在 `shop` 中没有其他权限。"}
+        when:
+          - &only-deployments
+            lines: >-
+              kubectl auth can-i --list -n shop --as=system:serviceaccount:ci:deployer
+              | grep -vE '^(Resources|selfsubject| )|^deployments.apps .*\[(get|list|patch| )*\]$'
+            equals: 0
+      - goal: {en: "It has no access outside `shop`.", zh-Hans: "该账号在 `shop` 之外没有权限。"}
+        when:
+          - &only-shop
+            lines: >-
+              for space in ci default; do kubectl auth can-i --list -n $space --as=system:serviceaccount:ci:deployer; done
+              | grep -vE '^(Resources|selfsubject| )'
+            equals: 0
     hints:
       - id: still-admin
         when:

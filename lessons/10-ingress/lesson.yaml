@@ -5,7 +5,7 @@
 # https://github.com/kubernetes/ingress-nginx.
 format: 1
 id: ingress
-version: 2
+version: 3
 title: {en: Ingress and Gateway API, zh-Hans: Ingress 与 Gateway API}
 minutes: 25
 scene: objects
@@ -32,11 +32,17 @@ steps:
     kind: task
     points: 2
     checks:
-      - {object: ingress/shops, path: .spec.ingressClassName, equals: nginx}
-      - output: "kubectl get ingress shops -o jsonpath='{range .spec.rules[*]}[{.host}{.http.paths[0].path} {.http.paths[0].pathType} {.http.paths[0].backend.service.name}:{.http.paths[0].backend.service.port.number}]{end}'"
-        contains: "[tea.example/ Prefix tea:80]"
-      - output: "kubectl get ingress shops -o jsonpath='{range .spec.rules[*]}[{.host}{.http.paths[0].path} {.http.paths[0].pathType} {.http.paths[0].backend.service.name}:{.http.paths[0].backend.service.port.number}]{end}'"
-        contains: "[books.example/ Prefix books:80]"
+      - goal: {en: "The Ingress shops has the class nginx.", zh-Hans: "Ingress shops 的 class 是 nginx。"}
+        when:
+          - {object: ingress/shops, path: .spec.ingressClassName, equals: nginx}
+      - goal: {en: "Every path on tea.example goes to port 80 of tea.", zh-Hans: "tea.example 的所有路径都转给 tea 的 80 端口。"}
+        when:
+          - output: "kubectl get ingress shops -o jsonpath='{range .spec.rules[*]}[{.host}{.http.paths[0].path} {.http.paths[0].pathType} {.http.paths[0].backend.service.name}:{.http.paths[0].backend.service.port.number}]{end}'"
+            contains: "[tea.example/ Prefix tea:80]"
+      - goal: {en: "Every path on books.example goes to port 80 of books.", zh-Hans: "books.example 的所有路径都转给 books 的 80 端口。"}
+        when:
+          - output: "kubectl get ingress shops -o jsonpath='{range .spec.rules[*]}[{.host}{.http.paths[0].path} {.http.paths[0].pathType} {.http.paths[0].backend.service.name}:{.http.paths[0].backend.service.port.number}]{end}'"
+            contains: "[books.example/ Prefix books:80]"
     hints:
       - id: no-class
         prompt: true
@@ -85,27 +91,42 @@ steps:
   # controllers: "Ingress controllers are not started automatically with a cluster." The manifest is that of "Quick start" in
   # ingress-nginx. A controller's informers list what is there before they watch:
   # https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes.
+  # It copies the address of its own Service to each Ingress every 60 seconds: internal/ingress/status/status.go.
   - id: controller
-    kind: predict
-    mark: [LoadBalancer]
-    form: choice
+    kind: walk
     needs:
       - {object: ingress/shops}
       - {object: ingressclass/nginx, exists: false}
-    experiment:
-      - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.3/deploy/static/provider/cloud/deploy.yaml | tail -n 3
-      - sleep 60
-      - kubectl get services -n ingress-nginx | cut -c-70
-      - "on lan curl -s -H 'Host: tea.example' http://203.0.113.12 | grep Hostname"
-    answer:
-      choices:
-        - id: a
-          when: [{output: "on lan curl -s -m 2 -H 'Host: tea.example' http://203.0.113.12", contains: "Hostname: tea-"}]
-        - id: b
-          when: [{not: [{output: "on lan curl -s -m 2 -H 'Host: tea.example' http://203.0.113.12", contains: "Hostname: tea-"}]}]
-    wrong: [b]
+    run: kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.3/deploy/static/provider/cloud/deploy.yaml > /dev/null
+    then: sleep 60
+    pauses:
+      - id: scheduled
+        event: {change: bound, name: ingress-nginx-controller-*}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [&found {output: kubectl logs -n ingress-nginx deploy/ingress-nginx-controller, contains: default/shops}]}
+              - {id: b, when: [{not: [*found]}]}
+      - id: ready
+        event: {change: ready, name: ingress-nginx-controller-*}
+        inspect: {command: kubectl get services -n ingress-nginx, shows: <pending>}
+      - id: load-balancer
+        event: {change: address, kind: service}
+        claims:
+          - {object: ingress/shops, path: ".status.loadBalancer.ingress[0]", exists: false}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{object: ingress/shops, path: ".status.loadBalancer.ingress[0].ip", equals: 203.0.113.10}]}
+              - {id: b, when: [{object: ingress/shops, path: ".status.loadBalancer.ingress[0].ip", equals: 203.0.113.13}]}
+              - {id: c, when: [{object: ingress/shops, path: ".status.loadBalancer.ingress[0].ip", equals: 203.0.113.12}]}
+      - id: published
+        event: {change: address, kind: ingress}
     proves:
       - {output: "kubectl get service -n ingress-nginx ingress-nginx-controller -o jsonpath={.status.loadBalancer.ingress[0].ip}", equals: 203.0.113.12}
+      - {output: "on lan curl -s -m 2 -H 'Host: tea.example' http://203.0.113.12", contains: "Hostname: tea-"}
 
   # https://kubernetes.io/docs/concepts/services-networking/service/#publishing-services-service-types
   - id: release
@@ -115,11 +136,19 @@ steps:
       - {output: "on lan curl -s -m 2 -H 'Host: tea.example' http://203.0.113.12", contains: "Hostname: tea-"}
       - {object: service/tea, path: .spec.type, equals: LoadBalancer}
     checks:
-      - {object: service/tea, path: .spec.type, equals: ClusterIP}
-      - {object: service/books, path: .spec.type, equals: ClusterIP}
-      - {output: "on lan curl -s -m 2 -H 'Host: tea.example' http://203.0.113.12", contains: "Hostname: tea-"}
-      - {output: "on lan curl -s -m 2 -H 'Host: books.example' http://203.0.113.12", contains: "Hostname: books-"}
+      - goal: {en: "The Service tea has the type ClusterIP.", zh-Hans: "Service tea 是 ClusterIP 类型。"}
+        when:
+          - {object: service/tea, path: .spec.type, equals: ClusterIP}
+      - goal: {en: "The Service books has the type ClusterIP.", zh-Hans: "Service books 是 ClusterIP 类型。"}
+        when:
+          - {object: service/books, path: .spec.type, equals: ClusterIP}
+      - goal: {en: "Both shops respond through the controller.", zh-Hans: "两家网店都能通过控制器访问。"}
+        when:
+          - {output: "on lan curl -s -m 2 -H 'Host: tea.example' http://203.0.113.12", contains: "Hostname: tea-"}
+          - {output: "on lan curl -s -m 2 -H 'Host: books.example' http://203.0.113.12", contains: "Hostname: books-"}
     hints:
+      - id: template
+        free: true
       - id: deleted
         prompt: true
         when: [{not: [{object: service/tea}, {object: service/books}]}]
@@ -171,28 +200,30 @@ steps:
   # ingress-nginx, "How it works" and "Why endpoints and not services": "The Ingress-Nginx Controller does not use Services to
   # route traffic to the pods. Instead it uses the Endpoints API in order to bypass kube-proxy".
   - id: packet
-    kind: predict
-    form: choice
-    mark: [RemoteAddr]
+    kind: walk
+    mark: [RemoteAddr, Forwarded-For]
     needs:
       - {output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}
-    experiment:
-      - on lan curl -s http://tea.example | grep -e RemoteAddr -e Forwarded-For
-      - kubectl get pods -n ingress-nginx -o custom-columns=IP:.status.podIP
-    answer:
-      choices:
-        - id: a
-          when: [{output: on lan curl -s http://tea.example, contains: "RemoteAddr: 192.168.56.1:"}]
-        - id: b
-          when: [{output: on lan curl -s http://tea.example, contains: "RemoteAddr: 203.0.113.12:"}]
-        - id: c
-          when:
-            - lines: 'on lan curl -s http://tea.example | grep "RemoteAddr: $(kubectl get pods -n ingress-nginx -o jsonpath={.items[0].status.podIP}):"'
-              equals: 1
-    wrong: [a, b]
+    run: trace lan http://tea.example/
+    pauses:
+      - id: node
+        hop: node-*/eth0 in TCP SYN
+        inspect: {command: kubectl get services -n ingress-nginx, shows: ingress-nginx-controller}
+      - id: nginx
+        hop: ingress-nginx/*/eth0 in TCP SYN
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{lines: "trace --list --no-headers lan http://tea.example/ GET | grep '> 10.244.'", atLeast: 1}]}
+              - {id: b, when: [{lines: "trace --list --no-headers lan http://tea.example/ GET | grep '> 10.96.7.7'", atLeast: 1}]}
+      - id: pod
+        hop: default/tea-*/eth0 in TCP SYN
+        inspect: {command: kubectl describe ingress shops, shows: 10.244.0.}
     proves:
       - {output: on lan curl -s http://tea.example, contains: "X-Forwarded-For: 192.168.56.1"}
-      - {lines: "trace --list --no-headers lan http://tea.example/ TCP 10.96.7.7", equals: 0}
+      - lines: 'on lan curl -s http://tea.example | grep "RemoteAddr: $(kubectl get pods -n ingress-nginx -o jsonpath={.items[0].status.podIP}):"'
+        equals: 1
 
   # ingress, "Ingress class" and "Default IngressClass"; ingress-nginx ignores an Ingress without a matching class:
   # internal/ingress/controller/store/store.go, "Ignoring ingress because of error while validating ingress class".
@@ -209,7 +240,9 @@ steps:
       - {object: ingress/shops, path: .spec.ingressClassName, equals: nginx}
       - {output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}
     checks:
-      - {output: on lan curl -s -m 2 http://toys.example, contains: "Hostname: toys-"}
+      - goal: {en: "`http://toys.example` serves the toy shop.", zh-Hans: "`http://toys.example` 能打开玩具店。"}
+        when:
+          - {output: on lan curl -s -m 2 http://toys.example, contains: "Hostname: toys-"}
     hints:
       - id: wrong-class
         prompt: true
@@ -249,32 +282,37 @@ steps:
   # A Service that is gone leaves an upstream without servers: internal/ingress/controller/controller.go,
   # getBackendServers and serviceEndpoints.
   - id: behind
-    kind: predict
-    form: choice
+    kind: walk
     needs:
       - {output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}
       - {object: service/tea}
-    experiment:
-      - kubectl delete service tea
-      - on lan curl -si http://tea.example | head -n 1
-    answer:
-      choices:
-        - id: a
-          when: [{output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}]
-        - id: b
-          when: [{output: on lan curl -s -m 2 http://tea.example, contains: 404 Not Found}]
-        - id: c
-          when: [{output: on lan curl -s -m 2 http://tea.example, contains: 503 Service}]
-    wrong: [a, b]
+    run: kubectl delete service tea
+    then: kubectl expose deployment tea --port=80
+    pauses:
+      - id: deleted
+        event: {change: deleted, kind: service}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}]}
+              - {id: b, when: [{output: on lan curl -s -m 2 http://tea.example, contains: 404 Not Found}]}
+              - {id: c, when: [{output: on lan curl -s -m 2 http://tea.example, contains: 503 Service}]}
+      - id: no-endpoints
+        event: {change: endpoint-removed, name: tea}
+        claims:
+          - {count: pods, selector: app=tea, equals: 2}
+        inspect: {command: kubectl describe ingress shops, shows: not found}
+      - id: restored
+        event: {change: endpoint-added, name: tea}
     proves:
-      - {count: pods, selector: app=tea, equals: 2}
+      - {output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}
 
   # `kubectl describe ingress` lists the addresses behind each rule: kubectl pkg/describe, describeBackendV1.
   - id: empty
     kind: task
     points: 6
     before:
-      - kubectl expose deployment tea --port=80
       - kubectl apply -f media.yaml
       - on lan sh -c 'echo 203.0.113.12 music.example films.example >> /etc/hosts'
     needs:
@@ -282,8 +320,12 @@ steps:
       - {output: on lan curl -s -m 2 http://music.example, contains: 503 Service}
       - {output: on lan curl -s -m 2 http://films.example, contains: 503 Service}
     checks:
-      - {output: on lan curl -s -m 2 http://music.example, contains: "Hostname: music-"}
-      - {output: on lan curl -s -m 2 http://films.example, contains: "Hostname: films-"}
+      - goal: {en: "`http://music.example` serves the music shop.", zh-Hans: "`http://music.example` 能打开网店 music。"}
+        when:
+          - {output: on lan curl -s -m 2 http://music.example, contains: "Hostname: music-"}
+      - goal: {en: "`http://films.example` serves the films shop.", zh-Hans: "`http://films.example` 能打开网店 films。"}
+        when:
+          - {output: on lan curl -s -m 2 http://films.example, contains: "Hostname: films-"}
     hints:
       - id: only-music
         prompt: true
@@ -318,6 +360,7 @@ steps:
         draws: restarted
 
   # ingress, "Path types": Prefix "Matches based on a URL path prefix split by /", "done on a path element by element basis".
+  # "Exact: Matches the URL path exactly and with case sensitivity"; its table has /foo and /foo/: no.
   - id: prefix
     kind: predict
     mark: ["Hostname: tea-"]
@@ -343,27 +386,8 @@ steps:
     proves:
       - {output: on lan curl -s -m 2 http://tea.example/cart/42, contains: "Hostname: cart-"}
       - {output: on lan curl -s -m 2 http://tea.example/cart/42, contains: GET /cart/42}
-
-  # ingress, "Path types": "Exact: Matches the URL path exactly and with case sensitivity"; its table has /foo and /foo/: no.
-  - id: exact
-    kind: predict
-    form: choice
-    needs:
-      - {object: ingress/more}
       - {output: on lan curl -s -m 2 http://tea.example/books, contains: "Hostname: books-"}
-      - {output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}
-    experiment:
-      - on lan curl -s http://tea.example/books | grep Hostname
-      - on lan curl -s http://tea.example/books/ | grep Hostname
-    answer:
-      choices:
-        - id: a
-          when: [{output: on lan curl -s -m 2 http://tea.example/books/, contains: "Hostname: books-"}]
-        - id: b
-          when: [{output: on lan curl -s -m 2 http://tea.example/books/, contains: "Hostname: tea-"}]
-        - id: c
-          when: [{output: on lan curl -s -m 2 http://tea.example/books/, contains: 404 Not Found}]
-    wrong: [a, c]
+      - {output: on lan curl -s -m 2 http://tea.example/books/, contains: "Hostname: tea-"}
 
   # `kubectl create ingress`: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_create/kubectl_create_ingress/;
   # without a star a path is Exact.
@@ -374,11 +398,19 @@ steps:
       - {output: on lan curl -s -m 2 http://books.example, contains: "Hostname: books-"}
       - {output: "kubectl get ingress -o jsonpath={..host}", contains: books.example}
     checks:
-      - {output: on lan curl -s -m 2 http://books.example/cart, contains: "Hostname: cart-"}
-      - {output: on lan curl -s -m 2 http://books.example/cart/7, contains: "Hostname: cart-"}
-      - {output: on lan curl -s -m 2 http://books.example/, contains: "Hostname: books-"}
-      - {output: on lan curl -s -m 2 http://books.example/novels, contains: "Hostname: books-"}
+      - goal: {en: "`http://books.example/cart` goes to cart.", zh-Hans: "`http://books.example/cart` 转给 cart。"}
+        when:
+          - {output: on lan curl -s -m 2 http://books.example/cart, contains: "Hostname: cart-"}
+      - goal: {en: "Everything under `/cart` goes to cart.", zh-Hans: "`/cart` 的子路径都转给 cart。"}
+        when:
+          - {output: on lan curl -s -m 2 http://books.example/cart/7, contains: "Hostname: cart-"}
+      - goal: {en: "All other paths still go to books.", zh-Hans: "其他路径仍然转给 books。"}
+        when:
+          - {output: on lan curl -s -m 2 http://books.example/, contains: "Hostname: books-"}
+          - {output: on lan curl -s -m 2 http://books.example/novels, contains: "Hostname: books-"}
     hints:
+      - id: template
+        free: true
       - id: no-class
         prompt: true
         when: [{lines: "kubectl get ingress | grep books.example | grep '<none>'", atLeast: 1}]
@@ -416,12 +448,18 @@ steps:
     needs:
       - {output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}
     checks:
-      - {output: "kubectl get ingress -o jsonpath={.items[*].metadata.annotations}", contains: 'canary-weight":"20"'}
-      - {output: load 40 http://tea.example/menu, contains: tea-new-}
-      - {not: [{output: load 40 http://tea.example/menu, contains: "100%"}]}
-      # A canary needs the main rule's path type too: internal/ingress/controller, mergeAlternativeBackends.
-      - {lines: "kubectl get ingress -o jsonpath='{range ..paths[*]}{.backend.service.name} {.pathType}{\"\\n\"}{end}' | grep 'tea-new Prefix'", atLeast: 1}
+      - goal: {en: "An Ingress has a canary weight of 20%.", zh-Hans: "有一个 Ingress 的灰度权重是 20%。"}
+        when:
+          - {output: "kubectl get ingress -o jsonpath={.items[*].metadata.annotations}", contains: 'canary-weight":"20"'}
+      - goal: {en: "Requests for every path on tea.example are split between tea and tea-new.", zh-Hans: "tea.example 所有路径的请求都由 tea 和 tea-new 分担。"}
+        when:
+          - {output: load 40 http://tea.example/menu, contains: tea-new-}
+          - {not: [{output: load 40 http://tea.example/menu, contains: "100%"}]}
+          # A canary needs the main rule's path type too: internal/ingress/controller, mergeAlternativeBackends.
+          - {lines: "kubectl get ingress -o jsonpath='{range ..paths[*]}{.backend.service.name} {.pathType}{\"\\n\"}{end}' | grep 'tea-new Prefix'", atLeast: 1}
     hints:
+      - id: template
+        free: true
       - id: no-class
         prompt: true
         when: [{lines: "kubectl get ingress | grep tea.example | grep '<none>'", atLeast: 1}]
@@ -498,8 +536,12 @@ steps:
       - {output: on lan curl -skv -m 2 https://books.example, contains: Fake Certificate}
       - {output: on lan curl -sk -m 2 https://books.example, contains: "Hostname: books-"}
     checks:
-      - {output: on lan curl -skv -m 2 https://books.example, contains: "subject: CN=books.example"}
-      - {output: on lan curl -sk -m 2 https://books.example, contains: "Hostname: books-"}
+      - goal: {en: "`https://books.example` presents the bookshop's certificate.", zh-Hans: "`https://books.example` 出示书店的证书。"}
+        when:
+          - {output: on lan curl -skv -m 2 https://books.example, contains: "subject: CN=books.example"}
+      - goal: {en: "The bookshop responds over HTTPS.", zh-Hans: "书店能通过 HTTPS 访问。"}
+        when:
+          - {output: on lan curl -sk -m 2 https://books.example, contains: "Hostname: books-"}
     hints:
       - id: other-certificate
         prompt: true
@@ -532,12 +574,11 @@ steps:
 
   # ingress: "The Kubernetes project recommends using Gateway instead of Ingress. The Ingress API has been frozen."
   # https://kubernetes.io/blog/2025/11/11/ingress-nginx-retirement/: "Best-effort maintenance will continue until March 2026."
-  # Who owns what: https://gateway-api.sigs.k8s.io/concepts/roles-and-personas/. NGINX Gateway Fabric 2 gives each Gateway an
+  # Who owns what: https://gateway-api.sigs.k8s.io/docs/concepts/roles-and-personas/. Accepted and Programmed:
+  # https://gateway-api.sigs.k8s.io/docs/concepts/troubleshooting/. NGINX Gateway Fabric 2 gives each Gateway an
   # nginx and a Service of its own: https://docs.nginx.com/nginx-gateway-fabric/overview/gateway-architecture/.
   - id: gateway
-    kind: predict
-    mark: ["404"]
-    form: choice
+    kind: walk
     world:
       nodes: 2
       cloud: true
@@ -554,24 +595,27 @@ steps:
         - kubectl apply -f https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.2.2/deploy/default/deploy.yaml
         - on lan sh -c 'echo 203.0.113.12 tea.example books.example >> /etc/hosts'
         - sleep 30
-    experiment:
-      - kubectl apply -f gateway.yaml
-      - sleep 60
-      - kubectl get gateway
-      - on lan curl -si http://203.0.113.12 | head -n 1
-    answer:
-      choices:
-        - id: a
-          when: [{not: [{output: kubectl get gateway, contains: 203.0.113.12}]}]
-        - id: b
-          when: [{output: kubectl get gateway, contains: 203.0.113.12}, {output: on lan curl -s -m 2 http://203.0.113.12, contains: 404 Not Found}]
-        - id: c
-          when: [{output: on lan curl -s -m 2 http://203.0.113.12, contains: "Hostname: "}]
-    wrong: [a, c]
+    run: kubectl apply -f gateway.yaml
+    then: sleep 30
+    pauses:
+      - id: proxy
+        event: {change: created, kind: deployment, name: public-nginx}
+        inspect: {command: kubectl get services, shows: <pending>}
+      - id: programmed
+        event: {change: condition, kind: gateway}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: on lan curl -s -m 2 http://203.0.113.12, contains: "Hostname: "}]}
+              - {id: b, when: [{output: on lan curl -s -m 2 http://203.0.113.12, contains: 404 Not Found}]}
+              - {id: c, when: [{output: on lan curl -s -m 2 http://203.0.113.12, contains: 503 Service}]}
+      - id: address
+        event: {change: address, kind: gateway}
     proves:
       - {output: kubectl get service public-nginx, contains: LoadBalancer}
 
-  # https://gateway-api.sigs.k8s.io/guides/traffic-splitting/: a weight is a share of the sum of weights.
+  # https://gateway-api.sigs.k8s.io/guides/user-guides/traffic-splitting/: a weight is a share of the sum of weights.
   - id: weights
     kind: predict
     mark: ["weight:", tea-new-]
@@ -591,8 +635,8 @@ steps:
       - {object: httproute/tea, path: ".spec.rules[0].backendRefs[1].weight", equals: 1}
       - {output: load 60 http://tea.example/, contains: tea-new-}
 
-  # The conditions of a route, and 500 for a backend that is not there:
-  # https://gateway-api.sigs.k8s.io/reference/spec/#httproutestatus, HTTPRouteRule, backendRefs.
+  # The conditions of a route, and no status for an invalid parentRef: https://gateway-api.sigs.k8s.io/docs/concepts/troubleshooting/.
+  # 500 for a rule without a backend: https://gateway-api.sigs.k8s.io/reference/api-types/httproute/, "BackendRefs".
   - id: route
     kind: task
     points: 6
@@ -603,7 +647,9 @@ steps:
       - {output: on lan curl -s -m 2 http://books.example, contains: 404 Not Found}
       - {count: pods, selector: app=books, equals: 2}
     checks:
-      - {output: on lan curl -s -m 2 http://books.example, contains: "Hostname: books-"}
+      - goal: {en: "`http://books.example` serves the bookshop.", zh-Hans: "`http://books.example` 能打开书店。"}
+        when:
+          - {output: on lan curl -s -m 2 http://books.example, contains: "Hostname: books-"}
     hints:
       - id: now-500
         prompt: true

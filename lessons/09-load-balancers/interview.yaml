@@ -19,7 +19,7 @@ questions:
     ask: {en: "What happens when you create a LoadBalancer Service?", zh-Hans: 创建 LoadBalancer Service 后会发生什么？}
     answer:
       en: The API server allocates a ClusterIP and, by default, a node port. The service controller in the cloud controller manager sees the Service, adds a finalizer and asks the provider for a load balancer. When that's ready, it writes the address to the Service's status. Traffic typically goes from the load balancer to a healthy node, where kube-proxy's rules forward it to a ready pod. Some providers can target pod IPs directly.
-      zh-Hans: API Server 先分配 ClusterIP，默认还会分配节点端口。CCM 里的 Service 控制器监听到这个 Service 后，加上 finalizer，调用云厂商的 API 创建负载均衡器，创建好再把地址写回 status。流量一般从负载均衡器到某个健康的节点，再由 kube-proxy 的规则转给就绪的 Pod。有些云厂商也支持直连 Pod IP。
+      zh-Hans: API 服务器先分配 ClusterIP，默认还会分配节点端口。CCM 里的 Service 控制器监听到这个 Service 后，加上 finalizer，调用云厂商的 API 创建负载均衡器，创建好再把地址写回 status。流量一般从负载均衡器到某个健康的节点，再由 kube-proxy 的规则转给就绪的 Pod。有些云厂商也支持直连 Pod IP。
     points:
       - en: It builds on ClusterIP and NodePort.
         zh-Hans: 建立在 ClusterIP 和 NodePort 之上
@@ -116,7 +116,7 @@ questions:
     ask: {en: "When would you use `externalTrafficPolicy: Local`?", zh-Hans: "什么时候用 `externalTrafficPolicy: Local`？"}
     answer:
       en: When the application needs the client's IP, as an Ingress controller usually does. With the default, Cluster, any node can forward to any pod, which requires SNAT and can add a hop. With Local, a node only forwards to its own pods, so the source address survives. Nodes without a ready pod fail the load balancer's health check. The catch is that traffic is balanced per node, so I spread the pods evenly.
-      zh-Hans: 应用需要客户端源 IP 的时候，典型的是 Ingress 控制器。默认的 Cluster 策略下，任何节点都能转发给任何 Pod，所以要做 SNAT，还可能多一跳。Local 只转发给本机的 Pod，源 IP 得以保留；没有就绪 Pod 的节点通不过健康检查，会被摘除。代价是流量按节点均分，所以要把 Pod 均匀打散。
+      zh-Hans: 应用需要客户端源 IP 的时候，典型的是 Ingress 控制器。默认的 Cluster 策略下，任何节点都能转发给任何 Pod，所以要做 SNAT，还可能多一跳。Local 只转发给本节点的 Pod，源 IP 得以保留；没有就绪 Pod 的节点通不过健康检查，会被摘除。代价是流量按节点均分，所以要把 Pod 均匀打散。
     points:
       - en: Cluster uses SNAT and can add a hop.
         zh-Hans: Cluster 要做 SNAT，可能多一跳

@@ -7,7 +7,7 @@
 # "GKE" is https://cloud.google.com/kubernetes-engine/docs/concepts/service-load-balancer.
 format: 1
 id: load-balancers
-version: 1
+version: 2
 title: {en: Load balancers, zh-Hans: 负载均衡器}
 minutes: 25
 scene: objects
@@ -32,10 +32,16 @@ steps:
     kind: task
     points: 2
     checks:
-      - {object: service/shop, path: .spec.type, equals: LoadBalancer}
-      - {object: service/shop, path: ".spec.ports[0].port", equals: 80}
-      - {output: kubectl get endpoints shop, contains: ":80,"}
+      - goal: {en: "The Service `shop` has the type LoadBalancer.", zh-Hans: "Service `shop` 是 LoadBalancer 类型。"}
+        when:
+          - {object: service/shop, path: .spec.type, equals: LoadBalancer}
+      - goal: {en: "It forwards port 80 to the shop pods.", zh-Hans: "Service 把 80 端口转发给 shop 的 Pod。"}
+        when:
+          - {object: service/shop, path: ".spec.ports[0].port", equals: 80}
+          - {output: kubectl get endpoints shop, contains: ":80,"}
     hints:
+      - id: template
+        free: true
       - id: other-type
         prompt: true
         when: [{object: service/shop}, {not: [{object: service/shop, path: .spec.type, equals: LoadBalancer}]}]
@@ -59,12 +65,13 @@ steps:
   - id: address
     kind: task
     points: 1
-    mark: [EnsuredLoadBalancer]
     needs:
       - {output: kubectl get service shop, contains: <pending>}
       - {count: services, equals: 2}
     checks:
-      - {object: service/shop, path: ".status.loadBalancer.ingress[0].ip", exists: true}
+      - goal: {en: "`shop` has an external IP.", zh-Hans: "`shop` 分到了外部 IP。"}
+        when:
+          - {object: service/shop, path: ".status.loadBalancer.ingress[0].ip", exists: true}
     hints:
       - id: deleted
         prompt: true
@@ -72,8 +79,9 @@ steps:
       - id: still-pending
         when: [{output: kubectl get service shop, contains: <pending>}]
       - id: general
-    solution: kubectl wait service/shop --for=jsonpath='{.status.loadBalancer.ingress}'
+    solution: kubectl get service shop -w
     others:
+      - ["kubectl wait service/shop --for=jsonpath='{.status.loadBalancer.ingress}'"]
       - [sleep 20]
     attempts:
       - {lines: kubectl get service shop, draws: still-pending}
@@ -82,32 +90,54 @@ steps:
 
   # ccm: the node, route and service controllers.
   - id: manager
-    kind: text
-    scene: cluster
+    kind: walk
     mark: [default/shop]
-    needs:
-      - {output: curl -s -m 2 203.0.113.10, contains: "Hostname: shop-"}
-      - {object: service/shop, path: .spec.externalTrafficPolicy, equals: Cluster}
+    world: fresh
     claims:
       - {object: "kube-system:lease/cloud-controller-manager"}
       - {object: node/node-1, path: .spec.providerID, exists: true}
+    run: kubectl expose deployment shop --port=80 --type=LoadBalancer
+    then: sleep 20
+    pauses:
+      - id: rules
+        event: {change: rule-added, name: shop}
+        inspect:
+          command: on node-1 iptables-save | grep 'NODEPORTS.*shop'
+          shows: KUBE-NODEPORTS
+      - id: ensuring
+        event: {change: event, kind: service}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: &backends "inspect cloud-controller-manager | grep default/shop", contains: "10.244."}]}
+              - {id: b, when: [{output: *backends, contains: node-2}, {not: [{output: *backends, contains: node-1}]}]}
+              - {id: c, when: [{output: *backends, contains: node-1}, {output: *backends, contains: node-3}]}
+      - id: address
+        event: {change: address, kind: service}
 
   # source IP: traffic to a LoadBalancer Service is source-NATed by default.
   - id: source-ip
-    kind: predict
-    form: choice
+    kind: walk
     needs:
       - {output: curl -s -m 2 203.0.113.10, contains: "Hostname: shop-"}
       - {object: service/shop, path: .spec.externalTrafficPolicy, equals: Cluster}
-    claims:
-      - {output: ip -4 -br address show eth0, contains: 192.168.56.104/}
-    experiment: curl -s 203.0.113.10 | grep RemoteAddr
-    answer:
-      choices:
-        - {id: a, when: [{output: curl -s 203.0.113.10, contains: "RemoteAddr: 192.168.56.104"}]}
-        - {id: b, when: [{output: curl -s 203.0.113.10, contains: "RemoteAddr: 203.0.113.10"}]}
-        - {id: c, when: [{output: curl -s 203.0.113.10, contains: "RemoteAddr: 10.244."}]}
-    wrong: [a, b]
+    run: trace lan http://203.0.113.10/
+    pauses:
+      - id: node-port
+        hop: node-*/eth0 in TCP SYN
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: &client on lan curl -s 203.0.113.10, contains: "RemoteAddr: 192.168.56.1:"}]}
+              - {id: b, when: [{output: *client, contains: "RemoteAddr: 10.244."}]}
+              - {id: c, when: [{output: *client, contains: "RemoteAddr: 203.0.113.10"}]}
+      - id: pod
+        hop: default/shop-*/eth0 in TCP SYN
+        inspect: {command: on node-2 ip -4 -br address, shows: 10.244.}
+      - id: reply
+        hop: lan/br0 in TCP SYN ACK
 
   # external, "Preserving the client source IP". source IP, on proxies and packet forwarders.
   - id: local
@@ -117,9 +147,13 @@ steps:
     needs:
       - {output: curl -s -m 2 203.0.113.10, contains: "Hostname: shop-"}
     checks:
-      - {object: service/shop, path: .spec.externalTrafficPolicy, equals: Local}
-      - {output: curl -s -m 2 203.0.113.10, contains: "RemoteAddr: 192.168.56.10"}
+      - goal: {en: "The shop pods see the client's address.", zh-Hans: "shop 的 Pod 能看到客户端的地址。"}
+        when:
+          - {object: service/shop, path: .spec.externalTrafficPolicy, equals: Local}
+          - {output: curl -s -m 2 203.0.113.10, contains: "RemoteAddr: 192.168.56.10"}
     hints:
+      - id: template
+        free: true
       - id: internal-policy
         prompt: true
         when: [{object: service/shop, path: .spec.internalTrafficPolicy, equals: Local}]
@@ -194,6 +228,32 @@ steps:
           - {output: *load, contains: "54%"}
           - {output: *load, contains: "55%"}
 
+  # external, "Garbage collecting load balancers". syncLoadBalancerIfNeeded in controllers/service/controller.go adds the
+  # finalizer before it creates the load balancer.
+  - id: finalizer
+    kind: walk
+    before: [kubectl expose deployment shop --name=promo --port=80 --type=LoadBalancer, sleep 20]
+    needs:
+      - {object: service/promo, path: ".metadata.finalizers[0]", exists: true}
+    run: kubectl delete service promo
+    pauses:
+      - id: terminating
+        event: {change: terminating, kind: service}
+        inspect: {command: kubectl get service promo -o yaml | head -12, shows: load-balancer-cleanup}
+      - id: cleanup
+        event: {change: event, kind: service}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{object: service/promo, exists: false}]}
+              - {id: b, when: [{object: service/promo, path: .metadata.deletionTimestamp, exists: true}]}
+              - {id: c, when: [{object: service/promo, path: .spec.type, equals: NodePort}]}
+      - id: gone
+        event: {change: deleted, kind: service}
+    proves:
+      - {not: [{output: inspect cloud-controller-manager, contains: default/promo}]}
+
   # On GKE the control plane is not accessible: https://cloud.google.com/kubernetes-engine/docs/concepts/cluster-architecture.
   - id: stop-manager
     kind: task
@@ -202,8 +262,12 @@ steps:
     needs:
       - {output: curl -s -m 2 203.0.113.10, contains: "Hostname: shop-"}
     checks:
-      - {output: on control-plane systemctl is-active cloud-controller-manager, equals: inactive}
-      - {lines: map cluster | grep ✗, equals: 1}
+      - goal: {en: "The cloud controller manager is stopped.", zh-Hans: "云控制器管理器已停止。"}
+        when:
+          - {output: on control-plane systemctl is-active cloud-controller-manager, equals: inactive}
+      - goal: {en: "It is the only component that is down.", zh-Hans: "只有这一个组件停止运行。"}
+        when:
+          - {lines: map cluster | grep ✗, equals: 1}
     hints:
       - id: other-component
         prompt: true
@@ -247,34 +311,21 @@ steps:
           when: [{object: service/sale, exists: false}]
     wrong: [a, c]
 
-  # external, "Garbage collecting load balancers". syncLoadBalancerIfNeeded in controllers/service/controller.go adds the
-  # finalizer before it creates the load balancer.
-  - id: finalizer
-    kind: predict
-    form: choice
-    mark: [load-balancer-cleanup]
-    needs:
-      - {lines: "map cluster | grep 'cloud-controller-manager.*✗'", equals: 1}
-      - {object: service/shop, path: ".metadata.finalizers[0]", exists: true}
-    experiment:
-      - kubectl delete service shop --wait=false
-      - kubectl get service shop -o yaml | grep -E 'deletionTime|finalizers|cleanup'
-    answer:
-      choices:
-        - {id: a, when: [{object: service/shop, exists: false}]}
-        - {id: b, when: [{object: service/shop, path: .metadata.deletionTimestamp, exists: true}]}
-    wrong: [a]
-
   # The Lease lasts 15 seconds by default (--leader-elect-lease-duration).
   - id: recover
     kind: task
     points: 2
+    before: kubectl delete service shop --wait=false
     needs:
       - {output: kubectl get service sale, contains: <pending>}
       - {object: service/shop, path: .metadata.deletionTimestamp, exists: true}
     checks:
-      - {object: service/shop, exists: false}
-      - {object: service/sale, path: ".status.loadBalancer.ingress[0].ip", exists: true}
+      - goal: {en: "The Service `shop` is gone.", zh-Hans: "Service `shop` 已消失。"}
+        when:
+          - {object: service/shop, exists: false}
+      - goal: {en: "`sale` has an external IP.", zh-Hans: "`sale` 分到了外部 IP。"}
+        when:
+          - {object: service/sale, path: ".status.loadBalancer.ingress[0].ip", exists: true}
     hints:
       - id: orphaned
         prompt: true
@@ -314,9 +365,15 @@ steps:
         - sleep 20
     mark: [10.128.]
     checks:
-      - {object: service/admin, path: ".status.loadBalancer.ingress[0].ip", contains: "10.128."}
-      - {output: "on node-1 curl -s -m 2 $(kubectl get service admin -o jsonpath={.status.loadBalancer.ingress[0].ip})", contains: "Hostname: admin-"}
+      - goal: {en: "`admin` has a private load balancer address.", zh-Hans: "`admin` 分到了内网负载均衡器的地址。"}
+        when:
+          - {object: service/admin, path: ".status.loadBalancer.ingress[0].ip", contains: "10.128."}
+      - goal: {en: "A node can reach the admin console at that address.", zh-Hans: "节点能通过该地址访问管理后台。"}
+        when:
+          - {output: "on node-1 curl -s -m 2 $(kubectl get service admin -o jsonpath={.status.loadBalancer.ingress[0].ip})", contains: "Hostname: admin-"}
     hints:
+      - id: template
+        free: true
       - id: keep-type
         prompt: true
         when: [{object: service/admin}, {not: [{object: service/admin, path: .spec.type, equals: LoadBalancer}]}]
@@ -371,10 +428,18 @@ steps:
       - {output: kubectl get service orders, contains: <pending>}
       - {output: ip -4 -br address show eth0, contains: 192.168.56.104/}
     checks:
-      - {object: service/orders, path: ".status.loadBalancer.ingress[0].ip", contains: "203.0.113."}
-      - {output: "kubectl get service orders -o jsonpath='{.spec.loadBalancerSourceRanges[*]}'", equals: 192.168.56.104/32}
-      - {output: &orders "curl -s -m 2 $(kubectl get service orders -o jsonpath={.status.loadBalancer.ingress[0].ip})", contains: "Hostname: orders-"}
-      - {output: *orders, contains: "RemoteAddr: 192.168.56.104:"}
+      - goal: {en: "`orders` has an external load balancer.", zh-Hans: "`orders` 有公网负载均衡器。"}
+        when:
+          - {object: service/orders, path: ".status.loadBalancer.ingress[0].ip", contains: "203.0.113."}
+      - goal: {en: "The load balancer accepts only the partner's address.", zh-Hans: "负载均衡器只接受合作方的地址。"}
+        when:
+          - {output: "kubectl get service orders -o jsonpath='{.spec.loadBalancerSourceRanges[*]}'", equals: 192.168.56.104/32}
+      - goal: {en: "The partner reaches the orders pods on port 80.", zh-Hans: "合作方能通过 80 端口访问 orders 的 Pod。"}
+        when:
+          - {output: &orders "curl -s -m 2 $(kubectl get service orders -o jsonpath={.status.loadBalancer.ingress[0].ip})", contains: "Hostname: orders-"}
+      - goal: {en: "The pods see the partner's real address.", zh-Hans: "Pod 能看到合作方的真实地址。"}
+        when:
+          - {output: *orders, contains: "RemoteAddr: 192.168.56.104:"}
     hints:
       - id: immutable
         prompt: true

@@ -41,13 +41,13 @@ questions:
       en: You create a LoadBalancer Service. Put these steps in order.
       zh-Hans: 你创建了一个 LoadBalancer Service。请按发生的先后排序。
     items:
-      - text: {en: The API server allocates a ClusterIP and a node port, zh-Hans: API Server 分配 ClusterIP 和节点端口}
+      - text: {en: The API server allocates a ClusterIP and a node port, zh-Hans: API 服务器分配 ClusterIP 和节点端口}
       - text: {en: The service controller sees the new Service, zh-Hans: Service 控制器发现新的 Service}
       - text: {en: The cloud provisions the load balancer, zh-Hans: 云平台创建负载均衡器}
       - text: {en: The address appears in the Service's status, zh-Hans: 地址出现在 Service 的 status 中}
     explain:
       en: The API server stores the Service immediately. The rest is asynchronous, which is why `EXTERNAL-IP` starts out as `<pending>`.
-      zh-Hans: API Server 会立即保存 Service，其余步骤都是异步的，所以 `EXTERNAL-IP` 一开始是 `<pending>`。
+      zh-Hans: API 服务器会立即保存 Service，其余步骤都是异步的，所以 `EXTERNAL-IP` 一开始是 `<pending>`。
 
   - id: lb-manager-controllers
     step: manager
@@ -97,7 +97,7 @@ questions:
         run: kubectl patch service <app> -p '{"spec":{"sessionAffinity":"ClientIP"}}'
     explain:
       en: With the external policy set to `Local`, a node forwards only to its own pods, so it doesn't need SNAT.
-      zh-Hans: 外部流量策略设为 `Local` 后，节点只转发给本机的 Pod，也就不需要 SNAT 了。
+      zh-Hans: 外部流量策略设为 `Local` 后，节点只转发给本节点的 Pod，也就不需要 SNAT 了。
 
   - id: lb-health-status
     step: health-checks
@@ -114,7 +114,7 @@ questions:
     wrong: [200, 404]
     explain:
       en: kube-proxy returns 503 when its node has no ready endpoint, so the load balancer stops sending connections there.
-      zh-Hans: 本机没有就绪的端点时，kube-proxy 返回 503，负载均衡器就不再把连接发给这个节点。
+      zh-Hans: 本节点没有就绪的端点时，kube-proxy 返回 503，负载均衡器就不再把连接发给这个节点。
 
   - id: lb-uneven-share
     step: imbalance
@@ -151,7 +151,7 @@ questions:
         when: [{object: service/new, path: ".status.loadBalancer.ingress[0].ip", exists: true}]
     explain:
       en: Existing load balancers keep running in the cloud, and the API server allocates node ports. Only the external IP needs the cloud controller manager.
-      zh-Hans: 已有的负载均衡器仍在云上运行，节点端口由 API Server 分配。只有外部 IP 依赖云控制器管理器。
+      zh-Hans: 已有的负载均衡器仍在云上运行，节点端口由 API 服务器分配。只有外部 IP 依赖云控制器管理器。
 
   - id: lb-forced-deletion
     step: finalizer

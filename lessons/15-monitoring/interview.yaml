@@ -14,7 +14,7 @@ questions:
         zh-Hans: kubelet 内置的 cAdvisor 读取 cgroup
         keywords: "cAdvisor|cgroup"
       - en: metrics-server scrapes the kubelets.
-        zh-Hans: metrics-server 抓取各 kubelet
+        zh-Hans: metrics-server 抓取各 kubelet 的指标
         keywords: "metrics-server"
       - en: The Metrics API serves kubectl top and the HPA.
         zh-Hans: Metrics API 供 kubectl top 和 HPA 使用
@@ -106,13 +106,13 @@ questions:
     ask: {en: "How does the HPA work?", zh-Hans: "HPA 的工作原理是什么？"}
     answer:
       en: "It's a control loop that runs every 15 seconds. It reads the pods' metrics, multiplies the replica count by the ratio of the current value to the target, and rounds up, within the minimum and maximum. CPU utilization is relative to requests. It ignores deviations of up to 10%, scales up quickly, and scales down only after a five-minute stabilization window. With an adapter, it can also use custom or external metrics."
-      zh-Hans: "HPA 是一个每 15 秒运行一次的控制循环：读取 Pod 指标，用当前副本数乘以当前值与目标值之比，向上取整，并限制在上下限之间。CPU 利用率以 request 为分母，偏差在 10% 以内不调整。扩容很快，缩容有 5 分钟的稳定窗口。装上适配器还能使用自定义指标和外部指标。"
+      zh-Hans: "HPA 是一个每 15 秒运行一次的控制循环：读取 Pod 指标，用当前副本数乘以当前值与目标值之比，向上取整，并限制在上下限之间。CPU 利用率以资源请求为分母，偏差在 10% 以内不调整。扩容很快，缩容有 5 分钟的稳定窗口。装上适配器还能使用自定义指标和外部指标。"
     points:
       - en: Replicas times current over target, rounded up
         zh-Hans: 副本数乘以当前值与目标值之比，向上取整
         keywords: "ratio|target|formula|比值|目标值|公式"
       - en: Utilization is relative to requests.
-        zh-Hans: 利用率以 request 为分母
+        zh-Hans: 利用率以资源请求为分母
         keywords: "request|请求量|资源请求"
       - en: Scale-down has a five-minute window.
         zh-Hans: 缩容有 5 分钟的稳定窗口
@@ -121,7 +121,7 @@ questions:
       ask: {en: "How does it differ from the VPA and the Cluster Autoscaler?", zh-Hans: "HPA 与 VPA、Cluster Autoscaler 有什么区别？"}
       answer:
         en: "The HPA changes the number of pods, and the VPA changes their requests. The Cluster Autoscaler adds nodes when pods can't be scheduled, and removes nodes that aren't needed."
-        zh-Hans: "HPA 调整 Pod 的数量，VPA 调整 Pod 的 request。Cluster Autoscaler 调整节点数：Pod 调度不上就加节点，节点闲置就回收。"
+        zh-Hans: "HPA 调整 Pod 的数量，VPA 调整 Pod 的资源请求。Cluster Autoscaler 调整节点数：Pod 调度不上就加节点，节点闲置就回收。"
     show:
       world:
         nodes: 2
@@ -145,14 +145,14 @@ questions:
     ask: {en: "Why might an HPA fail to scale?", zh-Hans: "HPA 不扩容，可能是什么原因？"}
     answer:
       en: "I start with kubectl describe hpa and read the conditions. If the metric is unknown, either metrics-server isn't working or a container has no request, often an injected sidecar. If there's a value, the HPA may be at maxReplicas, or CPU may not be the bottleneck. And if the replica count went up but the new pods are Pending, the HPA did its job and the cluster needs more capacity."
-      zh-Hans: "我会先用 kubectl describe hpa 看 Conditions。指标是 unknown，要么 metrics-server 有问题，要么有容器没设 request，常见的是注入的 sidecar。有数值却不扩容，可能已到 maxReplicas，或者瓶颈不在 CPU。副本数涨了但 Pod 是 Pending，那就是集群容量不够。"
+      zh-Hans: "我会先用 kubectl describe hpa 看 Conditions。指标是 unknown，要么 metrics-server 有问题，要么有容器没设资源请求，常见的是注入的 sidecar。有数值却不扩容，可能已到 maxReplicas，或者瓶颈不在 CPU。副本数涨了但 Pod 是 Pending，那就是集群容量不够。"
     points:
       - en: Read the HPA's conditions.
         zh-Hans: 查看 HPA 的 Conditions
         keywords: "describe|condition|event|事件"
       - en: Check metrics-server and the requests.
-        zh-Hans: 检查 metrics-server 和 request
-        keywords: "metrics-server|request|请求量"
+        zh-Hans: 检查 metrics-server 和资源请求
+        keywords: "metrics-server|request|请求量|资源请求"
       - en: Check maxReplicas and Pending pods.
         zh-Hans: 检查 maxReplicas 和 Pending 的 Pod
         keywords: "maxReplicas|maximum|Pending|上限|最大副本"

@@ -4,7 +4,7 @@
 # and "heapster" is https://github.com/kubernetes-retired/heapster.
 format: 1
 id: monitoring
-version: 1
+version: 2
 title: {en: Monitoring and autoscaling, zh-Hans: 监控与自动扩缩容}
 minutes: 25
 scene: cluster
@@ -13,7 +13,9 @@ world:
   nodes: 2
   age: 20
   objects: [search.yaml]
-  files: [heapster.yaml]
+  files: [shop.yaml, visitors.yaml]
+  lines:
+    - &download curl -sLo metrics-server.yaml https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
 
 steps:
   # pipeline: cAdvisor is included in the kubelet.
@@ -27,7 +29,8 @@ steps:
     kind: task
     points: 2
     checks:
-      - {output: cat metrics.txt, contains: node_cpu_usage_seconds_total}
+      - goal: {en: "You fetched `/metrics/resource` from the kubelet on node-1.", zh-Hans: "已从 node-1 的 kubelet 获取 `/metrics/resource`。"}
+        when: [{typed: "*kubectl*--raw*/api/v1/nodes/node-1*/proxy/metrics/resource*"}, {failed: false}]
     hints:
       - id: not-installed
         prompt: true
@@ -35,17 +38,17 @@ steps:
       - id: raw
         prompt: true
         when: [{typed: "*--raw*"}, {failed: true}]
-      - id: save
+      - id: other-node
         prompt: true
-        when: [{typed: "*/metrics/resource"}]
+        when: [{typed: "*/node-2/*"}]
       - id: path
-    solution: kubectl get --raw /api/v1/nodes/node-1/proxy/metrics/resource > metrics.txt
+    solution: kubectl get --raw /api/v1/nodes/node-1/proxy/metrics/resource | grep ^node
     others:
-      - ["kubectl get --raw=/api/v1/nodes/node-1/proxy/metrics/resource | tee metrics.txt | grep ^node"]
+      - ["kubectl get --raw=/api/v1/nodes/node-1/proxy/metrics/resource"]
     attempts:
       - {lines: kubectl top node node-1, draws: not-installed}
-      - {lines: kubectl get --raw /api/v1/nodes/node-1/metrics/resource > metrics.txt, draws: raw}
-      - {lines: kubectl get --raw /api/v1/nodes/node-1/proxy/metrics/resource, draws: save}
+      - {lines: kubectl get --raw /api/v1/nodes/node-1/metrics/resource, draws: raw}
+      - {lines: kubectl get --raw /api/v1/nodes/node-2/proxy/metrics/resource, draws: other-node}
 
   # https://prometheus.io/docs/concepts/metric_types/
   - id: counter
@@ -61,102 +64,43 @@ steps:
         equals: "3"
     wrong: [300, 10]
 
-  # heapster: docs/overview.md and docs/source-configuration.md.
+  # heapster: docs/overview.md, docs/source-configuration.md and docs/model.md.
   - id: heapster
-    kind: task
-    points: 2
-    checks:
-      - {object: "kube-system:pod/heapster", path: .status.phase, equals: Running}
-      - {output: kubectl logs -n kube-system heapster, contains: "MetricSet: cluster"}
-    mark: [cluster]
-    hints:
-      - id: wait
-        when: [{object: "kube-system:pod/heapster"}]
-      - id: manifest
-        prompt: true
-        when: [{object: pod/heapster}]
-      - id: apply
-    solution: [kubectl apply -f heapster.yaml, sleep 30]
-    others:
-      - ["kubectl create -f heapster.yaml; sleep 60"]
-    attempts:
-      - {lines: kubectl apply -f heapster.yaml, draws: wait}
-      - {lines: "kubectl run heapster --image=nginx:1.27", draws: manifest}
-      - {lines: kubectl create -f heapster.yaml; sleep 5, draws: wait}
-
-  - id: polling
-    kind: predict
-    form: choice
-    needs:
-      - {object: "kube-system:pod/heapster", path: .spec.nodeName, equals: node-1}
-    mark: [refused]
-    experiment:
-      - on node-2 systemctl stop kubelet; sleep 30
-      - kubectl logs -n kube-system heapster --since=30s > poll.log
-      - grep -oE 'dial tcp.*|node:.*' poll.log
-    answer:
-      choices:
-        - id: a
-          when: [{output: cat poll.log, contains: "node:node-2"}]
-        - id: b
-          when: [{output: cat poll.log, contains: "node:node-1"}, {not: [{output: cat poll.log, contains: "node:node-2"}]}]
-        - id: c
-          when: [{not: [{output: cat poll.log, contains: "node:node-1"}]}]
-    wrong: [a, c]
+    kind: text
 
   # heapster: docs/deprecation.md (deprecated in 1.11, retired with 1.13, both in 2018) and docs/model.md.
   # https://github.com/kubernetes-sigs/metrics-server: 15 s resolution in the released manifest, /metrics/resource, --kubelet-insecure-tls.
+  # APIService: https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/apiserver-aggregation/
   - id: metrics-server
-    kind: task
-    points: 2
-    world:
-      nodes: 2
-      age: 20
-      objects: [search.yaml]
-      files: [shop.yaml, visitors.yaml]
-      lines:
-        - &download curl -sLo metrics-server.yaml https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
+    kind: walk
     mark: [node-1]
-    checks:
+    needs:
+      - {object: "kube-system:deploy/metrics-server", exists: false}
+    run: kubectl apply -f metrics-server.yaml > /dev/null
+    then: sleep 30
+    pauses:
+      - id: registered
+        event: {change: bound, name: metrics-server-*}
+        inspect: {command: kubectl get apiservice v1beta1.metrics.k8s.io, shows: kube-system/metrics-server}
+      - id: started
+        event: {change: started, name: metrics-server-*}
+        predict:
+          next: [{change: ready, name: metrics-server-*}, {change: condition, kind: apiservice}]
+      - id: available
+        event: {change: endpoint-added, name: metrics-server}
+    proves:
       - {output: kubectl top nodes, contains: CPU(cores)}
-    hints:
-      - id: starting
-        when: [{object: "kube-system:deploy/metrics-server"}]
-      - id: install-first
-        prompt: true
-        when: [{any: [{typed: "*top *"}, {typed: "*metrics.k8s.io*"}]}, {not: [{object: "kube-system:deploy/metrics-server"}]}]
-      - id: apply
-    solution: [kubectl apply -f metrics-server.yaml, sleep 30]
-    others:
-      - ["kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml; sleep 45"]
-    attempts:
-      - {lines: kubectl top nodes, draws: install-first}
-      - {lines: "kubectl apply -f metrics-server.yaml; kubectl -n kube-system scale deploy metrics-server --replicas=0", draws: starting}
-      - {lines: kubectl get --raw /apis/metrics.k8s.io/v1beta1/nodes, draws: install-first}
 
   - id: containers
-    kind: task
+    kind: question
+    form: word
     points: 1
     mark: [indexer]
     needs:
       - {output: kubectl top pods, contains: 300m}
-    checks:
-      - {lines: grep -s 'indexer.*300m' usage.txt, atLeast: 1}
-    hints:
-      - id: save
-        prompt: true
-        when: [{typed: "*--containers"}, {failed: false}]
-      - id: flag
-        prompt: true
-        when: [{typed: "*top *"}, {not: [{typed: "*--help*"}]}, {not: [{typed: "* -h*"}]}]
-      - id: help
-    solution: kubectl top pods --containers > usage.txt
-    others:
-      - ["kubectl top pod -l app=search --containers --sort-by=cpu | tee usage.txt"]
-    attempts:
-      - {lines: kubectl top pods > usage.txt, draws: flag}
-      - {lines: kubectl top containers, draws: flag}
-      - {lines: kubectl top pods --containers, draws: save}
+    experiment: kubectl top pods --containers
+    answer: {output: "kubectl top pods --containers --no-headers | awk '$3 + 0 > 100 { print $2; exit }'"}
+    wrong: [web, search]
 
   # pipeline: the Metrics API has nodes and pods.
   - id: levels
@@ -167,6 +111,31 @@ steps:
     experiment: kubectl top pods -l app=search --sum
     answer: {output: "kubectl top pods -l app=search --no-headers | awk '{ n += $2 } END { print n }'"}
     wrong: [300]
+
+  # pipeline: metrics-server gets the nodes from the API server and queries each kubelet.
+  - id: polling
+    kind: walk
+    needs:
+      - {output: "kubectl get pods -n kube-system -o wide | grep metrics-server", contains: node-2}
+    run: on node-1 systemctl stop kubelet
+    then: [sleep 60, on node-1 systemctl start kubelet, sleep 45]
+    pauses:
+      - id: stopped
+        event: {change: exited}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{lines: &reported "kubectl top nodes | grep '^node.*Mi'", equals: 2}]}
+              - {id: b, when: [{lines: *reported, equals: 1}]}
+              - {id: c, when: [{lines: *reported, equals: 0}]}
+      - id: not-ready
+        event: {change: not-ready, kind: node}
+        inspect: {command: kubectl logs -n kube-system deploy/metrics-server, shows: "10250"}
+      - id: back
+        event: {change: ready, kind: node}
+    proves:
+      - {lines: "sleep 45; kubectl top nodes | grep '^node.*Mi'", equals: 2}
 
   # pipeline; https://kubernetes.io/docs/concepts/cluster-administration/kube-state-metrics/;
   # https://prometheus.io/docs/guides/node-exporter/
@@ -183,10 +152,16 @@ steps:
     points: 2
     before: [kubectl delete deployment search, kubectl apply -f shop.yaml]
     checks:
-      - {object: hpa/shop, path: .spec.scaleTargetRef.name, equals: shop}
-      - {object: hpa/shop, path: .spec.minReplicas, equals: 1}
-      - {object: hpa/shop, path: .spec.maxReplicas, equals: 5}
-      - {object: hpa/shop, path: ".spec.metrics[0].resource.target.averageUtilization", equals: 50}
+      - goal: {en: "An HPA named `shop` scales the Deployment `shop`.", zh-Hans: "名为 `shop` 的 HPA 负责 Deployment `shop` 的扩缩容。"}
+        when:
+          - {object: hpa/shop, path: .spec.scaleTargetRef.name, equals: shop}
+      - goal: {en: "It allows 1 to 5 replicas.", zh-Hans: "副本数范围是 1 到 5。"}
+        when:
+          - {object: hpa/shop, path: .spec.minReplicas, equals: 1}
+          - {object: hpa/shop, path: .spec.maxReplicas, equals: 5}
+      - goal: {en: "Its CPU target is 50%.", zh-Hans: "CPU 目标值是 50%。"}
+        when:
+          - {object: hpa/shop, path: ".spec.metrics[0].resource.target.averageUtilization", equals: 50}
     hints:
       - id: other-values
         prompt: true
@@ -213,9 +188,15 @@ steps:
     needs:
       - {object: hpa/shop}
     checks:
-      - {object: deploy/shop, path: ".spec.template.spec.containers[0].resources.requests.cpu", equals: 100m}
-      - {object: hpa/shop, path: ".status.currentMetrics[0].resource.current.averageUtilization"}
+      - goal: {en: "`shop` requests 100m of CPU.", zh-Hans: "`shop` 的 CPU 资源请求是 100m。"}
+        when:
+          - {object: deploy/shop, path: ".spec.template.spec.containers[0].resources.requests.cpu", equals: 100m}
+      - goal: {en: "The HPA shows a percentage.", zh-Hans: "HPA 显示出了百分比。"}
+        when:
+          - {object: hpa/shop, path: ".status.currentMetrics[0].resource.current.averageUtilization"}
     hints:
+      - id: template
+        free: true
       - id: wait
         when: [{object: deploy/shop, path: ".spec.template.spec.containers[0].resources.requests.cpu", equals: 100m}]
       - id: amount
@@ -239,51 +220,65 @@ steps:
     wrong: [2]
 
   - id: load
-    kind: task
+    kind: walk
     scene: objects
-    points: 2
     mark: [" 50% |"]
     needs:
       - {object: hpa/shop, path: ".status.currentMetrics[0].resource.current.averageUtilization"}
-    checks:
-      - {object: pod/visitors}
-      - {object: hpa/shop, path: .status.currentReplicas, atLeast: 3}
-    hints:
-      - id: wait
-        when: [{object: pod/visitors}]
-      - id: manual
-        prompt: true
-        when: [{typed: "*kubectl scale*"}]
-      - id: start
-    solution: [kubectl apply -f visitors.yaml, sleep 75]
-    others:
-      - ["kubectl create -f visitors.yaml; sleep 60"]
-    attempts:
-      - {lines: kubectl apply -f visitors.yaml, draws: wait}
-      - {lines: kubectl scale deployment shop --replicas=3, draws: manual}
-      - {lines: kubectl scale deployment shop --replicas=5, draws: manual}
+      - {object: pod/visitors, exists: false}
+    run: kubectl apply -f visitors.yaml
+    then: sleep 75
+    pauses:
+      - id: visitors
+        event: {change: ready, name: visitors}
+        predict:
+          next: [{change: created, kind: pod, name: shop-*}, {change: updated, kind: deployment}, {change: scaled, kind: deployment}]
+      - id: scaled
+        event: {change: scaled, kind: deployment}
+        inspect: {command: kubectl top pods, shows: CPU(cores)}
+      - id: ready
+        event: {change: available, kind: deployment}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{object: hpa/shop, path: &usage ".status.currentMetrics[0].resource.current.averageUtilization", atLeast: 30}, {object: hpa/shop, path: *usage, atMost: 70}]}
+              - {id: b, when: [{object: hpa/shop, path: *usage, atLeast: 71}]}
+              - {id: c, when: [{object: hpa/shop, path: *usage, atMost: 29}]}
+      - id: measured
+        event: {change: measured}
+    proves:
+      - {object: hpa/shop, path: .status.currentReplicas, equals: 3}
 
   # hpa: #default-behavior, a scale-down stabilization window of 300 seconds.
   - id: scale-down
-    kind: predict
+    kind: walk
     scene: objects
-    form: choice
     mark: ["3 |"]
     needs:
       - {object: pod/visitors}
       - {object: hpa/shop, path: .status.currentReplicas, atLeast: 3}
-    experiment:
-      - kubectl delete pod visitors; sleep 390
-      - plot
-    answer:
-      choices:
-        - id: a
-          when: [{not: [{output: plot --since 5m, contains: " 2 |"}]}]
-        - id: b
-          when: [{output: plot --since 2m, contains: " 2 |"}, {object: deploy/shop, path: .spec.replicas, equals: 1}]
-        - id: c
-          when: [{object: deploy/shop, path: .spec.replicas, atLeast: 2}]
-    wrong: [a, c]
+    run: kubectl delete pod visitors
+    then: sleep 390
+    pauses:
+      - id: gone
+        event: {change: deleted, name: visitors}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{object: deploy/shop, path: .spec.replicas, equals: 1}]}
+              - {id: b, when: [{object: deploy/shop, path: .spec.replicas, atLeast: 3}]}
+              - {id: c, when: [{object: deploy/shop, path: .spec.replicas, equals: 2}]}
+      # A change cannot be matched by its value, and the readings before this one are still above zero.
+      - id: idle
+        event: {kind: hpa, path: "status.currentMetrics[0].resource.current.averageUtilization", becomes: "0"}
+        inspect: {command: kubectl describe hpa shop | grep AbleToScale, shows: ScaleDownStabilized}
+      - id: scaled
+        event: {change: scaled, kind: deployment}
+    proves:
+      - {output: plot --since 2m, contains: " 2 |"}
+      - {object: deploy/shop, path: .spec.replicas, equals: 1}
 
   # hpa: #container-resource-metrics, stable since 1.30.
   - id: sidecar
@@ -300,12 +295,20 @@ steps:
     claims:
       - {object: hpa/search, path: .status.currentReplicas, equals: 4}
     checks:
-      - &bounds {output: "kubectl get hpa search -o jsonpath={.spec.minReplicas}-{.spec.maxReplicas}", equals: 2-4}
-      - &metric {output: "kubectl get hpa search -o jsonpath='{.spec.metrics[*].type} {.spec..container} {.spec.metrics..name} {.spec..averageUtilization}'", equals: ContainerResource web cpu 60}
-      - &template {object: deploy/search, path: '.metadata.annotations.deployment\.kubernetes\.io/revision', equals: "1"}
-      - {object: deploy/search, path: .spec.replicas, equals: 2}
-      - {object: hpa/search, path: .status.desiredReplicas, equals: 2}
-      - {object: hpa/search, path: .status.currentReplicas, equals: 2}
+      - goal: {en: "The replica range is still 2 to 4.", zh-Hans: "副本数范围仍是 2 到 4。"}
+        when:
+          - &bounds {output: "kubectl get hpa search -o jsonpath={.spec.minReplicas}-{.spec.maxReplicas}", equals: 2-4}
+      - goal: {en: "The HPA tracks only the container that serves requests, at 60% CPU.", zh-Hans: "HPA 只看处理请求的容器，CPU 目标值为 60%。"}
+        when:
+          - &metric {output: "kubectl get hpa search -o jsonpath='{.spec.metrics[*].type} {.spec..container} {.spec.metrics..name} {.spec..averageUtilization}'", equals: ContainerResource web cpu 60}
+      - goal: {en: "The pod template is unchanged.", zh-Hans: "Pod 模板没有改动。"}
+        when:
+          - &template {object: deploy/search, path: '.metadata.annotations.deployment\.kubernetes\.io/revision', equals: "1"}
+      - goal: {en: "The HPA has scaled `search` to two replicas.", zh-Hans: "HPA 已把 `search` 缩到 2 个副本。"}
+        when:
+          - {object: deploy/search, path: .spec.replicas, equals: 2}
+          - {object: hpa/search, path: .status.desiredReplicas, equals: 2}
+          - {object: hpa/search, path: .status.currentReplicas, equals: 2}
     hints:
       - id: keep
         prompt: true

@@ -76,7 +76,7 @@ questions:
     choices:
       - text: {en: "metrics-server", zh-Hans: "metrics-server"}
         because: {en: "It keeps only the latest values.", zh-Hans: "metrics-server 只保留最新数据。"}
-      - text: {en: "Prometheus, if it was scraping the kubelets", zh-Hans: "Prometheus，前提是当时在抓取 kubelet"}
+      - text: {en: "Prometheus, if it was scraping the kubelets", zh-Hans: "Prometheus，前提是当时在抓取 kubelet 的指标"}
         right: true
       - text: {en: "The pod's status", zh-Hans: "Pod 的 status"}
         because: {en: "A pod's status doesn't record usage.", zh-Hans: "Pod 的 status 不记录用量。"}
@@ -98,12 +98,12 @@ questions:
     form: number
     ask:
       en: "A Service selects <copies> pods. Each requests <request>m of CPU and uses <used>m. What total does `kubectl top pods --sum` show for them, in millicores?"
-      zh-Hans: "Service 选中了 <copies> 个 Pod，每个 Pod 的 CPU request 为 <request>m，实际使用 <used>m。`kubectl top pods --sum` 显示的合计是多少毫核？"
+      zh-Hans: "Service 选中了 <copies> 个 Pod，每个 Pod 的 CPU 资源请求为 <request>m，实际使用 <used>m。`kubectl top pods --sum` 显示的合计是多少毫核？"
     answer: {output: "kubectl top pods --no-headers | awk '{ n += $2 } END { print n }'"}
     wrong: [<requested>, <used>]
     explain:
       en: "`kubectl top` shows actual usage, not requests, and a Service's usage is the sum of its pods."
-      zh-Hans: "`kubectl top` 显示的是实际用量，不是 request；Service 的用量就是后端 Pod 之和。"
+      zh-Hans: "`kubectl top` 显示的是实际用量，不是资源请求；Service 的用量就是后端 Pod 之和。"
 
   - id: utilization-of-request
     step: requests
@@ -121,12 +121,12 @@ questions:
     form: number
     ask:
       en: "A pod requests <request>m of CPU, has a limit of <used>m, and uses all <used>m. What utilization does the HPA report, in percent?"
-      zh-Hans: "Pod 的 CPU request 为 <request>m，limit 为 <used>m，实际用满了 <used>m。HPA 显示的利用率是百分之多少？"
+      zh-Hans: "Pod 的 CPU 资源请求为 <request>m，资源限制为 <used>m，实际用满了 <used>m。HPA 显示的利用率是百分之多少？"
     answer: {output: "kubectl get hpa app -o jsonpath={.status..averageUtilization}"}
     wrong: [100]
     explain:
       en: "Utilization is usage divided by the request, so it can be well above 100%."
-      zh-Hans: "利用率等于用量除以 request，所以可以远超 100%。"
+      zh-Hans: "利用率等于用量除以资源请求，所以可以远超 100%。"
 
   - id: hpa-replicas
     step: formula
@@ -164,15 +164,15 @@ questions:
       en: "`kubectl top pods` works, but an HPA's CPU utilization stays unknown. What's the most likely cause?"
       zh-Hans: "`kubectl top pods` 正常，但 HPA 的 CPU 利用率一直是 unknown。最可能的原因是什么？"
     choices:
-      - text: {en: "A container has no CPU limit.", zh-Hans: "有容器没设置 CPU limit。"}
-        because: {en: "Limits aren't part of the calculation.", zh-Hans: "利用率的计算与 limit 无关。"}
+      - text: {en: "A container has no CPU limit.", zh-Hans: "有容器没设置 CPU 资源限制。"}
+        because: {en: "Limits aren't part of the calculation.", zh-Hans: "利用率的计算与资源限制无关。"}
       - text: {en: "Prometheus isn't installed.", zh-Hans: "没有安装 Prometheus。"}
         because: {en: "CPU metrics come from metrics-server.", zh-Hans: "CPU 指标来自 metrics-server。"}
-      - text: {en: "A container has no CPU request.", zh-Hans: "有容器没设置 CPU request。"}
+      - text: {en: "A container has no CPU request.", zh-Hans: "有容器没设置 CPU 资源请求。"}
         right: true
     explain:
       en: "Utilization is a percentage of requests, so every container in the pod needs one, including sidecars."
-      zh-Hans: "利用率以 request 为分母，所以 Pod 里的每个容器都要设置，sidecar 也不例外。"
+      zh-Hans: "利用率以资源请求为分母，所以 Pod 里的每个容器都要设置，sidecar 也不例外。"
 
   - id: hpa-slow-scale-down
     step: scale-down

@@ -31,7 +31,7 @@ tasks:
       - {lines: kubectl label pod omega hot=true, earns: 0}
     explain:
       en: "`kubectl top pods -l team=<team> --sort-by=cpu` ranks Pods by actual usage. Requests and limits don't tell you that."
-      zh-Hans: "`kubectl top pods -l team=<team> --sort-by=cpu` 按实际用量排序，request 和 limit 反映不了实际用量。"
+      zh-Hans: "`kubectl top pods -l team=<team> --sort-by=cpu` 按实际用量排序，资源请求和资源限制反映不了实际用量。"
 
   - id: hpa-without-metrics
     weight: 6
@@ -81,7 +81,7 @@ tasks:
         earns: 50
     explain:
       en: metrics-server was scaled to zero, and the `cache` container had no CPU request. `kubectl describe hpa` shows each problem in turn.
-      zh-Hans: metrics-server 被缩到了 0 个副本，`cache` 容器又没有 CPU request。`kubectl describe hpa` 会先后显示这两个问题。
+      zh-Hans: metrics-server 被缩到了 0 个副本，`cache` 容器又没有 CPU 资源请求。`kubectl describe hpa` 会先后显示这两个问题。
 
   - id: hpa-scale-down-window
     weight: 4

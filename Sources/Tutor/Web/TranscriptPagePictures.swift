@@ -4,8 +4,8 @@ import Tree
 
 /// The frames of a transcript page and their details, within a size budget.
 ///
-/// When the budget is exceeded, the details go first (`why`, then changes, then YAML), and then the
-/// frames of later inputs.
+/// When the budget is exceeded, the scenes at visible changes go first, then the details (`why`, then
+/// changes, then YAML), and then the frames of later inputs.
 struct PagePictures {
   /// One field of the details, as the history of each thing's text.
   private struct Layer {
@@ -47,6 +47,10 @@ struct PagePictures {
     Layer(field: "why", title: Text("why", "why")),
   ]
   private var dropped: [Text] = []
+  /// Nil once they are left out.
+  private var changeScenes: PageChangeScenes? = PageChangeScenes()
+  private var hasDroppedChangeScenes: Bool = false
+  private var listsChanges: Bool = true
   private var detailCount: Int = 0
   /// What identifies the world of the last frame that has details.
   private var lastState: [Value?] = []
@@ -63,23 +67,34 @@ struct PagePictures {
   var isFull: Bool { keptEntries != nil }
 
   var bytes: Int {
-    layers.reduce(pool.bytes + frames.count * 8) { $0 + $1.pool.bytes + $1.updateBytes }
+    let pictures: Int = pool.bytes + frames.count * 8 + (changeScenes?.bytes ?? 0)
+    return layers.reduce(pictures) { $0 + $1.pool.bytes + $1.updateBytes }
   }
 
   mutating func add(_ frame: ViewFrame) {
     guard !isFull else { return }
-    let tree = frame.tree
+    let changes: FrameChanges? = listsChanges ? frame.changes : nil
+    let tree = frame.tree(with: changes)
     let entryCount = pool.entries.count
     frames.append(pool.add(tree))
     addDetails(of: frame, tree)
+    if let changes {
+      let things: Int = ["cluster", "objects"].reduce(0) {
+        $0 + (tree[$1]?["things"]?.array?.count ?? 0)
+      }
+      changeScenes?.add(changes, of: frame, number: frames.count - 1, things: things)
+    }
+    if bytes > budget, let scenes = changeScenes {
+      (changeScenes, hasDroppedChangeScenes) = (nil, !scenes.isEmpty)
+    }
     while bytes > budget, let layer = layers.popLast() { dropped.append(layer.title) }
     guard bytes > budget else { return }
     frames.removeLast()
     keptEntries = entryCount
   }
 
-  /// Leaves out all details, which often take longer than the replay.
-  mutating func omitDetails() { layers = [] }
+  /// Leaves out all details and visible changes, which often take longer than the replay.
+  mutating func omitDetails() { (layers, listsChanges) = ([], false) }
 
   private mutating func addDetails(of frame: ViewFrame, _ tree: Value) {
     guard !layers.isEmpty, detailedFrames == frames.count - 1 else { return }
@@ -114,6 +129,12 @@ struct PagePictures {
   /// What the page says about the parts that were left out.
   var notices: [Text] {
     var notices: [Text] = []
+    if hasDroppedChangeScenes {
+      notices.append(
+        Text(
+          "To keep this page small, it has a picture for each input but not for each change.",
+          "为控制页面大小，只保留了每条输入的图示，省略了每个变化的图示。"))
+    }
     if !dropped.isEmpty {
       let english = dropped.map(\.english).joined(separator: ", ")
       let chinese = dropped.map(\.chinese).joined(separator: "、")
@@ -148,6 +169,7 @@ struct PagePictures {
       "pool": .array(Array(pool.entries.prefix(keptEntries ?? .max))),
       "frames": Value(numbers: frames), "details": .array(details),
       "detailedFrames": .int(Int64(detailedFrames)),
+      "changeScenes": (changeScenes ?? PageChangeScenes()).tree,
     ]
   }
 }

@@ -46,11 +46,12 @@ package struct ViewFrame: Sendable {
   }
 
   /// The whole frame; `Data/js/types-frame.d.ts` describes it.
-  package var tree: Value {
+  package var tree: Value { tree(with: changes) }
+
+  func tree(with changes: FrameChanges?) -> Value {
     let console = console
     let scenes = console.scenes(
-      since: hasHiddenSetup ? nil : previousConsole,
-      isAboutDocker: (choice ?? console.suitableScene) == .docker)
+      since: hasHiddenSetup ? nil : previousConsole, isAboutDocker: isAboutDocker)
     var tree = summary
     tree["prompt"] = .string(session.prompt)
     tree["command"] = .string(command)
@@ -61,8 +62,43 @@ package struct ViewFrame: Sendable {
     tree["objects"] = scenes.objects.tree
     tree["requests"] = .array(scenes.requests)
     tree["packet"] = console.packetScene
+    changes?.add(to: &tree, language)
     return tree
   }
+
+  var changes: FrameChanges {
+    let start: (any Session)? = hasHiddenSetup ? nil : earlier
+    return FrameChanges(session, console, since: start.map { ($0, Self.console(of: $0)) })
+  }
+
+  /// The scenes just after one of the frame's `changes`; nil for an unknown index.
+  package func scenes(atChange index: Int) -> Value? {
+    let steps = changes.steps
+    guard steps.indices.contains(index) else { return nil }
+    return scenes(at: steps[index].change, in: console.moved(to: steps[index].change))
+  }
+
+  /// - Parameter console: the console just after the change.
+  func scenes(at change: VisibleChange, in console: Console) -> Value {
+    let scenes = console.scenes(since: nil, isAboutDocker: isAboutDocker)
+    return [
+      "cluster": scenes.cluster.tree, "objects": scenes.objects.tree, "packet": console.packetScene,
+      // A fault is not an event, so the last event has nothing to do with it.
+      "requests": .array(change.event == nil ? [] : scenes.requests),
+    ]
+  }
+
+  /// Like `details(of:)`, just after one of the frame's `changes` and since the one before it.
+  package func details(of id: String, atChange index: Int) -> Value? {
+    let steps = changes.steps
+    guard steps.indices.contains(index) else { return nil }
+    let change: VisibleChange = steps[index].change
+    let before: Console? =
+      steps.last { $0.change.place < change.place }.map { console.moved(to: $0.change) }
+    return console.moved(to: change).details(of: id, since: before ?? previousConsole)?.tree
+  }
+
+  private var isAboutDocker: Bool { (choice ?? console.suitableScene) == .docker }
 
   /// The YAML, the changes since the previous frame and the `why` of a thing; nil for an unknown id.
   package func details(of id: String) -> Value? {

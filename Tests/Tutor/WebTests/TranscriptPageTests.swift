@@ -31,9 +31,12 @@ struct TranscriptPageTests {
         #expect(pictures.count < frames.count)
         break
       }
-      kept.append((pictures.tree["details"]?.array ?? []).compactMap { $0["field"]?.string })
+      let hasScenes: Bool = pictures.tree["changeScenes"]?["entries"]?.array?.isEmpty == false
+      let fields = (pictures.tree["details"]?.array ?? []).compactMap { $0["field"]?.string }
+      kept.append(fields + (hasScenes ? ["scenes"] : []))
       budget = pictures.bytes - 1
     }
-    #expect(kept == [["yaml", "changes", "why"], ["yaml", "changes"], ["yaml"], []])
+    let all: [String] = ["yaml", "changes", "why", "scenes"]
+    #expect(kept == (0...4).map { Array(all.dropLast($0)) })
   }
 }

@@ -9,6 +9,7 @@ import Web
 /// - `/events`: a stream of `{first, summaries}`: the oldest frame's number and the new frames.
 /// - `/frames/N`: a frame.
 /// - `/frames/N/ID`: the details of one thing in it, or null.
+/// - `/changes/N/K` and `/changes/N/K/ID`: the scenes and the details at the frame's K-th change.
 struct ViewRoutes: Sendable {
   let history: FrameHistory
   let language: Language
@@ -22,12 +23,19 @@ struct ViewRoutes: Sendable {
       return .content(page.html, type: "text/html", policy: page.contentSecurityPolicy)
     }
     if path == ["events"] { return .events { update(after: &$0) } }
-    guard (2...3).contains(path.count), path[0] == "frames", let number = Int(path[1]),
+    guard path.count >= 2, let number = Int(path[1]),
       let entry = history.entries.last(where: { $0.number == number })
     else { return .notFound }
-    let value =
-      path.count == 2
-      ? numbered(entry.frame.tree, entry) : entry.frame.details(of: path[2]) ?? .null
+    let value: Value? =
+      switch (path[0], path.count) {
+      case ("frames", 2): numbered(entry.frame.tree, entry)
+      case ("frames", 3): entry.frame.details(of: path[2]) ?? Value.null
+      case ("changes", 3): Int(path[2]).flatMap(entry.frame.scenes(atChange:))
+      case ("changes", 4):
+        Int(path[2]).map { entry.frame.details(of: path[3], atChange: $0) ?? Value.null }
+      default: Optional<Value>.none
+      }
+    guard let value else { return .notFound }
     return .content(value.json(escapingHTML: true), type: "application/json")
   }
 

@@ -55,7 +55,7 @@ extension Console {
   }
 
   /// True when an earlier console's state is in this one's past, or is its present.
-  private func continues(_ earlier: Console) -> Bool {
+  func continues(_ earlier: Console) -> Bool {
     let (old, new) = (earlier.timeline, timeline)
     guard old.start == new.start, old.place.events <= new.place.events,
       old.place.injections <= new.place.injections

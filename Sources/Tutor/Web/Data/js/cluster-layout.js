@@ -8,7 +8,7 @@ function clusterHasFinished(thing) {
 /**
  * Positions the cluster scene: the client, the control plane and unscheduled pods on top, then
  * the nodes, then Docker hosts. No position depends on the number of pods: only the last row of
- * boxes grows, and a full box groups its pods.
+ * boxes grows, and a full box groups its pods. Only pods that have just changed can stretch it.
  */
 class ClusterLayout {
   /**
@@ -237,8 +237,8 @@ class ClusterLayout {
     const name = tr("Unscheduled pods", "未调度的 Pod");
     this.items.push({ key: "frame\n", rect, face: { role: "frame", classes: "sc-queue", name } });
     const area = { x: rect.x + 0.5, y: 2.4, w: rect.w - 1 };
-    this.addGrid("", pods, area, Math.floor((bottom - 2.4) / 3.4), 2.9);
-    return bottom;
+    rect.h = Math.max(bottom, this.addGrid("", pods, area, Math.floor((bottom - 2.4) / 3.4), 2.9));
+    return rect.h;
   }
 
   /**
@@ -270,8 +270,7 @@ class ClusterLayout {
           const down = parts.filter((part) => part.health === "down").map((part) => part.name);
           const state = node.health === "ok" ? "" : node.state;
           this.addBox(node, rect, down.length ? { state: down.join(), health: "down" } : { state });
-          this.addGrid(node.id, pods, area, 2, 1.6);
-          bottom = area.y + 4.2;
+          bottom = Math.max(bottom, area.y + 4.2, this.addGrid(node.id, pods, area, 2, 1.6));
           return;
         }
         this.addBox(node, rect, w > 20 ? { kind: tr("Node", "节点") } : {});

@@ -12,7 +12,7 @@ class ClusterRequests {
     this.requests = [];
     /** @type {ClusterLayout | null} */
     this.layout = null;
-    this.frameNumber = -1;
+    this.frameKey = "";
     this.index = 0;
     this.timer = 0;
   }
@@ -27,8 +27,8 @@ class ClusterRequests {
       (request) => layout.anchor(request.from) && layout.anchor(request.to)
     );
     const last = this.requests.length - 1;
-    if (frame.n !== this.frameNumber) {
-      this.frameNumber = frame.n;
+    if (sceneFrameKey(frame) !== this.frameKey) {
+      this.frameKey = sceneFrameKey(frame);
       this.index = this.canvas.isAnimated ? 0 : last;
       this.schedule();
     }

@@ -15,11 +15,11 @@ class LiveSource {
     /** @type {EventSource | null} */
     this.stream = null;
     /**
-     * Recently used frames, oldest first. They stay viewable after kubestep exits.
-     * @type {Map<number, Promise<Frame>>}
+     * Recently used frames and scenes by path, oldest first. They stay viewable after kubestep exits.
+     * @type {Map<string, Promise<any>>}
      */
     this.cache = new Map();
-    this.cacheLimit = 32;
+    this.cacheLimit = 64;
     // Browsers allow six connections to a server, so a hidden tab gives up its stream.
     document.addEventListener("visibilitychange", () => (document.hidden ? this.disconnect() : this.connect()));
     this.connect();
@@ -40,21 +40,36 @@ class LiveSource {
 
   /** @param {number} n */
   frame(n) {
-    const frame = this.cache.get(n) || this.request(`frames/${n}`);
-    this.cache.delete(n);
-    this.cache.set(n, frame);
+    return this.cached(`frames/${n}`);
+  }
+
+  /**
+   * @param {number} n
+   * @param {number} index
+   */
+  changeScenes(n, index) {
+    return this.cached(`changes/${n}/${index}`);
+  }
+
+  /** @param {string} path */
+  cached(path) {
+    const response = this.cache.get(path) || this.request(path);
+    this.cache.delete(path);
+    this.cache.set(path, response);
     if (this.cache.size > this.cacheLimit) this.cache.delete(this.cache.keys().next().value);
-    frame.catch(() => this.cache.delete(n));
-    return frame;
+    response.catch(() => this.cache.delete(path));
+    return response;
   }
 
   /**
    * @param {number} n
    * @param {string} id
+   * @param {number} [index]
    * @returns {Promise<Details | null>}
    */
-  details(n, id) {
-    return this.request(`frames/${n}/${encodeURIComponent(id)}`);
+  details(n, id, index) {
+    const base = index === undefined ? `frames/${n}` : `changes/${n}/${index}`;
+    return this.request(`${base}/${encodeURIComponent(id)}`);
   }
 
   /** @param {string} path */

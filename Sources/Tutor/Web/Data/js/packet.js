@@ -146,6 +146,7 @@ class PacketScene {
    */
   markSelection(frame) {
     if (!this.diagram) return;
+    const subjects = frame.change ? new SceneSubject(frame.cluster.things).find(frame.change) : [];
     for (const [box, element] of this.diagram.areas) {
       const own = this.diagram.layout.things.get(box.id);
       element.classList.toggle("matched", Boolean(own && this.context.matches(own)));
@@ -155,6 +156,7 @@ class PacketScene {
           kinds.includes(other.kind) &&
           box.name === (other.namespace ? `${other.namespace}/${other.name}` : other.name)
       );
+      element.classList.toggle("is-subject", Boolean(thing && subjects.includes(thing.id)));
       if (!thing) continue;
       const isSelected = this.context.selected() === thing.id;
       const attributes = { role: "button", tabindex: 0, "aria-pressed": isSelected, "data-id": thing.id };

@@ -53,13 +53,27 @@ class RecordedSource {
 
   /**
    * @param {number} n
+   * @param {number} index
+   * @returns {Promise<ChangeScenes | null>}
+   */
+  async changeScenes(n, index) {
+    const { pool, entries } = this.pictures.changeScenes;
+    for (let i = 0; i < entries.length; i += 3) {
+      if (entries[i] === n && entries[i + 1] === index) return readPooled(pool, entries[i + 2]);
+    }
+    return null;
+  }
+
+  /**
+   * @param {number} n
    * @param {string} id
+   * @param {number} [change]
    * @returns {Promise<Details | null>}
    */
-  async details(n, id) {
+  async details(n, id, change) {
     const omitted = tr("(Not included in this page.)", "（此页面未包含这项内容。）");
     const details = { yaml: omitted, changes: omitted, why: omitted };
-    if (n >= this.pictures.detailedFrames) return details;
+    if (n >= this.pictures.detailedFrames || change !== undefined) return details;
     for (const { field, pool, updates } of this.pictures.details) {
       let index = -1;
       for (let i = 0; i < updates.length && updates[i] <= n; i += 3) {

@@ -24,6 +24,8 @@ class Player {
     this.recording = recording;
     this.last = recording.terminal.turns.length - 1;
     this.position = 0;
+    /** @type {number | undefined} The index of a visible change of the position's input. */
+    this.change = undefined;
     /** @type {number | null} The timer of the next turn, while playing. */
     this.timer = null;
     this.terminal = new PlayerTerminal(recording.terminal);
@@ -60,6 +62,7 @@ class Player {
           timeline: false,
           header: false,
           switches: false,
+          seek: (position, change) => this.seek(position, change),
         });
 
     document.addEventListener("keydown", (event) => this.handleKey(event));
@@ -121,6 +124,7 @@ class Player {
     const shortcuts = [
       [tr("Space", "空格"), tr("Play or pause", "播放或暂停")],
       ["← →", tr("Previous or next input", "上一条或下一条输入")],
+      [", .", tr("Previous or next visible change", "上一个或下一个可见的变化")],
       ["Home End", tr("Start or end", "开头或结尾")],
       ["T M H", tr("Next task, mistake or hint", "下一个任务、错误或提示")],
       ["Shift+T M H", tr("Previous task, mistake or hint", "上一个任务、错误或提示")],
@@ -171,6 +175,7 @@ class Player {
       const pause = isStarting ? 400 : Math.min(1200 + 5 * length, 6000);
       this.timer = setTimeout(() => {
         this.position++;
+        this.change = undefined;
         this.show();
         this.setPlaying(true);
       }, pause / Number(this.speed.value));
@@ -182,9 +187,11 @@ class Player {
   /**
    * Pauses at a position, and puts it in the address so that it can be shared.
    * @param {number} position
+   * @param {number} [change]
    */
-  seek(position) {
+  seek(position, change) {
     this.setPlaying(false);
+    this.change = change;
     this.position = Math.max(0, Math.min(position, this.last));
     this.show();
     try {
@@ -202,6 +209,7 @@ class Player {
     const position = task ? task.at : line === "end" ? this.last : parseInt(line, 10) || 0;
     this.setPlaying(false);
     this.position = Math.max(0, Math.min(position, this.last));
+    this.change = undefined;
     this.show(fragment.get("scene"));
   }
 
@@ -224,8 +232,9 @@ class Player {
     const news = this.stage.hidden ? [input, task && task.at === position && task.text] : [];
     this.status.textContent = [place, ...news].filter(Boolean).join(tr(". ", "。"));
     if (this.viewer && !this.stage.hidden) {
-      await this.viewer.show(position);
+      await this.viewer.show(position, this.change);
       if (scene === "cluster" || scene === "objects" || scene === "packet") {
+        this.viewer.isTabChosen = true;
         this.viewer.tabs.choose(scene);
         this.viewer.drawScene();
       }

@@ -80,6 +80,7 @@ function scenePlace({ style }, rect) {
  */
 function sceneFill(element, face) {
   const flags = [face.health, face.mark, face.match && "match", face.match === false && "dimmed"];
+  if (face.isSubject) flags.push("subject");
   const states = flags.filter(Boolean).map((flag) => `is-${flag}`);
   element.className = [`sc-${face.role}`, face.classes, ...states].join(" ");
   if (face.role === "frame" || face.role === "note") {
@@ -165,6 +166,12 @@ class SceneCanvas {
     this.groupLimit = 0;
     this.showsSystem = false;
     this.isAnimated = false;
+    /** The key of the frame whose changes were last scrolled to. */
+    this.revealed = "";
+    /** @type {string[]} What to scroll to. */
+    this.changed = [];
+    /** Whether the frame is the first, or is not next to the one that was shown before. */
+    this.hasJumped = true;
     this.pixels = { width: 0, height: 0 };
     /** The visible area, in units of the font size. */
     this.width = 0;
@@ -185,6 +192,7 @@ class SceneCanvas {
     this.elements = new SceneElements(el("div", { class: "sc-items" }), activate);
     this.lines = svg("svg", { class: "sc-lines", viewBox: "0 0 1 1", "aria-hidden": true });
     this.surface = el("div", { class: "sc-surface" }, this.lines, this.elements.parent);
+    this.scroller = el("div", { class: "sc-scroller" }, this.surface);
     this.members = new SceneElements(el("div", { class: "sc-members" }), activate);
     this.panelTitle = el("strong");
     this.more = button("sc-more", () => {
@@ -207,7 +215,7 @@ class SceneCanvas {
       "div",
       { class: `sc-scene sc-${name}`, onkeydown },
       el("div", { class: "sc-bar" }, this.summary, this.toggle),
-      el("div", { class: "sc-scroller" }, this.surface),
+      this.scroller,
       this.footer,
       this.panel
     );
@@ -238,7 +246,8 @@ class SceneCanvas {
    */
   update(frame, previous) {
     const shown = this.frame;
-    const isNew = !shown || shown.n !== frame.n;
+    const isNew = !shown || sceneFrameKey(shown) !== sceneFrameKey(frame);
+    if (isNew) this.hasJumped = !shown || Math.abs(shown.n - frame.n) > 1;
     if (previous) this.previous = previous;
     else if (isNew) this.previous = shown && shown.n === frame.n - 1 ? shown : null;
     this.frame = frame;
@@ -260,9 +269,14 @@ class SceneCanvas {
       Boolean(thing.system) &&
       !this.context.matches(thing) &&
       (this.name === "objects" || (thing.kind === "Pod" && thing.health !== "down"));
-    // An empty line only continues the lesson, so any difference comes from the next step's setup.
-    const before = this.frame.input === "" ? null : this.previous && this.previous[this.name];
-    this.draw(new SceneModel(panorama, before, this.context, isFolded));
+    // Unless it continues a walk, any difference after an empty line comes from a step's setup.
+    const isSetup = this.frame.input === "" && !this.frame.changeCount;
+    const before = this.previous && this.previous[this.name];
+    const compared = new SceneModel(panorama, before, this.context, isFolded, this.frame);
+    this.changed = compared.changedIDs();
+    // After a jump the scroll position means nothing, so what needs repair is the next best target.
+    if (!this.changed.length && this.hasJumped) this.changed = compared.unhealthyIDs();
+    this.draw(isSetup ? new SceneModel(panorama, null, this.context, isFolded, this.frame) : compared);
   }
 
   /**
@@ -282,6 +296,21 @@ class SceneCanvas {
     this.surface.style.width = `${this.width}em`;
     this.surface.style.height = `${bottom + 0.6}em`;
     this.showGroup(model, group);
+    this.reveal(items);
+  }
+
+  /**
+   * Scrolls to what has changed, once for each frame, so that the user can scroll away.
+   * @param {SceneItem[]} items
+   */
+  reveal(items) {
+    if (!this.frame || this.revealed === sceneFrameKey(this.frame) || !this.scroller.clientHeight) return;
+    this.revealed = sceneFrameKey(this.frame);
+    const rects = new Map();
+    for (const { key, rect, members = [] } of items) {
+      for (const id of [key, ...members.map((thing) => thing.id)]) rects.set(id, rect);
+    }
+    sceneReveal(this.scroller, this.changed.map((id) => rects.get(id)).filter(Boolean), this.isAnimated);
   }
 
   /**

@@ -7,8 +7,9 @@ class SceneModel {
    * @param {Panorama | null} before
    * @param {SceneContext} context
    * @param {(thing: Thing) => boolean} isFolded
+   * @param {Frame} frame
    */
-  constructor(panorama, before, context, isFolded) {
+  constructor(panorama, before, context, isFolded, frame) {
     this.context = context;
     this.selected = context.selected();
     this.ties = panorama.ties || [];
@@ -19,10 +20,23 @@ class SceneModel {
     const gone = before ? before.things.filter((thing) => !this.byID.has(thing.id)) : [];
     // When a lesson step replaces the world, the old world would only clutter the picture.
     const isReplaced = gone.length > 24 || gone.some(({ kind }) => kind === "Node" || kind === "Component");
-    this.removed = new Set(isReplaced ? [] : gone);
+    this.isReplaced = isReplaced;
+    const finder = new SceneSubject([...panorama.things, ...gone]);
+    /** What the current visible change is about. */
+    this.subjects = new Set(finder.find(frame.change));
+    const changes = frame.changeIndex === undefined ? frame.changes || [] : [];
+    /** The objects that the input changed, in order. The change may not show in their text. */
+    this.touched = new Set(
+      changes
+        .filter(({ kind, subject }) => subject.length === 1 && kind !== "rejected")
+        .flatMap((change) => finder.find(change))
+    );
+    this.removed = new Set(gone.filter(({ id }) => !isReplaced || this.subjects.has(id)));
     for (const thing of this.removed) this.byID.set(thing.id, thing);
     /** Oldest first, so that a new thing comes last. */
-    this.things = Array.from(this.byID.values()).filter((thing) => !isFolded(thing));
+    this.things = Array.from(this.byID.values()).filter(
+      (thing) => this.subjects.has(thing.id) || !isFolded(thing)
+    );
     this.things.sort((a, b) => {
       const [first, second] = [a.created || 0, b.created || 0];
       return first < second ? -1 : Number(first > second);
@@ -73,7 +87,29 @@ class SceneModel {
     // A pod's `labels` depend on the selectors around it, so only its own labels count.
     const text = (/** @type {Thing} */ it) =>
       JSON.stringify([it.state, it.health, it.parent, it.carried, it.kind !== "Pod" && it.labels]);
-    return text(old) === text(thing) ? undefined : "changed";
+    return text(old) === text(thing) && !this.touched.has(thing.id) ? undefined : "changed";
+  }
+
+  /**
+   * Whether a thing stays out of groups.
+   * @param {Thing} thing
+   */
+  standsAlone(thing) {
+    return this.subjects.has(thing.id) || (!this.isRemoved(thing) && this.mark(thing) !== undefined);
+  }
+
+  /** The IDs of what is down or not ready, the newest first. */
+  unhealthyIDs() {
+    return this.things.filter(({ health }) => health !== "ok").map(({ id }) => id).reverse();
+  }
+
+  /** The IDs of what has changed and of the routes to it, the most important first. */
+  changedIDs() {
+    const marked = this.isReplaced ? [] : this.things.filter((thing) => this.mark(thing));
+    const ids = new Set([...this.subjects, ...this.touched, ...marked.map(({ id }) => id)]);
+    const routes = this.ties.filter(({ kind, to }) => kind === "leads" && ids.has(to));
+    const [first, ...rest] = ids;
+    return first === undefined ? [] : [first, ...routes.map(({ from }) => from), ...rest];
   }
 
   /**
@@ -95,6 +131,7 @@ class SceneModel {
       thing.place && tr(`on ${thing.place}`, `位于 ${thing.place}`),
       thing.labels,
       mark && sceneMarkName(mark),
+      this.subjects.has(thing.id) && tr("subject of this change", "此变化涉及的对象"),
       match && tr("matches the selector", "与选择算符匹配"),
     ];
     /** @type {SceneFace} */
@@ -107,6 +144,7 @@ class SceneModel {
       mark,
       match,
       pressed: thing.id === this.selected,
+      isSubject: this.subjects.has(thing.id),
       label: words.filter(Boolean).join(tr(", ", "，")),
     };
     return Object.assign(face, overrides);
@@ -143,6 +181,7 @@ class SceneModel {
       detail: isUniform ? style.detail : "",
       health,
       mark: changed ? "changed" : undefined,
+      isSubject: members.some(({ id }) => this.subjects.has(id)),
       match: matches.every((match) => match === null) ? null : matching > 0,
       label: words.filter(Boolean).join(tr(", ", "，")),
     };

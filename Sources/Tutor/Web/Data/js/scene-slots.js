@@ -11,8 +11,8 @@ class SceneSlots {
    * Entries on screen keep their slots, returning entries get theirs back if they are free, and
    * the others take the first free ones.
    * @param {string} container
-   * @param {SceneEntry[]} entries At most `capacity` of them.
-   * @param {number} capacity
+   * @param {SceneEntry[]} entries
+   * @param {number} capacity Further slots are used only if there are more entries.
    * @returns {number[]} The slot of each entry.
    */
   assign(container, entries, capacity) {
@@ -20,10 +20,11 @@ class SceneSlots {
     this.containers.set(container, memory);
     const slots = entries.map(() => -1);
     const taken = new Set();
+    const limit = Math.max(capacity, entries.length);
     for (const source of [memory.current, memory.known]) {
       entries.forEach((entry, index) => {
         const slot = source.get(entry.key);
-        if (slots[index] >= 0 || slot === undefined || slot >= capacity || taken.has(slot)) return;
+        if (slots[index] >= 0 || slot === undefined || slot >= limit || taken.has(slot)) return;
         slots[index] = slot;
         taken.add(slot);
       });
@@ -61,7 +62,8 @@ function sceneGroupBy(values, keyOf) {
 
 /**
  * Fits things into slots. When there are too many, removed things are left out, and the rest are
- * grouped by owner and state, then by state, then by health, and finally all together.
+ * grouped by owner and state, then by state, then by health, and finally all together. What has
+ * changed is never grouped, so there can be more entries than `capacity`.
  * @param {string} container
  * @param {Thing[]} things
  * @param {number} capacity
@@ -71,8 +73,12 @@ function sceneGroupBy(values, keyOf) {
 function sceneEntries(container, things, capacity, model) {
   const single = (/** @type {Thing} */ thing) => ({ key: thing.id, members: [thing] });
   if (things.length <= capacity) return things.map(single);
-  const present = things.filter((thing) => !model.isRemoved(thing));
+  const present = things.filter((thing) => !model.isRemoved(thing) || model.standsAlone(thing));
   if (present.length <= capacity) return present.map(single);
+  const alone = present.filter((thing) => model.standsAlone(thing));
+  const rest = present.filter((thing) => !model.standsAlone(thing));
+  // One group for each health is worth more than a fixed height.
+  const room = Math.max(capacity - alone.length, Math.min(capacity, 3));
   /** @type {((thing: Thing) => string)[]} */
   const keys = [
     (thing) => [thing.health, thing.state, thing.namespace, model.ownerName(thing)].join("\n"),
@@ -83,10 +89,10 @@ function sceneEntries(container, things, capacity, model) {
   /** @type {Map<string, Thing[]>} */
   let groups = new Map();
   for (const keyOf of keys) {
-    groups = sceneGroupBy(present, keyOf);
-    if (groups.size <= capacity) break;
+    groups = sceneGroupBy(rest, keyOf);
+    if (groups.size <= room) break;
   }
-  return Array.from(groups, ([key, members]) => {
+  const entries = Array.from(groups, ([key, members]) => {
     if (members.length === 1) return single(members[0]);
     const owner = model.ownerName(members[0]);
     const isShared = owner && members.every((thing) => model.ownerName(thing) === owner);
@@ -94,6 +100,7 @@ function sceneEntries(container, things, capacity, model) {
     const title = isShared ? `${members.length} × ${owner}` : sceneCount(members.length, kind);
     return { key: `group\n${container}\n${key}`, members, title };
   });
+  return [...entries, ...alone.map(single)];
 }
 
 /**

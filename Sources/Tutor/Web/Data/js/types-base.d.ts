@@ -71,7 +71,10 @@ interface Source {
   /** The frames that are available, in ascending order. */
   summaries(): FrameSummary[];
   frame(n: number): Promise<Frame>;
-  details(n: number, id: string): Promise<Details | null>;
+  /** The scenes at one of a frame's changes; null if the source does not have them. */
+  changeScenes(n: number, index: number): Promise<ChangeScenes | null>;
+  /** With an index, the details at one of the frame's changes. */
+  details(n: number, id: string, index?: number): Promise<Details | null>;
   /** The listener runs whenever the summaries or the status change. */
   subscribe(listener: () => void): void;
   /** A recording has no status. */
@@ -88,7 +91,7 @@ interface SceneContext {
 interface Scene {
   /**
    * Also runs with the same frame when the selection, the selector or the language changes.
-   * `previous` is frame n - 1, whichever frame was shown before.
+   * `previous` is frame n - 1 or the picture at the previous change, whatever was shown before.
    */
   update(frame: Frame, previous: Frame | null): void;
 }

@@ -29,6 +29,8 @@ interface SceneFace {
   mark?: SceneMark;
   match?: boolean | null;
   pressed?: boolean;
+  /** True for what the current visible change is about. */
+  isSubject?: boolean;
   /** The accessible name. */
   label?: string;
 }

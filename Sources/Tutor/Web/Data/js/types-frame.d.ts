@@ -36,3 +36,33 @@ interface Frame {
   /** Model time, such as "62.0031s". */
   time: string;
 }
+
+/** FrameChanges.swift produces these. */
+interface VisibleChange {
+  /** From 1. A long list leaves out some numbers. */
+  number: number;
+  kind: string;
+  /** Plain text, in the session's language. */
+  text: string;
+  language: PageLanguage;
+  time: string;
+  /** The names that its subject may have in a scene, the best first. */
+  subject: string[];
+}
+
+type ChangeScenes = Pick<Frame, "cluster" | "objects" | "packet" | "requests">;
+
+interface Frame {
+  /** The input's changes, without the one that the terminal stopped at. */
+  changes?: VisibleChange[];
+  /** Includes the one that the terminal stopped at, and those that are left out. */
+  changeCount?: number;
+  /** The change that the terminal stopped at, or the one at `changeIndex`. */
+  change?: VisibleChange;
+  /** False if the previous frame stopped at the same change. */
+  isChangeNew?: boolean;
+  /** The viewer sets this in a copy of a frame that has the scenes at one of its `changes`. */
+  changeIndex?: number;
+  /** True in such a copy if the source has no scenes for the change. */
+  lacksScenes?: boolean;
+}

@@ -47,4 +47,6 @@ interface RecordedPictures {
   details: { field: "yaml" | "changes" | "why"; pool: ValuePool; updates: number[] }[];
   /** The number of leading frames that have details. */
   detailedFrames: number;
+  /** `entries` holds triples: a position, a change's index, and the pool index of its scenes. */
+  changeScenes: { pool: ValuePool; entries: number[] };
 }

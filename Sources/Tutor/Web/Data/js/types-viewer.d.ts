@@ -6,6 +6,14 @@ interface ViewerOptions {
   switches?: boolean;
   /** The lesson step, the status, the switches and the last command. */
   header?: boolean;
+  /** Moves the owner of the viewer to a stop. It must call `show`. */
+  seek?: (n: number, index?: number) => void;
+}
+
+/** A frame, or with an index one of its `changes`. */
+interface ViewerStop {
+  n: number;
+  index?: number;
 }
 
 interface LabelRequirement {

@@ -80,8 +80,9 @@ class ViewerInspector {
    * @param {number} n
    * @param {string | null} id
    * @param {Thing | undefined} thing The object as frame `n` has it, if it exists there.
+   * @param {number} [index] One of the frame's changes.
    */
-  async show(n, id, thing) {
+  async show(n, id, thing, index) {
     const request = ++this.requests;
     this.element.hidden = id === null;
     // The same object keeps its text and scroll position until the new text arrives.
@@ -102,7 +103,7 @@ class ViewerInspector {
     this.state.dataset.health = thing ? thing.health : "";
     this.element.setAttribute("aria-busy", "true");
     this.render();
-    const details = await this.source.details(n, id).then(
+    const details = await this.source.details(n, id, index).then(
       (found) => found || /** @type {const} */ ("absent"),
       () => /** @type {const} */ ("failed")
     );

@@ -7,9 +7,11 @@ class ViewerTimeline {
     /** @type {FrameSummary[]} */
     this.summaries = [];
     this.index = 0;
+    /** True at a change before the end of the frame. */
+    this.isInside = false;
     /** @param {number} index */
     const move = (index) => {
-      if (index !== this.index && this.summaries[index]) go(this.summaries[index].n);
+      if ((index !== this.index || this.isInside) && this.summaries[index]) go(this.summaries[index].n);
     };
     this.previous = viewerButton("M10 3 5 8l5 5", () => move(this.index - 1));
     this.next = viewerButton("m6 3 5 5-5 5", () => move(this.index + 1));
@@ -39,8 +41,10 @@ class ViewerTimeline {
    * @param {FrameSummary[]} summaries
    * @param {number} n The frame that was asked for last.
    * @param {boolean} isLive
+   * @param {boolean} isInside
    */
-  update(summaries, n, isLive) {
+  update(summaries, n, isLive, isInside) {
+    this.isInside = isInside;
     const last = Math.max(0, summaries.length - 1);
     this.summaries = summaries;
     this.index = Math.max(0, summaries.findIndex((summary) => summary.n >= n));
@@ -61,7 +65,7 @@ class ViewerTimeline {
     // Unlike `disabled`, this keeps the focus on a button that has reached its end.
     this.previous.setAttribute("aria-disabled", String(this.index === 0));
     this.next.setAttribute("aria-disabled", String(this.index === last));
-    this.latest.setAttribute("aria-disabled", String(this.index === last));
+    this.latest.setAttribute("aria-disabled", String(this.index === last && !isInside));
     if (this.markedRange !== `${last} ${newest}`) this.markSteps();
     this.markedRange = `${last} ${newest}`;
   }

@@ -17,6 +17,13 @@ class Viewer {
     this.selection = null;
     /** The number of the frame that was asked for last. */
     this.wanted = -1;
+    /** @type {number | undefined} The index of the change that was asked for in it. */
+    this.wantedChange = undefined;
+    this.seek = options.seek || this.show.bind(this);
+    /** Steps wait for each other, so that no key press is lost while a frame loads. */
+    this.steps = Promise.resolve();
+    /** True while the tab is the user's choice, which a change's subject does not override. */
+    this.isTabChosen = false;
     this.followsLatest = options.timeline !== false;
     this.loadFailed = false;
     /** Requests are numbered, so that a late response cannot replace a newer one. */
@@ -28,7 +35,14 @@ class Viewer {
     /** @type {Map<SceneName, Scene>} */
     this.scenes = new Map();
 
-    this.tabs = new SceneTabs(() => this.drawScene());
+    this.tabs = new SceneTabs(() => {
+      this.isTabChosen = true;
+      this.drawScene();
+    });
+    this.changes = new ViewerChanges(
+      (direction) => this.step(direction),
+      () => this.frame && (this.frame.changes || []).length > 0 && this.seek(this.frame.n, 0)
+    );
     this.selectorBox = new SelectorBox(() => this.drawScene());
     this.inspector = new ViewerInspector(source, () => this.closeInspector());
     this.timeline = options.timeline === false ? null : new ViewerTimeline((n) => this.show(n));
@@ -63,6 +77,7 @@ class Viewer {
         this.selectorBox.element
       ),
       this.stage,
+      this.changes.element,
       this.timeline && this.timeline.element,
       this.announcer
     );
@@ -83,16 +98,18 @@ class Viewer {
   /**
    * Loads and draws a frame. With a timeline, showing the newest frame also follows later ones.
    * @param {number} n
+   * @param {number} [index] One of the frame's changes, to show instead of its end.
    */
-  async show(n) {
+  async show(n, index) {
     const request = ++this.lastRequest;
     this.wanted = n;
-    this.followsLatest = this.timeline !== null && n === this.latest();
+    this.wantedChange = index;
+    this.followsLatest = this.timeline !== null && n === this.latest() && index === undefined;
     this.drawPosition();
     const hasPrevious = this.source.summaries().some((summary) => summary.n === n - 1);
     const [frame, previous] = await Promise.all([
-      this.load(n),
-      hasPrevious ? this.load(n - 1) : null,
+      this.load(n, index),
+      index ? this.load(n, index - 1) : hasPrevious ? this.load(n - 1) : null,
     ]);
     if (request < this.shownRequest) return;
     if (request === this.lastRequest) this.loadFailed = frame === null;
@@ -103,11 +120,28 @@ class Viewer {
 
   /**
    * @param {number} n
+   * @param {number} [index]
    * @returns {Promise<Frame | null>} Null if the source cannot provide the frame.
    */
-  async load(n) {
-    const known = [this.frame, this.previous].find((frame) => frame && frame.n === n);
-    return known || this.source.frame(n).catch(() => null);
+  async load(n, index) {
+    const known = [this.frame, this.previous].find((it) => it && it.n === n && it.changeIndex === index);
+    if (known) return known;
+    const frame = await this.source.frame(n).catch(() => null);
+    if (!frame || index === undefined) return frame;
+    const scenes = await this.source.changeScenes(n, index).catch(() => null);
+    const fields = { change: (frame.changes || [])[index], changeIndex: index, lacksScenes: !scenes };
+    // Inheriting keeps a source's getters.
+    return Object.assign(Object.create(frame), scenes, fields);
+  }
+
+  /** @param {1 | -1} direction Moves to the next or the previous visible change. */
+  step(direction) {
+    this.steps = this.steps.then(async () => {
+      const [from, request] = [{ n: this.wanted, index: this.wantedChange }, this.lastRequest];
+      const stop = await neighboringStop(this.source, from, direction).catch(() => from);
+      const hasMoved = stop.n !== from.n || stop.index !== from.index;
+      if (hasMoved && request === this.lastRequest) this.seek(stop.n, stop.index);
+    });
   }
 
   latest() {
@@ -117,7 +151,7 @@ class Viewer {
 
   followSource() {
     const n = this.followsLatest ? this.latest() : this.wanted;
-    if (n !== this.wanted || this.loadFailed) this.show(n);
+    if (n !== this.wanted || this.loadFailed) this.show(n, this.wantedChange);
     else this.drawPosition();
   }
 
@@ -131,21 +165,50 @@ class Viewer {
     this.previous = frame.opening ? null : previous;
     if (frame.opening && before && before.n < frame.n) this.resetScenes();
     // The user's choice of scene and language holds until the session's changes.
-    if (!before || before.scene !== frame.scene) this.tabs.choose(frame.scene);
+    if (!before || before.scene !== frame.scene) {
+      this.isTabChosen = false;
+      this.tabs.choose(frame.scene);
+    }
+    const tab = this.tabs.current;
+    if (!this.isTabChosen) this.tabs.choose(this.sceneOfChange(frame));
     if (!before || before.language !== frame.language) setLanguage(frame.language);
     this.drawCaption();
     this.drawScene();
     this.inspect();
     this.element.dataset.frame = String(frame.n);
+    this.element.dataset.change = frame.changeIndex === undefined ? "" : String(frame.changeIndex);
     const isNewStep = !before || (before.step && before.step.id) !== (frame.step && frame.step.id);
     const down = frame.cluster.things.filter((thing) => thing.health === "down").length;
     this.announce([
       isNewStep && `${this.stepNumber.textContent} ${this.stepTitle.textContent}`.trim(),
-      frame.input || (!before || before.command !== frame.command ? frame.command : ""),
-      (!before || before.scene !== frame.scene) && this.tabs.title,
+      (!before || before.n !== frame.n) &&
+        (frame.input || (!before || before.command !== frame.command ? frame.command : "")),
+      frame.change && frame.change.text,
+      (!before || before.scene !== frame.scene || tab !== this.tabs.current) && this.tabs.title,
       down > 0 && tr(`${down} down`, `${down} 个故障`),
     ]);
     for (const listener of this.listeners) listener(frame);
+  }
+
+  /**
+   * The scene that has the subject of a frame's change: if possible the one on display.
+   * @param {Frame} frame
+   * @returns {SceneName}
+   */
+  sceneOfChange(frame) {
+    if (!frame.change || (frame.packet && frame.packet.trace)) return frame.scene;
+    /** @type {SceneName[]} */
+    const names = [this.tabs.current, frame.scene, "cluster", "objects"];
+    const hasSubject = (/** @type {SceneName} */ name) => {
+      const things = [frame, this.previous].flatMap((it) => {
+        if (!it) return [];
+        if (name !== "packet") return it[name].things;
+        // The packet scene draws machines and what has an address on them.
+        return it.packet ? it.cluster.things.filter(({ kind }) => kind !== "Component") : [];
+      });
+      return new SceneSubject(things).find(frame.change).length > 0;
+    };
+    return names.find(hasSubject) || this.tabs.current;
   }
 
   /** Discards the layouts and the selection, which belong to the previous session's world. */
@@ -175,9 +238,12 @@ class Viewer {
   /** Draws the timeline and the status. */
   drawPosition() {
     const status = this.source.status ? this.source.status() : null;
+    const summaries = this.source.summaries();
     if (this.timeline) {
-      this.timeline.update(this.source.summaries(), Math.max(0, this.wanted), status === "live");
+      const isInside = this.wantedChange !== undefined;
+      this.timeline.update(summaries, Math.max(0, this.wanted), status === "live", isInside);
     }
+    this.changes.update(this.frame, summaries);
     const texts = {
       live: tr("Live", "实时"),
       past: tr("Viewing the past", "正在回看"),
@@ -251,7 +317,7 @@ class Viewer {
     const thing = [this.tabs.current, ...this.tabs.entries.map(({ name }) => name)]
       .flatMap((name) => this.things(name))
       .find(({ id }) => id === this.selection);
-    this.inspector.show(this.frame.n, this.selection, thing);
+    this.inspector.show(this.frame.n, this.selection, thing, this.frame.changeIndex);
   }
 
   closeInspector() {
@@ -269,6 +335,8 @@ class Viewer {
     else if (event.key === "/" && event.target !== this.selectorBox.input) {
       this.selectorBox.input.focus();
       this.selectorBox.input.select();
+    } else if (event.target !== this.selectorBox.input && /^[,.，。]$/.test(event.key)) {
+      this.step(/[.。]/.test(event.key) ? 1 : -1);
     } else return;
     event.preventDefault();
   }

@@ -1,0 +1,69 @@
+import Cluster
+import Resources
+import Simulation
+import Tree
+
+// Visible changes for the web view. Nothing here changes the console.
+extension Console {
+  /// The most events that are read for one frame's changes. It bounds the time that a frame takes.
+  private static let mostEventsRead: Int = 200_000
+
+  /// The change that the last `forward` or `rewind` stopped at.
+  package var steppedChange: VisibleChange? { isAtEvent ? shownChange : nil }
+
+  /// The visible changes from an earlier state of the session to this one, without `steppedChange`.
+  package func visibleChanges(since earlier: Console) -> [VisibleChange] {
+    guard continues(earlier) else { return [] }
+    if steppedChange != nil {
+      // Changes can share a point in time, so only the cursor knows which ones were passed.
+      let (log, count): (ChangeLog, Int) = changes
+      let start: Int =
+        earlier.steppedChange == nil ? log.count(at: earlier.timeline.place) : earlier.changes.count
+      return Array(log.changes.prefix(count - 1).dropFirst(start))
+    }
+    guard hasMoved(since: earlier),
+      timeline.branch.tip.events - earlier.eventCount <= Self.mostEventsRead
+    else { return [] }
+    return ChangeLog(timeline, from: earlier.timeline.place).changes
+      .filter { $0.place <= timeline.place }
+  }
+
+  /// The changes of one event, which is given by its index in the journal.
+  package func visibleChanges(ofEvent number: Int) -> [VisibleChange] {
+    guard let entry = world.journal[number] else { return [] }
+    return ChangeReader(world).changes(in: entry).map {
+      var change: VisibleChange = $0
+      change.place = timeline.place(ofEvent: number + 1)
+      return change
+    }
+  }
+
+  /// A copy of the console just after a change.
+  package func moved(to change: VisibleChange) -> Console {
+    var copy: Console = self
+    copy.traceWalk = nil
+    copy.timeline.reduceCheckpoints()
+    copy.timeline.go(to: change.place)
+    return copy
+  }
+
+  /// The names that a subject may have in a scene, the best first. See `SceneSubject` in the scripts.
+  package func sceneNames(of subject: VisibleChange.Subject) -> [String] {
+    let machine = { (name: String) in ["Node " + name, "Host " + name] }
+    let daemon = { (host: String) in ["Component dockerd@" + host, "Host " + host] }
+    switch subject {
+    case .object(let kind, let key): return [world.api.type(kind).resource.kind + " " + key.text]
+    case .container(let name, let host): return ["Container \(name)@\(host)"] + daemon(host)
+    case .dockerNetwork(let name, let host): return ["Network \(name)@\(host)"] + daemon(host)
+    case .image(_, let host), .volume(_, let host): return daemon(host)
+    case .layer: return daemon(World.workstationName)
+    case .machine(let name): return machine(name)
+    case .component(let name, let host):
+      // An etcd member without a node is a component that is named after its host.
+      return ["Component \(name)@\(host)", "Component " + name, "Component " + host] + machine(host)
+    case .packet:
+      let name: String = subject.name
+      return ["Pod default/" + name, "Pod " + name, "Container " + name] + machine(name)
+    }
+  }
+}

@@ -1,0 +1,19 @@
+import Cluster
+import Console
+
+extension Walkthrough {
+  /// While time stands at a walk's pause: its change, and the later ones of the same event, which
+  /// the learner has not seen yet.
+  package var pausedChange: (change: VisibleChange, unseen: [VisibleChange])? {
+    guard case .paused(let number) = phase, let pattern = currentWalk?.pauses[number].event,
+      let stop = walkState.stop, stop.branch == console.timeline.current,
+      stop.place.events == console.eventCount
+    else { return nil }
+    let changes: [VisibleChange] = console.visibleChanges(ofEvent: walkState.position.event)
+    guard !changes.isEmpty else { return nil }
+    let index: Int =
+      changes.indices.contains(walkState.position.change)
+      ? walkState.position.change : changes.firstIndex { pattern.matches($0, console.world) } ?? 0
+    return (changes[index], Array(changes[(index + 1)...]))
+  }
+}

@@ -658,7 +658,7 @@ topics:
     step: gateway
   - topic: "Traffic splitting"
     fact: "An HTTPRoute divides requests in proportion to backend weights."
-    source: "https://gateway-api.sigs.k8s.io/guides/traffic-splitting/"
+    source: "https://gateway-api.sigs.k8s.io/guides/user-guides/traffic-splitting/"
     lesson: ingress
     step: weights
   - topic: "Resource requests"

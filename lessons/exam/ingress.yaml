@@ -175,7 +175,7 @@ tasks:
       en: An Ingress can refer only to Services in its own namespace. Delete the Ingress in `default`, and create it in `<ns>`.
       zh-Hans: Ingress 只能引用同一命名空间中的 Service。应删除 `default` 中的 Ingress，再在 `<ns>` 中创建。
 
-  # https://gateway-api.sigs.k8s.io/guides/http-routing/, with NGINX Gateway Fabric.
+  # https://gateway-api.sigs.k8s.io/guides/user-guides/http-routing/, with NGINX Gateway Fabric.
   - id: gateway-route
     weight: 7
     vars: {app: [shop, books, music], other: [cart, help, news]}

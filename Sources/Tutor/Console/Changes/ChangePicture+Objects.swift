@@ -28,12 +28,12 @@ extension ChangePicture {
     {
       return [row(record, isMarked: true)] + family(of: target, marking: "")
     }
-    let services: [Row] = Set(Self.backends(in: tree["spec"] ?? [:])).sorted { $0.precedes($1) }.map
-    {
-      let service = world.api.store.get(Catalog.services, ObjectKey(key.namespace, $0))
-      return service.map { row($0, branch: "→ ") }
-        ?? Row(branch: "→ ", cells: ["Service " + $0, say("(doesn't exist)", "（不存在）")])
-    }
+    let services: [Row] = Set(Self.backends(in: key.namespace.isEmpty ? [:] : tree["spec"] ?? [:]))
+      .sorted { $0.precedes($1) }.map {
+        let service = world.api.store.get(Catalog.services, ObjectKey(key.namespace, $0))
+        return service.map { row($0, branch: "→ ") }
+          ?? Row(branch: "→ ", cells: ["Service " + $0, say("(doesn't exist)", "（不存在）")])
+      }
     return services.isEmpty ? neighbors(kind, key) : [row(record, isMarked: true)] + services
   }
 

@@ -24,7 +24,9 @@ extension ObjectChanges {
     let name: Text = Self.name(object.kind, key)
     let message: String = event.message.oneLine
     let source: String = event.source.component
-    let actor: String = source.isEmpty || source == "kubelet" ? self.actor : source
+    let actor: String =
+      source.isEmpty || source == "kubelet"
+      ? self.actor : ControllerName.allCases.first { $0.eventSource == source }?.name ?? source
     func change(_ what: VisibleChange.Kind, _ english: String, _ chinese: String) -> [VisibleChange]
     {
       // The pods of one controller differ only in their suffix.

@@ -39,6 +39,12 @@ struct ObjectChanges {
   }
 
   var actor: String {
+    // The API server checks an aggregated API itself, in the event of whichever request affects it.
+    if write.kind == Catalog.apiServices, case .request(let request, _) = entry.signal.body,
+      request.kind != write.kind
+    {
+      return "kube-apiserver"
+    }
     let actor: String = reader.actor(of: entry)
     // The model's binder also does the work of the two controllers that protect storage in use.
     guard actor == ControllerName.volumeBinder.name, write.record.metadata.isBeingDeleted,

@@ -2,7 +2,7 @@
 # Docker 28, Kubernetes 1.32. Sources are in the comments above the steps.
 format: 1
 id: docker-and-kubernetes
-version: 3
+version: 4
 title: {en: Docker and Kubernetes, zh-Hans: Docker 与 Kubernetes}
 minutes: 25
 scene: docker
@@ -44,7 +44,9 @@ steps:
       - {lines: "docker images -q shop/web:1", equals: 1}
       - {lines: "docker ps -aq", equals: 0}
     checks:
-      - {output: "curl -s http://localhost:8080", contains: Hat shop}
+      - goal: {en: "The shop responds on host port 8080.", zh-Hans: "通过宿主机的 8080 端口能访问网店。"}
+        when:
+          - {output: "curl -s http://localhost:8080", contains: Hat shop}
     hints:
       - id: no-tag
         prompt: true
@@ -163,7 +165,9 @@ steps:
       - {lines: "docker compose ps -aq", equals: 0}
     mark: ["8081:80", Hat shop]
     checks:
-      - {lines: "docker compose ps -q", equals: 6}
+      - goal: {en: "All six services are running.", zh-Hans: "6 个服务都在运行。"}
+        when:
+          - {lines: "docker compose ps -q", equals: 6}
     hints:
       - id: no-compose
         prompt: true
@@ -188,19 +192,32 @@ steps:
   # "Do not automatically restart the container. (Default)":
   # https://docs.docker.com/engine/containers/start-containers-automatically/
   - id: crash
-    kind: predict
-    form: number
+    kind: walk
+    # The earlier containers would crowd the picture.
+    before: [docker rm -f web catalog client, docker update --restart always shop-db-1]
     needs:
       - {lines: "docker compose ps -q", equals: 6}
       - {output: "curl -s http://localhost:8081", contains: Hat shop}
-    experiment:
-      - docker exec shop-web-1 sh -c 'kill 1'
-      - sleep 60
-      - docker compose ps --services --status running
-      - curl http://localhost:8081
-    mark: [Failed]
-    answer: {count: "docker compose ps -q"}
-    wrong: [6, 0]
+      - {output: "docker inspect -f {{.HostConfig.RestartPolicy.Name}} shop-web-1", equals: "no"}
+    run: docker exec shop-web-1 sh -c 'kill 1'
+    then: [sleep 60, docker exec shop-db-1 sh -c 'kill 1', sleep 5]
+    pauses:
+      - id: web
+        event: {change: exited, name: shop-web-1}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{lines: "docker ps -q -f name=shop-web-1", equals: 1}]}
+              - {id: b, when: [{lines: "docker ps -aq -f name=shop-web-2", equals: 1}]}
+              - {id: c, when: [{lines: "docker ps -q -f name=shop-web", equals: 0}]}
+      - id: db
+        event: {change: exited, name: shop-db-1}
+        inspect: {command: "curl http://localhost:8081", shows: Failed to connect}
+      - id: back
+        event: {change: restarted, name: shop-db-1}
+    proves:
+      - {lines: "docker compose ps -q", equals: 5}
 
   # A restart policy applies to one Docker host; managing several takes an orchestrator:
   # https://docs.docker.com/engine/swarm/key-concepts/
@@ -228,8 +245,12 @@ steps:
     claims:
       - {count: nodes, equals: 3}
     checks:
-      - {object: pod/hello, path: .status.phase, equals: Running}
-      - {object: pod/hello, path: ".spec.containers[0].image", contains: nginx}
+      - goal: {en: "A pod named hello is running.", zh-Hans: "名为 hello 的 Pod 正在运行。"}
+        when:
+          - {object: pod/hello, path: .status.phase, equals: Running}
+      - goal: {en: "It uses the nginx image.", zh-Hans: "这个 Pod 使用 nginx 镜像。"}
+        when:
+          - {object: pod/hello, path: ".spec.containers[0].image", contains: nginx}
     hints:
       - id: docker
         prompt: true
@@ -265,10 +286,14 @@ steps:
       - {output: ping -c 1 -W 1 192.168.56.11, contains: 1 received}
     mark: ["replicas:", "image:", Hat shop]
     checks:
-      - {count: deployments, equals: 6}
-      - {object: deployment/web, path: .status.readyReplicas, equals: 2}
-      - {object: deployment/db, path: .status.readyReplicas, equals: 1}
-      - {output: "curl -s http://192.168.56.11:30080", contains: Hat shop}
+      - goal: {en: "All six Deployments exist.", zh-Hans: "6 个 Deployment 都已创建。"}
+        when:
+          - {count: deployments, equals: 6}
+      - goal: {en: "The shop is up, with two web pods.", zh-Hans: "网店可以访问，web 有 2 个 Pod。"}
+        when:
+          - {object: deployment/web, path: .status.readyReplicas, equals: 2}
+          - {object: deployment/db, path: .status.readyReplicas, equals: 1}
+          - {output: "curl -s http://192.168.56.11:30080", contains: Hat shop}
     hints:
       - id: elsewhere
         prompt: true
@@ -302,18 +327,19 @@ steps:
   # The kubelet restarts containers according to the pod's restartPolicy, which defaults to Always:
   # https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy
   - id: same-crash
-    kind: predict
-    form: number
+    kind: walk
     needs:
       - {object: deployment/web, path: .status.readyReplicas, equals: 2}
       - {output: "kubectl get pods -l app=web -o jsonpath={.items[*].status.containerStatuses[0].restartCount}", equals: 0 0}
-    experiment:
-      - kubectl exec deployment/web -- sh -c 'kill 1'
-      - sleep 60
-      - kubectl get pods -l app=web
-    mark: [" ago)"]
-    answer: {count: "kubectl get pods -l app=web --field-selector status.phase=Running -o name"}
-    wrong: [1, 0]
+    run: kubectl exec deployment/web -- sh -c 'kill 1'
+    then: sleep 60
+    pauses:
+      - id: down
+        event: {change: exited, kind: pod, name: web-*}
+        predict: {next: [{change: restarted, kind: pod}, {change: created, kind: pod}]}
+      - id: back
+        event: {change: ready, kind: pod, name: web-*}
+        inspect: {command: kubectl get pods, shows: " ago)"}
     proves:
       - {output: "kubectl get pods -l app=web -o jsonpath={.items[*].status.containerStatuses[0].ready}", equals: true true}
 
@@ -327,8 +353,12 @@ steps:
       - {object: deployment/cart, path: .status.readyReplicas, equals: 1}
     mark: [cart-]
     checks:
-      - {count: pods, selector: "app=cart,original", equals: 0}
-      - {object: deployment/cart, path: .status.readyReplicas, atLeast: 1}
+      - goal: {en: "The original cart pod is deleted.", zh-Hans: "原来的 cart Pod 已删除。"}
+        when:
+          - {count: pods, selector: "app=cart,original", equals: 0}
+      - goal: {en: "The cart Deployment is still healthy.", zh-Hans: "cart 的 Deployment 仍然正常。"}
+        when:
+          - {object: deployment/cart, path: .status.readyReplicas, atLeast: 1}
     hints:
       - id: gone
         prompt: true
@@ -352,26 +382,40 @@ steps:
   # and pods tolerate an unreachable node for 300 seconds:
   # https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions
   - id: same-plug
-    kind: predict
-    form: choice
+    kind: walk
     needs:
       - {count: deployments, equals: 6}
       - {object: deployment/web, path: .status.readyReplicas, equals: 2}
       - {lines: "kubectl get pods --field-selector spec.nodeName=node-2 -o name", atLeast: 1}
-    experiment: [unplug node-2, sleep 600, kubectl get pods]
-    mark: ["   node-2", Terminating]
-    answer:
-      choices:
-        - id: a
-          when: [{object: deployment/web, path: .status.readyReplicas, equals: 2}, {object: deployment/cart, path: .status.readyReplicas, equals: 1}, {object: deployment/db, path: .status.readyReplicas, equals: 1}, {object: deployment/search, path: .status.readyReplicas, equals: 1}]
-        - id: b
-          when: [{not: [{object: deployment/web, path: .status.readyReplicas, equals: 2}]}]
-    wrong: [b]
+    run: unplug node-2
+    then: sleep 600
+    mark: ["   node-2"]
+    pauses:
+      - id: not-ready
+        event: {change: not-ready, kind: node}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - id: a
+                when: [&evicted {output: kubectl get pods, contains: Terminating}, {not: [&waits {output: kubectl describe pods, contains: for 300s}]}]
+              - {id: b, when: [*evicted, *waits]}
+              - {id: c, when: [{not: [*evicted]}]}
+      - id: evicted
+        event: {change: evicted, kind: pod}
+        inspect: {command: why}
+      - id: replaced
+        event: {change: created, kind: pod}
+        inspect: {command: forward}
+      - id: ready
+        event: {change: ready, kind: pod}
+        inspect: {command: rewind}
     proves:
       - {output: "curl -s http://192.168.56.11:30080", contains: Hat shop}
       - {output: kubectl get pods, contains: Terminating}
+      - {lines: "kubectl get pods | grep Running", equals: 7}
 
-  # https://kubernetes.io/docs/tasks/run-application/scale-deployment/ and, for monitoring add-ons,
+  # https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#scaling-a-deployment and, for monitoring add-ons,
   # https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/
   - id: what-it-does
     kind: task
@@ -381,7 +425,9 @@ steps:
     claims:
       - {lines: kubectl get pods -o name, equals: 7}
     checks:
-      - {object: deployment/catalog, path: .status.readyReplicas, equals: 3}
+      - goal: {en: "The catalog Deployment has three ready pods.", zh-Hans: "catalog 的 Deployment 有 3 个就绪的 Pod。"}
+        when:
+          - {object: deployment/catalog, path: .status.readyReplicas, equals: 3}
     hints:
       - id: by-hand
         prompt: true
@@ -428,7 +474,7 @@ steps:
 
   # https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment
   - id: rolling-update
-    kind: task
+    kind: walk
     scene: objects
     before:
       - "echo '<h1>Hat shop: SALE</h1>' > index.html"
@@ -437,33 +483,21 @@ steps:
     needs:
       - {object: deployment/web, path: .status.readyReplicas, equals: 2}
       - {object: deployment/web, path: ".spec.template.spec.containers[0].image", equals: "registry.example.com/shop/web:1"}
-    mark: [SALE]
-    checks:
-      - {object: deployment/web, path: ".spec.template.spec.containers[0].image", equals: "registry.example.com/shop/web:2"}
-      - {object: deployment/web, path: .status.readyReplicas, equals: 2}
-      - {object: deployment/web, path: .status.updatedReplicas, equals: 2}
-      - {count: pods, selector: app=web, equals: 2}
-      - {output: "curl -s http://192.168.56.11:30080", contains: SALE}
-    hints:
-      - id: wrong-image
-        prompt: true
-        when: [{output: "kubectl get pods -l app=web", contains: Image}]
-      - id: syntax
-        prompt: true
-        when: [{typed: "kubectl set*"}, {failed: true}]
-      - id: same-version
-        prompt: true
-        when:
-          - any: [{typed: "kubectl delete po*"}, {typed: "kubectl rollout restart*"}, {typed: "kubectl apply*"}]
-          - {object: deployment/web, path: ".spec.template.spec.containers[0].image", equals: "registry.example.com/shop/web:1"}
-      - id: set-image
-    solution: kubectl set image deployment/web web=registry.example.com/shop/web:2
-    others:
-      - ["sed -i s/web:1/web:2/ shop.yaml", kubectl apply -f shop.yaml]
-    attempts:
-      - {lines: "kubectl set image deployment/web web=shop/web:2", draws: wrong-image}
-      - {lines: "kubectl set image deployment/web registry.example.com/shop/web:2", draws: syntax}
-      - {lines: kubectl delete pod -l app=web, draws: same-version}
+    run: kubectl set image deployment/web web=registry.example.com/shop/web:2
+    then: sleep 10
+    pauses:
+      - id: extra
+        event: {change: created, kind: pod, name: web-*}
+        claims: [{count: pods, selector: app=web, equals: 3}]
+        predict: {next: [{change: terminating, kind: pod}, {change: ready, kind: pod}]}
+      - id: halfway
+        event: {change: terminating, kind: pod, name: web-*}
+        inspect: {command: kubectl get deployment web, shows: UP-TO-DATE}
+      - id: finished
+        event: {change: available, kind: deployment, name: web}
+        inspect: {command: "curl http://192.168.56.11:30080", shows: SALE}
+    proves:
+      - {rolledOut: deployment/web, replicas: 2}
 
   # maxUnavailable defaults to 25%, rounded down, which is 0 for two replicas:
   # https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#max-unavailable
@@ -479,10 +513,16 @@ steps:
       - {output: "curl -s http://192.168.56.11:30080", contains: Hat shop}
     mark: [Image]
     checks:
-      - {object: deployment/web, path: .status.readyReplicas, equals: 2}
-      - {object: deployment/web, path: .status.updatedReplicas, equals: 2}
-      - {count: pods, selector: app=web, equals: 2}
-      - {output: "curl -s http://192.168.56.11:30080", contains: Hat shop}
+      - goal: {en: "web has two healthy pods.", zh-Hans: "web 有 2 个正常的 Pod。"}
+        when:
+          - {object: deployment/web, path: .status.readyReplicas, equals: 2}
+      - goal: {en: "The rollout is finished, with no broken pod left.", zh-Hans: "滚动更新已结束，没有留下异常的 Pod。"}
+        when:
+          - {object: deployment/web, path: .status.updatedReplicas, equals: 2}
+          - {count: pods, selector: app=web, equals: 2}
+      - goal: {en: "The pods serve the shop.", zh-Hans: "Pod 返回的是网店页面。"}
+        when:
+          - {output: "curl -s http://192.168.56.11:30080", contains: Hat shop}
     hints:
       - id: gone
         prompt: true

@@ -234,7 +234,7 @@ questions:
       zh-Hans: Docker 如何持久化数据？
     answer:
       en: A container's writable layer is deleted with the container, so data has to go in a mount. A named volume is managed by Docker and outlives any container, which makes it my default for databases. A bind mount maps a host path into the container. That's handy for source code and configuration, but it depends on the host's layout and permissions. There's also tmpfs, for scratch data in memory. A local volume lives on one host, so it still needs backups.
-      zh-Hans: 容器的可写层会随容器删除，所以数据要放在挂载里。命名数据卷由 Docker 管理，生命周期独立于容器，数据库我默认用数据卷。绑定挂载把宿主机目录映射进容器，适合源码和配置，但依赖宿主机的目录结构和权限。临时数据可以用内存里的 tmpfs。本地数据卷只在一台机器上，仍然要备份。
+      zh-Hans: 容器的可写层会随容器删除，所以数据要放在挂载的卷或目录里。命名数据卷由 Docker 管理，生命周期独立于容器，数据库我默认用数据卷。绑定挂载把宿主机目录映射进容器，适合源码和配置，但依赖宿主机的目录结构和权限。临时数据可以用内存里的 tmpfs。本地数据卷只在一台机器上，仍然要备份。
     points:
       - en: The writable layer is deleted with the container.
         zh-Hans: 可写层随容器删除

@@ -1,7 +1,7 @@
 # What a container is made of, and how to build small images quickly. Docker 28. Sources are in the comments above the steps.
 format: 1
 id: images-and-containers
-version: 1
+version: 2
 title: {en: Images and containers, zh-Hans: 镜像与容器}
 minutes: 25
 scene: docker
@@ -85,8 +85,12 @@ steps:
     points: 2
     before: docker pull -q alpine:3.20
     checks:
-      - {output: docker exec box cat /etc/os-release, contains: Alpine}
-      - {output: docker exec box ps, contains: sleep}
+      - goal: {en: "An Alpine container named box is running.", zh-Hans: "名为 box 的 Alpine 容器正在运行。"}
+        when:
+          - {output: docker exec box cat /etc/os-release, contains: Alpine}
+      - goal: {en: "It runs `sleep`.", zh-Hans: "容器里运行的是 `sleep`。"}
+        when:
+          - {output: docker exec box ps, contains: sleep}
     hints:
       - id: exited
         prompt: true
@@ -94,6 +98,7 @@ steps:
       - id: no-name
         prompt: true
         when: [{lines: docker ps -aq, atLeast: 1}, {lines: "docker ps -aq -f name=box", equals: 0}]
+      - {id: template, free: true}
       - id: order
     solution: docker run -d --name box alpine:3.20 sleep 86400
     others:
@@ -143,8 +148,12 @@ steps:
     points: 2
     before: docker pull -q redis:7
     checks:
-      - {output: docker exec cache cat /sys/fs/cgroup/memory.max, equals: "67108864"}
-      - {output: "docker inspect -f {{.Config.Image}} cache", contains: redis}
+      - goal: {en: "A container named cache is running with a 64 MiB memory limit.", zh-Hans: "名为 cache 的容器正在运行，内存限制为 64 MiB。"}
+        when:
+          - {output: docker exec cache cat /sys/fs/cgroup/memory.max, equals: "67108864"}
+      - goal: {en: "It uses the Redis image.", zh-Hans: "容器使用 Redis 镜像。"}
+        when:
+          - {output: "docker inspect -f {{.Config.Image}} cache", contains: redis}
     hints:
       - id: no-limit
         prompt: true
@@ -194,7 +203,9 @@ steps:
     before: [cd ~, docker pull -q python:3.12-slim]
     mark: [pip install]
     checks:
-      - {output: "docker run --rm orders:1", contains: no orders yet}
+      - goal: {en: "The image `orders:1` runs the orders service.", zh-Hans: "镜像 `orders:1` 能运行 orders 服务。"}
+        when:
+          - {output: "docker run --rm orders:1", contains: no orders yet}
     hints:
       - id: latest
         prompt: true
@@ -205,6 +216,7 @@ steps:
       - id: no-tag
         prompt: true
         when: [{typed: "docker build*"}, {failed: false}]
+      - {id: template, free: true}
       - id: build
     solution: docker build -q -t orders:1 orders
     others:
@@ -216,52 +228,63 @@ steps:
 
   # A deletion is a whiteout entry in a later layer: https://github.com/opencontainers/image-spec/blob/main/layer.md#whiteouts
   - id: deleted-file
-    kind: predict
-    form: choice
+    kind: walk
     before: cd ~
-    experiment:
-      - docker build -q -t cleanup cleanup
-      - docker history cleanup | grep -oE '(RUN|ADD).*B'
-    mark: [10.5MB]
-    answer:
-      choices:
-        - id: a
-          when: [{output: "docker inspect -f {{.Size}} cleanup | awk '{print int($1 / 1000000)}'", atMost: 10}]
-        - id: b
-          when: [{output: "docker inspect -f {{.Size}} cleanup | awk '{print int($1 / 1000000)}'", atLeast: 15}]
-    wrong: [a]
+    run: docker build -q -t cleanup cleanup
+    pauses:
+      - id: download
+        event: {change: layer-built, name: RUN dd*}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: &size "docker inspect -f {{.Size}} $(docker build -q ~/cleanup) | awk '{print int($1 / 1000000)}'", atMost: 10}]}
+              - {id: b, when: [{output: *size, atLeast: 15}]}
+      - id: delete
+        event: {change: layer-built, name: RUN rm*}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: docker run --rm cleanup ls /download, contains: No such file}]}
+              - {id: b, when: [{output: docker run --rm cleanup ls /download, equals: /download}]}
+      - id: image
+        event: {change: built}
+        inspect: {command: docker history cleanup, shows: 10.5MB}
 
   # https://docs.docker.com/build/cache/invalidation/
   - id: cache
-    kind: predict
-    form: choice
+    kind: walk
     before: cd ~
     needs:
       - {output: "sed -n 3p orders/Dockerfile", equals: COPY . .}
       - {lines: "docker images -q orders:1", equals: 1}
-    experiment:
-      - "echo '# A small change.' >> orders/app.py"
-      - docker build --progress=plain orders 2>&1 | grep -E 'WORKDIR|CACHED|COPY|RUN|Collecting'
-    mark: [Collecting]
-    answer:
-      choices:
-        - id: a
-          when: [{output: "echo '#' >> orders/app.py; docker build orders 2>&1 | grep -A1 'RUN pip'", contains: CACHED}]
-        - id: b
-          when: [{output: "echo '#' >> orders/app.py; docker build orders", contains: Collecting}]
-    wrong: [a]
+    run: ["echo '# A small change.' >> orders/app.py", docker build -q -t orders:2 orders]
+    pauses:
+      - id: workdir
+        event: {change: layer-cached, name: WORKDIR*}
+        predict: {next: [{change: layer-built, name: COPY*}, {change: layer-cached, name: COPY*}]}
+      - id: copy
+        event: {change: layer-built, name: COPY*}
+        predict: {next: [{change: layer-cached, name: RUN*}, {change: layer-built, name: RUN*}]}
+      - id: install
+        event: {change: layer-built, name: RUN*}
 
   # https://docs.docker.com/build/cache/optimize/#order-your-layers
   - id: cache-order
     kind: task
     before: cd ~
     checks:
-      - output: >-
-          cd ~; docker build -q orders > /dev/null; echo 'print("edited")' >> orders/app.py;
-          docker build -t probe orders 2>&1 | grep -A1 'RUN.*pip.* install' | grep -o CACHED;
-          docker run --rm probe | tail -1
-        equals: "CACHED\nedited"
-      - {output: "cd ~; echo requests >> orders/requirements.txt; docker build orders", contains: Collecting requests}
+      - goal: {en: "A change to app.py reaches the image without rerunning `pip install`.", zh-Hans: "app.py 的改动能进入镜像，且不会重新执行 `pip install`。"}
+        when:
+          - output: >-
+              cd ~; docker build -q orders > /dev/null; echo 'print("edited")' >> orders/app.py;
+              docker build -t probe orders 2>&1 | grep -A1 'RUN.*pip.* install' | grep -o CACHED;
+              docker run --rm probe | tail -1
+            equals: "CACHED\nedited"
+      - goal: {en: "A change to requirements.txt reruns `pip install`.", zh-Hans: "requirements.txt 变化时会重新执行 `pip install`。"}
+        when:
+          - {output: "cd ~; echo requests >> orders/requirements.txt; docker build orders", contains: Collecting requests}
     hints:
       - id: build-fails
         prompt: true
@@ -323,8 +346,12 @@ steps:
     claims:
       - {output: docker run --rm price scarf, contains: not found}
     checks:
-      - {output: docker run --rm price, equals: "hat: 25"}
-      - {output: docker run --rm price scarf, equals: "scarf: 15"}
+      - goal: {en: "`docker run price` prints the price of a hat.", zh-Hans: "`docker run price` 输出帽子的价格。"}
+        when:
+          - {output: docker run --rm price, equals: "hat: 25"}
+      - goal: {en: "`docker run price scarf` prints the price of a scarf.", zh-Hans: "`docker run price scarf` 输出围巾的价格。"}
+        when:
+          - {output: docker run --rm price scarf, equals: "scarf: 15"}
     hints:
       - id: shell-form
         prompt: true
@@ -354,29 +381,70 @@ steps:
         draws: no-default
 
   # https://docs.docker.com/engine/storage/drivers/#container-and-layers
+  # The signals: https://docs.docker.com/reference/cli/docker/container/stop/. PID 1 "ignores any signal with the default action":
+  # https://docs.docker.com/reference/cli/docker/container/run/
   - id: writable-layer
-    kind: predict
-    form: choice
-    before: [docker rm -f box, docker run -d --name box alpine:3.20 sleep 86400]
-    experiment:
+    kind: walk
+    before: docker rm -f box cache leak
+    run: docker create --name box alpine:3.20 sleep 86400
+    then:
+      - docker start box
       - docker exec box sh -c 'echo "2 hats" > /orders.txt'
-      - docker restart box
-      - docker exec box cat /orders.txt
-    answer:
-      choices:
-        - id: a
-          when: [{output: docker exec box cat /orders.txt, equals: 2 hats}]
-        - id: b
-          when: [{output: docker exec box cat /orders.txt, contains: No such file}]
-    wrong: [b]
+      - docker stop box
+      - docker start box
+    pauses:
+      - id: created
+        event: {change: created, name: box}
+        inspect: {command: docker top box, shows: is not running}
+      - id: term
+        event: {change: killing, name: box}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: &code "docker inspect -f {{.State.ExitCode}} box", equals: "143"}]}
+              - {id: b, when: [{output: "docker inspect -f {{.State.Running}} box", equals: "true"}]}
+              - {id: c, when: [{output: *code, equals: "137"}]}
+      - id: exited
+        event: {change: exited, name: box}
+        predict:
+          form: choice
+          answer:
+            choices:
+              - {id: a, when: [{output: docker exec box cat /orders.txt, equals: 2 hats}]}
+              - {id: b, when: [{output: docker exec box cat /orders.txt, contains: No such file}]}
+      - id: started
+        event: {change: started, name: box}
+        inspect: {command: docker diff box, shows: orders.txt}
+
+  # "It takes retries consecutive failures" to become unhealthy: https://docs.docker.com/reference/dockerfile/#healthcheck
+  # Restart policies react to an exit: https://docs.docker.com/engine/containers/start-containers-automatically/
+  - id: health
+    kind: walk
+    before: docker rm -f box worker
+    run: docker run -d --name worker --restart always --health-cmd false --health-retries 1 alpine:3.20 sleep 75
+    then: sleep 80
+    pauses:
+      - id: unhealthy
+        event: {change: probe-failed, name: worker}
+        predict: {next: [{change: restarted}, {change: probe-failed}]}
+      - id: still
+        event: {change: probe-failed, name: worker}
+        inspect: {command: docker ps, shows: Up About a minute}
+      - id: restarted
+        event: {change: restarted, name: worker}
 
   # https://docs.docker.com/engine/storage/volumes/ and https://docs.docker.com/engine/storage/bind-mounts/
   - id: volumes
     kind: task
-    before: docker rm -f box
+    before: docker rm -f box worker
     checks:
-      - {output: "docker volume ls -q", contains: shop-data}
-      - {output: "docker run --rm -v shop-data:/data alpine:3.20 cat /data/orders.txt", equals: 2 hats}
+      - goal: {en: "A volume named shop-data exists.", zh-Hans: "数据卷 shop-data 已创建。"}
+        when:
+          - {output: "docker volume ls -q", contains: shop-data}
+      - goal: {en: "The order is in orders.txt, at the top level of the volume.", zh-Hans: "订单保存在数据卷根目录的 orders.txt 里。"}
+        when:
+          - {output: "docker run --rm -v shop-data:/data alpine:3.20 cat /data/orders.txt", equals: 2 hats}
     hints:
       - id: bind-mount
         prompt: true
@@ -428,13 +496,19 @@ steps:
       - {output: "docker inspect -f {{.Size}} site:1 | awk '{print int($1 / 1000000)}'", atLeast: 900}
     mark: [RUN python]
     checks:
-      - {output: "docker inspect -f {{.Size}} site:2 | awk '{print int($1 / 1000000)}'", atMost: 99}
-      - {output: "docker run --rm --entrypoint sh site:2 -c 'command -v python3 || echo none'", equals: none}
-      - {output: "docker run -d -p 18080:80 site:2; sleep 2; curl -s localhost:18080", contains: "hats, scarves, gloves"}
-      - &generated
-        output: >-
-          cd ~; echo socks >> site/products.txt; docker run -d -p 18081:80 $(docker build -q site); sleep 2; curl -s localhost:18081
-        contains: socks
+      - goal: {en: "`site:2` is under 100 MB, with no Python in it.", zh-Hans: "`site:2` 小于 100 MB，且不含 Python。"}
+        when:
+          - {output: "docker inspect -f {{.Size}} site:2 | awk '{print int($1 / 1000000)}'", atMost: 99}
+          - {output: "docker run --rm --entrypoint sh site:2 -c 'command -v python3 || echo none'", equals: none}
+      - goal: {en: "It serves the same page on port 80.", zh-Hans: "镜像在 80 端口提供同样的页面。"}
+        when:
+          - {output: "docker run -d -p 18080:80 site:2; sleep 2; curl -s localhost:18080", contains: "hats, scarves, gloves"}
+      - goal: {en: "The build generates the page from products.txt.", zh-Hans: "页面在构建时根据 products.txt 生成。"}
+        when:
+          - &generated
+            output: >-
+              cd ~; echo socks >> site/products.txt; docker run -d -p 18081:80 $(docker build -q site); sleep 2; curl -s localhost:18081
+            contains: socks
     hints:
       - id: python
         prompt: true

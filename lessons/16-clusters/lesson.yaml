@@ -4,7 +4,7 @@
 # https://cloud.google.com/kubernetes-engine/docs/concepts/kubernetes-engine-overview.
 format: 1
 id: clusters
-version: 1
+version: 2
 title: {en: "Minikube, kubeadm and GKE", zh-Hans: Minikube、kubeadm 与 GKE}
 minutes: 25
 needs: [architecture, services]
@@ -61,7 +61,9 @@ steps:
     world: minikube
     before: [*manifest, minikube stop]
     checks:
-      - {output: minikube status, contains: "apiserver: Running"}
+      - goal: {en: "The Minikube cluster is running.", zh-Hans: "Minikube 集群正在运行。"}
+        when:
+          - {output: minikube status, contains: "apiserver: Running"}
     solution: minikube start
     others: [minikube start --driver=docker]
     hints:
@@ -97,6 +99,8 @@ steps:
       - {object: pvc/data, path: .spec.storageClassName, equals: standard}
     mark: [<pending>]
 
+  # With the Docker driver on macOS, Windows and WSL, "the Node IP is not reachable directly":
+  # https://minikube.sigs.k8s.io/docs/handbook/accessing/
   - id: node-port
     scene: objects
     kind: task
@@ -105,21 +109,22 @@ steps:
       - {object: deploy/shop, path: .status.readyReplicas, equals: 1}
       - {object: service/shop}
     checks:
-      - {output: cat page.html, contains: Welcome to nginx}
-    solution: curl -s $(minikube service shop --url) > page.html
+      - goal: {en: "You fetched the shop's page with `curl`.", zh-Hans: "已用 `curl` 获取网店的页面。"}
+        when:
+          - any: [{typed: "*curl*192.168.49.2:3*"}, {typed: "*curl*$*"}, {typed: "*minikube*curl*"}, {typed: "*curl*minikube*"}]
+          - {failed: false}
+    solution: curl -s $(minikube service shop --url)
     others:
-      - "curl -s -o page.html $(minikube ip):$(kubectl get service shop -o jsonpath='{.spec.ports[0].nodePort}')"
+      - "curl -s $(minikube ip):$(kubectl get service shop -o jsonpath='{.spec.ports[0].nodePort}')"
     hints:
-      - {id: url-only, prompt: true, when: [{output: cat page.html, contains: "http://192"}]}
       - {id: localhost, prompt: true, when: [{any: [{typed: "curl*localhost*"}, {typed: "curl*127.0.0.1*"}]}]}
       - {id: wrong-url, prompt: true, when: [{typed: "curl*"}, {failed: true}]}
-      - {id: not-saved, when: [{typed: "curl*"}]}
+      - {id: url-only, when: [{typed: "minikube service*"}, {failed: false}]}
       - {id: general}
     attempts:
-      - {lines: minikube service shop --url > page.html, draws: url-only}
-      - {lines: "curl localhost:31009 > page.html", draws: localhost}
-      - {lines: curl -s $(minikube service shop --url), draws: not-saved}
-      - {lines: curl -s -m 2 $(minikube ip) > page.html, draws: wrong-url}
+      - {lines: minikube service shop --url, draws: url-only}
+      - {lines: "curl localhost:31009", draws: localhost}
+      - {lines: curl -s -m 2 $(minikube ip), draws: wrong-url}
 
   # create, "Preparing the hosts"; https://kubernetes.io/docs/setup/production-environment/container-runtimes/ (IPv4
   # forwarding). The checks are in cmd/kubeadm/app/preflight/checks.go.
@@ -132,7 +137,9 @@ steps:
       - for host in node-2 node-1 control-plane; do ssh $host 'kubeadm reset -f; rm /etc/cni/net.d/*'; done
       - ssh control-plane sysctl -w net.ipv4.ip_forward=0
     checks:
-      - {output: ssh control-plane sysctl -n net.ipv4.ip_forward, equals: "1"}
+      - goal: {en: "The problem that the preflight checks report on control-plane is fixed.", zh-Hans: "control-plane 上预检报出的问题已修复。"}
+        when:
+          - {output: ssh control-plane sysctl -n net.ipv4.ip_forward, equals: "1"}
     solution: ssh control-plane sysctl -w net.ipv4.ip_forward=1
     others: [[ssh control-plane, sysctl net.ipv4.ip_forward=1], [ssh control-plane, echo 1 > /proc/sys/net/ipv4/ip_forward]]
     hints:
@@ -165,25 +172,25 @@ steps:
   # https://github.com/flannel-io/flannel#deploying-flannel-manually: its manifest expects 10.244.0.0/16.
   # The same README says that flannel needs br_netfilter, which kubeadm no longer checks for.
   - id: network
-    kind: task
-    points: 1
+    kind: walk
     before:
       - curl -sLo kube-flannel.yml https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml
     claims:
       - {output: kubectl describe node control-plane, contains: cni plugin not initialized}
-    checks:
-      - {object: "kube-flannel:daemonset/kube-flannel-ds", path: .status.numberReady, atLeast: 1}
-    solution: kubectl apply -f kube-flannel.yml
-    others: [kubectl create -f kube-flannel.yml]
-    hints:
-      - {id: restart, prompt: true, when: [{typed: "*systemctl*"}]}
-      - {id: symptom, prompt: true, when: [{any: [{typed: "kubectl uncordon*"}, {typed: "kubectl taint*"}]}]}
-      - {id: file, prompt: true, when: [{typed: "*kubectl*-f*"}, {failed: true}]}
-      - {id: general}
-    attempts:
-      - {lines: ssh control-plane systemctl restart kubelet, draws: restart}
-      - {lines: kubectl uncordon control-plane, draws: symptom}
-      - {lines: kubectl apply -f kube-flannel.yaml, draws: file}
+    run: kubectl apply -f kube-flannel.yml > /dev/null
+    then: sleep 30
+    pauses:
+      - id: pod
+        event: {change: created, kind: pod, name: "*kube-flannel-*"}
+        predict: {next: [{change: ready, kind: node}, {change: started, kind: pod, name: "*kube-flannel-*"}]}
+      - id: running
+        event: {change: ready, kind: pod, name: "*kube-flannel-*"}
+        inspect: {command: ssh control-plane ls /etc/cni/net.d, shows: flannel}
+      - id: ready
+        event: {change: ready, kind: node}
+        inspect: {command: kubectl get pods -n kube-system, shows: Pending}
+      - id: dns
+        event: {change: available, name: "*coredns"}
 
   # create, "Joining your nodes"; https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-token/ (24 hours).
   - id: join
@@ -193,8 +200,12 @@ steps:
       - {object: "kube-flannel:daemonset/kube-flannel-ds"}
       - {object: node/node-1, exists: false}
     checks:
-      - {object: node/node-1}
-      - {output: ssh node-1 systemctl is-active kubelet, equals: active}
+      - goal: {en: "node-1 is a node of the cluster.", zh-Hans: "node-1 已加入集群。"}
+        when:
+          - {object: node/node-1}
+      - goal: {en: "Its kubelet is running.", zh-Hans: "node-1 上的 kubelet 正在运行。"}
+        when:
+          - {output: ssh node-1 systemctl is-active kubelet, equals: active}
     solution: ssh node-1 $(ssh control-plane kubeadm token create --print-join-command)
     others:
       - - ssh control-plane kubeadm token create abcdef.0123456789abcdef
@@ -202,6 +213,7 @@ steps:
     hints:
       - {id: incomplete, prompt: true, when: [{typed: "*kubeadm join*"}, {failed: true}]}
       - {id: other-node, prompt: true, when: [{object: node/node-2}]}
+      - {id: template, free: true}
       - {id: printed, when: [{typed: "*token create*"}, {failed: false}]}
       - {id: general}
     attempts:
@@ -209,11 +221,37 @@ steps:
       - {lines: ssh node-2 $(ssh control-plane kubeadm token create --print-join-command), draws: other-node}
       - {lines: ssh node-1 kubeadm join 192.168.56.10:6443, draws: incomplete}
 
+  # create, "Joining your nodes". The setup removes node-2 in case the learner has already joined it.
+  - id: second-worker
+    kind: walk
+    before:
+      - ssh node-2 'kubeadm reset -f; rm -f /etc/cni/net.d/*'
+      - kubectl delete node node-2 --ignore-not-found
+      - sleep 90
+    claims:
+      - {object: node/node-2, exists: false}
+    run: ssh node-2 $(ssh control-plane kubeadm token create --print-join-command) > /dev/null
+    then: sleep 30
+    pauses:
+      - id: registered
+        event: {change: created, kind: node}
+        predict:
+          form: number
+          answer: {count: "kubectl get pods -A -o name --field-selector spec.nodeName=node-2"}
+      - id: flannel
+        event: {change: ready, kind: pod, name: "*kube-flannel-*"}
+        claims: [{lines: "kubectl get pods -A -o name --field-selector spec.nodeName=node-2", equals: 2}]
+        inspect: {command: kubectl get daemonsets -A, shows: kube-proxy}
+      - id: ready
+        event: {change: ready, kind: node, name: node-2}
+
   # https://kubernetes.io/docs/concepts/storage/dynamic-provisioning/: a provisioner and a StorageClass are add-ons.
   - id: storage
     scene: objects
     kind: predict
     form: choice
+    needs:
+      - {lines: "kubectl create deployment probe --image=nginx:1.27 > /dev/null; sleep 5; kubectl get pods -l app=probe -o name", equals: 1}
     claims:
       - {object: node/node-1}
       - {count: storageclasses, equals: 0}
@@ -241,14 +279,22 @@ steps:
       - *manifest
       - gcloud container clusters delete demo --quiet
     checks:
-      - {count: nodes, equals: 2}
-      - {output: kubectl config current-context, equals: gke_my-project_europe-west1-b_shop}
+      - goal: {en: "The cluster has two nodes.", zh-Hans: "集群有 2 个节点。"}
+        when:
+          - {count: nodes, equals: 2}
+      - goal: {en: "kubectl points to a cluster named shop in the default zone.", zh-Hans: "kubectl 指向默认可用区中名为 shop 的集群。"}
+        when:
+          - {output: kubectl config current-context, equals: gke_my-project_europe-west1-b_shop}
     solution: gcloud container clusters create shop --num-nodes 2
     others:
       - [gcloud container clusters create shop --zone europe-west1-b, gcloud container clusters resize shop --num-nodes 2 --quiet]
     hints:
       - {id: size, prompt: true, when: [{output: kubectl config current-context, equals: gke_my-project_europe-west1-b_shop}]}
-      - {id: name, prompt: true, when: [{output: gcloud container clusters list, contains: RUNNING}]}
+      - id: name
+        prompt: true
+        when:
+          - {output: gcloud container clusters list, contains: RUNNING}
+          - not: [{output: kubectl config get-contexts -o name, contains: gke_my-project_europe-west1-b_shop}]
       - {id: no-cluster, prompt: true, when: [{typed: "gcloud*get-credentials*"}]}
       - {id: general}
     attempts:
@@ -260,34 +306,37 @@ steps:
   # https://cloud.google.com/kubernetes-engine/docs/concepts/shared-responsibility.
   - id: managed
     kind: predict
-    form: number
+    form: choice
     claims:
       - {count: nodes, equals: 2}
     experiment:
       - kubectl get nodes
-    answer: {count: kubectl get nodes -o name}
-    wrong: [3]
+    answer:
+      choices:
+        - {id: a, when: [{count: nodes, equals: 2}, {output: kubectl get pods -n kube-system, contains: kube-apiserver}]}
+        - {id: b, when: [{count: nodes, equals: 3}]}
+        - {id: c, when: [{count: nodes, equals: 2}, {not: [{output: kubectl get pods -n kube-system, contains: kube-apiserver}]}]}
+    wrong: [a, b]
 
   # https://kubernetes.io/docs/concepts/architecture/cloud-controller/: node, route and service controllers.
   # https://kubernetes.io/blog/2024/05/20/completing-cloud-provider-migration/: no in-tree providers since 1.31.
   - id: cloud
     scene: objects
-    kind: predict
-    form: choice
+    kind: walk
     claims:
       - {count: nodes, equals: 2}
       - {object: service/shop, exists: false}
-    experiment:
-      - kubectl apply -f shop.yaml > /dev/null; sleep 60
-      - kubectl get service shop
-      - *claim
-    answer:
-      choices:
-        - {id: a, when: [{output: kubectl get service shop, contains: <pending>}]}
-        - {id: b, when: [{output: kubectl get service shop, contains: 203.0.113.}, {not: [{object: pvc/data, path: .status.phase, equals: Bound}]}]}
-        - {id: c, when: [{output: kubectl get service shop, contains: 203.0.113.}, {object: pvc/data, path: .status.phase, equals: Bound}]}
-    wrong: [a, b]
-    mark: [203.0.113., Bound]
+    run: kubectl apply -f shop.yaml > /dev/null
+    then: sleep 60
+    pauses:
+      - id: disk
+        event: {change: bound, kind: persistentvolumeclaim}
+        inspect: {command: kubectl get pvc, shows: standard-rwo}
+      - id: address
+        event: {change: address, kind: service}
+        inspect: {command: kubectl events --for service/shop, shows: Ensuring load balancer}
+    proves:
+      - {output: kubectl get service shop, contains: 203.0.113.}
 
   # https://cloud.google.com/kubernetes-engine/docs/concepts/ingress: the built-in controller creates an Application Load
   # Balancer for an Ingress that names no class.
@@ -299,13 +348,18 @@ steps:
       - {object: service/shop}
       - {object: deploy/shop, path: .status.readyReplicas, equals: 1}
     checks:
-      - {object: ingress/shop, path: ".status.loadBalancer.ingress[0].ip"}
-      - output: curl -s -m 2 $(kubectl get ingress shop -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
-        contains: Welcome to nginx
+      - goal: {en: "The Ingress shop has an address.", zh-Hans: "Ingress shop 已获得地址。"}
+        when:
+          - {object: ingress/shop, path: ".status.loadBalancer.ingress[0].ip"}
+      - goal: {en: "The shop responds at that address.", zh-Hans: "通过这个地址能访问网店。"}
+        when:
+          - output: curl -s -m 2 $(kubectl get ingress shop -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
+            contains: Welcome to nginx
     solution: [kubectl create ingress shop --rule='/*=shop:80', sleep 70]
     others: [[kubectl create ingress shop --default-backend=shop:80, sleep 90]]
     hints:
       - {id: class, prompt: true, when: [{object: ingress/shop, path: .spec.ingressClassName}]}
+      - {id: template, free: true}
       - {id: wait, when: [{object: ingress/shop}]}
       - {id: name, prompt: true, when: [{count: ingresses, atLeast: 1}, {object: ingress/shop, exists: false}]}
       - {id: general}
@@ -313,6 +367,30 @@ steps:
       - {lines: kubectl create ingress shop --class=nginx --rule='/*=shop:80', draws: class}
       - {lines: kubectl create ingress shop --rule='/*=store:80', draws: wait}
       - {lines: kubectl create ingress web --rule='/*=shop:80', draws: name}
+
+  # "GKE gracefully terminates nodes that are being deleted, using the drain process":
+  # https://cloud.google.com/kubernetes-engine/docs/how-to/resizing-a-cluster
+  - id: shrink-pool
+    kind: walk
+    before: [kubectl create deployment catalog --image=nginx:1.27 --replicas=2, sleep 10]
+    claims:
+      - {count: nodes, equals: 2}
+    run: gcloud container clusters resize shop --num-nodes 1 --quiet
+    then: sleep 30
+    pauses:
+      - id: cordoned
+        event: {change: cordoned}
+        predict: {next: [{change: evicted}, {change: deleted, kind: node}]}
+      - id: evicted
+        event: {change: evicted, name: catalog-*}
+        predict: {next: [{change: deleted, kind: node}, {change: created, kind: pod, name: catalog-*}]}
+      - id: removed
+        event: {change: deleted, kind: node}
+        claims: [{object: deploy/catalog, path: .status.readyReplicas, equals: 1}]
+        inspect: {command: kubectl get pods, shows: catalog-}
+    proves:
+      - {count: nodes, equals: 1}
+      - {object: deploy/catalog, path: .status.readyReplicas, equals: 2}
 
   # https://kubernetes.io/docs/concepts/storage/persistent-volumes/#writing-portable-configuration
   - id: migrate
@@ -354,11 +432,17 @@ steps:
     claims:
       - {count: nodes, atLeast: 1}
     checks:
-      - {object: deploy/reports, path: .status.readyReplicas, atLeast: 1}
-      - {object: pvc/reports, path: .status.phase, equals: Bound}
-      - {object: deploy/reports, path: ".spec.template.spec.volumes[0].persistentVolumeClaim.claimName", equals: reports}
-      - {not: [{output: "kubectl get deployment reports -o jsonpath='{.spec.template.spec}'", contains: kubernetes.io/hostname}]}
-      - {not: [{object: deploy/reports, path: .spec.template.spec.nodeName}]}
+      - goal: {en: "The Deployment reports has a ready pod.", zh-Hans: "Deployment reports 有就绪的 Pod。"}
+        when:
+          - {object: deploy/reports, path: .status.readyReplicas, atLeast: 1}
+      - goal: {en: "The PVC reports is bound, and the pod uses it.", zh-Hans: "PVC reports 已绑定，并且由这个 Pod 使用。"}
+        when:
+          - {object: pvc/reports, path: .status.phase, equals: Bound}
+          - {object: deploy/reports, path: ".spec.template.spec.volumes[0].persistentVolumeClaim.claimName", equals: reports}
+      - goal: {en: "The pod isn't tied to a particular node.", zh-Hans: "Pod 没有固定在某个节点上。"}
+        when:
+          - {not: [{output: "kubectl get deployment reports -o jsonpath='{.spec.template.spec}'", contains: kubernetes.io/hostname}]}
+          - {not: [{object: deploy/reports, path: .spec.template.spec.nodeName}]}
     solution:
       - kubectl delete -f reports.yaml
       - sed -i '/storageClassName/d; /nodeSelector/d' reports.yaml

@@ -65,8 +65,8 @@ questions:
       - text: '`minikube addons list`'
       - text: '`kubectl config current-context`'
     explain:
-      en: The Service also has a node port, which doesn't depend on a cloud provider.
-      zh-Hans: 这个 Service 同时分配了 NodePort，不依赖云厂商。
+      en: The Service also has a node port, which doesn't depend on a cloud provider. With the Docker driver on macOS, Windows or WSL, the command opens a tunnel and has to keep running.
+      zh-Hans: 这个 Service 同时分配了 NodePort，不依赖云厂商。在 macOS、Windows 或 WSL 上使用 Docker 驱动时，这条命令会建立隧道，必须保持运行。
 
   - id: kubeadm-prerequisites
     step: prepare

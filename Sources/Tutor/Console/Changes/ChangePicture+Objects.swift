@@ -5,7 +5,11 @@ import Tree
 // API objects with their owners, endpoints or neighbors.
 extension ChangePicture {
   func rows(ofKind kind: Int, _ key: ObjectKey) -> [Row] {
-    if kind == Catalog.nodes { return machines(marking: key.name) }
+    if kind == Catalog.nodes {
+      let exists: Bool = world.api.store.get(kind, key) != nil
+      return exists
+        ? machines(marking: key.name) : machines(marking: "") + marking([], orGone: key.name)
+    }
     let title: String = world.api.type(kind).resource.kind + " " + key.name
     guard let record = world.api.store.get(kind, key) else {
       let last: (any Record)? = world.api.store.history.reversed().prefix(2_000)

@@ -25,7 +25,11 @@ struct ChangePicture {
           + row.cells.filter { !$0.isEmpty }.joined(separator: ", ") + "\n"
       }.joined()
     }
-    let table: [[String]] = rows.map { [$0.branch + $0.cells[0]] + $0.cells.dropFirst() }
+    let table: [[String]] = rows.map { row in
+      row.cells.count == 1
+        ? [row.branch + row.cells[0]]
+        : [row.branch + Self.short(row.cells[0])] + row.cells.dropFirst().map(Self.short)
+    }
     // A row's last cell is not padded, so it does not widen its column.
     let widths: [Int] = (0..<(table.map(\.count).max() ?? 0)).map { column in
       table.filter { $0.count > column + 1 }.map { $0[column].displayWidth }.max() ?? 0
@@ -34,6 +38,13 @@ struct ChangePicture {
       let line: String = zip(cells, widths).map { $0.padded(to: $1) }.joined(separator: "  ")
       return (row.isMarked ? "  » " : "    ") + line.trimmedAtEnd.truncated(to: columns - 4) + "\n"
     }.joined()
+  }
+
+  /// Generated names differ at their end, so a long one loses its middle.
+  private static func short(_ cell: String) -> String {
+    cell.split(separator: " ", omittingEmptySubsequences: false).map { word in
+      word.count > 32 && !word.contains("/") ? word.prefix(18) + "…" + word.suffix(9) : String(word)
+    }.joined(separator: " ")
   }
 
   func say(_ english: String, _ chinese: String) -> String { Text(english, chinese)[language] }
@@ -60,7 +71,8 @@ struct ChangePicture {
     case .component(let name, let host): return components(name, on: host)
     case .container(let name, let host):
       let rows: [Row] = (engine(host)?.containers ?? []).map {
-        let thing: Panorama.Thing = Panorama.Thing($0)
+        var thing: Panorama.Thing = Panorama.Thing($0)
+        if let health = $0.health { thing.state += " (\(health.status))" }
         return Row(
           cells: ["container " + $0.name, thing.state, thing.labels], isMarked: $0.name == name)
       }

@@ -128,7 +128,7 @@ extension ChangeReader {
       return change(.deleted, "removes image \(name)", "删除镜像 \(name)", .image(name, host: host))
     case .stageBuilt(let steps):
       return steps.indices.flatMap { index -> [VisibleChange] in
-        let instruction: String = steps[index].instruction.oneLine
+        let instruction: String = steps[index].instruction.firstLine
         let subject: VisibleChange.Subject = .layer(Array(steps[...index].suffix(8)))
         return steps[index].isCached
           ? change(

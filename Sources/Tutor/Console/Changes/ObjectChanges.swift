@@ -26,7 +26,7 @@ struct ObjectChanges {
     default: break
     }
     guard let old = write.old else {
-      return [change(.created, "creates \(name.english)", "创建 \(name.chinese)")]
+      return [change(.created, "creates \(name.english)", "创建\(name.spaced)")]
     }
     guard let new = write.new else { return [deletion(of: old)] }
     if let old = old as? Object<Pod>, let new = new as? Object<Pod> {
@@ -65,7 +65,7 @@ struct ObjectChanges {
     let name: String = key.namespace == "default" ? key.name : key.text
     return switch kind {
     case "Pod": Text("pod \(name)", "Pod \(name)")
-    case "Node": Text(name: name)
+    case "Node": Text("node \(name)", "节点 \(name)")
     default: Text(name: "\(kind) \(name)")
     }
   }
@@ -78,8 +78,8 @@ struct ObjectChanges {
 
   private func deletion(of old: any Record) -> VisibleChange {
     old.metadata.isBeingDeleted
-      ? change(.deleted, "finishes deleting \(name.english)", "完成 \(name.chinese) 的删除")
-      : change(.deleted, "deletes \(name.english)", "删除 \(name.chinese)")
+      ? change(.deleted, "finishes deleting \(name.english)", "完成\(name.spaced) 的删除")
+      : change(.deleted, "deletes \(name.english)", "删除\(name.spaced)")
   }
 
   // MARK: Metadata and spec
@@ -111,7 +111,7 @@ struct ObjectChanges {
     }
     if old.labels != new.labels {
       let edits: String = Self.edits(old.labels, new.labels)
-      found.append(change(.labeled, "labels \(english): \(edits)", "修改 \(chinese) 的标签：\(edits)"))
+      found.append(change(.labeled, "labels \(english): \(edits)", "修改\(name.spaced) 的标签：\(edits)"))
     }
     let applied: String = "kubectl.kubernetes.io/last-applied-configuration"
     var annotations: StringMap = old.annotations
@@ -119,7 +119,7 @@ struct ObjectChanges {
     if annotations != new.annotations, isByCommand {
       let edits: String = Self.edits(annotations, new.annotations)
       found.append(
-        change(.updated, "annotates \(english): \(edits)", "修改 \(chinese) 的注解：\(edits)"))
+        change(.updated, "annotates \(english): \(edits)", "修改\(name.spaced) 的注解：\(edits)"))
     }
     return found
   }
@@ -169,4 +169,9 @@ struct ObjectChanges {
     }
     return String(line).oneLine
   }
+}
+
+extension Text {
+  /// The Chinese, with the space that separates a Latin word from the characters before it.
+  fileprivate var spaced: String { (chinese.first?.isASCII == true ? " " : "") + chinese }
 }

@@ -112,6 +112,21 @@ def test_live_view_follows_rewind_and_forward_in_the_session_language(page, kube
         expect(page.locator(".viewer-announcer")).to_contain_text(expected[0])
 
 
+def test_docker_changes_and_packets_highlight_their_subjects(page, kubestep):
+    with live(page, kubestep, "sandbox") as session:
+        session.type("docker run -d --name web nginx", "docker run --rm --name client busybox wget -qO- 172.17.0.2")
+        press(page, ",", 2, len(sentences(page, 2)) - 1)
+        page.get_by_role("button", name="First change of this input").click()
+        page.wait_for_selector('.viewer[data-change="0"]')
+        seen = {}
+        for index, text in enumerate(sentences(page, 2)):
+            seen[text] = subject(page).locator(".sc-name").all_text_contents()
+            press(page, ".", 2, index + 1 if index + 1 < len(sentences(page, 2)) else "")
+        assert seen["dockerd pulls image busybox:latest"] == ["dockerd"]
+        assert seen["dockerd starts container client"] == seen["dockerd removes container client"] == ["client"]
+        assert ["web"] in [names for text, names in seen.items() if "172.17.0.2" in text or "web" in text]
+
+
 def test_a_pause_hides_later_changes_even_of_its_own_event(page, kubestep, tmp_path):
     (tmp_path / "lesson.yaml").write_text(LESSON)
     parts = [

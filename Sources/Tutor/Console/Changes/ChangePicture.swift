@@ -25,25 +25,33 @@ struct ChangePicture {
           + row.cells.filter { !$0.isEmpty }.joined(separator: ", ") + "\n"
       }.joined()
     }
-    let table: [[String]] = rows.map { row in
-      row.cells.count == 1
-        ? [row.branch + row.cells[0]]
-        : [row.branch + Self.short(row.cells[0])] + row.cells.dropFirst().map(Self.short)
+    var lines: [String] = Self.lines(rows) { $0 }
+    if lines.contains(where: { $0.displayWidth > columns - 4 }) {
+      lines = Self.lines(rows, cell: Self.short)
+    }
+    return zip(rows, lines).map {
+      ($0.isMarked ? "  » " : "    ") + $1.truncated(to: columns - 4) + "\n"
+    }
+    .joined()
+  }
+
+  private static func lines(_ rows: [Row], cell: (String) -> String) -> [String] {
+    let table: [[String]] = rows.map {
+      [$0.branch + cell($0.cells[0])] + $0.cells.dropFirst().map(cell)
     }
     // A row's last cell is not padded, so it does not widen its column.
     let widths: [Int] = (0..<(table.map(\.count).max() ?? 0)).map { column in
       table.filter { $0.count > column + 1 }.map { $0[column].displayWidth }.max() ?? 0
     }
-    return zip(rows, table).map { row, cells in
-      let line: String = zip(cells, widths).map { $0.padded(to: $1) }.joined(separator: "  ")
-      return (row.isMarked ? "  » " : "    ") + line.trimmedAtEnd.truncated(to: columns - 4) + "\n"
-    }.joined()
+    return table.map {
+      zip($0, widths).map { $0.padded(to: $1) }.joined(separator: "  ").trimmedAtEnd
+    }
   }
 
   /// Generated names differ at their end, so a long one loses its middle.
   private static func short(_ cell: String) -> String {
     cell.split(separator: " ", omittingEmptySubsequences: false).map { word in
-      word.count > 32 && !word.contains("/") ? word.prefix(18) + "…" + word.suffix(9) : String(word)
+      word.count > 24 && !word.contains("/") ? word.prefix(13) + "…" + word.suffix(6) : String(word)
     }.joined(separator: " ")
   }
 

@@ -8,7 +8,9 @@ extension Console {
   private static let mostCauses: Int = 8
 
   /// The typed line that began it, then one line for each change on the way to an event.
-  func story(of id: EventID, change: VisibleChange? = nil, in world: World) -> String {
+  ///
+  /// - Parameter listsLast: false if the caller has already shown the change itself.
+  func story(of id: EventID, change: VisibleChange? = nil, listsLast: Bool = true) -> String {
     let causes: CauseFinder.Causes = CauseFinder(world).causes(of: id, change: change)
     var changes: [VisibleChange] = causes.changes
     if changes.count > Self.mostCauses {
@@ -24,6 +26,7 @@ extension Console {
     if changes.last?.event != id, let entry = world.journal[id] {
       lines.append(plainSentence(for: entry))
     }
+    if !listsLast { lines.removeLast() }
     var start: String = origin(of: root(of: causes.root).id)
     if let node = causes.silentNode {
       start = line(silencing: node, before: causes.root).map { "$ " + $0 } ?? start

@@ -56,7 +56,7 @@ struct WhyVerb: ConsoleVerb {
     {
       text =
         Narrator.subject(change.record) + Text(":\n", "：\n")[console.language]
-        + console.story(of: event, change: latest, in: console.world)
+        + console.story(of: event, change: latest)
     } else {
       text = console.explanation(of: change, path, withEvents: withEvents)
     }
@@ -92,7 +92,7 @@ extension Console {
         + Text("Type forward to see what follows from that.\n", "输入 forward 可查看随后发生的变化。\n")[
           language]
     }
-    text += story(of: event, change: change, in: world)
+    text += story(of: event, change: change, listsLast: change.kind != .rejected)
     switch change.subject {
     case .object(let kind, let key):
       return text + (world.api.store.get(kind, key).map(presentCauses) ?? "")

@@ -19,6 +19,8 @@ struct WalkState: Sendable {
     let pause: Int
     let words: [String]?
     let from: Position
+    /// Where in the output the verdict belongs: after the answer, before what the walk prints next.
+    let outputIndex: Int
   }
 
   /// The last pause, or the last event before the walk.

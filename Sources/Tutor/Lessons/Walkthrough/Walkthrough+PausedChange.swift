@@ -10,10 +10,13 @@ extension Walkthrough {
       stop.place.events == console.eventCount
     else { return nil }
     let changes: [VisibleChange] = console.visibleChanges(ofEvent: walkState.position.event)
-    guard !changes.isEmpty else { return nil }
-    let index: Int =
-      changes.indices.contains(walkState.position.change)
-      ? walkState.position.change : changes.firstIndex { pattern.matches($0, console.world) } ?? 0
+    guard let index = pausedIndex(in: changes, pattern) else { return nil }
     return (changes[index], Array(changes[(index + 1)...]))
+  }
+
+  /// Which of an event's changes the pause is about; nil if the event made none.
+  func pausedIndex(in changes: [VisibleChange], _ pattern: EventPattern) -> Int? {
+    if changes.indices.contains(walkState.position.change) { return walkState.position.change }
+    return changes.firstIndex { pattern.matches($0, console.world) } ?? changes.indices.first
   }
 }

@@ -44,7 +44,8 @@ extension Walkthrough {
   mutating func guess(_ words: [String]?) {
     guard case .paused(let pause) = phase else { return }
     walkState.isWaiting = false
-    walkState.guess = WalkState.Guess(pause: pause, words: words, from: walkState.position)
+    walkState.guess = WalkState.Guess(
+      pause: pause, words: words, from: walkState.position, outputIndex: pieces.count)
     if let stop = walkState.stop, console.timeline.current == stop.branch,
       console.timeline.place < stop.place
     {
@@ -67,6 +68,9 @@ extension Walkthrough {
       truth = positions.min { $0.position < $1.position }.map { [$0.letter] } ?? []
     }
     guard !truth.isEmpty else { return }
+    let later: [Span] = Array(pieces.dropFirst(guess.outputIndex))
+    pieces.removeLast(later.count)
+    defer { pieces += later }
     let isRight: Bool? = guess.words.map {
       prediction.question.share(of: $0, right: truth) == 1_000
     }

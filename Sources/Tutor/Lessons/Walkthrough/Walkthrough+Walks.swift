@@ -119,10 +119,7 @@ extension Walkthrough {
       let entry = console.world.journal[walkState.position.event]
     else { return }
     let changes: [VisibleChange] = ChangeReader(console.world).changes(in: entry)
-    let index: Int = walkState.position.change
-    let change: VisibleChange? =
-      changes.indices.contains(index)
-      ? changes[index] : changes.first { pattern.matches($0, console.world) } ?? changes.first
+    let change: VisibleChange? = pausedIndex(in: changes, pattern).map { changes[$0] }
     let head: String = "  " + Console.elapsed(from: walkState.startedAt, to: entry.at) + "  "
     let sentence: String = change?.sentence[language] ?? console.plainSentence(for: entry)
     let lines: [String] = sentence.wrapped(

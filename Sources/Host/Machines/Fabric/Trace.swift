@@ -86,10 +86,13 @@ package struct Trace: Sendable {
     where frame.lineage == lineage && !frame.place.hasSuffix("/lo") {
       let dissection = Dissection(frame.bytes, link: frame.link)
       let identity = Trace.identity(dissection)
-      let changed = last[identity].map { dissection.changes(since: $0) } ?? []
-      let lost = (last[identity]?.layers.count ?? 0) - dissection.layers.count
-      let removed = last[identity]?.layers.prefix(max(0, lost)).map(\.name) ?? []
+      let payload: String? = Trace.payloadIdentity(dissection)
+      let earlier: Dissection? = last[identity] ?? payload.flatMap { last[$0] }
+      let changed = earlier.map { dissection.changes(since: $0) } ?? []
+      let lost = (earlier?.layers.count ?? 0) - dissection.layers.count
+      let removed = earlier?.layers.prefix(max(0, lost)).map(\.name) ?? []
       last[identity] = dissection
+      if let payload { last[payload] = dissection }
       steps.append(
         Step(
           frame: hop.map(frame.led) ?? frame, dissection: dissection, changed: changed,
@@ -106,6 +109,13 @@ package struct Trace: Sendable {
     ]
     guard let layer = dissection.layers.last(where: { names[$0.name] != nil }) else { return "" }
     return (names[layer.name] ?? []).compactMap { layer.value($0) }.joined(separator: " ")
+  }
+
+  /// What identifies a TCP or ICMP packet after NAT has rewritten its addresses and ports.
+  private static func payloadIdentity(_ dissection: Dissection) -> String? {
+    dissection.layers.last { $0.name == "TCP" || $0.name == "ICMP" }.map { layer in
+      ([layer.name] + ["type", "flags", "sequence"].compactMap(layer.value)).joined(separator: " ")
+    }
   }
 
   /// The way in lines: a numbered line a frame, the decisions before it, the changed fields behind it.

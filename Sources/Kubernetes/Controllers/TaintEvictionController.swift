@@ -78,7 +78,7 @@ package struct TaintEvictionController: Sendable {
     look.update(Object(pod.metadata, body), subresource: "status")
     look.delete(pod, kind: Catalog.pods)
     look.note(
-      "\(pod.name) does not tolerate a NoExecute taint of \(pod.spec.nodeName) and is evicted.",
-      "\(pod.name) 不容忍 \(pod.spec.nodeName) 的 NoExecute 污点，被驱逐。")
+      "\(pod.name) has no toleration left for the NoExecute taint on \(pod.spec.nodeName).",
+      "\(pod.name) 对 \(pod.spec.nodeName) 的 NoExecute 污点没有容忍度，或容忍时间已到。")
   }
 }

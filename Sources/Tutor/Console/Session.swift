@@ -94,7 +94,8 @@ extension Console: Session {
     let past = timeline.isInPast ? "@\(world.journal.count)" : ""
     let due = world.isSettled ? "" : "…"
     if let shell = shellPrompt { return timeline.isInPast ? past + " " + shell : shell }
-    return visited.last.map { "root@\($0)\(past)\(due):~# " } ?? "kubestep\(past)\(due)> "
+    return visited.last.map { "root@\($0)\(past)\(due):\(folder(on: $0))# " }
+      ?? "kubestep\(past)\(due)> "
   }
 
   /// The prompt of the program that waits for input; nil when no program does.
@@ -102,7 +103,13 @@ extension Console: Session {
 
   /// The prompt of the shell or program that lines go to; nil at the learner's own machine.
   package var promptElsewhere: String? {
-    shellPrompt ?? visited.last.map { "root@\($0):~# " }
+    shellPrompt ?? visited.last.map { "root@\($0):\(folder(on: $0))# " }
+  }
+
+  /// The working directory of an SSH session, as bash's prompt shows it.
+  private func folder(on host: String) -> String {
+    let folder: String = world.memory(at: .host(host)).folder
+    return folder == "/root" || folder.hasPrefix("/root/") ? "~" + folder.dropFirst(5) : folder
   }
 
   package var isOver: Bool { false }

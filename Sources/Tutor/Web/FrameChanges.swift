@@ -67,6 +67,8 @@ struct FrameChanges {
 
 extension VisibleChange {
   fileprivate func isSame(as other: VisibleChange) -> Bool {
-    event == other.event && at == other.at && sentence.english == other.sentence.english
+    event == other.event && at == other.at
+      && (sentence.english == other.sentence.english || coincides(with: other)
+        || kind == .ready && other.kind == .ready && revision == other.revision)
   }
 }

@@ -82,4 +82,4 @@ def test_the_controls_move_only_the_picture(page, type_lines):
 
     type_lines("")
     page.locator(".language-switch").click()
-    expect(counter).to_have_text("第 11 / 44 步")
+    expect(counter).to_have_text("第 11 / 44 跳")

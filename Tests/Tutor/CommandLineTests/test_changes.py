@@ -47,7 +47,7 @@ def test_a_node_failure():
         "taint-eviction-controller evicts pod web-.* from node-2",
         "replicaset-controller creates pod web-",
         "kube-scheduler binds web-.* to node-[13]",
-        "marks pod web-.* ready",
+        "starts the container of pod web-.* and marks it ready",
     )
     assert len(found) < 20 and not [sentence for sentence in found if "Lease" in sentence]
 

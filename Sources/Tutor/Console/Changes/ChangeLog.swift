@@ -154,12 +154,26 @@ package struct ChangeLog: Sendable {
       guard place.events < end.events else { return found.compactMap { $0 } }
       count = found.count
       if let entry = world.journal[place.events] {
-        found += reader.changes(in: entry, number: place.events)
+        found += Self.joined(reader.changes(in: entry, number: place.events))
         packets.read(entry, number: place.events, reader, into: &found)
       }
       place.events += 1
       for index in count..<found.count { found[index]?.place = place }
     }
+  }
+
+  /// A pod without a readiness probe starts and is ready at once. Two stops would show the same state.
+  private static func joined(_ changes: [VisibleChange]) -> [VisibleChange] {
+    var joined: [VisibleChange] = []
+    for var change in changes {
+      if let start = joined.last, change.kind == .ready, start.coincides(with: change) {
+        change.sentence = Text(
+          start.sentence.english + " and marks it ready", start.sentence.chinese + "，并标记为就绪")
+        joined.removeLast()
+      }
+      joined.append(change)
+    }
+    return joined
   }
 
   /// What a fault did before the next event, except for the start or stop that it is itself.

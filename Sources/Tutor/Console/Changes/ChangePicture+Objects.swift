@@ -126,6 +126,9 @@ extension ChangePicture {
       cells += [service.spec.clusterIP, service.spec.type == "ClusterIP" ? "" : service.exposure]
     } else if record.metadata.isBeingDeleted {
       cells.append("Terminating")
+    } else if !(record is Object<Job>), let desired = record.progress.split(separator: "/").last {
+      // The ready count lags behind the pods that are drawn below it, until a controller reports.
+      cells.append(say("wants \(desired)", "期望 \(desired) 个"))
     } else {
       cells.append(record.progress.isEmpty ? state(of: record.tree) : record.progress)
     }
@@ -145,11 +148,12 @@ extension ChangePicture {
     if let rules = tree["rules"]?.array {
       return rules.map { words($0["verbs"]) + " " + words($0["resources"]) }.joined(separator: "; ")
     }
+    let hosts: [String] = (tree["spec"]?["rules"]?.array ?? []).compactMap { $0["host"]?.string }
     let paths: [String] = [
-      ".status.phase", ".spec.volumeName", ".spec.rules[0].host",
+      ".status.phase", ".spec.volumeName",
       ".status.loadBalancer.ingress[0].ip",
       ".status.addresses[0].value",
     ]
-    return paths.compactMap { tree.value(at: $0)?.string }.joined(separator: " ")
+    return (hosts + paths.compactMap { tree.value(at: $0)?.string }).joined(separator: " ")
   }
 }

@@ -191,8 +191,11 @@ extension Console {
     guard let command = lastCommand(in: log, count: cursor.count),
       !command.line.isEmpty || !command.changes.isEmpty
     else {
-      return Outcome(
-        out: Text("No command has changed anything yet.\n", "还没有命令带来任何变化。\n")[language])
+      let none: Text =
+        earliestChange.events > 0
+        ? Text("No command in this step has changed anything yet.", "这一步还没有命令带来任何变化。")
+        : Text("No command has changed anything yet.", "还没有命令带来任何变化。")
+      return Outcome(out: none[language] + "\n")
     }
     var text: String = command.line.isEmpty ? "" : "$ " + command.line.firstLine + "\n"
     let shown: [Int] = command.changes.filter { log.changes[$0].place <= timeline.branch.tip }

@@ -107,7 +107,7 @@ struct ObjectChanges {
       found.append(
         new.controller == nil
           ? change(.released, "releases \(english) from \(owner)", "让 \(chinese) 脱离 \(owner)")
-          : change(.adopted, "adopts \(english) into \(owner)", "让 \(owner) 接管 \(chinese)"))
+          : change(.adopted, "adopts \(english) into \(owner)", "让 \(owner) 收养 \(chinese)"))
     }
     if old.labels != new.labels {
       let edits: String = Self.edits(old.labels, new.labels)

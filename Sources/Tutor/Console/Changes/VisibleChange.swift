@@ -46,7 +46,7 @@ package struct VisibleChange: Sendable {
   package let kind: Kind
   package let actor: String
   package let subject: Subject
-  package let sentence: Text
+  package internal(set) var sentence: Text
   /// Changes of one kind with the same key are repetitions: a pod's key is its controller.
   let repetitionKey: String
   /// The object before and after, for a change of the API server's store.
@@ -68,6 +68,11 @@ package struct VisibleChange: Sendable {
       actor.chinese.last?.isASCII == false || action.chinese.first == "（" ? "" : " "
     sentence = Text(actor.english + " " + action.english, actor.chinese + space + action.chinese)
     repetitionKey = key ?? subject.name
+  }
+
+  /// True for a container's start and its pod's readiness, if one status update reports both.
+  package func coincides(with other: VisibleChange) -> Bool {
+    revision != nil && revision == other.revision && Set([kind, other.kind]) == [.started, .ready]
   }
 
   /// The sentence, with the number of repetitions.

@@ -130,7 +130,7 @@ package struct TraceWalk: Sendable {
     let isIn = frame.direction == .incoming
     return Text(
       "\(title), hop \(position + 1) of \(count): \(isIn ? "in at" : "out of") \(frame.device) of \(frame.host)",
-      "\(title)，第 \(position + 1) 步，共 \(count) 步：\(isIn ? "进入" : "离开") \(frame.host) 的 \(frame.device)"
+      "\(title)，第 \(position + 1) 跳，共 \(count) 跳：\(isIn ? "进入" : "离开") \(frame.host) 的 \(frame.device)"
     )[language]
   }
 

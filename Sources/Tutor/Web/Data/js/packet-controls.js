@@ -114,7 +114,7 @@ class PacketControls {
     const icon = this.play.querySelector("path");
     if (icon) icon.setAttribute("d", this.timer ? "M5 3v10M11 3v10" : "M4.5 2.8v10.4L13 8z");
     this.slider.value = String(number);
-    this.counter.textContent = tr(`Hop ${number} of ${count}`, `第 ${number} / ${count} 步`);
+    this.counter.textContent = tr(`Hop ${number} of ${count}`, `第 ${number} / ${count} 跳`);
     this.slider.setAttribute("aria-valuetext", this.counter.textContent);
     this.skipLabel.textContent = tr("Skip ARP", "跳过 ARP");
     this.ticks.forEach((tick, index) => {

@@ -167,7 +167,9 @@ def test_why_explains_the_failure_and_stays_with_its_object():
     assert "evicts pod cart-" in other["out"] and "web" not in other["out"]
 
 
-@pytest.mark.parametrize("words", ["svc/pay -n billing", "-n billing svc/pay", "billing/svc/pay", "svc pay --namespace=billing"])
+@pytest.mark.parametrize(
+    "words", ["svc/pay -n billing", "-n billing svc/pay", "billing/svc/pay", "svc pay --namespace=billing"]
+)
 def test_why_takes_a_namespace_and_says_what_is_pending(words):
     create = "kubectl create service loadbalancer pay --tcp=80 -n "
     result = sandbox("kubectl create namespace billing", create + "billing", create + "default", "why " + words)[-1]
@@ -231,7 +233,14 @@ def test_a_walk_waits_for_inspections_and_predictions():
     assert "Here it is" not in run("learn", "./walk", lines=["", "kubectl describe node node-2", "skip", "", ""]).stdout
     lines = ["", "kubectl get no", "", "rewind 2", "a", "", "rewind 3", "", "kubectl scale deploy web --replicas=4", ""]
     screen = run("learn", "./walk", "--record", "a.cast", lines=lines).stdout
-    parts = ["marks node-2 NotReady", "That is the node", "evicts pod", "The result is b: A new pod", "It healed", "Solved"]
+    parts = [
+        "marks node-2 NotReady",
+        "That is the node",
+        "evicts pod",
+        "The result is b: A new pod",
+        "It healed",
+        "Solved",
+    ]
     assert_in_order(screen.splitlines(), *parts)
     assert "revision" not in screen
     assert verdict(grade("a.cast", "--lessons", "walk")[0]) == ("verified", 4, 4, True)
@@ -251,7 +260,9 @@ def test_the_course_teaches_by_walks():
     lessons = json.loads(run("lessons", "--json").stdout)["lessons"]
     walks = {lesson["id"]: lesson["walks"] for lesson in lessons}
     assert min(walks.values()) >= 2 and sum(walks.values()) >= 50
-    assert min(walks[name] for name in ["docker-and-kubernetes", "architecture", "selectors", "flannel", "ingress"]) >= 3
+    assert (
+        min(walks[name] for name in ["docker-and-kubernetes", "architecture", "selectors", "flannel", "ingress"]) >= 3
+    )
     assert max(lesson["minutes"] for lesson in lessons) <= 25
 
 

@@ -296,6 +296,10 @@ steps:
           form: number
           answer: {count: kubectl get pods | grep Terminating}
       - id: victim
+        event: {change: evicted, kind: pod, name: batch-*}
+        predict:
+          next: [{change: bound, name: checkout}, {change: unschedulable, name: checkout}]
+      - id: nominated
         event: {change: unschedulable, kind: pod, name: checkout}
         inspect: {command: kubectl get pod checkout -o wide, shows: node-1}
       - id: replacement

@@ -14,7 +14,7 @@ questions:
       zh-Hans: 控制器管理器做什么？
     answer:
       en: It runs the built-in controllers in one process. Each is a loop that watches objects through the API server and reconciles the actual state with the desired state. They manage ReplicaSets and pods, maintain EndpointSlices, react to failed nodes, collect garbage and finish namespace deletion. With several instances, only the elected leader is active. If it's down, existing pods keep running, but scaling, rollouts and pod replacement stop.
-      zh-Hans: 控制器管理器在一个进程里运行各种内置控制器。每个控制器都是一个循环，通过 API 服务器 Watch 对象，把实际状态调谐到期望状态，比如管理 ReplicaSet 和 Pod、维护 EndpointSlice、处理节点故障、做垃圾回收、清理命名空间。多实例时只有 Leader 工作。这个组件挂了，已有的 Pod 不受影响，但扩缩容、滚动更新和 Pod 重建都会停下。
+      zh-Hans: 控制器管理器在一个进程里运行各种内置控制器。每个控制器都是一个循环，通过 API 服务器 watch 对象，把实际状态调谐到期望状态，比如管理 ReplicaSet 和 Pod、维护 EndpointSlice、处理节点故障、做垃圾回收、清理命名空间。多实例时只有 Leader 工作。这个组件挂了，已有的 Pod 不受影响，但扩缩容、滚动更新和 Pod 重建都会停下。
     points:
       - en: Many controllers in one process.
         zh-Hans: 一个进程，多个控制器
@@ -56,10 +56,10 @@ questions:
       zh-Hans: List-Watch 的原理是什么？
     answer:
       en: An informer lists a resource once to fill a local cache, then opens a watch from that resourceVersion to stream the changes. Event handlers put object keys on a work queue, which removes duplicates. Workers take a key, read the current state from the cache, and reconcile, retrying with backoff on errors. They're level-triggered, acting on state rather than on individual events, so a missed event or a restart does no lasting harm.
-      zh-Hans: Informer 先 List 一次全量对象，填充本地缓存，再从这个 resourceVersion 开始 Watch 增量变化。事件处理函数只把对象的键放进工作队列，队列会去重。worker 取出键，从缓存读取当前状态并调谐，失败就退避重试。调谐是水平触发的，依据的是状态而不是单个事件，所以漏掉事件或者重启，最终都能收敛。
+      zh-Hans: Informer 先 list 一次全量对象，填充本地缓存，再从这个 resourceVersion 开始 watch 增量变化。事件处理函数只把对象的键放进工作队列，队列会去重。worker 取出键，从缓存读取当前状态并调谐，失败就退避重试。调谐是水平触发的，依据的是状态而不是单个事件，所以漏掉事件或者重启，最终都能收敛。
     points:
       - en: List, then watch from a resourceVersion.
-        zh-Hans: 先 List，再从 resourceVersion 开始 Watch
+        zh-Hans: 先 list，再从 resourceVersion 开始 watch
         keywords: "resourceVersion|RV|资源版本|版本号"
       - en: A local cache and a work queue.
         zh-Hans: 本地缓存和工作队列
@@ -70,17 +70,17 @@ questions:
     next:
       ask:
         en: What if the watch disconnects?
-        zh-Hans: Watch 断开了怎么办？
+        zh-Hans: watch 断开了怎么办？
       answer:
         en: The informer resumes from the last resourceVersion it saw. If that's too old, it gets 410 Gone and lists again.
-        zh-Hans: Informer 从最后看到的 resourceVersion 继续 Watch；如果版本太旧，会收到 410 Gone，然后重新 List。
+        zh-Hans: Informer 从最后看到的 resourceVersion 继续 watch；如果版本太旧，会收到 410 Gone，然后重新 list。
     show:
       world: shop
       run:
         - (sleep 2; kubectl scale deployment shop --replicas=4 > /dev/null) & timeout 8 kubectl get pods --watch --output-watch-events
       words:
         en: A watch reports the existing pods first, and then each change as it happens.
-        zh-Hans: Watch 先给出已有的 Pod，再逐条推送之后的变化。
+        zh-Hans: watch 先给出已有的 Pod，再逐条推送之后的变化。
 
   - id: cascading-deletion
     lesson: controller-manager
@@ -202,7 +202,7 @@ questions:
       zh-Hans: 什么是 CRD 和 Operator？
     answer:
       en: A CustomResourceDefinition extends the API with a new kind, with a schema, and kubectl, RBAC and watches work on it as usual. On its own, that only stores data. An operator adds a controller that watches those objects and reconciles them. It encodes what a human operator would do for one application, such as backups, failover and upgrades. cert-manager and the Prometheus Operator are examples. I'd only write one when there's ongoing operational logic that templates can't express.
-      zh-Hans: CRD 用来扩展 API，注册一种带 schema 的新资源类型，kubectl、RBAC 和 Watch 都能照常使用。但 CRD 本身只保存数据。Operator 在此之上加了控制器，监听这些对象并不断调谐，把备份、故障切换、升级这类运维经验写成代码，比如 Prometheus Operator。只有模板解决不了的持续运维逻辑，我才会写 Operator。
+      zh-Hans: CRD 用来扩展 API，注册一种带 schema 的新资源类型，kubectl、RBAC 和 watch 都能照常使用。但 CRD 本身只保存数据。Operator 在此之上加了控制器，监听这些对象并不断调谐，把备份、故障切换、升级这类运维经验写成代码，比如 Prometheus Operator。只有模板解决不了的持续运维逻辑，我才会写 Operator。
     points:
       - en: A CRD adds a resource type to the API.
         zh-Hans: CRD 为 API 增加资源类型

@@ -90,7 +90,7 @@ questions:
           becomes: Running
     explain:
       en: These components don't call each other. Each one watches the API server and reacts to the previous write.
-      zh-Hans: 这些组件并不互相调用，而是各自 Watch API 服务器，对上一步的写入作出反应。
+      zh-Hans: 这些组件并不互相调用，而是各自 watch API 服务器，对上一步的写入作出反应。
 
   - id: namespace-goes
     step: namespaces
@@ -154,20 +154,20 @@ questions:
     choices:
       - text:
           en: It lists once and then watches the API server.
-          zh-Hans: 先 List 一次，再持续 Watch API 服务器。
+          zh-Hans: 先 list 一次，再持续 watch API 服务器。
         right: true
       - text:
           en: It polls the API server every second.
           zh-Hans: 每秒轮询一次 API 服务器。
       - text:
           en: It watches etcd directly.
-          zh-Hans: 直接 Watch etcd。
+          zh-Hans: 直接 watch etcd。
       - text:
           en: kubectl notifies it.
           zh-Hans: 由 kubectl 通知。
     explain:
       en: An informer fills its cache with a list and keeps it current with a watch. Controllers don't talk to etcd.
-      zh-Hans: Informer 用 List 填充缓存，再用 Watch 保持同步。控制器不直接访问 etcd。
+      zh-Hans: Informer 用 list 填充缓存，再用 watch 保持同步。控制器不直接访问 etcd。
 
   - id: missed-changes
     step: level-triggered

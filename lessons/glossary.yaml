@@ -505,8 +505,8 @@ terms:
     name: {en: "restart policy", zh-Hans: "重启策略"}
     aliases: ["restartpolicy", "onfailure"]
     meaning:
-      en: "Tells the kubelet whether to restart a container that exits: Always (the default), OnFailure or Never. The container restarts in the same pod."
-      zh-Hans: "决定容器退出后 kubelet 是否重启它：Always（默认）、OnFailure 或 Never。重启发生在同一个 Pod 内。"
+      en: "Whether a container restarts after it exits. Docker: no (the default), on-failure, always or unless-stopped. Kubernetes: Always (the default), OnFailure or Never; the kubelet restarts it in the same pod."
+      zh-Hans: "决定容器退出后是否重启。Docker 默认不重启（no），可改为 on-failure、always 或 unless-stopped。Kubernetes 默认是 Always，可改为 OnFailure 或 Never，由 kubelet 在同一个 Pod 内重启。"
   - id: probe
     name: {en: "probe", zh-Hans: "探针"}
     aliases: ["probes", "health check", "健康检查"]

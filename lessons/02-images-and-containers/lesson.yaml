@@ -200,7 +200,7 @@ steps:
   - id: layers
     kind: task
     points: 2
-    before: [cd ~, docker pull -q python:3.12-slim]
+    before: [cd ~, docker rm -f leak, docker pull -q python:3.12-slim]
     mark: [pip install]
     checks:
       - goal: {en: "The image `orders:1` runs the orders service.", zh-Hans: "镜像 `orders:1` 能运行 orders 服务。"}
@@ -385,7 +385,7 @@ steps:
   # https://docs.docker.com/reference/cli/docker/container/run/
   - id: writable-layer
     kind: walk
-    before: docker rm -f box cache leak
+    before: docker rm -f box cache
     run: docker create --name box alpine:3.20 sleep 86400
     then:
       - docker start box

@@ -59,6 +59,9 @@ steps:
         when:
           - {output: on pod1 ping -c 1 -W 1 10.244.0.1, contains: 1 received}
     hints:
+      - id: on-the-node
+        prompt: true
+        when: [{any: [{typed: "ip *"}, {typed: "sudo ip *"}]}]
       - id: wrong-pod
         prompt: true
         when: [{output: on node1 ip link show veth6f850852, contains: state DOWN}]
@@ -80,6 +83,7 @@ steps:
       - {lines: on pod2 ip link set eth0 down, draws: pod-side}
       - {lines: on node1 ip link set vethdf16babf@if2 down, draws: suffix}
       - {lines: on node1 ip link set cni0 down, draws: not-a-veth}
+      - {lines: ip link set vethdf16babf down, draws: on-the-node}
 
   # bridge plugin: "creates a bridge (if necessary) and adds the host and the container to it"; "name of the bridge ...
   # Defaults to \"cni0\"".

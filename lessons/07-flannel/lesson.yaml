@@ -166,10 +166,19 @@ steps:
       - goal: {en: "A rule on node2 accepts flannel's port.", zh-Hans: "node2 上有规则放行 flannel 的端口。"}
         when:
           - {output: "on node2 iptables -S INPUT | grep udp | grep ACCEPT", contains: "8285"}
+      - goal: {en: "No rule on node2 accepts anything else.", zh-Hans: "node2 上没有放行其他流量的规则。"}
+        when:
+          - {lines: &extra "on node2 iptables -S INPUT | grep 'j ACCEPT' | grep -v 'udp.* 8285 '", equals: 0}
     hints:
       - id: removed
         prompt: true
         when: [{not: [{output: on node2 iptables -S INPUT, contains: "-p udp -j DROP"}]}]
+      - id: extra
+        prompt: true
+        when:
+          - {lines: *extra, atLeast: 1}
+          - {output: "on node2 iptables -S INPUT | grep udp", contains: "8285"}
+          - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
       - id: protocol
         prompt: true
         when: [{typed: "on node2 iptables*tcp*8285*"}, {not: [{output: "on node2 iptables -S INPUT | grep udp", contains: "8285"}]}]
@@ -186,12 +195,17 @@ steps:
     solution: on node2 iptables -I INPUT -p udp --dport 8285 -j ACCEPT
     others:
       - [on node2 iptables -I INPUT 1 -s 192.168.56.0/24 -p udp --dport 8285 -j ACCEPT]
+      - - on node2 iptables -I INPUT -p udp --dport 8472 -j ACCEPT
+        - on node2 iptables -I INPUT -p udp --dport 8285 -j ACCEPT
+        - on node2 iptables -D INPUT -p udp --dport 8472 -j ACCEPT
     attempts:
       - {lines: on node2 iptables -F INPUT, draws: removed}
       - {lines: on node2 iptables -A INPUT -p udp --dport 8285 -j ACCEPT, draws: order}
       - {lines: on node2 iptables -I INPUT -p tcp --dport 8285 -j ACCEPT, draws: protocol}
       - {lines: on node2 iptables -I INPUT -p icmp -j ACCEPT, draws: inner}
       - {lines: on node2 iptables -I INPUT -p udp --dport 8472 -j ACCEPT, draws: other-port}
+      - lines: [on node2 iptables -I INPUT -p udp --dport 8472 -j ACCEPT, on node2 iptables -I INPUT -p udp --dport 8285 -j ACCEPT]
+        draws: extra
 
   # pkg/backend/udp: the proxy reads the UDP socket and writes the inner packet to the TUN device.
   - id: unwrap

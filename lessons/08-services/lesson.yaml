@@ -237,9 +237,9 @@ steps:
           answer:
             choices:
               - id: a
-                when: [{lines: "on node-1 iptables-save -t nat | grep 'default/web ->'", equals: 4}, {lines: "on node-2 iptables-save -t nat | grep 'default/web ->'", equals: 4}]
+                when: [{lines: "on node-1 iptables-save -t nat | grep 'default/web ->'", equals: 4}, {output: "on node-1 iptables-save -t nat | grep 'default/web ->'", contains: "probability 0.2500"}]
               - id: b
-                when: [{lines: "on node-1 iptables-save -t nat | grep 'default/web ->'", equals: 4}, {lines: "on node-2 iptables-save -t nat | grep 'default/web ->'", equals: 3}]
+                when: [{lines: "on node-1 iptables-save -t nat | grep 'default/web ->'", equals: 1}]
       - id: routed
         event: {change: rule-added, name: web}
         inspect: {command: on node-2 iptables-save | grep -o 'web -> .*:80', shows: "10.244.0.4:80"}

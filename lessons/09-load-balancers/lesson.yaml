@@ -119,7 +119,10 @@ steps:
   # source IP: traffic to a LoadBalancer Service is source-NATed by default.
   - id: source-ip
     kind: walk
-    needs:
+    # Earlier requests affect which node and pod are picked, so start from a known state.
+    world: fresh
+    before: [kubectl expose deployment shop --port=80 --type=LoadBalancer, sleep 20]
+    claims:
       - {output: curl -s -m 2 203.0.113.10, contains: "Hostname: shop-"}
       - {object: service/shop, path: .spec.externalTrafficPolicy, equals: Cluster}
     run: trace lan http://203.0.113.10/
@@ -135,7 +138,7 @@ steps:
               - {id: c, when: [{output: *client, contains: "RemoteAddr: 203.0.113.10"}]}
       - id: pod
         hop: default/shop-*/eth0 in TCP SYN
-        inspect: {command: on node-2 ip -4 -br address, shows: 10.244.}
+        inspect: {command: on node-2 ip -4 -br address, shows: 10.244.1.1/}
       - id: reply
         hop: lan/br0 in TCP SYN ACK
 

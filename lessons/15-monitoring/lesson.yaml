@@ -273,7 +273,7 @@ steps:
       # A change cannot be matched by its value, and the readings before this one are still above zero.
       - id: idle
         event: {kind: hpa, path: "status.currentMetrics[0].resource.current.averageUtilization", becomes: "0"}
-        inspect: {command: kubectl describe hpa shop | grep AbleToScale, shows: ScaleDownStabilized}
+        inspect: {command: kubectl describe hpa shop | grep -A5 Conditions, shows: ScaleDownStabilized}
       - id: scaled
         event: {change: scaled, kind: deployment}
     proves:

@@ -113,8 +113,9 @@ steps:
         when:
           - any: [{typed: "*curl*192.168.49.2:3*"}, {typed: "*curl*$*"}, {typed: "*minikube*curl*"}, {typed: "*curl*minikube*"}]
           - {failed: false}
-    solution: curl -s $(minikube service shop --url)
+    solution: curl -s $(minikube service shop --url) | grep title
     others:
+      - curl $(minikube service shop --url)
       - "curl -s $(minikube ip):$(kubectl get service shop -o jsonpath='{.spec.ports[0].nodePort}')"
     hints:
       - {id: localhost, prompt: true, when: [{any: [{typed: "curl*localhost*"}, {typed: "curl*127.0.0.1*"}]}]}
@@ -355,17 +356,22 @@ steps:
         when:
           - output: curl -s -m 2 $(kubectl get ingress shop -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
             contains: Welcome to nginx
+      - goal: {en: "Other paths, such as `/index.html`, reach the shop too.", zh-Hans: "`/index.html` 等其他路径也转发到网店。"}
+        when:
+          - output: curl -s -m 2 $(kubectl get ingress shop -o jsonpath='{.status.loadBalancer.ingress[0].ip}')/index.html
+            contains: Welcome to nginx
     solution: [kubectl create ingress shop --rule='/*=shop:80', sleep 70]
     others: [[kubectl create ingress shop --default-backend=shop:80, sleep 90]]
     hints:
       - {id: class, prompt: true, when: [{object: ingress/shop, path: .spec.ingressClassName}]}
-      - {id: template, free: true}
+      - {id: exact, prompt: true, when: [{object: ingress/shop, path: ".spec.rules[0].http.paths[0].pathType", equals: Exact}]}
       - {id: wait, when: [{object: ingress/shop}]}
       - {id: name, prompt: true, when: [{count: ingresses, atLeast: 1}, {object: ingress/shop, exists: false}]}
       - {id: general}
     attempts:
       - {lines: kubectl create ingress shop --class=nginx --rule='/*=shop:80', draws: class}
       - {lines: kubectl create ingress shop --rule='/*=store:80', draws: wait}
+      - {lines: [kubectl create ingress shop --rule=/=shop:80, sleep 70], draws: exact}
       - {lines: kubectl create ingress web --rule='/*=shop:80', draws: name}
 
   # "GKE gracefully terminates nodes that are being deleted, using the drain process":
@@ -384,6 +390,9 @@ steps:
       - id: evicted
         event: {change: evicted, name: catalog-*}
         predict: {next: [{change: deleted, kind: node}, {change: created, kind: pod, name: catalog-*}]}
+      - id: replaced
+        event: {change: created, kind: pod, name: catalog-*}
+        predict: {next: [{change: deleted, kind: node}, {change: ready, kind: pod, name: catalog-*}]}
       - id: removed
         event: {change: deleted, kind: node}
         claims: [{object: deploy/catalog, path: .status.readyReplicas, equals: 1}]
@@ -403,30 +412,24 @@ steps:
         kind: PersistentVolumeClaim
         metadata: {name: reports}
         spec:
-          storageClassName: local-path
           accessModes: [ReadWriteOnce]
-          resources:
-            requests: {storage: 5Gi}
+          resources: {requests: {storage: 5Gi}}
+          storageClassName: local-path
         ---
         apiVersion: apps/v1
         kind: Deployment
         metadata: {name: reports}
         spec:
-          selector:
-            matchLabels: {app: reports}
+          selector: {matchLabels: {app: reports}}
           template:
-            metadata:
-              labels: {app: reports}
+            metadata: {labels: {app: reports}}
             spec:
               nodeSelector: {kubernetes.io/hostname: node-1}
               containers:
               - name: web
                 image: nginx:1.27
-                volumeMounts:
-                - {name: data, mountPath: /data}
-              volumes:
-              - name: data
-                persistentVolumeClaim: {claimName: reports}
+                volumeMounts: [{name: data, mountPath: /data}]
+              volumes: [{name: data, persistentVolumeClaim: {claimName: reports}}]
         EOF
       - kubectl apply -f reports.yaml
     claims:

@@ -225,7 +225,7 @@ steps:
               - {id: c, when: [{lines: *orders, equals: 0}]}
       - id: restarted
         event: {change: ready, kind: pod, name: orders-*}
-        inspect: {command: kubectl exec deploy/orders -- ls /data /tmp, shows: order-1}
+        inspect: {command: kubectl exec deploy/orders -- ls /data /tmp, shows: "/tmp:"}
     proves:
       - {output: "kubectl rollout restart deployment orders; sleep 40; kubectl exec deploy/orders -- ls /data/order-1", contains: No such file}
 
@@ -347,7 +347,7 @@ steps:
     pauses:
       - id: terminating
         event: {change: terminating, kind: pvc, name: orders-data}
-        inspect: {command: kubectl describe pvc orders-data | grep -A1 Used, shows: Used By}
+        inspect: {command: kubectl describe pvc | grep -A1 Used, shows: Used By}
       - id: unused
         event: {change: deleted, kind: deployment, name: orders}
         claims:

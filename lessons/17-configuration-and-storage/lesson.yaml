@@ -225,7 +225,7 @@ steps:
               - {id: c, when: [{lines: *orders, equals: 0}]}
       - id: restarted
         event: {change: ready, kind: pod, name: orders-*}
-        inspect: {command: kubectl exec deploy/orders -- ls /data /tmp, shows: "/tmp:"}
+        inspect: {command: kubectl exec deploy/orders -- ls /data /tmp, shows: order-1}
     proves:
       - {output: "kubectl rollout restart deployment orders; sleep 40; kubectl exec deploy/orders -- ls /data/order-1", contains: No such file}
 

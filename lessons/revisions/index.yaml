@@ -39,4 +39,25 @@ revisions:
   - {subject: quiz, number: 3, releases: [], contents: ["132d633af3e0c80ff40e559fd50f3ff8"]}
   - {subject: interview, number: 3, releases: [], contents: ["d4e9cd3128fc1af1f88e306f6a76630d"]}
   - {subject: lesson-clusters, number: 2, releases: [], contents: ["bd7b4df7d7b18cfee3e98fd29a12f233"]}
-  - {subject: exam, number: 3, releases: [], contents: ["c57c8dae1228c685d6cc25768186187e"]}
+  - {subject: exam, number: 3, releases: [], contents: ["c57c8dae1228c685d6cc25768186187e","18250b3159c9a7adc24509207fa74d83"]}
+  - {subject: lesson-docker-and-kubernetes, number: 3, releases: [], contents: ["8e812798816a947305b6bc6f4bddba42"]}
+  - {subject: lesson-images-and-containers, number: 2, releases: [], contents: ["37ad209bb2fff93a1c176e1e118c47d9"]}
+  - {subject: lesson-architecture, number: 3, releases: [], contents: ["5549fa7e227ed9cc29b6a59d921da1b6"]}
+  - {subject: lesson-workloads, number: 2, releases: [], contents: ["546cae4772ce5bafea321cde85349324"]}
+  - {subject: lesson-selectors, number: 4, releases: [], contents: ["ca7997d09ae45ba9ca78bb7e32564deb"]}
+  - {subject: lesson-pod-network, number: 4, releases: [], contents: ["6851c8b36185568a0ddefb0929e9b3f5"]}
+  - {subject: lesson-flannel, number: 4, releases: [], contents: ["fd4ca83c19799ac0d4348f93a3a350e9"]}
+  - {subject: lesson-services, number: 3, releases: [], contents: ["82aeadc693bf679709bee46f76d0f19b"]}
+  - {subject: lesson-load-balancers, number: 2, releases: [], contents: ["8fb902e241fcbe9478224f7457f60373"]}
+  - {subject: lesson-ingress, number: 3, releases: [], contents: ["c319b9a7a23152f46b1a738171cd19fc"]}
+  - {subject: lesson-scheduler, number: 2, releases: [], contents: ["d6e4cddfd474bb816745680049f125e5"]}
+  - {subject: lesson-controller-manager, number: 2, releases: [], contents: ["564064de764f5b8744a1bd14ed553d9e"]}
+  - {subject: lesson-etcd, number: 2, releases: [], contents: ["73700e37f32cc1791e7743c7c3ab1640"]}
+  - {subject: lesson-kubelet, number: 2, releases: [], contents: ["6d65b7130cde60db658b1d7a9422ebfa"]}
+  - {subject: lesson-monitoring, number: 2, releases: [], contents: ["b159f374e3ad566536626c128080d361"]}
+  - {subject: lesson-clusters, number: 3, releases: [], contents: ["3cea97ceda577c76e5b56f91615fc3f6"]}
+  - {subject: lesson-configuration-and-storage, number: 2, releases: [], contents: ["616e10cbe45a0f0986498ff3a51f134f"]}
+  - {subject: lesson-access-control, number: 2, releases: [], contents: ["dec075b51aa10412be3107f3ce363f0c"]}
+  - {subject: lesson-troubleshooting, number: 2, releases: [], contents: ["a10dca6396ccfef0d310c6350552c895"]}
+  - {subject: quiz, number: 4, releases: [], contents: ["be88207a124c1257cd7515d67369c9a7"]}
+  - {subject: interview, number: 4, releases: [], contents: ["2c3268456c9841986d54ca778a080f12"]}

@@ -19,6 +19,8 @@ package struct RowFolding: Sendable {
     if !text.isEmpty { isWithinLine = text.last != "\n" }
     lines = unframed(lines, width)
     for (number, line) in lines.enumerated() {
+      // A frame that was kept belongs to a table that fits, so the last header no longer applies.
+      if line.drop(while: { $0 == " " }).hasPrefix("+-") { table = nil }
       if line.hasSuffix(Self.changeMark),
         let rows = table?.folded(
           line.dropLast(Self.changeMark.count), width - Self.changeMark.count)

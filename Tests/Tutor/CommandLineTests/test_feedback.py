@@ -65,7 +65,9 @@ def test_plain_checks_get_goals_in_words():
 def test_strict_check_wants_readable_goals(text):
     task(checks=[{"goal": {"en": text, "zh-Hans": "目标。"}, "when": [ONE]}])
     out = run("check", "mine/demo", "--strict").stdout
-    assert "one: write the goal in words" in out and "two: put this check under a goal" in out
+    assert "one: write the goal in words" in out
+    # Only the built-in course needs a goal for every check, so older lessons still pass a strict check.
+    assert "two: put this check under a goal" not in out
     assert "goal" not in run("check", "mine/demo").stdout
 
 

@@ -109,7 +109,7 @@ private let createWeb: String = "kubectl create deployment web --image=nginx:1.2
     run.type("stop kube-scheduler")
     #expect(run.frame.tree["language"] == "zh-Hans")
     #expect(run.detail("changes", of: "Component kube-scheduler") == "运行中 -> 已停止\n")
-    #expect(run.detail("why", of: "Deployment default/web").contains("资源版本"))
+    #expect(run.detail("why", of: "Deployment default/web").contains("kubectl 创建 Deployment web"))
   }
 }
 

@@ -92,8 +92,9 @@ private struct TerminalRun {
         return signal == 0 ? nil : "ended by signal \(signal)"
       }
       if isReady { round += 1 }
-      // The last step is repeated, in case a key took it for its own.
-      if round > 0, round % 5 == 0 {
+      // The last step is repeated, in case a key took it for its own. The repeats are far apart, because
+      // the program discards typed-ahead input until the terminal is quiet, and only then exits.
+      if round > 0, round % (next < steps.count ? 5 : 50) == 0 {
         let bytes = Array(steps[min(next, steps.count - 1)].utf8)
         _ = write(leader, bytes, bytes.count)
         next += 1

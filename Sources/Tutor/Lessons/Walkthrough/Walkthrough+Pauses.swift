@@ -14,6 +14,9 @@ extension Walkthrough {
   /// True while a line can be an answer.
   var isAsking: Bool { phase == .asking || waitingPause?.prediction != nil }
 
+  /// True while a pause waits for a prediction, which is not a scored item.
+  package var isPredictingAtPause: Bool { waitingPause?.prediction != nil }
+
   /// The text that holds the open question and its choices.
   var questionBlocks: [Block] { questionBlocks(in: language, at: currentPause) }
 

@@ -26,6 +26,8 @@ enum EarlierReading {
       else { return nil }
       return "answer = " + recorded
     }
+    // A prediction at a pause leaves no item in the record, but it is an answer.
+    if answer != nil, (session as? Walkthrough)?.isPredictingAtPause == true { return nil }
     // The line was no attempt when it was typed.
     if answer != nil { return ignored }
     guard isControlWord, provenance?.build.isEmpty == true else { return nil }

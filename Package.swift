@@ -145,18 +145,19 @@ let tutor: [Target] = layer(
       name: "Transcripts", dependencies: ["Lessons"], swiftSettings: unoptimized + testable,
       plugins: ["GeneratedSourcesPlugin"]),
     library("Web", ["Transcripts"], unoptimized + testable, embedsData: true),
+    library("Platform", ["Messages"]),
     .systemLibrary(
       name: "CEvent", pkgConfig: "libevent_extra", providers: [.apt(["libevent-dev"])]),
-    library("HTTPServer", ["CEvent"], unoptimized),
+    library("HTTPServer", ["CEvent", "Platform"], unoptimized),
     .systemLibrary(
       name: "CMinizip", pkgConfig: "minizip", providers: [.apt(["libminizip-dev", "zlib1g-dev"])]),
-    library("Submissions", ["CMinizip", "Resources"]),
+    library("Submissions", ["CMinizip", "Platform", "Resources"]),
     .systemLibrary(name: "CEditline", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
     library("CEditShim", ["CEditline"]),
-    library("Terminal", ["CEditShim", "Typography"], testable),
+    library("Terminal", ["CEditShim", "Platform", "Typography"], testable),
     library(
-      "Application", ["Web", "HTTPServer", "Submissions", "Terminal", "CHeap", parser], unoptimized,
-      embedsData: true),
+      "Application", ["Web", "Platform", "HTTPServer", "Submissions", "Terminal", "CHeap", parser],
+      unoptimized, embedsData: true),
   ],
   tests: [
     library("Scenarios", ["Console"]),
@@ -164,19 +165,20 @@ let tutor: [Target] = layer(
     tests("LessonsTests", ["Scenarios", "Lessons", "Mutations"], data: ["Scenarios"]),
     tests("TranscriptsTests", ["Transcripts"]),
     tests("WebTests", ["Web"]),
+    tests("PlatformTests", ["Platform"]),
     tests("SubmissionsTests", ["Submissions"]),
     // The terminal tests drive this program on a pseudo-terminal.
-    .executableTarget(name: "editor-probe", dependencies: ["Terminal"]),
-    tests("TerminalTests", ["Terminal", "editor-probe"], data: ["Scripts"]),
+    .executableTarget(name: "editor-probe", dependencies: ["Platform", "Terminal"]),
+    tests("TerminalTests", ["Platform", "Terminal", "editor-probe"], data: ["Scripts"]),
   ])
 
 let development: [Target] = layer(
   "Development",
   sources: [
     .plugin(name: "GeneratedSourcesPlugin", capability: .buildTool()),
-    library("Oracle", ["Cluster"], unoptimized),
+    library("Oracle", ["Cluster", "Platform"], unoptimized),
     // Optimized, because the benchmarks time their own loops.
-    library("DevTools", ["Application", "Oracle", parser]),
+    library("DevTools", ["Application", "Oracle", "Platform", parser]),
   ],
   tests: [tests("OracleTests", ["Oracle"], data: ["Fixtures"])])
 

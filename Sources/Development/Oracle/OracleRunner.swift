@@ -1,5 +1,4 @@
-import FoundationEssentials
-import Glibc
+import Platform
 import Tree
 
 /// Compares the model's functions with tables of what the real ones answered.
@@ -28,9 +27,9 @@ package struct OracleRunner {
 
   /// Goes through every `.json` file of a folder.
   package func run(folder: String) -> Report {
-    let files = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+    let files = (try? FileSystem.names(in: folder)) ?? []
     var report = Report()
-    for file in files.filter({ $0.hasSuffix(".json") }).sortedByBytes() {
+    for file in files where file.hasSuffix(".json") {
       compare(file: file, folder: folder, into: &report)
     }
     if report.lines.isEmpty {
@@ -46,8 +45,8 @@ package struct OracleRunner {
       report.lines.append("\(file) not covered")
       return
     }
-    guard let data = FileManager.default.contents(atPath: "\(folder)/\(file)"),
-      let document = try? Value(json: Array(data)), let cases = document["cases"]?.array,
+    guard let data = try? FileDescriptor.open("\(folder)/\(file)").readAll(),
+      let document = try? Value(json: data), let cases = document["cases"]?.array,
       !cases.isEmpty
     else {
       report.lines.append("\(file) cannot be read")

@@ -1,46 +1,37 @@
-import Glibc
-import Resources
-import Terminal
+import Platform
 
 /// A file that is written piece by piece and replaces its path only when it is complete.
 final class AtomicFile {
-  /// A failed system call on a path.
-  struct Failure: Error {
-    let path: String
-    let reason: Text = SystemError().text
-  }
-
   private let path: String
-  private let descriptor: Int32
+  private let file: FileDescriptor
   private var temporary: String?
 
-  init(_ path: String, mode: mode_t = 0o600) throws(Failure) {
-    var status = stat()
+  init(_ path: String, mode: UInt32 = 0o600) throws(SystemError) {
     // A device, a pipe or a link is written through, since replacing it would break it.
-    let isSpecial = lstat(path, &status) == 0 && status.st_mode & S_IFMT != S_IFREG
+    let isSpecial = (try? FileStatus(of: path, followingLinks: false))?.isRegular == false
     // /dev/stdout leads to what has been written already.
     let isStream = isSpecial && (path.hasPrefix("/dev/") || path.hasPrefix("/proc/"))
-    let temporary = isSpecial ? nil : path + ".\(getpid()).new"
-    let flags = O_WRONLY | O_CREAT | O_CLOEXEC | (isStream ? O_APPEND : O_TRUNC)
-    let descriptor = open(temporary ?? path, flags, mode)
-    guard descriptor >= 0 else { throw Failure(path: path) }
-    self.path = path
-    self.descriptor = descriptor
-    self.temporary = temporary
+    let temporary = isSpecial ? nil : path + ".\(CurrentProcess.id).new"
+    let options: [FileDescriptor.Option] = [.writeOnly, .create, isStream ? .append : .truncate]
+    file = try .open(temporary ?? path, options, mode: mode)
+    (self.path, self.temporary) = (path, temporary)
   }
 
-  deinit {
-    close(descriptor)
-    if let temporary { unlink(temporary) }
+  deinit { if let temporary { FileSystem.removeFile(temporary) } }
+
+  /// Replaces a file with a text.
+  static func write(_ text: String, to path: String, mode: UInt32 = 0o600) throws(SystemError) {
+    let file = try AtomicFile(path, mode: mode)
+    try file.write(text)
+    try file.commit()
   }
 
-  func write(_ text: String) throws(Failure) {
-    guard Output.writeAll(text.utf8, to: descriptor) else { throw Failure(path: path) }
-  }
+  func write(_ text: String) throws(SystemError) { try file.write(text) }
 
-  func commit() throws(Failure) {
+  func commit() throws(SystemError) {
     guard let temporary else { return }
-    guard fsync(descriptor) == 0, rename(temporary, path) == 0 else { throw Failure(path: path) }
+    try file.sync()
+    try FileSystem.rename(temporary, to: path)
     self.temporary = nil
     Disk.syncFolder(of: path)
   }

@@ -1,6 +1,6 @@
 import ArgumentParser
 import CHeap
-import Glibc
+import Platform
 import Terminal
 
 /// kubestep: a tutor that stops the machine so that you can look inside.
@@ -38,17 +38,13 @@ package enum Main {
   @MainActor package static func run(_ root: any ParsableCommand.Type) {
     ch_grow_in_strides()
     WarmUp.start(for: CommandLine.arguments.dropFirst().first ?? "learn")
-    Output.ignoreBrokenPipes()
-    // If descriptor 0, 1 or 2 is closed, the next file opened would be mistaken for that standard stream.
-    for file in Int32(0)...2 where fcntl(file, F_GETFD) < 0 { _ = open("/dev/null", O_RDWR) }
+    CurrentProcess.ignoreBrokenPipes()
+    CurrentProcess.reserveStandardStreams()
     do {
       try runCommand(of: root)
     } catch let leave as Leave {
       if !leave.message.isEmpty { Speech.message(leave.message + "\n") }
-      exit(leave.status)
-    } catch let failure as AtomicFile.Failure {
-      Speech.warn(path: failure.path, failure.reason)
-      exit(2)
+      CurrentProcess.exit(leave.status)
     } catch {
       let code = root.exitCode(for: error)
       let text = Speech.laidOut(
@@ -56,11 +52,11 @@ package enum Main {
         columns: TerminalProfile.current().columns)
       if code == .success {
         Output.write(text.isEmpty ? "" : text + "\n")
-        exit(0)
+        CurrentProcess.exit(0)
       }
       if !text.isEmpty { Output.message(text + "\n") }
       // A usage error exits with 2 here, not with the argument parser's 64.
-      exit(code.rawValue == 64 ? 2 : code.rawValue)
+      CurrentProcess.exit(code.rawValue == 64 ? 2 : code.rawValue)
     }
   }
 

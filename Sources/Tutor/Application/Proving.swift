@@ -1,6 +1,5 @@
-import FoundationEssentials
-import Glibc
 import Lessons
+import Platform
 import Terminal
 
 /// Proves several parts of the course at once, each in a process of its own: no part depends on another.
@@ -17,7 +16,7 @@ struct Proving {
   let options: [String]
 
   /// The number of processes that run at a time.
-  static var width: Int { ProcessInfo.processInfo.activeProcessorCount }
+  static var width: Int { CurrentProcess.processorCount }
 
   private struct Part {
     let place: Int
@@ -43,20 +42,19 @@ struct Proving {
           ["check", "--lessons=" + target.folder] + options + share + ["--", target.name]
         running.append(Part(place: place, shard: shard, process: try ChildProcess(arguments)))
       }
-      var ends = running.map { pollfd(fd: $0.process.output, events: Int16(POLLIN), revents: 0) }
-      _ = poll(&ends, nfds_t(ends.count), -1)
-      for place in running.indices.reversed() where ends[place].revents != 0 {
+      let isReady: [Bool] = FileDescriptor.poll(running.map(\.process.output), milliseconds: -1)
+      for place in running.indices.reversed() where isReady[place] {
         let isOpen = running[place].process.receive()
         while let line = running[place].process.nextLine() { running[place].text += line + "\n" }
         if isOpen { continue }
         let part = running.remove(at: place)
-        let status = part.process.end(isKilled: false).status
-        let hasExited = status & 0x7F == 0
-        worst = max(worst, hasExited ? status >> 8 & 0xFF : 1)
+        let status = part.process.end(isKilled: false)
+        let hasExited = status.signal == 0
+        worst = max(worst, hasExited ? status.exitCode : 1)
         let reason =
           hasExited
-          ? localized("the check exited with code ", "检查异常结束，退出码 ") + String(status >> 8 & 0xFF)
-          : localized("the check was killed by signal ", "检查被终止，信号 ") + String(status & 0x7F)
+          ? localized("the check exited with code ", "检查异常结束，退出码 ") + String(status.exitCode)
+          : localized("the check was killed by signal ", "检查被终止，信号 ") + String(status.signal)
         outputs[part.place][part.shard] =
           part.text.isEmpty
           ? "FAIL  \(targets[part.place].name): \(reason)\n"

@@ -1,18 +1,8 @@
-import CEvent
-import Glibc
-
 /// Decides which requests reach the handler.
 struct AccessPolicy: Sendable {
   let address: ListenAddress
   /// 128 random bits in hexadecimal: the first segment of every path.
-  let token: String
-
-  init(_ address: ListenAddress) throws(HTTPServer.Failure) {
-    var bytes = [UInt8](repeating: 0, count: 16)
-    guard getentropy(&bytes, bytes.count) == 0 else { throw HTTPServer.Failure(code: errno) }
-    self.address = address
-    token = bytes.map { String($0 >> 4, radix: 16) + String($0 & 15, radix: 16) }.joined()
-  }
+  let token: String = (0..<32).map { _ in String(Int.random(in: 0..<16), radix: 16) }.joined()
 
   func allows(host: String?, origin: String?, token candidate: Substring) -> Bool {
     guard let host, address.accepts(hostHeader: host), origin == nil || origin == "http://" + host

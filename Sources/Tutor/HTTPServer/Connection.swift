@@ -1,5 +1,5 @@
 import CEvent
-import Glibc
+import Platform
 
 /// A client's connection. evhttp 2.1 neither counts connections nor limits how long a slow client
 /// keeps one, so the event loop holds a reference of its own to each connection's bufferevent.
@@ -27,8 +27,7 @@ final class Connection {
       bufferevent_get_input(buffers),
       { input, _, buffers in
         guard evbuffer_get_length(input) > Connection.inputLimit else { return }
-        let file = bufferevent_getfd(OpaquePointer(buffers))
-        shutdown(file, Int32(SHUT_RDWR))
+        Sockets.shutdown(bufferevent_getfd(OpaquePointer(buffers)))
       }, UnsafeMutableRawPointer(buffers))
   }
 
@@ -60,7 +59,7 @@ final class Connection {
   /// Drops the reference. evhttp then sees the end of the input and frees its side, if it has not.
   func close() {
     endStream(isFinal: false)
-    shutdown(bufferevent_getfd(buffers), Int32(SHUT_RDWR))
+    Sockets.shutdown(bufferevent_getfd(buffers))
     bufferevent_decref(buffers)
   }
 

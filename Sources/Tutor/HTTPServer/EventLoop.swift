@@ -1,5 +1,5 @@
 import CEvent
-import Glibc
+import Platform
 
 /// The server's thread: it accepts connections, limits them and passes requests on.
 /// After `init`, only that thread uses the object.
@@ -13,29 +13,29 @@ final class EventLoop {
   private static let idleTimeout: Duration = .seconds(30)
 
   private let responder: Responder
-  private let wakeUp: Int32
+  /// Held for libevent, which does not close it.
+  private let socket: FileDescriptor
+  private let wakeUp: FileDescriptor
   private let base: OpaquePointer
   private let http: OpaquePointer
   private let listener: OpaquePointer
   private var connections: [Connection] = []
 
   init(
-    listening socket: Int32, wakeUp: Int32, _ policy: AccessPolicy,
+    listening socket: FileDescriptor, wakeUp: FileDescriptor, _ policy: AccessPolicy,
     _ handler: @escaping HTTPServer.Handler
-  ) throws(HTTPServer.Failure) {
+  ) throws(SystemError) {
     // libevent would write its warnings over the prompt.
     event_set_log_callback { _, _ in }
-    guard let base = event_base_new() else { throw HTTPServer.Failure(code: errno) }
-    let file = fcntl(socket, F_DUPFD_CLOEXEC, 3)
-    let options = LEV_OPT_CLOSE_ON_FREE | LEV_OPT_CLOSE_ON_EXEC
-    guard file >= 0, let http = evhttp_new(base),
-      let listener = evconnlistener_new(base, nil, nil, options, 0, file)
+    guard let base = event_base_new() else { throw .last }
+    guard let http = evhttp_new(base),
+      let listener = evconnlistener_new(base, nil, nil, LEV_OPT_CLOSE_ON_EXEC, 0, socket.rawValue)
     else {
-      let code = errno
-      event_base_free(base)
-      throw HTTPServer.Failure(code: code)
+      defer { event_base_free(base) }
+      throw .last
     }
-    (self.base, self.http, self.listener, self.wakeUp) = (base, http, listener, wakeUp)
+    (self.base, self.http, self.listener) = (base, http, listener)
+    (self.socket, self.wakeUp) = (socket, wakeUp)
     responder = Responder(policy: policy, handler: handler)
   }
 
@@ -52,7 +52,7 @@ final class EventLoop {
     // Without this pause, running out of descriptors would make the loop spin.
     evconnlistener_set_error_cb(listener) { listener, _ in evconnlistener_disable(listener) }
     let event = event_new(
-      base, wakeUp, Int16(EV_READ | EV_PERSIST), { EventLoop.from($2)?.wake() }, context)
+      base, wakeUp.rawValue, Int16(EV_READ | EV_PERSIST), { EventLoop.from($2)?.wake() }, context)
     var interval = timeval(tv_sec: 1, tv_usec: 0)
     event_add(event, &interval)
     event_base_dispatch(base)
@@ -62,7 +62,6 @@ final class EventLoop {
     for connection in connections { connection.close() }
     evhttp_free(http)
     event_base_free(base)
-    close(wakeUp)
   }
 
   private static func from(_ context: UnsafeMutableRawPointer?) -> EventLoop? {
@@ -71,8 +70,7 @@ final class EventLoop {
 
   /// Runs after each notification, and at least once a second.
   private func wake() {
-    var bytes = [UInt8](repeating: 0, count: 4_096)
-    if read(wakeUp, &bytes, bytes.count) == 0 {
+    if (try? wakeUp.read(upTo: 4_096))?.isEmpty == true {
       event_base_loopbreak(base)
       return
     }

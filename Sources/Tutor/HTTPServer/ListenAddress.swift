@@ -1,5 +1,4 @@
-import CEvent
-import Glibc
+import Platform
 
 /// An IP address and port to listen on.
 package struct ListenAddress: Sendable {
@@ -39,50 +38,11 @@ extension ListenAddress {
     }
     let isIPv6 = name.hasPrefix("[") && name.hasSuffix("]")
     if name.lowercased() == "localhost" { name = "127.0.0.1" }
-    let family = isIPv6 ? AF_INET6 : AF_INET
-    var binary = in6_addr()
-    var buffer = [CChar](repeating: 0, count: Int(INET6_ADDRSTRLEN))
-    guard inet_pton(family, String(isIPv6 ? name.dropFirst().dropLast() : name), &binary) == 1,
-      inet_ntop(family, &binary, &buffer, socklen_t(INET6_ADDRSTRLEN)) != nil
+    guard isIPv6 == name.contains(":"),
+      let canonical = Sockets.canonical(
+        address: String(isIPv6 ? name.dropFirst().dropLast() : name))
     else { return nil }
-    let canonical = String(decoding: buffer.prefix { $0 != 0 }.map(UInt8.init), as: UTF8.self)
     host = isIPv6 ? "[\(canonical)]" : canonical
     allowsForwarding = true
   }
-
-  /// Opens a non-blocking listening socket, and sets `port` to the one that it got.
-  mutating func openSocket() throws(HTTPServer.Failure) -> Int32 {
-    let isIPv6 = host.hasPrefix("[")
-    let family = isIPv6 ? AF_INET6 : AF_INET
-    let file = socket(family, Self.socketType, 0)
-    guard file >= 0 else { throw HTTPServer.Failure(code: errno) }
-    var one: Int32 = 1
-    setsockopt(file, SOL_SOCKET, SO_REUSEADDR, &one, 4)
-    setsockopt(file, Int32(IPPROTO_TCP), TCP_NODELAY, &one, 4)
-    // Both families start with the family and the port. An IPv4 address follows them directly.
-    var storage = sockaddr_in6()
-    storage.sin6_family = sa_family_t(family)
-    storage.sin6_port = port.bigEndian
-    if isIPv6 {
-      inet_pton(family, String(host.dropFirst().dropLast()), &storage.sin6_addr)
-    } else {
-      inet_pton(family, host, &storage.sin6_flowinfo)
-    }
-    var size = socklen_t(MemoryLayout<sockaddr_in6>.size)
-    let isListening = withUnsafeMutablePointer(to: &storage) { pointer in
-      let address = UnsafeMutableRawPointer(pointer).assumingMemoryBound(to: sockaddr.self)
-      return bind(file, address, size) == 0 && listen(file, 128) == 0
-        && getsockname(file, address, &size) == 0
-    }
-    guard isListening else {
-      let code = errno
-      close(file)
-      throw HTTPServer.Failure(code: code)
-    }
-    port = storage.sin6_port.bigEndian
-    return file
-  }
-
-  static let socketType: Int32 = Int32(
-    SOCK_STREAM.rawValue | SOCK_NONBLOCK.rawValue | SOCK_CLOEXEC.rawValue)
 }

@@ -1,5 +1,4 @@
 import CEvent
-import Glibc
 
 /// Checks a parsed request and writes the response.
 struct Responder {
@@ -48,7 +47,7 @@ struct Responder {
   private static func decoded(_ segment: Substring) -> String {
     var count = 0
     guard let bytes = evhttp_uridecode(String(segment), 0, &count) else { return "" }
-    defer { free(bytes) }
+    defer { bytes.deallocate() }
     return String(decoding: UnsafeRawBufferPointer(start: bytes, count: count), as: UTF8.self)
   }
 

@@ -1,7 +1,18 @@
+import Platform
+
 /// A stream of bytes from a file or a zip entry.
 protocol ByteSource {
   /// Fills the start of `buffer` and returns the number of bytes, which is zero at the end.
   func read(into buffer: inout [UInt8]) throws(ReadError) -> Int
+}
+
+extension FileDescriptor: ByteSource {
+  func read(into buffer: inout [UInt8]) throws(ReadError) -> Int {
+    let bytes: [UInt8]
+    do { bytes = try read(upTo: buffer.count) } catch { throw .system(error) }
+    buffer.replaceSubrange(bytes.indices, with: bytes)
+    return bytes.count
+  }
 }
 
 extension ByteSource {

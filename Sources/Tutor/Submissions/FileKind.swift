@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 
 /// The type of a file, judged from its first bytes.
 enum FileKind: Equatable {
@@ -37,7 +37,7 @@ enum FileKind: Equatable {
   }
 
   private static func isHeader(_ line: String) -> Bool {
-    func has(_ key: String) -> Bool { strstr(line, "\"\(key)\":") != nil }
+    func has(_ key: String) -> Bool { line.hasBytes("\"\(key)\":") }
     return line.hasPrefix("{") && has("version") && (has("term") || has("width") && has("height"))
   }
 

@@ -1,42 +1,43 @@
-import Glibc
+import Platform
 
 /// Traverses one folder on disk.
 final class FolderContainer: Container {
-  private struct Identity: Hashable {
-    let device: dev_t
-    let inode: ino_t
-  }
-
-  private let path: DiskPath
+  /// NUL-terminated bytes, because names on disk need not be UTF-8.
+  private let path: [CChar]
   private let location: Location
-  private let identity: Identity
+  private let identity: FileStatus.Identity
   private let parent: FolderContainer?
   private let isBehindLink: Bool
   private var names: ArraySlice<[UInt8]> = []
   /// Kept by the root only. Entering each linked folder once keeps the traversal linear.
-  private var linkedFolders: Set<Identity> = []
+  private var linkedFolders: Set<FileStatus.Identity> = []
 
-  private init(path: DiskPath, location: Location, status: stat, parent: FolderContainer?) {
+  private init(path: [CChar], location: Location, status: FileStatus, parent: FolderContainer?) {
     self.path = path
     self.location = location
     self.parent = parent
-    identity = Identity(device: status.st_dev, inode: status.st_ino)
-    isBehindLink = parent.map { $0.isBehindLink || path.isSymbolicLink } ?? false
+    identity = status.identity
+    let isLink: Bool = (try? FileStatus(of: path, followingLinks: false))?.isSymbolicLink == true
+    isBehindLink = parent.map { $0.isBehindLink || isLink } ?? false
   }
 
-  static func item(path: DiskPath, at location: Location, parent: FolderContainer?) -> Item {
-    do {
-      let status = try path.status()
-      if status.st_mode & S_IFMT == S_IFDIR {
+  static func item(path: [CChar], at location: Location, parent: FolderContainer?) -> Item {
+    do throws(ReadError) {
+      let status: FileStatus
+      do { status = try FileStatus(of: path) } catch { throw .system(error) }
+      if status.isDirectory {
         return try Self(path: path, location: location, status: status, parent: parent).enter()
       }
       if location.isMacOSMetadata { return .skipped(SkipReason.macOSMetadata, at: location) }
-      let isRegular = status.st_mode & S_IFMT == S_IFREG
-      guard isRegular || location.isArgument else {
+      guard status.isRegular || location.isArgument else {
         return .skipped(SkipReason.specialFile, at: location)
       }
-      let file = try DiskFile(path: path, blocking: location.isArgument)
-      return try .read(file, at: location, origin: isRegular ? .regularFile(path) : .pipe)
+      let options: [FileDescriptor.Option] = location.isArgument ? [] : [.nonBlocking]
+      let file: FileDescriptor
+      do { file = try .open(path, options + [.noControllingTerminal]) } catch {
+        throw .system(error)
+      }
+      return try .read(file, at: location, origin: status.isRegular ? .regularFile(path) : .pipe)
     } catch {
       return .unreadable(error, at: location)
     }
@@ -45,7 +46,8 @@ final class FolderContainer: Container {
   func next() -> Item? {
     guard let name = names.popFirst() else { return nil }
     let child = location.appending(FileNameDecoding.decode(name))
-    return Self.item(path: path.appending(name), at: child, parent: self)
+    let suffix: [CChar] = ([UInt8(ascii: "/")] + name + [0]).map(CChar.init(truncatingIfNeeded:))
+    return Self.item(path: path.dropLast() + suffix, at: child, parent: self)
   }
 
   private func enter() throws(ReadError) -> Item {
@@ -57,7 +59,7 @@ final class FolderContainer: Container {
       }
     }
     guard ancestors.count <= SubmissionLimits.folderDepth else { throw .folderTooDeep }
-    names = try path.names()[...]
+    do { names = try FileSystem.entries(of: path)[...] } catch { throw .system(error) }
     return .container(self)
   }
 }

@@ -11,7 +11,7 @@ enum Item {
   case container(any Container)
 
   enum Origin {
-    case regularFile(DiskPath)
+    case regularFile([CChar])
     case pipe
     case zip(depth: Int, budget: ArchiveBudget)
   }

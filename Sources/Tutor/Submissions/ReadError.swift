@@ -1,9 +1,9 @@
-import Glibc
+import Platform
 import Resources
 
 /// Why a file, folder or zip entry could not be read.
 enum ReadError: Error {
-  case system(Int32)
+  case system(SystemError)
   case corruptZip, corruptEntry, checksumMismatch, encrypted
   case unsupportedCompression(method: UInt)
   case transcriptTooLarge, zipTooLarge, zipTooDeep, folderTooDeep
@@ -12,12 +12,12 @@ enum ReadError: Error {
 
   var message: Text {
     switch self {
-    case .system(ENOENT):
+    case .system(.notFound):
       return Text("no such file or directory", "文件或目录不存在")
-    case .system(EACCES):
+    case .system(.permissionDenied):
       return Text("permission denied", "没有读取权限")
-    case .system(let code):
-      let reason = String(cString: strerror(code)).lowercased()
+    case .system(let error):
+      let reason = error.message.lowercased()
       return Text(reason, "无法读取：\(reason)")
     case .corruptZip:
       return Text("the zip is corrupt or incomplete", "zip 文件已损坏或不完整")

@@ -27,6 +27,6 @@ package final class SubmissionReader {
     }
     guard let argument = arguments.popFirst() else { return nil }
     return FolderContainer.item(
-      path: DiskPath(bytes: Array(argument.utf8)), at: Location(argument: argument), parent: nil)
+      path: Array(argument.utf8CString), at: Location(argument: argument), parent: nil)
   }
 }

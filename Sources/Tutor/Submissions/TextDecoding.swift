@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 import Tree
 
 /// Extends the model's decoding (`String+Encoding.swift`) with what needs the system or a guess: GBK, and UTF-16 without a mark.
@@ -33,24 +33,9 @@ package enum TextDecoding {
   }
 
   static func convert(_ bytes: [UInt8], from encoding: String) -> String? {
-    guard let converter = iconv_open("UTF-8", encoding), Int(bitPattern: converter) != -1 else {
-      return nil
+    Bytes.utf8(bytes, from: encoding).flatMap {
+      utf8($0.dropFirst($0.starts(with: utf8BOM) ? utf8BOM.count : 0))
     }
-    defer { iconv_close(converter) }
-    var input = bytes
-    var output = [UInt8](repeating: 0, count: bytes.count * 3)
-    var inputLeft = input.count
-    var outputLeft = output.count
-    let status = input.withUnsafeMutableBytes { input in
-      output.withUnsafeMutableBytes { output in
-        var source = input.baseAddress?.assumingMemoryBound(to: CChar.self)
-        var destination = output.baseAddress?.assumingMemoryBound(to: CChar.self)
-        return iconv(converter, &source, &inputLeft, &destination, &outputLeft)
-      }
-    }
-    guard status != -1 else { return nil }
-    let start = output.starts(with: utf8BOM) ? utf8BOM.count : 0
-    return utf8(output.dropLast(outputLeft).dropFirst(start))
   }
 
   private static func droppingPartialCharacter(_ bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
@@ -66,7 +51,7 @@ package enum TextDecoding {
     if bytes.starts(with: [0xFF, 0xFE]) { return .little }
     if bytes.starts(with: [0xFE, 0xFF]) { return .big }
     let units = min(bytes.count / 2, 1024)
-    guard memchr(bytes, 0, units * 2) != nil else { return nil }
+    guard bytes.prefix(units * 2).contains(0) else { return nil }
     let little = (0..<units).count { bytes[2 * $0] != 0 && bytes[2 * $0 + 1] == 0 }
     let big = (0..<units).count { bytes[2 * $0] == 0 && bytes[2 * $0 + 1] != 0 }
     guard abs(little - big) * 32 >= units else { return nil }

@@ -1,5 +1,5 @@
 import CMinizip
-import Glibc
+import Platform
 
 /// Iterates over the entries of a zip with minizip, in the order of its central directory.
 final class ZipArchive {
@@ -12,18 +12,15 @@ final class ZipArchive {
   let handle: unzFile
   private var entriesRead: UInt64 = 0
 
-  init(path: DiskPath) throws(ReadError) {
-    guard let opened = unzOpen64(path.cString) else { throw .corruptZip }
+  init(path: [CChar]) throws(ReadError) {
+    guard let opened = unzOpen64(path) else { throw .corruptZip }
     handle = opened
   }
 
   init(bytes: [UInt8]) throws(ReadError) {
-    // The stream owns its buffer, which needs room for the NUL that fmemopen appends.
-    guard let stream = fmemopen(nil, bytes.count + 1, "w+") else { throw .system(errno) }
-    fwrite(bytes, 1, bytes.count, stream)
     var functions = zlib_filefunc64_def()
     fill_fopen64_filefunc(&functions)
-    functions.opaque = UnsafeMutableRawPointer(stream)
+    do { functions.opaque = try Bytes.stream(bytes) } catch { throw .system(error) }
     functions.zopen64_file = { stream, _, _ in stream }
     // minizip closes the stream, also when it fails to open the zip.
     guard let opened = unzOpen2_64("", &functions) else { throw .corruptZip }

@@ -1,5 +1,4 @@
 import CMinizip
-import Glibc
 
 /// A record in the central directory of a zip.
 struct ZipEntry {
@@ -13,7 +12,8 @@ struct ZipEntry {
   let info: unz_file_info64
 
   var isEncrypted: Bool { info.flag & Self.encryptedFlag != 0 }
-  var isSymbolicLink: Bool { (info.external_fa >> 16) & UInt(S_IFMT) == UInt(S_IFLNK) }
+  /// The high half of the attributes is a Unix file mode.
+  var isSymbolicLink: Bool { (info.external_fa >> 16) & 0o170000 == 0o120000 }
 
   init(info: unz_file_info64, rawName: [UInt8], extraFields: [UInt8]) {
     let declared = info.flag & Self.utf8Flag != 0 ? TextDecoding.utf8(rawName[...]) : nil

@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 
 /// The lines typed before, in a plain text file, a line each, oldest first.
 ///
@@ -20,19 +20,14 @@ package struct History {
   package init(path: String?) {
     self.path = path
     guard let path else { return }
-    let file = open(path, O_RDONLY | O_CLOEXEC)
-    guard file >= 0 else {
-      if errno != ENOENT { problem = Self.lastError(path) }
-      return
+    do {
+      let (bytes, isWhole) = try Self.tail(of: .open(path))
+      let (texts, isClean) = Self.decode(bytes, isWhole: isWhole)
+      lines = texts.suffix(Self.limit)
+      if isClean && isWhole && texts.count > Self.limit + Self.limit / 10 { try? trim(path) }
+    } catch {
+      if error != .notFound { problem = "\(path): \(error.message)" }
     }
-    defer { _ = Glibc.close(file) }
-    guard let (bytes, isWhole) = Self.tail(of: file) else {
-      problem = Self.lastError(path)
-      return
-    }
-    let (texts, isClean) = Self.decode(bytes, isWhole: isWhole)
-    lines = texts.suffix(Self.limit)
-    if isClean && isWhole && texts.count > Self.limit + Self.limit / 10 { trim(path) }
   }
 
   /// Adds a line, unless it is blank or repeats the last one; whether it was added.
@@ -46,59 +41,29 @@ package struct History {
 
   /// One line at the end of the file; what went wrong, if anything did.
   private static func write(_ line: String, to path: String) -> String? {
-    let flags = O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC
-    var file = open(path, flags, 0o600)
-    if file < 0 && errno == ENOENT {
-      makeFolders(above: path)
-      file = open(path, flags, 0o600)
+    if let slash = path.lastIndex(of: "/") {
+      _ = try? FileSystem.makeDirectory(String(path[..<slash]), mode: 0o700, withParents: true)
     }
-    guard file >= 0 else { return lastError(path) }
-    defer { _ = Glibc.close(file) }
-    _ = flock(file, LOCK_EX)
-    var text = line.split(whereSeparator: \.isNewline).joined(separator: " ") + "\n"
-    if !endsInNewline(file) { text = "\n" + text }
-    return Output.writeAll(Array(text.utf8), to: file) ? nil : lastError(path)
-  }
-
-  private static func endsInNewline(_ file: Int32) -> Bool {
-    let size = lseek(file, 0, SEEK_END)
-    guard size > 0 else { return true }
-    var last: UInt8 = 10
-    return pread(file, &last, 1, size - 1) != 1 || last == 10
-  }
-
-  private static func makeFolders(above path: String) {
-    let parts = path.split(separator: "/", omittingEmptySubsequences: true).dropLast()
-    var folder = path.hasPrefix("/") ? "" : "."
-    for part in parts {
-      folder += "/" + part
-      mkdir(folder, 0o700)
-    }
-  }
-
-  /// The file's end, and whether that is all of it; nil when it cannot be read.
-  private static func tail(of file: Int32) -> (bytes: [UInt8], isWhole: Bool)? {
-    var status = stat()
-    guard fstat(file, &status) == 0 else { return nil }
-    guard status.st_mode & S_IFMT == S_IFREG else {
-      errno = EINVAL
+    do {
+      let file = try FileDescriptor.open(path, [.readWrite, .create, .append], mode: 0o600)
+      _ = file.lock(waiting: true)
+      let text = line.split(whereSeparator: \.isNewline).joined(separator: " ") + "\n"
+      let last: UInt8 = (try? tail(of: file, limit: 1))?.bytes.last ?? 10
+      try file.write(last == 10 ? text : "\n" + text)
       return nil
+    } catch {
+      return "\(path): \(error.message)"
     }
-    let size = Int(status.st_size)
-    let from = max(0, size - readLimit)
-    var bytes = [UInt8](repeating: 0, count: size - from)
-    var got = 0
-    while got < bytes.count {
-      let left = bytes.count - got
-      let count = bytes.withUnsafeMutableBytes {
-        pread(file, $0.baseAddress?.advanced(by: got), left, off_t(from + got))
-      }
-      if count < 0 && errno == EINTR { continue }
-      if count < 0 { return nil }
-      if count == 0 { break }
-      got += count
-    }
-    return (Array(bytes.prefix(got)), from == 0)
+  }
+
+  /// The file's end, and whether that is all of it.
+  private static func tail(of file: FileDescriptor, limit: Int = readLimit) throws(SystemError)
+    -> (bytes: [UInt8], isWhole: Bool)
+  {
+    let status = try file.status()
+    guard status.isRegular else { throw .invalidArgument }
+    try file.seek(to: max(0, status.size - limit))
+    return (try file.readAll(limit: limit), status.size <= limit)
   }
 
   /// The lines that are text, and whether all are.
@@ -119,26 +84,21 @@ package struct History {
   }
 
   /// Puts the newest lines into a new file in place of the old one, while no other writes.
-  private func trim(_ path: String) {
-    guard let resolved = realpath(path, nil) else { return }
-    defer { free(resolved) }
-    let real = String(cString: resolved)
-    let old = open(real, O_RDONLY | O_CLOEXEC)
-    guard old >= 0 else { return }
-    defer { _ = Glibc.close(old) }
-    guard flock(old, LOCK_EX | LOCK_NB) == 0, let (bytes, isWhole) = Self.tail(of: old),
-      isWhole, case let (newest, true) = Self.decode(bytes, isWhole: true)
+  private func trim(_ path: String) throws(SystemError) {
+    let real = try FileSystem.realPath(path)
+    let old = try FileDescriptor.open(real)
+    defer { old.unlock() }
+    guard old.lock(), case let (bytes, true) = try Self.tail(of: old),
+      case let (newest, true) = Self.decode(bytes, isWhole: true)
     else { return }
-    let text = newest.suffix(Self.limit).map { $0 + "\n" }.joined()
-    let other = "\(real).\(getpid()).new"
-    let new = open(other, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-    guard new >= 0 else { return }
-    let written = Output.writeAll(Array(text.utf8), to: new) && fsync(new) == 0
-    _ = Glibc.close(new)
-    if !written || rename(other, real) != 0 { unlink(other) }
-  }
-
-  private static func lastError(_ path: String) -> String {
-    "\(path): \(String(cString: strerror(errno)))"
+    let other = "\(real).\(CurrentProcess.id).new"
+    let new = try FileDescriptor.open(other, [.writeOnly, .create, .exclusive], mode: 0o600)
+    do {
+      try new.write(newest.suffix(Self.limit).map { $0 + "\n" }.joined())
+      try new.sync()
+      try FileSystem.rename(other, to: real)
+    } catch {
+      FileSystem.removeFile(other)
+    }
   }
 }

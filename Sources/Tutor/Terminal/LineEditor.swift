@@ -1,5 +1,4 @@
 import CEditShim
-import Glibc
 import Typography
 
 /// Editing lines on the process's terminal, with history and completion, by libedit.

@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 import Typography
 
 /// One line on standard error about work that takes longer than half a second; gone afterwards.
@@ -7,8 +7,8 @@ import Typography
 package struct Progress {
   private let isShown: Bool
   private let columns: Int
-  private let began = monotonicMilliseconds()
-  private var last = 0
+  private let began = SystemClock.monotonic.milliseconds
+  private var last: Int64 = 0
   private var isDrawn = false
 
   package init(profile: TerminalProfile) {
@@ -19,7 +19,7 @@ package struct Progress {
   /// Says how far the work is. Cheap: call it as often as convenient.
   package mutating func report(_ text: @autoclosure () -> String) {
     guard isShown else { return }
-    let now = monotonicMilliseconds() - began
+    let now = SystemClock.monotonic.milliseconds - began
     guard now >= 500 && (!isDrawn || now - last >= 100) else { return }
     last = now
     isDrawn = true
@@ -31,11 +31,4 @@ package struct Progress {
     if isDrawn { Output.overdraw("") }
     isDrawn = false
   }
-}
-
-/// Milliseconds on the monotonic clock.
-private func monotonicMilliseconds() -> Int {
-  var now = timespec()
-  clock_gettime(CLOCK_MONOTONIC, &now)
-  return now.tv_sec * 1000 + now.tv_nsec / 1_000_000
 }

@@ -1,5 +1,5 @@
 import CEditShim
-import Glibc
+import Platform
 
 /// The terminal's capabilities, detected once from the process's environment.
 package struct TerminalProfile: Sendable {
@@ -20,21 +20,23 @@ package struct TerminalProfile: Sendable {
   /// The width now, as the window is: 80 where there is no terminal.
   package var columns: Int {
     if let fixedColumns { return fixedColumns }
-    let now = isOutputTerminal ? Int(ce_columns(STDOUT_FILENO)) : 0
+    let now = isOutputTerminal ? Int(ce_columns(FileDescriptor.standardOutput.rawValue)) : 0
     return now > 0 ? now : 80
   }
 
   /// The height now: 24 where there is no terminal.
   package var rows: Int {
-    let now = isOutputTerminal ? Int(ce_rows(STDOUT_FILENO)) : 0
+    let now = isOutputTerminal ? Int(ce_rows(FileDescriptor.standardOutput.rawValue)) : 0
     return now > 0 ? now : 24
   }
 
   /// The profile of this process.
   package static func current() -> TerminalProfile {
     TerminalProfile(
-      isInputTerminal: isatty(STDIN_FILENO) == 1, isOutputTerminal: isatty(STDOUT_FILENO) == 1,
-      isErrorTerminal: isatty(STDERR_FILENO) == 1, environment: environmentValue)
+      isInputTerminal: FileDescriptor.standardInput.isTerminal,
+      isOutputTerminal: FileDescriptor.standardOutput.isTerminal,
+      isErrorTerminal: FileDescriptor.standardError.isTerminal
+    ) { CurrentProcess.environment[$0] }
   }
 
   /// A profile from what is known; `environment` looks a variable up.
@@ -59,9 +61,5 @@ package struct TerminalProfile: Sendable {
     let names = ["LC_ALL", "LC_CTYPE", "LANG"]
     let locale = names.lazy.compactMap(environment).first { !$0.isEmpty }?.lowercased() ?? ""
     return locale.contains("utf-8") || locale.contains("utf8")
-  }
-
-  private static func environmentValue(_ name: String) -> String? {
-    getenv(name).map { String(cString: $0) }
   }
 }

@@ -1,4 +1,5 @@
 import Glibc
+import Platform
 import Testing
 
 @testable import Terminal
@@ -12,7 +13,7 @@ struct ScratchFile: ~Copyable {
     let file = mkstemp(&template)
     try #require(file >= 0)
     path = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
-    if let bytes { _ = Output.writeAll(bytes, to: file) }
+    if let bytes { try FileDescriptor.open(path, [.writeOnly]).write(bytes) }
     close(file)
     if bytes == nil { unlink(path) }
   }
@@ -79,8 +80,7 @@ struct ScratchFile: ~Copyable {
 @MainActor @Suite struct PlainReaderTests {
   private func read(_ bytes: [UInt8]) throws -> (lines: [String], warnings: [String]) {
     let scratch = try ScratchFile(bytes)
-    let file = open(scratch.path, O_RDONLY)
-    defer { close(file) }
+    let file = try FileDescriptor.open(scratch.path)
     var warnings: [String] = []
     let reader = PlainReader(file: file) { warnings.append($0) }
     var lines: [String] = []

@@ -1,4 +1,5 @@
 import Glibc
+import Platform
 import Terminal
 
 /// A small loop over the terminal layer, for its tests on a pseudo-terminal.
@@ -6,7 +7,7 @@ import Terminal
   static let words = ["kubectl ", "kubectl-debug", "kubelet", "节点一", "节点二", "data/", "--output="]
 
   static func main() {
-    Output.ignoreBrokenPipes()
+    CurrentProcess.ignoreBrokenPipes()
     let profile = TerminalProfile.current()
     let prompt = getenv("PROBE_PROMPT").map { String(cString: $0) } ?? "> "
     let source = standardLineSource(

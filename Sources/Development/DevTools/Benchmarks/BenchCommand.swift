@@ -2,9 +2,8 @@ import Application
 import ArgumentParser
 import Cluster
 import Console
-import FoundationEssentials
-import Glibc
 import Machines
+import Platform
 import Terminal
 
 /// `kubestep bench`: what `make bench` prints, a figure a line.
@@ -28,18 +27,12 @@ struct BenchCommand: ParsableCommand {
     LargeHeap.prepare(forNodes: size.nodes)
     let result = WorldBenchmarks.settle(size)
     show(result.lines)
-    show(["peak memory so far \(Self.peakMebibytes) MiB"])
+    show(["peak memory so far \(CurrentProcess.peakMemory >> 20) MiB"])
     show(WorldBenchmarks.latencies(result.world, "\(size.nodes) x \(size.pods)"))
   }
 
   private func show(_ lines: [String]) {
     for line in lines { Output.write(line + "\n") }
-  }
-
-  private static var peakMebibytes: Int {
-    var usage = rusage()
-    getrusage(Int32(RUSAGE_SELF.rawValue), &usage)
-    return usage.ru_maxrss / 1024
   }
 
   /// Pings and datagrams from pod to pod across two nodes of the vxlan laboratory, on one core.

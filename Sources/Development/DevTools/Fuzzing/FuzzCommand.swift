@@ -1,7 +1,5 @@
 import Application
 import ArgumentParser
-import FoundationEssentials
-import Glibc
 import Resources
 import Terminal
 import Tree
@@ -83,7 +81,7 @@ struct FuzzCommand: ParsableCommand {
     let options = [
       "--runs", String(runs), "--seed", String(seed), "--seeds", seeds,
     ]
-    let end = seconds.map { Date(timeIntervalSinceNow: Double($0)) } ?? .distantFuture
+    let began: ContinuousClock.Instant = .now
     var worker = try FuzzWorker(kind: name, first: first, options: options)
     var current = first
     var findings = 0
@@ -93,7 +91,7 @@ struct FuzzCommand: ParsableCommand {
       let shown = input.utf8.count > 300 ? String(input.prefix(300)) + "…" : input
       Output.write("\(name) \(current): \(problem): \(Value.string(shown).json())\n")
     }
-    while Date() < end {
+    while .now - began < .seconds(seconds ?? .max) {
       switch worker.next(within: Int32(max(1, min(patience, 1_000_000))) * 1000) {
       case .begins(let number):
         current = number

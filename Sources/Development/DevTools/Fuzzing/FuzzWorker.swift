@@ -1,6 +1,5 @@
 import Application
-import FoundationEssentials
-import Glibc
+import Platform
 
 /// A process that tries inputs one after the other: a crash or a hang costs it and nothing else.
 ///
@@ -32,13 +31,10 @@ struct FuzzWorker {
         default: continue
         }
       }
-      var ready = pollfd(fd: process.output, events: Int16(POLLIN), revents: 0)
-      let count = poll(&ready, 1, limit)
-      if count == 0 { return .silent }
-      if count > 0, !process.receive() {
-        let status = process.end(isKilled: false).status
-        let signal = status & 0x7F
-        return .crashed(signal == 0 ? (status >> 8) & 0xFF : signal)
+      guard process.output.poll(milliseconds: limit) else { return .silent }
+      if !process.receive() {
+        let status = process.end(isKilled: false)
+        return .crashed(status.signal == 0 ? status.exitCode : status.signal)
       }
     }
   }

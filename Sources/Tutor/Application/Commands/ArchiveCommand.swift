@@ -63,9 +63,7 @@ struct ArchiveCommand: ParsableCommand {
     }
     for (path, text) in writes {
       Disk.makeFolder(Disk.folder(of: path), mode: 0o777)
-      let file = try AtomicFile(path, mode: 0o666)
-      try file.write(text)
-      try file.commit()
+      try Disk.at(path) { try AtomicFile.write(text, to: path, mode: 0o666) }
     }
     Output.write(Speech.fitted(localized("Archived \(names).\n", "已存档：\(names)。\n")))
   }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Console
-import FoundationEssentials
 import Lessons
+import Platform
 import Resources
 import Submissions
 import Terminal
@@ -63,7 +63,7 @@ struct GradeCommand: ParsableCommand {
     lessons = factory.folder
     let arguments = workerArguments
     let pool = WorkerPool(
-      size: min(jobs ?? ProcessInfo.processInfo.activeProcessorCount, 256), limits: limits
+      size: min(jobs ?? CurrentProcess.processorCount, 256), limits: limits
     ) { try WorkerProcess(arguments, assignment: text) }
     if stream { throw Leave(status: try GradeStream.run(on: pool)) }
     let destination = try ReportDestination(

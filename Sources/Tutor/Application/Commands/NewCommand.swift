@@ -1,5 +1,4 @@
 import ArgumentParser
-import FoundationEssentials
 import Hashing
 import Resources
 import Terminal
@@ -36,10 +35,8 @@ struct NewLessonCommand: ParsableCommand {
     if let name = Disk.list(folder)?.first(where: { reserved.contains($0) }) {
       throw Leave(path: base + name, Text("already exists; nothing was written", "文件已存在，未写入任何内容"))
     }
-    let path =
-      folder.hasPrefix("/") ? folder : FileManager.default.currentDirectoryPath + "/" + folder
-    if let reason = Disk.makeFolder(path, mode: 0o777) { throw Leave(path: folder, reason) }
-    let id = Self.id(forFolder: Disk.realPath(path) ?? path)
+    if let reason = Disk.makeFolder(folder, mode: 0o777) { throw Leave(path: folder, reason) }
+    let id = Self.id(forFolder: Disk.realPath(folder) ?? folder)
     for name in names {
       let text = (EmbeddedFiles.text(prefix + name) ?? "").replacing("my-lesson", with: id)
       if let reason = Disk.put(base + name, Array(text.utf8)) {

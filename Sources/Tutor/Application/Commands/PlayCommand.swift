@@ -1,7 +1,6 @@
 import ArgumentParser
 import Console
-import FoundationEssentials
-import Glibc
+import Platform
 import Resources
 import Terminal
 import Transcripts
@@ -68,7 +67,7 @@ struct PlayCommand: ParsableCommand {
   private func wait(_ seconds: Double) {
     var left = seconds
     while left > 0, !Interrupts.isPending {
-      usleep(UInt32(min(left, 0.05) * 1_000_000))
+      SystemClock.sleep(seconds: min(left, 0.05))
       left -= 0.05
     }
   }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Console
 import Lessons
+import Platform
 import Resources
 import Terminal
 import Transcripts
@@ -127,7 +128,7 @@ struct StartCommand: ParsableCommand {
     guard !session.isFinished else { return }
     if let due = file.due {
       say(
-        Recording.date > due.unixSeconds
+        SystemClock.unixTime > due.unixSeconds
           ? Text("It was due \(due.text) and will be marked late.", "截止时间 \(due.text) 已过，将记为迟交。")
           : Text("Due \(due.text).", "截止时间：\(due.text)。"), session)
     }

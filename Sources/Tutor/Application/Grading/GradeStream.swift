@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 import Terminal
 import Transcripts
 import Tree
@@ -9,10 +9,10 @@ enum GradeStream {
 
   /// Returns the highest exit code of all rows.
   static func run(on pool: WorkerPool) throws -> Int32 {
-    var input = LineBuffer(STDIN_FILENO, limit: maximumLineBytes)
+    var input = LineBuffer(.standardInput, limit: maximumLineBytes)
     var (number, exitCode, isOpen) = (0, Int32(0), true)
     while isOpen {
-      guard try pool.wait(orFor: STDIN_FILENO) else { continue }
+      guard try pool.wait(orFor: .standardInput) else { continue }
       isOpen = input.fill()
       while var line = input.next() {
         number += 1

@@ -1,6 +1,5 @@
-import Glibc
 import Lessons
-import Terminal
+import Platform
 import Transcripts
 import Tree
 
@@ -16,9 +15,11 @@ enum GradeWorker {
   static func run(_ grader: Grader, _ limits: Limits) throws {
     Limits.holdMemory()
     var grader = grader
-    grader.willReplay = { send(["draft": $0.tree]) }
-    grader.willPlay = { send(["at": .int(Int64($0)), "line": .string(String($1.prefix(200)))]) }
-    var input = LineBuffer(STDIN_FILENO)
+    grader.willReplay = { ChildProcess.reply(["draft": $0.tree]) }
+    grader.willPlay = {
+      ChildProcess.reply(["at": .int(Int64($0)), "line": .string(String($1.prefix(200)))])
+    }
+    var input = LineBuffer(.standardInput)
     while let line = input.wait(), let job = try? Value(json: line) {
       limits.holdProcessor()
       if let text = job["assignment"]?.string {
@@ -29,11 +30,11 @@ enum GradeWorker {
         var grade =
           job["graded"].flatMap(Grade.init) ?? grader.grade(text, file: job["file"]?.string ?? "")
         if let page, grade.status != .unreadable {
-          send(["graded": grade.tree])
+          ChildProcess.reply(["graded": grade.tree])
           limits.holdProcessor()
           writePage(of: text, to: page, failure: job["failure"]?.string, grader.factory, &grade)
         }
-        send(["grade": grade.tree])
+        ChildProcess.reply(["grade": grade.tree])
       }
     }
   }
@@ -54,15 +55,10 @@ enum GradeWorker {
       }
       try ReportFolder.write(page, to: path)
       grade.page = path.split(separator: "/").last.map(String.init)
-    } catch let failure as AtomicFile.Failure {
-      grade.failPage(failure.reason[Speech.language])
+    } catch let failure as SystemError {
+      grade.failPage(failure.text[Speech.language])
     } catch {
       grade.failPage((error as? Leave)?.reason ?? "\(error)")
     }
-  }
-
-  private static func send(_ value: Value) {
-    let text = value.json(escapingHTML: false) + "\n"
-    guard Output.writeAll(text.utf8, to: STDOUT_FILENO) else { exit(1) }
   }
 }

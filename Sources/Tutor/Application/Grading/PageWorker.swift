@@ -1,6 +1,5 @@
-import Glibc
+import Platform
 import Resources
-import Terminal
 import Transcripts
 import Tree
 
@@ -18,19 +17,14 @@ enum PageWorker {
   static func run(_ factory: SessionFactory, _ limits: Limits) throws {
     Limits.holdMemory()
     limits.holdProcessor()
-    var input = LineBuffer(STDIN_FILENO)
+    var input = LineBuffer(.standardInput)
     guard let line = input.wait(), let job = try? Value(json: line) else { return }
     let transcript = try Transcript(parsing: job["transcript"]?.string ?? "")
     let stop = job["stop"]?.int.map { (Int($0), job["reason"]?.string ?? "") }
     let page = TranscriptPages.replayed(transcript, factory, stop: stop) { number, _ in
-      send(["at": .int(Int64(number))])
+      ChildProcess.reply(["at": .int(Int64(number))])
     }
-    send(["page": .string(page)])
-  }
-
-  private static func send(_ value: Value) {
-    let text = value.json(escapingHTML: false) + "\n"
-    guard Output.writeAll(text.utf8, to: STDOUT_FILENO) else { exit(1) }
+    ChildProcess.reply(["page": .string(page)])
   }
 
   /// The parent's side. If the child exceeds a limit, a second one replays the inputs before that.
@@ -62,8 +56,7 @@ enum PageWorker {
     var input = 0
     var isLate = false
     while !isLate {
-      var end = pollfd(fd: process.output, events: Int16(POLLIN), revents: 0)
-      guard poll(&end, 1, 1_000) > 0 else {
+      guard process.output.poll(milliseconds: 1_000) else {
         isLate = .now > deadline
         continue
       }
@@ -77,7 +70,7 @@ enum PageWorker {
         }
       }
     }
-    let (status, usage) = process.end(isKilled: isLate)
-    return .failure(input: input, reason: limits.reason(status: status, usage, isLate: isLate))
+    let termination = process.end(isKilled: isLate)
+    return .failure(input: input, reason: limits.reason(termination, isLate: isLate))
   }
 }

@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 import Resources
 import Terminal
 
@@ -13,9 +13,8 @@ final class ReportDestination {
   init(path: String?, inputs: [String]) throws {
     self.path = path
     guard let path else { return }
-    guard access(Disk.folder(of: path).isEmpty ? "." : Disk.folder(of: path), F_OK) == 0 else {
-      throw AtomicFile.Failure(path: path)
-    }
+    let folder: String = Disk.folder(of: path)
+    _ = try Disk.at(path) { try FileStatus(of: folder.isEmpty ? "." : folder) }
     if let target = Disk.realPath(path), inputs.contains(where: { Disk.realPath($0) == target }) {
       throw Leave(path: path, Text("--output would overwrite an input", "--output 会覆盖输入文件"))
     }
@@ -23,9 +22,9 @@ final class ReportDestination {
 
   func write(_ text: String) throws {
     guard let path else { return Output.write(text) }
-    if file == nil { file = try AtomicFile(path) }
-    try file?.write(text)
+    if file == nil { file = try Disk.at(path) { try AtomicFile(path) } }
+    try Disk.at(path) { try file?.write(text) }
   }
 
-  func finish() throws { try file?.commit() }
+  func finish() throws { try Disk.at(path ?? "") { try file?.commit() } }
 }

@@ -1,5 +1,5 @@
-import Glibc
 import Hashing
+import Platform
 import Resources
 import Submissions
 
@@ -23,27 +23,23 @@ final class ReportFolder {
   /// Creates the folder if necessary, and checks it before any work is done.
   init(path: String) throws {
     self.path = path
-    isCreated = mkdir(path, 0o777) == 0
-    guard isCreated || errno == EEXIST else { throw AtomicFile.Failure(path: path) }
+    isCreated = try Disk.at(path) { try FileSystem.makeDirectory(path, mode: 0o777) }
     guard Disk.isFolder(path) else {
       throw Leave(
         path: path,
         Text("not a folder; --format html writes several files", "不是目录；--format html 会写入多个文件"))
     }
-    guard access(path, W_OK | X_OK) == 0 else { throw AtomicFile.Failure(path: path) }
+    try Disk.at(path) { try FileSystem.checkWritable(directory: path) }
     try checkIndex()
   }
 
   /// A run that fails before it writes anything leaves no empty folder behind.
-  deinit { if isCreated { rmdir(path) } }
+  deinit { if isCreated { FileSystem.removeEmptyDirectory(path) } }
 
   /// Writes a page with the comment that identifies it.
-  static func write(_ page: String, to path: String) throws(AtomicFile.Failure) {
+  static func write(_ page: String, to path: String) throws(SystemError) {
     let name = String(path.split(separator: "/").last ?? "")
-    let file = try AtomicFile(path)
-    try file.write(page)
-    try file.write(signature(name: name, size: page.utf8.count))
-    try file.commit()
+    try AtomicFile.write(page + signature(name: name, size: page.utf8.count), to: path)
   }
 
   /// The path for the next replay page. Its digest keeps the links of an earlier index from leading
@@ -79,10 +75,10 @@ final class ReportFolder {
   /// Writes the index, and then deletes the replay pages that only an earlier report linked to.
   func finish(index: String) throws {
     try checkIndex()
-    try Self.write(index, to: indexPath)
+    try Disk.at(indexPath) { try Self.write(index, to: indexPath) }
     for name in Disk.list(path) ?? []
     where name.hasPrefix(Self.replayPrefix) && !linked.contains(name) {
-      if isOurs(name) || isAbandoned(name) { unlink(location(of: name)) }
+      if isOurs(name) || isAbandoned(name) { FileSystem.removeFile(location(of: name)) }
     }
   }
 
@@ -107,23 +103,18 @@ final class ReportFolder {
   }
 
   private func isAvailable(_ name: String) -> Bool {
-    var status = stat()
-    return lstat(location(of: name), &status) != 0 || isOurs(name)
+    (try? FileStatus(of: location(of: name), followingLinks: false)) == nil || isOurs(name)
   }
 
   private func isOurs(_ name: String) -> Bool {
-    var status = stat()
-    guard lstat(location(of: name), &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
-      return false
-    }
+    guard let status = try? FileStatus(of: location(of: name), followingLinks: false),
+      status.isRegular,
+      let file = try? FileDescriptor.open(location(of: name), [.noFollow])
+    else { return false }
     let length = Self.signature(name: name, size: 0).utf8.count
-    let size = Int(status.st_size) - length
-    let file = open(location(of: name), O_RDONLY | O_NOFOLLOW | O_CLOEXEC)
-    guard file >= 0 else { return false }
-    defer { close(file) }
-    var end = [UInt8](repeating: 0, count: length)
-    return size >= 0 && pread(file, &end, length, off_t(size)) == length
-      && end.elementsEqual(Self.signature(name: name, size: size).utf8)
+    let size = status.size - length
+    return (try? file.seek(to: size)) != nil
+      && (try? file.read(upTo: length)) == Array(Self.signature(name: name, size: size).utf8)
   }
 
   /// The size has a fixed width, so that the comment can be found from the end of the file.

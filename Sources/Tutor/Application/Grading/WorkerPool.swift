@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 import Transcripts
 
 /// Grades transcripts in worker processes, so that a crash or a timeout affects only one of them.
@@ -53,21 +53,18 @@ final class WorkerPool {
   ///
   /// - Returns: true if `input` has become readable.
   @discardableResult
-  func wait(orFor input: Int32 = -1) throws -> Bool {
+  func wait(orFor input: FileDescriptor? = nil) throws -> Bool {
     let busy = workers.filter { $0.job != nil }
-    var ends = (busy.map(\.output) + [input]).map {
-      pollfd(fd: $0, events: Int16(POLLIN), revents: 0)
-    }
-    _ = poll(&ends, nfds_t(ends.count), 1_000)
-    for (worker, end) in zip(busy, ends) {
+    let ready: [Bool] = FileDescriptor.poll(busy.map(\.output) + [input], milliseconds: 1_000)
+    for (worker, isReady) in zip(busy, ready) {
       guard let job = worker.job else { continue }
       // A result that is waiting counts, however long the parent was busy.
-      let isLate = end.revents == 0 && worker.isLate(limits)
-      let (grade, isGone) = end.revents == 0 ? (nil, isLate) : worker.read()
+      let isLate = !isReady && worker.isLate(limits)
+      let (grade, isGone) = isReady ? worker.read() : (nil, isLate)
       pending[job]?.grade = isGone ? replace(worker, job: job, isLate: isLate) : grade
     }
     try deliver()
-    return ends[busy.count].revents != 0
+    return ready[busy.count]
   }
 
   /// Removes a worker that has failed. Returns its job's grade, unless a new worker takes over.

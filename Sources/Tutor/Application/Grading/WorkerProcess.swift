@@ -1,3 +1,4 @@
+import Platform
 import Transcripts
 import Tree
 
@@ -15,7 +16,7 @@ final class WorkerProcess {
   private var pageRequest: Value?
   private var last: (number: Int64, line: String) = (0, "")
 
-  var output: Int32 { process.output }
+  var output: FileDescriptor { process.output }
 
   init(_ arguments: [String], assignment: String?) throws {
     process = try ChildProcess(arguments)
@@ -58,8 +59,7 @@ final class WorkerProcess {
   /// Ends the process, and returns a grade that says why its job failed, along with the job that
   /// another worker needs to write a replay page with only the terminal.
   func fail(_ limits: Limits, isLate: Bool) -> (grade: Grade, retry: Value?) {
-    let (status, usage) = process.end(isKilled: isLate)
-    let reason = limits.reason(status: status, usage, isLate: isLate)
+    let reason = limits.reason(process.end(isKilled: isLate), isLate: isLate)
     let grade = failedGrade(reason)
     var retry = pageRequest
     retry?["graded"] = grade.tree

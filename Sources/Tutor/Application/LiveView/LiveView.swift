@@ -1,6 +1,6 @@
 import Console
-import Glibc
 import HTTPServer
+import Platform
 import Resources
 import Terminal
 import Web
@@ -26,7 +26,7 @@ enum LiveView {
           try HTTPServer(address: address) { routes.response(to: $0) }
         }
     } catch {
-      throw Problem(text: failure(error.code))
+      throw Problem(text: failure(error))
     }
     server = running
     // Nothing follows the URL on its line, so that a terminal can link it.
@@ -57,22 +57,20 @@ enum LiveView {
       Speech.message(localized("Press Enter to close the live view.\n", "按回车关闭实时视图。\n"))
     }
     Interrupts.install()
-    var input = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
-    while poll(&input, 1, 50) <= 0 { if Interrupts.take() { return } }
-    var line = [UInt8](repeating: 0, count: 4_096)
-    _ = read(STDIN_FILENO, &line, line.count)
+    while !FileDescriptor.standardInput.poll(milliseconds: 50) { if Interrupts.take() { return } }
+    _ = try? FileDescriptor.standardInput.read(upTo: 4_096, retryOnInterrupt: false)
   }
 
   /// Why the server could not start.
   struct Problem: Error { let text: Text }
 
-  private static func failure(_ code: Int32) -> Text {
+  private static func failure(_ error: SystemError) -> Text {
     let place = address.host + (address.port == 0 ? "" : ":\(address.port)")
     let reason =
-      switch code {
-      case EADDRINUSE: Text("the port is already in use", "端口已被占用")
-      case EADDRNOTAVAIL: Text("this machine has no such address", "本机没有这个地址")
-      default: SystemError(code).text
+      switch error {
+      case .addressInUse: Text("the port is already in use", "端口已被占用")
+      case .addressNotAvailable: Text("this machine has no such address", "本机没有这个地址")
+      default: error.text
       }
     return Text(
       "cannot serve the live view on \(place): \(reason.english)",

@@ -1,5 +1,5 @@
-import FoundationEssentials
 import Lessons
+import Platform
 import Resources
 
 /// Which language a session is in: the flag, else the environment's locale, else English.
@@ -13,7 +13,7 @@ package enum Languages {
   }
 
   static var ofLocale: Language {
-    let environment = ProcessInfo.processInfo.environment
+    let environment = CurrentProcess.environment
     let locale = ["LC_ALL", "LC_MESSAGES", "LANG"].lazy.compactMap { environment[$0] }.first {
       !$0.isEmpty
     }

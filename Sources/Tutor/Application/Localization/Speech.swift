@@ -1,5 +1,3 @@
-import FoundationEssentials
-import Glibc
 import Resources
 import Terminal
 import Typography

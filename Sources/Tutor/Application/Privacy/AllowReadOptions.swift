@@ -1,4 +1,5 @@
 import ArgumentParser
+import Platform
 import Resources
 
 /// The `--allow-read` option of the commands that open a prompt.
@@ -18,11 +19,7 @@ struct AllowReadOptions: ParsableArguments {
     for path in paths {
       // A shell does not expand the tilde in `--allow-read=~/file`.
       let expanded: String = path.hasPrefix("~/") ? Disk.homeFolder + path.dropFirst() : path
-      guard let resolved = Disk.realPath(expanded) else {
-        let reason: Text = SystemError().text
-        throw Leave(path: "--allow-read " + path, reason)
-      }
-      Self.allowed.append(resolved)
+      Self.allowed.append(try Disk.at("--allow-read " + path) { try FileSystem.realPath(expanded) })
     }
   }
 }

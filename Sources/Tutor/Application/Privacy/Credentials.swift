@@ -1,5 +1,4 @@
-import FoundationEssentials
-import Glibc
+import Platform
 import Tree
 
 /// Recognizes credentials by their path and by their content.
@@ -45,7 +44,7 @@ enum Credentials {
 
   /// Where the stores of this user would be; `folders` are searched like a home folder.
   static func storePaths(in folders: [String]) -> [String] {
-    let environment: [String: String] = ProcessInfo.processInfo.environment
+    let environment: [String: String] = CurrentProcess.environment
     var paths: [String] = [Disk.stateFolder]
     paths += storeVariables.flatMap { (environment[$0] ?? "").split(separator: ":") }.map(
       String.init)
@@ -137,25 +136,5 @@ enum Credentials {
       || text.utf8.first == UInt8(ascii: "{")
         && (text.hasBytes("\"auths\"") && text.hasBytes("\"auth\"")
           || text.hasBytes("\"refresh_token\"") && text.hasBytes("\"client_secret\""))
-  }
-}
-
-extension String {
-  /// A substring search by bytes, which is fast enough for whole files.
-  func hasBytes(_ needle: String) -> Bool {
-    var (haystack, needle): (String, String) = (self, needle)
-    return haystack.withUTF8 { all in
-      needle.withUTF8 { part in
-        guard let base = all.baseAddress, let wanted = part.baseAddress else { return false }
-        var offset: Int = 0
-        while offset + part.count <= all.count,
-          let found = memchr(base + offset, Int32(wanted[0]), all.count - part.count - offset + 1)
-        {
-          if memcmp(found, wanted, part.count) == 0 { return true }
-          offset = UnsafeRawPointer(found) - UnsafeRawPointer(base) + 1
-        }
-        return false
-      }
-    }
   }
 }

@@ -1,5 +1,5 @@
 import Files
-import Glibc
+import Platform
 import Tree
 
 /// Decides what a session may read from the real disk. Every read by the model passes through `read`.
@@ -22,7 +22,7 @@ struct ReadPolicy {
     "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml", "Dockerfile",
     "kustomization.yaml",
   ]
-  private static let missing: Result = (nil, SystemError(ENOENT).text.english)
+  private static let missing: Result = (nil, SystemError.notFound.text.english)
 
   /// True in assignments and exams, which read only the start folder and the allowed paths.
   var isConfined: Bool = false
@@ -55,9 +55,10 @@ struct ReadPolicy {
     if request.hasSuffix("//") { return modes(in: String(request.dropLast(2))) }
     let isListing: Bool = request.hasSuffix("/")
     let path: String = isListing && request != "/" ? String(request.dropLast()) : request
-    guard !path.utf8.contains(0), let real = Disk.realPath(path) else {
-      return isSimulated(path) || path.utf8.contains(0)
-        ? Self.missing : (nil, SystemError().text.english)
+    guard !path.utf8.contains(0) else { return Self.missing }
+    let real: String
+    do { real = try FileSystem.realPath(path) } catch {
+      return isSimulated(path) ? Self.missing : (nil, error.text.english)
     }
     if let text = saved[real], !isListing, Disk.read(real).text == text { return (text, "") }
     // Even an exam may learn that a path such as `/opt` is a folder, in order to write below it.
@@ -67,7 +68,7 @@ struct ReadPolicy {
       return refuse(path, real, reason)
     }
     guard Disk.isFolder(real) || Disk.isRegularFile(real) else {
-      return (nil, SystemError(ENOTSUP).text.english)
+      return (nil, SystemError.notSupported.text.english)
     }
     let result: Result = Disk.read(isListing && real != "/" ? real + "/" : real)
     guard let text = result.text else { return result }

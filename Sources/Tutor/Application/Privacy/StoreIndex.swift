@@ -1,17 +1,12 @@
 import Files
-import Glibc
+import Platform
 
 /// The credential stores that exist on this computer, to recognize them under other names.
 struct StoreIndex {
-  private struct Inode: Hashable {
-    let device: dev_t
-    let number: ino_t
-  }
-
   private static let entriesPerStore: Int = 1_000
 
   private var roots: [String] = []
-  private var inodes: Set<Inode> = []
+  private var inodes: Set<FileStatus.Identity> = []
 
   /// - Parameter folders: where to look besides the places that the environment names.
   init(in folders: [String]) {
@@ -25,8 +20,7 @@ struct StoreIndex {
       while next < min(paths.count, Self.entriesPerStore) {
         let path: String = paths[next]
         next += 1
-        var status: stat = stat()
-        if lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFDIR {
+        if (try? FileStatus(of: path, followingLinks: false))?.isDirectory == true {
           paths += (Disk.list(path) ?? []).map { path + "/" + $0 }
         } else if let inode = Self.inode(ofFile: path) {
           inodes.insert(inode)
@@ -40,10 +34,8 @@ struct StoreIndex {
     roots.contains(where: path.isWithin) || Self.inode(ofFile: path).map(inodes.contains) == true
   }
 
-  private static func inode(ofFile path: String) -> Inode? {
-    var status: stat = stat()
-    guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
-    return Inode(device: status.st_dev, number: status.st_ino)
+  private static func inode(ofFile path: String) -> FileStatus.Identity? {
+    (try? FileStatus(of: path)).flatMap { $0.isRegular ? $0.identity : nil }
   }
 }
 

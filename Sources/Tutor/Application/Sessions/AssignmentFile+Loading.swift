@@ -1,4 +1,5 @@
 import Lessons
+import Platform
 import Resources
 import Submissions
 import Tree
@@ -20,7 +21,7 @@ extension AssignmentFile {
   init(_ text: String, path: String, _ factory: SessionFactory) throws {
     do {
       try self.init(parsing: text) { time in
-        let offset = LocalTime.offset
+        let offset = SystemClock.utcOffset
         return offset(time.unixSeconds - Int64(offset(time.unixSeconds)))
       }
     } catch {

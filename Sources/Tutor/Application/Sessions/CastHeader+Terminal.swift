@@ -1,5 +1,4 @@
-import FoundationEssentials
-import Glibc
+import Platform
 import Terminal
 import Transcripts
 
@@ -9,8 +8,8 @@ extension CastHeader {
     self.init()
     columns = profile.columns
     rows = profile.rows
-    terminal = ProcessInfo.processInfo.environment["TERM"] ?? ""
-    timestamp = Int64(Date().timeIntervalSince1970)
+    terminal = CurrentProcess.environment["TERM"] ?? ""
+    timestamp = SystemClock.unixTime
     self.command = command
     self.title = title
   }

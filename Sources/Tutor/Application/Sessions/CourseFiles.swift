@@ -1,6 +1,5 @@
-import FoundationEssentials
-import Glibc
 import Lessons
+import Platform
 import Resources
 import Shell
 import Terminal
@@ -18,7 +17,7 @@ package enum CourseFiles {
       }
       return flag
     }
-    if let given = ProcessInfo.processInfo.environment["KUBESTEP_LESSONS"], !given.isEmpty {
+    if let given = CurrentProcess.environment["KUBESTEP_LESSONS"], !given.isEmpty {
       guard Disk.isFolder(given) else {
         throw Leave(
           path: given,

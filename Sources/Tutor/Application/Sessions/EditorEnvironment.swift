@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 import Resources
 
 /// The environment of the user's editor. The editor runs outside the simulation, so a command that it
@@ -29,10 +29,10 @@ enum EditorEnvironment {
     "kubestep: 编辑器中不能执行命令，因为命令会在你的真实计算机上运行。请保存文件并退出编辑器，再到 kubestep 提示符下执行。")
   private static let pause: Text = Text("Press Enter to return to the editor.", "按回车键返回编辑器。")
 
-  /// Writes the stand-ins into an empty folder and returns the variables; nil if a write fails.
+  /// Writes the stand-ins into an empty folder and returns the variables.
   static func make(
     in folder: String, from inherited: [String: String], _ language: Language
-  ) -> [String: String]? {
+  ) throws(SystemError) -> [String: String] {
     // An editor redraws the screen as soon as an interactive shell (`:sh`) exits.
     let script: String = """
       #!/bin/sh
@@ -45,10 +45,10 @@ enum EditorEnvironment {
 
       """
     let shell: String = folder + "/shell"
-    guard Disk.writeWhole(shell, script) == nil, chmod(shell, 0o700) == 0,
-      clients.allSatisfy({ symlink("shell", folder + "/" + $0) == 0 }),
-      Disk.writeWhole(folder + "/kubeconfig", kubeconfig) == nil
-    else { return nil }
+    try AtomicFile.write(script, to: shell)
+    try AtomicFile.write(kubeconfig, to: folder + "/kubeconfig")
+    try FileSystem.setPermissions(shell, 0o700)
+    for client in clients { try FileSystem.makeSymbolicLink(folder + "/" + client, to: "shell") }
     var variables: [String: String] = inherited.filter { variable in
       !removed.contains { variable.key.hasPrefix($0) }
     }

@@ -1,5 +1,4 @@
-import FoundationEssentials
-import Glibc
+import Platform
 import Resources
 
 /// An editor on the user's computer.
@@ -9,13 +8,12 @@ struct InstalledEditor {
 
   /// Nil if the program is not installed.
   init?(_ program: String) {
-    let folders: [Substring] = (ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin")
+    let folders: [Substring] = (CurrentProcess.environment["PATH"] ?? "/usr/bin:/bin")
       .split(separator: ":")
     let paths: [String] = program.contains("/") ? [program] : folders.map { "\($0)/\(program)" }
-    guard let path = paths.first(where: { access($0, X_OK) == 0 }), let real = realpath(path, nil)
+    guard let path = paths.first(where: FileSystem.isExecutable), let real = Disk.realPath(path)
     else { return nil }
-    defer { free(real) }
-    let file: String = String(String(cString: real).split(separator: "/").last ?? "")
+    let file: String = String(real.split(separator: "/").last ?? "")
     // Debian names its builds vim.basic and vim.tiny, and BusyBox is one file for many programs.
     name = file == "busybox" ? program : String(file.prefix { $0 != "." })
   }

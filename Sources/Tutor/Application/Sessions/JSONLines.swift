@@ -8,7 +8,7 @@ enum JSONLines {
   static func run(_ lines: [String], _ driver: SessionDriver) -> Int32 {
     for line in lines { answer(line, driver) }
     if lines.isEmpty {
-      let reader = PlainReader(file: 0, warn: { Output.message($0) })
+      let reader = PlainReader()
       while case .line(let first) = reader.readLine(prompt: "") {
         // A quote, a here-document or a backslash goes on on the next line.
         var line = first

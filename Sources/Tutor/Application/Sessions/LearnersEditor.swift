@@ -1,5 +1,4 @@
-import FoundationEssentials
-import Glibc
+import Platform
 import Resources
 import Terminal
 
@@ -10,20 +9,18 @@ import struct Cluster.Edit
 enum LearnersEditor {
   /// The text as it was left; nil with what went wrong, in kubectl's words.
   static func edit(_ edit: Edit, _ language: Language) -> (text: String?, problem: String) {
-    guard let folder = makeFolder() else {
-      return (nil, "a temporary file could not be made: \(String(cString: strerror(errno)))")
+    var folders: [String] = []
+    defer { for folder in folders { FileSystem.removeTree(folder) } }
+    let environment: [String: String]
+    do throws(SystemError) {
+      for _ in 0..<2 { folders.append(try FileSystem.makeTemporaryDirectory()) }
+      environment = try EditorEnvironment.make(
+        in: folders[1], from: CurrentProcess.environment, language)
+    } catch { return (nil, "a temporary file could not be made: \(error.message)") }
+    let path = folders[0] + "/" + edit.name
+    do { try AtomicFile.write(edit.text, to: path) } catch {
+      return (nil, "open \(path): \(error.text.english)")
     }
-    defer { try? FileManager.default.removeItem(atPath: folder) }
-    let path = folder + "/" + edit.name
-    if let problem = Disk.writeWhole(path, edit.text) {
-      return (nil, "open \(path): \(problem.english)")
-    }
-    let stubs: String? = makeFolder()
-    defer { if let stubs { try? FileManager.default.removeItem(atPath: stubs) } }
-    guard let stubs,
-      let environment = EditorEnvironment.make(
-        in: stubs, from: ProcessInfo.processInfo.environment, language)
-    else { return (nil, "a temporary file could not be made: \(String(cString: strerror(errno)))") }
     var (words, editor) = words(path, edit.program)
     if !edit.program.isEmpty {
       // If the requested editor, such as `nano`, is missing, try the others.
@@ -59,13 +56,13 @@ enum LearnersEditor {
     Speech.message(editor.notice(replacing: missing)[language] + "\n")
     // A full-screen editor hides the notice, so leave time to read keys that the user does not expect.
     let keys: Text? = InstalledEditor.keys(of: editor.name)
-    if keys != nil, keys != InstalledEditor.keys(of: missing) { sleep(4) }
+    if keys != nil, keys != InstalledEditor.keys(of: missing) { SystemClock.sleep(seconds: 4) }
   }
 
   /// The editor that the environment names.
   private static func named(_ program: String) -> String? {
     (program.isEmpty ? ["KUBE_EDITOR", "EDITOR", "VISUAL"] : ["EDITOR", "VISUAL"])
-      .compactMap { ProcessInfo.processInfo.environment[$0] }.first { !$0.isEmpty }
+      .compactMap { CurrentProcess.environment[$0] }.first { !$0.isEmpty }
   }
 
   /// The editor with its arguments, as kubectl's `editor.NewDefaultEditor` takes them apart. `vi`, `nano` and `code` stand for
@@ -73,7 +70,7 @@ enum LearnersEditor {
   private static func words(
     _ path: String, _ program: String
   ) -> (words: [String], editor: String) {
-    let environment = ProcessInfo.processInfo.environment
+    let environment = CurrentProcess.environment
     let named = named(program)
     if named == nil, !program.isEmpty {
       // Visual Studio Code would leave at once, with the file still open.
@@ -86,13 +83,5 @@ enum LearnersEditor {
     let shell = environment["SHELL"].flatMap { $0.isEmpty ? nil : $0 } ?? "/bin/bash"
     let file = path.replacing("'", with: "'\\''")
     return ([shell, "-c", "\(editor) '\(file)'"], "\(shell) -c \(editor)")
-  }
-
-  /// A folder that nobody else can look into.
-  private static func makeFolder() -> String? {
-    let place = ProcessInfo.processInfo.environment["TMPDIR"].flatMap { $0.isEmpty ? nil : $0 }
-    var template = Array(((place ?? "/tmp") + "/kubestep-XXXXXX").utf8CString)
-    return mkdtemp(&template) == nil
-      ? nil : String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
   }
 }

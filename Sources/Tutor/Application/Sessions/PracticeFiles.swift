@@ -1,6 +1,5 @@
-import FoundationEssentials
-import Glibc
 import Lessons
+import Platform
 import Resources
 import Terminal
 
@@ -42,8 +41,7 @@ final class MemoryFile {
     if let known = ReviewMemory(text) {
       memory = known
     } else {
-      let aside = path + ".aside-\(time(nil))"
-      rename(path, aside)
+      let aside = Disk.setAside(path)
       Speech.warn(
         path: path, Text("invalid review history; moved to \(aside)", "复习记录无效，已移至 \(aside)"))
     }
@@ -51,8 +49,8 @@ final class MemoryFile {
 
   /// Days since 1970, in the learner's own time zone.
   static var today: Int {
-    let now = Recording.date
-    return (Int(now) + LocalTime.offset(at: now)) / 86_400
+    let now = SystemClock.unixTime
+    return (Int(now) + SystemClock.utcOffset(at: now)) / 86_400
   }
 
   /// Takes in the answers that are new.
@@ -60,7 +58,7 @@ final class MemoryFile {
     guard scores.count > taken else { return }
     for (id, score) in scores[taken...] { memory.take(id, score: score, on: Self.today) }
     taken = scores.count
-    guard let path, let problem = Disk.writeWhole(path, memory.text) else { return }
-    Speech.warn(path: path, problem)
+    guard let path else { return }
+    do { try AtomicFile.write(memory.text, to: path) } catch { Speech.warn(path: path, error.text) }
   }
 }

@@ -1,8 +1,7 @@
 import Console
-import FoundationEssentials
-import Glibc
 import Hashing
 import Lessons
+import Platform
 import Resources
 import Simulation
 import Terminal
@@ -156,14 +155,11 @@ struct ProgressFiles {
     do throws(TranscriptError) {
       let transcript = try Transcript(parsing: text)
       _ = try transcript.replayable()
-      var status = stat()
-      stat(path, &status)
       return Attempt(
         path: path, number: number, text: text, transcript: transcript,
-        changed: status.st_mtim.tv_sec)
+        changed: (try? FileStatus(of: path).modified) ?? 0)
     } catch {
-      let aside = path + ".aside-\(time(nil))"
-      rename(path, aside)
+      let aside = Disk.setAside(path)
       Output.message(
         Text(
           "kubestep: progress cannot be used: \(error.message.english). It is kept as \(aside).\n",

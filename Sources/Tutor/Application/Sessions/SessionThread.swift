@@ -1,5 +1,6 @@
 import Console
 import Glibc
+import Platform
 import Synchronization
 import Terminal
 
@@ -34,7 +35,7 @@ final class SessionThread: Sendable {
     defer { close(ends[0]) }
     let thread = SessionThread(session, work, done: ends[1])
     session = fallback
-    if !DetachedThread.start({ thread.finish() }) { thread.finish() }
+    if (try? DetachedThread.start({ thread.finish() })) == nil { thread.finish() }
     var left = patience
     var end = pollfd(fd: ends[0], events: Int16(POLLIN), revents: 0)
     while poll(&end, 1, 5) <= 0 {

@@ -1,6 +1,7 @@
 import Cluster
 import Console
 import Lessons
+import Platform
 
 /// The engine builds its tables (schemas, images, verbs) on first use, which is a third of a start. Another core begins with
 /// them while the arguments and the lesson's files are read.
@@ -8,15 +9,15 @@ enum WarmUp {
   /// Builds the cluster of a question or task while the learner reads it.
   static func start(for session: any Session) {
     guard let world = (session as? any StagedSession)?.pendingWorld else { return }
-    _ = DetachedThread.start { _ = world.value }
+    try? DetachedThread.start { _ = world.value }
   }
 
   static func start(for subcommand: String) {
     if ["quiz", "review", "exam", "interview"].contains(subcommand) {
-      _ = DetachedThread.start { _ = Stage.emptyConsole }
+      try? DetachedThread.start { _ = Stage.emptyConsole }
     }
     guard ["learn", "sandbox"].contains(subcommand) else { return }
-    _ = DetachedThread.start {
+    try? DetachedThread.start {
       World.prepareTables()
       guard subcommand == "learn" else { return }
       // The rest is built by a world that is thrown away.

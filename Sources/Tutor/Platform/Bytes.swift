@@ -1,0 +1,50 @@
+internal import Glibc
+
+/// What the C library does with bytes in memory.
+package enum Bytes {
+  /// Converts text to UTF-8 with iconv; nil if it is invalid or the encoding is unknown.
+  package static func utf8(_ bytes: [UInt8], from encoding: String) -> [UInt8]? {
+    guard let converter = iconv_open("UTF-8", encoding), Int(bitPattern: converter) != -1 else {
+      return nil
+    }
+    defer { iconv_close(converter) }
+    var (input, output) = (bytes, [UInt8](repeating: 0, count: bytes.count * 3))
+    var (inputLeft, outputLeft) = (input.count, output.count)
+    let status = input.withUnsafeMutableBytes { input in
+      output.withUnsafeMutableBytes { output in
+        var source = input.baseAddress?.assumingMemoryBound(to: CChar.self)
+        var destination = output.baseAddress?.assumingMemoryBound(to: CChar.self)
+        return iconv(converter, &source, &inputLeft, &destination, &outputLeft)
+      }
+    }
+    return status == -1 ? nil : output.dropLast(outputLeft)
+  }
+
+  /// A `FILE` pointer to a copy of the bytes, for a C library that will close it.
+  package static func stream(_ bytes: [UInt8]) throws(SystemError) -> UnsafeMutableRawPointer {
+    // The stream owns its buffer, which needs room for the NUL that fmemopen appends.
+    guard let stream = fmemopen(nil, bytes.count + 1, "w+") else { throw .last }
+    fwrite(bytes, 1, bytes.count, stream)
+    return UnsafeMutableRawPointer(stream)
+  }
+}
+
+extension String {
+  /// A substring search by bytes, which is fast enough for whole files.
+  package func hasBytes(_ needle: String) -> Bool {
+    var (haystack, needle): (String, String) = (self, needle)
+    return haystack.withUTF8 { all in
+      needle.withUTF8 { part in
+        guard let base = all.baseAddress, let wanted = part.baseAddress else { return false }
+        var offset: Int = 0
+        while offset + part.count <= all.count,
+          let found = memchr(base + offset, Int32(wanted[0]), all.count - part.count - offset + 1)
+        {
+          if memcmp(found, wanted, part.count) == 0 { return true }
+          offset = UnsafeRawPointer(found) - UnsafeRawPointer(base) + 1
+        }
+        return false
+      }
+    }
+  }
+}

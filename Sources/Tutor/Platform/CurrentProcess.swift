@@ -1,0 +1,49 @@
+internal import FoundationEssentials
+internal import Glibc
+
+/// The environment, resources and exit of this process.
+package enum CurrentProcess {
+  package static let environment: [String: String] = ProcessInfo.processInfo.environment
+  /// A path that runs this program, even after its file has been replaced.
+  package static let executable: String = "/proc/self/exe"
+
+  package static var id: Int32 { getpid() }
+  /// The number of processors, within the cgroup's CPU quota.
+  package static var processorCount: Int { ProcessInfo.processInfo.activeProcessorCount }
+  /// The largest resident set size so far, in bytes.
+  package static var peakMemory: Int { usage.ru_maxrss << 10 }
+
+  package static func exit(_ code: Int32) -> Never { Glibc.exit(code) }
+
+  /// Makes writing to a closed pipe an error instead of a fatal SIGPIPE.
+  package static func ignoreBrokenPipes() { signal(SIGPIPE, SIG_IGN) }
+
+  /// Opens /dev/null for each closed standard stream, so that no file is mistaken for one.
+  package static func reserveStandardStreams() {
+    for file in Int32(0)...2 where fcntl(file, F_GETFD) < 0 { _ = open("/dev/null", O_RDWR) }
+  }
+
+  /// Writes what `print` and C libraries have buffered.
+  package static func flushStandardStreams() { fflush(nil) }
+
+  package static func limitMemory(bytes: Int) { setSoftLimit(RLIMIT_DATA, to: bytes) }
+
+  /// Ends the process with SIGXCPU once it has used at least this much more CPU time.
+  package static func limitCPUTime(seconds: Int) {
+    let used: rusage = usage
+    setSoftLimit(RLIMIT_CPU, to: used.ru_utime.tv_sec + used.ru_stime.tv_sec + seconds + 1)
+  }
+
+  private static var usage: rusage {
+    var usage = rusage()
+    getrusage(RUSAGE_SELF.rawValue, &usage)
+    return usage
+  }
+
+  private static func setSoftLimit(_ resource: __rlimit_resource, to value: Int) {
+    var limit = rlimit()
+    getrlimit(__rlimit_resource_t(resource.rawValue), &limit)
+    limit.rlim_cur = min(rlim_t(value), limit.rlim_max)
+    setrlimit(__rlimit_resource_t(resource.rawValue), &limit)
+  }
+}

@@ -1,0 +1,37 @@
+internal import Glibc
+
+/// A thread that nobody waits for.
+package final class DetachedThread {
+  /// The stack size of a main thread; the limits on nesting depend on it.
+  private static let stackSize: Int = 8 << 20
+
+  private let work: @Sendable () -> Void
+
+  private init(_ work: @escaping @Sendable () -> Void) { self.work = work }
+
+  /// - Parameter blockingSignals: true to leave all signals to the other threads.
+  package static func start(blockingSignals: Bool = false, _ work: @escaping @Sendable () -> Void)
+    throws(SystemError)
+  {
+    var attributes = pthread_attr_t()
+    pthread_attr_init(&attributes)
+    defer { pthread_attr_destroy(&attributes) }
+    pthread_attr_setstacksize(&attributes, stackSize)
+    pthread_attr_setdetachstate(&attributes, Int32(PTHREAD_CREATE_DETACHED))
+    // A new thread inherits the signal mask.
+    var (blocked, previous) = (sigset_t(), sigset_t())
+    if blockingSignals { sigfillset(&blocked) }
+    pthread_sigmask(SIG_BLOCK, &blocked, &previous)
+    defer { pthread_sigmask(SIG_SETMASK, &previous, nil) }
+    let main: @convention(c) (UnsafeMutableRawPointer?) -> UnsafeMutableRawPointer? = { pointer in
+      if let pointer { Unmanaged<DetachedThread>.fromOpaque(pointer).takeRetainedValue().work() }
+      return nil
+    }
+    var id = pthread_t()
+    let thread = Unmanaged.passRetained(DetachedThread(work))
+    let code = pthread_create(&id, &attributes, main, thread.toOpaque())
+    guard code != 0 else { return }
+    thread.release()
+    throw SystemError(code: code)
+  }
+}

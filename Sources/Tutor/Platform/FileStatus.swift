@@ -1,0 +1,32 @@
+internal import Glibc
+
+/// The result of stat(2).
+package struct FileStatus {
+  /// The same for all names of one file.
+  package struct Identity: Hashable {
+    let device: UInt
+    let inode: UInt
+  }
+
+  package let identity: Identity
+  package let size: Int
+  /// Seconds of Unix time.
+  package let modified: Int
+  private let mode: UInt32
+
+  package var permissions: UInt32 { mode & 0o777 }
+  package var isRegular: Bool { mode & S_IFMT == S_IFREG }
+  package var isDirectory: Bool { mode & S_IFMT == S_IFDIR }
+  package var isSymbolicLink: Bool { mode & S_IFMT == S_IFLNK }
+
+  package init(of path: CPath, followingLinks: Bool = true) throws(SystemError) {
+    try self.init { followingLinks ? stat(path, $0) : lstat(path, $0) }
+  }
+
+  init(_ call: (UnsafeMutablePointer<stat>) -> Int32) throws(SystemError) {
+    var status = stat()
+    try check(call(&status))
+    identity = Identity(device: status.st_dev, inode: status.st_ino)
+    (size, modified, mode) = (status.st_size, status.st_mtim.tv_sec, status.st_mode)
+  }
+}

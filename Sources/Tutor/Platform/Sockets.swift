@@ -1,0 +1,63 @@
+internal import Glibc
+
+/// Non-blocking stream sockets. An IPv6 address is any that contains a colon, and has no brackets.
+package enum Sockets {
+  private static let type: Int32 = Int32(
+    SOCK_STREAM.rawValue | SOCK_NONBLOCK.rawValue | SOCK_CLOEXEC.rawValue)
+
+  /// The canonical form of an IP address; nil if it is invalid.
+  package static func canonical(address: String) -> String? {
+    let family = address.contains(":") ? AF_INET6 : AF_INET
+    var binary = in6_addr()
+    var text = [UInt8](repeating: 0, count: Int(INET6_ADDRSTRLEN))
+    guard inet_pton(family, address, &binary) == 1,
+      inet_ntop(family, &binary, &text, socklen_t(INET6_ADDRSTRLEN)) != nil
+    else { return nil }
+    return String(decoding: text.prefix { $0 != 0 }, as: UTF8.self)
+  }
+
+  /// Opens a listening TCP socket. If `port` is 0, it is set to the one that the kernel chose.
+  package static func listen(on address: String, port: inout UInt16) throws(SystemError)
+    -> FileDescriptor
+  {
+    let family = address.contains(":") ? AF_INET6 : AF_INET
+    let file = try check(socket(family, type, 0))
+    let listener = FileDescriptor(owning: file)
+    var one: Int32 = 1
+    setsockopt(file, SOL_SOCKET, SO_REUSEADDR, &one, 4)
+    setsockopt(file, Int32(IPPROTO_TCP), TCP_NODELAY, &one, 4)
+    // Both families start with the family and the port. An IPv4 address follows them directly.
+    var storage = sockaddr_in6()
+    (storage.sin6_family, storage.sin6_port) = (sa_family_t(family), port.bigEndian)
+    let parsed =
+      family == AF_INET6
+      ? inet_pton(family, address, &storage.sin6_addr)
+      : inet_pton(family, address, &storage.sin6_flowinfo)
+    guard parsed == 1 else { throw .invalidArgument }
+    var size = socklen_t(MemoryLayout<sockaddr_in6>.size)
+    let isListening = withUnsafeMutablePointer(to: &storage) { pointer in
+      let address = UnsafeMutableRawPointer(pointer).assumingMemoryBound(to: sockaddr.self)
+      return bind(file, address, size) == 0 && Glibc.listen(file, 128) == 0
+        && getsockname(file, address, &size) == 0
+    }
+    guard isListening else { throw .last }
+    port = storage.sin6_port.bigEndian
+    return listener
+  }
+
+  package static func pair() throws(SystemError) -> (FileDescriptor, FileDescriptor) {
+    var ends: [Int32] = [0, 0]
+    try check(socketpair(AF_UNIX, type, 0, &ends))
+    return (FileDescriptor(owning: ends[0]), FileDescriptor(owning: ends[1]))
+  }
+
+  /// Sends one byte to wake the peer, unless the socket is full or closed.
+  package static func wake(_ socket: FileDescriptor) {
+    _ = send(socket.rawValue, "!", 1, Int32(MSG_NOSIGNAL))
+  }
+
+  /// Takes a raw descriptor, because a C library may own the socket.
+  package static func shutdown(_ socket: Int32, writingOnly: Bool = false) {
+    Glibc.shutdown(socket, Int32(writingOnly ? SHUT_WR : SHUT_RDWR))
+  }
+}

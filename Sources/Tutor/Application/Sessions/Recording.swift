@@ -1,6 +1,5 @@
 import Console
-import FoundationEssentials
-import Glibc
+import Platform
 import Terminal
 import Transcripts
 
@@ -8,7 +7,7 @@ import Transcripts
 final class Recording {
   private var recorder: Recorder
   private var files: [TranscriptFile]
-  private let clock: clockid_t
+  private let clock: SystemClock
   /// True when no line has been recorded since the session first began.
   private(set) var isEmpty = true
   /// The file that holds the session as far as `stop`.
@@ -21,8 +20,8 @@ final class Recording {
 
   /// A session that begins.
   init(_ header: CastHeader, _ start: SessionStart, _ files: [TranscriptFile] = []) {
-    clock = start.isTimed ? CLOCK_BOOTTIME : CLOCK_MONOTONIC
-    let (recorder, lines) = Recorder.begin(header, start, at: Self.milliseconds(clock))
+    clock = start.isTimed ? .boot : .monotonic
+    let (recorder, lines) = Recorder.begin(header, start, at: clock.milliseconds)
     self.recorder = recorder
     self.files = files
     write(lines)
@@ -32,26 +31,17 @@ final class Recording {
   /// A session that goes on, in files that hold it so far.
   init(continuing transcript: Transcript, _ session: any Session, _ files: [TranscriptFile]) {
     let isTimed = transcript.start?.isTimed ?? false
-    clock = isTimed ? CLOCK_BOOTTIME : CLOCK_MONOTONIC
+    clock = isTimed ? .boot : .monotonic
     recorder = Recorder(
-      continuing: transcript, session, at: Self.milliseconds(clock),
-      elapsed: isTimed ? (Self.date - transcript.startDate) * 1_000 : 0)
+      continuing: transcript, session, at: clock.milliseconds,
+      elapsed: isTimed ? (SystemClock.unixTime - transcript.startDate) * 1_000 : 0)
     self.files = files
     isEmpty = transcript.lines.isEmpty
     diskFiles = RecordedFiles(transcript)
     sync()
   }
 
-  /// The time in Unix seconds.
-  static var date: Int64 { milliseconds(CLOCK_REALTIME) / 1_000 }
-
-  private var now: Int64 { Self.milliseconds(clock) }
-
-  private static func milliseconds(_ clock: clockid_t) -> Int64 {
-    var time = timespec()
-    clock_gettime(clock, &time)
-    return Int64(time.tv_sec) * 1000 + Int64(time.tv_nsec) / 1_000_000
-  }
+  private var now: Int64 { clock.milliseconds }
 
   private func write(_ lines: [String]) {
     guard !lines.isEmpty, !files.isEmpty else { return }
@@ -67,7 +57,7 @@ final class Recording {
   func asks(_ session: inout any Session) -> String { recorder.asks(&session, at: now) }
 
   func typed(_ line: String, _ session: inout any Session) {
-    write(recorder.typed(line, &session, at: now, date: Self.date))
+    write(recorder.typed(line, &session, at: now, date: SystemClock.unixTime))
   }
 
   func read(_ path: String, _ text: String?, problem: String) {

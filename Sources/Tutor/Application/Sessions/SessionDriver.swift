@@ -1,6 +1,4 @@
 import Console
-import FoundationEssentials
-import Glibc
 import Lessons
 import Resources
 import Shell

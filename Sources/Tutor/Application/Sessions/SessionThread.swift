@@ -1,5 +1,4 @@
 import Console
-import Glibc
 import Platform
 import Synchronization
 import Terminal
@@ -17,10 +16,10 @@ final class SessionThread: Sendable {
 
   private let work: Work
   private let slot: Mutex<Result?>
-  /// The end of a pipe that is closed when the work is done.
-  private let done: Int32
+  /// A pipe that gets a byte when the work is done.
+  private let done: FileDescriptor
 
-  private init(_ session: consuming any Session, _ work: @escaping Work, done: Int32) {
+  private init(_ session: consuming any Session, _ work: @escaping Work, done: FileDescriptor) {
     slot = Mutex((session, .running))
     self.work = work
     self.done = done
@@ -30,15 +29,12 @@ final class SessionThread: Sendable {
   static func run(_ session: inout any Session, fallback: any Session, _ work: @escaping Work)
     -> Advance?
   {
-    var ends: [Int32] = [0, 0]
-    guard pipe(&ends) == 0 else { return work(&session) }
-    defer { close(ends[0]) }
-    let thread = SessionThread(session, work, done: ends[1])
+    guard let ends = try? FileDescriptor.pipe() else { return work(&session) }
+    let thread = SessionThread(session, work, done: ends.write)
     session = fallback
     if (try? DetachedThread.start({ thread.finish() })) == nil { thread.finish() }
     var left = patience
-    var end = pollfd(fd: ends[0], events: Int16(POLLIN), revents: 0)
-    while poll(&end, 1, 5) <= 0 {
+    while !ends.read.poll(milliseconds: 5) {
       if Interrupts.isPending { left -= 5 }
       if left <= 0 { return nil }
     }
@@ -53,6 +49,6 @@ final class SessionThread: Sendable {
       let state = work(&session)
       slot = (session, state)
     }
-    close(done)
+    try? done.write([0])
   }
 }

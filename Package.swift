@@ -120,7 +120,7 @@ let tools: [Target] = layer(
     library("Flags", ["Resources"]),
     library("Shell", ["Cluster", "Getopt", "GoTemplates", "Sites"]),
     library(
-      "Kubectl", ["Cluster", "Flags", "GoTemplates", "Manifest", "Sites"], testable,
+      "Kubectl", ["Cluster", "Flags", "GoTemplates", "Manifest", "Sites", "Typography"], testable,
       embedsData: true),
     library("Kubeadm", ["Flags", "Shell"], unoptimized),
     library("DatabaseClients", ["Shell"], unoptimized),

@@ -15,21 +15,15 @@ public struct OwnerReference: Modeled {
   public static let schema = Schema<OwnerReference>(
     "OwnerReference",
     Text(
-      "The object that this one belongs to; when the last owner is gone, the garbage collector deletes it.",
-      "本对象所属的对象；当最后一个属主消失时，垃圾收集器会删除本对象。")
+      "Identifies an owner of this object. When all owners are gone, the garbage collector deletes the object.",
+      "标识该对象的一个属主。所有属主都被删除后，垃圾收集器会删除该对象。")
   ) {
-    $0.field("apiVersion", \.apiVersion, "API version of the owner.", "属主的 API 版本。", always: true)
-    $0.field("kind", \.kind, "Kind of the owner.", "属主的类别。", always: true)
-    $0.field("name", \.name, "Name of the owner.", "属主的名称。", always: true)
-    $0.field(
-      "uid", \.uid, "UID of the owner; a new object of the same name is another owner.",
-      "属主的 UID；同名的新对象是另一个属主。", always: true)
-    $0.field(
-      "controller", \.controller, "Whether the owner manages this object; only one may.",
-      "属主是否管理本对象；至多一个属主可以管理。")
-    $0.field(
-      "blockOwnerDeletion", \.blockOwnerDeletion,
-      "Whether a foreground deletion of the owner waits for this object.", "前台删除属主时是否等待本对象。")
+    $0.field("apiVersion", \.apiVersion, always: true)
+    $0.field("kind", \.kind, always: true)
+    $0.field("name", \.name, always: true)
+    $0.field("uid", \.uid, always: true)
+    $0.field("controller", \.controller)
+    $0.field("blockOwnerDeletion", \.blockOwnerDeletion)
   }
 }
 
@@ -47,14 +41,13 @@ public struct ManagedFieldsEntry: Modeled {
   public init() {}
 
   public static let schema = Schema<ManagedFieldsEntry>("ManagedFieldsEntry") {
-    $0.field("manager", \.manager, "The program that manages the fields.", "管理这些字段的程序。")
-    $0.field("operation", \.operation, "Apply or Update.", "Apply 或 Update。")
-    $0.field("apiVersion", \.apiVersion, "The version that the fields were set in.", "设置字段时所用的版本。")
-    $0.field("time", \.time, "When the manager last changed its fields.", "管理者最近一次更改字段的时间。")
-    $0.field("fieldsType", \.fieldsType, "The format of the fields: FieldsV1.", "字段的格式：FieldsV1。")
-    $0.field("fieldsV1", \.fieldsV1, "The fields, as a tree of names.", "以名称树表示的字段。")
-    $0.field(
-      "subresource", \.subresource, "The subresource through which they were set.", "经由哪个子资源设置。")
+    $0.field("manager", \.manager)
+    $0.field("operation", \.operation)
+    $0.field("apiVersion", \.apiVersion)
+    $0.field("time", \.time)
+    $0.field("fieldsType", \.fieldsType)
+    $0.field("fieldsV1", \.fieldsV1)
+    $0.field("subresource", \.subresource)
   }
 }
 
@@ -190,50 +183,24 @@ public struct Metadata: Modeled {
 
   public static let schema = Schema<Metadata>(
     "ObjectMeta",
-    Text("Metadata that every object has, such as its name and labels.", "每个对象都有的信息：名称、标签与生命周期。")
+    Text(
+      "Metadata that every object has, such as its name, namespace and labels.",
+      "每个对象都有的元数据，例如名称、命名空间和标签。")
   ) {
-    $0.field(
-      "name", \.name,
-      "The name, unique among objects of the kind in the namespace; it cannot change.",
-      "名称，在同一命名空间的同类对象中唯一；不可更改。")
-    $0.field(
-      "generateName", \.generateName,
-      "A prefix from which the API server makes a name when none is given.",
-      "未给出名称时，API 服务器用作名称前缀。")
-    $0.field("namespace", \.namespace, "The namespace that the object lives in.", "对象所在的命名空间。")
-    $0.kept("selfLink", .string, "No longer filled in.", "不再填写。")
-    $0.field(
-      "uid", \.uid,
-      "A unique ID. A re-created object of the same name gets a new one.",
-      "在时间与空间上唯一的标识；同名的新对象有不同的标识。")
-    $0.field(
-      "resourceVersion", \.resourceVersion,
-      "The revision of the store that last changed the object.",
-      "最近一次更改本对象的存储修订版本。")
-    $0.field(
-      "generation", \.generation, "Counts the changes of the desired state (the spec).",
-      "期望状态（spec）的更改次数。")
-    $0.field(
-      "creationTimestamp", \.creationTimestamp, "When the object was created.", "创建时间。",
-      always: true)
-    $0.field(
-      "deletionTimestamp", \.deletionTimestamp,
-      "When the object will be removed; set by a delete request.",
-      "对象应当消失的时间；由删除请求设置。")
-    $0.field(
-      "deletionGracePeriodSeconds", \.deletionGracePeriodSeconds,
-      "Seconds that the object has to terminate gracefully.", "对象结束前可用的秒数。")
-    $0.field(
-      "labels", \.labels, "Key-value pairs that selectors match.", "选择算符据以查找对象的键值对。")
-    $0.field(
-      "annotations", \.annotations, "Key-value pairs for tools and people. Selectors ignore them.",
-      "给程序和人看的注解；不能用于选择。")
-    $0.field(
-      "ownerReferences", \.ownerReferences, "The objects that this one belongs to.", "本对象的属主。",
-      merging: .byKey(["uid"]))
-    $0.field(
-      "finalizers", \.finalizers, "Finalizers that must be removed before the object is deleted.",
-      "对象消失之前必须移除的名称。", merging: .set)
-    $0.field("managedFields", \.managedFields, "Which manager set which fields.", "哪个管理者设置了哪些字段。")
+    $0.field("name", \.name)
+    $0.field("generateName", \.generateName)
+    $0.field("namespace", \.namespace)
+    $0.kept("selfLink", .string)
+    $0.field("uid", \.uid)
+    $0.field("resourceVersion", \.resourceVersion)
+    $0.field("generation", \.generation)
+    $0.field("creationTimestamp", \.creationTimestamp, always: true)
+    $0.field("deletionTimestamp", \.deletionTimestamp)
+    $0.field("deletionGracePeriodSeconds", \.deletionGracePeriodSeconds)
+    $0.field("labels", \.labels)
+    $0.field("annotations", \.annotations)
+    $0.field("ownerReferences", \.ownerReferences, merging: .byKey(["uid"]))
+    $0.field("finalizers", \.finalizers, merging: .set)
+    $0.field("managedFields", \.managedFields)
   }
 }

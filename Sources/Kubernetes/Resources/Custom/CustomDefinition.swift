@@ -74,7 +74,8 @@ public final class CustomDefinition: Sendable {
   /// The kind as `explain` and strict decoding know it.
   var structure: Structure {
     let text = Text(
-      "A custom kind, defined in this cluster.", "在本集群中定义的自定义类别。")
+      "A custom resource type, defined by a CustomResourceDefinition.",
+      "由 CustomResourceDefinition 定义的自定义资源类型。")
     let fields = schema.fields.filter { !["apiVersion", "kind", "metadata"].contains($0.name) }
     return Structure(resource.kind, text, fields)
   }

@@ -24,20 +24,12 @@ public struct StandardCondition: Modeled {
   }
 
   public static let schema = Schema<StandardCondition>("Condition") {
-    $0.field("type", \.type, "The type of the condition.", "观察的方面。", always: true, required: true)
-    $0.field(
-      "status", \.status, "True, False or Unknown.", "True、False 或 Unknown。", always: true,
-      required: true)
-    $0.field(
-      "observedGeneration", \.observedGeneration, "The generation that was looked at.", "观察时的代次。")
-    $0.field(
-      "lastTransitionTime", \.lastTransitionTime, "When the status last changed.", "状态最近一次变化的时间。",
-      always: true, required: true)
-    $0.field(
-      "reason", \.reason, "A short, machine-readable reason.", "一个词的原因。", always: true,
-      required: true)
-    $0.field(
-      "message", \.message, "A human-readable message.", "供人阅读的原因。", always: true, required: true)
+    $0.field("type", \.type, always: true, required: true)
+    $0.field("status", \.status, always: true, required: true)
+    $0.field("observedGeneration", \.observedGeneration)
+    $0.field("lastTransitionTime", \.lastTransitionTime, always: true, required: true)
+    $0.field("reason", \.reason, always: true, required: true)
+    $0.field("message", \.message, always: true, required: true)
   }
 }
 

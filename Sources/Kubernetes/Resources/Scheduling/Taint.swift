@@ -17,15 +17,14 @@ public struct Taint: Modeled {
   }
 
   public static let schema = Schema<Taint>(
-    "Taint", Text("Keeps pods away from a node unless they tolerate it.", "除非 Pod 容忍该污点，否则不会放到节点上。")
+    "Taint", Text("Repels pods from a node unless they tolerate it.", "污点，使节点排斥不容忍该污点的 Pod。")
   ) {
-    $0.field("key", \.key, "Name of the taint.", "污点的键。", always: true, required: true)
-    $0.field("value", \.value, "Its value.", "污点的值。")
+    $0.field("key", \.key, always: true, required: true)
+    $0.field("value", \.value)
     $0.field(
-      "effect", \.effect, "NoSchedule, PreferNoSchedule or NoExecute.",
-      "NoSchedule、PreferNoSchedule 或 NoExecute。", always: true, required: true,
+      "effect", \.effect, always: true, required: true,
       values: ["NoSchedule", "PreferNoSchedule", "NoExecute"])
-    $0.field("timeAdded", \.timeAdded, "When a NoExecute taint was added.", "NoExecute 污点的添加时间。")
+    $0.field("timeAdded", \.timeAdded)
   }
 
   /// `key=value:effect`, as `kubectl describe node` prints it.

@@ -17,11 +17,12 @@ public struct LabelSelector: Modeled {
 
   public static let schema = Schema<LabelSelector>(
     "LabelSelector",
-    Text("Selects objects by label; all requirements must be met.", "按标签选择对象；所有条件须同时成立。")
+    Text(
+      "Selects objects by label. All of matchLabels and matchExpressions must match, and an empty selector matches everything.",
+      "标签选择器。matchLabels 和 matchExpressions 必须全部满足，空选择器匹配所有对象。")
   ) {
-    $0.field(
-      "matchLabels", \.matchLabels, "Labels that must have just these values.", "标签必须恰好等于这些值。")
-    $0.field("matchExpressions", \.matchExpressions, "Conditions on labels.", "关于标签的条件。")
+    $0.field("matchLabels", \.matchLabels)
+    $0.field("matchExpressions", \.matchExpressions)
   }
 
   /// True when the selector is empty and so selects everything.
@@ -108,13 +109,8 @@ public struct LabelSelectorRequirement: Modeled {
   }
 
   public static let schema = Schema<LabelSelectorRequirement>("LabelSelectorRequirement") {
-    $0.field(
-      "key", \.key, "Label that the condition is about.", "条件所针对的标签键。", always: true, required: true
-    )
-    $0.field(
-      "operator", \.operator, "In, NotIn, Exists or DoesNotExist.",
-      "In、NotIn、Exists 或 DoesNotExist。",
-      always: true, required: true)
-    $0.field("values", \.values, "Values for In and NotIn.", "用于 In 与 NotIn 的值。")
+    $0.field("key", \.key, always: true, required: true)
+    $0.field("operator", \.operator, always: true, required: true)
+    $0.field("values", \.values)
   }
 }

@@ -1,5 +1,6 @@
 import Resources
 import Tree
+import Typography
 
 /// The output of `explain` for a kind or one of its fields.
 struct Explanation {
@@ -35,13 +36,14 @@ struct Explanation {
       FieldShape(
         "apiVersion", .string,
         Text(
-          "The group and version of the schema that the object is written in.",
-          "对象所依据的结构的组与版本。")),
+          "The API group and version of the object, such as v1 or apps/v1.",
+          "对象的 API 组和版本，例如 v1、apps/v1。")),
       FieldShape(
-        "kind", .string, Text("The kind of the object, in CamelCase.", "对象的类别，采用驼峰写法。")),
+        "kind", .string,
+        Text("The type of the object, in CamelCase. Immutable.", "对象的类型，采用驼峰写法。创建后不可修改。")),
       FieldShape(
         "metadata", .structure { Metadata.schema.structure },
-        Text("The object's name, labels and life.", "对象的名称、标签与生命周期。")),
+        Text("The standard object metadata.", "对象的标准元数据。")),
     ]
     common.removeAll { own[$0.name] != nil }
     return Structure(own.name, own.text, common + own.fields)
@@ -84,7 +86,7 @@ struct Explanation {
     var result = "DESCRIPTION:\n"
     if paragraphs.isEmpty { paragraphs = ["<empty>"] }
     for paragraph in paragraphs {
-      result += ExplainText.wrapped(paragraph, width: 76, indent: 4)
+      result += wrapped(paragraph)
     }
     result += "\n"
     guard let structure, !structure.fields.isEmpty else { return result }
@@ -110,61 +112,15 @@ struct Explanation {
         }
       } else {
         let about = field.text[language]
-        text += ExplainText.wrapped(
-          about.isEmpty ? "<no description>" : about, width: 78 - level * 2, indent: level * 2 + 2)
-        text += "\n"
+        text += wrapped(about.isEmpty ? "<no description>" : about) + "\n"
       }
     }
     return text
   }
 
+  private func wrapped(_ text: String) -> String {
+    text.wrapped(width: 80, indent: "    ").map { $0 + "\n" }.joined()
+  }
+
   private func shown(_ value: String) -> String { value.isEmpty ? "\"\"" : value }
-}
-
-/// Text in lines; Chinese breaks between any two letters, but no line begins with a full stop.
-enum ExplainText {
-  static func wrapped(_ text: String, width: Int, indent: Int) -> String {
-    let margin = String(repeating: " ", count: indent)
-    var lines: [String] = []
-    var line = ""
-    var length = 0
-    for piece in pieces(of: text) {
-      let size = piece.unicodeScalars.reduce(0) { $0 + ($1.value >= 0x2E80 ? 2 : 1) }
-      if length + size > width, length > 0, piece != " ", !isClosing(piece) {
-        lines.append(line)
-        line = ""
-        length = 0
-      }
-      if line.isEmpty, piece == " " { continue }
-      line += piece
-      length += size
-    }
-    lines.append(line)
-    return lines.map { line in
-      var line = line
-      while line.last == " " { line.removeLast() }
-      return margin + line + "\n"
-    }.joined()
-  }
-
-  private static func pieces(of text: String) -> [String] {
-    var pieces: [String] = []
-    for character in text {
-      let isWide = character.unicodeScalars.contains { $0.value >= 0x2E80 }
-      let lastIsWord =
-        pieces.last.map { last in
-          last != " " && !last.unicodeScalars.contains { $0.value >= 0x2E80 }
-        } ?? false
-      if !isWide, character != " ", lastIsWord {
-        pieces[pieces.count - 1].append(character)
-      } else {
-        pieces.append(String(character))
-      }
-    }
-    return pieces
-  }
-
-  private static func isClosing(_ piece: String) -> Bool {
-    ["，", "。", "；", "：", "、", "）", "！", "？", "》", "」", "”"].contains(piece)
-  }
 }

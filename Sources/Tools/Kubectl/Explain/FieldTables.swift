@@ -1,11 +1,10 @@
-import Manifest
 import Resources
 import Tree
 
 /// Descriptions, enumerations and type names for the fields of built-in kinds, by `GoType.field`.
 ///
-/// Each file in `Data/explain` lists groups of Go `types` with the `fields` that they share. A table
-/// is parsed on first use.
+/// Each file in `Data/explain` lists groups of Go `types` with the `fields` that they share. A
+/// description is `[English, Chinese]`. A table is parsed on first use.
 enum FieldTables {
   typealias Row = (key: String, value: Value)
 
@@ -16,12 +15,7 @@ enum FieldTables {
     case typeNames = "explain/type-names.yaml"
   }
 
-  static func text(of key: String) -> Text {
-    guard let english = descriptions[key]?["en"]?.string,
-      let chinese = descriptions[key]?["zh-Hans"]?.string
-    else { return .none }
-    return Text(english, chinese)
-  }
+  static func text(of key: String) -> Text { Text(row: descriptions[key]) }
 
   static func values(of key: String) -> [String] {
     enumerations[key]?.array?.compactMap(\.string) ?? []
@@ -43,11 +37,7 @@ enum FieldTables {
   }
 
   private static func rows(inFile path: String) -> [Row] {
-    let groups: Value
-    do { groups = try StrictYAML.document(EmbeddedFiles.text(path) ?? "").value } catch {
-      preconditionFailure("\(path): \(error)")
-    }
-    return (groups.array ?? []).flatMap { group -> [Row] in
+    (EmbeddedFiles.document(path).array ?? []).flatMap { group -> [Row] in
       guard let types = group["types"]?.array, let fields = group["fields"]?.object else {
         preconditionFailure("\(path): each group needs types and fields")
       }

@@ -8,7 +8,9 @@ enum NewEvent {
       let place = Catalog.index("events")
     else { return nil }
     let core = Catalog.builtIn[place].structure
-    let fields = core.fields.map { FieldShape(names[$0.name] ?? $0.name, $0.shape, $0.text) }
+    let fields = core.fields.map {
+      FieldShape(names[$0.name] ?? $0.name, $0.shape, FieldTables.text(of: "Event." + $0.name))
+    }
     return Structure(core.name, core.text, fields)
   }
 

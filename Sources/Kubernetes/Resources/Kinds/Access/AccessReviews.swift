@@ -10,10 +10,10 @@ public struct AccessReviewSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<AccessReviewSpec>("SubjectAccessReviewSpec") {
-    $0.field("resourceAttributes", \.resourceAttributes, "A verb on a resource.", "对资源的动作。")
-    $0.field("nonResourceAttributes", \.nonResourceAttributes, "A verb on a path.", "对路径的动作。")
-    $0.field("user", \.user, "The user to check.", "由谁来做。")
-    $0.field("groups", \.groups, "Groups of the user.", "该用户所属的组。")
+    $0.field("resourceAttributes", \.resourceAttributes)
+    $0.field("nonResourceAttributes", \.nonResourceAttributes)
+    $0.field("user", \.user)
+    $0.field("groups", \.groups)
     $0.kept("extra", .map(.list(.string)))
     $0.kept("uid", .string)
   }
@@ -31,13 +31,13 @@ public struct ResourceAttributes: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ResourceAttributes>("ResourceAttributes") {
-    $0.field("namespace", \.namespace, "The namespace; empty means all.", "命名空间；为空表示全部。")
-    $0.field("verb", \.verb, "The verb, such as get or create.", "要做的动作。")
-    $0.field("group", \.group, "Group of the resource.", "资源所属的 API 组。")
-    $0.field("version", \.version, "Version of the resource.", "资源的版本。")
-    $0.field("resource", \.resource, "The resource.", "资源。")
-    $0.field("subresource", \.subresource, "The subresource, such as log.", "子资源。")
-    $0.field("name", \.name, "One object; empty means all.", "单个对象；为空表示全部。")
+    $0.field("namespace", \.namespace)
+    $0.field("verb", \.verb)
+    $0.field("group", \.group)
+    $0.field("version", \.version)
+    $0.field("resource", \.resource)
+    $0.field("subresource", \.subresource)
+    $0.field("name", \.name)
     $0.kept("fieldSelector", .known("FieldSelectorAttributes"))
     $0.kept("labelSelector", .known("LabelSelectorAttributes"))
   }
@@ -50,8 +50,8 @@ public struct NonResourceAttributes: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<NonResourceAttributes>("NonResourceAttributes") {
-    $0.field("path", \.path, "The path.", "路径。")
-    $0.field("verb", \.verb, "The HTTP verb.", "HTTP 动作。")
+    $0.field("path", \.path)
+    $0.field("verb", \.verb)
   }
 }
 
@@ -64,11 +64,10 @@ public struct AccessReviewStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<AccessReviewStatus>("SubjectAccessReviewStatus") {
-    $0.field("allowed", \.allowed, "Whether it is allowed.", "是否允许。", always: true)
-    $0.field("denied", \.denied, "Whether the request is explicitly denied.", "是否明确拒绝。")
-    $0.field("reason", \.reason, "The reason for the decision.", "原因。")
-    $0.field(
-      "evaluationError", \.evaluationError, "An error that occurred during the check.", "评估中的错误。")
+    $0.field("allowed", \.allowed, always: true)
+    $0.field("denied", \.denied)
+    $0.field("reason", \.reason)
+    $0.field("evaluationError", \.evaluationError)
   }
 }
 
@@ -82,14 +81,17 @@ public struct SelfSubjectAccessReview: Kind {
     "authorization.k8s.io", "v1", "SelfSubjectAccessReview", plural: "selfsubjectaccessreviews",
     namespaced: false, verbs: ["create"])
   public static let schema = Schema<SelfSubjectAccessReview>(
-    "SelfSubjectAccessReview", Text("Checks whether you can perform an action.", "询问自己是否可以做某事。")
+    "SelfSubjectAccessReview",
+    Text(
+      "Checks whether the current user can perform an action. kubectl auth can-i uses it.",
+      "检查当前用户能否执行某个操作，供 kubectl auth can-i 使用。")
   ) {
     $0.field(
       "spec", \.spec,
       as: AccessReviewSpec.shape.named(
-        "SelfSubjectAccessReviewSpec", without: ["user", "groups", "extra", "uid"]),
-      "What is asked.", "所问的事。", always: true, required: true)
-    $0.field("status", \.status, "The answer.", "回答。", always: true)
+        "SelfSubjectAccessReviewSpec", without: ["user", "groups", "extra", "uid"]), always: true,
+      required: true)
+    $0.field("status", \.status, always: true)
   }
 }
 
@@ -104,10 +106,10 @@ public struct SubjectAccessReview: Kind {
     namespaced: false, verbs: ["create"])
   public static let schema = Schema<SubjectAccessReview>(
     "SubjectAccessReview",
-    Text("Checks whether a user or group can perform an action.", "询问某人是否可以做某事。")
+    Text("Checks whether a user or group can perform an action.", "检查某个用户或用户组能否执行某个操作。")
   ) {
-    $0.field("spec", \.spec, "What is asked.", "所问的事。", always: true, required: true)
-    $0.field("status", \.status, "The answer.", "回答。", always: true)
+    $0.field("spec", \.spec, always: true, required: true)
+    $0.field("status", \.status, always: true)
   }
 }
 
@@ -123,10 +125,11 @@ public struct LocalSubjectAccessReview: Kind {
   public static let schema = Schema<LocalSubjectAccessReview>(
     "LocalSubjectAccessReview",
     Text(
-      "Checks whether a user or group can perform an action in a namespace.", "询问某人是否可以在某命名空间中做某事。")
+      "Checks whether a user or group can perform an action in a given namespace.",
+      "检查某个用户或用户组能否在指定命名空间中执行某个操作。")
   ) {
-    $0.field("spec", \.spec, "What is asked.", "所问的事。", always: true, required: true)
-    $0.field("status", \.status, "The answer.", "回答。", always: true)
+    $0.field("spec", \.spec, always: true, required: true)
+    $0.field("status", \.status, always: true)
   }
 }
 
@@ -140,12 +143,13 @@ public struct SelfSubjectRulesReview: Kind {
     "authorization.k8s.io", "v1", "SelfSubjectRulesReview", plural: "selfsubjectrulesreviews",
     namespaced: false, verbs: ["create"])
   public static let schema = Schema<SelfSubjectRulesReview>(
-    "SelfSubjectRulesReview", Text("Asks for everything that you may do.", "询问自己可以做的全部事情。")
+    "SelfSubjectRulesReview",
+    Text(
+      "Lists the actions that the current user can perform in a namespace. kubectl auth can-i --list uses it.",
+      "列出当前用户在某个命名空间中可以执行的操作，供 kubectl auth can-i --list 使用。")
   ) {
-    $0.field(
-      "spec", \.spec, as: .known("SelfSubjectRulesReviewSpec"), "The namespace.", "命名空间。",
-      always: true, required: true)
-    $0.field("status", \.status, as: .known("SubjectRulesReviewStatus"), "The rules.", "规则。")
+    $0.field("spec", \.spec, as: .known("SelfSubjectRulesReviewSpec"), always: true, required: true)
+    $0.field("status", \.status, as: .known("SubjectRulesReviewStatus"))
   }
 }
 
@@ -158,9 +162,12 @@ public struct SelfSubjectReview: Kind {
     "authentication.k8s.io", "v1", "SelfSubjectReview", plural: "selfsubjectreviews",
     namespaced: false, verbs: ["create"])
   public static let schema = Schema<SelfSubjectReview>(
-    "SelfSubjectReview", Text("Asks who you are to the API server.", "询问自己在 API 服务器眼中是谁。")
+    "SelfSubjectReview",
+    Text(
+      "Returns the identity of the current user. kubectl auth whoami uses it.",
+      "返回当前用户的身份信息，供 kubectl auth whoami 使用。")
   ) {
-    $0.field("status", \.status, as: .known("SelfSubjectReviewStatus"), "The answer.", "回答。")
+    $0.field("status", \.status, as: .known("SelfSubjectReviewStatus"))
   }
 }
 
@@ -174,11 +181,12 @@ public struct TokenReview: Kind {
     "authentication.k8s.io", "v1", "TokenReview", plural: "tokenreviews", namespaced: false,
     verbs: ["create"])
   public static let schema = Schema<TokenReview>(
-    "TokenReview", Text("Authenticates a token.", "询问令牌属于谁。")
+    "TokenReview",
+    Text(
+      "Authenticates a bearer token and returns the user that it belongs to.",
+      "认证 Bearer 令牌，并返回令牌对应的用户。")
   ) {
-    $0.field(
-      "spec", \.spec, as: .known("TokenReviewSpec"), "The token.", "令牌。", always: true,
-      required: true)
-    $0.field("status", \.status, as: .known("TokenReviewStatus"), "The answer.", "回答。")
+    $0.field("spec", \.spec, as: .known("TokenReviewSpec"), always: true, required: true)
+    $0.field("status", \.status, as: .known("TokenReviewStatus"))
   }
 }

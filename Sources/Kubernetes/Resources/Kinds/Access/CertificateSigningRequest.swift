@@ -13,10 +13,12 @@ public struct CertificateSigningRequest: SpecStatusKind {
     short: ["csr"], namespaced: false, status: true)
   public static let schema = Schema<CertificateSigningRequest>(
     "CertificateSigningRequest",
-    Text("Requests a certificate. It must be approved before it is signed.", "申请证书，须有人批准。")
+    Text(
+      "A request for an X.509 certificate. It must be approved before a signer issues the certificate.",
+      "X.509 证书的签名请求（CSR）。获得批准后，签名者才会签发证书。")
   ) {
-    $0.field("spec", \.spec, "What is asked for.", "申请的内容。", always: true, required: true)
-    $0.field("status", \.status, "Approval and certificate.", "批准情况与证书。", always: true)
+    $0.field("spec", \.spec, always: true, required: true)
+    $0.field("status", \.status, always: true)
   }
   public static let selectableFields = ["spec.signerName"]
   public func selectableField(_ path: String) -> String? {
@@ -58,17 +60,13 @@ public struct CertificateSigningRequestSpec: Modeled {
   public init() {}
   public static let schema = Schema<CertificateSigningRequestSpec>("CertificateSigningRequestSpec")
   {
-    $0.field(
-      "request", \.request, "The request (PKCS#10) in base64.", "base64 编码的请求（PKCS#10）。",
-      always: true, required: true)
-    $0.field(
-      "signerName", \.signerName, "The signer that should issue the certificate.", "由谁签发。",
-      always: true, required: true)
-    $0.field("expirationSeconds", \.expirationSeconds, "How long it is to be valid.", "有效期秒数。")
-    $0.field("usages", \.usages, "What it is to be used for.", "证书用途。")
-    $0.field("username", \.username, "The user who made the request.", "申请者。")
+    $0.field("request", \.request, always: true, required: true)
+    $0.field("signerName", \.signerName, always: true, required: true)
+    $0.field("expirationSeconds", \.expirationSeconds)
+    $0.field("usages", \.usages)
+    $0.field("username", \.username)
     $0.kept("uid", .string)
-    $0.field("groups", \.groups, "The groups of that user.", "申请者所属的组。")
+    $0.field("groups", \.groups)
     $0.kept("extra", .map(.list(.string)))
   }
 }
@@ -85,9 +83,8 @@ public struct CertificateSigningRequestStatus: Modeled {
     $0.field(
       "conditions", \.conditions,
       as: .list(WorkloadCondition.shape).named("CertificateSigningRequestCondition"),
-      "Approved, Denied or Failed.", "Approved、Denied 或 Failed。",
       merging: .byKey(["type"]))
-    $0.field("certificate", \.certificate, "The certificate in base64.", "base64 编码的证书。")
+    $0.field("certificate", \.certificate)
   }
 
   fileprivate var text: String {

@@ -10,11 +10,12 @@ public struct Role: Kind {
   public static let resource = Resource(
     "rbac.authorization.k8s.io", "v1", "Role", plural: "roles")
   public static let schema = Schema<Role>(
-    "Role", Text("A set of permissions within one namespace.", "在一个命名空间中允许做的事。")
+    "Role",
+    Text(
+      "A set of permissions within one namespace. A RoleBinding grants it.",
+      "单个命名空间内的一组权限，通过 RoleBinding 授予。")
   ) {
-    $0.field(
-      "rules", \.rules, "The allowed actions. There are no deny rules.", "允许的操作；无法写出禁止。",
-      always: true)
+    $0.field("rules", \.rules, always: true)
   }
   public static let columns: [Column<Role>] = [.name, .createdAt]
   public static let nameRule = NameRule.pathSegment
@@ -39,14 +40,10 @@ public struct ClusterRole: Kind {
     "ClusterRole",
     Text(
       "A set of permissions, granted cluster-wide by a ClusterRoleBinding or in one namespace by a RoleBinding.",
-      "在整个集群中，或在 RoleBinding 指定之处允许做的事。")
+      "一组权限，可通过 ClusterRoleBinding 在整个集群授予，也可通过 RoleBinding 在单个命名空间授予。")
   ) {
-    $0.field(
-      "rules", \.rules, "The allowed actions. There are no deny rules.", "允许的操作；无法写出禁止。",
-      always: true)
-    $0.field(
-      "aggregationRule", \.aggregationRule, "Other roles whose rules make up this one's.",
-      "由哪些角色的规则汇集而成。")
+    $0.field("rules", \.rules, always: true)
+    $0.field("aggregationRule", \.aggregationRule)
   }
   public static let columns: [Column<ClusterRole>] = [.name, .createdAt]
   public static let nameRule = NameRule.pathSegment
@@ -85,17 +82,11 @@ public struct PolicyRule: Modeled {
   }
 
   public static let schema = Schema<PolicyRule>("PolicyRule") {
-    $0.field(
-      "verbs", \.verbs, "The allowed verbs; * means all.", "允许的动作；* 表示全部。", always: true,
-      required: true)
-    $0.field(
-      "apiGroups", \.apiGroups, "Groups of the resources; empty is the core group.",
-      "资源所属的 API 组；空串为核心组。")
-    $0.field("resources", \.resources, "Resources; pods/log is a subresource.", "资源；pods/log 为子资源。")
-    $0.field("resourceNames", \.resourceNames, "Names; none means all.", "名称；没有表示全部。")
-    $0.field(
-      "nonResourceURLs", \.nonResourceURLs, "Non-resource paths, such as /healthz.",
-      "不属于资源的 API 服务器路径。")
+    $0.field("verbs", \.verbs, always: true, required: true)
+    $0.field("apiGroups", \.apiGroups)
+    $0.field("resources", \.resources)
+    $0.field("resourceNames", \.resourceNames)
+    $0.field("nonResourceURLs", \.nonResourceURLs)
   }
 
   fileprivate func validate(
@@ -132,6 +123,6 @@ public struct AggregationRule: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<AggregationRule>("AggregationRule") {
-    $0.field("clusterRoleSelectors", \.clusterRoleSelectors, "Roles by label.", "按标签选择角色。")
+    $0.field("clusterRoleSelectors", \.clusterRoleSelectors)
   }
 }

@@ -12,13 +12,12 @@ public struct RoleBinding: Kind {
     "rbac.authorization.k8s.io", "v1", "RoleBinding", plural: "rolebindings")
   public static let schema = Schema<RoleBinding>(
     "RoleBinding",
-    Text("Grants a role to users, groups or ServiceAccounts in one namespace.", "在一个命名空间中把角色授予某人。")
+    Text(
+      "Grants a Role or ClusterRole to users, groups or ServiceAccounts in one namespace.",
+      "在单个命名空间内，把 Role 或 ClusterRole 授予用户、用户组或 ServiceAccount。")
   ) {
-    $0.field(
-      "subjects", \.subjects, "The users, groups or ServiceAccounts that get the role.", "被授予角色的主体。"
-    )
-    $0.field(
-      "roleRef", \.roleRef, "The role; it cannot change.", "角色；不可更改。", always: true, required: true)
+    $0.field("subjects", \.subjects)
+    $0.field("roleRef", \.roleRef, always: true, required: true)
   }
   public static let columns: [Column<RoleBinding>] = [
     .name, Column("Role") { binding, _ in binding.roleRef.text }, .age,
@@ -62,14 +61,11 @@ public struct ClusterRoleBinding: Kind {
   public static let schema = Schema<ClusterRoleBinding>(
     "ClusterRoleBinding",
     Text(
-      "Grants a ClusterRole to users, groups or ServiceAccounts in the whole cluster.",
-      "在整个集群中把角色授予某人。")
+      "Grants a ClusterRole to users, groups or ServiceAccounts across the whole cluster.",
+      "在整个集群范围内，把 ClusterRole 授予用户、用户组或 ServiceAccount。")
   ) {
-    $0.field(
-      "subjects", \.subjects, "The users, groups or ServiceAccounts that get the role.", "被授予角色的主体。"
-    )
-    $0.field(
-      "roleRef", \.roleRef, "The role; it cannot change.", "角色；不可更改。", always: true, required: true)
+    $0.field("subjects", \.subjects)
+    $0.field("roleRef", \.roleRef, always: true, required: true)
   }
   public static let columns: [Column<ClusterRoleBinding>] = [
     .name, Column("Role") { binding, _ in binding.roleRef.text }, .age,
@@ -117,12 +113,10 @@ public struct Subject: Modeled {
   }
 
   public static let schema = Schema<Subject>("Subject") {
-    $0.field(
-      "kind", \.kind, "User, Group or ServiceAccount.", "User、Group 或 ServiceAccount。",
-      always: true, required: true)
-    $0.field("apiGroup", \.apiGroup, "Group of the kind.", "类别所属的 API 组。")
-    $0.field("name", \.name, "Name of the subject.", "主体的名称。", always: true, required: true)
-    $0.field("namespace", \.namespace, "Namespace of a ServiceAccount.", "ServiceAccount 的命名空间。")
+    $0.field("kind", \.kind, always: true, required: true)
+    $0.field("apiGroup", \.apiGroup)
+    $0.field("name", \.name, always: true, required: true)
+    $0.field("namespace", \.namespace)
   }
 
   fileprivate mutating func setDefaults() {
@@ -169,12 +163,9 @@ public struct RoleReference: Modeled {
     self.name = name
   }
   public static let schema = Schema<RoleReference>("RoleRef") {
-    $0.field(
-      "apiGroup", \.apiGroup, "Group of the role's kind.", "角色类别所属的 API 组。", always: true,
-      required: true)
-    $0.field(
-      "kind", \.kind, "Role or ClusterRole.", "Role 或 ClusterRole。", always: true, required: true)
-    $0.field("name", \.name, "Name of the role.", "角色的名称。", always: true, required: true)
+    $0.field("apiGroup", \.apiGroup, always: true, required: true)
+    $0.field("kind", \.kind, always: true, required: true)
+    $0.field("name", \.name, always: true, required: true)
   }
 
   public var text: String { kind + "/" + name }

@@ -66,25 +66,23 @@ public struct ClusterEvent: Kind {
   public static let isPlain = true
   public static let schema = Schema<ClusterEvent>(
     "Event",
-    Text("A report from a component about an object. It is kept for an hour.", "组件为对象留下的记录；保留一小时。")
+    Text(
+      "A report from a component about something that happened to an object. Events are kept for one hour by default.",
+      "组件上报的、与某个对象有关的事件。默认保留 1 小时。")
   ) {
-    $0.field(
-      "involvedObject", \.involvedObject, "The object that it is about.", "所涉及的对象。", always: true)
-    $0.field("reason", \.reason, "A short, machine-readable reason.", "用一个词概括发生的事。")
-    $0.field("message", \.message, "A human-readable description.", "供人阅读的说明。")
-    $0.field("source", \.source, "The component that saw it.", "报告者。", always: true)
-    $0.field(
-      "firstTimestamp", \.firstTimestamp, "When it was first seen.", "首次发生的时间。", always: true)
-    $0.field("lastTimestamp", \.lastTimestamp, "When it was last seen.", "最近发生的时间。", always: true)
-    $0.field("count", \.count, "How often it was seen.", "发生的次数。")
-    $0.field("type", \.type, "Normal or Warning.", "Normal 或 Warning。")
+    $0.field("involvedObject", \.involvedObject, always: true)
+    $0.field("reason", \.reason)
+    $0.field("message", \.message)
+    $0.field("source", \.source, always: true)
+    $0.field("firstTimestamp", \.firstTimestamp, always: true)
+    $0.field("lastTimestamp", \.lastTimestamp, always: true)
+    $0.field("count", \.count)
+    $0.field("type", \.type)
     $0.field("eventTime", \.eventTime, always: true)
     $0.kept("series", .known("EventSeries"))
     $0.field("action", \.action)
     $0.kept("related", ObjectReference.shape)
-    $0.field(
-      "reportingComponent", \.reportingComponent, "The component that saw it.", "报告者。", always: true
-    )
+    $0.field("reportingComponent", \.reportingComponent, always: true)
     $0.field("reportingInstance", \.reportingInstance, always: true)
   }
 
@@ -145,8 +143,8 @@ public struct EventSource: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<EventSource>("EventSource") {
-    $0.field("component", \.component, "The component.", "组件。")
-    $0.field("host", \.host, "The machine.", "机器。")
+    $0.field("component", \.component)
+    $0.field("host", \.host)
   }
 }
 
@@ -161,9 +159,9 @@ public struct Lease: Kind {
     "Lease",
     Text(
       "A renewable lock, used for node heartbeats and leader election.",
-      "谁在多长时间内持有某物：节点的心跳，或组件的领导者。")
+      "可续约的租约，用于节点心跳和领导者选举。")
   ) {
-    $0.field("spec", \.spec, "Holder and times.", "持有者与时间。", always: true)
+    $0.field("spec", \.spec, always: true)
   }
   public static let columns: [Column<Lease>] = [
     .name, Column("Holder") { lease, _ in lease.spec.holderIdentity ?? "" }, .age,
@@ -181,13 +179,11 @@ public struct LeaseSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<LeaseSpec>("LeaseSpec") {
-    $0.field("holderIdentity", \.holderIdentity, "Who holds it.", "持有者。")
-    $0.field(
-      "leaseDurationSeconds", \.leaseDurationSeconds, "For how long after the last renewal.",
-      "最近一次续约之后的有效秒数。")
-    $0.field("acquireTime", \.acquireTime, "Since when.", "取得时间。")
-    $0.field("renewTime", \.renewTime, "When it was last renewed.", "最近一次续约的时间。")
-    $0.field("leaseTransitions", \.leaseTransitions, "How often the holder changed.", "持有者变更的次数。")
+    $0.field("holderIdentity", \.holderIdentity)
+    $0.field("leaseDurationSeconds", \.leaseDurationSeconds)
+    $0.field("acquireTime", \.acquireTime)
+    $0.field("renewTime", \.renewTime)
+    $0.field("leaseTransitions", \.leaseTransitions)
     $0.kept("strategy", .string)
     $0.kept("preferredHolder", .string)
   }

@@ -11,11 +11,14 @@ public struct ConfigMap: Kind {
 
   public static let resource = Resource("", "v1", "ConfigMap", plural: "configmaps", short: ["cm"])
   public static let schema = Schema<ConfigMap>(
-    "ConfigMap", Text("Configuration data as key-value pairs.", "以键值保存的文本配置。")
+    "ConfigMap",
+    Text(
+      "Non-confidential configuration as key-value pairs, which pods read as environment variables or files.",
+      "以键值对保存的非机密配置，Pod 可以通过环境变量或文件读取。")
   ) {
-    $0.field("immutable", \.immutable, "Whether the data is immutable.", "是否不可再更改。")
-    $0.field("data", \.data, "UTF-8 values by key.", "按键保存的文本。")
-    $0.field("binaryData", \.binaryData, "Bytes by key, in base64.", "按键保存的字节，以 base64 编码。")
+    $0.field("immutable", \.immutable)
+    $0.field("data", \.data)
+    $0.field("binaryData", \.binaryData)
   }
   public static let columns: [Column<ConfigMap>] = [
     .name, Column("Data") { map, _ in String(map.data.count + map.binaryData.count) }, .age,
@@ -63,15 +66,13 @@ public struct Secret: Kind {
   public static let schema = Schema<Secret>(
     "Secret",
     Text(
-      "Sensitive data as key-value pairs. Base64 is an encoding, not encryption.",
-      "可读者更少的配置；base64 并不加密。")
+      "Sensitive data, such as passwords, tokens and keys, as key-value pairs. Base64 is an encoding, not encryption.",
+      "以键值对保存的敏感数据，例如密码、令牌和密钥。Base64 只是编码，不是加密。")
   ) {
-    $0.field("immutable", \.immutable, "Whether the data is immutable.", "是否不可再更改。")
-    $0.field("data", \.data, "Bytes by key, in base64.", "按键保存的字节，以 base64 编码。")
-    $0.field(
-      "stringData", \.stringData, "Plain-text values by key; write-only, and merged into data.",
-      "按键写入的文本，仅用于写。")
-    $0.field("type", \.type, "What the secret is for.", "Secret 的用途。", default: "Opaque")
+    $0.field("immutable", \.immutable)
+    $0.field("data", \.data)
+    $0.field("stringData", \.stringData)
+    $0.field("type", \.type, default: "Opaque")
   }
   public static let columns: [Column<Secret>] = [
     .name, Column("Type") { secret, _ in secret.type },
@@ -147,17 +148,11 @@ public struct ServiceAccount: Kind {
     "", "v1", "ServiceAccount", plural: "serviceaccounts", short: ["sa"])
   public static let schema = Schema<ServiceAccount>(
     "ServiceAccount",
-    Text("The identity that pods use to authenticate to the API server.", "Pod 面对 API 服务器时的身份。")
+    Text("The identity that pods use to authenticate to the API server.", "Pod 向 API 服务器认证时使用的身份。")
   ) {
-    $0.field(
-      "secrets", \.secrets, as: .list(.known("ObjectReference")),
-      "Secrets that pods of the account may use.", "该账号的 Pod 可使用的 Secret。")
-    $0.field(
-      "imagePullSecrets", \.imagePullSecrets, as: .list(.known("LocalObjectReference")),
-      "Secrets for pulling images.", "拉取镜像所用的 Secret。")
-    $0.field(
-      "automountServiceAccountToken", \.automountServiceAccountToken,
-      "Whether pods get a token.", "Pod 是否获得令牌。")
+    $0.field("secrets", \.secrets, as: .list(.known("ObjectReference")))
+    $0.field("imagePullSecrets", \.imagePullSecrets, as: .list(.known("LocalObjectReference")))
+    $0.field("automountServiceAccountToken", \.automountServiceAccountToken)
   }
   public static let columns: [Column<ServiceAccount>] = [
     .name, Column("Secrets") { account, _ in String(account.secrets.array?.count ?? 0) }, .age,

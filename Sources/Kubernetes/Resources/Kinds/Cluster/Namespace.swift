@@ -16,10 +16,10 @@ public struct Namespace: SpecStatusKind {
     ], status: true)
 
   public static let schema = Schema<Namespace>(
-    "Namespace", Text("A scope for object names, quotas and permissions.", "名称的作用域，用来归置相关的对象。")
+    "Namespace", Text("A scope for object names, quotas and permissions.", "对象名称、配额和权限的作用域。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let selectableFields = ["status.phase"]
@@ -54,9 +54,7 @@ public struct NamespaceSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<NamespaceSpec>("NamespaceSpec") {
-    $0.field(
-      "finalizers", \.finalizers,
-      "Finalizers that must be removed before the namespace is deleted.", "消失之前必须移除的名称。")
+    $0.field("finalizers", \.finalizers)
   }
 }
 
@@ -67,10 +65,10 @@ public struct NamespaceStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<NamespaceStatus>("NamespaceStatus") {
-    $0.field("phase", \.phase, "Active or Terminating.", "Active 或 Terminating。")
+    $0.field("phase", \.phase)
     $0.field(
       "conditions", \.conditions,
       as: .list(WorkloadCondition.shape).named("NamespaceCondition", without: ["lastUpdateTime"]),
-      "Conditions that block its deletion.", "阻碍其终止的原因。", merging: .byKey(["type"]))
+      merging: .byKey(["type"]))
   }
 }

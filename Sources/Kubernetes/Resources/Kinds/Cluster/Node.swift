@@ -17,10 +17,11 @@ public struct Node: SpecStatusKind {
   public static let resource = Resource(
     "", "v1", "Node", plural: "nodes", short: ["no"], namespaced: false, status: true)
 
-  public static let schema = Schema<Node>("Node", Text("A machine that runs pods.", "运行 Pod 的机器。"))
-  {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+  public static let schema = Schema<Node>(
+    "Node", Text("A physical or virtual machine that runs pods.", "运行 Pod 的物理机或虚拟机。")
+  ) {
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let selectableFields = ["spec.unschedulable"]
@@ -102,15 +103,11 @@ public struct NodeSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<NodeSpec>("NodeSpec") {
-    $0.field(
-      "podCIDR", \.podCIDR, "The range that pods of the node get addresses from.",
-      "该节点上 Pod 地址所取自的网段。")
-    $0.field("podCIDRs", \.podCIDRs, "All such ranges.", "全部网段。", merging: .set)
-    $0.field("providerID", \.providerID, "The cloud's name for the machine.", "云平台对该机器的标识。")
-    $0.field(
-      "unschedulable", \.unschedulable, "Whether the node takes no new pods.", "是否不再接受新的 Pod。")
-    $0.field(
-      "taints", \.taints, "Taints that repel pods without a matching toleration.", "拒绝 Pod 的污点。")
+    $0.field("podCIDR", \.podCIDR)
+    $0.field("podCIDRs", \.podCIDRs, merging: .set)
+    $0.field("providerID", \.providerID)
+    $0.field("unschedulable", \.unschedulable)
+    $0.field("taints", \.taints)
     $0.kept("configSource", .known("NodeConfigSource"))
     $0.kept("externalID", .string)
   }
@@ -128,18 +125,14 @@ public struct NodeStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<NodeStatus>("NodeStatus") {
-    $0.field("capacity", \.capacity, "The node's total resources.", "机器的全部资源。")
-    $0.field("allocatable", \.allocatable, "The resources available to pods.", "可供 Pod 使用的资源。")
+    $0.field("capacity", \.capacity)
+    $0.field("allocatable", \.allocatable)
     $0.kept("phase", .string)
-    $0.field(
-      "conditions", \.conditions, "The latest observed conditions.", "观察结果。",
-      merging: .byKey(["type"]))
-    $0.field("addresses", \.addresses, "Addresses and names.", "地址与名称。", merging: .byKey(["type"]))
-    $0.field(
-      "daemonEndpoints", \.daemonEndpoints, as: .known("NodeDaemonEndpoints"),
-      "Port of the kubelet.", "kubelet 的端口。", always: true)
-    $0.field("nodeInfo", \.nodeInfo, "Versions and identities.", "版本与标识。", always: true)
-    $0.field("images", \.images, "Images that are on the node.", "节点上已有的镜像。")
+    $0.field("conditions", \.conditions, merging: .byKey(["type"]))
+    $0.field("addresses", \.addresses, merging: .byKey(["type"]))
+    $0.field("daemonEndpoints", \.daemonEndpoints, as: .known("NodeDaemonEndpoints"), always: true)
+    $0.field("nodeInfo", \.nodeInfo, always: true)
+    $0.field("images", \.images)
     $0.kept("volumesInUse", .list(.string))
     $0.kept("volumesAttached", .list(.known("AttachedVolume")))
     $0.kept("config", .known("NodeConfigStatus"))
@@ -161,16 +154,12 @@ public struct NodeCondition: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<NodeCondition>("NodeCondition") {
-    $0.field("type", \.type, "The type of the condition.", "观察的方面。", always: true)
-    $0.field("status", \.status, "True, False or Unknown.", "True、False 或 Unknown。", always: true)
-    $0.field(
-      "lastHeartbeatTime", \.lastHeartbeatTime, "When it was last reported.", "最近一次上报的时间。",
-      always: true)
-    $0.field(
-      "lastTransitionTime", \.lastTransitionTime, "When the status last changed.", "状态最近一次变化的时间。",
-      always: true)
-    $0.field("reason", \.reason, "A short, machine-readable reason.", "一个词的原因。")
-    $0.field("message", \.message, "A human-readable message.", "供人阅读的原因。")
+    $0.field("type", \.type, always: true)
+    $0.field("status", \.status, always: true)
+    $0.field("lastHeartbeatTime", \.lastHeartbeatTime, always: true)
+    $0.field("lastTransitionTime", \.lastTransitionTime, always: true)
+    $0.field("reason", \.reason)
+    $0.field("message", \.message)
   }
 }
 
@@ -185,10 +174,8 @@ public struct NodeAddress: Modeled {
     self.address = address
   }
   public static let schema = Schema<NodeAddress>("NodeAddress") {
-    $0.field(
-      "type", \.type, "Hostname, InternalIP or ExternalIP.", "Hostname、InternalIP 或 ExternalIP。",
-      always: true)
-    $0.field("address", \.address, "The address or name.", "地址或名称。", always: true)
+    $0.field("type", \.type, always: true)
+    $0.field("address", \.address, always: true)
   }
 }
 
@@ -207,21 +194,16 @@ public struct NodeInfo: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<NodeInfo>("NodeSystemInfo") {
-    $0.field("machineID", \.machineID, "Identity of the installation.", "系统安装的标识。", always: true)
-    $0.field("systemUUID", \.systemUUID, "Identity of the machine.", "机器的标识。", always: true)
-    $0.field("bootID", \.bootID, "Identity of this boot.", "本次启动的标识。", always: true)
-    $0.field("kernelVersion", \.kernelVersion, "Linux version.", "内核版本。", always: true)
-    $0.field("osImage", \.osImage, "Distribution.", "发行版。", always: true)
-    $0.field(
-      "containerRuntimeVersion", \.containerRuntimeVersion, "Container runtime.", "容器运行时。",
-      always: true)
-    $0.field(
-      "kubeletVersion", \.kubeletVersion, "Version of the kubelet.", "kubelet 版本。", always: true)
-    $0.field(
-      "kubeProxyVersion", \.kubeProxyVersion, "No longer meaningful.", "已不再有意义。", always: true)
-    $0.field(
-      "operatingSystem", \.operatingSystem, "linux or windows.", "linux 或 windows。", always: true)
-    $0.field("architecture", \.architecture, "Processor architecture.", "处理器架构。", always: true)
+    $0.field("machineID", \.machineID, always: true)
+    $0.field("systemUUID", \.systemUUID, always: true)
+    $0.field("bootID", \.bootID, always: true)
+    $0.field("kernelVersion", \.kernelVersion, always: true)
+    $0.field("osImage", \.osImage, always: true)
+    $0.field("containerRuntimeVersion", \.containerRuntimeVersion, always: true)
+    $0.field("kubeletVersion", \.kubeletVersion, always: true)
+    $0.field("kubeProxyVersion", \.kubeProxyVersion, always: true)
+    $0.field("operatingSystem", \.operatingSystem, always: true)
+    $0.field("architecture", \.architecture, always: true)
   }
 }
 
@@ -233,8 +215,8 @@ public struct NodeImage: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<NodeImage>("ContainerImage") {
-    $0.field("names", \.names, "Names of the image.", "镜像的名称。")
-    $0.field("sizeBytes", \.sizeBytes, "Size in bytes.", "大小，以字节计。")
+    $0.field("names", \.names)
+    $0.field("sizeBytes", \.sizeBytes)
   }
 }
 

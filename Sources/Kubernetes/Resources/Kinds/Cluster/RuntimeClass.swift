@@ -11,16 +11,14 @@ public struct RuntimeClass: Kind {
   public static let resource = Resource(
     "node.k8s.io", "v1", "RuntimeClass", plural: "runtimeclasses", namespaced: false)
   public static let schema = Schema<RuntimeClass>(
-    "RuntimeClass", Text("Selects a container runtime configuration.", "另一种运行容器的方式，以名称引用。")
+    "RuntimeClass",
+    Text(
+      "A container runtime configuration, which pods select with runtimeClassName.",
+      "一种容器运行时配置，Pod 通过 runtimeClassName 选用。")
   ) {
-    $0.field(
-      "handler", \.handler, "The name that the runtime knows it by.", "运行时所知的名称。", always: true,
-      required: true)
-    $0.field(
-      "overhead", \.overhead, as: .known("Overhead"), "What it takes besides the containers.",
-      "容器之外的额外开销。")
-    $0.field(
-      "scheduling", \.scheduling, as: .known("Scheduling"), "The nodes that have it.", "支持它的节点。")
+    $0.field("handler", \.handler, always: true, required: true)
+    $0.field("overhead", \.overhead, as: .known("Overhead"))
+    $0.field("scheduling", \.scheduling, as: .known("Scheduling"))
   }
   public static let columns: [Column<RuntimeClass>] = [
     .name, Column("Handler") { object, _ in object.handler }, .age,
@@ -49,12 +47,14 @@ public struct ComponentStatus: Kind {
     verbs: ["get", "list"])
   public static var deprecationWarning: String? { "v1 ComponentStatus is deprecated in v1.19+" }
   public static let schema = Schema<ComponentStatus>(
-    "ComponentStatus", Text("The health of a control plane component.", "控制平面的某个部分是否健康。")
+    "ComponentStatus",
+    Text(
+      "The health of a control plane component. Deprecated since v1.19.",
+      "控制平面组件的健康状态。自 v1.19 起已弃用。")
   ) {
     $0.field(
-      "conditions", \.conditions, as: .list(.known("ComponentCondition")),
-      "The latest observed conditions.", "观察结果。",
-      merging: .byKey(["type"]))
+      "conditions", \.conditions, as: .list(.known("ComponentCondition")), merging: .byKey(["type"])
+    )
   }
   public static let columns: [Column<ComponentStatus>] = [
     .name,
@@ -73,8 +73,8 @@ public struct Binding: Kind {
   public init() {}
   public static let resource = Resource("", "v1", "Binding", plural: "bindings", verbs: ["create"])
   public static let schema = Schema<Binding>(
-    "Binding", Text("Binds a pod to a node.", "把 Pod 绑定到节点。")
+    "Binding", Text("Binds a pod to a node. The scheduler creates it.", "把 Pod 绑定到节点，由调度器创建。")
   ) {
-    $0.field("target", \.target, "The node.", "目标节点。", always: true, required: true)
+    $0.field("target", \.target, always: true, required: true)
   }
 }

@@ -12,12 +12,13 @@ public struct APIService: Kind {
     "apiregistration.k8s.io", "v1", "APIService", plural: "apiservices",
     categories: ["api-extensions"], namespaced: false, status: true)
   public static let schema = Schema<APIService>(
-    "APIService", Text("A group and version of the API and who serves it.", "某个 API 组与版本由谁提供。")
+    "APIService",
+    Text(
+      "Registers the server for an API group and version with the aggregation layer. Its name must be VERSION.GROUP.",
+      "向聚合层注册提供某个 API 组和版本的服务器。名称必须为 VERSION.GROUP。")
   ) {
-    $0.field(
-      "spec", \.spec, as: .known("APIServiceSpec"), "Group, version and server.", "组、版本与服务者。")
-    $0.field(
-      "status", \.status, as: .known("APIServiceStatus"), "Whether it can be reached.", "是否可用。")
+    $0.field("spec", \.spec, as: .known("APIServiceSpec"))
+    $0.field("status", \.status, as: .known("APIServiceStatus"))
   }
   public static let columns: [Column<APIService>] = [
     .name,

@@ -11,12 +11,12 @@ public struct MutatingWebhookConfiguration: Kind {
     plural: "mutatingwebhookconfigurations", categories: ["api-extensions"], namespaced: false)
   public static let schema = Schema<MutatingWebhookConfiguration>(
     "MutatingWebhookConfiguration",
-    Text("Admission webhooks that can modify objects before they are stored.", "可在对象存储之前修改它的程序。")
+    Text(
+      "Configures admission webhooks that can modify or reject objects before they are stored.",
+      "配置变更准入 Webhook，可在对象存储前修改或拒绝对象。")
   ) {
     $0.field(
-      "webhooks", \.webhooks, as: .list(.known("MutatingWebhook")),
-      "The webhooks and the requests that they match.", "这些程序及其处理的请求。",
-      merging: .byKey(["name"]))
+      "webhooks", \.webhooks, as: .list(.known("MutatingWebhook")), merging: .byKey(["name"]))
   }
   public static let columns: [Column<MutatingWebhookConfiguration>] = [
     .name, Column("Webhooks") { object, _ in String(object.webhooks.count) }, .age,
@@ -34,12 +34,12 @@ public struct ValidatingWebhookConfiguration: Kind {
     plural: "validatingwebhookconfigurations", categories: ["api-extensions"], namespaced: false)
   public static let schema = Schema<ValidatingWebhookConfiguration>(
     "ValidatingWebhookConfiguration",
-    Text("Admission webhooks that can reject objects before they are stored.", "可在对象存储之前拒绝它的程序。")
+    Text(
+      "Configures admission webhooks that can reject objects, but not modify them.",
+      "配置验证准入 Webhook，可以拒绝对象，但不能修改对象。")
   ) {
     $0.field(
-      "webhooks", \.webhooks, as: .list(.known("ValidatingWebhook")),
-      "The webhooks and the requests that they match.", "这些程序及其处理的请求。",
-      merging: .byKey(["name"]))
+      "webhooks", \.webhooks, as: .list(.known("ValidatingWebhook")), merging: .byKey(["name"]))
   }
   public static let columns: [Column<ValidatingWebhookConfiguration>] = [
     .name, Column("Webhooks") { object, _ in String(object.webhooks.count) }, .age,
@@ -59,12 +59,12 @@ public struct ValidatingAdmissionPolicy: Kind {
     status: true)
   public static let schema = Schema<ValidatingAdmissionPolicy>(
     "ValidatingAdmissionPolicy",
-    Text("Rules, as CEL expressions, that objects must satisfy.", "以 CEL 表达式写成、对象必须满足的规则。")
+    Text(
+      "An admission policy that validates requests with CEL expressions. It takes effect only through a binding.",
+      "用 CEL 表达式校验请求的准入策略。需要绑定后才生效。")
   ) {
-    $0.field("spec", \.spec, as: .known("ValidatingAdmissionPolicySpec"), "The rules.", "规则。")
-    $0.field(
-      "status", \.status, as: .known("ValidatingAdmissionPolicyStatus"), "The observed state.",
-      "实际状态。")
+    $0.field("spec", \.spec, as: .known("ValidatingAdmissionPolicySpec"))
+    $0.field("status", \.status, as: .known("ValidatingAdmissionPolicyStatus"))
   }
   public static let columns: [Column<ValidatingAdmissionPolicy>] = [
     .name,
@@ -87,11 +87,12 @@ public struct ValidatingAdmissionPolicyBinding: Kind {
     "admissionregistration.k8s.io", "v1", "ValidatingAdmissionPolicyBinding",
     plural: "validatingadmissionpolicybindings", categories: ["api-extensions"], namespaced: false)
   public static let schema = Schema<ValidatingAdmissionPolicyBinding>(
-    "ValidatingAdmissionPolicyBinding", Text("Puts an admission policy in force.", "使准入策略生效。")
+    "ValidatingAdmissionPolicyBinding",
+    Text(
+      "Enables a ValidatingAdmissionPolicy for a set of resources, optionally with parameters.",
+      "对一组资源启用 ValidatingAdmissionPolicy，并可为其提供参数。")
   ) {
-    $0.field(
-      "spec", \.spec, as: .known("ValidatingAdmissionPolicyBindingSpec"),
-      "The policy and where it holds.", "策略及其适用范围。")
+    $0.field("spec", \.spec, as: .known("ValidatingAdmissionPolicyBindingSpec"))
   }
   public static let columns: [Column<ValidatingAdmissionPolicyBinding>] = [
     .name,

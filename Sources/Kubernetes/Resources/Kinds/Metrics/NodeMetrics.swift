@@ -14,11 +14,15 @@ public struct NodeMetrics: Kind {
     verbs: ["get", "list"])
 
   public static let schema = Schema<NodeMetrics>(
-    "NodeMetrics", Text("The resource usage of a node.", "节点上所有程序的资源用量。")
+    "NodeMetrics", Text("The CPU and memory usage of a node.", "节点的 CPU 和内存用量。")
   ) {
-    $0.field("timestamp", \.timestamp, "When it was measured.", "测量时间。", always: true)
-    $0.field("window", \.window, "The time over which it was measured.", "测量所覆盖的时长。", always: true)
-    $0.field("usage", \.usage, "CPU and memory usage.", "CPU 与内存用量。", always: true)
+    $0.field(
+      "timestamp", \.timestamp, "The end of the measurement window.", "采样时间窗口的结束时间。", always: true)
+    $0.field(
+      "window", \.window, "The length of the measurement window.", "采样时间窗口的长度。", always: true)
+    $0.field(
+      "usage", \.usage, "The average CPU usage over the window, and the memory working set.",
+      "时间窗口内的平均 CPU 用量和内存工作集大小。", always: true)
   }
 
   public static let columns: [Column<NodeMetrics>] = [

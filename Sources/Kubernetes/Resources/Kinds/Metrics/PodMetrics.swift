@@ -15,8 +15,10 @@ public struct PodMetrics: Kind {
   public static let schema = Schema<PodMetrics>(
     "PodMetrics", Text("The resource usage of a pod's containers.", "Pod 中各容器的资源用量。")
   ) {
-    $0.field("timestamp", \.timestamp, "When it was measured.", "测量时间。", always: true)
-    $0.field("window", \.window, "The time over which it was measured.", "测量所覆盖的时长。", always: true)
+    $0.field(
+      "timestamp", \.timestamp, "The end of the measurement window.", "采样时间窗口的结束时间。", always: true)
+    $0.field(
+      "window", \.window, "The length of the measurement window.", "采样时间窗口的长度。", always: true)
     $0.field(
       "containers", \.containers, "The usage of each container.", "各容器的用量。", always: true)
   }
@@ -42,6 +44,8 @@ public struct ContainerMetrics: Modeled {
   public init() {}
   public static let schema = Schema<ContainerMetrics>("ContainerMetrics") {
     $0.field("name", \.name, "Name of the container.", "容器名称。", always: true)
-    $0.field("usage", \.usage, "CPU and memory usage.", "CPU 与内存用量。", always: true)
+    $0.field(
+      "usage", \.usage, "The average CPU usage over the window, and the memory working set.",
+      "时间窗口内的平均 CPU 用量和内存工作集大小。", always: true)
   }
 }

@@ -13,13 +13,15 @@ public struct EndpointSlice: Kind {
     "discovery.k8s.io", "v1", "EndpointSlice", plural: "endpointslices")
 
   public static let schema = Schema<EndpointSlice>(
-    "EndpointSlice", Text("A subset of the endpoints behind a Service.", "Service 背后的地址，分片保存。")
+    "EndpointSlice",
+    Text(
+      "A subset of the endpoints behind a Service. The kubernetes.io/service-name label names the Service.",
+      "Service 后端端点的一个分片。所属的 Service 由 kubernetes.io/service-name 标签指明。")
   ) {
     $0.field(
-      "addressType", \.addressType, "IPv4, IPv6 or FQDN; it cannot change.",
-      "IPv4、IPv6 或 FQDN；不可更改。", always: true, required: true, values: ["IPv4", "IPv6", "FQDN"])
-    $0.field("endpoints", \.endpoints, "The addresses.", "地址。", always: true, required: true)
-    $0.field("ports", \.ports, "Ports of all of them.", "它们共同的端口。", always: true)
+      "addressType", \.addressType, always: true, required: true, values: ["IPv4", "IPv6", "FQDN"])
+    $0.field("endpoints", \.endpoints, always: true, required: true)
+    $0.field("ports", \.ports, always: true)
   }
 
   public static let serviceLabel = "kubernetes.io/service-name"
@@ -83,15 +85,13 @@ public struct Endpoint: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<Endpoint>("Endpoint") {
-    $0.field("addresses", \.addresses, "The address.", "地址。", always: true, required: true)
-    $0.field(
-      "conditions", \.conditions, "Whether the endpoint is ready for traffic.", "是否接收请求。",
-      always: true)
-    $0.field("hostname", \.hostname, "Its name.", "主机名。")
-    $0.field("targetRef", \.targetRef, "The pod that it belongs to.", "所属的 Pod。")
+    $0.field("addresses", \.addresses, always: true, required: true)
+    $0.field("conditions", \.conditions, always: true)
+    $0.field("hostname", \.hostname)
+    $0.field("targetRef", \.targetRef)
     $0.kept("deprecatedTopology", .map(.string))
-    $0.field("nodeName", \.nodeName, "The node that it is on.", "所在节点。")
-    $0.field("zone", \.zone, "The zone that it is in.", "所在可用区。")
+    $0.field("nodeName", \.nodeName)
+    $0.field("zone", \.zone)
     $0.kept("hints", .known("EndpointHints"))
   }
 }
@@ -104,9 +104,9 @@ public struct EndpointConditions: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<EndpointConditions>("EndpointConditions") {
-    $0.field("ready", \.ready, "Ready and not terminating.", "就绪且未在终止。")
-    $0.field("serving", \.serving, "Ready, even if terminating.", "就绪，即便正在终止。")
-    $0.field("terminating", \.terminating, "Whether the pod is terminating.", "正在终止。")
+    $0.field("ready", \.ready)
+    $0.field("serving", \.serving)
+    $0.field("terminating", \.terminating)
   }
 }
 
@@ -119,9 +119,9 @@ public struct SlicePort: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<SlicePort>("EndpointPort") {
-    $0.field("name", \.name, "Name of the port.", "端口名称。")
-    $0.field("protocol", \.protocol, "TCP, UDP or SCTP.", "TCP、UDP 或 SCTP。", default: "TCP")
-    $0.field("port", \.port, "Number of the port.", "端口号。")
-    $0.field("appProtocol", \.appProtocol, "The application protocol, such as http.", "端口上使用的应用协议。")
+    $0.field("name", \.name)
+    $0.field("protocol", \.protocol, default: "TCP")
+    $0.field("port", \.port)
+    $0.field("appProtocol", \.appProtocol)
   }
 }

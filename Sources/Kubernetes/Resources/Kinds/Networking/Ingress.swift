@@ -14,11 +14,11 @@ public struct Ingress: SpecStatusKind {
   public static let schema = Schema<Ingress>(
     "Ingress",
     Text(
-      "Routes external HTTP requests to Services by host and path. It requires an ingress controller.",
-      "按主机与路径把外部 HTTP 请求导向 Service；需要有控制器来实现。")
+      "Routes external HTTP and HTTPS requests to Services by host and path. It requires an ingress controller.",
+      "按域名和路径把外部 HTTP 和 HTTPS 请求路由到 Service。需要 Ingress 控制器才能生效。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let columns: [Column<Ingress>] = [
@@ -49,14 +49,10 @@ public struct IngressSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IngressSpec>("IngressSpec") {
-    $0.field(
-      "ingressClassName", \.ingressClassName, "The class, and so the controller, that serves it.",
-      "由哪个类（及其控制器）提供服务。")
-    $0.field(
-      "defaultBackend", \.defaultBackend, "The backend for requests that match no rule.",
-      "没有规则匹配的请求去往何处。")
-    $0.field("tls", \.tls, "Certificates, by host.", "各主机的证书。")
-    $0.field("rules", \.rules, "The routing rules.", "哪些请求去往何处。")
+    $0.field("ingressClassName", \.ingressClassName)
+    $0.field("defaultBackend", \.defaultBackend)
+    $0.field("tls", \.tls)
+    $0.field("rules", \.rules)
   }
 
   /// The HOSTS column: at most three.
@@ -76,10 +72,8 @@ public struct IngressBackend: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IngressBackend>("IngressBackend") {
-    $0.field("service", \.service, "A Service and its port.", "Service 及其端口。")
-    $0.field(
-      "resource", \.resource, as: .known("TypedLocalObjectReference"),
-      "Another object of the namespace.", "同一命名空间中的其他对象。")
+    $0.field("service", \.service)
+    $0.field("resource", \.resource, as: .known("TypedLocalObjectReference"))
   }
 }
 
@@ -90,8 +84,8 @@ public struct IngressService: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IngressService>("IngressServiceBackend") {
-    $0.field("name", \.name, "Name of the Service.", "Service 的名称。", always: true, required: true)
-    $0.field("port", \.port, "Port of the Service.", "Service 的端口。", always: true)
+    $0.field("name", \.name, always: true, required: true)
+    $0.field("port", \.port, always: true)
   }
 }
 
@@ -102,8 +96,8 @@ public struct IngressPort: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IngressPort>("ServiceBackendPort") {
-    $0.field("name", \.name, "Name of the port.", "端口名称。")
-    $0.field("number", \.number, "Number of the port.", "端口号。")
+    $0.field("name", \.name)
+    $0.field("number", \.number)
   }
 }
 
@@ -114,8 +108,8 @@ public struct IngressTLS: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IngressTLS>("IngressTLS") {
-    $0.field("hosts", \.hosts, "Hosts that the certificate is for.", "证书适用的主机。")
-    $0.field("secretName", \.secretName, "Secret with certificate and key.", "含证书与私钥的 Secret。")
+    $0.field("hosts", \.hosts)
+    $0.field("secretName", \.secretName)
   }
 }
 
@@ -126,10 +120,8 @@ public struct IngressRule: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IngressRule>("IngressRule") {
-    $0.field(
-      "host", \.host, "The host; *.example.com matches one label, and empty matches all hosts.",
-      "主机；*.example.com 匹配一级子域，为空匹配全部。")
-    $0.field("http", \.http, "Paths of the host.", "该主机的路径。")
+    $0.field("host", \.host)
+    $0.field("http", \.http)
   }
 }
 
@@ -139,9 +131,7 @@ public struct IngressPaths: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IngressPaths>("HTTPIngressRuleValue") {
-    $0.field(
-      "paths", \.paths, "The paths; the longest match wins.", "路径；取最长的匹配。", always: true,
-      required: true)
+    $0.field("paths", \.paths, always: true, required: true)
   }
 }
 
@@ -153,14 +143,10 @@ public struct IngressPath: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IngressPath>("HTTPIngressPath") {
-    $0.field("path", \.path, "The path; it starts with a slash.", "路径；以斜杠开头。")
+    $0.field("path", \.path)
     $0.field(
-      "pathType", \.pathType, "Exact, Prefix (by path segment) or ImplementationSpecific.",
-      "Exact、Prefix（按整段匹配）或 ImplementationSpecific。", required: true,
-      values: ["Exact", "Prefix", "ImplementationSpecific"])
-    $0.field(
-      "backend", \.backend, "The backend for matching requests.", "请求去往何处。", always: true,
-      required: true)
+      "pathType", \.pathType, required: true, values: ["Exact", "Prefix", "ImplementationSpecific"])
+    $0.field("backend", \.backend, always: true, required: true)
   }
 }
 
@@ -170,9 +156,6 @@ public struct IngressStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IngressStatus>("IngressStatus") {
-    $0.field(
-      "loadBalancer", \.loadBalancer, as: .known("IngressLoadBalancerStatus"),
-      "Addresses at which it can be reached.", "可访问它的地址。",
-      always: true)
+    $0.field("loadBalancer", \.loadBalancer, as: .known("IngressLoadBalancerStatus"), always: true)
   }
 }

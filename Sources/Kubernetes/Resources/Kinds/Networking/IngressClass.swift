@@ -12,9 +12,11 @@ public struct IngressClass: Kind {
 
   public static let schema = Schema<IngressClass>(
     "IngressClass",
-    Text("Names the controller that serves Ingresses of a class.", "指明由哪个控制器服务该类的 Ingress。")
+    Text(
+      "Names the controller that implements the Ingresses of a class. The annotation ingressclass.kubernetes.io/is-default-class marks the default class.",
+      "指定由哪个控制器实现该类 Ingress。注解 ingressclass.kubernetes.io/is-default-class 用于标记默认类。")
   ) {
-    $0.field("spec", \.spec, "Controller and settings.", "控制器与设置。", always: true)
+    $0.field("spec", \.spec, always: true)
   }
 
   public static let defaultAnnotation = "ingressclass.kubernetes.io/is-default-class"
@@ -69,9 +71,7 @@ public struct IngressClassSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IngressClassSpec>("IngressClassSpec") {
-    $0.field("controller", \.controller, "Name of the controller.", "控制器的名称。")
-    $0.field(
-      "parameters", \.parameters, as: .known("IngressClassParametersReference"),
-      "An object with its settings.", "含其设置的对象。")
+    $0.field("controller", \.controller)
+    $0.field("parameters", \.parameters, as: .known("IngressClassParametersReference"))
   }
 }

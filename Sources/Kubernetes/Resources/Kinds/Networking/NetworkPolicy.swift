@@ -12,9 +12,11 @@ public struct NetworkPolicy: Kind {
 
   public static let schema = Schema<NetworkPolicy>(
     "NetworkPolicy",
-    Text("Controls the traffic to and from the selected pods.", "规定谁可以访问 Pod，以及 Pod 可以访问谁。")
+    Text(
+      "Controls the traffic to and from the selected pods. Policies are additive, and the network plugin must support them.",
+      "控制所选 Pod 的入站和出站流量。多个策略的效果取并集，且需要网络插件支持。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
+    $0.field("spec", \.spec, always: true)
   }
 
   public static let columns: [Column<NetworkPolicy>] = [
@@ -72,18 +74,10 @@ public struct NetworkPolicySpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<NetworkPolicySpec>("NetworkPolicySpec") {
-    $0.field(
-      "podSelector", \.podSelector,
-      "The pods that the policy applies to; empty selects all pods in the namespace.",
-      "所针对的 Pod；空选择算符表示全部。", always: true, required: true)
-    $0.field(
-      "ingress", \.ingress, "The allowed incoming traffic; empty allows none.", "允许的入站流量；没有则全部禁止。")
-    $0.field(
-      "egress", \.egress, "The allowed outgoing traffic; empty allows none.", "允许的出站流量；没有则全部禁止。")
-    $0.field(
-      "policyTypes", \.policyTypes,
-      "The directions that the policy covers: Ingress, Egress or both.",
-      "约束哪些方向：Ingress、Egress 或两者。")
+    $0.field("podSelector", \.podSelector, always: true, required: true)
+    $0.field("ingress", \.ingress)
+    $0.field("egress", \.egress)
+    $0.field("policyTypes", \.policyTypes)
   }
 }
 
@@ -94,8 +88,8 @@ public struct IngressPolicyRule: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IngressPolicyRule>("NetworkPolicyIngressRule") {
-    $0.field("ports", \.ports, "Ports; none means all.", "端口；没有表示全部。")
-    $0.field("from", \.from, "The allowed sources; empty allows all.", "来源；没有表示所有来源。")
+    $0.field("ports", \.ports)
+    $0.field("from", \.from)
   }
 }
 
@@ -106,8 +100,8 @@ public struct EgressPolicyRule: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<EgressPolicyRule>("NetworkPolicyEgressRule") {
-    $0.field("ports", \.ports, "Ports; none means all.", "端口；没有表示全部。")
-    $0.field("to", \.to, "The allowed destinations; empty allows all.", "目标；没有表示所有目标。")
+    $0.field("ports", \.ports)
+    $0.field("to", \.to)
   }
 }
 
@@ -119,11 +113,9 @@ public struct NetworkPolicyPort: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<NetworkPolicyPort>("NetworkPolicyPort") {
-    $0.field(
-      "protocol", \.protocol, "TCP, UDP or SCTP.", "TCP、UDP 或 SCTP。",
-      values: ["TCP", "UDP", "SCTP"], default: "TCP")
-    $0.field("port", \.port, "Number or name of the port.", "端口号或端口名。")
-    $0.field("endPort", \.endPort, "Last port of a range.", "端口范围的最后一个端口。")
+    $0.field("protocol", \.protocol, values: ["TCP", "UDP", "SCTP"], default: "TCP")
+    $0.field("port", \.port)
+    $0.field("endPort", \.endPort)
   }
 
   static func setDefaults(_ ports: inout [NetworkPolicyPort]) {
@@ -169,9 +161,9 @@ public struct NetworkPolicyPeer: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<NetworkPolicyPeer>("NetworkPolicyPeer") {
-    $0.field("podSelector", \.podSelector, "Pods by label.", "按标签选择 Pod。")
-    $0.field("namespaceSelector", \.namespaceSelector, "Namespaces by label.", "按标签选择命名空间。")
-    $0.field("ipBlock", \.ipBlock, "A range of addresses.", "一段地址。")
+    $0.field("podSelector", \.podSelector)
+    $0.field("namespaceSelector", \.namespaceSelector)
+    $0.field("ipBlock", \.ipBlock)
   }
 
   func validate(at path: String, _ errors: inout FieldErrors) {
@@ -193,8 +185,8 @@ public struct IPBlock: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<IPBlock>("IPBlock") {
-    $0.field("cidr", \.cidr, "The range.", "地址段。", always: true, required: true)
-    $0.field("except", \.except, "Ranges to exclude.", "其中不计入的地址段。")
+    $0.field("cidr", \.cidr, always: true, required: true)
+    $0.field("except", \.except)
   }
 
   func validate(at path: String, _ errors: inout FieldErrors) {

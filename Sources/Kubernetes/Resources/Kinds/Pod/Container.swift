@@ -25,17 +25,12 @@ public struct Container: Modeled {
   public static let schema = Schema<Container>(
     "Container", Text("One container of a pod.", "Pod 中的一个容器。")
   ) {
-    $0.field(
-      "name", \.name, "Name of the container, unique in the pod.", "容器名称，在 Pod 内唯一。",
-      always: true, required: true)
-    $0.field("image", \.image, "Image that the container runs.", "容器运行的镜像。")
-    $0.field(
-      "command", \.command, "The command, which overrides the image's ENTRYPOINT.", "替代镜像入口点的程序。")
-    $0.field("args", \.args, "The arguments, which override the image's CMD.", "替代镜像自带参数的参数。")
-    $0.field("workingDir", \.workingDir, "The working directory.", "程序启动时所在的目录。")
-    $0.field(
-      "ports", \.ports, "Ports that the container listens on. Listing a port does not open it.",
-      "容器监听的端口；仅作说明，不会打开任何端口。", merging: .byKey(["containerPort", "protocol"]))
+    $0.field("name", \.name, always: true, required: true)
+    $0.field("image", \.image)
+    $0.field("command", \.command)
+    $0.field("args", \.args)
+    $0.field("workingDir", \.workingDir)
+    $0.field("ports", \.ports, merging: .byKey(["containerPort", "protocol"]))
     $0.kept(
       "envFrom",
       .list(
@@ -45,12 +40,9 @@ public struct Container: Modeled {
             FieldShape("prefix", .string),
             FieldShape("configMapRef", reference("ConfigMapEnvSource")),
             FieldShape("secretRef", reference("SecretEnvSource")),
-          ])), "ConfigMaps and Secrets whose keys become environment variables.",
-      "将其中每个键都变成环境变量的 ConfigMap 与 Secret。")
-    $0.field("env", \.env, "Environment variables.", "环境变量。", merging: .byKey(["name"]))
-    $0.field(
-      "resources", \.resources, "Resource requests and limits.",
-      "请求与限制的计算资源。", always: true)
+          ])))
+    $0.field("env", \.env, merging: .byKey(["name"]))
+    $0.field("resources", \.resources, always: true)
     $0.kept(
       "resizePolicy",
       .list(
@@ -58,14 +50,9 @@ public struct Container: Modeled {
           "ContainerResizePolicy",
           [
             FieldShape("resourceName", .string), FieldShape("restartPolicy", .string),
-          ])), "Whether a resize restarts the container.", "资源变更对容器的影响。")
-    $0.field(
-      "restartPolicy", \.restartPolicy,
-      "Always makes an init container a sidecar that runs beside the others.",
-      "Always 使 Init 容器成为与其他容器并行的边车。")
-    $0.field(
-      "volumeMounts", \.volumeMounts, "The volumes to mount in the container.", "Pod 的卷挂载在何处。",
-      merging: .byKey(["mountPath"]))
+          ])))
+    $0.field("restartPolicy", \.restartPolicy)
+    $0.field("volumeMounts", \.volumeMounts, merging: .byKey(["mountPath"]))
     $0.kept(
       "volumeDevices",
       .list(
@@ -73,17 +60,11 @@ public struct Container: Modeled {
           "VolumeDevice",
           [
             FieldShape("name", .string), FieldShape("devicePath", .string),
-          ])), "Block devices.", "块设备。", merging: .byKey(["devicePath"]))
-    $0.field(
-      "livenessProbe", \.livenessProbe, "If this probe fails, the kubelet restarts the container.",
-      "失败时重启容器。")
-    $0.field(
-      "readinessProbe", \.readinessProbe,
-      "While this probe fails, the pod gets no Service traffic.",
-      "失败期间把 Pod 从 Service 中摘除。")
-    $0.field(
-      "startupProbe", \.startupProbe, "Delays the other probes until it succeeds.",
-      "成功之前不执行其他探针。")
+          ])),
+      merging: .byKey(["devicePath"]))
+    $0.field("livenessProbe", \.livenessProbe)
+    $0.field("readinessProbe", \.readinessProbe)
+    $0.field("startupProbe", \.startupProbe)
     $0.kept(
       "lifecycle",
       .inline(
@@ -91,28 +72,17 @@ public struct Container: Modeled {
         [
           FieldShape("postStart", .inline("LifecycleHandler", Probe.handlers)),
           FieldShape("preStop", .inline("LifecycleHandler", Probe.handlers)),
-        ]), "Hooks that run after the container starts and before it stops.", "启动之后与停止之前要执行的动作。")
-    $0.field(
-      "terminationMessagePath", \.terminationMessagePath,
-      "The file that holds the container's termination message.", "其内容成为终止原因的文件。",
-      default: "/dev/termination-log")
+        ])
+    )
+    $0.field("terminationMessagePath", \.terminationMessagePath, default: "/dev/termination-log")
     $0.field(
       "terminationMessagePolicy", \.terminationMessagePolicy,
-      "The source of the termination message.",
-      "终止原因取自何处。", values: ["File", "FallbackToLogsOnError"], default: "File")
-    $0.field(
-      "imagePullPolicy", \.imagePullPolicy,
-      "When the image is pulled; Always when the tag is latest, else IfNotPresent.",
-      "何时拉取镜像；标签为 latest 时为 Always，否则为 IfNotPresent。",
-      values: ["Always", "IfNotPresent", "Never"])
-    $0.kept(
-      "securityContext", SecurityShapes.container,
-      "The container's user, privileges and capabilities.", "容器的权限与用户。"
-    )
-    $0.kept("stdin", .bool, "Whether standard input is kept open.", "是否保持标准输入打开。")
-    $0.kept(
-      "stdinOnce", .bool, "Whether standard input closes after the first attach.", "首次附加后是否关闭标准输入。")
-    $0.kept("tty", .bool, "Whether the container has a terminal.", "容器是否分配终端。")
+      values: ["File", "FallbackToLogsOnError"], default: "File")
+    $0.field("imagePullPolicy", \.imagePullPolicy, values: ["Always", "IfNotPresent", "Never"])
+    $0.kept("securityContext", SecurityShapes.container)
+    $0.kept("stdin", .bool)
+    $0.kept("stdinOnce", .bool)
+    $0.kept("tty", .bool)
   }
 }
 
@@ -133,18 +103,11 @@ public struct ContainerPort: Modeled {
   public init() {}
 
   public static let schema = Schema<ContainerPort>("ContainerPort") {
-    $0.field(
-      "name", \.name, "A name by which a Service can refer to the port.", "Service 可以引用的端口名称。")
-    $0.field(
-      "hostPort", \.hostPort, "A port on the node that forwards to the container.", "通往容器的节点端口。")
-    $0.field(
-      "containerPort", \.containerPort, "Port that the container listens on.", "容器监听的端口。",
-      always: true, required: true)
-    $0.field(
-      "protocol", \.protocol, "TCP, UDP or SCTP.", "TCP、UDP 或 SCTP。",
-      values: ["TCP", "UDP", "SCTP"], default: "TCP")
-    $0.field(
-      "hostIP", \.hostIP, "Address of the node that the host port is bound to.", "主机端口绑定的节点地址。")
+    $0.field("name", \.name)
+    $0.field("hostPort", \.hostPort)
+    $0.field("containerPort", \.containerPort, always: true, required: true)
+    $0.field("protocol", \.protocol, values: ["TCP", "UDP", "SCTP"], default: "TCP")
+    $0.field("hostIP", \.hostIP)
   }
 }
 
@@ -158,12 +121,9 @@ public struct EnvVar: Modeled {
   public init() {}
 
   public static let schema = Schema<EnvVar>("EnvVar") {
-    $0.field("name", \.name, "Name of the variable.", "变量名。", always: true, required: true)
-    $0.field("value", \.value, "Its value; $(OTHER) is replaced.", "变量的值；$(OTHER) 会被替换。")
-    $0.field(
-      "valueFrom", \.valueFrom, as: SourceShapes.variable,
-      "A source for the value, such as a ConfigMap or Secret key.",
-      "改由何处取值。")
+    $0.field("name", \.name, always: true, required: true)
+    $0.field("value", \.value)
+    $0.field("valueFrom", \.valueFrom, as: SourceShapes.variable)
   }
 }
 
@@ -176,10 +136,8 @@ public struct ResourceRequirements: Modeled {
   public init() {}
 
   public static let schema = Schema<ResourceRequirements>("ResourceRequirements") {
-    $0.field("limits", \.limits, "The maximum that the container can use.", "容器至多可用的资源。")
-    $0.field(
-      "requests", \.requests, "What the scheduler reserves; defaults to the limits.",
-      "调度器预留的资源；省略时等于 limits。")
+    $0.field("limits", \.limits)
+    $0.field("requests", \.requests)
     $0.kept(
       "claims",
       .list(
@@ -187,7 +145,8 @@ public struct ResourceRequirements: Modeled {
           "ResourceClaim",
           [
             FieldShape("name", .string), FieldShape("request", .string),
-          ])), "Claims on devices.", "对设备的申领。", merging: .byKey(["name"]))
+          ])),
+      merging: .byKey(["name"]))
   }
 }
 
@@ -202,14 +161,11 @@ public struct VolumeMount: Modeled {
   public init() {}
 
   public static let schema = Schema<VolumeMount>("VolumeMount") {
-    $0.field("name", \.name, "Name of the volume.", "卷的名称。", always: true, required: true)
-    $0.field("readOnly", \.readOnly, "Whether the mount is read-only.", "是否只读。")
+    $0.field("name", \.name, always: true, required: true)
+    $0.field("readOnly", \.readOnly)
     $0.kept("recursiveReadOnly", .string)
-    $0.field(
-      "mountPath", \.mountPath, "The path at which the volume is mounted.", "挂载的目录。", always: true,
-      required: true)
-    $0.field(
-      "subPath", \.subPath, "A path within the volume to mount instead of its root.", "卷内被挂载的子目录。")
+    $0.field("mountPath", \.mountPath, always: true, required: true)
+    $0.field("subPath", \.subPath)
     $0.kept("mountPropagation", .string)
     $0.kept("subPathExpr", .string)
   }
@@ -239,26 +195,15 @@ public struct Probe: Modeled {
   ]
 
   public static let schema = Schema<Probe>("Probe") {
-    $0.field("exec", \.exec, "A command; it succeeds when it exits with 0.", "一条命令；退出码为 0 即成功。")
-    $0.field(
-      "httpGet", \.httpGet, "An HTTP request; it succeeds with 200 to 399.",
-      "一次 HTTP 请求；状态码 200 到 399 即成功。")
-    $0.field("tcpSocket", \.tcpSocket, "A connection; it succeeds when it opens.", "一次连接；能建立即成功。")
-    $0.field("grpc", \.grpc, as: .known("GRPCAction"), "A gRPC health check.", "gRPC 健康检查。")
-    $0.field(
-      "initialDelaySeconds", \.initialDelaySeconds, "Seconds before the first check.", "首次检查前的秒数。")
-    $0.field(
-      "timeoutSeconds", \.timeoutSeconds, "Seconds after which the probe times out.",
-      "超过该秒数即视为失败。", default: "1")
-    $0.field("periodSeconds", \.periodSeconds, "Seconds between checks.", "检查间隔的秒数。", default: "10")
-    $0.field(
-      "successThreshold", \.successThreshold,
-      "Consecutive successes that mark the probe as passing.",
-      "连续成功多少次才算成功。", default: "1")
-    $0.field(
-      "failureThreshold", \.failureThreshold,
-      "Consecutive failures that mark the probe as failing.",
-      "连续失败多少次才算失败。", default: "3")
+    $0.field("exec", \.exec)
+    $0.field("httpGet", \.httpGet)
+    $0.field("tcpSocket", \.tcpSocket)
+    $0.field("grpc", \.grpc, as: .known("GRPCAction"))
+    $0.field("initialDelaySeconds", \.initialDelaySeconds)
+    $0.field("timeoutSeconds", \.timeoutSeconds, default: "1")
+    $0.field("periodSeconds", \.periodSeconds, default: "10")
+    $0.field("successThreshold", \.successThreshold, default: "1")
+    $0.field("failureThreshold", \.failureThreshold, default: "3")
     $0.kept("terminationGracePeriodSeconds", .int64)
   }
 }
@@ -269,7 +214,7 @@ public struct ExecAction: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ExecAction>("ExecAction") {
-    $0.field("command", \.command, "The command and its arguments; no shell.", "命令及其参数；不经过 shell。")
+    $0.field("command", \.command)
   }
 }
 
@@ -282,13 +227,10 @@ public struct HTTPGetAction: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<HTTPGetAction>("HTTPGetAction") {
-    $0.field("path", \.path, "Path of the request.", "请求的路径。", default: "/")
-    $0.field(
-      "port", \.port, "Number or name of the port.", "端口号或端口名。", always: true, required: true)
-    $0.field("host", \.host, "The host; defaults to the pod's IP address.", "主机；省略时为 Pod 地址。")
-    $0.field(
-      "scheme", \.scheme, "HTTP or HTTPS.", "HTTP 或 HTTPS。", values: ["HTTP", "HTTPS"],
-      default: "HTTP")
+    $0.field("path", \.path, default: "/")
+    $0.field("port", \.port, always: true, required: true)
+    $0.field("host", \.host)
+    $0.field("scheme", \.scheme, values: ["HTTP", "HTTPS"], default: "HTTP")
     $0.kept(
       "httpHeaders",
       .list(
@@ -307,8 +249,7 @@ public struct TCPSocketAction: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<TCPSocketAction>("TCPSocketAction") {
-    $0.field(
-      "port", \.port, "Number or name of the port.", "端口号或端口名。", always: true, required: true)
-    $0.field("host", \.host, "The host; defaults to the pod's IP address.", "主机；省略时为 Pod 地址。")
+    $0.field("port", \.port, always: true, required: true)
+    $0.field("host", \.host)
   }
 }

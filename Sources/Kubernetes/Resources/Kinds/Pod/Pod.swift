@@ -25,11 +25,11 @@ public struct Pod: SpecStatusKind {
   public static let schema = Schema<Pod>(
     "Pod",
     Text(
-      "A group of containers that run together on one node and share an IP address.",
-      "一组共享网络地址、在同一节点上同生共死的容器。")
+      "A group of containers that run together on one node and share an IP address and volumes. It is the smallest unit of scheduling.",
+      "在同一节点上运行、共享 IP 地址和存储卷的一组容器，是调度的最小单位。")
   ) {
-    $0.field("spec", \.spec, "The desired state of the pod.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let selectableFields = [

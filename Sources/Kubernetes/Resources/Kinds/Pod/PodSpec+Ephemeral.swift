@@ -21,7 +21,9 @@ extension PodSpec {
     Container.schema.structure.fields + [
       FieldShape(
         "targetContainerName", .string,
-        Text("The container whose processes it sees.", "可以看到其进程的目标容器。"))
+        Text(
+          "The container whose namespaces, such as the PID namespace, this ephemeral container joins.",
+          "目标容器。临时容器会加入该容器的命名空间（如 PID 命名空间）。"))
     ])
 
   /// An ephemeral container with the API server's defaults.

@@ -14,14 +14,12 @@ public struct PodCondition: Modeled {
   public init() {}
 
   public static let schema = Schema<PodCondition>("PodCondition") {
-    $0.field("type", \.type, "The type of the condition.", "观察的方面。", always: true)
-    $0.field("status", \.status, "True, False or Unknown.", "True、False 或 Unknown。", always: true)
+    $0.field("type", \.type, always: true)
+    $0.field("status", \.status, always: true)
     $0.field("lastProbeTime", \.lastProbeTime, as: .time, always: true)
-    $0.field(
-      "lastTransitionTime", \.lastTransitionTime, "When the status last changed.", "状态最近一次变化的时间。",
-      always: true)
-    $0.field("reason", \.reason, "A short, machine-readable reason.", "一个词的原因。")
-    $0.field("message", \.message, "A human-readable message.", "供人阅读的原因。")
+    $0.field("lastTransitionTime", \.lastTransitionTime, always: true)
+    $0.field("reason", \.reason)
+    $0.field("message", \.message)
   }
 }
 
@@ -35,9 +33,9 @@ public struct ContainerState: Modeled {
   public init() {}
 
   public static let schema = Schema<ContainerState>("ContainerState") {
-    $0.field("waiting", \.waiting, "Not started, and why.", "尚未启动及其原因。")
-    $0.field("running", \.running, "Running, and since when.", "运行中及其起始时间。")
-    $0.field("terminated", \.terminated, "Terminated, with the exit code.", "已结束及其方式。")
+    $0.field("waiting", \.waiting)
+    $0.field("running", \.running)
+    $0.field("terminated", \.terminated)
   }
 }
 
@@ -52,8 +50,8 @@ public struct ContainerWaiting: Modeled {
     self.message = message
   }
   public static let schema = Schema<ContainerWaiting>("ContainerStateWaiting") {
-    $0.field("reason", \.reason, "A short, machine-readable reason.", "一个词的原因。")
-    $0.field("message", \.message, "A human-readable message.", "供人阅读的原因。")
+    $0.field("reason", \.reason)
+    $0.field("message", \.message)
   }
 }
 
@@ -63,7 +61,7 @@ public struct ContainerRunning: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ContainerRunning>("ContainerStateRunning") {
-    $0.field("startedAt", \.startedAt, "When it was started.", "启动时间。", always: true)
+    $0.field("startedAt", \.startedAt, always: true)
   }
 }
 
@@ -79,13 +77,13 @@ public struct ContainerTerminated: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ContainerTerminated>("ContainerStateTerminated") {
-    $0.field("exitCode", \.exitCode, "The exit code.", "退出码。", always: true)
-    $0.field("signal", \.signal, "Signal that ended it.", "终止它的信号。")
-    $0.field("reason", \.reason, "A short, machine-readable reason.", "一个词的原因。")
-    $0.field("message", \.message, "A human-readable message.", "供人阅读的原因。")
-    $0.field("startedAt", \.startedAt, "When it was started.", "启动时间。", always: true)
-    $0.field("finishedAt", \.finishedAt, "When it ended.", "结束时间。", always: true)
-    $0.field("containerID", \.containerID, "The container's ID, with its runtime.", "运行时与容器编号。")
+    $0.field("exitCode", \.exitCode, always: true)
+    $0.field("signal", \.signal)
+    $0.field("reason", \.reason)
+    $0.field("message", \.message)
+    $0.field("startedAt", \.startedAt, always: true)
+    $0.field("finishedAt", \.finishedAt, always: true)
+    $0.field("containerID", \.containerID)
   }
 }
 
@@ -106,17 +104,15 @@ public struct ContainerStatus: Modeled {
   public init() {}
 
   public static let schema = Schema<ContainerStatus>("ContainerStatus") {
-    $0.field("name", \.name, "Name of the container.", "容器名称。", always: true)
-    $0.field("state", \.state, "The current state.", "当前状态。", always: true)
-    $0.field(
-      "lastState", \.lastState, "The previous termination state.", "上一次结束时的状态。", always: true)
-    $0.field("ready", \.ready, "Whether it passes its readiness probe.", "是否通过就绪探针。", always: true)
-    $0.field(
-      "restartCount", \.restartCount, "The number of restarts.", "重启次数。", always: true)
-    $0.field("image", \.image, "Image that it runs.", "运行的镜像。", always: true)
-    $0.field("imageID", \.imageID, "Digest of the image.", "镜像摘要。", always: true)
-    $0.field("containerID", \.containerID, "The container's ID, with its runtime.", "运行时与容器编号。")
-    $0.field("started", \.started, "Whether it has passed its startup probe.", "是否通过启动探针。")
+    $0.field("name", \.name, always: true)
+    $0.field("state", \.state, always: true)
+    $0.field("lastState", \.lastState, always: true)
+    $0.field("ready", \.ready, always: true)
+    $0.field("restartCount", \.restartCount, always: true)
+    $0.field("image", \.image, always: true)
+    $0.field("imageID", \.imageID, always: true)
+    $0.field("containerID", \.containerID)
+    $0.field("started", \.started)
     $0.kept("allocatedResources", .map(.quantity))
     $0.kept("resources", ResourceRequirements.shape)
     $0.field("volumeMounts", \.volumeMounts, as: .list(.known("VolumeMountStatus")))
@@ -145,30 +141,22 @@ public struct PodStatus: Modeled {
   public init() {}
 
   public static let schema = Schema<PodStatus>(
-    "PodStatus", Text("The observed state.", "Pod 的实际状态。")
+    "PodStatus",
+    Text("The most recently observed state. Set by the system; read-only.", "最近观测到的实际状态。由系统填写，只读。")
   ) {
-    $0.field(
-      "phase", \.phase, "Pending, Running, Succeeded, Failed or Unknown.",
-      "Pending、Running、Succeeded、Failed 或 Unknown。")
-    $0.field(
-      "conditions", \.conditions, "The latest observed conditions.", "观察结果。",
-      merging: .byKey(["type"]))
-    $0.field("message", \.message, "A human-readable message.", "供人阅读的原因。")
-    $0.field("reason", \.reason, "A short, machine-readable reason.", "一个词的原因。")
-    $0.field(
-      "nominatedNodeName", \.nominatedNodeName,
-      "The node on which pods are being preempted for this one.",
-      "为本 Pod 驱逐其他 Pod 的节点。")
-    $0.field("hostIP", \.hostIP, "Address of the node.", "节点地址。")
+    $0.field("phase", \.phase)
+    $0.field("conditions", \.conditions, merging: .byKey(["type"]))
+    $0.field("message", \.message)
+    $0.field("reason", \.reason)
+    $0.field("nominatedNodeName", \.nominatedNodeName)
+    $0.field("hostIP", \.hostIP)
     $0.field("hostIPs", \.hostIPs, as: .list(.known("HostIP")), merging: .byKey(["ip"]))
-    $0.field("podIP", \.podIP, "Address of the pod.", "Pod 的地址。")
+    $0.field("podIP", \.podIP)
     $0.field("podIPs", \.podIPs, merging: .byKey(["ip"]))
-    $0.field("startTime", \.startTime, "When the kubelet accepted the pod.", "kubelet 接手 Pod 的时间。")
-    $0.field("initContainerStatuses", \.initContainerStatuses, "Init containers.", "Init 容器的状态。")
-    $0.field("containerStatuses", \.containerStatuses, "Containers.", "容器的状态。")
-    $0.field(
-      "qosClass", \.qosClass, "Guaranteed, Burstable or BestEffort.",
-      "Guaranteed、Burstable 或 BestEffort。")
+    $0.field("startTime", \.startTime)
+    $0.field("initContainerStatuses", \.initContainerStatuses)
+    $0.field("containerStatuses", \.containerStatuses)
+    $0.field("qosClass", \.qosClass)
     $0.kept("ephemeralContainerStatuses", .list(ContainerStatus.shape))
     $0.kept("resize", .string)
     $0.kept("resourceClaimStatuses", .list(.known("PodResourceClaimStatus")))
@@ -193,6 +181,6 @@ public struct PodAddress: Modeled {
   public init() {}
   public init(_ ip: String) { self.ip = ip }
   public static let schema = Schema<PodAddress>("PodIP") {
-    $0.field("ip", \.ip, "The address.", "地址。", always: true)
+    $0.field("ip", \.ip, always: true)
   }
 }

@@ -25,30 +25,18 @@ public struct Volume: Modeled {
   ]
 
   public static let schema = Schema<Volume>(
-    "Volume", Text("Storage that the pod's containers can mount.", "Pod 中的容器可以共享的目录。")
+    "Volume",
+    Text(
+      "A named volume that the pod's containers can mount. Set exactly one volume source.",
+      "可供 Pod 中容器挂载的卷。只能设置一种卷来源。")
   ) {
-    $0.field(
-      "name", \.name, "Name of the volume, unique in the pod.", "卷的名称，在 Pod 内唯一。",
-      always: true, required: true)
-    $0.field(
-      "hostPath", \.hostPath, as: SourceShapes.volumes["hostPath"],
-      "A file or directory on the node.",
-      "节点上的目录。")
-    $0.field(
-      "emptyDir", \.emptyDir, as: SourceShapes.volumes["emptyDir"],
-      "An empty directory that lasts as long as the pod.", "与 Pod 同生命周期的空目录。")
-    $0.field(
-      "secret", \.secret, as: SourceShapes.volumes["secret"], "The keys of a Secret as files.",
-      "将 Secret 的键作为文件。")
-    $0.field(
-      "persistentVolumeClaim", \.persistentVolumeClaim,
-      "A PersistentVolumeClaim in the same namespace.", "存储申领。")
-    $0.field(
-      "configMap", \.configMap, as: SourceShapes.volumes["configMap"],
-      "The keys of a ConfigMap as files.", "将 ConfigMap 的键作为文件。")
-    $0.field(
-      "projected", \.projected, as: SourceShapes.volumes["projected"],
-      "Several sources in one directory.", "合并到一个目录的多个来源。")
+    $0.field("name", \.name, always: true, required: true)
+    $0.field("hostPath", \.hostPath, as: SourceShapes.volumes["hostPath"])
+    $0.field("emptyDir", \.emptyDir, as: SourceShapes.volumes["emptyDir"])
+    $0.field("secret", \.secret, as: SourceShapes.volumes["secret"])
+    $0.field("persistentVolumeClaim", \.persistentVolumeClaim)
+    $0.field("configMap", \.configMap, as: SourceShapes.volumes["configMap"])
+    $0.field("projected", \.projected, as: SourceShapes.volumes["projected"])
     for name in sources
     where !["hostPath", "emptyDir", "secret", "persistentVolumeClaim", "configMap", "projected"]
       .contains(name)
@@ -67,9 +55,7 @@ public struct PersistentVolumeClaimSource: Modeled {
   public static let schema = Schema<PersistentVolumeClaimSource>(
     "PersistentVolumeClaimVolumeSource"
   ) {
-    $0.field(
-      "claimName", \.claimName, "Name of the claim in the pod's namespace.", "Pod 所在命名空间中申领的名称。",
-      always: true, required: true)
-    $0.field("readOnly", \.readOnly, "Whether every mount is read-only.", "所有挂载是否只读。")
+    $0.field("claimName", \.claimName, always: true, required: true)
+    $0.field("readOnly", \.readOnly)
   }
 }

@@ -11,10 +11,13 @@ public struct FlowSchema: Kind {
     "flowcontrol.apiserver.k8s.io", "v1", "FlowSchema", plural: "flowschemas", namespaced: false,
     status: true)
   public static let schema = Schema<FlowSchema>(
-    "FlowSchema", Text("Which requests make up a flow, and their level.", "哪些请求构成一个流，以及其级别。")
+    "FlowSchema",
+    Text(
+      "Classifies API requests into flows and assigns them a priority level, for API Priority and Fairness.",
+      "用于 API 优先级和公平性（APF），把 API 请求划分为流并指定优先级。")
   ) {
-    $0.field("spec", \.spec, as: .known("FlowSchemaSpec"), "The requests and the level.", "请求与级别。")
-    $0.field("status", \.status, as: .known("FlowSchemaStatus"), "The observed state.", "实际状态。")
+    $0.field("spec", \.spec, as: .known("FlowSchemaSpec"))
+    $0.field("status", \.status, as: .known("FlowSchemaStatus"))
   }
   public static let columns: [Column<FlowSchema>] = [
     .name,
@@ -46,13 +49,12 @@ public struct PriorityLevelConfiguration: Kind {
     plural: "prioritylevelconfigurations", namespaced: false, status: true)
   public static let schema = Schema<PriorityLevelConfiguration>(
     "PriorityLevelConfiguration",
-    Text("How much of the API server a level may take.", "某级别可占用 API 服务器多少处理能力。")
+    Text(
+      "A priority level for API Priority and Fairness, with its share of the API server's concurrency.",
+      "API 优先级和公平性（APF）中的一个优先级，规定其可占用的 API 服务器并发份额。")
   ) {
-    $0.field(
-      "spec", \.spec, as: .known("PriorityLevelConfigurationSpec"), "Shares and queues.", "份额与队列。")
-    $0.field(
-      "status", \.status, as: .known("PriorityLevelConfigurationStatus"), "The observed state.",
-      "实际状态。")
+    $0.field("spec", \.spec, as: .known("PriorityLevelConfigurationSpec"))
+    $0.field("status", \.status, as: .known("PriorityLevelConfigurationStatus"))
   }
   public static let columns: [Column<PriorityLevelConfiguration>] = [
     .name,

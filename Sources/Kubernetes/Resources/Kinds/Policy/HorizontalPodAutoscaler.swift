@@ -14,10 +14,10 @@ public struct HorizontalPodAutoscaler: SpecStatusKind {
 
   public static let schema = Schema<HorizontalPodAutoscaler>(
     "HorizontalPodAutoscaler",
-    Text("Scales a workload's replicas based on metrics.", "随负载调整工作负载的副本数。")
+    Text("Automatically scales a workload's replicas based on metrics.", "根据指标自动调整工作负载的副本数。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let columns: [Column<HorizontalPodAutoscaler>] = [
@@ -88,16 +88,11 @@ public struct AutoscalerSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<AutoscalerSpec>("HorizontalPodAutoscalerSpec") {
-    $0.field(
-      "scaleTargetRef", \.scaleTargetRef, "The workload to scale.", "要调整副本数的工作负载。",
-      always: true, required: true)
-    $0.field(
-      "minReplicas", \.minReplicas, "The minimum number of replicas.", "最少副本数。", default: "1")
-    $0.field(
-      "maxReplicas", \.maxReplicas, "The maximum number of replicas.", "最多副本数。", always: true,
-      required: true)
-    $0.field("metrics", \.metrics, "The metrics and their targets.", "用来衡量负载的指标。")
-    $0.field("behavior", \.behavior, "Limits on the rate of scaling.", "副本数变化的快慢。")
+    $0.field("scaleTargetRef", \.scaleTargetRef, always: true, required: true)
+    $0.field("minReplicas", \.minReplicas, default: "1")
+    $0.field("maxReplicas", \.maxReplicas, always: true, required: true)
+    $0.field("metrics", \.metrics)
+    $0.field("behavior", \.behavior)
   }
 }
 
@@ -109,9 +104,9 @@ public struct ScaleTarget: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ScaleTarget>("CrossVersionObjectReference") {
-    $0.field("kind", \.kind, "Kind of the workload.", "工作负载的类别。", always: true, required: true)
-    $0.field("name", \.name, "Name of the workload.", "工作负载的名称。", always: true, required: true)
-    $0.field("apiVersion", \.apiVersion, "API version of the kind.", "类别的 API 版本。")
+    $0.field("kind", \.kind, always: true, required: true)
+    $0.field("name", \.name, always: true, required: true)
+    $0.field("apiVersion", \.apiVersion)
   }
 }
 
@@ -127,24 +122,12 @@ public struct MetricSpec: Modeled {
   public init() {}
   public static let types = ["ContainerResource", "External", "Object", "Pods", "Resource"]
   public static let schema = Schema<MetricSpec>("MetricSpec") {
-    $0.field(
-      "type", \.type, "The source: Resource, ContainerResource, Pods, Object or External.",
-      "指标来源：Resource、ContainerResource、Pods、Object 或 External。", always: true,
-      required: true)
-    $0.field(
-      "object", \.object, as: .known("ObjectMetricSource"), "A metric of one object.", "某个对象的指标。")
-    $0.field(
-      "pods", \.pods, as: .known("PodsMetricSource"), "A metric of every pod.", "每个 Pod 的指标。")
-    $0.field(
-      "resource", \.resource, as: .known("ResourceMetricSource"),
-      "A resource metric of the pods, such as CPU utilization relative to requests.", "资源用量，与请求量相比。"
-    )
-    $0.field(
-      "containerResource", \.containerResource, as: .known("ContainerResourceMetricSource"),
-      "A resource metric of one named container in each pod.", "单个容器的资源用量。")
-    $0.field(
-      "external", \.external, as: .known("ExternalMetricSource"),
-      "A metric from outside the cluster.", "集群外的指标。")
+    $0.field("type", \.type, always: true, required: true)
+    $0.field("object", \.object, as: .known("ObjectMetricSource"))
+    $0.field("pods", \.pods, as: .known("PodsMetricSource"))
+    $0.field("resource", \.resource, as: .known("ResourceMetricSource"))
+    $0.field("containerResource", \.containerResource, as: .known("ContainerResourceMetricSource"))
+    $0.field("external", \.external, as: .known("ExternalMetricSource"))
   }
 
   /// `cpu: 12%/80%`; what is not measured is `<unknown>`.
@@ -241,20 +224,12 @@ public struct AutoscalerStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<AutoscalerStatus>("HorizontalPodAutoscalerStatus") {
-    $0.field(
-      "observedGeneration", \.observedGeneration, "The generation that the controller has seen.",
-      "控制器已看到的代次。")
-    $0.field("lastScaleTime", \.lastScaleTime, "When it last scaled.", "最近一次调整的时间。")
-    $0.field("currentReplicas", \.currentReplicas, "The current number of replicas.", "现有副本数。")
-    $0.field(
-      "desiredReplicas", \.desiredReplicas, "The desired number of replicas.", "期望的副本数。",
-      always: true)
-    $0.field(
-      "currentMetrics", \.currentMetrics, as: .list(.known("MetricStatus")),
-      "What was last measured.", "最近测得的指标。", always: true)
-    $0.field(
-      "conditions", \.conditions, "The latest observed conditions.", "观察结果。",
-      merging: .byKey(["type"]))
+    $0.field("observedGeneration", \.observedGeneration)
+    $0.field("lastScaleTime", \.lastScaleTime)
+    $0.field("currentReplicas", \.currentReplicas)
+    $0.field("desiredReplicas", \.desiredReplicas, always: true)
+    $0.field("currentMetrics", \.currentMetrics, as: .list(.known("MetricStatus")), always: true)
+    $0.field("conditions", \.conditions, merging: .byKey(["type"]))
   }
 }
 
@@ -268,11 +243,10 @@ public struct AutoscalerCondition: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<AutoscalerCondition>("HorizontalPodAutoscalerCondition") {
-    $0.field("type", \.type, "The type of the condition.", "观察的方面。", always: true)
-    $0.field("status", \.status, "True, False or Unknown.", "True、False 或 Unknown。", always: true)
-    $0.field(
-      "lastTransitionTime", \.lastTransitionTime, "When the status last changed.", "状态最近一次变化的时间。")
-    $0.field("reason", \.reason, "A short, machine-readable reason.", "一个词的原因。")
-    $0.field("message", \.message, "A human-readable message.", "供人阅读的原因。")
+    $0.field("type", \.type, always: true)
+    $0.field("status", \.status, always: true)
+    $0.field("lastTransitionTime", \.lastTransitionTime)
+    $0.field("reason", \.reason)
+    $0.field("message", \.message)
   }
 }

@@ -13,10 +13,10 @@ public struct LimitRange: Kind {
   public static let schema = Schema<LimitRange>(
     "LimitRange",
     Text(
-      "Minimums, maximums and defaults for the resources of containers, pods and PVCs in a namespace.",
-      "规定命名空间中容器、Pod 与存储申领可请求的上下限和默认值。")
+      "Sets minimums, maximums and defaults for the resources of each container, pod or PVC in a namespace.",
+      "为命名空间中的单个容器、Pod 或 PVC 设置资源的上下限和默认值。")
   ) {
-    $0.field("spec", \.spec, "The bounds.", "限制。", always: true)
+    $0.field("spec", \.spec, always: true)
   }
 
   public static let columns: [Column<LimitRange>] = [.name, .createdAt]
@@ -44,8 +44,7 @@ public struct LimitRangeSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<LimitRangeSpec>("LimitRangeSpec") {
-    $0.field(
-      "limits", \.limits, "Bounds, one entry a type.", "限制，每种类型一项。", always: true, required: true)
+    $0.field("limits", \.limits, always: true, required: true)
   }
 }
 
@@ -60,18 +59,12 @@ public struct LimitRangeItem: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<LimitRangeItem>("LimitRangeItem") {
-    $0.field(
-      "type", \.type, "Container, Pod or PersistentVolumeClaim.",
-      "Container、Pod 或 PersistentVolumeClaim。", always: true, required: true)
-    $0.field("max", \.max, "The maximum.", "可请求的上限。")
-    $0.field("min", \.min, "The minimum.", "须请求的下限。")
-    $0.field("default", \.default, "Limits for containers that name none.", "未写明 limits 的容器所用的值。")
-    $0.field(
-      "defaultRequest", \.defaultRequest, "Requests for containers that name none.",
-      "未写明 requests 的容器所用的值。")
-    $0.field(
-      "maxLimitRequestRatio", \.maxLimitRequestRatio,
-      "How many times the request a limit may be.", "limits 至多可为 requests 的多少倍。")
+    $0.field("type", \.type, always: true, required: true)
+    $0.field("max", \.max)
+    $0.field("min", \.min)
+    $0.field("default", \.default)
+    $0.field("defaultRequest", \.defaultRequest)
+    $0.field("maxLimitRequestRatio", \.maxLimitRequestRatio)
   }
 
   fileprivate mutating func setContainerDefaults() {

@@ -35,21 +35,33 @@ public enum OlderVersion {
 
   private static let autoscaler = Structure(
     "HorizontalPodAutoscaler",
-    Text("Scales a workload's replicas based on CPU utilization.", "按负载调整副本数。"),
+    Text(
+      "Automatically scales a workload's replicas based on CPU utilization.",
+      "根据 CPU 利用率自动调整工作负载的副本数。"),
     [
       FieldShape(
         "spec",
         .inline(
           "HorizontalPodAutoscalerSpec",
           [
-            FieldShape("maxReplicas", .int32, Text("The maximum number of replicas.", "最多副本数。")),
-            FieldShape("minReplicas", .int32, Text("The minimum number of replicas.", "最少副本数。")),
+            FieldShape(
+              "maxReplicas", .int32,
+              Text(
+                "The maximum number of replicas. It cannot be less than minReplicas.",
+                "最大副本数，不能小于 minReplicas。")),
+            FieldShape(
+              "minReplicas", .int32,
+              Text("The minimum number of replicas. Defaults to 1.", "最小副本数。默认为 1。")),
             FieldShape(
               "scaleTargetRef", .known("CrossVersionObjectReference"),
-              Text("The workload whose replicas are set.", "要调整副本数的工作负载。")),
+              Text(
+                "The workload to scale. It must have a scale subresource.",
+                "要扩缩容的工作负载，必须支持 scale 子资源。")),
             FieldShape(
               "targetCPUUtilizationPercentage", .int32,
-              Text("The target CPU utilization, as a percentage of requests.", "CPU 用量占请求值的目标百分比。")),
+              Text(
+                "The target average CPU utilization, as a percentage of the pods' requests. Defaults to 80.",
+                "目标平均 CPU 利用率，即占 Pod 请求量的百分比。默认为 80。")),
           ]), Text("The desired state.", "期望状态。")),
       FieldShape(
         "status",
@@ -59,6 +71,9 @@ public enum OlderVersion {
             FieldShape("currentCPUUtilizationPercentage", .int32),
             FieldShape("currentReplicas", .int32), FieldShape("desiredReplicas", .int32),
             FieldShape("lastScaleTime", .time), FieldShape("observedGeneration", .int64),
-          ]), Text("The observed state.", "实际状态。")),
+          ]),
+        Text(
+          "The most recently observed state. Set by the system; read-only.", "最近观测到的实际状态。由系统填写，只读。")
+      ),
     ])
 }

@@ -15,11 +15,11 @@ public struct PodDisruptionBudget: SpecStatusKind {
   public static let schema = Schema<PodDisruptionBudget>(
     "PodDisruptionBudget",
     Text(
-      "Limits how many of an application's pods voluntary evictions can take down at once.",
-      "规定驱逐可以同时带走应用的多少个 Pod。")
+      "Limits how many of an application's pods can be down at once because of voluntary evictions, such as kubectl drain.",
+      "限制自愿驱逐（如 kubectl drain）可同时中断的应用 Pod 数量。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let columns: [Column<PodDisruptionBudget>] = [
@@ -65,16 +65,11 @@ public struct DisruptionBudgetSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<DisruptionBudgetSpec>("PodDisruptionBudgetSpec") {
-    $0.field(
-      "minAvailable", \.minAvailable, "How many pods must stay available.", "须保持可用的 Pod 数量。")
-    $0.field(
-      "selector", \.selector, "The pods that it protects; an empty one means all.",
-      "受保护的 Pod；空选择算符表示全部。", merging: .atomic)
-    $0.field(
-      "maxUnavailable", \.maxUnavailable, "How many pods may be unavailable.", "允许不可用的 Pod 数量。")
+    $0.field("minAvailable", \.minAvailable)
+    $0.field("selector", \.selector, merging: .atomic)
+    $0.field("maxUnavailable", \.maxUnavailable)
     $0.field(
       "unhealthyPodEvictionPolicy", \.unhealthyPodEvictionPolicy,
-      "Whether pods that are not ready may always be evicted.", "未就绪的 Pod 是否总可驱逐。",
       values: ["AlwaysAllow", "IfHealthyBudget"])
   }
 
@@ -96,25 +91,12 @@ public struct DisruptionBudgetStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<DisruptionBudgetStatus>("PodDisruptionBudgetStatus") {
-    $0.field(
-      "observedGeneration", \.observedGeneration, "The generation that the controller has seen.",
-      "控制器已看到的代次。")
-    $0.field(
-      "disruptedPods", \.disruptedPods, "Pods that were evicted and are not gone yet.",
-      "已被驱逐但尚未消失的 Pod。")
-    $0.field(
-      "disruptionsAllowed", \.disruptionsAllowed, "Pods that may be evicted now.",
-      "现在允许驱逐的 Pod 数量。",
-      always: true)
-    $0.field(
-      "currentHealthy", \.currentHealthy, "Pods that are ready.", "就绪的 Pod 数量。", always: true)
-    $0.field(
-      "desiredHealthy", \.desiredHealthy, "Pods that must be ready.", "须就绪的 Pod 数量。", always: true)
-    $0.field(
-      "expectedPods", \.expectedPods, "Pods that the workloads ask for.", "工作负载期望的 Pod 数量。",
-      always: true)
-    $0.field(
-      "conditions", \.conditions, "The latest observed conditions.", "观察结果。",
-      merging: .byKey(["type"]))
+    $0.field("observedGeneration", \.observedGeneration)
+    $0.field("disruptedPods", \.disruptedPods)
+    $0.field("disruptionsAllowed", \.disruptionsAllowed, always: true)
+    $0.field("currentHealthy", \.currentHealthy, always: true)
+    $0.field("desiredHealthy", \.desiredHealthy, always: true)
+    $0.field("expectedPods", \.expectedPods, always: true)
+    $0.field("conditions", \.conditions, merging: .byKey(["type"]))
   }
 }

@@ -17,19 +17,14 @@ public struct PriorityClass: Kind {
   public static let schema = Schema<PriorityClass>(
     "PriorityClass",
     Text(
-      "A named priority. Higher-priority pods can preempt lower-priority ones.",
-      "优先级的名称：优先级高的 Pod 可以把其他 Pod 挤出节点。")
+      "A named pod priority. Higher-priority pods are scheduled first and can preempt lower-priority ones.",
+      "具名的 Pod 优先级。优先级高的 Pod 先被调度，并可抢占优先级低的 Pod。")
   ) {
+    $0.field("value", \.value, always: true, required: true)
+    $0.field("globalDefault", \.globalDefault)
+    $0.field("description", \.description)
     $0.field(
-      "value", \.value, "The priority; higher goes first.", "优先级数值；越大越优先。", always: true,
-      required: true)
-    $0.field(
-      "globalDefault", \.globalDefault, "Whether pods without a class get this one.",
-      "未指定优先级类的 Pod 是否使用本类。")
-    $0.field("description", \.description, "When to use it.", "适用场合说明。")
-    $0.field(
-      "preemptionPolicy", \.preemptionPolicy, "Whether pods of this class preempt others.",
-      "该类 Pod 是否抢占其他 Pod。", values: ["Never", "PreemptLowerPriority"],
+      "preemptionPolicy", \.preemptionPolicy, values: ["Never", "PreemptLowerPriority"],
       default: "PreemptLowerPriority")
   }
 

@@ -13,10 +13,12 @@ public struct ResourceQuota: SpecStatusKind {
 
   public static let schema = Schema<ResourceQuota>(
     "ResourceQuota",
-    Text("Limits the total resource use of a namespace.", "命名空间中全部对象合计可用的上限。")
+    Text(
+      "Limits the total resource use and the number of objects in a namespace.",
+      "限制命名空间的资源总用量和对象数量。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let columns: [Column<ResourceQuota>] = [
@@ -88,11 +90,9 @@ public struct ResourceQuotaSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ResourceQuotaSpec>("ResourceQuotaSpec") {
-    $0.field("hard", \.hard, "The limit for each resource.", "每种资源的上限。")
-    $0.field("scopes", \.scopes, "Which pods count.", "计入哪些 Pod。")
-    $0.field(
-      "scopeSelector", \.scopeSelector, as: .known("ScopeSelector"),
-      "Which pods count, as conditions.", "以条件表示计入哪些 Pod。")
+    $0.field("hard", \.hard)
+    $0.field("scopes", \.scopes)
+    $0.field("scopeSelector", \.scopeSelector, as: .known("ScopeSelector"))
   }
 }
 
@@ -103,7 +103,7 @@ public struct ResourceQuotaStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ResourceQuotaStatus>("ResourceQuotaStatus") {
-    $0.field("hard", \.hard, "The enforced limits.", "生效的上限。")
-    $0.field("used", \.used, "The current usage.", "已用量。")
+    $0.field("hard", \.hard)
+    $0.field("used", \.used)
   }
 }

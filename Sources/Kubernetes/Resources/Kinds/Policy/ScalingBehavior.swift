@@ -7,8 +7,8 @@ public struct ScalingBehavior: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ScalingBehavior>("HorizontalPodAutoscalerBehavior") {
-    $0.field("scaleUp", \.scaleUp, "The policy for scaling up.", "扩容的快慢。")
-    $0.field("scaleDown", \.scaleDown, "The policy for scaling down.", "缩容的快慢。")
+    $0.field("scaleUp", \.scaleUp)
+    $0.field("scaleDown", \.scaleDown)
   }
 
   /// Fills in what was left out (`GenerateHPAScaleUpRules`, `GenerateHPAScaleDownRules`).
@@ -41,14 +41,9 @@ public struct ScalingRules: Modeled {
   public init() {}
   private static let choices = ["Disabled", "Max", "Min"]
   public static let schema = Schema<ScalingRules>("HPAScalingRules") {
-    $0.field(
-      "stabilizationWindowSeconds", \.stabilizationWindowSeconds,
-      "For how long earlier recommendations count.", "在多长时间内仍考虑先前的建议值。")
-    $0.field(
-      "selectPolicy", \.selectPolicy,
-      "Max follows the policy of the largest change, Min of the smallest; Disabled allows none.",
-      "Max 采用变化最大的策略，Min 采用最小的，Disabled 禁止变化。", default: "Max")
-    $0.field("policies", \.policies, "The most that may change in a period.", "每个时间段内最多变化多少。")
+    $0.field("stabilizationWindowSeconds", \.stabilizationWindowSeconds)
+    $0.field("selectPolicy", \.selectPolicy, default: "Max")
+    $0.field("policies", \.policies)
   }
 
   fileprivate func validate(at path: String, _ errors: inout FieldErrors) {
@@ -78,14 +73,9 @@ public struct ScalingPolicy: Modeled {
   public init() {}
   private static let types = ["Percent", "Pods"]
   public static let schema = Schema<ScalingPolicy>("HPAScalingPolicy") {
-    $0.field(
-      "type", \.type, "The unit of the value: Pods or Percent.", "数值的单位：Pods 或 Percent。",
-      always: true, required: true)
-    $0.field("value", \.value, "The most that may change.", "最多变化多少。", always: true, required: true)
-    $0.field(
-      "periodSeconds", \.periodSeconds, "The length of the period, in seconds.", "时间段的秒数。",
-      always: true,
-      required: true)
+    $0.field("type", \.type, always: true, required: true)
+    $0.field("value", \.value, always: true, required: true)
+    $0.field("periodSeconds", \.periodSeconds, always: true, required: true)
   }
 
   init(_ type: String, _ value: Int32, period: Int32) {

@@ -10,9 +10,11 @@ public struct Endpoints: Kind {
   public static let resource = Resource("", "v1", "Endpoints", plural: "endpoints", short: ["ep"])
   public static let schema = Schema<Endpoints>(
     "Endpoints",
-    Text("The addresses behind a Service. EndpointSlices replace it.", "Service 背后的地址（旧形式）。")
+    Text(
+      "The backend addresses of the Service with the same name. EndpointSlices supersede it.",
+      "同名 Service 的后端地址。EndpointSlice 是其替代方案。")
   ) {
-    $0.field("subsets", \.subsets, "Addresses and ports.", "地址与端口。")
+    $0.field("subsets", \.subsets)
   }
   public mutating func setDefaults(_ metadata: inout Metadata) {
     for subset in subsets.indices {
@@ -65,9 +67,9 @@ public struct EndpointSubset: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<EndpointSubset>("EndpointSubset") {
-    $0.field("addresses", \.addresses, "Addresses that are ready.", "就绪的地址。")
-    $0.field("notReadyAddresses", \.notReadyAddresses, "Addresses that are not ready.", "未就绪的地址。")
-    $0.field("ports", \.ports, "Ports of all of them.", "它们共同的端口。")
+    $0.field("addresses", \.addresses)
+    $0.field("notReadyAddresses", \.notReadyAddresses)
+    $0.field("ports", \.ports)
   }
 }
 
@@ -80,10 +82,10 @@ public struct EndpointAddress: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<EndpointAddress>("EndpointAddress") {
-    $0.field("ip", \.ip, "The address.", "地址。", always: true)
-    $0.field("hostname", \.hostname, "Its name.", "主机名。")
-    $0.field("nodeName", \.nodeName, "The node that it is on.", "所在节点。")
-    $0.field("targetRef", \.targetRef, "The pod that it belongs to.", "所属的 Pod。")
+    $0.field("ip", \.ip, always: true)
+    $0.field("hostname", \.hostname)
+    $0.field("nodeName", \.nodeName)
+    $0.field("targetRef", \.targetRef)
   }
 }
 
@@ -96,9 +98,11 @@ public struct EndpointPort: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<EndpointPort>("EndpointPort") {
-    $0.field("name", \.name, "Name of the port.", "端口名称。")
-    $0.field("port", \.port, "Number of the port.", "端口号。", always: true)
-    $0.field("protocol", \.protocol, "TCP, UDP or SCTP.", "TCP、UDP 或 SCTP。")
+    $0.field("name", \.name)
+    $0.field("port", \.port, always: true)
+    $0.field(
+      "protocol", \.protocol, "The protocol of the port: TCP, UDP or SCTP. Defaults to TCP.",
+      "端口的协议：TCP、UDP 或 SCTP。默认为 TCP。")
     $0.field("appProtocol", \.appProtocol)
   }
 }
@@ -129,12 +133,12 @@ public struct ObjectReference: Modeled {
   }
 
   public static let schema = Schema<ObjectReference>("ObjectReference") {
-    $0.field("kind", \.kind, "Kind of the object.", "对象的类别。")
-    $0.field("namespace", \.namespace, "Its namespace.", "对象的命名空间。")
-    $0.field("name", \.name, "Its name.", "对象的名称。")
-    $0.field("uid", \.uid, "Its UID.", "对象的 UID。")
-    $0.field("apiVersion", \.apiVersion, "Its API version.", "对象的 API 版本。")
-    $0.field("resourceVersion", \.resourceVersion, "The version that is meant.", "所指的版本。")
-    $0.field("fieldPath", \.fieldPath, "The part that is meant.", "所指的部分。")
+    $0.field("kind", \.kind)
+    $0.field("namespace", \.namespace)
+    $0.field("name", \.name)
+    $0.field("uid", \.uid)
+    $0.field("apiVersion", \.apiVersion)
+    $0.field("resourceVersion", \.resourceVersion)
+    $0.field("fieldPath", \.fieldPath)
   }
 }

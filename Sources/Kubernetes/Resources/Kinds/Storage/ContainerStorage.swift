@@ -10,11 +10,12 @@ public struct CSIDriver: Kind {
   public static let resource = Resource(
     "storage.k8s.io", "v1", "CSIDriver", plural: "csidrivers", namespaced: false)
   public static let schema = Schema<CSIDriver>(
-    "CSIDriver", Text("A driver for storage and what it can do.", "存储驱动及其能力。")
+    "CSIDriver",
+    Text(
+      "Describes a Container Storage Interface (CSI) driver and the features that it supports.",
+      "描述一个容器存储接口（CSI）驱动及其支持的特性。")
   ) {
-    $0.field(
-      "spec", \.spec, as: .known("CSIDriverSpec"), "What the driver can do.", "驱动的能力。", always: true
-    )
+    $0.field("spec", \.spec, as: .known("CSIDriverSpec"), always: true)
   }
   public static let columns: [Column<CSIDriver>] = [
     .name,
@@ -55,9 +56,10 @@ public struct CSINode: Kind {
   public static let resource = Resource(
     "storage.k8s.io", "v1", "CSINode", plural: "csinodes", namespaced: false)
   public static let schema = Schema<CSINode>(
-    "CSINode", Text("The storage drivers of one node.", "一个节点上的存储驱动。")
+    "CSINode",
+    Text("Lists the CSI drivers installed on the node of the same name.", "记录同名节点上安装的 CSI 驱动。")
   ) {
-    $0.field("spec", \.spec, as: .known("CSINodeSpec"), "The drivers.", "驱动。", always: true)
+    $0.field("spec", \.spec, as: .known("CSINodeSpec"), always: true)
   }
   public static let columns: [Column<CSINode>] = [
     .name, Column("Drivers") { node, _ in String(node.spec["drivers"]?.array?.count ?? 0) }, .age,
@@ -77,14 +79,14 @@ public struct CSIStorageCapacity: Kind {
     "storage.k8s.io", "v1", "CSIStorageCapacity", plural: "csistoragecapacities")
   public static let schema = Schema<CSIStorageCapacity>(
     "CSIStorageCapacity",
-    Text("The capacity that a CSI driver has in one topology segment.", "存储驱动在某处的可用容量。")
+    Text(
+      "The available capacity of a StorageClass in one topology segment, which the scheduler uses.",
+      "某个 StorageClass 在一个拓扑段中的可用容量，供调度器使用。")
   ) {
-    $0.field("nodeTopology", \.nodeTopology, "The place.", "所在位置。")
-    $0.field(
-      "storageClassName", \.storageClassName, "The class that it is about.", "所涉及的存储类。",
-      always: true, required: true)
-    $0.field("capacity", \.capacity, "The available capacity.", "可用容量。")
-    $0.field("maximumVolumeSize", \.maximumVolumeSize, "The largest volume.", "单个卷的最大容量。")
+    $0.field("nodeTopology", \.nodeTopology)
+    $0.field("storageClassName", \.storageClassName, always: true, required: true)
+    $0.field("capacity", \.capacity)
+    $0.field("maximumVolumeSize", \.maximumVolumeSize)
   }
   public static let columns: [Column<CSIStorageCapacity>] = [
     .name, Column("StorageClassName") { object, _ in object.storageClassName },
@@ -103,13 +105,13 @@ public struct VolumeAttachment: Kind {
     "storage.k8s.io", "v1", "VolumeAttachment", plural: "volumeattachments", namespaced: false,
     status: true)
   public static let schema = Schema<VolumeAttachment>(
-    "VolumeAttachment", Text("A volume that is to be attached to a node.", "要挂接到节点的卷。")
+    "VolumeAttachment",
+    Text(
+      "A request to attach a volume to a node. Deleting it detaches the volume.",
+      "把卷挂接到节点的请求。删除该对象会解除挂接。")
   ) {
-    $0.field(
-      "spec", \.spec, as: .known("VolumeAttachmentSpec"), "Which volume and node.", "卷与节点。",
-      always: true)
-    $0.field(
-      "status", \.status, as: .known("VolumeAttachmentStatus"), "Whether it is attached.", "是否已挂接。")
+    $0.field("spec", \.spec, as: .known("VolumeAttachmentSpec"), always: true)
+    $0.field("status", \.status, as: .known("VolumeAttachmentStatus"))
   }
   public static let columns: [Column<VolumeAttachment>] = [
     .name,

@@ -14,10 +14,12 @@ public struct PersistentVolume: SpecStatusKind {
 
   public static let schema = Schema<PersistentVolume>(
     "PersistentVolume",
-    Text("A piece of cluster storage that a PersistentVolumeClaim can bind to.", "供申领使用的一块存储。")
+    Text(
+      "A cluster-scoped piece of storage that a PersistentVolumeClaim can bind to.",
+      "集群级的存储资源，可以被 PVC 绑定。")
   ) {
-    $0.field("spec", \.spec, "The volume's source and properties.", "卷的规格。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   /// Keeps a volume that a claim is bound to.
@@ -153,27 +155,20 @@ public struct PersistentVolumeSpec: Modeled {
   ]
 
   public static let schema = Schema<PersistentVolumeSpec>("PersistentVolumeSpec") {
-    $0.field("capacity", \.capacity, "The volume's size.", "容量。")
-    $0.field(
-      "hostPath", \.hostPath, as: .known("HostPathVolumeSource"),
-      "A directory on the node that runs the pod.", "Pod 所在节点上的目录。")
-    $0.field("local", \.local, as: .known("LocalVolumeSource"), "A disk of one node.", "某个节点上的磁盘。")
+    $0.field("capacity", \.capacity)
+    $0.field("hostPath", \.hostPath, as: .known("HostPathVolumeSource"))
+    $0.field("local", \.local, as: .known("LocalVolumeSource"))
     for (name, type) in otherSources { $0.kept(name, .known(type)) }
-    $0.field("accessModes", \.accessModes, "How it can be mounted.", "挂载方式。")
-    $0.field(
-      "claimRef", \.claimRef, "The claim that it is bound to.", "所绑定的申领。", merging: .atomic)
+    $0.field("accessModes", \.accessModes)
+    $0.field("claimRef", \.claimRef, merging: .atomic)
     $0.field(
       "persistentVolumeReclaimPolicy", \.persistentVolumeReclaimPolicy,
-      "What happens to the volume when its claim is deleted.", "申领删除后如何处理。",
       values: ["Retain", "Delete", "Recycle"], default: "Retain")
-    $0.field("storageClassName", \.storageClassName, "The class that it belongs to.", "所属的存储类。")
-    $0.kept("mountOptions", .list(.string), "Options of the mount.", "挂载选项。")
-    $0.field(
-      "volumeMode", \.volumeMode, "Filesystem or Block.", "Filesystem 或 Block。",
-      values: ["Filesystem", "Block"], default: "Filesystem")
-    $0.field("nodeAffinity", \.nodeAffinity, "The nodes that can reach it.", "能访问它的节点。")
-    $0.kept(
-      "volumeAttributesClassName", .string, "A class of attributes that can change.", "可更改的卷属性类。")
+    $0.field("storageClassName", \.storageClassName)
+    $0.kept("mountOptions", .list(.string))
+    $0.field("volumeMode", \.volumeMode, values: ["Filesystem", "Block"], default: "Filesystem")
+    $0.field("nodeAffinity", \.nodeAffinity)
+    $0.kept("volumeAttributesClassName", .string)
   }
 
   /// Where the storage is.
@@ -193,7 +188,7 @@ public struct VolumeNodeAffinity: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<VolumeNodeAffinity>("VolumeNodeAffinity") {
-    $0.field("required", \.required, "Conditions on nodes.", "关于节点的条件。")
+    $0.field("required", \.required)
   }
 }
 
@@ -206,13 +201,9 @@ public struct PersistentVolumeStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<PersistentVolumeStatus>("PersistentVolumeStatus") {
-    $0.field(
-      "phase", \.phase, "Pending, Available, Bound, Released or Failed.",
-      "Pending、Available、Bound、Released 或 Failed。")
-    $0.field("message", \.message, "A human-readable message.", "供人阅读的原因。")
-    $0.field("reason", \.reason, "A short, machine-readable reason.", "一个词的原因。")
-    $0.field(
-      "lastPhaseTransitionTime", \.lastPhaseTransitionTime, "When the phase last changed.",
-      "阶段最近一次变化的时间。")
+    $0.field("phase", \.phase)
+    $0.field("message", \.message)
+    $0.field("reason", \.reason)
+    $0.field("lastPhaseTransitionTime", \.lastPhaseTransitionTime)
   }
 }

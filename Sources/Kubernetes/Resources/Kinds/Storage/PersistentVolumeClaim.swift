@@ -15,11 +15,11 @@ public struct PersistentVolumeClaim: SpecStatusKind {
   public static let schema = Schema<PersistentVolumeClaim>(
     "PersistentVolumeClaim",
     Text(
-      "A request for storage; it is bound to one volume, and pods use it by its name.",
-      "对存储的申领；与一个卷绑定，Pod 按其名称使用。")
+      "A request for storage. It binds to one PersistentVolume, and pods refer to it by name.",
+      "对存储的申领（PVC）。PVC 与一个 PV 绑定，Pod 通过名称引用 PVC。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   /// Keeps a claim that a pod still uses.
@@ -135,23 +135,15 @@ public struct PersistentVolumeClaimSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<PersistentVolumeClaimSpec>("PersistentVolumeClaimSpec") {
-    $0.field("accessModes", \.accessModes, "How it is to be mounted.", "挂载方式。")
-    $0.field("selector", \.selector, "A label selector for the volumes to consider.", "可以接受的卷。")
-    $0.field("resources", \.resources, "The requested size.", "申领的大小。", always: true)
-    $0.field("volumeName", \.volumeName, "The volume that it is bound to.", "所绑定的卷。")
-    $0.field(
-      "storageClassName", \.storageClassName,
-      "The class of storage; an empty name asks for a volume without one.",
-      "存储类；空名称表示要没有存储类的卷。")
-    $0.field(
-      "volumeMode", \.volumeMode, "Filesystem or Block.", "Filesystem 或 Block。",
-      values: ["Filesystem", "Block"], default: "Filesystem")
-    $0.kept(
-      "dataSource", .known("TypedLocalObjectReference"), "A snapshot or claim to start from.",
-      "作为起点的快照或申领。")
-    $0.kept("dataSourceRef", .known("TypedObjectReference"), "An object to start from.", "作为起点的对象。")
-    $0.kept(
-      "volumeAttributesClassName", .string, "A class of attributes that can change.", "可更改的卷属性类。")
+    $0.field("accessModes", \.accessModes)
+    $0.field("selector", \.selector)
+    $0.field("resources", \.resources, always: true)
+    $0.field("volumeName", \.volumeName)
+    $0.field("storageClassName", \.storageClassName)
+    $0.field("volumeMode", \.volumeMode, values: ["Filesystem", "Block"], default: "Filesystem")
+    $0.kept("dataSource", .known("TypedLocalObjectReference"))
+    $0.kept("dataSourceRef", .known("TypedObjectReference"))
+    $0.kept("volumeAttributesClassName", .string)
   }
 
   mutating func setDefaults() { if volumeMode == nil { volumeMode = "Filesystem" } }
@@ -189,12 +181,11 @@ public struct PersistentVolumeClaimStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<PersistentVolumeClaimStatus>("PersistentVolumeClaimStatus") {
-    $0.field("phase", \.phase, "Pending, Bound or Lost.", "Pending、Bound 或 Lost。")
-    $0.field("accessModes", \.accessModes, "How the volume can be mounted.", "卷的挂载方式。")
-    $0.field("capacity", \.capacity, "Size of the volume.", "卷的大小。")
+    $0.field("phase", \.phase)
+    $0.field("accessModes", \.accessModes)
+    $0.field("capacity", \.capacity)
     $0.kept(
-      "conditions", .list(.known("PersistentVolumeClaimCondition")),
-      "The latest observed conditions.", "观察结果。", merging: .byKey(["type"]))
+      "conditions", .list(.known("PersistentVolumeClaimCondition")), merging: .byKey(["type"]))
     $0.kept("allocatedResources", .map(.quantity))
     $0.kept("allocatedResourceStatuses", .map(.string))
     $0.kept("currentVolumeAttributesClassName", .string)
@@ -209,7 +200,7 @@ public struct VolumeResourceRequirements: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<VolumeResourceRequirements>("VolumeResourceRequirements") {
-    $0.field("limits", \.limits, "The most that the volume may hold.", "卷的容量上限。")
-    $0.field("requests", \.requests, "The least that it must hold.", "卷的最小容量。")
+    $0.field("limits", \.limits)
+    $0.field("requests", \.requests)
   }
 }

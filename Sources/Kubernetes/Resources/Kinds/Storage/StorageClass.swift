@@ -19,28 +19,20 @@ public struct StorageClass: Kind {
 
   public static let schema = Schema<StorageClass>(
     "StorageClass",
-    Text("A class of storage, and the provisioner that creates its volumes.", "一类存储，以及为其创建卷的程序。")
+    Text(
+      "A class of storage for dynamic provisioning. The annotation storageclass.kubernetes.io/is-default-class marks the default class.",
+      "用于动态制备卷的存储类。注解 storageclass.kubernetes.io/is-default-class 用于标记默认类。")
   ) {
+    $0.field("provisioner", \.provisioner, always: true, required: true)
+    $0.field("parameters", \.parameters)
     $0.field(
-      "provisioner", \.provisioner, "The provisioner that creates volumes.", "创建卷的程序。",
-      always: true,
-      required: true)
-    $0.field("parameters", \.parameters, "Settings for the provisioner.", "传给该程序的参数。")
+      "reclaimPolicy", \.reclaimPolicy, values: ["Delete", "Retain", "Recycle"], default: "Delete")
+    $0.field("mountOptions", \.mountOptions)
+    $0.field("allowVolumeExpansion", \.allowVolumeExpansion)
     $0.field(
-      "reclaimPolicy", \.reclaimPolicy, "What happens to a volume when its claim is deleted.",
-      "申领删除后如何处理卷。", values: ["Delete", "Retain", "Recycle"], default: "Delete")
-    $0.field("mountOptions", \.mountOptions, "Options of the mount.", "挂载选项。")
-    $0.field(
-      "allowVolumeExpansion", \.allowVolumeExpansion, "Whether claims can be expanded.", "申领是否可以扩容。"
-    )
-    $0.field(
-      "volumeBindingMode", \.volumeBindingMode,
-      "Immediate, or WaitForFirstConsumer to wait for a pod that uses the claim.",
-      "Immediate，或 WaitForFirstConsumer（等到有 Pod 使用申领）。",
-      values: ["Immediate", "WaitForFirstConsumer"], default: "Immediate")
-    $0.field(
-      "allowedTopologies", \.allowedTopologies, as: .list(.known("TopologySelectorTerm")),
-      "Where volumes may be.", "卷可以位于何处。")
+      "volumeBindingMode", \.volumeBindingMode, values: ["Immediate", "WaitForFirstConsumer"],
+      default: "Immediate")
+    $0.field("allowedTopologies", \.allowedTopologies, as: .list(.known("TopologySelectorTerm")))
   }
 
   public static let defaultAnnotation = "storageclass.kubernetes.io/is-default-class"

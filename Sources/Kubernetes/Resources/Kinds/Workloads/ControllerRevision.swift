@@ -14,11 +14,11 @@ public struct ControllerRevision: Kind {
   public static let schema = Schema<ControllerRevision>(
     "ControllerRevision",
     Text(
-      "A past template of a DaemonSet or StatefulSet, kept for rollbacks.",
-      "DaemonSet 或 StatefulSet 用过的模板，为回滚而保留。")
+      "An immutable snapshot of a DaemonSet's or StatefulSet's pod template, kept for updates and rollbacks.",
+      "DaemonSet 或 StatefulSet 的 Pod 模板的不可变快照，用于更新和回滚。")
   ) {
-    $0.field("data", \.data, "The template, as a patch.", "以补丁形式保存的模板。")
-    $0.field("revision", \.revision, "Its number.", "修订号。", always: true, required: true)
+    $0.field("data", \.data)
+    $0.field("revision", \.revision, always: true, required: true)
   }
 
   public static let columns: [Column<ControllerRevision>] = [
@@ -54,11 +54,11 @@ public struct StoredPodTemplate: Kind {
 
   public static let schema = Schema<StoredPodTemplate>(
     "PodTemplate",
-    Text("A pod template that stands alone; nothing acts on it.", "单独保存的 Pod 模板；没有组件会处理它。")
+    Text(
+      "A standalone pod template. No built-in controller creates pods from it.",
+      "独立保存的 Pod 模板。内置控制器不会用它创建 Pod。")
   ) {
-    $0.field(
-      "template", \.template, "The pod that copies would be made of.", "副本所依据的 Pod 模板。",
-      always: true)
+    $0.field("template", \.template, always: true)
   }
 
   public static let columns: [Column<StoredPodTemplate>] = [

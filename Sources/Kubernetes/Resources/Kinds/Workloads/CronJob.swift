@@ -13,10 +13,10 @@ public struct CronJob: SpecStatusKind {
     "batch", "v1", "CronJob", plural: "cronjobs", short: ["cj"], categories: ["all"], status: true)
 
   public static let schema = Schema<CronJob>(
-    "CronJob", Text("Creates Jobs on a schedule.", "按时间表创建 Job。")
+    "CronJob", Text("Creates Jobs on a repeating schedule.", "按时间表周期性地创建 Job。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let columns: [Column<CronJob>] = [
@@ -108,28 +108,16 @@ public struct CronJobSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<CronJobSpec>("CronJobSpec") {
+    $0.field("schedule", \.schedule, always: true, required: true)
+    $0.field("timeZone", \.timeZone)
+    $0.field("startingDeadlineSeconds", \.startingDeadlineSeconds)
     $0.field(
-      "schedule", \.schedule,
-      "The schedule in cron format: minute, hour, day of month, month, day of week.",
-      "分、时、日、月、星期，写法同 cron。", always: true, required: true)
-    $0.field("timeZone", \.timeZone, "Zone of the schedule's times.", "时间表所用的时区。")
-    $0.field(
-      "startingDeadlineSeconds", \.startingDeadlineSeconds,
-      "Seconds by which a run can be late before it is skipped.", "启动最多可延迟的秒数，超过则略过。")
-    $0.field(
-      "concurrencyPolicy", \.concurrencyPolicy, "What to do while the last Job still runs.",
-      "上一个 Job 仍在运行时的处理方式。", values: ["Allow", "Forbid", "Replace"], default: "Allow")
-    $0.field(
-      "suspend", \.suspend, "Whether new runs are suspended.", "是否暂停创建 Job。", default: "false")
-    $0.field(
-      "jobTemplate", \.jobTemplate, "The template for new Jobs.", "要创建的 Job。", always: true,
-      required: true)
-    $0.field(
-      "successfulJobsHistoryLimit", \.successfulJobsHistoryLimit,
-      "How many completed Jobs are kept.", "保留多少个已完成的 Job。", default: "3")
-    $0.field(
-      "failedJobsHistoryLimit", \.failedJobsHistoryLimit, "How many failed Jobs are kept.",
-      "保留多少个失败的 Job。", default: "1")
+      "concurrencyPolicy", \.concurrencyPolicy, values: ["Allow", "Forbid", "Replace"],
+      default: "Allow")
+    $0.field("suspend", \.suspend, default: "false")
+    $0.field("jobTemplate", \.jobTemplate, always: true, required: true)
+    $0.field("successfulJobsHistoryLimit", \.successfulJobsHistoryLimit, default: "3")
+    $0.field("failedJobsHistoryLimit", \.failedJobsHistoryLimit, default: "1")
   }
 }
 
@@ -140,8 +128,8 @@ public struct JobTemplate: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<JobTemplate>("JobTemplateSpec") {
-    $0.field("metadata", \.metadata, "Labels and annotations.", "标签与注解。", always: true)
-    $0.field("spec", \.spec, "The desired state of the Job.", "Job 的期望状态。", always: true)
+    $0.field("metadata", \.metadata, always: true)
+    $0.field("spec", \.spec, always: true)
   }
 }
 
@@ -153,9 +141,8 @@ public struct CronJobStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<CronJobStatus>("CronJobStatus") {
-    $0.field("active", \.active, "Jobs that are running.", "正在运行的 Job。")
-    $0.field("lastScheduleTime", \.lastScheduleTime, "When a Job was last due.", "最近一次到点的时间。")
-    $0.field(
-      "lastSuccessfulTime", \.lastSuccessfulTime, "When a Job last succeeded.", "最近一次成功完成的时间。")
+    $0.field("active", \.active)
+    $0.field("lastScheduleTime", \.lastScheduleTime)
+    $0.field("lastSuccessfulTime", \.lastSuccessfulTime)
   }
 }

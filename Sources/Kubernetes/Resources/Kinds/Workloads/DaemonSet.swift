@@ -15,10 +15,10 @@ public struct DaemonSet: SpecStatusKind {
 
   public static let schema = Schema<DaemonSet>(
     "DaemonSet",
-    Text("Runs one pod on every eligible node.", "在每个合适的节点上维持一个 Pod 副本。")
+    Text("Runs one pod on every eligible node.", "在每个符合条件的节点上运行一个 Pod。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let columns: [Column<DaemonSet>] = [
@@ -94,23 +94,11 @@ public struct DaemonSetSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<DaemonSetSpec>("DaemonSetSpec") {
-    $0.field(
-      "selector", \.selector,
-      "Selects the pods that it manages; it must match the template's labels.",
-      "属于本对象的 Pod；必须与模板的标签匹配。", always: true, required: true)
-    $0.field(
-      "template", \.template, "The template for the pod on each node.",
-      "每个节点各得一个的 Pod 模板；可用其中的条件选择节点。", always: true, required: true)
-    $0.field(
-      "updateStrategy", \.updateStrategy, "How pods are replaced when the template changes.",
-      "旧模板的 Pod 如何让位。", always: true)
-    $0.field(
-      "minReadySeconds", \.minReadySeconds,
-      "Seconds that a pod must be ready before it counts as available.",
-      "Pod 就绪多少秒之后才算可用。")
-    $0.field(
-      "revisionHistoryLimit", \.revisionHistoryLimit,
-      "The number of old revisions to keep for rollbacks.", "为回滚保留多少个旧修订版本。", default: "10")
+    $0.field("selector", \.selector, always: true, required: true)
+    $0.field("template", \.template, always: true, required: true)
+    $0.field("updateStrategy", \.updateStrategy, always: true)
+    $0.field("minReadySeconds", \.minReadySeconds)
+    $0.field("revisionHistoryLimit", \.revisionHistoryLimit, default: "10")
   }
 }
 
@@ -121,13 +109,8 @@ public struct DaemonSetUpdateStrategy: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<DaemonSetUpdateStrategy>("DaemonSetUpdateStrategy") {
-    $0.field(
-      "type", \.type, "RollingUpdate, or OnDelete to replace a pod only when you delete it.",
-      "RollingUpdate，或 OnDelete（等有人删除 Pod 才更新）。", values: ["RollingUpdate", "OnDelete"],
-      default: "RollingUpdate")
-    $0.field(
-      "rollingUpdate", \.rollingUpdate, "How many nodes may be without the pod, or have two.",
-      "期间允许多少节点缺少该 Pod，或同时有两个。")
+    $0.field("type", \.type, values: ["RollingUpdate", "OnDelete"], default: "RollingUpdate")
+    $0.field("rollingUpdate", \.rollingUpdate)
   }
 
   func validate(at path: String, _ errors: inout FieldErrors) {
@@ -153,12 +136,8 @@ public struct DaemonSetRollingUpdate: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<DaemonSetRollingUpdate>("RollingUpdateDaemonSet") {
-    $0.field(
-      "maxUnavailable", \.maxUnavailable, "Nodes that may be without the pod.", "允许缺少该 Pod 的节点数。",
-      default: "1")
-    $0.field(
-      "maxSurge", \.maxSurge, "Nodes that may have an old and a new pod.", "允许新旧 Pod 并存的节点数。",
-      default: "0")
+    $0.field("maxUnavailable", \.maxUnavailable, default: "1")
+    $0.field("maxSurge", \.maxSurge, default: "0")
   }
 
   func validate(at path: String, _ errors: inout FieldErrors) {
@@ -193,35 +172,18 @@ public struct DaemonSetStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<DaemonSetStatus>("DaemonSetStatus") {
-    $0.field(
-      "currentNumberScheduled", \.currentNumberScheduled, "Nodes that have the pod and should.",
-      "应有且已有该 Pod 的节点数。", always: true)
-    $0.field(
-      "numberMisscheduled", \.numberMisscheduled, "Nodes that have the pod and should not.",
-      "不应有却有该 Pod 的节点数。", always: true)
-    $0.field(
-      "desiredNumberScheduled", \.desiredNumberScheduled, "Nodes that should have the pod.",
-      "应有该 Pod 的节点数。", always: true)
-    $0.field(
-      "numberReady", \.numberReady, "Nodes whose pod is ready.", "Pod 已就绪的节点数。", always: true)
-    $0.field(
-      "observedGeneration", \.observedGeneration, "The generation that the controller has seen.",
-      "控制器已看到的代次。")
-    $0.field(
-      "updatedNumberScheduled", \.updatedNumberScheduled,
-      "Nodes whose pod is of the newest template.",
-      "Pod 属于最新模板的节点数。")
-    $0.field(
-      "numberAvailable", \.numberAvailable, "Nodes whose pod is available.", "Pod 可用的节点数。")
-    $0.field(
-      "numberUnavailable", \.numberUnavailable, "Nodes whose pod is missing or not available.",
-      "Pod 缺失或不可用的节点数。")
-    $0.field(
-      "collisionCount", \.collisionCount, "The number of hash collisions between revision names.",
-      "修订版本名称冲突的次数。")
+    $0.field("currentNumberScheduled", \.currentNumberScheduled, always: true)
+    $0.field("numberMisscheduled", \.numberMisscheduled, always: true)
+    $0.field("desiredNumberScheduled", \.desiredNumberScheduled, always: true)
+    $0.field("numberReady", \.numberReady, always: true)
+    $0.field("observedGeneration", \.observedGeneration)
+    $0.field("updatedNumberScheduled", \.updatedNumberScheduled)
+    $0.field("numberAvailable", \.numberAvailable)
+    $0.field("numberUnavailable", \.numberUnavailable)
+    $0.field("collisionCount", \.collisionCount)
     $0.field(
       "conditions", \.conditions,
       as: .list(WorkloadCondition.shape).named("DaemonSetCondition", without: ["lastUpdateTime"]),
-      "The latest observed conditions.", "观察结果。", merging: .byKey(["type"]))
+      merging: .byKey(["type"]))
   }
 }

@@ -16,11 +16,11 @@ public struct Deployment: SpecStatusKind {
   public static let schema = Schema<Deployment>(
     "Deployment",
     Text(
-      "Manages ReplicaSets to provide rolling updates and rollbacks.",
-      "模板变更时把一个 ReplicaSet 滚动更新为下一个，并可以回滚。")
+      "Runs replicas of a stateless application, and manages ReplicaSets to provide rolling updates and rollbacks.",
+      "运行无状态应用的多个副本，并通过管理 ReplicaSet 实现滚动更新和回滚。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let columns: [Column<Deployment>] = [
@@ -83,30 +83,14 @@ public struct DeploymentSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<DeploymentSpec>("DeploymentSpec") {
-    $0.field("replicas", \.replicas, "The desired number of pods.", "期望的 Pod 数量。", default: "1")
-    $0.field(
-      "selector", \.selector,
-      "Selects the pods that it manages; it must match the template's labels, and is immutable.",
-      "属于本对象的 Pod；必须与模板的标签匹配，且不可更改。", always: true, required: true)
-    $0.field(
-      "template", \.template, "The pod template. Changing it starts a rollout.",
-      "副本所依据的 Pod 模板；更改模板会开始一次上线。", always: true, required: true)
-    $0.field(
-      "strategy", \.strategy, "How new pods replace old ones.", "旧 Pod 如何让位于新 Pod。",
-      always: true, merging: .retainKeys)
-    $0.field(
-      "minReadySeconds", \.minReadySeconds,
-      "Seconds that a pod must be ready before it counts as available.",
-      "Pod 就绪多少秒之后才算可用。")
-    $0.field(
-      "revisionHistoryLimit", \.revisionHistoryLimit,
-      "The number of old ReplicaSets to keep for rollbacks.",
-      "为回滚保留多少个旧 ReplicaSet。", default: "10")
-    $0.field("paused", \.paused, "Whether the rollout is paused.", "模板的更改是否暂不上线。")
-    $0.field(
-      "progressDeadlineSeconds", \.progressDeadlineSeconds,
-      "Seconds without progress after which a rollout is reported as failed.",
-      "多少秒没有进展即报告上线失败。", default: "600")
+    $0.field("replicas", \.replicas, default: "1")
+    $0.field("selector", \.selector, always: true, required: true)
+    $0.field("template", \.template, always: true, required: true)
+    $0.field("strategy", \.strategy, always: true, merging: .retainKeys)
+    $0.field("minReadySeconds", \.minReadySeconds)
+    $0.field("revisionHistoryLimit", \.revisionHistoryLimit, default: "10")
+    $0.field("paused", \.paused)
+    $0.field("progressDeadlineSeconds", \.progressDeadlineSeconds, default: "600")
   }
 }
 
@@ -117,12 +101,8 @@ public struct DeploymentStrategy: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<DeploymentStrategy>("DeploymentStrategy") {
-    $0.field(
-      "type", \.type, "RollingUpdate or Recreate.", "RollingUpdate 或 Recreate。",
-      values: ["RollingUpdate", "Recreate"], default: "RollingUpdate")
-    $0.field(
-      "rollingUpdate", \.rollingUpdate, "The surge and unavailability limits of a rolling update.",
-      "期间允许多出或缺少多少 Pod。")
+    $0.field("type", \.type, values: ["RollingUpdate", "Recreate"], default: "RollingUpdate")
+    $0.field("rollingUpdate", \.rollingUpdate)
   }
 
   public func validate(at path: String, _ errors: inout FieldErrors) {
@@ -149,12 +129,8 @@ public struct RollingUpdate: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<RollingUpdate>("RollingUpdateDeployment") {
-    $0.field(
-      "maxUnavailable", \.maxUnavailable, "The maximum number or percentage of unavailable pods.",
-      "允许缺少多少，以数字或百分比表示。", default: "25%")
-    $0.field(
-      "maxSurge", \.maxSurge, "The maximum number or percentage of pods above the desired count.",
-      "允许多出多少，以数字或百分比表示。", default: "25%")
+    $0.field("maxUnavailable", \.maxUnavailable, default: "25%")
+    $0.field("maxSurge", \.maxSurge, default: "25%")
   }
 
   func validate(at path: String, _ errors: inout FieldErrors) {
@@ -221,24 +197,16 @@ public struct DeploymentStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<DeploymentStatus>("DeploymentStatus") {
-    $0.field(
-      "observedGeneration", \.observedGeneration, "The generation that the controller has seen.",
-      "控制器已看到的代次。")
-    $0.field("replicas", \.replicas, "Pods that exist.", "现有的 Pod 数量。")
-    $0.field(
-      "updatedReplicas", \.updatedReplicas, "Pods of the newest template.", "属于最新模板的 Pod 数量。")
-    $0.field("readyReplicas", \.readyReplicas, "Pods that are ready.", "就绪的 Pod 数量。")
-    $0.field("availableReplicas", \.availableReplicas, "Pods that are available.", "可用的 Pod 数量。")
-    $0.field(
-      "unavailableReplicas", \.unavailableReplicas,
-      "The number of pods that are still unavailable.",
-      "尚缺的可用 Pod 数量。")
+    $0.field("observedGeneration", \.observedGeneration)
+    $0.field("replicas", \.replicas)
+    $0.field("updatedReplicas", \.updatedReplicas)
+    $0.field("readyReplicas", \.readyReplicas)
+    $0.field("availableReplicas", \.availableReplicas)
+    $0.field("unavailableReplicas", \.unavailableReplicas)
     $0.field(
       "conditions", \.conditions, as: .list(WorkloadCondition.shape).named("DeploymentCondition"),
-      "The latest observed conditions.", "观察结果。", merging: .byKey(["type"]))
-    $0.field(
-      "collisionCount", \.collisionCount, "The number of hash collisions between ReplicaSet names.",
-      "ReplicaSet 名称冲突的次数。")
+      merging: .byKey(["type"]))
+    $0.field("collisionCount", \.collisionCount)
   }
 
   public func condition(_ type: String) -> WorkloadCondition? {

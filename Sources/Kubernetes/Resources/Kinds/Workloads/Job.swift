@@ -14,10 +14,11 @@ public struct Job: SpecStatusKind {
 
   public static let schema = Schema<Job>(
     "Job",
-    Text("Runs pods until a given number of them complete successfully.", "运行 Pod，直到其中一定数量成功结束。")
+    Text(
+      "Runs pods until a given number of them complete successfully.", "运行一次性任务，直到指定数量的 Pod 成功完成。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let selectableFields = ["status.successful"]
@@ -82,53 +83,24 @@ public struct JobSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<JobSpec>("JobSpec") {
+    $0.field("parallelism", \.parallelism, default: "1")
+    $0.field("completions", \.completions, default: "1")
+    $0.field("activeDeadlineSeconds", \.activeDeadlineSeconds)
+    $0.kept("podFailurePolicy", .known("PodFailurePolicy"))
+    $0.kept("successPolicy", .known("SuccessPolicy"))
+    $0.field("backoffLimit", \.backoffLimit, default: "6")
+    $0.field("backoffLimitPerIndex", \.backoffLimitPerIndex)
+    $0.field("maxFailedIndexes", \.maxFailedIndexes)
+    $0.field("selector", \.selector)
+    $0.field("manualSelector", \.manualSelector)
+    $0.field("template", \.template, always: true, required: true)
+    $0.field("ttlSecondsAfterFinished", \.ttlSecondsAfterFinished)
     $0.field(
-      "parallelism", \.parallelism, "How many pods may run at a time.", "同时运行的 Pod 数量上限。",
-      default: "1")
+      "completionMode", \.completionMode, values: ["NonIndexed", "Indexed"], default: "NonIndexed")
+    $0.field("suspend", \.suspend, default: "false")
     $0.field(
-      "completions", \.completions, "The number of pods that must succeed.", "须成功结束的 Pod 数量。",
-      default: "1")
-    $0.field(
-      "activeDeadlineSeconds", \.activeDeadlineSeconds,
-      "Seconds after which the Job is terminated and marked as failed.", "超过该秒数即终止并视为失败。")
-    $0.kept(
-      "podFailurePolicy", .known("PodFailurePolicy"),
-      "Rules for which failures fail the Job or are ignored.",
-      "哪些失败终止 Job，哪些不计入。")
-    $0.kept(
-      "successPolicy", .known("SuccessPolicy"), "Which indexes suffice for success.",
-      "哪些索引成功即算整体成功。")
-    $0.field(
-      "backoffLimit", \.backoffLimit, "The number of retries before the Job fails.",
-      "失败的 Pod 超过该数量即视 Job 失败。", default: "6")
-    $0.field(
-      "backoffLimitPerIndex", \.backoffLimitPerIndex, "The number of retries for each index.",
-      "每个索引各自的失败上限。")
-    $0.field(
-      "maxFailedIndexes", \.maxFailedIndexes, "Failed indexes after which the Job has failed.",
-      "失败的索引超过该数量即视 Job 失败。")
-    $0.field(
-      "selector", \.selector, "Selects the Job's pods; the API server generates it.",
-      "属于本对象的 Pod；由 API 服务器生成。")
-    $0.field(
-      "manualSelector", \.manualSelector, "Whether you set the selector yourself.", "是否由用户自己给出选择算符。"
-    )
-    $0.field(
-      "template", \.template, "The pod that is run; restartPolicy must be Never or OnFailure.",
-      "要运行的 Pod；restartPolicy 必须为 Never 或 OnFailure。", always: true, required: true)
-    $0.field(
-      "ttlSecondsAfterFinished", \.ttlSecondsAfterFinished,
-      "Seconds after the Job finishes until it is deleted.", "结束多少秒之后删除该 Job。")
-    $0.field(
-      "completionMode", \.completionMode, "NonIndexed, or Indexed to give every pod a number.",
-      "NonIndexed，或 Indexed（给每个 Pod 一个编号）。", values: ["NonIndexed", "Indexed"],
-      default: "NonIndexed")
-    $0.field(
-      "suspend", \.suspend, "Whether the Job is suspended.", "是否暂停，不运行 Pod。", default: "false")
-    $0.field(
-      "podReplacementPolicy", \.podReplacementPolicy, "When a terminating pod is replaced.",
-      "何时为离去的 Pod 创建替代者。", values: ["TerminatingOrFailed", "Failed"])
-    $0.kept("managedBy", .string, "An external controller that manages the Job.", "负责该 Job 的其他控制器。")
+      "podReplacementPolicy", \.podReplacementPolicy, values: ["TerminatingOrFailed", "Failed"])
+    $0.kept("managedBy", .string)
   }
 
   public mutating func setDefaults() {
@@ -161,22 +133,17 @@ public struct JobStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<JobStatus>("JobStatus") {
-    $0.field(
-      "conditions", \.conditions, "The latest observed conditions.", "观察结果。",
-      merging: .byKey(["type"]))
-    $0.field("startTime", \.startTime, "When it began.", "开始时间。")
-    $0.field("completionTime", \.completionTime, "When it completed successfully.", "成功完成的时间。")
-    $0.field("active", \.active, "Pods that are running or waiting.", "运行中或等待中的 Pod 数量。")
-    $0.field("succeeded", \.succeeded, "The number of pods that succeeded.", "成功结束的 Pod 数量。")
-    $0.field("failed", \.failed, "Pods that failed.", "失败的 Pod 数量。")
-    $0.field("terminating", \.terminating, "The number of terminating pods.", "正在终止的 Pod 数量。")
-    $0.field("completedIndexes", \.completedIndexes, "The indexes that succeeded.", "已成功的编号。")
-    $0.field("failedIndexes", \.failedIndexes, "The indexes that failed.", "已失败的编号。")
-    $0.field(
-      "uncountedTerminatedPods", \.uncountedTerminatedPods,
-      "Ended pods that are yet to be counted.",
-      "已结束但尚未计入的 Pod。")
-    $0.field("ready", \.ready, "Pods that are ready.", "就绪的 Pod 数量。")
+    $0.field("conditions", \.conditions, merging: .byKey(["type"]))
+    $0.field("startTime", \.startTime)
+    $0.field("completionTime", \.completionTime)
+    $0.field("active", \.active)
+    $0.field("succeeded", \.succeeded)
+    $0.field("failed", \.failed)
+    $0.field("terminating", \.terminating)
+    $0.field("completedIndexes", \.completedIndexes)
+    $0.field("failedIndexes", \.failedIndexes)
+    $0.field("uncountedTerminatedPods", \.uncountedTerminatedPods)
+    $0.field("ready", \.ready)
   }
 
   public func condition(_ type: String) -> JobCondition? { conditions.first { $0.type == type } }
@@ -192,8 +159,8 @@ public struct UncountedPods: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<UncountedPods>("UncountedTerminatedPods") {
-    $0.field("succeeded", \.succeeded, "UIDs of pods that succeeded.", "成功结束的 Pod 的 UID。")
-    $0.field("failed", \.failed, "UIDs of pods that failed.", "失败的 Pod 的 UID。")
+    $0.field("succeeded", \.succeeded)
+    $0.field("failed", \.failed)
   }
 }
 
@@ -208,12 +175,11 @@ public struct JobCondition: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<JobCondition>("JobCondition") {
-    $0.field("type", \.type, "The type of the condition.", "观察的方面。", always: true)
-    $0.field("status", \.status, "True, False or Unknown.", "True、False 或 Unknown。", always: true)
-    $0.field("lastProbeTime", \.lastProbeTime, "When it was last looked at.", "最近一次查看的时间。")
-    $0.field(
-      "lastTransitionTime", \.lastTransitionTime, "When the status last changed.", "状态最近一次变化的时间。")
-    $0.field("reason", \.reason, "A short, machine-readable reason.", "一个词的原因。")
-    $0.field("message", \.message, "A human-readable message.", "供人阅读的原因。")
+    $0.field("type", \.type, always: true)
+    $0.field("status", \.status, always: true)
+    $0.field("lastProbeTime", \.lastProbeTime)
+    $0.field("lastTransitionTime", \.lastTransitionTime)
+    $0.field("reason", \.reason)
+    $0.field("message", \.message)
   }
 }

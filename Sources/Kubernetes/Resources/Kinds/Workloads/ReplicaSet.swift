@@ -16,11 +16,11 @@ public struct ReplicaSet: SpecStatusKind {
   public static let schema = Schema<ReplicaSet>(
     "ReplicaSet",
     Text(
-      "Keeps a given number of identical pods running. It supports set-based selectors.",
-      "维持一定数量的 Pod 副本，并以基于集合的选择算符选择它们。")
+      "Keeps a given number of identical pods running. It is usually managed by a Deployment.",
+      "确保指定数量的相同 Pod 持续运行。通常由 Deployment 管理。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let selectableFields = ["status.replicas"]
@@ -66,16 +66,10 @@ public struct ReplicaSetSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ReplicaSetSpec>("ReplicaSetSpec") {
-    $0.field("replicas", \.replicas, "The desired number of pods.", "期望的 Pod 数量。", default: "1")
-    $0.field(
-      "minReadySeconds", \.minReadySeconds,
-      "Seconds that a pod must be ready before it counts as available.",
-      "Pod 就绪多少秒之后才算可用。")
-    $0.field(
-      "selector", \.selector,
-      "Selects the pods that it manages; it must match the template's labels.",
-      "参与计数的 Pod；必须与模板的标签匹配。", always: true, required: true)
-    $0.field("template", \.template, "The template for new pods.", "副本所依据的 Pod 模板。")
+    $0.field("replicas", \.replicas, default: "1")
+    $0.field("minReadySeconds", \.minReadySeconds)
+    $0.field("selector", \.selector, always: true, required: true)
+    $0.field("template", \.template)
   }
 }
 
@@ -90,21 +84,15 @@ public struct ReplicaSetStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ReplicaSetStatus>("ReplicaSetStatus") {
-    $0.field("replicas", \.replicas, "Pods that exist.", "现有的 Pod 数量。", always: true)
-    $0.field(
-      "fullyLabeledReplicas", \.fullyLabeledReplicas, "Pods with all labels of the template.",
-      "带有模板全部标签的 Pod 数量。")
-    $0.field("readyReplicas", \.readyReplicas, "Pods that are ready.", "就绪的 Pod 数量。")
-    $0.field(
-      "availableReplicas", \.availableReplicas, "Pods that have been ready for minReadySeconds.",
-      "就绪时间达到 minReadySeconds 的 Pod 数量。")
-    $0.field(
-      "observedGeneration", \.observedGeneration, "The generation that the controller has seen.",
-      "控制器已看到的代次。")
+    $0.field("replicas", \.replicas, always: true)
+    $0.field("fullyLabeledReplicas", \.fullyLabeledReplicas)
+    $0.field("readyReplicas", \.readyReplicas)
+    $0.field("availableReplicas", \.availableReplicas)
+    $0.field("observedGeneration", \.observedGeneration)
     $0.field(
       "conditions", \.conditions,
       as: .list(WorkloadCondition.shape).named("ReplicaSetCondition", without: ["lastUpdateTime"]),
-      "The latest observed conditions.", "观察结果。", merging: .byKey(["type"]))
+      merging: .byKey(["type"]))
   }
 }
 
@@ -119,12 +107,11 @@ public struct WorkloadCondition: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<WorkloadCondition>("Condition") {
-    $0.field("type", \.type, "The type of the condition.", "观察的方面。", always: true)
-    $0.field("status", \.status, "True, False or Unknown.", "True、False 或 Unknown。", always: true)
-    $0.field("lastUpdateTime", \.lastUpdateTime, "When it was last updated.", "最近一次更新的时间。")
-    $0.field(
-      "lastTransitionTime", \.lastTransitionTime, "When the status last changed.", "状态最近一次变化的时间。")
-    $0.field("reason", \.reason, "A short, machine-readable reason.", "一个词的原因。")
-    $0.field("message", \.message, "A human-readable message.", "供人阅读的原因。")
+    $0.field("type", \.type, always: true)
+    $0.field("status", \.status, always: true)
+    $0.field("lastUpdateTime", \.lastUpdateTime)
+    $0.field("lastTransitionTime", \.lastTransitionTime)
+    $0.field("reason", \.reason)
+    $0.field("message", \.message)
   }
 }

@@ -16,11 +16,11 @@ public struct ReplicationController: SpecStatusKind {
   public static let schema = Schema<ReplicationController>(
     "ReplicationController",
     Text(
-      "The predecessor of ReplicaSet. It supports only equality-based selectors.",
-      "维持 Pod 副本的旧方式；其选择算符只支持基于等值的条件。")
+      "Keeps a given number of identical pods running. It is the predecessor of ReplicaSet, and supports only equality-based selectors.",
+      "确保指定数量的相同 Pod 持续运行。它是 ReplicaSet 的前身，只支持基于等值的选择器。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, as: statusShape, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, as: statusShape, always: true)
   }
 
   /// The status of a ReplicaSet, under this kind's names.
@@ -79,15 +79,10 @@ public struct ReplicationControllerSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ReplicationControllerSpec>("ReplicationControllerSpec") {
-    $0.field("replicas", \.replicas, "The desired number of pods.", "期望的 Pod 数量。", default: "1")
-    $0.field(
-      "minReadySeconds", \.minReadySeconds,
-      "Seconds that a pod must be ready before it counts as available.",
-      "Pod 就绪多少秒之后才算可用。")
-    $0.field(
-      "selector", \.selector, "Labels that a pod must have to count: a map, so equality only.",
-      "参与计数的 Pod 必须带有的标签：是一个映射，因此只有等值条件。")
-    $0.field("template", \.template, "The template for new pods.", "副本所依据的 Pod 模板。")
+    $0.field("replicas", \.replicas, default: "1")
+    $0.field("minReadySeconds", \.minReadySeconds)
+    $0.field("selector", \.selector)
+    $0.field("template", \.template)
   }
 }
 

@@ -16,11 +16,11 @@ public struct StatefulSet: SpecStatusKind {
   public static let schema = Schema<StatefulSet>(
     "StatefulSet",
     Text(
-      "Runs numbered pods, each with a stable name and its own storage.",
-      "维持一组编号的 Pod，每个都有固定的名称和自己的存储。")
+      "Runs pods that each have a stable ordinal, DNS name and persistent storage.",
+      "运行有状态应用，每个 Pod 都有稳定的序号、域名和持久存储。")
   ) {
-    $0.field("spec", \.spec, "The desired state.", "期望状态。", always: true)
-    $0.field("status", \.status, "The observed state.", "实际状态。", always: true)
+    $0.field("spec", \.spec, always: true)
+    $0.field("status", \.status, always: true)
   }
 
   public static let nameRule: NameRule = .label
@@ -70,42 +70,19 @@ public struct StatefulSetSpec: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<StatefulSetSpec>("StatefulSetSpec") {
-    $0.field("replicas", \.replicas, "The desired number of pods.", "期望的 Pod 数量。", default: "1")
+    $0.field("replicas", \.replicas, default: "1")
+    $0.field("selector", \.selector, always: true, required: true)
+    $0.field("template", \.template, always: true, required: true)
+    $0.field("volumeClaimTemplates", \.volumeClaimTemplates)
+    $0.field("serviceName", \.serviceName, always: true)
     $0.field(
-      "selector", \.selector,
-      "Selects the pods that it manages; it must match the template's labels.",
-      "属于本对象的 Pod；必须与模板的标签匹配。", always: true, required: true)
-    $0.field(
-      "template", \.template, "The template for new pods.", "副本所依据的 Pod 模板。", always: true,
-      required: true)
-    $0.field(
-      "volumeClaimTemplates", \.volumeClaimTemplates,
-      "Templates for each pod's PersistentVolumeClaims, which outlive the pod.",
-      "每个 Pod 各得一份的存储申领；在 Pod 消失后仍保留。")
-    $0.field(
-      "serviceName", \.serviceName, "The headless Service that gives the pods their DNS names.",
-      "为 Pod 提供 DNS 名称的无头 Service。", always: true)
-    $0.field(
-      "podManagementPolicy", \.podManagementPolicy,
-      "OrderedReady creates pods one at a time; Parallel creates them all at once.",
-      "OrderedReady 逐个创建 Pod，Parallel 同时创建。", values: ["OrderedReady", "Parallel"],
+      "podManagementPolicy", \.podManagementPolicy, values: ["OrderedReady", "Parallel"],
       default: "OrderedReady")
-    $0.field(
-      "updateStrategy", \.updateStrategy, "How pods are replaced when the template changes.",
-      "旧模板的 Pod 如何让位。",
-      always: true)
-    $0.field(
-      "revisionHistoryLimit", \.revisionHistoryLimit,
-      "The number of old revisions to keep for rollbacks.", "为回滚保留多少个旧修订版本。", default: "10")
-    $0.field(
-      "minReadySeconds", \.minReadySeconds,
-      "Seconds that a pod must be ready before it counts as available.",
-      "Pod 就绪多少秒之后才算可用。")
-    $0.field(
-      "persistentVolumeClaimRetentionPolicy", \.persistentVolumeClaimRetentionPolicy,
-      "What happens to the claims when the set is deleted or scaled down.",
-      "删除或缩容时如何处理存储申领。")
-    $0.field("ordinals", \.ordinals, "Where the numbers start.", "编号从何处开始。")
+    $0.field("updateStrategy", \.updateStrategy, always: true)
+    $0.field("revisionHistoryLimit", \.revisionHistoryLimit, default: "10")
+    $0.field("minReadySeconds", \.minReadySeconds)
+    $0.field("persistentVolumeClaimRetentionPolicy", \.persistentVolumeClaimRetentionPolicy)
+    $0.field("ordinals", \.ordinals)
   }
 }
 
@@ -119,11 +96,13 @@ public struct ClaimTemplate: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<ClaimTemplate>("PersistentVolumeClaim") {
-    $0.field("apiVersion", \.apiVersion, "Version of the claim's schema.", "申领的 API 版本。")
-    $0.field("kind", \.kind, "PersistentVolumeClaim.", "PersistentVolumeClaim。")
-    $0.field("metadata", \.metadata, "Name, labels and annotations.", "名称、标签与注解。", always: true)
-    $0.field("spec", \.spec, "The storage that is asked for.", "所申领的存储。", always: true)
-    $0.field("status", \.status, "Not used in a template.", "模板中不使用。", always: true)
+    $0.field("apiVersion", \.apiVersion)
+    $0.field("kind", \.kind)
+    $0.field("metadata", \.metadata, always: true)
+    $0.field("spec", \.spec, "The storage to request for each pod.", "为每个 Pod 申领的存储。", always: true)
+    $0.field(
+      "status", \.status, "The status of the claim. Not used in a template.", "PVC 的状态。在模板中不使用。",
+      always: true)
   }
 
   mutating func setDefaults() {
@@ -141,12 +120,8 @@ public struct StatefulSetUpdateStrategy: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<StatefulSetUpdateStrategy>("StatefulSetUpdateStrategy") {
-    $0.field(
-      "type", \.type, "RollingUpdate, or OnDelete to replace a pod only when you delete it.",
-      "RollingUpdate，或 OnDelete（等有人删除 Pod 才更新）。", values: ["RollingUpdate", "OnDelete"],
-      default: "RollingUpdate")
-    $0.field(
-      "rollingUpdate", \.rollingUpdate, "Which pods are updated.", "更新哪些 Pod。")
+    $0.field("type", \.type, values: ["RollingUpdate", "OnDelete"], default: "RollingUpdate")
+    $0.field("rollingUpdate", \.rollingUpdate)
   }
 }
 
@@ -157,11 +132,8 @@ public struct StatefulSetRollingUpdate: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<StatefulSetRollingUpdate>("RollingUpdateStatefulSetStrategy") {
-    $0.field(
-      "partition", \.partition, "Pods with a lower ordinal keep the old template.",
-      "编号小于该值的 Pod 保留旧模板。", default: "0")
-    $0.field(
-      "maxUnavailable", \.maxUnavailable, "The maximum number of unavailable pods.", "同时允许缺少多少个。")
+    $0.field("partition", \.partition, default: "0")
+    $0.field("maxUnavailable", \.maxUnavailable)
   }
 }
 
@@ -174,12 +146,8 @@ public struct ClaimRetentionPolicy: Modeled {
   public static let schema = Schema<ClaimRetentionPolicy>(
     "StatefulSetPersistentVolumeClaimRetentionPolicy"
   ) {
-    $0.field(
-      "whenDeleted", \.whenDeleted, "Retain or Delete, when the set is deleted.",
-      "删除 StatefulSet 时保留（Retain）还是删除（Delete）。", default: "Retain")
-    $0.field(
-      "whenScaled", \.whenScaled, "Retain or Delete, when the set is scaled down.",
-      "缩容时保留（Retain）还是删除（Delete）。", default: "Retain")
+    $0.field("whenDeleted", \.whenDeleted, default: "Retain")
+    $0.field("whenScaled", \.whenScaled, default: "Retain")
   }
 }
 
@@ -189,7 +157,7 @@ public struct StatefulSetOrdinals: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<StatefulSetOrdinals>("StatefulSetOrdinals") {
-    $0.field("start", \.start, "The first number.", "第一个编号。", always: true, default: "0")
+    $0.field("start", \.start, always: true, default: "0")
   }
 }
 
@@ -208,27 +176,18 @@ public struct StatefulSetStatus: Modeled {
   public var rest = Fields()
   public init() {}
   public static let schema = Schema<StatefulSetStatus>("StatefulSetStatus") {
-    $0.field(
-      "observedGeneration", \.observedGeneration, "The generation that the controller has seen.",
-      "控制器已看到的代次。")
-    $0.field("replicas", \.replicas, "Pods that exist.", "现有的 Pod 数量。", always: true)
-    $0.field("readyReplicas", \.readyReplicas, "Pods that are ready.", "就绪的 Pod 数量。")
-    $0.field(
-      "currentReplicas", \.currentReplicas, "Pods of the current revision.", "属于当前修订版本的 Pod 数量。")
-    $0.field(
-      "updatedReplicas", \.updatedReplicas, "Pods of the newest template.", "属于最新模板的 Pod 数量。")
-    $0.field(
-      "currentRevision", \.currentRevision, "The revision before the update.", "更新之前的修订版本。")
-    $0.field("updateRevision", \.updateRevision, "The newest revision.", "最新的修订版本。")
-    $0.field(
-      "collisionCount", \.collisionCount, "The number of hash collisions between revision names.",
-      "修订版本名称冲突的次数。")
+    $0.field("observedGeneration", \.observedGeneration)
+    $0.field("replicas", \.replicas, always: true)
+    $0.field("readyReplicas", \.readyReplicas)
+    $0.field("currentReplicas", \.currentReplicas)
+    $0.field("updatedReplicas", \.updatedReplicas)
+    $0.field("currentRevision", \.currentRevision)
+    $0.field("updateRevision", \.updateRevision)
+    $0.field("collisionCount", \.collisionCount)
     $0.field(
       "conditions", \.conditions,
       as: .list(WorkloadCondition.shape).named("StatefulSetCondition", without: ["lastUpdateTime"]),
-      "The latest observed conditions.", "观察结果。", merging: .byKey(["type"]))
-    $0.field(
-      "availableReplicas", \.availableReplicas, "Pods that are available.", "可用的 Pod 数量。",
-      always: true)
+      merging: .byKey(["type"]))
+    $0.field("availableReplicas", \.availableReplicas, always: true)
   }
 }

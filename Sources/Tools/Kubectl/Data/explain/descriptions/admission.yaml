@@ -1,217 +1,114 @@
 # Webhooks, admission policies and the scopes of quotas.
 - types: [MutatingWebhook, ValidatingWebhook]
   fields:
-    admissionReviewVersions:
-      en: The versions of AdmissionReview that it understands, the best first.
-      zh-Hans: 它支持的 AdmissionReview 版本，优先的在前。
-    failurePolicy:
-      en: If the call goes wrong, Fail (the default) refuses the request and Ignore lets it pass.
-      zh-Hans: 调用出错时，Fail（默认）拒绝请求，Ignore 放行。
-    name:
-      en: A name in the form of a domain, such as check.example.com.
-      zh-Hans: 域名形式的名称，例如 check.example.com。
-    rules:
-      en: The requests that it is called for.
-      zh-Hans: 哪些请求会调用它。
-    sideEffects:
-      en: None if a call changes nothing elsewhere, NoneOnDryRun if that holds for dry runs only.
-      zh-Hans: 调用不改变其他东西时填 None；仅试运行时如此则填 NoneOnDryRun。
-    timeoutSeconds:
-      en: How long its answer is awaited, 1 to 30 seconds; 10 by default.
-      zh-Hans: 等待应答的秒数，1 到 30；默认为 10。
+    admissionReviewVersions: ["The AdmissionReview versions that the webhook accepts, in order of preference, such as v1.", "Webhook 接受的 AdmissionReview 版本，按优先顺序排列，例如 v1。"]
+    failurePolicy: ["What to do if the webhook call fails: Fail (reject the request) or Ignore (allow it). Defaults to Fail.", "调用 Webhook 失败时的处理方式：Fail（拒绝请求）或 Ignore（放行）。默认为 Fail。"]
+    name: ["The fully qualified name of the webhook, such as check.example.com.", "Webhook 的完全限定名称，例如 check.example.com。"]
+    rules: ["The operations and resources that the webhook is called for. A request must match at least one rule.", "触发该 Webhook 的操作和资源。请求匹配任意一条规则即可。"]
+    sideEffects: ["Whether the webhook has side effects: None, or NoneOnDryRun if it skips them for dry-run requests. New webhooks cannot use Some or Unknown.", "Webhook 是否有副作用：None（没有）或 NoneOnDryRun（试运行时没有）。新建的 Webhook 不能使用 Some 或 Unknown。"]
+    timeoutSeconds: ["The timeout of the webhook call in seconds, from 1 to 30. After it, failurePolicy applies. Defaults to 10.", "调用 Webhook 的超时秒数，范围为 1 到 30。超时后按 failurePolicy 处理。默认为 10。"]
 - types: [MutatingWebhook]
   fields:
-    reinvocationPolicy:
-      en: IfNeeded calls it again after others have changed the object; Never by default.
-      zh-Hans: IfNeeded 表示对象被其他插件修改后再次调用；默认为 Never。
+    reinvocationPolicy: ["Whether to call the webhook again if later admission plugins modify the object: Never or IfNeeded. Defaults to Never.", "对象被后续准入插件修改后，是否再次调用该 Webhook：Never 或 IfNeeded。默认为 Never。"]
 - types: [MutatingWebhook, ValidatingWebhook, WebhookConversion]
   fields:
-    clientConfig:
-      en: How the API server reaches the webhook.
-      zh-Hans: API 服务器如何连接 Webhook。
+    clientConfig: ["How the API server connects to the webhook.", "API 服务器连接 Webhook 的方式。"]
 - types: [MutatingWebhook, ValidatingAdmissionPolicySpec, ValidatingWebhook]
   fields:
-    matchConditions:
-      en: Tests in CEL; a request for which one is false is passed over.
-      zh-Hans: 用 CEL 写的条件；任一条件不成立就跳过该请求。
+    matchConditions: ["CEL conditions that further filter the matched requests. A request is skipped if any condition is false. At most 64.", "用 CEL 条件进一步筛选已匹配的请求，任一条件为 false 即跳过。最多 64 条。"]
 - types: [MatchResources, MutatingWebhook, ValidatingWebhook]
   fields:
-    matchPolicy:
-      en: Equivalent (the default) also covers the same resource in other API versions; Exact does not.
-      zh-Hans: Equivalent（默认）也匹配同一资源的其他 API 版本；Exact 则不匹配。
-    namespaceSelector:
-      en: Only in namespaces with these labels; by default in all.
-      zh-Hans: 仅限带有这些标签的命名空间；默认不限。
-    objectSelector:
-      en: Only objects that have these labels before or after the change; by default all.
-      zh-Hans: 仅限修改前或修改后带有这些标签的对象；默认不限。
+    matchPolicy: ["How rules match API versions: Equivalent (also requests for the same resource through other versions) or Exact. Defaults to Equivalent.", "规则如何匹配 API 版本：Equivalent（也匹配通过其他版本访问同一资源的请求）或 Exact（精确匹配）。默认为 Equivalent。"]
+    namespaceSelector: ["Matches only objects in namespaces that this label selector selects. Defaults to all namespaces.", "只匹配该标签选择器选中的命名空间中的对象。默认匹配所有命名空间。"]
+    objectSelector: ["Matches only objects whose old or new version this label selector selects. Defaults to all objects.", "只匹配修改前或修改后符合该标签选择器的对象。默认匹配所有对象。"]
 - types: [MatchCondition]
   fields:
-    expression:
-      en: A test in CEL, true for the requests that are meant.
-      zh-Hans: CEL 表达式，对要处理的请求返回 true。
-    name:
-      en: The name of the test in logs and errors.
-      zh-Hans: 该条件在日志和报错中的名称。
+    expression: ["A CEL expression that returns true for the requests to match. It can use object, oldObject, request and authorizer.", "CEL 表达式，对要匹配的请求返回 true。可以使用 object、oldObject、request 和 authorizer。"]
+    name: ["The name of the condition, used in logs and errors.", "条件的名称，用于日志和错误信息。"]
 - types: [MatchResources]
   fields:
-    excludeResourceRules:
-      en: Requests that are left out even if resourceRules covers them.
-      zh-Hans: 要排除的请求，即使 resourceRules 包含它们。
-    resourceRules:
-      en: The requests that are covered; one fitting rule is enough.
-      zh-Hans: 涵盖哪些请求；符合任一规则即可。
+    excludeResourceRules: ["The operations and resources to exclude. These rules take precedence over resourceRules.", "要排除的操作和资源，优先于 resourceRules。"]
+    resourceRules: ["The operations and resources to match. A request must match at least one rule.", "要匹配的操作和资源。请求匹配任意一条规则即可。"]
 - types: [NamedRuleWithOperations, RuleWithOperations]
   fields:
-    apiVersions:
-      en: Versions such as v1; * stands for all.
-      zh-Hans: 版本，例如 v1；* 表示全部。
-    operations:
-      en: CREATE, UPDATE, DELETE, CONNECT, or * for all.
-      zh-Hans: CREATE、UPDATE、DELETE、CONNECT，或用 * 表示全部。
-    scope:
-      en: Cluster or Namespaced resources only; by default *, both.
-      zh-Hans: 仅限 Cluster 或 Namespaced 范围的资源；默认为 *，两者都包括。
+    apiVersions: ["The API versions of the resources, such as v1. * means all versions.", "资源的 API 版本，例如 v1。* 表示全部。"]
+    operations: ["The operations to match: CREATE, UPDATE, DELETE, CONNECT, or * for all.", "要匹配的操作：CREATE、UPDATE、DELETE、CONNECT，* 表示全部。"]
+    scope: ["The scope of the resources to match: Cluster, Namespaced, or * for both. Defaults to *.", "要匹配的资源作用域：Cluster、Namespaced，* 表示不限。默认为 *。"]
 - types: [APIServiceSpec, WebhookClientConfig]
   fields:
-    caBundle:
-      en: The CA certificates that the server is checked against, as PEM in base64.
-      zh-Hans: 用来校验对方服务器的 CA 证书，为 base64 编码的 PEM。
+    caBundle: ["The PEM CA bundle that verifies the server's certificate, encoded in Base64. Defaults to the API server's system trust roots.", "用于校验服务端证书的 PEM 格式 CA 证书包，经 Base64 编码。默认使用 API 服务器所在系统的根证书。"]
 - types: [WebhookClientConfig]
   fields:
-    service:
-      en: The Service of a webhook inside the cluster; not together with url.
-      zh-Hans: 集群内 Webhook 的 Service；不能与 url 同用。
-    url:
-      en: The webhook's https address; not together with service.
-      zh-Hans: Webhook 的 https 地址；不能与 service 同用。
+    service: ["The Service of a webhook that runs in the cluster. Set either this or url.", "集群内 Webhook 的 Service。与 url 二选一。"]
+    url: ["The HTTPS URL of the webhook. Set either this or service.", "Webhook 的 HTTPS URL。与 service 二选一。"]
 - types: [ServiceReference]
   fields:
-    name:
-      en: The name of the Service.
-      zh-Hans: Service 的名称。
-    namespace:
-      en: The namespace of the Service.
-      zh-Hans: Service 所在的命名空间。
-    path:
-      en: The URL path that is called.
-      zh-Hans: 要调用的 URL 路径。
-    port:
-      en: The port of the Service; 443 by default.
-      zh-Hans: Service 的端口；默认为 443。
+    name: ["The name of the Service.", "Service 的名称。"]
+    namespace: ["The namespace of the Service.", "Service 所在的命名空间。"]
+    path: ["The URL path to send requests to. Optional.", "请求的 URL 路径，可选。"]
+    port: ["The port of the Service. Defaults to 443.", "Service 的端口。默认为 443。"]
 - types: [ValidatingAdmissionPolicySpec]
   fields:
-    auditAnnotations:
-      en: Notes that the policy adds to the audit log.
-      zh-Hans: 该策略写入审计日志的注解。
-    failurePolicy:
-      en: If the policy cannot be evaluated, Fail (the default) counts that as a violation and Ignore does not.
-      zh-Hans: 策略无法求值时，Fail（默认）视为违规，Ignore 则忽略。
-    matchConstraints:
-      en: The requests that the policy checks.
-      zh-Hans: 该策略检查哪些请求。
-    paramKind:
-      en: The kind of object that holds its parameters.
-      zh-Hans: 存放策略参数的对象类别。
-    validations:
-      en: The tests that a request must pass.
-      zh-Hans: 请求必须通过的检查。
-    variables:
-      en: Named expressions for use in the others.
-      zh-Hans: 具名的表达式，供其他表达式引用。
+    auditAnnotations: ["CEL expressions that add annotations to the request's audit event.", "为请求的审计事件生成注解的 CEL 表达式。"]
+    failurePolicy: ["What to do if the policy is misconfigured or an expression cannot be evaluated: Fail (treat it as a violation) or Ignore. Defaults to Fail.", "策略配置有误或表达式无法求值时的处理方式：Fail（视为违规）或 Ignore（忽略）。默认为 Fail。"]
+    matchConstraints: ["The requests that the policy validates.", "该策略要校验的请求。"]
+    paramKind: ["The kind of resource that holds the policy's parameters. If unset, the policy has none.", "保存策略参数的资源类型。未设置表示策略没有参数。"]
+    validations: ["The CEL validations that a request must pass.", "请求必须通过的 CEL 校验。"]
+    variables: ["Named CEL expressions that other expressions of the policy can reuse.", "具名的 CEL 表达式，可供策略中的其他表达式复用。"]
 - types: [ValidatingAdmissionPolicyStatus]
   fields:
-    typeChecking:
-      en: The result of comparing the expressions with the kinds' fields.
-      zh-Hans: 对照各类别的字段检查表达式类型的结果。
+    typeChecking: ["The results of type-checking the expressions against the schemas of the matched resources.", "根据所匹配资源的模式对表达式做类型检查的结果。"]
 - types: [TypeChecking]
   fields:
-    expressionWarnings:
-      en: The expressions whose types seem wrong.
-      zh-Hans: 类型可能有误的表达式。
+    expressionWarnings: ["The type-checking warnings for each expression.", "各表达式的类型检查警告。"]
 - types: [ExpressionWarning]
   fields:
-    fieldRef:
-      en: Where the expression stands in the policy.
-      zh-Hans: 表达式在策略中的位置。
-    warning:
-      en: The fault that was found.
-      zh-Hans: 发现的问题。
+    fieldRef: ["The path to the expression in the policy, such as spec.validations[0].expression.", "表达式在策略中的路径，例如 spec.validations[0].expression。"]
+    warning: ["The text of the warning.", "警告的内容。"]
 - types: [ValidatingAdmissionPolicyBindingSpec]
   fields:
-    matchResources:
-      en: Narrows the requests that the policy checks.
-      zh-Hans: 进一步缩小策略所检查的请求范围。
-    paramRef:
-      en: The objects that the policy reads as params.
-      zh-Hans: 策略通过 params 读取的对象。
-    policyName:
-      en: The policy that is put into force.
-      zh-Hans: 要使其生效的策略。
-    validationActions:
-      en: On a violation, Deny refuses, Warn tells the client and Audit logs it.
-      zh-Hans: 违规时，Deny 拒绝请求，Warn 警告客户端，Audit 记入审计日志。
+    matchResources: ["Further restricts the requests that the policy's matchConstraints match.", "在策略的 matchConstraints 基础上进一步限定请求范围。"]
+    paramRef: ["The parameter objects, which the policy's expressions read as params.", "参数对象，策略的表达式通过 params 读取。"]
+    policyName: ["The name of the ValidatingAdmissionPolicy to bind.", "要绑定的 ValidatingAdmissionPolicy 的名称。"]
+    validationActions: ["What to do when a validation fails: Deny (reject the request), Warn (return a warning) or Audit (record it in the audit log). Deny and Warn cannot be combined.", "校验失败时的动作：Deny（拒绝请求）、Warn（返回警告）或 Audit（记入审计日志）。Deny 和 Warn 不能同时使用。"]
 - types: [ParamKind]
   fields:
-    apiVersion:
-      en: The group and version of the parameter objects.
-      zh-Hans: 参数对象的组与版本。
-    kind:
-      en: The kind of the parameter objects, such as ConfigMap.
-      zh-Hans: 参数对象的类别，例如 ConfigMap。
+    apiVersion: ["The API version of the parameter resource, as GROUP/VERSION.", "参数资源的 API 版本，格式为 GROUP/VERSION。"]
+    kind: ["The kind of the parameter resource, such as ConfigMap.", "参数资源的 kind，例如 ConfigMap。"]
 - types: [ParamRef]
   fields:
-    name:
-      en: One parameter object by name; not together with selector.
-      zh-Hans: 按名称指定一个参数对象；不能与 selector 同用。
-    namespace:
-      en: Where to look; by default in the request's namespace.
-      zh-Hans: 在哪个命名空间查找；默认为请求所在的命名空间。
-    parameterNotFoundAction:
-      en: If none is found, Allow lets the request pass and Deny leaves it to failurePolicy.
-      zh-Hans: 找不到参数时，Allow 放行，Deny 交由 failurePolicy 处理。
-    selector:
-      en: Parameter objects by label; the request must pass with each.
-      zh-Hans: 按标签选择参数对象；请求须对每个对象都通过检查。
+    name: ["The name of the parameter object. Set either this or selector.", "参数对象的名称。与 selector 二选一。"]
+    namespace: ["The namespace of the parameter objects. For a namespaced kind, it defaults to the namespace of the request.", "参数对象所在的命名空间。对于命名空间级资源，默认为请求的命名空间。"]
+    parameterNotFoundAction: ["What to do if no parameter object is found: Allow (pass the validation) or Deny (apply the policy's failurePolicy).", "找不到参数对象时的处理方式：Allow（视为校验通过）或 Deny（按策略的 failurePolicy 处理）。"]
+    selector: ["Selects parameter objects by label. The request must pass the policy with each of them. Set either this or name.", "按标签选择参数对象，请求必须对每个参数对象都通过校验。与 name 二选一。"]
 - types: [Validation]
   fields:
-    expression:
-      en: A test in CEL that must be true, such as object.spec.replicas < 5.
-      zh-Hans: 必须成立的 CEL 表达式，例如 object.spec.replicas < 5。
-    reason:
-      en: The reason in the refusal, such as Forbidden; Invalid by default.
-      zh-Hans: 拒绝时给出的原因，例如 Forbidden；默认为 Invalid。
+    expression: ["A CEL expression that must be true for the request to be valid, such as object.spec.replicas < 5.", "CEL 表达式，结果为 true 时校验通过，例如 object.spec.replicas < 5。"]
+    reason: ["The reason to return if the validation fails: Unauthorized, Forbidden, Invalid or RequestEntityTooLarge. Defaults to Invalid.", "校验失败时返回的原因：Unauthorized、Forbidden、Invalid 或 RequestEntityTooLarge。默认为 Invalid。"]
 - types: [Validation, ValidationRule]
   fields:
-    message:
-      en: The text that the client gets if the test fails.
-      zh-Hans: 检查不通过时返回给客户端的文字。
-    messageExpression:
-      en: CEL that makes the text of a failure; it wins over message.
-      zh-Hans: 生成失败提示的 CEL 表达式；优先于 message。
+    message: ["The message to return if the validation fails.", "校验失败时返回的消息。"]
+    messageExpression: ["A CEL expression that produces the failure message. It takes precedence over message.", "生成失败消息的 CEL 表达式，优先于 message。"]
 - types: [Variable]
   fields:
-    expression:
-      en: CEL that gives the value.
-      zh-Hans: 计算变量值的 CEL 表达式。
-    name:
-      en: Other expressions read it as variables.NAME.
-      zh-Hans: 其他表达式以 variables.名称 引用它。
+    expression: ["The CEL expression that computes the variable's value.", "计算变量值的 CEL 表达式。"]
+    name: ["The name of the variable. Other expressions refer to it as variables.NAME.", "变量的名称。其他表达式通过 variables.NAME 引用。"]
 - types: [AuditAnnotation]
   fields:
-    key:
-      en: The note's key, which follows the policy's name in the log.
-      zh-Hans: 注解的键，在日志中接在策略名称之后。
-    valueExpression:
-      en: CEL that gives the note's text; null or "" writes none.
-      zh-Hans: 生成注解内容的 CEL 表达式；结果为 null 或 "" 则不写入。
+    key: ["The key of the audit annotation. The audit event has it as POLICY_NAME/KEY.", "审计注解的键。在审计事件中记为 POLICY_NAME/KEY。"]
+    valueExpression: ["The CEL expression that produces the annotation's value. If it returns null or \"\", no annotation is added.", "生成注解值的 CEL 表达式。结果为 null 或 \"\" 时不添加注解。"]
 - types: [ScopeSelector]
   fields:
-    matchExpressions:
-      en: Conditions that must all hold for the quota to count an object.
-      zh-Hans: 这些条件全部成立，对象才计入配额。
+    matchExpressions: ["The scope requirements. An object counts toward the quota only if it meets all of them.", "作用域条件。对象满足全部条件才计入配额。"]
 - types: [ScopedResourceSelectorRequirement]
   fields:
-    scopeName:
-      en: The property of pods that is looked at.
-      zh-Hans: 依据 Pod 的哪种特征来判断。
+    scopeName: ["The scope that the requirement applies to: BestEffort, NotBestEffort, Terminating, NotTerminating, PriorityClass or CrossNamespacePodAffinity.", "该条件针对的作用域：BestEffort、NotBestEffort、Terminating、NotTerminating、PriorityClass 或 CrossNamespacePodAffinity。"]
+- types: [MutatingWebhookConfiguration, ValidatingWebhookConfiguration]
+  fields:
+    webhooks: ["The webhooks and the requests that they match.", "Webhook 列表及各自匹配的请求。"]
+- types: [ValidatingAdmissionPolicy]
+  fields:
+    spec: ["The requests to match and the validations to run.", "要匹配的请求和要执行的校验。"]
+- types: [ValidatingAdmissionPolicyBinding]
+  fields:
+    spec: ["The policy, its parameters and the resources that it applies to.", "策略、参数及其适用的资源。"]

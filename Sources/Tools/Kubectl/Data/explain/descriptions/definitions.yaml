@@ -1,214 +1,134 @@
 # CustomResourceDefinitions, their schemas, and APIServices.
 - types: [APIServiceSpec]
   fields:
-    group:
-      en: The API group that is served.
-      zh-Hans: 所提供的 API 组。
-    groupPriorityMinimum:
-      en: The group's least rank in discovery; higher comes first.
-      zh-Hans: 该组在 API 发现中的最低优先级；越大越靠前。
-    insecureSkipTLSVerify:
-      en: Trusts the server without checking its certificate.
-      zh-Hans: 不校验证书就信任对方服务器。
-    service:
-      en: Where requests are passed on to; without it the API server answers itself.
-      zh-Hans: 请求转发给哪个 Service；不填则由 API 服务器自己应答。
-    version:
-      en: The version that is served, such as v1beta1.
-      zh-Hans: 所提供的版本，例如 v1beta1。
-    versionPriority:
-      en: The version's rank in its group; higher comes first.
-      zh-Hans: 该版本在组内的优先级；越大越靠前。
+    group: ["The API group that the server provides.", "该服务器提供的 API 组。"]
+    groupPriorityMinimum: ["The minimum priority of the group in discovery. Clients prefer groups with higher values.", "该组在 API 发现中的最低优先级。客户端优先使用数值更大的组。"]
+    insecureSkipTLSVerify: ["Whether to skip verifying the server's TLS certificate. Prefer caBundle. Defaults to false.", "是否跳过对服务端 TLS 证书的校验。建议改用 caBundle。默认为 false。"]
+    service: ["The Service to proxy requests to. If unset, the API server handles them itself.", "请求要代理到的 Service。未设置时由 API 服务器自己处理。"]
+    version: ["The API version that the server provides, such as v1beta1.", "该服务器提供的 API 版本，例如 v1beta1。"]
+    versionPriority: ["The priority of the version within its group; higher values come first. Must be greater than 0.", "该版本在组内的优先级，越大越靠前。必须大于 0。"]
 - types: [CustomResourceConversion]
   fields:
-    strategy:
-      en: None (the default) only rewrites apiVersion; Webhook has a server convert.
-      zh-Hans: None（默认）只改写 apiVersion；Webhook 交给外部服务转换。
-    webhook:
-      en: The server that converts, for the strategy Webhook.
-      zh-Hans: 策略为 Webhook 时负责转换的服务。
+    strategy: ["The conversion strategy: None (change only apiVersion) or Webhook (call a conversion webhook). Defaults to None.", "转换策略：None（只修改 apiVersion）或 Webhook（调用转换 Webhook）。默认为 None。"]
+    webhook: ["The conversion webhook. Required if strategy is Webhook.", "转换 Webhook 的配置。strategy 为 Webhook 时必填。"]
 - types: [WebhookConversion]
   fields:
-    conversionReviewVersions:
-      en: The versions of ConversionReview that it understands, the best first.
-      zh-Hans: 它支持的 ConversionReview 版本，优先的在前。
+    conversionReviewVersions: ["The ConversionReview versions that the webhook accepts, in order of preference.", "Webhook 接受的 ConversionReview 版本，按优先顺序排列。"]
 - types: [CustomResourceSubresources]
   fields:
-    scale:
-      en: Adds /scale, which kubectl scale and autoscalers use.
-      zh-Hans: 启用 /scale，供 kubectl scale 和自动扩缩器使用。
-    status:
-      en: Adds /status, which is then the only way to write the status.
-      zh-Hans: 启用 /status，此后只能通过它写入状态。
+    scale: ["Enables the /scale subresource, which kubectl scale and HorizontalPodAutoscalers use.", "启用 /scale 子资源，供 kubectl scale 和 HPA 使用。"]
+    status: ["Enables the /status subresource. Writes to the main resource then ignore status.", "启用 /status 子资源。启用后，对主资源的写入会忽略 status。"]
 - types: [CustomResourceSubresourceScale]
   fields:
-    labelSelectorPath:
-      en: The field with the pods' selector as text, which autoscalers need.
-      zh-Hans: 以文本存放 Pod 选择算符的字段，自动扩缩器需要它。
-    specReplicasPath:
-      en: The field with the desired number, such as .spec.replicas.
-      zh-Hans: 存放期望副本数的字段，例如 .spec.replicas。
-    statusReplicasPath:
-      en: The field with the observed number, such as .status.replicas.
-      zh-Hans: 存放实际副本数的字段，例如 .status.replicas。
+    labelSelectorPath: ["The JSONPath of the field that holds the pod selector as a string. HorizontalPodAutoscalers require it.", "以字符串保存 Pod 选择器的字段的 JSONPath。使用 HPA 时必须设置。"]
+    specReplicasPath: ["The JSONPath of the desired replica count, such as .spec.replicas.", "期望副本数字段的 JSONPath，例如 .spec.replicas。"]
+    statusReplicasPath: ["The JSONPath of the observed replica count, such as .status.replicas.", "实际副本数字段的 JSONPath，例如 .status.replicas。"]
 - types: [CustomResourceValidation]
   fields:
-    openAPIV3Schema:
-      en: The objects' fields and their types; other fields are dropped.
-      zh-Hans: 对象的字段及其类型；未列出的字段会被丢弃。
+    openAPIV3Schema: ["The OpenAPI v3 schema that validates objects. Fields that it does not declare are pruned.", "用于校验对象的 OpenAPI v3 模式。未声明的字段会被裁剪。"]
 - types: [JSONSchemaProps]
   fields:
-    $ref:
-      en: A pointer to another schema; CRDs may not use it.
-      zh-Hans: 指向另一个模式；CRD 中不可使用。
-    $schema:
-      en: The dialect of JSON Schema; CRDs leave it out.
-      zh-Hans: JSON Schema 的方言；CRD 中不填。
-    additionalItems:
-      en: The schema of elements beyond those listed; CRDs may not use it.
-      zh-Hans: 所列元素之外的元素的模式；CRD 中不可使用。
-    additionalProperties:
-      en: The schema of the values of a map with free keys.
-      zh-Hans: 键名不限的映射中，值的模式。
-    allOf:
-      en: The value must fit each of these schemas.
-      zh-Hans: 值须符合其中每个模式。
-    anyOf:
-      en: The value must fit at least one of these schemas.
-      zh-Hans: 值须至少符合其中一个模式。
-    default:
-      en: The value that is filled in where the field is left out.
-      zh-Hans: 省略该字段时填入的值。
-    definitions:
-      en: Named schemas for $ref; CRDs may not use them.
-      zh-Hans: 供 $ref 引用的具名模式；CRD 中不可使用。
-    dependencies:
-      en: Fields that call for other fields; CRDs may not use it.
-      zh-Hans: 字段之间的依赖；CRD 中不可使用。
-    description:
-      en: The text that kubectl explain shows.
-      zh-Hans: kubectl explain 显示的说明。
-    enum:
-      en: The only values that are allowed.
-      zh-Hans: 仅允许这些取值。
-    example:
-      en: A sample value for readers.
-      zh-Hans: 供读者参考的示例值。
-    exclusiveMaximum:
-      en: If true, maximum itself is too large.
-      zh-Hans: 为 true 时不能等于 maximum。
-    exclusiveMinimum:
-      en: If true, minimum itself is too small.
-      zh-Hans: 为 true 时不能等于 minimum。
-    externalDocs:
-      en: A link to further reading.
-      zh-Hans: 指向更多文档的链接。
-    format:
-      en: A known form such as date-time or ipv4; unknown ones are not checked.
-      zh-Hans: 已知的格式，例如 date-time 或 ipv4；未知格式不作检查。
-    id:
-      en: An identifier of the schema; CRDs may not use it.
-      zh-Hans: 模式的标识；CRD 中不可使用。
-    items:
-      en: The schema of a list's elements.
-      zh-Hans: 列表元素的模式。
-    maxItems:
-      en: The most elements of a list.
-      zh-Hans: 列表最多有几个元素。
-    maxLength:
-      en: The most characters of a string.
-      zh-Hans: 字符串最多有几个字符。
-    maxProperties:
-      en: The most keys of an object.
-      zh-Hans: 对象最多有几个键。
-    maximum:
-      en: The upper bound of a number.
-      zh-Hans: 数值的上限。
-    minItems:
-      en: The fewest elements of a list.
-      zh-Hans: 列表至少有几个元素。
-    minLength:
-      en: The fewest characters of a string.
-      zh-Hans: 字符串至少有几个字符。
-    minProperties:
-      en: The fewest keys of an object.
-      zh-Hans: 对象至少有几个键。
-    minimum:
-      en: The lower bound of a number.
-      zh-Hans: 数值的下限。
-    multipleOf:
-      en: The number must be divisible by this.
-      zh-Hans: 数值须是它的整数倍。
-    not:
-      en: The value must not fit this schema.
-      zh-Hans: 值不得符合这个模式。
-    nullable:
-      en: Keeps a null, which is otherwise dropped or defaulted.
-      zh-Hans: 保留 null；否则 null 会被丢弃或换成默认值。
-    oneOf:
-      en: The value must fit exactly one of these schemas.
-      zh-Hans: 值须恰好符合其中一个模式。
-    pattern:
-      en: A regular expression that a string must match.
-      zh-Hans: 字符串须匹配的正则表达式。
-    patternProperties:
-      en: Schemas for keys that match patterns; CRDs may not use it.
-      zh-Hans: 按正则表达式为键指定模式；CRD 中不可使用。
-    properties:
-      en: The fields of an object, each with its schema.
-      zh-Hans: 对象的各个字段及其模式。
-    required:
-      en: The fields that must be there.
-      zh-Hans: 必填的字段。
-    title:
-      en: A short heading for readers.
-      zh-Hans: 供读者阅读的简短标题。
-    type:
-      en: object, array, string, integer, number or boolean.
-      zh-Hans: object、array、string、integer、number 或 boolean。
-    uniqueItems:
-      en: "May not be true in CRDs; use x-kubernetes-list-type: set."
-      zh-Hans: "CRD 中不能设为 true；请用 x-kubernetes-list-type: set。"
-    x-kubernetes-embedded-resource:
-      en: The value is a whole object, with apiVersion, kind and metadata.
-      zh-Hans: 该值是一个完整的对象，带有 apiVersion、kind 和 metadata。
-    x-kubernetes-int-or-string:
-      en: Takes both an integer and a string, like 3 and "25%".
-      zh-Hans: 整数和字符串都接受，例如 3 和 "25%"。
-    x-kubernetes-list-map-keys:
-      en: The fields that tell elements apart in a list of type map.
-      zh-Hans: 在 map 类型的列表中，用哪些字段区分元素。
-    x-kubernetes-list-type:
-      en: "How a list is merged: atomic (whole, the default), set (by value) or map (by key)."
-      zh-Hans: 列表如何合并：atomic（整体替换，默认）、set（按值）或 map（按键）。
-    x-kubernetes-map-type:
-      en: "How an object is merged: granular (key by key, the default) or atomic (whole)."
-      zh-Hans: 对象如何合并：granular（逐键，默认）或 atomic（整体替换）。
-    x-kubernetes-preserve-unknown-fields:
-      en: Keeps fields that the schema does not name.
-      zh-Hans: 保留模式中未列出的字段。
-    x-kubernetes-validations:
-      en: Tests in CEL that the value must pass.
-      zh-Hans: 该值必须通过的 CEL 检查。
+    $ref: ["A reference to another schema. Not allowed in CRDs.", "对另一个模式的引用。CRD 中不允许使用。"]
+    $schema: ["The JSON Schema dialect. CRDs omit it.", "JSON Schema 的方言。CRD 中不填。"]
+    additionalItems: ["The schema of array items beyond those listed in items. Not allowed in CRDs.", "items 所列之外的数组元素的模式。CRD 中不允许使用。"]
+    additionalProperties: ["The schema of the values of a map with arbitrary keys. Cannot be combined with properties.", "键名任意的映射中，值的模式。不能与 properties 同时设置。"]
+    allOf: ["Schemas that the value must match, all of them.", "值必须匹配其中的所有模式。"]
+    anyOf: ["Schemas of which the value must match at least one.", "值必须至少匹配其中一个模式。"]
+    default: ["The default value, applied when the field is omitted.", "省略该字段时使用的默认值。"]
+    definitions: ["Named schemas for $ref. Not allowed in CRDs.", "供 $ref 引用的具名模式。CRD 中不允许使用。"]
+    dependencies: ["Dependencies between properties. Not allowed in CRDs.", "属性之间的依赖关系。CRD 中不允许使用。"]
+    description: ["The description that kubectl explain shows.", "kubectl explain 显示的说明。"]
+    enum: ["The allowed values.", "允许的取值。"]
+    example: ["An example value, for documentation.", "示例值，仅用于文档。"]
+    exclusiveMaximum: ["If true, the value must be strictly less than maximum. Defaults to false.", "设为 true 时，值必须严格小于 maximum。默认为 false。"]
+    exclusiveMinimum: ["If true, the value must be strictly greater than minimum. Defaults to false.", "设为 true 时，值必须严格大于 minimum。默认为 false。"]
+    externalDocs: ["A link to external documentation.", "指向外部文档的链接。"]
+    format: ["The format of the value, such as date-time, ipv4 or uuid. Unknown formats are not validated.", "值的格式，例如 date-time、ipv4、uuid。未知的格式不做校验。"]
+    id: ["The identifier of the schema. Not allowed in CRDs.", "模式的标识符。CRD 中不允许使用。"]
+    items: ["The schema of an array's items.", "数组元素的模式。"]
+    maxItems: ["The maximum number of items in an array.", "数组的最大元素个数。"]
+    maxLength: ["The maximum length of a string.", "字符串的最大长度。"]
+    maxProperties: ["The maximum number of properties in an object.", "对象的最大属性个数。"]
+    maximum: ["The maximum value of a number.", "数值的最大值。"]
+    minItems: ["The minimum number of items in an array.", "数组的最小元素个数。"]
+    minLength: ["The minimum length of a string.", "字符串的最小长度。"]
+    minProperties: ["The minimum number of properties in an object.", "对象的最小属性个数。"]
+    minimum: ["The minimum value of a number.", "数值的最小值。"]
+    multipleOf: ["The number must be a multiple of this value.", "数值必须是该值的整数倍。"]
+    not: ["A schema that the value must not match.", "值不能匹配的模式。"]
+    nullable: ["Whether the value can be null. If false, a null is pruned or replaced by the default. Defaults to false.", "是否允许值为 null。为 false 时，null 会被裁剪或替换为默认值。默认为 false。"]
+    oneOf: ["Schemas of which the value must match exactly one.", "值必须恰好匹配其中一个模式。"]
+    pattern: ["A regular expression that a string must match.", "字符串须匹配的正则表达式。"]
+    patternProperties: ["Schemas for properties whose names match regular expressions. Not allowed in CRDs.", "名称匹配正则表达式的属性的模式。CRD 中不允许使用。"]
+    properties: ["The properties of an object, each with its schema.", "对象的各个属性及其模式。"]
+    required: ["The names of the required properties.", "必填属性的名称。"]
+    title: ["A short title, for documentation.", "简短的标题，仅用于文档。"]
+    type: ["The type of the value: object, array, string, integer, number or boolean.", "值的类型：object、array、string、integer、number 或 boolean。"]
+    uniqueItems: ["Whether array items must be unique. It cannot be true in CRDs; use x-kubernetes-list-type: set.", "数组元素是否必须唯一。CRD 中不能设为 true，请改用 x-kubernetes-list-type: set。"]
+    x-kubernetes-embedded-resource: ["Whether the value is an embedded Kubernetes object, with apiVersion, kind and metadata.", "该值是否为内嵌的 Kubernetes 对象，带有 apiVersion、kind 和 metadata。"]
+    x-kubernetes-int-or-string: ["Whether the value can be either an integer or a string, such as 3 or \"25%\".", "该值是否既可以是整数也可以是字符串，例如 3 或 \"25%\"。"]
+    x-kubernetes-list-map-keys: ["The properties that identify an item in a list of type map.", "在 map 类型的列表中，用于唯一标识元素的属性。"]
+    x-kubernetes-list-type: ["How server-side apply merges the list: atomic (replace it), set (by value) or map (by key). Defaults to atomic.", "服务端应用如何合并该列表：atomic（整体替换）、set（按值合并）或 map（按键合并）。默认为 atomic。"]
+    x-kubernetes-map-type: ["How server-side apply merges the object: granular (by key) or atomic (replace it). Defaults to granular.", "服务端应用如何合并该对象：granular（按键合并）或 atomic（整体替换）。默认为 granular。"]
+    x-kubernetes-preserve-unknown-fields: ["If true, fields that the schema does not declare are kept instead of pruned.", "设为 true 时保留模式中未声明的字段，不做裁剪。"]
+    x-kubernetes-validations: ["CEL validation rules that the value must pass.", "该值必须通过的 CEL 校验规则。"]
 - types: [ExternalDocumentation]
   fields:
-    description:
-      en: A few words about the linked page.
-      zh-Hans: 对所链接页面的简介。
-    url:
-      en: The address of the page.
-      zh-Hans: 页面的地址。
+    description: ["A description of the external documentation.", "外部文档的说明。"]
+    url: ["The URL of the external documentation.", "外部文档的 URL。"]
 - types: [ValidationRule]
   fields:
-    fieldPath:
-      en: The field below this place that the error names.
-      zh-Hans: 报错时指出此处之下的哪个字段。
-    optionalOldSelf:
-      en: Runs a rule with oldSelf even where there is no old value.
-      zh-Hans: 即使没有旧值，也执行用到 oldSelf 的规则。
-    reason:
-      en: The sort of error that is reported; FieldValueInvalid by default.
-      zh-Hans: 报告的错误类型；默认为 FieldValueInvalid。
-    rule:
-      en: CEL that must be true; self is the value here, oldSelf the one before.
-      zh-Hans: 必须成立的 CEL 表达式；self 是此处的值，oldSelf 是修改前的值。
+    fieldPath: ["The path of the field to report if the rule fails, relative to the rule's location.", "校验失败时报告的字段路径，相对于规则所在的位置。"]
+    optionalOldSelf: ["If true, a rule that uses oldSelf also runs when there is no old value, and oldSelf becomes an optional.", "设为 true 时，即使没有旧值也会执行用到 oldSelf 的规则，此时 oldSelf 为 optional 类型。"]
+    reason: ["The machine-readable reason to return if the rule fails. Defaults to FieldValueInvalid.", "校验失败时返回的机器可读原因。默认为 FieldValueInvalid。"]
+    rule: ["A CEL expression that must be true. self is the value at this location, and oldSelf is its previous value.", "CEL 表达式，结果为 true 时校验通过。self 是当前位置的值，oldSelf 是修改前的值。"]
+- types: [APIService]
+  fields:
+    spec: ["The API group and version, and how to reach their server.", "API 组、版本，以及如何访问对应的服务器。"]
+    status: ["Whether the server is available.", "对应的服务器是否可用。"]
+- types: [CustomResourceDefinition]
+  fields:
+    spec: ["The group, names, scope and versions of the custom resource.", "自定义资源的 API 组、名称、作用域和版本。"]
+    status: ["Whether the names were accepted and the resource is being served.", "名称是否已被接受，以及资源是否已可使用。"]
+- types: [CustomResourceDefinitionSpec]
+  fields:
+    conversion: ["The conversion strategy between versions.", "不同版本之间的转换策略。"]
+    group: ["The API group of the custom resource, such as example.com.", "自定义资源所属的 API 组，例如 example.com。"]
+    names: ["The resource and kind names of the custom resource.", "自定义资源的资源名称和 kind 名称。"]
+    preserveUnknownFields: ["Deprecated, and must be false in a new definition. Use x-kubernetes-preserve-unknown-fields in the schema instead.", "已弃用，新建的定义中必须为 false。请改用模式中的 x-kubernetes-preserve-unknown-fields。"]
+    scope: ["The scope of the custom resource: Namespaced or Cluster.", "自定义资源的作用域：Namespaced 或 Cluster。"]
+    versions: ["The API versions of the custom resource. Exactly one must be the storage version.", "自定义资源的各个 API 版本。必须有且只有一个存储版本。"]
+- types: [CustomResourceDefinitionNames]
+  fields:
+    categories: ["The categories that the resource belongs to, such as all for kubectl get all.", "资源所属的分类，例如 kubectl get all 使用的 all。"]
+    kind: ["The CamelCase kind that manifests use.", "清单中使用的 kind，采用驼峰写法。"]
+    listKind: ["The kind of a list of these resources. Defaults to the kind followed by List.", "资源列表的 kind。默认为 kind 加上 List。"]
+    plural: ["The lowercase plural name, used in URLs and RBAC rules.", "小写的复数名称，用于 URL 和 RBAC 规则。"]
+    shortNames: ["Lowercase short names that kubectl accepts.", "可在 kubectl 中使用的小写简称。"]
+    singular: ["The lowercase singular name. Defaults to the kind in lowercase.", "小写的单数名称。默认为 kind 的小写形式。"]
+- types: [CustomResourceDefinitionVersion]
+  fields:
+    additionalPrinterColumns: ["Additional columns for kubectl get. Defaults to a single Age column.", "kubectl get 输出的附加列。默认只有 Age 一列。"]
+    deprecated: ["If true, requests for this version return a deprecation warning. Defaults to false.", "设为 true 时，访问该版本的请求会收到弃用警告。默认为 false。"]
+    deprecationWarning: ["A message that replaces the default deprecation warning.", "用于替换默认弃用警告的文字。"]
+    name: ["The version name, such as v1 or v1beta1.", "版本名称，例如 v1、v1beta1。"]
+    schema: ["The schema used to validate, prune and default objects of this version.", "该版本的模式，用于校验对象、裁剪未知字段和填充默认值。"]
+    selectableFields: ["The fields that field selectors can use, at most 8.", "可用于字段选择器的字段，最多 8 个。"]
+    served: ["Whether the API server serves this version.", "API 服务器是否提供该版本。"]
+    storage: ["Whether objects are stored in this version. Exactly one version must set it to true.", "是否以该版本存储对象。必须有且只有一个版本为 true。"]
+    subresources: ["Enables the status and scale subresources for this version.", "为该版本启用 status 和 scale 子资源。"]
+- types: [CustomResourceColumnDefinition]
+  fields:
+    description: ["A human-readable description of the column.", "列的说明。"]
+    format: ["An optional OpenAPI format for the value, such as int32 or date-time.", "值的 OpenAPI 格式，可选，例如 int32、date-time。"]
+    jsonPath: ["The JSONPath of the column's value, such as .spec.replicas.", "列值的 JSONPath，例如 .spec.replicas。"]
+    name: ["The column header.", "列标题。"]
+    priority: ["Columns with priority 0, the default, are always shown. Higher values appear only with -o wide.", "为 0（默认）时始终显示，大于 0 时仅在 -o wide 中显示。"]
+    type: ["The type of the value: integer, number, string, boolean or date.", "值的类型：integer、number、string、boolean 或 date。"]
+- types: [SelectableField]
+  fields:
+    jsonPath: ["The JSONPath of a string, boolean or integer field, such as .spec.color.", "字符串、布尔或整数字段的 JSONPath，例如 .spec.color。"]
+- types: [CustomResourceDefinitionStatus]
+  fields:
+    acceptedNames: ["The names that are in use, which can differ from the spec if there is a conflict.", "实际生效的名称。发生冲突时可能与 spec 不同。"]
+    storedVersions: ["All versions in which objects have ever been stored. A version listed here cannot be removed from the spec.", "曾用于存储对象的所有版本。列在这里的版本不能从 spec 中删除。"]

@@ -1,111 +1,94 @@
 # Nodes and their runtimes.
 - types: [NodeSpec]
   fields:
-    configSource:
-      en: Once the source of the kubelet's settings; no longer used.
-      zh-Hans: 曾用于指定 kubelet 配置的来源；已不再使用。
-    externalID:
-      en: Once the machine's ID at its provider; see providerID.
-      zh-Hans: 曾是机器在云厂商处的标识；参见 providerID。
+    podCIDR: ["The CIDR range from which the node's pods get their IP addresses.", "分配给该节点的 Pod IP 网段（CIDR）。"]
+    podCIDRs: ["The node's pod CIDR ranges, at most one for each IP family. The first must equal podCIDR.", "该节点的 Pod 网段，每个 IP 协议族最多一个。第一项必须与 podCIDR 相同。"]
+    providerID: ["The cloud provider's ID for the machine, as PROVIDER://ID.", "云厂商为该机器分配的 ID，格式为 PROVIDER://ID。"]
+    taints: ["Taints that repel pods without a matching toleration.", "节点的污点，用于排斥没有对应容忍度的 Pod。"]
+    unschedulable: ["If true, new pods are not scheduled on the node. kubectl cordon sets this field. Defaults to false.", "设为 true 时不再向该节点调度新 Pod。kubectl cordon 设置的就是该字段。默认为 false。"]
+    configSource: ["Deprecated. It was the source for dynamic kubelet configuration, which has been removed.", "已弃用。曾用于指定动态 kubelet 配置的来源，该特性已被移除。"]
+    externalID: ["Deprecated. Use providerID instead.", "已弃用，请改用 providerID。"]
 - types: [NodeStatus]
   fields:
-    config:
-      en: Once the state of the settings from configSource; no longer used.
-      zh-Hans: 曾用于报告 configSource 配置的状态；已不再使用。
-    features:
-      en: The abilities of the container runtime.
-      zh-Hans: 容器运行时支持的功能。
-    phase:
-      en: No longer filled in; see conditions.
-      zh-Hans: 已不再填写；请看 conditions。
-    runtimeHandlers:
-      en: The handlers that a RuntimeClass can name here.
-      zh-Hans: 此节点上可供 RuntimeClass 指定的处理程序。
-    volumesAttached:
-      en: The volumes that are attached to the machine.
-      zh-Hans: 已挂接到这台机器的卷。
-    volumesInUse:
-      en: The attachable volumes that the kubelet is using.
-      zh-Hans: kubelet 正在使用的可挂接卷。
+    addresses: ["The node's IP addresses and host names.", "节点的 IP 地址和主机名。"]
+    allocatable: ["The resources available to pods: capacity minus system reservations and eviction thresholds.", "可分配给 Pod 的资源，即总量减去系统预留和驱逐阈值。"]
+    capacity: ["The node's total resources, such as cpu, memory and pods.", "节点的资源总量，例如 cpu、memory、pods。"]
+    daemonEndpoints: ["The ports of daemons on the node, such as the kubelet.", "节点上守护进程（如 kubelet）的端口。"]
+    images: ["The container images stored on the node.", "节点上已有的容器镜像。"]
+    nodeInfo: ["The node's IDs and software versions.", "节点的标识和软件版本信息。"]
+    config: ["The status of dynamic kubelet configuration, which has been removed.", "动态 kubelet 配置的状态，该特性已被移除。"]
+    features: ["The features that the container runtime supports.", "容器运行时支持的特性。"]
+    phase: ["Deprecated and no longer set. Use conditions instead.", "已弃用，不再填写。请改看 conditions。"]
+    runtimeHandlers: ["The runtime handlers on the node, which a RuntimeClass can name.", "节点上可用的运行时处理程序，可供 RuntimeClass 引用。"]
+    volumesAttached: ["The volumes that are attached to the node.", "已挂接到该节点的卷。"]
+    volumesInUse: ["The attachable volumes that are mounted on the node.", "节点上正在使用（已挂载）的可挂接卷。"]
 - types: [AttachedVolume]
   fields:
-    devicePath:
-      en: The device as which it appears on the node.
-      zh-Hans: 它在节点上对应的设备。
-    name:
-      en: The volume's unique name.
-      zh-Hans: 卷的唯一名称。
+    devicePath: ["The device path of the volume on the node.", "卷在节点上的设备路径。"]
+    name: ["The unique name of the attached volume.", "已挂接的卷的唯一名称。"]
 - types: [NodeConfigSource]
   fields:
-    configMap:
-      en: The ConfigMap with the kubelet's settings.
-      zh-Hans: 存放 kubelet 配置的 ConfigMap。
+    configMap: ["The ConfigMap that holds the kubelet configuration.", "保存 kubelet 配置的 ConfigMap。"]
 - types: [ConfigMapNodeConfigSource]
   fields:
-    kubeletConfigKey:
-      en: The key that holds the settings.
-      zh-Hans: 存放配置的键。
-    name:
-      en: The name of the ConfigMap.
-      zh-Hans: ConfigMap 的名称。
-    namespace:
-      en: The namespace of the ConfigMap.
-      zh-Hans: ConfigMap 所在的命名空间。
+    kubeletConfigKey: ["The ConfigMap key that holds the KubeletConfiguration.", "ConfigMap 中保存 KubeletConfiguration 的键。"]
+    name: ["The name of the ConfigMap.", "ConfigMap 的名称。"]
+    namespace: ["The namespace of the ConfigMap.", "ConfigMap 所在的命名空间。"]
 - types: [NodeConfigStatus]
   fields:
-    active:
-      en: The settings in use.
-      zh-Hans: 正在使用的配置。
-    assigned:
-      en: The settings that the kubelet was told to use.
-      zh-Hans: 指派给 kubelet 的配置。
-    error:
-      en: Why the assigned settings are not in use.
-      zh-Hans: 指派的配置未能生效的原因。
-    lastKnownGood:
-      en: The settings to return to if the assigned ones fail.
-      zh-Hans: 指派的配置出错时回退到的配置。
+    active: ["The configuration that the kubelet is using.", "kubelet 正在使用的配置。"]
+    assigned: ["The configuration that the kubelet will try to use.", "分配给 kubelet、将尝试使用的配置。"]
+    error: ["Why the assigned configuration could not be used.", "无法使用所分配配置的原因。"]
+    lastKnownGood: ["The configuration to fall back to if the assigned one fails.", "所分配的配置出错时要回退到的配置。"]
 - types: [NodeDaemonEndpoints]
   fields:
-    kubeletEndpoint:
-      en: Where the kubelet listens.
-      zh-Hans: kubelet 监听的位置。
+    kubeletEndpoint: ["The endpoint on which the kubelet listens.", "kubelet 监听的端点。"]
 - types: [DaemonEndpoint]
   fields:
-    Port:
-      en: The port; a kubelet's is usually 10250.
-      zh-Hans: 端口；kubelet 通常使用 10250。
+    Port: ["The port number. The kubelet's default is 10250.", "端口号。kubelet 默认使用 10250。"]
 - types: [NodeFeatures]
   fields:
-    supplementalGroupsPolicy:
-      en: True if it can follow a pod's supplementalGroupsPolicy.
-      zh-Hans: 支持 Pod 的 supplementalGroupsPolicy 时为 true。
+    supplementalGroupsPolicy: ["Whether the runtime supports supplementalGroupsPolicy.", "运行时是否支持 supplementalGroupsPolicy。"]
 - types: [NodeRuntimeHandler]
   fields:
-    features:
-      en: The abilities of this handler.
-      zh-Hans: 该处理程序支持的功能。
-    name:
-      en: A name such as runc; empty for the default handler.
-      zh-Hans: 名称，例如 runc；默认处理程序的名称为空。
+    features: ["The features that the handler supports.", "该处理程序支持的特性。"]
+    name: ["The name of the runtime handler, such as runc. Empty for the default handler.", "运行时处理程序的名称，例如 runc。默认处理程序的名称为空。"]
 - types: [NodeRuntimeHandlerFeatures]
   fields:
-    recursiveReadOnlyMounts:
-      en: True if it can make the mounts below a mount read-only too.
-      zh-Hans: 能把挂载点之下的挂载也设为只读时为 true。
-    userNamespaces:
-      en: "True if it can run pods with hostUsers: false."
-      zh-Hans: "能运行 hostUsers: false 的 Pod 时为 true。"
+    recursiveReadOnlyMounts: ["Whether the handler supports recursive read-only mounts.", "该处理程序是否支持递归只读挂载。"]
+    userNamespaces: ["Whether the handler supports user namespaces (hostUsers: false).", "该处理程序是否支持用户命名空间（hostUsers: false）。"]
 - types: [Overhead]
   fields:
-    podFixed:
-      en: The resources that the runtime itself takes for each pod.
-      zh-Hans: 运行时自身为每个 Pod 占用的资源。
+    podFixed: ["The fixed resource overhead of each pod.", "每个 Pod 的固定资源开销。"]
 - types: [Scheduling]
   fields:
-    nodeSelector:
-      en: Labels of the nodes with this runtime, added to each pod's nodeSelector.
-      zh-Hans: 具备该运行时的节点的标签，会并入每个 Pod 的 nodeSelector。
-    tolerations:
-      en: Tolerations that each pod of this class is given.
-      zh-Hans: 为使用该类的每个 Pod 添加的容忍度。
+    nodeSelector: ["The labels of the nodes that support this runtime. They are merged into each pod's nodeSelector.", "支持该运行时的节点所带的标签，会合并到每个 Pod 的 nodeSelector 中。"]
+    tolerations: ["Tolerations that are added to each pod of this class.", "为使用该 RuntimeClass 的每个 Pod 添加的容忍度。"]
+- types: [NodeAddress]
+  fields:
+    address: ["The IP address or host name.", "IP 地址或主机名。"]
+    type: ["The address type: Hostname, InternalIP, ExternalIP, InternalDNS or ExternalDNS.", "地址类型：Hostname、InternalIP、ExternalIP、InternalDNS 或 ExternalDNS。"]
+- types: [NodeSystemInfo]
+  fields:
+    architecture: ["The CPU architecture, such as amd64 or arm64.", "CPU 架构，例如 amd64、arm64。"]
+    bootID: ["The boot ID, which changes on every reboot.", "启动 ID，每次重启都会改变。"]
+    containerRuntimeVersion: ["The container runtime and its version, as RUNTIME://VERSION.", "容器运行时及其版本，格式为 RUNTIME://VERSION。"]
+    kernelVersion: ["The kernel version, as uname -r prints it.", "内核版本，即 uname -r 的输出。"]
+    kubeProxyVersion: ["Deprecated. The kube-proxy version as reported by the kubelet, which is unreliable.", "已弃用。kubelet 上报的 kube-proxy 版本，并不可靠。"]
+    kubeletVersion: ["Version of the kubelet.", "kubelet 版本。"]
+    machineID: ["The machine ID, from /etc/machine-id.", "机器 ID，取自 /etc/machine-id。"]
+    operatingSystem: ["The operating system: linux or windows.", "操作系统：linux 或 windows。"]
+    osImage: ["The operating system distribution, from /etc/os-release.", "操作系统发行版，取自 /etc/os-release。"]
+    systemUUID: ["The system UUID that the hardware reports.", "硬件报告的系统 UUID。"]
+- types: [ContainerImage]
+  fields:
+    names: ["The names of the image, by tag and by digest.", "镜像的名称，包括标签和摘要两种形式。"]
+    sizeBytes: ["The size of the image in bytes.", "镜像的大小（字节）。"]
+- types: [RuntimeClass]
+  fields:
+    handler: ["The name of the handler in the container runtime's configuration, such as runc. Immutable.", "容器运行时配置中的处理程序名称，例如 runc。创建后不可修改。"]
+    overhead: ["The resources that each pod of this class uses in addition to its containers.", "使用该运行时的每个 Pod 在容器之外的额外资源开销。"]
+    scheduling: ["Constraints that schedule pods of this class on nodes that support it. If unset, all nodes are assumed to support it.", "调度约束，确保 Pod 运行在支持该运行时的节点上。未设置时认为所有节点都支持。"]
+- types: [Binding]
+  fields:
+    target: ["The node to bind the pod to.", "Pod 要绑定到的节点。"]

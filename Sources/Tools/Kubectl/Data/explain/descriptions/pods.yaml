@@ -1,389 +1,332 @@
-# Pods, their containers, and how Jobs judge them.
+# Pods, containers, and the pod failure and success policies of Jobs.
 - types: [PodSpec]
   fields:
-    automountServiceAccountToken:
-      en: false keeps the API token out of the containers; by default the ServiceAccount decides, or else it is mounted.
-      zh-Hans: false 表示不把 API 令牌挂载进容器；默认取服务账号的设置，都未设置则挂载。
-    dnsConfig:
-      en: Additions to the /etc/resolv.conf that dnsPolicy gives.
-      zh-Hans: 在 dnsPolicy 生成的 /etc/resolv.conf 上追加的设置。
-    ephemeralContainers:
-      en: Containers that kubectl debug has added to the running pod.
-      zh-Hans: kubectl debug 添加到运行中 Pod 的临时容器。
-    hostAliases:
-      en: Further lines for the pod's /etc/hosts.
-      zh-Hans: 追加到 Pod 的 /etc/hosts 中的条目。
-    hostIPC:
-      en: Shares the node's shared memory and message queues; false by default.
-      zh-Hans: 与节点共用共享内存和消息队列；默认为 false。
-    hostPID:
-      en: Lets the containers see the node's processes; false by default.
-      zh-Hans: 让容器能看到节点上的进程；默认为 false。
-    hostUsers:
-      en: false gives the pod users of its own, so that its root is not the node's; true by default.
-      zh-Hans: false 让 Pod 使用独立的用户命名空间，其 root 不再是节点的 root；默认为 true。
-    hostname:
-      en: The host name inside the pod; by default the pod's name.
-      zh-Hans: Pod 内的主机名；默认为 Pod 的名称。
-    imagePullSecrets:
-      en: Secrets in this namespace with logins for private registries.
-      zh-Hans: 本命名空间中存有私有镜像仓库凭据的 Secret。
-    os:
-      en: The operating system that the containers need.
-      zh-Hans: 容器所需的操作系统。
-    overhead:
-      en: Resources counted on top of the containers', filled in from the RuntimeClass.
-      zh-Hans: 在容器之外额外计入的资源，根据 RuntimeClass 自动填写。
-    readinessGates:
-      en: Further conditions that must be True before the pod is ready.
-      zh-Hans: Pod 就绪前还须为 True 的其他状况。
-    resourceClaims:
-      en: Claims for devices that must be granted before the pod starts.
-      zh-Hans: Pod 启动前必须得到满足的设备申领。
-    resources:
-      en: CPU and memory for the pod as a whole; needs the feature PodLevelResources.
-      zh-Hans: 整个 Pod 的 CPU 与内存；需要开启 PodLevelResources 特性。
-    runtimeClassName:
-      en: The RuntimeClass to run with; by default the node's usual runtime.
-      zh-Hans: 使用哪个 RuntimeClass；默认使用节点的默认运行时。
-    setHostnameAsFQDN:
-      en: Makes the full DNS name the host name; false by default.
-      zh-Hans: 把完整域名用作主机名；默认为 false。
-    shareProcessNamespace:
-      en: Lets the containers see and signal each other's processes; false by default.
-      zh-Hans: 让各容器能看到彼此的进程并向其发送信号；默认为 false。
-    subdomain:
-      en: With a headless Service of this name, the pod is found as HOSTNAME.SUBDOMAIN.NAMESPACE.svc.
-      zh-Hans: 存在同名的无头 Service 时，可通过 主机名.子域.命名空间.svc 找到该 Pod。
+    activeDeadlineSeconds: ["Seconds after startTime at which the kubelet kills the containers and marks the pod as failed. No deadline by default.", "Pod 自 startTime 起最多可运行的秒数，超时后 kubelet 会终止容器并把 Pod 标记为失败。默认不限制。"]
+    affinity: ["Scheduling constraints based on the labels of nodes and other pods.", "亲和性，即根据节点标签和其他 Pod 的标签设置的调度约束。"]
+    containers: ["The pod's app containers. There must be at least one, and they cannot be added or removed later.", "Pod 的应用容器。至少要有一个，创建后不能增删。"]
+    dnsPolicy: ["The pod's DNS policy: ClusterFirst (cluster DNS), ClusterFirstWithHostNet (cluster DNS even with hostNetwork), Default (the node's resolver) or None (only dnsConfig).", "Pod 的 DNS 策略：ClusterFirst（使用集群 DNS）、ClusterFirstWithHostNet（启用 hostNetwork 时仍使用集群 DNS）、Default（沿用节点的配置）或 None（只使用 dnsConfig）。"]
+    enableServiceLinks: ["Whether to inject the addresses of the namespace's Services as environment variables.", "是否把命名空间中各 Service 的地址注入为环境变量。"]
+    hostNetwork: ["Whether the pod uses the node's network namespace, and so its IP address and ports. Defaults to false.", "是否使用宿主机的网络命名空间，即共用节点的 IP 和端口。默认为 false。"]
+    initContainers: ["Containers that run to completion, in order, before the app containers start. One with restartPolicy Always is a sidecar and keeps running.", "Init 容器，在应用容器启动前依次运行至完成。restartPolicy 为 Always 的是边车容器，会持续运行。"]
+    nodeName: ["The node that the pod is bound to. The scheduler sets it; setting it yourself bypasses the scheduler.", "Pod 绑定的节点。通常由调度器填写，手动指定会绕过调度器。"]
+    nodeSelector: ["Labels that a node must have, all of them, for the pod to be scheduled on it.", "节点选择器。节点必须带有全部这些标签，Pod 才能调度上去。"]
+    preemptionPolicy: ["Whether the pod can preempt pods with lower priority: PreemptLowerPriority or Never.", "该 Pod 能否抢占优先级更低的 Pod：PreemptLowerPriority 或 Never。"]
+    priority: ["The pod's priority; higher values come first. Admission sets it from priorityClassName.", "Pod 的优先级数值，越大越优先。由准入控制器根据 priorityClassName 填写。"]
+    priorityClassName: ["The name of the pod's PriorityClass. Defaults to the global default class, or priority 0 if there is none.", "Pod 的 PriorityClass 名称。未设置时使用全局默认类，没有默认类则优先级为 0。"]
+    restartPolicy: ["When to restart a container that exits: Always, OnFailure (after a nonzero exit code) or Never.", "容器退出后的重启策略：Always、OnFailure（退出码非零时重启）或 Never。"]
+    schedulerName: ["The scheduler that schedules the pod.", "负责调度该 Pod 的调度器。"]
+    schedulingGates: ["Gates that block scheduling until all are removed. They can be added only when the pod is created.", "调度门控，全部移除之前 Pod 不会被调度。只能在创建 Pod 时添加。"]
+    securityContext: ["Pod-level security settings. A container's own securityContext takes precedence.", "Pod 级别的安全上下文。容器自身的 securityContext 优先。"]
+    serviceAccount: ["Deprecated alias for serviceAccountName.", "serviceAccountName 的别名，已弃用。"]
+    serviceAccountName: ["The ServiceAccount that the pod runs as. Defaults to the ServiceAccount named default.", "Pod 使用的 ServiceAccount。默认为名为 default 的 ServiceAccount。"]
+    terminationGracePeriodSeconds: ["Seconds that the pod has to shut down gracefully, including preStop hooks, before its processes receive SIGKILL.", "优雅终止的宽限期（秒），包含 preStop 钩子的执行时间。超时后进程会收到 SIGKILL。"]
+    tolerations: ["Tolerations that allow the pod to run on nodes with matching taints.", "容忍度，允许 Pod 运行在带有对应污点的节点上。"]
+    topologySpreadConstraints: ["Constraints that spread pods across topology domains, such as zones or nodes. All constraints apply.", "拓扑分布约束，控制 Pod 在可用区、节点等拓扑域之间的分布。多条约束同时生效。"]
+    volumes: ["Volumes that the containers can mount.", "容器可以挂载的卷。"]
+    automountServiceAccountToken: ["Whether to mount the ServiceAccount's API token in the containers. Defaults to the ServiceAccount's setting, or true if it has none.", "是否把 ServiceAccount 的 API 令牌自动挂载到容器中。默认沿用 ServiceAccount 的设置，都未设置时为 true。"]
+    dnsConfig: ["DNS settings that are merged into the /etc/resolv.conf generated from dnsPolicy. Required if dnsPolicy is None.", "DNS 配置，会合并到按 dnsPolicy 生成的 /etc/resolv.conf 中。dnsPolicy 为 None 时必填。"]
+    ephemeralContainers: ["Temporary containers for debugging, which kubectl debug adds to a running pod. They cannot be set when the pod is created.", "用于调试的临时容器，由 kubectl debug 添加到运行中的 Pod。不能在创建 Pod 时设置。"]
+    hostAliases: ["Entries to add to the pod's /etc/hosts.", "添加到 Pod 的 /etc/hosts 中的条目。"]
+    hostIPC: ["Whether the pod uses the node's IPC namespace. Defaults to false.", "是否使用宿主机的 IPC 命名空间。默认为 false。"]
+    hostPID: ["Whether the pod uses the node's PID namespace, and so sees its processes. Defaults to false.", "是否使用宿主机的 PID 命名空间，即能看到节点上的进程。默认为 false。"]
+    hostUsers: ["Whether the pod uses the node's user namespace. If false, root in the pod is unprivileged on the node. Requires the UserNamespacesSupport feature gate. Defaults to true.", "是否使用宿主机的用户命名空间。设为 false 时，Pod 内的 root 在节点上没有特权。需要启用 UserNamespacesSupport 特性门控。默认为 true。"]
+    hostname: ["The pod's host name. Defaults to the pod's name.", "Pod 的主机名。默认为 Pod 的名称。"]
+    imagePullSecrets: ["Secrets in the same namespace with credentials for pulling images from private registries.", "同一命名空间中的 Secret，保存从私有镜像仓库拉取镜像所需的凭据。"]
+    os: ["The operating system of the pod's containers.", "Pod 中容器的操作系统。"]
+    overhead: ["The pod's resource overhead, counted in addition to its containers' requests. Admission sets it from the RuntimeClass.", "Pod 在容器请求量之外的额外资源开销。由准入控制器根据 RuntimeClass 填写。"]
+    readinessGates: ["Additional conditions that must be True for the pod to be ready.", "就绪门控。这些附加状况都为 True 时，Pod 才算就绪。"]
+    resourceClaims: ["The ResourceClaims that must be allocated before the pod starts. Requires the DynamicResourceAllocation feature gate.", "Pod 启动前必须完成分配的 ResourceClaim。需要启用 DynamicResourceAllocation 特性门控。"]
+    resources: ["The CPU and memory requests and limits of the pod as a whole. Requires the PodLevelResources feature gate.", "整个 Pod 的 CPU 和内存请求与限制。需要启用 PodLevelResources 特性门控。"]
+    runtimeClassName: ["The RuntimeClass to run the pod with. Defaults to the container runtime's default handler.", "运行该 Pod 使用的 RuntimeClass。默认使用容器运行时的默认处理程序。"]
+    setHostnameAsFQDN: ["Whether to use the pod's fully qualified domain name as its host name. Defaults to false.", "是否把 Pod 的完全限定域名（FQDN）用作主机名。默认为 false。"]
+    shareProcessNamespace: ["Whether the containers share one PID namespace, so that they can see and signal each other's processes. Cannot be combined with hostPID. Defaults to false.", "各容器是否共享 PID 命名空间，从而能看到彼此的进程并发送信号。不能与 hostPID 同时启用。默认为 false。"]
+    subdomain: ["The pod's subdomain. With a headless Service of this name, the pod has the DNS name HOSTNAME.SUBDOMAIN.NAMESPACE.svc.cluster.local.", "Pod 的子域名。存在同名的无头 Service 时，Pod 的域名为 HOSTNAME.SUBDOMAIN.NAMESPACE.svc.cluster.local。"]
 - types: [PodStatus]
   fields:
-    ephemeralContainerStatuses:
-      en: The state of each container that was added for debugging.
-      zh-Hans: 各个临时调试容器的状态。
-    hostIPs:
-      en: The addresses of its node; the first is hostIP.
-      zh-Hans: 所在节点的地址；第一个就是 hostIP。
-    podIPs:
-      en: The pod's addresses, one for each IP family; the first is podIP.
-      zh-Hans: Pod 的地址，每个 IP 协议族一个；第一个就是 podIP。
-    resize:
-      en: How far a change of the running containers' resources has come.
-      zh-Hans: 原地调整容器资源的进展。
-    resourceClaimStatuses:
-      en: The ResourceClaims that were made for the pod.
-      zh-Hans: 为该 Pod 创建的 ResourceClaim。
+    containerStatuses: ["The status of each app container.", "各应用容器的状态。"]
+    hostIP: ["The IP address of the pod's node.", "Pod 所在节点的 IP 地址。"]
+    initContainerStatuses: ["The status of each init container.", "各 Init 容器的状态。"]
+    nominatedNodeName: ["The node on which this pod is preempting other pods. The pod may still be scheduled elsewhere.", "该 Pod 发起抢占的节点。Pod 最终仍可能调度到其他节点。"]
+    phase: ["The pod's lifecycle phase: Pending (not scheduled or still starting), Running, Succeeded (all containers exited with 0), Failed or Unknown.", "Pod 的生命周期阶段：Pending（尚未调度或仍在启动）、Running、Succeeded（所有容器都以 0 退出）、Failed 或 Unknown。"]
+    podIP: ["The pod's IP address. Empty until one is allocated.", "Pod 的 IP 地址。分配之前为空。"]
+    qosClass: ["The quality of service class: Guaranteed (CPU and memory requests equal limits in every container), BestEffort (no requests or limits) or Burstable (all others).", "服务质量（QoS）类：Guaranteed（每个容器的 CPU 和内存请求都等于限制）、BestEffort（没有任何请求和限制）或 Burstable（其余情况）。"]
+    reason: ["A machine-readable reason for the pod's state, such as Evicted.", "Pod 处于当前状态的原因，供程序读取，例如 Evicted。"]
+    startTime: ["The time when the kubelet accepted the pod, before it pulled any images.", "kubelet 接收该 Pod 的时间，早于拉取镜像。"]
+    ephemeralContainerStatuses: ["The status of each ephemeral container.", "各临时容器的状态。"]
+    hostIPs: ["The IP addresses of the pod's node. The first equals hostIP.", "Pod 所在节点的 IP 地址，第一项与 hostIP 相同。"]
+    podIPs: ["The pod's IP addresses, at most one for each IP family. The first equals podIP.", "Pod 的 IP 地址，每个 IP 协议族最多一个，第一项与 podIP 相同。"]
+    resize: ["The status of an in-place resize: Proposed, InProgress, Deferred or Infeasible.", "原地调整资源的状态：Proposed、InProgress、Deferred 或 Infeasible。"]
+    resourceClaimStatuses: ["The ResourceClaims that were generated for the pod.", "为该 Pod 生成的 ResourceClaim。"]
 - types: [HostIP]
   fields:
-    ip:
-      en: An address of the node.
-      zh-Hans: 节点的一个地址。
+    ip: ["An IP address of the node.", "节点的 IP 地址。"]
 - types: [HostAlias]
   fields:
-    hostnames:
-      en: The names that lead to the address.
-      zh-Hans: 解析到该地址的名称。
-    ip:
-      en: The address that the names lead to.
-      zh-Hans: 这些名称解析到的地址。
+    hostnames: ["The host names that resolve to the IP address.", "解析到该 IP 的主机名。"]
+    ip: ["The IP address of the /etc/hosts entry.", "/etc/hosts 条目的 IP 地址。"]
 - types: [PodDNSConfig]
   fields:
-    nameservers:
-      en: Addresses of further DNS servers; three at most.
-      zh-Hans: 追加的 DNS 服务器地址；最多三个。
-    options:
-      en: Options of the resolver; they replace those of the same name.
-      zh-Hans: 解析器选项；会覆盖同名的选项。
-    searches:
-      en: Further domains that are tried behind short names.
-      zh-Hans: 追加的搜索域，用于补全短名称。
+    nameservers: ["The IP addresses of DNS servers to add, at most 3.", "追加的 DNS 服务器 IP，最多 3 个。"]
+    options: ["Resolver options, which override generated options of the same name.", "解析器选项，会覆盖自动生成的同名选项。"]
+    searches: ["DNS search domains to add for host name lookups.", "追加的 DNS 搜索域。"]
 - types: [PodDNSConfigOption]
   fields:
-    name:
-      en: The option, such as ndots.
-      zh-Hans: 选项名，例如 ndots。
-    value:
-      en: Its value as text, if it takes one.
-      zh-Hans: 选项的值（如果需要），写成字符串。
+    name: ["The name of the resolver option, such as ndots.", "解析器选项的名称，例如 ndots。"]
+    value: ["The value of the option as a string, if it takes one.", "选项的值（如果有），须写成字符串。"]
 - types: [PodOS]
   fields:
-    name:
-      en: linux or windows.
-      zh-Hans: linux 或 windows。
+    name: ["The operating system: linux or windows.", "操作系统：linux 或 windows。"]
 - types: [PodReadinessGate]
   fields:
-    conditionType:
-      en: The type of the condition in status.conditions to wait for.
-      zh-Hans: 等待 status.conditions 中哪种类型的状况。
+    conditionType: ["The type of a condition in the pod's status.conditions.", "Pod 的 status.conditions 中某个状况的类型。"]
 - types: [PodResourceClaim]
   fields:
-    name:
-      en: The name by which containers ask for the claim.
-      zh-Hans: 容器引用该申领时使用的名称。
-    resourceClaimName:
-      en: An existing ResourceClaim in this namespace.
-      zh-Hans: 本命名空间中已有的 ResourceClaim。
-    resourceClaimTemplateName:
-      en: A template from which the pod gets a claim of its own.
-      zh-Hans: 用来为该 Pod 单独创建申领的模板。
+    name: ["The name by which containers refer to the claim, unique in the pod.", "容器引用该申领时使用的名称，在 Pod 内唯一。"]
+    resourceClaimName: ["An existing ResourceClaim in the pod's namespace. Set either this or resourceClaimTemplateName.", "Pod 所在命名空间中已有的 ResourceClaim。与 resourceClaimTemplateName 二选一。"]
+    resourceClaimTemplateName: ["The ResourceClaimTemplate from which to create a claim for this pod. Set either this or resourceClaimName.", "用于为该 Pod 创建申领的 ResourceClaimTemplate。与 resourceClaimName 二选一。"]
 - types: [PodResourceClaimStatus, ResourceClaim]
   fields:
-    name:
-      en: The entry of the pod's spec.resourceClaims that is meant.
-      zh-Hans: 对应 Pod 的 spec.resourceClaims 中的哪一项。
+    name: ["The name of an entry in the pod's spec.resourceClaims.", "Pod 的 spec.resourceClaims 中某一项的名称。"]
 - types: [PodResourceClaimStatus]
   fields:
-    resourceClaimName:
-      en: The ResourceClaim that was made for it.
-      zh-Hans: 为它创建的 ResourceClaim。
+    resourceClaimName: ["The ResourceClaim created from the template for this entry.", "根据模板为该项创建的 ResourceClaim。"]
 - types: [ResourceClaim]
   fields:
-    request:
-      en: One request of the claim; by default all of them.
-      zh-Hans: 只使用申领中的某个请求；默认全部使用。
+    request: ["The request in the claim to use. Defaults to all of its requests.", "要使用申领中的哪个请求。默认使用全部。"]
 - types: [PodAffinityTerm, TopologySpreadConstraint]
   fields:
-    matchLabelKeys:
-      en: Only pods that have this pod's values for these labels count.
-      zh-Hans: 只计入这些标签的值与本 Pod 相同的 Pod。
+    matchLabelKeys: ["Label keys, such as pod-template-hash. Only pods that have the same values for them as this pod are considered, in addition to labelSelector.", "标签键，例如 pod-template-hash。在 labelSelector 的基础上，只考虑这些标签的值与本 Pod 相同的 Pod。"]
 - types: [PodAffinityTerm]
   fields:
-    mismatchLabelKeys:
-      en: Only pods that do not have this pod's values for these labels count.
-      zh-Hans: 只计入这些标签的值与本 Pod 不同的 Pod。
+    mismatchLabelKeys: ["Label keys. Only pods whose values for them differ from this pod's are considered, in addition to labelSelector.", "标签键。在 labelSelector 的基础上，只考虑这些标签的值与本 Pod 不同的 Pod。"]
 - types: [TopologySpreadConstraint]
   fields:
-    minDomains:
-      en: With fewer domains than this, the skew is counted from zero pods; 1 by default.
-      zh-Hans: 拓扑域少于此数时，以零个 Pod 为基准计算偏差；默认为 1。
-    nodeAffinityPolicy:
-      en: Honor (the default) counts only nodes that the pod's node affinity and nodeSelector allow.
-      zh-Hans: Honor（默认）只计入符合 Pod 的节点亲和性和 nodeSelector 的节点。
-    nodeTaintsPolicy:
-      en: Honor leaves out nodes whose taints the pod does not tolerate; Ignore by default.
-      zh-Hans: Honor 不计入带有 Pod 不能容忍的污点的节点；默认为 Ignore。
+    minDomains: ["The minimum number of eligible domains. With fewer, the skew is calculated against 0 pods. Requires DoNotSchedule. Defaults to 1.", "符合条件的拓扑域的最小数量。少于该值时，以 0 个 Pod 为基准计算偏差。须与 DoNotSchedule 一起使用。默认为 1。"]
+    nodeAffinityPolicy: ["Whether the skew calculation counts only nodes that match the pod's nodeAffinity and nodeSelector: Honor or Ignore. Defaults to Honor.", "计算偏差时是否只统计符合 Pod 的 nodeAffinity 和 nodeSelector 的节点：Honor（是）或 Ignore（否）。默认为 Honor。"]
+    nodeTaintsPolicy: ["Whether the skew calculation excludes nodes with taints that the pod does not tolerate: Honor or Ignore. Defaults to Ignore.", "计算偏差时是否排除带有 Pod 不容忍的污点的节点：Honor（是）或 Ignore（否）。默认为 Ignore。"]
 - types: [EnvFromSource]
   fields:
-    configMapRef:
-      en: A ConfigMap whose keys all become variables.
-      zh-Hans: 把这个 ConfigMap 的每个键都变成环境变量。
-    prefix:
-      en: Text put before each variable's name.
-      zh-Hans: 加在每个变量名前面的前缀。
-    secretRef:
-      en: A Secret whose keys all become variables.
-      zh-Hans: 把这个 Secret 的每个键都变成环境变量。
+    configMapRef: ["The ConfigMap whose keys become environment variables.", "把该 ConfigMap 的所有键导入为环境变量。"]
+    prefix: ["An optional prefix for each variable name.", "为每个变量名添加的前缀，可选。"]
+    secretRef: ["The Secret whose keys become environment variables.", "把该 Secret 的所有键导入为环境变量。"]
 - types: [EnvVarSource]
   fields:
-    configMapKeyRef:
-      en: The value of one key of a ConfigMap, read when the container starts.
-      zh-Hans: 取 ConfigMap 中某个键的值，在容器启动时读取。
-    fieldRef:
-      en: A field of the pod itself, such as metadata.name or status.podIP.
-      zh-Hans: 取 Pod 自身的字段，例如 metadata.name 或 status.podIP。
-    secretKeyRef:
-      en: The value of one key of a Secret, read when the container starts.
-      zh-Hans: 取 Secret 中某个键的值，在容器启动时读取。
+    configMapKeyRef: ["Selects a key of a ConfigMap. The value is read when the container starts, and is not updated later.", "引用 ConfigMap 的某个键。值在容器启动时读取，之后不会更新。"]
+    fieldRef: ["Selects a field of the pod: metadata.name, metadata.namespace, metadata.uid, metadata.labels['KEY'], metadata.annotations['KEY'], spec.nodeName, spec.serviceAccountName, status.hostIP, status.hostIPs, status.podIP or status.podIPs.", "引用 Pod 的字段：metadata.name、metadata.namespace、metadata.uid、metadata.labels['KEY']、metadata.annotations['KEY']、spec.nodeName、spec.serviceAccountName、status.hostIP、status.hostIPs、status.podIP 或 status.podIPs。"]
+    secretKeyRef: ["Selects a key of a Secret. The value is read when the container starts, and is not updated later.", "引用 Secret 的某个键。值在容器启动时读取，之后不会更新。"]
 - types: [DownwardAPIVolumeFile, EnvVarSource]
   fields:
-    resourceFieldRef:
-      en: A request or a limit of a container.
-      zh-Hans: 取容器的资源请求值或限制值。
+    resourceFieldRef: ["Selects a resource request or limit of a container.", "引用容器的某项资源请求或限制。"]
 - types: [ConfigMapEnvSource, ConfigMapKeySelector, ConfigMapProjection, ConfigMapVolumeSource]
   fields:
-    name:
-      en: The ConfigMap, in the pod's namespace.
-      zh-Hans: ConfigMap 的名称，须与 Pod 在同一命名空间。
+    name: ["The name of a ConfigMap in the pod's namespace.", "ConfigMap 的名称，须与 Pod 在同一命名空间中。"]
 - types: [SecretEnvSource, SecretKeySelector, SecretProjection]
   fields:
-    name:
-      en: The Secret, in the pod's namespace.
-      zh-Hans: Secret 的名称，须与 Pod 在同一命名空间。
+    name: ["The name of a Secret in the pod's namespace.", "Secret 的名称，须与 Pod 在同一命名空间中。"]
 - types: [ClusterTrustBundleProjection, ConfigMapEnvSource, ConfigMapKeySelector,
     ConfigMapProjection, ConfigMapVolumeSource, SecretEnvSource, SecretKeySelector,
     SecretProjection, SecretVolumeSource]
   fields:
-    optional:
-      en: Lets containers start even if what is named here is missing; false by default.
-      zh-Hans: 所引用的内容不存在时也允许容器启动；默认为 false。
+    optional: ["Whether the container can start if the referenced object or key does not exist. Defaults to false.", "引用的对象或键不存在时，是否仍允许容器启动。默认为 false。"]
 - types: [ConfigMapKeySelector, KeyToPath, SecretKeySelector]
   fields:
-    key:
-      en: The key whose value is taken.
-      zh-Hans: 取哪个键的值。
+    key: ["The key to select.", "要引用的键。"]
 - types: [ObjectFieldSelector]
   fields:
-    apiVersion:
-      en: The API version that the path belongs to; v1 by default.
-      zh-Hans: 路径所依据的 API 版本；默认为 v1。
-    fieldPath:
-      en: The pod's field, such as metadata.namespace.
-      zh-Hans: Pod 的字段，例如 metadata.namespace。
+    apiVersion: ["The API version in which fieldPath is written. Defaults to v1.", "fieldPath 所依据的 API 版本。默认为 v1。"]
+    fieldPath: ["The path of the pod field, such as metadata.namespace.", "Pod 字段的路径，例如 metadata.namespace。"]
 - types: [ResourceFieldSelector]
   fields:
-    containerName:
-      en: The container; a volume must name it, a variable means its own by default.
-      zh-Hans: 哪个容器；卷中必须指定，环境变量默认指所在的容器。
-    divisor:
-      en: The unit, such as 1m or 1Mi, to which the amount is rounded up; 1 by default.
-      zh-Hans: 计量单位，例如 1m 或 1Mi，结果向上取整；默认为 1。
-    resource:
-      en: The amount to read, such as limits.memory or requests.cpu.
-      zh-Hans: 读取哪一项，例如 limits.memory 或 requests.cpu。
+    containerName: ["The name of the container. Required in a volume; for an environment variable, it defaults to the variable's container.", "容器的名称。在卷中必填；用于环境变量时默认为所在的容器。"]
+    divisor: ["The unit of the output, such as 1m or 1Mi. The result is rounded up. Defaults to 1.", "输出值的单位，例如 1m、1Mi，结果向上取整。默认为 1。"]
+    resource: ["The resource to select, such as limits.memory or requests.cpu.", "要引用的资源，例如 limits.memory、requests.cpu。"]
 - types: [Lifecycle]
   fields:
-    postStart:
-      en: Runs as the container starts; if it fails, the container is killed.
-      zh-Hans: 在容器启动时执行；失败则容器被终止。
-    preStop:
-      en: Runs before SIGTERM is sent, and uses up part of the grace period.
-      zh-Hans: 在发送 SIGTERM 之前执行，耗时计入宽限期。
+    postStart: ["Runs right after the container is created, concurrently with its command. If it fails, the container is killed and the restart policy applies.", "在容器创建后立即执行，与启动命令并发运行。失败时容器会被终止，并按重启策略处理。"]
+    preStop: ["Runs before the container receives SIGTERM. Its duration counts toward the termination grace period.", "在容器收到 SIGTERM 之前执行，耗时计入终止宽限期。"]
 - types: [LifecycleHandler]
   fields:
-    exec:
-      en: Runs a command in the container.
-      zh-Hans: 在容器中执行命令。
-    httpGet:
-      en: Sends an HTTP GET request.
-      zh-Hans: 发送 HTTP GET 请求。
-    sleep:
-      en: Just waits for a while.
-      zh-Hans: 只等待一段时间。
-    tcpSocket:
-      en: Accepted for old manifests' sake; such a hook always fails.
-      zh-Hans: 仅为兼容旧清单而保留；这样的回调总会失败。
+    exec: ["Runs a command in the container.", "在容器中执行命令。"]
+    httpGet: ["Sends an HTTP GET request.", "发送 HTTP GET 请求。"]
+    sleep: ["Pauses for a given number of seconds.", "暂停指定的秒数。"]
+    tcpSocket: ["Deprecated and kept only for compatibility. A hook that uses it fails at run time.", "已弃用，仅为兼容而保留。使用该方式的钩子在运行时会失败。"]
 - types: [SleepAction]
   fields:
-    seconds:
-      en: How many seconds to wait.
-      zh-Hans: 等待的秒数。
+    seconds: ["The number of seconds to sleep.", "暂停的秒数。"]
 - types: [Probe]
   fields:
-    terminationGracePeriodSeconds:
-      en: The grace period when this probe has the container killed; by default the pod's.
-      zh-Hans: 因该探针失败而终止容器时的宽限期；默认沿用 Pod 的设置。
+    exec: ["Runs a command in the container. Exit code 0 is success.", "在容器内执行命令，退出码为 0 表示成功。"]
+    failureThreshold: ["Consecutive failures after which the probe is considered failed.", "连续失败多少次后判定探测失败。"]
+    grpc: ["Calls the gRPC health checking service. The status SERVING is success.", "调用 gRPC 健康检查服务，返回 SERVING 表示成功。"]
+    httpGet: ["Sends an HTTP GET request. A status code from 200 to 399 is success.", "发送 HTTP GET 请求，状态码在 200 到 399 之间表示成功。"]
+    initialDelaySeconds: ["Seconds to wait after the container starts before the first probe. Defaults to 0.", "容器启动后等待多少秒才开始探测。默认为 0。"]
+    periodSeconds: ["Seconds between probes.", "两次探测之间的间隔秒数。"]
+    successThreshold: ["Consecutive successes needed to pass again after a failure. Must be 1 for liveness and startup probes.", "失败后需要连续成功多少次才算恢复。存活探针和启动探针必须为 1。"]
+    tcpSocket: ["Opens a TCP connection to a port. An established connection is success.", "连接指定的 TCP 端口，能建立连接表示成功。"]
+    timeoutSeconds: ["Seconds after which a probe times out and counts as a failure.", "单次探测的超时秒数，超时视为失败。"]
+    terminationGracePeriodSeconds: ["The grace period in seconds when a failure of this probe kills the container. Only for liveness and startup probes. Defaults to the pod's grace period.", "因该探针失败而终止容器时的宽限期（秒）。仅适用于存活探针和启动探针。默认沿用 Pod 的设置。"]
 - types: [GRPCAction]
   fields:
-    port:
-      en: The number of the port with the gRPC health service.
-      zh-Hans: gRPC 健康检查服务的端口号。
-    service:
-      en: The service to ask about; by default the server as a whole.
-      zh-Hans: 询问哪个服务的健康状况；默认询问整个服务器。
+    port: ["The port number of the gRPC service. Port names are not supported.", "gRPC 服务的端口号，不支持端口名称。"]
+    service: ["The service name to send in the health check request. If empty, it checks the server as a whole.", "健康检查请求中的服务名称。为空时检查整个服务器。"]
 - types: [HTTPGetAction]
   fields:
-    httpHeaders:
-      en: Headers to send with the request.
-      zh-Hans: 随请求发送的头部。
+    path: ["The URL path to request.", "请求的 URL 路径。"]
+    scheme: ["The scheme to connect with: HTTP or HTTPS.", "连接使用的协议：HTTP 或 HTTPS。"]
+    httpHeaders: ["Custom HTTP headers to send with the request.", "随请求发送的自定义 HTTP 请求头。"]
 - types: [HTTPHeader]
   fields:
-    name:
-      en: The header's name, such as Host.
-      zh-Hans: 头部的名称，例如 Host。
-    value:
-      en: The text behind the header's colon.
-      zh-Hans: 头部的值。
+    name: ["The name of the header, such as Host.", "请求头的名称，例如 Host。"]
+    value: ["The value of the header.", "请求头的值。"]
 - types: [ContainerResizePolicy]
   fields:
-    resourceName:
-      en: cpu or memory.
-      zh-Hans: cpu 或 memory。
-    restartPolicy:
-      en: RestartContainer if a new amount needs a restart; NotRequired by default.
-      zh-Hans: 调整后需要重启则填 RestartContainer；默认为 NotRequired。
+    resourceName: ["The resource that the policy applies to: cpu or memory.", "该策略针对的资源：cpu 或 memory。"]
+    restartPolicy: ["Whether a resize restarts the container: NotRequired or RestartContainer. Defaults to NotRequired.", "调整资源时是否重启容器：NotRequired 或 RestartContainer。默认为 NotRequired。"]
 - types: [ContainerStatus]
   fields:
-    allocatedResources:
-      en: The requests that the node has set aside for it.
-      zh-Hans: 节点已按请求为它预留的资源。
-    allocatedResourcesStatus:
-      en: The health of the devices that it was given.
-      zh-Hans: 分配给它的设备的健康状况。
-    resources:
-      en: The requests and limits that are in force now.
-      zh-Hans: 当前实际生效的请求值与限制值。
-    user:
-      en: As whom its first process was started.
-      zh-Hans: 其首个进程以什么身份启动。
-    volumeMounts:
-      en: Its mounts as they were made.
-      zh-Hans: 实际完成的卷挂载。
+    image: ["The image that the container is running.", "容器正在运行的镜像。"]
+    imageID: ["The ID of the image as the runtime resolved it, usually a digest.", "运行时解析出的镜像 ID，通常是摘要。"]
+    lastState: ["The state in which the previous instance of the container terminated.", "容器上一个实例终止时的状态。"]
+    name: ["Name of the container.", "容器名称。"]
+    ready: ["Whether the container is passing its readiness probe. Without a probe, it is ready once it has started.", "容器是否通过就绪探针。没有就绪探针时，容器启动后即为就绪。"]
+    restartCount: ["The number of times that the container has restarted.", "容器的重启次数。"]
+    started: ["Whether the container has finished its postStart hook and passed its startup probe.", "容器是否已执行完 postStart 钩子并通过启动探针。"]
+    state: ["The container's current state: waiting, running or terminated.", "容器的当前状态：waiting、running 或 terminated。"]
+    allocatedResources: ["The resource requests that the node has allocated to the container.", "节点已分配给该容器的资源请求量。"]
+    allocatedResourcesStatus: ["The health of the devices allocated to the container.", "分配给该容器的设备的健康状态。"]
+    resources: ["The requests and limits currently applied to the running container.", "运行中的容器当前实际生效的资源请求和限制。"]
+    user: ["The user identity of the container's first process.", "容器首个进程的用户身份。"]
+    volumeMounts: ["The status of the container's volume mounts.", "容器各个卷挂载的状态。"]
 - types: [ContainerUser]
   fields:
-    linux:
-      en: The user and groups on Linux.
-      zh-Hans: Linux 上的用户和组。
+    linux: ["The UID and GIDs of the first process in a Linux container.", "Linux 容器中首个进程的 UID 和 GID。"]
 - types: [LinuxContainerUser]
   fields:
-    gid:
-      en: The number of its main group.
-      zh-Hans: 主组的 ID。
-    supplementalGroups:
-      en: The numbers of its further groups.
-      zh-Hans: 附加组的 ID。
-    uid:
-      en: The number of its user.
-      zh-Hans: 用户的 ID。
+    gid: ["The primary group ID (GID) of the container's first process.", "容器首个进程的主组 ID（GID）。"]
+    supplementalGroups: ["The supplemental group IDs of the container's first process.", "容器首个进程的附加组 ID。"]
+    uid: ["The user ID (UID) of the container's first process.", "容器首个进程的用户 ID（UID）。"]
 - types: [ResourceStatus]
   fields:
-    name:
-      en: The resource or claim that the devices belong to.
-      zh-Hans: 设备所属的资源或申领。
-    resources:
-      en: Each device with its health.
-      zh-Hans: 各设备及其健康状况。
+    name: ["The name of the resource or claim that the devices belong to.", "设备所属的资源或申领的名称。"]
+    resources: ["The health of each device.", "各设备的健康状态。"]
 - types: [ResourceHealth]
   fields:
-    health:
-      en: Healthy, Unhealthy or Unknown.
-      zh-Hans: Healthy、Unhealthy 或 Unknown。
-    resourceID:
-      en: The ID of the device.
-      zh-Hans: 设备的标识。
+    health: ["The health of the device: Healthy, Unhealthy or Unknown.", "设备的健康状态：Healthy、Unhealthy 或 Unknown。"]
+    resourceID: ["The unique ID of the device.", "设备的唯一标识。"]
 - types: [PodFailurePolicy]
   fields:
-    rules:
-      en: The first rule that fits a failed pod decides; without one the failure counts as usual.
-      zh-Hans: 由第一条匹配失败 Pod 的规则决定；都不匹配则照常计数。
+    rules: ["The rules, evaluated in order, at most 20. The first match decides; with no match, the failure counts toward backoffLimit.", "按顺序匹配的规则，最多 20 条。第一条匹配的规则生效；都不匹配时，失败计入 backoffLimit。"]
 - types: [PodFailurePolicyRule]
   fields:
-    action:
-      en: FailJob ends the Job, FailIndex gives up the index, Count counts towards backoffLimit, Ignore does not.
-      zh-Hans: FailJob 使 Job 失败，FailIndex 放弃该索引，Count 计入 backoffLimit，Ignore 不计入。
-    onExitCodes:
-      en: Fits by the containers' exit codes.
-      zh-Hans: 按容器的退出码匹配。
-    onPodConditions:
-      en: Fits if the pod has one of these conditions.
-      zh-Hans: Pod 具有其中任一状况即匹配。
+    action: ["The action for a matching failure: FailJob (fail the Job), FailIndex (fail the index without retries), Ignore (do not count it toward backoffLimit) or Count.", "匹配时的动作：FailJob（整个 Job 失败）、FailIndex（该索引失败且不再重试）、Ignore（不计入 backoffLimit）或 Count（正常计入）。"]
+    onExitCodes: ["Matches failed pods by container exit code. Set either this or onPodConditions.", "按容器退出码匹配失败的 Pod。与 onPodConditions 二选一。"]
+    onPodConditions: ["Matches failed pods that have any of these conditions. Set either this or onExitCodes.", "匹配具有其中任一状况的失败 Pod。与 onExitCodes 二选一。"]
 - types: [PodFailurePolicyOnExitCodesRequirement]
   fields:
-    containerName:
-      en: Only this container; by default any.
-      zh-Hans: 只看这个容器；默认看所有容器。
-    operator:
-      en: In fits a code among the values, NotIn any other but 0.
-      zh-Hans: In 匹配 values 中的退出码，NotIn 匹配其余的非零退出码。
-    values:
-      en: Exit codes, in rising order.
-      zh-Hans: 退出码，按从小到大排列。
+    containerName: ["The container whose exit code to check. Defaults to all containers.", "要检查其退出码的容器。默认检查所有容器。"]
+    operator: ["How exit codes are compared with values: In or NotIn. Containers that exit with 0 are ignored.", "退出码与 values 的比较方式：In 或 NotIn。退出码为 0 的容器不参与比较。"]
+    values: ["The exit codes, in ascending order without duplicates. 0 is not allowed with In.", "退出码列表，须升序排列且不重复。使用 In 时不能包含 0。"]
 - types: [PodFailurePolicyOnPodConditionsPattern]
   fields:
-    status:
-      en: The status that the condition must have; True by default.
-      zh-Hans: 该状况应处于的状态；默认为 True。
-    type:
-      en: The condition, such as DisruptionTarget.
-      zh-Hans: 状况的类型，例如 DisruptionTarget。
+    status: ["The status that the pod condition must have. Defaults to True.", "Pod 状况必须具有的取值。默认为 True。"]
+    type: ["The type of the pod condition, such as DisruptionTarget.", "Pod 状况的类型，例如 DisruptionTarget。"]
 - types: [SuccessPolicy]
   fields:
-    rules:
-      en: An indexed Job has succeeded as soon as one of these holds.
-      zh-Hans: 任一规则成立，带索引的 Job 即告成功。
+    rules: ["The success rules, at most 20. The Job succeeds as soon as one is met, and its remaining pods are terminated.", "成功规则，最多 20 条。满足任意一条，Job 即判定成功，其余 Pod 会被终止。"]
 - types: [SuccessPolicyRule]
   fields:
-    succeededCount:
-      en: How many indexes must succeed, among succeededIndexes if that is set.
-      zh-Hans: 须有几个索引成功；设置了 succeededIndexes 时只在其中计数。
-    succeededIndexes:
-      en: The indexes that must succeed, such as 0,2-4.
-      zh-Hans: 哪些索引须成功，例如 0,2-4。
+    succeededCount: ["The minimum number of indexes that must succeed. If succeededIndexes is set, only those count.", "至少需要成功的索引数量。设置了 succeededIndexes 时只统计其中的索引。"]
+    succeededIndexes: ["The indexes that must succeed, as numbers and ranges, such as 0,2-4.", "必须成功的索引，用数字和范围表示，例如 0,2-4。"]
+- types: [Container, EphemeralContainer]
+  fields:
+    args: ["The arguments to the command, which override the image's CMD. $(NAME) expands to an environment variable.", "启动命令的参数，覆盖镜像的 CMD。$(NAME) 会展开为环境变量的值。"]
+    command: ["The command, which overrides the image's ENTRYPOINT. It does not run in a shell. $(NAME) expands to an environment variable.", "启动命令，覆盖镜像的 ENTRYPOINT。不经过 shell 执行。$(NAME) 会展开为环境变量的值。"]
+    env: ["The environment variables to set in the container.", "为容器设置的环境变量。"]
+    envFrom: ["ConfigMaps and Secrets whose keys all become environment variables. Later sources override earlier ones, and env overrides them all.", "把 ConfigMap 或 Secret 的所有键导入为环境变量。同名时后面的来源优先，env 的优先级最高。"]
+    image: ["The container image, such as nginx:1.27.", "容器镜像，例如 nginx:1.27。"]
+    imagePullPolicy: ["When the kubelet pulls the image: Always, IfNotPresent or Never. Defaults to Always for the latest tag or no tag, and IfNotPresent otherwise.", "镜像拉取策略：Always、IfNotPresent 或 Never。标签为 latest 或未写标签时默认为 Always，否则为 IfNotPresent。"]
+    lifecycle: ["Hooks that run after the container starts and before it stops.", "生命周期钩子，在容器启动后和终止前执行。"]
+    livenessProbe: ["Checks whether the container is alive. If the probe fails, the kubelet kills the container and applies the restart policy.", "存活探针。探测失败时，kubelet 会终止容器，并按重启策略处理。"]
+    name: ["The name of the container. It must be a DNS label that is unique in the pod.", "容器的名称，必须是 DNS 标签，且在 Pod 内唯一。"]
+    ports: ["The ports that the container listens on. Listing a port does not open it, and omitting one does not block it.", "容器监听的端口。列出端口不会打开端口，不列出也不会阻止访问。"]
+    readinessProbe: ["Checks whether the container is ready for traffic. While the probe fails, the pod gets no Service traffic, but is not restarted.", "就绪探针。探测失败期间，Pod 不接收 Service 流量，但容器不会重启。"]
+    resizePolicy: ["Whether resizing each resource in place restarts the container.", "原地调整各项资源时是否需要重启容器。"]
+    resources: ["The container's resource requests and limits, such as cpu and memory.", "容器的资源请求和限制，例如 cpu、memory。"]
+    restartPolicy: ["Only for init containers, and the only value is Always. It makes the container a sidecar that keeps running alongside the app containers.", "仅用于 Init 容器，且只能为 Always。设置后该容器成为边车（Sidecar），与应用容器一起持续运行。"]
+    securityContext: ["The container's user, privileges and capabilities. These settings override the pod's securityContext.", "容器的安全上下文，包括用户、特权和 Linux 能力。会覆盖 Pod 的 securityContext 中的同名设置。"]
+    startupProbe: ["Checks whether the container has started, and delays the other probes until it succeeds. If it fails, the kubelet kills the container.", "启动探针。成功之前不执行其他探针；探测失败时，kubelet 会终止容器。"]
+    stdin: ["Whether to keep standard input open. If false, reads return end of file. Defaults to false.", "是否保持标准输入打开。为 false 时读取会立即得到 EOF。默认为 false。"]
+    stdinOnce: ["Whether to close standard input when the first attached client disconnects. Defaults to false.", "是否在首个连接的客户端断开后关闭标准输入。默认为 false。"]
+    terminationMessagePath: ["The file in the container from which the kubelet reads the termination message.", "容器内的文件路径，kubelet 从中读取终止消息。"]
+    terminationMessagePolicy: ["The source of the termination message. File reads terminationMessagePath; FallbackToLogsOnError uses the end of the log if that file is empty and the container failed.", "终止消息的来源。File 读取 terminationMessagePath；FallbackToLogsOnError 在该文件为空且容器出错退出时改用日志末尾的内容。"]
+    tty: ["Whether to allocate a terminal (TTY). Requires stdin. Defaults to false.", "是否分配终端（TTY）。需要同时启用 stdin。默认为 false。"]
+    volumeDevices: ["The raw block volumes to expose in the container as devices.", "以设备形式提供给容器的原始块卷。"]
+    volumeMounts: ["The pod volumes to mount in the container's file system.", "要挂载到容器文件系统中的 Pod 卷。"]
+    workingDir: ["The container's working directory. Defaults to the image's WORKDIR.", "容器的工作目录。默认为镜像的 WORKDIR。"]
+- types: [ContainerPort]
+  fields:
+    containerPort: ["The port that the container listens on, from 1 to 65535.", "容器监听的端口，范围为 1 到 65535。"]
+    hostIP: ["The node IP address to bind hostPort to. Defaults to all addresses.", "hostPort 绑定的宿主机 IP。默认为所有地址。"]
+    hostPort: ["A port on the node that forwards to containerPort. With hostNetwork, it must equal containerPort.", "映射到 containerPort 的宿主机端口。使用 hostNetwork 时必须与 containerPort 相同。"]
+    name: ["A name, unique in the pod, by which Services and probes can refer to the port. At most 15 characters.", "端口名称，可供 Service 和探针引用。在 Pod 内唯一，最长 15 个字符。"]
+    protocol: ["The protocol of the port: TCP, UDP or SCTP.", "端口的协议：TCP、UDP 或 SCTP。"]
+- types: [EnvVar]
+  fields:
+    name: ["The name of the environment variable.", "环境变量的名称。"]
+    value: ["The value. $(NAME) expands to a variable defined earlier, and $$ escapes a $. Defaults to an empty string.", "环境变量的值。$(NAME) 会展开为之前定义的变量，$$ 表示字面的 $。默认为空字符串。"]
+    valueFrom: ["A source for the value, such as a ConfigMap key, a Secret key or a pod field. Cannot be combined with value.", "值的来源，例如 ConfigMap 的键、Secret 的键或 Pod 的字段。不能与 value 同时设置。"]
+- types: [ResourceRequirements]
+  fields:
+    claims: ["The entries of the pod's resourceClaims that the container uses. Requires the DynamicResourceAllocation feature gate.", "容器使用的资源申领，引用 Pod 的 resourceClaims。需要启用 DynamicResourceAllocation 特性门控。"]
+    limits: ["The maximum amount of each resource. CPU use above the limit is throttled, and exceeding the memory limit causes an OOM kill.", "各项资源的使用上限。CPU 超限会被限流，内存超限会触发 OOM 终止。"]
+    requests: ["The amount of each resource that the scheduler reserves, such as cpu: 100m. It cannot exceed the limit, and defaults to the limit if one is set.", "调度时预留的各项资源量，例如 cpu: 100m。不能超过 limits；只设置了 limits 时默认与其相同。"]
+- types: [VolumeMount]
+  fields:
+    mountPath: ["The path in the container at which to mount the volume.", "卷在容器内的挂载路径。"]
+    name: ["The name of a volume in the pod's volumes.", "要挂载的卷，对应 Pod 的 volumes 中的名称。"]
+    readOnly: ["Whether to mount the volume read-only. Defaults to false.", "是否以只读方式挂载。默认为 false。"]
+    subPath: ["A file or directory in the volume to mount instead of its root. Such a mount does not receive ConfigMap or Secret updates.", "只挂载卷中的某个文件或子目录，而不是根目录。这种挂载不会收到 ConfigMap 或 Secret 的更新。"]
+- types: [ExecAction]
+  fields:
+    command: ["The command and its arguments. It does not run in a shell; use sh -c for pipes and variables.", "命令及其参数。不经过 shell 执行，需要管道或变量时请使用 sh -c。"]
+- types: [HTTPGetAction, TCPSocketAction]
+  fields:
+    host: ["The host to connect to. Defaults to the pod's IP address.", "要连接的主机。默认为 Pod IP。"]
+    port: ["The number or name of the container port.", "容器的端口号或端口名称。"]
+- types: [Pod]
+  fields:
+    spec: ["The desired state of the pod.", "Pod 的期望状态。"]
+- types: [PodSchedulingGate]
+  fields:
+    name: ["The name of the scheduling gate, unique in the pod.", "调度门控的名称，在 Pod 内唯一。"]
+- types: [PodTemplateSpec]
+  fields:
+    metadata: ["The labels and annotations of the new pods.", "新建 Pod 的标签和注解。"]
+    spec: ["The spec of the new pods.", "新建 Pod 的期望状态。"]
+- types: [ContainerState]
+  fields:
+    running: ["Details about a running container.", "容器处于运行状态时的详情。"]
+    terminated: ["Details about a terminated container.", "容器处于终止状态时的详情。"]
+    waiting: ["Details about a container that is not running yet.", "容器处于等待状态时的详情。"]
+- types: [ContainerStateWaiting]
+  fields:
+    reason: ["Why the container is not running, such as ContainerCreating, ImagePullBackOff or CrashLoopBackOff.", "容器尚未运行的原因，例如 ContainerCreating、ImagePullBackOff、CrashLoopBackOff。"]
+- types: [ContainerStateWaiting, PodStatus]
+  fields:
+    message: ["A human-readable message with details about the current status.", "当前状态的详细说明。"]
+- types: [ContainerStateRunning, ContainerStateTerminated]
+  fields:
+    startedAt: ["The time when the container started.", "容器的启动时间。"]
+- types: [ContainerStateTerminated]
+  fields:
+    exitCode: ["The container's exit code. 128 plus N usually means signal N, such as 137 for SIGKILL.", "容器的退出码。128 加 N 通常表示被信号 N 终止，例如 137 对应 SIGKILL。"]
+    finishedAt: ["The time when the container terminated.", "容器的终止时间。"]
+    message: ["The container's termination message.", "容器的终止消息。"]
+    reason: ["Why the container terminated, such as Completed, Error or OOMKilled.", "容器终止的原因，例如 Completed、Error、OOMKilled。"]
+    signal: ["The signal that terminated the container.", "终止容器的信号。"]
+- types: [ContainerStateTerminated, ContainerStatus]
+  fields:
+    containerID: ["The container's ID, as RUNTIME://ID.", "容器 ID，格式为 RUNTIME://ID。"]
+- types: [PodIP]
+  fields:
+    ip: ["The IP address.", "IP 地址。"]

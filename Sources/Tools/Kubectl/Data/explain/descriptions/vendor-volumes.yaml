@@ -1,231 +1,109 @@
-# Types of volume from before CSI, with their standing in 1.32.
+# In-tree volume types that predate CSI, with their status in 1.32.
 - types: [PersistentVolumeSpec, Volume]
   fields:
-    awsElasticBlockStore:
-      en: An EBS disk of AWS; deprecated, a CSI driver now does the work.
-      zh-Hans: AWS 的 EBS 磁盘；已弃用，现由 CSI 驱动接管。
-    azureDisk:
-      en: A disk of Azure; deprecated, a CSI driver now does the work.
-      zh-Hans: Azure 的磁盘；已弃用，现由 CSI 驱动接管。
-    azureFile:
-      en: A file share of Azure; deprecated, a CSI driver now does the work.
-      zh-Hans: Azure 的文件共享；已弃用，现由 CSI 驱动接管。
-    cephfs:
-      en: A Ceph file system; this type no longer works.
-      zh-Hans: Ceph 文件系统；此类型已不再可用。
-    cinder:
-      en: A disk of OpenStack; deprecated, a CSI driver now does the work.
-      zh-Hans: OpenStack 的磁盘；已弃用，现由 CSI 驱动接管。
-    flexVolume:
-      en: Storage that a program on the node mounts; deprecated in favour of csi.
-      zh-Hans: 由节点上的程序挂载的存储；已弃用，请改用 csi。
-    flocker:
-      en: A dataset of Flocker; this type no longer works.
-      zh-Hans: Flocker 数据集；此类型已不再可用。
-    gcePersistentDisk:
-      en: A disk of Google Cloud; deprecated, a CSI driver now does the work.
-      zh-Hans: Google Cloud 的磁盘；已弃用，现由 CSI 驱动接管。
-    glusterfs:
-      en: A GlusterFS volume; this type no longer works.
-      zh-Hans: GlusterFS 卷；此类型已不再可用。
-    photonPersistentDisk:
-      en: A disk of Photon Controller; this type no longer works.
-      zh-Hans: Photon Controller 的磁盘；此类型已不再可用。
-    portworxVolume:
-      en: A Portworx volume; deprecated, a CSI driver now does the work.
-      zh-Hans: Portworx 卷；已弃用，现由 CSI 驱动接管。
-    quobyte:
-      en: A Quobyte volume; this type no longer works.
-      zh-Hans: Quobyte 卷；此类型已不再可用。
-    rbd:
-      en: A block device of Ceph; this type no longer works.
-      zh-Hans: Ceph 块设备；此类型已不再可用。
-    scaleIO:
-      en: A ScaleIO volume; this type no longer works.
-      zh-Hans: ScaleIO 卷；此类型已不再可用。
-    storageos:
-      en: A StorageOS volume; this type no longer works.
-      zh-Hans: StorageOS 卷；此类型已不再可用。
-    vsphereVolume:
-      en: A disk of vSphere; deprecated, a CSI driver now does the work.
-      zh-Hans: vSphere 的磁盘；已弃用，现由 CSI 驱动接管。
+    awsElasticBlockStore: ["An AWS Elastic Block Store volume. Deprecated: operations are redirected to the ebs.csi.aws.com CSI driver.", "AWS EBS 卷。已弃用，相关操作会转交给 CSI 驱动 ebs.csi.aws.com。"]
+    azureDisk: ["An Azure data disk. Deprecated: operations are redirected to the disk.csi.azure.com CSI driver.", "Azure 数据盘。已弃用，相关操作会转交给 CSI 驱动 disk.csi.azure.com。"]
+    azureFile: ["An Azure file share. Deprecated: operations are redirected to the file.csi.azure.com CSI driver.", "Azure 文件共享。已弃用，相关操作会转交给 CSI 驱动 file.csi.azure.com。"]
+    cephfs: ["A CephFS file system. Deprecated and no longer supported.", "CephFS 文件系统。已弃用，不再支持。"]
+    cinder: ["An OpenStack Cinder volume. Deprecated: operations are redirected to the cinder.csi.openstack.org CSI driver.", "OpenStack Cinder 卷。已弃用，相关操作会转交给 CSI 驱动 cinder.csi.openstack.org。"]
+    flexVolume: ["A volume that a FlexVolume executable on the node mounts. Deprecated: use a CSI driver instead.", "由节点上的 FlexVolume 可执行文件挂载的卷。已弃用，请改用 CSI 驱动。"]
+    flocker: ["A Flocker dataset. Deprecated and no longer supported.", "Flocker 数据集。已弃用，不再支持。"]
+    gcePersistentDisk: ["A Google Compute Engine persistent disk. Deprecated: operations are redirected to the pd.csi.storage.gke.io CSI driver.", "GCE 持久盘。已弃用，相关操作会转交给 CSI 驱动 pd.csi.storage.gke.io。"]
+    glusterfs: ["A GlusterFS volume. Deprecated and no longer supported.", "GlusterFS 卷。已弃用，不再支持。"]
+    photonPersistentDisk: ["A Photon Controller persistent disk. Deprecated and no longer supported.", "Photon Controller 持久盘。已弃用，不再支持。"]
+    portworxVolume: ["A Portworx volume. Deprecated: with CSI migration, operations are redirected to the pxd.portworx.com CSI driver.", "Portworx 卷。已弃用，启用 CSI 迁移后，相关操作会转交给 CSI 驱动 pxd.portworx.com。"]
+    quobyte: ["A Quobyte volume. Deprecated and no longer supported.", "Quobyte 卷。已弃用，不再支持。"]
+    rbd: ["A Ceph RADOS block device (RBD). Deprecated and no longer supported.", "Ceph RBD 块设备。已弃用，不再支持。"]
+    scaleIO: ["A ScaleIO volume. Deprecated and no longer supported.", "ScaleIO 卷。已弃用，不再支持。"]
+    storageos: ["A StorageOS volume. Deprecated and no longer supported.", "StorageOS 卷。已弃用，不再支持。"]
+    vsphereVolume: ["A vSphere volume. Deprecated: operations are redirected to the csi.vsphere.vmware.com CSI driver.", "vSphere 卷。已弃用，相关操作会转交给 CSI 驱动 csi.vsphere.vmware.com。"]
 - types: [Volume]
   fields:
-    gitRepo:
-      en: A clone of a Git repository; deprecated, let an init container clone instead.
-      zh-Hans: Git 仓库的克隆；已弃用，请改由 Init 容器克隆。
+    gitRepo: ["A clone of a Git repository. Deprecated: clone into an emptyDir from an init container instead.", "Git 仓库的克隆。已弃用，请改用 Init 容器把仓库克隆到 emptyDir。"]
 - types: [AWSElasticBlockStoreVolumeSource, CinderPersistentVolumeSource, CinderVolumeSource,
     PortworxVolumeSource]
   fields:
-    volumeID:
-      en: The volume's ID in the storage system.
-      zh-Hans: 卷在存储系统中的标识。
+    volumeID: ["The volume's ID in the storage system.", "卷在存储系统中的标识。"]
 - types: [AWSElasticBlockStoreVolumeSource, GCEPersistentDiskVolumeSource]
   fields:
-    partition:
-      en: The partition to mount, counted from 1; by default the whole disk.
-      zh-Hans: 要挂载的分区，从 1 开始编号；默认为整块磁盘。
+    partition: ["The partition to mount, numbered from 1. Defaults to the whole disk.", "要挂载的分区，从 1 开始编号。默认挂载整块磁盘。"]
 - types: [AzureDiskVolumeSource]
   fields:
-    cachingMode:
-      en: How the host caches the disk; ReadWrite by default.
-      zh-Hans: 主机如何缓存该磁盘；默认为 ReadWrite。
-    diskName:
-      en: The disk's name in Azure.
-      zh-Hans: 磁盘在 Azure 中的名称。
-    diskURI:
-      en: The disk's full address in Azure.
-      zh-Hans: 磁盘在 Azure 中的完整地址。
-    kind:
-      en: A Managed disk, or a blob in a Dedicated or Shared (the default) storage account.
-      zh-Hans: 托管磁盘（Managed），或位于专用（Dedicated）、共享（Shared，默认）存储账户中的 Blob。
+    cachingMode: ["The host caching mode: None, ReadOnly or ReadWrite. Defaults to ReadWrite.", "主机缓存模式：None、ReadOnly 或 ReadWrite。默认为 ReadWrite。"]
+    diskName: ["The disk's name in Azure.", "磁盘在 Azure 中的名称。"]
+    diskURI: ["The URI of the disk in Azure.", "磁盘在 Azure 中的 URI。"]
+    kind: ["The kind of disk: Shared (several blob disks per storage account), Dedicated (one per account) or Managed. Defaults to Shared.", "磁盘的类型：Shared（多个 Blob 磁盘共用存储账户）、Dedicated（独占存储账户）或 Managed（托管磁盘）。默认为 Shared。"]
 - types: [AzureFilePersistentVolumeSource, AzureFileVolumeSource]
   fields:
-    secretName:
-      en: The Secret with the login for the storage account.
-      zh-Hans: 存有存储账户凭据的 Secret。
-    shareName:
-      en: The file share to mount.
-      zh-Hans: 要挂载的文件共享。
+    secretName: ["The Secret that holds the Azure storage account's name and key.", "保存 Azure 存储账户名称和密钥的 Secret。"]
+    shareName: ["The file share to mount.", "要挂载的文件共享。"]
 - types: [AzureFilePersistentVolumeSource]
   fields:
-    secretNamespace:
-      en: The namespace of the Secret; by default the pod's.
-      zh-Hans: Secret 所在的命名空间；默认与 Pod 相同。
+    secretNamespace: ["The namespace of the Secret. Defaults to the pod's namespace.", "Secret 所在的命名空间。默认与 Pod 相同。"]
 - types: [CephFSPersistentVolumeSource, CephFSVolumeSource, RBDPersistentVolumeSource,
     RBDVolumeSource]
   fields:
-    monitors:
-      en: The addresses of Ceph's monitors.
-      zh-Hans: Ceph 监视器的地址。
-    user:
-      en: The Ceph user to log in as; admin by default.
-      zh-Hans: 登录 Ceph 所用的用户；默认为 admin。
+    monitors: ["The addresses of the Ceph monitors.", "Ceph Monitor 的地址。"]
+    user: ["The RADOS user name. Defaults to admin.", "RADOS 用户名。默认为 admin。"]
 - types: [CephFSPersistentVolumeSource, CephFSVolumeSource]
   fields:
-    path:
-      en: The folder to mount; / by default.
-      zh-Hans: 要挂载的目录；默认为 /。
-    secretFile:
-      en: The node's file with the user's key, where there is no secretRef.
-      zh-Hans: 未设置 secretRef 时，节点上存放用户密钥的文件。
+    path: ["The directory in the Ceph file system to mount. Defaults to /.", "要挂载的 Ceph 文件系统目录。默认为 /。"]
+    secretFile: ["The path of the user's keyring on the node, used if secretRef is unset. Defaults to /etc/ceph/user.secret.", "用户的 keyring 在节点上的路径，未设置 secretRef 时使用。默认为 /etc/ceph/user.secret。"]
 - types: [RBDPersistentVolumeSource, RBDVolumeSource]
   fields:
-    image:
-      en: The block device's name in its pool.
-      zh-Hans: 块设备在存储池中的名称。
-    keyring:
-      en: The node's file with the user's key; /etc/ceph/keyring by default.
-      zh-Hans: 节点上存放用户密钥的文件；默认为 /etc/ceph/keyring。
-    pool:
-      en: The pool that holds it; rbd by default.
-      zh-Hans: 所在的存储池；默认为 rbd。
+    image: ["The name of the RBD image.", "RBD 镜像的名称。"]
+    keyring: ["The path of the user's keyring on the node. Defaults to /etc/ceph/keyring.", "用户的 keyring 在节点上的路径。默认为 /etc/ceph/keyring。"]
+    pool: ["The name of the RADOS pool. Defaults to rbd.", "RADOS 存储池的名称。默认为 rbd。"]
 - types: [FlexPersistentVolumeSource, FlexVolumeSource]
   fields:
-    driver:
-      en: The program that mounts it, as vendor/name.
-      zh-Hans: 负责挂载的程序，写作“厂商/名称”。
-    options:
-      en: Settings that are handed to that program.
-      zh-Hans: 传给挂载程序的设置。
+    driver: ["The name of the FlexVolume driver, as VENDOR/DRIVER.", "FlexVolume 驱动的名称，格式为 VENDOR/DRIVER。"]
+    options: ["Additional options to pass to the driver.", "传给驱动的附加选项。"]
 - types: [FlockerVolumeSource]
   fields:
-    datasetName:
-      en: The dataset by its name.
-      zh-Hans: 按名称指定数据集。
-    datasetUUID:
-      en: The dataset by its UUID.
-      zh-Hans: 按 UUID 指定数据集。
+    datasetName: ["The name of the Flocker dataset. Deprecated: use datasetUUID.", "Flocker 数据集的名称。已弃用，请改用 datasetUUID。"]
+    datasetUUID: ["The UUID of the Flocker dataset.", "Flocker 数据集的 UUID。"]
 - types: [GCEPersistentDiskVolumeSource]
   fields:
-    pdName:
-      en: The disk's name in Google Cloud.
-      zh-Hans: 磁盘在 Google Cloud 中的名称。
+    pdName: ["The disk's name in Google Cloud.", "磁盘在 Google Cloud 中的名称。"]
 - types: [GitRepoVolumeSource]
   fields:
-    directory:
-      en: The folder to clone into; a dot means the volume itself.
-      zh-Hans: 克隆到哪个目录；“.”表示卷的根目录。
-    repository:
-      en: The address to clone from.
-      zh-Hans: 要克隆的仓库地址。
-    revision:
-      en: The commit to check out.
-      zh-Hans: 要检出的提交。
+    directory: ["The directory to clone into. A dot (.) means the volume's root. Defaults to a subdirectory named after the repository.", "克隆的目标目录。“.”表示卷的根目录。默认为与仓库同名的子目录。"]
+    repository: ["The URL of the repository.", "仓库的 URL。"]
+    revision: ["The commit to check out.", "要检出的提交。"]
 - types: [GlusterfsPersistentVolumeSource, GlusterfsVolumeSource]
   fields:
-    endpoints:
-      en: The Endpoints object that lists the Gluster servers.
-      zh-Hans: 列出 Gluster 服务器的 Endpoints 对象。
-    path:
-      en: The Gluster volume to mount.
-      zh-Hans: 要挂载的 Gluster 卷。
+    endpoints: ["The Endpoints object that lists the Gluster servers.", "列出 Gluster 服务器的 Endpoints 对象。"]
+    path: ["The Gluster volume to mount.", "要挂载的 Gluster 卷。"]
 - types: [GlusterfsPersistentVolumeSource]
   fields:
-    endpointsNamespace:
-      en: The namespace of the Endpoints; by default the claim's.
-      zh-Hans: Endpoints 所在的命名空间；默认与申领相同。
+    endpointsNamespace: ["The namespace of the Endpoints object. Defaults to the namespace of the bound claim.", "Endpoints 所在的命名空间。默认与绑定的 PVC 相同。"]
 - types: [PhotonPersistentDiskVolumeSource]
   fields:
-    pdID:
-      en: The disk's ID in Photon Controller.
-      zh-Hans: 磁盘在 Photon Controller 中的标识。
+    pdID: ["The disk's ID in Photon Controller.", "磁盘在 Photon Controller 中的标识。"]
 - types: [QuobyteVolumeSource]
   fields:
-    group:
-      en: The group as which files are accessed.
-      zh-Hans: 以哪个组的身份访问文件。
-    registry:
-      en: Quobyte's registry servers, as host:port with commas between.
-      zh-Hans: Quobyte 的注册服务器，写作 host:port，以逗号分隔。
-    tenant:
-      en: The tenant that the volume belongs to.
-      zh-Hans: 卷所属的租户。
-    user:
-      en: The user as whom files are accessed.
-      zh-Hans: 以哪个用户的身份访问文件。
-    volume:
-      en: The existing volume to mount.
-      zh-Hans: 要挂载的现有卷。
+    group: ["The group to map volume access to. Defaults to no group.", "访问卷时映射到的用户组。默认不映射。"]
+    registry: ["The Quobyte registry servers, as comma-separated HOST:PORT pairs.", "Quobyte 注册服务器，格式为 HOST:PORT，多项用逗号分隔。"]
+    tenant: ["The tenant that the volume belongs to.", "卷所属的租户。"]
+    user: ["The user to map volume access to. Defaults to the ServiceAccount user.", "访问卷时映射到的用户。默认为 ServiceAccount 用户。"]
+    volume: ["The existing volume to mount.", "要挂载的现有卷。"]
 - types: [ScaleIOPersistentVolumeSource, ScaleIOVolumeSource]
   fields:
-    gateway:
-      en: Where ScaleIO's API is reached.
-      zh-Hans: ScaleIO API 的访问地址。
-    protectionDomain:
-      en: The group of servers that holds the pool.
-      zh-Hans: 存储池所在的保护域。
-    sslEnabled:
-      en: Speaks TLS to the gateway; false by default.
-      zh-Hans: 与网关通信时使用 TLS；默认为 false。
-    storageMode:
-      en: ThinProvisioned (the default) takes space as needed, ThickProvisioned at once.
-      zh-Hans: ThinProvisioned（默认）按需占用空间，ThickProvisioned 一次占足。
-    storagePool:
-      en: The pool that holds the volume.
-      zh-Hans: 卷所在的存储池。
-    system:
-      en: The ScaleIO installation, by name.
-      zh-Hans: ScaleIO 系统的名称。
+    gateway: ["The address of the ScaleIO API gateway.", "ScaleIO API 网关的地址。"]
+    protectionDomain: ["The name of the ScaleIO protection domain.", "ScaleIO 保护域的名称。"]
+    sslEnabled: ["Whether to use TLS for the connection to the gateway. Defaults to false.", "连接网关时是否使用 TLS。默认为 false。"]
+    storageMode: ["The provisioning mode: ThinProvisioned or ThickProvisioned. Defaults to ThinProvisioned.", "制备模式：ThinProvisioned（精简）或 ThickProvisioned（厚置备）。默认为 ThinProvisioned。"]
+    storagePool: ["The pool that holds the volume.", "卷所在的存储池。"]
+    system: ["The name of the ScaleIO storage system.", "ScaleIO 存储系统的名称。"]
 - types: [ScaleIOPersistentVolumeSource, ScaleIOVolumeSource, StorageOSPersistentVolumeSource,
     StorageOSVolumeSource]
   fields:
-    volumeName:
-      en: The volume's name in the storage system.
-      zh-Hans: 卷在存储系统中的名称。
+    volumeName: ["The volume's name in the storage system.", "卷在存储系统中的名称。"]
 - types: [StorageOSPersistentVolumeSource, StorageOSVolumeSource]
   fields:
-    volumeNamespace:
-      en: The volume's namespace inside StorageOS; by default the pod's.
-      zh-Hans: 卷在 StorageOS 中的命名空间；默认与 Pod 的相同。
+    volumeNamespace: ["The volume's namespace in StorageOS. Defaults to the pod's namespace.", "卷在 StorageOS 中的命名空间。默认与 Pod 的命名空间相同。"]
 - types: [VsphereVirtualDiskVolumeSource]
   fields:
-    storagePolicyID:
-      en: The ID of the disk's storage policy.
-      zh-Hans: 磁盘所用存储策略的标识。
-    storagePolicyName:
-      en: The name of the disk's storage policy.
-      zh-Hans: 磁盘所用存储策略的名称。
-    volumePath:
-      en: The disk's VMDK file in its datastore.
-      zh-Hans: 磁盘在数据存储中的 VMDK 文件。
+    storagePolicyID: ["The ID of the disk's storage policy.", "磁盘所用存储策略的标识。"]
+    storagePolicyName: ["The name of the disk's storage policy.", "磁盘所用存储策略的名称。"]
+    volumePath: ["The path of the volume's VMDK file in the datastore.", "卷的 VMDK 文件在数据存储中的路径。"]

@@ -1,225 +1,120 @@
 # Mounts, and the volumes that Kubernetes itself provides.
 - types: [PersistentVolumeSpec, Volume]
   fields:
-    csi:
-      en: Storage that a CSI driver provides.
-      zh-Hans: 由 CSI 驱动提供的存储。
-    fc:
-      en: A disk that is reached over Fibre Channel.
-      zh-Hans: 通过光纤通道访问的磁盘。
-    iscsi:
-      en: A disk that is reached over iSCSI.
-      zh-Hans: 通过 iSCSI 访问的磁盘。
-    nfs:
-      en: A folder of an NFS server, which many nodes can mount at once.
-      zh-Hans: NFS 服务器上的目录，可由多个节点同时挂载。
+    csi: ["A volume that a Container Storage Interface (CSI) driver provides.", "由容器存储接口（CSI）驱动提供的卷。"]
+    fc: ["A Fibre Channel block volume.", "光纤通道（FC）块存储卷。"]
+    iscsi: ["An iSCSI block volume.", "iSCSI 块存储卷。"]
+    nfs: ["An NFS export, which many nodes can mount at once.", "NFS 共享目录，可由多个节点同时挂载。"]
 - types: [Volume]
   fields:
-    downwardAPI:
-      en: Facts about the pod itself, as files.
-      zh-Hans: 以文件形式提供 Pod 自身的信息。
-    ephemeral:
-      en: A claim that is made for this pod and deleted with it.
-      zh-Hans: 专为该 Pod 创建、随 Pod 一起删除的申领。
-    image:
-      en: The files of an image, read-only; needs the feature ImageVolume.
-      zh-Hans: 镜像中的文件，只读；需要开启 ImageVolume 特性。
+    configMap: ["Mounts the keys of a ConfigMap as files.", "把 ConfigMap 的各个键挂载为文件。"]
+    emptyDir: ["A temporary directory that starts empty, survives container restarts and is deleted with the pod.", "初始为空的临时目录。容器重启后数据仍在，Pod 删除时一并删除。"]
+    hostPath: ["Mounts a file or directory from the node's file system.", "挂载宿主机上的文件或目录。"]
+    name: ["The name of the volume, which volumeMounts refer to. It must be a DNS label that is unique in the pod.", "卷的名称，供 volumeMounts 引用。必须是 DNS 标签，且在 Pod 内唯一。"]
+    persistentVolumeClaim: ["Mounts the volume of a PersistentVolumeClaim in the same namespace.", "挂载同一命名空间中某个 PVC 绑定的卷。"]
+    projected: ["Combines Secrets, ConfigMaps, downward API data and ServiceAccount tokens in one directory.", "投射卷，把 Secret、ConfigMap、Downward API 数据和 ServiceAccount 令牌合并到同一目录。"]
+    secret: ["Mounts the keys of a Secret as files.", "把 Secret 的各个键挂载为文件。"]
+    downwardAPI: ["Exposes pod fields and container resources as files, through the downward API.", "通过 Downward API 把 Pod 的字段和容器的资源信息挂载为文件。"]
+    ephemeral: ["A generic ephemeral volume: a PersistentVolumeClaim that is created for the pod and deleted with it.", "通用临时卷，即为该 Pod 创建并随 Pod 一起删除的 PVC。"]
+    image: ["Mounts the contents of an OCI image, read-only. Requires the ImageVolume feature gate.", "以只读方式挂载 OCI 镜像的内容。需要启用 ImageVolume 特性门控。"]
 - types: [VolumeMount]
   fields:
-    mountPropagation:
-      en: In which direction later mounts below it pass between node and container; None by default.
-      zh-Hans: 其下新增的挂载在节点与容器之间如何传播；默认为 None。
-    recursiveReadOnly:
-      en: "Extends readOnly to the mounts below: Enabled, IfPossible or Disabled (the default)."
-      zh-Hans: 是否把只读扩展到其下的挂载：Enabled、IfPossible 或 Disabled（默认）。
-    subPathExpr:
-      en: Like subPath, with $(NAME) replaced by the container's variables.
-      zh-Hans: 类似 subPath，但 $(NAME) 会替换为容器的环境变量。
+    mountPropagation: ["How mounts under this path propagate: None, HostToContainer or Bidirectional (privileged containers only). Defaults to None.", "该路径下的挂载如何传播：None（不传播）、HostToContainer（从宿主机到容器）或 Bidirectional（双向，仅限特权容器）。默认为 None。"]
+    recursiveReadOnly: ["Whether a read-only mount also makes its submounts read-only: Disabled, IfPossible or Enabled. Requires readOnly. Defaults to Disabled.", "只读挂载是否递归作用于子挂载：Disabled、IfPossible 或 Enabled。需要启用 readOnly。默认为 Disabled。"]
+    subPathExpr: ["Like subPath, but $(NAME) expands to the container's environment variables. Cannot be combined with subPath.", "与 subPath 类似，但 $(NAME) 会展开为容器的环境变量。不能与 subPath 同时设置。"]
 - types: [VolumeMountStatus]
   fields:
-    mountPath:
-      en: Where it is mounted in the container.
-      zh-Hans: 在容器中的挂载位置。
-    name:
-      en: The pod's volume that is mounted.
-      zh-Hans: 挂载的是 Pod 的哪个卷。
-    readOnly:
-      en: True if it cannot be written to.
-      zh-Hans: 不可写入时为 true。
-    recursiveReadOnly:
-      en: Enabled if the mounts below a read-only mount are so too, else Disabled.
-      zh-Hans: 只读挂载之下的挂载也只读时为 Enabled，否则为 Disabled。
+    mountPath: ["The path in the container at which the volume is mounted.", "卷在容器内的挂载路径。"]
+    name: ["The name of the mounted volume.", "所挂载的卷的名称。"]
+    readOnly: ["Whether the mount is read-only.", "该挂载是否只读。"]
+    recursiveReadOnly: ["Whether the mount is recursively read-only: Enabled or Disabled. Unset for a writable mount.", "该挂载是否递归只读：Enabled 或 Disabled。可写的挂载不设置此字段。"]
 - types: [VolumeDevice]
   fields:
-    devicePath:
-      en: Where the raw block device appears in the container.
-      zh-Hans: 原始块设备在容器中的路径。
-    name:
-      en: The pod's volume, which must be a claim.
-      zh-Hans: Pod 中的卷，须来自申领。
+    devicePath: ["The path in the container at which the block device appears.", "块设备在容器内的路径。"]
+    name: ["The name of a pod volume that is backed by a PersistentVolumeClaim.", "Pod 中某个卷的名称，该卷必须来自 PVC。"]
 - types: [ConfigMapVolumeSource, DownwardAPIVolumeSource, ProjectedVolumeSource, SecretVolumeSource]
   fields:
-    defaultMode:
-      en: The permissions of the files; 0644 (420 in decimal) by default.
-      zh-Hans: 文件的权限；默认为 0644（十进制 420）。
+    defaultMode: ["The default permission bits of the files: octal from 0000 to 0777 in YAML, or decimal from 0 to 511. Defaults to 0644 (420).", "文件的默认权限，可写成八进制 0000 到 0777（仅限 YAML）或十进制 0 到 511。默认为 0644（420）。"]
 - types: [ConfigMapProjection, ConfigMapVolumeSource, SecretProjection, SecretVolumeSource]
   fields:
-    items:
-      en: Only these keys, at these paths; by default each key is a file of its name.
-      zh-Hans: 只把这些键放到指定路径；默认每个键都成为同名文件。
+    items: ["The keys to mount and their paths. Other keys are omitted. By default, every key becomes a file of the same name.", "要挂载的键及其路径，未列出的键不会挂载。默认每个键都挂载为同名文件。"]
 - types: [SecretVolumeSource]
   fields:
-    secretName:
-      en: The Secret, in the pod's namespace.
-      zh-Hans: Secret 的名称，须与 Pod 在同一命名空间。
+    secretName: ["The name of a Secret in the pod's namespace.", "Secret 的名称，须与 Pod 在同一命名空间中。"]
 - types: [DownwardAPIProjection, DownwardAPIVolumeSource]
   fields:
-    items:
-      en: The files, each with one fact about the pod.
-      zh-Hans: 要生成的文件，每个文件包含 Pod 的一项信息。
+    items: ["The files to create, each from a pod field or container resource.", "要生成的文件，每个文件对应一个 Pod 字段或容器资源。"]
 - types: [DownwardAPIVolumeFile]
   fields:
-    fieldRef:
-      en: The pod's name, namespace, UID, labels or annotations.
-      zh-Hans: 取 Pod 的名称、命名空间、UID、标签或注解。
+    fieldRef: ["Selects a field of the pod: its name, namespace, UID, labels or annotations.", "引用 Pod 的字段：名称、命名空间、UID、标签或注解。"]
 - types: [DownwardAPIVolumeFile, KeyToPath]
   fields:
-    mode:
-      en: The permissions of this file; by default the volume's defaultMode.
-      zh-Hans: 该文件的权限；默认取卷的 defaultMode。
+    mode: ["The permission bits of this file: octal from 0000 to 0777 in YAML, or decimal from 0 to 511. Defaults to the volume's defaultMode.", "该文件的权限，可写成八进制 0000 到 0777（仅限 YAML）或十进制 0 到 511。默认为卷的 defaultMode。"]
 - types: [ClusterTrustBundleProjection, DownwardAPIVolumeFile, KeyToPath,
     ServiceAccountTokenProjection]
   fields:
-    path:
-      en: The file's relative path inside the volume.
-      zh-Hans: 文件在卷内的相对路径。
+    path: ["The path of the file, relative to the mount point. It cannot contain '..'.", "文件相对于挂载点的路径，不能包含“..”。"]
 - types: [ProjectedVolumeSource]
   fields:
-    sources:
-      en: The sources whose files share the one folder.
-      zh-Hans: 各个来源，它们的文件放在同一目录中。
+    sources: ["The sources to project into the volume.", "要投射到卷中的数据源。"]
 - types: [VolumeProjection]
   fields:
-    clusterTrustBundle:
-      en: A file of CA certificates from ClusterTrustBundles.
-      zh-Hans: 由 ClusterTrustBundle 生成的 CA 证书文件。
-    configMap:
-      en: Files from a ConfigMap.
-      zh-Hans: 来自 ConfigMap 的文件。
-    downwardAPI:
-      en: Files with facts about the pod.
-      zh-Hans: 包含 Pod 自身信息的文件。
-    secret:
-      en: Files from a Secret.
-      zh-Hans: 来自 Secret 的文件。
-    serviceAccountToken:
-      en: A token of the pod's ServiceAccount, which the kubelet renews.
-      zh-Hans: Pod 的服务账号令牌，由 kubelet 自动续期。
+    clusterTrustBundle: ["Projects the CA certificates of ClusterTrustBundles into a file. Requires the ClusterTrustBundleProjection feature gate.", "把 ClusterTrustBundle 中的 CA 证书投射为文件。需要启用 ClusterTrustBundleProjection 特性门控。"]
+    configMap: ["Projects the keys of a ConfigMap.", "投射 ConfigMap 的键。"]
+    downwardAPI: ["Projects pod fields and container resources through the downward API.", "通过 Downward API 投射 Pod 的字段和容器的资源信息。"]
+    secret: ["Projects the keys of a Secret.", "投射 Secret 的键。"]
+    serviceAccountToken: ["Projects a token for the pod's ServiceAccount. The kubelet rotates it before it expires.", "投射 Pod 的 ServiceAccount 令牌。kubelet 会在过期前自动轮换。"]
 - types: [ServiceAccountTokenProjection, TokenRequest]
   fields:
-    audience:
-      en: Whom the token is meant for; if empty, the API server.
-      zh-Hans: 令牌的受众；为空表示 API 服务器。
-    expirationSeconds:
-      en: How long the token is good, at least 600 seconds; 3600 by default.
-      zh-Hans: 令牌的有效秒数，至少 600；默认为 3600。
+    audience: ["The intended audience of the token. Defaults to the API server.", "令牌的受众。默认为 API 服务器。"]
+    expirationSeconds: ["The requested lifetime of the token in seconds, at least 600. Defaults to 3600.", "申请的令牌有效期（秒），至少为 600。默认为 3600。"]
 - types: [ClusterTrustBundleProjection]
   fields:
-    labelSelector:
-      en: Chooses among the signer's bundles; without it none is taken.
-      zh-Hans: 在该签名者的证书包中筛选；不填则一个也不选。
-    name:
-      en: One bundle by name; not together with signerName.
-      zh-Hans: 按名称指定一个证书包；不能与 signerName 同用。
-    signerName:
-      en: The signer whose bundles are taken.
-      zh-Hans: 取哪个签名者的证书包。
+    labelSelector: ["Selects the signer's ClusterTrustBundles by label. If unset, it matches none; if empty, it matches all.", "按标签筛选该签名者的 ClusterTrustBundle。未设置时不匹配任何对象，空选择器匹配全部。"]
+    name: ["The name of a single ClusterTrustBundle. Cannot be combined with signerName or labelSelector.", "单个 ClusterTrustBundle 的名称。不能与 signerName 或 labelSelector 同时设置。"]
+    signerName: ["Selects the ClusterTrustBundles of this signer. Cannot be combined with name.", "选择该签名者的 ClusterTrustBundle。不能与 name 同时设置。"]
 - types: [EmptyDirVolumeSource]
   fields:
-    medium:
-      en: Memory keeps the files in RAM; by default they are on the node's disk.
-      zh-Hans: Memory 表示文件存放在内存中；默认存放在节点的磁盘上。
-    sizeLimit:
-      en: The most that it may hold; no limit of its own by default.
-      zh-Hans: 容量上限；默认不单独限制。
+    medium: ["The storage medium: \"\" for the node's default storage, or Memory for a tmpfs, whose files count toward the container's memory use. Defaults to \"\".", "存储介质：\"\" 表示节点的默认存储，Memory 表示 tmpfs，其中的文件计入容器的内存用量。默认为 \"\"。"]
+    sizeLimit: ["The maximum size of the volume, such as 500Mi. No limit by default.", "卷的容量上限，例如 500Mi。默认不限制。"]
 - types: [EphemeralVolumeSource]
   fields:
-    volumeClaimTemplate:
-      en: The pattern for the claim, which is named POD-VOLUME.
-      zh-Hans: 申领的模板，生成的申领名为“Pod 名-卷名”。
+    volumeClaimTemplate: ["The template for the PersistentVolumeClaim, which is named POD_NAME-VOLUME_NAME.", "PVC 的模板。生成的 PVC 名为 POD_NAME-VOLUME_NAME。"]
 - types: [PersistentVolumeClaimTemplate]
   fields:
-    metadata:
-      en: Labels and annotations for the claim.
-      zh-Hans: 申领的标签和注解。
-    spec:
-      en: The storage that the claim asks for.
-      zh-Hans: 申领所请求的存储。
+    metadata: ["The labels and annotations to copy to the claim.", "要复制到 PVC 上的标签和注解。"]
+    spec: ["The spec of the PersistentVolumeClaim to create.", "要创建的 PVC 的期望状态。"]
 - types: [HostPathVolumeSource]
   fields:
-    path:
-      en: The file or folder on the node.
-      zh-Hans: 节点上的文件或目录。
-    type:
-      en: The sort of file that must be there, or is created; by default nothing is checked.
-      zh-Hans: 该路径须是（或要创建成）何种文件；默认不作检查。
+    path: ["The path of the file or directory on the node.", "文件或目录在宿主机上的路径。"]
+    type: ["What must exist at the path: Directory, File, Socket, CharDevice or BlockDevice. DirectoryOrCreate and FileOrCreate create it if it is missing. Defaults to \"\", which skips the check.", "路径上必须存在的文件类型：Directory、File、Socket、CharDevice 或 BlockDevice。DirectoryOrCreate 和 FileOrCreate 会在不存在时创建。默认为 \"\"，表示不检查。"]
 - types: [LocalVolumeSource]
   fields:
-    path:
-      en: The folder or block device on the node.
-      zh-Hans: 节点上的目录或块设备。
+    path: ["The full path of the directory or block device on the node.", "目录或块设备在节点上的完整路径。"]
 - types: [ImageVolumeSource]
   fields:
-    pullPolicy:
-      en: When to pull; by default Always for the tag latest, else IfNotPresent.
-      zh-Hans: 何时拉取；标签为 latest 时默认为 Always，否则为 IfNotPresent。
-    reference:
-      en: The image, named like a container's.
-      zh-Hans: 镜像，写法与容器的镜像相同。
+    pullPolicy: ["When the kubelet pulls the image: Always, IfNotPresent or Never. Defaults to Always for the latest tag or no tag, and IfNotPresent otherwise.", "镜像拉取策略：Always、IfNotPresent 或 Never。标签为 latest 或未写标签时默认为 Always，否则为 IfNotPresent。"]
+    reference: ["The image reference, in the same format as a container's image.", "镜像引用，格式与容器的 image 相同。"]
 - types: [NFSVolumeSource]
   fields:
-    path:
-      en: The folder that the server shares.
-      zh-Hans: 服务器共享出来的目录。
-    server:
-      en: The server's name or address, which the node must reach.
-      zh-Hans: 服务器的名称或地址，须能从节点访问。
+    path: ["The path that the NFS server exports.", "NFS 服务器导出的路径。"]
+    server: ["The host name or IP address of the NFS server. It must be reachable from the node.", "NFS 服务器的主机名或 IP，必须能从节点访问。"]
 - types: [FCVolumeSource, ISCSIPersistentVolumeSource, ISCSIVolumeSource]
   fields:
-    lun:
-      en: The number of the disk at the target.
-      zh-Hans: 磁盘在目标端的逻辑单元号。
+    lun: ["The logical unit number (LUN) on the target.", "目标端的逻辑单元号（LUN）。"]
 - types: [FCVolumeSource]
   fields:
-    targetWWNs:
-      en: The worldwide names of the targets, used with lun.
-      zh-Hans: 目标端的全球名称（WWN），与 lun 配合使用。
-    wwids:
-      en: The disk's worldwide IDs, in place of targetWWNs and lun.
-      zh-Hans: 磁盘的全球标识（WWID），可代替 targetWWNs 和 lun。
+    targetWWNs: ["The worldwide names (WWNs) of the targets, used with lun.", "目标端的全球名称（WWN），与 lun 配合使用。"]
+    wwids: ["The worldwide identifiers (WWIDs) of the volume. Set either this, or targetWWNs and lun.", "卷的全球标识符（WWID）。与 targetWWNs 加 lun 二选一。"]
 - types: [ISCSIPersistentVolumeSource, ISCSIVolumeSource]
   fields:
-    chapAuthDiscovery:
-      en: Logs in by CHAP when looking for targets.
-      zh-Hans: 发现目标端时使用 CHAP 认证。
-    chapAuthSession:
-      en: Logs in by CHAP when opening a session.
-      zh-Hans: 建立会话时使用 CHAP 认证。
-    initiatorName:
-      en: The name that the node gives to the target, if not its usual one.
-      zh-Hans: 节点连接目标端时改用的发起端名称。
-    iqn:
-      en: The iSCSI name of the target.
-      zh-Hans: 目标端的 iSCSI 名称。
-    iscsiInterface:
-      en: The node's iSCSI interface; if left out, "default", which is TCP.
-      zh-Hans: 节点的 iSCSI 接口；不填则为 default，即 TCP。
-    portals:
-      en: Further addresses of the same target.
-      zh-Hans: 同一目标端的其他地址。
-    targetPortal:
-      en: The target's address, with its port unless that is 3260.
-      zh-Hans: 目标端的地址；端口不是 3260 时须写明。
+    chapAuthDiscovery: ["Whether to use CHAP authentication for iSCSI discovery.", "iSCSI 发现阶段是否使用 CHAP 认证。"]
+    chapAuthSession: ["Whether to use CHAP authentication for iSCSI sessions.", "iSCSI 会话是否使用 CHAP 认证。"]
+    initiatorName: ["A custom iSCSI initiator name.", "自定义的 iSCSI 发起端名称。"]
+    iqn: ["The iSCSI qualified name (IQN) of the target.", "目标端的 iSCSI 限定名称（IQN）。"]
+    iscsiInterface: ["The name of the iSCSI interface. Defaults to \"default\", which uses TCP.", "iSCSI 接口的名称。默认为 default，即使用 TCP。"]
+    portals: ["Additional target portals, each as IP or IP:PORT.", "其他目标门户，格式为 IP 或 IP:PORT。"]
+    targetPortal: ["The target portal, as IP or IP:PORT. The port defaults to 3260.", "目标门户，格式为 IP 或 IP:PORT。端口默认为 3260。"]
 - types: [AWSElasticBlockStoreVolumeSource, AzureDiskVolumeSource, CSIPersistentVolumeSource,
     CSIVolumeSource, CinderPersistentVolumeSource, CinderVolumeSource, FCVolumeSource,
     FlexPersistentVolumeSource, FlexVolumeSource, GCEPersistentDiskVolumeSource,
@@ -228,9 +123,7 @@
     RBDVolumeSource, ScaleIOPersistentVolumeSource, ScaleIOVolumeSource,
     StorageOSPersistentVolumeSource, StorageOSVolumeSource, VsphereVirtualDiskVolumeSource]
   fields:
-    fsType:
-      en: The file system on the device, such as ext4 or xfs.
-      zh-Hans: 设备上的文件系统，例如 ext4 或 xfs。
+    fsType: ["The type of file system to mount, such as ext4 or xfs. Most volume types default to ext4.", "要挂载的文件系统类型，例如 ext4、xfs。多数卷类型默认为 ext4。"]
 - types: [AWSElasticBlockStoreVolumeSource, AzureDiskVolumeSource, AzureFilePersistentVolumeSource,
     AzureFileVolumeSource, CSIPersistentVolumeSource, CSIVolumeSource, CephFSPersistentVolumeSource,
     CephFSVolumeSource, CinderPersistentVolumeSource, CinderVolumeSource, FCVolumeSource,
@@ -240,14 +133,14 @@
     RBDPersistentVolumeSource, RBDVolumeSource, ScaleIOPersistentVolumeSource, ScaleIOVolumeSource,
     StorageOSPersistentVolumeSource, StorageOSVolumeSource]
   fields:
-    readOnly:
-      en: Makes every mount of it read-only; false by default.
-      zh-Hans: 使该卷的所有挂载都只读；默认为 false。
+    readOnly: ["Whether to force all mounts of the volume to be read-only. Defaults to false.", "是否强制以只读方式挂载该卷。默认为 false。"]
 - types: [CephFSPersistentVolumeSource, CephFSVolumeSource, CinderPersistentVolumeSource,
     CinderVolumeSource, FlexPersistentVolumeSource, FlexVolumeSource, ISCSIPersistentVolumeSource,
     ISCSIVolumeSource, RBDPersistentVolumeSource, RBDVolumeSource, ScaleIOPersistentVolumeSource,
     ScaleIOVolumeSource, StorageOSPersistentVolumeSource, StorageOSVolumeSource]
   fields:
-    secretRef:
-      en: The Secret with the login for the storage system.
-      zh-Hans: 存有存储系统凭据的 Secret。
+    secretRef: ["The Secret that holds the credentials for the storage system.", "保存存储系统凭据的 Secret。"]
+- types: [PersistentVolumeClaimVolumeSource]
+  fields:
+    claimName: ["The name of a PersistentVolumeClaim in the pod's namespace.", "Pod 所在命名空间中 PVC 的名称。"]
+    readOnly: ["Whether to force all mounts of the volume to be read-only. Defaults to false.", "是否强制以只读方式挂载该卷。默认为 false。"]

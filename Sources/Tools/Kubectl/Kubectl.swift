@@ -17,9 +17,9 @@ package struct Kubectl: Command {
     Self.verbs.map(\.path).words(after: path)
   }
 
-  /// The flags that the command of a line takes.
+  /// The flags that the command of a line takes, with their descriptions.
   package func flags(of line: [String]) -> [FlagSpec] {
-    (try? CommandTree.find(line))?.verb?.allFlags ?? FlagSpec.global
+    HelpPage.describedFlags(of: (try? CommandTree.find(line))?.verb)
   }
 
   package func run(

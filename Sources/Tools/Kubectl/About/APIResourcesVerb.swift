@@ -6,18 +6,10 @@ import Tree
 /// `kubectl api-resources`: every kind that the server knows.
 struct APIResourcesVerb: Verb {
   let path = ["api-resources"]
-  let summary = Text("Print the supported API resources on the server.", "列出服务器支持的 API 资源。")
   let flags = [
-    FlagSpec("api-group", help: Text("Only this group.", "仅此 API 组。")),
-    FlagSpec("cached", nil, .bool),
-    FlagSpec("categories", nil, .stringList, help: Text("Only these categories.", "仅这些分类。")),
-    FlagSpec(
-      "namespaced", nil, .bool, default: "true",
-      help: Text("Only kinds with, or without, a namespace.", "仅（或排除）属于命名空间的类别。")),
-    FlagSpec("no-headers", nil, .bool, help: Text("Leave out the headers.", "不显示表头。")),
-    FlagSpec("output", "o", help: Text("wide or name.", "wide 或 name。")),
-    FlagSpec("sort-by", help: Text("name or kind.", "name 或 kind。")),
-    FlagSpec("verbs", nil, .stringList, help: Text("Only kinds with these verbs.", "仅支持这些动词的类别。")),
+    FlagSpec("api-group"), FlagSpec("cached", nil, .bool), FlagSpec("categories", nil, .stringList),
+    FlagSpec("namespaced", nil, .bool, default: "true"), FlagSpec.noHeaders,
+    FlagSpec("output", "o"), FlagSpec("sort-by"), FlagSpec("verbs", nil, .stringList),
   ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
@@ -121,9 +113,6 @@ extension Session {
 /// `kubectl api-versions`: the groups and versions of those kinds.
 struct APIVersionsVerb: Verb {
   let path = ["api-versions"]
-  let summary = Text(
-    "Print the supported API versions on the server, in the form of \"group/version\".",
-    "以 group/version 的形式列出服务器支持的 API 版本。")
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     if !flags.positional.isEmpty {

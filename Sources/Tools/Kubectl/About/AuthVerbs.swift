@@ -6,7 +6,6 @@ import Tree
 /// `kubectl auth whoami`.
 struct WhoAmIVerb: Verb {
   let path = ["auth", "whoami"]
-  let summary = Text("Check self subject attributes.", "显示自己的身份。")
   let flags = FlagSpec.output
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
@@ -39,14 +38,9 @@ struct WhoAmIVerb: Verb {
 /// `kubectl auth can-i`: asks the API server's authoriser.
 struct CanIVerb: Verb {
   let path = ["auth", "can-i"]
-  let arguments = "VERB [TYPE | TYPE/NAME | NONRESOURCEURL] [options]"
-  let summary = Text("Check whether an action is allowed.", "检查某个操作是否被允许。")
   let flags = [
-    FlagSpec.allNamespaces,
-    FlagSpec("list", nil, .bool, help: Text("List all allowed actions.", "列出所有允许的操作。")),
-    FlagSpec("no-headers", nil, .bool, help: Text("Omit the header.", "不显示表头。")),
-    FlagSpec("quiet", "q", .bool, help: Text("Print nothing.", "不输出。")),
-    FlagSpec("subresource", help: Text("A subresource such as log.", "子资源，例如 log。")),
+    FlagSpec.allNamespaces, FlagSpec("list", nil, .bool), FlagSpec.noHeaders, FlagSpec.quiet,
+    FlagSpec.subresource,
   ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

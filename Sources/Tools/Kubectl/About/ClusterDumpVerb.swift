@@ -7,17 +7,11 @@ import Tree
 /// (`kubectl/pkg/cmd/clusterinfo`).
 struct ClusterDumpVerb: Verb {
   let path = ["cluster-info", "dump"]
-  let summary = Text(
-    "Dump relevant information for debugging and diagnosis.", "输出用于调试与诊断的信息。")
   let flags = [
-    FlagSpec("all-namespaces", "A", .bool, help: Text("Of all namespaces.", "包括所有命名空间。")),
-    FlagSpec("namespaces", nil, .stringList, help: Text("Of these namespaces.", "仅包括这些命名空间。")),
+    FlagSpec("all-namespaces", "A", .bool), FlagSpec("namespaces", nil, .stringList),
     FlagSpec("output", "o", default: "json"), FlagSpec("template"),
     FlagSpec("allow-missing-template-keys", nil, .bool, default: "true"),
-    FlagSpec("show-managed-fields", nil, .bool),
-    FlagSpec(
-      "output-directory",
-      help: Text("Into files of this folder; - is standard output.", "写入该目录中的文件；- 表示标准输出。")),
+    FlagSpec("show-managed-fields", nil, .bool), FlagSpec("output-directory"),
     FlagSpec("pod-running-timeout", nil, .duration, default: "20s"),
   ]
 

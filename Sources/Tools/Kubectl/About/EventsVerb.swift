@@ -6,15 +6,10 @@ import Tree
 /// `kubectl events`: what components noted, oldest first.
 struct EventsVerb: Verb {
   let path = ["events"]
-  let arguments = "[--for TYPE/NAME] [--watch] [--types=Normal,Warning] [options]"
-  let summary = Text("List events.", "列出事件。")
   let flags =
     [
-      FlagSpec.allNamespaces, FlagSpec("chunk-size", nil, .int, default: "500"),
-      FlagSpec("for", help: Text("Only events about TYPE/NAME.", "仅与 类别/名称 有关的事件。")),
-      FlagSpec("no-headers", nil, .bool, help: Text("Leave out the headers.", "不显示表头。")),
-      FlagSpec("types", nil, .stringList, help: Text("Normal or Warning.", "Normal 或 Warning。")),
-      FlagSpec("watch", "w", .bool, help: Text("Go on and show new events.", "继续显示新事件。")),
+      FlagSpec.allNamespaces, FlagSpec.chunkSize, FlagSpec("for"), FlagSpec.noHeaders,
+      FlagSpec("types", nil, .stringList), FlagSpec("watch", "w", .bool),
     ] + FlagSpec.output
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

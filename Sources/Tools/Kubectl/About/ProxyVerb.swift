@@ -6,27 +6,13 @@ import Tree
 /// `kubectl proxy`: a port of this machine behind which the API server answers (`kubectl/pkg/cmd/proxy`).
 struct ProxyVerb: Verb {
   let path = ["proxy"]
-  let arguments =
-    "[--port=PORT] [--www=static-dir] [--www-prefix=prefix] [--api-prefix=prefix] [options]"
-  let summary = Text("Run a proxy to the Kubernetes API server.", "运行到 Kubernetes API 服务器的代理。")
   let flags = [
-    FlagSpec(
-      "accept-hosts", default: "^localhost$,^127\\.0\\.0\\.1$,^\\[::1\\]$"),
-    FlagSpec("accept-paths", default: "^.*"),
-    FlagSpec("address", default: "127.0.0.1", help: Text("The address to serve on.", "监听的地址。")),
-    FlagSpec(
-      "api-prefix", default: "/", help: Text("The path under which the API lies.", "API 所在的路径前缀。")),
-    FlagSpec("append-server-path", nil, .bool),
-    FlagSpec(
-      "disable-filter", nil, .bool,
-      help: Text("Let every host and path through.", "放行所有主机与路径。")),
-    FlagSpec("keepalive", nil, .duration),
-    FlagSpec(
-      "port", "p", .int, default: "8001",
-      help: Text("The port; 0 takes any that is free.", "端口；0 表示任取一个空闲端口。")),
-    FlagSpec("reject-methods", default: "^$"),
-    FlagSpec(
-      "reject-paths", default: "^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach"),
+    FlagSpec("accept-hosts", default: "^localhost$,^127\\.0\\.0\\.1$,^\\[::1\\]$"),
+    FlagSpec("accept-paths", default: "^.*"), FlagSpec("address", default: "127.0.0.1"),
+    FlagSpec("api-prefix", default: "/"), FlagSpec("append-server-path", nil, .bool),
+    FlagSpec("disable-filter", nil, .bool), FlagSpec("keepalive", nil, .duration),
+    FlagSpec("port", "p", .int, default: "8001"), FlagSpec("reject-methods", default: "^$"),
+    FlagSpec("reject-paths", default: "^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach"),
     FlagSpec("unix-socket", "u"), FlagSpec("www", "w"),
     FlagSpec("www-prefix", "P", default: "/static/"),
   ]

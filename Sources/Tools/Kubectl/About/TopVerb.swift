@@ -8,33 +8,21 @@ import Tree
 struct TopVerb: Verb {
   let path: [String]
   let aliases: [String]
-  let summary: Text
-  let arguments: String
   let flags: [FlagSpec]
 
   private static let shared = [
-    FlagSpec.labelSelector,
-    FlagSpec("no-headers", nil, .bool, help: Text("Omit the header.", "不显示表头。")),
-    FlagSpec("sort-by", help: Text("Sort by cpu or memory.", "按 cpu 或 memory 排序。")),
-    FlagSpec(
-      "show-capacity", nil, .bool,
-      help: Text("Compare with capacity instead of allocatable.", "以容量而不是可分配量为基准。")),
+    FlagSpec.labelSelector, FlagSpec.noHeaders, FlagSpec("sort-by"),
+    FlagSpec("show-capacity", nil, .bool),
     FlagSpec("use-protocol-buffers", nil, .bool, default: "true"),
   ]
 
   static let node = TopVerb(
-    path: ["top", "node"], aliases: ["nodes", "no"],
-    summary: Text("Display resource (CPU/memory) usage of nodes.", "显示节点的资源用量。"),
-    arguments: "[NAME | -l label] [options]", flags: shared)
+    path: ["top", "node"], aliases: ["nodes", "no"], flags: shared)
   static let pod = TopVerb(
     path: ["top", "pod"], aliases: ["pods", "po"],
-    summary: Text("Display resource (CPU/memory) usage of pods.", "显示 Pod 的资源用量。"),
-    arguments: "[NAME | -l label] [options]",
     flags: shared + [
-      FlagSpec.allNamespaces, FlagSpec.fieldSelector,
-      FlagSpec(
-        "containers", nil, .bool, help: Text("Show each container of a pod.", "显示 Pod 中每个容器的用量。")),
-      FlagSpec("sum", nil, .bool, help: Text("Add a row with the total.", "增加一行合计。")),
+      FlagSpec.allNamespaces, FlagSpec.fieldSelector, FlagSpec("containers", nil, .bool),
+      FlagSpec("sum", nil, .bool),
     ])
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

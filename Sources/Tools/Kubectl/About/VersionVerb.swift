@@ -6,11 +6,8 @@ import Tree
 /// `kubectl version`: this program's version and the server's.
 struct VersionVerb: Verb {
   let path = ["version"]
-  let summary = Text(
-    "Print the client and server version information.", "显示客户端与服务器的版本信息。")
   let flags = [
-    FlagSpec("client", nil, .bool, help: Text("Ask no server.", "不询问服务器。")),
-    FlagSpec("output", "o", help: Text("json or yaml.", "json 或 yaml。")),
+    FlagSpec("client", nil, .bool), FlagSpec("output", "o"),
   ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
@@ -60,8 +57,6 @@ struct VersionVerb: Verb {
 /// `kubectl cluster-info`: where the control plane answers.
 struct ClusterInfoVerb: Verb {
   let path = ["cluster-info"]
-  let summary = Text(
-    "Display addresses of the control plane and services.", "显示控制平面与服务的地址。")
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     var list = Request(.list, Catalog.services, namespace: "kube-system")

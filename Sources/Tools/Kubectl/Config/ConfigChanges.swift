@@ -8,10 +8,6 @@ struct ConfigDeleteVerb: Verb {
   /// `context`, `cluster` or `user`.
   let noun: String
   var path: [String] { ["config", "delete-" + noun] }
-  var arguments: String { "NAME [options]" }
-  var summary: Text {
-    Text("Delete the specified \(noun) from the kubeconfig.", "从 kubeconfig 中删除指定的条目。")
-  }
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     guard flags.positional.count == 1, let name = flags.positional.first else {
@@ -38,8 +34,6 @@ struct ConfigDeleteVerb: Verb {
 /// `kubectl config rename-context`.
 struct ConfigRenameVerb: Verb {
   let path = ["config", "rename-context"]
-  let arguments = "CONTEXT_NAME NEW_NAME [options]"
-  let summary = Text("Rename a context from the kubeconfig file.", "重命名 kubeconfig 中的上下文。")
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     guard flags.positional.count == 2 else {
@@ -73,11 +67,9 @@ struct ConfigEntryVerb: Verb {
   let path: [String]
   let noun: String
   let title: String
-  let summary: Text
   /// Flags and the fields that they set.
   private let fields: [(flag: String, field: String)]
 
-  var arguments: String { "NAME [options]" }
   var flags: [FlagSpec] {
     let plugins: [FlagSpec] = [
       FlagSpec("auth-provider"), FlagSpec("auth-provider-arg", nil, .stringList),
@@ -86,16 +78,13 @@ struct ConfigEntryVerb: Verb {
       FlagSpec("exec-interactive-mode"), FlagSpec("exec-provide-cluster-info", nil, .bool),
     ]
     return [
-      FlagSpec(
-        "embed-certs", nil, .bool,
-        help: Text("Embed the certificate files in the kubeconfig.", "把证书文件内嵌到 kubeconfig 中。"))
+      FlagSpec("embed-certs", nil, .bool)
     ]
       + (noun == "user" ? plugins : [FlagSpec("proxy-url")])
   }
 
   static let cluster = ConfigEntryVerb(
     path: ["config", "set-cluster"], noun: "cluster", title: "Cluster",
-    summary: Text("Set a cluster entry in kubeconfig.", "设置 kubeconfig 中的集群。"),
     fields: [
       ("server", "server"), ("certificate-authority", "certificate-authority"),
       ("insecure-skip-tls-verify", "insecure-skip-tls-verify"),
@@ -104,7 +93,6 @@ struct ConfigEntryVerb: Verb {
 
   static let user = ConfigEntryVerb(
     path: ["config", "set-credentials"], noun: "user", title: "User",
-    summary: Text("Set a user entry in kubeconfig.", "设置 kubeconfig 中的用户。"),
     fields: [
       ("token", "token"), ("username", "username"), ("password", "password"),
       ("client-certificate", "client-certificate"), ("client-key", "client-key"),
@@ -148,13 +136,7 @@ struct ConfigEntryVerb: Verb {
 struct ConfigPropertyVerb: Verb {
   let sets: Bool
   var path: [String] { ["config", sets ? "set" : "unset"] }
-  var arguments: String { sets ? "PROPERTY_NAME PROPERTY_VALUE [options]" : "PROPERTY_NAME" }
   let flags = [FlagSpec("set-raw-bytes", nil, .bool)]
-  var summary: Text {
-    sets
-      ? Text("Set an individual value in a kubeconfig file.", "设置 kubeconfig 中的单个值。")
-      : Text("Unset an individual value in a kubeconfig file.", "删除 kubeconfig 中的单个值。")
-  }
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     let words = flags.positional

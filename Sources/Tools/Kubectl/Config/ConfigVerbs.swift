@@ -6,13 +6,10 @@ import Tree
 /// `kubectl config view`.
 struct ConfigViewVerb: Verb {
   let path = ["config", "view"]
-  let summary = Text("Display merged kubeconfig settings.", "显示 kubeconfig 的内容。")
   let flags =
     [
-      FlagSpec("flatten", nil, .bool, help: Text("Embed referenced files.", "内嵌所引用的文件。")),
-      FlagSpec("merge", nil, .bool, default: "true"),
-      FlagSpec("minify", nil, .bool, help: Text("Only the current context.", "仅当前上下文。")),
-      FlagSpec("raw", nil, .bool, help: Text("Show certificate data and secrets.", "显示证书数据和敏感信息。")),
+      FlagSpec("flatten", nil, .bool), FlagSpec("merge", nil, .bool, default: "true"),
+      FlagSpec("minify", nil, .bool), FlagSpec("raw", nil, .bool),
     ] + FlagSpec.output
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
@@ -38,7 +35,6 @@ struct ConfigViewVerb: Verb {
 
 struct ConfigCurrentContextVerb: Verb {
   let path = ["config", "current-context"]
-  let summary = Text("Display the current-context.", "显示当前上下文。")
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     let name = try Configuration.read(&kubectl.system, flags).currentContext
@@ -51,24 +47,19 @@ struct ConfigCurrentContextVerb: Verb {
 /// `kubectl config get-contexts`, `get-clusters`, `get-users`.
 struct ConfigListVerb: Verb {
   let path: [String]
-  let summary: Text
   var flags: [FlagSpec] {
     guard path[1] == "get-contexts" else { return [] }
     return [
-      FlagSpec("no-headers", nil, .bool, help: Text("Omit the header.", "不显示表头。")),
-      FlagSpec("output", "o", help: Text("name.", "name。")),
+      FlagSpec.noHeaders, FlagSpec("output", "o"),
     ]
   }
 
   static let contexts = ConfigListVerb(
-    path: ["config", "get-contexts"],
-    summary: Text("Describe one or many contexts.", "列出上下文。"))
+    path: ["config", "get-contexts"])
   static let clusters = ConfigListVerb(
-    path: ["config", "get-clusters"],
-    summary: Text("Display clusters defined in the kubeconfig.", "列出 kubeconfig 中的集群。"))
+    path: ["config", "get-clusters"])
   static let users = ConfigListVerb(
-    path: ["config", "get-users"],
-    summary: Text("Display users defined in the kubeconfig.", "列出 kubeconfig 中的用户。"))
+    path: ["config", "get-users"])
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     let output = flags.string("output")
@@ -117,8 +108,6 @@ struct ConfigListVerb: Verb {
 struct ConfigUseContextVerb: Verb {
   let path = ["config", "use-context"]
   let aliases = ["use"]
-  let arguments = "CONTEXT_NAME [options]"
-  let summary = Text("Set the current-context in a kubeconfig file.", "切换当前上下文。")
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     guard flags.positional.count == 1, let name = flags.positional.first else {
@@ -138,9 +127,7 @@ struct ConfigUseContextVerb: Verb {
 
 struct ConfigSetContextVerb: Verb {
   let path = ["config", "set-context"]
-  let arguments = "[NAME | --current] [--cluster=CLUSTER] [--user=USER] [--namespace=NAMESPACE]"
-  let summary = Text("Set a context entry in kubeconfig.", "设置 kubeconfig 中的一个上下文。")
-  let flags = [FlagSpec("current", nil, .bool, help: Text("The current context.", "当前上下文。"))]
+  let flags = [FlagSpec("current", nil, .bool)]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     var configuration = try Configuration.read(&kubectl.system, flags)

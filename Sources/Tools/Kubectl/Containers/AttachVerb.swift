@@ -6,14 +6,8 @@ import Tree
 /// `kubectl attach`: what the program of a running container prints and reads.
 struct AttachVerb: Verb {
   let path = ["attach"]
-  let arguments = "(POD | TYPE/NAME) [-c CONTAINER] [-i] [-t] [options]"
-  let summary = Text("Attach to a running container.", "附加到运行中的容器。")
   let flags = [
-    FlagSpec("container", "c", help: Text("The container.", "容器名。")),
-    FlagSpec("stdin", "i", .bool, help: Text("Pass standard input on.", "传入标准输入。")),
-    FlagSpec("tty", "t", .bool, help: Text("Standard input is a terminal.", "标准输入是终端。")),
-    FlagSpec("quiet", "q", .bool, help: Text("Only the program's output.", "仅输出程序的结果。")),
-    FlagSpec("pod-running-timeout", nil, .duration, default: "1m0s"),
+    FlagSpec.container, FlagSpec.stdin, FlagSpec.tty, FlagSpec.quiet, FlagSpec.podRunningTimeout,
   ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

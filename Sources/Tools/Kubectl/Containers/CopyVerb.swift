@@ -6,11 +6,9 @@ import Tree
 /// `kubectl cp`: files between here and a container, by a `tar` that runs there (`kubectl/pkg/cmd/cp/cp.go`).
 struct CopyVerb: Verb {
   let path = ["cp"]
-  let arguments = "<file-spec-src> <file-spec-dest> [options]"
-  let summary = Text("Copy files to and from containers.", "在容器与本地之间复制文件。")
   let flags = [
-    FlagSpec("container", "c", help: Text("The container.", "容器名。")),
-    FlagSpec("no-preserve", nil, .bool), FlagSpec("retries", nil, .int, default: "0"),
+    FlagSpec.container, FlagSpec("no-preserve", nil, .bool),
+    FlagSpec("retries", nil, .int, default: "0"),
   ]
 
   /// `[[namespace/]pod:]path`; without a pod it is a path here.

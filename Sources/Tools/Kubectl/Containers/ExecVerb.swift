@@ -7,15 +7,9 @@ import Tree
 /// `kubectl exec`: runs a command in a container.
 struct ExecVerb: Verb {
   let path = ["exec"]
-  let arguments = "(POD | TYPE/NAME) [-c CONTAINER] [flags] -- COMMAND [args...] [options]"
-  let summary = Text("Execute a command in a container.", "在容器中执行命令。")
   let flags = [
-    FlagSpec("container", "c", help: Text("The container.", "容器名。")),
-    FlagSpec("filename", "f", .stringList),
-    FlagSpec("pod-running-timeout", nil, .duration, default: "1m0s"),
-    FlagSpec("quiet", "q", .bool, help: Text("Only the command's output.", "仅输出命令的结果。")),
-    FlagSpec("stdin", "i", .bool, help: Text("Pass standard input on.", "传入标准输入。")),
-    FlagSpec("tty", "t", .bool, help: Text("Standard input is a terminal.", "标准输入是终端。")),
+    FlagSpec.container, FlagSpec("filename", "f", .stringList), FlagSpec.podRunningTimeout,
+    FlagSpec.quiet, FlagSpec.stdin, FlagSpec.tty,
   ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -7,27 +7,15 @@ import Tree
 /// `kubectl logs`: what containers have printed.
 struct LogsVerb: Verb {
   let path = ["logs"]
-  let arguments = "[-f] [-p] (POD | TYPE/NAME) [-c CONTAINER] [options]"
-  let summary = Text("Print the logs for a container in a pod.", "打印 Pod 中容器的日志。")
   let flags = [
-    FlagSpec("all-containers", nil, .bool, help: Text("Of all containers.", "所有容器。")),
-    FlagSpec("all-pods", nil, .bool, help: Text("Of all pods of a workload.", "工作负载的所有 Pod。")),
-    FlagSpec("container", "c", help: Text("The container.", "容器名。")),
-    FlagSpec("follow", "f", .bool, help: Text("Go on as lines come.", "持续输出新行。")),
-    FlagSpec("ignore-errors", nil, .bool, help: Text("Continue after an error.", "出错后继续。")),
-    FlagSpec("insecure-skip-tls-verify-backend", nil, .bool),
-    FlagSpec("limit-bytes", nil, .int, help: Text("At most so many bytes.", "最多输出的字节数。")),
-    FlagSpec(
-      "max-log-requests", nil, .int, default: "5",
-      help: Text("The most logs to follow at once.", "最多同时跟踪的日志数。")),
-    FlagSpec("pod-running-timeout", nil, .duration, default: "20s"),
-    FlagSpec("prefix", nil, .bool, help: Text("Name the source of each line.", "每行标明来源。")),
-    FlagSpec("previous", "p", .bool, help: Text("Of the run before.", "上一次运行的日志。")),
-    FlagSpec.labelSelector,
-    FlagSpec("since", nil, .duration, help: Text("Not older than this.", "不早于此时长。")),
-    FlagSpec("since-time", help: Text("Not older than this moment.", "不早于此时刻。")),
-    FlagSpec("tail", nil, .int, default: "-1", help: Text("Only the last lines.", "仅最后若干行。")),
-    FlagSpec("timestamps", nil, .bool, help: Text("Show when each line came.", "显示每行的时间。")),
+    FlagSpec("all-containers", nil, .bool), FlagSpec("all-pods", nil, .bool), FlagSpec.container,
+    FlagSpec("follow", "f", .bool), FlagSpec("ignore-errors", nil, .bool),
+    FlagSpec("insecure-skip-tls-verify-backend", nil, .bool), FlagSpec("limit-bytes", nil, .int),
+    FlagSpec("max-log-requests", nil, .int, default: "5"),
+    FlagSpec("pod-running-timeout", nil, .duration, default: "20s"), FlagSpec("prefix", nil, .bool),
+    FlagSpec("previous", "p", .bool), FlagSpec.labelSelector, FlagSpec("since", nil, .duration),
+    FlagSpec("since-time"), FlagSpec("tail", nil, .int, default: "-1"),
+    FlagSpec("timestamps", nil, .bool),
   ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -8,16 +8,8 @@ import Tree
 /// `kubectl port-forward`: ports of this machine that lead into a pod (`kubectl/pkg/cmd/portforward`).
 struct PortForwardVerb: Verb {
   let path = ["port-forward"]
-  let arguments =
-    "TYPE/NAME [options] [LOCAL_PORT:]REMOTE_PORT [...[LOCAL_PORT_N:]REMOTE_PORT_N]"
-  let summary = Text("Forward one or more local ports to a pod.", "将一个或多个本地端口转发到 Pod。")
   let flags = [
-    FlagSpec(
-      "address", nil, .stringList, default: "localhost",
-      help: Text("Addresses to listen on.", "监听的地址。")),
-    FlagSpec(
-      "pod-running-timeout", nil, .duration, default: "1m0s",
-      help: Text("How long to wait for a running pod.", "等待 Pod 运行的时长。")),
+    FlagSpec("address", nil, .stringList, default: "localhost"), FlagSpec.podRunningTimeout,
   ]
 
   /// A port here, zero for any free one, and the pod's own.

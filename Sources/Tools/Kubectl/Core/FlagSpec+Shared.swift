@@ -10,73 +10,44 @@ extension FlagSpec {
     FlagSpec("context"), FlagSpec("disable-compression", nil, .bool),
     FlagSpec("insecure-skip-tls-verify", nil, .bool), FlagSpec("kubeconfig"),
     FlagSpec("log-flush-frequency", nil, .duration, default: "5s"),
-    FlagSpec("match-server-version", nil, .bool),
-    FlagSpec("namespace", "n"), FlagSpec("password"), FlagSpec("profile", default: "none"),
-    FlagSpec("profile-output", default: "profile.pprof"), FlagSpec("request-timeout", default: "0"),
-    FlagSpec("server", "s"), FlagSpec("tls-server-name"), FlagSpec("token"), FlagSpec("user"),
-    FlagSpec("username"), FlagSpec("v", "v", .int), FlagSpec("vmodule"),
-    FlagSpec("warnings-as-errors", nil, .bool),
-    FlagSpec("help", "h", .bool),
+    FlagSpec("match-server-version", nil, .bool), FlagSpec("namespace", "n"), FlagSpec("password"),
+    FlagSpec("profile", default: "none"), FlagSpec("profile-output", default: "profile.pprof"),
+    FlagSpec("request-timeout", default: "0"), FlagSpec("server", "s"), FlagSpec("tls-server-name"),
+    FlagSpec("token"), FlagSpec("user"), FlagSpec("username"), FlagSpec("v", "v", .int),
+    FlagSpec("vmodule"), FlagSpec("warnings-as-errors", nil, .bool), FlagSpec("help", "h", .bool),
   ]
 
   /// `-f`, `-R` and `-k`.
   package static let files: [FlagSpec] = [
-    FlagSpec(
-      "filename", "f", .stringList,
-      help: Text(
-        "Files to read; - is standard input.", "要读取的文件；- 表示标准输入。")),
-    FlagSpec(
-      "recursive", "R", .bool,
-      help: Text(
-        "Also read the folders below.", "同时读取下级目录。")),
-    FlagSpec(
-      "kustomize", "k",
-      help: Text(
-        "A kustomization folder.", "kustomization 目录。")),
+    FlagSpec("filename", "f", .stringList), FlagSpec("recursive", "R", .bool),
+    FlagSpec("kustomize", "k"),
   ]
 
   /// The output flags of `kubectl get` and of the verbs that print what they changed.
   package static let output: [FlagSpec] = [
-    FlagSpec(
-      "output", "o",
-      help: Text(
-        "json, yaml, name, go-template, go-template-file, template, templatefile, jsonpath, jsonpath-as-json or jsonpath-file.",
-        "输出格式：json、yaml、name、go-template、jsonpath 等。")),
-    FlagSpec(
-      "template",
-      help: Text(
-        "The template for -o go-template.", "-o go-template 的模板。")),
-    FlagSpec(
-      "allow-missing-template-keys", nil, .bool, default: "true",
-      help: Text(
-        "Missing fields print as nothing.", "缺失的字段输出为空。")),
-    FlagSpec(
-      "show-managed-fields", nil, .bool,
-      help: Text(
-        "Show managedFields.", "显示 managedFields。")),
+    FlagSpec("output", "o"), FlagSpec("template"),
+    FlagSpec("allow-missing-template-keys", nil, .bool, default: "true"),
+    FlagSpec("show-managed-fields", nil, .bool),
   ]
 
-  package static let labelSelector = FlagSpec(
-    "selector", "l",
-    help: Text(
-      "Label selector.", "标签选择算符。"))
-  package static let fieldSelector = FlagSpec(
-    "field-selector",
-    help: Text(
-      "Field selector.", "字段选择算符。"))
-  package static let allNamespaces = FlagSpec(
-    "all-namespaces", "A", .bool,
-    help: Text(
-      "In all namespaces.", "所有命名空间。"))
-  package static let dryRun = FlagSpec(
-    "dry-run", default: "none", noOptionDefault: "unchanged",
-    help: Text(
-      "none, server or client.", "none、server 或 client。"))
+  package static let labelSelector = FlagSpec("selector", "l")
+  package static let fieldSelector = FlagSpec("field-selector")
+  package static let allNamespaces = FlagSpec("all-namespaces", "A", .bool)
+  package static let dryRun = FlagSpec("dry-run", default: "none", noOptionDefault: "unchanged")
   package static let fieldManager = FlagSpec("field-manager")
   /// Keeps the command line in an annotation of what it changes.
   package static let record = FlagSpec("record", nil, .bool)
-  package static let validate = FlagSpec(
-    "validate", default: "strict", noOptionDefault: "strict",
-    help: Text(
-      "strict, warn or ignore.", "strict、warn 或 ignore。"))
+  package static let validate = FlagSpec("validate", default: "strict", noOptionDefault: "strict")
+  static let chunkSize: FlagSpec = FlagSpec("chunk-size", nil, .int, default: "500")
+  static let noHeaders: FlagSpec = FlagSpec("no-headers", nil, .bool)
+  static let subresource: FlagSpec = FlagSpec("subresource")
+  static let raw: FlagSpec = FlagSpec("raw")
+  static let resourceVersion: FlagSpec = FlagSpec("resource-version")
+  static let container: FlagSpec = FlagSpec("container", "c")
+  static let stdin: FlagSpec = FlagSpec("stdin", "i", .bool)
+  static let tty: FlagSpec = FlagSpec("tty", "t", .bool)
+  static let quiet: FlagSpec = FlagSpec("quiet", "q", .bool)
+  static let podRunningTimeout: FlagSpec = FlagSpec(
+    "pod-running-timeout", nil, .duration, default: "1m0s")
+  static let windowsLineEndings: FlagSpec = FlagSpec("windows-line-endings", nil, .bool)
 }

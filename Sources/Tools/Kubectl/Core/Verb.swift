@@ -2,7 +2,7 @@ import Cluster
 import Flags
 import Resources
 
-/// One command of kubectl: `get`, `rollout status`.
+/// One command of kubectl: `get`, `rollout status`. Its help text is a `HelpPage`.
 package protocol Verb: Sendable {
   /// The words that name it.
   var path: [String] { get }
@@ -10,18 +10,12 @@ package protocol Verb: Sendable {
   var aliases: [String] { get }
   /// Its own flags; the global ones come on top.
   var flags: [FlagSpec] { get }
-  /// One line on what it does.
-  var summary: Text { get }
-  /// The arguments in the usage line: `(TYPE NAME | TYPE/NAME) [options]`.
-  var arguments: String { get }
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32
 }
 
 extension Verb {
   package var aliases: [String] { [] }
   package var flags: [FlagSpec] { [] }
-  package var summary: Text { Text("", "") }
-  package var arguments: String { "[options]" }
   package var allFlags: [FlagSpec] { flags + FlagSpec.global }
   /// `kubectl rollout status`, as usage errors name the command.
   package var title: String { "kubectl " + path.joined(separator: " ") }

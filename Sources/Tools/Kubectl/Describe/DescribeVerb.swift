@@ -6,15 +6,10 @@ import Tree
 /// `kubectl describe`: what an object is, what became of it, and its events.
 struct DescribeVerb: Verb {
   let path = ["describe"]
-  let arguments = "(-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME) [options]"
-  let summary = Text(
-    "Show details of a resource or group of resources.", "显示一个或一组资源的详情。")
   let flags =
     [
-      FlagSpec.allNamespaces, FlagSpec.labelSelector,
-      FlagSpec("chunk-size", nil, .int, default: "500"),
-      FlagSpec(
-        "show-events", nil, .bool, default: "true", help: Text("Show events.", "显示事件。")),
+      FlagSpec.allNamespaces, FlagSpec.labelSelector, FlagSpec.chunkSize,
+      FlagSpec("show-events", nil, .bool, default: "true"),
     ] + FlagSpec.files
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,16 +6,11 @@ import Tree
 /// `kubectl edit`.
 struct EditVerb: Verb {
   let path = ["edit"]
-  let summary = Text("Edit an object with your own editor.", "用自己的编辑器编辑对象。")
-  let arguments = "(RESOURCE/NAME | -f FILENAME) [options]"
   let flags =
     FlagSpec.files + FlagSpec.output
     + [
-      FlagSpec.validate, FlagSpec.fieldManager, FlagSpec.saveConfig,
-      FlagSpec("subresource", help: Text("status or scale.", "status 或 scale。")),
-      FlagSpec(
-        "output-patch", nil, .bool, help: Text("Print the patch that is sent.", "打印发送的补丁。")),
-      FlagSpec("windows-line-endings", nil, .bool),
+      FlagSpec.validate, FlagSpec.fieldManager, FlagSpec.saveConfig, FlagSpec.subresource,
+      FlagSpec("output-patch", nil, .bool), FlagSpec.windowsLineEndings,
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
@@ -29,11 +24,9 @@ struct EditVerb: Verb {
 /// `kubectl apply edit-last-applied`.
 struct EditLastApplied: Verb {
   let path = ["apply", "edit-last-applied"]
-  let summary = Text("Edit what was applied last.", "编辑上次应用的配置。")
-  let arguments = "(RESOURCE/NAME | -f FILENAME) [options]"
   let flags =
     FlagSpec.files + FlagSpec.output + [
-      FlagSpec.fieldManager, FlagSpec.validate, FlagSpec("windows-line-endings", nil, .bool),
+      FlagSpec.fieldManager, FlagSpec.validate, FlagSpec.windowsLineEndings,
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,14 +6,9 @@ import Tree
 /// `kubectl explain`: the fields of a kind, from its schema table.
 struct ExplainVerb: Verb {
   let path = ["explain"]
-  let arguments = "TYPE [--recursive=FALSE|TRUE] [--api-version=api-version-group] [options]"
-  let summary = Text("Get documentation for a resource.", "查看资源字段的文档。")
   let flags = [
-    FlagSpec("api-version", help: Text("The group and version.", "API 组与版本。")),
-    FlagSpec(
-      "output", "o", default: "plaintext",
-      help: Text("plaintext or plaintext-openapiv2.", "plaintext 或 plaintext-openapiv2。")),
-    FlagSpec("recursive", nil, .bool, help: Text("Only the names, of all levels.", "列出各级字段名。")),
+    FlagSpec("api-version"), FlagSpec("output", "o", default: "plaintext"),
+    FlagSpec("recursive", nil, .bool),
   ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

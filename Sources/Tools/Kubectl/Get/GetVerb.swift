@@ -6,30 +6,14 @@ import Tree
 /// `kubectl get`: objects as a table, or whole.
 struct GetVerb: Verb {
   let path = ["get"]
-  let arguments = "(TYPE [NAME | -l label] | TYPE/NAME ...) [options]"
-  let summary = Text("Display one or many resources.", "显示一个或多个资源。")
   let flags =
     [
-      FlagSpec.allNamespaces, FlagSpec.labelSelector, FlagSpec.fieldSelector,
-      FlagSpec("chunk-size", nil, .int, default: "500"),
-      FlagSpec(
-        "ignore-not-found", nil, .bool,
-        help: Text("A missing object is no error.", "对象不存在不算错误。")),
-      FlagSpec(
-        "label-columns", "L", .stringList,
-        help: Text("Labels to show as columns.", "作为列显示的标签。")),
-      FlagSpec("no-headers", nil, .bool, help: Text("Leave out the headers.", "不显示表头。")),
-      FlagSpec(
-        "output-watch-events", nil, .bool,
-        help: Text("Show the kind of each watch event.", "显示监视事件的类型。")),
-      FlagSpec("raw", help: Text("Request this path from the API server.", "直接向 API 服务器请求此路径。")),
-      FlagSpec("server-print", nil, .bool, default: "true"),
-      FlagSpec("show-kind", nil, .bool, help: Text("Show the kind before each name.", "在名称前显示类别。")),
-      FlagSpec("show-labels", nil, .bool, help: Text("Show all labels.", "显示所有标签。")),
-      FlagSpec("sort-by", help: Text("Sort by a JSONPath expression.", "按 JSONPath 表达式排序。")),
-      FlagSpec("subresource", help: Text("status or scale.", "status 或 scale。")),
-      FlagSpec("watch", "w", .bool, help: Text("Go on and show changes.", "继续显示后续变化。")),
-      FlagSpec("watch-only", nil, .bool, help: Text("Show changes only.", "只显示后续变化。")),
+      FlagSpec.allNamespaces, FlagSpec.labelSelector, FlagSpec.fieldSelector, FlagSpec.chunkSize,
+      FlagSpec("ignore-not-found", nil, .bool), FlagSpec("label-columns", "L", .stringList),
+      FlagSpec.noHeaders, FlagSpec("output-watch-events", nil, .bool), FlagSpec.raw,
+      FlagSpec("server-print", nil, .bool, default: "true"), FlagSpec("show-kind", nil, .bool),
+      FlagSpec("show-labels", nil, .bool), FlagSpec("sort-by"), FlagSpec.subresource,
+      FlagSpec("watch", "w", .bool), FlagSpec("watch-only", nil, .bool),
     ] + FlagSpec.files + FlagSpec.output
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,15 +6,8 @@ import Tree
 /// `kubectl kustomize`: the objects of a kustomization folder as text.
 struct KustomizeVerb: Verb {
   let path: [String] = ["kustomize"]
-  let arguments: String = "DIR [flags] [options]"
-  let summary: Text = Text("Build a kustomization target from a directory.", "由目录构建 kustomization。")
   let flags: [FlagSpec] = [
-    FlagSpec("output", "o", help: Text("Write to this file or folder.", "写入该文件或目录。")),
-    FlagSpec(
-      "load-restrictor", default: "LoadRestrictionsRootOnly",
-      help: Text(
-        "LoadRestrictionsNone allows files outside the folder.", "LoadRestrictionsNone 允许读取目录之外的文件。"
-      )),
+    FlagSpec("output", "o"), FlagSpec("load-restrictor", default: "LoadRestrictionsRootOnly"),
     // These affect only Helm charts and plugins, whose keys are reported as limitations.
     FlagSpec("enable-helm", nil, .bool), FlagSpec("helm-command", default: "helm"),
     FlagSpec("helm-api-versions", nil, .stringArray), FlagSpec("helm-debug", nil, .bool),

@@ -6,18 +6,10 @@ import Tree
 /// `kubectl auth reconcile`: adds missing rules and subjects (component-helpers, `auth/rbac/reconciliation`).
 struct AuthReconcile: Verb {
   let path: [String] = ["auth", "reconcile"]
-  let arguments: String = "-f FILENAME [options]"
-  let summary: Text = Text(
-    "Add missing rules and subjects to RBAC objects.", "为 RBAC 对象补齐缺少的规则和主体。")
   let flags: [FlagSpec] =
     FlagSpec.files + FlagSpec.output + [
-      FlagSpec.dryRun,
-      FlagSpec(
-        "remove-extra-permissions", nil, .bool,
-        help: Text("Remove rules that the file lacks.", "删除文件中没有的规则。")),
-      FlagSpec(
-        "remove-extra-subjects", nil, .bool,
-        help: Text("Remove subjects that the file lacks.", "删除文件中没有的主体。")),
+      FlagSpec.dryRun, FlagSpec("remove-extra-permissions", nil, .bool),
+      FlagSpec("remove-extra-subjects", nil, .bool),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,19 +6,12 @@ import Tree
 /// `kubectl autoscale`.
 struct Autoscale: Verb {
   let path = ["autoscale"]
-  let summary = Text("Scale a workload by its load.", "按负载自动伸缩工作负载。")
-  let arguments =
-    "(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu-percent=CPU] [options]"
   let flags =
     FlagSpec.files + FlagSpec.writing
     + [
-      FlagSpec("min", nil, .int, default: "-1", help: Text("Fewest pods.", "最少 Pod 数。")),
-      FlagSpec("max", nil, .int, default: "-1", help: Text("Most pods.", "最多 Pod 数。")),
-      FlagSpec(
-        "cpu-percent", nil, .int, default: "-1",
-        help: Text("Wanted use of requested CPU.", "目标 CPU 使用率。")),
-      FlagSpec("name", help: Text("Name of the autoscaler.", "自动伸缩器的名称。")),
-      FlagSpec.saveConfig, FlagSpec.record,
+      FlagSpec("min", nil, .int, default: "-1"), FlagSpec("max", nil, .int, default: "-1"),
+      FlagSpec("cpu-percent", nil, .int, default: "-1"), FlagSpec("name"), FlagSpec.saveConfig,
+      FlagSpec.record,
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

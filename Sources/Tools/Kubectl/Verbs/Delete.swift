@@ -7,20 +7,12 @@ import Tree
 /// `kubectl delete`.
 struct Delete: Verb {
   let path = ["delete"]
-  let summary = Text("Delete objects.", "删除对象。")
-  let arguments =
-    "([-f FILENAME] | [-k DIRECTORY] | TYPE [(NAME | -l label | --all)]) [options]"
   let flags =
     FlagSpec.files + DeletionOptions.flags
     + [
       FlagSpec.labelSelector, FlagSpec.fieldSelector, FlagSpec.all, FlagSpec.allNamespaces,
-      FlagSpec.dryRun,
-      FlagSpec("output", "o", help: Text("Use name for shorter output.", "设为 name 可缩短输出。")),
-      FlagSpec("raw"),
-      FlagSpec("interactive", "i", .bool),
-      FlagSpec(
-        "ignore-not-found", nil, .bool,
-        help: Text("Objects that are not there are no error.", "对象不存在不视为错误。")),
+      FlagSpec.dryRun, FlagSpec("output", "o"), FlagSpec.raw, FlagSpec("interactive", "i", .bool),
+      FlagSpec("ignore-not-found", nil, .bool),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

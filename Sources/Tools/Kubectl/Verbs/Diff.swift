@@ -6,19 +6,13 @@ import Tree
 /// `kubectl diff`.
 struct Diff: Verb {
   let path = ["diff"]
-  let summary = Text("Show what apply would change.", "显示 apply 将更改的内容。")
-  let arguments = "-f FILENAME [options]"
   let flags =
     FlagSpec.files
     + [
-      FlagSpec.labelSelector, FlagSpec("field-manager"),
-      FlagSpec(
-        "server-side", nil, .bool, help: Text("Compare with a server-side apply.", "按服务端应用的结果比较。")),
-      FlagSpec(
-        "force-conflicts", nil, .bool, help: Text("Take over conflicting fields.", "接管有冲突的字段。")),
-      FlagSpec("prune", nil, .bool), FlagSpec("prune-allowlist", nil, .stringArray),
-      FlagSpec("concurrency", nil, .int, default: "1"),
-      FlagSpec("show-managed-fields", nil, .bool),
+      FlagSpec.labelSelector, FlagSpec("field-manager"), FlagSpec("server-side", nil, .bool),
+      FlagSpec("force-conflicts", nil, .bool), FlagSpec("prune", nil, .bool),
+      FlagSpec("prune-allowlist", nil, .stringArray),
+      FlagSpec("concurrency", nil, .int, default: "1"), FlagSpec("show-managed-fields", nil, .bool),
     ]
 
   /// As diff does: 1 where something differs, more where something went wrong.

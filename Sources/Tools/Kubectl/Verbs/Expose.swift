@@ -6,30 +6,14 @@ import Tree
 /// `kubectl expose`.
 struct Expose: Verb {
   let path = ["expose"]
-  let summary = Text("Make a Service for a workload.", "为工作负载创建 Service。")
-  let arguments =
-    "(-f FILENAME | TYPE NAME) [--port=port] [--protocol=TCP|UDP|SCTP] [--target-port=number-or-name] [--name=name] [--external-ip=external-ip-of-service] [--type=type] [options]"
   let flags =
     FlagSpec.files + FlagSpec.writing
     + [
-      FlagSpec("port", help: Text("Port of the Service.", "Service 的端口。")),
-      FlagSpec("target-port", help: Text("Port of the pods.", "Pod 的端口。")),
-      FlagSpec("protocol", help: Text("TCP, UDP or SCTP.", "TCP、UDP 或 SCTP。")),
-      FlagSpec("name", help: Text("Name of the Service.", "Service 的名称。")),
-      FlagSpec(
-        "type", help: Text("ClusterIP, NodePort, LoadBalancer or ExternalName.", "Service 的类型。")),
-      FlagSpec("selector", help: Text("Labels of the pods.", "Pod 的标签。")),
-      FlagSpec("labels", "l", help: Text("Labels of the Service.", "Service 的标签。")),
-      FlagSpec("cluster-ip", help: Text("Its address, or None.", "集群 IP，或 None。")),
-      FlagSpec("external-ip", help: Text("An additional external IP address.", "额外的外部 IP 地址。")),
-      FlagSpec(
-        "load-balancer-ip",
-        help: Text("The address to request for the load balancer.", "为负载均衡器申请的地址。")),
-      FlagSpec("session-affinity", help: Text("None or ClientIP.", "None 或 ClientIP。")),
-      FlagSpec(
-        "overrides", help: Text("JSON to merge into the generated object.", "合并到所生成对象中的 JSON。")),
-      FlagSpec("override-type", default: "merge"),
-      FlagSpec.saveConfig, FlagSpec.record,
+      FlagSpec("port"), FlagSpec("target-port"), FlagSpec("protocol"), FlagSpec("name"),
+      FlagSpec("type"), FlagSpec("selector"), FlagSpec("labels", "l"), FlagSpec("cluster-ip"),
+      FlagSpec("external-ip"), FlagSpec("load-balancer-ip"), FlagSpec("session-affinity"),
+      FlagSpec("overrides"), FlagSpec("override-type", default: "merge"), FlagSpec.saveConfig,
+      FlagSpec.record,
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,17 +6,12 @@ import Tree
 /// `kubectl label`.
 struct Label: Verb {
   let path = ["label"]
-  let summary = Text("Set or remove labels.", "设置或移除标签。")
-  let arguments =
-    "[--overwrite] (-f FILENAME | TYPE NAME) KEY_1=VAL_1 ... KEY_N=VAL_N [--resource-version=version] [options]"
   let flags =
     FlagSpec.files + FlagSpec.writing
     + [
       FlagSpec.overwrite, FlagSpec.all, FlagSpec.allNamespaces, FlagSpec.labelSelector,
-      FlagSpec.fieldSelector, FlagSpec.local, FlagSpec.record,
-      FlagSpec(
-        "resource-version", help: Text("Update only at this resource version.", "仅在资源版本匹配时更新。")),
-      FlagSpec("list", nil, .bool, help: Text("Show the labels.", "显示标签。")),
+      FlagSpec.fieldSelector, FlagSpec.local, FlagSpec.record, FlagSpec.resourceVersion,
+      FlagSpec("list", nil, .bool),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -7,18 +7,11 @@ import Tree
 /// `kubectl patch`.
 struct Patch: Verb {
   let path = ["patch"]
-  let summary = Text("Change fields of an object.", "更改对象的字段。")
-  let arguments = "(-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE] [options]"
   let flags =
     FlagSpec.files + FlagSpec.writing
     + [
-      FlagSpec("patch", "p", help: Text("The change, in JSON or YAML.", "JSON 或 YAML 形式的更改。")),
-      FlagSpec("patch-file", help: Text("A file with the change.", "包含更改的文件。")),
-      FlagSpec(
-        "type", default: "strategic",
-        help: Text("json, merge or strategic.", "json、merge 或 strategic。")),
-      FlagSpec("subresource", help: Text("status or scale.", "status 或 scale。")), FlagSpec.local,
-      FlagSpec.record,
+      FlagSpec("patch", "p"), FlagSpec("patch-file"), FlagSpec("type", default: "strategic"),
+      FlagSpec.subresource, FlagSpec.local, FlagSpec.record,
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,11 +6,9 @@ import Tree
 /// `kubectl replace`.
 struct Replace: Verb {
   let path = ["replace"]
-  let summary = Text("Replace objects by what a file says.", "以文件内容替换对象。")
-  let arguments = "-f FILENAME [options]"
   let flags =
     FlagSpec.files + FlagSpec.writing + DeletionOptions.flags.filter { $0.name != "now" }
-    + [FlagSpec.saveConfig, FlagSpec.validate, FlagSpec("raw"), FlagSpec("subresource")]
+    + [FlagSpec.saveConfig, FlagSpec.validate, FlagSpec.raw, FlagSpec.subresource]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     if flags.isSet("raw") { return try RawPath.send("PUT", flags, &kubectl) }

@@ -6,40 +6,16 @@ import Tree
 /// `kubectl run`.
 struct Run: Verb {
   let path = ["run"]
-  let summary = Text("Run an image in a pod.", "在 Pod 中运行镜像。")
-  let arguments =
-    "NAME --image=image [--env=\"key=value\"] [--port=port] [--dry-run=server|client] [--overrides=inline-json] [--command] -- [COMMAND] [args...] [options]"
   let flags =
     [
-      FlagSpec("image", help: Text("The image to run.", "要运行的镜像。")),
-      FlagSpec("port", help: Text("Port that the container exposes.", "容器暴露的端口。")),
-      FlagSpec("env", nil, .stringArray, help: Text("Variables NAME=VALUE.", "环境变量 名称=值。")),
-      FlagSpec("labels", "l", help: Text("Labels of the pod.", "Pod 的标签。")),
-      FlagSpec("annotations", nil, .stringArray, help: Text("Annotations.", "注解。")),
-      FlagSpec(
-        "command", nil, .bool,
-        help: Text("What follows -- is the command, not its arguments.", "-- 之后是命令而非参数。")),
-      FlagSpec(
-        "restart", default: "Always",
-        help: Text("Always, OnFailure or Never.", "Always、OnFailure 或 Never。")),
-      FlagSpec(
-        "expose", nil, .bool, help: Text("Also create a Service.", "同时创建 Service。")),
-      FlagSpec(
-        "overrides", help: Text("JSON to merge into the pod.", "合并到 Pod 中的 JSON。")),
-      FlagSpec("override-type", default: "merge"),
-      FlagSpec(
-        "image-pull-policy",
-        help: Text("Always, IfNotPresent or Never.", "Always、IfNotPresent 或 Never。")),
-      FlagSpec(
-        "privileged", nil, .bool, help: Text("Run the container in privileged mode.", "以特权模式运行容器。")),
-      FlagSpec("rm", nil, .bool, help: Text("Delete the pod when it exits.", "退出后删除 Pod。")),
-      FlagSpec("stdin", "i", .bool, help: Text("Keep standard input open.", "保持标准输入打开。")),
-      FlagSpec("tty", "t", .bool, help: Text("Allocate a terminal.", "分配终端。")),
-      FlagSpec("attach", nil, .bool, help: Text("Attach to the pod once it runs.", "Pod 运行后连接到它。")),
-      FlagSpec(
-        "quiet", "q", .bool, help: Text("Omit kubectl's own messages.", "不显示 kubectl 自身的提示。")),
-      FlagSpec("leave-stdin-open", nil, .bool), FlagSpec("grace-period", nil, .int, default: "-1"),
-      FlagSpec("pod-running-timeout", nil, .duration, default: "1m0s"),
+      FlagSpec("image"), FlagSpec("port"), FlagSpec("env", nil, .stringArray),
+      FlagSpec("labels", "l"), FlagSpec("annotations", nil, .stringArray),
+      FlagSpec("command", nil, .bool), FlagSpec("restart", default: "Always"),
+      FlagSpec("expose", nil, .bool), FlagSpec("overrides"),
+      FlagSpec("override-type", default: "merge"), FlagSpec("image-pull-policy"),
+      FlagSpec("privileged", nil, .bool), FlagSpec("rm", nil, .bool), FlagSpec.stdin, FlagSpec.tty,
+      FlagSpec("attach", nil, .bool), FlagSpec.quiet, FlagSpec("leave-stdin-open", nil, .bool),
+      FlagSpec("grace-period", nil, .int, default: "-1"), FlagSpec.podRunningTimeout,
       FlagSpec("timeout", nil, .duration), FlagSpec("wait", nil, .bool),
       FlagSpec("cascade", default: "background", noOptionDefault: "background"),
       FlagSpec("force", nil, .bool), FlagSpec.saveConfig, FlagSpec.record,

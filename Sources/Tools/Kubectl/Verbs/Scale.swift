@@ -6,20 +6,12 @@ import Tree
 /// `kubectl scale`.
 struct ScaleVerb: Verb {
   let path = ["scale"]
-  let summary = Text("Set how many pods a workload has.", "设置工作负载的 Pod 数量。")
-  let arguments =
-    "[--resource-version=version] [--current-replicas=count] --replicas=COUNT (-f FILENAME | TYPE NAME) [options]"
   let flags =
     FlagSpec.files + FlagSpec.output
     + [
       FlagSpec.dryRun, FlagSpec.labelSelector, FlagSpec.all, FlagSpec.record,
-      FlagSpec("replicas", nil, .int, help: Text("How many.", "数量。")),
-      FlagSpec(
-        "current-replicas", nil, .int, default: "-1",
-        help: Text("Only if there are this many now.", "仅当目前为该数量时。")),
-      FlagSpec("resource-version", help: Text("Only if this is the version.", "仅当为该版本时。")),
-      FlagSpec(
-        "timeout", nil, .duration, help: Text("Wait until it is so.", "等待生效的时限。")),
+      FlagSpec("replicas", nil, .int), FlagSpec("current-replicas", nil, .int, default: "-1"),
+      FlagSpec.resourceVersion, FlagSpec("timeout", nil, .duration),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -7,22 +7,11 @@ import Tree
 /// `kubectl wait`: returns when objects are as they should be, or when the time is over.
 struct WaitVerb: Verb {
   let path = ["wait"]
-  let arguments =
-    "([-f FILENAME] | resource/name | resource [(-l label | --all)]) --for=CONDITION [options]"
-  let summary = Text(
-    "Wait for a specific condition on one or many resources.", "等待一个或多个资源达到指定状态。")
   let flags =
     [
       FlagSpec.allNamespaces, FlagSpec.labelSelector, FlagSpec.fieldSelector,
-      FlagSpec("all", nil, .bool, help: Text("All objects of the kinds.", "这些类别的全部对象。")),
-      FlagSpec(
-        "for",
-        help: Text(
-          "create, delete, condition=NAME[=VALUE] or jsonpath='{PATH}'[=VALUE].",
-          "create、delete、condition=名称[=值] 或 jsonpath='{路径}'[=值]。")),
-      FlagSpec("local", nil, .bool),
-      FlagSpec(
-        "timeout", nil, .duration, default: "30s", help: Text("How long to wait.", "等待多久。")),
+      FlagSpec("all", nil, .bool), FlagSpec("for"), FlagSpec("local", nil, .bool),
+      FlagSpec("timeout", nil, .duration, default: "30s"),
     ] + FlagSpec.files.filter { $0.name != "kustomize" } + FlagSpec.output
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -33,7 +33,5 @@ enum ContentHash {
 }
 
 extension FlagSpec {
-  static let appendHash = FlagSpec(
-    "append-hash", nil, .bool,
-    help: Text("Append a hash of the content to the name.", "在名称后附加内容的哈希。"))
+  static let appendHash = FlagSpec("append-hash", nil, .bool)
 }

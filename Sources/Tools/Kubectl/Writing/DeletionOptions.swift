@@ -13,22 +13,10 @@ struct DeletionOptions {
   var timeout = GoDuration(nanoseconds: 0)
 
   static let flags = [
-    FlagSpec(
-      "grace-period", nil, .int, default: "-1",
-      help: Text("Seconds that the object may take to end.", "允许对象优雅终止的秒数。")),
-    FlagSpec(
-      "force", nil, .bool,
-      help: Text("Do not wait for the pod to end; with a grace period of 0.", "立即删除，宽限期为 0。")),
-    FlagSpec("now", nil, .bool, help: Text("A grace period of 1 second.", "宽限期为 1 秒。")),
-    FlagSpec(
-      "cascade", default: "background", noOptionDefault: "background",
-      help: Text(
-        "What happens to what the object owns: background, foreground or orphan.",
-        "对从属对象的处理：background、foreground 或 orphan。")),
-    FlagSpec(
-      "wait", nil, .bool, default: "true",
-      help: Text("Wait until the objects are gone.", "等待对象消失。")),
-    FlagSpec("timeout", nil, .duration, help: Text("How long to wait.", "等待的时限。")),
+    FlagSpec("grace-period", nil, .int, default: "-1"), FlagSpec("force", nil, .bool),
+    FlagSpec("now", nil, .bool),
+    FlagSpec("cascade", default: "background", noOptionDefault: "background"),
+    FlagSpec("wait", nil, .bool, default: "true"), FlagSpec("timeout", nil, .duration),
   ]
 
   init(_ flags: ParsedFlags, _ kubectl: Session) throws(Halt) {

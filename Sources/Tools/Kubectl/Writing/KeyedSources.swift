@@ -16,12 +16,8 @@ struct KeyedSources {
   }
 
   static let flags = [
-    FlagSpec(
-      "from-file", nil, .stringList, help: Text("A file, or KEY=FILE.", "文件，或 键=文件。")),
-    FlagSpec("from-literal", nil, .stringArray, help: Text("KEY=VALUE.", "键=值。")),
-    FlagSpec(
-      "from-env-file", nil, .stringList,
-      help: Text("A file of lines KEY=VALUE.", "由 键=值 行组成的文件。")),
+    FlagSpec("from-file", nil, .stringList), FlagSpec("from-literal", nil, .stringArray),
+    FlagSpec("from-env-file", nil, .stringList),
   ]
 
   mutating func read(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) {

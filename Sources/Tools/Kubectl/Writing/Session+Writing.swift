@@ -144,15 +144,8 @@ extension FlagSpec {
   /// The flags of every verb that writes.
   package static let writing = output + [dryRun, fieldManager]
 
-  static let saveConfig = FlagSpec(
-    "save-config", nil, .bool,
-    help: Text(
-      "Keep the configuration in an annotation, so that `apply` can be used later.",
-      "把配置保存在注解中，以便以后使用 `apply`。"))
-  static let all = FlagSpec(
-    "all", nil, .bool, help: Text("All objects of the kinds in the namespace.", "命名空间中该类别的全部对象。"))
-  static let overwrite = FlagSpec(
-    "overwrite", nil, .bool, help: Text("Replace values that are already there.", "覆盖已有的值。"))
-  static let local = FlagSpec(
-    "local", nil, .bool, help: Text("Do not ask the server.", "不访问服务器。"))
+  static let saveConfig = FlagSpec("save-config", nil, .bool)
+  static let all = FlagSpec("all", nil, .bool)
+  static let overwrite = FlagSpec("overwrite", nil, .bool)
+  static let local = FlagSpec("local", nil, .bool)
 }

@@ -6,40 +6,17 @@ import Tree
 /// `kubectl apply`.
 struct Apply: Verb {
   let path = ["apply"]
-  let summary = Text(
-    "Make objects as a file says: create them, or change what differs.",
-    "使对象与文件一致：创建，或更改不同之处。")
-  let arguments = "(-f FILENAME | -k DIRECTORY) [options]"
   let flags =
     FlagSpec.files + FlagSpec.output
     + [
       FlagSpec.dryRun, FlagSpec.validate, FlagSpec.record, FlagSpec.labelSelector, FlagSpec.all,
-      FlagSpec(
-        "field-manager", default: "",
-        help: Text("The name that owns the applied fields.", "所应用字段的管理者名称。")),
-      FlagSpec(
-        "server-side", nil, .bool,
-        help: Text("The server merges and tracks who set what.", "由服务器合并并记录各字段的管理者。")),
-      FlagSpec(
-        "force-conflicts", nil, .bool,
-        help: Text("Take over fields that others manage.", "接管其他管理者的字段。")),
-      FlagSpec(
-        "overwrite", nil, .bool, default: "true",
-        help: Text("Changes made in between are overwritten.", "覆盖期间的其他更改。")),
-      FlagSpec(
-        "prune", nil, .bool,
-        help: Text("Delete what was applied before and is not in the files.", "删除曾应用但文件中已没有的对象。")),
-      FlagSpec(
-        "prune-allowlist", nil, .stringArray,
-        help: Text(
-          "A group/version/kind that --prune may delete.", "允许 --prune 删除的 group/version/kind。")),
-      FlagSpec(
-        "force", nil, .bool,
-        help: Text("Delete and recreate the object if the patch fails.", "补丁失败时删除并重建对象。")),
-      FlagSpec("grace-period", nil, .int, default: "-1"),
+      FlagSpec("field-manager", default: ""), FlagSpec("server-side", nil, .bool),
+      FlagSpec("force-conflicts", nil, .bool), FlagSpec("overwrite", nil, .bool, default: "true"),
+      FlagSpec("prune", nil, .bool), FlagSpec("prune-allowlist", nil, .stringArray),
+      FlagSpec("force", nil, .bool), FlagSpec("grace-period", nil, .int, default: "-1"),
       FlagSpec("cascade", default: "background", noOptionDefault: "background"),
       FlagSpec("timeout", nil, .duration), FlagSpec("wait", nil, .bool),
-      FlagSpec("openapi-patch", nil, .bool, default: "true"), FlagSpec("subresource"),
+      FlagSpec("openapi-patch", nil, .bool, default: "true"), FlagSpec.subresource,
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

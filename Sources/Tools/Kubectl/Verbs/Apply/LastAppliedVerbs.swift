@@ -6,13 +6,10 @@ import Tree
 /// `kubectl apply view-last-applied`.
 struct ViewLastApplied: Verb {
   let path = ["apply", "view-last-applied"]
-  let summary = Text("Show what was applied last.", "显示上次应用的配置。")
-  let arguments = "(TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME) [options]"
   let flags =
     FlagSpec.files
     + [
-      FlagSpec.labelSelector, FlagSpec.all,
-      FlagSpec("output", "o", default: "yaml", help: Text("yaml or json.", "yaml 或 json。")),
+      FlagSpec.labelSelector, FlagSpec.all, FlagSpec("output", "o", default: "yaml"),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
@@ -41,16 +38,10 @@ struct ViewLastApplied: Verb {
 /// `kubectl apply set-last-applied`.
 struct SetLastApplied: Verb {
   let path = ["apply", "set-last-applied"]
-  let summary = Text(
-    "Set the annotation of what was applied last to a file's content.", "把上次应用的注解设为文件内容。")
-  let arguments = "-f FILENAME [options]"
   let flags =
     FlagSpec.files.filter { $0.name == "filename" } + FlagSpec.output
     + [
-      FlagSpec.dryRun,
-      FlagSpec(
-        "create-annotation", nil, .bool,
-        help: Text("Also where there is none yet.", "尚无注解时也创建。")),
+      FlagSpec.dryRun, FlagSpec("create-annotation", nil, .bool),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -7,17 +7,9 @@ import Tree
 struct CertificateVerb: Verb {
   let approves: Bool
   var path: [String] { ["certificate", approves ? "approve" : "deny"] }
-  var arguments: String { "(-f FILENAME | NAME) [options]" }
-  var summary: Text {
-    approves
-      ? Text("Approve a certificate signing request.", "批准证书签名请求。")
-      : Text("Deny a certificate signing request.", "拒绝证书签名请求。")
-  }
   let flags =
     FlagSpec.files + FlagSpec.output + [
-      FlagSpec(
-        "force", nil, .bool,
-        help: Text("Decide once more on one that is decided.", "对已处理的请求再次处理。"))
+      FlagSpec("force", nil, .bool)
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,15 +6,11 @@ import Tree
 /// `kubectl create -f`.
 struct Create: Verb {
   let path = ["create"]
-  let summary = Text(
-    "Create an object from a file, or with a subcommand.", "由文件或用子命令创建对象。")
-  let arguments = "-f FILENAME [options]"
   let flags =
     FlagSpec.files + FlagSpec.writing
     + [
       FlagSpec.saveConfig, FlagSpec.validate, FlagSpec.record, FlagSpec.labelSelector,
-      FlagSpec("edit", nil, .bool), FlagSpec("raw"),
-      FlagSpec("windows-line-endings", nil, .bool),
+      FlagSpec("edit", nil, .bool), FlagSpec.raw, FlagSpec.windowsLineEndings,
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

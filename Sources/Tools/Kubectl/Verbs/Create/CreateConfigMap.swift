@@ -7,7 +7,6 @@ import Tree
 struct CreateConfigMap: Generator {
   let path = ["create", "configmap"]
   let aliases = ["cm"]
-  let summary = Text("Create a ConfigMap.", "创建 ConfigMap。")
   let failure: String? = "failed to create configmap:"
   let ownFlags = KeyedSources.flags + [FlagSpec.appendHash]
 

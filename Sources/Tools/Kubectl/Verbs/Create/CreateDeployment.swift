@@ -7,15 +7,11 @@ import Tree
 struct CreateDeployment: Generator {
   let path = ["create", "deployment"]
   let aliases = ["deploy"]
-  let summary = Text("Create a Deployment.", "创建 Deployment。")
   let required = ["image"]
   let failure: String? = "failed to create deployment:"
   let ownFlags = [
-    FlagSpec("image", nil, .stringList, help: Text("Images to run.", "要运行的镜像。")),
-    FlagSpec(
-      "port", nil, .int, default: "-1",
-      help: Text("Port that the first container exposes.", "容器暴露的端口。")),
-    FlagSpec("replicas", "r", .int, default: "1", help: Text("Number of pods.", "Pod 的数量。")),
+    FlagSpec("image", nil, .stringList), FlagSpec("port", nil, .int, default: "-1"),
+    FlagSpec("replicas", "r", .int, default: "1"),
   ]
 
   func object(

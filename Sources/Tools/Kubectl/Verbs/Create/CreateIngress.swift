@@ -7,16 +7,10 @@ import Tree
 struct CreateIngress: Generator {
   let path = ["create", "ingress"]
   let aliases = ["ing"]
-  let summary = Text("Create an Ingress.", "创建 Ingress。")
   let failure: String? = "failed to create ingress:"
   let ownFlags = [
-    FlagSpec("class", help: Text("The Ingress class.", "Ingress 类。")),
-    FlagSpec(
-      "rule", nil, .stringArray,
-      help: Text("HOST/PATH=SERVICE:PORT[,tls[=SECRET]].", "主机/路径=服务:端口[,tls[=Secret]]。")),
-    FlagSpec(
-      "default-backend", help: Text("SERVICE:PORT for the rest.", "其余请求的 服务:端口。")),
-    FlagSpec("annotation", nil, .stringArray, help: Text("KEY=VALUE.", "键=值。")),
+    FlagSpec("class"), FlagSpec("rule", nil, .stringArray), FlagSpec("default-backend"),
+    FlagSpec("annotation", nil, .stringArray),
   ]
 
   func object(

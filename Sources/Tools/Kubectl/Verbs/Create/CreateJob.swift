@@ -6,12 +6,9 @@ import Tree
 /// `kubectl create job`.
 struct CreateJob: Generator {
   let path = ["create", "job"]
-  let summary = Text("Create a Job.", "创建 Job。")
   let failure: String? = "failed to create job:"
   let ownFlags = [
-    FlagSpec("image", help: Text("The image to run.", "要运行的镜像。")),
-    FlagSpec(
-      "from", help: Text("The CronJob to run now: cronjob/NAME.", "立即运行的 CronJob：cronjob/名称。")),
+    FlagSpec("image"), FlagSpec("from"),
   ]
 
   func object(
@@ -88,13 +85,10 @@ struct CreateJob: Generator {
 struct CreateCronJob: Generator {
   let path = ["create", "cronjob"]
   let aliases = ["cj"]
-  let summary = Text("Create a CronJob.", "创建 CronJob。")
   let required = ["image", "schedule"]
   let failure: String? = "failed to create cronjob:"
   let ownFlags = [
-    FlagSpec("image", help: Text("The image to run.", "要运行的镜像。")),
-    FlagSpec("schedule", help: Text("When, in cron's five fields.", "cron 五字段格式的时间表。")),
-    FlagSpec("restart", help: Text("OnFailure or Never.", "OnFailure 或 Never。")),
+    FlagSpec("image"), FlagSpec("schedule"), FlagSpec("restart"),
   ]
 
   func object(

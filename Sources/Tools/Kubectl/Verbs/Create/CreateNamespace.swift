@@ -7,7 +7,6 @@ import Tree
 struct CreateNamespace: Generator {
   let path = ["create", "namespace"]
   let aliases = ["ns"]
-  let summary = Text("Create a Namespace.", "创建 Namespace。")
   let isNamespaced = false
 
   func object(

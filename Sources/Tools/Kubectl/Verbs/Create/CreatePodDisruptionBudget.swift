@@ -7,12 +7,9 @@ import Tree
 struct CreatePodDisruptionBudget: Generator {
   let path = ["create", "poddisruptionbudget"]
   let aliases = ["pdb"]
-  let summary = Text("Create a PodDisruptionBudget.", "创建 PodDisruptionBudget。")
   let failure: String? = "failed to create poddisruptionbudgets:"
   let ownFlags = [
-    FlagSpec("selector", help: Text("Labels of the pods.", "Pod 的标签。")),
-    FlagSpec("min-available", help: Text("A number or a percentage.", "数量或百分比。")),
-    FlagSpec("max-unavailable", help: Text("A number or a percentage.", "数量或百分比。")),
+    FlagSpec("selector"), FlagSpec("min-available"), FlagSpec("max-unavailable"),
   ]
 
   func object(

@@ -7,18 +7,11 @@ import Tree
 struct CreatePriorityClass: Generator {
   let path = ["create", "priorityclass"]
   let aliases = ["pc"]
-  let summary = Text("Create a PriorityClass.", "创建 PriorityClass。")
   let failure: String? = "failed to create priorityclass:"
   let isNamespaced = false
   let ownFlags = [
-    FlagSpec("value", nil, .int, help: Text("The priority.", "优先级。")),
-    FlagSpec(
-      "global-default", nil, .bool,
-      help: Text("For pods that name no class.", "用于未指定优先级类的 Pod。")),
-    FlagSpec("description", help: Text("When to use it.", "使用说明。")),
-    FlagSpec(
-      "preemption-policy", default: "PreemptLowerPriority",
-      help: Text("PreemptLowerPriority or Never.", "PreemptLowerPriority 或 Never。")),
+    FlagSpec("value", nil, .int), FlagSpec("global-default", nil, .bool), FlagSpec("description"),
+    FlagSpec("preemption-policy", default: "PreemptLowerPriority"),
   ]
 
   func object(

@@ -7,11 +7,9 @@ import Tree
 struct CreateQuota: Generator {
   let path = ["create", "quota"]
   let aliases = ["resourcequota"]
-  let summary = Text("Create a ResourceQuota.", "创建 ResourceQuota。")
   let failure: String? = "failed to create quota:"
   let ownFlags = [
-    FlagSpec("hard", help: Text("RESOURCE=QUANTITY, with commas.", "资源=数量，以逗号分隔。")),
-    FlagSpec("scopes", help: Text("Which pods count, with commas.", "计入哪些 Pod，以逗号分隔。")),
+    FlagSpec("hard"), FlagSpec("scopes"),
   ]
 
   func object(

@@ -7,32 +7,23 @@ import Tree
 struct CreateRole: Generator {
   let isCluster: Bool
   let path: [String]
-  let summary: Text
 
   init(cluster: Bool) {
     isCluster = cluster
     path = ["create", cluster ? "clusterrole" : "role"]
-    summary =
-      cluster
-      ? Text("Create a ClusterRole.", "创建 ClusterRole。") : Text("Create a Role.", "创建 Role。")
   }
 
   var isNamespaced: Bool { !isCluster }
 
   var ownFlags: [FlagSpec] {
     let common = [
-      FlagSpec("verb", nil, .stringList, help: Text("What may be done.", "允许的动作。")),
-      FlagSpec(
-        "resource", nil, .stringList,
-        help: Text("To which kinds: RESOURCE.GROUP/SUBRESOURCE.", "对哪些资源：资源.组/子资源。")),
-      FlagSpec("resource-name", nil, .stringArray, help: Text("To these only.", "仅限这些对象。")),
+      FlagSpec("verb", nil, .stringList), FlagSpec("resource", nil, .stringList),
+      FlagSpec("resource-name", nil, .stringArray),
     ]
     guard isCluster else { return common }
     return common + [
-      FlagSpec("non-resource-url", nil, .stringList, help: Text("To which paths.", "对哪些路径。")),
-      FlagSpec(
-        "aggregation-rule", nil, .stringList,
-        help: Text("Labels of the roles that it adds up.", "所汇总角色的标签。")),
+      FlagSpec("non-resource-url", nil, .stringList),
+      FlagSpec("aggregation-rule", nil, .stringList),
     ]
   }
 

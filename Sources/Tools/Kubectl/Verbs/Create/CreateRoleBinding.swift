@@ -7,15 +7,10 @@ import Tree
 struct CreateRoleBinding: Generator {
   let isCluster: Bool
   let path: [String]
-  let summary: Text
 
   init(cluster: Bool) {
     isCluster = cluster
     path = ["create", cluster ? "clusterrolebinding" : "rolebinding"]
-    summary =
-      cluster
-      ? Text("Create a ClusterRoleBinding.", "创建 ClusterRoleBinding。")
-      : Text("Create a RoleBinding.", "创建 RoleBinding。")
   }
 
   var isNamespaced: Bool { !isCluster }
@@ -24,13 +19,9 @@ struct CreateRoleBinding: Generator {
 
   var ownFlags: [FlagSpec] {
     [
-      FlagSpec("clusterrole", help: Text("The ClusterRole.", "所绑定的 ClusterRole。")),
-      FlagSpec("user", nil, .stringArray, help: Text("Users.", "用户。")),
-      FlagSpec("group", nil, .stringArray, help: Text("Groups.", "用户组。")),
-      FlagSpec(
-        "serviceaccount", nil, .stringArray,
-        help: Text("NAMESPACE:NAME of accounts.", "服务账号的 命名空间:名称。")),
-    ] + (isCluster ? [] : [FlagSpec("role", help: Text("The Role.", "所绑定的 Role。"))])
+      FlagSpec("clusterrole"), FlagSpec("user", nil, .stringArray),
+      FlagSpec("group", nil, .stringArray), FlagSpec("serviceaccount", nil, .stringArray),
+    ] + (isCluster ? [] : [FlagSpec("role")])
   }
 
   func object(

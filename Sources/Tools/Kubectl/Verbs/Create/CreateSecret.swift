@@ -7,12 +7,10 @@ import Tree
 /// `kubectl create secret generic`.
 struct CreateGenericSecret: Generator {
   let path = ["create", "secret", "generic"]
-  let summary = Text(
-    "Create a secret from a local file, directory, or literal value", "由文件或字面值创建 Secret。")
   let failure: String? = "failed to create secret"
   let ownFlags =
     KeyedSources.flags
-    + [FlagSpec.appendHash, FlagSpec("type", help: Text("The kind of Secret.", "Secret 的类型。"))]
+    + [FlagSpec.appendHash, FlagSpec("type")]
 
   func object(
     _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
@@ -29,11 +27,9 @@ struct CreateGenericSecret: Generator {
 /// `kubectl create secret tls`.
 struct CreateTLSSecret: Generator {
   let path = ["create", "secret", "tls"]
-  let summary = Text("Create a TLS secret", "创建 TLS Secret。")
   let failure: String? = "failed to create secret"
   let ownFlags = [
-    FlagSpec("cert", help: Text("File of the certificate.", "证书文件。")),
-    FlagSpec.appendHash, FlagSpec("key", help: Text("File of the private key.", "私钥文件。")),
+    FlagSpec("cert"), FlagSpec.appendHash, FlagSpec("key"),
   ]
 
   func object(
@@ -65,18 +61,11 @@ struct CreateTLSSecret: Generator {
 /// `kubectl create secret docker-registry`.
 struct CreateRegistrySecret: Generator {
   let path = ["create", "secret", "docker-registry"]
-  let summary = Text(
-    "Create a secret for use with a Docker registry", "创建用于镜像仓库的 Secret。")
   let failure: String? = "failed to create secret"
   let ownFlags = [
-    FlagSpec.appendHash, FlagSpec("docker-username", help: Text("The user's name.", "用户名。")),
-    FlagSpec("docker-password", help: Text("The user's password.", "密码。")),
-    FlagSpec("docker-email", help: Text("The user's address.", "电子邮件地址。")),
-    FlagSpec(
-      "docker-server", default: "https://index.docker.io/v1/",
-      help: Text("The registry.", "镜像仓库。")),
-    FlagSpec(
-      "from-file", nil, .stringList, help: Text("A file .dockerconfigjson.", "配置文件。")),
+    FlagSpec.appendHash, FlagSpec("docker-username"), FlagSpec("docker-password"),
+    FlagSpec("docker-email"), FlagSpec("docker-server", default: "https://index.docker.io/v1/"),
+    FlagSpec("from-file", nil, .stringList),
   ]
 
   func object(

@@ -7,34 +7,31 @@ import Tree
 struct CreateService: Generator {
   let type: String
   let path: [String]
-  let summary: Text
 
   init(_ type: String) {
     self.type = type
     path = ["create", "service", type.lowercased()]
-    summary = Text("Create a \(type) Service.", "创建 \(type) 类型的 Service。")
   }
 
   var required: [String] { type == "ExternalName" ? ["external-name"] : [] }
   var failure: String? { "failed to create \(type) service:" }
 
   var ownFlags: [FlagSpec] {
-    let ports = FlagSpec(
-      "tcp", nil, .stringList, help: Text("PORT or PORT:TARGET.", "端口，或 端口:目标端口。"))
+    let ports = FlagSpec("tcp", nil, .stringList)
     switch type {
     case "ClusterIP":
       return [
         ports,
-        FlagSpec("clusterip", help: Text("The address, or None.", "集群 IP，或 None。")),
+        FlagSpec("clusterip"),
       ]
     case "NodePort":
       return [
-        ports, FlagSpec("node-port", nil, .int, help: Text("Port of every node.", "节点端口。")),
+        ports, FlagSpec("node-port", nil, .int),
       ]
     case "ExternalName":
       return [
         ports,
-        FlagSpec("external-name", help: Text("The name that it stands for.", "它所代表的外部名称。")),
+        FlagSpec("external-name"),
       ]
     default: return [ports]
     }

@@ -7,7 +7,6 @@ import Tree
 struct CreateServiceAccount: Generator {
   let path = ["create", "serviceaccount"]
   let aliases = ["sa"]
-  let summary = Text("Create a ServiceAccount.", "创建 ServiceAccount。")
   let failure: String? = "failed to create serviceaccount:"
 
   func object(

@@ -6,18 +6,10 @@ import Tree
 /// `kubectl create token`: asks for a token that speaks for a ServiceAccount.
 struct CreateToken: Verb {
   let path = ["create", "token"]
-  let summary = Text("Request a service account token.", "申请 ServiceAccount 的令牌。")
-  let arguments = "SERVICE_ACCOUNT_NAME [options]"
   let flags =
     FlagSpec.output + [
-      FlagSpec(
-        "duration", nil, .duration, help: Text("How long it is to be valid.", "有效期。")),
-      FlagSpec("audience", nil, .stringArray, help: Text("Whom it is for.", "令牌的受众。")),
-      FlagSpec(
-        "bound-object-kind",
-        help: Text("The kind of the object that it ends with.", "令牌所绑定对象的类别。")),
-      FlagSpec("bound-object-name", help: Text("That object's name.", "所绑定对象的名称。")),
-      FlagSpec("bound-object-uid"),
+      FlagSpec("duration", nil, .duration), FlagSpec("audience", nil, .stringArray),
+      FlagSpec("bound-object-kind"), FlagSpec("bound-object-name"), FlagSpec("bound-object-uid"),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

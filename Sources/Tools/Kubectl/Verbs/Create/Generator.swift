@@ -25,7 +25,6 @@ extension Generator {
   var flags: [FlagSpec] {
     ownFlags + FlagSpec.writing + [FlagSpec.saveConfig, FlagSpec.validate]
   }
-  var arguments: String { "NAME [options]" }
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     try demand(required, flags)

@@ -7,43 +7,16 @@ import Tree
 /// `kubectl debug`: a container to look around with, in a running pod, in a copy of one, or on a node (`kubectl/pkg/cmd/debug`).
 struct DebugVerb: Verb {
   let path = ["debug"]
-  let arguments = "(POD | TYPE[[.VERSION].GROUP]/NAME) [ -- COMMAND [args...] ] [options]"
-  let summary = Text(
-    "Create debugging sessions for troubleshooting workloads and nodes.", "创建用于排查工作负载与节点的调试会话。")
   var flags: [FlagSpec] { Self.own + Self.kept }
 
   private static let own: [FlagSpec] = [
-    FlagSpec("arguments-only", nil, .bool),
-    FlagSpec(
-      "attach", nil, .bool, help: Text("Attach to the container once it runs.", "容器运行后连接到它。")),
-    FlagSpec("container", "c", help: Text("The debug container's name.", "调试容器的名称。")),
-    FlagSpec(
-      "copy-to", help: Text("Debug a copy of the pod, with this name.", "调试 Pod 的副本，并以此命名。")),
-    FlagSpec("custom"),
-    FlagSpec(
-      "env", nil, .stringArray, help: Text("Environment variables for the container.", "容器的环境变量。")),
-    FlagSpec("filename", "f", .stringList),
-    FlagSpec("image", help: Text("The debug container's image.", "调试容器的镜像。")),
-    FlagSpec(
-      "image-pull-policy",
-      help: Text("Always, IfNotPresent or Never.", "Always、IfNotPresent 或 Never。")),
-    FlagSpec(
-      "profile", default: "legacy",
-      help: Text(
-        "legacy, general, baseline, netadmin, restricted or sysadmin.",
-        "legacy、general、baseline、netadmin、restricted 或 sysadmin。")),
-    FlagSpec("quiet", "q", .bool, help: Text("Say less.", "减少提示信息。")),
-    FlagSpec("replace", nil, .bool, help: Text("Delete the original of a copy.", "删除被复制的原 Pod。")),
-    FlagSpec("same-node", nil, .bool, help: Text("Put the copy on the same node.", "副本放在同一节点。")),
-    FlagSpec(
-      "set-image", nil, .stringList,
-      help: Text("Other images for the copy's containers.", "为副本的容器更换镜像。")),
-    FlagSpec(
-      "share-processes", nil, .bool, default: "true",
-      help: Text("Share the process namespace in the copy.", "在副本中共享进程命名空间。")),
-    FlagSpec("stdin", "i", .bool, help: Text("Keep standard input open.", "保持标准输入打开。")),
-    FlagSpec("target", help: Text("See the processes of this container.", "查看该容器的进程。")),
-    FlagSpec("tty", "t", .bool, help: Text("Give it a terminal.", "分配终端。")),
+    FlagSpec("arguments-only", nil, .bool), FlagSpec("attach", nil, .bool), FlagSpec.container,
+    FlagSpec("copy-to"), FlagSpec("custom"), FlagSpec("env", nil, .stringArray),
+    FlagSpec("filename", "f", .stringList), FlagSpec("image"), FlagSpec("image-pull-policy"),
+    FlagSpec("profile", default: "legacy"), FlagSpec.quiet, FlagSpec("replace", nil, .bool),
+    FlagSpec("same-node", nil, .bool), FlagSpec("set-image", nil, .stringList),
+    FlagSpec("share-processes", nil, .bool, default: "true"), FlagSpec.stdin, FlagSpec("target"),
+    FlagSpec.tty,
   ]
 
   /// The parts of the original that a copy keeps.

@@ -8,16 +8,9 @@ struct Cordon: Verb {
   /// True for `cordon`, which keeps new pods off the node.
   let closes: Bool
   var path: [String] { [closes ? "cordon" : "uncordon"] }
-  let arguments = "NODE [options]"
   let flags = [FlagSpec.dryRun, FlagSpec.labelSelector]
 
   init(closes: Bool) { self.closes = closes }
-
-  var summary: Text {
-    closes
-      ? Text("Keep new pods away from a node.", "阻止新的 Pod 调度到节点。")
-      : Text("Let new pods come to a node again.", "恢复节点的调度。")
-  }
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     let (targets, problems) = try kubectl.nodes(flags)

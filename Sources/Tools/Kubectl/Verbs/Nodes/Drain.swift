@@ -7,28 +7,12 @@ import Tree
 /// `kubectl drain`.
 struct Drain: Verb {
   let path = ["drain"]
-  let summary = Text("Empty a node for maintenance.", "清空节点以便维护。")
-  let arguments = "NODE [options]"
   let flags = [
-    FlagSpec.dryRun, FlagSpec.labelSelector,
-    FlagSpec(
-      "force", nil, .bool, help: Text("Also pods that nobody will replace.", "包括无控制器的 Pod。")),
-    FlagSpec(
-      "ignore-daemonsets", nil, .bool, help: Text("Leave DaemonSets' pods.", "忽略 DaemonSet 的 Pod。")),
-    FlagSpec(
-      "delete-emptydir-data", nil, .bool,
-      help: Text("Also pods with local data.", "包括使用 emptyDir 的 Pod。")),
-    FlagSpec(
-      "disable-eviction", nil, .bool,
-      help: Text("Delete, whatever the budgets say.", "直接删除，不遵守中断预算。")),
-    FlagSpec(
-      "grace-period", nil, .int, default: "-1",
-      help: Text(
-        "Seconds for each pod to stop; negative uses the pod's own value.",
-        "留给每个 Pod 停止的秒数；负数表示使用 Pod 自身的设置。")),
-    FlagSpec("pod-selector", help: Text("Only these pods.", "仅限这些 Pod。")),
-    FlagSpec("timeout", nil, .duration, help: Text("How long to try.", "尝试的时限。")),
-    FlagSpec("skip-wait-for-delete-timeout", nil, .int), FlagSpec("chunk-size", nil, .int),
+    FlagSpec.dryRun, FlagSpec.labelSelector, FlagSpec("force", nil, .bool),
+    FlagSpec("ignore-daemonsets", nil, .bool), FlagSpec("delete-emptydir-data", nil, .bool),
+    FlagSpec("disable-eviction", nil, .bool), FlagSpec("grace-period", nil, .int, default: "-1"),
+    FlagSpec("pod-selector"), FlagSpec("timeout", nil, .duration),
+    FlagSpec("skip-wait-for-delete-timeout", nil, .int), FlagSpec.chunkSize,
   ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,9 +6,6 @@ import Tree
 /// `kubectl taint`.
 struct TaintVerb: Verb {
   let path = ["taint"]
-  let summary = Text("Set or remove taints of nodes.", "设置或移除节点的污点。")
-  let arguments =
-    "NODE NAME KEY_1=VAL_1:TAINT_EFFECT_1 ... KEY_N=VAL_N:TAINT_EFFECT_N [options]"
   let flags =
     FlagSpec.writing
     + [FlagSpec.overwrite, FlagSpec.all, FlagSpec.labelSelector, FlagSpec.validate]

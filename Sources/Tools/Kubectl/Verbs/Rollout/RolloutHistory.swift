@@ -6,13 +6,10 @@ import Tree
 /// `kubectl rollout history`.
 struct RolloutHistory: Verb {
   let path = ["rollout", "history"]
-  let summary = Text("Show earlier revisions of a workload.", "显示工作负载的历史修订版本。")
-  let arguments = "(TYPE NAME | TYPE/NAME) [flags]"
   let flags =
     FlagSpec.files + FlagSpec.output
     + [
-      FlagSpec.labelSelector,
-      FlagSpec("revision", nil, .int, help: Text("Show this one in full.", "完整显示此修订版本。")),
+      FlagSpec.labelSelector, FlagSpec("revision", nil, .int),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -7,15 +7,11 @@ import Tree
 /// `kubectl rollout status`.
 struct RolloutStatus: Verb {
   let path = ["rollout", "status"]
-  let summary = Text("Show how far a rollout has come.", "显示滚动发布的进度。")
-  let arguments = "(TYPE NAME | TYPE/NAME) [flags]"
   let flags =
     FlagSpec.files
     + [
-      FlagSpec.labelSelector,
-      FlagSpec("watch", "w", .bool, default: "true", help: Text("Wait until it is done.", "等待完成。")),
-      FlagSpec("revision", nil, .int, help: Text("Only of this revision.", "仅限此修订版本。")),
-      FlagSpec("timeout", nil, .duration, help: Text("How long to wait.", "等待的时限。")),
+      FlagSpec.labelSelector, FlagSpec("watch", "w", .bool, default: "true"),
+      FlagSpec("revision", nil, .int), FlagSpec("timeout", nil, .duration),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

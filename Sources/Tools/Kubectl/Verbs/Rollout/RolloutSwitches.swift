@@ -9,18 +9,9 @@ struct RolloutSwitch: Verb {
 
   let action: Action
   var path: [String] { ["rollout", action.rawValue] }
-  let arguments = "RESOURCE"
   let flags = FlagSpec.files + FlagSpec.output + [FlagSpec.fieldManager, FlagSpec.labelSelector]
 
   init(_ action: Action) { self.action = action }
-
-  var summary: Text {
-    switch action {
-    case .pause: Text("Pause a rollout.", "暂停滚动发布。")
-    case .resume: Text("Go on with a paused rollout.", "继续已暂停的滚动发布。")
-    case .restart: Text("Replace all pods of a workload.", "重启工作负载的全部 Pod。")
-    }
-  }
 
   private var operation: String {
     switch action {

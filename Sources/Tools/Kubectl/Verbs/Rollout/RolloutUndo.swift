@@ -6,14 +6,10 @@ import Tree
 /// `kubectl rollout undo`.
 struct RolloutUndo: Verb {
   let path = ["rollout", "undo"]
-  let summary = Text("Go back to an earlier revision.", "回退到较早的修订版本。")
-  let arguments = "(TYPE NAME | TYPE/NAME) [flags]"
   let flags =
     FlagSpec.files + FlagSpec.output
     + [
-      FlagSpec.dryRun, FlagSpec.labelSelector,
-      FlagSpec(
-        "to-revision", nil, .int, help: Text("Which one; 0 is the last.", "目标修订版本；0 表示上一个。")),
+      FlagSpec.dryRun, FlagSpec.labelSelector, FlagSpec("to-revision", nil, .int),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,24 +6,12 @@ import Tree
 /// `kubectl set env`.
 struct SetEnv: Verb {
   let path = ["set", "env"]
-  let summary = Text("Change the environment variables of a pod template.", "更改 Pod 模板的环境变量。")
-  let arguments = "RESOURCE/NAME KEY_1=VAL_1 ... KEY_N=VAL_N"
   let flags =
     FlagSpec.setting.filter { $0.name != "record" }
     + [
-      FlagSpec("containers", "c", default: "*", help: Text("Names, or *.", "容器名称，或 *。")),
-      FlagSpec(
-        "env", "e", .stringArray,
-        help: Text("A variable to set, as KEY=VALUE.", "要设置的变量，格式为 KEY=VALUE。")),
-      FlagSpec(
-        "from", help: Text("The ConfigMap or Secret to import.", "要导入的 ConfigMap 或 Secret。")),
-      FlagSpec("prefix", help: Text("A prefix for the variable names.", "变量名的前缀。")),
-      FlagSpec("keys", nil, .stringList, help: Text("The keys to import.", "要导入的键。")),
-      FlagSpec.overwriteByDefault,
-      FlagSpec("list", nil, .bool, help: Text("Show the variables.", "显示环境变量。")),
-      FlagSpec(
-        "resolve", nil, .bool,
-        help: Text("Show the values of references when listing.", "列出变量时显示引用的值。")),
+      FlagSpec("containers", "c", default: "*"), FlagSpec("env", "e", .stringArray),
+      FlagSpec("from"), FlagSpec("prefix"), FlagSpec("keys", nil, .stringList),
+      FlagSpec.overwriteByDefault, FlagSpec("list", nil, .bool), FlagSpec("resolve", nil, .bool),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
@@ -248,6 +236,5 @@ enum EnvironmentText {
 }
 
 extension FlagSpec {
-  static let overwriteByDefault = FlagSpec(
-    "overwrite", nil, .bool, default: "true", help: Text("Replace existing variables.", "覆盖已有的变量。"))
+  static let overwriteByDefault = FlagSpec("overwrite", nil, .bool, default: "true")
 }

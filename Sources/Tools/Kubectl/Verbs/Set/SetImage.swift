@@ -6,9 +6,6 @@ import Tree
 /// `kubectl set image`.
 struct SetImage: Verb {
   let path = ["set", "image"]
-  let summary = Text("Change the images of a pod template.", "更改 Pod 模板的镜像。")
-  let arguments =
-    "(-f FILENAME | TYPE NAME) CONTAINER_NAME_1=CONTAINER_IMAGE_1 ... CONTAINER_NAME_N=CONTAINER_IMAGE_N"
   let flags = FlagSpec.setting
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,14 +6,10 @@ import Tree
 /// `kubectl set resources`.
 struct SetResources: Verb {
   let path = ["set", "resources"]
-  let summary = Text("Change what containers may use and ask for.", "更改容器的资源限制与请求。")
-  let arguments = "(-f FILENAME | TYPE NAME)  ([--limits=LIMITS & --requests=REQUESTS]"
   let flags =
     FlagSpec.setting
     + [
-      FlagSpec("containers", "c", default: "*", help: Text("Names, or *.", "容器名称，或 *。")),
-      FlagSpec("limits", help: Text("cpu=…,memory=…", "cpu=…,memory=…")),
-      FlagSpec("requests", help: Text("cpu=…,memory=…", "cpu=…,memory=…")),
+      FlagSpec("containers", "c", default: "*"), FlagSpec("limits"), FlagSpec("requests"),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

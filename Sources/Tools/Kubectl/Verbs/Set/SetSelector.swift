@@ -6,11 +6,9 @@ import Tree
 /// `kubectl set selector`.
 struct SetSelector: Verb {
   let path = ["set", "selector"]
-  let summary = Text("Set the selector of a Service.", "设置 Service 的选择算符。")
-  let arguments = "(-f FILENAME | TYPE NAME) EXPRESSIONS [--resource-version=version]"
   let flags =
     FlagSpec.setting.filter { !["selector", "kustomize"].contains($0.name) } + [
-      FlagSpec("resource-version")
+      FlagSpec.resourceVersion
     ]
 
   /// A requirement as Go prints a struct.

@@ -7,8 +7,6 @@ import Tree
 struct SetServiceAccount: Verb {
   let path = ["set", "serviceaccount"]
   let aliases = ["sa"]
-  let summary = Text("Change the account of a pod template.", "更改 Pod 模板的服务账号。")
-  let arguments = "(-f FILENAME | TYPE NAME) SERVICE_ACCOUNT"
   let flags = FlagSpec.setting.filter { $0.name != "selector" }
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,19 +6,11 @@ import Tree
 /// `kubectl set subject`.
 struct SetSubject: Verb {
   let path = ["set", "subject"]
-  let summary = Text("Add subjects to a role binding.", "为角色绑定添加主体。")
-  let arguments =
-    "(-f FILENAME | TYPE NAME) [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none]"
   let flags =
     FlagSpec.setting.filter { $0.name != "record" }
     + [
-      FlagSpec("user", nil, .stringArray, help: Text("A user to bind.", "要绑定的用户。")),
-      FlagSpec("group", nil, .stringArray, help: Text("A group to bind.", "要绑定的组。")),
-      FlagSpec(
-        "serviceaccount", nil, .stringArray,
-        help: Text(
-          "A service account to bind, as NAMESPACE:NAME.", "要绑定的 ServiceAccount，格式为 NAMESPACE:NAME。"
-        )),
+      FlagSpec("user", nil, .stringArray), FlagSpec("group", nil, .stringArray),
+      FlagSpec("serviceaccount", nil, .stringArray),
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {

@@ -6,14 +6,14 @@ import Simulation
 struct LineStart: Sendable {
   var at = Instant.zero
   var events = 0
-  var labour = 0
+  var totalEffort = 0
 
   init() {}
 
   init(_ world: World) {
     at = world.now
     events = world.journal.count
-    labour = world.labour
+    totalEffort = world.totalEffort
   }
 }
 
@@ -21,7 +21,7 @@ struct LineStart: Sendable {
 extension Console {
   private static let mostEvents = 10_000_000
   /// The limit on program steps, about a second's worth. A line may list all pods once for each pod.
-  private var mostLabour: Int {
+  private var effortLimit: Int {
     let pods = timeline.world.api.store.tables[Catalog.pods].count
     return 20_000_000 + 100 * pods * pods
   }
@@ -35,7 +35,7 @@ extension Console {
     let events = timeline.world.journal.count - lineStart.events
     guard
       time > longestLine || events > Self.mostEvents
-        || timeline.world.labour - lineStart.labour > mostLabour
+        || timeline.world.totalEffort - lineStart.totalEffort > effortLimit
     else { return false }
     timeline.inject(.interrupt(process: pid))
     take(pid)

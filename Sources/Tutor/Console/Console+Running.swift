@@ -6,9 +6,9 @@ import Simulation
 extension Console {
   /// Carries on with what is under way, for so many events at most.
   package mutating func advance(events limit: Int = 2_000) -> Advance {
-    let before = timeline.world.labour
+    let before = timeline.world.totalEffort
     for _ in 0..<limit {
-      if abs(timeline.world.labour - before) > Self.slice { return .running }
+      if abs(timeline.world.totalEffort - before) > Self.slice { return .running }
       rounds += 1
       switch activity {
       case .idle:

@@ -4,11 +4,11 @@ import Store
 
 /// An event as a lesson names it: who does what to which object, and what a field becomes.
 package struct EventPattern: Hashable, Sendable {
-  package enum Deed: String, Sendable, CaseIterable { case creates, changes, deletes }
+  package enum Action: String, Sendable, CaseIterable { case creates, changes, deletes }
 
   /// As `break` takes it: `kube-scheduler`, `kubelet@node-1`.
   package var actor: String?
-  package var deed: Deed?
+  package var action: Action?
   /// As kubectl takes it: `pod`, `rs`.
   package var kind: String?
   /// With `*` for any letters.
@@ -41,14 +41,14 @@ package struct EventPattern: Hashable, Sendable {
     }
     if let actor, !Narrator.actors(of: entry).contains(actor) { return false }
     if let note, !entry.notes.contains(where: { $0.text.english.contains(note) }) { return false }
-    guard deed != nil || kind != nil || name != nil || path != nil else { return true }
+    guard action != nil || kind != nil || name != nil || path != nil else { return true }
     return entry.revisions.contains { revision in
       world.api.store.change(revision).map { matches($0, world) } ?? false
     }
   }
 
   private func matches(_ change: Change, _ world: World) -> Bool {
-    if let deed, deed != EventPattern.deed(of: change) { return false }
+    if let action, action != EventPattern.action(of: change) { return false }
     if let kind, !world.api.type(change.kind).resource.isCalled(kind) { return false }
     if let name, !change.key.name.isLike(name) { return false }
     guard let path else { return true }
@@ -57,7 +57,7 @@ package struct EventPattern: Hashable, Sendable {
     return old != new && (value == nil || value == new)
   }
 
-  private static func deed(of change: Change) -> Deed {
+  private static func action(of change: Change) -> Action {
     change.old == nil ? .creates : change.new == nil ? .deletes : .changes
   }
 }

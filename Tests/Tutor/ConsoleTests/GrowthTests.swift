@@ -93,7 +93,7 @@ import Testing
     while main?.isRunning != false, trace.count < 50_000, let entry = world.step() {
       if replaysOnly { world.discardForecast() }
       if world.reader == first { world.supply(input: typed.popFirst(), to: first) }
-      trace.append("\(entry.id) \(entry.at) \(world.marks) \(world.labour)")
+      trace.append("\(entry.id) \(entry.at) \(world.marks) \(world.totalEffort)")
     }
     #expect(main?.exitStatus == 0)
     let effort = main?.effort ?? 0
@@ -148,7 +148,7 @@ import Testing
         return ("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: \(path.dropFirst(6))}\n", "")
       }
       #expect(result.out.split(separator: "\n").count { $0.hasSuffix(" created") } == count)
-      return console.world.labour
+      return console.world.totalEffort
     }
     #expect(work[1] < 15 * work[0])
   }

@@ -71,7 +71,7 @@ extension FuzzKind {
     if type("true", &first).exit != 0, first.world.reader == nil {
       return "the prompt does not go on"
     }
-    if line.utf8.count > 1_000 || first.world.labour - before.world.labour > 1_000_000 {
+    if line.utf8.count > 1_000 || first.world.totalEffort - before.world.totalEffort > 1_000_000 {
       return nil
     }
     let again = type(line, &second)

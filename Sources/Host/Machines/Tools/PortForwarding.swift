@@ -14,12 +14,12 @@ package struct PortForwarding {
 
   private let user: String
   private let pod: String
-  private var doors: [Door] = []
+  private var listeners: [Listener] = []
 
   private init(user: String, pod: String) { (self.user, self.pod) = (user, pod) }
 
   /// A listening socket and where its connections go.
-  private struct Door {
+  private struct Listener {
     let socket: SocketID
     let local: UInt16
     let remote: UInt16
@@ -45,22 +45,22 @@ package struct PortForwarding {
       pairs.append("{\(local) \(remote)}")
       try open(parts[0], local, remote, place, &host)
     }
-    if doors.isEmpty {
+    if listeners.isEmpty {
       throw host.fail(
         "error: unable to listen on any of the requested ports: [\(pairs.joined(separator: " "))]")
     }
     while true {
-      guard case .socket(let ready) = try host.call(.select(doors.map(\.socket), timeout: nil))
+      guard case .socket(let ready) = try host.call(.select(listeners.map(\.socket), timeout: nil))
       else { return 0 }
-      guard let door = doors.first(where: { $0.socket == ready }),
+      guard let listener = listeners.first(where: { $0.socket == ready }),
         case .socket(let connection) = try host.call(.accept(ready, timeout: 0))
       else { continue }
-      host.print("Handling connection for \(door.local)")
+      host.print("Handling connection for \(listener.local)")
       if case .failure(let reason, _) = try host.call(
-        .join(connection, with: pod, port: door.remote))
+        .join(connection, with: pod, port: listener.remote))
       {
         try host.close(connection)
-        return Self.firstFailure + Int32(door.place * 2) + (reason == .noEntry ? 1 : 0)
+        return Self.firstFailure + Int32(listener.place * 2) + (reason == .noEntry ? 1 : 0)
       }
     }
   }
@@ -89,7 +89,7 @@ package struct PortForwarding {
     _ = try host.call(.listen(socket))
     var port = local
     if case .address(_, let own) = try host.call(.localAddress(socket)) { port = own }
-    doors.append(Door(socket: socket, local: port, remote: remote, place: place))
+    listeners.append(Listener(socket: socket, local: port, remote: remote, place: place))
     host.print("Forwarding from \(address):\(port) -> \(remote)")
   }
 }

@@ -41,7 +41,7 @@ enum EtcdCluster {
     if let reason = before.refusal(of: change) ?? env.etcd.apply(change, at: time) {
       return .refused("etcdserver: " + reason)
     }
-    env.deeds += 1
+    env.sideEffectCount += 1
     env.writeEtcdLog(env.etcdLog.membership(change))
     followMembers(formerLeader: before.leader, cause: cause, &env)
     for index in env.etcd.members.indices
@@ -58,7 +58,7 @@ enum EtcdCluster {
       return .refused("etcdserver: bad leader transferee")
     }
     if let leader = env.etcd.leader, leader != index {
-      env.deeds += 1
+      env.sideEffectCount += 1
       env.writeEtcdLog(env.etcdLog.transfer(from: leader, to: index))
       makeLeader(index, cause: cause, &env)
     }

@@ -10,7 +10,7 @@ protocol EtcdEnvironment: OccurrenceRecorder {
   var storeWatchers: [Int] { get set }
   var snapshots: [StoreSnapshot] { get set }
   var files: Disks { get set }
-  var deeds: Int { get set }
+  var sideEffectCount: Int { get set }
   var now: Instant { get }
   var controlPlane: ControlPlane? { get }
   var isManaged: Bool { get }

@@ -56,12 +56,12 @@ extension DockerDaemon {
     for container: DockerContainer, on host: String, _ env: some DockerEnvironment
   ) -> ContainerSpec {
     let image = env.docker.engine(on: host)?.images.first { $0.id == container.imageID }
-    let catalogued = env.registry.find(image?.base ?? "")
+    let catalogImage = env.registry.find(image?.base ?? "")
     var spec = ContainerSpec(id: container.id, machine: host)
-    spec.image = catalogued
+    spec.image = catalogImage
     spec.imageName = image?.base ?? ""
     spec.layers = (image?.layers ?? []).reversed().map(\.files).filter { !$0.isEmpty }
-    if let layer = catalogued?.layer { spec.layers.append(layer) }
+    if let layer = catalogImage?.layer { spec.layers.append(layer) }
     return spec
   }
 

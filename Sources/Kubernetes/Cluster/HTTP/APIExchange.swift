@@ -13,7 +13,7 @@ package struct APIExchange: Hashable, Sendable {
   /// The state of an encrypted connection, and the bytes that go before the answer.
   let session: SecureSession?
   let before: [UInt8]
-  let door: APIDoor
+  let listener: APIListener
 
   /// True when all of the request has come.
   var isWhole: Bool { HTTPRequest.read(content) != .incomplete }
@@ -39,10 +39,10 @@ package struct APIExchange: Hashable, Sendable {
   private func answer(
     to request: HTTPRequest, _ system: inout System
   ) throws(Halt) -> HTTPResponse {
-    guard request.target.hasPrefix(door.prefix) else { return Self.missing }
-    let path = ResourcePath("/" + request.target.dropFirst(door.prefix.utf8.count))
+    guard request.target.hasPrefix(listener.prefix) else { return Self.missing }
+    let path = ResourcePath("/" + request.target.dropFirst(listener.prefix.utf8.count))
     let host = request.headers["Host"] ?? ""
-    if let filter = door.filter, !filter.accepts(request.method, path.target, host: host) {
+    if let filter = listener.filter, !filter.accepts(request.method, path.target, host: host) {
       return HTTPResponse(403, body: Array("Forbidden".utf8))
     }
     let types = system.kinds()
@@ -64,7 +64,7 @@ package struct APIExchange: Hashable, Sendable {
     if path[option: "fieldManager"] == nil {
       apiRequest.manager = String((request.headers["User-Agent"] ?? "unknown").prefix { $0 != "/" })
     }
-    apiRequest.credentials = door.isOwn ? Self.credentials(of: request) : door.credentials
+    apiRequest.credentials = listener.isOwn ? Self.credentials(of: request) : listener.credentials
     let response = try system.request(apiRequest)
     if [200, 404].contains(response.code) { system.report(path.limitation) }
     if !apiRequest.path.isEmpty, response.failure?.code == 404 { return Self.missing }

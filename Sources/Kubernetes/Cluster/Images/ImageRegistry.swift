@@ -13,16 +13,16 @@ package struct ImageRegistry: Sendable {
 
   package init() {
     var recipes: [String: ImageRecipe] = [:]
-    for recipe in Self.catalogue { recipes[recipe.repository] = recipe }
+    for recipe in Self.catalog { recipes[recipe.repository] = recipe }
     self.recipes = recipes
   }
 
   /// Every repository, by where one looks for it.
-  static let catalogue =
+  static let catalog =
     systems + languages + servers + databases + tools + kubernetes + examples + tutorials
 
   /// The names of all repositories in full, in byte order.
-  static let repositories = catalogue.map(\.repository).sortedByBytes()
+  static let repositories = catalog.map(\.repository).sortedByBytes()
 
   /// Repositories whose programs have their real effect through other parts of the simulation.
   static let simulatedByCluster: Set<String> = Set(kubernetes.map(\.repository))
@@ -36,7 +36,7 @@ package struct ImageRegistry: Sendable {
 
   private static let users: [String: Int64] = {
     var users: [String: Int64] = [:]
-    for recipe in catalogue where recipe.user != 0 { users[recipe.repository] = recipe.user }
+    for recipe in catalog where recipe.user != 0 { users[recipe.repository] = recipe.user }
     return users
   }()
 

@@ -147,7 +147,7 @@ extension Kubelet {
     var end = ContainerTerminated()
     end.exitCode = exit.status
     end.reason = exit.isOutOfMemory ? "OOMKilled" : exit.status == 0 ? "Completed" : "Error"
-    end.message = exit.lastWords
+    end.message = exit.terminationMessage
     end.startedAt = container.startedAt.map { Time($0) }
     end.finishedAt = Time(effects.now)
     end.containerID = container.containerID

@@ -72,7 +72,7 @@ extension World: ProcessTableSource {
     let near = table.filter { entry in
       entry.isolation.network.map { networkNamespace(at: $0) == space } ?? isOfMachine
     }
-    let doors = doors.filter { $0.host == machine && isOfMachine }
-    network?.nameHolders(in: space, table: table, near: near, doors: doors)
+    let apiListeners = apiListeners.filter { $0.host == machine && isOfMachine }
+    network?.nameHolders(in: space, table: table, near: near, apiListeners: apiListeners)
   }
 }

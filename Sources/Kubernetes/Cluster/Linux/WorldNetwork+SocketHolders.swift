@@ -6,9 +6,10 @@ extension WorldNetwork {
   /// - Parameters:
   ///   - table: The visible processes.
   ///   - near: Those of them that are in the namespace.
-  ///   - doors: The namespace's ports behind which the API server answers.
+  ///   - apiListeners: The namespace's ports behind which the API server answers.
   mutating func nameHolders(
-    in space: NamespaceID, table: [ProcessEntry], near: [ProcessEntry], doors: [OpenDoor]
+    in space: NamespaceID, table: [ProcessEntry], near: [ProcessEntry],
+    apiListeners: [BoundListener]
   ) {
     let owners = owners
     let listeners = Dictionary(near.flatMap { entry in entry.ports.map { ($0, entry) } }) {
@@ -18,7 +19,7 @@ extension WorldNetwork {
       fabric.nameHolders(in: space) { socket in
         let pid =
           socket.owner.flatMap { owners[$0.number] }
-          ?? doors.first { $0.door.port == socket.localPort }?.pid
+          ?? apiListeners.first { $0.listener.port == socket.localPort }?.pid
         let program = pid.map { pid in table.last { $0.target.program == pid } }
         let server =
           listeners[socket.localPort] ?? near.first { $0.name == socket.ownerName.prefix(15) }

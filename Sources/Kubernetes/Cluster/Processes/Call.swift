@@ -52,7 +52,7 @@ package enum Call: Sendable {
   /// The store itself, past the API server.
   case store(StoreQuery)
   /// Opens a port behind which the API server answers.
-  case open(APIDoor)
+  case open(APIListener)
   /// Waits until the program is killed.
   case stay
   /// A request to a machine's Docker engine.

@@ -49,7 +49,7 @@ struct Lookahead: Sendable {
     waitsLeft = 7 * process.resumeCount
     eventsLeft = 64 * waitsLeft
     eventsPerWait = 64 + 4 * process.resumeCount
-    effortLimit = world.labour + 2_000_000
+    effortLimit = world.totalEffort + 2_000_000
     isInContainer = world.isLogged(process)
   }
 }
@@ -121,7 +121,7 @@ extension World {
     // An interactive shell keeps its limit, so that it does not run far beyond the budget of its line.
     if state.isInContainer { state.effortLimit += result.chargedEffort - result.effort }
     for _ in 0..<state.eventsPerWait {
-      guard processes[pid].isRunning, labour < state.effortLimit,
+      guard processes[pid].isRunning, totalEffort < state.effortLimit,
         case .awaiting(_, let due, _) = speculation
       else { return false }
       if let due {
@@ -130,10 +130,10 @@ extension World {
         state.point = due
         return true
       }
-      let before = labour
+      let before = totalEffort
       guard !state.isTransparent || state.savings > 0, advance() else { return false }
       state.eventsLeft -= 1
-      state.savings -= Lookahead.costOfEvent + labour - before
+      state.savings -= Lookahead.costOfEvent + totalEffort - before
     }
     return false
   }

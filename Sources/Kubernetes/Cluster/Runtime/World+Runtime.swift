@@ -186,7 +186,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     guard pod.isEmpty else {
       var exit = ContainerExit(status)
       exit.isOutOfMemory = isOutOfMemory
-      exit.lastWords =
+      exit.terminationMessage =
         container(at: place)?.terminationMessage(status: status, files, log: runtime.logs[place])
         ?? ""
       schedule(

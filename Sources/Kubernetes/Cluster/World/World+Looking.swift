@@ -23,14 +23,15 @@ extension World {
   /// machines, frames sent.
   package struct Marks: Hashable, Sendable {
     let revision: Int64
-    package let deeds: Int
+    package let sideEffectCount: Int
     let tables: UInt64
     let frames: Int
   }
 
   package var marks: Marks {
     Marks(
-      revision: api.store.revision, deeds: deeds, tables: network?.fabric.changeDigest ?? 0,
+      revision: api.store.revision, sideEffectCount: sideEffectCount,
+      tables: network?.fabric.changeDigest ?? 0,
       frames: network?.fabric.frameCount ?? 0)
   }
 

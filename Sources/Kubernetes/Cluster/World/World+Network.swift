@@ -104,7 +104,7 @@ extension World {
     materialiseNetwork()
     if place == .workstation, !kubelets.names.isEmpty {
       joinLAN(Self.workstationName, cause: cause)
-      openServerDoor(cause: cause)
+      openServerListener(cause: cause)
     }
     if case .host(let name) = place, isControlPlaneMachine(name) { joinLAN(name, cause: cause) }
     connectLaboratory(for: arguments, at: place, cause: cause)

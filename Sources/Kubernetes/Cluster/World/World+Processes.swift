@@ -64,7 +64,7 @@ extension World {
     }
     for change in run.writes {
       files.make(change)
-      deeds += 1
+      sideEffectCount += 1
       if !fileWatchers.isEmpty { tellWatchers(of: change, cause: cause) }
       noteManifest(change, cause: cause)
     }
@@ -128,7 +128,7 @@ extension World {
           .wake(.process(pid), .start), afterMicroseconds: delay, cause: cause, background: true)
       }
     case .spawn(let line, let context, let session)?:
-      deeds += 1
+      sideEffectCount += 1
       guard canFork else { return resolve(pid, .number(-1), cause: cause) }
       let child = start(
         Process(line: line, context: context, role: .job), in: session,
@@ -136,7 +136,7 @@ extension World {
       resolve(pid, .number(child), cause: cause)
     case .end(let other)?: answerEnd(of: other, to: pid, cause: cause)
     case .signal(let other, let name)?:
-      deeds += 1
+      sideEffectCount += 1
       resolve(pid, .flag(signal(other, name, cause: cause)), cause: cause)
     case .startTool(let arguments, let input, let place)?:
       if isLogged(processes[pid]), !processes[pid].hadItsTurn {
@@ -151,11 +151,11 @@ extension World {
       startTool(arguments, input, at: place, for: pid, cause: cause)
     case .use(let memory, let cpu)?: use(memory, cpu, pid, cause: cause)
     case .unit(let name, let host, let isRunning)?:
-      deeds += 1
+      sideEffectCount += 1
       let isDone = set(unit: name, on: host, running: isRunning, cause: cause)
       resolve(pid, .flag(isDone), cause: cause)
     case .signalNumber(let number, let place, let name)?:
-      deeds += 1
+      sideEffectCount += 1
       resolve(pid, .flag(signal(number: number, at: place, name, cause: cause)), cause: cause)
     case .stopContainer(let place)?:
       // crictl's timeout is zero: SIGKILL follows at once for a program that ignores SIGTERM.
@@ -163,11 +163,11 @@ extension World {
       if runtime.mainProcesses[place] != nil { signal(container: place, "KILL", cause: cause) }
       resolve(pid, .flag(isServer), cause: cause)
     case .clearRuntime(let host)?:
-      deeds += 1
+      sideEffectCount += 1
       clearRuntime(of: host, cause: cause)
       resolve(pid, .flag(true), cause: cause)
     case .install(let change)?:
-      deeds += 1
+      sideEffectCount += 1
       install(change, cause: cause)
       resolve(pid, .flag(true), cause: cause)
     case .open(let door)?: open(door, for: pid, cause: cause)
@@ -185,14 +185,14 @@ extension World {
       if !attachments.contains(where: { $0 == (pid, other) }) { attachments.append((pid, other)) }
       if let news = attachedNews(of: pid) { resolve(pid, .attached(news), cause: cause) }
     case .feed(let other, let text)?:
-      deeds += 1
+      sideEffectCount += 1
       resolve(pid, .flag(supply(input: text, to: other, cause: cause)), cause: cause)
     case .edit?:
       // Only a command typed at a prompt has a user with an editor.
       if processes[pid].role != .typed { resolve(pid, .edited(nil, problem: ""), cause: cause) }
     case .store(let query)?: askStore(query, for: pid, cause: cause)
     case .docker(let request, let host)?:
-      if !request.isReading { deeds += 1 }
+      if !request.isReading { sideEffectCount += 1 }
       schedule(
         .dockerRequest(request, host: host, pid: pid),
         afterMicroseconds: Self.messageDelay + faults.delay(of: .dockerd(on: host)),

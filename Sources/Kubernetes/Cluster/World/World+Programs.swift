@@ -84,7 +84,7 @@ extension World: ProcessLifecycleEnvironment {
   }
 
   mutating func closeListeners(of pid: Int) {
-    if !doors.isEmpty { closeDoors(of: pid) }
+    if !apiListeners.isEmpty { closeAPIListeners(of: pid) }
   }
 
   mutating func closeWatches(of pid: Int) { api.watches.closeAll(of: .process(pid)) }

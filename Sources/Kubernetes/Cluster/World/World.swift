@@ -19,7 +19,7 @@ package struct World: Sendable {
   /// All other programs that run, in the order of their numbers.
   var guests: [Int] = []
   /// Ports of machines behind which the API server answers.
-  var doors: [OpenDoor] = []
+  var apiListeners: [BoundListener] = []
   var forkPace = StartPace.forks
   var toolPace = StartPace.tools
   var speculation: Speculation = .idle
@@ -30,7 +30,7 @@ package struct World: Sendable {
   /// Programs attached to a container's program, as pairs of process IDs.
   var attachments: [(pid: Int, other: Int)] = []
   /// How often a program has written a file, or started, told or ended another one.
-  package internal(set) var deeds = 0
+  package internal(set) var sideEffectCount = 0
   /// The files that were written in the world.
   package internal(set) var files = Disks()
   /// The controllers that run in pods, the oldest first.
@@ -78,7 +78,7 @@ package struct World: Sendable {
   package var now: Instant { queue.now }
 
   /// The work of all programs so far: whoever drives the world can tell from it how much its last events did.
-  package var labour: Int { effort + 4 * (network?.fabric.effort ?? 0) }
+  package var totalEffort: Int { effort + 4 * (network?.fabric.effort ?? 0) }
 
   mutating func setNetwork(seed: UInt64, podRange: String) {
     networkSeed = seed

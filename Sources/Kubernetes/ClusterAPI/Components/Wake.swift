@@ -72,7 +72,7 @@ public struct ContainerExit: Hashable, Sendable {
   /// The kernel killed it because the container had used up its memory.
   public var isOutOfMemory = false
   /// The text that the container left in its termination log.
-  public var lastWords = ""
+  public var terminationMessage = ""
 
   public init(_ status: Int32) { self.status = status }
 }

@@ -19,28 +19,28 @@ struct ProxyVerb: Verb {
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
 
-    var door = APIDoor(as: kubectl.user, with: kubectl.credentials)
-    door.address = flags.string("address")
+    var listener = APIListener(as: kubectl.user, with: kubectl.credentials)
+    listener.address = flags.string("address")
     guard let port = UInt16(exactly: flags.int("port")) else {
       throw kubectl.fail("listen tcp: address \(flags.int("port")): invalid port")
     }
-    door.port = port
+    listener.port = port
     let prefix = flags.string("api-prefix")
-    door.prefix = prefix.hasSuffix("/") ? prefix : prefix + "/"
-    if !door.prefix.hasPrefix("/") { door.prefix = "/" + door.prefix }
+    listener.prefix = prefix.hasSuffix("/") ? prefix : prefix + "/"
+    if !listener.prefix.hasPrefix("/") { listener.prefix = "/" + listener.prefix }
     if flags.bool("disable-filter") {
       kubectl.warn(
         "Request filter disabled, your proxy is vulnerable to XSRF attacks, please be cautious")
     } else {
       let filter = Self.filter(flags)
       if let problem = filter.problem { throw kubectl.fail("Error compiling re: \(problem)") }
-      door.filter = filter
+      listener.filter = filter
     }
-    let (open, problem) = try kubectl.system.open(door)
+    let (open, problem) = try kubectl.system.open(listener)
     guard problem.isEmpty else {
-      throw kubectl.fail("listen tcp \(door.address):\(port): \(problem)")
+      throw kubectl.fail("listen tcp \(listener.address):\(port): \(problem)")
     }
-    kubectl.print("Starting to serve on \(door.address):\(open)")
+    kubectl.print("Starting to serve on \(listener.address):\(open)")
     try kubectl.system.stay()
     return 0
   }

@@ -148,7 +148,7 @@ struct PortForwardVerb: Verb {
   private func forward(
     _ pairs: [Pair], to pod: Value, _ addresses: [String], _ kubectl: inout Session
   ) throws(Halt) -> Int32 {
-    var doors: [String] = []
+    var listeners: [String] = []
     var forwarded: [Pair] = []
     for pair in pairs {
       for address in addresses {
@@ -156,7 +156,7 @@ struct PortForwardVerb: Verb {
         guard address == "localhost" || isAddress else {
           throw kubectl.fail("\(address) is not a valid IP")
         }
-        doors.append("\(address):\(pair.local):\(pair.remote)")
+        listeners.append("\(address):\(pair.local):\(pair.remote)")
         forwarded.append(pair)
       }
     }
@@ -166,7 +166,7 @@ struct PortForwardVerb: Verb {
       kubectl.system.runtimeListing(of: node).sandboxes.first { $0.uid == pod.runtimeUID }?.id ?? ""
     let status = try kubectl.system.runTool(
       [PortForwarding.tool.name, kubectl.system.context.place == .workstation ? "1000" : "0", name]
-        + doors, input: "")
+        + listeners, input: "")
     guard let status, let (place, isPodGone) = PortForwarding.failure(of: status),
       forwarded.indices.contains(place)
     else { return status ?? 1 }

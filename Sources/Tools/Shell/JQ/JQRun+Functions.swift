@@ -139,9 +139,9 @@ extension JQRun {
     return .array(name == "group_by" ? groups.map { .array($0) } : groups.compactMap(\.first))
   }
 
-  private static func items(of value: Datum, _ deed: String) throws(JQFailure) -> [Datum] {
+  private static func items(of value: Datum, _ action: String) throws(JQFailure) -> [Datum] {
     guard case .array(let items) = value else {
-      throw .message("\(value.kind) (\(value.brief)) cannot be \(deed), as it is not an array")
+      throw .message("\(value.kind) (\(value.brief)) cannot be \(action), as it is not an array")
     }
     return items
   }

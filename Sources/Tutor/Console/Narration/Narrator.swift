@@ -57,7 +57,7 @@ package enum Narrator {
   private static func carriedOut(_ request: Request, _ change: Change, _ world: World) -> Text {
     let name = subject(change.record)
     let who = request.client.title(world)
-    let deed =
+    let action =
       switch (change.old, change.new) {
       case (nil, _): Text("creates \(name)", "创建 \(name)")
       case (_, nil): Text("deletes \(name)", "删除 \(name)")
@@ -70,8 +70,8 @@ package enum Narrator {
           : Text("changes \(name)", "更改 \(name)")
       }
     return Text(
-      "kube-apiserver \(deed.english) for \(who) (revision \(change.revision))",
-      "kube-apiserver 应 \(who) 的请求，\(deed.chinese)（资源版本 \(change.revision)）")
+      "kube-apiserver \(action.english) for \(who) (revision \(change.revision))",
+      "kube-apiserver 应 \(who) 的请求，\(action.chinese)（资源版本 \(change.revision)）")
   }
 
   /// `Pod default/web`, or `Node node-1`.

@@ -77,7 +77,7 @@ extension EventPattern {
     try entry.only("change", "by", "does", "kind", "name", "path", "becomes", "note")
     change = try entry["change"]?.choice(VisibleChange.Kind.self)
     actor = try entry["by"]?.string()
-    deed = try entry["does"]?.choice(Deed.self)
+    action = try entry["does"]?.choice(Action.self)
     kind = try entry["kind"]?.string()
     name = try entry["name"]?.string()
     path = try entry["path"]?.string()
@@ -86,7 +86,7 @@ extension EventPattern {
     guard self != EventPattern() else {
       throw entry.problem("an event says at least one of change, by, does, kind, name, path, note")
     }
-    if change != nil, deed != nil || path != nil || value != nil || note != nil {
+    if change != nil, action != nil || path != nil || value != nil || note != nil {
       throw entry.problem("change goes only with by, kind and name")
     }
   }

@@ -156,7 +156,7 @@ extension Console {
   func differs(from earlier: Console) -> Bool {
     let before = earlier.world
     // Containers, images, files and machines are no objects of the cluster.
-    if world.marks.deeds != before.marks.deeds { return true }
+    if world.marks.sideEffectCount != before.marks.sideEffectCount { return true }
     guard world.journal.count >= before.journal.count,
       world.api.store.revision >= before.api.store.revision
     else { return true }

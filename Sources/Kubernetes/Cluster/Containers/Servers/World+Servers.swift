@@ -9,7 +9,7 @@ import Tree
 // Routes connections to the servers that answer them.
 extension World: ConnectionEnvironment {
   mutating func serve(_ question: ServiceQuestion, answers: [OtherAnswer] = [], cause: EventID?) {
-    if let open = door(for: question) { return serve(question, by: open, cause: cause) }
+    if let open = apiListener(for: question) { return serve(question, by: open, cause: cause) }
     if serveInternet(question, cause: cause) { return }
     if serveGKEIngress(question, cause: cause) || serveUnit(question, cause: cause) { return }
     if let page = proxyPage(for: question) {
@@ -19,7 +19,7 @@ extension World: ConnectionEnvironment {
     if ConnectionHandler.refusesPublished(question, at: place, port, self) {
       return reply([], to: question, closes: true, cause: cause)
     }
-    if let open = serverDoor(at: place, port) { return serve(question, by: open, cause: cause) }
+    if let open = serverListener(at: place, port) { return serve(question, by: open, cause: cause) }
     if runtime.servers[place]?.contains(where: \.isFrozen) == true {
       return faults.keep(question, for: place)
     }

@@ -26,11 +26,11 @@ enum EtcdLessor {
     case .find(let id): found = env.etcd.leases.filter { $0.id == id }
     case .renew(let id):
       guard let index = env.etcd.leases.firstIndex(where: { $0.id == id }) else { break }
-      env.deeds += 1
+      env.sideEffectCount += 1
       renewLease(at: index, cause: cause, &env)
       found = [env.etcd.leases[index]]
     case .revoke(let id):
-      env.deeds += 1
+      env.sideEffectCount += 1
       found = env.etcd.leases.filter { $0.id == id }
       for lease in found { revoke(lease, cause: cause, &env) }
     }

@@ -63,7 +63,7 @@ enum EtcdServer {
         return refusal
       }
       env.etcd.compacted = past
-      env.deeds += 1
+      env.sideEffectCount += 1
       return .done([], revision: revision)
     case .put, .delete:
       let result = EtcdKV.transact([], success: [query], failure: [], cause: cause, &env)

@@ -81,7 +81,7 @@ extension Console {
   func controllersText() -> String {
     var text =
       head(.controllerManager, world.controllers.elector) + watches(of: .controllerManager)
-    let last = lastDeeds()
+    let last = lastActions()
     for name in ControllerName.allCases where name.manager == .controllerManager {
       if world.controllers.disabled.contains(name) {
         text += name.name + say(": switched off by --controllers\n", "：已被 --controllers 关闭\n")
@@ -91,13 +91,13 @@ extension Console {
       let list = keys.prefix(5).map(\.text).joined(separator: " ")
       text += name.name + say(": \(keys.count) waiting", "：等待 \(keys.count) 项")
       text += (list.isEmpty ? "" : "  " + list) + "\n"
-      if let deed = last[name.rawValue] { text += "  \(deed)\n" }
+      if let action = last[name.rawValue] { text += "  \(action)\n" }
     }
     return text
   }
 
   /// Each controller's last action that came with a reason, as far as the newest events tell.
-  private func lastDeeds() -> [Int: String] {
+  private func lastActions() -> [Int: String] {
     var found: [Int: String] = [:]
     let journal = world.journal
     for number in (max(journal.firstKept, journal.count - 20_000)..<journal.count).reversed() {

@@ -5,7 +5,7 @@ import TLS
 import Wire
 
 /// A port of a machine behind which the API server answers: its own, or that of `kubectl proxy`.
-package struct APIDoor: Hashable, Sendable {
+package struct APIListener: Hashable, Sendable {
   package var address = "127.0.0.1"
   package var port: UInt16 = 8001
   /// The path under which the API lies.
@@ -24,20 +24,20 @@ package struct APIDoor: Hashable, Sendable {
   }
 }
 
-/// A door that is open, and the program that holds it; none for the API server's own.
-struct OpenDoor: Sendable {
+/// A listener that is bound to its port, and the program that holds it; none for the API server's own.
+struct BoundListener: Sendable {
   let pid: Int?
   let host: String
-  let door: APIDoor
+  let listener: APIListener
 }
 
 extension System {
-  /// Opens a door to the API server on this machine; gives back its port, or why it cannot be had.
-  package mutating func open(_ door: APIDoor) throws(Halt) -> (port: Int, problem: String) {
-    switch try perform(.open(door)) {
+  /// Opens a listener for the API server on this machine; gives back its port, or why it cannot be had.
+  package mutating func open(_ listener: APIListener) throws(Halt) -> (port: Int, problem: String) {
+    switch try perform(.open(listener)) {
     case .number(let port): return (port, "")
     case .text(let problem): return (0, problem ?? "")
-    default: preconditionFailure("a door was answered by something else")
+    default: preconditionFailure("a listener was answered by something else")
     }
   }
 
@@ -45,28 +45,28 @@ extension System {
   package mutating func stay() throws(Halt) { _ = try perform(.stay) }
 }
 
-// Doors to the API server, and who comes in by them.
+// Listeners for the API server, and their connections.
 extension World {
-  mutating func open(_ door: APIDoor, for pid: Int, cause: EventID) {
+  mutating func open(_ listener: APIListener, for pid: Int, cause: EventID) {
     let place = processes[pid].context.place
     materialiseNetwork()
     if place == .workstation { joinLAN(Self.workstationName, cause: cause) }
     guard let space = networkNamespace(at: place) else {
       return resolve(pid, .text("bind: network is unreachable"), cause: cause)
     }
-    let address = IPv4Address(parsing: door.address) ?? .any
+    let address = IPv4Address(parsing: listener.address) ?? .any
     let result = change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { fabric in
         fabric.listen(
-          for: Machines.Service(answeredOutside: "kubectl"), on: address, door.port, in: space)
+          for: Machines.Service(answeredOutside: "kubectl"), on: address, listener.port, in: space)
       }
     }
     switch result {
     case .success(let port)?:
-      var door = door
-      door.port = port
+      var listener = listener
+      listener.port = port
       let host = network?.fabric.space(space).name ?? ""
-      doors.append(OpenDoor(pid: pid, host: host, door: door))
+      apiListeners.append(BoundListener(pid: pid, host: host, listener: listener))
       resolve(pid, .number(Int(port)), cause: cause)
     case .failure(let reason)?:
       resolve(pid, .text("bind: " + reason.text.lowercased()), cause: cause)
@@ -74,49 +74,49 @@ extension World {
     }
   }
 
-  /// Closes the doors of a program that has ended.
-  mutating func closeDoors(of pid: Int) {
-    for open in doors where open.pid == pid {
+  /// Closes the listeners of a program that has ended.
+  mutating func closeAPIListeners(of pid: Int) {
+    for open in apiListeners where open.pid == pid {
       change(cause: nil) { fabric, now, out in
         fabric.within(now, &out) { fabric in
           guard let space = fabric.namespace(named: open.host) else { return }
-          fabric.stopServing(open.door.port, in: space)
+          fabric.stopServing(open.listener.port, in: space)
         }
       }
     }
-    doors.removeAll { $0.pid == pid }
+    apiListeners.removeAll { $0.pid == pid }
   }
 
   /// The API port on which a request arrived; nil when the request is for another server.
-  func door(for question: ServiceQuestion) -> OpenDoor? {
+  func apiListener(for question: ServiceQuestion) -> BoundListener? {
     let (host, port) = (question.request.host, question.request.localPort)
     if port == Self.serverPort, host == Self.outsideName {
-      return OpenDoor(pid: nil, host: host, door: Self.ownDoor)
+      return BoundListener(pid: nil, host: host, listener: Self.ownListener)
     }
-    return doors.first { $0.host == host && $0.door.port == port }
+    return apiListeners.first { $0.host == host && $0.listener.port == port }
   }
 
-  /// The API server's own door, where it runs in a container.
-  func serverDoor(at place: ProcessContext.Place, _ port: UInt16) -> OpenDoor? {
+  /// The API server's own listener, where it runs in a container.
+  func serverListener(at place: ProcessContext.Place, _ port: UInt16) -> BoundListener? {
     guard port == Self.serverPort, case .container(let node, _, _) = place,
       controlPlane?.nodes.contains(node) == true,
       servers(at: place).contains(where: { $0.name == "kube-apiserver" })
     else { return nil }
-    return OpenDoor(pid: nil, host: node, door: Self.ownDoor)
+    return BoundListener(pid: nil, host: node, listener: Self.ownListener)
   }
 
   static let serverPort: UInt16 = 6443
 
-  private static var ownDoor: APIDoor {
-    var door = APIDoor(as: .admin, with: Credentials.none)
-    door.port = serverPort
-    door.isOwn = true
-    return door
+  private static var ownListener: APIListener {
+    var listener = APIListener(as: .admin, with: Credentials.none)
+    listener.port = serverPort
+    listener.isOwn = true
+    return listener
   }
 
   /// Lets the API server answer at the learner's own machine, where it runs in a world without a control plane to see.
-  mutating func openServerDoor(cause: EventID?) {
-    guard controlPlaneNode == nil, !doors.contains(where: { $0.pid == nil }),
+  mutating func openServerListener(cause: EventID?) {
+    guard controlPlaneNode == nil, !apiListeners.contains(where: { $0.pid == nil }),
       let space = networkNamespace(at: .workstation)
     else { return }
     change(cause: cause) { fabric, now, out in
@@ -126,18 +126,19 @@ extension World {
           in: space)
       }
     }
-    doors.append(OpenDoor(pid: nil, host: Self.workstationName, door: Self.ownDoor))
+    apiListeners.append(
+      BoundListener(pid: nil, host: Self.workstationName, listener: Self.ownListener))
   }
 
   /// Starts the program that sees to a request, once all of it is there.
-  mutating func serve(_ question: ServiceQuestion, by open: OpenDoor, cause: EventID?) {
+  mutating func serve(_ question: ServiceQuestion, by open: BoundListener, cause: EventID?) {
     func reply(_ bytes: [UInt8], closes: Bool, _ session: SecureSession? = nil) {
       change(cause: cause) { fabric, now, out in
         fabric.within(now, &out) { $0.reply((bytes, closes), to: question, session: session) }
       }
     }
-    if open.door.isOwn, faults.isDown(.apiServer) { return reply([], closes: true) }
-    let isOwn = open.door.isOwn
+    if open.listener.isOwn, faults.isDown(.apiServer) { return reply([], closes: true) }
+    let isOwn = open.listener.isOwn
     let opened = self.open(question) { world, _ -> SecureGreeting in
       guard isOwn, let identity = world.serverIdentity else { return .open }
       return .identity(identity)
@@ -146,15 +147,16 @@ extension World {
     case .incomplete: return
     case .reply(let bytes, let session, let closes): reply(bytes, closes: closes, session)
     case .request(let bytes, let session, let before):
-      if open.door.isOwn, session == nil {
+      if open.listener.isOwn, session == nil {
         return reply(HTTPResponse.goPlainToSecure, closes: true)
       }
       let exchange = APIExchange(
-        question: question, content: bytes, session: session, before: before, door: open.door)
+        question: question, content: bytes, session: session, before: before,
+        listener: open.listener)
       guard exchange.isWhole else { return }
       var context = ProcessContext()
       context.place = open.pid.map { processes[$0].context.place } ?? .workstation
-      context.user = open.door.user
+      context.user = open.listener.user
       let line = open.pid.map { processes[$0].line } ?? "kube-apiserver"
       start(Process(line: line, context: context, role: .exchange(exchange)), cause: cause)
     }

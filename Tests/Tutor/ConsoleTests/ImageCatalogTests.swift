@@ -6,7 +6,7 @@ import Testing
 
 @testable import Cluster
 
-@Suite struct CatalogueTests {
+@Suite struct ImageCatalogTests {
   /// Images that fail without a password, arguments or a volume, as the real ones do.
   private static let demanding = [
     "library/postgres", "library/mysql", "library/mariadb", "library/maven", "bitnami/postgresql",
@@ -17,13 +17,13 @@ import Testing
   @Test func everyImageStarts() {
     var world = World(.numbered(4), interpreter: Console.shell)
     let digest = "@sha256:" + String(repeating: "a", count: 64)
-    for (place, recipe) in ImageRegistry.catalogue.enumerated() {
+    for (place, recipe) in ImageRegistry.catalog.enumerated() {
       let line = "kubectl run i\(place) --restart=Never --image=\(recipe.repository)\(digest)"
       _ = world.start(Process(line: line, context: ProcessContext()))
       world.run(until: world.now + .seconds(1))
     }
     world.run(until: world.now + .seconds(300))
-    for (place, recipe) in ImageRegistry.catalogue.enumerated() {
+    for (place, recipe) in ImageRegistry.catalog.enumerated() {
       let pod = world.api.store.get(Pod.self, ObjectKey("default", "i\(place)"))
       let phase = pod?.tree["status"]?["phase"]?.string ?? ""
       let fails = Self.demanding.contains { recipe.repository.hasSuffix($0) }

@@ -104,8 +104,40 @@ let kubernetes: [Target] = layer(
     library("Scheduling", ["ClusterAPI", heap], testable),
     library("Controllers", ["ClusterAPI", deque], testable),
     library(
+      "ImageCatalog",
+      ["ClusterAPI", "Files", "Hashing", "Resources", "Servers", "Simulation", "Tree"], testable),
+    library(
+      "Containers",
+      [
+        "ClusterAPI", "Files", "ImageCatalog", "Resources", "Servers", "Simulation", "Store",
+        "Tree",
+      ], testable),
+    library(
+      "Node",
+      [
+        "APIServing", "ClusterAPI", "Containers", "Controllers", "Scheduling", "Files", "Hashing",
+        "Machines", "Resources",
+        "Servers", "Simulation", "Store", "TLS", "Tree", "Wire",
+      ], testable),
+    library(
+      "DockerEngine",
+      [
+        "Containers", "Files", "Hashing", "Machines", "Resources", "Simulation", "Store", "Tree",
+        "Wire",
+      ], testable),
+    library(
+      "Addons",
+      [
+        "Controllers", "Files", "Hashing", "Machines", "Messages", "Node", "Resources", "Servers",
+        "Simulation",
+        "Store", "TLS", "Tree", "Wire",
+      ], testable),
+    library(
       "Cluster",
-      ["APIServing", "Scheduling", "Controllers", "Machines", "Servers", "Sites", deque],
+      [
+        "APIServing", "Scheduling", "Controllers", "ImageCatalog", "Containers", "Node",
+        "DockerEngine", "Addons", "Machines", "Servers", "Sites", deque,
+      ],
       testable),
   ],
   tests: [

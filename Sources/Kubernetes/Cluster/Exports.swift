@@ -1,5 +1,10 @@
-// A world exposes its control plane, so whoever imports Cluster needs these types too.
+// A world exposes its parts, so whoever imports Cluster needs these types too.
 @_exported import APIServing
+@_exported import Addons
 @_exported import ClusterAPI
+@_exported import Containers
 @_exported import Controllers
+@_exported import DockerEngine
+@_exported import ImageCatalog
+@_exported import Node
 @_exported import Scheduling

@@ -49,7 +49,7 @@ extension Console {
     if words[0] == "docker" { return dockerCandidates(Array(words.dropFirst()), current) }
     switch words[0] {
     case "ssh", "on", "unplug", "plug", "partition":
-      return world.machineNames.filter { $0 != World.workstationName }.map { ($0, "") }
+      return world.machineNames.filter { $0 != Place.workstationName }.map { ($0, "") }
     case "why", "break", "watch", "inspect": return objectCandidates(current)
     case "stop", "start", "crash", "hang", "slow":
       return

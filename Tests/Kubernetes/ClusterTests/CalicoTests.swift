@@ -3,6 +3,7 @@ import Resources
 import Store
 import Testing
 
+@testable import Addons
 @testable import Cluster
 
 /// NetworkPolicies as Calico's agent writes them into a node's packet filter.

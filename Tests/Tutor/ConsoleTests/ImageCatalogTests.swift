@@ -5,6 +5,7 @@ import Sites
 import Testing
 
 @testable import Cluster
+@testable import ImageCatalog
 
 @Suite struct ImageCatalogTests {
   /// Images that fail without a password, arguments or a volume, as the real ones do.

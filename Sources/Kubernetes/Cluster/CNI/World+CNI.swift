@@ -28,13 +28,13 @@ extension World: NetworkAgentEnvironment {
     }
     controlPlane?.failedAgents[key] = id
     NetworkAgents.log("E", error, at: place, &self)
-    tellOwner(of: place, ended: 1, isOutOfMemory: false, afterMicroseconds: 20_000, cause: cause)
+    notifyOwner(of: place, ended: 1, isOutOfMemory: false, afterMicroseconds: 20_000, cause: cause)
     return false
   }
 
   /// Tells the kubelet when the files have changed. A node is checked once flanneld has run on it.
   mutating func followCNIFiles(on node: String) {
-    guard let before = controlPlane?.cniFiles[node], let disk = files[Self.hostDisk(node)] else {
+    guard let before = controlPlane?.cniFiles[node], let disk = files[DiskName.host(node)] else {
       return
     }
     // This runs after every kubelet event, so it compares entries before it reads any file.
@@ -70,7 +70,7 @@ extension World: NetworkAgentEnvironment {
   package var enforcesPolicies: Bool { calico.values.contains { $0.rules != nil } }
 
   /// The name of a pod's device on its node, where Calico's plugin made it.
-  func routedDevice(of pod: Object<Pod>) -> String? {
+  package func routedDevice(of pod: Object<Pod>) -> String? {
     isRouted(pod) ? CalicoName.device(of: pod.name, in: pod.namespace) : nil
   }
 
@@ -80,7 +80,7 @@ extension World: NetworkAgentEnvironment {
     else { return }
     calico[node]?.announced = pods
     for patch in patches {
-      schedule(.request(patch, Ticket(0)), afterMicroseconds: Self.messageDelay, cause: cause)
+      schedule(.request(patch, Ticket(0)), afterMicroseconds: Effects.messageDelay, cause: cause)
     }
   }
 

@@ -43,20 +43,20 @@ extension World {
 
   mutating func updateBalancers() {
     network?.areBalancersStale = false
-    guard let cloud, let router = network?.fabric.machine(named: Self.outsideName) else { return }
+    guard let cloud, let router = network?.fabric.machine(named: Place.outsideName) else { return }
     let balancers = CloudLoadBalancers(cloud: cloud, store: api.store)
     network?.change { balancers.configure(router, in: &$0) }
   }
 
   /// Answers a request to an Ingress's address; false where the request is for something else.
   mutating func serveGKEIngress(_ question: ServiceQuestion, cause: EventID?) -> Bool {
-    guard question.request.host == Self.outsideName,
+    guard question.request.host == Place.outsideName,
       let ingress = cloud?.httpLoadBalancers
         .first(where: { $0.address == "\(question.request.local)" })?.ingress
     else { return false }
     let frontEnd = GKEFrontEnd(ingress: ingress, store: api.store)
     let response = frontEnd.respond(to: question) {
-      converse($0, $1, $2, from: .workstation, peer: GKEFrontEnd.sourceAddress)
+      roundTrip($0, $1, $2, from: .workstation, peer: GKEFrontEnd.sourceAddress)
     }
     if let response { schedule(.answer(question, response, closes: true, nil), cause: cause) }
     return true

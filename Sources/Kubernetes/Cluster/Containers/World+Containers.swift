@@ -5,7 +5,7 @@ import Tree
 
 // Routes questions about a container to its kubelet's or its runtime's view of it.
 extension World: VolumeEnvironment {
-  func container(at place: ProcessContext.Place) -> ContainerView? {
+  package func container(at place: ProcessContext.Place) -> ContainerView? {
     ContainerView(at: place, kubelets, registry)
   }
 
@@ -49,7 +49,7 @@ extension World: VolumeEnvironment {
   }
 
   /// The folder that a container's programs start in.
-  func folder(at place: ProcessContext.Place) -> String {
+  package func folder(at place: ProcessContext.Place) -> String {
     if let spec = runtime.standaloneContainer(at: place)?.spec {
       return FilePath.absolute(spec.folder, in: "/")
     }
@@ -57,14 +57,15 @@ extension World: VolumeEnvironment {
   }
 
   /// The variables of a container: the image's, the Services', and the pod's own over them.
-  func environment(of view: ContainerView) -> StringMap {
+  package func environment(of view: ContainerView) -> StringMap {
     ContainerEnvironment.all(of: view, api.store)
   }
 
   /// A container's line with `$(NAME)` replaced, as the kubelet hands it to the runtime (`ExpandContainerCommandAndArgs`).
   func expandedLine(of process: Process) -> String {
     if runtime.standaloneContainer(at: process.context.place) != nil { return process.line }
-    return ContainerEnvironment.expandedLine(of: process, api.store) {
+    let isProbe: Bool = process.role != .container
+    return ContainerEnvironment.expandedLine(process.line, isProbe: isProbe, api.store) {
       container(at: process.context.place)
     }
   }
@@ -76,13 +77,13 @@ extension World: VolumeEnvironment {
   }
 
   /// The variables that a container's programs get.
-  func variables(at place: ProcessContext.Place) -> StringMap {
+  package func variables(at place: ProcessContext.Place) -> StringMap {
     if let spec = runtime.standaloneContainer(at: place)?.spec { return spec.variables }
     return container(at: place).map(environment) ?? StringMap()
   }
 
   /// The other containers with which one shares its network.
-  func companions(of place: ProcessContext.Place) -> [ProcessContext.Place] {
+  package func networkPeers(of place: ProcessContext.Place) -> [ProcessContext.Place] {
     container(at: place)?.podContainers ?? [place]
   }
 
@@ -93,12 +94,12 @@ extension World: VolumeEnvironment {
 
   // MARK: Mounts
 
-  func containerView(
+  package func containerView(
     _ container: ContainerView, _ place: ProcessContext.Place, withVolumes: Bool = true
   ) -> FileView {
     // A copy for all files that are made when somebody reads them: each request to a server comes by here.
     let world = Shared(wrappedValue: self)
-    let disk = Self.layerDisk(place)
+    let disk = DiskName.layer(place)
     let isIngress = container.image?.repository == "registry.k8s.io/ingress-nginx/controller"
     var view = PodVolumes(snapshot: world).fileView(
       of: container, disk: disk, generated: isIngress ? IngressFiles(world: self) : nil,
@@ -153,7 +154,9 @@ extension World: VolumeEnvironment {
   }
 
   /// What a placeholder does for the program that starts it; nil is the container itself.
-  func placeholderTask(at place: ProcessContext.Place, process: Int?) -> PlaceholderServer.Task {
+  package func placeholderTask(at place: ProcessContext.Place, process: Int?)
+    -> PlaceholderServer.Task
+  {
     PlaceholderServer.Task(
       role: process.map { processes[$0].role }, at: place, runtimeContainer(at: place),
       container(at: place), docker)

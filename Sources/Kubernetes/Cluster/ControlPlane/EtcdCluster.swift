@@ -103,7 +103,7 @@ enum EtcdCluster {
   /// Lets a removed member join again. That takes `member add` and an empty data directory, which holds the old ID.
   private static func rejoin(_ index: Int, _ env: inout some EtcdEnvironment) -> Bool {
     guard let node = env.controlPlane?.part(.etcd(index))?.node else { return env.etcd.join(index) }
-    let disk = World.hostDisk(node)
+    let disk = DiskName.host(node)
     guard !EtcdDataDirectory.exists(on: disk, in: env.files), env.etcd.join(index) else {
       return false
     }

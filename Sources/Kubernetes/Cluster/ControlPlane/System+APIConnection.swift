@@ -59,7 +59,7 @@ extension World {
 
   /// Lets pods and nodes reach an API server that runs on no node.
   func addRemoteAPIServer(to fabric: inout Fabric) {
-    guard controlPlane == nil, let router = fabric.machine(named: Self.outsideName) else { return }
+    guard controlPlane == nil, let router = fabric.machine(named: Place.outsideName) else { return }
     fabric.addRemoteServer(
       Machines.Service(answeredOutside: "kube-apiserver"), at: Self.remoteServerAddress,
       Self.serverPort, behind: router)
@@ -78,7 +78,7 @@ extension World {
       guard let spec = runtime.standaloneContainer(at: place)?.spec, spec.network.isEmpty else {
         return false
       }
-      return isUsualRoute(to: host, port, from: Self.place(ofMachine: spec.machine))
+      return isUsualRoute(to: host, port, from: Place(machine: spec.machine))
     }
     // A real minikube listens on 8443.
     guard port == Self.serverPort || port == 8443 && installation.wrappedValue.minikube != nil

@@ -36,7 +36,7 @@ extension World {
     guard let item = storeAccess.take(number) else { return }
     schedule(
       .response(Response(.failure(item.failure)), item.request.client, item.ticket),
-      afterMicroseconds: Self.messageDelay, cause: cause, background: item.isBackground)
+      afterMicroseconds: Effects.messageDelay, cause: cause, background: item.isBackground)
   }
 
   /// Takes up the requests that have waited, in their order; those whose sender has gone are dropped.
@@ -54,7 +54,7 @@ extension World {
     for item in storeAccess.takeAll() {
       schedule(
         .response(Response(.failure(.connectionRefused)), item.request.client, item.ticket),
-        afterMicroseconds: Self.messageDelay, cause: cause, background: item.isBackground)
+        afterMicroseconds: Effects.messageDelay, cause: cause, background: item.isBackground)
     }
   }
 

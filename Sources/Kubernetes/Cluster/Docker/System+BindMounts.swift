@@ -14,7 +14,7 @@ extension System {
     guard usesOwnDisk(machine) else { return [] }
     let world = world
     let answer = tape.perform(at: {
-      guard let engine = world.docker.engine(on: World.workstationName),
+      guard let engine = world.docker.engine(on: Place.workstationName),
         let index = engine.container(name)
       else { return .names([]) }
       return .names(engine.containers[index].mounts.filter(Self.isOnRealDisk).map(\.source))
@@ -29,7 +29,7 @@ extension System {
     let world = world
     let answer = tape.perform(at: {
       guard let shared = world.files[DockerDaemon.sharedDisk] else { return .names([]) }
-      let running = world.docker.engine(on: World.workstationName)?.containers.filter(\.isRunning)
+      let running = world.docker.engine(on: Place.workstationName)?.containers.filter(\.isRunning)
       let sources = (running ?? []).flatMap(\.mounts).filter(Self.isOnRealDisk).map(\.source)
       return .names(
         sources.filter { source in
@@ -61,7 +61,9 @@ extension System {
   }
 
   /// Lets the engine check that the sources of `--mount type=bind` exist.
-  package mutating func shareBindSources(of order: DockerOrder, on machine: String) throws(Halt) {
+  package mutating func shareBindSources(of order: DockerCreateOptions, on machine: String)
+    throws(Halt)
+  {
     guard usesOwnDisk(machine) else { return }
     var files: [TarArchive.Entry] = []
     for mount in order.mounts where !mount.createsSource && Self.isOnRealDisk(mount) {
@@ -71,7 +73,7 @@ extension System {
   }
 
   private func usesOwnDisk(_ machine: String) -> Bool {
-    context.place == .workstation && (machine.isEmpty || machine == World.workstationName)
+    context.place == .workstation && (machine.isEmpty || machine == Place.workstationName)
   }
 
   private static func isOnRealDisk(_ mount: DockerMount) -> Bool {

@@ -8,7 +8,7 @@ extension System {
   package mutating func ask(
     docker request: DockerRequest, on machine: String
   ) throws(Halt) -> DockerAnswer {
-    let host = machine.isEmpty ? World.machineName(of: context.place) : machine
+    let host = machine.isEmpty ? context.place.machineName : machine
     guard case .docker(let answer) = try perform(.docker(request, host: host)) else {
       preconditionFailure("an engine was answered by something else")
     }
@@ -24,8 +24,8 @@ extension System {
     let answer = tape.perform(at: {
       .text(world.docker.engines.first { $0.containers.contains { $0.id == container.id } }?.host)
     })
-    if case .text(let host?) = answer { return World.place(of: container.id, on: host) }
-    return World.place(of: container.id, on: World.machineName(of: context.place))
+    if case .text(let host?) = answer { return Place(container: container.id, on: host) }
+    return Place(container: container.id, on: context.place.machineName)
   }
 
   /// The output of a container in all of its runs, line by line.
@@ -46,7 +46,7 @@ extension System {
   /// The files that a container has changed over its image.
   package mutating func changedFiles(at place: ProcessContext.Place) -> FileTree {
     let world = world
-    let answer = tape.perform(at: { .tree(world.files[World.layerDisk(place)] ?? FileTree()) })
+    let answer = tape.perform(at: { .tree(world.files[DiskName.layer(place)] ?? FileTree()) })
     if case .tree(let files) = answer { return files }
     return FileTree()
   }
@@ -62,9 +62,9 @@ extension System {
   /// The bytes in a volume of an engine's machine.
   package mutating func size(of volume: DockerVolume, on machine: String) -> Int64 {
     let world = world
-    let host = machine.isEmpty ? World.machineName(of: context.place) : machine
+    let host = machine.isEmpty ? context.place.machineName : machine
     let answer = tape.perform(at: {
-      let files = world.files[World.disk(of: host)]?.all(below: volume.mountpoint) ?? []
+      let files = world.files[DiskName.machine(host)]?.all(below: volume.mountpoint) ?? []
       let bytes = files.reduce(0) { sum, file in
         if case .node(let node) = file.entry, !node.isFolder { sum + node.size } else { sum }
       }

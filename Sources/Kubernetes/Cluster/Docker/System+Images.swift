@@ -1,4 +1,5 @@
 import Files
+import Resources
 
 extension System {
   /// True for an image that is, or is built on, a stand-in for one outside the catalogue.
@@ -16,5 +17,13 @@ extension System {
     root.disk = nil
     if image.base.isEmpty { root.layers = spec.layers }
     return FileView([root])
+  }
+
+  /// The release of the container's BusyBox.
+  package var busyboxRelease: String {
+    guard let image = world.runtimeContainer(at: context.place)?.image else { return "1.37.0" }
+    if image.repository.hasSuffix("/busyboxplus") { return "1.22.1" }
+    return image.repository.hasSuffix("/busybox") && !image.version.isEmpty
+      ? image.version : "1.37.0"
   }
 }

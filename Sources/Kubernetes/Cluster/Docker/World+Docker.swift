@@ -1,3 +1,4 @@
+import Files
 import Machines
 import Resources
 import Simulation
@@ -36,7 +37,7 @@ extension World: DockerEnvironment {
     DockerDaemon.shutDown(on: host, cause: cause, &self)
   }
 
-  mutating func scheduleWake(
+  package mutating func scheduleWake(
     _ wake: DockerWake, on host: String, afterMicroseconds delay: Int64, cause: EventID
   ) {
     schedule(
@@ -44,7 +45,7 @@ extension World: DockerEnvironment {
       background: wake.isBackground)
   }
 
-  mutating func changeFabric(cause: EventID?, _ work: (inout Fabric) -> Void) {
+  package mutating func changeFabric(cause: EventID?, _ work: (inout Fabric) -> Void) {
     change(cause: cause) { fabric, now, out in fabric.within(now, &out) { work(&$0) } }
   }
 
@@ -67,5 +68,31 @@ extension World: DockerEnvironment {
       return false
     }
     return faults.isHung(.dockerd(on: host))
+  }
+
+  // MARK: DockerEnvironment
+
+  package var fabric: Fabric? { network?.fabric }
+
+  package func isDown(_ component: Component) -> Bool { faults.isDown(component) }
+
+  package func isHung(_ component: Component) -> Bool { faults.isHung(component) }
+
+  package func rootMount(of host: String) -> Mount {
+    var root: Mount = fileView(at: Place(machine: host)).mounts[0]
+    root.layers.removeAll { !($0 is FileTree || $0 is KubeconfigFile) }
+    return root
+  }
+
+  package func output(ofProcess pid: Int) -> String {
+    processes[pid].text(.output) + processes[pid].text(.error)
+  }
+
+  package mutating func respond(to pid: Int, _ answer: DockerAnswer, cause: EventID) {
+    resolve(pid, .docker(answer), cause: cause)
+  }
+
+  package mutating func record(_ occurrence: DockerOccurrence, on host: String) {
+    record(.docker(occurrence, host: host))
   }
 }

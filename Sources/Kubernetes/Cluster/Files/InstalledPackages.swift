@@ -65,7 +65,7 @@ package enum PackageFiles {
   /// The series of the packages that `apt-get update` found last.
   package static let lists = "/var/lib/apt/updated"
 
-  static let layer = MadeFiles([
+  static let layer = GeneratedFiles([
     InstalledPackages.path: { InstalledPackages(.usual).text },
     lists: { Release.usual.series },
     source: {

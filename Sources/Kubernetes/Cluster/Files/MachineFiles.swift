@@ -30,21 +30,21 @@ enum MachineFiles {
 
   static func workstationView(_ shared: Shared<some MachineFileSource>) -> FileView {
     var root = Mount("/", source: "/dev/sda1", type: "ext4")
-    root.disk = World.workstationDisk
+    root.disk = DiskName.workstation
     root.layers = [
       Self.workstationFiles,
       KubeconfigFile(
         home: ShellSession.home, owner: 1000, shared.wrappedValue.kubeconfig(at: .workstation)),
-      UnitFiles { shared.wrappedValue.standingUnits(of: World.workstationName) },
+      UnitFiles { shared.wrappedValue.standingUnits(of: Place.workstationName) },
     ]
     root.layers += WorkstationFiles.layers(shared)
-    return FileView([root] + kernelMounts(over: World.workstationDisk, at: .workstation, shared))
+    return FileView([root] + kernelMounts(over: DiskName.workstation, at: .workstation, shared))
   }
 
   static func view(of name: String, _ env: some MachineFileSource) -> FileView {
     var view = FileView([mount("/", of: name, env)])
     for mount in kernelMounts(
-      over: World.hostDisk(name), at: .host(name), Shared(wrappedValue: env))
+      over: DiskName.host(name), at: .host(name), Shared(wrappedValue: env))
     { view.add(mount) }
     return view
   }
@@ -54,7 +54,7 @@ enum MachineFiles {
     _ point: String, of name: String, folder: String = "", _ env: some MachineFileSource
   ) -> Mount {
     var mount = Mount(point, source: "/dev/sda1", type: "ext4")
-    mount.disk = World.hostDisk(name)
+    mount.disk = DiskName.host(name)
     mount.folder = folder
     mount.layers = layers(of: name, env)
     return mount
@@ -63,7 +63,7 @@ enum MachineFiles {
   private static func layers(of name: String, _ env: some MachineFileSource) -> [any FileLayer] {
     let hostName = env.hostName(of: .host(name))
     var layers: [any FileLayer] = [
-      MadeFiles([
+      GeneratedFiles([
         "/etc/hostname": { hostName + "\n" }, "/etc/hosts": { env.machineHosts },
         "/etc/machine-id": {
           (env.api.store.get(Node.self, ObjectKey("", name))?.status.nodeInfo.machineID
@@ -78,7 +78,7 @@ enum MachineFiles {
     layers.append(UnitFiles { env.standingUnits(of: name) })
     if env.controlPlane == nil, env.kubelets[name] != nil {
       layers.append(
-        MadeFiles([
+        GeneratedFiles([
           "/var/lib/kubelet/config.yaml": { KubeletStartup.configuration(env) },
           "/etc/default/kubelet": { "KUBELET_EXTRA_ARGS=\n" },
         ]))
@@ -134,10 +134,10 @@ enum MachineFiles {
     }
     var groups = Mount("/sys/fs/cgroup", source: "cgroup2", type: "cgroup2")
     groups.isReadOnly = true
-    groups.layers = [LateFiles { CgroupFiles.tree(at: place, shared.wrappedValue) }]
+    groups.layers = [LazyFiles { CgroupFiles.tree(at: place, shared.wrappedValue) }]
     var system = Mount("/sys", source: "sysfs", type: "sysfs")
     system.isReadOnly = true
-    system.layers = [LateFiles { FileTree([("/fs", .folder)]) }]
+    system.layers = [LazyFiles { FileTree([("/fs", .folder)]) }]
     return [kernel, devices, system, groups]
   }
 }

@@ -35,10 +35,3 @@ extension System {
     return seen.user.may(access, node)
   }
 }
-
-extension ImageRegistry {
-  /// The bytes of a node's images as they come over the network.
-  func bytes(of kubelet: Kubelet) -> Int64 {
-    kubelet.images.map { $0 }.sortedByBytes().reduce(0) { $0 + (find($1)?.size ?? 0) }
-  }
-}

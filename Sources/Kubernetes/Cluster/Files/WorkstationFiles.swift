@@ -46,7 +46,7 @@ package enum WorkstationFiles {
   static func layers(_ shared: Shared<some MachineFileSource>) -> [any FileLayer] {
     [
       fixed,
-      MadeFiles([
+      GeneratedFiles([
         "/etc/hosts": { shared.wrappedValue.machineHosts },
         "/etc/resolv.conf": { shared.wrappedValue.machineResolver },
       ]),

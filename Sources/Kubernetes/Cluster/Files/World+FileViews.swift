@@ -6,18 +6,7 @@ import Tree
 
 // The file tree of each place: one for the workstation, one a machine, one a container.
 extension World: MachineFileSource {
-  /// The disk of the learner's own machine, which lies over the one that kubestep was started on.
-  static let workstationDisk = "workstation"
-  static func hostDisk(_ name: String) -> String { "host/" + name }
-  /// A container's own layer over its image.
-  static func layerDisk(_ place: ProcessContext.Place) -> String {
-    guard case .container(_, let pod, let name) = place else { return "" }
-    return "container/\(pod)/\(name)"
-  }
-  /// Where a node keeps what is a pod's own.
-  static func podFolder(_ uid: String) -> String { "/var/lib/kubelet/pods/" + uid }
-
-  func fileView(at place: ProcessContext.Place) -> FileView {
+  package func fileView(at place: ProcessContext.Place) -> FileView {
     switch place {
     case .workstation:
       return MachineFiles.workstationView(Shared(wrappedValue: self))
@@ -27,11 +16,11 @@ extension World: MachineFileSource {
         ?? DockerDaemon.createdContainer(at: place, self)
       {
         return spec.fileView(
-          kernelMounts: kernelMounts(over: Self.layerDisk(spec.place), at: spec.place))
+          kernelMounts: kernelMounts(over: DiskName.layer(spec.place), at: spec.place))
       }
       guard let view = container(at: place) else {
         var root = Mount("/", source: "overlay", type: "overlay")
-        root.disk = Self.layerDisk(place)
+        root.disk = DiskName.layer(place)
         return FileView([root])
       }
       return containerView(view, place)
@@ -50,7 +39,7 @@ extension World: MachineFileSource {
   // MARK: Machines
 
   /// A machine's disk, or a folder of it, mounted somewhere.
-  func hostMount(_ point: String, of name: String, folder: String = "") -> Mount {
+  package func hostMount(_ point: String, of name: String, folder: String = "") -> Mount {
     MachineFiles.mount(point, of: name, folder: folder, self)
   }
 
@@ -69,7 +58,7 @@ extension World: MachineFileSource {
   }
 
   /// `/etc/hosts` of a machine, with the nodes' addresses on the LAN.
-  var machineHosts: String {
+  package var machineHosts: String {
     MachineFiles.hosts(kubelets)
   }
 
@@ -79,14 +68,9 @@ extension World: MachineFileSource {
     MachineFiles.kernelMounts(over: disk, at: place, world ?? Shared(wrappedValue: self))
   }
 
-  /// The disk on which a machine keeps its own files, volumes among them.
-  package static func disk(of machine: String) -> String {
-    machine == "workstation" ? workstationDisk : hostDisk(machine)
-  }
-
   /// The release that a package brought to a machine.
   func release(of package: String, on host: String) -> Release {
-    guard case .node(let file)? = files[Self.hostDisk(host), InstalledPackages.path],
+    guard case .node(let file)? = files[DiskName.host(host), InstalledPackages.path],
       let text = file.text, let item = InstalledPackages(text)[package]
     else { return .usual }
     return Release(item.version) ?? .usual
@@ -94,7 +78,7 @@ extension World: MachineFileSource {
 
   /// Puts a file into the home of the learner's own machine, as if it had always been there.
   package mutating func place(file path: String, _ text: String) {
-    files[Self.workstationDisk, FilePath.absolute(path, in: ShellSession.home)] = .node(
+    files[DiskName.workstation, FilePath.absolute(path, in: ShellSession.home)] = .node(
       FileNode(.text(text), user: 1000, group: 1000, changed: now.unixSeconds))
   }
 

@@ -4,7 +4,7 @@ extension World {
   /// Puts an executable file on every machine, as if it had always been there.
   package mutating func install(script: String, at path: String) {
     for name in machineNames {
-      let disk: String = name == Self.workstationName ? Self.workstationDisk : Self.hostDisk(name)
+      let disk: String = name == Place.workstationName ? DiskName.workstation : DiskName.host(name)
       files[disk, path] = .node(FileNode(.text(script), mode: 0o755))
     }
   }

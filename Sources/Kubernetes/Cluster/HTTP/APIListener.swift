@@ -50,7 +50,7 @@ extension World {
   mutating func open(_ listener: APIListener, for pid: Int, cause: EventID) {
     let place = processes[pid].context.place
     materialiseNetwork()
-    if place == .workstation { joinLAN(Self.workstationName, cause: cause) }
+    if place == .workstation { joinLAN(Place.workstationName, cause: cause) }
     guard let space = networkNamespace(at: place) else {
       return resolve(pid, .text("bind: network is unreachable"), cause: cause)
     }
@@ -90,7 +90,7 @@ extension World {
   /// The API port on which a request arrived; nil when the request is for another server.
   func apiListener(for question: ServiceQuestion) -> BoundListener? {
     let (host, port) = (question.request.host, question.request.localPort)
-    if port == Self.serverPort, host == Self.outsideName {
+    if port == Self.serverPort, host == Place.outsideName {
       return BoundListener(pid: nil, host: host, listener: Self.ownListener)
     }
     return apiListeners.first { $0.host == host && $0.listener.port == port }
@@ -127,7 +127,7 @@ extension World {
       }
     }
     apiListeners.append(
-      BoundListener(pid: nil, host: Self.workstationName, listener: Self.ownListener))
+      BoundListener(pid: nil, host: Place.workstationName, listener: Self.ownListener))
   }
 
   /// Starts the program that sees to a request, once all of it is there.

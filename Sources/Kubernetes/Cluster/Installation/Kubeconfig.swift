@@ -104,6 +104,6 @@ extension World {
   package mutating func restoreKubeconfig() {
     let folder: String = ShellSession.home + "/.kube"
     let isFolder: Bool = fileView(at: .workstation).node(at: folder, files)?.isFolder == true
-    files.forget(isFolder ? folder + "/config" : folder, of: Self.workstationDisk)
+    files.forget(isFolder ? folder + "/config" : folder, of: DiskName.workstation)
   }
 }

@@ -54,7 +54,7 @@ extension World {
       let router = network?.fabric.router
     else { return }
     changeFabric(cause: cause) { $0.addOutsideHosts(behind: router) }
-    if place == .workstation { joinLAN(Self.workstationName, cause: cause) }
+    if place == .workstation { joinLAN(Place.workstationName, cause: cause) }
     guard let space = networkNamespace(at: place) else { return }
     network?.change {
       $0.setFile("/etc/resolv.conf", ResolverFile.ofMachine(server: "8.8.8.8"), in: space)
@@ -112,8 +112,8 @@ extension World {
   /// True for a machine whose routes, rules and name files cannot have changed. This avoids building a large world's network.
   private func hasDefaultNetwork(_ place: ProcessContext.Place) -> Bool {
     if case .container = place { return false }
-    let name: String = Self.machineName(of: place)
+    let name: String = place.machineName
     return network == nil && !name.contains("/")
-      && ["/etc/hosts", "/etc/resolv.conf"].allSatisfy { files[Self.disk(of: name), $0] == nil }
+      && ["/etc/hosts", "/etc/resolv.conf"].allSatisfy { files[DiskName.machine(name), $0] == nil }
   }
 }

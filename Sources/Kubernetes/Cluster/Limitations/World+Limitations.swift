@@ -5,7 +5,9 @@ import Store
 // Routes limitations to the log, with the pod or container that each affects.
 extension World {
   /// Reports a limitation that a program has run into. What is typed into a container does not affect it.
-  mutating func report(_ limitation: Limitation, at place: ProcessContext.Place, process: Int?) {
+  package mutating func report(
+    _ limitation: Limitation, at place: ProcessContext.Place, process: Int?
+  ) {
     guard case .container(_, let pod, let name) = place,
       process.map({ processes[$0].isOfSpec }) ?? true
     else {
@@ -43,5 +45,12 @@ extension World {
   mutating func reportIngressLimitations(of change: Change) {
     if podControllers.isEmpty { return }
     for limitation in ingressStore.limitations(of: change) { limitations.report(limitation) }
+  }
+}
+
+extension System {
+  /// Has the tutor show a note, which pipes and redirections do not see. Nil reports nothing.
+  package mutating func report(_ limitation: Limitation?) {
+    if let limitation { limitations.append(limitation) }
   }
 }

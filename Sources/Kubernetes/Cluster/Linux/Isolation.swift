@@ -36,7 +36,7 @@ extension ProcessTable {
   /// The pause process holds the namespaces that a pod's containers share.
   static func sandboxIsolation(of worker: PodWorker) -> Isolation {
     let (spec, id) = (worker.pod.spec, worker.sandboxID)
-    var isolation = Isolation(cgroup: Self.cgroup(of: worker, id), owners: [.mnt: id])
+    var isolation = Isolation(cgroup: worker.cgroup(of: id), owners: [.mnt: id])
     if !spec.hostNetwork {
       isolation.owners[.net] = id
       isolation.owners[.uts] = id
@@ -69,20 +69,12 @@ extension ProcessTable {
     var isolation = sandboxIsolation(of: view.worker)
     let own = id(view.spec.name)
     isolation.container = place
-    isolation.cgroup = Self.cgroup(of: view.worker, own)
+    isolation.cgroup = view.worker.cgroup(of: own)
     isolation.owners[.mnt] = own
     isolation.owners[.cgroup] = own
     if isolation.owners[.pid] != nil, view.pod.spec.rest["shareProcessNamespace"]?.bool != true {
       isolation.owners[.pid] = env.debugTarget(of: place).map(id) ?? own
     }
     return isolation
-  }
-
-  static func cgroup(of worker: PodWorker, _ id: String) -> String {
-    let quality = worker.pod.spec.qualityOfService.lowercased()
-    let parent =
-      quality == "guaranteed" ? "kubepods" : "kubepods-\(quality).slice/kubepods-\(quality)"
-    let pod = worker.uid.replacing("-", with: "_")
-    return "/kubepods.slice/\(parent)-pod\(pod).slice/cri-containerd-\(id).scope"
   }
 }

@@ -13,8 +13,8 @@ protocol HardwareSource: Sendable {
 /// The system-wide files of `/proc`.
 enum KernelFiles {
   /// The kernel's information files, such as `/proc/uptime`.
-  static func status(at now: Instant) -> MadeFiles {
-    MadeFiles([
+  static func status(at now: Instant) -> GeneratedFiles {
+    GeneratedFiles([
       "/proc/uptime": {
         let up = now.microseconds / 10_000
         let fraction = String(up % 100 + 100).dropFirst()
@@ -30,8 +30,8 @@ enum KernelFiles {
   /// The kernel's view of processors and memory: the machine's, in containers too.
   static func hardware(
     _ source: Shared<some HardwareSource>, _ place: ProcessContext.Place
-  ) -> MadeFiles {
-    MadeFiles([
+  ) -> GeneratedFiles {
+    GeneratedFiles([
       "/proc/mounts": {
         source.wrappedValue.fileView(at: place).mounts.map {
           "\($0.source) \($0.point) \($0.type) \($0.isReadOnly ? "ro" : "rw"),relatime 0 0\n"

@@ -67,7 +67,7 @@ struct ProcFiles<Source: ProcFileSource>: FileLayer {
 
   /// The current load stands for all three averages.
   private var loadAverage: String {
-    let table = env.processTable(at: World.place(ofMachine: World.machineName(of: place)))
+    let table = env.processTable(at: Place(machine: place.machineName))
     let hundredths = table.reduce(0) { $0 + $1.cpu } / 10
     let load = "\(hundredths / 100).\(String(hundredths % 100 + 100).dropFirst())"
     let running = max(1, table.count { $0.cpu > 0 })
@@ -90,7 +90,7 @@ struct ProcFiles<Source: ProcFileSource>: FileLayer {
 
   /// Where a path through `root` or `cwd` leads if the process has another mount namespace than the reader.
   private func foreignPath(_ parts: [Substring], _ entry: ProcessEntry) -> (FileView, String)? {
-    let home = entry.isolation.container ?? World.place(ofMachine: World.machineName(of: place))
+    let home = entry.isolation.container ?? Place(machine: place.machineName)
     guard home != place, parts[2] != "exe", parts.count < 40,
       let start = linkTarget(parts[2], of: entry)
     else { return nil }

@@ -23,9 +23,9 @@ extension ProcessTable {
     var numbers = ProcessNumbers(isMachine: true)
     for entry in entries { _ = numbers.take(from: entry.number) }
     let typed = programEntries(
-      at: World.place(ofMachine: name), parent: ProcessNumbers.loginShell, &numbers, env)
+      at: Place(machine: name), parent: ProcessNumbers.loginShell, &numbers, env)
     if let since = typed.first?.startedAt {
-      let sshd = entries.first { $0.name == "sshd" && name != World.workstationName }
+      let sshd = entries.first { $0.name == "sshd" && name != Place.workstationName }
       let shell = ProcessEntry(
         number: ProcessNumbers.loginShell, parent: sshd?.number ?? 1, user: typed[0].user,
         command: "-bash",
@@ -42,7 +42,8 @@ extension ProcessTable {
       let run = container.id + String(since.microseconds)
       let shim = shim(numbers.take(for: run), container.id, in: "moby", since, .worker)
       entries +=
-        [shim] + table(of: World.place(of: container.id, on: name), run, below: shim, &numbers, env)
+        [shim]
+        + table(of: Place(container: container.id, on: name), run, below: shim, &numbers, env)
       entries += container.ports.enumerated().map { index, port in
         let address = container.endpoints.first?.address ?? ""
         return ProcessEntry(

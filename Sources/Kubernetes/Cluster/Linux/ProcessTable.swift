@@ -10,7 +10,7 @@ enum ProcessTable {
     at place: ProcessContext.Place, _ env: some ProcessTableSource
   ) -> [ProcessEntry] {
     guard case .container(let node, let pod, _) = place else {
-      return machineTable(World.machineName(of: place), env)
+      return machineTable(place.machineName, env)
     }
     if let worker = env.kubelets[node]?.worker(pod) {
       if worker.pod.spec.rest["hostPID"]?.bool == true { return machineTable(node, env) }
@@ -135,12 +135,5 @@ enum ProcessTable {
     let isolation = isolation(ofContainer: place, env)
     for index in entries.indices { entries[index].isolation = isolation }
     return entries
-  }
-}
-
-extension Instant {
-  /// The moment of a second since 1970.
-  init(unixSeconds: Int64) {
-    self.init(microseconds: (unixSeconds - Self.epochUnixSeconds) * 1_000_000)
   }
 }

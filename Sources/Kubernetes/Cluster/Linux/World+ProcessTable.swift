@@ -44,7 +44,7 @@ extension World: ProcessTableSource {
         return false
       }
       for container in worker.containers where container.isRunning {
-        tellOwner(
+        notifyOwner(
           of: .container(node: node, pod: pod, name: container.name), ended: 137, cause: cause)
       }
     case .worker where ["KILL", "TERM", "INT", "QUIT"].contains(name):

@@ -12,13 +12,13 @@ extension World {
   }
 
   /// The machines' own /etc/resolv.conf.
-  var machineResolver: String {
+  package var machineResolver: String {
     ResolverFile.ofMachine(server: routerAddress)
   }
 
   /// A node's /etc/resolv.conf, which the learner may have changed.
-  func resolverFile(of node: String) -> String {
-    ResolverFile.edited(on: Self.hostDisk(node), files) ?? machineResolver
+  package func resolverFile(of node: String) -> String {
+    ResolverFile.edited(on: DiskName.host(node), files) ?? machineResolver
   }
 
   /// The address that the `/etc/hosts` of a machine or pod has for a name.

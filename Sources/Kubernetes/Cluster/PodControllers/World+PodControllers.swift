@@ -36,11 +36,11 @@ extension World {
       log(
         ["\"error\": \"unable to start: the server could not find the resource \(name)\""],
         at: place)
-      tellOwner(of: place, ended: 1, afterMicroseconds: 20_000, cause: cause)
+      notifyOwner(of: place, ended: 1, afterMicroseconds: 20_000, cause: cause)
       return false
     }
     if type == Felix.self { installCalico(on: view.pod.spec.nodeName) }
-    let home = ControllerHome(place: place, pod: view.pod, arguments: arguments)
+    let home = ControllerContainer(place: place, pod: view.pod, arguments: arguments)
     if type == Heapster.self {
       for note in HeapsterOptions(arguments).limitations { report(note, at: place, process: nil) }
     }

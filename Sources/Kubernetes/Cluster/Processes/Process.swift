@@ -4,31 +4,10 @@ import Simulation
 import Store
 import Tree
 
-/// Where and as whom a program runs.
-package struct ProcessContext: Hashable, Sendable {
-  package typealias Place = ClusterAPI.Place
-
-  package var place = Place.workstation
-  package var user = User.admin
-  package var language = Language.english
-  /// True when the output is a terminal; programs ask before they draw.
-  package var isTerminal = false
-  /// True when a user types the program's standard input.
-  package var isInteractive = false
-  package var columns = 80
-  /// The user that it runs as, where that is not its place's own (`docker exec -u`, `su`).
-  package var account: FileUser?
-  /// The place whose network it uses, where that is not its own (`nsenter -n`).
-  package var network: Place?
-  /// True for checks and installers, whose kubectl does not depend on the learner's credentials.
-  package var hasOwnKubeconfig: Bool = false
-
-  package init() {}
-}
-
 /// A program that runs in the world; its whole state is this value.
 package struct Process: Sendable {
-  package enum Stream: Hashable, Sendable { case output, error }
+  package typealias Piece = OutputPiece
+  package typealias Stream = OutputPiece.Stream
 
   /// Why a program runs, which decides what its end means.
   package enum Role: Hashable, Sendable {
@@ -44,13 +23,6 @@ package struct Process: Sendable {
     case hook(HookKind)
     /// Sees to a request that came to the API server over HTTP.
     case exchange(APIExchange)
-  }
-
-  /// A piece of what it printed, with the moment.
-  package struct Piece: Hashable, Sendable {
-    package let stream: Stream
-    package let text: String
-    package let at: Instant
   }
 
   /// Given by the world when it starts.
@@ -118,6 +90,17 @@ package struct Process: Sendable {
     self.context = context
     self.role = role
     place = context.place
+  }
+
+  init(_ spec: ProcessSpec) {
+    let role: Role =
+      switch spec.role {
+      case .container: .container
+      case .probe(let kind): .probe(kind)
+      case .hook(let kind): .hook(kind)
+      }
+    self.init(line: spec.line, context: spec.context, role: role)
+    timeout = spec.timeout
   }
 
   /// Counts of pieces and file changes of the present tape.
@@ -204,4 +187,12 @@ package protocol Interpreter: Sendable {
 extension Interpreter {
   package func hasContainerProgram(_ name: String) -> Bool { true }
   package func manifest(_ text: String) -> (value: Value?, problem: String) { (nil, "") }
+}
+
+extension Process {
+  /// A cheap test that rules out `ContainerView.execProblem` for most processes.
+  func mayRunScript(_ registry: ImageRegistry) -> Bool {
+    role == .container
+      && (registry.hasBuilds || line.utf8.prefix(while: { $0 != 32 }).contains(UInt8(ascii: "/")))
+  }
 }

@@ -282,7 +282,7 @@ extension System {
         return .spot(try view.place(for: whole, disks, as: user).spot)
       } catch {
         guard isOutside else { throw error }
-        return .spot(FileSpot(disk: World.workstationDisk, path: whole))
+        return .spot(FileSpot(disk: DiskName.workstation, path: whole))
       }
     }
     switch answer {
@@ -339,7 +339,7 @@ extension System {
           FileEntry.node(FileNode($0, user: user.user, group: user.group, changed: time))
         }
         return .change(
-          .set(FileSpot(disk: World.workstationDisk, path: path), entry ?? .hidden))
+          .set(FileSpot(disk: DiskName.workstation, path: path), entry ?? .hidden))
       }
     }
     switch answer {

@@ -5,12 +5,12 @@ import Tree
 extension System {
   /// The machine that the program runs on directly; nil in a container.
   package var machineName: String? {
-    if case .container = context.place { nil } else { World.machineName(of: context.place) }
+    if case .container = context.place { nil } else { context.place.machineName }
   }
 
   /// A container's processes with the IDs that they have on its machine.
   package mutating func processes(ofContainer place: ProcessContext.Place) -> [ProcessEntry] {
-    let (world, machine) = (world, World.place(ofMachine: World.machineName(of: place)))
+    let (world, machine) = (world, Place(machine: place.machineName))
     let answer = tape.perform(at: {
       .table(world.processTable(at: machine).filter { $0.isolation.container == place })
     })
@@ -87,7 +87,7 @@ extension World {
   /// Memory of the machine that a place is on, which a container sees all of whatever its limit.
   func machineMemory(at place: ProcessContext.Place) -> (total: Int64, used: Int64) {
     let node = machineObject(at: place)
-    let table = processTable(at: Self.place(ofMachine: Self.machineName(of: place)))
+    let table = processTable(at: Place(machine: place.machineName))
     let used = table.reduce(Int64(180 << 20)) { $0 + $1.memory }
     return (node?.status.capacity["memory"]?.value ?? 16 << 30, used)
   }

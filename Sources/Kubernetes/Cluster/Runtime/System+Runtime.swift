@@ -6,4 +6,23 @@ extension System {
     guard case .host(let name) = context.place else { return }
     _ = try perform(.clearRuntime(host: name))
   }
+
+  /// Lists the sandboxes, containers and images of this machine's runtime.
+  package mutating func runtimeListing() -> RuntimeListing {
+    guard case .host(let node) = context.place else { return RuntimeListing() }
+    return runtimeListing(of: node)
+  }
+
+  /// Lists the sandboxes, containers and images of a node's runtime.
+  package mutating func runtimeListing(of node: String) -> RuntimeListing {
+    let world = world
+    let answer = tape.perform(at: { .runtime(world.runtimeListing(of: node)) })
+    if case .runtime(let listing) = answer { return listing }
+    return RuntimeListing()
+  }
+
+  /// Ends a container of the machine's runtime; whoever had it made decides what follows.
+  package mutating func stop(container place: ProcessContext.Place) throws(Halt) {
+    _ = try perform(.stopContainer(place))
+  }
 }

@@ -7,12 +7,12 @@ import Tree
 
 // Routes requests to the container runtime, and its reports to the rest of the world.
 extension World: LifecycleEnvironment, ServerEnvironment {
-  func servers(at place: ProcessContext.Place) -> [RunningServer] {
+  package func servers(at place: ProcessContext.Place) -> [RunningServer] {
     runtime.servers(at: place, kubelets)
   }
 
   /// True when a server is PID 1 of its container, either from the start or after a shell's `exec`.
-  func isFirstProcess(_ server: RunningServer, at place: ProcessContext.Place) -> Bool {
+  package func isFirstProcess(_ server: RunningServer, at place: ProcessContext.Place) -> Bool {
     if runtime.standaloneContainer(at: place)?.spec.usesInit == true { return false }
     guard let pid = server.process else { return server.starter == nil }
     return processes[pid].role == .container && processes[pid].running.count == 1
@@ -22,7 +22,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     RuntimeListing(kubelets[node], registry)
   }
 
-  mutating func startServer(at place: ProcessContext.Place, cause: EventID) {
+  package mutating func startServer(at place: ProcessContext.Place, cause: EventID) {
     ServerRunner.startServer(at: place, cause: cause, &self)
   }
 
@@ -33,7 +33,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     ServerRunner.run(words, container, place, process: process, session: session, &self)
   }
 
-  mutating func send(
+  package mutating func send(
     _ signal: String, toServer index: Int, at place: ProcessContext.Place, cause: EventID?
   ) {
     ServerRunner.send(signal, toServer: index, at: place, cause: cause, &self)
@@ -88,7 +88,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
   }
 
   /// A server has started that the cluster counts on.
-  mutating func clusterServerStarted(
+  package mutating func clusterServerStarted(
     _ server: RunningServer, at place: ProcessContext.Place, cause: EventID
   ) {
     if server.server is MetricsServer {
@@ -99,7 +99,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
   }
 
   /// Writes what a server has written, and tells those who wait for it.
-  mutating func writeFiles(_ changes: [FileChange]) {
+  package mutating func writeFiles(_ changes: [FileChange]) {
     for change in changes {
       files.make(change)
       if !fileWatchers.isEmpty { tellWatchers(of: change, cause: EventID(0)) }
@@ -121,7 +121,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
   }
 
   /// Resumes the process that waits for a server.
-  mutating func serverExited(for pid: Int, _ status: Int32, cause: EventID?) {
+  package mutating func serverExited(for pid: Int, _ status: Int32, cause: EventID?) {
     guard processes[pid].isRunning, case .serve? = processes[pid].tape.pending else { return }
     processes[pid].tape.resolve(.ended(status, output: "", error: ""))
     schedule(.resume(pid), cause: cause)
@@ -150,7 +150,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
   }
 
   /// Ends whatever runs in a container, and what it did for the cluster.
-  mutating func endAll(in place: ProcessContext.Place) {
+  package mutating func endAll(in place: ProcessContext.Place) {
     endFaults(at: place)
     runtime.servers[place] = nil
     if !runtime.cpuShares.isEmpty { runtime.cpuShares[place] = nil }
@@ -178,7 +178,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
   }
 
   /// Tells whoever had a container made that its program has ended.
-  mutating func tellOwner(
+  package mutating func notifyOwner(
     of place: ProcessContext.Place, ended status: Int32, isOutOfMemory: Bool = false,
     afterMicroseconds delay: Int64 = 0, cause: EventID?
   ) {
@@ -212,7 +212,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
       KubeletStartup.text(of: $0, on: node, self)
     }
     answerKubelet(of: node, cause: cause) { kubelet, effects in
-      kubelet.attend(uid) { $0.createSandbox(&$1, result, &effects) }
+      kubelet.withWorker(uid) { $0.createSandbox(&$1, result, &effects) }
     }
   }
 
@@ -229,7 +229,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     let registry = registry
     answerKubelet(of: view.node, cause: cause) { kubelet, effects in
       for note in notes { effects.report(note) }
-      kubelet.attend(view.worker.uid) {
+      kubelet.withWorker(view.worker.uid) {
         $0.created(&$1, view.spec.name, problem, registry, &effects)
       }
     }
@@ -256,5 +256,35 @@ extension World: LifecycleEnvironment, ServerEnvironment {
       process.line = problem.failingLine(path) ?? process.line
     }
     start(process, cause: cause)
+  }
+
+  package func emptyingCertificates(in view: FileView) -> FileView {
+    let folders = ["/etc/kubernetes", "/etc/kubernetes/pki", "/etc/kubernetes/pki/etcd"]
+    return FileView(
+      view.mounts.map { mount in
+        var mount = mount
+        mount.layers = mount.layers.map { layer in
+          guard let certificates = layer as? CertificateFiles else { return layer }
+          return FileTree(
+            folders.flatMap { folder in
+              certificates.names(in: folder).filter { $0.contains(".") }
+                .map { (folder + "/" + $0, FileNode(.text(""))) }
+            })
+        }
+        return mount
+      })
+  }
+
+  package mutating func suspend(container place: Place, _ isSuspended: Bool, cause: EventID?) {
+    inflict(isSuspended ? .hang : .start, on: component(ofContainer: place), cause: cause)
+  }
+
+  package mutating func serveQueuedRequests(at place: Place, cause: EventID?) {
+    for question in faults.takeQuestions(for: place) { serve(question, answers: [], cause: cause) }
+  }
+
+  @discardableResult
+  package mutating func start(_ spec: ProcessSpec, cause: EventID?) -> Int {
+    start(Process(spec), cause: cause)
   }
 }

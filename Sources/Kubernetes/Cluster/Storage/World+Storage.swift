@@ -5,11 +5,7 @@ import Tree
 
 // Routes the events of volumes and their provisioners.
 extension World: MountEnvironment, ProvisioningEnvironment {
-  static func emptyFolder(_ volume: Volume, of uid: String) -> String {
-    podFolder(uid) + "/volumes/kubernetes.io~empty-dir/" + volume.name
-  }
-
-  func pods(using claim: ObjectKey) -> [Object<Pod>] { controllers.pods(using: claim) }
+  package func pods(using claim: ObjectKey) -> [Object<Pod>] { controllers.pods(using: claim) }
 
   mutating func mount(
     _ volume: Volume, of pod: Object<Pod>, on node: String, _ result: inout PodPreparation
@@ -42,7 +38,7 @@ extension World: MountEnvironment, ProvisioningEnvironment {
     if DynamicProvisioning.wake(wake, name, &effects, &self) { apply(effects) }
   }
 
-  mutating func scheduleWake(
+  package mutating func scheduleWake(
     _ wake: Wake, ofProvisioner name: String, afterMicroseconds delay: Int64, cause: EventID?
   ) {
     schedule(.wake(.provisioner(name), wake), afterMicroseconds: delay, cause: cause)

@@ -8,7 +8,6 @@ extension KubeletStartup {
   typealias Flag = (name: String, value: String)
 
   private static let kubeadmFlags: String = "/var/lib/kubelet/kubeadm-flags.env"
-  static let runtimeConfiguration: String = "/etc/containerd/config.toml"
 
   /// The flags in the unit's drop-in and its environment files; a later one overrides an earlier one.
   static func flags(on host: String, _ env: some UnitEnvironment) -> [Flag] {
@@ -42,7 +41,9 @@ extension KubeletStartup {
   static func read(on host: String, _ env: some UnitEnvironment) -> (KubeletSettings, [Limitation])
   {
     let tree =
-      text(of: settings, on: host, env).flatMap { env.interpreter.manifest($0).value }
+      text(of: NodePaths.kubeletConfig, on: host, env).flatMap {
+        env.interpreter.manifest($0).value
+      }
       ?? .emptyObject
     let original = env.interpreter.manifest(configuration(env)).value ?? .emptyObject
     let given = flags(on: host, env)
@@ -63,10 +64,10 @@ extension KubeletStartup {
 
   /// The note for an edited containerd configuration; nil if it is unchanged.
   static func runtimeLimitation(on host: String, _ env: some UnitEnvironment) -> Limitation? {
-    guard let text = text(of: runtimeConfiguration, on: host, env),
-      text != originalText(of: runtimeConfiguration, on: host)
+    guard let text = text(of: NodePaths.containerdConfig, on: host, env),
+      text != originalText(of: NodePaths.containerdConfig, on: host)
     else { return nil }
-    return KubeletLimitations.runtime[runtimeConfiguration]
+    return KubeletLimitations.runtime[NodePaths.containerdConfig]
   }
 }
 

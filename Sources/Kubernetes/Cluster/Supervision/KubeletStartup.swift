@@ -14,30 +14,29 @@ struct KubeletFault: Hashable, Sendable {
 
 /// A node's kubelet begins with files that people edit: how it is started, its settings, and where the API server is.
 enum KubeletStartup {
-  static let settings = "/var/lib/kubelet/config.yaml"
   private static let access = "/etc/kubernetes/kubelet.conf"
   private static let bootstrap = "/etc/kubernetes/bootstrap-kubelet.conf"
   static let dropIn = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf"
 
   /// The files that kubeadm has left on every machine for its kubelet.
-  static func kubeletFiles(of host: String, _ env: some UnitEnvironment) -> MadeFiles {
+  static func kubeletFiles(of host: String, _ env: some UnitEnvironment) -> GeneratedFiles {
     // A control plane has its certificates among others.
     if env.controlPlane?.nodes.contains(host) == true {
-      return MadeFiles([
-        Self.settings: { configuration(env) }, Self.dropIn: { Self.start },
+      return GeneratedFiles([
+        NodePaths.kubeletConfig: { configuration(env) }, Self.dropIn: { Self.start },
         Self.access: { kubeletAccess(host, env) },
       ])
     }
-    return MadeFiles([
-      Self.settings: { configuration(env) }, Self.dropIn: { Self.start },
+    return GeneratedFiles([
+      NodePaths.kubeletConfig: { configuration(env) }, Self.dropIn: { Self.start },
       Self.access: { kubeletAccess(host, env) },
       "/etc/kubernetes/pki/ca.crt": { env.serverCertificates.certificate("ca")?.pem ?? "" },
     ])
   }
 
   /// The files that a kubelet and its runtime have beside those.
-  static func agentFiles(of host: String) -> MadeFiles {
-    MadeFiles([
+  static func agentFiles(of host: String) -> GeneratedFiles {
+    GeneratedFiles([
       "/var/lib/kubelet/pki/kubelet-client-current.pem": {
         ClusterCertificates.kubeletClient(host)
       },
@@ -117,7 +116,7 @@ enum KubeletStartup {
     guard let tree else {
       return KubeletFault(
         words:
-          "failed to load kubelet config file, path: \(Self.settings), error: failed to load Kubelet config file \(Self.settings), error failed to decode: \(problem)"
+          "failed to load kubelet config file, path: \(NodePaths.kubeletConfig), error: failed to load Kubelet config file \(NodePaths.kubeletConfig), error failed to decode: \(problem)"
       )
     }
     do {
@@ -137,7 +136,7 @@ enum KubeletStartup {
     // Without kubeadm's files, only the flags and the settings can be wrong.
     guard env.controlPlane != nil else {
       if let flagFault { return flagFault }
-      return Self.text(of: Self.settings, on: host, env).flatMap {
+      return Self.text(of: NodePaths.kubeletConfig, on: host, env).flatMap {
         Self.fault(inSettings: $0, flags, env)
       }
     }
@@ -149,10 +148,10 @@ enum KubeletStartup {
     if program != "/usr/bin/kubelet" { return KubeletFault(missingProgram: program) }
     if let flagFault { return flagFault }
     let hasAccess = text(Self.access) != nil || text(Self.bootstrap) != nil
-    guard let settings = text(Self.settings) else {
+    guard let settings = text(NodePaths.kubeletConfig) else {
       return KubeletFault(
         words:
-          "failed to load kubelet config file, path: \(Self.settings), error: failed to load Kubelet config file \(Self.settings), error failed to read kubelet config file \(goQuoted(Self.settings)), error: open \(Self.settings): no such file or directory"
+          "failed to load kubelet config file, path: \(NodePaths.kubeletConfig), error: failed to load Kubelet config file \(NodePaths.kubeletConfig), error failed to read kubelet config file \(goQuoted(NodePaths.kubeletConfig)), error: open \(NodePaths.kubeletConfig): no such file or directory"
       )
     }
     if let fault = fault(inSettings: settings, flags, env) { return fault }

@@ -46,7 +46,7 @@ enum ProgramNames {
         component: env.component(ofContainer: place))
     }
     return programs
-      + env.programs(of: World.place(ofMachine: host)).map { pid in
+      + env.programs(of: Place(machine: host)).map { pid in
         NamedProgram(
           names: [ProcessEntry.program(of: env.processes[pid].line)], component: .process(pid))
       }

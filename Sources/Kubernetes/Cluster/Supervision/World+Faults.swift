@@ -95,7 +95,7 @@ extension World: FaultEnvironment, SupervisorEnvironment {
   }
 
   /// The faults of a container end with its programs.
-  mutating func endFaults(at place: ProcessContext.Place) {
+  package mutating func endFaults(at place: ProcessContext.Place) {
     FaultInjector.endFaults(at: place, &self)
   }
 
@@ -151,7 +151,7 @@ extension World {
   /// A scheduler that is told to end gives its Lease back; the controller manager leaves it to run out.
   mutating func giveUpLease(of component: Component) {
     guard component == .scheduler, let request = scheduler.elector?.release(at: now) else { return }
-    schedule(.request(request, Ticket(0)), afterMicroseconds: Self.messageDelay + 1, cause: nil)
+    schedule(.request(request, Ticket(0)), afterMicroseconds: Effects.messageDelay + 1, cause: nil)
   }
 
   mutating func serverWakes(_ wake: Wake, cause: EventID) {
@@ -165,7 +165,7 @@ extension World {
 
   /// How long an answer takes: a component's health is asked for until it is found to say nothing.
   func answerTime(for request: Request) -> Int64 {
-    var time = Self.messageDelay + faults.delay(of: .apiServer)
+    var time = Effects.messageDelay + faults.delay(of: .apiServer)
     if let leader = etcd.leader { time += faults.delay(of: .etcd(leader)) }
     if request.kind == Catalog.componentStatuses {
       time += api.health.patience(with: request.name)

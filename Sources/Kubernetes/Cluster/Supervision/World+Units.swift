@@ -7,7 +7,6 @@ import Wire
 
 // The state of machines' services, and the effects of their ends and starts.
 extension World: UnitStatusEnvironment, ProgramNameSource {
-
   /// The services of a machine, whether they run or not.
   package func units(of host: String) -> [MachineUnit] {
     UnitStatus.units(of: host, self)
@@ -126,7 +125,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
 
   mutating func setPorts(of unit: MachineUnit, on host: String, open isOpen: Bool) {
     // The learner's own machine keeps its ports for the learner.
-    guard !unit.ports.isEmpty, host != Self.workstationName,
+    guard !unit.ports.isEmpty, host != Place.workstationName,
       let space = network?.fabric.namespace(named: host)
     else { return }
     // A kubelet whose configuration is broken ends before it listens.
@@ -144,7 +143,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
   /// Answers at the port of a machine's service; false where the request is for something else.
   mutating func serveUnit(_ question: ServiceQuestion, cause: EventID?) -> Bool {
     let host = question.request.host
-    guard host != Self.workstationName, let port = UnitPort(rawValue: question.request.localPort),
+    guard host != Place.workstationName, let port = UnitPort(rawValue: question.request.localPort),
       let unit = units(of: host).first(where: { $0.isRunning && $0.ports.contains(port) })
     else { return false }
     if unit.isHung { return true }
@@ -181,8 +180,8 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
   package var machineNames: [String] {
     if isLaboratory { return network?.fabric.machines.map(\.name) ?? [] }
     let others = (docker.engines.map(\.host) + [Self.host].filter(isControlPlaneMachine))
-      .filter { $0 != Self.workstationName && kubelets[$0] == nil }
-    return [Self.workstationName] + kubelets.names + others
+      .filter { $0 != Place.workstationName && kubelets[$0] == nil }
+    return [Place.workstationName] + kubelets.names + others
   }
 
   /// The programs of a machine, of a pod (`NAME`, `NAMESPACE/NAME`) or of one of Docker's containers.
@@ -192,9 +191,5 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
 
   package func components(named name: String, on host: String) -> [Component] {
     namedPrograms(on: host).filter { $0.names.contains(name) }.map(\.component)
-  }
-
-  package static func place(ofMachine name: String) -> ProcessContext.Place {
-    name == workstationName ? .workstation : .host(name)
   }
 }

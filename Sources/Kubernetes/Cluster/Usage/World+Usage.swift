@@ -7,6 +7,8 @@ import Tree
 
 // Routes the events that measure resource usage or enforce a limit on it.
 extension World: MonitoringEnvironment {
+  package var hasSelfSignedKubelets: Bool { controlPlane != nil }
+
   func diskSpace(of node: String) -> (size: Int64, used: Int64) {
     ResourceUsage.diskSpace(of: node, self)
   }
@@ -26,7 +28,7 @@ extension World: MonitoringEnvironment {
     processes[pid].memory = memory
     processes[pid].cpu = cpu
     if memory >= 64 << 20 {
-      kubelets.change(Self.machineName(of: place)) { $0.pressure.isWatched = true }
+      kubelets.change(place.machineName) { $0.pressure.isWatched = true }
     }
     let limit = ResourceUsage.memoryLimit(of: place, self)
     if memory <= limit, ResourceUsage.usage(of: place, self).memory <= limit {
@@ -47,7 +49,7 @@ extension World: MonitoringEnvironment {
   mutating func observePressure(on node: String, cause: EventID) {
     guard let kubelet = kubelets[node] else { return }
     let shortages = EvictionSignals.shortages(of: kubelet, self)
-    answerKubelet(of: node, cause: cause) { $0.relieve(shortages, &$1) }
+    answerKubelet(of: node, cause: cause) { $0.handlePressure(shortages, &$1) }
   }
 
   /// Tells a pod's kubelet that the pod has gone over a limit, or is below it again; called when a container has written.
@@ -73,7 +75,7 @@ extension World: MonitoringEnvironment {
       meter?.places.append(place)
       return
     }
-    meter = UsageMeter(places: [place], last: now, revision: api.store.revision)
+    meter = MetricsServerState(places: [place], last: now, revision: api.store.revision)
     schedule(.wake(.metricsServer, .measure), cause: cause, background: true)
   }
 
@@ -97,7 +99,7 @@ extension World: MonitoringEnvironment {
   // MARK: Processor time of servers
 
   /// Counts what a server has computed for an answer.
-  mutating func note(work: Int64, at place: ProcessContext.Place) {
+  package mutating func note(work: Int64, at place: ProcessContext.Place) {
     // The cost of small requests matters only while metrics-server runs.
     guard work > 0 || meter != nil else { return }
     // A paced request also counts for the requests that were skipped; slow requests limit their own rate.

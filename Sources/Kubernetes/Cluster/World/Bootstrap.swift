@@ -20,7 +20,8 @@ extension World {
     kubelets = Kubelets()
     installation = Shared(wrappedValue: Installation(setup))
     self.interpreter = interpreter
-    self.registry = registry.running(interpreter)
+    self.registry = registry
+    self.registry.hasShellProgram = { interpreter.hasContainerProgram($0) }
     setNetwork(seed: setup.seed, podRange: setup.podRange)
     if let laboratory = setup.laboratory {
       // Machines alone: nothing of a cluster runs, so nothing listens at the API server's port.

@@ -76,7 +76,7 @@ extension World: ControlPlaneEnvironment {
     ControlPlaneLifecycle.stop(on: node, cause: cause, &self)
   }
 
-  mutating func awaitStore(at place: ProcessContext.Place) {
+  package mutating func awaitStore(at place: ProcessContext.Place) {
     runtime.servers[place] = []
     ControlPlaneLifecycle.awaitStore(at: place, &self)
   }
@@ -116,7 +116,9 @@ extension World: ControlPlaneEnvironment {
   }
 
   /// Starts the program in a control plane container.
-  mutating func startClusterProgram(_ host: inout ServerHost, at place: ProcessContext.Place)
+  package mutating func startClusterProgram(
+    _ host: inout ServerHost, at place: ProcessContext.Place
+  )
     throws(ServerHalt) -> ClusterProgram
   {
     let part = controlPlane.flatMap { plane in plane.parts.first { plane.place(of: $0) == place } }
@@ -213,6 +215,6 @@ extension World: ControlPlaneEnvironment {
     else { return }
     let request = NodeAgents.flannelPatch(
       of: node, address: address, vtep: vtepText(place), at: now)
-    schedule(.request(request, Ticket(0)), afterMicroseconds: Self.messageDelay, cause: cause)
+    schedule(.request(request, Ticket(0)), afterMicroseconds: Effects.messageDelay, cause: cause)
   }
 }

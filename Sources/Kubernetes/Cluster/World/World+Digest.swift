@@ -41,7 +41,7 @@ extension World {
       for change in changes { digest.take(change) }
     }
     var whole = digest
-    for (path, entry) in files[Self.workstationDisk]?.all(below: "") ?? [] {
+    for (path, entry) in files[DiskName.workstation]?.all(below: "") ?? [] {
       whole.mix("//home" + path)
       if case .node(let node) = entry, let text = node.text { whole.mix(text) }
     }

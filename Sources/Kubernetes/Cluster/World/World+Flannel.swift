@@ -42,7 +42,7 @@ extension World {
   private mutating func perform(_ action: Flanneld.Action?, on host: String, cause: EventID?) {
     switch action {
     case .send(let request)?:
-      schedule(.request(request, Ticket(0)), afterMicroseconds: Self.messageDelay, cause: cause)
+      schedule(.request(request, Ticket(0)), afterMicroseconds: Effects.messageDelay, cause: cause)
     case .wake(let wake, let delay, let isBackground)?:
       schedule(
         .wake(.flanneld(host), wake), afterMicroseconds: delay, cause: cause,

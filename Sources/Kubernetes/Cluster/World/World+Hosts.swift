@@ -32,8 +32,8 @@ extension World {
 
   private func isMachine(_ name: String) -> Bool {
     kubelets[name] != nil || isControlPlaneMachine(name)
-      || name == Self.outsideName && !kubelets.names.isEmpty
-      || docker.engines.contains { $0.host == name && name != Self.workstationName }
+      || name == Place.outsideName && !kubelets.names.isEmpty
+      || docker.engines.contains { $0.host == name && name != Place.workstationName }
       || network?.fabric.namespace(named: name) != nil && !name.contains("/")
   }
 
@@ -88,22 +88,6 @@ extension World {
 
   func pod(_ key: ObjectKey) -> Object<Pod>? {
     api.store.get(Catalog.pods, key) as? Object<Pod>
-  }
-
-  /// The learner's own machine, as engines and the network know it.
-  package static let workstationName = "workstation"
-
-  /// The machine that a program runs on; a container's is its host.
-  static func machineName(of place: ProcessContext.Place) -> String {
-    switch place {
-    case .workstation: workstationName
-    case .host(let name): name
-    case .container(let node, _, _): node
-    }
-  }
-
-  static func place(of id: String, on host: String) -> ProcessContext.Place {
-    .container(node: host, pod: "", name: id)
   }
 }
 

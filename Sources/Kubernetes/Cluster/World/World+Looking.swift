@@ -49,7 +49,7 @@ extension World {
 
   /// Drops the world's copy of a file, so that the one on the disk is seen.
   package mutating func uncover(diskFile path: String) {
-    files.forget(FilePath.absolute(path, in: ShellSession.home), of: Self.workstationDisk)
+    files.forget(FilePath.absolute(path, in: ShellSession.home), of: DiskName.workstation)
   }
 
   /// The names in a folder of the learner's machine that the world knows without the real disk; folders end with `/`.

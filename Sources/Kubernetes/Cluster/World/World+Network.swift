@@ -57,7 +57,7 @@ extension World {
   /// Where a place's frames come from; nil where there is no network.
   package func networkNamespace(at place: ProcessContext.Place) -> NamespaceID? {
     switch place {
-    case .workstation: return network?.fabric.namespace(named: Self.workstationName)
+    case .workstation: return network?.fabric.namespace(named: Place.workstationName)
     case .host(let name): return network?.fabric.namespace(named: name)
     case .container:
       if let order = runtime.standaloneContainer(at: place)?.spec {
@@ -103,7 +103,7 @@ extension World {
   ) -> NamespaceID? {
     materialiseNetwork()
     if place == .workstation, !kubelets.names.isEmpty {
-      joinLAN(Self.workstationName, cause: cause)
+      joinLAN(Place.workstationName, cause: cause)
       openServerListener(cause: cause)
     }
     if case .host(let name) = place, isControlPlaneMachine(name) { joinLAN(name, cause: cause) }

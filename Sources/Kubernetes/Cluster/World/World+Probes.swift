@@ -29,7 +29,7 @@ extension World: ProbeEnvironment {
   }
 
   /// Sends a due probe as frames; false where it stays a message.
-  mutating func startFrameProbe(
+  package mutating func startFrameProbe(
     _ check: NetworkCheck, _ probe: RunningProbe, cause: EventID
   ) -> Bool {
     guard showsProbes, !check.isSecure, !check.isGRPC, IPv4Address(parsing: check.host) != nil,
@@ -58,9 +58,41 @@ extension World: ProbeEnvironment {
     Prober.report(probe, status, process.output.everything, cause: cause, &self)
   }
 
-  mutating func greeting(for hello: ClientHello, at place: ProcessContext.Place, port: UInt16)
+  package mutating func greeting(
+    for hello: ClientHello, at place: ProcessContext.Place, port: UInt16
+  )
     -> SecureGreeting
   {
     ServerRunner.greet(hello, at: place, port: port, cause: nil, &self)
+  }
+
+  package func exceedsTimeout(_ timeout: Int64, at place: Place) -> Bool {
+    faults.impairsAny
+      && (faults.isHung(.container(place)) || faults.delay(of: .container(place)) >= timeout)
+  }
+
+  package func controlPlaneFailure(at place: Place, prefix: String) -> String? {
+    guard let plane = controlPlane, case .container(let node, let pod, _) = place,
+      let part = plane.parts.first(where: { $0.pod == pod && $0.node == node })
+    else { return nil }
+    if faults.isHung(part.component) { return prefix + KubeletProbe.late }
+    let store = plane.parts.first { $0.node == node && $0.container == "etcd" }
+    if part.container == "kube-apiserver", part.isUp, !hasStore || store?.isUp == false {
+      return "HTTP probe failed with statuscode: 500"
+    }
+    return nil
+  }
+
+  package mutating func wakeKubelet(
+    _ node: String, _ wake: Wake, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
+  ) {
+    schedule(
+      .wake(.kubelet(node), wake), afterMicroseconds: delay, cause: cause, background: background)
+  }
+
+  package func listener(on address: String, _ port: UInt16, from place: Place)
+    -> (place: Place, port: UInt16)?
+  {
+    EndpointResolver.listener(on: address, port, from: place, self)
   }
 }

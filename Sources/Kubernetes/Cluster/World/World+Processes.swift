@@ -35,6 +35,14 @@ extension World {
     processes.indices.contains(pid) ? processes[pid] : nil
   }
 
+  package func status(ofProcess pid: Int) -> ProcessStatus {
+    let process = processes[pid]
+    let work: Int64 = if case .sleep(_, isWork: true)? = process.tape.pending { 1000 } else { 0 }
+    return ProcessStatus(
+      place: process.context.place, startedAt: process.startedAt, isRunning: process.isRunning,
+      cpu: process.cpu + work, memory: process.memory)
+  }
+
   /// Runs a program over the answers that it has had, as far as it gets.
   /// - Parameter endsEvent: true when the event does nothing after this call, so that a copy of the world can step on.
   mutating func run(_ pid: Int, cause: EventID, endsEvent: Bool = false) {
@@ -110,7 +118,7 @@ extension World {
       request.client = .process(pid)
       schedule(
         .request(request, Ticket(pid)),
-        afterMicroseconds: Self.messageDelay + delay(ofProcess: pid), cause: cause)
+        afterMicroseconds: Effects.messageDelay + delay(ofProcess: pid), cause: cause)
     case .sleep(let time, _)?:
       schedule(
         .wake(.process(pid), .start), afterMicroseconds: time.count * 1000 + delay(ofProcess: pid),
@@ -195,7 +203,7 @@ extension World {
       if !request.isReading { sideEffectCount += 1 }
       schedule(
         .dockerRequest(request, host: host, pid: pid),
-        afterMicroseconds: Self.messageDelay + faults.delay(of: .dockerd(on: host)),
+        afterMicroseconds: Effects.messageDelay + faults.delay(of: .dockerd(on: host)),
         cause: cause)
     case .diskFiles?: processes[pid].receivedFiles = []
     case .diskFile?, nil: break

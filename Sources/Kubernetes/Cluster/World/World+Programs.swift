@@ -10,7 +10,7 @@ extension World: ProcessLifecycleEnvironment {
   }
 
   /// The programs that are at work at a place; `kubectl exec` is one of the container that it went into.
-  func programs(at place: ProcessContext.Place) -> [Int] {
+  package func programs(at place: ProcessContext.Place) -> [Int] {
     withMain(of: place, guests.filter { processes[$0].place == place })
   }
 
@@ -49,12 +49,12 @@ extension World: ProcessLifecycleEnvironment {
 
   /// Sends a signal; false when there is no such program.
   @discardableResult
-  mutating func signal(_ pid: Int, _ name: String, cause: EventID?) -> Bool {
+  package mutating func signal(_ pid: Int, _ name: String, cause: EventID?) -> Bool {
     ProcessLifecycle.signal(pid, name, cause: cause, &self)
   }
 
   /// SIGSTOP and SIGCONT: what comes meanwhile is taken up afterwards.
-  mutating func freeze(_ pid: Int, _ isFrozen: Bool, cause: EventID?) {
+  package mutating func freeze(_ pid: Int, _ isFrozen: Bool, cause: EventID?) {
     ProcessLifecycle.freeze(pid, isFrozen, cause: cause, &self)
   }
 
@@ -65,7 +65,7 @@ extension World: ProcessLifecycleEnvironment {
   }
 
   /// Takes a container's programs away.
-  mutating func removePrograms(in place: ProcessContext.Place) {
+  package mutating func removePrograms(in place: ProcessContext.Place) {
     ProcessLifecycle.removePrograms(in: place, &self)
   }
 

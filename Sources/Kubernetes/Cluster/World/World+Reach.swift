@@ -67,7 +67,7 @@ extension World {
   /// Finds out anew who is cut off, after a cable or a wall has changed; connections that break are watches that end.
   mutating func updateReach() {
     guard let fabric = network?.fabric else { return }
-    let outside = fabric.machine(named: Self.outsideName)
+    let outside = fabric.machine(named: Place.outsideName)
     if let plane = controlPlane, plane.nodes.count > 1, let outside {
       isolate(
         plane.nodes.filter { name in
@@ -100,7 +100,4 @@ extension World {
         .wake(.flanneld(name), .start), afterMicroseconds: 1_000_000, cause: nil, background: true)
     }
   }
-
-  /// The machine that stands for the LAN, and for all that is beyond it.
-  package static let outsideName = "lan"
 }

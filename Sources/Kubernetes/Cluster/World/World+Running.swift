@@ -2,7 +2,7 @@ import Simulation
 
 /// Why a run ended.
 package enum RunEnd: Hashable, Sendable {
-  case settled, reached, limit, nothingLeft
+  case settled, reached, limit
 }
 
 extension World {

@@ -84,7 +84,7 @@ extension World {
       for kind in kinds..<api.types.count where api.types[kind].resource.verbs.contains("watch") {
         schedule(
           .wake(.controllerManager, .discovered(kind: kind)),
-          afterMicroseconds: Self.messageDelay, cause: event.id)
+          afterMicroseconds: Effects.messageDelay, cause: event.id)
       }
       if case .watching(let id) = response.body {
         sendBacklog(of: request, watch: id, cause: event.id, background: background)
@@ -125,7 +125,7 @@ extension World {
     let notice = WatchNotice(
       watch: watch.id, kind: change.kind, type: type, record: change.record,
       revision: change.revision)
-    let delay = Self.messageDelay + faults.delay(of: .apiServer)
+    let delay = Effects.messageDelay + faults.delay(of: .apiServer)
     schedule(
       .watchEvent(notice, watch.client), afterMicroseconds: delay, cause: cause,
       background: background)
@@ -140,7 +140,8 @@ extension World {
         watch: watch, kind: request.kind, type: item.type, record: item.record,
         revision: item.revision)
       schedule(
-        .watchEvent(notice, request.client), afterMicroseconds: Self.messageDelay + 1, cause: cause,
+        .watchEvent(notice, request.client), afterMicroseconds: Effects.messageDelay + 1,
+        cause: cause,
         background: background)
     }
   }

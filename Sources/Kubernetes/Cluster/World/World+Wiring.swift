@@ -24,7 +24,7 @@ extension World {
     fabric.within(now, &out) {
       $0.build(machines, zones, range, supervised: !areAgentsPods, bridged: bridged)
       addRemoteAPIServer(to: &$0)
-      if lacksDNS, let lan = $0.machine(named: Self.outsideName) {
+      if lacksDNS, let lan = $0.machine(named: Place.outsideName) {
         $0.resolveInternetNamesForPods(on: lan)
       }
     }
@@ -53,7 +53,7 @@ extension World {
   mutating func wireNewNode(cause: EventID) {
     let machines = kubelets.names.compactMap { kubelets[$0] }
     guard let kubelet = machines.last, let range = CIDR(parsing: podRange),
-      let lan = network?.fabric.machine(named: Self.outsideName)
+      let lan = network?.fabric.machine(named: Place.outsideName)
     else { return }
     let (index, router, zone) = (
       machines.count - 1, Fabric.router(machines), zone(of: kubelet.node)
@@ -88,7 +88,7 @@ extension World {
   }
 
   /// Brings the ports of a container's namespace to what its servers listen on.
-  mutating func wireServers(at place: ProcessContext.Place, cause: EventID?) {
+  package mutating func wireServers(at place: ProcessContext.Place, cause: EventID?) {
     // Docker's have its name server too.
     if case .container(let host, _, let id) = place, docker.engine(on: host)?.container(id) != nil {
       return DockerNetworking.updateListeners(on: host, cause: cause, &self)

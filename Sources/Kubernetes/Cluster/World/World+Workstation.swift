@@ -5,12 +5,12 @@ import Wire
 // The learner's own machine as one of the LAN: it is there from when a program of it needs a network.
 extension World {
   /// Connects a machine that is no node to the LAN of the nodes.
-  mutating func joinLAN(_ host: String, cause: EventID?) {
+  package mutating func joinLAN(_ host: String, cause: EventID?) {
     if network == nil {
       var fabric = Fabric(seed: networkSeed)
       var out = FabricOutput()
       fabric.within(now, &out) {
-        let lan = $0.addUnderlay(CIDR(IPv4Address(192, 168, 56, 1), 24), name: Self.outsideName)
+        let lan = $0.addUnderlay(CIDR(IPv4Address(192, 168, 56, 1), 24), name: Place.outsideName)
         $0.addOutsideHosts(behind: lan)
       }
       network = WorldNetwork(fabric)

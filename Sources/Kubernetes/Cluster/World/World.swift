@@ -15,7 +15,7 @@ package struct World: Sendable {
   var sharedCloudManager: Shared<ControllerManager>?
   package internal(set) var kubelets: Kubelets
   package internal(set) var processes = PagedArray<Process>()
-  var runtime: ContainerRuntime = ContainerRuntime()
+  package var runtime: ContainerRuntime = ContainerRuntime()
   /// All other programs that run, in the order of their numbers.
   var guests: [Int] = []
   /// Ports of machines behind which the API server answers.
@@ -32,16 +32,16 @@ package struct World: Sendable {
   /// How often a program has written a file, or started, told or ended another one.
   package internal(set) var sideEffectCount = 0
   /// The files that were written in the world.
-  package internal(set) var files = Disks()
+  package var files = Disks()
   /// The controllers that run in pods, the oldest first.
   var podControllers: [PodController] = []
   /// The nodes that have Calico's plugin and agent.
   var calico = QuickTable<String, CalicoNode>()
-  var provisioners: [Provisioner] = []
+  package var provisioners: [Provisioner] = []
   /// Nil while no metrics-server runs.
-  var meter: UsageMeter?
+  var meter: MetricsServerState?
   /// The shell state that is kept between two lines, at the workstation and on each host.
-  package internal(set) var sessions = QuickTable<ProcessContext.Place, ShellSession>()
+  package var sessions = QuickTable<ProcessContext.Place, ShellSession>()
   package internal(set) var faults = Faults()
   package internal(set) var etcd = Etcd()
   var storeAccess = StoreAccess()
@@ -56,13 +56,13 @@ package struct World: Sendable {
   var controlPlane: ControlPlane?
   var installation: Shared<Installation>
   /// The seed and pod range from which the network is built on demand.
-  private(set) var networkSeed: UInt64 = 1
+  package private(set) var networkSeed: UInt64 = 1
   private(set) var podRange = ""
   /// Steps that programs have taken so far.
   var effort = 0
-  var docker: DockerState = DockerState()
-  package internal(set) var registry: ImageRegistry
-  package internal(set) var limitations: LimitationLog = LimitationLog()
+  package var docker: DockerState = DockerState()
+  package var registry: ImageRegistry
+  package var limitations: LimitationLog = LimitationLog()
   let interpreter: any Interpreter
 
   package internal(set) var controllers: ControllerManager {
@@ -84,9 +84,6 @@ package struct World: Sendable {
     networkSeed = seed
     self.podRange = podRange
   }
-
-  /// How long a message takes between two programs of the cluster, in microseconds.
-  static let messageDelay: Int64 = 500
 }
 
 // MARK: - Scheduling
@@ -108,8 +105,8 @@ extension World {
   /// Carries out what an actor asked for while it handled an event.
   mutating func apply(_ effects: Effects) {
     let actions = effects.runtimeActions
-    for case .spawn(let process) in actions { spawn(process, cause: effects.event) }
-    let delay = Self.messageDelay + faults.delay(of: effects.sender)
+    for case .spawn(let process) in actions { spawn(Process(process), cause: effects.event) }
+    let delay = Effects.messageDelay + faults.delay(of: effects.sender)
     for place in effects.sends.indices {
       let send = effects.sends[place]
       schedule(

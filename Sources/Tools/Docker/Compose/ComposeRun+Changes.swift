@@ -6,8 +6,8 @@ import Tree
 
 // The compose commands that act on existing containers.
 extension ComposeRun {
-  var ending: DockerEnding {
-    DockerEnding(seconds: flags.isSet("timeout") ? Int64(flags.int("timeout")) : nil)
+  var ending: DockerStopOptions {
+    DockerStopOptions(seconds: flags.isSet("timeout") ? Int64(flags.int("timeout")) : nil)
   }
 
   func stop(_ container: DockerContainer, _ docker: inout DockerClient) throws(Halt) {

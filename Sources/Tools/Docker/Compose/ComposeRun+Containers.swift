@@ -70,7 +70,7 @@ extension ComposeRun {
 
   /// True for a container that matches the files, and is made of the image that now has the name.
   private func isCurrent(
-    _ container: DockerContainer, _ order: DockerOrder, _ docker: inout DockerClient
+    _ container: DockerContainer, _ order: DockerCreateOptions, _ docker: inout DockerClient
   ) throws(Halt) -> Bool {
     if case .success(.image(let image)) = try docker.try(.image(order.image)),
       image.id != container.imageID
@@ -81,7 +81,8 @@ extension ComposeRun {
   }
 
   /// The order for a container of the service, with the engine's names. It reports the keys that have no effect.
-  func order(for service: ComposeService, _ docker: inout DockerClient) throws(Halt) -> DockerOrder
+  func order(for service: ComposeService, _ docker: inout DockerClient) throws(Halt)
+    -> DockerCreateOptions
   {
     var (order, keys) = (service.order, service.reader)
     guard order.ports.count <= Self.maximumPorts else {
@@ -168,7 +169,7 @@ extension ComposeRun {
 
   /// Creates a container, and writes the secrets and configs into it that have no file to mount.
   func create(
-    _ order: DockerOrder, _ service: ComposeService, _ docker: inout DockerClient
+    _ order: DockerCreateOptions, _ service: ComposeService, _ docker: inout DockerClient
   ) throws(Halt) -> String {
     var order = order
     if order.aliases.contains(service.name) {

@@ -224,7 +224,7 @@ extension ComposeRun {
   }
 
   private func applyRunFlags(
-    to order: inout DockerOrder, _ service: ComposeService, _ docker: inout DockerClient
+    to order: inout DockerCreateOptions, _ service: ComposeService, _ docker: inout DockerClient
   ) throws(Halt) {
     order.labels = order.labels.merging(StringMap(flags.list("label").map(OrderFlags.pair)))
     order.labels[Self.singleLabel] = "True"

@@ -127,7 +127,7 @@ extension ComposeRun {
     }
     for container in try containers(&docker, of: [service.name]) where container.isRunning {
       for (source, target) in copies { try copy(source, target, to: container, &docker) }
-      if restarts { _ = try docker.ask(.restart(container.id, DockerEnding())) }
+      if restarts { _ = try docker.ask(.restart(container.id, DockerStopOptions())) }
     }
     if restarts {
       docker.system.printError("service(s) [\(goQuoted(service.name))] restarted")

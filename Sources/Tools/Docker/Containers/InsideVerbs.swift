@@ -161,7 +161,7 @@ struct DockerTopVerb: DockerVerb {
     let place = docker.system.place(of: container)
     let numbers = docker.system.processes(ofContainer: place).map { String($0.number) }
     var context = docker.system.context
-    if case .container(let host, _, _) = place { context.place = World.place(ofMachine: host) }
+    if case .container(let host, _, _) = place { context.place = Place(machine: host) }
     return try docker.system.run("ps -f -p " + numbers.joined(separator: ","), in: context)
   }
 }

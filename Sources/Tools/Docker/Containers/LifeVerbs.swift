@@ -34,8 +34,8 @@ struct LifeVerb: DockerVerb {
     "signal", "s", help: Text("The signal that asks it to end.", "要求容器结束的信号。"))
 
   /// The signal and the time that a line gives a container.
-  private static func ending(_ flags: ParsedFlags) -> DockerEnding {
-    DockerEnding(
+  private static func ending(_ flags: ParsedFlags) -> DockerStopOptions {
+    DockerStopOptions(
       seconds: ["timeout", "time"].first(where: flags.isSet).map { Int64(flags.int($0)) },
       signal: flags.isSet("signal") ? flags.string("signal") : nil)
   }

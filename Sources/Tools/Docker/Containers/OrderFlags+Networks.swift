@@ -6,7 +6,7 @@ import Wire
 // The flags of `docker run` for networks, names and ports.
 extension OrderFlags {
   static func applyNetworks(
-    _ flags: ParsedFlags, to order: inout DockerOrder, _ docker: inout DockerClient
+    _ flags: ParsedFlags, to order: inout DockerCreateOptions, _ docker: inout DockerClient
   ) throws(Halt) {
     var endpoints: [DockerEndpoint] = []
     for text in flags.list("network") + flags.list("net") {
@@ -95,7 +95,7 @@ extension OrderFlags {
 
   /// The entries of `/etc/hosts` for `--link NAME[:ALIAS]`.
   private static func hosts(
-    ofLink link: String, _ order: DockerOrder, _ docker: inout DockerClient
+    ofLink link: String, _ order: DockerCreateOptions, _ docker: inout DockerClient
   ) throws(Halt) -> [String] {
     let parts = link.split(separator: ":").map(String.init)
     let (name, alias) = (parts.first ?? link, parts.last ?? link)

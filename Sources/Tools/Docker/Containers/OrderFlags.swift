@@ -79,8 +79,8 @@ enum OrderFlags {
   /// The order that a line's flags and words make; a mistake ends the program in docker's words.
   static func order(
     _ flags: ParsedFlags, _ docker: inout DockerClient
-  ) throws(Halt) -> DockerOrder {
-    var order = DockerOrder()
+  ) throws(Halt) -> DockerCreateOptions {
+    var order = DockerCreateOptions()
     order.image = flags.positional.first ?? ""
     order.command = Array(flags.positional.dropFirst())
     order.name = flags.string("name")

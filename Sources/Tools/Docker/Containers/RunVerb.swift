@@ -70,7 +70,7 @@ struct CreateVerb: DockerVerb {
 
   /// Makes the container, and fetches its image first where the machine has none.
   static func create(
-    _ order: DockerOrder, _ flags: ParsedFlags, _ docker: inout DockerClient
+    _ order: DockerCreateOptions, _ flags: ParsedFlags, _ docker: inout DockerClient
   ) throws(Halt) -> String {
     if let problem = Reference.problem(order.image) { throw docker.problem(problem) }
     let idFile = flags.string("cidfile")

@@ -111,8 +111,8 @@ private enum Pruning {
 
   static func rule(
     _ flags: ParsedFlags, _ docker: inout DockerClient
-  ) throws(Halt) -> DockerPruning {
-    var rule = DockerPruning()
+  ) throws(Halt) -> DockerPruneFilter {
+    var rule = DockerPruneFilter()
     rule.takesNamed = flags.bool("all")
     for (name, value) in flags.list("filter").map(OrderFlags.pair) {
       switch name {
@@ -130,7 +130,7 @@ private enum Pruning {
       case "label", "label!":
         let (label, wanted) = OrderFlags.pair(value)
         rule.labels.append(
-          DockerPruning.Label(
+          DockerPruneFilter.Label(
             label, value.contains("=") ? wanted : nil, isWanted: name == "label"))
       default: throw .failure("Error response from daemon: invalid filter '\(name)'")
       }
@@ -140,7 +140,7 @@ private enum Pruning {
 
   /// Removes, says what, and gives back how many bytes that frees.
   static func prune(
-    _ kind: PruneVerb.Kind, _ rule: DockerPruning, _ docker: inout DockerClient
+    _ kind: PruneVerb.Kind, _ rule: DockerPruneFilter, _ docker: inout DockerClient
   ) throws(Halt) -> Int64 {
     var (lines, bytes): ([String], Int64) = ([], 0)
     switch kind {

@@ -127,7 +127,7 @@ struct ChangePicture {
       world.faults.cutOff.contains(host) ? " ✗ " + ClusterStatus.cutOff[language] : ""
     }
     guard name.isEmpty || world.api.store.get(Node.self, ObjectKey("", name)) != nil else {
-      let rows: [Row] = world.dockers.filter { $0.host != World.workstationName }.map { engine in
+      let rows: [Row] = world.dockers.filter { $0.host != Place.workstationName }.map { engine in
         Row(
           cells: [engine.host, engine.containers.map(\.name).joined(separator: ", ")],
           isMarked: engine.host == name)

@@ -68,7 +68,7 @@ extension ChangeReader {
   }
 
   private static func docker(_ occurrence: DockerOccurrence, on host: String) -> [VisibleChange] {
-    let suffix: String = host == World.workstationName ? "" : "@" + host
+    let suffix: String = host == Place.workstationName ? "" : "@" + host
     func change(
       _ kind: VisibleChange.Kind, _ english: String, _ chinese: String,
       _ subject: VisibleChange.Subject, by actor: String = "dockerd"

@@ -148,9 +148,9 @@ struct ClusterScene {
   // MARK: Docker
 
   private mutating func addDockerHosts(showsWorkstation: Bool) {
-    var names = world.dockers.map(\.host).filter { $0 != World.workstationName }
+    var names = world.dockers.map(\.host).filter { $0 != Place.workstationName }
     if showsWorkstation || world.workstationEngine != nil {
-      names.insert(World.workstationName, at: 0)
+      names.insert(Place.workstationName, at: 0)
     }
     for name in names {
       let host = machine(name, kind: "Host")

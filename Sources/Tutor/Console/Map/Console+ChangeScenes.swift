@@ -56,7 +56,7 @@ extension Console {
     case .container(let name, let host): return ["Container \(name)@\(host)"] + daemon(host)
     case .dockerNetwork(let name, let host): return ["Network \(name)@\(host)"] + daemon(host)
     case .image(_, let host), .volume(_, let host): return daemon(host)
-    case .layer: return daemon(World.workstationName)
+    case .layer: return daemon(Place.workstationName)
     case .machine(let name): return machine(name)
     case .component(let name, let host):
       // An etcd member without a node is a component that is named after its host.

@@ -60,7 +60,7 @@ extension Console {
   /// The output of a read-only line on a machine; empty if it fails.
   private func output(of line: String, on host: String) -> String {
     var context = ProcessContext()
-    (context.place, context.language) = (World.place(ofMachine: host), language)
+    (context.place, context.language) = (Place(machine: host), language)
     var look = Look(line, context, in: world)
     guard case .seen = look.run(), look.exitStatus == 0 else { return "" }
     return look.pieces.map(\.text).joined()
@@ -70,8 +70,8 @@ extension Console {
 
   private func machinery(_ id: String) -> (thing: Panorama.Thing, component: Component?)? {
     let isWorkstation =
-      id.hasSuffix(" " + World.workstationName)
-      || id.hasSuffix("@" + World.workstationName)
+      id.hasSuffix(" " + Place.workstationName)
+      || id.hasSuffix("@" + Place.workstationName)
     let scene = ClusterScene(world, language, isAboutDocker: isWorkstation)
     return scene.panorama.things.first { $0.id == id }.map { ($0, scene.components[id]) }
   }
@@ -101,12 +101,12 @@ extension Console {
       details.yaml = output(of: MapVerb(), ["cluster"])
       details.why = outage ?? ""
     case "Client":
-      details.yaml = output(of: "kubectl config view", on: World.workstationName)
+      details.yaml = output(of: "kubectl config view", on: Place.workstationName)
       details.why = output(of: WhyVerb(), [])
     case "Node": details.yaml = output(of: InspectVerb(), [thing.name])
     default:
       let line = world.isLaboratory ? "on \(thing.name) ip addr" : "docker ps -a"
-      details.yaml = output(of: line, on: world.isLaboratory ? World.workstationName : thing.name)
+      details.yaml = output(of: line, on: world.isLaboratory ? Place.workstationName : thing.name)
     }
     if thing.health == .down, ["Node", "Host"].contains(thing.kind) {
       details.why = machineFaultLine(of: thing.name)

@@ -34,7 +34,7 @@ extension Panorama.Thing {
 
 extension World {
   /// The engine that `docker` at the prompt speaks to; nil before the first request.
-  var workstationEngine: DockerEngine? { dockers.first { $0.host == World.workstationName } }
+  var workstationEngine: DockerEngine? { dockers.first { $0.host == Place.workstationName } }
 
   /// The names of all containers of Docker, by those of their network namespaces.
   var dockerContainers: [String: String] {

@@ -134,7 +134,7 @@ struct RequestLog {
 
   private func id(of place: ProcessContext.Place) -> String? {
     switch place {
-    case .workstation: "Host " + World.workstationName
+    case .workstation: "Host " + Place.workstationName
     case .host(let name): (shown.contains("Host " + name) ? "Host " : "Node ") + name
     case .container(_, "", let name): "Container " + name
     case .container(let node, let uid, _):

@@ -98,7 +98,7 @@ extension Console {
       fault != .start && (component == .kubelet(node) || component == .apiServer)
     case .machineFault(.unplug(let host)): host == node || host == server
     case .machineFault(.partition(let hosts)):
-      hosts.contains(node) != hosts.contains(server ?? World.outsideName)
+      hosts.contains(node) != hosts.contains(server ?? Place.outsideName)
     default: false
     }
   }

@@ -27,7 +27,7 @@ struct LoadVerb: ConsoleVerb {
     var world = console.world
     world.materialiseNetwork()
     let named = arguments.count == 3 ? arguments[1] : nil
-    let source = world.sender(named: named ?? World.outsideName).name
+    let source = world.sender(named: named ?? Place.outsideName).name
     guard let target = TraceTarget(url, world, from: source), world.network != nil else {
       return .refused(
         Text(
@@ -36,7 +36,7 @@ struct LoadVerb: ConsoleVerb {
             console.language], exit: 1)
     }
     let isInside = world.isOfServices("\(target.address)")
-    let asked = named ?? (isInside ? world.kubelets.names.first ?? "" : World.outsideName)
+    let asked = named ?? (isInside ? world.kubelets.names.first ?? "" : Place.outsideName)
     let (_, sender, problem) = world.sender(named: asked)
     guard let space = sender else { return .refused(problem[console.language], exit: 1) }
     let load = world.load(count, from: space, target.page)

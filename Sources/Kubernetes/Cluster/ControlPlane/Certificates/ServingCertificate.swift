@@ -10,7 +10,7 @@ enum ServingCertificate {
     let path = "/etc/kubernetes/pki/apiserver"
     func written(_ end: String) -> String? {
       guard let node,
-        case .node(let file)? = files[World.hostDisk(node), path + end]
+        case .node(let file)? = files[DiskName.host(node), path + end]
       else { return nil }
       return file.text
     }

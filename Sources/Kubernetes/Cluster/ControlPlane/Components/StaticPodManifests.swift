@@ -11,7 +11,7 @@ enum StaticPodManifests {
   /// The folder that a kubelet of kubeadm's watches.
   static func createDirectory(on node: String, in files: inout Disks) {
     for folder in ["/etc/kubernetes", directory] {
-      files[World.hostDisk(node), folder] = .node(.folder)
+      files[DiskName.host(node), folder] = .node(.folder)
     }
   }
 
@@ -21,7 +21,7 @@ enum StaticPodManifests {
     _ env: inout some ControlPlaneEnvironment
   ) -> Object<Pod>? {
     let name = manifest["metadata"]?["name"]?.string ?? "pod"
-    let disk = World.hostDisk(node)
+    let disk = DiskName.host(node)
     if name == "etcd" { EtcdDataDirectory.create(on: disk, database: etcdDatabase, in: &env.files) }
     let text = manifest.yaml()
     env.files[disk, "\(directory)/\(name).yaml"] = .node(FileNode(.text(text), mode: 0o600))
@@ -37,10 +37,10 @@ enum StaticPodManifests {
       switch change {
       case .set(let spot, _), .append(let spot, _, _): spot
       }
-    guard spot.path.hasPrefix(directory), spot.disk.hasPrefix(World.hostDisk("")) else {
+    guard spot.path.hasPrefix(directory), spot.disk.hasPrefix(DiskName.host("")) else {
       return
     }
-    let node = String(spot.disk.dropFirst(World.hostDisk("").count))
+    let node = String(spot.disk.dropFirst(DiskName.host("").count))
     guard env.kubelets[node] != nil else { return }
     readManifests(of: node, changed: spot.path, cause: cause, &env)
   }
@@ -53,7 +53,7 @@ enum StaticPodManifests {
       let place = plane.parts.firstIndex(where: { $0.component == component })
     else { return false }
     let node = plane.parts[place].node
-    let disk = World.hostDisk(node)
+    let disk = DiskName.host(node)
     if isAway {
       let found = env.staticPodReader(on: node).paths.first { path in
         guard let pod = try? env.staticPodReader(on: node).staticPod(inFile: path) else {

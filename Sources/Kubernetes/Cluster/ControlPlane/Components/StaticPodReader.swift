@@ -17,7 +17,7 @@ struct StaticPodReader {
 
   /// The files of a machine's folder that its kubelet reads.
   var paths: [String] {
-    let names = files[World.hostDisk(node)]?.names(in: StaticPodManifests.directory) ?? []
+    let names = files[DiskName.host(node)]?.names(in: StaticPodManifests.directory) ?? []
     return names.filter { !$0.hasPrefix(".") }.map { StaticPodManifests.directory + "/" + $0 }
   }
 
@@ -25,7 +25,7 @@ struct StaticPodReader {
   func staticPod(
     inFile path: String
   ) throws(ManifestProblem) -> Object<Pod>? {
-    guard case .node(let file)? = files[World.hostDisk(node), path], let text = file.text else {
+    guard case .node(let file)? = files[DiskName.host(node), path], let text = file.text else {
       return nil
     }
     let (manifest, problem) = interpreter.manifest(text)

@@ -10,7 +10,7 @@ enum EtcdDataDirectory {
 
   /// A member starts, and knows what its folder holds. One of several gets missing data from the others.
   static func open(_ dataFolder: String?, cause: EventID, _ env: inout some EtcdEnvironment) {
-    let own = World.hostDisk(env.controlPlane?.nodes.first ?? World.host)
+    let own = DiskName.host(env.controlPlane?.nodes.first ?? World.host)
     let path = dataFolder.map { $0 + Self.databaseFile }
     func text(on disk: String) -> String? {
       guard let path, case .node(let file)? = env.files[disk, path] else { return nil }
@@ -23,11 +23,11 @@ enum EtcdDataDirectory {
     }
     // etcdctl reaches the store from the learner's machine too, so a snapshot restored there counts.
     let disk =
-      [own, World.workstationDisk].first { snapshot(on: $0) != nil }
-      ?? [own, World.workstationDisk].first { text(on: $0) != nil } ?? own
+      [own, DiskName.workstation].first { snapshot(on: $0) != nil }
+      ?? [own, DiskName.workstation].first { text(on: $0) != nil } ?? own
     var keys = snapshot(on: disk)?.keys
     if keys == nil {
-      let isOpen = [own, World.workstationDisk].contains { text(on: $0) == env.etcd.openDatabase }
+      let isOpen = [own, DiskName.workstation].contains { text(on: $0) == env.etcd.openDatabase }
       guard !isOpen, env.controlPlane?.nodes.count == 1 else { return }
       keys = env.etcd.closedDatabases.last { $0.name == text(on: disk) }?.keys
     }

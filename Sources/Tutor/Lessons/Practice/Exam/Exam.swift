@@ -158,7 +158,7 @@ package struct Exam: StagedSession {
       var world = console.world
       // The alias serves only the login shell; the program also serves sudo, xargs and scripts.
       world.install(script: "#!/bin/sh\nexec kubectl \"$@\"\n", at: "/usr/local/bin/k")
-      for name in world.machineNames where name != World.workstationName {
+      for name in world.machineNames where name != Place.workstationName {
         var session = world.memory(at: .host(name))
         session.aliases["k"] = "kubectl"
         world.remember(session, at: .host(name))

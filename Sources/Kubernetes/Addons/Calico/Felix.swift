@@ -1,0 +1,27 @@
+import Resources
+import Simulation
+import Store
+
+/// Calico's agent on a node: it watches NetworkPolicies, pods and namespaces, and writes the node's rules.
+package struct Felix: ControllerProgram {
+  package static let watched = ["pods", "namespaces", "networkpolicies.networking.k8s.io"]
+  package static let name = "calico-node"
+
+  private let node: String
+
+  package init(_ home: ControllerContainer) { node = home.pod.spec.nodeName }
+
+  package func isConcerned(by record: any Record) -> Bool { true }
+
+  package mutating func reconcile(_ look: inout ReconcileContext) {
+    let pods = look.all(Pod.self).filter { !$0.calicoAddress.isEmpty }
+    let own = pods.filter { $0.spec.nodeName == node }.map { pod in
+      (pod: pod, device: CalicoName.device(of: pod.name, in: pod.namespace))
+    }
+    let policies = look.all(NetworkPolicy.self).map(CalicoPolicy.init)
+      .sorted { $0.name.precedes($1.name) }
+    var labels: [String: StringMap] = [:]
+    for namespace in look.all(Namespace.self) { labels[namespace.name] = namespace.metadata.labels }
+    look.enforce(CalicoTable.rules(for: own, policies, among: pods, labels))
+  }
+}

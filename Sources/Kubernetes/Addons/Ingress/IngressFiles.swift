@@ -1,0 +1,57 @@
+import Files
+import Resources
+import Servers
+import Store
+import TLS
+import Tree
+
+/// The files of an ingress controller that follow from the cluster's objects: its configuration and the certificates.
+package struct IngressFiles: FileLayer {
+  static let folder = "/etc/ingress-controller/ssl"
+  static let fake = folder + "/default-fake-certificate.pem"
+  static let authFolder: String = "/etc/ingress-controller/auth"
+  private static let configuration = "/etc/nginx/nginx.conf"
+
+  let source: IngressStore
+
+  package init(source: IngressStore) { self.source = source }
+
+  package subscript(path: String) -> FileEntry? {
+    if path.hasPrefix(Self.authFolder + "/") {
+      let owner = source.servedIngresses.map { IngressAnnotations(ingress: $0) }
+        .first { $0.authFile == path }
+      return owner.flatMap(source.passwords).map { .node(FileNode(.text($0))) }
+    }
+    let text: String? =
+      path == Self.configuration
+      ? source.configuration()
+      : path == Self.fake
+        ? FakeCertificate.text
+        : secrets().first { Self.path(ofCertificate: $0.key) == path }?.keyPairText
+    return text.map { .node(FileNode(.text($0))) }
+  }
+
+  package func names(in folder: String) -> [String] {
+    if folder == "/etc/nginx" { return ["nginx.conf"] }
+    if folder == "/etc/ingress-controller" { return ["auth", "ssl"] }
+    if folder == Self.authFolder {
+      return source.servedIngresses.map { IngressAnnotations(ingress: $0) }
+        .filter { $0.authSecret != nil }.map { FilePath.split($0.authFile).name }
+    }
+    if folder == Self.folder {
+      return ([Self.fake] + secrets().map { Self.path(ofCertificate: $0.key) })
+        .map { String($0.dropFirst(folder.count + 1)) }
+    }
+    return (Self.folder + "/").hasPrefix(folder + "/")
+      ? [String(Self.folder.dropFirst(folder.count + 1).prefix { $0 != "/" })] : []
+  }
+
+  private func secrets() -> [Object<Secret>] {
+    source.store.tables[Catalog.secrets].sorted()
+      .compactMap { $0 as? Object<Secret> }.filter { $0.body.data["tls.crt"] != nil }
+  }
+
+  static func path(ofCertificate key: ObjectKey) -> String {
+    "\(folder)/\(key.namespace)-\(key.name).pem"
+  }
+}

@@ -1,0 +1,83 @@
+import Resources
+import Store
+import Tree
+
+/// The objects that ingress-nginx reads, and the configuration that follows from them.
+package struct IngressStore: Sendable {
+  /// The name by which an IngressClass chooses ingress-nginx.
+  package static let controllerClass: String = "k8s.io/ingress-nginx"
+
+  package let store: Store
+  package let controllers: [PodController]
+
+  package init(store: Store, controllers: [PodController]) {
+    (self.store, self.controllers) = (store, controllers)
+  }
+
+  var classes: [String] {
+    store.tables[Catalog.index(of: IngressClass.self)].sorted()
+      .compactMap { $0 as? Object<IngressClass> }
+      .filter { $0.body.spec.controller == Self.controllerClass }.map(\.name)
+  }
+
+  /// The ConfigMap that the controller is told to read; nil while no controller runs.
+  var settingsKey: ObjectKey? {
+    let home = controllers.lazy.map(\.home).first {
+      $0.arguments.first?.hasSuffix(IngressController.name) == true
+    }
+    return home.map {
+      ObjectKey($0.pod.namespace, String($0.option("configmap")?.split(separator: "/").last ?? ""))
+    }
+  }
+
+  var settings: StringMap {
+    settingsKey.flatMap { store.get(ConfigMap.self, $0) }?.body.data ?? StringMap()
+  }
+
+  /// The Ingresses of the controller's classes, oldest first.
+  var servedIngresses: [Object<Ingress>] {
+    let classes = self.classes
+    return store.tables[Catalog.index(of: Ingress.self)].sorted()
+      .compactMap { $0 as? Object<Ingress> }
+      .filter { IngressConfiguration.selects($0, classes: classes) }
+      .enumerated().sorted { one, other in
+        let left = one.element.metadata.creationTimestamp
+        let right = other.element.metadata.creationTimestamp
+        if let left, let right, left != right { return left < right }
+        return one.offset < other.offset
+      }.map(\.element)
+  }
+
+  /// The configuration of a controller as the objects are now; the moment that it takes to notice them is left out.
+  func configuration() -> String {
+    IngressConfiguration(
+      servedIngresses, settings: settings,
+      certificate: { self.certificate(for: $0, $1) },
+      hasPasswords: { self.passwords(for: IngressAnnotations(ingress: $0)) != nil },
+      find: { self.backend($0, $1) }
+    ).text
+  }
+
+  /// The addresses of a Service's pods that are ready, which the controller asks without the Service.
+  private func backend(
+    _ wanted: IngressService, _ namespace: String
+  ) -> IngressConfiguration.Backend {
+    let port = wanted.port.name.isEmpty ? "\(wanted.port.number)" : wanted.port.name
+    let name = "\(namespace)-\(wanted.name)-\(port)"
+    let service = store.get(Service.self, ObjectKey(namespace, wanted.name))
+    if let service, service.spec.type == "ExternalName", wanted.port.name.isEmpty {
+      return IngressConfiguration.Backend(
+        name: name, addresses: ["\(service.spec.externalName):\(port)"])
+    }
+    guard let service,
+      let found = service.spec.ports.first(where: {
+        wanted.port.name.isEmpty ? $0.port == wanted.port.number : $0.name == wanted.port.name
+      })
+    else { return IngressConfiguration.Backend(name: name, addresses: []) }
+    let own = store.slices(of: service)
+    return IngressConfiguration.Backend(
+      name: name,
+      addresses: (own.isEmpty ? store.mirroredSlices(of: service.key) : own).readyAddresses(
+        on: found))
+  }
+}

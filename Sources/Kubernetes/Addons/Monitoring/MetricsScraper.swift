@@ -1,0 +1,182 @@
+import Resources
+import Servers
+import Simulation
+import Store
+import Tree
+
+/// metrics-server at work: where it runs, and when it last asked the kubelets.
+package struct MetricsServerState: Sendable {
+  /// Two during a rollout.
+  package var places: [ProcessContext.Place]
+  package var last: Instant
+  /// The newest revision of the store at that time: what was written since has kept the control plane busy.
+  package var revision: Int64
+
+  package init(places: [ProcessContext.Place], last: Instant, revision: Int64) {
+    (self.places, self.last, self.revision) = (places, last, revision)
+  }
+}
+
+/// What metrics-server and Heapster need in order to scrape the kubelets.
+package protocol MonitoringEnvironment: UsageEnvironment {
+  /// True on kubeadm clusters, where each kubelet signs its own serving certificate.
+  var hasSelfSignedKubelets: Bool { get }
+
+  func kubeletProblem(of node: String) -> String?
+}
+
+/// The measurements of metrics-server.
+package enum MetricsScraper {
+  /// How often it asks (`--metric-resolution`).
+  package static let resolution: Int64 = 15_000_000
+  /// A container that has not run for so long has no figures yet.
+  private static let youngest: Milliseconds = .seconds(10)
+
+  /// Scrapes every kubelet from the metrics-servers at the places.
+  ///
+  /// - Parameters:
+  ///   - span: The microseconds since the last scrape.
+  ///   - writes: The number of writes to the store in that time.
+  package static func collect(
+    from places: [ProcessContext.Place], span: Int64, writes: Int64,
+    _ env: inout some MonitoringEnvironment
+  ) -> (nodes: [Object<NodeMetrics>], pods: [Object<PodMetrics>]) {
+    var pods: [Object<PodMetrics>] = []
+    var nodes: [Object<NodeMetrics>] = []
+    let reached = Set(places.flatMap { scrape(from: $0, &env) })
+    for node in env.kubelets.names where reached.contains(node) {
+      let found = podMetrics(on: node, span: span, writes: writes, &env)
+      pods += found
+      if let metrics = nodeMetrics(of: node, found, span: span, env) { nodes.append(metrics) }
+    }
+    nodes.sort { $0.name.precedes($1.name) }
+    pods.sort { $0.key < $1.key }
+    return (nodes, pods)
+  }
+
+  /// The nodes whose kubelets answer one metrics-server; it logs the others.
+  private static func scrape(
+    from place: ProcessContext.Place, _ env: inout some MonitoringEnvironment
+  ) -> [String] {
+    guard var server = env.runtime.servers[place]?.first?.server as? MetricsServer else {
+      return []
+    }
+    var reached: [String] = []
+    let refusal = refusal(of: place, env)
+    for node in env.kubelets.names {
+      if let problem = scrapeProblem(of: node, server, env) ?? refusal {
+        let line = MetricsServer.line(
+          "E", "scraper.go:149",
+          "\"Failed to scrape node\" err=\(goQuoted(problem)) node=\"\(node)\"",
+          Timestamp(microseconds: env.now.unixMicroseconds))
+        ContainerLogging.appendLog(
+          [ServerHost.LogPiece(text: line + "\n", isError: true)], at: place, &env)
+        continue
+      }
+      reached.append(node)
+    }
+    server.look(hasFound: !reached.isEmpty)
+    env.runtime.servers[place]?[0].server = server
+    return reached
+  }
+
+  /// Why the kubelets reject the ServiceAccount of a metrics-server; nil where they accept it.
+  private static func refusal(
+    of place: ProcessContext.Place, _ env: some MonitoringEnvironment
+  ) -> String? {
+    guard case .container(let node, let uid, _) = place,
+      let pod = env.kubelets[node]?.worker(uid)?.pod
+    else { return nil }
+    let account = pod.spec.serviceAccountName
+    guard env.api.store.get(ServiceAccount.self, ObjectKey(pod.namespace, account)) != nil else {
+      return "request failed, status: \"401 Unauthorized\""
+    }
+    return env.api.allows(User(serviceAccount: account, in: pod.namespace), "get", "nodes/metrics")
+      ? nil : "request failed, status: \"403 Forbidden\""
+  }
+
+  /// Why a kubelet gives no figures; nil where it does.
+  private static func scrapeProblem(
+    of node: String, _ server: MetricsServer, _ env: some MonitoringEnvironment
+  ) -> String? {
+    guard let kubelet = env.kubelets[node] else { return "unknown node" }
+    let target = "\(kubelet.address):10250"
+    let start = "Get \"https://\(target)/metrics/resource\": "
+    if let problem = env.kubeletProblem(of: node) { return start + problem }
+    guard !env.hasSelfSignedKubelets || server.trustsAnyKubelet else {
+      return start
+        + "tls: failed to verify certificate: x509: cannot validate certificate for \(kubelet.address) because it doesn't contain any IP SANs"
+    }
+    return nil
+  }
+
+  private static func podMetrics(
+    on node: String, span: Int64, writes: Int64, _ env: inout some MonitoringEnvironment
+  ) -> [Object<PodMetrics>] {
+    var found: [Object<PodMetrics>] = []
+    for worker in env.kubelets[node]?.workers.values ?? [] where !worker.pod.metadata.isBeingDeleted
+    {
+      let running = worker.containers.filter(\.isRunning)
+      let isYoung = running.contains { ($0.startedAt ?? env.now) + Self.youngest > env.now }
+      guard !running.isEmpty, !isYoung else { continue }
+      var body = PodMetrics()
+      body.timestamp = Time(env.now)
+      body.window = "\(span / 1_000_000)s"
+      for container in running {
+        let place = ProcessContext.Place.container(
+          node: node, pod: worker.uid, name: container.name)
+        var metrics = ContainerMetrics()
+        metrics.name = container.name
+        let use = use(of: place, span: span, writes: writes, &env)
+        metrics.usage = quantities(use.cpu, use.memory)
+        body.containers.append(metrics)
+      }
+      var metadata = Metadata(name: worker.pod.name)
+      metadata.namespace = worker.pod.namespace
+      metadata.labels = worker.pod.metadata.labels
+      metadata.creationTimestamp = Time(env.now)
+      found.append(Object(metadata, body))
+    }
+    return found
+  }
+
+  private static func nodeMetrics(
+    of node: String, _ pods: [Object<PodMetrics>], span: Int64, _ env: some MonitoringEnvironment
+  ) -> Object<NodeMetrics>? {
+    guard let object = env.api.store.get(Node.self, ObjectKey("", node)) else { return nil }
+    var (cpu, memory) = ResourceUsage.systemUsage(of: node, env)
+    for pod in pods {
+      cpu += pod.body.total("cpu").scaledValue(-9)
+      memory += pod.body.total("memory").value
+    }
+    var body = NodeMetrics()
+    body.timestamp = Time(env.now)
+    body.window = "\(span / 1_000_000)s"
+    body.usage = quantities(cpu, memory)
+    var metadata = Metadata(name: node)
+    metadata.labels = object.metadata.labels
+    metadata.creationTimestamp = Time(env.now)
+    return Object(metadata, body)
+  }
+
+  /// The use of a container over a span: billionths of a processor, and bytes.
+  private static func use(
+    of place: ProcessContext.Place, span: Int64, writes: Int64,
+    _ env: inout some MonitoringEnvironment
+  ) -> (cpu: Int64, memory: Int64) {
+    let worked = (env.runtime.cpuShares[place]?.news() ?? 0) *| 1_000_000 / span
+    // Each write costs the store half a millisecond and the API server one.
+    let name = FilePath.split(env.runtimeContainer(at: place)?.words.first ?? "").name
+    let cost: Int64 = name == "etcd" ? 500 : name == "kube-apiserver" ? 1_000 : 0
+    let writing = writes * cost * 1_000 * 1_000_000 / span
+    return ResourceUsage.containerUsage(
+      at: place, serving: min(worked, 1_000_000_000) * 1_000 + writing, env)
+  }
+
+  private static func quantities(_ cpu: Int64, _ memory: Int64) -> NamedValues<Quantity> {
+    var usage = NamedValues<Quantity>()
+    usage["cpu"] = try? Quantity(parsing: "\(cpu)n")
+    usage["memory"] = try? Quantity(parsing: "\(memory >> 10)Ki")
+    return usage
+  }
+}

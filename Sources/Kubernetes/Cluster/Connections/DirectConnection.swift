@@ -1,0 +1,51 @@
+import Machines
+import Resources
+import Servers
+import TLS
+import Wire
+
+/// Questions between servers that pass as messages, without frames.
+enum DirectConnection {
+  /// One server's question, answered by another.
+  static func answer(
+    _ question: OtherQuestion, from place: ProcessContext.Place, depth: Int,
+    _ env: inout some ConnectionEnvironment
+  ) -> OtherAnswer {
+    switch question {
+    case .name(let name): return .addresses(EndpointResolver.addresses(of: name, from: place, env))
+    case .connection(let host, let port, let bytes, let isSecure):
+      guard let address = EndpointResolver.addresses(of: host, from: place, env).first else {
+        return .unknownName
+      }
+      let answer = roundTrip(
+        address, port, bytes, from: place, isSecure: isSecure, depth: depth, &env)
+      guard let answer else { return .refused }
+      return .bytes(answer)
+    }
+  }
+
+  /// Sends bytes to an address and gives back the answer; nil where nothing listens.
+  static func roundTrip(
+    _ address: String, _ port: UInt16, _ bytes: [UInt8], from place: ProcessContext.Place,
+    peer: String? = nil, isSecure: Bool = false, depth: Int,
+    _ env: inout some ConnectionEnvironment
+  ) -> [UInt8]? {
+    // Two servers that pass everything on to each other would never end.
+    guard depth < 8, let target = EndpointResolver.listener(on: address, port, from: place, env)
+    else { return nil }
+    let request = ServerRequest(
+      port: target.port, peer: peer ?? env.address(of: place) ?? "127.0.0.1", bytes: bytes,
+      session: isSecure ? .ofMessages : nil)
+    var answers: [OtherAnswer] = []
+    while true {
+      switch ServerRunner.ask(target.place, request, answers: answers, cause: nil, &env) {
+      case .answered(.bytes(let bytes, _)): return bytes
+      case .answered(.more): return []
+      case .refused: return nil
+      case .waits(let question):
+        guard answers.count < 100 else { return [] }
+        answers.append(answer(question, from: target.place, depth: depth + 1, &env))
+      }
+    }
+  }
+}

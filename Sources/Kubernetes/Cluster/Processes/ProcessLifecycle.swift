@@ -1,0 +1,201 @@
+import Resources
+import Simulation
+import Store
+
+/// How processes end, by themselves and by signals.
+enum ProcessLifecycle {
+  static func end(
+    _ pid: Int, _ status: Int32, isOutOfMemory: Bool = false, cause: EventID?,
+    _ env: inout some ProcessLifecycleEnvironment
+  ) {
+    env.endServer(of: pid)
+    env.closeListeners(of: pid)
+    if case .exchange(let exchange) = env.processes[pid].role {
+      env.finish(exchange, pid, cause: cause)
+    }
+    env.processes[pid].exitStatus = status
+    env.guests.removeSorted(pid)
+    env.abandonTool(of: pid)
+    env.closeWatches(of: pid)
+    if !env.attachments.isEmpty { ProcessAttachments.notify(attachedTo: pid, cause: cause, &env) }
+    let waiters = env.processes[pid].waiters
+    env.processes[pid].waiters = []
+    for other in waiters.sorted() {
+      if env.processes[other].isRunning, case .end(pid)? = env.processes[other].tape.pending,
+        let cause
+      {
+        answerEnd(of: pid, to: other, cause: cause, &env)
+      }
+    }
+    guard case .container(let node, let pod, let name) = env.processes[pid].context.place else {
+      return
+    }
+    if env.runtime.mainProcesses[env.processes[pid].context.place] == pid {
+      env.runtime.mainProcesses[env.processes[pid].context.place] = nil
+      endJobs(at: env.processes[pid].context.place, &env)
+      env.notifyOwner(
+        of: env.processes[pid].context.place, ended: status, isOutOfMemory: isOutOfMemory,
+        afterMicroseconds: 0, cause: cause)
+    }
+    if case .hook(let kind) = env.processes[pid].role {
+      env.schedule(
+        .wake(.kubelet(node), .runtime(pod: pod, container: name, .hooked(kind, status))),
+        afterMicroseconds: 0, cause: cause, background: false)
+    }
+    if case .probe(let kind) = env.processes[pid].role {
+      if env.checkedInDocker(pid, status, cause: cause) { return }
+      let text = (env.processes[pid].text(.output) + env.processes[pid].text(.error))
+      env.schedule(
+        .wake(
+          .kubelet(node),
+          .runtime(pod: pod, container: name, .probed(kind, status, text))), afterMicroseconds: 0,
+        cause: cause, background: false)
+    }
+  }
+
+  /// Tells a program that waits for another one how it ended, now or when it does.
+  static func answerEnd(
+    of other: Int, to pid: Int, cause: EventID, _ env: inout some ProcessLifecycleEnvironment
+  ) {
+    guard let process = env.process(other) else {
+      env.processes[pid].tape.resolve(.ended(127, output: "", error: ""))
+      env.scheduleResume(of: pid, cause: cause)
+      return
+    }
+    guard let status = process.exitStatus else {
+      if !process.waiters.contains(pid) { env.processes[other].waiters.append(pid) }
+      return
+    }
+    env.processes[pid].tape.resolve(
+      .ended(status, output: process.text(.output), error: process.text(.error)))
+    env.scheduleResume(of: pid, cause: cause)
+  }
+
+  /// Ends whatever runs in a container whose main program is gone.
+  private static func endJobs(
+    at place: ProcessContext.Place, _ env: inout some ProcessLifecycleEnvironment
+  ) {
+    for pid in env.guests where env.processes[pid].context.place == place {
+      kill(pid, cause: nil, &env)
+    }
+    hangUp(at: place, &env)
+  }
+
+  /// Ends what was begun in a container from outside: the runtime has killed it.
+  private static func hangUp(
+    at place: ProcessContext.Place, _ env: inout some ProcessLifecycleEnvironment
+  ) {
+    for pid in env.guests
+    where env.processes[pid].isRunning && env.processes[pid].place == place
+      && env.processes[pid].context.place != place
+    {
+      env.cancelTimers(of: pid)
+      let killMessage = env.processes[pid].killMessage
+      if !killMessage.isEmpty {
+        env.processes[pid].output.append(
+          Process.Piece(stream: .error, text: killMessage + "\n", at: env.now))
+      }
+      end(pid, 137, cause: nil, &env)
+    }
+  }
+
+  /// Sends a signal; false when there is no such program.
+  @discardableResult
+  static func signal(
+    _ pid: Int, _ name: String, cause: EventID?, _ env: inout some ProcessLifecycleEnvironment
+  ) -> Bool {
+    guard let process = env.process(pid), process.isRunning else { return false }
+    env.passOn(name, from: pid, cause: cause)
+    if name == "STOP" || name == "CONT" {
+      freeze(pid, name == "STOP", cause: cause, &env)
+      return true
+    }
+    // A shell that has become a server (`exec`) takes signals as that server does.
+    if name != "KILL", process.role == .container, process.running.count == 1,
+      case .serve(_, let place, _)? = process.tape.pending,
+      let index = env.servers(at: place).firstIndex(where: { $0.process == pid })
+    {
+      env.send(name, toServer: index, at: place, cause: cause)
+      return true
+    }
+    if process.isTrapping, name == "TERM" {
+      env.processes[pid].signals.append(name)
+      if case .end? = process.tape.pending {
+        env.processes[pid].tape.resolve(.interrupted)
+        env.scheduleResume(of: pid, cause: cause)
+      }
+      return true
+    }
+    // A container's first program has no default actions: the kernel drops what it does not handle.
+    if process.role == .container, name != "KILL" {
+      guard env.runtime.standaloneContainer(at: process.context.place)?.spec.usesInit == true,
+        let status = DockerSignal.exitStatus(name)
+      else { return true }
+      env.processes[pid].wasKilled = true
+      env.cancelTimers(of: pid)
+      end(pid, status, cause: cause, &env)
+      return true
+    }
+    env.processes[pid].wasKilled = true
+    env.cancelTimers(of: pid)
+    end(pid, name == "KILL" ? 137 : name == "INT" ? 130 : 143, cause: cause, &env)
+    return true
+  }
+
+  /// SIGSTOP and SIGCONT: what comes meanwhile is taken up afterwards.
+  static func freeze(
+    _ pid: Int, _ isFrozen: Bool, cause: EventID?, _ env: inout some ProcessLifecycleEnvironment
+  ) {
+    env.processes[pid].isFrozen = isFrozen
+    guard !isFrozen, env.processes[pid].isHeld else { return }
+    env.processes[pid].isHeld = false
+    env.scheduleResume(of: pid, cause: cause)
+  }
+
+  /// Takes a container's programs away.
+  static func removePrograms(
+    in place: ProcessContext.Place, _ env: inout some ProcessLifecycleEnvironment
+  ) {
+    if let main = env.runtime.mainProcesses.removeValue(forKey: place) {
+      kill(main, cause: nil, &env)
+    }
+    endJobs(at: place, &env)
+  }
+
+  /// Ends a program from outside, as Ctrl-C does.
+  static func kill(_ pid: Int, cause: EventID?, _ env: inout some ProcessLifecycleEnvironment) {
+    guard env.processes[pid].isRunning else { return }
+    env.passOn("INT", from: pid, cause: cause)
+    env.endServer(of: pid)
+    env.closeListeners(of: pid)
+    env.processes[pid].exitStatus = 130
+    env.guests.removeSorted(pid)
+    env.abandonTool(of: pid)
+    env.processes[pid].wasKilled = true
+    env.cancelTimers(of: pid)
+    env.closeWatches(of: pid)
+    if !env.attachments.isEmpty { ProcessAttachments.notify(attachedTo: pid, cause: cause, &env) }
+  }
+}
+
+extension Process {
+  var hasDeadline: Bool {
+    if case .nextEvent(_, .some)? = tape.pending {
+      true
+    } else {
+      deadline != nil
+    }
+  }
+}
+
+extension [Int] {
+  /// Removes a process ID from a list in ascending order.
+  fileprivate mutating func removeSorted(_ pid: Int) {
+    var (low, high) = (0, count)
+    while low < high {
+      let middle = (low + high) / 2
+      if self[middle] < pid { low = middle + 1 } else { high = middle }
+    }
+    if low < count, self[low] == pid { remove(at: low) }
+  }
+}

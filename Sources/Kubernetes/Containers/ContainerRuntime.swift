@@ -1,0 +1,54 @@
+import Resources
+import Servers
+import Simulation
+import Store
+
+/// The state of the container runtimes on all machines.
+package struct ContainerRuntime: Sendable {
+  /// The ID of each container's main process, unless that is a server.
+  package var mainProcesses: QuickTable<ProcessContext.Place, Int> = QuickTable()
+  /// The containers that belong to no pod, by ID.
+  package private(set) var standalone: QuickTable<String, StandaloneContainer> = QuickTable()
+  /// The servers of containers that differ from the others of their image.
+  package var servers: QuickTable<ProcessContext.Place, [RunningServer]> = QuickTable()
+  /// By image: the cached server start for containers that set only the image name.
+  package var sharedServers: [String: ServerStart] = [:]
+  /// The CPU time of containers whose servers have done work.
+  package var cpuShares: [ProcessContext.Place: ProcessorShare] = [:]
+  package var logs: QuickTable<ProcessContext.Place, ContainerLog> = QuickTable()
+  /// What the servers of a container have found wrong with its configuration, for `why`.
+  package var diagnoses: QuickTable<ProcessContext.Place, [Text]> = QuickTable()
+
+  // MARK: Standalone containers
+
+  package func standaloneContainer(at place: ProcessContext.Place) -> StandaloneContainer? {
+    guard !standalone.isEmpty, case .container(_, "", let id) = place else { return nil }
+    return standalone[id]
+  }
+
+  package mutating func markRunning(_ spec: ContainerSpec, isServer: Bool, at now: Instant) {
+    standalone[spec.id] = StandaloneContainer(
+      spec: spec, startedAt: now, isRunning: true, isServer: isServer)
+  }
+
+  /// Returns false if the container was not running.
+  package mutating func markExited(_ id: String) -> Bool {
+    guard standalone[id]?.isRunning == true else { return false }
+    standalone[id]?.isRunning = false
+    return true
+  }
+
+  package mutating func setMemoryLimit(_ bytes: Int64, of id: String) {
+    standalone[id]?.spec.memory = bytes
+  }
+
+  package mutating func removeStandalone(_ id: String) { standalone[id] = nil }
+
+  // MARK: Servers
+
+  package func portsInUse(by containers: [ProcessContext.Place], except own: [UInt16]) -> [UInt16] {
+    containers.flatMap { servers[$0] ?? [] }.flatMap(\.ports).filter { !own.contains($0) }
+  }
+
+  package init() {}
+}

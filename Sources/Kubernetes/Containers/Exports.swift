@@ -1,0 +1,2 @@
+@_exported import ClusterAPI
+@_exported import ImageCatalog

@@ -1,0 +1,95 @@
+import Servers
+
+/// A server that runs in a container.
+package struct RunningServer: Sendable {
+  package var server: any Server
+  /// The words that it was started with; the first one is its name.
+  package let arguments: [String]
+  /// The folder that it was started in.
+  package let folder: String
+  package var ports: [UInt16]
+  /// Those of its ports that are bound only to the loopback address.
+  package var loopbackPorts: [UInt16] = []
+  /// The world's program that started it and waits for it; nil for the container's own, and for one in the background.
+  package var process: Int?
+  /// The world's program that started it, also where that has not waited.
+  package var starter: Int?
+  /// True when the server is frozen: it still exists but does not respond.
+  package var isFrozen = false
+
+  package init(
+    server: any Server, arguments: [String], folder: String, ports: [UInt16],
+    loopbackPorts: [UInt16] = [], process: Int? = nil, starter: Int? = nil, isFrozen: Bool = false
+  ) {
+    (self.server, self.arguments, self.folder) = (server, arguments, folder)
+    (self.ports, self.loopbackPorts, self.process) = (ports, loopbackPorts, process)
+    (self.starter, self.isFrozen) = (starter, isFrozen)
+  }
+
+  package var name: String { FilePath.split(arguments.first ?? "").name }
+
+  /// True when it accepts a connection to a port of one of its container's addresses.
+  package func accepts(_ port: UInt16, at address: String) -> Bool {
+    ports.contains(port) && (!loopbackPorts.contains(port) || ServerHost.isLoopback(address))
+  }
+}
+
+/// The result of starting a server.
+package final class ServerStart: Sendable {
+  /// The server with what it said; nil where it ended at once.
+  package let server: RunningServer?
+  package let status: Int32
+  package let log: [ServerHost.LogPiece]
+  /// How many microseconds it has waited in vain before it ended.
+  package let waited: Int64
+  /// True when this start stands for that of other containers: the server runs, and the cluster does not count on it.
+  package let isShared: Bool
+
+  package init(server: RunningServer?, status: Int32, log: [ServerHost.LogPiece], waited: Int64 = 0)
+  {
+    (self.server, self.status, self.log, self.waited) = (server, status, log, waited)
+    isShared = server.map { !type(of: $0.server).servesCluster } ?? false
+  }
+}
+
+/// The server of an image that has none of its own in `Servers`: pages at fixed paths, or a bare open port.
+package struct PagesServer: HTTPServer {
+  package static var opensFiles: Bool { false }
+  private let image: Image
+
+  package init(_ image: Image, _ host: inout ServerHost) throws(ServerHalt) {
+    self.image = image
+    let program: String = FilePath.split(host.arguments.first ?? "").name
+    let isDefaultCommand: Bool = host.arguments == image.command
+    let asksForInformation: Bool =
+      image.isStandIn && ["version", "--version", "help", "--help"].contains(host.arguments.last)
+    if image.status != nil && !isDefaultCommand || asksForInformation
+      || !image.isMainProgram(program)
+    {
+      host.report(ImageLimitations.program(program))
+      host.print("\(program): not simulated", isError: true)
+      throw .exit(127)
+    }
+    if image.isStandIn { host.report(ImageLimitations.standIn(image)) }
+    for port in image.ports where port > 0 { _ = host.listen(UInt16(truncatingIfNeeded: port)) }
+    for line in image.greeting.split(separator: "\n") { host.print(String(line)) }
+    if let status = image.status { throw .exit(status) }
+  }
+
+  package init(_ host: inout ServerHost) throws(ServerHalt) { throw .exit(127) }
+
+  package mutating func answer(
+    to request: HTTPRequest, _ call: ServerRequest, _ host: inout ServerHost
+  ) throws(ServerHalt) -> HTTPResponse {
+    let pages = image.pages(on: Int32(call.port)) ?? [:]
+    let page = pages[request.path] ?? (request.path == "/index.html" ? pages["/"] : nil)
+    return page.map { HTTPResponse(200, $0) } ?? HTTPResponse(404, "404 page not found\n")
+  }
+}
+
+/// The result of asking a container's servers.
+package enum ServerOutcome {
+  case answered(ServerAnswer)
+  case waits(OtherQuestion)
+  case refused
+}

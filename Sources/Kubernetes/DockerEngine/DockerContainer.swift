@@ -1,0 +1,178 @@
+import Resources
+import Simulation
+import Tree
+
+/// The options of `docker run` for one container; what they leave out, its image says.
+package struct DockerCreateOptions: Hashable, Sendable {
+  package var name = ""
+  /// As it was asked for: a name, or the beginning of an ID.
+  package var image = ""
+  package var command: [String] = []
+  /// Replaces the image's; nil keeps it, an empty list clears it.
+  package var entrypoint: [String]?
+  package var environment: [String] = []
+  package var labels = StringMap()
+  package var folder = ""
+  package var user = ""
+  package var hostName = ""
+  package var hasTerminal = false
+  package var isInteractive = false
+  package var ports: [DockerPort] = []
+  package var publishesAll = false
+  package var exposed: [String] = []
+  package var mounts: [DockerMount] = []
+  /// Containers whose mounts are added, as `NAME[:ro]`.
+  package var volumesFrom: [String] = []
+  /// A network's name, `host`, `none` or `container:NAME`.
+  package var network = "default"
+  /// The networks that it joins besides the first.
+  package var otherNetworks: [DockerEndpoint] = []
+  package var aliases: [String] = []
+  package var address = ""
+  package var isRemovedAtEnd = false
+  package var isReadOnly = false
+  package var isPrivileged = false
+  package var addedCapabilities: [String] = []
+  package var droppedCapabilities: [String] = []
+  package var limits = DockerLimits()
+  package var health: DockerHealthCheck?
+  /// Entries of `/etc/hosts`, as `NAME:ADDRESS` or `NAME:host-gateway`.
+  package var hosts: [String] = []
+  package var dns: [String] = []
+  package var dnsSearch: [String] = []
+  package var dnsOptions: [String] = []
+  /// Supplementary groups, by name or ID.
+  package var groups: [String] = []
+  /// True if docker-init is PID 1.
+  package var usesInit: Bool = false
+  package var stopSignal = ""
+  package var stopSeconds: Int64 = 10
+
+  package init() {}
+}
+
+/// A container's limits and its restart rule: all that `docker update` can change.
+package struct DockerLimits: Hashable, Sendable {
+  /// Bytes; 0 for no limit.
+  package var memory: Int64 = 0
+  /// Bytes of memory and swap together; 0 for twice the memory, -1 for no limit.
+  package var swap: Int64 = 0
+  /// Thousandths of a processor; 0 for no limit.
+  package var cpu: Int64 = 0
+  package var restart = DockerRestart()
+
+  package init() {}
+}
+
+/// A port of the host that leads to one of the container (`-p 8080:80`).
+package struct DockerPort: Hashable, Sendable {
+  package var address = ""
+  /// 0 lets the engine choose.
+  package var host: UInt16
+  package var container: UInt16
+  package var transport = "tcp"
+
+  package init(host: UInt16, container: UInt16, transport: String = "tcp", address: String = "") {
+    self.host = host
+    self.container = container
+    self.transport = transport
+    self.address = address
+  }
+
+  /// True if both cannot be bound on the host at once.
+  func conflicts(with other: DockerPort) -> Bool {
+    host == other.host && transport == other.transport
+      && (address == other.address
+        || [address, other.address].contains { $0.isEmpty || $0 == "0.0.0.0" }
+          && !(address + other.address).contains(":"))
+  }
+}
+
+/// The rule by which dockerd starts a container again when it has ended (`--restart`).
+package struct DockerRestart: Hashable, Sendable {
+  package enum Policy: String, Hashable, Sendable {
+    case no, always
+    case onFailure = "on-failure"
+    case unlessStopped = "unless-stopped"
+  }
+
+  package var policy = Policy.no
+  /// For `on-failure:N`; 0 for no limit.
+  package var limit = 0
+
+  package init() {}
+}
+
+/// A container's place in a network.
+package struct DockerEndpoint: Hashable, Sendable {
+  /// The network's name.
+  package var network: String
+  package var address = ""
+  package var gateway = ""
+  package var prefixLength = 16
+  package var mac = ""
+  package var aliases: [String] = []
+  /// The static address that was requested; empty for any.
+  package var staticAddress: String = ""
+
+  package init(network: String, aliases: [String] = [], staticAddress: String = "") {
+    self.network = network
+    self.aliases = aliases
+    self.staticAddress = staticAddress
+  }
+}
+
+/// A container of a Docker engine.
+package struct DockerContainer: Hashable, Sendable {
+  package enum State: String, Hashable, Sendable {
+    case created, running, paused, restarting, exited, dead
+  }
+
+  package let id: String
+  package var name: String
+  package let created: Instant
+  package let order: DockerCreateOptions
+  /// Those of the order, and what was changed since.
+  package var limits = DockerLimits()
+  package let imageID: String
+  /// The image's configuration with the order's over it.
+  package let configuration: DockerImageConfiguration
+  package var state = State.created
+  package var exitCode: Int32 = 0
+  /// The runtime's message where the container could not be started.
+  package var problem = ""
+  package var isOutOfMemory = false
+  package var startedAt: Instant?
+  package var finishedAt: Instant?
+  package var restarts = 0
+  /// Milliseconds before the next start.
+  var delay: Int64 = 0
+  /// Somebody stopped it: `unless-stopped` and `always` leave it alone until the next start.
+  package var wasStopped = false
+  /// Nil where nothing is checked.
+  package var health: DockerHealth?
+  package var endpoints: [DockerEndpoint] = []
+  package var ports: [DockerPort] = []
+  package var mounts: [DockerMount] = []
+  /// The ID of the container whose network namespace it shares.
+  package var networkOwner: String?
+  /// True until a container that was created with `--network none` is disconnected from it.
+  package var isOnNoneNetwork: Bool = false
+  /// The host name of the machine or container whose network it shares.
+  var sharedHostName: String?
+
+  /// Twelve digits, as lists show it, and its host name where the order has none.
+  package var shortID: String { String(id.prefix(12)) }
+  package var hostName: String {
+    order.hostName.isEmpty ? sharedHostName ?? shortID : order.hostName
+  }
+  package var isRunning: Bool { state == .running || state == .paused }
+  /// The words that it runs.
+  package var line: [String] { configuration.entrypoint + configuration.command }
+}
+
+extension DockerContainer {
+  /// The name of the container's network namespace.
+  package var networkNamespace: String { "docker/" + (networkOwner ?? id) }
+  var usesHostNetwork: Bool { order.network == "host" }
+}

@@ -1,0 +1,141 @@
+import Files
+import Hashing
+import Resources
+import Simulation
+import Tree
+
+// Images that are made of files: of a container's, or of an archive's.
+extension DockerDaemon {
+  /// Answers what needs the files of containers; nil for all other requests. Reports pulls from outside the catalogue.
+  static func answerByFiles(
+    _ request: DockerRequest, _ engine: Int, _ env: inout some DockerEnvironment
+  ) -> DockerAnswer? {
+    switch request {
+    case .pull(let name): env.reportUnknownImage(name)
+    case .build(.resolve(let name)) where env.docker.engines[engine].image(name) == nil:
+      env.reportUnknownImage(name)
+    case .push(let name), .tag(let name, _): env.reportMissingImage(name, on: engine)
+    default: break
+    }
+    return switch request {
+    case .commit(let name, let note): commit(name, note, on: engine, &env)
+    case .export(let name): export(name, on: engine, env)
+    case .importFiles(let text, let note): importFiles(text, note, on: engine, &env)
+    default: nil
+    }
+  }
+
+  private static func commit(
+    _ name: String, _ note: DockerCommit, on engine: Int, _ env: inout some DockerEnvironment
+  ) -> DockerAnswer {
+    guard let index = env.docker.engines[engine].container(name) else {
+      return DockerEngine.missing(name)
+    }
+    let container = env.docker.engines[engine].containers[index]
+    guard let image = env.docker.engines[engine].images.first(where: { $0.id == container.imageID })
+    else {
+      return .failure(404, "No such image: \(container.imageID)")
+    }
+    var layer = DockerLayer()
+    layer.files =
+      env.files[DiskName.layer(Place(container: container.id, on: env.docker.engines[engine].host))]
+      ?? FileTree()
+    layer.size = DockerLayer.size(of: layer.files)
+    layer.createdBy = container.configuration.command.joined(separator: " ")
+    layer.digest = "sha256:" + SHA256.hex(of: container.id + String(env.now.microseconds))
+    return keep(
+      layer, over: image.layers, note.configuration ?? container.configuration, note,
+      base: image.base, on: engine, &env)
+  }
+
+  private static func keep(
+    _ layer: DockerLayer, over layers: [DockerLayer], _ configuration: DockerImageConfiguration,
+    _ note: DockerCommit, base: String, on engine: Int, _ env: inout some DockerEnvironment
+  ) -> DockerAnswer {
+    var layer = layer
+    layer.created = env.now.unixSeconds
+    layer.comment = note.comment
+    layer.author = note.author
+    let image = DockerImage(layers: layers + [layer], configuration, base: base)
+    return env.docker.engines[engine].add(image, tags: note.tag.isEmpty ? [] : [note.tag])
+  }
+
+  // MARK: Archives
+
+  /// All files of a container but those of its volumes; a remark tells which image the programs come from.
+  private static func export(
+    _ name: String, on engine: Int, _ env: some DockerEnvironment
+  ) -> DockerAnswer {
+    guard let index = env.docker.engines[engine].container(name) else {
+      return DockerEngine.missing(name)
+    }
+    let container = env.docker.engines[engine].containers[index]
+    guard let spec = try? containerSpec(for: container, on: env.docker.engines[engine].host, env)
+    else {
+      return .failure(500, "Error mounting container \(container.id)")
+    }
+    let view = FileView([spec.rootMount])
+    var archive = TarArchive()
+    archive.comment = spec.imageName
+    func add(_ folder: String) {
+      for name in view.names(in: folder.isEmpty ? "/" : folder, env.files) {
+        let path = folder + "/" + name
+        guard archive.entries.count < 20_000, let node = view.node(at: path, env.files) else {
+          continue
+        }
+        archive.entries.append(TarArchive.Entry(String(path.dropFirst()), node))
+        if node.isFolder { add(path) }
+      }
+    }
+    add("")
+    return .text(archive.text)
+  }
+
+  private static func importFiles(
+    _ text: String, _ note: DockerCommit, on engine: Int, _ env: inout some DockerEnvironment
+  ) -> DockerAnswer {
+    guard let archive = TarArchive(parsing: text) else {
+      return .failure(500, "archive/tar: invalid tar header")
+    }
+    var layer = DockerLayer()
+    for entry in archive.entries {
+      layer.files[FilePath.absolute(entry.path, in: "/")] = .node(entry.node)
+    }
+    layer.size = DockerLayer.size(of: layer.files)
+    layer.digest = "sha256:" + SHA256.hex(of: text)
+    var note = note
+    if note.comment.isEmpty { note.comment = "Imported from -" }
+    return keep(
+      layer, over: [], note.configuration ?? DockerImageConfiguration(), note,
+      base: archive.comment, on: engine, &env)
+  }
+
+  package static func changes(at place: ProcessContext.Place, _ env: some DockerEnvironment)
+    -> [String]
+  {
+    guard
+      let spec = env.runtime.standaloneContainer(at: place)?.spec
+        ?? createdContainer(at: place, env)
+    else {
+      return []
+    }
+    var image = spec.rootMount
+    image.disk = nil
+    let below = FileView([image])
+    var kinds: [String: Character] = [:]
+    for (path, entry) in env.files[DiskName.layer(place)]?.all(below: "") ?? [] where !path.isEmpty
+    {
+      let isMount = ["/etc/hosts", "/etc/hostname", "/etc/resolv.conf"].contains(path)
+      if isMount || FilePath.isWithin(path, "/dev") || FilePath.isWithin(path, "/proc") { continue }
+      let wasThere = below.node(at: path, Disks()) != nil
+      if entry == .hidden, !wasThere { continue }
+      kinds[path] = entry == .hidden ? "D" : wasThere ? "C" : "A"
+      var folder = FilePath.split(path).folder
+      while !folder.isEmpty {
+        if kinds[folder] == nil, below.node(at: folder, Disks()) != nil { kinds[folder] = "C" }
+        folder = FilePath.split(folder).folder
+      }
+    }
+    return kinds.keys.sortedByBytes().map { "\(kinds[$0] ?? "C") \($0)" }
+  }
+}

@@ -1,0 +1,64 @@
+import Simulation
+
+extension Component {
+  package static func dockerd(on host: String) -> Component { .unit("docker", on: host) }
+}
+
+// dockerd's own end and start. Without `live-restore` its containers do not outlast them.
+extension DockerDaemon {
+  package static func changeEngine(
+    on host: String, cause: EventID?, _ env: inout some DockerEnvironment,
+    _ work: (inout DockerEngine, Instant, inout [DockerEffect]) -> Void
+  ) {
+    guard let index = env.docker.engineIndex(on: host) else { return }
+    var effects: [DockerEffect] = []
+    work(&env.docker.engines[index], env.now, &effects)
+    apply(effects, on: host, cause: cause ?? EventID(0), &env)
+  }
+
+  /// True when a machine's engine takes requests.
+  static func isResponsive(on host: String, _ env: some DockerEnvironment) -> Bool {
+    !env.isDown(.dockerd(on: host)) && !env.isHung(.dockerd(on: host))
+  }
+
+  package static func shutDown(
+    on host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    changeEngine(on: host, cause: cause, &env) { engine, _, effects in
+      engine.isShutDown = true
+      for (index, container) in engine.containers.enumerated() {
+        if container.state == .restarting { engine.containers[index].state = .exited }
+        guard container.isRunning else { continue }
+        effects += ["TERM", "KILL"].map { .signal(container: container.id, $0) }
+      }
+    }
+  }
+
+  /// A new dockerd ends the containers that a killed one has left, and starts those whose policy says so.
+  package static func restore(on host: String, cause: EventID?, _ env: inout some DockerEnvironment)
+  {
+    DaemonConfiguration.report(on: host, &env)
+    shutDown(on: host, cause: cause, &env)
+    changeEngine(on: host, cause: cause, &env) { engine, now, effects in
+      engine.isShutDown = false
+      for (index, container) in engine.containers.enumerated() where container.state == .exited {
+        let policy = container.limits.restart.policy
+        if policy == .always || policy == .unlessStopped && !container.wasStopped {
+          _ = engine.start(index, at: now, &effects)
+        }
+      }
+    }
+  }
+}
+
+extension DockerEngine {
+  /// Switches a container's restart policy off as `docker stop` does, or starts the container.
+  package mutating func keepDown(
+    _ isDown: Bool, _ id: String, at now: Instant, _ effects: inout [DockerEffect]
+  ) {
+    guard let index = container(id) else { return }
+    if containers[index].state == .restarting { containers[index].state = .exited }
+    containers[index].wasStopped = isDown
+    if !isDown, !isShutDown { _ = start(index, at: now, &effects) }
+  }
+}

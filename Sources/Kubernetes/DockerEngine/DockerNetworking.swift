@@ -1,0 +1,264 @@
+import Hashing
+import Machines
+import Resources
+import Simulation
+import Tree
+import Wire
+
+/// The networks of engines, made of what Linux has: bridges, veth pairs, and rules of iptables.
+package enum DockerNetworking {
+  /// Seven digits that tell a device from others.
+  private static func digest(_ text: String) -> String { String(SHA256.hex(of: text).prefix(7)) }
+
+  /// The machine of an engine on the LAN, with its bridge docker0, made on first use.
+  package static func ensureMachine(
+    of host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) -> MachineID? {
+    env.materialiseNetwork()
+    if let machine = env.fabric?.machine(named: host), hasBridge("docker0", machine, env) {
+      return machine
+    }
+    env.joinLAN(host, cause: cause)
+    guard let engine = engine(on: host, env) else { return nil }
+    for network in engine.networks where !network.subnet.isEmpty {
+      makeBridge(network, on: host, cause: cause, &env)
+    }
+    return env.fabric?.machine(named: host)
+  }
+
+  /// Sets up what dockerd would have at boot, before a network command runs on its machine.
+  package static func prepareHost(
+    for arguments: [String], at place: ProcessContext.Place, cause: EventID?,
+    _ env: inout some DockerEnvironment
+  ) {
+    if case .container = place { return }
+    let host: String = place.machineName
+    // HTTP clients cannot see the bridge, so the workstation's requests do not pay for it.
+    let isClient: Bool = ["curl", "gnu/wget", ConnectionFailure.tool.name].contains(arguments.first)
+    guard env.docker.isInstalled(on: host), !isClient || place != .workstation else { return }
+    _ = ensureMachine(of: host, cause: cause, &env)
+  }
+
+  /// A machine's engine, or the state that it will have before its first request.
+  private static func engine(on host: String, _ env: some DockerEnvironment) -> DockerEngine? {
+    env.docker.engine(on: host)
+      ?? (env.docker.isInstalled(on: host) ? DockerEngine(host: host, seed: 0) : nil)
+  }
+
+  private static func hasBridge(
+    _ name: String, _ machine: MachineID, _ env: some DockerEnvironment
+  ) -> Bool {
+    guard let fabric = env.fabric else { return false }
+    return fabric.space(fabric.machines[machine.index].namespace).device(named: name) != nil
+  }
+
+  /// Does something to a machine's own network.
+  private static func change(
+    _ host: String, cause: EventID?, _ env: inout some DockerEnvironment,
+    _ work: (inout Fabric, NamespaceID) -> Void
+  ) {
+    guard let machine = env.fabric?.machine(named: host) else { return }
+    env.changeFabric(cause: cause) { work(&$0, $0.machines[machine.index].namespace) }
+  }
+
+  static func makeBridge(
+    _ network: DockerNetwork, on host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    guard let subnet = CIDR(parsing: network.subnet),
+      let gateway = IPv4Address(parsing: network.gateway)
+    else { return }
+    change(host, cause: cause, &env) { fabric, here in
+      guard fabric.space(here).device(named: network.bridge) == nil else { return }
+      var device = Device(
+        network.bridge, .bridge, mac: MACAddress(0x0242_0000_0000 | UInt64(gateway.bits)), mtu: 1500
+      )
+      device.isUp = true
+      device.bridge = Device.Bridge(isMTUSet: true)
+      _ = fabric.addDevice(device, in: here)
+      _ = fabric.apply(
+        .addAddress(CIDR(gateway, subnet.length), network.bridge, .universe), in: here)
+      if network.tunnel > 0 {
+        fabric.addTunnel(
+          Self.tunnelName(network.tunnel), number: network.tunnel, to: network.bridge, in: here)
+      }
+    }
+    publish(on: host, cause: cause, &env)
+  }
+
+  static func removeBridge(
+    _ network: DockerNetwork, on host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    change(host, cause: cause, &env) { fabric, here in
+      _ = fabric.apply(.deleteDevice(network.bridge), in: here)
+      if network.tunnel > 0 {
+        _ = fabric.apply(.deleteDevice(Self.tunnelName(network.tunnel)), in: here)
+      }
+    }
+    publish(on: host, cause: cause, &env)
+  }
+
+  /// Sets up the network of a container without endpoints: the host's, another container's, or loopback alone.
+  static func prepareNamespace(
+    of container: DockerContainer, on host: String, cause: EventID?,
+    _ env: inout some DockerEnvironment
+  ) {
+    guard let machine = ensureMachine(of: host, cause: cause, &env), !container.usesHostNetwork
+    else { return }
+    let name = container.networkNamespace
+    env.changeFabric(cause: cause) { fabric in
+      if fabric.namespace(named: name) == nil { _ = fabric.addNamespace(name, on: machine) }
+    }
+  }
+
+  /// Connects a running container to a network: a veth pair whose end on the machine is a port of the bridge.
+  static func plug(
+    _ container: DockerContainer, _ endpoint: DockerEndpoint, on host: String, cause: EventID?,
+    _ env: inout some DockerEnvironment
+  ) {
+    guard let machine = ensureMachine(of: host, cause: cause, &env),
+      let network = env.docker.engine(on: host)?.networks.first(where: {
+        $0.name == endpoint.network
+      }),
+      let address = IPv4Address(parsing: endpoint.address),
+      let mac = MACAddress(parsing: endpoint.mac)
+    else { return }
+    let name = container.networkNamespace
+    let end = "veth" + Self.digest(container.id + endpoint.network)
+    let isDefault = env.docker.engine(on: host)?.externalEndpoint(of: container) == endpoint
+    env.changeFabric(cause: cause) { fabric in
+      let here = fabric.machines[machine.index].namespace
+      let space = fabric.namespace(named: name) ?? fabric.addNamespace(name, on: machine)
+      var number = 0
+      while fabric.space(space).device(named: "eth\(number)") != nil { number += 1 }
+      // Tunnelled packets need room for the tunnel's headers.
+      let mtu = network.tunnel > 0 ? 1450 : 1500
+      var outer = Device(end, .dummy, mac: MACAddress(mac.bits ^ 0x4000_0000), mtu: mtu)
+      var inner = Device("eth\(number)", .dummy, mac: mac, mtu: mtu)
+      outer.isUp = true
+      inner.isUp = true
+      fabric.link(outer, in: here, inner, in: space)
+      if let index = fabric.space(here).device(named: end),
+        let bridge = fabric.space(here).device(named: network.bridge)
+      {
+        fabric.enslave(index, to: bridge, here)
+      }
+      _ = fabric.apply(
+        .addAddress(CIDR(address, endpoint.prefixLength), "eth\(number)", .universe), in: space)
+      if isDefault, let gateway = IPv4Address(parsing: endpoint.gateway),
+        let device = fabric.space(space).device(named: "eth\(number)")
+      {
+        _ = fabric.apply(
+          .addRoute(Route(.everything, via: gateway, device: device), .replace), in: space)
+      }
+    }
+  }
+
+  /// Moves a running container's default route to the network that is left after a disconnection.
+  static func restoreDefaultRoute(
+    of name: String, on host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    guard let engine = env.docker.engine(on: host),
+      let container = engine.container(name).map({ engine.containers[$0] }), container.isRunning,
+      let endpoint = engine.externalEndpoint(of: container),
+      let gateway = IPv4Address(parsing: endpoint.gateway),
+      let mac = MACAddress(parsing: endpoint.mac)
+    else { return }
+    env.changeFabric(cause: cause) { fabric in
+      guard let space = fabric.namespace(named: container.networkNamespace),
+        let name = fabric.space(space).devices.compactMap({ $0 }).first(where: { $0.mac == mac })?
+          .name,
+        let device = fabric.space(space).device(named: name)
+      else { return }
+      _ = fabric.apply(
+        .addRoute(Route(.everything, via: gateway, device: device), .replace), in: space)
+    }
+  }
+
+  static func unplug(
+    _ container: DockerContainer, _ endpoint: DockerEndpoint, on host: String, cause: EventID?,
+    _ env: inout some DockerEnvironment
+  ) {
+    let end = "veth" + Self.digest(container.id + endpoint.network)
+    change(host, cause: cause, &env) { fabric, here in
+      _ = fabric.apply(.deleteDevice(end), in: here)
+    }
+  }
+
+  /// Writes the machine's rules anew: addresses of containers are hidden behind it, and published ports lead to them.
+  static func publish(on host: String, cause: EventID?, _ env: inout some DockerEnvironment) {
+    guard let engine = engine(on: host, env),
+      let machine = env.fabric?.machine(named: host),
+      let tool = HostTools.find("iptables-restore")
+    else { return }
+    let text = DockerRules.text(engine)
+    env.changeFabric(cause: cause) { fabric in
+      let here = fabric.machines[machine.index].namespace
+      let id = fabric.start(tool, arguments: ["iptables-restore"], input: text, in: here)
+      fabric.reap(id)
+    }
+    updateListeners(on: host, cause: cause, &env)
+  }
+
+  static func tunnelName(_ number: UInt32) -> String {
+    "vx-" + String(repeating: "0", count: max(0, 6 - String(number, radix: 16).count))
+      + String(number, radix: 16)
+  }
+
+  /// Lets what runs in containers be reached: its own ports in each, and docker-proxy's on the machine.
+  package static func updateListeners(
+    on host: String, cause: EventID?, _ env: inout some DockerEnvironment
+  ) {
+    guard let engine = env.docker.engine(on: host), env.fabric?.machine(named: host) != nil
+    else {
+      return
+    }
+    var outer: [PodService] = []
+    // Containers on the same networks know the same names.
+    var names: [[String]: Machines.Service] = [:]
+    let running = engine.containers.filter(\.isRunning)
+    for container in running {
+      var inner = running.filter { $0.networkNamespace == container.networkNamespace }
+        .flatMap { env.servers(at: Place(container: $0.id, on: host)) }.flatMap { server in
+          server.ports.map {
+            PodService(
+              $0, Machines.Service(answeredOutside: server.name),
+              isLoopback: server.loopbackPorts.contains($0))
+          }
+        }
+      let container = engine.networkOwner(of: container)
+      if container.usesHostNetwork {
+        outer += inner
+        continue
+      }
+      let networks = container.endpoints.map(\.network)
+      let known = names[networks] ?? env.docker.nameServer(for: container, engine)
+      names[networks] = known
+      inner.append(PodService(DNS.port, known, kind: .udp))
+      let (services, name) = (inner, container.networkNamespace)
+      env.changeFabric(cause: cause) { fabric in
+        // It answers from the names of the moment.
+        if let space = fabric.namespace(named: name) { fabric.stopServing(DNS.port, in: space) }
+        fabric.setServices(services, of: name)
+      }
+      outer += container.ports.filter { $0.transport == "tcp" }.map {
+        PodService(
+          $0.host, Machines.Service(answeredOutside: "docker-proxy"),
+          isLoopback: $0.address.hasPrefix("127."))
+      }
+    }
+    outer += SwarmManager.publishedPorts(on: host, env).map {
+      PodService($0, Machines.Service(answeredOutside: "dockerd"))
+    }
+    env.changeFabric(cause: cause) { $0.setServices(outer, of: host) }
+  }
+
+  /// The container that a question of the network is for, with its own port: that of a container, or a published one.
+  package static func backend(
+    host: String, port: UInt16, turn: Int, _ env: some DockerEnvironment
+  ) -> (place: ProcessContext.Place, port: UInt16)? {
+    for engine in env.docker.engines {
+      if let found = engine.listener(in: host, port: port, servers: env.servers) { return found }
+    }
+    return SwarmManager.backend(host: host, port: port, turn: turn, env)
+  }
+}

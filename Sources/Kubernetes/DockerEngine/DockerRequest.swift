@@ -1,0 +1,186 @@
+import Files
+import Resources
+import Simulation
+
+/// A request to a machine's Docker engine, one case for each path of its API (v1.50).
+package enum DockerRequest: Sendable {
+  case version
+  case images
+  case image(String)
+  case pull(String)
+  case push(String)
+  case tag(String, as: String)
+  case removeImage(String, force: Bool)
+  case pruneImages(DockerPruneFilter)
+  /// Keeps the image that a build has made; no container stands behind it.
+  case commitImage(DockerImage, tags: [String])
+  case build(BuildRequest)
+  /// Makes an image of a container's present files.
+  case commit(String, DockerCommit)
+  /// Images as an archive, and back.
+  case save([String])
+  case load(String)
+  /// A container's files as an archive, and an image of such an archive.
+  case export(String)
+  case importFiles(String, DockerCommit)
+  case containers
+  case container(String)
+  case create(DockerCreateOptions)
+  case start(String)
+  case stop(String, DockerStopOptions)
+  case kill(String, signal: String)
+  case restart(String, DockerStopOptions)
+  case pause(String)
+  case unpause(String)
+  case rename(String, String)
+  case update(String, DockerUpdate)
+  case remove(String, force: Bool, volumes: Bool)
+  case pruneContainers(DockerPruneFilter)
+  /// Answered when the container has ended.
+  case wait(String)
+  /// The program that asks shows a container's output: what ends the one ends the other.
+  case attach(String, DockerAttachmentEnd)
+  case networks
+  case createNetwork(
+    String, subnet: String, gateway: String, isInternal: Bool, labels: StringMap, range: String = ""
+  )
+  case removeNetwork(String)
+  case connect(network: String, container: String, aliases: [String], address: String = "")
+  case disconnect(network: String, container: String)
+  case volumes
+  case createVolume(String, labels: StringMap)
+  case removeVolume(String, force: Bool)
+  case pruneVolumes(DockerPruneFilter)
+  case pruneNetworks(DockerPruneFilter)
+  case swarm(SwarmRequest)
+  /// Gives bind mounts the files of the real disk, by absolute path. The real API has no such call.
+  case shareFiles([TarArchive.Entry], replacing: [String])
+
+  /// True for requests that change nothing.
+  package var isReading: Bool {
+    switch self {
+    case .version, .images, .image, .containers, .container, .networks, .volumes, .save, .export:
+      true
+    case .swarm(let request): request == .look || request == .state
+    case .build(.look), .build(.resolve): true
+    default: false
+    }
+  }
+
+  /// The method and path of Docker's API, as the journal tells of it.
+  package var title: String {
+    switch self {
+    case .version: "GET /version"
+    case .images: "GET /images/json"
+    case .image(let name): "GET /images/\(name)/json"
+    case .pull(let name): "POST /images/create?fromImage=\(name)"
+    case .push(let name): "POST /images/\(name)/push"
+    case .tag(let name, _): "POST /images/\(name)/tag"
+    case .removeImage(let name, _): "DELETE /images/\(name)"
+    case .pruneImages: "POST /images/prune"
+    case .commitImage: "POST /build"
+    case .build(.look): "GET /system/df?type=build-cache"
+    case .build(.resolve(let name)): "GET /distribution/\(name)/json"
+    case .build(.prune): "POST /build/prune"
+    case .build: "POST /session"
+    case .commit(let name, _): "POST /commit?container=\(name)"
+    case .save: "GET /images/get"
+    case .load: "POST /images/load"
+    case .export(let name): "GET /containers/\(name)/export"
+    case .importFiles: "POST /images/create?fromSrc=-"
+    case .containers: "GET /containers/json"
+    case .container(let name): "GET /containers/\(name)/json"
+    case .create(let order):
+      "POST /containers/create" + (order.name.isEmpty ? "" : "?name=\(order.name)")
+    case .start(let name): "POST /containers/\(name)/start"
+    case .stop(let name, _): "POST /containers/\(name)/stop"
+    case .kill(let name, _): "POST /containers/\(name)/kill"
+    case .restart(let name, _): "POST /containers/\(name)/restart"
+    case .pause(let name): "POST /containers/\(name)/pause"
+    case .unpause(let name): "POST /containers/\(name)/unpause"
+    case .rename(let name, _): "POST /containers/\(name)/rename"
+    case .update(let name, _): "POST /containers/\(name)/update"
+    case .remove(let name, _, _): "DELETE /containers/\(name)"
+    case .pruneContainers: "POST /containers/prune"
+    case .wait(let name): "POST /containers/\(name)/wait"
+    case .attach(let name, _): "POST /containers/\(name)/attach"
+    case .networks: "GET /networks"
+    case .createNetwork: "POST /networks/create"
+    case .removeNetwork(let name): "DELETE /networks/\(name)"
+    case .connect(let name, _, _, _): "POST /networks/\(name)/connect"
+    case .disconnect(let name, _): "POST /networks/\(name)/disconnect"
+    case .volumes: "GET /volumes"
+    case .createVolume: "POST /volumes/create"
+    case .removeVolume(let name, _): "DELETE /volumes/\(name)"
+    case .pruneVolumes: "POST /volumes/prune"
+    case .pruneNetworks: "POST /networks/prune"
+    case .swarm(let request): request.title
+    case .shareFiles: "files of bind mounts"
+    }
+  }
+}
+
+/// How a container is to end: the signal and the time before SIGKILL; nil for its own.
+package struct DockerStopOptions: Hashable, Sendable {
+  package var seconds: Int64?
+  package var signal: String?
+
+  package init(seconds: Int64? = nil, signal: String? = nil) {
+    self.seconds = seconds
+    self.signal = signal
+  }
+}
+
+/// The effect on a container when the program that shows its output gets a signal.
+package enum DockerAttachmentEnd: Hashable, Sendable {
+  /// It gets the same signal (`docker run --sig-proxy`).
+  case signal
+  /// It is stopped, with time to end by itself (`docker compose up`).
+  case stop
+}
+
+/// New limits of `docker update`; nil leaves one as it is.
+package struct DockerUpdate: Hashable, Sendable {
+  package var memory: Int64?
+  package var swap: Int64?
+  package var cpu: Int64?
+  package var restart: DockerRestart?
+
+  package init() {}
+}
+
+/// Notes for an image that no Dockerfile made.
+package struct DockerCommit: Hashable, Sendable {
+  /// Nil for the container's own.
+  package var configuration: DockerImageConfiguration?
+  package var comment = ""
+  package var author = ""
+  package var tag = ""
+
+  package init() {}
+}
+
+/// An engine's answer.
+package enum DockerAnswer: Sendable {
+  case done
+  case text(String)
+  case names([String])
+  case image(DockerImage)
+  case images([DockerImage])
+  case container(DockerContainer)
+  case containers([DockerContainer])
+  case networks([DockerNetwork])
+  case volumes([DockerVolume])
+  /// A container's exit status.
+  case ended(Int32)
+  /// The swarm that an engine belongs to, and its own node there.
+  case swarm(Swarm, node: String)
+  /// An image that has been pulled; it was there already where `isNew` is false. Layers by digest that were there before.
+  case pulled(DockerImage, isNew: Bool, shared: [String] = [])
+  /// The message of an error, and the status of HTTP that it comes with.
+  case failure(Int, String)
+  /// Nobody listens at the engine's socket.
+  case unreachable
+  /// No packet reaches the engine's machine.
+  case noRoute
+}

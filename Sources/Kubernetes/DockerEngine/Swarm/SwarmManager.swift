@@ -1,0 +1,185 @@
+import Machines
+import Resources
+import Simulation
+
+/// Swarm requests: machines join and leave, and the leader handles the rest.
+enum SwarmManager {
+  private static let notPart =
+    "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to connect this node to swarm and try again."
+  private static let notManager =
+    "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state. Please run this command on a manager node or promote the current node to a manager."
+  private static let leaderless =
+    "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online."
+
+  // MARK: Requests
+
+  static func handle(
+    _ request: SwarmRequest, on host: String, cause: EventID, _ env: inout some DockerEnvironment
+  ) -> DockerAnswer {
+    switch request {
+    case .begin(let address): return beginSwarm(on: host, address, cause: cause, &env)
+    case .join(let token, let address): return join(token, address, host, cause: cause, &env)
+    case .leave(let force): return leave(host, force: force, cause: cause, &env)
+    default: break
+    }
+    guard let place = env.docker.swarm(of: host),
+      let own = env.docker.swarms[place].nodes.last(where: { $0.host == host })
+    else { return .failure(503, Self.notPart) }
+    if request == .state { return .swarm(env.docker.swarms[place], node: own.id) }
+    guard own.isManager else { return .failure(503, Self.notManager) }
+    electLeader(ofSwarm: place, &env)
+    guard
+      let leader = env.docker.swarms[place].nodes.first(where: {
+        $0.id == env.docker.swarms[place].leader
+      }),
+      reaches(host, leader.host, env)
+    else { return .failure(500, Self.leaderless) }
+    if request == .look { return .swarm(env.docker.swarms[place], node: own.id) }
+    var effects: [SwarmEffect] = []
+    let problem = env.docker.swarms[place].change(request, at: env.now, &effects)
+    if let problem { return problem }
+    spreadNetworks(ofSwarm: place, cause: cause, &env)
+    reconcile(place, effects, cause: cause, &env)
+    return .swarm(env.docker.swarms[place], node: own.id)
+  }
+
+  private static func beginSwarm(
+    on host: String, _ given: String, cause: EventID, _ env: inout some DockerEnvironment
+  ) -> DockerAnswer {
+    guard env.docker.swarm(of: host) == nil else { return .failure(503, Self.isMember) }
+    guard let address = address(ofEngine: host, cause: cause, &env) else {
+      return .failure(500, "could not find the system's IP address")
+    }
+    let wanted = given.split(separator: ":").first.map(String.init) ?? address
+    guard wanted == address || wanted == "eth0" || wanted == "127.0.0.1" else {
+      return .failure(
+        400,
+        "advertise address must be a non-zero IP address or network interface (with optional port number)"
+      )
+    }
+    env.docker.swarms.append(
+      Swarm(seed: env.networkSeed &+ UInt64(env.docker.swarms.count) &+ 0x5AA3))
+    let place = env.docker.swarms.count - 1
+    enrol(
+      host, in: place, isManager: true, wanted == "127.0.0.1" ? wanted : address, cause: cause, &env
+    )
+    env.docker.swarms[place].leader = env.docker.swarms[place].nodes[0].id
+    scheduleSwarmBeat(place, cause: cause, &env)
+    return .swarm(env.docker.swarms[place], node: env.docker.swarms[place].leader)
+  }
+
+  private static let isMember =
+    "This node is already part of a swarm. Use \"docker swarm leave\" to leave this swarm and join another one."
+
+  private static func join(
+    _ token: String, _ remote: String, _ host: String, cause: EventID,
+    _ env: inout some DockerEnvironment
+  ) -> DockerAnswer {
+    guard env.docker.swarm(of: host) == nil else { return .failure(503, Self.isMember) }
+    guard let address = address(ofEngine: host, cause: cause, &env) else {
+      return .failure(500, "could not find local IP address")
+    }
+    let parts = remote.split(separator: ":").map(String.init)
+    let target = "\(parts.first ?? ""):\(parts.count > 1 ? parts[1] : "2377")"
+    guard
+      let place = env.docker.swarms.firstIndex(where: { swarm in
+        swarm.nodes.contains { node in
+          node.isManager && target == node.address + ":2377" && reaches(host, node.host, env)
+        }
+      })
+    else {
+      return .failure(
+        503,
+        "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial tcp \(target): connect: connection refused\""
+      )
+    }
+    guard
+      token == env.docker.swarms[place].workerToken
+        || token == env.docker.swarms[place].managerToken
+    else {
+      return .failure(
+        500,
+        token.hasPrefix("SWMTKN-1-")
+          ? "rpc error: code = InvalidArgument desc = A valid join token is necessary to join this cluster"
+          : "invalid join token")
+    }
+    enrol(
+      host, in: place, isManager: token == env.docker.swarms[place].managerToken, address,
+      cause: cause, &env)
+    reconcile(place, [], cause: cause, &env)
+    let own = env.docker.swarms[place].nodes.last?.id ?? ""
+    return .swarm(env.docker.swarms[place], node: own)
+  }
+
+  private static func enrol(
+    _ host: String, in place: Int, isManager: Bool, _ address: String, cause: EventID,
+    _ env: inout some DockerEnvironment
+  ) {
+    let id = env.docker.swarms[place].newID()
+    env.docker.swarms[place].nodes.append(
+      SwarmNode(
+        id: id, host: host, address: address, isManager: isManager, joined: env.now, seen: env.now))
+    guard let engine = env.docker.engineIndex(on: host) else { return }
+    var effects: [DockerEffect] = []
+    env.docker.engines[engine].enterSwarm(at: env.now, &effects)
+    DockerDaemon.apply(effects, on: host, cause: cause, &env)
+    spreadNetworks(ofSwarm: place, cause: cause, &env)
+  }
+
+  private static func leave(
+    _ host: String, force: Bool, cause: EventID, _ env: inout some DockerEnvironment
+  ) -> DockerAnswer {
+    guard let place = env.docker.swarm(of: host),
+      let own = env.docker.swarms[place].nodes.lastIndex(where: { $0.host == host })
+    else { return .failure(503, "This node is not part of a swarm") }
+    let node = env.docker.swarms[place].nodes[own]
+    if node.isManager, !force {
+      let managers = env.docker.swarms[place].nodes.filter(\.isManager)
+      let reachable = managers.count { reaches(host, $0.host, env) }
+      var text =
+        "You are attempting to leave the swarm on a node that is participating as a manager. "
+      if managers.count == 1 {
+        return .failure(
+          503,
+          text
+            + "Removing the last manager erases all current state of the swarm. Use `--force` to ignore this message. "
+        )
+      }
+      if reachable - 2 <= managers.count - reachable {
+        text +=
+          "Removing this node leaves \(reachable - 1) managers out of \(managers.count). Without a Raft quorum your swarm will be inaccessible. "
+      }
+      return .failure(
+        503,
+        text
+          + "The only way to restore a swarm that has lost consensus is to reinitialize it with `--force-new-cluster`. Use `--force` to suppress this message."
+      )
+    }
+    if let engine = env.docker.engineIndex(on: host) {
+      var effects: [DockerEffect] = []
+      let shared = env.docker.engines[engine].networks.filter { $0.tunnel > 0 }
+      env.docker.engines[engine].leaveSwarm(at: env.now, env.registry, &effects)
+      effects += shared.map { DockerEffect.removeNetwork($0) }
+      DockerDaemon.apply(effects, on: host, cause: cause, &env)
+    }
+    // The others only notice that it is silent; it stays in their list until somebody removes it.
+    env.docker.swarms[place].nodes[own].seen = .zero
+    env.docker.swarms[place].nodes[own].leave()
+    if !env.docker.swarms[place].nodes.contains(where: { $0.isManager && !$0.hasLeft }) {
+      env.docker.swarms.remove(at: place)
+    } else {
+      scheduleSwarmBeat(place, cause: cause, &env)
+    }
+    DockerNetworking.publish(on: host, cause: cause, &env)
+    return .done
+  }
+
+  private static func address(
+    ofEngine host: String, cause: EventID, _ env: inout some DockerEnvironment
+  ) -> String? {
+    guard let machine = DockerNetworking.ensureMachine(of: host, cause: cause, &env) else {
+      return nil
+    }
+    return env.fabric?.address(of: "eth0", on: machine)?.description
+  }
+}

@@ -1,0 +1,5 @@
+import Files
+
+package typealias FilePath = Files.FilePath
+package typealias FileProblem = Files.FileProblem
+package typealias FileNode = Files.FileNode

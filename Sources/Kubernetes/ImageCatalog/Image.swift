@@ -1,0 +1,164 @@
+import Files
+import Resources
+import Servers
+
+/// An image that can be pulled: what it brings, and what runs when a container names nothing else.
+package struct Image: Sendable {
+  package let recipe: ImageRecipe
+  package let tag: String
+  private let match: ImageTags.Match
+
+  init(_ recipe: ImageRecipe, tag: String, _ match: ImageTags.Match) {
+    self.recipe = recipe
+    self.tag = tag
+    self.match = match
+  }
+
+  package var repository: String { recipe.repository }
+  package var base: ImageBase { match.isAlpine ? .alpine : recipe.base }
+  /// Bytes over the network.
+  package var size: Int64 { recipe.size(of: tag, isSmall: match.isAlpine || match.isSlim) }
+  /// The release that its tag means: `1.27.5` for `1.27`; empty where there are none.
+  package var version: String { match.version?.text ?? "" }
+  /// The folder that its programs start in.
+  package var folder: String { recipe.folder }
+  /// Whom its programs run as.
+  package var user: Int64 { recipe.user }
+  package var ports: [Int32] { recipe.ports }
+
+  /// The command that precedes a container's arguments: a setup script, or the program itself.
+  package var entrypoint: [String] { recipe.entrypoint }
+  /// The arguments of a container that names none.
+  package var command: [String] { recipe.command }
+  /// The program that it is made for; empty for one that has none.
+  package var program: String { ContainerLine(entrypoint + command, self).words.first ?? "" }
+
+  /// True when the image contains a server of this name or path.
+  package func serves(_ program: String) -> Bool {
+    let (name, own) = (FilePath.split(program).name, FilePath.split(self.program).name)
+    if base == .busybox, Servers.applets.contains(name) { return true }
+    if isPlaceholder { return !PlaceholderServer.isSystemTool(name) && layer[program] == nil }
+    if isAlias(name) { return true }
+    // `python` is `python3`.
+    let isOwn: Bool = name == own || name + "3" == own
+    if !name.isEmpty, name == recipe.stockScript { return isServer }
+    if let parent = recipe.parent {
+      return name != parent.recipe.stockScript && parent.serves(program)
+        || isOwn && Servers.find(name) != nil
+    }
+    if isOwn, isServer || status != nil || Servers.find(name) != nil { return true }
+    return ImagePrograms.contains(name, in: repository)
+      || ImagePrograms.forBuilding.contains(name) && tools == SystemPackage.forBuilding
+  }
+
+  /// The catalogue's image that this one is, or was built on.
+  package var stock: Image { recipe.parent ?? self }
+
+  /// True for the name of the program that the catalogue's image is made for.
+  package func isMainProgram(_ name: String) -> Bool {
+    FilePath.split(stock.program).name == name
+  }
+
+  /// True when it stands in for an image outside the catalogue.
+  package var isPlaceholder: Bool { recipe.isPlaceholder }
+
+  /// True when its server only opens the real one's ports. The cluster simulates its own add-ons elsewhere.
+  package var isStandIn: Bool {
+    stock.isServer && !ImageRegistry.simulatedByCluster.contains(stock.repository)
+      && (stock.recipe.pages.isEmpty || stock.repository.hasPrefix("docker.io/library/"))
+  }
+
+  /// True for another name of the image's server: `apachectl`.
+  package func isAlias(_ name: String) -> Bool {
+    Servers.find(program)?.aliases.contains(FilePath.split(name).name) ?? false
+  }
+
+  /// True for an image that was built and pushed in this world.
+  package var isPushed: Bool { recipe.isPushed }
+
+  /// The first number of the version, or the first two before PostgreSQL 10.
+  var majorVersion: String {
+    let hasTwo: Bool = repository == "docker.io/library/postgres" && version.hasPrefix("9.")
+    return version.split(separator: ".").prefix(hasTwo ? 2 : 1).joined(separator: ".")
+  }
+
+  /// From PostgreSQL 18 on, the data is in a directory for each major version, below a single volume.
+  private var hasVersionedData: Bool {
+    repository == "docker.io/library/postgres" && Int(majorVersion) ?? 0 >= 18
+  }
+
+  /// The variables that it sets.
+  package var environment: StringMap {
+    let minor: String = version.split(separator: ".").prefix(2).joined(separator: ".")
+    let own = StringMap(
+      recipe.environment.map { name, text in
+        if name == "PGDATA", hasVersionedData {
+          return (name, "/var/lib/postgresql/\(majorVersion)/docker")
+        }
+        return (
+          name,
+          text.replacing("{version}", with: version).replacing("{series}", with: majorVersion)
+            .replacing("{minor}", with: minor)
+        )
+      })
+    return recipe.presets[tag].map { own.merging($0) } ?? own
+  }
+
+  /// The packages that were added to its base; `*` stands for all that there are.
+  var tools: String {
+    if recipe.isForBuilding, !match.isAlpine, !match.isSlim { return SystemPackage.forBuilding }
+    return recipe.tools
+  }
+
+  /// Its own files over those of its base.
+  package var layer: FileTree {
+    var layer: FileTree = match.isAlpine ? recipe.alpineLayer ?? recipe.layer : recipe.layer
+    if hasVersionedData {
+      layer.forget(below: "/var/lib/postgresql/data")
+      if case .node(var home)? = layer["/var/lib/postgresql"] {
+        home.mode = 0o1777
+        layer["/var/lib/postgresql"] = .node(home)
+      }
+    }
+    return layer
+  }
+
+  /// The paths that the real image declares with `VOLUME`.
+  package var volumes: [String] {
+    switch stock.repository {
+    case "docker.io/library/postgres":
+      [stock.hasVersionedData ? "/var/lib/postgresql" : "/var/lib/postgresql/data"]
+    case "docker.io/library/mysql", "docker.io/library/mariadb": ["/var/lib/mysql"]
+    case "docker.io/library/redis": ["/data"]
+    case "docker.io/library/mongo": ["/data/configdb", "/data/db"]
+    case "docker.io/library/registry": ["/var/lib/registry"]
+    case "docker.io/library/rabbitmq": ["/var/lib/rabbitmq"]
+    case "docker.io/library/cassandra": ["/var/lib/cassandra"]
+    case "docker.io/library/zookeeper": ["/data", "/datalog", "/logs"]
+    case "docker.io/jenkins/jenkins": ["/var/jenkins_home"]
+    case "docker.io/prom/prometheus": ["/prometheus"]
+    default: []
+    }
+  }
+
+  /// The lines that the image's program logs at startup.
+  package var greeting: String { recipe.greeting }
+
+  /// True when the image's program runs until it is stopped.
+  package var isServer: Bool { recipe.isServer }
+
+  /// True for a program that only this image has: the one that it runs, and those that its row lists as empty files.
+  package func owns(_ name: String) -> Bool {
+    if FilePath.split(program).name == name { return true }
+    guard case .node(let file)? = layer[SystemPackage.path(of: name)] else { return false }
+    return file.text == ""
+  }
+
+  /// The exit status of a program that only greets and ends.
+  package var status: Int32? { recipe.status }
+
+  /// The HTTP pages served on a port, as bodies by path; empty for a bare open port, nil when nothing listens.
+  package func pages(on number: Int32) -> [String: String]? {
+    recipe.ports.contains(number) && number > 0 ? recipe.pages[number] ?? [:] : nil
+  }
+}

@@ -1,0 +1,126 @@
+import Files
+import Resources
+
+/// What the catalogue and its images lack.
+package enum ImageLimitations {
+  package static let tables: [LimitationTable] = [images, programs, standIns, variables]
+
+  private static let images: LimitationTable = LimitationTable(
+    "Images", prefix: imagePrefix,
+    [
+      LimitationTable.Row(
+        ["IMAGE"], real: mayExist, instead: offer("IMAGE"))
+    ])
+
+  private static let imagePrefix: Text = Text("the image ", "镜像 ")
+  private static let mayExist: Text = Text(
+    "It may well exist: the pull fails because the simulated registries have only a small catalog.",
+    "它很可能真实存在：拉取失败是因为模拟的镜像仓库只收录了少量镜像。")
+
+  private static func offer(_ image: String) -> Text {
+    Text(
+      "To run it as a labeled placeholder, enter: placeholder \(image)",
+      "要用带标记的占位容器代替它运行，请输入：placeholder \(image)")
+  }
+
+  /// The note for an image outside the catalogue.
+  package static func unknown(_ image: String) -> Limitation {
+    Limitation(
+      Text(imagePrefix.english + image, imagePrefix.chinese + image), real: mayExist,
+      instead: offer(image))
+  }
+
+  /// The image that a note made by `unknown` names; nil for any other note.
+  package static func image(in limitation: Limitation) -> String? {
+    guard limitation.real == mayExist else { return nil }
+    return String(limitation.subject.english.dropFirst(imagePrefix.english.count))
+  }
+
+  private static let programs: LimitationTable = LimitationTable(
+    "Programs in images", prefix: Text("the program ", "程序 "),
+    [
+      LimitationTable.Row(
+        ImagePrograms.names,
+        real: Text("The real image includes it and would run it.", "真实镜像包含该程序，可以正常运行。"),
+        instead: Text(
+          "Here, use a shell command such as echo or sleep in its place, or a small Python or Node.js server.",
+          "在这里可以改用 echo、sleep 等 shell 命令，或者简单的 Python、Node.js 服务。"))
+    ])
+
+  /// The note for a program that the real image has.
+  package static func program(_ name: String) -> Limitation? { programs["go", shownAs: name] }
+
+  /// The note for a program that is run in a placeholder.
+  static func program(_ name: String, inPlaceholder image: String) -> Limitation {
+    Limitation(
+      Text("the program \(name) of \(image)", "\(image) 中的程序 \(name)"),
+      real: Text(
+        "The real image may include it, but this container is a placeholder.",
+        "真实镜像可能包含该程序，但这个容器只是占位容器。"),
+      instead: Text(
+        "A placeholder has only a shell and the common Linux tools.", "占位容器里只有 shell 和常用的 Linux 工具。"
+      ))
+  }
+
+  private static let standIns: LimitationTable = LimitationTable(
+    "Servers that only open their ports", prefix: Text("the server in ", "服务程序 "),
+    [
+      LimitationTable.Row(
+        [
+          "caddy", "cassandra", "elasticsearch", "fluentd", "grafana", "haproxy", "influxdb",
+          "jenkins", "memcached", "mongo", "nats", "php:fpm", "prometheus", "rabbitmq", "tomcat",
+          "traefik", "zookeeper",
+        ],
+        real: Text(
+          "The real one reads its arguments, environment variables and configuration files, and serves its own protocol.",
+          "真实的服务会读取参数、环境变量和配置文件，并按自己的协议提供服务。"),
+        instead: Text(
+          "Here it only stays up and opens its default ports, which is enough to practice networks, volumes and probes.",
+          "这里它只会保持运行并打开默认端口，足以练习网络、存储卷和探针。"))
+    ])
+
+  private static let variables: LimitationTable = LimitationTable(
+    "Environment variables of images", prefix: Text("the environment variable ", "环境变量 "),
+    [
+      LimitationTable.Row(
+        ignoredVariables.flatMap(\.prefixes),
+        real: Text("The real image configures its server with it.", "真实镜像会用它来配置服务。"),
+        instead: Text(
+          "Here it has no effect, and the server runs as if it were not set.",
+          "这里它不起作用，服务的行为与未设置时相同。"))
+    ])
+
+  /// The variables that real images read and their simulated servers do not, by the start of their names.
+  private static let ignoredVariables: [(repository: String, prefixes: [String])] = [
+    ("library/postgres", ["POSTGRES_INITDB_", "POSTGRES_USER_FILE", "POSTGRES_DB_FILE"]),
+    ("library/mysql", ["MYSQL_ROOT_HOST", "MYSQL_ONETIME_PASSWORD"]),
+    (
+      "library/mariadb",
+      ["MARIADB_ROOT_HOST", "MARIADB_AUTO_UPGRADE", "MARIADB_MASTER_", "MARIADB_REPLICATION_"]
+    ),
+    ("library/wordpress", ["WORDPRESS_CONFIG_EXTRA", "WORDPRESS_DEBUG", "WORDPRESS_TABLE_PREFIX"]),
+    (
+      "library/registry",
+      ["REGISTRY_AUTH", "REGISTRY_HTTP_TLS_", "REGISTRY_PROXY_", "REGISTRY_STORAGE_DELETE_"]
+    ),
+    ("bitnami/postgresql", ["POSTGRESQL_", "ALLOW_EMPTY_PASSWORD"]),
+    ("bitnami/redis", ["REDIS_PASSWORD", "REDIS_REPLICATION_", "REDIS_MASTER_", "REDIS_EXTRA_"]),
+    ("bitnami/mysql", ["MYSQL_REPLICATION_", "MYSQL_MASTER_", "ALLOW_EMPTY_PASSWORD"]),
+  ]
+
+  /// The notes for the variables of a container that its real image would act on.
+  package static func ignored(_ given: StringMap, by image: Image) -> [Limitation] {
+    let repository: String = image.stock.repository
+    guard let row = ignoredVariables.first(where: { repository.hasSuffix($0.repository) })
+    else { return [] }
+    return given.compactMap { variable in
+      row.prefixes.first { variable.key.hasPrefix($0) }
+        .flatMap { variables[$0, shownAs: variable.key] }
+    }
+  }
+
+  /// The note for a server that only opens its ports.
+  package static func standIn(_ image: Image) -> Limitation? {
+    standIns["mongo", shownAs: FamiliarName.repository(ImageName(image.repository))]
+  }
+}

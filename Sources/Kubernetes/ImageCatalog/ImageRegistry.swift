@@ -1,0 +1,134 @@
+import Files
+import Resources
+
+/// The images that can be pulled, from the registries that the model knows.
+package struct ImageRegistry: Sendable {
+  private let recipes: [String: ImageRecipe]
+  /// Images that somebody has pushed, by their names in full.
+  private var builds: [String: (image: DockerImage, recipe: ImageRecipe)] = [:]
+  /// The images that run as placeholders, by their names in full.
+  private var placeholders: [String: ImageRecipe] = [:]
+  /// True for the name of a program that comes with a shell.
+  package var hasShellProgram: @Sendable (String) -> Bool = { _ in true }
+
+  package init() {
+    var recipes: [String: ImageRecipe] = [:]
+    for recipe in Self.catalog { recipes[recipe.repository] = recipe }
+    self.recipes = recipes
+  }
+
+  /// Every repository, by where one looks for it.
+  static let catalog =
+    systems + languages + servers + databases + tools + kubernetes + examples + tutorials
+
+  /// The names of all repositories in full, in byte order.
+  package static let repositories = catalog.map(\.repository).sortedByBytes()
+
+  /// Repositories whose programs have their real effect through other parts of the simulation.
+  static let simulatedByCluster: Set<String> = Set(kubernetes.map(\.repository))
+
+  /// The user that an image names; root where it names none.
+  package static func user(of reference: String) -> Int64 {
+    let repository: String = ImageName(reference).repository
+    return users[repository]
+      ?? RegistryMirror.upstreams(of: repository).compactMap { users[$0] }.first ?? 0
+  }
+
+  private static let users: [String: Int64] = {
+    var users: [String: Int64] = [:]
+    for recipe in catalog where recipe.user != 0 { users[recipe.repository] = recipe.user }
+    return users
+  }()
+
+  /// The image behind a reference; nil when there is no such repository or tag.
+  package func find(_ reference: String) -> Image? { find(ImageName(reference)) }
+
+  package func find(_ name: ImageName) -> Image? {
+    if !builds.isEmpty, let build = builds[name.repository + ":" + name.tag] {
+      return Image(
+        build.recipe, tag: name.tag, ImageTags.Match(version: nil, isAlpine: false, isSlim: false))
+    }
+    // A digest names one image, whatever the tag before it.
+    let tag = name.digest.isEmpty ? name.tag : "latest"
+    if !placeholders.isEmpty, let placeholder = placeholders[name.repository + ":" + tag] {
+      return Image(
+        placeholder, tag: tag, ImageTags.Match(version: nil, isAlpine: false, isSlim: false))
+    }
+    guard let recipe = recipe(name.repository) else { return nil }
+    if let match = recipe.tags.match(tag) {
+      let flavor = recipe.flavors.first { tag.split(separator: "-").contains($0.word[...]) }
+      return Image(flavor?.recipe ?? recipe, tag: tag, match)
+    }
+    return name.digest.isEmpty
+      ? nil : Image(recipe, tag: tag, ImageTags.Match(version: nil, isAlpine: false, isSlim: false))
+  }
+
+  package func recipe(_ repository: String) -> ImageRecipe? {
+    if let recipe = recipes[repository] { return recipe }
+    return RegistryMirror.upstreams(of: repository).compactMap { recipes[$0] }.first
+  }
+
+  package func hasRepository(_ reference: String) -> Bool {
+    let repository = ImageName(reference).repository
+    return recipe(repository) != nil || hasPushed(repository)
+      || placeholders.keys.contains { $0.hasPrefix(repository + ":") }
+  }
+
+  /// The full names of the pushed images, in byte order.
+  package var pushedNames: [String] { builds.keys.sortedByBytes() }
+
+  func hasPushed(_ repository: String) -> Bool {
+    builds.keys.contains { $0.hasPrefix(repository + ":") }
+  }
+
+  /// Makes an image pullable as a placeholder that listens on these ports, besides its container's.
+  package mutating func addPlaceholder(_ reference: String, ports: [UInt16]) {
+    let name: ImageName = ImageName(reference)
+    let tag: String = name.digest.isEmpty ? name.tag : "latest"
+    placeholders[name.repository + ":" + tag] = ImageRecipe(
+      name.repository, ImageTags(""), on: reference.contains("alpine") ? .alpine : .debian,
+      megabytes: 5, runs: [PlaceholderServer.program],
+      ports: ports.map { Int32($0) }, isServer: true, tools: "*", isPlaceholder: true)
+  }
+
+  /// True once somebody has pushed an image or added a placeholder: from then on a name may come to mean another one.
+  package var hasBuilds: Bool { !builds.isEmpty || !placeholders.isEmpty }
+
+  /// An image that was pushed under a name, with its layers.
+  package func build(_ reference: String) -> DockerImage? {
+    let name = ImageName(reference)
+    return builds[name.repository + ":" + name.tag]?.image
+  }
+
+  /// Everything that was pushed, in byte order of the names.
+  package var pushedImages: [(repository: String, image: DockerImage)] {
+    builds.keys.sortedByBytes().compactMap { builds[$0] }.map { ($0.recipe.repository, $0.image) }
+  }
+
+  /// Takes in what somebody pushes: from now on everybody can pull it.
+  package mutating func take(_ image: DockerImage, as reference: String) {
+    let name = ImageName(reference)
+    let recipe = ImageRecipe(name.repository, image, on: find(image.base))
+    builds[name.repository + ":" + name.tag] = (image, recipe)
+  }
+
+  /// True when a container of an image can start a program: the image's own, or one that comes with its shell.
+  package func canStart(_ program: String, _ image: Image?) -> Bool {
+    if let image, image.program == program || image.serves(program) { return true }
+    let base = image?.base ?? .debian
+    guard base.hasShell else { return false }
+    let name = FilePath.split(program).name
+    if name == "bash" { return image?.brings(name) ?? true }
+    if name == "ash", !base.isBusybox { return false }
+    if image?.owns(name) == true || image?.layer["/usr/local/bin/" + name] != nil { return true }
+    if name == "busybox" { return base.isBusybox }
+    if image?.brings(name) == false { return false }
+    return hasShellProgram(name)
+  }
+
+  /// Images that the nodes of the standard worlds have from the start.
+  package static let preloaded = [
+    "nginx:1.25", "nginx:1.26", "nginx:1.27", "nginx:1.28", "nginx:1.29", "busybox:1.36",
+    "postgres:16", "fluentd:v1.16",
+  ]
+}

@@ -1,0 +1,14 @@
+import Resources
+
+extension ImageRegistry {
+  /// The note for a pull that fails; nil if the image can be pulled or its name is evidently a mistake.
+  package func limitation(pulling reference: String) -> Limitation? {
+    let name: ImageName = ImageName(reference)
+    guard find(name) == nil, Self.invalidity(of: reference) == nil, !hasPushed(name.repository)
+    else { return nil }
+    let mayExist: Bool =
+      recipe(name.repository).map { ImagePlausibility.isPlausible(tag: name.tag, of: $0) }
+      ?? ImagePlausibility.isPlausible(repository: name.repository)
+    return mayExist ? ImageLimitations.unknown(FamiliarName.text(reference)) : nil
+  }
+}

@@ -1,0 +1,204 @@
+import Controllers
+import Files
+import Resources
+import Simulation
+import Store
+import Tree
+
+/// The read-only state that backs a pod's volumes.
+package protocol VolumeEnvironment: Sendable {
+  var api: APIServer { get }
+  var files: Disks { get }
+  var machineHosts: String { get }
+
+  func environment(of view: ContainerView) -> StringMap
+  func resolverFile(of node: String) -> String
+  func hostMount(_ point: String, of name: String, folder: String) -> Mount
+}
+
+/// Builds the mounts for a pod's volumes and for the files that the kubelet manages.
+package struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
+  /// Shared with the files that are generated when they are read.
+  package let snapshot: Shared<Environment>
+
+  package init(snapshot: Shared<Environment>) { self.snapshot = snapshot }
+  private var env: Environment { _read { yield snapshot.wrappedValue } }
+
+  /// The files that the kubelet and the runtime write for each pod, and the container's termination log.
+  func podFiles(
+    _ container: ContainerView, isReadOnly: Bool
+  ) -> [Mount] {
+    let folder = NodePaths.podFolder(container.pod.uid)
+    func mount(_ path: String, _ file: String, _ text: @escaping @Sendable () -> String) -> Mount {
+      var mount = Mount(path, source: "/dev/sda1", type: "ext4")
+      mount.disk = DiskName.host(container.node)
+      mount.folder = folder + "/" + file
+      mount.isReadOnly = isReadOnly
+      mount.layers = [GeneratedFiles([folder + "/" + file: text])]
+      return mount
+    }
+    var end = mount(
+      container.spec.rest["terminationMessagePath"]?.string ?? "/dev/termination-log",
+      ContainerView.terminationLog(container.spec.name), { "" })
+    end.isReadOnly = false
+    end.layers = [FileTree([(end.folder, FileNode(.text(""), mode: 0o666))])]
+    return [
+      mount("/etc/hosts", "etc-hosts", { hosts(container) }),
+      mount("/etc/hostname", "hostname", { container.hostName + "\n" }),
+      mount(
+        "/etc/resolv.conf", "resolv.conf",
+        {
+          ResolverFile.text(
+            container.pod, machine: env.resolverFile(of: container.node),
+            cluster: env.api.services.nameServer)
+        }), end,
+    ]
+  }
+
+  func mount(
+    _ mount: VolumeMount, of volume: Volume, _ container: ContainerView
+  ) -> Mount {
+    let point = FilePath.absolute(mount.mountPath, in: "/")
+    var result = source(of: volume, container, at: point)
+    result.isReadOnly =
+      result.isReadOnly || mount.readOnly || volume.persistentVolumeClaim?.readOnly == true
+    let below = subPath(of: mount, container)
+    guard !below.isEmpty else { return result }
+    if VolumeContents.comesFromObjects(volume) {
+      result.layers = []
+      result.disk = DiskName.host(container.node)
+      result.folder = Self.subPathFolder(of: mount, container)
+      return result
+    }
+    var whole = result
+    whole.point = "/"
+    let path = FilePath.absolute(below, in: "/")
+    let found = (try? FileView([whole]).find(path, env.files))?.path ?? path
+    if found != "/" { result.folder += found }
+    return result
+  }
+
+  /// The mount's `subPath`, or its expanded `subPathExpr`; empty for the whole volume.
+  func subPath(of mount: VolumeMount, _ container: ContainerView) -> String {
+    guard let text = mount.rest["subPathExpr"]?.string else { return mount.subPath }
+    let variables = env.environment(of: container)
+    return ContainerEnvironment.expanded(text) { variables[$0] }
+  }
+
+  /// Where the node keeps the part of a volume that a container started with.
+  static func subPathFolder(of mount: VolumeMount, _ container: ContainerView) -> String {
+    let index = container.spec.volumeMounts.firstIndex { $0.mountPath == mount.mountPath } ?? 0
+    return NodePaths.podFolder(container.pod.uid)
+      + "/volume-subpaths/\(mount.name)/\(container.spec.name)/\(index)"
+  }
+
+  func source(
+    of volume: Volume, _ container: ContainerView, at point: String
+  ) -> Mount {
+    let pod = container.pod
+    if let path = volume.hostPath["path"]?.string {
+      var mount = env.hostMount(point, of: container.node, folder: Self.folder(path))
+      if let kind = HostPath.impliedKind(at: mount.folder), kind != .directory {
+        mount.root = FileNode(.text(""))
+      }
+      return mount
+    }
+    let group = pod.spec.securityContext["fsGroup"]?.int
+    if let claim = pod.claimKey(of: volume) {
+      return claimMount(point, claim, container.node, group)
+    }
+    if VolumeContents.comesFromObjects(volume) {
+      let isMemory = volume.configMap.isNull
+      var mount = Mount(
+        point, source: isMemory ? "tmpfs" : "/dev/sda1", type: isMemory ? "tmpfs" : "ext4")
+      mount.isReadOnly = true
+      // Nearly every container has a token, which takes long to sign, and hardly any program reads it.
+      let isLate = VolumeContents.holdsToken(volume)
+      mount.layers = [
+        isLate
+          ? LazyFiles { tree(of: volume, container) }
+          : tree(of: volume, container)
+      ]
+      mount.root = FileNode(
+        .folder, group: group ?? 0, mode: (isMemory ? 0o1777 : 0o777) | (group == nil ? 0 : 0o2000))
+      return mount
+    }
+    let isMemory = volume.emptyDir["medium"]?.string == "Memory"
+    var mount = Mount(
+      point, source: isMemory ? "tmpfs" : "/dev/sda1", type: isMemory ? "tmpfs" : "ext4")
+    mount.disk = DiskName.host(container.node)
+    mount.folder = NodePaths.emptyFolder(volume, of: pod.uid)
+    if isMemory { mount.size = volume.sizeLimit?.value }
+    mount.root = FileNode(.folder, group: group ?? 0, mode: group == nil ? 0o777 : 0o2777)
+    return mount
+  }
+
+  private static func folder(_ path: String) -> String {
+    let path = FilePath.absolute(path, in: "/")
+    return path == "/" ? "" : path
+  }
+
+  /// The volume that a claim is bound to: a folder of the node, or a disk of its own.
+  private func claimMount(
+    _ point: String, _ key: ObjectKey, _ node: String, _ group: Int64?
+  ) -> Mount {
+    let claim = env.api.store.get(PersistentVolumeClaim.self, key)
+    let name = claim?.spec.volumeName ?? ""
+    let volume = env.api.store.get(PersistentVolume.self, ObjectKey("", name))
+    if let spec = volume?.spec,
+      let path = spec.hostPath["path"]?.string ?? spec.rest["local"]?["path"]?.string
+    {
+      return env.hostMount(point, of: node, folder: Self.folder(path))
+    }
+    var mount = Mount(point, source: "/dev/sdb", type: "ext4")
+    mount.disk = "claim/" + (name.isEmpty ? key.namespace + "/" + key.name : name)
+    mount.root = FileNode(.folder, group: group ?? 0, mode: group == nil ? 0o755 : 0o2775)
+    return mount
+  }
+
+  func tree(of volume: Volume, _ container: ContainerView) -> FileTree {
+    ObjectFiles.tree(
+      files(of: volume, container), volume,
+      group: container.pod.spec.securityContext["fsGroup"]?.int ?? 0,
+      since: container.worker.startTime)
+  }
+
+  /// The files of a volume that is made from objects, as those are now; the kubelet's own delay in noticing is left out.
+  private func files(of volume: Volume, _ view: ContainerView) -> StringMap {
+    VolumeContents.files(of: volume, view) { source, name in
+      let key = ObjectKey(view.pod.namespace, name)
+      return env.api.store.get(source.kind, key).map(PodConfiguration.texts)
+        ?? view.worker.configuration.data(source, name)
+    }
+  }
+
+  /// `/etc/hosts` as the kubelet manages it (`managedHostsFileContent`, `nodeHostsFileContent`).
+  private func hosts(_ view: ContainerView) -> String {
+    var text: String
+    if view.pod.spec.hostNetwork {
+      text = "# Kubernetes-managed hosts file (host network).\n" + env.machineHosts
+    } else {
+      let short = view.pod.shortHostName
+      let names = view.pod.qualifiedHostName.map { "\($0)\t\(short)" } ?? short
+      text = """
+        # Kubernetes-managed hosts file.
+        127.0.0.1\tlocalhost
+        ::1\tlocalhost ip6-localhost ip6-loopback
+        fe00::0\tip6-localnet
+        fe00::0\tip6-mcastprefix
+        fe00::1\tip6-allnodes
+        fe00::2\tip6-allrouters
+        \(view.worker.address)\t\(names)
+
+        """
+    }
+    let aliases = view.pod.spec.rest["hostAliases"]?.array ?? []
+    if aliases.isEmpty { return text }
+    text += "\n# Entries added by HostAliases.\n"
+    for alias in aliases {
+      let names = alias["hostnames"]?.array?.compactMap(\.string) ?? []
+      text += (alias["ip"]?.string ?? "") + "\t" + names.joined(separator: "\t") + "\n"
+    }
+    return text
+  }
+}

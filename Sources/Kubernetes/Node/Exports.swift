@@ -1,0 +1,2 @@
+@_exported import APIServing
+@_exported import Containers

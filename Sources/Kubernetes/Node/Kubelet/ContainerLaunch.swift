@@ -1,0 +1,43 @@
+import Resources
+
+/// The way a container starts, as its spec and its image have it; the same for all pods of a template.
+final class ContainerLaunch: Sendable {
+  private let podSpec: Shared<PodSpec>
+  private let name: String
+  let line: [String]
+  let isServer: Bool
+  /// False when the image does not have the line's program. With `needsCreation`, the node decides instead.
+  let isPossible: Bool
+  /// True when the server is like all others of its image.
+  let isCommon: Bool
+  /// True when its mounts, program, security profiles or memory limit have to be checked on the node.
+  let needsCreation: Bool
+
+  init(_ spec: Container, of pod: Object<Pod>, _ name: ImageName, _ registry: ImageRegistry) {
+    podSpec = pod.body.sharedSpec
+    self.name = spec.name
+    let image = registry.find(name)
+    let line = ContainerLine(spec, image).words
+    let program = line.first ?? ""
+    let isServer = image?.serves(program) ?? false
+    (self.line, self.isServer) = (line, isServer)
+    isCommon = isServer && ContainerView.isCommon(spec, pod) && AddonCommand(line) == nil
+    needsCreation =
+      spec.hasOwnMounts || spec.env.contains { $0.name == "PATH" }
+      || program.contains("/") && !registry.canStart(program, image)
+      || registry.hasBuilds || spec.lacksMemory || !SecurityProfile.all(of: spec, pod).isEmpty
+    isPossible = !line.isEmpty && (needsCreation || registry.canStart(program, image))
+  }
+
+  /// True when this is the launch of that container too.
+  func fits(_ container: String, of pod: Object<Pod>) -> Bool {
+    name == container && podSpec.isIdentical(to: pod.body.sharedSpec)
+  }
+}
+
+extension Container {
+  /// True when it mounts more than its ServiceAccount's token.
+  package var hasOwnMounts: Bool {
+    volumeMounts.contains { !$0.mountPath.hasPrefix("/var/run/secrets/kubernetes.io") }
+  }
+}

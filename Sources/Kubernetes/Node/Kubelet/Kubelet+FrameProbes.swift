@@ -1,0 +1,63 @@
+import Resources
+import Simulation
+import Tree
+
+/// A check over the network.
+package struct NetworkCheck: Hashable, Sendable {
+  /// An address, or the name in the probe's `host`.
+  package let host: String
+  package let port: Int32
+  /// Nil for one that only connects.
+  package var path: String?
+  /// Each as `Name: value`.
+  package var headers: [String] = []
+  package var isSecure = false
+  package var isGRPC: Bool = false
+  package var seconds: Int32 = 1
+
+  package var address: String { host == "localhost" ? "127.0.0.1" : host }
+  var origin: String { "\(isSecure ? "https" : "http")://\(host):\(port)" }
+
+  /// The words with which Go's HTTP client begins an error.
+  var failurePrefix: String { path.map { "Get \"\(origin)\($0)\": " } ?? "" }
+}
+
+extension Kubelet {
+  /// The network check of a probe that is due now; nil when none is due or the probe does not use the network.
+  func networkCheck(
+    _ uid: String, _ name: String, _ kind: ProbeKind, at now: Instant
+  ) -> NetworkCheck? {
+    guard let worker = workers[uid], let container = worker[container: name], container.isRunning,
+      container.probes[kind].due == now,
+      let spec = worker.pod.spec.container(name),
+      let probe = self.probe(kind, of: spec)
+    else { return nil }
+    if kind != .startup, spec.startupProbe != nil, !container.hasStarted { return nil }
+    if kind == .startup, container.hasStarted { return nil }
+    return networkCheck(probe, spec, worker.address)
+  }
+
+  /// The network check that a probe or a hook makes; nil if it makes none, or names a port that the container lacks.
+  func networkCheck(_ probe: Probe, _ spec: Container, _ address: String) -> NetworkCheck? {
+    guard let given = probe.port, let port = number(given, spec) else { return nil }
+    let host = probe.httpGet?.host ?? probe.tcpSocket?.host ?? ""
+    var check = NetworkCheck(
+      host: host.isEmpty ? address : host, port: port, isGRPC: !probe.grpc.isNull,
+      seconds: max(1, probe.timeoutSeconds))
+    if let get = probe.httpGet {
+      check.path = get.path.hasPrefix("/") ? get.path : "/" + get.path
+      check.isSecure = get.scheme == "HTTPS"
+      check.headers = (get.rest["httpHeaders"]?.array ?? []).map {
+        "\($0["name"]?.string ?? ""): \($0["value"]?.string ?? "")"
+      }
+    }
+    return check
+  }
+}
+
+extension Probe {
+  /// Nil for a probe that runs a command.
+  var port: IntOrString? {
+    httpGet?.port ?? tcpSocket?.port ?? grpc["port"]?.int.map { .int(.init(clamping: $0)) }
+  }
+}

@@ -1,0 +1,198 @@
+import Resources
+import Simulation
+import Tree
+
+extension Kubelet {
+  func probe(_ kind: ProbeKind, of spec: Container) -> Probe? {
+    switch kind {
+    case .startup: spec.startupProbe
+    case .liveness: spec.livenessProbe
+    case .readiness: spec.readinessProbe
+    }
+  }
+
+  /// Sets the first check of each probe; until a probe has answered once, the pod is not settled.
+  func startProbes(_ worker: inout PodWorker, _ spec: Container, _ effects: inout Effects) {
+    for kind in [ProbeKind.startup, .liveness, .readiness] {
+      guard let probe = probe(kind, of: spec) else { continue }
+      let delay = Milliseconds.seconds(Int64(probe.initialDelaySeconds)) + Milliseconds(200)
+      setProbe(kind, &worker, spec, after: delay, &effects)
+    }
+  }
+
+  func setProbe(
+    _ kind: ProbeKind, _ worker: inout PodWorker, _ spec: Container, after delay: Milliseconds,
+    background: Bool = false, _ effects: inout Effects
+  ) {
+    worker[container: spec.name]?.probes[kind].due = effects.now + delay
+    effects.wake(
+      component, .runtime(pod: worker.uid, container: spec.name, .probe(kind)), after: delay,
+      background: background)
+  }
+
+  /// One check, and the next one's date.
+  mutating func probe(
+    _ worker: inout PodWorker, _ spec: Container, _ kind: ProbeKind, _ registry: ImageRegistry,
+    _ effects: inout Effects
+  ) {
+    guard let container = worker[container: spec.name], container.isRunning,
+      container.probes[kind].due == effects.now, let probe = probe(kind, of: spec)
+    else { return }
+    let isHeldBack = kind != .startup && spec.startupProbe != nil && !container.hasStarted
+    if !isHeldBack, !(kind == .startup && container.hasStarted) {
+      if let command = probe.exec?.command {
+        // The next check is set when this one has ended.
+        return runProbe(
+          command, within: max(1, probe.timeoutSeconds), worker.uid, spec, kind, &effects)
+      }
+      // Network probes are answered by the world (`World+Probes.swift`), unless their port is unknown.
+      if case .string(let name)? = probe.port {
+        let error = "strconv.Atoi: parsing \(quoted(name)): invalid syntax"
+        return discard(error, &worker, spec, kind, probe, &effects)
+      }
+    }
+    scheduleNext(&worker, spec, kind, probe, isHeldBack: isHeldBack, &effects)
+  }
+
+  /// A probe that cannot be run counts neither as a success nor as a failure (`doProbe`).
+  private mutating func discard(
+    _ error: String, _ worker: inout PodWorker, _ spec: Container, _ kind: ProbeKind,
+    _ probe: Probe,
+    _ effects: inout Effects
+  ) {
+    event(
+      worker, "Unhealthy", "\(kind.title) probe errored: \(error)", container: spec.name,
+      isWarning: true,
+      &effects)
+    scheduleNext(&worker, spec, kind, probe, isHeldBack: false, isErrored: true, &effects)
+  }
+
+  private func scheduleNext(
+    _ worker: inout PodWorker, _ spec: Container, _ kind: ProbeKind, _ probe: Probe,
+    isHeldBack: Bool, isErrored: Bool = false, _ effects: inout Effects
+  ) {
+    let hasStarted = worker[container: spec.name]?.hasStarted ?? false
+    let isAwaited = isHeldBack || (kind == .startup && !hasStarted)
+    // Probes go by a ticker: the time that one takes does not move the next (pkg/kubelet/prober/worker.go).
+    let period = max(1, Int64(probe.periodSeconds)) * 1_000_000
+    let due = worker[container: spec.name]?.probes[kind].due ?? effects.now
+    let delay = period - (effects.now.microseconds - due.microseconds) % period
+    worker[container: spec.name]?.probes[kind].due = effects.now.after(microseconds: delay)
+    effects.wake(
+      component, .runtime(pod: worker.uid, container: spec.name, .probe(kind)),
+      afterMicroseconds: delay, background: !isAwaited || isErrored)
+  }
+
+  /// Runs a command inside of the container; `probed` takes its end.
+  private func runProbe(
+    _ command: [String], within seconds: Int32, _ uid: String, _ spec: Container, _ kind: ProbeKind,
+    _ effects: inout Effects
+  ) {
+    var context = ProcessContext()
+    context.place = .container(node: node, pod: uid, name: spec.name)
+    var process = ProcessSpec(
+      line: command.map(shellQuoted).joined(separator: " "), context: context, role: .probe(kind))
+    process.timeout = (
+      .seconds(Int64(seconds)),
+      "command timed out: \(quoted(command.joined(separator: " "))) timed out after \(seconds)s"
+    )
+    effects.spawn(process)
+  }
+
+  mutating func probed(
+    _ worker: inout PodWorker, _ spec: Container, _ kind: ProbeKind, _ status: Int32,
+    _ output: String,
+    _ registry: ImageRegistry, _ effects: inout Effects
+  ) {
+    guard let container = worker[container: spec.name], container.isRunning,
+      container.probes[kind].due <= effects.now, let probe = probe(kind, of: spec)
+    else { return }
+    let text = String(output.prefix(1024))
+    if status == 127, let program = probe.exec?.command.first,
+      text.contains(program + ": not found") || text.contains(program + ": command not found")
+    {
+      let cause =
+        program.contains("/")
+        ? "stat \(program): no such file or directory" : "executable file not found in $PATH"
+      let error =
+        "rpc error: code = Unknown desc = failed to exec in container: failed to start exec \(quoted(worker.sandboxID)): OCI runtime exec failed: exec failed: unable to start container process: exec: \(quoted(program)): \(cause): unknown"
+      return discard(error, &worker, spec, kind, probe, &effects)
+    }
+    if conclude(&worker, spec, kind, probe, status == 0 ? nil : text, registry, &effects) { return }
+    scheduleNext(&worker, spec, kind, probe, isHeldBack: false, &effects)
+  }
+
+  /// Counts a check; gives back whether the container is being killed for it.
+  private mutating func conclude(
+    _ worker: inout PodWorker, _ spec: Container, _ kind: ProbeKind, _ probe: Probe,
+    _ failure: String?,
+    _ registry: ImageRegistry, _ effects: inout Effects
+  ) -> Bool {
+    guard var container = worker[container: spec.name] else { return false }
+    container.probes[kind].hasAnswered = true
+    if let failure {
+      container.probes[kind].failures += 1
+      container.probes[kind].successes = 0
+      let message = failure.last == "\n" ? String(failure.dropLast()) : failure
+      event(
+        worker, "Unhealthy", "\(kind.title) probe failed: \(message)", container: spec.name,
+        isWarning: true, &effects)
+    } else {
+      container.probes[kind].successes += 1
+      container.probes[kind].failures = 0
+    }
+    judge(kind, probe, &container)
+    worker[container: spec.name] = container
+    if kind == .startup, container.hasStarted { finishStartup(&worker, spec, &effects) }
+    let hasFailed = container.probes[kind].failures >= probe.failureThreshold
+    if hasFailed, kind != .readiness {
+      kill(&worker, spec, kind == .startup ? "startup" : "liveness", probe, registry, &effects)
+      return true
+    }
+    report(&worker, &effects)
+    return false
+  }
+
+  private func judge(_ kind: ProbeKind, _ probe: Probe, _ container: inout ContainerWorker) {
+    let isGood = container.probes[kind].successes >= probe.successThreshold
+    let isBad = container.probes[kind].failures >= probe.failureThreshold
+    switch kind {
+    case .startup: if isGood { container.hasStarted = true }
+    case .readiness:
+      if isGood { container.isReady = true }
+      if isBad { container.isReady = false }
+    case .liveness: break
+    }
+  }
+
+  /// The readiness probe decides from now on, and runs as soon as its initial delay allows.
+  private func finishStartup(_ worker: inout PodWorker, _ spec: Container, _ effects: inout Effects)
+  {
+    // The containers behind a sidecar have waited for this.
+    if spec.restartPolicy == "Always" { scheduleSync(&worker, &effects) }
+    guard let probe = spec.readinessProbe else {
+      worker[container: spec.name]?.isReady = true
+      return
+    }
+    let age = effects.now - (worker[container: spec.name]?.startedAt ?? effects.now)
+    guard age >= .seconds(Int64(probe.initialDelaySeconds)) else { return }
+    setProbe(.readiness, &worker, spec, after: Milliseconds(1), &effects)
+  }
+
+  func number(_ port: IntOrString, _ spec: Container) -> Int32? {
+    switch port {
+    case .int(let number): Int32(number)
+    case .string(let name): spec.ports.first { $0.name == name }?.containerPort
+    }
+  }
+}
+
+extension ProbeKind {
+  fileprivate var title: String {
+    switch self {
+    case .startup: "Startup"
+    case .liveness: "Liveness"
+    case .readiness: "Readiness"
+    }
+  }
+}

@@ -1,0 +1,146 @@
+import Resources
+import Simulation
+
+/// Why a pod's volume cannot be used, as its event says it.
+struct VolumeProblem: Sendable {
+  let message: String
+  /// True when the attach/detach controller reports it, not the kubelet.
+  var isOfAttachment: Bool = false
+  /// True when another pod holds the volume.
+  var isContended: Bool = false
+  var limitation: Limitation?
+}
+
+/// What the node has found about a pod that has no sandbox yet.
+package struct PodPreparation: Sendable {
+  var volumeProblems: [VolumeProblem] = []
+  /// The disks that are attached for it.
+  var disks: [String] = []
+  package var sandboxError: String?
+  var limitation: Limitation?
+
+  package init() {}
+}
+
+// The steps before a pod's first container: volumes, then the sandbox and its network.
+extension Kubelet {
+  /// How long the runtime takes to make a pod's sandbox and network.
+  private static let sandboxTime: Milliseconds = Milliseconds(150)
+  static let networkNotReady: String =
+    "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized"
+
+  mutating func prepareSandbox(_ worker: inout PodWorker, _ effects: inout Effects) {
+    if let instant = worker.configuration.notBefore, instant > effects.now { return }
+    if reports.isNetworkDown, !worker.pod.spec.hostNetwork {
+      event(
+        worker, "NetworkNotReady", "network is not ready: " + Self.networkNotReady, isWarning: true,
+        &effects)
+      return retrySandbox(&worker, after: .seconds(2), &effects)
+    }
+    if worker.options.needsPreparation {
+      return effects.change(.preparePod(node: node, uid: worker.uid))
+    }
+    createSandbox(&worker, PodPreparation(), &effects)
+  }
+
+  package mutating func createSandbox(
+    _ worker: inout PodWorker, _ preparation: PodPreparation, _ effects: inout Effects
+  ) {
+    guard mountVolumes(&worker, preparation, &effects) else { return }
+    effects.report(preparation.limitation)
+    var error = preparation.sandboxError
+    if error == nil, let cause = reports.cniError, !worker.pod.spec.hostNetwork {
+      error =
+        "rpc error: code = Unknown desc = failed to setup network for sandbox \(quoted(worker.sandboxID)): \(cause)"
+    }
+    if let error {
+      event(
+        worker, "FailedCreatePodSandBox", "Failed to create pod sandbox: " + error, isWarning: true,
+        &effects)
+      return retrySandbox(&worker, after: .seconds(12), &effects)
+    }
+    let given = worker.pod.spec.hostNetwork ? address : allocateAddress()
+    worker.address = given
+    effects.wake(
+      component, .runtime(pod: worker.uid, container: "", .started),
+      after: Self.sandboxTime + reports.runtimeDelay)
+    // The address is known to the API server only when the sandbox stands.
+    report(&worker, &effects)
+  }
+
+  private func retrySandbox(
+    _ worker: inout PodWorker, after wait: Milliseconds, _ effects: inout Effects
+  ) {
+    worker.configuration.notBefore = effects.now + wait
+    report(&worker, &effects)
+    scheduleSync(&worker, after: wait, background: wait > Milliseconds(500), &effects)
+  }
+
+  /// Returns true when every volume can be mounted; otherwise retries later (`nestedpendingoperations`).
+  private mutating func mountVolumes(
+    _ worker: inout PodWorker, _ preparation: PodPreparation, _ effects: inout Effects
+  ) -> Bool {
+    var problems = preparation.volumeProblems
+    for volume in worker.pod.spec.volumes {
+      guard let problem = VolumeContents.problem(of: volume, worker.configuration),
+        worker.pod.spec.uses(volume)
+      else { continue }
+      problems.append(.setUp(volume.name, problem))
+    }
+    if problems.isEmpty {
+      for disk in preparation.disks where worker.configuration.awaitsDisk {
+        attachmentEvent(
+          worker, "SuccessfulAttachVolume",
+          "AttachVolume.Attach succeeded for volume \(quoted(disk))",
+          isWarning: false, &effects)
+      }
+      worker.configuration.awaitsDisk = false
+      return true
+    }
+    for problem in problems {
+      effects.report(problem.limitation)
+      if !problem.isOfAttachment {
+        event(worker, "FailedMount", problem.message, isWarning: true, &effects)
+      } else if !(problem.isContended && worker.configuration.awaitsDisk) {
+        attachmentEvent(worker, "FailedAttachVolume", problem.message, isWarning: true, &effects)
+      }
+    }
+    worker.configuration.awaitsDisk = problems.contains { $0.isOfAttachment && $0.isContended }
+    if worker.configuration.awaitsDisk, problems.allSatisfy(\.isContended) {
+      retrySandbox(&worker, after: .seconds(5), &effects)
+      return false
+    }
+    // Half a second, doubled each time, at most two minutes and two seconds.
+    let wait: Int64 = min(122_000, 500 << min(8, worker.configuration.failures))
+    worker.configuration.failures += 1
+    if !worker.configuration.items.isEmpty { worker.configuration.isFresh = false }
+    retrySandbox(&worker, after: Milliseconds(wait), &effects)
+    return false
+  }
+
+  private mutating func attachmentEvent(
+    _ worker: PodWorker, _ reason: String, _ message: String, isWarning: Bool,
+    _ effects: inout Effects
+  ) {
+    let draft = EventDraft(
+      object: worker.pod, reason: reason, message: message, isWarning: isWarning)
+    recorder.record(draft, from: "attachdetach-controller", &effects)
+  }
+}
+
+extension VolumeProblem {
+  static func setUp(_ volume: String, _ cause: String, step: String = "SetUp") -> VolumeProblem {
+    VolumeProblem(message: "MountVolume.\(step) failed for volume \(quoted(volume)) : \(cause)")
+  }
+}
+
+extension PodSpec {
+  /// The kubelet ignores a volume that no container mounts (`GetPodVolumeNames`).
+  package func uses(_ volume: Volume) -> Bool {
+    (containers + initContainers + ephemeralContainers).contains { container in
+      container.volumeMounts.contains { $0.name == volume.name }
+        || container.rest["volumeDevices"]?.array?.contains { $0["name"]?.string == volume.name }
+          == true
+    }
+  }
+}

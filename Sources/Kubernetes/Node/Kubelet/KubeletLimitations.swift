@@ -1,0 +1,164 @@
+import Controllers
+import Resources
+
+/// What the model's nodes do not simulate.
+package enum KubeletLimitations {
+  package static let tables: [LimitationTable] = [volumes, storageDrivers, runtime, fields, flags]
+
+  private static let otherStorage: Text = Text(
+    "Use a PersistentVolumeClaim of the default StorageClass (the kubeadm, minikube and gke worlds have one), or a hostPath volume.",
+    "可以改用默认 StorageClass 的 PersistentVolumeClaim（kubeadm、minikube 和 gke 环境都有），或者 hostPath 卷。")
+
+  static let volumes: LimitationTable = LimitationTable(
+    "Volume types", prefix: Text("the volume type ", "卷类型 "),
+    [
+      .init(
+        ["nfs", "iscsi", "fc", "flexVolume"],
+        real: Text(
+          "A real node mounts it if the storage server is reachable and the client tools are installed. There is no such server here, so the mount fails.",
+          "真实节点在存储服务器可达、客户端工具已安装时可以挂载。这里没有这类服务器，所以挂载会失败。"),
+        instead: otherStorage),
+      .init(
+        InTreeVolume.all.map(\.field),
+        real: Text(
+          "A real cluster attaches an existing disk through the provider's CSI driver. No such disk exists here, so the pod does not start.",
+          "真实集群通过云厂商的 CSI 驱动挂接已有的磁盘。这里没有这样的磁盘，所以 Pod 无法启动。"),
+        instead: otherStorage),
+      .init(
+        ["gitRepo"],
+        real: Text(
+          "A real kubelet clones the repository if the node has git.",
+          "节点上装有 git 时，真实的 kubelet 会克隆该仓库。"),
+        instead: Text(
+          "This type is deprecated. Fill an emptyDir from an init container.",
+          "该类型已弃用，可以用 Init 容器把内容写入 emptyDir。")),
+    ])
+
+  static let storageDrivers: LimitationTable = LimitationTable(
+    "Storage drivers", prefix: Text("the storage driver ", "存储驱动 "),
+    [
+      .init(
+        ["CSI drivers and external provisioners"],
+        real: Text(
+          "Once it is installed in a real cluster, it provisions and mounts volumes. Here it never runs.",
+          "在真实集群中安装后，它会制备并挂载卷；这里它不会运行。"),
+        instead: otherStorage)
+    ])
+
+  static func storageDriver(_ name: String) -> Limitation? {
+    storageDrivers["CSI drivers and external provisioners", shownAs: name]
+  }
+
+  package static let runtime: LimitationTable = LimitationTable(
+    "Container runtime on nodes",
+    [
+      .init(
+        ["/etc/containerd/config.toml"],
+        real: Text(
+          "The real containerd takes its runtimes, registries and cgroup driver from this file.",
+          "真实的 containerd 从该文件读取运行时、镜像仓库和 cgroup 驱动的配置。"),
+        instead: Text(
+          "Here only the names of its runtime handlers count, and each behaves like runc.",
+          "这里只读取其中运行时处理程序的名称，它们的行为都与 runc 相同。")),
+      .init(
+        ["seccompProfile Localhost"],
+        real: Text(
+          "A real kernel logs or blocks the system calls that the profile lists.",
+          "真实的内核会按配置文件记录或拦截系统调用。"),
+        instead: Text(
+          "Here the file only has to exist. To see a restriction, drop capabilities.",
+          "这里只检查文件是否存在。想观察限制的效果，可以去掉容器的 capabilities。")),
+      .init(
+        ["appArmorProfile Localhost"],
+        real: Text(
+          "A real node enforces a profile that was loaded with apparmor_parser. None can be loaded here, so the container is not created.",
+          "真实节点会执行用 apparmor_parser 加载的配置文件。这里无法加载，所以容器不会被创建。"),
+        instead: Text(
+          "Use RuntimeDefault, or try readOnlyRootFilesystem.",
+          "可以改用 RuntimeDefault，或者试试 readOnlyRootFilesystem。")),
+    ])
+
+  package static let fields: LimitationTable = settings(
+    "Kubelet configuration fields", Text("the kubelet setting ", "kubelet 配置项 "),
+    """
+    address authentication authorization cgroupDriver cgroupRoot cgroupsPerQOS clusterDNS
+    clusterDomain configMapAndSecretChangeDetectionStrategy containerLogMaxFiles
+    containerLogMaxSize containerLogMaxWorkers containerLogMonitorInterval
+    containerRuntimeEndpoint contentType cpuCFSQuota cpuCFSQuotaPeriod cpuManagerPolicy
+    cpuManagerPolicyOptions cpuManagerReconcilePeriod crashLoopBackOff enableContentionProfiling
+    enableControllerAttachDetach enableDebugFlagsHandler enableDebuggingHandlers
+    enableProfilingHandler enableServer enableSystemLogHandler enableSystemLogQuery
+    enforceNodeAllocatable eventBurst eventRecordQPS evictionMaxPodGracePeriod
+    evictionMinimumReclaim evictionSoft evictionSoftGracePeriod failCgroupV1 failSwapOn
+    featureGates fileCheckFrequency hairpinMode healthzBindAddress healthzPort httpCheckFrequency
+    imageGCHighThresholdPercent imageGCLowThresholdPercent imageMaximumGCAge imageMinimumGCAge
+    imageServiceEndpoint iptablesDropBit iptablesMasqueradeBit kernelMemcgNotification
+    kubeAPIBurst kubeAPIQPS kubeReservedCgroup kubeletCgroups localStorageCapacityIsolation
+    logging makeIPTablesUtilChains maxOpenFiles maxParallelImagePulls memoryManagerPolicy
+    memorySwap memoryThrottlingFactor nodeLeaseDurationSeconds nodeStatusMaxImages
+    nodeStatusReportFrequency nodeStatusUpdateFrequency oomScoreAdj podCIDR podLogsDir
+    podPidsLimit port protectKernelDefaults providerID qosReserved readOnlyPort registerNode
+    registerWithTaints registryBurst registryPullQPS reservedMemory reservedSystemCPUs resolvConf
+    rotateCertificates runOnce runtimeRequestTimeout seccompDefault serializeImagePulls
+    serverTLSBootstrap showHiddenMetricsForVersion shutdownGracePeriod
+    shutdownGracePeriodByPodPriority shutdownGracePeriodCriticalPods singleProcessOOMKill
+    staticPodPath staticPodURL staticPodURLHeader streamingConnectionIdleTimeout syncFrequency
+    systemCgroups systemReservedCgroup tlsCertFile tlsCipherSuites tlsMinVersion tlsPrivateKeyFile
+    topologyManagerPolicy topologyManagerPolicyOptions topologyManagerScope tracing
+    volumePluginDir volumeStatsAggPeriod
+    """)
+
+  package static let flags: LimitationTable = settings(
+    "Kubelet flags", Text("the kubelet flag --", "kubelet 参数 --"),
+    """
+    address anonymous-auth application-metrics-count-limit authentication-token-webhook
+    authentication-token-webhook-cache-ttl authorization-mode
+    authorization-webhook-cache-authorized-ttl authorization-webhook-cache-unauthorized-ttl
+    boot-id-file bootstrap-kubeconfig cert-dir cgroup-driver cgroup-root cgroups-per-qos
+    client-ca-file cloud-config cloud-provider cluster-dns cluster-domain config config-dir
+    container-hints container-log-max-files container-log-max-size container-runtime-endpoint
+    containerd containerd-namespace contention-profiling cpu-cfs-quota cpu-cfs-quota-period
+    cpu-manager-policy cpu-manager-policy-options cpu-manager-reconcile-period
+    enable-controller-attach-detach enable-debugging-handlers enable-load-reader enable-server
+    enforce-node-allocatable event-burst event-qps event-storage-age-limit
+    event-storage-event-limit eviction-max-pod-grace-period eviction-minimum-reclaim eviction-soft
+    eviction-soft-grace-period exit-on-lock-contention experimental-allocatable-ignore-eviction
+    experimental-mounter-path fail-cgroupv1 fail-swap-on feature-gates file-check-frequency
+    global-housekeeping-interval hairpin-mode healthz-bind-address healthz-port help
+    hostname-override housekeeping-interval http-check-frequency image-credential-provider-bin-dir
+    image-credential-provider-config image-gc-high-threshold image-gc-low-threshold
+    image-service-endpoint kernel-memcg-notification kube-api-burst kube-api-content-type
+    kube-api-qps kube-reserved-cgroup kubeconfig kubelet-cgroups local-storage-capacity-isolation
+    lock-file log-cadvisor-usage log-flush-frequency log-json-info-buffer-size
+    log-json-split-stream log-text-info-buffer-size log-text-split-stream logging-format
+    machine-id-file make-iptables-util-chains manifest-url manifest-url-header max-open-files
+    maximum-dead-containers maximum-dead-containers-per-container memory-manager-policy
+    minimum-container-ttl-duration minimum-image-ttl-duration node-ip node-labels
+    node-status-max-images node-status-update-frequency oom-score-adj pod-cidr
+    pod-infra-container-image pod-manifest-path pod-max-pids port protect-kernel-defaults
+    provider-id qos-reserved read-only-port register-node register-schedulable
+    register-with-taints registry-burst registry-qps reserved-cpus reserved-memory resolv-conf
+    root-dir rotate-certificates rotate-server-certificates runonce runtime-cgroups
+    runtime-request-timeout seccomp-default serialize-image-pulls storage-driver-buffer-duration
+    storage-driver-db storage-driver-host storage-driver-password storage-driver-secure
+    storage-driver-table storage-driver-user streaming-connection-idle-timeout sync-frequency
+    system-cgroups system-reserved-cgroup tls-cert-file tls-cipher-suites tls-min-version
+    tls-private-key-file topology-manager-policy topology-manager-policy-options
+    topology-manager-scope v version vmodule volume-plugin-dir volume-stats-agg-period
+    """)
+
+  private static func settings(_ title: String, _ prefix: Text, _ names: String) -> LimitationTable
+  {
+    let keys = KubeletSettings.fields.map(\.key)
+    return LimitationTable(
+      title, prefix: prefix,
+      [
+        .init(
+          names.split(whereSeparator: \.isWhitespace).map(String.init),
+          real: Text("A real kubelet applies it when it starts.", "真实的 kubelet 会在启动时应用它。"),
+          instead: Text(
+            "These settings work here: \(keys.joined(separator: ", ")).",
+            "这里生效的配置项有：\(keys.joined(separator: "、"))。"))
+      ])
+  }
+}

@@ -1,0 +1,149 @@
+import Resources
+import Simulation
+
+/// A kubelet's record of one pod: the desired state and the progress towards it.
+package struct PodWorker: Sendable {
+  /// The newest version that the watch has told of.
+  package var pod: Object<Pod>
+  package var containers: [ContainerWorker]
+  package var initContainers: [ContainerWorker]
+  /// Those that were added while the pod ran.
+  package var ephemeralContainers: [ContainerWorker]
+  /// Empty until the sandbox stands.
+  package var address = ""
+  package var hasSandbox = false
+  package var startTime: Time?
+  /// When the pod was told to go; nil while it may stay.
+  package var stoppingSince: Instant?
+  /// The pod has been taken from the API server's list by force, or its end was confirmed.
+  package var isGone = false
+  /// The status that was last sent.
+  package var sent: Shared<PodStatus>?
+  /// The ConfigMaps and Secrets that it refers to.
+  package var configuration: PodConfiguration
+  let texts: Shared<[ContainerTexts]>
+  let options: PodOptions
+  /// The time of the sync that enforces the pod's deadline; nil when the pod has none.
+  var deadline: Instant?
+  /// The kubelet's own reason to end the pod: it is stopped, and stays as one that has failed.
+  var failure: PodFailure?
+  /// The limit on local storage that the pod is over, in the words of its eviction.
+  package var storageExcess: String?
+  /// True when a sync of the pod is already scheduled.
+  package var isSyncDue = false
+  /// True when the kubelet is to discard this worker.
+  var isForgotten = false
+
+  init(_ pod: Object<Pod>) {
+    self.pod = pod
+    configuration = PodConfiguration(pod.spec)
+    texts = ContainerTexts.all(of: pod.spec)
+    options = PodOptions(pod.spec)
+    containers = pod.spec.containers.map { ContainerWorker($0.name) }
+    initContainers = pod.spec.initContainers.map { ContainerWorker($0.name) }
+    ephemeralContainers = pod.spec.ephemeralContainers.map { ContainerWorker($0.name) }
+  }
+
+  /// Creates a worker from the fresh worker of another pod with the same spec.
+  init(_ pod: Object<Pod>, like fresh: PodWorker) {
+    self = fresh
+    self.pod = pod
+  }
+
+  /// The name that its kubelet finds it by.
+  package var uid: String { pod.uid }
+
+  package var isStopping: Bool { stoppingSince != nil }
+
+  /// True while the runtime is starting a container; the kubelet continues with the pod, and reports, only afterwards.
+  ///
+  /// In `podWorkerLoop` one call of SyncPod lasts until images are pulled and containers started.
+  var isBusy: Bool { has(where: \.isBeingStarted) }
+
+  /// True when the predicate holds for any regular, init or ephemeral container.
+  func has(where holds: (ContainerWorker) -> Bool) -> Bool {
+    containers.contains(where: holds) || initContainers.contains(where: holds)
+      || ephemeralContainers.contains(where: holds)
+  }
+
+  /// Most pods have none but `containers`, which then need no copy.
+  package var allContainers: [ContainerWorker] {
+    initContainers.isEmpty && ephemeralContainers.isEmpty
+      ? containers : containers + initContainers + ephemeralContainers
+  }
+
+  /// True when a newer version of the pod needs a sync; a change of the status, which the kubelet writes, does not
+  /// (`podsDifferSemantically` of pkg/kubelet/config).
+  func isNews(_ new: Object<Pod>) -> Bool {
+    if options.hasReadinessGates, new.closedGates != pod.closedGates { return true }
+    if !new.body.sharedSpec.isIdentical(to: pod.body.sharedSpec), new.body.spec != pod.body.spec {
+      return true
+    }
+    if new.metadata.isIdentical(to: pod.metadata) {
+      return new.body.isTerminal != pod.body.isTerminal
+    }
+    return new.metadata.deletionTimestamp != pod.metadata.deletionTimestamp
+      || new.metadata.deletionGracePeriodSeconds != pod.metadata.deletionGracePeriodSeconds
+      || new.metadata.labels != pod.metadata.labels
+      || new.metadata.annotations != pod.metadata.annotations
+      || new.body.isTerminal != pod.body.isTerminal
+  }
+
+  /// True when none of the pod's containers is running any more.
+  package var isQuiet: Bool {
+    !has(where: \.isAlive)
+  }
+
+  package subscript(container name: String) -> ContainerWorker? {
+    get { spot(of: name).map { self[$0] } }
+    set {
+      guard let newValue, let spot = spot(of: name) else { return }
+      self[spot] = newValue
+    }
+  }
+
+  /// Where a container stands: in which list, and at which place there.
+  struct Spot: Hashable, Sendable {
+    let isInit: Bool
+    let index: Int
+    var isEphemeral = false
+  }
+
+  func spot(of name: String) -> Spot? {
+    if let index = containers.firstIndex(where: { $0.name == name }) {
+      return Spot(isInit: false, index: index)
+    }
+    if let index = initContainers.firstIndex(where: { $0.name == name }) {
+      return Spot(isInit: true, index: index)
+    }
+    return ephemeralContainers.firstIndex { $0.name == name }
+      .map { Spot(isInit: false, index: $0, isEphemeral: true) }
+  }
+
+  /// In place: a copy of a container costs more than what is read or changed of it.
+  subscript(spot: Spot) -> ContainerWorker {
+    @inline(__always) _read {
+      if spot.isInit {
+        yield initContainers[spot.index]
+      } else if spot.isEphemeral {
+        yield ephemeralContainers[spot.index]
+      } else {
+        yield containers[spot.index]
+      }
+    }
+    @inline(__always) _modify {
+      if spot.isInit {
+        yield &initContainers[spot.index]
+      } else if spot.isEphemeral {
+        yield &ephemeralContainers[spot.index]
+      } else {
+        yield &containers[spot.index]
+      }
+    }
+  }
+
+  func spec(of spot: Spot) -> Container {
+    if spot.isEphemeral { return pod.spec.ephemeralContainers[spot.index] }
+    return spot.isInit ? pod.spec.initContainers[spot.index] : pod.spec.containers[spot.index]
+  }
+}

@@ -1,0 +1,158 @@
+import Files
+import Resources
+import Simulation
+
+/// Starts, signals, pauses and removes containers.
+package enum ContainerLifecycle {
+  /// Starts a container; gives back why it cannot, in runc's words. One that ran before keeps its files and its log.
+  package static func start(
+    _ spec: ContainerSpec, cause: EventID, _ env: inout some LifecycleEnvironment
+  ) -> String? {
+    var spec = spec
+    let place = spec.place
+    let lookup: ProgramLookup = ProgramLookup(
+      view: spec.fileView(kernelMounts: []), disks: env.files, folder: spec.folder,
+      searchPath: spec.variables["PATH"] ?? "", image: spec.image, registry: env.registry)
+    var followsScript: Bool = !spec.script.isEmpty && spec.words.first != spec.script
+    if followsScript, lookup.search.isLost(spec.script) {
+      return creationFailure + ExecProblem.absence(of: spec.script)
+    }
+    if followsScript, lookup.script(spec.script) != nil {
+      // The image has replaced the stock entrypoint script with its own.
+      spec.words.insert(spec.script, at: 0)
+      followsScript = false
+    }
+    let program = spec.words.first ?? ""
+    // The entrypoint script reports a lost program itself, with exit code 127.
+    let isLost: Bool = lookup.search.isLost(program)
+    let isServer =
+      spec.image?.serves(program) == true && lookup.script(program) == nil
+      && (followsScript || !isLost)
+    var failingLine: String?
+    if !isServer, !(followsScript && isLost), let problem = startProblem(of: program, spec, lookup)
+    {
+      if !isLost,
+        let limitation = MissingPrograms.limitation(program, on: spec.image?.base ?? .distroless)
+      {
+        env.limitations.report(limitation, affecting: spec.id)
+      }
+      guard let words = Self.entrypointFailure(of: spec) else { return creationFailure + problem }
+      spec.words = words
+    } else if !isServer, !followsScript, let (path, problem) = lookup.problem(program) {
+      failingLine = problem.failingLine(path)
+      if failingLine == nil { return creationFailure + ExecProblem.denial(of: program) }
+    }
+    env.runtime.markRunning(spec, isServer: isServer, at: env.now)
+    env.sessions[place] = nil
+    if isServer {
+      env.startServer(at: place, cause: cause)
+      return nil
+    }
+    var context = ProcessContext()
+    context.place = place
+    context.isInteractive = spec.isInteractive
+    context.isTerminal = spec.hasTerminal
+    env.start(
+      ProcessSpec(
+        line: failingLine ?? spec.words.map(shellQuoted).joined(separator: " "), context: context,
+        role: .container), cause: cause)
+    return nil
+  }
+
+  /// nginx's script runs before anybody looks for the program: the shell that reads it says what `exec "$@"` on its line 47
+  /// does not find. So does tini with `--init`. Nil for other containers.
+  private static func entrypointFailure(of spec: ContainerSpec) -> [String]? {
+    if spec.usesInit {
+      let message: String =
+        "[FATAL tini (7)] exec \(spec.words.first ?? "") failed: No such file or directory"
+      return ["sh", "-c", "echo \(shellQuoted(message)) >&2; exit 127"]
+    }
+    guard spec.script == "/docker-entrypoint.sh", spec.image?.command.first == "nginx" else {
+      return nil
+    }
+    let word = spec.words.first { $0 != "exec" } ?? ""
+    let message = "\(spec.script): 47: exec: \(word): not found"
+    return ["sh", "-c", "echo \(shellQuoted(message)) >&2; exit 127"]
+  }
+
+  /// The start of Docker's message for a process that runc cannot create.
+  private static let creationFailure: String =
+    "failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: "
+
+  private static func startProblem(
+    of program: String, _ spec: ContainerSpec, _ lookup: ProgramLookup
+  ) -> String? {
+    // An image built from scratch has only its own files.
+    if spec.imageName.isEmpty ? lookup.file(program) != nil : lookup.has(program) { return nil }
+    return ExecProblem.absence(of: program)
+  }
+
+  /// Sends a signal to a container's first program; false where none runs.
+  @discardableResult
+  package static func signal(
+    container place: ProcessContext.Place, _ name: String, cause: EventID?,
+    _ env: inout some LifecycleEnvironment
+  ) -> Bool {
+    if let pid = env.runtime.mainProcesses[place] { return env.signal(pid, name, cause: cause) }
+    guard let index = env.servers(at: place).firstIndex(where: { $0.process == nil }) else {
+      return false
+    }
+    env.send(name, toServer: index, at: place, cause: cause)
+    return true
+  }
+
+  /// Stops all programs of a container where they are, or lets them go on (`docker pause`).
+  package static func freeze(
+    container place: ProcessContext.Place, _ isFrozen: Bool, cause: EventID?,
+    _ env: inout some LifecycleEnvironment
+  ) {
+    for pid in env.programs(at: place) { env.freeze(pid, isFrozen, cause: cause) }
+    env.runtime.servers[place] = env.servers(at: place).map { server in
+      var server = server
+      server.isFrozen = isFrozen
+      return server
+    }
+    if !isFrozen { env.serveQueuedRequests(at: place, cause: cause) }
+  }
+
+  /// Takes a container away with its files and its log.
+  package static func remove(
+    container place: ProcessContext.Place, _ env: inout some LifecycleEnvironment
+  ) {
+    guard case .container(_, "", let id) = place else { return }
+    env.endFaults(at: place)
+    env.runtime.removeStandalone(id)
+    env.runtime.servers[place] = nil
+    env.removePrograms(in: place)
+    env.files.remove(DiskName.layer(place))
+    env.runtime.logs[place] = nil
+    env.sessions[place] = nil
+  }
+
+  /// Discards the files and servers of a container's previous run, and rotates its log.
+  package static func renew(_ place: ProcessContext.Place, _ env: inout some LifecycleEnvironment) {
+    if !env.files.isEmpty { env.files.remove(DiskName.layer(place)) }
+    env.runtime.servers[place] = nil
+    if !env.files.isEmpty, case .container(let node, let uid, let name) = place {
+      env.files.remove(NodePaths.podFolder(uid) + "/containers/" + name, of: DiskName.host(node))
+    }
+    // The container's shell session is built on demand, when a shell starts (`freshSession`).
+    env.sessions[place] = nil
+    if env.runtime.logs.contains(place) { env.runtime.logs[place]?.rotate() }
+  }
+
+  /// Removes a pod's containers, logs and directory.
+  package static func removePod(
+    _ uid: String, containers places: [ProcessContext.Place], _ env: inout some LifecycleEnvironment
+  ) {
+    for place in places {
+      env.endAll(in: place)
+      if !env.files.isEmpty { env.files.remove(DiskName.layer(place)) }
+      env.runtime.logs[place] = nil
+      env.sessions[place] = nil
+    }
+    if !env.files.isEmpty, case .container(let node, _, _)? = places.first {
+      env.files.remove(NodePaths.podFolder(uid), of: DiskName.host(node))
+    }
+  }
+}

@@ -1,0 +1,15 @@
+import Hashing
+import Resources
+
+extension PodWorker {
+  /// The ID of the pod's sandbox, derived from the pod's UID.
+  package var sandboxID: String { SHA256.hex(of: "sandbox " + uid) }
+
+  package func cgroup(of id: String) -> String {
+    let quality = pod.spec.qualityOfService.lowercased()
+    let parent =
+      quality == "guaranteed" ? "kubepods" : "kubepods-\(quality).slice/kubepods-\(quality)"
+    let slice = uid.replacing("-", with: "_")
+    return "/kubepods.slice/\(parent)-pod\(slice).slice/cri-containerd-\(id).scope"
+  }
+}

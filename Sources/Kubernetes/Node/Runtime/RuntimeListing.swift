@@ -1,0 +1,90 @@
+import Resources
+import Simulation
+
+/// A container as a runtime lists it (CRI's `ListContainers`).
+package struct ListedContainer: Hashable, Sendable {
+  package let id: String
+  package let image: String
+  package let createdAt: Instant
+  /// `Running` or `Exited`.
+  package let state: String
+  package let name: String
+  package let attempt: Int32
+  package let exitCode: Int32
+  package let sandbox: ListedSandbox
+  package let place: ProcessContext.Place
+}
+
+/// A pod's sandbox as a runtime lists it (CRI's `ListPodSandbox`).
+package struct ListedSandbox: Hashable, Sendable {
+  package let id: String
+  package let createdAt: Instant
+  package let isReady: Bool
+  package let name: String
+  package let namespace: String
+  package let uid: String
+  package let address: String
+}
+
+/// The contents of a node's runtime, derived from the kubelet's state: the runtime does nothing else.
+package struct RuntimeListing: Hashable, Sendable {
+  package var sandboxes: [ListedSandbox] = []
+  package var containers: [ListedContainer] = []
+  /// Names of images with their sizes.
+  package var images: [ListedImage] = []
+  /// True when the runtime does not respond on its socket.
+  package var isDown = false
+
+  package init() {}
+}
+
+package struct ListedImage: Hashable, Sendable {
+  package let name: String
+  package let id: String
+  package let size: Int64
+}
+
+extension RuntimeListing {
+  package init(_ kubelet: Kubelet?, _ registry: ImageRegistry) {
+    self.init()
+    guard let kubelet else { return }
+    isDown = kubelet.reports.isRuntimeDown
+    for worker in kubelet.workers.values where worker.hasSandbox {
+      let since = worker.startTime.map { Instant(unixSeconds: $0.unixSeconds) } ?? .zero
+      let sandbox = ListedSandbox(
+        id: worker.sandboxID, createdAt: since, isReady: !worker.pod.body.isTerminal,
+        name: worker.pod.name, namespace: worker.pod.namespace, uid: worker.uid,
+        address: worker.address)
+      sandboxes.append(sandbox)
+      for container in worker.allContainers
+      where !container.containerID.isEmpty {
+        containers.append(
+          ListedContainer(
+            id: container.containerID.replacing("containerd://", with: ""), image: container.image,
+            createdAt: container.startedAt ?? since,
+            state: container.isAlive ? "Running" : "Exited", name: container.name,
+            attempt: container.restarts, exitCode: container.termination?.exitCode ?? 0,
+            sandbox: sandbox,
+            place: .container(node: kubelet.node, pod: worker.uid, name: container.name)))
+      }
+    }
+    // The newest first, as crictl has them.
+    sandboxes.sort {
+      $0.createdAt == $1.createdAt ? $0.id.precedes($1.id) : $0.createdAt > $1.createdAt
+    }
+    containers.sort {
+      $0.createdAt == $1.createdAt ? $0.id.precedes($1.id) : $0.createdAt > $1.createdAt
+    }
+    images = kubelet.images.map { $0 }.sortedByBytes().map { name in
+      ListedImage(
+        name: name, id: Kubelet.digest(name), size: registry.find(name)?.size ?? 0)
+    }
+  }
+}
+
+extension Instant {
+  /// The moment of a second since 1970.
+  package init(unixSeconds: Int64) {
+    self.init(microseconds: (unixSeconds - Self.epochUnixSeconds) * 1_000_000)
+  }
+}

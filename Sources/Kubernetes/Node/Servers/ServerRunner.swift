@@ -1,0 +1,288 @@
+import Files
+import Resources
+import Servers
+import Simulation
+import TLS
+import Tree
+
+/// Servers in containers. Most containers of an image serve alike from their first moment on: their server is worked out
+/// once for all of them, and one has a record of its own only from when it is different.
+package enum ServerRunner {
+  /// Starts the server that a container was made for.
+  package static func startServer(
+    at place: ProcessContext.Place, cause: EventID, _ env: inout some ServerEnvironment
+  ) {
+    guard let container = env.runtimeContainer(at: place) else { return }
+    env.runtime.servers[place] = nil
+    if !env.runtime.diagnoses.isEmpty { env.runtime.diagnoses[place] = nil }
+    // A placeholder's ports depend on its container.
+    let isCommon = container.isCommon && container.image?.isPlaceholder != true
+    var start = isCommon ? env.runtime.sharedServers[container.imageName] : nil
+    if start == nil {
+      start = run(container.words, container, place, &env)
+      // A start that fails may succeed later, once a name is known.
+      if isCommon, start?.server != nil {
+        env.runtime.sharedServers[container.imageName] = start
+        if let image = ContainerLogging.startedImage(at: place, env) {
+          env.runtime.sharedServers[image] = start
+        }
+      }
+    }
+    guard let start else { return }
+    if let server = start.server {
+      if !isCommon { env.runtime.servers[place] = [server] }
+      if type(of: server.server).servesCluster {
+        env.clusterServerStarted(server, at: place, cause: cause)
+      }
+      return isCommon ? () : ContainerLogging.appendLog(start.log, at: place, &env)
+    }
+    ContainerLogging.appendLog(start.log, at: place, &env)
+    if start.waited > 0 { env.awaitStore(at: place) }
+    env.notifyOwner(
+      of: place, ended: start.status, isOutOfMemory: false,
+      afterMicroseconds: 20_000 + start.waited, cause: cause)
+  }
+
+  /// Starts a server in a container.
+  package static func run(
+    _ words: [String], _ container: RuntimeContainer, _ place: ProcessContext.Place,
+    process: Int? = nil, session: ShellSession? = nil, _ env: inout some ServerEnvironment
+  ) -> ServerStart {
+    let variables = session?.environment ?? env.variables(at: place)
+    let folder = session?.folder ?? env.folder(at: place)
+    var words = words.map { word in ContainerEnvironment.expanded(word) { variables[$0] } }
+    // A shell may call the image's stock entrypoint script itself.
+    let line: ContainerLine = ContainerLine(words, container.image)
+    words = line.words
+    if let image = container.image, image.isAlias(words.first ?? "") { words[0] = image.program }
+    let program = words.first ?? ""
+    if process == nil, !container.isCommon,
+      ProgramSearch(
+        view: env.fileView(at: place), disks: env.files, folder: folder,
+        searchPath: variables["PATH"] ?? ProgramSearch.defaultPath, image: container.image
+      ).isLost(program)
+    {
+      let script: String = container.image?.entrypoint.first ?? "sh"
+      let message: String = "\(script): exec: \(program): not found\n"
+      return ServerStart(
+        server: nil, status: 127, log: [ServerHost.LogPiece(text: message, isError: true)])
+    }
+    for limitation in container.image.map({ ImageLimitations.ignored(variables, by: $0) }) ?? [] {
+      env.report(limitation, at: place, process: process)
+    }
+    var answers: [OtherAnswer] = []
+    while true {
+      var host = makeHost(
+        container, place, words, folder, variables: variables, answers: answers, env)
+      host.isFromScript = container.hasScript && process == nil || line.followsScript
+      do throws(ServerHalt) {
+        let server: any Server
+        if container.image?.isPlaceholder == true {
+          server = try PlaceholderServer(env.placeholderTask(at: place, process: process), &host)
+        } else if let type = Servers.find(program) {
+          server =
+            try type == ClusterProgram.self
+            ? env.startClusterProgram(&host, at: place) : type.init(&host)
+        } else if let image = container.image {
+          server = try PagesServer(image, &host)
+        } else {
+          throw .exit(127)
+        }
+        make(host, at: place, process: process, &env)
+        let running = RunningServer(
+          server: server, arguments: words, folder: folder, ports: host.ports,
+          loopbackPorts: host.loopbackPorts,
+          process: host.isDetached ? nil : process, starter: process)
+        // A server that daemonises leaves its container without a main process.
+        if host.isDetached, process == nil {
+          return ServerStart(server: nil, status: 0, log: host.log)
+        }
+        return ServerStart(server: running, status: host.isDetached ? 0 : -1, log: host.log)
+      } catch {
+        if case .exit(let status) = error {
+          make(host, at: place, process: process, &env)
+          return ServerStart(
+            server: nil, status: status, log: host.log, waited: host.waited)
+        }
+        guard let question = host.question, answers.count < 100 else {
+          return ServerStart(server: nil, status: 1, log: host.log)
+        }
+        answers.append(env.answer(question, from: place, depth: 0))
+      }
+    }
+  }
+
+  /// The container as its servers see it.
+  static func makeHost(
+    _ container: RuntimeContainer, _ place: ProcessContext.Place, _ words: [String],
+    _ folder: String, ports: [UInt16] = [], variables: StringMap = StringMap(),
+    answers: [OtherAnswer] = [], opensFiles: Bool = true, _ env: some ServerEnvironment
+  ) -> ServerHost {
+    var view = opensFiles ? env.fileView(at: place) : FileView([])
+    if opensFiles, words.first == "etcd" || words.first?.hasPrefix("kube-") == true {
+      view = env.emptyingCertificates(in: view)
+    }
+    let programFiles = ProgramFiles(
+      view, env.files, user: container.user,
+      time: env.now.unixSeconds)
+    return ServerHost(
+      arguments: words,
+      variables: Dictionary(variables.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 }),
+      hostName: container.hostName,
+      address: container.address, folder: folder,
+      time: Timestamp(microseconds: env.now.unixMicroseconds),
+      release: String(container.imageName.split(separator: ":").last ?? ""), files: programFiles,
+      ports: ports,
+      portsInUse: env.runtime.portsInUse(by: env.networkPeers(of: place), except: ports),
+      answers: answers)
+  }
+
+  /// Applies a server's changes, and passes its signals on to the running server of the same name.
+  private static func make(
+    _ host: ServerHost, at place: ProcessContext.Place, process: Int?,
+    _ env: inout some ServerEnvironment
+  ) {
+    report(host, at: place, process: process, &env)
+    env.writeFiles(host.files.changes)
+    guard !host.signals.isEmpty, let name = host.arguments.first.map({ FilePath.split($0).name })
+    else { return }
+    for signal in host.signals {
+      guard let index = env.servers(at: place).firstIndex(where: { $0.name == name }) else {
+        return
+      }
+      send(signal, toServer: index, at: place, cause: nil, &env)
+    }
+  }
+
+  /// Passes a server's notes and diagnoses on to the tutor.
+  private static func report(
+    _ host: ServerHost, at place: ProcessContext.Place, process: Int? = nil,
+    _ env: inout some ServerEnvironment
+  ) {
+    for limitation in host.limitations { env.report(limitation, at: place, process: process) }
+    for diagnosis in host.diagnoses where env.runtime.diagnoses[place]?.contains(diagnosis) != true
+    {
+      env.runtime.diagnoses[place] = (env.runtime.diagnoses[place] ?? []) + [diagnosis]
+    }
+  }
+
+  // MARK: Signals and ends
+
+  /// Gives a server a signal, which may end it.
+  package static func send(
+    _ signal: String, toServer index: Int, at place: ProcessContext.Place, cause: EventID?,
+    _ env: inout some ServerEnvironment
+  ) {
+    guard let container = env.runtimeContainer(at: place) else { return }
+    var all = env.servers(at: place)
+    guard all.indices.contains(index) else { return }
+    if signal == "STOP" || signal == "CONT" {
+      return env.suspend(container: place, signal == "STOP", cause: cause)
+    }
+    // A stopped process runs no handler.
+    if all[index].isFrozen, signal != "KILL" { return }
+    var host = makeHost(
+      container, place, all[index].arguments, all[index].folder, ports: all[index].ports, env)
+    host.isFirstProcess = env.isFirstProcess(all[index], at: place)
+    host.loopbackPorts = all[index].loopbackPorts
+    do throws(ServerHalt) {
+      if var server = all[index].server as? any TimedServer {
+        server.catchUp(&host)
+        all[index].server = server
+      }
+      if signal == "KILL" { throw .exit(137) }
+      try all[index].server.receive(signal: signal, &host)
+      env.writeFiles(host.files.changes)
+      let isMoved = all[index].ports != host.ports || all[index].loopbackPorts != host.loopbackPorts
+      all[index].ports = host.ports
+      all[index].loopbackPorts = host.loopbackPorts
+      env.runtime.servers[place] = all
+      // A new configuration may open other ports.
+      if isMoved { env.wireServers(at: place, cause: cause) }
+    } catch {
+      if case .exit(let status) = error {
+        env.writeFiles(host.files.changes)
+        endServer(index, at: place, status, cause: cause, &env)
+      }
+    }
+    report(host, at: place, &env)
+    ContainerLogging.appendLog(host.log, at: place, &env)
+  }
+
+  /// A server ends: with it whoever waits for it, or the container.
+  package static func endServer(
+    _ index: Int, at place: ProcessContext.Place, _ status: Int32, isOutOfMemory: Bool = false,
+    cause: EventID?, _ env: inout some ServerEnvironment
+  ) {
+    var all = env.servers(at: place)
+    guard all.indices.contains(index) else { return }
+    let ended = all.remove(at: index)
+    env.runtime.servers[place] = all
+    if let pid = ended.process {
+      env.serverExited(for: pid, status, cause: cause)
+    } else if env.runtimeContainer(at: place)?.isServer == true {
+      env.notifyOwner(
+        of: place, ended: status, isOutOfMemory: isOutOfMemory, afterMicroseconds: 0, cause: cause)
+    }
+    env.wireServers(at: place, cause: cause)
+  }
+
+  // MARK: Questions
+
+  /// Hands a request to whatever listens on its port in a container.
+  package static func ask(
+    _ place: ProcessContext.Place, _ request: ServerRequest, answers: [OtherAnswer] = [],
+    cause: EventID?, _ env: inout some ServerEnvironment
+  ) -> ServerOutcome {
+    var all = env.servers(at: place)
+    guard let index = all.firstIndex(where: { $0.ports.contains(request.port) }),
+      let container = env.runtimeContainer(at: place)
+    else { return .refused }
+    if all[index].isFrozen { return .answered(.more) }
+    var host = makeHost(
+      container, place, all[index].arguments, all[index].folder, ports: all[index].ports,
+      answers: answers, opensFiles: type(of: all[index].server).opensFiles, env)
+    do throws(ServerHalt) {
+      let answer = try all[index].server.answer(request, &host)
+      // The same bytes come again with those that are missing: nothing has been done yet.
+      if answer == .more { return .answered(.more) }
+      env.writeFiles(host.files.changes)
+      report(host, at: place, &env)
+      env.note(work: host.work, at: place)
+      if type(of: all[index].server).remembers { env.runtime.servers[place] = all }
+      ContainerLogging.appendLog(host.log, at: place, &env)
+      return .answered(answer)
+    } catch {
+      guard case .exit(let status) = error else {
+        return host.question.map { .waits($0) } ?? .refused
+      }
+      env.writeFiles(host.files.changes)
+      report(host, at: place, &env)
+      ContainerLogging.appendLog(host.log, at: place, &env)
+      endServer(index, at: place, status, cause: cause, &env)
+      return .refused
+    }
+  }
+
+  /// The answer of a port's server to a client that begins to encrypt.
+  package static func greet(
+    _ hello: ClientHello, at place: ProcessContext.Place, port: UInt16, cause: EventID?,
+    _ env: inout some ServerEnvironment
+  ) -> SecureGreeting {
+    var all = env.servers(at: place)
+    guard let index = all.firstIndex(where: { $0.ports.contains(port) }),
+      let container = env.runtimeContainer(at: place), !all[index].isFrozen
+    else { return .open }
+    var host = makeHost(
+      container, place, all[index].arguments, all[index].folder, ports: all[index].ports, env)
+    let greeting = all[index].server.greet(hello, on: port, &host)
+    if type(of: all[index].server).remembers { env.runtime.servers[place] = all }
+    ContainerLogging.appendLog(host.log, at: place, &env)
+    return greeting
+  }
+}
+
+extension Instant {
+  /// Microseconds since 1970.
+  package var unixMicroseconds: Int64 { Self.epochUnixSeconds * 1_000_000 + microseconds }
+}

@@ -1,0 +1,187 @@
+import Controllers
+import Files
+import Resources
+import Simulation
+import Store
+import Tree
+
+/// The provisioners that run, and what they read and change.
+package protocol ProvisioningEnvironment {
+  var provisioners: [Provisioner] { get set }
+  var files: Disks { get set }
+  var limitations: LimitationLog { get set }
+  var api: APIServer { get }
+  var kubelets: Kubelets { get }
+  var hasCloud: Bool { get }
+
+  mutating func scheduleWake(
+    _ wake: Wake, ofProvisioner name: String, afterMicroseconds delay: Int64, cause: EventID?)
+}
+
+/// Creates, expands and reclaims the volumes of claims.
+package enum DynamicProvisioning {
+  /// A container's program begins to look after claims: those that wait already come first.
+  package static func start(
+    _ program: String, at place: ProcessContext.Place, cause: EventID?,
+    _ env: inout some ProvisioningEnvironment
+  ) {
+    guard let provisioner = Provisioner(program: program, at: place) else { return }
+    env.provisioners.removeAll { $0.name == provisioner.name }
+    env.provisioners.append(provisioner)
+    for kind in [Catalog.claims, Catalog.volumes] {
+      for record in env.api.store.tables[kind].sorted() { observe(record, cause: cause, &env) }
+    }
+  }
+
+  /// The place of the program that makes volumes under a name; nil where none runs. A cloud's programs run out of sight.
+  private static func provisioner(named name: String, _ env: inout some ProvisioningEnvironment)
+    -> Int?
+  {
+    if let place = env.provisioners.firstIndex(where: { $0.name == name }) { return place }
+    guard Provisioner.isCloudDriver(name, hasCloud: env.hasCloud) else { return nil }
+    env.provisioners.append(Provisioner(name, .cloud))
+    return env.provisioners.count - 1
+  }
+
+  /// Notes a claim that waits for a provisioner which the model does not have.
+  private static func noteProvisioner(
+    of claim: Object<PersistentVolumeClaim>, _ env: inout some ProvisioningEnvironment
+  ) {
+    guard claim.spec.volumeName.isEmpty,
+      let name = claim.metadata.annotations[VolumeBinder.provisioner],
+      ![Provisioner.localPath, Provisioner.minikube].contains(name),
+      provisioner(named: name, &env) == nil,
+      let note = KubeletLimitations.storageDriver(name)
+    else { return }
+    env.limitations.report(note)
+  }
+
+  /// Tells those who make volumes of a claim or a volume that has changed, as a watch would.
+  package static func observe(
+    _ record: any Record, cause: EventID?, _ env: inout some ProvisioningEnvironment
+  ) {
+    if let claim = record as? Object<PersistentVolumeClaim> {
+      tellResizer(of: claim, cause: cause, &env)
+      noteProvisioner(of: claim, &env)
+      guard claim.spec.volumeName.isEmpty, !claim.metadata.isBeingDeleted,
+        let name = claim.metadata.annotations[VolumeBinder.provisioner],
+        let place = provisioner(named: name, &env),
+        !env.provisioners[place].underWay.contains(claim.uid),
+        let storageClass = storageClass(of: claim, env),
+        storageClass.volumeBindingMode != "WaitForFirstConsumer"
+          || claim.metadata.annotations[VolumeBinder.selectedNode] != nil
+      else { return }
+      env.provisioners[place].underWay.append(claim.uid)
+      env.scheduleWake(
+        .provision(claim.key, isReady: false), ofProvisioner: name,
+        afterMicroseconds: Effects.messageDelay, cause: cause)
+    } else if let volume = record as? Object<PersistentVolume> {
+      guard volume.status.phase == "Released", !volume.metadata.isBeingDeleted,
+        volume.spec.persistentVolumeReclaimPolicy == "Delete",
+        let name = volume.metadata.annotations[VolumeAnnotation.provisionedBy],
+        provisioner(named: name, &env) != nil
+      else { return }
+      env.scheduleWake(
+        .reclaim(volume.key), ofProvisioner: name, afterMicroseconds: 1_500_000, cause: cause)
+    }
+  }
+
+  /// A bound claim that has grown: a cloud's disks grow with it.
+  private static func tellResizer(
+    of claim: Object<PersistentVolumeClaim>, cause: EventID?,
+    _ env: inout some ProvisioningEnvironment
+  ) {
+    guard claim.status.phase == "Bound", let wanted = claim.spec.resources.requests["storage"],
+      let volume = env.api.store.get(PersistentVolume.self, ObjectKey("", claim.spec.volumeName)),
+      let size = volume.spec.capacity["storage"], size < wanted,
+      let name = volume.metadata.annotations[VolumeAnnotation.provisionedBy],
+      let place = provisioner(named: name, &env), env.provisioners[place].disks == .cloud
+    else { return }
+    env.scheduleWake(
+      .expand(claim.key), ofProvisioner: name, afterMicroseconds: 2_000_000, cause: cause)
+  }
+
+  private static func expand(
+    _ key: ObjectKey, _ place: Int, _ effects: inout Effects, _ env: some ProvisioningEnvironment
+  ) {
+    guard let claim = env.api.store.get(PersistentVolumeClaim.self, key),
+      let wanted = claim.spec.resources.requests["storage"]
+    else { return }
+    var request = Request(.patch, Catalog.volumes, name: claim.spec.volumeName)
+    request.body = .tree(["spec": ["capacity": ["storage": .string(wanted.text)]]])
+    request.patchType = .merge
+    request.user = .component("provisioner")
+    request.manager = env.provisioners[place].name
+    effects.send(request, Ticket(0))
+  }
+
+  private static func storageClass(
+    of claim: Object<PersistentVolumeClaim>, _ env: some ProvisioningEnvironment
+  ) -> Object<StorageClass>? {
+    env.api.store.get(StorageClass.self, ObjectKey("", claim.spec.storageClassName ?? ""))
+  }
+
+  /// A provisioner comes to what it has to do. Returns false if there was nothing to do.
+  package static func wake(
+    _ wake: Wake, _ name: String, _ effects: inout Effects,
+    _ env: inout some ProvisioningEnvironment
+  ) -> Bool {
+    guard let place = provisioner(named: name, &env) else { return false }
+    switch wake {
+    case .provision(let key, let isReady): provision(key, isReady: isReady, place, &effects, &env)
+    case .expand(let key): expand(key, place, &effects, env)
+    case .reclaim(let key):
+      guard let volume = env.api.store.get(PersistentVolume.self, key),
+        volume.status.phase == "Released"
+      else { return false }
+      if let path = HostPath(volume.spec.hostPath)?.path {
+        for node in env.kubelets.names { env.files.forget(path, of: DiskName.host(node)) }
+      }
+      var request = Request(.delete, Catalog.volumes, name: key.name)
+      request.user = .component("provisioner")
+      effects.send(request, Ticket(0))
+    default: return false
+    }
+    return true
+  }
+
+  private static func provision(
+    _ key: ObjectKey, isReady: Bool, _ place: Int, _ effects: inout Effects,
+    _ env: inout some ProvisioningEnvironment
+  ) {
+    guard let claim = env.api.store.get(PersistentVolumeClaim.self, key) else { return }
+    guard claim.spec.volumeName.isEmpty, let storageClass = storageClass(of: claim, env) else {
+      return env.provisioners[place].underWay.removeAll { $0 == claim.uid }
+    }
+    func tell(_ reason: String, _ message: String, isWarning: Bool = false) {
+      let draft = EventDraft(object: claim, reason: reason, message: message, isWarning: isWarning)
+      env.provisioners[place].recorder.record(draft, &effects)
+    }
+    guard isReady else {
+      tell("Provisioning", "External provisioner is provisioning volume for claim \"\(key.text)\"")
+      if let refusal = env.provisioners[place].refusal(of: claim) {
+        tell(
+          "ProvisioningFailed",
+          "failed to provision volume with StorageClass \"\(storageClass.name)\": \(refusal)",
+          isWarning: true)
+        // A real provisioner retries with back-off, but would fail the same way; no retry is scheduled here.
+        return
+      }
+      // A disk is made and given its file system.
+      return effects.wake(
+        .provisioner(env.provisioners[place].name), .provision(key, isReady: true),
+        after: .seconds(env.provisioners[place].disks == .sharedFolders ? 0 : 2))
+    }
+    env.provisioners[place].underWay.removeAll { $0 == claim.uid }
+    let node =
+      claim.metadata.annotations[VolumeBinder.selectedNode] ?? env.kubelets.names.first ?? ""
+    var request = Request(.create, Catalog.volumes)
+    request.body = .tree(
+      env.provisioners[place].volume(
+        for: claim, storageClass, on: env.api.store.get(Node.self, ObjectKey("", node))))
+    request.user = .component("provisioner")
+    request.manager = env.provisioners[place].name
+    effects.send(request, Ticket(0))
+    tell("ProvisioningSucceeded", "Successfully provisioned volume pvc-\(claim.uid)")
+  }
+}

@@ -1,0 +1,125 @@
+import Resources
+import Simulation
+import Tree
+
+/// A program that makes volumes for the claims of its StorageClasses, and takes them away again.
+package struct Provisioner: Sendable {
+  /// The disks that a program has to give.
+  enum Disks: Hashable, Sendable {
+    /// Folders of the node that the first pod goes to.
+    case nodeFolders
+    /// Folders of the only node.
+    case sharedFolders
+    /// Disks of a cloud, which follow their pod within a zone.
+    case cloud
+  }
+
+  static let localPath: String = "rancher.io/local-path"
+  static let minikube: String = "k8s.io/minikube-hostpath"
+
+  /// The name that StorageClasses give.
+  package let name: String
+  let disks: Disks
+  /// The container that it runs in; nil for a cloud's, which runs out of sight.
+  package let place: ProcessContext.Place?
+  var recorder: EventRecorder
+  /// Claims that it is at work for, by UID.
+  var underWay: [String] = []
+
+  init?(program: String, at place: ProcessContext.Place) {
+    switch program {
+    case "local-path-provisioner": self.init(Self.localPath, .nodeFolders, at: place)
+    case "storage-provisioner": self.init(Self.minikube, .sharedFolders, at: place)
+    default: return nil
+    }
+  }
+
+  init(_ name: String, _ disks: Disks, at place: ProcessContext.Place? = nil) {
+    self.name = name
+    self.place = place
+    self.disks = disks
+    recorder = EventRecorder(component: name)
+  }
+
+  /// True for the CSI driver of the cloud's disks.
+  static func isCloudDriver(_ name: String, hasCloud: Bool) -> Bool {
+    hasCloud && name == "pd.csi.storage.gke.io"
+  }
+
+  /// Why a claim cannot have a volume; nil where it can.
+  func refusal(of claim: Object<PersistentVolumeClaim>) -> String? {
+    let modes = claim.spec.accessModes
+    switch disks {
+    case .nodeFolders where claim.spec.volumeMode == "Block":
+      return "\(name) does not support block volume provisioning"
+    case .nodeFolders:
+      return modes.contains { !["ReadWriteOnce", "ReadWriteOncePod"].contains($0) }
+        ? "NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes" : nil
+    case .sharedFolders: return nil
+    case .cloud:
+      return modes.contains("ReadWriteMany")
+        ? "rpc error: code = InvalidArgument desc = VolumeCapabilities is invalid: specified multi writer with mount access type"
+        : nil
+    }
+  }
+
+  /// The volume for a claim.
+  func volume(
+    for claim: Object<PersistentVolumeClaim>, _ storageClass: Object<StorageClass>,
+    on node: Object<Node>?
+  ) -> Value {
+    let name = "pvc-" + claim.uid
+    let place = claim.namespace + "_" + claim.name
+    var annotations: Value = ["pv.kubernetes.io/provisioned-by": .string(self.name)]
+    var spec: Value = [
+      "accessModes": .array(claim.spec.accessModes.map(Value.string)),
+      "capacity": ["storage": .string((claim.spec.resources.requests["storage"] ?? .zero).text)],
+      "persistentVolumeReclaimPolicy": .string(storageClass.body.reclaimPolicy ?? "Delete"),
+      "storageClassName": .string(storageClass.name),
+      "volumeMode": .string(claim.spec.volumeMode ?? "Filesystem"),
+    ]
+    var reference = ObjectReference(claim)
+    reference.fieldPath = ""
+    spec["claimRef"] = reference.tree
+    func near(_ label: String) -> Value {
+      let value = node?.metadata.labels[label] ?? node?.name ?? ""
+      return [
+        "required": [
+          "nodeSelectorTerms": [
+            [
+              "matchExpressions": [
+                ["key": .string(label), "operator": "In", "values": [.string(value)]]
+              ]
+            ]
+          ]
+        ]
+      ]
+    }
+    switch disks {
+    case .nodeFolders:
+      spec["hostPath"] = [
+        "path": .string("/opt/local-path-provisioner/\(name)_\(place)"),
+        "type": "DirectoryOrCreate",
+      ]
+      spec["nodeAffinity"] = near("kubernetes.io/hostname")
+      annotations["local.path.provisioner/selected-node"] = .string(node?.name ?? "")
+    case .sharedFolders:
+      spec["hostPath"] = [
+        "path": .string("/tmp/hostpath-provisioner/\(claim.namespace)/\(claim.name)"), "type": "",
+      ]
+    case .cloud:
+      let zone = node?.metadata.labels["topology.kubernetes.io/zone"] ?? "zone-a"
+      spec["csi"] = [
+        "driver": .string(self.name), "fsType": "ext4",
+        "volumeHandle": .string("disks/\(zone)/\(name)"),
+      ]
+      if node?.metadata.labels["topology.kubernetes.io/zone"] != nil {
+        spec["nodeAffinity"] = near("topology.kubernetes.io/zone")
+      }
+    }
+    return [
+      "apiVersion": "v1", "kind": "PersistentVolume",
+      "metadata": ["name": .string(name), "annotations": annotations], "spec": spec,
+    ]
+  }
+}

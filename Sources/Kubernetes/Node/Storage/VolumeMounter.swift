@@ -1,0 +1,230 @@
+import Controllers
+import Files
+import Resources
+import Simulation
+import Store
+import Tree
+
+/// What a kubelet reads and writes when it sets up volumes and mounts.
+package protocol MountEnvironment: VolumeEnvironment {
+  var files: Disks { get set }
+  var now: Instant { get }
+  var kubelets: Kubelets { get }
+  var hasCloud: Bool { get }
+
+  func pods(using claim: ObjectKey) -> [Object<Pod>]
+  func fileView(at place: ProcessContext.Place) -> FileView
+  func containerView(_ container: ContainerView, _ place: ProcessContext.Place, withVolumes: Bool)
+    -> FileView
+}
+
+/// Attaches and mounts the volumes of a pod that lie outside of it (`pkg/volume/util/operationexecutor`).
+package enum VolumeMounter {
+  /// Adds the outcome for one volume of a pod that is about to start on a node.
+  package static func mount(
+    _ volume: Volume, of pod: Object<Pod>, on node: String, _ result: inout PodPreparation,
+    _ env: inout some MountEnvironment
+  ) {
+    var problem: VolumeProblem?
+    if let key = pod.claimKey(of: volume) {
+      problem = mountClaim(key, volume.name, pod, node, &result, &env)
+    } else if let driver = volume.rest["csi"]?["driver"]?.string {
+      problem = .setUp(
+        volume.name,
+        "kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: " + Self.unregistered(driver))
+      problem?.limitation = KubeletLimitations.storageDriver(driver)
+    } else {
+      problem = mount(source: volume.tree, volume.name, volume.name, pod, node, &env)
+    }
+    if let problem { result.volumeProblems.append(problem) }
+  }
+
+  /// The PersistentVolume behind a pod's volume; nil if it has no claim, or an unbound one.
+  static func persistentVolume(of volume: Volume, _ pod: Object<Pod>, _ env: some MountEnvironment)
+    -> Object<PersistentVolume>?
+  {
+    pod.claimKey(of: volume).flatMap { env.api.store.get(PersistentVolumeClaim.self, $0) }
+      .flatMap { env.api.store.get(PersistentVolume.self, ObjectKey("", $0.spec.volumeName)) }
+  }
+
+  private static func mountClaim(
+    _ key: ObjectKey, _ name: String, _ pod: Object<Pod>, _ node: String,
+    _ result: inout PodPreparation, _ env: inout some MountEnvironment
+  ) -> VolumeProblem? {
+    func refused(_ cause: String) -> VolumeProblem {
+      .unprocessed(name, "error processing PVC \(key.text): \(cause)")
+    }
+    guard let claim = env.api.store.get(PersistentVolumeClaim.self, key) else {
+      return refused(
+        "failed to fetch PVC from API server: persistentvolumeclaims \(quoted(key.name)) not found")
+    }
+    if claim.metadata.isBeingDeleted { return refused("PVC is being deleted") }
+    guard claim.status.phase == "Bound",
+      let volume = env.api.store.get(PersistentVolume.self, ObjectKey("", claim.spec.volumeName))
+    else { return refused("PVC is not bound") }
+    let source = volume.spec.tree
+    if volume.spec.volumeMode == "Block",
+      pod.spec.containers.contains(where: { $0.volumeMounts.contains { $0.name == name } })
+    {
+      return .unprocessed(
+        name, "volume \(name) has volumeMode Block, but is specified in volumeMounts")
+    }
+    if let terms = source["nodeAffinity"]?["required"]?["nodeSelectorTerms"]?.array,
+      let object = env.api.store.get(Node.self, ObjectKey("", node)),
+      !terms.contains(where: {
+        (try? NodeSelectorTerm(tree: $0)).map(NodeTerm.init)?.matches(object) == true
+      })
+    {
+      return .setUp(volume.name, "no matching NodeSelectorTerms", step: "NodeAffinity check")
+    }
+    if claim.spec.accessModes.contains("ReadWriteOncePod"),
+      holders(of: key, env).contains(where: { $0.uid != pod.uid && $0.spec.nodeName == node })
+    {
+      return .setUp(
+        volume.name,
+        "volume uses the ReadWriteOncePod access mode and is already in use by another pod")
+    }
+    guard let driver = source["csi"]?["driver"]?.string else {
+      return mount(source: source, name, volume.name, pod, node, &env)
+    }
+    guard Provisioner.isCloudDriver(driver, hasCloud: env.hasCloud) else {
+      return missing(driver, volume.name, handle: source["csi"]?["volumeHandle"]?.string ?? "", env)
+    }
+    result.disks.append(volume.name)
+    if volume.spec.accessModes.contains(where: { $0.hasSuffix("Many") }) { return nil }
+    let others = holders(of: key, env).filter { $0.spec.nodeName != node }.map(\.name)
+    if others.isEmpty { return nil }
+    return VolumeProblem(
+      message:
+        "Multi-Attach error for volume \(quoted(volume.name)) Volume is already used by pod(s) \(others.joined(separator: ", "))",
+      isOfAttachment: true, isContended: true)
+  }
+
+  /// The pods for which a claim's volume is mounted.
+  private static func holders(of claim: ObjectKey, _ env: some MountEnvironment) -> [Object<Pod>] {
+    env.pods(using: claim).filter {
+      !$0.body.isTerminal
+        && env.kubelets[$0.spec.nodeName]?.worker($0.uid)?.address.isEmpty == false
+    }
+  }
+
+  /// - Parameters:
+  ///   - name: The volume's name in the pod.
+  ///   - title: Its name in errors, which for a claim is the PersistentVolume's.
+  private static func mount(
+    source: Value, _ name: String, _ title: String, _ pod: Object<Pod>, _ node: String,
+    _ env: inout some MountEnvironment
+  ) -> VolumeProblem? {
+    if let hostPath = source["hostPath"].flatMap(HostPath.init) {
+      return prepare(hostPath, for: pod, on: node, &env).map { .setUp(title, $0) }
+    }
+    if let path = source["local"]?["path"]?.string {
+      if HostPath.kind(at: path, env.fileView(at: .host(node)), env.files) != nil { return nil }
+      return .setUp(title, "path \(quoted(path)) does not exist", step: "NewMounter initialization")
+    }
+    guard let type = Volume.sources.first(where: { source[$0] != nil }) else { return nil }
+    var problem: VolumeProblem
+    switch type {
+    // The API server drops this source unless its alpha feature gate is on, which leaves an emptyDir.
+    case "image": return nil
+    case "nfs":
+      let remote =
+        (source[type]?["server"]?.string ?? "") + ":" + (source[type]?["path"]?.string ?? "")
+      let point = NodePaths.podFolder(pod.uid) + "/volumes/kubernetes.io~nfs/" + title
+      // A provider's node image has the NFS client; Debian does not.
+      let output =
+        env.hasCloud
+        ? "mount.nfs: Connection timed out"
+        : "mount: \(point): bad option; for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program."
+      problem = .setUp(
+        title,
+        "mount failed: exit status 32\nMounting command: mount\nMounting arguments: -t nfs \(remote) \(point)\nOutput: \(output)"
+      )
+    case "iscsi":
+      problem = .setUp(title, "executable file not found in $PATH", step: "WaitForAttach")
+    case "fc": problem = .setUp(title, "no fc disk found", step: "WaitForAttach")
+    case "gitRepo":
+      let repository = source[type]?["repository"]?.string ?? ""
+      problem = .setUp(
+        title, "failed to exec 'git clone -- \(repository)': : executable file not found in $PATH")
+    default:
+      if let disk = InTreeVolume.all.first(where: { $0.field == type }) {
+        problem = missing(disk.driver, title, handle: source[type]?[disk.handle]?.string ?? "", env)
+      } else {
+        problem = .unprocessed(
+          name,
+          "failed to get Plugin from volumeSpec for volume \(quoted(title)) err=no volume plugin matched"
+        )
+      }
+    }
+    problem.limitation = KubeletLimitations.volumes[type]
+    return problem
+  }
+
+  /// The failure of a volume whose driver does not run, or whose disk does not exist.
+  private static func missing(
+    _ driver: String, _ title: String, handle: String, _ env: some MountEnvironment
+  ) -> VolumeProblem {
+    var problem: VolumeProblem
+    if env.api.store.get(CSIDriver.self, ObjectKey("", driver))?.tree["spec"]?["attachRequired"]?
+      .bool
+      == false
+    {
+      problem = .setUp(
+        title,
+        "kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: "
+          + Self.unregistered(driver),
+        step: "MountDevice")
+    } else {
+      let cause =
+        Provisioner.isCloudDriver(driver, hasCloud: env.hasCloud)
+        ? "rpc error: code = NotFound desc = Could not find disk \(handle)"
+        : "timed out waiting for external-attacher of \(driver) CSI driver to attach volume \(handle)"
+      problem = VolumeProblem(
+        message: "AttachVolume.Attach failed for volume \(quoted(title)) : \(cause)",
+        isOfAttachment: true)
+    }
+    problem.limitation = KubeletLimitations.storageDriver(driver)
+    return problem
+  }
+
+  private static func unregistered(_ driver: String) -> String {
+    "driver name \(driver) not found in the list of registered CSI drivers"
+  }
+
+  /// Checks a hostPath's type and creates it where the type says so; returns the error.
+  static func prepare(
+    _ hostPath: HostPath, for pod: Object<Pod>, on node: String, _ env: inout some MountEnvironment
+  ) -> String? {
+    if pod.isNodeAgent, hostPath.isCreated { return nil }
+    let view = env.fileView(at: .host(node))
+    var kind = HostPath.kind(at: hostPath.path, view, env.files)
+    if kind == nil, hostPath.isCreated {
+      var host = ProgramFiles(view, env.files, user: .root, time: env.now.unixSeconds)
+      kind = hostPath.expected ?? .directory
+      if kind == .directory {
+        host.makeFolders(hostPath.path)
+      } else if (try? host.write(hostPath.path, "")) == nil {
+        return "open \(hostPath.path): no such file or directory"
+      }
+      for change in host.changes { env.files.make(change) }
+    }
+    guard let expected = hostPath.expected, kind != expected else { return nil }
+    return "hostPath type check failed: \(hostPath.path) is not a \(expected.rawValue)"
+  }
+}
+
+extension VolumeProblem {
+  /// A volume that the kubelet cannot even begin to mount.
+  fileprivate static func unprocessed(_ name: String, _ cause: String) -> VolumeProblem {
+    VolumeProblem(
+      message:
+        "Unable to attach or mount volumes: unmounted volumes=[\(name)], unattached volumes=[], failed to process volumes=[\(name)]: \(cause)"
+    )
+  }
+}
+
+extension Object where K == Pod {
+  /// True for the control plane and the network agents, whose host paths come with the node.
+  var isNodeAgent: Bool { body.spec.hostNetwork && namespace.hasPrefix("kube-") }
+}

@@ -1,0 +1,50 @@
+import Files
+import Resources
+import Simulation
+import Tree
+
+/// The limits on what a pod writes to its node's disk (`localStorageEviction` in pkg/kubelet/eviction).
+package enum LocalStorageLimits {
+  /// The period of the kubelet's eviction manager.
+  package static let evictionPeriod: Milliseconds = .seconds(10)
+
+  /// The kubelet's words for the first limit that a pod is over.
+  package static func excess(of pod: Object<Pod>, _ uid: String, on node: String, _ files: Disks)
+    -> String?
+  {
+    func used(_ volume: Volume) -> Int64 {
+      files.bytes(below: NodePaths.emptyFolder(volume, of: uid), of: DiskName.host(node))
+    }
+    for volume in pod.spec.volumes {
+      guard let limit = volume.sizeLimit, used(volume) > limit.value else { continue }
+      return "Usage of EmptyDir volume \(quoted(volume.name)) exceeds the limit \"\(limit)\". "
+    }
+    let containers = pod.spec.containers
+    let limits = containers.map { $0.resources.limits["ephemeral-storage"] }
+    let given = limits.compactMap { $0 }
+    guard let first = given.first else { return nil }
+    let total = given.dropFirst().reduce(first, +)
+    let layers = containers.map {
+      files.bytes(below: "", of: DiskName.layer(.container(node: node, pod: uid, name: $0.name)))
+    }
+    let volumes = pod.spec.volumes.filter { $0.emptyDir["medium"]?.string != "Memory" }.map(used)
+    if (layers + volumes).reduce(0, +) > total.value {
+      return "Pod ephemeral local storage usage exceeds the total limit of containers \(total). "
+    }
+    for index in containers.indices {
+      guard let limit = limits[index], layers[index] > limit.value else { continue }
+      return
+        "Container \(containers[index].name) exceeded its local ephemeral storage limit \"\(limit)\". "
+    }
+    return nil
+  }
+}
+
+extension Volume {
+  /// The `sizeLimit` of an emptyDir; nil where it has none, which is also what zero means.
+  var sizeLimit: Quantity? {
+    guard let tree = emptyDir["sizeLimit"], let limit = try? Quantity(tree: tree), limit.value > 0
+    else { return nil }
+    return limit
+  }
+}

@@ -1,0 +1,103 @@
+import Files
+import Resources
+import Servers
+import Simulation
+import Tree
+
+/// The state from which the usage of containers and nodes is derived.
+package protocol UsageEnvironment: RuntimeEnvironment {
+  var api: APIServer { get }
+  var registry: ImageRegistry { get }
+
+  func programs(at place: ProcessContext.Place) -> [Int]
+  func status(ofProcess pid: Int) -> ProcessStatus
+  func container(at place: ProcessContext.Place) -> ContainerView?
+}
+
+/// The CPU, memory and disk usage of containers and nodes. A program uses a small base amount, plus what it asks for.
+package enum ResourceUsage {
+  /// The memory of a small program such as a shell, in bytes.
+  package static let programMemory: Int64 = 1 << 20
+
+  /// The usage of a container's programs: CPU in millicores, memory in bytes.
+  package static func usage(of place: ProcessContext.Place, _ env: some UsageEnvironment) -> (
+    cpu: Int64, memory: Int64
+  ) {
+    var (cpu, memory): (Int64, Int64) = (0, 0)
+    for pid in env.programs(at: place) {
+      let process = env.status(ofProcess: pid)
+      cpu += process.cpu
+      memory += process.memory + Self.programMemory
+    }
+    for server in env.servers(at: place) { memory += type(of: server.server).memory }
+    return (cpu, memory)
+  }
+
+  /// The memory that a container may use: its limit, or all that its machine has.
+  package static func memoryLimit(of place: ProcessContext.Place, _ env: some UsageEnvironment)
+    -> Int64
+  {
+    if let limit = env.runtime.standaloneContainer(at: place)?.spec.memory, limit > 0 {
+      return limit
+    }
+    guard case .container(let node, _, _) = place else { return 64 << 30 }
+    if let limit = env.container(at: place)?.spec.resources.limits["memory"]?.value, limit > 0 {
+      return limit
+    }
+    return env.api.store.get(Node.self, ObjectKey("", node))?.status.capacity["memory"]?.value
+      ?? 8 << 30
+  }
+
+  /// Thousandths of a processor that a container may use; nil for no limit.
+  package static func processorLimit(of place: ProcessContext.Place, _ env: some UsageEnvironment)
+    -> Int64?
+  {
+    guard let limit = env.container(at: place)?.spec.resources.limits["cpu"]?.milliValue, limit > 0
+    else { return nil }
+    // No machine has more than a thousand of them.
+    return min(limit, 1_000_000)
+  }
+
+  /// A container's usage in nanocores and bytes, given the nanocores that its servers spend on requests.
+  package static func containerUsage(
+    at place: ProcessContext.Place, serving: Int64, _ env: some UsageEnvironment
+  ) -> (cpu: Int64, memory: Int64) {
+    let current = usage(of: place, env)
+    var cpu = min(current.cpu, 1_000_000) * 1_000_000 + serving
+    var memory = current.memory
+    if let standing = IdleUsage.of(env.runtimeContainer(at: place)?.words.first ?? "") {
+      cpu += standing.cpu * 1_000_000
+      memory = max(memory, standing.memory << 20)
+    }
+    if let limit = processorLimit(of: place, env) { cpu = min(cpu, limit * 1_000_000) }
+    return (cpu, memory)
+  }
+
+  /// The usage of a node outside its pods, in nanocores and bytes.
+  package static func systemUsage(of node: String, _ env: some UsageEnvironment) -> (
+    cpu: Int64, memory: Int64
+  ) {
+    let own = usage(of: .host(node), env)
+    return (
+      (IdleUsage.node.cpu + min(own.cpu, 1_000_000)) * 1_000_000,
+      IdleUsage.node.memory << 20 + own.memory
+    )
+  }
+
+  /// Size and use of a node's disk in bytes: its system, and its images twice (packed and unpacked).
+  package static func diskSpace(of node: String, _ env: some UsageEnvironment) -> (
+    size: Int64, used: Int64
+  ) {
+    let object = env.api.store.get(Node.self, ObjectKey("", node))
+    let size = object?.status.capacity["ephemeral-storage"]?.value ?? 20 << 30
+    let images = env.kubelets[node].map { env.registry.bytes(of: $0) } ?? 0
+    return (size, min(size, 2 << 30 + 3 * images))
+  }
+}
+
+extension ImageRegistry {
+  /// The bytes of a node's images as they come over the network.
+  package func bytes(of kubelet: Kubelet) -> Int64 {
+    kubelet.images.map { $0 }.sortedByBytes().reduce(0) { $0 + (find($1)?.size ?? 0) }
+  }
+}

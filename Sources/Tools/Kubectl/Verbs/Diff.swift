@@ -105,6 +105,7 @@ struct Diff: Verb {
     kubectl.print("diff -u -N \(folders.0)/\(file) \(folders.1)/\(file)")
     kubectl.print("--- \(folders.0)/\(file)\t\(time).000000000 +0000")
     kubectl.print("+++ \(folders.1)/\(file)\t\(time).000000000 +0000")
-    kubectl.write(UnifiedDifference.text(before, after))
+    func lines(_ text: String) -> [String] { text.split(separator: "\n").map(String.init) }
+    kubectl.write(LineDifference(lines(before), lines(after)).unified())
   }
 }

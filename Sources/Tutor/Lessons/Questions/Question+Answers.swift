@@ -1,5 +1,6 @@
 import Console
 import Resources
+import Tree
 
 extension Question {
   /// The right answer as its words, computed on a copy of a world.
@@ -74,7 +75,7 @@ extension Question {
       return max(0, hits - (answer.count - hits)) * 1_000 / max(1, right.count)
     case .order:
       // The longest subsequence in the right order counts, less one: a single item is always in order.
-      return (answer.longestCommonRow(with: right) - 1) * 1_000 / max(1, right.count - 1)
+      return (LineDifference(answer, right).commonCount - 1) * 1_000 / max(1, right.count - 1)
     case .match:
       return zip(answer, right).count { $0 == $1 } * 1_000 / max(1, right.count)
     }
@@ -112,21 +113,5 @@ extension Console {
   /// The answer to whoever asks for a file of the disk.
   static func noDisk(_ path: String) -> (text: String?, problem: String) {
     (nil, "error: the path \"\(path)\" does not exist")
-  }
-}
-
-extension [String] {
-  /// The length of the longest common subsequence.
-  fileprivate func longestCommonRow(with other: [String]) -> Int {
-    var lengths = [Int](repeating: 0, count: other.count + 1)
-    for element in self {
-      var diagonal = 0
-      for (place, candidate) in other.enumerated() {
-        let above = lengths[place + 1]
-        lengths[place + 1] = element == candidate ? diagonal + 1 : Swift.max(above, lengths[place])
-        diagonal = above
-      }
-    }
-    return lengths[other.count]
   }
 }

@@ -49,15 +49,15 @@ extension Scheduler {
     case "replicasets.apps":
       guard let set = record as? Object<ReplicaSet> else { return }
       snapshot.companions.setWorkload(
-        "ReplicaSet", key, isGone ? nil : LabelMatcher(set.spec.selector))
+        "ReplicaSet", key, isGone ? nil : Selector(set.spec.selector))
     case "replicationcontrollers":
       guard let set = record as? Object<ReplicationController> else { return }
       snapshot.companions.setWorkload(
-        "ReplicationController", key, isGone ? nil : LabelMatcher(labels: set.spec.selector))
+        "ReplicationController", key, isGone ? nil : Selector(labels: set.spec.selector))
     case "statefulsets.apps":
       let selector = record.tree[["spec", "selector"]].flatMap { try? LabelSelector(tree: $0) }
       snapshot.companions.setWorkload(
-        "StatefulSet", key, isGone ? nil : LabelMatcher(selector))
+        "StatefulSet", key, isGone ? nil : Selector(selector))
     case "poddisruptionbudgets.policy":
       snapshot.companions.setBudget(key, isGone ? nil : DisruptionBudget(record))
     case "persistentvolumeclaims":

@@ -3,14 +3,14 @@ import Tree
 
 /// The labels and fields that a pod requires of its node (`nodeaffinity.RequiredNodeAffinity` of component-helpers).
 public struct NodeNeeds: Hashable, Sendable {
-  public let selector: LabelMatcher
+  public let selector: Selector
   /// One of these must hold; nil when the pod requires none.
   public let terms: [NodeTerm]?
   /// The nodes that the terms name, when each of them names some; nil when any node may do.
   public let names: [String]?
 
   public init(_ spec: PodSpec) {
-    selector = LabelMatcher(labels: spec.nodeSelector)
+    selector = Selector(labels: spec.nodeSelector)
     let required = spec.affinity?.nodeAffinity?.required
     terms = required?.nodeSelectorTerms.map(NodeTerm.init)
     names = required.flatMap { Self.names(in: $0.nodeSelectorTerms) }
@@ -41,12 +41,12 @@ public struct NodeNeeds: Hashable, Sendable {
 
 /// Conditions on a node's labels and name that must all hold; an empty term holds for no node.
 public struct NodeTerm: Hashable, Sendable {
-  private let labels: LabelMatcher
+  private let labels: Selector
   private let fields: [NodeSelectorRequirement]
   private let isEmpty: Bool
 
   public init(_ term: NodeSelectorTerm) {
-    labels = LabelMatcher(term.matchExpressions)
+    labels = Selector(nodeRequirements: term.matchExpressions)
     fields = term.matchFields
     isEmpty = term.matchExpressions.isEmpty && term.matchFields.isEmpty
   }

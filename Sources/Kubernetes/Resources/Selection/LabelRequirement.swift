@@ -18,6 +18,20 @@ public enum LabelOperator: String, Hashable, Sendable {
   case notIn = "notin"
   case greaterThan = "gt"
   case lessThan = "lt"
+
+  /// The names in the `operator` field of `matchExpressions`.
+  private static let apiNames: [(name: String, operation: LabelOperator)] = [
+    ("In", .in), ("NotIn", .notIn), ("Exists", .exists), ("DoesNotExist", .doesNotExist),
+    ("Gt", .greaterThan), ("Lt", .lessThan),
+  ]
+
+  init?(apiName: String) {
+    guard let entry = Self.apiNames.first(where: { $0.name == apiName }) else { return nil }
+    self = entry.operation
+  }
+
+  var apiName: String? { Self.apiNames.first { $0.operation == self }?.name }
+  var isNumeric: Bool { self == .greaterThan || self == .lessThan }
 }
 
 /// One condition on a set of labels, after `labels.Requirement`.
@@ -42,7 +56,7 @@ public struct LabelRequirement: Hashable, Sendable {
     if let problem = Self.keyProblem(key, path: "key") { problems.append(problem) }
     if let problem = countProblem { problems.append(problem) }
     for (index, value) in values.enumerated() {
-      if isNumeric, Int64(value) == nil {
+      if operation.isNumeric, Int64(value) == nil {
         problems.append(
           "values[\(index)]: Invalid value: \(goQuoted(value)): "
             + "for 'Gt', 'Lt' operators, the value must be an integer")
@@ -63,8 +77,6 @@ public struct LabelRequirement: Hashable, Sendable {
     return wrong.isEmpty
       ? nil : "\(path): Invalid value: \(goQuoted(key)): \(wrong.joined(separator: "; "))"
   }
-
-  private var isNumeric: Bool { operation == .greaterThan || operation == .lessThan }
 
   private var countProblem: String? {
     let (fits, message) =

@@ -35,13 +35,7 @@ public struct LabelSelector: Modeled {
       requirements.append(try LabelRequirement(entry.key, .equals, [entry.value]))
     }
     for expression in matchExpressions {
-      let operation: LabelOperator
-      switch expression.operator {
-      case "In": operation = .in
-      case "NotIn": operation = .notIn
-      case "Exists": operation = .exists
-      case "DoesNotExist": operation = .doesNotExist
-      default:
+      guard let operation = LabelOperator(apiName: expression.operator), !operation.isNumeric else {
         throw SelectorError(
           "\(goQuoted(expression.operator)) is not a valid label selector operator")
       }
@@ -72,22 +66,18 @@ public struct LabelSelector: Modeled {
     }
     self.init()
     for requirement in selector.requirements {
-      let operation: String
+      let symbol: String = goQuoted(requirement.operation.rawValue)
       switch requirement.operation {
-      case .equals, .doubleEquals:
-        matchLabels[requirement.key] = requirement.values[0]
-        continue
-      case .in: operation = "In"
-      case .notIn: operation = "NotIn"
-      case .exists: operation = "Exists"
-      case .doesNotExist: operation = "DoesNotExist"
+      case .equals, .doubleEquals: matchLabels[requirement.key] = requirement.values[0]
       case .greaterThan, .lessThan:
-        throw SelectorError(
-          "\(goQuoted(requirement.operation.rawValue)) isn't supported in label selectors")
-      case .notEquals: throw SelectorError("\"!=\" is not a valid label selector operator")
+        throw SelectorError("\(symbol) isn't supported in label selectors")
+      default:
+        guard let name = requirement.operation.apiName else {
+          throw SelectorError("\(symbol) is not a valid label selector operator")
+        }
+        matchExpressions.append(
+          Requirement(key: requirement.key, operation: name, values: requirement.values))
       }
-      matchExpressions.append(
-        Requirement(key: requirement.key, operation: operation, values: requirement.values))
     }
   }
 }

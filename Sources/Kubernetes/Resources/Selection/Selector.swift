@@ -2,7 +2,7 @@ import Tree
 
 /// Conditions on labels that must all hold, after `labels.Selector`.
 public struct Selector: Hashable, Sendable {
-  /// In the byte order of their keys.
+  /// In the byte order of their keys, unless they come from an unvalidated API object.
   public private(set) var requirements: [LabelRequirement]
   /// True when the selector matches nothing, like an absent selector.
   public private(set) var isNothing = false
@@ -27,6 +27,44 @@ public struct Selector: Hashable, Sendable {
   public init(parsing text: String) throws(SelectorError) {
     var parser = SelectorParser(text)
     self.init(try parser.requirements())
+  }
+
+  /// Skips the validation of names, for the scheduler. An omitted selector matches nothing.
+  public init(_ selector: LabelSelector?) {
+    self.init(labels: selector?.matchLabels ?? StringMap())
+    isNothing = selector == nil
+    for term in selector?.matchExpressions ?? [] { add(term.key, term.operator, term.values) }
+  }
+
+  /// After `nodeaffinity.nodeSelectorRequirementsAsSelector`.
+  public init(nodeRequirements: [NodeSelectorRequirement]) {
+    requirements = []
+    for term in nodeRequirements { add(term.key, term.operator, term.values) }
+  }
+
+  /// An invalid expression makes the selector match nothing.
+  private mutating func add(_ key: String, _ name: String, _ values: [String]) {
+    guard let operation = LabelOperator(apiName: name),
+      !values.isEmpty || operation == .exists || operation == .doesNotExist
+    else {
+      isNothing = true
+      return
+    }
+    requirements.append(LabelRequirement(unchecked: key, operation, values))
+  }
+
+  /// Matches what both selectors match.
+  public func adding(_ other: Selector) -> Selector {
+    var sum: Selector = self
+    sum.requirements += other.requirements
+    sum.isNothing = isNothing || other.isNothing
+    return sum
+  }
+
+  public func requiring(_ key: String, in values: [String], negated: Bool = false) -> Selector {
+    var sum: Selector = self
+    sum.requirements.append(LabelRequirement(unchecked: key, negated ? .notIn : .in, values))
+    return sum
   }
 
   /// True when every set of labels is selected.

@@ -4,8 +4,8 @@ import Resources
 /// One term of a pod's affinity to other pods, made ready to be asked often (`framework.AffinityTerm`).
 package struct AffinityTerm: Hashable, Sendable {
   let namespaces: [String]
-  let namespaceMatcher: LabelMatcher
-  let matcher: LabelMatcher
+  let namespaceMatcher: Selector
+  let matcher: Selector
   let topologyKey: String
   /// 1 to 100 for preferred terms; 1 for required ones.
   let weight: Int64
@@ -14,8 +14,8 @@ package struct AffinityTerm: Hashable, Sendable {
     // A term without namespaces and without a selector for them means the pod's own.
     let isOwn = term.namespaces.isEmpty && term.namespaceSelector == nil
     namespaces = isOwn ? [pod.namespace] : term.namespaces
-    namespaceMatcher = LabelMatcher(term.namespaceSelector)
-    var matcher = LabelMatcher(term.labelSelector)
+    namespaceMatcher = Selector(term.namespaceSelector)
+    var matcher = Selector(term.labelSelector)
     for key in term.matchLabelKeys {
       if let value = pod.labels[key] { matcher = matcher.requiring(key, in: [value]) }
     }
@@ -41,7 +41,7 @@ package struct AffinityTerm: Hashable, Sendable {
 package struct SpreadRule: Hashable, Sendable {
   let maxSkew: Int64
   let topologyKey: String
-  let matcher: LabelMatcher
+  let matcher: Selector
   let minDomains: Int
   let honorsNodeAffinity: Bool
   let honorsTaints: Bool
@@ -49,7 +49,7 @@ package struct SpreadRule: Hashable, Sendable {
   init(_ constraint: TopologySpreadConstraint, of pod: Metadata) {
     maxSkew = Int64(constraint.maxSkew)
     topologyKey = constraint.topologyKey
-    var matcher = LabelMatcher(constraint.labelSelector)
+    var matcher = Selector(constraint.labelSelector)
     for key in constraint.matchLabelKeys {
       if let value = pod.labels[key] { matcher = matcher.requiring(key, in: [value]) }
     }
@@ -60,7 +60,7 @@ package struct SpreadRule: Hashable, Sendable {
   }
 
   /// A rule that the scheduler makes for pods of a Service or a workload.
-  init(maxSkew: Int64, topologyKey: String, matcher: LabelMatcher) {
+  init(maxSkew: Int64, topologyKey: String, matcher: Selector) {
     self.maxSkew = maxSkew
     self.topologyKey = topologyKey
     self.matcher = matcher

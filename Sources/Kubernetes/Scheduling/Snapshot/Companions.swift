@@ -10,7 +10,7 @@ struct Companions: Sendable {
   /// The selectors of Services, by namespace.
   private var services: [String: [(name: String, selector: StringMap)]] = [:]
   /// The selectors of workloads, by kind and key.
-  private var workloads = QuickTable<String, LabelMatcher>()
+  private var workloads = QuickTable<String, Selector>()
   private(set) var budgets: [DisruptionBudget] = []
   /// Counts up whenever a selector changes.
   private(set) var revision = 0
@@ -32,7 +32,7 @@ struct Companions: Sendable {
     services[key.namespace] = known.isEmpty ? nil : known
   }
 
-  mutating func setWorkload(_ kind: String, _ key: ObjectKey, _ matcher: LabelMatcher?) {
+  mutating func setWorkload(_ kind: String, _ key: ObjectKey, _ matcher: Selector?) {
     let name = kind + "/" + key.text
     if workloads[name] == matcher { return }
     revision += 1
@@ -45,14 +45,14 @@ struct Companions: Sendable {
   }
 
   /// Selects the pods that belong together with one (`helper.DefaultSelector` of pkg/scheduler/framework/plugins/helper/spread.go).
-  func defaultSelector(of demand: PodDemand.Content) -> LabelMatcher {
+  func defaultSelector(of demand: PodDemand.Content) -> Selector {
     var labels = StringMap()
     for service in services[demand.namespace] ?? [] where !service.selector.isEmpty {
       if service.selector.allSatisfy({ demand.labels[$0.key] == $0.value }) {
         labels = labels.merging(service.selector)
       }
     }
-    let matcher = LabelMatcher(labels: labels)
+    let matcher = Selector(labels: labels)
     guard !demand.ownerName.isEmpty else { return matcher }
     let key = ObjectKey(demand.namespace, demand.ownerName)
     return workloads[demand.ownerKind + "/" + key.text].map { matcher.adding($0) } ?? matcher
@@ -62,7 +62,7 @@ struct Companions: Sendable {
 /// How many pods of a set may be evicted for now (`PodDisruptionBudget`).
 struct DisruptionBudget: Sendable {
   let key: ObjectKey
-  let matcher: LabelMatcher
+  let matcher: Selector
   /// `status.disruptionsAllowed`
   let allowed: Int64
   /// Pods whose eviction is under way (`status.disruptedPods`).
@@ -72,7 +72,7 @@ struct DisruptionBudget: Sendable {
     key = record.key
     let tree = record.tree
     if let selector = tree[["spec", "selector"]] {
-      matcher = LabelMatcher(try? LabelSelector(tree: selector))
+      matcher = Selector(try? LabelSelector(tree: selector))
     } else {
       matcher = .nothing
     }

@@ -17,7 +17,7 @@ struct StorageView: Sendable {
     var accessModes: [String] = []
     var requested = Quantity.zero
     var selectedNode: String?
-    var matcher: LabelMatcher?
+    var matcher: Selector?
   }
 
   struct Volume: Sendable {
@@ -107,7 +107,7 @@ extension StorageView.Claim {
     }
     selectedNode = annotations["volume.kubernetes.io/selected-node"]
     if let selector = spec?["selector"] {
-      matcher = LabelMatcher(try? LabelSelector(tree: selector))
+      matcher = Selector(try? LabelSelector(tree: selector))
     }
   }
 }

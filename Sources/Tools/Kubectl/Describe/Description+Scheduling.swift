@@ -1,3 +1,4 @@
+import Resources
 import Tree
 
 extension Description {
@@ -65,22 +66,6 @@ extension Description {
 /// A set-based selector as `metav1.FormatLabelSelector`.
 enum SelectorText {
   static func text(_ selector: Value) -> String {
-    var terms = selector.members("matchLabels").map { ($0.key, "\($0.key)=\($0.value.goPrinted)") }
-    for expression in selector.items("matchExpressions") {
-      let key = expression.text("key")
-      let values = expression.texts("values").sortedByBytes().joined(separator: ",")
-      switch expression.text("operator") {
-      case "In": terms.append((key, "\(key) in (\(values))"))
-      case "NotIn": terms.append((key, "\(key) notin (\(values))"))
-      case "Exists": terms.append((key, key))
-      default: terms.append((key, "!" + key))
-      }
-    }
-    if terms.isEmpty { return "<none>" }
-    let sorted = terms.enumerated().sorted {
-      $0.element.0 == $1.element.0
-        ? $0.offset < $1.offset : $0.element.0.precedes($1.element.0)
-    }
-    return sorted.map(\.element.1).joined(separator: ",")
+    (try? LabelSelector(tree: selector))?.formatted ?? "<error>"
   }
 }

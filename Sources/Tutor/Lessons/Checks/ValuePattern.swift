@@ -143,19 +143,6 @@ extension Value {
   var labelSelector: Selector? {
     guard let fields = object else { return nil }
     let isPlain = fields.values.allSatisfy { $0.string != nil }
-    let labels = isPlain ? fields : self["matchLabels"]?.object ?? Fields()
-    var terms = labels.map { $0.key + "=" + $0.value.brief }
-    for term in self["matchExpressions"]?.array ?? [] {
-      let key = term["key"]?.string ?? ""
-      let values = (term["values"]?.array ?? []).map(\.brief).joined(separator: ",")
-      switch term["operator"]?.string {
-      case "In": terms.append("\(key) in (\(values))")
-      case "NotIn": terms.append("\(key) notin (\(values))")
-      case "Exists": terms.append(key)
-      case "DoesNotExist": terms.append("!" + key)
-      default: return nil
-      }
-    }
-    return try? Selector(parsing: terms.joined(separator: ","))
+    return try? LabelSelector(tree: isPlain ? ["matchLabels": self] : self).selector()
   }
 }

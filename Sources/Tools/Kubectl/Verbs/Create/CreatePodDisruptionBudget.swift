@@ -40,33 +40,8 @@ struct CreatePodDisruptionBudget: Generator {
 extension Session {
   /// A selector's text as the object that workloads hold (`metav1.ParseToLabelSelector`).
   func labelSelector(_ text: String) throws(Halt) -> Value {
-    let selector: Selector
-    do throws(SelectorError) { selector = try Selector(parsing: text) } catch {
-      throw fail("couldn't parse the selector string \(goQuoted(text)): \(error.description)")
+    do throws(SelectorError) { return try LabelSelector(parsing: text).tree } catch {
+      throw fail(error.description)
     }
-    var labels = Fields()
-    var expressions: [Value] = []
-    for requirement in selector.requirements {
-      let word: Value
-      switch requirement.operation {
-      case .equals, .doubleEquals:
-        labels[requirement.key] = .string(requirement.values.first ?? "")
-        continue
-      case .in: word = "In"
-      case .notIn: word = "NotIn"
-      case .exists: word = "Exists"
-      case .doesNotExist: word = "DoesNotExist"
-      default:
-        throw fail(
-          "\(goQuoted(requirement.operation.rawValue)) is not a valid label selector operator")
-      }
-      var expression: Value = ["key": .string(requirement.key), "operator": word]
-      if !requirement.values.isEmpty { expression["values"] = .strings(requirement.values) }
-      expressions.append(expression)
-    }
-    var tree = Value.emptyObject
-    if !labels.isEmpty { tree["matchLabels"] = .object(labels) }
-    if !expressions.isEmpty { tree["matchExpressions"] = .array(expressions) }
-    return tree
   }
 }

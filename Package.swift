@@ -79,8 +79,8 @@ let host: [Target] = layer(
   sources: [
     library("Wire", [], testable),
     library("Files", ["Tree", "Simulation"], testable),
-    library("TLS", ["BigNumbers", "Hashing", "Tree"], testable),
-    library("Servers", ["Files", "Messages", "Patterns", "TLS"], testable),
+    library("TLS", ["BigNumbers", "Hashing", "Tree", "Wire"], testable),
+    library("Servers", ["Files", "Messages", "Patterns", "TLS", "Wire"], testable),
     library("Machines", ["Getopt", "Messages", "Wire", "Simulation", "TLS"], testable),
     library("Sites", ["Tree"], embedsData: true),
   ],
@@ -97,7 +97,7 @@ let host: [Target] = layer(
 let kubernetes: [Target] = layer(
   "Kubernetes",
   sources: [
-    library("Resources", ["Messages", "Tree", "Simulation"]),
+    library("Resources", ["Messages", "Tree", "Simulation", "Wire"]),
     library("Store", ["Resources"]),
     library("ClusterAPI", ["Store", "TLS", "Wire"]),
     library("APIServing", ["ClusterAPI"], testable),

@@ -25,9 +25,11 @@ public struct CIDR: Hashable, Sendable {
   }
 
   /// `10.244.1.0/24`, or a bare address as /32.
-  public init?(parsing text: String) {
+  public init?(parsing text: String, as syntax: IPv4Address.Syntax = .lenient) {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false)
-    guard parts.count <= 2, let address = IPv4Address(parsing: parts[0]) else { return nil }
+    guard parts.count <= 2, let address = IPv4Address(parsing: parts[0], as: syntax) else {
+      return nil
+    }
     guard parts.count == 2 else {
       self.init(address, 32)
       return

@@ -18,23 +18,40 @@ public struct IPv4Address: Hashable, Comparable, Sendable {
     left.bits < right.bits
   }
 
-  /// Four decimal numbers, without leading zeros to guess about.
-  public init?(parsing text: some StringProtocol) {
-    var bits: UInt32 = 0
-    let groups = text.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
-    guard groups.count == 4 else { return nil }
-    for group in groups {
-      var octet: UInt32 = 0
-      guard (1...3).contains(group.count) else { return nil }
-      for digit in group {
-        guard (48...57).contains(digit) else { return nil }
-        octet = octet * 10 + UInt32(digit - 48)
-      }
-      guard octet < 256 else { return nil }
-      bits = bits << 8 | octet
-    }
-    self.init(bits)
+  /// Real parsers disagree about leading zeros and missing octets.
+  public enum Syntax: Sendable {
+    /// Four decimal octets without leading zeros: inet_pton(3) and Go's `net.ParseIP`.
+    case strict
+    /// Four octets that are decimal even with leading zeros: nginx, OpenSSL and Kubernetes'
+    /// `ParseIPSloppy`.
+    case lenient
+    /// inet_aton(3), without hexadecimal: a leading zero means octal, and the last number fills the
+    /// remaining octets, as in `127.1`.
+    case inetAton
   }
+
+  public init?(parsing text: some StringProtocol, as syntax: Syntax = .lenient) {
+    let groups = text.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+    guard groups.count == 4 || syntax == .inetAton && groups.count < 4 else { return nil }
+    var bits: UInt64 = 0
+    for (index, group) in groups.enumerated() {
+      let hasLeadingZero: Bool = group.first == 48 && group.count > 1
+      if group.isEmpty || hasLeadingZero && syntax == .strict { return nil }
+      let radix: UInt8 = hasLeadingZero && syntax == .inetAton ? 8 : 10
+      let width: Int = index == groups.count - 1 ? 32 - 8 * index : 8
+      var number: UInt64 = 0
+      for digit in group {
+        guard digit &- 48 < radix else { return nil }
+        number = number * UInt64(radix) + UInt64(digit - 48)
+        guard number >> width == 0 else { return nil }
+      }
+      bits = bits << width | number
+    }
+    self.init(UInt32(bits))
+  }
+
+  /// In network order.
+  public var octets: [UInt8] { [24, 16, 8, 0].map { UInt8(truncatingIfNeeded: bits >> $0) } }
 }
 
 extension IPv4Address: CustomStringConvertible {

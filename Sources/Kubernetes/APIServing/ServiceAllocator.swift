@@ -29,9 +29,9 @@ package struct ServiceAllocator: Sendable {
   package mutating func seed(_ random: Random) { self.random = random }
 
   /// The address of the API server's own Service: the first of the range.
-  package var serverAddress: String { IPv4Text.text(base &+ 1) }
+  package var serverAddress: String { IPv4Address(base &+ 1).description }
   /// The address at which pods ask for names: kubeadm keeps the tenth for CoreDNS (`GetDNSIP`).
-  package var nameServer: String { IPv4Text.text(base &+ 10) }
+  package var nameServer: String { IPv4Address(base &+ 10).description }
 
   /// An update that leaves out the cluster IP or node ports keeps the allocated ones.
   static func keepingAllocations(_ record: any Record, old: any Record) -> any Record {
@@ -75,18 +75,20 @@ package struct ServiceAllocator: Sendable {
       return
     }
     if body.spec.clusterIP.isEmpty {
-      body.spec.clusterIP = IPv4Text.text(try freeAddress())
+      body.spec.clusterIP = IPv4Address(try freeAddress()).description
     } else {
       try claim(body.spec.clusterIP, name)
     }
-    if let number = IPv4Text.number(body.spec.clusterIP) { addresses.insert(number) }
+    if let number = IPv4Address(parsing: body.spec.clusterIP, as: .strict)?.bits {
+      addresses.insert(number)
+    }
     body.spec.clusterIPs = [body.spec.clusterIP]
   }
 
   private func claim(_ address: String, _ name: String) throws(Status) {
     var errors = FieldErrors()
     let value = "[]string{\(quoted(address))}"
-    guard let number = IPv4Text.number(address) else {
+    guard let number = IPv4Address(parsing: address, as: .strict)?.bits else {
       errors.invalid(
         "spec.clusterIPs[0]", string: address,
         "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)")
@@ -201,7 +203,9 @@ package struct ServiceAllocator: Sendable {
   /// Takes back what a Service held.
   package mutating func release(_ record: any Record) {
     guard let service = record as? Object<Service> else { return }
-    if let number = IPv4Text.number(service.spec.clusterIP) { addresses.remove(number) }
+    if let number = IPv4Address(parsing: service.spec.clusterIP, as: .strict)?.bits {
+      addresses.remove(number)
+    }
     for port in service.spec.ports { ports.remove(port.nodePort) }
     if let port = service.spec.healthCheckPort { ports.remove(Int32(port)) }
   }

@@ -6,7 +6,7 @@ extension HostSystem {
   package mutating func resolve(_ name: String, deadline: Int64? = nil) throws(Interruption)
     -> IPv4Address?
   {
-    if let address = IPv4Address(parsing: name) ?? Self.shortened(name) {
+    if let address = IPv4Address(parsing: name, as: .inetAton) {
       literalTarget = address
       return address
     }
@@ -69,25 +69,6 @@ extension HostSystem {
     if name == "localhost" { return .loopback }
     guard case .text(let hosts) = try call(.read(path: "/etc/hosts")) else { return nil }
     return HostsFile.address(of: name, in: hosts)
-  }
-
-  /// Fewer than four numbers, as inet_aton(3) reads them: the last one fills what is left.
-  private static func shortened(_ name: String) -> IPv4Address? {
-    let parts = name.split(separator: ".", omittingEmptySubsequences: false)
-    let numbers = parts.compactMap { part -> UInt32? in
-      part.utf8.allSatisfy { (48...57).contains($0) } ? UInt32(part) : nil
-    }
-    guard numbers.count == parts.count, (1...3).contains(numbers.count), let last = numbers.last
-    else { return nil }
-    let bits = UInt32(32 - 8 * (numbers.count - 1))
-    guard bits == 32 || last < 1 << bits, numbers.dropLast().allSatisfy({ $0 < 256 }) else {
-      return nil
-    }
-    var address = last
-    for (place, number) in numbers.dropLast().enumerated() {
-      address |= number << UInt32(24 - 8 * place)
-    }
-    return IPv4Address(address)
   }
 
   /// Sends a name's queries to each server in turn; nil if no server responds.

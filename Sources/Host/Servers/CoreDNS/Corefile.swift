@@ -2,6 +2,8 @@ import Messages
 import Patterns
 import Tree
 
+import struct Wire.IPv4Address
+
 /// The configuration of CoreDNS 1.11.
 package struct Corefile: Sendable {
   /// The plugins that serve one zone on one port. Zones have no trailing dot, so the root is empty.
@@ -120,8 +122,7 @@ package struct Corefile: Sendable {
   }
 
   static func isAddress(_ word: some StringProtocol) -> Bool {
-    let parts = word.split(separator: ".", omittingEmptySubsequences: false)
-    return parts.count == 4 && parts.allSatisfy { UInt8($0) != nil }
+    IPv4Address(parsing: word, as: .strict) != nil
   }
 
   mutating func note(_ name: String, shownAs shown: String? = nil) {

@@ -1,5 +1,7 @@
 import Tree
 
+import struct Wire.IPv4Address
+
 /// A statement of a certificate besides names, dates and key (RFC 5280, section 4.2).
 package struct CertificateExtension: Hashable, Sendable {
   package let identifier: String
@@ -112,10 +114,8 @@ package enum AlternativeName: Hashable, Sendable {
     case "email": self = .email(value)
     case "URI": self = .uri(value)
     case "IP":
-      let numbers = value.split(separator: ".", omittingEmptySubsequences: false)
-        .map { UInt8($0) }
-      guard numbers.count == 4, !numbers.contains(nil) else { return nil }
-      self = .address(numbers.compactMap { $0 })
+      guard let address = IPv4Address(parsing: value) else { return nil }
+      self = .address(address.octets)
     default: return nil
     }
   }

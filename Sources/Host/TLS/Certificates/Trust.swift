@@ -1,3 +1,5 @@
+import struct Wire.IPv4Address
+
 /// Why a certificate is not trusted, with OpenSSL's number and words.
 package struct TrustProblem: Hashable, Sendable {
   package let code: Int
@@ -116,8 +118,7 @@ extension Certificate {
 
   /// Matches a host name; if the certificate has alternative names, only those count.
   package func match(host: String) -> HostMatch {
-    let numbers = host.split(separator: ".", omittingEmptySubsequences: false).map { UInt8($0) }
-    let address = numbers.count == 4 && !numbers.contains(nil) ? numbers.compactMap { $0 } : nil
+    let address: [UInt8]? = IPv4Address(parsing: host, as: .strict)?.octets
     var hasNames = false
     for name in alternativeNames {
       switch name {

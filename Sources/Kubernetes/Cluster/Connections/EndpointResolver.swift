@@ -71,7 +71,8 @@ enum EndpointResolver {
       return (uid, node)
     }
     for node in env.kubelets.names {
-      guard let kubelet = env.kubelets[node], let number = IPv4Text.number(address),
+      guard let kubelet = env.kubelets[node],
+        let number = IPv4Address(parsing: address, as: .strict)?.bits,
         number > kubelet.podNetwork, number - kubelet.podNetwork < 256
       else { continue }
       return kubelet.workers.values.first { $0.address == address && $0.hasSandbox }

@@ -184,7 +184,7 @@ extension World {
     _ machine: WorldSetup.NodeSetup, network: UInt32, address: String
   ) -> Node {
     var node = Node()
-    node.spec.podCIDR = IPv4Text.text(network) + "/24"
+    node.spec.podCIDR = CIDR(IPv4Address(network), 24).description
     node.spec.podCIDRs = [node.spec.podCIDR]
     node.spec.taints = machine.taints
     let amounts = [

@@ -2,6 +2,8 @@ import ClusterAPI
 import Resources
 import Simulation
 
+import struct Wire.IPv4Address
+
 /// A cloud provider's resources. They outlive the controllers that created them.
 package struct Cloud: Sendable {
   /// A passthrough (layer 4) load balancer for a Service.
@@ -79,8 +81,9 @@ package struct Cloud: Sendable {
     let used = Set(loadBalancers.compactMap(\.address) + httpLoadBalancers.compactMap(\.address))
     for _ in 0..<200 {
       if isInternal { internalCount += 1 } else { externalCount += 1 }
-      let address = IPv4Text.text(
-        isInternal ? 0x0A80_0F09 + internalCount % 200 : 0xCB00_7109 + externalCount % 200)
+      let address = IPv4Address(
+        isInternal ? 0x0A80_0F09 + internalCount % 200 : 0xCB00_7109 + externalCount % 200
+      ).description
       if !used.contains(address) { return address }
     }
     return nil

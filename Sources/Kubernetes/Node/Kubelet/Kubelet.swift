@@ -2,6 +2,8 @@ import Resources
 import Simulation
 import Tree
 
+import struct Wire.IPv4Address
+
 /// The agent of one node: runs the pods that are bound to it and reports how they are.
 ///
 /// After `pkg/kubelet`: it watches pods with its node's name, brings each towards its desired state, and writes their
@@ -63,13 +65,15 @@ package struct Kubelet: Sendable {
   mutating func allocateAddress() -> String {
     for _ in 0..<253 {
       lastHost = lastHost >= 254 ? 2 : lastHost + 1
-      if hostsInUse.insert(lastHost) { return IPv4Text.text(podNetwork + lastHost) }
+      if hostsInUse.insert(lastHost) { return IPv4Address(podNetwork + lastHost).description }
     }
     return ""
   }
 
   mutating func releaseAddress(_ text: String) {
-    guard let number = IPv4Text.number(text), number > podNetwork, number - podNetwork < 256 else {
+    guard let number = IPv4Address(parsing: text, as: .strict)?.bits, number > podNetwork,
+      number - podNetwork < 256
+    else {
       return
     }
     hostsInUse.remove(number - podNetwork)

@@ -75,7 +75,7 @@ extension OrderFlags {
 
   /// IPv6 addresses are only checked for their characters.
   static func isAddress(_ text: String) -> Bool {
-    IPv4Address(parsing: text) != nil
+    IPv4Address(parsing: text, as: .strict) != nil
       || text.count { $0 == ":" } > 1 && text.allSatisfy { $0.isHexDigit || ":.".contains($0) }
   }
 

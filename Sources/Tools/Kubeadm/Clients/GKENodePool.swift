@@ -4,6 +4,8 @@ import Resources
 import Simulation
 import Tree
 
+import struct Wire.IPv4Address
+
 /// The machines of a GKE cluster's node pool.
 struct GKENodePool {
   let cluster: GKECluster
@@ -79,7 +81,9 @@ struct GKENodePool {
       SHA256.hex(of: "\(group) \(index)").prefix(2) + hexadecimal(UInt64(index), digits: 2)
     var node: WorldSetup.NodeSetup = setup.nodes[0]
     node.name = "\(group)-\(suffix)"
-    node.address = IPv4Text.number(node.address).map { IPv4Text.text($0 &+ UInt32(index)) } ?? ""
+    node.address =
+      IPv4Address(parsing: node.address).map { IPv4Address($0.bits &+ UInt32(index)).description }
+      ?? ""
     if let (cpu, mebibytes) = Self.capacity(of: cluster.machineType) {
       node.cpu = "\(cpu)"
       node.memory = "\(mebibytes)Mi"

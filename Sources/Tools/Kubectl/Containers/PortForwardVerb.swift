@@ -5,6 +5,8 @@ import Resources
 import Simulation
 import Tree
 
+import struct Wire.IPv4Address
+
 /// `kubectl port-forward`: ports of this machine that lead into a pod (`kubectl/pkg/cmd/portforward`).
 struct PortForwardVerb: Verb {
   let path = ["port-forward"]
@@ -152,8 +154,7 @@ struct PortForwardVerb: Verb {
     var forwarded: [Pair] = []
     for pair in pairs {
       for address in addresses {
-        let isAddress = address.split(separator: ".").count == 4
-        guard address == "localhost" || isAddress else {
+        guard address == "localhost" || IPv4Address(parsing: address) != nil else {
           throw kubectl.fail("\(address) is not a valid IP")
         }
         listeners.append("\(address):\(pair.local):\(pair.remote)")

@@ -4,6 +4,8 @@ import Resources
 import Tree
 
 import enum Machines.FlannelBackend
+import struct Wire.CIDR
+import struct Wire.IPv4Address
 
 /// Why a world file is refused, with the place and the way out.
 package struct WorldFileError: Error, Hashable, Sendable {
@@ -146,7 +148,7 @@ extension WorldSetup {
       }
       if let found = machine["address"] {
         node.address = try reader.string(found, place + ".address")
-        guard IPv4Text.number(node.address) != nil else {
+        guard IPv4Address(parsing: node.address, as: .strict) != nil else {
           throw reader.error(
             place + ".address", "\(place).address is an address such as 192.168.49.2")
         }
@@ -206,9 +208,7 @@ struct FileReader {
 
   func range(_ tree: Value, _ path: String) throws(WorldFileError) -> String {
     let text = try string(tree, path)
-    let parts = text.split(separator: "/", omittingEmptySubsequences: false)
-    guard parts.count == 2, IPv4Text.number(String(parts[0])) != nil, let bits = Int(parts[1]),
-      (4...24).contains(bits)
+    guard let range = CIDR(parsing: text, as: .strict), (4...24).contains(range.length)
     else { throw error(path, "\(path) is a range such as 10.244.0.0/16") }
     return text
   }

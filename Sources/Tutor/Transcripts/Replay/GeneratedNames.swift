@@ -1,3 +1,5 @@
+import struct Wire.IPv4Address
+
 /// Maps the generated names that a learner saw to those that this engine generates.
 ///
 /// Pod names, container IDs and IP addresses can change between releases, and learners type them.
@@ -100,8 +102,7 @@ struct GeneratedNames: Sendable {
 
   private static func shape(of word: Substring) -> String? {
     guard word.utf8.count >= 5 else { return nil }
-    let octets = word.split(separator: ".")
-    if octets.count == 4, octets.allSatisfy({ UInt8($0) != nil }) { return "ip" }
+    if IPv4Address(parsing: word) != nil { return "ip" }
     if let port = Int(word), (30_000...32_767).contains(port) { return "node port" }
     if word.count >= 12, word.allSatisfy(\.isHexDigit) { return "#\(word.count)" }
     if word.split(separator: "_").count == 2, word.allSatisfy({ $0.isLowercase || $0 == "_" }) {

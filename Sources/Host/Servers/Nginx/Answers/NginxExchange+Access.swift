@@ -2,6 +2,9 @@ import Files
 import Hashing
 import Tree
 
+import struct Wire.CIDR
+import struct Wire.IPv4Address
+
 // Access control for a location: methods, addresses, passwords.
 extension NginxExchange {
   /// The status with which a request is refused; nil where it may pass.
@@ -35,19 +38,10 @@ extension NginxExchange {
   /// True when a rule such as `all`, `10.0.0.1` or `10.0.0.0/8` covers an address.
   private static func covers(_ rule: String, _ address: String) -> Bool {
     if rule == "all" { return true }
-    let parts = rule.split(separator: "/")
-    guard let network = parts.first.flatMap({ bits(String($0)) }), let own = bits(address) else {
+    guard let range = CIDR(parsing: rule), let client = IPv4Address(parsing: address) else {
       return rule == address
     }
-    let length = parts.count > 1 ? min(32, max(0, Int(parts[1]) ?? 32)) : 32
-    let mask = length == 0 ? 0 : UInt32.max << UInt32(32 - length)
-    return network & mask == own & mask
-  }
-
-  private static func bits(_ address: String) -> UInt32? {
-    let parts = address.split(separator: ".").compactMap { UInt32($0) }
-    guard parts.count == 4, parts.allSatisfy({ $0 < 256 }) else { return nil }
-    return parts.reduce(0) { $0 << 8 | $1 }
+    return range.contains(client)
   }
 
   private mutating func passwordRefusal(_ files: ProgramFiles) -> Int? {

@@ -1,3 +1,5 @@
+import struct Wire.IPv4Address
+
 /// An address that a server listens on.
 package struct NginxListen: Hashable, Sendable {
   /// `0.0.0.0`, `127.0.0.1`, `[::]`, `unix:/path`.
@@ -33,7 +35,7 @@ package struct NginxListen: Hashable, Sendable {
       } else {
         if parts.count > 1 { port = Int(parts[1]) ?? 0 }
         address = parts[0] == "*" ? "0.0.0.0" : parts[0] == "localhost" ? "127.0.0.1" : parts[0]
-        guard address.split(separator: ".").compactMap({ UInt8($0) }).count == 4 else {
+        guard IPv4Address(parsing: address) != nil else {
           throw bad("host not found")
         }
       }

@@ -1,6 +1,8 @@
 import Files
 import Patterns
 
+import struct Wire.IPv4Address
+
 /// nginx's checks of directives that are in a valid context: values, variables, missing files.
 enum NginxReview {
   static func review(
@@ -163,8 +165,7 @@ enum NginxReview {
   }
 
   static func isAddress(_ host: String) -> Bool {
-    let parts = host.split(separator: ".", omittingEmptySubsequences: false)
-    return parts.count == 4 && parts.allSatisfy { UInt8($0) != nil } || host.hasPrefix("[")
+    IPv4Address(parsing: host) != nil || host.hasPrefix("[")
       || host.hasPrefix("unix:")
   }
 }

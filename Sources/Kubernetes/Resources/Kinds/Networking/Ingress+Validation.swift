@@ -1,5 +1,7 @@
 import Tree
 
+import struct Wire.IPv4Address
+
 /// The API server's rules for Ingresses, after `ValidateIngressSpec`.
 extension Ingress {
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
@@ -51,8 +53,7 @@ enum HostRules {
   }
 
   static func isAddress(_ text: String) -> Bool {
-    let parts = text.split(separator: ".", omittingEmptySubsequences: false)
-    return parts.count == 4 && parts.allSatisfy { UInt8($0) != nil } || text.contains(":")
+    IPv4Address(parsing: text) != nil || text.contains(":")
   }
 }
 

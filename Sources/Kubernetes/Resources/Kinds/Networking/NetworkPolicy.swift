@@ -1,6 +1,8 @@
 import Simulation
 import Tree
 
+import struct Wire.CIDR
+
 /// Says who may talk to pods, and whom they may talk to.
 public struct NetworkPolicy: Kind {
   public var spec = NetworkPolicySpec()
@@ -194,16 +196,16 @@ public struct IPBlock: Modeled {
     // Ranges of IPv6 are taken as they are.
     if cidr.contains(":") { return }
     let words = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"
-    guard let range = AddressRange(cidr) else {
+    guard cidr.contains("/"), let range = CIDR(parsing: cidr) else {
       return errors.invalid(path + ".cidr", string: cidr, words)
     }
     for (index, hole) in except.enumerated() {
       let place = "\(path).except[\(index)]"
-      guard let part = AddressRange(hole) else {
+      guard hole.contains("/"), let part = CIDR(parsing: hole) else {
         errors.invalid(place, string: hole, words)
         continue
       }
-      if !part.isPart(of: range) {
+      if part.length == range.length || !range.contains(part) {
         errors.invalid(place, string: hole, "must be a strict subset of `cidr`")
       }
     }

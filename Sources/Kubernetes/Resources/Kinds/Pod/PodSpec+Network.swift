@@ -60,9 +60,7 @@ extension PodSpec {
 extension FieldErrors {
   /// `IsValidIP`.
   mutating func checkAddress(_ text: String, _ path: String) {
-    let parts = text.split(separator: ".", omittingEmptySubsequences: false)
-    let isFour = parts.count == 4 && parts.allSatisfy { UInt8($0) != nil }
-    if isFour || text.contains(":") { return }
+    if HostRules.isAddress(text) { return }
     invalid(path, string: text, "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)")
   }
 }

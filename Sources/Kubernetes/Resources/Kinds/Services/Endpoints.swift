@@ -29,7 +29,7 @@ public struct Endpoints: Kind {
     for (place, subset) in subsets.enumerated() {
       for (index, address) in subset.addresses.enumerated() where address.targetRef == nil {
         let field = "subsets[\(place)].addresses[\(index)].ip"
-        if AddressRange(address.ip + "/32") == nil, !address.ip.contains(":") {
+        if !HostRules.isAddress(address.ip) {
           errors.invalid(
             field, string: address.ip,
             "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)")

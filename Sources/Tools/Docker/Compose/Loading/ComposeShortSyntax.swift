@@ -63,7 +63,7 @@ enum ComposeShortSyntax {
     let transport = last.count > 1 && !last[1].isEmpty ? last[1].lowercased() : "tcp"
     let address = parts.joined(separator: ":").filter { $0 != "[" && $0 != "]" }
     let isIPv6 = address.contains("::") || address.count { $0 == ":" } == 7
-    guard address.isEmpty || isIPv6 || IPv4Address(parsing: address) != nil else {
+    guard address.isEmpty || isIPv6 || IPv4Address(parsing: address, as: .strict) != nil else {
       throw .failure("invalid IP address: \(address)")
     }
     guard !target.isEmpty else { throw .failure("no port specified: \(text)<empty>") }

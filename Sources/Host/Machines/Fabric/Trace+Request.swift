@@ -16,11 +16,10 @@ package struct RequestRecord: Sendable {
 
     /// `GET http://shop.example/cart`.
     private static func summary(_ request: [UInt8]) -> String {
-      let lines = String(decoding: request.prefix(4096), as: UTF8.self).split(separator: "\r\n")
-      let words = lines.first?.split(separator: " ") ?? []
-      let host = lines.first { $0.lowercased().hasPrefix("host:") }?.dropFirst(5).trimmed ?? ""
+      let head: HTTPHead = HTTPHead(request)
+      let words = head.startLine.split(separator: " ")
       guard words.count > 1 else { return "a request" }
-      return "\(words[0]) http://\(host)\(words[1])"
+      return "\(words[0]) http://\(head.headers["Host"] ?? "")\(words[1])"
     }
   }
 

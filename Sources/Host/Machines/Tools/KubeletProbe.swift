@@ -36,21 +36,18 @@ package enum KubeletProbe {
 
   /// Each header is `Name: value`. It replaces the default of the same name, and an empty one removes it.
   package static func request(_ path: String, to place: String, headers: [String]) -> [UInt8] {
-    func name(_ header: String) -> String { header.prefix { $0 != ":" }.lowercased() }
-    let defaults = ["Host: \(place)", "User-Agent: kube-probe/1.32", "Accept: */*"].filter {
-      !headers.map(name).contains(name($0))
-    }
+    let defaults = HTTPHead.defaults(
+      ["Host: \(place)", "User-Agent: kube-probe/1.32", "Accept: */*"], notIn: headers)
     let lines = ["GET \(path) HTTP/1.1"] + defaults + headers.filter { !$0.hasSuffix(": ") }
-    return Array((lines.joined(separator: "\r\n") + "\r\nConnection: close\r\n\r\n").utf8)
+    return Array(HTTPHead(lines: lines + ["Connection: close"]).text.utf8)
   }
 
   /// - Parameter origin: The scheme, host and port of the request, as in a URL.
   package static func verdict(on response: [UInt8], origin: String, path: String) -> Verdict {
     let prefix = "Get \"\(origin)\(path)\": "
     if response.isEmpty { return .failed(prefix + "EOF") }
-    let lines = String(decoding: response.prefix(2048), as: UTF8.self).split(separator: "\r\n")
-    let words = (lines.first ?? "").split(separator: " ")
-    guard words.count > 1, words[0].hasPrefix("HTTP/"), let status = Int(words[1]) else {
+    let head: HTTPHead = HTTPHead(response)
+    guard let status = head.status?.code else {
       return .failed(
         prefix + "net/http: HTTP/1.x transport connection broken: malformed HTTP response")
     }
@@ -58,9 +55,8 @@ package enum KubeletProbe {
       return .failed("HTTP probe failed with statuscode: \(status)")
     }
     guard [301, 302, 303, 307, 308].contains(status),
-      let header = lines.first(where: { $0.lowercased().hasPrefix("location: ") })
+      var target = head.headers["Location"]?[...]
     else { return .passed }
-    var target = header.dropFirst("location: ".count)
     for start in [origin, origin.hasSuffix(":80") ? String(origin.dropLast(3)) : origin]
     where target.hasPrefix(start + "/") {
       target = target.dropFirst(start.count)

@@ -75,10 +75,9 @@ struct Wget {
         "Content-Type: application/x-www-form-urlencoded", "Content-Length: \(data.utf8.count)",
       ]
     }
-    let given = headers.map { $0.prefix { $0 != ":" }.lowercased() }
-    own.removeAll { given.contains($0.prefix { $0 != ":" }.lowercased()) }
+    own = HTTPHead.defaults(own, notIn: headers)
     let first = "\(data == nil ? "GET" : "POST") \(parts.path) HTTP/1.1"
-    return ([first] + own + headers + ["", data ?? ""]).joined(separator: "\r\n")
+    return HTTPHead(lines: [first] + own + headers).text + (data ?? "")
   }
 
   private mutating func fetch(_ host: inout HostSystem) throws(Interruption) -> CurlAnswer {
@@ -115,16 +114,10 @@ struct Wget {
     }
     try receive(&channel, &host)
     try channel.close(&host)
-    guard let answer = CurlAnswer(bytes, isToHead: false, isOver: true),
-      answer.head.hasPrefix("HTTP/")
+    guard let answer = CurlAnswer(bytes, isToHead: false, isOver: true)
     else { throw fail("error getting response", gnu: Self.waiting + "No data received.", &host) }
-    if isGNU {
-      say(Self.waiting + answer.head.prefix { $0 != "\r\n" }.drop { $0 != " " }.dropFirst(), &host)
-    }
-    if showsHead {
-      for line in answer.head.split(separator: "\r\n", omittingEmptySubsequences: false).dropLast()
-      { host.printError("  \(line)") }
-    }
+    if isGNU { say(Self.waiting + answer.head.startLine.drop { $0 != " " }.dropFirst(), &host) }
+    if showsHead { for line in answer.head.lines + [""] { host.printError("  \(line)") } }
     return answer
   }
 
@@ -180,8 +173,11 @@ struct Wget {
     _ channel: inout Channel, _ host: inout HostSystem
   ) throws(Interruption) {
     while true {
-      let (end, length) = Curl.head(bytes)
-      if let end, let length, bytes.count >= end + length { return }
+      let head: HTTPHead = HTTPHead(bytes)
+      if let end = head.length, let length = head.headers.contentLength, bytes.count - end >= length
+      {
+        return
+      }
       switch try channel.receive(timeoutMicroseconds: patience, &host) {
       case .bytes(let more):
         if more.isEmpty { return }
@@ -200,10 +196,9 @@ struct Wget {
 
   private func keep(_ answer: CurlAnswer, _ host: inout HostSystem) throws(Interruption) -> Int32 {
     guard answer.status < 400 else {
-      let first = answer.head.prefix { $0 != "\r\n" }
-      let reason: Substring = first.split(separator: " ", maxSplits: 2).last ?? ""
       throw fail(
-        "server returned error: \(first)", gnu: "ERROR \(answer.status): \(reason).\n",
+        "server returned error: \(answer.head.startLine)",
+        gnu: "ERROR \(answer.status): \(answer.head.status?.reason ?? "").\n",
         status: answer.status == 401 ? 6 : 8, &host)
     }
     if host.arguments.contains("--spider") {
@@ -213,7 +208,7 @@ struct Wget {
     let body = String(decoding: answer.body, as: UTF8.self)
     let size = String(body.utf8.count)
     if isGNU {
-      let type: Substring = answer.value("content-type")?.prefix { $0 != ";" } ?? ""
+      let type: Substring = answer.head.headers["Content-Type"]?.prefix { $0 != ";" } ?? ""
       say("Length: \(size)" + (type.isEmpty ? "" : " [\(type)]"), &host)
       say("Saving to: ‘\(isForStandardOutput ? "STDOUT" : output)’\n", &host)
     } else {

@@ -132,7 +132,7 @@ extension ClusterProgram {
       let place = String(address.split(separator: "/").last ?? "")
       let parts = place.split(separator: ":")
       let port = parts.count > 1 ? UInt16(parts[1]) ?? 0 : 2379
-      let request = Array("GET \(storePath) HTTP/1.0\r\n\r\n".utf8)
+      let request = HTTPRequest("GET", storePath, version: "HTTP/1.0").bytes
       guard case .bytes(let bytes) = try host.ask(String(parts.first ?? ""), port, request),
         let authority = String(decoding: bytes, as: UTF8.self).split(
           separator: storePath, omittingEmptySubsequences: false

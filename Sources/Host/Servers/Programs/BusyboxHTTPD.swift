@@ -1,5 +1,6 @@
 import Files
 import Tree
+import Wire
 
 /// httpd of BusyBox: the files of a folder.
 struct BusyboxHTTPD: HTTPServer {

@@ -1,5 +1,6 @@
 import Files
 import Tree
+import Wire
 
 /// node with a user's script.
 struct NodeServer: HTTPServer {

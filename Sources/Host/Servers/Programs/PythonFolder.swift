@@ -1,5 +1,6 @@
 import Files
 import Tree
+import Wire
 
 /// `python3 -m http.server`: the files of a folder.
 struct PythonFolder {

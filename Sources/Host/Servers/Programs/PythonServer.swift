@@ -1,6 +1,7 @@
 import Files
 import Messages
 import Tree
+import Wire
 
 /// python3 with a user's script, or with a module that serves: `http.server`, `flask`, `uvicorn`, `gunicorn`.
 struct PythonServer: HTTPServer {

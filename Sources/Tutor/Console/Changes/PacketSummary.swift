@@ -32,10 +32,7 @@ struct PacketSummary {
     opensExchange = flags == "SYN" || type == "echo request"
     let payload: ArraySlice<UInt8> =
       layers.last.flatMap { $0.name == "Payload" ? packet.bytes[$0.range] : nil } ?? []
-    let words: [Substring] = String(
-      decoding: payload.prefix(100).prefix { $0 >= 32 }, as: UTF8.self
-    )
-    .split(separator: " ")
+    let words: [Substring] = HTTPHead(Array(payload.prefix(100))).startLine.split(separator: " ")
     switch transport.name {
     case "ICMP": (title, category) = (Text("an ICMP \(type)", " ICMP \(type) 报文"), type)
     case "UDP" where port == "53": (title, category) = (Text("a DNS query", " DNS 查询"), "query")

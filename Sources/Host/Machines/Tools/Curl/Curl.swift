@@ -47,7 +47,7 @@ struct Curl {
       guard options.follows, let place = answer.place, (300..<400).contains(answer.status) else {
         return try show(answer, &host)
       }
-      if options.showsHead || options.onlyHead { host.print(answer.head, terminator: "") }
+      if options.showsHead || options.onlyHead { host.print(answer.head.text, terminator: "") }
       url = place.hasPrefix("/") ? parts.origin + place : place
       // Only 307 and 308 repeat the request with the same method.
       if method == "POST", answer.status < 304 { method = "GET" }
@@ -127,31 +127,25 @@ struct Curl {
     let own = options.headers.first { $0.lowercased().hasPrefix("host:") }
     let name = own.map { String($0.dropFirst(5)).trimmed } ?? parts.authority
     let body = method == "GET" && options.method == "POST" ? nil : options.body
-    let given = options.headers.map { $0.prefix { $0 != ":" }.lowercased() }
     var lines = (parts.user.map { [Self.authorization($0)] } ?? [])
     lines += ["User-Agent: " + options.agent, "Accept: */*"]
-    lines.removeAll { given.contains($0.prefix { $0 != ":" }.lowercased()) }
+    lines = HTTPHead.defaults(lines, notIn: options.headers)
     lines += options.headers.filter { !$0.lowercased().hasPrefix("host:") && !$0.hasSuffix(":") }
     if let body {
       lines.append("Content-Length: \(body.utf8.count)")
-      if !options.headers.contains(where: { $0.lowercased().hasPrefix("content-type:") }) {
-        lines.append("Content-Type: application/x-www-form-urlencoded")
-      }
+      lines += HTTPHead.defaults(
+        ["Content-Type: application/x-www-form-urlencoded"], notIn: options.headers)
     }
     if isNew { lines = lines.map { $0.prefix { $0 != ":" }.lowercased() + $0.drop { $0 != ":" } } }
     lines = ["\(method) \(parts.path) HTTP/\(isNew ? "2" : "1.1")", "Host: \(name)"] + lines
     guard isNew else {
       show(lines, &host)
-      return Array((lines.joined(separator: "\r\n") + "\r\n\r\n" + (body ?? "")).utf8)
+      return Array((HTTPHead(lines: lines).text + (body ?? "")).utf8)
     }
     let head = [
       (":method", method), (":path", parts.path), (":scheme", parts.scheme), (":authority", name),
     ]
-    let fields =
-      head
-      + lines.dropFirst(2).map { line in
-        (String(line.prefix { $0 != ":" }), String(line.drop { $0 != ":" }.dropFirst()).trimmed)
-      }
+    let fields = head + HTTPHead(lines: lines).headers.lines.dropFirst().map { ($0.name, $0.value) }
     note("using HTTP/2", &host)
     for (name, value) in fields { note("h2h3 [\(name): \(value)]", &host) }
     note("Using Stream ID: 1 (easy handle 0x55f7217a82b0)", &host)

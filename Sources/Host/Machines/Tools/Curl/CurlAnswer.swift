@@ -4,80 +4,45 @@ import Wire
 
 /// A server's answer to a request.
 struct CurlAnswer {
-  /// The status line and the header lines, as `-i` prints them.
-  let head: String
-  private(set) var body: [UInt8]
+  /// As received, for `-i` and `-v`.
+  let head: HTTPHead
+  let body: [UInt8]
 
-  var status: Int {
-    head.split(separator: " ").dropFirst().first.flatMap { Int($0.prefix(3)) } ?? 0
-  }
+  var status: Int { head.status?.code ?? 0 }
   /// Where a redirect leads.
-  var place: String? { value("location") }
+  var place: String? { head.headers["Location"] }
 
   /// Exits if the model has no copy of the URL, so that the client saves nothing. The server has reported the note.
   func requireSimulated(by tool: String, _ host: inout HostSystem) throws(Interruption) {
-    guard status == 501, let url = value(OutsideHosts.unsimulatedHeader.lowercased()) else {
+    guard status == 501, let url = head.headers[OutsideHosts.unsimulatedHeader] else {
       return
     }
     throw host.fail("\(tool): unable to fetch \(url)")
   }
 
-  func value(_ name: String) -> String? {
-    let line = head.split(separator: "\r\n").first { $0.lowercased().hasPrefix(name + ":") }
-    return line.map { String($0.dropFirst(name.count + 1)).trimmed }
-  }
-
   /// Reads what has come so far; nil while something is missing. `isOver`: the server has closed the connection.
   init?(_ bytes: [UInt8], isToHead: Bool, isOver: Bool) {
-    let (end, length) = Curl.head(bytes)
-    guard let end else { return nil }
-    head = String(decoding: bytes.prefix(end), as: UTF8.self)
-    let rest = bytes[end...]
-    body = []
-    if isToHead { return }
-    if value("transfer-encoding")?.lowercased() == "chunked" {
-      guard let whole = Self.joined(rest) else {
-        if !isOver { return nil }
-        return
-      }
-      body = whole
-    } else if isOver || length.map({ rest.count >= $0 }) ?? [204, 304].contains(status) {
-      body = Array(rest.prefix(length ?? rest.count))
-    } else {
-      return nil
-    }
+    head = HTTPHead(bytes)
+    guard head.length != nil, head.status != nil else { return nil }
+    let response: HTTPResponse? = HTTPResponse(bytes, isClosed: isOver, isHead: isToHead)
+    guard response != nil || isOver else { return nil }
+    body = response?.body ?? []
   }
 
   /// The same of HTTP/2, as curl writes it out.
   init?(_ message: HTTP2Message?) {
     guard let message, let status = message[":status"] else { return nil }
     let lines = message.fields.filter { !$0.name.hasPrefix(":") }
-    head =
-      "HTTP/2 \(status) \r\n" + lines.map { "\($0.name): \($0.value)\r\n" }.joined() + "\r\n"
+    head = HTTPHeaders(lines.map { ($0.name, $0.value) }).head(after: "HTTP/2 \(status) ")
     body = message.body
-  }
-
-  /// The data of chunks; nil while the last one has not come.
-  private static func joined(_ bytes: ArraySlice<UInt8>) -> [UInt8]? {
-    var (data, rest): ([UInt8], ArraySlice<UInt8>) = ([], bytes)
-    while let end = rest.firstIndex(of: 10) {
-      let digits = String(decoding: rest[..<end], as: UTF8.self).prefix { $0.isHexDigit }
-      guard let count = Int(digits, radix: 16), count < 1 << 30,
-        rest.endIndex - end - 1 >= count + 2
-      else { return nil }
-      if count == 0 { return data }
-      data += rest[(end + 1)..<(end + 1 + count)]
-      rest = rest[(end + 1 + count + 2)...]
-    }
-    return nil
   }
 }
 
 extension Curl {
   /// Reads until the answer is whole, or until the server closes.
-  func answer(
-    _ channel: inout Channel, _ parts: Parts, _ host: inout HostSystem
-  ) throws(Interruption) -> CurlAnswer {
+  private func receive(
+    _ channel: inout Channel, _ host: inout HostSystem
+  ) throws(Interruption) -> (answer: CurlAnswer, isOver: Bool) {
     var bytes: [UInt8] = []
     let isNew = channel.session?.application == "h2"
     func read(isOver: Bool) -> CurlAnswer? {
@@ -85,19 +50,20 @@ extension Curl {
         ? CurlAnswer(HTTP2Message(bytes))
         : CurlAnswer(bytes, isToHead: options.onlyHead, isOver: isOver)
     }
-    var (answer, isOver): (CurlAnswer?, Bool) = (nil, false)
-    while answer == nil {
+    var isOver: Bool = false
+    while true {
+      if let answer = read(isOver: isOver) { return (answer, isOver) }
+      if isOver {
+        try channel.close(&host)
+        if bytes.isEmpty { throw complain(&host, 52, "Empty reply from server") }
+        throw complain(&host, 1, "Received HTTP/0.9 when not allowed")
+      }
       let spentSoFar = try host.now().microseconds - start.microseconds
       let news = try channel.receive(
         timeoutMicroseconds: options.limit.map { $0 - spentSoFar }, &host)
       if case .bytes(let more) = news {
         bytes += more
         isOver = more.isEmpty
-        answer = read(isOver: isOver)
-        guard isOver, answer == nil else { continue }
-        try channel.close(&host)
-        if bytes.isEmpty { throw complain(&host, 52, "Empty reply from server") }
-        throw complain(&host, 1, "Received HTTP/0.9 when not allowed")
       } else if case .failure(let reason, _) = news {
         throw complain(&host, 56, "Recv failure: \(reason.text)")
       } else {
@@ -108,21 +74,19 @@ extension Curl {
           "Operation timed out after \(spent) milliseconds with \(bytes.count) bytes received")
       }
     }
-    guard let answer, answer.head.hasPrefix("HTTP/") else {
-      try channel.close(&host)
-      throw complain(&host, 1, "Received HTTP/0.9 when not allowed")
-    }
+  }
+
+  /// Receives the response, reports it for `-v` and closes the connection.
+  func answer(
+    _ channel: inout Channel, _ parts: Parts, _ host: inout HostSystem
+  ) throws(Interruption) -> CurlAnswer {
+    let (answer, isOver): (CurlAnswer, Bool) = try receive(&channel, &host)
     for _ in 0..<channel.tickets {
       note("TLSv1.3 (IN), TLS handshake, Newsession Ticket (4):", &host)
     }
     if channel.tickets > 0 { note("old SSL session ID is stale, removing", &host) }
-    if options.isVerbose {
-      for line in answer.head.split(separator: "\r\n", omittingEmptySubsequences: false).dropLast()
-      {
-        host.printError("< \(line)")
-      }
-    }
-    let isKept = !isOver && answer.value("connection")?.lowercased() != "close"
+    if options.isVerbose { for line in answer.head.lines + [""] { host.printError("< \(line)") } }
+    let isKept = !isOver && answer.head.headers["connection"]?.lowercased() != "close"
     note(
       isKept ? "Connection #0 to host \(parts.host) left intact" : "Closing connection 0", &host)
     try channel.close(&host)
@@ -134,8 +98,8 @@ extension Curl {
     if options.failsOnError, answer.status >= 400 {
       throw complain(&host, 22, "The requested URL returned error: \(answer.status)")
     }
-    if options.showsHead || options.onlyHead { host.print(answer.head, terminator: "") }
-    write(answer.head, to: options.headerFile, &host)
+    if options.showsHead || options.onlyHead { host.print(answer.head.text, terminator: "") }
+    write(answer.head.text, to: options.headerFile, &host)
     write(cookies(in: answer), to: options.cookieJar, &host)
     let text = String(decoding: answer.body, as: UTF8.self)
     if let output = options.output, output != "-" {
@@ -183,10 +147,8 @@ extension Curl {
 
   /// A cookie jar in the Netscape format.
   private func cookies(in answer: CurlAnswer) -> String {
-    let lines = answer.head.split(separator: "\r\n").filter {
-      $0.lowercased().hasPrefix("set-cookie:")
-    }.map { line in
-      let pair = line.dropFirst(11).prefix { $0 != ";" }.trimmed.split(separator: "=", maxSplits: 1)
+    let lines = answer.head.headers.all("Set-Cookie").map { cookie in
+      let pair = cookie.prefix { $0 != ";" }.trimmed.split(separator: "=", maxSplits: 1)
       return
         "\(Self.split(options.url).host)\tFALSE\t/\tFALSE\t0\t\(pair.joined(separator: "\t"))\n"
     }
@@ -213,27 +175,9 @@ extension Curl {
     .replacing("%{http_code}", with: code)
     .replacing("%{response_code}", with: code)
     .replacing("%{time_total}", with: seconds)
-    .replacing("%{content_type}", with: answer?.value("content-type") ?? "")
+    .replacing("%{content_type}", with: answer?.head.headers["content-type"] ?? "")
     .replacing("%{size_download}", with: "\(size)")
     .replacing("%{redirect_url}", with: answer?.place ?? "").replacing("\\n", with: "\n")
     .replacing("\\t", with: "\t")
-  }
-
-  /// Where the header ends, and the length that it announces.
-  static func head(_ bytes: [UInt8]) -> (end: Int?, length: Int?) {
-    guard bytes.count >= 4 else { return (nil, nil) }
-    for place in 0...(bytes.count - 4)
-    where bytes[place] == 13 && bytes[place + 1] == 10 && bytes[place + 2] == 13
-      && bytes[place + 3] == 10
-    {
-      let text = String(decoding: bytes[..<place], as: UTF8.self).lowercased()
-      for line in text.split(separator: "\r\n") where line.hasPrefix("content-length:") {
-        // An invalid Content-Length is ignored: the response ends with the connection.
-        let length = Int(String(line.dropFirst(15)).trimmed)
-        return (place + 4, length.flatMap { (0...1 << 40).contains($0) ? $0 : nil })
-      }
-      return (place + 4, nil)
-    }
-    return (nil, nil)
   }
 }

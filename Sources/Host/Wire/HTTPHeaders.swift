@@ -26,7 +26,7 @@ package struct HTTPHeaders: Hashable, Sendable {
     lines.append(Line(name: name, value: value))
   }
 
-  static func + (first: HTTPHeaders, last: HTTPHeaders) -> HTTPHeaders {
+  package static func + (first: HTTPHeaders, last: HTTPHeaders) -> HTTPHeaders {
     var all = first
     all.lines += last.lines
     return all
@@ -36,12 +36,21 @@ package struct HTTPHeaders: Hashable, Sendable {
     lines.filter { $0.name.isSameHeader(as: name) }.map(\.value)
   }
 
-  package var text: String { lines.map { "\($0.name): \($0.value)\r\n" }.joined() }
+  /// Nil if the header is missing or invalid.
+  package var contentLength: Int? {
+    self["Content-Length"].flatMap { Int($0) }.flatMap { $0 >= 0 ? $0 : nil }
+  }
+
+  var isChunked: Bool { self["Transfer-Encoding"]?.lowercased() == "chunked" }
+
+  package func head(after startLine: String) -> HTTPHead {
+    HTTPHead(lines: [startLine] + lines.map { "\($0.name): \($0.value)" })
+  }
 }
 
 extension String {
   /// True when two header names are equal, ignoring case.
-  func isSameHeader(as other: String) -> Bool {
+  package func isSameHeader(as other: String) -> Bool {
     guard utf8.count == other.utf8.count else { return false }
     return zip(utf8, other.utf8).allSatisfy { $0.lowercasedASCII == $1.lowercasedASCII }
   }

@@ -19,25 +19,17 @@ package struct HTTPResponse: Hashable, Sendable {
 
   /// Reads an answer whose connection has closed, or that is whole; nil while bytes are missing.
   package init?(_ bytes: [UInt8], isClosed: Bool, isHead: Bool = false) {
-    guard let end = HTTPRequest.headEnd(bytes) else { return nil }
-    let lines = HTTPRequest.lines(bytes[..<end])
-    let words = (lines.first ?? "").split(separator: " ", maxSplits: 2).map(String.init)
-    guard words.count >= 2, words[0].hasPrefix("HTTP/"), let status = Int(words[1]) else {
-      return nil
-    }
-    self.init(status, reason: words.count > 2 ? words[2] : "")
-    version = words[0]
-    for line in lines.dropFirst() where !line.isEmpty {
-      guard let colon = line.firstIndex(of: ":") else { continue }
-      headers.add(String(line[..<colon]), String(line[line.index(after: colon)...]).trimmingSpaces)
-    }
+    let head: HTTPHead = HTTPHead(bytes)
+    guard let end = head.length, let line = head.status else { return nil }
+    self.init(line.code, reason: line.reason, headers: head.headers)
+    version = line.version
     if isHead || status == 204 || status == 304 || status / 100 == 1 { return }
-    if headers["Transfer-Encoding"]?.lowercased() == "chunked" {
+    if headers.isChunked {
       guard let (data, _) = HTTPRequest.chunks(bytes[end...]) else { return nil }
       body = data
-    } else if let length = headers["Content-Length"].flatMap({ Int($0) }) {
+    } else if let length = headers.contentLength {
       guard bytes.count - end >= length || isClosed else { return nil }
-      body = Array(bytes[end...].prefix(max(0, length)))
+      body = Array(bytes[end...].prefix(length))
     } else {
       guard isClosed else { return nil }
       body = Array(bytes[end...])
@@ -46,14 +38,14 @@ package struct HTTPResponse: Hashable, Sendable {
 
   /// As it goes over the wire; an answer to HEAD has no body.
   package func bytes(toHead: Bool = false) -> [UInt8] {
-    Array("\(version) \(status) \(reason)\r\n\(headers.text)\r\n".utf8)
+    Array(headers.head(after: "\(version) \(status) \(reason)").text.utf8)
       + (toHead ? [] : body)
   }
 }
 
 /// The phrases of statuses, as nginx words them.
-enum HTTPStatus {
-  static func reason(of status: Int) -> String {
+package enum HTTPStatus {
+  package static func reason(of status: Int) -> String {
     switch status {
     case 100: "Continue"
     case 200: "OK"

@@ -1,5 +1,3 @@
-import TLS
-
 /// A request as it stands on the wire (RFC 9112).
 package struct HTTPRequest: Hashable, Sendable {
   package var method: String
@@ -37,53 +35,30 @@ package struct HTTPRequest: Hashable, Sendable {
   /// Reads the first request of what a connection has brought.
   package static func read(_ bytes: [UInt8]) -> Reading {
     // Reject a TLS handshake on a plain port at once, or the client would wait for ever.
-    if SecureRecord.begins(bytes) { return .malformed("") }
-    guard let end = headEnd(bytes) else {
+    if bytes.starts(with: [22, 3]) { return .malformed("") }
+    let head: HTTPHead = HTTPHead(bytes)
+    let words = head.startLine.split(separator: " ", omittingEmptySubsequences: false)
+      .map(String.init)
+    // A request without a version has one line.
+    guard let end = words.count == 2 ? bytes.firstIndex(of: 10).map({ $0 + 1 }) : head.length else {
       return bytes.count > 32_768 ? .malformed("") : .incomplete
     }
-    let lines = Self.lines(bytes[..<end])
-    let words = (lines.first ?? "").split(separator: " ", omittingEmptySubsequences: false)
-      .map(String.init)
     guard (2...3).contains(words.count), let method = words.first, !method.isEmpty,
       method.utf8.allSatisfy({ (65...90).contains($0) || $0 == 95 || $0 == 45 }),
       words.count == 2 || words[2].hasPrefix("HTTP/"),
       words[1].hasPrefix("/") || words[1] == "*" || words[1].contains("://")
-    else { return .malformed(lines.first ?? "") }
+    else { return .malformed(head.startLine) }
     var request = HTTPRequest(method, words[1], version: words.count == 3 ? words[2] : "HTTP/0.9")
-    for line in lines.dropFirst() where !line.isEmpty {
-      guard let colon = line.firstIndex(of: ":") else { continue }
-      request.headers.add(
-        String(line[..<colon]), String(line[line.index(after: colon)...]).trimmingSpaces)
-    }
-    if request.headers["Transfer-Encoding"]?.lowercased() == "chunked" {
+    if words.count == 3 { request.headers = head.headers }
+    if request.headers.isChunked {
       guard let (body, length) = chunks(bytes[end...]) else { return .incomplete }
       request.body = body
       return .request(request, length: end + length)
     }
-    let length = max(0, min(1 << 30, Int(request.headers["Content-Length"] ?? "0") ?? 0))
+    let length = min(1 << 30, request.headers.contentLength ?? 0)
     guard bytes.count - end >= length else { return .incomplete }
     request.body = Array(bytes[end..<(end + length)])
     return .request(request, length: end + length)
-  }
-
-  /// The lines of a head, without their ends.
-  static func lines(_ head: ArraySlice<UInt8>) -> [String] {
-    head.split(separator: 10, omittingEmptySubsequences: false).map {
-      String(decoding: $0.last == 13 ? $0.dropLast() : $0, as: UTF8.self)
-    }
-  }
-
-  /// The index after the empty line that ends a head.
-  static func headEnd(_ bytes: [UInt8]) -> Int? {
-    var lineStart = 0
-    for place in bytes.indices where bytes[place] == 10 {
-      let line = bytes[lineStart..<place]
-      if line.isEmpty || (line.count == 1 && line.first == 13) { return place + 1 }
-      // A request without a version has one line.
-      if lineStart == 0, line.count(where: { $0 == 32 }) == 1 { return place + 1 }
-      lineStart = place + 1
-    }
-    return nil
   }
 
   /// The data of a chunked body and the bytes that it took; nil while some are missing.
@@ -103,12 +78,13 @@ package struct HTTPRequest: Hashable, Sendable {
 
   /// As it goes over the wire.
   package var bytes: [UInt8] {
-    Array("\(method) \(target) \(version)\r\n\(headers.text)\r\n".utf8) + body
+    Array(headers.head(after: "\(method) \(target) \(version)").text.utf8) + body
   }
 }
 
 extension String {
-  var trimmingSpaces: String {
+  /// Without spaces and tabs at both ends.
+  package var trimmingSpaces: String {
     let bytes = utf8.drop { $0 == 32 || $0 == 9 }
     let end = bytes.lastIndex { $0 != 32 && $0 != 9 }
     return end.map { String(self[bytes.startIndex...$0]) } ?? ""

@@ -8,7 +8,6 @@ public enum TCP {
     public static let reset = Flags(rawValue: 4)
     public static let push = Flags(rawValue: 8)
     public static let acknowledge = Flags(rawValue: 16)
-    public static let urgent = Flags(rawValue: 32)
   }
 
   public enum Option: Hashable, Sendable {

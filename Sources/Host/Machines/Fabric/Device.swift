@@ -29,7 +29,6 @@ package struct Device: Sendable {
     package var ports: [DeviceIndex] = []
     package var ageingSeconds: Int64 = 300
     package var isMTUSet = false
-    package var createdCentiseconds: Int64 = 0
 
     /// A bridge whose MTU was set explicitly does not follow its ports' MTUs.
     package init(isMTUSet: Bool = false) { self.isMTUSet = isMTUSet }
@@ -51,7 +50,6 @@ package struct Device: Sendable {
     package var receivedBytes: UInt64 = 0
     package var receivedPackets: UInt64 = 0
     package var receivedDropped: UInt64 = 0
-    package var receivedOtherHost: UInt64 = 0
     package var sentBytes: UInt64 = 0
     package var sentPackets: UInt64 = 0
     package var sentDropped: UInt64 = 0

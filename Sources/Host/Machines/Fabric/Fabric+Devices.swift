@@ -60,7 +60,6 @@ extension Fabric {
       let target = packet.bytes.mac(at: 0)
       let isForUs = target == own || target.isMulticast || packet.bridgeIngress != nil
       if !isForUs {
-        self[interface]?.statistics.receivedOtherHost += 1
         return drop(packet, interface.namespace, .otherHost(mac: target))
       }
       switch packet.bytes.number16(at: 12) {

@@ -119,7 +119,7 @@ package struct Trace: Sendable {
   }
 
   /// The way in lines: a numbered line a frame, the decisions before it, the changed fields behind it.
-  package func text(withBytes: Bool = false) -> String {
+  package func text() -> String {
     var lines: [String] = []
     var printer = Tcpdump()
     for (number, step) in steps.enumerated() {
@@ -137,24 +137,8 @@ package struct Trace: Sendable {
         }
         lines.append("    changed: " + fields.joined(separator: ", "))
       }
-      if withBytes { lines.append(marked(step)) }
     }
     for drop in drops { lines.append("    dropped: \(drop.reason)") }
     return lines.joined(separator: "\n") + (lines.isEmpty ? "" : "\n")
-  }
-
-  /// The bytes in rows of sixteen, the changed ones in brackets.
-  package func marked(_ step: Step) -> String {
-    var changed = Set<Int>()
-    for change in step.changed {
-      changed.formUnion(step.dissection.layers[change.layer].fields[change.field].range)
-    }
-    var text = ""
-    for (place, byte) in step.frame.bytes.enumerated() {
-      if place % 16 == 0 { text += (place == 0 ? "" : "\n") + "      " }
-      let isMarked = changed.contains(place)
-      text += isMarked ? "[\(hexByte(byte))]" : " \(hexByte(byte)) "
-    }
-    return text
   }
 }

@@ -1,7 +1,7 @@
 /// The path of a request: decoded, and with its dots and doubled slashes resolved.
 package enum URLPath {
   /// Path and query of a target; the path decoded and normalised as nginx does. Nil where it leaves the root.
-  package static func parse(_ target: String, mergesSlashes: Bool = true) -> (String, String)? {
+  package static func parse(_ target: String) -> (String, String)? {
     var target = target
     if let scheme = target.range(of: "://") {
       let rest = target[scheme.upperBound...]
@@ -10,11 +10,11 @@ package enum URLPath {
     let question = target.firstIndex(of: "?")
     let query = question.map { String(target[target.index(after: $0)...]) } ?? ""
     let raw = question.map { String(target[..<$0]) } ?? target
-    guard let path = normalised(decoded(raw.prefixed(upTo: "#")), mergesSlashes) else { return nil }
+    guard let path = normalised(decoded(raw.prefixed(upTo: "#"))) else { return nil }
     return (path, query)
   }
 
-  private static func normalised(_ path: String, _ mergesSlashes: Bool) -> String? {
+  private static func normalised(_ path: String) -> String? {
     guard path.contains("/.") || path.contains("//") else { return path }
     var parts: [Substring] = []
     let pieces = path.split(separator: "/", omittingEmptySubsequences: false).dropFirst()
@@ -26,7 +26,7 @@ package enum URLPath {
         guard !parts.isEmpty else { return nil }
         parts.removeLast()
         if isLast { parts.append("") }
-      case "" where mergesSlashes && !isLast: continue
+      case "" where !isLast: continue
       default: parts.append(piece)
       }
     }

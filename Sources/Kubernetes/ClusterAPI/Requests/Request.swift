@@ -109,7 +109,6 @@ public struct RequestDetails: Hashable, Sendable {
   /// Seconds.
   public var gracePeriod: Int64?
   public var preconditionUID = ""
-  public var preconditionVersion = ""
   /// Ask for the table that the server prints instead of the objects.
   public var wantsTable = false
   /// The client's timeout; zero when the server's own timeout applies.

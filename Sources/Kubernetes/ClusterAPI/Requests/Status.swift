@@ -23,7 +23,6 @@ public struct Status: Error, Hashable, Sendable {
   public var group = ""
   public var kind = ""
   public var causes: [Cause] = []
-  public var retryAfterSeconds = 0
   /// How the client's transport words it that there was no answer; empty where there was one.
   public var transport = ""
 

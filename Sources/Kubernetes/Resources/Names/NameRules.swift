@@ -161,24 +161,6 @@ public enum NameRules {
         "1%", "93%")
     ]
   }
-
-  public static func httpHeaderName(_ name: String) -> [String] {
-    let isValid =
-      !name.isEmpty
-      && name.utf8.allSatisfy { isAlphanumeric($0) || $0 == hyphen || $0 == UInt8(ascii: "_") }
-    return isValid
-      ? []
-      : [
-        regexProblem(
-          "a valid HTTP header must consist of alphanumeric characters or '-'",
-          "[-A-Za-z0-9]+", "X-Header-Name")
-      ]
-  }
-
-  /// The name to validate for a prefix (`generateName`), which may end in a hyphen.
-  public static func maskingTrailingDash(_ name: String) -> String {
-    name.utf8.count > 1 && name.utf8.last == hyphen ? String(name.dropLast()) + "a" : name
-  }
 }
 
 extension NameRules {

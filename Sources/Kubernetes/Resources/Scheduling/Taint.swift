@@ -31,7 +31,4 @@ public struct Taint: Modeled {
   public var text: String {
     (value.isEmpty ? key : key + "=" + value) + (effect.isEmpty ? "" : ":" + effect)
   }
-
-  /// True when both taints have the same key and effect; their values may differ.
-  public func isSameTaint(as other: Taint) -> Bool { key == other.key && effect == other.effect }
 }

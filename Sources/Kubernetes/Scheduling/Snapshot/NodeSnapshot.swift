@@ -53,9 +53,6 @@ package struct NodeSnapshot: Sendable {
   /// The nodes in the order in which they are tried.
   package var nodes: some Sequence<NodeRecord> { order.lazy.compactMap { slots[Int($0)] } }
 
-  /// True when any node has a zone label.
-  var hasZones: Bool { zones.hasNames }
-
   func slot(of node: String) -> Int? { places[TextKey(node)].map { Int($0) } }
 
   /// The node at a slot that has one; in place, since a copy would retain all that is in it.

@@ -3,9 +3,6 @@ struct ZoneList: Sendable {
   private var zones: [(name: String, slots: [Int32])] = []
   private var zoneOfSlot: [String?] = []
 
-  /// True when any node is in a zone that has a name.
-  var hasNames: Bool { zones.contains { !$0.name.isEmpty } }
-
   /// Adds a node; returns true when it can simply be appended to the search order.
   mutating func add(_ slot: Int32, zone: String) -> Bool {
     while zoneOfSlot.count <= slot { zoneOfSlot.append(nil) }

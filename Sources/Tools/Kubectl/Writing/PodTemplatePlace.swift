@@ -36,11 +36,11 @@ enum PodTemplatePlace {
 extension Value {
   /// Changes each of a pod spec's containers that `isChosen`; tells how many there were.
   mutating func changeContainers(
-    _ spec: [String], includingInit: Bool = true, where isChosen: (String) -> Bool,
+    _ spec: [String], where isChosen: (String) -> Bool,
     _ change: (inout Value) -> Void
   ) -> Int {
     var count = 0
-    for list in includingInit ? ["initContainers", "containers"] : ["containers"] {
+    for list in ["initContainers", "containers"] {
       guard var containers = self[spec + [list]]?.array else { continue }
       for place in containers.indices where isChosen(containers[place]["name"]?.string ?? "") {
         change(&containers[place])

@@ -98,7 +98,6 @@ package struct NginxUpstream: Sendable {
   let hashesAddress: Bool
   /// The text whose value chooses a backend.
   let hashKey: String?
-  let choosesLeastBusy: Bool
 
   package struct Backend: Hashable, Sendable {
     /// `10.0.0.1:80`, `web:8080`.
@@ -132,6 +131,5 @@ package struct NginxUpstream: Sendable {
     self.backends = backends
     hashesAddress = directive.first("ip_hash") != nil
     hashKey = directive.first("hash")?.arguments.first
-    choosesLeastBusy = directive.first("least_conn") != nil
   }
 }

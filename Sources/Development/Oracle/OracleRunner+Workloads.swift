@@ -76,7 +76,7 @@ extension OracleRunner {
             uid: pod["uid"]?.string ?? "")
         )
       }
-      let order = stablySorted(pods) { $0.rank.isDeleted(before: $1.rank, now: now) }
+      let order = pods.sorted { $0.rank.isDeleted(before: $1.rank, now: now) }
       var differences = Differences()
       differences.expect(
         "order", .array(order.map { .string($0.name) }), is: oneCase["order"])

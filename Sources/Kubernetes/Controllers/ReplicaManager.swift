@@ -206,7 +206,7 @@ package struct ReplicaManager: Sendable {
     let ranked = pods.map { pod in
       (pod: pod, rank: PodRank(pod, related: perNode[pod.spec.nodeName] ?? 0))
     }
-    let ordered = stablySorted(ranked) { left, right in
+    let ordered = ranked.sorted { left, right in
       left.rank.isDeleted(before: right.rank, now: now.unixSeconds)
     }
     return ordered.prefix(Int(count)).map(\.pod)

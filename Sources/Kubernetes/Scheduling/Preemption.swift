@@ -96,7 +96,7 @@ struct Preemption {
     if let rejection = cycle.rejection(info, snapshot, beside: nominated) {
       return .failure(Refusal(rejection: rejection))
     }
-    let ordered = stablySorted(potential) { isMoreImportant($0, $1) }
+    let ordered = potential.sorted { isMoreImportant($0, $1) }
     let (protected, others) = split(ordered)
     var candidate = Candidate(slot: slot, victims: [], violations: 0)
     for (victims, isProtected) in [(protected, true), (others, false)] {
@@ -109,7 +109,7 @@ struct Preemption {
         if isProtected { candidate.violations += 1 }
       }
     }
-    candidate.victims = stablySorted(candidate.victims) { isMoreImportant($0, $1) }
+    candidate.victims = candidate.victims.sorted { isMoreImportant($0, $1) }
     return .success(candidate)
   }
 

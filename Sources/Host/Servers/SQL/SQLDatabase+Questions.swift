@@ -26,11 +26,10 @@ extension SQLDatabase {
       let target = try column(try reader.name(), of: table)
       let isFalling = reader.takes("desc")
       if !isFalling { _ = reader.takes("asc") }
-      rows = rows.enumerated().sorted { one, other in
-        let (left, right) = (one.element[target] ?? "", other.element[target] ?? "")
-        if left == right { return one.offset < other.offset }
-        return Self.holds(left, isFalling ? ">" : "<", right)
-      }.map(\.element)
+      rows = rows.sorted { one, other in
+        let (left, right) = (one[target] ?? "", other[target] ?? "")
+        return left != right && Self.holds(left, isFalling ? ">" : "<", right)
+      }
     }
     if reader.takes("limit"), let count = try reader.value().flatMap({ Int($0) }) {
       rows = Array(rows.prefix(max(0, count)))

@@ -15,7 +15,7 @@ public struct Selector: Hashable, Sendable {
   }()
 
   public init(_ requirements: [LabelRequirement]) {
-    self.requirements = stablySorted(requirements) { $0.key.precedes($1.key) }
+    self.requirements = requirements.sorted { $0.key.precedes($1.key) }
   }
 
   /// Selects what has exactly these labels among its own; nothing is validated.

@@ -3,12 +3,8 @@ import Tree
 
 extension Description {
   mutating func tolerations(_ tolerations: [Value], level: Int = 0) {
-    let sorted = tolerations.enumerated().sorted {
-      let left = $0.element.text("key")
-      let right = $1.element.text("key")
-      return left == right ? $0.offset < $1.offset : left.precedes(right)
-    }
-    lines("Tolerations", sorted.map { Self.text($0.element) }, level: level)
+    let sorted = tolerations.sorted { $0.text("key").precedes($1.text("key")) }
+    lines("Tolerations", sorted.map { Self.text($0) }, level: level)
   }
 
   private static func text(_ toleration: Value) -> String {
@@ -28,12 +24,8 @@ extension Description {
 
   mutating func topologySpread(_ constraints: [Value], level: Int = 0) {
     if constraints.isEmpty { return }
-    let sorted = constraints.enumerated().sorted {
-      let left = $0.element.text("topologyKey")
-      let right = $1.element.text("topologyKey")
-      return left == right ? $0.offset < $1.offset : left.precedes(right)
-    }
-    let texts = sorted.map { _, constraint in
+    let sorted = constraints.sorted { $0.text("topologyKey").precedes($1.text("topologyKey")) }
+    let texts = sorted.map { constraint in
       var text =
         "\(constraint.text("topologyKey")):\(constraint.text("whenUnsatisfiable")) when max skew "
         + "\(constraint.int("maxSkew")) is exceeded"

@@ -31,19 +31,9 @@ struct DeploymentDescriber: KindDescriber {
   private func replicaSets(
     _ tree: Value, _ page: inout Description, _ kubectl: inout Session
   ) throws(Halt) {
-    let uid = tree.text("metadata", "uid")
-    let owned = try kubectl.objects(
-      "replicasets.apps", namespace: tree.text("metadata", "namespace")
-    ).filter { set in
-      set.items("metadata", "ownerReferences").contains {
-        $0.bool("controller") && $0.text("uid") == uid
-      }
+    let sets = try kubectl.objects("replicasets.apps", controlledBy: tree).sorted {
+      $0.text("metadata", "creationTimestamp").precedes($1.text("metadata", "creationTimestamp"))
     }
-    let sets = owned.enumerated().sorted {
-      let left = $0.element.text("metadata", "creationTimestamp")
-      let right = $1.element.text("metadata", "creationTimestamp")
-      return left == right ? $0.offset < $1.offset : left.precedes(right)
-    }.map(\.element)
     if sets.isEmpty { return }
     let wanted = Self.withoutHash(tree.at("spec", "template"))
     let newest = sets.firstIndex { Self.withoutHash($0.at("spec", "template")) == wanted }
@@ -171,13 +161,19 @@ enum PodCounts {
   }
 
   static func text(of tree: Value, _ kubectl: inout Session) throws(Halt) -> String {
-    let uid = tree.text("metadata", "uid")
-    let pods = try kubectl.objects("pods", namespace: tree.text("metadata", "namespace"))
-      .filter { pod in
-        pod.items("metadata", "ownerReferences").contains {
-          $0.bool("controller") && $0.text("uid") == uid
-        }
-      }
+    let pods = try kubectl.objects("pods", controlledBy: tree)
     return text { phase in pods.filter { $0.text("status", "phase") == phase }.count }
+  }
+}
+
+extension Session {
+  fileprivate mutating func objects(_ type: String, controlledBy owner: Value) throws(Halt)
+    -> [Value]
+  {
+    try objects(type, namespace: owner.text("metadata", "namespace")).filter { object in
+      object.items("metadata", "ownerReferences").contains {
+        $0.bool("controller") && $0.text("uid") == owner.text("metadata", "uid")
+      }
+    }
   }
 }

@@ -98,9 +98,7 @@ struct Listing {
       let times = names.map { name in
         (name, (try? system.node(at: prefix + name, followsLast: false).get())?.changed ?? 0)
       }
-      names = times.enumerated().sorted {
-        $0.element.1 == $1.element.1 ? $0.offset < $1.offset : $0.element.1 > $1.element.1
-      }.map(\.element.0)
+      names = times.sorted { $0.1 > $1.1 }.map(\.0)
     }
     if options.has("r") { names.reverse() }
     if isOnDisk, options.has("l"), names.contains(where: { system.known(prefix + $0) == nil }) {

@@ -49,10 +49,7 @@ struct Sort: Command {
     let count = texts.lines.count
     try system.spend(count * (Int.bitWidth - count.leadingZeroBitCount) * (keys.isEmpty ? 1 : 10))
     let isStable = options.has("s") || options.has("u")
-    let lines = texts.lines.enumerated().sorted { left, right in
-      let result = order(left.element, right.element, lastResort: !isStable)
-      return result == 0 ? left.offset < right.offset : result < 0
-    }.map(\.element)
+    let lines = texts.lines.sorted { order($0, $1, lastResort: !isStable) < 0 }
     if options.has("c") { return lines == texts.lines ? 0 : 1 }
     var result: [String] = []
     for line in lines {

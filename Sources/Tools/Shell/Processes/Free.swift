@@ -57,11 +57,7 @@ struct Top: Command {
     let minutes = now.microseconds / 60_000_000
     let loadText =
       "\(load / 1000).\(String(load % 1000 / 10).leftPadded(to: 2, with: "0"))"
-    let sorted = table.enumerated().sorted {
-      ($0.element.cpu, $0.element.memory, -$0.offset) > (
-        $1.element.cpu, $1.element.memory, -$1.offset
-      )
-    }.map(\.element)
+    let sorted = table.sorted { ($0.cpu, $0.memory) > ($1.cpu, $1.memory) }
     let capacity = max(1, system.processors()) * 1000
     if system.imageBase.isBusybox {
       showAsBusybox(sorted, users, (total, used), load: (load, capacity, loadText), &system)

@@ -21,11 +21,7 @@ struct Journalctl: Command {
     for unit in units.isEmpty ? system.units().map(\.name) : units {
       lines += system.log(ofUnit: unit)
     }
-    if units.count != 1 {
-      lines = lines.enumerated().sorted {
-        $0.element.at == $1.element.at ? $0.offset < $1.offset : $0.element.at < $1.element.at
-      }.map(\.element)
-    }
+    if units.count != 1 { lines.sort { $0.at < $1.at } }
     if let since = options["S"] {
       let first = Self.moment(since, now: system.now().unixSeconds)
       if first == nil { system.note("journalctl --since " + since, kind: "ignored options") }

@@ -19,7 +19,7 @@ struct DocumentSplitter {
     while position < bytes.count {
       let current = takeLine()
       if current.starts(with: "---".utf8) {
-        let rest = trimmingGoSpace(String(decoding: current.dropFirst(3), as: UTF8.self))
+        let rest = String(decoding: current.dropFirst(3), as: UTF8.self).trimmed
         guard rest.isEmpty || rest.hasPrefix("#") else {
           throw ManifestError(
             message: "invalid Yaml document separator: \(rest)", line: line)

@@ -27,6 +27,11 @@ public enum Base64 {
     return String(decoding: text, as: UTF8.self)
   }
 
+  /// The URL-safe alphabet without padding (RFC 4648, section 5).
+  package static func urlEncoded(_ bytes: some Sequence<UInt8>) -> String {
+    String(encoded(bytes).compactMap { $0 == "+" ? "-" : $0 == "/" ? "_" : $0 == "=" ? nil : $0 })
+  }
+
   /// nil for text that is no Base64; line breaks are passed over, as Go does.
   public static func decoded(_ text: String) -> [UInt8]? {
     try? decoding(text)

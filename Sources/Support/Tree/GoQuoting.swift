@@ -19,11 +19,11 @@ private func appendGoQuoted(_ scalar: Unicode.Scalar, to text: inout String) {
   case "\u{0B}": text += "\\v"
   case _ where isGoPrintable(scalar): text.unicodeScalars.append(scalar)
   case _ where scalar.value < 0x20 || scalar.value == 0x7F:
-    text += "\\x" + hexadecimal(scalar.value, digits: 2)
+    text += "\\x" + scalar.value.zeroPadded(to: 2, radix: 16)
   case _ where !String(scalar).isValidUTF8:
-    for byte in String(scalar).fileBytes { text += "\\x" + hexadecimal(UInt32(byte), digits: 2) }
-  case _ where scalar.value < 0x10000: text += "\\u" + hexadecimal(scalar.value, digits: 4)
-  default: text += "\\U" + hexadecimal(scalar.value, digits: 8)
+    for byte in String(scalar).fileBytes { text += "\\x" + byte.zeroPadded(to: 2, radix: 16) }
+  case _ where scalar.value < 0x10000: text += "\\u" + scalar.value.zeroPadded(to: 4, radix: 16)
+  default: text += "\\U" + scalar.value.zeroPadded(to: 8, radix: 16)
   }
 }
 
@@ -36,9 +36,4 @@ func isGoPrintable(_ scalar: Unicode.Scalar) -> Bool {
     return false
   default: return true
   }
-}
-
-private func hexadecimal(_ number: UInt32, digits: Int) -> String {
-  let text = String(number, radix: 16)
-  return String(repeating: "0", count: max(0, digits - text.utf8.count)) + text
 }

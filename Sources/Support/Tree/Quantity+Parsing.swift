@@ -20,7 +20,7 @@ extension Quantity {
   public init(decoding value: Value) throws(QuantityError) {
     switch value {
     case .null: self = .zero
-    case .string(let text): try self.init(parsing: trimmingGoSpace(text))
+    case .string(let text): try self.init(parsing: text.trimmed)
     default: try self.init(parsing: value.json())
     }
   }
@@ -155,14 +155,4 @@ private struct QuantitySuffix {
       (format, exponent) = (.decimalExponent, Int(Int32(truncatingIfNeeded: number)))
     }
   }
-}
-
-/// As Go's `strings.TrimSpace`.
-public func trimmingGoSpace(_ text: String) -> String {
-  func isSpace(_ scalar: Unicode.Scalar) -> Bool { scalar.properties.isWhitespace }
-  let scalars = text.unicodeScalars
-  guard let first = scalars.firstIndex(where: { !isSpace($0) }),
-    let last = scalars.lastIndex(where: { !isSpace($0) })
-  else { return "" }
-  return String(scalars[first...last])
 }

@@ -35,26 +35,22 @@ extension Timestamp: CustomStringConvertible {
   /// RFC 1123 with a numeric zone, as `kubectl describe`: `Mon, 23 Nov 2026 14:36:42 +0000`.
   public var rfc1123Z: String {
     let civil = civil
-    return "\(civil.weekdayName), \(padded(civil.day, 2)) \(civil.monthName) "
-      + "\(padded(civil.year, 4)) \(civil.clock) +0000"
+    return "\(civil.weekdayName), \(civil.day.zeroPadded(to: 2)) \(civil.monthName) "
+      + "\(civil.year.zeroPadded(to: 4)) \(civil.clock) +0000"
   }
 
   /// As klog begins a line with it: `1123 14:36:42.000000`.
   public var klogText: String {
     let civil = civil
-    return padded(civil.month, 2) + padded(civil.day, 2) + " " + civil.clock + fraction
+    return civil.month.zeroPadded(to: 2) + civil.day.zeroPadded(to: 2) + " " + civil.clock
+      + fraction
   }
 
   /// Six digits after a point.
-  private var fraction: String { "." + padded(Int(microseconds - seconds * 1_000_000), 6) }
+  private var fraction: String { "." + (microseconds - seconds * 1_000_000).zeroPadded(to: 6) }
 
   private func dateAndTime(_ civil: CivilTime) -> String {
-    "\(padded(civil.year, 4))-\(padded(civil.month, 2))-\(padded(civil.day, 2))T\(civil.clock)"
-  }
-
-  private func padded(_ number: Int, _ width: Int) -> String {
-    let digits = String(number)
-    return String(repeating: "0", count: max(0, width - digits.utf8.count)) + digits
+    "\(civil.year.zeroPadded(to: 4))-\(civil.month.zeroPadded(to: 2))-\(civil.day.zeroPadded(to: 2))T\(civil.clock)"
   }
 }
 

@@ -1,4 +1,5 @@
 import Simulation
+import Tree
 import Wire
 
 /// One packet's way: what each table decided, and each frame with what the last hop changed in it.
@@ -127,7 +128,7 @@ package struct Trace: Sendable {
       let summary = printer.line(step.frame.bytes, link: step.frame.link)
         .split(separator: "\n").joined(separator: " | ")
       lines.append(
-        "\(leftPadded("\(number + 1)", 2)) \(step.frame.place) \(step.frame.direction.rawValue)  \(summary)"
+        "\(String(number + 1).leftPadded(to: 2)) \(step.frame.place) \(step.frame.direction.rawValue)  \(summary)"
       )
       if !step.changed.isEmpty {
         let fields = step.changed.map { change in

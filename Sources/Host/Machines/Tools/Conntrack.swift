@@ -1,5 +1,6 @@
 import Getopt
 import Simulation
+import Tree
 import Wire
 
 /// conntrack 1.4.7.
@@ -60,7 +61,7 @@ enum ConntrackTool {
     let names: [UInt8: String] = [6: "tcp", 17: "udp", 1: "icmp"]
     let kind = entry.original.kind
     let seconds = (entry.expires.microseconds - now.microseconds) / 1_000_000
-    var words = [padded(names[kind] ?? "unknown", 8), "\(kind)", "\(seconds)"]
+    var words = [(names[kind] ?? "unknown").rightPadded(to: 8), "\(kind)", "\(seconds)"]
     if kind == IPv4.tcp { words.append(entry.phase.rawValue) }
     words.append(ends(entry.original))
     if !entry.isReplied { words.append("[UNREPLIED]") }

@@ -1,4 +1,5 @@
 import Simulation
+import Tree
 import Wire
 
 /// getent of glibc: `hosts`, `ahosts` and `ahostsv4`, by files and then DNS.
@@ -22,11 +23,13 @@ enum Getent {
       }
       for address in addresses {
         if database == "hosts" {
-          host.print(padded("\(address)", 15) + " " + full)
+          host.print(address.description.rightPadded(to: 15) + " " + full)
         } else {
-          host.print(padded("\(address)", 15) + " STREAM " + (address == addresses[0] ? full : ""))
-          host.print(padded("\(address)", 15) + " DGRAM  ")
-          host.print(padded("\(address)", 15) + " RAW    ")
+          host.print(
+            address.description.rightPadded(to: 15) + " STREAM "
+              + (address == addresses[0] ? full : ""))
+          host.print(address.description.rightPadded(to: 15) + " DGRAM  ")
+          host.print(address.description.rightPadded(to: 15) + " RAW    ")
         }
       }
     }

@@ -1,3 +1,4 @@
+import Tree
 import Wire
 
 /// How devices are printed by `ip link`, `ip addr` and `bridge link`.
@@ -162,7 +163,7 @@ struct LinkText {
     func row(_ numbers: [UInt64]) -> String {
       let widths = [10, 7, 6, 7, 7, 7]
       return "    "
-        + zip(numbers, widths).map { leftPadded(String($0), $1) }.joined(separator: " ") + " "
+        + zip(numbers, widths).map { String($0).leftPadded(to: $1) }.joined(separator: " ") + " "
     }
     let counts = device.statistics
     return """
@@ -174,5 +175,5 @@ struct LinkText {
   }
 
   /// `-br` of `ip link`.
-  var brief: String { padded(name, 16) + " " + padded(state, 14) + " " }
+  var brief: String { name.rightPadded(to: 16) + " " + state.rightPadded(to: 14) + " " }
 }

@@ -1,3 +1,4 @@
+import Tree
 import Wire
 
 /// The output of `iptables -L` and `-S`.
@@ -47,25 +48,28 @@ extension IPTables {
   }
 
   static func row(_ rule: Rule, _ number: Int, _ style: ListStyle) -> String {
-    var text = style.hasNumbers ? padded("\(number)", 4) + " " : ""
+    var text = style.hasNumbers ? String(number).rightPadded(to: 4) + " " : ""
     if style.isVerbose {
       let widths = style.isExact ? (8, 8) : (5, 5)
-      text += leftPadded(short(rule.packets, style), widths.0) + " "
-      text += leftPadded(short(rule.bytes, style), widths.1) + " "
+      text += short(rule.packets, style).leftPadded(to: widths.0) + " "
+      text += short(rule.bytes, style).leftPadded(to: widths.1) + " "
     }
     let kind = rule.kind.map { ($0.isInverted ? "!" : "") + "\($0.value)" } ?? "0"
-    text += padded(RuleText.targetName(rule.target), 9) + "  " + padded(kind, 4) + " -- "
+    text +=
+      RuleText.targetName(rule.target).rightPadded(to: 9) + "  " + kind.rightPadded(to: 4) + " -- "
     if style.isVerbose {
       func name(_ part: Rule.Inverted<String>?) -> String {
         part.map { ($0.isInverted ? "!" : "") + $0.value } ?? "*"
       }
-      text += " " + padded(name(rule.ingress), 6) + " " + padded(name(rule.egress), 6) + " "
+      text +=
+        " " + name(rule.ingress).rightPadded(to: 6) + " " + name(rule.egress).rightPadded(to: 6)
+        + " "
     }
     func address(_ part: Rule.Inverted<CIDR>?) -> String {
-      guard let part else { return " " + padded("0.0.0.0/0", 19) + " " }
+      guard let part else { return " " + "0.0.0.0/0".rightPadded(to: 19) + " " }
       let plain =
         part.value.length == 32 ? "\(part.value.address)" : "\(part.value)"
-      return (part.isInverted ? "!" : " ") + padded(plain, 19) + " "
+      return (part.isInverted ? "!" : " ") + plain.rightPadded(to: 19) + " "
     }
     let ends = address(rule.source) + address(rule.destination)
     text += ends

@@ -161,18 +161,8 @@ enum IPTablesSave {
 
   /// As ctime(3) in UTC.
   static func dateText(_ instant: Instant) -> String {
-    let days = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"]
-    let months = [
-      "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
-    ]
-    let seconds = instant.unixSeconds
-    let day = seconds / 86_400
-    let civil = CivilTime(unixSeconds: day * 86_400)
-    let (year, month, date) = (civil.year, civil.month, civil.day)
-    func two(_ number: Int64) -> String { number < 10 ? "0\(number)" : "\(number)" }
-    let clock = seconds % 86_400
-    return "\(days[Int(day % 7)]) \(months[Int(month) - 1]) \(leftPadded("\(date)", 2)) "
-      + "\(two(clock / 3600)):\(two(clock / 60 % 60)):\(two(clock % 60)) \(year)"
+    let time: CivilTime = CivilTime(unixSeconds: instant.unixSeconds)
+    let day: String = String(time.day).leftPadded(to: 2)
+    return "\(time.weekdayName) \(time.monthName) \(day) \(time.clock) \(time.year)"
   }
-
 }

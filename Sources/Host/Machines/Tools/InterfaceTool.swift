@@ -1,3 +1,4 @@
+import Tree
 import Wire
 
 /// ifconfig of net-tools 2.10 and BusyBox: a namespace's devices. Its changes can be made with `ip` too.
@@ -77,7 +78,7 @@ enum InterfaceTool {
   }
 
   private static func brief(_ device: Device) -> String {
-    let name = padded(device.name, 10)
+    let name = device.name.rightPadded(to: 10)
     var text =
       device.kind == .loopback
       ? name + "Link encap:Local Loopback  \n"

@@ -1,4 +1,5 @@
 import Getopt
+import Tree
 import Wire
 
 /// netstat of net-tools 2.10 and BusyBox: the sockets of a namespace.
@@ -34,12 +35,14 @@ enum Netstat {
         isDatagram
         ? "" : socket.kind == .listener ? "LISTEN" : socket.tcp.map(word) ?? "CLOSED"
       var line = isDatagram ? "udp   " : "tcp   "
-      line += leftPadded("\(socket.tcp?.receiveQueue ?? 0)", 6) + " "
-      line += leftPadded("\(socket.tcp?.sendQueue ?? 0)", 6) + " "
-      line += padded(local, 23) + " " + padded(remote, 23) + " " + padded(state, 11)
+      line += String(socket.tcp?.receiveQueue ?? 0).leftPadded(to: 6) + " "
+      line += String(socket.tcp?.sendQueue ?? 0).leftPadded(to: 6) + " "
+      line +=
+        local.rightPadded(to: 23) + " " + remote.rightPadded(to: 23) + " "
+        + state.rightPadded(to: 11)
       if given.has("p") {
         let holder = socket.holder.map { "\($0.number)/\($0.name)" } ?? "-"
-        line += " " + padded(String(holder.prefix(19)), 20)
+        line += " " + String(holder.prefix(19)).rightPadded(to: 20)
       }
       host.print(line)
     }

@@ -1,4 +1,5 @@
 import Getopt
+import Tree
 import Wire
 
 /// `lsof -i`: which program has which socket (lsof 4.95). Other files of processes are listed by who knows those.
@@ -46,11 +47,11 @@ enum OpenSockets {
     for row in rows {
       let cells = row.indices.map { column in
         switch column {
-        case 0, 8: column == 8 ? row[8] : padded(row[0], widths[0])
+        case 0, 8: column == 8 ? row[8] : row[0].rightPadded(to: widths[0])
         // The letter after the descriptor's number sticks out past the FD heading.
-        case 3: row == rows[0] ? "  FD " : leftPadded(row[3], 5)
-        case 4: leftPadded(row[4], 5)
-        default: leftPadded(row[column], widths[column])
+        case 3: row == rows[0] ? "  FD " : row[3].leftPadded(to: 5)
+        case 4: row[4].leftPadded(to: 5)
+        default: row[column].leftPadded(to: widths[column])
         }
       }
       host.print(cells.joined(separator: " "))

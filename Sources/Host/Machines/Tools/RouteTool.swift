@@ -1,3 +1,4 @@
+import Tree
 import Wire
 
 /// route and `netstat -r` of net-tools 2.10 and BusyBox: the main table, widest prefix last but for the default.
@@ -55,12 +56,13 @@ enum RouteTool {
       let way = route.gateway.map { "\($0)" } ?? (isNumeric || !isBusybox ? "0.0.0.0" : "*")
       let flags = "U" + (route.gateway == nil ? "" : "G") + (cidr.length == 32 ? "H" : "")
       let start =
-        padded(target, 15) + " " + padded(way, 15) + " " + padded("\(IPv4Address(cidr.mask))", 15)
-        + " " + padded(flags, 5)
+        target.rightPadded(to: 15) + " " + way.rightPadded(to: 15) + " "
+        + "\(IPv4Address(cidr.mask))".rightPadded(to: 15)
+        + " " + flags.rightPadded(to: 5)
       let name = view.space.deviceName(route.device)
       host.print(
         hasMetric
-          ? start + " " + padded("\(route.metric)", 6) + " 0        0 \(name)"
+          ? start + " " + String(route.metric).rightPadded(to: 6) + " 0        0 \(name)"
           : start + "     0 0          0 \(name)")
     }
   }
@@ -92,8 +94,10 @@ enum ARPTool {
         )
       } else {
         host.print(
-          padded("\(entry.address)", 25) + padded(mac == nil ? "" : "ether", 8)
-            + padded(mac ?? "(incomplete)", 20) + padded(mac == nil ? "" : "C", 22) + name)
+          entry.address.description.rightPadded(to: 25)
+            + (mac == nil ? "" : "ether").rightPadded(to: 8)
+            + (mac ?? "(incomplete)").rightPadded(to: 20)
+            + (mac == nil ? "" : "C").rightPadded(to: 22) + name)
       }
     }
     return 0

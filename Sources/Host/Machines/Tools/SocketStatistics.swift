@@ -1,4 +1,5 @@
 import Getopt
+import Tree
 import Wire
 
 /// ss of iproute2 6.1.
@@ -58,13 +59,13 @@ enum SocketStatistics {
     }
     let (local, peer) = (widths(4), widths(5))
     for row in hasHeader ? table : rows {
-      var text = showsKind ? padded(row[0], width(0)) + " " : ""
-      for column in 1...3 { text += padded(row[column], width(column)) + " " }
+      var text = showsKind ? row[0].rightPadded(to: width(0)) + " " : ""
+      for column in 1...3 { text += row[column].rightPadded(to: width(column)) + " " }
       let (own, other) = (parts(row[4]), parts(row[5]))
-      text += leftPadded(own.address, local.0) + padded(own.port, local.1) + " "
-      text += leftPadded(other.address, peer.0) + padded(other.port, peer.1)
+      text += own.address.leftPadded(to: local.0) + own.port.rightPadded(to: local.1) + " "
+      text += other.address.leftPadded(to: peer.0) + other.port.rightPadded(to: peer.1)
       let process = row[6].isEmpty || row == titles ? row[6] : " " + row[6]
-      host.print(text + padded(process, 7))
+      host.print(text + process.rightPadded(to: 7))
     }
   }
 }

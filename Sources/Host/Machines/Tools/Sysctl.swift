@@ -61,21 +61,3 @@ enum SysctlTool {
     host.printError("sysctl: cannot stat /proc/sys/\(path): No such file or directory")
   }
 }
-
-extension StringProtocol {
-
-  func replacing(_ old: String, with new: String) -> String {
-    guard !old.isEmpty else { return String(self) }
-    var result = ""
-    var rest = self[startIndex...]
-    while !rest.isEmpty {
-      if rest.hasPrefix(old) {
-        result += new
-        rest = rest.dropFirst(old.count)
-      } else {
-        result.append(rest.removeFirst())
-      }
-    }
-    return result
-  }
-}

@@ -1,5 +1,6 @@
 import Getopt
 import Simulation
+import Tree
 import Wire
 
 /// tcpdump 4.99, live on an interface or on `any`.
@@ -53,7 +54,8 @@ struct TcpdumpTool {
         let device = view.space.device(named: frame.interface)
         let text = printer.cooked(frame.bytes, link: frame.link, interfaceIndex: (device ?? 0) + 1)
         let own = device.flatMap { view.space.devices[$0]?.mac }
-        host.print(stamp + padded(frame.interface, 5) + " " + kindWord(frame, own) + " " + text)
+        host.print(
+          stamp + frame.interface.rightPadded(to: 5) + " " + kindWord(frame, own) + " " + text)
       } else {
         host.print(stamp + printer.line(frame.bytes, link: frame.link))
       }
@@ -84,14 +86,8 @@ struct TcpdumpTool {
   }
 
   static func clock(_ at: Instant) -> String {
-    func digits(_ number: Int64, _ width: Int) -> String {
-      let text = String(number)
-      return String(repeating: "0", count: max(0, width - text.count)) + text
-    }
-    let seconds = at.unixSeconds % 86_400
-    return
-      "\(digits(seconds / 3600, 2)):\(digits(seconds / 60 % 60, 2)):\(digits(seconds % 60, 2))."
-      + digits(at.microseconds % 1_000_000, 6)
+    CivilTime(unixSeconds: at.unixSeconds).clock + "."
+      + (at.microseconds % 1_000_000).zeroPadded(to: 6)
   }
 
   /// Lines of sixteen bytes, as with -x and -X.
@@ -100,11 +96,10 @@ struct TcpdumpTool {
     var place = start
     while place < bytes.count {
       let row = bytes[place..<min(place + 16, bytes.count)]
-      let offset = String(place - start, radix: 16)
-      var line = "\t0x" + String(repeating: "0", count: 4 - offset.count) + offset + ": "
+      var line = "\t0x" + (place - start).zeroPadded(to: 4, radix: 16) + ": "
       for (index, byte) in row.enumerated() { line += (index % 2 == 0 ? " " : "") + hexByte(byte) }
       if withText {
-        line = padded(line, 49) + "  "
+        line = line.rightPadded(to: 49) + "  "
         line += String(
           String.UnicodeScalarView(row.map { (33...126).contains($0) ? Unicode.Scalar($0) : "." }))
       }

@@ -1,5 +1,6 @@
 import Getopt
 import Simulation
+import Tree
 import Wire
 
 /// traceroute 2.1 (Dmitry Butskoy) with its default UDP method.
@@ -198,7 +199,7 @@ struct Traceroute {
   private func show(_ index: Int, _ host: inout HostSystem) {
     let place = index % queries
     let probe = probes[index]
-    var text = place == 0 ? "\n\(leftPadded(String(probe.hop), 2)) " : ""
+    var text = place == 0 ? "\n\(String(probe.hop).leftPadded(to: 2)) " : ""
     guard let answer = probe.answer else {
       host.print(text + " *", terminator: "")
       return

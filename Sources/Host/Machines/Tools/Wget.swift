@@ -1,6 +1,7 @@
 import Getopt
 import Simulation
 import TLS
+import Tree
 import Wire
 
 /// wget for http and https URLs, with the messages and exit codes of BusyBox 1.36 or of GNU Wget 1.21.
@@ -225,12 +226,9 @@ struct Wget {
         &host)
       return 0
     }
-    let label = String(output.prefix(20))
     say(
-      label + String(repeating: " ", count: 20 - label.count) + " 100% |"
-        + String(repeating: "*", count: 32) + "|"
-        + String(repeating: " ", count: 6 - min(6, size.count))
-        + size + "  0:00:00 ETA", &host)
+      String(output.prefix(20)).rightPadded(to: 20) + " 100% |" + String(repeating: "*", count: 32)
+        + "|" + size.leftPadded(to: 6) + "  0:00:00 ETA", &host)
     say(isForStandardOutput ? "written to stdout" : "'\(output)' saved", &host)
     return 0
   }

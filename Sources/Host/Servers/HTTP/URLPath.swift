@@ -3,7 +3,7 @@ package enum URLPath {
   /// Path and query of a target; the path decoded and normalised as nginx does. Nil where it leaves the root.
   package static func parse(_ target: String) -> (String, String)? {
     var target = target
-    if let scheme = target.range(of: "://") {
+    if let scheme = target.firstRange(of: "://") {
       let rest = target[scheme.upperBound...]
       target = rest.firstIndex(of: "/").map { String(rest[$0...]) } ?? "/"
     }
@@ -72,18 +72,5 @@ package enum URLPath {
 extension String {
   func prefixed(upTo mark: Character) -> String {
     firstIndex(of: mark).map { String(self[..<$0]) } ?? self
-  }
-
-  /// The range of a substring; nil if it does not occur.
-  func range(of text: String) -> Range<String.Index>? {
-    let (whole, wanted) = (utf8, Array(text.utf8))
-    var start = whole.startIndex
-    while start != whole.endIndex {
-      if whole[start...].starts(with: wanted) {
-        return start..<whole.index(start, offsetBy: wanted.count)
-      }
-      start = whole.index(after: start)
-    }
-    return nil
   }
 }

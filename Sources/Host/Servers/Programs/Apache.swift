@@ -234,7 +234,7 @@ enum PHP {
   static func work(of page: String) -> Int64 {
     var work: Int64 = 500
     var rest = page
-    while let start = rest.range(of: "for (") {
+    while let start = rest.firstRange(of: "for (") {
       rest = String(rest[start.upperBound...])
       let bound = rest.drop { $0 != "<" }.drop { "<= ".contains($0) }.prefix { $0.isNumber }
       work = min(600_000_000, work + min(600_000_000, (Int64(bound) ?? .max) / 16))
@@ -255,11 +255,11 @@ enum PHP {
 
   static func output(of page: String, _ host: ServerHost) -> String {
     var (result, rest) = ("", page[...])
-    while let start = String(rest).range(of: "<?php") {
+    while let start = String(rest).firstRange(of: "<?php") {
       let text = String(rest)
       result += text[..<start.lowerBound]
       let code = String(text[start.upperBound...])
-      let end = code.range(of: "?>")
+      let end = code.firstRange(of: "?>")
       result += printed(by: end.map { String(code[..<$0.lowerBound]) } ?? code, host)
       rest = end.map { code[$0.upperBound...] } ?? ""
     }
@@ -269,7 +269,7 @@ enum PHP {
   private static func printed(by code: String, _ host: ServerHost) -> String {
     var result = ""
     for statement in SQLDatabase.statements(code) {
-      guard let place = statement.range(of: "echo ") else { continue }
+      guard let place = statement.firstRange(of: "echo ") else { continue }
       var rest = statement[place.upperBound...]
       while let first = rest.first {
         if first == "'" || first == "\"" {

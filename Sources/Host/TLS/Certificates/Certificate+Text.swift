@@ -96,14 +96,7 @@ package enum CertificateText {
   /// `Dec 17 12:34:21 2026 GMT`.
   package static func date(_ seconds: Int64) -> String {
     let time = CivilTime(unixSeconds: seconds)
-    let months = [
-      "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
-    ]
-    func two(_ number: Int, _ filler: String = "0") -> String {
-      (number < 10 ? filler : "") + String(number)
-    }
-    return "\(months[time.month - 1]) \(two(time.day, " ")) \(two(time.hour)):\(two(time.minute)):"
-      + "\(two(time.second)) \(time.year) GMT"
+    return "\(time.monthName) \(String(time.day).leftPadded(to: 2)) \(time.clock) \(time.year) GMT"
   }
 
   /// `5F:42:B6`.

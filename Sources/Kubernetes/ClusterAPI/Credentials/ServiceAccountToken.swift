@@ -89,7 +89,7 @@ public struct ServiceAccountToken: Hashable, Sendable {
       "iss": .string(Self.audience), "jti": .string(identifier), "kubernetes.io": kubernetes,
       "nbf": .int(issuedAt), "sub": .string("system:serviceaccount:\(namespace):\(account)"),
     ]
-    let signed = [Self.head, body].map { Self.encoded($0.json(escapingHTML: false).utf8) }
+    let signed = [Self.head, body].map { Base64.urlEncoded($0.json(escapingHTML: false).utf8) }
       .joined(separator: ".")
     return signed + "." + Self.signature(of: signed)
   }
@@ -119,17 +119,12 @@ public struct ServiceAccountToken: Hashable, Sendable {
 
   /// As many bytes as RSA has: they follow from the text, and only the model can make them.
   private static func signature(of text: String) -> String {
-    encoded((0..<8).flatMap { SHA256.bytes(of: Array("service account key \($0) \(text)".utf8)) })
-  }
-
-  /// Base64 for URLs, without padding (RFC 7515).
-  private static func encoded(_ bytes: some Sequence<UInt8>) -> String {
-    Base64.encoded(bytes).replacing("+", with: "-").replacing("/", with: "_")
-      .replacing("=", with: "")
+    Base64.urlEncoded(
+      (0..<8).flatMap { SHA256.bytes(of: Array("service account key \($0) \(text)".utf8)) })
   }
 
   private static func decoded(_ text: String) -> [UInt8]? {
     let plain = text.replacing("-", with: "+").replacing("_", with: "/")
-    return Base64.decoded(plain + String(repeating: "=", count: (4 - plain.utf8.count % 4) % 4))
+    return Base64.decoded(plain.paddedForBase64)
   }
 }

@@ -33,7 +33,7 @@ public struct CronSchedule: Hashable, Sendable {
         throw CronError("provided bad location \(name): unknown time zone \(name)")
       }
       offset = zone
-      spec = trimmingGoSpace(String(text[space...]))
+      spec = String(text[space...]).trimmed
     }
     kind = spec.hasPrefix("@") ? try Self.descriptor(spec) : .fields(try CronFields(spec))
   }

@@ -88,7 +88,7 @@ struct EventsVerb: Verb {
     let cells = [
       page.interval(event), event.text("type"), event.text("reason"),
       "\(event.text("involvedObject", "kind"))/\(event.text("involvedObject", "name"))",
-      trimmingGoSpace(event.text("message")),
+      event.text("message").trimmed,
     ]
     return (flags.bool("all-namespaces") ? [event.text("metadata", "namespace")] : []) + cells
   }

@@ -15,7 +15,7 @@ extension Description {
       let cells = [
         event.text("type"), event.text("reason"), interval(event),
         source.isEmpty ? event.text("reportingComponent") : source,
-        trimmingGoSpace(event.text("message")),
+        event.text("message").trimmed,
       ]
       line(cells.joined(separator: "\t"), level: 1)
     }

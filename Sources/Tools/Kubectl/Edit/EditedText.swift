@@ -6,7 +6,7 @@ extension String {
   /// Without the lines that begin with `#` (`cmdutil.ManualStrip`).
   var uncommented: String {
     split(separator: "\n", omittingEmptySubsequences: false).filter { line in
-      let word = trimmingGoSpace(String(line))
+      let word = String(line).trimmed
       return !word.hasPrefix("#") || word.hasPrefix("#!")
     }.joined(separator: "\n")
   }

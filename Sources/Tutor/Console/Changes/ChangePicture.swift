@@ -1,5 +1,6 @@
 import Cluster
 import Resources
+import Tree
 import Typography
 
 /// A few rows that show what a change affects, in the world as it is at that change.
@@ -44,7 +45,7 @@ struct ChangePicture {
       table.filter { $0.count > column + 1 }.map { $0[column].displayWidth }.max() ?? 0
     }
     return table.map {
-      zip($0, widths).map { $0.padded(to: $1) }.joined(separator: "  ").trimmedAtEnd
+      zip($0, widths).map { $0.padded(to: $1) }.joined(separator: "  ").withoutTrailingSpaces
     }
   }
 
@@ -193,8 +194,4 @@ struct ChangePicture {
       return row(part, on: "", isMarked: $0.name.hasSuffix(name))
     }
   }
-}
-
-extension String {
-  fileprivate var trimmedAtEnd: String { String(reversed().drop { $0 == " " }.reversed()) }
 }

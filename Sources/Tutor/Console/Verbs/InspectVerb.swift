@@ -73,7 +73,8 @@ extension Console {
       text += "  \(pod.key.text)  \(worker.address)\n"
       for container in worker.initContainers + worker.containers {
         text +=
-          "    \(container.name): \(container.phase.brief) \(container.reason)".trimmedEnd + "\n"
+          "    \(container.name): \(container.phase.brief) \(container.reason)"
+          .withoutTrailingSpaces + "\n"
       }
     }
     return text + lastWrite(by: component)
@@ -107,13 +108,5 @@ extension ContainerWorker.Phase {
     case .stopping: "stopping"
     case .ended: "ended"
     }
-  }
-}
-
-extension String {
-  var trimmedEnd: String {
-    var text = self
-    while text.last == " " { text.removeLast() }
-    return text
   }
 }

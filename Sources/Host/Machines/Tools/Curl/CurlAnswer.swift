@@ -1,5 +1,6 @@
 import Simulation
 import TLS
+import Tree
 import Wire
 
 /// A server's answer to a request.
@@ -130,7 +131,7 @@ extension Curl {
     if host.arguments.contains("-#") {
       return host.printError(String(repeating: "#", count: 72) + " 100.0%")
     }
-    let size: String = leftPadded(count < 100_000 ? "\(count)" : "\(count / 1024)k", 5)
+    let size: String = (count < 100_000 ? "\(count)" : "\(count / 1024)k").leftPadded(to: 5)
     host.printError(
       """
         % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current
@@ -156,8 +157,7 @@ extension Curl {
   }
 
   static func seconds(_ microseconds: Int64) -> String {
-    let digits = String(microseconds % 1_000_000)
-    return "\(microseconds / 1_000_000)." + String(repeating: "0", count: 6 - digits.count) + digits
+    "\(microseconds / 1_000_000)." + (microseconds % 1_000_000).zeroPadded(to: 6)
   }
 
   private func written(

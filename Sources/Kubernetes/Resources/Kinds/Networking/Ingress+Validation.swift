@@ -86,7 +86,7 @@ extension IngressPath {
       if !path.hasPrefix("/") {
         errors.invalid(place + ".path", string: path, "must be an absolute path")
       }
-      for part in ["//", "/./", "/../", "%2f", "%2F"] where path.hasPart(part) {
+      for part in ["//", "/./", "/../", "%2f", "%2F"] where path.contains(part) {
         errors.invalid(place + ".path", string: path, "must not contain '\(part)'")
       }
       for end in ["/..", "/."] where path.hasSuffix(end) {
@@ -99,18 +99,6 @@ extension IngressPath {
     default: errors.unsupported(place + ".pathType", pathType, types)
     }
     backend.validate(at: place + ".backend", &errors)
-  }
-}
-
-extension String {
-  /// True when this string contains the bytes of `part`.
-  public func hasPart(_ part: String) -> Bool {
-    let needle = Array(part.utf8)
-    let bytes = Array(utf8)
-    guard needle.count <= bytes.count else { return false }
-    return (0...(bytes.count - needle.count)).contains {
-      bytes[$0..<($0 + needle.count)].elementsEqual(needle)
-    }
   }
 }
 

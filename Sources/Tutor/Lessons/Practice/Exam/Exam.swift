@@ -1,6 +1,7 @@
 import Cluster
 import Console
 import Resources
+import Tree
 
 /// A mock of the hands-on exams: tasks in clusters of their own, in any order, against the clock.
 package struct Exam: StagedSession {
@@ -88,7 +89,7 @@ package struct Exam: StagedSession {
 
   package var prompt: String {
     let (hours, rest) = (secondsLeft / 3_600, secondsLeft % 3_600)
-    let clock = "\(hours):\(twoDigits(rest / 60)):\(twoDigits(rest % 60))"
+    let clock = "\(hours):\(CivilTime.twoDigits(rest / 60)):\(CivilTime.twoDigits(rest % 60))"
     let place = Text("exam", "考试")[language] + " \(current + 1)/\(tasks.count) \(clock)"
     if isConfirming { return place + Text(" yes or no? ", " 是或否？ ")[language] }
     if let shell = promptConsole.promptElsewhere { return place + " " + shell }
@@ -102,8 +103,6 @@ package struct Exam: StagedSession {
   var promptConsole: Console {
     clocks[current].waited > 0 ? stage.console : stage.foreground
   }
-
-  private func twoDigits(_ number: Int) -> String { number < 10 ? "0\(number)" : String(number) }
 
   package func isWhole(_ line: String) -> Bool {
     ExamVerbs.find(line) != nil || stage.foreground.isWhole(line)

@@ -27,7 +27,7 @@ package struct AnswerKey: Sendable {
         .map(\.1)
     case .words(let answers):
       (self.content, wordings) = (content, [])
-      right = [Self.best(of: answers).withSingleSpaces.replacing("\\*", with: "*")]
+      right = [Self.best(of: answers).squeezed.replacing("\\*", with: "*")]
     case .numbers(let answers):
       (self.content, wordings) = (content, [])
       right = [NumericRange(Self.best(of: answers))?.label ?? ""]

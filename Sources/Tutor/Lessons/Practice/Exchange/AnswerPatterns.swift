@@ -87,6 +87,6 @@ struct WildcardPattern {
   }
 
   private static func folded(_ text: String) -> [UInt8] {
-    Array(text.narrowed.lowercased().withSingleSpaces.utf8)
+    Array(text.narrowed.lowercased().squeezed.utf8)
   }
 }

@@ -127,8 +127,8 @@ package struct Omission: Error, Hashable, Sendable {
 
   package var message: Text {
     let title =
-      name.isEmpty ? "" : " \"\(name.withoutControlCharacters.withSingleSpaces.prefix(60))\""
-    let detail = { (text: String) in text.withoutControlCharacters.withSingleSpaces }
+      name.isEmpty ? "" : " \"\(name.withoutControlCharacters.squeezed.prefix(60))\""
+    let detail = { (text: String) in text.withoutControlCharacters.squeezed }
     return Text(
       (line.map { "line \($0): " } ?? "") + "skipped\(title): " + detail(reason.english),
       (line.map { "第 \($0) 行：" } ?? "") + "已跳过\(title)：" + detail(reason.chinese))

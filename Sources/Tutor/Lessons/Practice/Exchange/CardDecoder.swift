@@ -31,7 +31,7 @@ struct CardDecoder {
     var card = Card(
       name: name.withoutControlCharacters, text: try text(entry.required("ask")),
       content: try content(entry))
-    card.category = try entry["category"]?.word().withoutControlCharacters.withSingleSpaces ?? ""
+    card.category = try entry["category"]?.word().withoutControlCharacters.squeezed ?? ""
     card.feedback = try text(entry["explain"])
     if let problem = card.problem { throw entry.problem(problem[language ?? .english]) }
     return card

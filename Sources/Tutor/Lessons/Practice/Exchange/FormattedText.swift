@@ -32,7 +32,7 @@ package struct FormattedText: Hashable, Sendable {
   }
 
   /// The text without markup, on one line.
-  var singleLine: String { plainText.withSingleSpaces }
+  var singleLine: String { plainText.squeezed }
 }
 
 extension String {
@@ -50,6 +50,4 @@ extension String {
     }
     return String(result)
   }
-
-  var withSingleSpaces: String { split(whereSeparator: \.isWhitespace).joined(separator: " ") }
 }

@@ -63,7 +63,7 @@ package enum GIFT {
       }
     case .numbers(let numbers):
       return numbers.map {
-        "=%\($0.percent)%" + $0.text.source.withSingleSpaces + feedback($0.feedback)
+        "=%\($0.percent)%" + $0.text.source.squeezed + feedback($0.feedback)
       }
     case .pairs(let pairs):
       return pairs.map { "=\(write(withoutArrows($0.left))) -> \(escaped(menuText($0.right)))" }

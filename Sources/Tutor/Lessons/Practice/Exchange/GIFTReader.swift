@@ -31,7 +31,7 @@ struct GIFTReader {
     rest = rest.dropFirst(2)
     guard let (name, text) = rest.cut(at: "::") else { return "" }
     rest = text.trimmed
-    return name.string.withSingleSpaces
+    return name.string.squeezed
   }
 
   mutating func card(named name: String) throws(Omission) -> Card {

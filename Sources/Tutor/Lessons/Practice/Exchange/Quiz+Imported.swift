@@ -8,7 +8,7 @@ extension Quiz {
   /// Returns nil for other questions, for control words, and for lines that the shared reader handles.
   func importedAnswer(_ line: String) -> [String]? {
     guard case .question(let asked) = question.content, let key = asked.key else { return nil }
-    var text = line.withoutControlCharacters.withSingleSpaces
+    var text = line.withoutControlCharacters.squeezed
     if let answer = key.listedAnswer(text) { return answer }
     let folded = text.narrowed.lowercased()
     if let prefix = ["answer = ", "answer ", "answer:", "答案是", "答案:", "答案 "].first(

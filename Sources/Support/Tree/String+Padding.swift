@@ -1,4 +1,5 @@
 extension String {
+  /// Widths count Unicode scalars. `Typography` pads by display width.
   package func rightPadded(to width: Int) -> String {
     self + String(repeating: " ", count: max(0, width - unicodeScalars.count))
   }
@@ -14,8 +15,17 @@ extension String {
     while let last = scalars.last, last == " " || last == "\t" { scalars.removeLast() }
     return String(scalars)
   }
+
+  package var withoutTrailingSpaces: String { String(reversed().drop { $0 == " " }.reversed()) }
+
+  package var paddedForBase64: String {
+    self + String(repeating: "=", count: (4 - utf8.count % 4) % 4)
+  }
 }
 
-extension String {
-  var paddedForBase64: String { self + String(repeating: "=", count: (4 - utf8.count % 4) % 4) }
+extension BinaryInteger {
+  /// The digits of a non-negative number, with leading zeros up to a width.
+  package func zeroPadded(to width: Int, radix: Int = 10) -> String {
+    String(self, radix: radix).leftPadded(to: width, with: "0")
+  }
 }

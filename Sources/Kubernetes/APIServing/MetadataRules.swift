@@ -17,9 +17,7 @@ enum MetadataRules {
     if !metadata.annotations.isEmpty { validateAnnotations(metadata.annotations, &errors) }
     if !metadata.ownerReferences.isEmpty { validateOwners(metadata.ownerReferences, &errors) }
     for (index, finalizer) in metadata.finalizers.enumerated() {
-      for problem in NameRules.qualifiedName(finalizer) {
-        errors.invalid("metadata.finalizers[\(index)]", string: finalizer, problem)
-      }
+      errors.check(finalizer, "metadata.finalizers[\(index)]", with: NameRules.qualifiedName)
       let isStandard =
         finalizer.contains("/")
         || ["kubernetes", "orphan", "foregroundDeletion"].contains(finalizer)

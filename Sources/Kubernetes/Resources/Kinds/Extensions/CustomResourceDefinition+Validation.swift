@@ -12,9 +12,7 @@ extension CustomResourceDefinition {
     if spec.group.isEmpty {
       errors.required("spec.group")
     } else {
-      for problem in NameRules.dns1123Subdomain(spec.group) {
-        errors.invalid("spec.group", string: spec.group, problem)
-      }
+      errors.check(spec.group, "spec.group", with: NameRules.dns1123Subdomain)
       if !spec.group.contains(".") {
         errors.invalid(
           "spec.group", string: spec.group, "should be a domain with at least one dot")
@@ -34,9 +32,7 @@ extension CustomResourceDefinition {
   private func validateVersions(_ errors: inout FieldErrors) {
     for (index, version) in spec.versions.enumerated() {
       let path = "spec.versions[\(index)]"
-      for problem in NameRules.dns1035Label(version.name) {
-        errors.invalid(path + ".name", string: version.name, problem)
-      }
+      errors.check(version.name, path + ".name", with: NameRules.dns1035Label)
       if let schema = version.validation["openAPIV3Schema"], schema.object != nil {
         if let place = self.path(of: "schema", shared: "validation", index, \.validation) {
           SchemaRules.validate(
@@ -137,9 +133,7 @@ extension CustomResourceDefinition {
       ("shortNames", spec.names.shortNames), ("categories", spec.names.categories),
     ] {
       for (index, name) in names.enumerated() {
-        for problem in NameRules.dns1035Label(name) {
-          errors.invalid("spec.names.\(field)[\(index)]", string: name, problem)
-        }
+        errors.check(name, "spec.names.\(field)[\(index)]", with: NameRules.dns1035Label)
       }
     }
     if !spec.names.kind.isEmpty, spec.names.kind == spec.names.listKind {

@@ -21,15 +21,12 @@ extension Ingress {
         }
       }
       if !tls.secretName.isEmpty {
-        for problem in NameRules.dns1123Subdomain(tls.secretName) {
-          errors.invalid("spec.tls[\(index)].secretName", string: tls.secretName, problem)
-        }
+        errors.check(
+          tls.secretName, "spec.tls[\(index)].secretName", with: NameRules.dns1123Subdomain)
       }
     }
     if let name = spec.ingressClassName {
-      for problem in NameRules.dns1123Subdomain(name) {
-        errors.invalid("spec.ingressClassName", string: name, problem)
-      }
+      errors.check(name, "spec.ingressClassName", with: NameRules.dns1123Subdomain)
       if let annotation = metadata.annotations["kubernetes.io/ingress.class"], annotation != name {
         errors.invalid(
           "annotations.kubernetes.io/ingress.class", string: annotation,
@@ -122,17 +119,13 @@ extension IngressBackend {
     if service.name.isEmpty {
       errors.required(path + ".service.name")
     } else {
-      for problem in NameRules.dns1035Label(service.name) {
-        errors.invalid(path + ".service.name", string: service.name, problem)
-      }
+      errors.check(service.name, path + ".service.name", with: NameRules.dns1035Label)
     }
     switch (service.port.name.isEmpty, service.port.number) {
     case (false, 1...), (false, ..<0):
       errors.invalid(path, "\"\"", "cannot set both port name & port number")
     case (false, _):
-      for problem in NameRules.portName(service.port.name) {
-        errors.invalid(path + ".service.port.name", string: service.port.name, problem)
-      }
+      errors.check(service.port.name, path + ".service.port.name", with: NameRules.portName)
     case (true, 0): errors.required(path, "port name or number is required")
     case (true, let number): errors.checkPort(Int64(number), path + ".service.port.number")
     }

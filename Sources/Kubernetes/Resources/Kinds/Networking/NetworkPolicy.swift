@@ -143,9 +143,7 @@ public struct NetworkPolicyPort: Modeled {
         errors.invalid(
           path + ".endPort", Int64(endPort), "may not be specified when `port` is non-numeric")
       }
-      for problem in NameRules.portName(name) {
-        errors.invalid(path + ".port", string: name, problem)
-      }
+      errors.check(name, path + ".port", with: NameRules.portName)
     case nil:
       if let endPort {
         errors.invalid(

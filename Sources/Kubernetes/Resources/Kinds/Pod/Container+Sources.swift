@@ -117,9 +117,7 @@ extension ResourceRequirements {
 
   /// A resource name must be one of Kubernetes' own or have a domain prefix.
   static func validateName(_ name: String, at place: String, _ errors: inout FieldErrors) {
-    for problem in NameRules.qualifiedName(name) {
-      errors.invalid(place, string: name, problem)
-    }
+    errors.check(name, place, with: NameRules.qualifiedName)
     if name.contains("/") || standard.contains(name) || name.hasPrefix("hugepages-") { return }
     if !["storage", "pods", "services"].contains(name), !name.hasPrefix("requests."),
       !name.hasPrefix("limits.")
@@ -149,6 +147,6 @@ extension ResourceRequirements {
 
 extension FieldErrors {
   fileprivate mutating func checkObjectName(_ name: String, _ field: String) {
-    for problem in NameRules.dns1123Subdomain(name) { invalid(field, string: name, problem) }
+    check(name, field, with: NameRules.dns1123Subdomain)
   }
 }

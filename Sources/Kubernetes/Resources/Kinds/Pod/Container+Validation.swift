@@ -8,9 +8,7 @@ extension Container {
     if name.isEmpty {
       errors.required(path + ".name")
     } else {
-      for problem in NameRules.dns1123Label(name) {
-        errors.invalid(path + ".name", string: name, problem)
-      }
+      errors.check(name, path + ".name", with: NameRules.dns1123Label)
       if names.contains(name) {
         errors.duplicate(path + ".name", quoted(name))
       } else {
@@ -119,9 +117,7 @@ extension Container {
       if variable.name.isEmpty {
         errors.required(place + ".name")
       } else {
-        for problem in NameRules.relaxedEnvVarName(variable.name) {
-          errors.invalid(place + ".name", string: variable.name, problem)
-        }
+        errors.check(variable.name, place + ".name", with: NameRules.relaxedEnvVarName)
       }
     }
   }
@@ -184,9 +180,7 @@ extension Probe {
       switch httpGet.port {
       case .int(let number): errors.checkPort(Int64(number), path + ".httpGet.port")
       case .string(let name):
-        for problem in NameRules.portName(name) {
-          errors.invalid(path + ".httpGet.port", string: name, problem)
-        }
+        errors.check(name, path + ".httpGet.port", with: NameRules.portName)
       }
       if !["", "HTTP", "HTTPS"].contains(httpGet.scheme) {
         errors.unsupported(path + ".httpGet.scheme", httpGet.scheme, ["HTTP", "HTTPS"])
@@ -212,11 +206,32 @@ extension FieldErrors {
     if port < 1 || port > 65535 { invalid(path, port, "must be between 1 and 65535, inclusive") }
   }
 
+  /// Reports each problem that one of the `NameRules` finds.
+  public mutating func check(_ name: String, _ path: String, with rule: (String) -> [String]) {
+    for problem in rule(name) { invalid(path, string: name, problem) }
+  }
+
+  /// The operator and the number of values in a label or node selector's expression.
+  mutating func checkExpression(_ operation: String, _ values: [String], _ path: String) {
+    switch operation {
+    case "In", "NotIn":
+      if values.isEmpty {
+        required(path + ".values", "must be specified when `operator` is 'In' or 'NotIn'")
+      }
+    case "Exists", "DoesNotExist":
+      if !values.isEmpty {
+        forbidden(
+          path + ".values", "may not be specified when `operator` is 'Exists' or 'DoesNotExist'")
+      }
+    default: invalid(path + ".operator", string: operation, "not a valid selector operator")
+    }
+  }
+
   /// The rules for labels and node selectors: qualified names and label values.
   public mutating func checkLabels(_ labels: StringMap, _ path: String) {
     for (key, value) in labels {
-      for problem in NameRules.qualifiedName(key) { invalid(path, string: key, problem) }
-      for problem in NameRules.labelValue(value) { invalid(path, string: value, problem) }
+      check(key, path, with: NameRules.qualifiedName)
+      check(value, path, with: NameRules.labelValue)
     }
   }
 
@@ -230,27 +245,10 @@ extension LabelSelector {
     errors.checkLabels(matchLabels, path + ".matchLabels")
     for (index, requirement) in matchExpressions.enumerated() {
       let place = "\(path).matchExpressions[\(index)]"
-      switch requirement.operator {
-      case "In", "NotIn":
-        if requirement.values.isEmpty {
-          errors.required(place + ".values", "must be specified when `operator` is 'In' or 'NotIn'")
-        }
-      case "Exists", "DoesNotExist":
-        if !requirement.values.isEmpty {
-          errors.forbidden(
-            place + ".values", "may not be specified when `operator` is 'Exists' or 'DoesNotExist'")
-        }
-      default:
-        errors.invalid(
-          place + ".operator", string: requirement.operator, "not a valid selector operator")
-      }
-      for problem in NameRules.qualifiedName(requirement.key) {
-        errors.invalid(place + ".key", string: requirement.key, problem)
-      }
+      errors.checkExpression(requirement.operator, requirement.values, place)
+      errors.check(requirement.key, place + ".key", with: NameRules.qualifiedName)
       for (place2, value) in requirement.values.enumerated() {
-        for problem in NameRules.labelValue(value) {
-          errors.invalid("\(place).values[\(place2)]", string: value, problem)
-        }
+        errors.check(value, "\(place).values[\(place2)]", with: NameRules.labelValue)
       }
     }
   }

@@ -5,9 +5,7 @@ extension PodSpec {
   func validateNetwork(at path: String, _ errors: inout FieldErrors) {
     for name in ["hostname", "subdomain"] {
       guard let text = rest[name]?.string, !text.isEmpty else { continue }
-      for problem in NameRules.dns1123Label(text) {
-        errors.invalid("\(path).\(name)", string: text, problem)
-      }
+      errors.check(text, "\(path).\(name)", with: NameRules.dns1123Label)
     }
   }
 

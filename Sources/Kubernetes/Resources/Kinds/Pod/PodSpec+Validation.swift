@@ -28,14 +28,11 @@ extension PodSpec {
     }
     affinity?.validate(at: path + ".affinity", &errors)
     if !nodeName.isEmpty {
-      for problem in NameRules.dns1123Subdomain(nodeName) {
-        errors.invalid(path + ".nodeName", string: nodeName, problem)
-      }
+      errors.check(nodeName, path + ".nodeName", with: NameRules.dns1123Subdomain)
     }
     if !serviceAccountName.isEmpty {
-      for problem in NameRules.dns1123Subdomain(serviceAccountName) {
-        errors.invalid(path + ".serviceAccountName", string: serviceAccountName, problem)
-      }
+      errors.check(
+        serviceAccountName, path + ".serviceAccountName", with: NameRules.dns1123Subdomain)
     }
     if let seconds = terminationGracePeriodSeconds, seconds < 0 {
       errors.invalid(
@@ -46,9 +43,7 @@ extension PodSpec {
         path + ".activeDeadlineSeconds", seconds, "must be between 1 and 2147483647, inclusive")
     }
     for (index, gate) in schedulingGates.enumerated() {
-      for problem in NameRules.qualifiedName(gate.name) {
-        errors.invalid("\(path).schedulingGates[\(index)]", string: gate.name, problem)
-      }
+      errors.check(gate.name, "\(path).schedulingGates[\(index)]", with: NameRules.qualifiedName)
       if schedulingGates[..<index].contains(gate) {
         errors.duplicate("\(path).schedulingGates[\(index)]", quoted(gate.name))
       }
@@ -78,9 +73,7 @@ extension PodSpec {
 extension Toleration {
   func validate(at path: String, _ errors: inout FieldErrors) {
     if !key.isEmpty {
-      for problem in NameRules.qualifiedName(key) {
-        errors.invalid(path + ".key", string: key, problem)
-      }
+      errors.check(key, path + ".key", with: NameRules.qualifiedName)
     }
     if key.isEmpty, `operator` != "Exists" {
       errors.invalid(
@@ -95,9 +88,7 @@ extension Toleration {
     }
     switch `operator` {
     case "", "Equal":
-      for problem in NameRules.labelValue(value) {
-        errors.invalid(path + ".operator", string: value, problem)
-      }
+      errors.check(value, path + ".operator", with: NameRules.labelValue)
     case "Exists":
       if !value.isEmpty {
         errors.invalid(
@@ -145,9 +136,7 @@ extension Affinity {
       for (index, term) in (half?.required ?? []).enumerated() {
         let place = "\(path).\(name).requiredDuringSchedulingIgnoredDuringExecution[\(index)]"
         if term.topologyKey.isEmpty { errors.required(place + ".topologyKey", "can not be empty") }
-        for problem in NameRules.qualifiedName(term.topologyKey) {
-          errors.invalid(place + ".topologyKey", string: term.topologyKey, problem)
-        }
+        errors.check(term.topologyKey, place + ".topologyKey", with: NameRules.qualifiedName)
         term.labelSelector?.validate(at: place + ".labelSelector", &errors)
       }
       for (index, term) in (half?.preferred ?? []).enumerated() where !(1...100 ~= term.weight) {
@@ -169,28 +158,13 @@ extension NodeSelectorTerm {
   func validate(at path: String, _ errors: inout FieldErrors) {
     for (index, requirement) in matchExpressions.enumerated() {
       let place = "\(path).matchExpressions[\(index)]"
-      switch requirement.operator {
-      case "In", "NotIn":
-        if requirement.values.isEmpty {
-          errors.required(place + ".values", "must be specified when `operator` is 'In' or 'NotIn'")
-        }
-      case "Exists", "DoesNotExist":
-        if !requirement.values.isEmpty {
-          errors.forbidden(
-            place + ".values", "may not be specified when `operator` is 'Exists' or 'DoesNotExist'")
-        }
-      case "Gt", "Lt":
-        if requirement.values.count != 1 {
-          errors.required(
-            place + ".values", "must be specified single value when `operator` is 'Lt' or 'Gt'")
-        }
-      default:
-        errors.invalid(
-          place + ".operator", string: requirement.operator, "not a valid selector operator")
+      if !["Gt", "Lt"].contains(requirement.operator) {
+        errors.checkExpression(requirement.operator, requirement.values, place)
+      } else if requirement.values.count != 1 {
+        errors.required(
+          place + ".values", "must be specified single value when `operator` is 'Lt' or 'Gt'")
       }
-      for problem in NameRules.qualifiedName(requirement.key) {
-        errors.invalid(place + ".key", string: requirement.key, problem)
-      }
+      errors.check(requirement.key, place + ".key", with: NameRules.qualifiedName)
     }
   }
 }

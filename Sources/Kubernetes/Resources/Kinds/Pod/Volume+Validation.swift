@@ -38,9 +38,7 @@ extension Volume {
       Self.validate(source, first, at: place + "." + first, &errors)
     }
     if name.isEmpty { return errors.required(place + ".name") }
-    for problem in NameRules.dns1123Label(name) {
-      errors.invalid(place + ".name", string: name, problem)
-    }
+    errors.check(name, place + ".name", with: NameRules.dns1123Label)
   }
 
   private static func validate(

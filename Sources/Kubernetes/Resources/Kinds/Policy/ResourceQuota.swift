@@ -61,7 +61,7 @@ public struct ResourceQuota: SpecStatusKind {
   ]
 
   private static func validateName(_ name: String, at path: String, _ errors: inout FieldErrors) {
-    for problem in NameRules.qualifiedName(name) { errors.invalid(path, string: name, problem) }
+    errors.check(name, path, with: NameRules.qualifiedName)
     if !name.contains("/"), !standardNames.contains(name), !name.hasPrefix("requests.hugepages-"),
       !name.hasPrefix("hugepages-")
     {

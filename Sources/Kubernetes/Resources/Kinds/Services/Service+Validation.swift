@@ -18,9 +18,7 @@ extension Service {
       if spec.externalName.isEmpty {
         errors.required("spec.externalName")
       } else {
-        for problem in NameRules.dns1123Subdomain(spec.externalName) {
-          errors.invalid("spec.externalName", string: spec.externalName, problem)
-        }
+        errors.check(spec.externalName, "spec.externalName", with: NameRules.dns1123Subdomain)
       }
     case "ClusterIP": break
     default:
@@ -87,9 +85,7 @@ extension Service {
       if port.name.isEmpty {
         if spec.ports.count > 1 { errors.required(place + ".name") }
       } else {
-        for problem in NameRules.dns1123Label(port.name) {
-          errors.invalid(place + ".name", string: port.name, problem)
-        }
+        errors.check(port.name, place + ".name", with: NameRules.dns1123Label)
         if spec.ports[..<index].contains(where: { $0.name == port.name }) {
           errors.duplicate(place + ".name", quoted(port.name))
         }
@@ -101,9 +97,7 @@ extension Service {
       switch port.targetPort {
       case .int(let number)?: errors.checkPort(Int64(number), place + ".targetPort")
       case .string(let name)?:
-        for problem in NameRules.portName(name) {
-          errors.invalid(place + ".targetPort", string: name, problem)
-        }
+        errors.check(name, place + ".targetPort", with: NameRules.portName)
       case nil: break
       }
       if port.nodePort != 0, spec.type == "ClusterIP" {

@@ -163,9 +163,7 @@ public struct PersistentVolumeClaimSpec: Modeled {
       errors.required(path + ".resources[storage]")
     }
     if let storageClassName, !storageClassName.isEmpty {
-      for problem in NameRules.dns1123Subdomain(storageClassName) {
-        errors.invalid(path + ".storageClassName", string: storageClassName, problem)
-      }
+      errors.check(storageClassName, path + ".storageClassName", with: NameRules.dns1123Subdomain)
     }
     if let volumeMode, !["Block", "Filesystem"].contains(volumeMode) {
       errors.unsupported(path + ".volumeMode", volumeMode, ["Block", "Filesystem"])

@@ -60,12 +60,7 @@ public struct DaemonSet: SpecStatusKind {
 
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
     spec.selector?.validate(at: "spec.selector", &errors)
-    let labels = spec.template.metadata.labels
-    if !(spec.selector?.requirements?.matches(labels) ?? false) {
-      errors.invalid(
-        "spec.template.metadata.labels", WorkloadRules.goMap(labels),
-        "`selector` does not match template `labels`")
-    }
+    WorkloadRules.requireMatch(spec.selector, spec.template, &errors)
     if let selector = spec.selector, selector.matchLabels.isEmpty,
       selector.matchExpressions.isEmpty
     {

@@ -56,12 +56,7 @@ public struct Job: SpecStatusKind {
     guard let selector = spec.selector else { return errors.required("spec.selector") }
     selector.validate(at: "spec.selector", &errors)
     if spec.manualSelector != true { validateGeneratedLabels(metadata, &errors) }
-    let labels = spec.template.metadata.labels
-    if !(selector.requirements?.matches(labels) ?? false) {
-      errors.invalid(
-        "spec.template.metadata.labels", WorkloadRules.goMap(labels),
-        "`selector` does not match template `labels`")
-    }
+    WorkloadRules.requireMatch(selector, spec.template, &errors)
   }
 }
 

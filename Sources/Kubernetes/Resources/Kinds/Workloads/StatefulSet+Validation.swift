@@ -58,12 +58,7 @@ extension StatefulSet {
       errors.invalid("spec.selector", selector.goText, "empty selector is invalid for statefulset")
       return
     }
-    let labels = spec.template.metadata.labels
-    if !(selector.requirements?.matches(labels) ?? false) {
-      errors.invalid(
-        "spec.template.metadata.labels", WorkloadRules.goMap(labels),
-        "`selector` does not match template `labels`")
-    }
+    WorkloadRules.requireMatch(selector, spec.template, &errors)
   }
 
   public func validateUpdate(

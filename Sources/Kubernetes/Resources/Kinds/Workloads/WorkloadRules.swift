@@ -16,15 +16,21 @@ public enum WorkloadRules {
     } else {
       errors.required("spec.selector")
     }
-    let matches = selector?.requirements?.matches(template.metadata.labels) ?? false
     if let selector, selector.requirements == nil {
       errors.invalid("spec.selector", selector.goText, "invalid label selector")
-    } else if !matches {
-      errors.invalid(
-        "spec.template.metadata.labels", goMap(template.metadata.labels),
-        "`selector` does not match template `labels`")
+    } else {
+      requireMatch(selector, template, &errors)
     }
     validate(template, &errors, requireAlways: requireAlways)
+  }
+
+  static func requireMatch(
+    _ selector: LabelSelector?, _ template: PodTemplate, _ errors: inout FieldErrors
+  ) {
+    if selector?.requirements?.matches(template.metadata.labels) == true { return }
+    errors.invalid(
+      "spec.template.metadata.labels", goMap(template.metadata.labels),
+      "`selector` does not match template `labels`")
   }
 
   public static func validate(

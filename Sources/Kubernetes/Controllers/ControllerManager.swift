@@ -38,7 +38,7 @@ package struct ControllerManager: Sendable {
   package var terminatedPodLimit: Int = 0
   var deployments = DeploymentController()
   var replicaSets = ReplicaSetController()
-  var replicationControllers = ReplicationControllerController()
+  var replicationControllers = ReplicaSetController()
   var garbage = GarbageCollector()
   var nodes = NodeLifecycleController()
   var evictions = TaintEvictionController()
@@ -202,7 +202,7 @@ package struct ControllerManager: Sendable {
     switch look.controller {
     case .deployment: deployments.reconcile(&look)
     case .replicaSet: replicaSets.reconcile(&look)
-    case .replicationController: replicationControllers.reconcile(&look)
+    case .replicationController: replicationControllers.reconcileReplicationController(&look)
     case .garbageCollector: garbage.reconcile(&look)
     case .namespace: NamespaceController.reconcile(&look)
     case .serviceAccount: ServiceAccountController.reconcile(&look)
@@ -270,9 +270,13 @@ package struct ControllerManager: Sendable {
   ) {
     let drafts: [EventDraft]
     switch errand.controller {
-    case .replicaSet: drafts = replicaSets.answered(errand.request, response, errand.key, cache)
+    case .replicaSet:
+      drafts = replicaSets.answered(
+        errand.request, response, errand.key, owner: cache.get(ReplicaSet.self, errand.key))
     case .replicationController:
-      drafts = replicationControllers.answered(errand.request, response, errand.key, cache)
+      drafts = replicationControllers.answered(
+        errand.request, response, errand.key,
+        owner: cache.get(ReplicationController.self, errand.key))
     case .daemonSet:
       drafts = daemonSets.answered(errand.request, response, errand.key, cache)
     case .statefulSet:

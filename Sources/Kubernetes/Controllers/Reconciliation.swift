@@ -44,6 +44,26 @@ package struct Reconciliation: Sendable {
     send(request)
   }
 
+  /// Sends no request if the status is unchanged.
+  mutating func updateStatus<K: Kind, Status: Equatable>(
+    of object: Object<K>, _ path: WritableKeyPath<K, Status>, to status: Status
+  ) {
+    guard status != object.body[keyPath: path] else { return }
+    var body: K = object.body
+    body[keyPath: path] = status
+    update(Object(object.metadata, body), subresource: "status")
+  }
+
+  /// Adds or removes one finalizer.
+  mutating func setFinalizer(_ name: String, _ isSet: Bool, on record: any Record, kind: Int) {
+    let finalizers = record.metadata.finalizers
+    guard finalizers.contains(name) != isSet else { return }
+    let wanted = isSet ? finalizers + [name] : finalizers.filter { $0 != name }
+    patch(
+      record, kind: kind, ["metadata": ["finalizers": .array(wanted.map { .string($0) })]],
+      type: .merge)
+  }
+
   package mutating func delete(
     _ record: any Record, kind: Int, propagation: Propagation? = nil, gracePeriod: Int64? = nil
   ) {

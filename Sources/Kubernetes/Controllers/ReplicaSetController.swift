@@ -3,7 +3,8 @@ import Resources
 import Simulation
 import Tree
 
-/// Keeps each ReplicaSet's pods at its desired replicas.
+/// Keeps each ReplicaSet's pods at its desired replicas. A second instance does the same for
+/// ReplicationControllers, as in kube-controller-manager.
 package struct ReplicaSetController: Sendable {
   private var replicas = ReplicaManager()
 
@@ -16,7 +17,7 @@ package struct ReplicaSetController: Sendable {
 
   /// The events that tell of a pod that was or could not be made or removed.
   mutating func answered(
-    _ request: Request, _ response: Response, _ key: ObjectKey, _ cache: ClusterCache
+    _ request: Request, _ response: Response, _ key: ObjectKey, owner: (any Record)?
   ) -> [EventDraft] {
     guard request.kind == Catalog.pods else { return [] }
     if let failure = response.failure {
@@ -24,7 +25,7 @@ package struct ReplicaSetController: Sendable {
     } else {
       replicas.succeeded(request, key)
     }
-    guard let owner = cache.get(ReplicaSet.self, key) else { return [] }
+    guard let owner else { return [] }
     return ReplicaEvents.drafts(request, response, owner)
   }
 
@@ -40,10 +41,24 @@ package struct ReplicaSetController: Sendable {
         templateLabels: set.spec.template.metadata.labels),
       minReadySeconds: set.spec.minReadySeconds, status: set.status)
     let status = replicas.reconcile(owner, &look)
-    guard status != set.status else { return }
-    var body = set.body
-    body.status = status
-    look.update(Object(set.metadata, body), subresource: "status")
+    look.updateStatus(of: set, \.status, to: status)
+  }
+
+  mutating func reconcileReplicationController(_ look: inout Reconciliation) {
+    guard let controller = look.cache.get(ReplicationController.self, look.key) else {
+      return replicas.forget(look.key)
+    }
+    let owner = ReplicaManager.Owner(
+      record: controller, kind: Catalog.replicationControllers,
+      replicas: controller.spec.replicas ?? 1, template: controller.spec.template,
+      tallied: TalliedOwner(
+        uid: controller.uid,
+        selector: controller.spec.selector.isEmpty
+          ? .nothing : Selector(labels: controller.spec.selector),
+        templateLabels: controller.spec.template.metadata.labels),
+      minReadySeconds: controller.spec.minReadySeconds, status: controller.status)
+    let status = replicas.reconcile(owner, &look)
+    look.updateStatus(of: controller, \.status, to: status)
   }
 }
 

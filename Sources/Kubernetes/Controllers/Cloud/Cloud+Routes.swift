@@ -42,15 +42,3 @@ extension Cloud {
     }
   }
 }
-
-extension Reconciliation {
-  /// Adds or removes one finalizer.
-  mutating func setFinalizer(_ name: String, _ isSet: Bool, on record: any Record, kind: Int) {
-    let finalizers = record.metadata.finalizers
-    guard finalizers.contains(name) != isSet else { return }
-    let wanted = isSet ? finalizers + [name] : finalizers.filter { $0 != name }
-    patch(
-      record, kind: kind, ["metadata": ["finalizers": .array(wanted.map { .string($0) })]],
-      type: .merge)
-  }
-}

@@ -14,10 +14,7 @@ extension DeploymentController {
     setAvailable(&status, rollout, look.now)
     if !deployment.spec.paused { updateProgress(&status, rollout, &look) }
     showFailure(&status, rollout, look.now)
-    guard status != deployment.status else { return }
-    var body = deployment.body
-    body.status = status
-    look.update(Object(deployment.metadata, body), subresource: "status")
+    look.updateStatus(of: deployment, \.status, to: status)
   }
 
   /// Copies a ReplicaSet's failure condition to the Deployment, preferring the new set's to the old ones'.

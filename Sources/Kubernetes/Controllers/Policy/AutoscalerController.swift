@@ -215,10 +215,7 @@ struct AutoscalerController: Sendable {
     _ scaler: Object<HorizontalPodAutoscaler>, _ status: AutoscalerStatus,
     _ look: inout Reconciliation
   ) {
-    guard status != scaler.status else { return }
-    var body = scaler.body
-    body.status = status
-    look.update(Object(scaler.metadata, body), subresource: "status")
+    look.updateStatus(of: scaler, \.status, to: status)
   }
 }
 

@@ -38,10 +38,7 @@ enum DisruptionController {
         "DisruptionAllowed", isAllowed ? "True" : "False",
         isAllowed ? "SufficientPods" : "InsufficientPods", at: now,
         generation: budget.metadata.generation))
-    guard status != budget.status else { return }
-    var body = budget.body
-    body.status = status
-    look.update(Object(budget.metadata, body), subresource: "status")
+    look.updateStatus(of: budget, \.status, to: status)
   }
 
   private static func expected(

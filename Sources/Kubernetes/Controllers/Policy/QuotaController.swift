@@ -53,10 +53,7 @@ package struct QuotaController: Sendable {
     status.hard = quota.spec.hard
     status.used = NamedValues()
     for name in quota.spec.hard.names { status.used[name] = usage[name] ?? .zero }
-    guard status != quota.status else { return }
-    var body = quota.body
-    body.status = status
-    look.update(Object(quota.metadata, body), subresource: "status")
+    look.updateStatus(of: quota, \.status, to: status)
   }
 
   private mutating func usage(

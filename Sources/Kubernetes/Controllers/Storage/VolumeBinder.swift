@@ -86,10 +86,7 @@ package struct VolumeBinder: Sendable {
     guard claim.metadata.finalizers.contains(PersistentVolumeClaim.finalizer),
       pods(using: claim.key, look.cache).allSatisfy(\.spec.nodeName.isEmpty)
     else { return }
-    let left = claim.metadata.finalizers.filter { $0 != PersistentVolumeClaim.finalizer }
-    look.patch(
-      claim, kind: Catalog.claims, ["metadata": ["finalizers": .array(left.map(Value.string))]],
-      type: .merge)
+    look.setFinalizer(PersistentVolumeClaim.finalizer, false, on: claim, kind: Catalog.claims)
   }
 
   /// A claim with a volume: bound, or lost when the volume is gone.

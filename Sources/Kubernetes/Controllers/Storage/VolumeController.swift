@@ -47,13 +47,8 @@ enum VolumeController {
   private static func unprotect(
     _ volume: Object<PersistentVolume>, _ look: inout Reconciliation
   ) {
-    guard volume.metadata.finalizers.contains(PersistentVolume.finalizer),
-      volume.status.phase != "Bound"
-    else { return }
-    let left = volume.metadata.finalizers.filter { $0 != PersistentVolume.finalizer }
-    look.patch(
-      volume, kind: Catalog.volumes, ["metadata": ["finalizers": .array(left.map(Value.string))]],
-      type: .merge)
+    guard volume.status.phase != "Bound" else { return }
+    look.setFinalizer(PersistentVolume.finalizer, false, on: volume, kind: Catalog.volumes)
   }
 
   private static func set(

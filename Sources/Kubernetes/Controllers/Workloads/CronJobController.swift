@@ -16,10 +16,7 @@ enum CronJobController {
     if !cron.metadata.isBeingDeleted, cron.spec.suspend != true {
       run(cron, jobs, &status, &look)
     }
-    guard status != cron.status else { return }
-    var body = cron.body
-    body.status = status
-    look.update(Object(cron.metadata, body), subresource: "status")
+    look.updateStatus(of: cron, \.status, to: status)
   }
 
   // MARK: Finished Jobs

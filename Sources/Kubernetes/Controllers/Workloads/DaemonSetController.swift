@@ -101,9 +101,6 @@ package struct DaemonSetController: Sendable {
     status.updatedNumberScheduled = tally.updated
     status.numberAvailable = tally.available
     status.numberUnavailable = tally.desired - tally.available
-    guard status != set.status else { return }
-    var body = set.body
-    body.status = status
-    look.update(Object(set.metadata, body), subresource: "status")
+    look.updateStatus(of: set, \.status, to: status)
   }
 }

@@ -151,10 +151,7 @@ enum JobController {
   }
 
   private static func writeStatus(_ scene: Scene, _ look: inout Reconciliation) {
-    guard scene.status != scene.job.status else { return }
-    var body = scene.job.body
-    body.status = scene.status
-    look.update(Object(scene.job.metadata, body), subresource: "status")
+    look.updateStatus(of: scene.job, \.status, to: scene.status)
   }
 
   static func answered(

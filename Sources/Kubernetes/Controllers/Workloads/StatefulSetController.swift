@@ -205,10 +205,7 @@ enum StatefulSetController {
       status.currentReplicas = status.updatedReplicas
       status.currentRevision = status.updateRevision
     }
-    guard status != set.status else { return }
-    var body = set.body
-    body.status = status
-    look.update(Object(set.metadata, body), subresource: "status")
+    look.updateStatus(of: set, \.status, to: status)
   }
 
   private static func waitForAvailability(_ scene: Scene, _ look: inout Reconciliation) {

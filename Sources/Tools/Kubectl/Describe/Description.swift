@@ -95,6 +95,24 @@ struct Description {
     }
   }
 
+  /// Conditions with their times.
+  /// - Parameter checked: `Probe` for `lastProbeTime`, or `Heartbeat` for `lastHeartbeatTime`.
+  mutating func conditions(of tree: Value, checked: String) {
+    let conditions: [Value] = tree.items("status", "conditions")
+    if conditions.isEmpty { return }
+    line("Conditions:")
+    line("Type\tStatus\tLast\(checked)Time\tLastTransitionTime\tReason\tMessage", level: 1)
+    line("----\t------\t-----------------\t------------------\t------\t-------", level: 1)
+    for condition in conditions {
+      let cells: [String] = [
+        condition.text("type"), condition.text("status"),
+        Age.date(condition.text("last\(checked)Time")),
+        Age.date(condition.text("lastTransitionTime")), condition.text("reason"),
+      ]
+      line(cells.map { $0 + " \t" }.joined() + condition.text("message"), level: 1)
+    }
+  }
+
   /// `Terminating (lasts …)` or the phase.
   mutating func phase(_ tree: Value) {
     let deletion = tree.text("metadata", "deletionTimestamp")

@@ -14,7 +14,7 @@ struct NodeDescriber: KindDescriber {
     page.lines("Taints", Self.taints(node))
     page.field("Unschedulable", String(node.bool("spec", "unschedulable")))
     try lease(node, &page, &kubectl)
-    conditions(node, &page)
+    page.conditions(of: node, checked: "Heartbeat")
     page.line("Addresses:")
     for address in node.items("status", "addresses") {
       page.field(address.text("type"), address.text("address"), level: 1)
@@ -73,24 +73,6 @@ struct NodeDescriber: KindDescriber {
     page.field("HolderIdentity", holder.isEmpty ? "<unset>" : holder, level: 1)
     page.field("AcquireTime", date("acquireTime"), level: 1)
     page.field("RenewTime", date("renewTime"), level: 1)
-  }
-
-  private func conditions(_ node: Value, _ page: inout Description) {
-    let conditions = node.items("status", "conditions")
-    if conditions.isEmpty { return }
-    page.line("Conditions:")
-    page.line("Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage", level: 1)
-    page.line(
-      "----\t------\t-----------------\t------------------\t------\t-------", level: 1)
-    for condition in conditions {
-      let cells = [
-        condition.text("type"), condition.text("status"),
-        Age.date(condition.text("lastHeartbeatTime")),
-        Age.date(condition.text("lastTransitionTime")), condition.text("reason"),
-      ]
-      page.line(
-        cells.map { $0 + " \t" }.joined() + condition.text("message"), level: 1)
-    }
   }
 
   private func system(_ node: Value, _ page: inout Description) {

@@ -73,24 +73,7 @@ struct ClaimDescriber: KindDescriber {
       }
     }
     page.lines("Used By", users.map(\.name).sortedByBytes())
-    conditions(tree, &page)
-  }
-
-  private func conditions(_ tree: Value, _ page: inout Description) {
-    let conditions = tree.items("status", "conditions")
-    if conditions.isEmpty { return }
-    page.line("Conditions:")
-    page.line("Type\tStatus\tLastProbeTime\tLastTransitionTime\tReason\tMessage", level: 1)
-    page.line(
-      "----\t------\t-----------------\t------------------\t------\t-------", level: 1)
-    for condition in conditions {
-      let cells = [
-        condition.text("type"), condition.text("status"),
-        Age.date(condition.text("lastProbeTime")),
-        Age.date(condition.text("lastTransitionTime")), condition.text("reason"),
-      ]
-      page.line(cells.map { $0 + " \t" }.joined() + condition.text("message"), level: 1)
-    }
+    page.conditions(of: tree, checked: "Probe")
   }
 }
 

@@ -4,7 +4,7 @@ import Resources
 import Tree
 
 /// `kubectl annotate`.
-struct Annotate: Verb {
+struct Annotate: MetadataVerb {
   let path = ["annotate"]
   let flags =
     FlagSpec.files + FlagSpec.writing
@@ -14,42 +14,9 @@ struct Annotate: Verb {
       FlagSpec("list", nil, .bool),
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
-    let words = try PairArguments(flags.positional, "annotation", kubectl)
-    if flags.bool("list"), !flags.string("output").isEmpty {
-      throw kubectl.fail("--list and --output may not be specified together")
-    }
-    if flags.bool("all"), !flags.string("selector").isEmpty {
-      throw kubectl.fail("cannot set --all and --selector at the same time")
-    }
-    if flags.bool("all"), !flags.string("field-selector").isEmpty {
-      throw kubectl.fail("cannot set --all and --field-selector at the same time")
-    }
-    if words.objects.isEmpty, !flags.hasFiles {
-      throw kubectl.fail(
-        "one or more resources must be specified as <resource> <name> or <resource>/<name>")
-    }
-    if words.isEmpty, !flags.bool("list") {
-      throw kubectl.fail("at least one annotation update is required")
-    }
-    if flags.bool("local"), !flags.hasFiles {
-      throw kubectl.fail(
-        "can only use local files by -f pod.yaml or --filename=pod.json when --local=true is set")
-    }
-    _ = try kubectl.dryRun(flags)
-    var (targets, problems) = try kubectl.labellable(words.objects, flags)
-    let isAlone = kubectl.isSingle(targets, words.objects, flags)
-    if !isAlone, flags.isSet("resource-version") {
-      throw kubectl.fail("--resource-version may only be used with a single resource")
-    }
-    problems += try targets.map { target throws(Halt) in
-      try annotate(target, words, isAlone: isAlone, flags, &kubectl)
-    }.compactMap { $0 }
-    if let halt = Problem.halt(problems) { throw halt }
-    return 0
-  }
+  var noun: String { "annotation" }
 
-  private func annotate(
+  func change(
     _ target: Target, _ words: PairArguments, isAlone: Bool, _ flags: ParsedFlags,
     _ kubectl: inout Session
   ) throws(Halt) -> Problem? {
@@ -82,17 +49,5 @@ struct Annotate: Verb {
     }
     try kubectl.report(wanted, "annotated", flags)
     return nil
-  }
-
-  private func list(
-    _ tree: Value, _ target: Target, _ isAlone: Bool, _ kubectl: inout Session
-  ) {
-    if !isAlone {
-      kubectl.print(
-        "Listing annotations for \(target.resource.kind).\(target.resource.group)/\(target.name):")
-    }
-    for (key, value) in tree["metadata"]?["annotations"]?.object ?? Fields() {
-      kubectl.print("\(isAlone ? "" : " ")\(key)=\(value.string ?? "")")
-    }
   }
 }

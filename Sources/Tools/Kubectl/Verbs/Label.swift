@@ -4,7 +4,7 @@ import Resources
 import Tree
 
 /// `kubectl label`.
-struct Label: Verb {
+struct Label: MetadataVerb {
   let path = ["label"]
   let flags =
     FlagSpec.files + FlagSpec.writing
@@ -14,42 +14,9 @@ struct Label: Verb {
       FlagSpec("list", nil, .bool),
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
-    let words = try PairArguments(flags.positional, "label", kubectl)
-    if flags.bool("list"), !flags.string("output").isEmpty {
-      throw kubectl.fail("--list and --output may not be specified together")
-    }
-    if flags.bool("all"), !flags.string("selector").isEmpty {
-      throw kubectl.fail("cannot set --all and --selector at the same time")
-    }
-    if flags.bool("all"), !flags.string("field-selector").isEmpty {
-      throw kubectl.fail("cannot set --all and --field-selector at the same time")
-    }
-    if words.objects.isEmpty, !flags.hasFiles {
-      throw kubectl.fail(
-        "one or more resources must be specified as <resource> <name> or <resource>/<name>")
-    }
-    if words.isEmpty, !flags.bool("list") {
-      throw kubectl.fail("at least one label update is required")
-    }
-    if flags.bool("local"), !flags.hasFiles {
-      throw kubectl.fail(
-        "can only use local files by -f pod.yaml or --filename=pod.json when --local=true is set")
-    }
-    _ = try kubectl.dryRun(flags)
-    var (targets, problems) = try kubectl.labellable(words.objects, flags)
-    let isAlone = kubectl.isSingle(targets, words.objects, flags)
-    if !isAlone, flags.isSet("resource-version") {
-      throw kubectl.fail("--resource-version may only be used with a single resource")
-    }
-    problems += try targets.map { target throws(Halt) in
-      try label(target, words, isAlone: isAlone, flags, &kubectl)
-    }.compactMap { $0 }
-    if let halt = Problem.halt(problems) { throw halt }
-    return 0
-  }
+  var noun: String { "label" }
 
-  private func label(
+  func change(
     _ target: Target, _ words: PairArguments, isAlone: Bool, _ flags: ParsedFlags,
     _ kubectl: inout Session
   ) throws(Halt) -> Problem? {
@@ -94,17 +61,5 @@ struct Label: Verb {
     if old == new { return "not labeled" }
     let isShorter = new.json().utf8.count < old.json().utf8.count
     return !overwrites && isShorter ? "unlabeled" : "labeled"
-  }
-
-  private func list(
-    _ tree: Value, _ target: Target, _ isAlone: Bool, _ kubectl: inout Session
-  ) {
-    if !isAlone {
-      kubectl.print(
-        "Listing labels for \(target.resource.kind).\(target.resource.group)/\(target.name):")
-    }
-    for (key, value) in tree["metadata"]?["labels"]?.object ?? Fields() {
-      kubectl.print("\(isAlone ? "" : " ")\(key)=\(value.string ?? "")")
-    }
   }
 }

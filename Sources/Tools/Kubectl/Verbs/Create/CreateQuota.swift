@@ -16,17 +16,7 @@ struct CreateQuota: Generator {
     _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
   ) throws(Halt) -> Value {
     var spec = Value.emptyObject
-    var hard = Fields()
-    let text = flags.string("hard")
-    for pair in text.isEmpty ? [] : text.split(separator: ",", omittingEmptySubsequences: false) {
-      let parts = pair.split(separator: "=", omittingEmptySubsequences: false).map(String.init)
-      guard parts.count == 2 else {
-        throw kubectl.fail("Invalid argument syntax \(pair), expected <resource>=<value>")
-      }
-      do throws(QuantityError) {
-        hard[parts[0]] = try Quantity(parsing: parts[1]).tree
-      } catch { throw kubectl.fail(error.description) }
-    }
+    let hard: Fields = try kubectl.quantities(flags.string("hard"))
     if !hard.isEmpty { spec["hard"] = .object(hard) }
     let scopes = flags.string("scopes").split(separator: ",").map(String.init)
     if !scopes.isEmpty { spec["scopes"] = .strings(scopes) }

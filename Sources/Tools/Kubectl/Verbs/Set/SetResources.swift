@@ -21,8 +21,8 @@ struct SetResources: Verb {
       throw kubectl.fail(
         "you must specify an update to requests or limits (in the form of --requests/--limits)")
     }
-    let limits = try amounts(flags.string("limits"), kubectl)
-    let requests = try amounts(flags.string("requests"), kubectl)
+    let limits = try kubectl.quantities(flags.string("limits"))
+    let requests = try kubectl.quantities(flags.string("requests"))
     let pattern = flags.string("containers")
     problems += try kubectl.alter(
       targets, flags, operation: "resource requirements updated",
@@ -45,17 +45,20 @@ struct SetResources: Verb {
     if let halt = Problem.halt(problems) { throw halt }
     return 0
   }
+}
 
-  private func amounts(_ text: String, _ kubectl: Session) throws(Halt) -> Fields {
+extension Session {
+  /// Reads a list such as `cpu=1,memory=1Gi`.
+  func quantities(_ text: String) throws(Halt) -> Fields {
     var found = Fields()
-    for pair in text.split(separator: ",") {
+    for pair in text.isEmpty ? [] : text.split(separator: ",", omittingEmptySubsequences: false) {
       let parts = pair.split(separator: "=", omittingEmptySubsequences: false).map(String.init)
       guard parts.count == 2 else {
-        throw kubectl.fail("Invalid argument syntax \(pair), expected <resource>=<value>")
+        throw fail("Invalid argument syntax \(pair), expected <resource>=<value>")
       }
       do throws(QuantityError) {
         found[parts[0]] = try Quantity(parsing: parts[1]).tree
-      } catch { throw kubectl.fail(error.description) }
+      } catch { throw fail(error.description) }
     }
     return found
   }

@@ -22,7 +22,7 @@ extension OracleRunner {
       }
       do throws(SelectorError) {
         let selector = try LabelSelector(parsing: text)
-        differences.expect("label selector", tree(of: selector), is: oneCase["labelSelector"])
+        differences.expect("label selector", selector.tree, is: oneCase["labelSelector"])
       } catch {
         differences.expect(
           "label selector's error", .string(error.description),
@@ -94,21 +94,5 @@ extension OracleRunner {
     return LabelSelector(
       matchLabels: tree["matchLabels"].flatMap { try? StringMap(tree: $0) } ?? [:],
       matchExpressions: expressions)
-  }
-
-  private static func tree(of selector: LabelSelector) -> Value {
-    var tree = Value.emptyObject
-    if !selector.matchLabels.isEmpty { tree["matchLabels"] = selector.matchLabels.tree }
-    let expressions = selector.matchExpressions.map { requirement in
-      var expression: Value = [
-        "key": .string(requirement.key), "operator": .string(requirement.operator),
-      ]
-      if !requirement.values.isEmpty {
-        expression["values"] = .array(requirement.values.map { .string($0) })
-      }
-      return expression
-    }
-    if !expressions.isEmpty { tree["matchExpressions"] = .array(expressions) }
-    return tree
   }
 }

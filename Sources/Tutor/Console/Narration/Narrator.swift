@@ -238,13 +238,7 @@ extension Component {
   }
 
   func title(_ world: World) -> String {
-    switch self {
-    case .kubelet(let node): "kubelet@\(node)"
-    case .flanneld(let node): "flanneld@\(node)"
-    case .unit(let name, let host): "\(name)@\(host)"
-    case .process(let pid):
-      world.process(pid)?.line.split(separator: " ").first.map(String.init) ?? name
-    default: name
-    }
+    guard case .process(let pid) = self else { return shortName }
+    return world.process(pid)?.line.split(separator: " ").first.map(String.init) ?? name
   }
 }

@@ -55,8 +55,8 @@ let support: [Target] = layer(
     library("Tree", ["BigNumbers"]),
     library("GoTemplates", ["Tree"]),
     library("Patterns"),
-    library("Getopt"),
     library("Messages"),
+    library("Getopt", ["Messages"], embedsData: true),
     library("Typography"),
     library("Markdown", ["Tree"]),
     library("Simulation", [heap]),
@@ -67,7 +67,7 @@ let support: [Target] = layer(
   tests: [
     library("Mutations", ["Tree", "Simulation"]),
     tests("TreeTests", ["Tree", "GoTemplates", "Mutations"], data: ["Fixtures"]),
-    tests("GetoptTests", ["Getopt"]),
+    tests("GetoptTests", ["Getopt", "Messages"]),
     tests("HashingTests", ["Hashing"]),
     tests("TypographyTests", ["Typography"]),
     tests("SimulationTests", ["Simulation"]),
@@ -80,7 +80,7 @@ let host: [Target] = layer(
     library("Wire", [], testable),
     library("Files", ["Tree", "Simulation"], testable),
     library("TLS", ["BigNumbers", "Hashing", "Tree", "Wire"], testable),
-    library("Servers", ["Files", "Messages", "Patterns", "TLS", "Wire"], testable),
+    library("Servers", ["Files", "Getopt", "Messages", "Patterns", "TLS", "Wire"], testable),
     library("Machines", ["Getopt", "Messages", "Wire", "Simulation", "TLS"], testable),
     library("Sites", ["Tree"], embedsData: true),
   ],
@@ -149,7 +149,7 @@ let kubernetes: [Target] = layer(
 let tools: [Target] = layer(
   "Tools",
   sources: [
-    library("Flags", ["Resources"]),
+    library("Flags", ["Getopt", "Resources"]),
     library("Shell", ["Cluster", "Getopt", "GoTemplates", "Sites"]),
     library(
       "Kubectl", ["Cluster", "Flags", "GoTemplates", "Manifest", "Sites", "Typography"], testable,

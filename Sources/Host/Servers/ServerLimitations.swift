@@ -1,3 +1,4 @@
+import Getopt
 import Messages
 
 /// What the small interpreters and the database servers lack.
@@ -26,17 +27,10 @@ package enum ServerLimitations {
 
   static let sql: LimitationTable = LimitationTable(
     "SQL", prefix: Text("the SQL feature ", "SQL 特性 "),
-    [
-      LimitationTable.Row(
-        words(
-          "ALTER ANALYZE ARRAY AVG BETWEEN CALL CASCADE CASE CAST COALESCE CONCAT CONFLICT COPY DATABASE DISTINCT DO DUPLICATE EXCEPT EXPLAIN EXTENSION FUNCTION GRANT GROUP HAVING IGNORE ILIKE IN INDEX INTERSECT INTERVAL JOIN LENGTH LIKE LOCK LOWER MAX MIN OFFSET OR OVER PROCEDURE RENAME REPLACE RETURNING REVOKE ROLE ROLLBACK ROUND SAVEPOINT SCHEMA SEQUENCE SHOW SUM TRANSACTION TRIGGER TRUNCATE UNION UNLOCK UPPER VACUUM VIEW WITH"
-        ),
-        real: Text(
-          "A real database supports it, so your statement may be correct.", "真实的数据库支持它，你的语句可能没有问题。"),
-        instead: Text(
-          "Here, use the simplest forms of CREATE TABLE, INSERT, SELECT, UPDATE, DELETE and DROP TABLE.",
-          "在这里请使用 CREATE TABLE、INSERT、SELECT、UPDATE、DELETE 和 DROP TABLE 的最简形式。"))
-    ])
+    FlagTables.servers["SQL"].rows(
+      instead: Text(
+        "Your statement may be correct. Here, use the simplest forms of CREATE TABLE, INSERT, SELECT, UPDATE, DELETE and DROP TABLE.",
+        "你的语句可能没有问题。在这里请使用 CREATE TABLE、INSERT、SELECT、UPDATE、DELETE 和 DROP TABLE 的最简形式。")))
 
   /// The note for a statement that has failed; nil if it is simple enough for the failure to be real.
   static func limitation(of statement: String, isUnsupported: Bool) -> Limitation? {
@@ -45,7 +39,10 @@ package enum ServerLimitations {
     }
     if let known = names.lazy.compactMap({ sql[$0] }).first { return known }
     if names.dropFirst().contains("SELECT") { return sql["WITH", shownAs: "(SELECT ...)"] }
-    return isUnsupported ? sql["WITH", shownAs: names.prefix(2).joined(separator: " ")] : nil
+    guard isUnsupported, let note = sql["WITH", shownAs: names.prefix(2).joined(separator: " ")]
+    else { return nil }
+    let real: Text = Text("A real database has the whole SQL language.", "真实的数据库支持完整的 SQL 语言。")
+    return Limitation(note.subject, real: real, instead: note.instead)
   }
 
   private static let systemTables: LimitationTable = LimitationTable(
@@ -70,24 +67,31 @@ package enum ServerLimitations {
     "Options of programs in images",
     [
       LimitationTable.Row(
-        ["other options of database clients and interpreters"],
-        real: Text("The real program supports it.", "真实的程序支持这种用法。"),
+        other: "other options of database clients and interpreters",
         instead: Text("Here it has no effect.", "这里它不起作用。"))
-    ])
+    ],
+    describe: { FlagTables.servers.description(of: $0) })
 
   /// The note for a real option, such as `psql --csv`.
   package static func option(_ name: String) -> Limitation? {
     options["other options of database clients and interpreters", shownAs: name]
   }
 
-  package static var redisDatabases: Limitation? { redisCommands["ACL", shownAs: "SELECT"] }
+  package static var redisDatabases: Limitation? {
+    let real: Text = Text("It switches to another numbered database.", "它用于切换到其他编号的数据库。")
+    return redisCommands["ACL", shownAs: "SELECT"].map {
+      Limitation($0.subject, real: real, instead: $0.instead)
+    }
+  }
 
   static let settings: LimitationTable = LimitationTable(
     "Database settings",
     [
       LimitationTable.Row(
         ["server options and configuration files"],
-        real: Text("The real server applies it.", "真实的服务会应用这项配置。"),
+        real: Text(
+          "It configures the server's memory, logging, authentication, persistence or replication.",
+          "它用于配置服务的内存、日志、认证、持久化或复制。"),
         instead: Text("Here the server runs with its default settings.", "这里的服务按默认配置运行。")),
       LimitationTable.Row(
         ["initialization scripts other than SQL"],
@@ -102,40 +106,21 @@ package enum ServerLimitations {
 
   static let redisCommands: LimitationTable = LimitationTable(
     "Redis commands", prefix: Text("the Redis command ", "Redis 命令 "),
-    [
-      LimitationTable.Row(
-        words(
-          "ACL BITCOUNT BLPOP BRPOP CLUSTER COPY DISCARD DUMP EVAL EVALSHA EXEC GEOADD GEODIST GETBIT GETEX GETRANGE HMGET HSCAN HSETNX INCRBYFLOAT LATENCY LINSERT LMOVE LREM LSET LTRIM MEMORY MODULE MONITOR MOVE MSETNX MULTI OBJECT PFADD PFCOUNT PSUBSCRIBE PUBLISH PUBSUB RANDOMKEY RENAMENX REPLICAOF RESTORE RPOPLPUSH SCRIPT SDIFF SETBIT SETRANGE SINTER SLAVEOF SLOWLOG SMOVE SORT SPOP SRANDMEMBER SSCAN SUBSCRIBE SUNION TOUCH WAIT WATCH XADD XLEN XRANGE XREAD ZCOUNT ZPOPMAX ZPOPMIN ZRANGEBYSCORE ZRANK ZREVRANGE ZREVRANK"
-        ), real: Text("A real Redis server has it.", "真实的 Redis 支持这条命令。"),
-        instead: Text(
-          "Here, use the basic commands for strings, lists, hashes and sets.",
-          "在这里请使用字符串、列表、哈希和集合的基本命令。"))
-    ])
+    FlagTables.servers["Redis commands"].rows(
+      instead: Text(
+        "Here, use the basic commands for strings, lists, hashes and sets.",
+        "在这里请使用字符串、列表、哈希和集合的基本命令。")))
 
   static let redisSettings: LimitationTable = LimitationTable(
     "Redis settings", prefix: Text("the Redis setting ", "Redis 配置项 "),
-    [
-      LimitationTable.Row(
-        words(
-          "aclfile cluster-enabled include loadmodule logfile rename-command replicaof sentinel slaveof tls-port unixsocket user"
-        ), real: Text("A real Redis server applies it.", "真实的 Redis 会应用这项配置。"),
-        instead: Text(
-          "Here Redis runs as a single server without it.", "这里的 Redis 会忽略它，并以单实例运行。"))
-    ])
+    FlagTables.servers["Redis settings"].rows(
+      instead: Text(
+        "Here Redis runs as a single server without it.", "这里的 Redis 会忽略它，并以单实例运行。")))
 
   static let agnhost: LimitationTable = LimitationTable(
     "agnhost commands", prefix: Text("agnhost ", "agnhost "),
-    [
-      LimitationTable.Row(
-        words(
-          "audit-proxy connect crd-conversion-webhook dns-server-list dns-suffix entrypoint-tester etc-hosts fake-gitserver grpc-health-checking guestbook inclusterclient logs-generator mounttest net nettest no-snat-test no-snat-test-proxy port-forward-tester resource-consumer-controller stress tcp-reset test-service-account-issuer-discovery test-webserver webhook"
-        ), real: Text("The real image has this command.", "真实镜像支持这个子命令。"),
-        instead: Text(
-          "Here, use liveness, netexec, pause, porter or serve-hostname.",
-          "在这里请使用 liveness、netexec、pause、porter 或 serve-hostname。"))
-    ])
-
-  private static func words(_ text: String) -> [String] {
-    text.split(separator: " ").map(String.init)
-  }
+    FlagTables.servers["agnhost"].rows(
+      instead: Text(
+        "Here, use liveness, netexec, pause, porter or serve-hostname.",
+        "在这里请使用 liveness、netexec、pause、porter 或 serve-hostname。")))
 }

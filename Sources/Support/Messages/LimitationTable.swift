@@ -11,6 +11,11 @@ public struct LimitationTable: Sendable {
       self.real = real
       self.instead = instead
     }
+
+    /// A row that stands for any flag or word of a program. The table's `describe` looks each up.
+    public init(other name: String, instead: Text) {
+      self.init([name], real: Limitation.undescribed, instead: instead)
+    }
   }
 
   /// The heading in the manual.
@@ -18,17 +23,23 @@ public struct LimitationTable: Sendable {
   /// What precedes a name in a note, with its trailing space: `the Compose key `.
   public let prefix: Text
   public let rows: [Row]
+  private let describe: @Sendable (_ shown: String) -> Text?
 
-  public init(_ title: String, prefix: Text = .none, _ rows: [Row]) {
+  public init(
+    _ title: String, prefix: Text = .none, _ rows: [Row],
+    describe: @escaping @Sendable (_ shown: String) -> Text? = { _ in nil }
+  ) {
     self.title = title
     self.prefix = prefix
     self.rows = rows
+    self.describe = describe
   }
 
   /// The limitation listed under a name. `shownAs` replaces the name in the note, for rows that stand for many subjects.
   public subscript(name: String, shownAs shown: String? = nil) -> Limitation? {
     guard let row = rows.first(where: { $0.names.contains(name) }) else { return nil }
     let subject = Text(prefix.english + (shown ?? name), prefix.chinese + (shown ?? name))
-    return Limitation(subject, real: row.real, instead: row.instead)
+    let described: Text? = row.real == Limitation.undescribed ? describe(shown ?? name) : nil
+    return Limitation(subject, real: described ?? row.real, instead: row.instead)
   }
 }

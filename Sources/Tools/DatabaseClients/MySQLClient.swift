@@ -38,7 +38,7 @@ struct MySQLClient: Command {
         "table": "t", "batch": "B", "skip-column-names": "N", "silent": "s", "protocol": "S",
         "socket": "S", "version": "V", "verbose": "v", "force": "f", "raw": "r",
       ])
-    try ClientOptions.check(given, of: name, real: ClientOptions.mysql, &system)
+    try ClientOptions.check(given, of: name, &system)
     if given.has("V") {
       system.print(banner(system))
       return 0

@@ -51,7 +51,7 @@ struct PostgresClient: Command {
         "quiet": "q", "no-password": "w", "password": "W", "no-psqlrc": "X", "set": "v",
         "variable": "v", "field-separator": "F", "output": "o", "pset": "P",
       ])
-    try ClientOptions.check(given, of: name, real: ClientOptions.psql, &system)
+    try ClientOptions.check(given, of: name, &system)
     for option in given.options where "vFoP".contains(option.letter) {
       system.report(ServerLimitations.option("psql -\(option.letter)"))
     }

@@ -17,7 +17,7 @@ struct PostgresReadiness: Command {
         "host": "h", "port": "p", "username": "U", "dbname": "d", "timeout": "t", "quiet": "q",
         "version": "V",
       ])
-    try ClientOptions.check(given, of: name, real: "-? --help", &system)
+    try ClientOptions.check(given, of: name, &system)
     if given.has("V") {
       system.print("pg_isready (PostgreSQL) \(PostgresClient.version(system))")
       return 0

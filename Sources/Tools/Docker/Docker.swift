@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Getopt
 import Resources
 
 /// docker 28: words in, requests to a machine's engine, text out.
@@ -50,11 +51,7 @@ package struct Docker: Command {
     return try Self.carryOut(verb, rest, &client)
   }
 
-  private static let globalFlags: [FlagSpec] = RealFlags.specs(
-    """
-    config:string c,context:string D,debug h,help H,host:string l,log-level:string tls
-    tlscacert:string tlscert:string tlskey:string tlsverify v,version
-    """)
+  private static let globalFlags: [FlagSpec] = FlagTables.docker["docker"].specs
 
   private static func carryOut(
     _ verb: any DockerVerb, _ words: [String], _ client: inout DockerClient

@@ -1,3 +1,4 @@
+import Getopt
 import Resources
 
 /// The commands and flags of etcdctl and etcdutl 3.5 that are not simulated.
@@ -24,14 +25,7 @@ package enum EtcdLimitations {
         ["etcdctl auth", "etcdctl role", "etcdctl user"],
         real: Text("It manages etcd's own users and roles.", "该命令管理 etcd 自己的用户和角色。"),
         instead: Text("Use a client certificate, as Kubernetes does.", "请像 Kubernetes 一样使用客户端证书。")),
-      .init(
-        [
-          "alarm disarm", "check", "elect", "endpoint hashkv", "lock", "make-mirror",
-        ].map { "etcdctl " + $0 }
-          + ["etcdutl backup", "etcdutl defrag", "etcdutl version"],
-        real: Text("The real etcd 3.5 has this command.", "真实的 etcd 3.5 提供该命令。"), instead: available
-      ),
-    ])
+    ] + FlagTables.clients["commands of etcd"].rows(instead: available))
 
   static let prompts: LimitationTable = LimitationTable(
     "etcdctl prompts", prefix: Text("typing requests into ", "交互式输入："),
@@ -45,15 +39,6 @@ package enum EtcdLimitations {
 
   static let flags: LimitationTable = LimitationTable(
     "etcdctl flags", prefix: Text("etcdctl ", "etcdctl "),
-    [
-      .init(
-        [
-          "--bump-revision", "--command-timeout", "--debug", "--discovery-srv", "--hex",
-          "--keepalive-time", "--keepalive-timeout",
-          "--mark-compacted", "--password", "--progress-notify", "--user", "--wal-dir",
-          "watch --interactive",
-          "--write-out=fields", "--write-out=protobuf",
-        ], real: Text("The real etcdctl applies it.", "真实的 etcdctl 会应用该选项。"),
-        instead: Text("Here the command runs as if you had omitted it.", "这里会按未指定该选项的方式执行。"))
-    ])
+    FlagTables.clients["etcdctl"].rows(
+      instead: Text("Here the command runs as if you had omitted it.", "这里会按未指定该选项的方式执行。")))
 }

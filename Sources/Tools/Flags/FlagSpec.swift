@@ -1,3 +1,4 @@
+import Getopt
 import Resources
 
 /// One flag of a command, as pflag declares it.
@@ -43,8 +44,32 @@ package struct FlagSpec: Sendable {
     }
   }
 
+  /// A flag of a table, whose value is of the type `int`, `duration`, `list` or text.
+  package init(_ flag: FlagTable.Flag, default value: String = "") {
+    let kind: Kind =
+      switch flag.value {
+      case nil: .bool
+      case "int": .int
+      case "duration": .duration
+      case "list": .stringArray
+      default: .string
+      }
+    self.init(
+      String(flag.names[flag.names.count - 1].dropFirst(2)),
+      flag.names.count > 1 ? flag.names[0].last : nil, kind, default: value)
+  }
+
   /// As error messages name it: `-o, --output`, or `--output`.
   package var title: String {
     if let short { "-\(short), --\(name)" } else { "--\(name)" }
+  }
+}
+
+extension FlagTable {
+  package var specs: [FlagSpec] { flags.map { FlagSpec($0) } }
+
+  /// The flags that the simulated command acts on.
+  package var simulatedSpecs: [FlagSpec] {
+    flags.filter { !$0.isIgnored && $0.description == nil }.map { FlagSpec($0) }
   }
 }

@@ -17,15 +17,23 @@ extension Arguments {
     long: [String: Character] = [:]
   ) {
     self.init(arguments, flags: flags, values: values, long: long)
-    guard !unknown.isEmpty, let real = RealOptions(of: name) else { return }
+    guard !unknown.isEmpty else { return }
+    let real: FlagTable = FlagTables.linux[name]
     var long = long
-    for (word, letter) in real.long where long[word] == nil {
-      if RealOptions.withoutEffect.contains(word) { long[word] = "\0" }
-      if let letter, flags.contains(letter) || values.contains(letter) { long[word] = letter }
+    for flag in real.flags {
+      let letter: Character? = flag.names[0].hasPrefix("--") ? nil : flag.names[0].last
+      for name in flag.names where name.hasPrefix("--") {
+        let word: String = String(name.dropFirst(2))
+        guard long[word] == nil else { continue }
+        if RealOptions.withoutEffect.contains(word) { long[word] = "\0" }
+        if let letter, flags.contains(letter) || values.contains(letter) { long[word] = letter }
+      }
     }
     for option in unknown where option.hasPrefix("--") {
-      let prefix: String = String(option.dropFirst(2))
-      if let word = real.expansion(of: prefix) { long[prefix] = long[word] }
+      let names: [String] = real.completions(of: option)
+      if names.count == 1 {
+        long[String(option.dropFirst(2))] = long[String(names[0].dropFirst(2))]
+      }
     }
     self.init(arguments, flags: flags, values: values, long: long)
   }
@@ -73,9 +81,7 @@ extension System {
   mutating func rejection(
     of option: String?, by name: String, _ message: String, status: Int32 = 1
   ) -> Halt {
-    guard let option,
-      RealOptions(of: name)?.contains(option, isBusybox: imageBase.isBusybox) == true
-    else { return .exit(status, message) }
+    guard let option, isRealOption(option, of: name) else { return .exit(status, message) }
     return unsimulated("\(name) \(option)", status: status)
   }
 }

@@ -23,7 +23,7 @@ package struct HostTool: Sendable {
         let long = ["-nv": "--no-verbose", "-nc": "--no-clobber"]
         host.arguments = host.arguments.map { long[$0] ?? $0 }
       }
-      try ToolOptions.of(program)?.normalize(program, &host)
+      try host.normalizeOptions(of: program)
       return try run(&host)
     }
   }

@@ -23,7 +23,7 @@ enum SysctlTool {
         let value = String(parts[1]).trimmed
         let before = try host.view().space.setting(name)
         if before != nil, before != value, !NetworkNamespace.takesEffect(name) {
-          host.report(NetworkToolLimitations.kernel["NAME", shownAs: name])
+          host.report(NetworkToolLimitations.kernel["any other parameter", shownAs: name])
         }
         switch try host.change(.setting(name, value)) {
         case .noEntry?:

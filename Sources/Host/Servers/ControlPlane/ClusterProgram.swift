@@ -1,4 +1,5 @@
 import Files
+import Getopt
 import Messages
 import Tree
 
@@ -30,8 +31,15 @@ package struct ClusterProgram: HTTPServer {
   package init(_ host: inout ServerHost, configuration file: ConfigurationFile?) throws(ServerHalt)
   {
     let name = host.arguments.first.map { $0.split(separator: "/").last.map(String.init) ?? $0 }
-    guard let name, let flags = ProgramFlags(of: name) else { throw .exit(127) }
-    if let unknown = flags.firstUnknown(in: host.arguments) {
+    let programs: [String] = [
+      "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler",
+    ]
+    guard let name, programs.contains(name) else { throw .exit(127) }
+    let table: FlagTable = FlagTables.controlPlane[name]
+    let given: [String] = host.arguments.dropFirst().filter { $0.hasPrefix("-") }.map { word in
+      String(word.drop { $0 == "-" }.prefix { $0 != "=" })
+    }
+    if let unknown = given.first(where: { !table.contains("--" + $0) }) {
       // etcd reads its flags as Go's own library does, the others as kubectl does.
       let isPlain = name == "etcd"
       host.print(
@@ -40,12 +48,12 @@ package struct ClusterProgram: HTTPServer {
         isError: true)
       throw .exit(isPlain ? 2 : 1)
     }
-    let options = WordOptions(host.arguments, flags: flags.switches)
+    let switches: [String] = given.filter { table["--" + $0]?.value == nil }
+    let options = WordOptions(host.arguments, flags: switches)
     if options["version"] != nil {
       host.print(name == "etcd" ? "etcd Version: \(host.release)" : "Kubernetes \(host.release)")
       throw .exit(0)
     }
-    let given = ProgramFlags.names(in: host.arguments)
     for limitation in ComponentLimitations.limitations(of: name, given, options) {
       host.report(limitation)
     }

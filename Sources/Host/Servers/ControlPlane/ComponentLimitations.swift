@@ -1,3 +1,4 @@
+import Getopt
 import Messages
 
 /// Flags of the control plane's programs that are valid but do not change the model's behavior.
@@ -24,29 +25,14 @@ package enum ComponentLimitations {
           flags["admission plugins", shownAs: "\(program) --\(name)=\($0)"]
         }
       }
-      if simulated.contains(name) || assumed[name] == value { return [] }
+      let isSimulated: Bool = FlagTables.controlPlane[program]["--" + name]?.description == nil
+      if isSimulated || assumed[name] == value { return [] }
       if ComponentDurations.flags.contains(where: { $0.name == name }) { return [] }
       let shown = "\(program) --\(name)"
       let found = flags["--" + name, shownAs: shown] ?? flags["other flags", shownAs: shown]
       return found.map { [$0] } ?? []
     }
   }
-
-  /// Flags that the programs read, or that only repeat the identity of the machine and its cluster.
-  private static let simulated: Set<String> = [
-    "advertise-address", "advertise-client-urls", "authentication-kubeconfig",
-    "authorization-kubeconfig", "bind-address", "cert-file", "client-ca-file", "cluster-cidr",
-    "cluster-name", "config", "controllers", "data-dir", "etcd-cafile", "etcd-certfile",
-    "etcd-keyfile",
-    "etcd-servers", "initial-advertise-peer-urls", "initial-cluster", "initial-cluster-state",
-    "initial-cluster-token", "key-file", "kubeconfig", "kubelet-client-certificate",
-    "kubelet-client-key", "listen-client-urls", "listen-metrics-urls", "listen-peer-urls", "name",
-    "peer-cert-file", "peer-key-file", "peer-trusted-ca-file", "proxy-client-cert-file",
-    "proxy-client-key-file", "requestheader-client-ca-file", "secure-port",
-    "service-account-key-file", "service-account-signing-key-file", "service-node-port-range",
-    "terminated-pod-gc-threshold", "tls-cert-file", "tls-private-key-file", "trusted-ca-file",
-    "version",
-  ]
 
   /// Flags whose kubeadm value the model has built in.
   private static let assumed: [String: String] = [
@@ -81,8 +67,7 @@ package enum ComponentLimitations {
     "Scheduler and controller manager settings",
     [
       .init(
-        ["other KubeSchedulerConfiguration fields"],
-        real: Text("A real scheduler applies this setting.", "真实的调度器会应用该设置。"),
+        other: "other KubeSchedulerConfiguration fields",
         instead: Text(
           "Try profiles, filter and score plugins, their weights, or the scoringStrategy of NodeResourcesFit.",
           "可以试试 profiles、过滤和打分插件及其权重，或 NodeResourcesFit 的 scoringStrategy。")),
@@ -98,7 +83,8 @@ package enum ComponentLimitations {
         ["a control plane period shorter than 250ms"],
         real: Text("A real component runs its loop that often.", "真实的组件会按该周期执行循环。"),
         instead: Text("Here the loop runs every 250ms.", "这里的循环每 250ms 执行一次。")),
-    ])
+    ],
+    describe: { FlagTables.servers.description(of: $0) })
 
   private static let flags: LimitationTable = LimitationTable(
     "Control plane flags",
@@ -117,22 +103,20 @@ package enum ComponentLimitations {
           "A real API server logs the requests that the policy selects.", "真实的 API 服务器会记录策略选中的请求。"),
         instead: Text("Use why to see who changed an object.", "可用 why 查看是谁修改了对象。")),
       .init(
-        ["--authorization-mode", "--anonymous-auth", "--token-auth-file"],
-        real: Text(
-          "A real API server changes how it authenticates or authorizes requests.",
-          "真实的 API 服务器会改变认证或鉴权方式。"),
-        instead: Text(
-          "Use client certificates or ServiceAccount tokens with RBAC.",
-          "请使用客户端证书或 ServiceAccount 令牌，并配合 RBAC。")),
-      .init(
         ["admission plugins"],
         real: Text(
           "A real API server turns this admission plugin on or off.", "真实的 API 服务器会启用或禁用该准入插件。"),
         instead: Text(
           "Try AlwaysPullImages, LimitRanger, NamespaceAutoProvision or PodSecurity.",
           "可以试试 AlwaysPullImages、LimitRanger、NamespaceAutoProvision 或 PodSecurity。")),
-      .init(
-        ["other flags"],
-        real: Text("The real component applies this setting.", "真实的组件会应用该设置。"), instead: unchanged),
-    ])
+      .init(other: "other flags", instead: unchanged),
+    ]
+      + FlagTables.controlPlane["kube-apiserver"].rows(
+        instead: Text(
+          "Use client certificates or ServiceAccount tokens with RBAC.",
+          "请使用客户端证书或 ServiceAccount 令牌，并配合 RBAC。")
+      ) {
+        ["--authorization-mode", "--anonymous-auth", "--token-auth-file"].contains($0) ? $0 : nil
+      },
+    describe: { FlagTables.controlPlane.description(of: $0) })
 }

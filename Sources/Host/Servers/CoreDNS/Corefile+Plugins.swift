@@ -41,14 +41,14 @@ extension Corefile {
   }
 
   private mutating func noteOption(_ plugin: String, _ option: String) {
-    limitations.append(CorefileLimitations.option(option, of: plugin))
+    if let note = CorefileLimitations.option(option, of: plugin) { limitations.append(note) }
   }
 
   /// Handles an option that the plugin does not act on.
   private mutating func skip(
     _ option: CorefileDirective, of plugin: String
   ) throws(CorefileError) {
-    guard CorefileLimitations.options.rows[0].names.contains("\(plugin) \(option.name)") else {
+    guard CorefileLimitations.options["\(plugin) \(option.name)"] != nil else {
       throw option.error(plugin, "unknown property '\(option.name)'")
     }
     noteOption(plugin, option.name)

@@ -1,3 +1,4 @@
+import Getopt
 import Messages
 
 /// The parts of CoreDNS that are not simulated.
@@ -11,37 +12,21 @@ package enum CorefileLimitations {
 
   static let plugins: LimitationTable = LimitationTable(
     "CoreDNS plugins", prefix: Text("the Corefile directive ", "Corefile 指令 "),
-    [
-      .init(
-        [
-          "acl", "any", "auto", "autopath", "azure", "bind", "bufsize", "cancel", "chaos",
-          "clouddns", "debug", "dns64", "dnssec", "dnstap", "erratic", "etcd", "file", "geoip",
-          "grpc", "header", "import", "k8s_external", "local", "metadata", "minimal", "nsid", "on",
-          "pprof", "root", "route53", "secondary", "sign", "timeouts", "tls", "trace", "transfer",
-          "tsig", "view", "whoami",
-        ],
-        real: Text("CoreDNS applies it; here it is skipped.", "真实的 CoreDNS 会应用它，这里会跳过。"),
-        instead: Text(
-          "To add names of your own, use hosts, rewrite, template or forward.",
-          "要添加自定义域名，请使用 hosts、rewrite、template 或 forward。"))
-    ])
+    FlagTables.servers["CoreDNS plugins"].rows(
+      instead: Text(
+        "Here it is skipped. To add names of your own, use hosts, rewrite, template or forward.",
+        "这里会跳过它。要添加自定义域名，请使用 hosts、rewrite、template 或 forward。")))
 
   static let options: LimitationTable = LimitationTable(
     "CoreDNS plugin options", prefix: Text("the Corefile option ", "Corefile 选项 "),
-    [
-      .init(
-        [
-          "cache success", "cache denial", "cache prefetch", "cache serve_stale", "cache servfail",
-          "cache keepttl", "forward force_tcp", "forward tls", "forward tls_servername",
-          "forward policy", "forward next", "hosts reload", "hosts no_reverse",
-          "kubernetes endpoint", "kubernetes tls", "kubernetes kubeconfig", "kubernetes labels",
-          "kubernetes namespace_labels", "kubernetes endpoint_pod_names", "kubernetes noendpoints",
-          "kubernetes ignore", "template additional", "template authority", "template ederror",
-        ],
-        real: Text(
-          "It changes how the plugin behaves; here it has no effect.", "它会改变插件的行为，在这里不起作用。"),
-        instead: Text("The rest of the Corefile still applies.", "Corefile 的其余部分仍然生效。"))
-    ])
+    FlagTables.servers["CoreDNS options"].rows(instead: ignored) + [
+      .init(other: "other options", instead: ignored)
+    ],
+    describe: { FlagTables.servers.description(of: "CoreDNS " + $0) })
+
+  private static let ignored: Text = Text(
+    "Here it has no effect, and the rest of the Corefile still applies.",
+    "这里它不起作用，Corefile 的其余部分仍然生效。")
 
   static let endpoints: LimitationTable = LimitationTable(
     "CoreDNS endpoints", prefix: Text("CoreDNS's ", "CoreDNS 的 "),
@@ -56,10 +41,7 @@ package enum CorefileLimitations {
 
   static func isPlugin(_ name: String) -> Bool { simulated.contains(name) || plugins[name] != nil }
 
-  static func option(_ name: String, of plugin: String) -> Limitation {
-    let (prefix, row) = (options.prefix, options.rows[0])
-    return Limitation(
-      Text("\(prefix.english)\(plugin) \(name)", "\(prefix.chinese)\(plugin) \(name)"),
-      real: row.real, instead: row.instead)
+  static func option(_ name: String, of plugin: String) -> Limitation? {
+    options["\(plugin) \(name)"] ?? options["other options", shownAs: "\(plugin) \(name)"]
   }
 }

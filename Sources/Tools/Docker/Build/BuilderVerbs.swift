@@ -192,7 +192,7 @@ struct OtherBuilderVerb: DockerVerb {
       : Text("Set the current builder instance", "切换当前构建器")
   }
   /// The note about the command covers its flags.
-  var ineffectiveFlags: [String] { RealFlags.of(path).map(\.name) }
+  var ineffectiveFlags: [String] { unsimulatedFlags.map(\.name) }
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     guard name == "use" else {

@@ -5,141 +5,85 @@ import Resources
 extension ComposeCommand {
   static let all: [ComposeCommand] = [
     ComposeCommand(
-      "attach", "SERVICE", Text("Attach to a service's running container", "连接到服务正在运行的容器"),
-      flags: "index:int no-stdin sig-proxy",
-      unsimulated: "detach-keys:string"
+      "attach", "SERVICE", Text("Attach to a service's running container", "连接到服务正在运行的容器")
     ) { run, docker throws(Halt) in try run.forward("attach", &docker) },
     ComposeCommand(
-      "build", "[SERVICE...]", Text("Build or rebuild services", "构建服务的镜像"),
-      flags: "build-arg:list no-cache pull push q,quiet with-dependencies",
-      ineffective: "compress force-rm no-rm parallel progress:string",
-      unsimulated: """
-        builder:string check m,memory:string print provenance:string sbom:string ssh:string
-        """, needsFile: true
+      "build", "[SERVICE...]", Text("Build or rebuild services", "构建服务的镜像"), needsFile: true
     ) { run, docker throws(Halt) in try run.build(&docker) },
     ComposeCommand(
       "commit", "SERVICE [REPOSITORY[:TAG]]",
-      Text("Create an image from a service's container", "用服务的容器创建镜像"),
-      flags: "a,author:string c,change:list index:int m,message:string",
-      ineffective: "p,pause"
+      Text("Create an image from a service's container", "用服务的容器创建镜像")
     ) { run, docker throws(Halt) in try run.forward("commit", &docker) },
     ComposeCommand(
       "config", "[SERVICE...]",
       Text("Parse, resolve and render compose file in canonical format", "检查并显示 Compose 文件"),
-      flags: """
-        environment format:string images models networks no-env-resolution o,output:string
-        profiles q,quiet services variables volumes
-        """,
-      unsimulated: """
-        hash:string lock-image-digests no-consistency no-interpolate no-normalize
-        no-path-resolution resolve-image-digests
-        """, needsFile: true
+      needsFile: true
     ) { run, docker throws(Halt) in try run.showConfiguration(&docker) },
     ComposeCommand(
-      "cp", "SOURCE DESTINATION", Text("Copy files to or from SERVICE:PATH", "在本地与 服务:路径 之间复制文件"),
-      flags: "a,archive L,follow-link index:int",
-      unsimulated: "all"
+      "cp", "SOURCE DESTINATION", Text("Copy files to or from SERVICE:PATH", "在本地与 服务:路径 之间复制文件")
     ) { run, docker throws(Halt) in try run.copy(&docker) },
     ComposeCommand(
       "create", "[SERVICE...]", Text("Create containers without starting them", "创建容器但不启动"),
-      flags: """
-        build no-build force-recreate no-recreate pull:string quiet-pull remove-orphans scale:list
-        """,
-      ineffective: "y,yes", needsFile: true
+      needsFile: true
     ) { run, docker throws(Halt) in try run.up(starts: false, &docker) },
     ComposeCommand(
-      "down", "[SERVICE...]", Text("Stop and remove containers, networks", "停止并删除容器和网络"),
-      flags: "remove-orphans rmi:string t,timeout:int v,volumes"
+      "down", "[SERVICE...]", Text("Stop and remove containers, networks", "停止并删除容器和网络")
     ) { run, docker throws(Halt) in try run.down(&docker) },
     ComposeCommand(
       "exec", "SERVICE COMMAND [ARGS...]",
-      Text("Execute a command in a running container", "在运行中的容器里执行命令"),
-      flags: """
-        d,detach e,env:list T,no-TTY no-tty u,user:string w,workdir:string index:int privileged
-        """,
-      ineffective: "i,interactive t,tty"
+      Text("Execute a command in a running container", "在运行中的容器里执行命令")
     ) { run, docker throws(Halt) in try run.exec(&docker) },
     ComposeCommand(
       "export", "SERVICE",
-      Text("Export a container's file system as a tar archive", "把容器的文件系统导出为 tar 包"),
-      flags: "index:int o,output:string"
+      Text("Export a container's file system as a tar archive", "把容器的文件系统导出为 tar 包")
     ) { run, docker throws(Halt) in try run.forward("export", &docker) },
     ComposeCommand(
-      "images", "[SERVICE...]", Text("List images used by the created containers", "列出容器使用的镜像"),
-      flags: "q,quiet",
-      unsimulated: "format:string"
+      "images", "[SERVICE...]", Text("List images used by the created containers", "列出容器使用的镜像")
     ) { run, docker throws(Halt) in try run.listImages(&docker) },
     ComposeCommand(
-      "kill", "[SERVICE...]", Text("Force stop service containers", "强制停止容器"),
-      flags: "remove-orphans s,signal:string"
+      "kill", "[SERVICE...]", Text("Force stop service containers", "强制停止容器")
     ) { run, docker throws(Halt) in try run.change("kill", &docker) },
     ComposeCommand(
-      "logs", "[SERVICE...]", Text("View output from containers", "查看容器的输出"),
-      flags: """
-        f,follow index:int no-log-prefix since:string n,tail:string t,timestamps until:string
-        """,
-      ineffective: "no-color"
+      "logs", "[SERVICE...]", Text("View output from containers", "查看容器的输出")
     ) { run, docker throws(Halt) in try run.logs(&docker) },
     ComposeCommand(
-      "ls", "", Text("List running compose projects", "列出运行中的项目"),
-      flags: "a,all filter:string format:string q,quiet"),
+      "ls", "", Text("List running compose projects", "列出运行中的项目")),
     ComposeCommand(
       "pause", "[SERVICE...]", Text("Pause services", "暂停服务")
     ) { run, docker throws(Halt) in try run.change("pause", &docker) },
     ComposeCommand(
-      "port", "SERVICE PRIVATE_PORT", Text("Print the public port for a port binding", "查看端口映射"),
-      flags: "index:int protocol:string"
+      "port", "SERVICE PRIVATE_PORT", Text("Print the public port for a port binding", "查看端口映射")
     ) { run, docker throws(Halt) in try run.showPort(&docker) },
     ComposeCommand(
-      "ps", "[SERVICE...]", Text("List containers", "列出容器"),
-      flags: """
-        a,all filter:string format:string no-trunc orphans q,quiet services status:list
-        """
+      "ps", "[SERVICE...]", Text("List containers", "列出容器")
     ) { run, docker throws(Halt) in try run.list(&docker) },
     ComposeCommand(
-      "pull", "[SERVICE...]", Text("Pull service images", "拉取镜像"),
-      flags: "ignore-pull-failures include-deps policy:string q,quiet",
-      ineffective: "ignore-buildable no-parallel parallel", needsFile: true
+      "pull", "[SERVICE...]", Text("Pull service images", "拉取镜像"), needsFile: true
     ) { run, docker throws(Halt) in try run.pull(&docker) },
     ComposeCommand(
-      "push", "[SERVICE...]", Text("Push service images", "推送镜像"),
-      flags: "ignore-push-failures include-deps q,quiet", needsFile: true
+      "push", "[SERVICE...]", Text("Push service images", "推送镜像"), needsFile: true
     ) { run, docker throws(Halt) in try run.push(&docker) },
     ComposeCommand(
-      "restart", "[SERVICE...]", Text("Restart service containers", "重启服务"),
-      flags: "no-deps t,timeout:int"
+      "restart", "[SERVICE...]", Text("Restart service containers", "重启服务")
     ) { run, docker throws(Halt) in try run.change("restart", &docker) },
     ComposeCommand(
-      "rm", "[SERVICE...]", Text("Removes stopped service containers", "删除已停止的容器"),
-      flags: "f,force s,stop v,volumes",
-      ineffective: "a,all"
+      "rm", "[SERVICE...]", Text("Removes stopped service containers", "删除已停止的容器")
     ) { run, docker throws(Halt) in try run.remove(&docker) },
     ComposeCommand(
       "run", "SERVICE [COMMAND] [ARGS...]",
-      Text("Run a one-off command on a service", "用某个服务运行一次性命令"),
-      flags: """
-        d,detach e,env:list T,no-TTY no-tty u,user:string w,workdir:string build cap-add:list
-        cap-drop:list entrypoint:string env-from-file:list l,label:list name:string no-deps
-        p,publish:list pull:string q,quiet quiet-build quiet-pull remove-orphans rm
-        P,service-ports use-aliases v,volume:list
-        """,
-      ineffective: "i,interactive t,tty", needsFile: true
+      Text("Run a one-off command on a service", "用某个服务运行一次性命令"), needsFile: true
     ) { run, docker throws(Halt) in try run.runOnce(&docker) },
     ComposeCommand(
-      "scale", "SERVICE=REPLICAS...", Text("Scale services", "调整服务的容器数量"),
-      flags: "no-deps", needsFile: true
+      "scale", "SERVICE=REPLICAS...", Text("Scale services", "调整服务的容器数量"), needsFile: true
     ) { run, docker throws(Halt) in try run.scale(&docker) },
     ComposeCommand(
-      "start", "[SERVICE...]", Text("Start services", "启动服务"),
-      flags: "wait wait-timeout:int"
+      "start", "[SERVICE...]", Text("Start services", "启动服务")
     ) { run, docker throws(Halt) in try run.start(&docker) },
     ComposeCommand(
-      "stats", "[SERVICE]", Text("Show the resource usage of containers", "查看容器的资源用量"),
-      flags: "a,all format:string no-stream no-trunc"
+      "stats", "[SERVICE]", Text("Show the resource usage of containers", "查看容器的资源用量")
     ) { run, docker throws(Halt) in try run.showStatistics(&docker) },
     ComposeCommand(
-      "stop", "[SERVICE...]", Text("Stop services", "停止服务"),
-      flags: "t,timeout:int"
+      "stop", "[SERVICE...]", Text("Stop services", "停止服务")
     ) { run, docker throws(Halt) in try run.change("stop", &docker) },
     ComposeCommand(
       "top", "[SERVICE...]", Text("Display the running processes", "查看运行中的进程")
@@ -148,34 +92,21 @@ extension ComposeCommand {
       "unpause", "[SERVICE...]", Text("Unpause services", "恢复服务")
     ) { run, docker throws(Halt) in try run.change("unpause", &docker) },
     ComposeCommand(
-      "up", "[SERVICE...]", Text("Create and start containers", "创建并启动容器"),
-      flags: """
-        build no-build force-recreate no-recreate pull:string quiet-pull remove-orphans scale:list
-        abort-on-container-exit abort-on-container-failure always-recreate-deps attach:list
-        attach-dependencies d,detach exit-code-from:string no-attach:list no-deps no-log-prefix
-        no-start quiet-build V,renew-anon-volumes t,timeout:int timestamps wait wait-timeout:int
-        w,watch
-        """,
-      ineffective: "no-color y,yes",
-      unsimulated: "menu", needsFile: true
+      "up", "[SERVICE...]", Text("Create and start containers", "创建并启动容器"), needsFile: true
     ) { run, docker throws(Halt) in try run.up(starts: !run.flags.bool("no-start"), &docker) },
     ComposeCommand(
-      "version", "", Text("Show the Docker Compose version information", "显示版本"),
-      flags: "f,format:string short"),
+      "version", "", Text("Show the Docker Compose version information", "显示版本")),
     ComposeCommand(
-      "volumes", "[SERVICE...]", Text("List volumes", "列出卷"),
-      flags: "format:string q,quiet"
+      "volumes", "[SERVICE...]", Text("List volumes", "列出卷")
     ) { run, docker throws(Halt) in try run.listVolumes(&docker) },
     ComposeCommand(
       "wait", "SERVICE [SERVICE...]",
-      Text("Wait until the containers of services stop", "等待服务的容器停止"),
-      flags: "down-project"
+      Text("Wait until the containers of services stop", "等待服务的容器停止")
     ) { run, docker throws(Halt) in try run.waitForExit(&docker) },
     ComposeCommand(
       "watch", "[SERVICE...]",
       Text("Watch build context for service and rebuild when files are updated", "文件变化时更新服务"),
-      flags: "no-up quiet",
-      unsimulated: "prune", needsFile: true
+      needsFile: true
     ) { run, docker throws(Halt) in try run.watch(&docker) },
   ]
 

@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Getopt
 import Resources
 import Tree
 
@@ -10,8 +11,6 @@ struct ComposeCommand: DockerVerb {
   let name: String
   let arguments: String
   let summary: Text
-  /// The flags that it acts on, those without an observable effect, and those that produce a note, for `RealFlags.specs`.
-  let flagNames: (active: String, ineffective: String, unsimulated: String)
   /// False if it can work from the labels of containers when there is a project name but no file.
   let needsFile: Bool
   /// Nil for the commands that need no project.
@@ -20,14 +19,12 @@ struct ComposeCommand: DockerVerb {
   var global: ParsedFlags = ParsedFlags([])
 
   init(
-    _ name: String, _ arguments: String, _ summary: Text, flags: String = "",
-    ineffective: String = "", unsimulated: String = "", needsFile: Bool = false,
+    _ name: String, _ arguments: String, _ summary: Text, needsFile: Bool = false,
     action: Action? = nil
   ) {
     self.name = name
     self.arguments = ("[OPTIONS] " + arguments).trimmed
     self.summary = summary
-    flagNames = (flags, ineffective, unsimulated)
     self.needsFile = needsFile
     self.action = action
   }
@@ -45,7 +42,7 @@ struct ComposeCommand: DockerVerb {
   }
 
   var flags: [FlagSpec] {
-    RealFlags.specs(flagNames.active).map { flag in
+    FlagTables.docker["compose " + name].simulatedSpecs.map { flag in
       FlagSpec(
         flag.name, flag.short, flag.kind, default: Self.defaults[flag.name] ?? "",
         help: Self.help(of: flag.name, in: name))
@@ -58,8 +55,9 @@ struct ComposeCommand: DockerVerb {
 
   /// Parses the words after the command's name, and runs it.
   func run(_ words: [String], _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let unsimulated = RealFlags.specs(flagNames.unsimulated + " dry-run")
-    let specs = flags + unsimulated + RealFlags.specs(flagNames.ineffective + " h,help")
+    let others: [FlagTable.Flag] = ["compose " + name, "compose commands"]
+      .flatMap { FlagTables.docker[$0].flags }.filter { $0.isIgnored || $0.description != nil }
+    let specs = flags + others.map { FlagSpec($0) }
     let parsed: ParsedFlags
     do throws(FlagError) {
       parsed = try FlagParser.parse(words, specs, stopsAtWord: stopsAtWord)
@@ -78,14 +76,17 @@ struct ComposeCommand: DockerVerb {
       throw .failure("accepts at most \(number) arg(s), received \(found)")
     default: break
     }
-    for flag in unsimulated.map(\.name) where parsed.isSet(flag) || global.isSet(flag) {
-      // These flags replace the command's job, so it must not run without them.
-      let table = ComposeLimitations.commands
-      if let limitation = table["\(name) --\(flag)"] ?? table["--\(flag)"] {
-        docker.system.report(limitation)
+    for flag in others {
+      let long: String = FlagSpec(flag).name
+      guard let real = flag.description, parsed.isSet(long) || global.isSet(long) else { continue }
+      guard flag.isIgnored else {
+        // These flags replace the command's job, so it must not run without them.
+        let table = ComposeLimitations.commands
+        docker.system.report(table["\(name) --\(long)"] ?? table["--\(long)"])
         return 1
       }
-      docker.system.report(DockerLimitations.flag(flag, of: title))
+      docker.system.report(
+        Limitation("\(title) --\(long)", real: real, instead: DockerLimitations.supported(title)))
     }
     return try run(parsed, &docker)
   }

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Resources
 
 /// The keys, commands and features of Docker Compose that are not simulated.
@@ -12,15 +13,6 @@ package enum ComposeLimitations {
   static let keys: LimitationTable = LimitationTable(
     "Compose keys", prefix: Text("the Compose key ", "Compose 配置项 "),
     [
-      .init(
-        [
-          "blkio_config", "cgroup_parent", "cpu_shares", "cpuset", "deploy.resources.limits.pids",
-          "deploy.resources.reservations.memory", "mem_reservation", "mem_swappiness",
-          "oom_kill_disable", "oom_score_adj", "pids_limit", "shm_size", "storage_opt", "ulimits",
-        ],
-        real: Text("The kernel enforces this resource setting.", "真实的内核会执行这项资源设置。"),
-        instead: Text(
-          "It is ignored here; mem_limit and cpus work.", "这里会忽略它；mem_limit 和 cpus 可以生效。")),
       .init(
         ["deploy.resources.reservations.devices", "device_cgroup_rules", "devices", "gpus"],
         real: Text("The container gets access to devices of the host.", "真实的容器可以访问主机的设备。"),
@@ -36,12 +28,6 @@ package enum ComposeLimitations {
           "It keeps its own here; only network_mode shares a namespace.",
           "这里容器仍使用自己的命名空间；只有 network_mode 可以共享。")),
       .init(
-        ["runtime", "security_opt", "sysctls"],
-        real: Text(
-          "The runtime applies this kernel or security setting to the container.",
-          "真实的运行时会把这项内核或安全设置应用到容器。"),
-        instead: ignored),
-      .init(
         ["logging.driver", "logging.options"],
         real: Text("The logging driver rotates or forwards the logs.", "真实的日志驱动会轮转或转发日志。"),
         instead: Text("Read the logs with docker compose logs.", "请用 docker compose logs 查看日志。")),
@@ -51,14 +37,18 @@ package enum ComposeLimitations {
         instead: Text("Every image here is linux/amd64.", "这里的镜像都是 linux/amd64。")),
       .init(
         ["post_start", "pre_start", "pre_stop"],
-        real: Text("Compose runs these commands at that point.", "真实的 Compose 会在相应时机运行这些命令。"),
+        real: Text(
+          "Compose runs these hooks when the container starts or stops.",
+          "真实的 Compose 会在容器启动或停止时运行这些钩子。"),
         instead: Text("Run them with docker compose exec.", "请用 docker compose exec 运行它们。")),
       .init(
         [
           "networks.driver", "networks.driver_opts", "networks.enable_ipv6",
           "networks.ipv6_address",
         ],
-        real: Text("Docker sets up the network this way.", "真实的 Docker 会按这项设置配置网络。"),
+        real: Text(
+          "It selects or configures the network driver, or adds IPv6 addresses.",
+          "它用于选择或配置网络驱动，或添加 IPv6 地址。"),
         instead: Text("It is an IPv4 bridge network here.", "这里它是一个 IPv4 的 bridge 网络。")),
       .init(
         ["volumes.driver", "volumes.driver_opts"],
@@ -68,10 +58,15 @@ package enum ComposeLimitations {
         instead: Text(
           "It is a local volume here; use a bind mount for a host directory.",
           "这里它是本地卷；要使用主机目录，请改用绑定挂载。")),
-      .init(
-        [otherKeys], real: Text("Docker acts on this key.", "真实的 Docker 会应用这个配置项。"),
-        instead: ignored),
-    ])
+      .init(other: otherKeys, instead: ignored),
+    ]
+      + FlagTables.docker["container resources"].rows(
+        instead: Text(
+          "It is ignored here; mem_limit and cpus work.", "这里会忽略它；mem_limit 和 cpus 可以生效。"),
+        naming: key) + FlagTables.docker["container security"].rows(instead: ignored, naming: key),
+    describe: { FlagTables.docker["docker *"].description(of: $0) })
+
+  private static func key(_ name: String) -> String? { name.hasPrefix("-") ? nil : name }
 
   static let commands: LimitationTable = LimitationTable(
     "Compose commands", prefix: Text("docker compose ", "docker compose "),
@@ -90,19 +85,16 @@ package enum ComposeLimitations {
         instead: Text(
           "Use docker compose config to see the project.", "可以用 docker compose config 查看项目。")
       ),
-      .init(
-        [
-          "--dry-run", "build --check", "build --print", "config --hash",
-          "config --lock-image-digests", "config --no-interpolate", "config --no-normalize",
-          "config --no-path-resolution", "config --resolve-image-digests",
-        ],
-        real: Text(
-          "Compose prints another view of the project, and changes nothing.",
-          "真实的 Compose 会以另一种形式输出项目的信息，不做任何改动。"),
-        instead: Text(
-          "Use docker compose config without this flag.", "请改用不带这个参数的 docker compose config。")
-      ),
-    ])
+    ]
+      + ["commands", "build", "config"].flatMap { command in
+        let table: FlagTable = FlagTables.docker["compose " + command]
+        return table.rows(instead: plainConfig) { name in
+          table[name]?.isIgnored == true ? nil : command == "commands" ? name : "\(command) \(name)"
+        }
+      })
+
+  private static let plainConfig: Text = Text(
+    "Use docker compose config without this flag.", "请改用不带这个参数的 docker compose config。")
 
   static let features: LimitationTable = LimitationTable(
     "Compose features",

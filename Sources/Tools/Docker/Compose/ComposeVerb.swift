@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Getopt
 import Resources
 
 /// `docker compose`: the containers of one file, made and removed together.
@@ -18,11 +19,7 @@ struct ComposeVerb: DockerVerb {
         "env-file", nil, .stringArray,
         help: Text("A file to read instead of .env.", "代替 .env 读取的文件。")),
     ]
-    + RealFlags.specs(
-      """
-      all-resources ansi:string compatibility dry-run no-ansi parallel:int progress:string
-      project-directory:string verbose v,version
-      """)
+    + FlagTables.docker["compose"].specs
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     if flags.bool("version") { return ComposeCommand.printVersion(flags, &docker) }

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Resources
 
 /// The commands and flags of the real Docker CLI that are not simulated.
@@ -49,7 +50,8 @@ package enum DockerLimitations {
           "node inspect", "stack config", "volume update",
         ],
         real: Text(
-          "A Swarm manager shows or changes these settings.", "真实的 Swarm 管理节点可以查看或修改这些设置。"),
+          "It shows or changes the settings of the swarm, its CA, a node, a stack or a cluster volume.",
+          "它用于查看或修改 Swarm 及其 CA、节点、stack 或集群卷的设置。"),
         instead: Text(
           "Use docker info, docker node ls or docker service inspect.",
           "请改用 docker info、docker node ls 或 docker service inspect。")),
@@ -88,31 +90,18 @@ package enum DockerLimitations {
       ),
       .init(
         ["ai", "debug", "desktop", "extension", "mcp", "model", "offload"],
-        real: Text("This plugin comes with Docker Desktop.", "这个插件随 Docker Desktop 提供。"),
+        real: Text(
+          "This Docker Desktop plugin manages the app, or adds AI, debugging or cloud features.",
+          "这个 Docker Desktop 插件用于管理应用本身，或提供 AI、调试、云端功能。"),
         instead: Text(
           "The model is Docker Engine on Linux; docker --help lists its commands.",
           "这里模拟的是 Linux 上的 Docker Engine，docker --help 列出了可用的命令。")),
     ])
 
-  private static let ignored: Text = Text("Here the command runs without it.", "这里会忽略它，命令照常执行。")
-
   /// Flags that mean the same for every command that has them.
   static let flags: LimitationTable = LimitationTable(
     "Docker flags",
     [
-      .init(
-        [
-          "--blkio-weight", "--blkio-weight-device", "--cgroup-parent", "--cpu-rt-period",
-          "--cpu-rt-runtime", "--cpu-shares", "--cpuset-cpus", "--cpuset-mems", "--device-read-bps",
-          "--device-read-iops", "--device-write-bps", "--device-write-iops", "--kernel-memory",
-          "--memory-reservation", "--memory-swappiness", "--oom-kill-disable", "--oom-score-adj",
-          "--pids-limit", "--shm-size", "--storage-opt", "--ulimit",
-        ],
-        real: Text(
-          "The kernel applies this resource setting to the container.", "真实的内核会对容器应用这项资源设置。"),
-        instead: Text(
-          "It is ignored here; --memory and --cpus of docker run are enforced.",
-          "这里会忽略它；docker run 的 --memory 和 --cpus 会生效。")),
       .init(
         ["--device", "--device-cgroup-rule", "--gpus"],
         real: Text(
@@ -127,14 +116,6 @@ package enum DockerLimitations {
           "Here it keeps its own; --network host and --network container:NAME work.",
           "这里的容器仍使用自己的命名空间；--network host 和 --network container:名称 可用。")),
       .init(
-        ["--runtime", "--security-opt", "--sysctl"],
-        real: Text(
-          "Docker changes the container's runtime, security profile or kernel parameters.",
-          "真实的 Docker 会修改容器的运行时、安全配置或内核参数。"),
-        instead: Text(
-          "The defaults apply here; --cap-add, --cap-drop, --read-only and --user work.",
-          "这里使用默认值；--cap-add、--cap-drop、--read-only 和 --user 可用。")),
-      .init(
         ["--log-driver", "--log-opt"],
         real: Text(
           "Docker rotates the log, or sends it to another system.", "真实的 Docker 会轮转日志，或把日志发送到其他系统。"),
@@ -148,29 +129,35 @@ package enum DockerLimitations {
         real: Text("Docker selects the image for that platform.", "真实的 Docker 会选择该平台的镜像。"),
         instead: Text("Every image here is linux/amd64.", "这里的镜像都是 linux/amd64。")),
       .init(
-        ["--config", "--tls", "--tlscacert", "--tlscert", "--tlskey", "--tlsverify"],
-        real: Text("Docker reads this configuration or certificate.", "真实的 Docker 会读取这项配置或证书。"),
-        instead: ignored),
-      .init(
         ["--opt", "--driver-opt", "--volume-driver"],
         real: Text(
-          "Docker passes this to the volume or network driver.", "真实的 Docker 会把它交给卷驱动或网络驱动。"),
+          "It selects or configures a volume or network driver, such as for NFS or the MTU.",
+          "它用于选择或配置卷驱动、网络驱动，例如 NFS 或 MTU。"),
         instead: Text(
           "You get a plain local volume or bridge here; use -v /PATH:/PATH for a host directory.",
           "这里只会得到普通的本地卷或网桥；挂载主机目录请用 -v /路径:/路径。")),
-    ])
+    ]
+      + FlagTables.docker["container resources"].rows(
+        instead: Text(
+          "It is ignored here; --memory and --cpus of docker run are enforced.",
+          "这里会忽略它；docker run 的 --memory 和 --cpus 会生效。"), naming: flagName)
+      + FlagTables.docker["container security"].rows(
+        instead: Text(
+          "The defaults apply here; --cap-add, --cap-drop, --read-only and --user work.",
+          "这里使用默认值；--cap-add、--cap-drop、--read-only 和 --user 可用。"), naming: flagName))
+
+  private static func flagName(_ name: String) -> String? { name.hasPrefix("-") ? name : nil }
 
   /// The remaining flags that a simulated command accepts without acting on them.
   private static let otherFlags: LimitationTable = LimitationTable(
     "Other Docker flags",
-    Docker.verbs.compactMap { verb in
-      let names = verb.unsimulatedFlags.map(\.name).filter {
+    Docker.verbs.flatMap { verb in
+      verb.unsimulatedFlags.map(\.name).filter {
         !verb.ineffectiveFlags.contains($0) && verb.flagLimitations["--" + $0] == nil
+      }.map { name in
+        let note: Limitation = flag(name, of: verb.title)
+        return .init([note.subject.english], real: note.real, instead: supported("docker COMMAND"))
       }
-      return names.isEmpty
-        ? nil
-        : .init(
-          names.map { "\(verb.title) --\($0)" }, real: applied, instead: supported(verb.title))
     })
 
   static let features: LimitationTable = LimitationTable(
@@ -213,7 +200,9 @@ package enum DockerLimitations {
         instead: Text("Run ps on the host, or with docker exec.", "请在主机上或通过 docker exec 运行 ps。")),
       .init(
         ["docker run --mount"],
-        real: Text("Docker applies this mount option.", "真实的 Docker 会应用这个挂载选项。"),
+        real: Text(
+          "It sets the mount's type, propagation, subpath, driver or size.",
+          "它用于设置挂载的类型、传播方式、子路径、驱动或大小。"),
         instead: Text("Use a plain bind mount, local volume or tmpfs.", "请改用普通的绑定挂载、本地卷或 tmpfs。")),
       .init(
         ["-v of a large directory"],
@@ -246,9 +235,7 @@ package enum DockerLimitations {
           "请使用 docker login -u 用户名。任何用户名都可以，请不要输入真实的密码。")),
     ])
 
-  private static let applied: Text = Text("Docker acts on this flag.", "真实的 Docker 会应用这个参数。")
-
-  private static func supported(_ command: String) -> Text {
+  static func supported(_ command: String) -> Text {
     Text(
       "It is ignored here; \(command) --help lists the flags that work.",
       "这里会忽略它；\(command) --help 列出了可用的参数。")
@@ -260,8 +247,9 @@ package enum DockerLimitations {
   ) -> Limitation {
     let subject = "\(command) --\(name)" + (value.map { " " + $0 } ?? "")
     let row = table["--" + name] ?? flags["--" + name]
+    let real: Text? = row?.real ?? FlagTables.docker.description(of: subject)
     return Limitation(
-      subject, real: row?.real ?? applied, instead: row?.instead ?? supported(command))
+      subject, real: real ?? Limitation.undescribed, instead: row?.instead ?? supported(command))
   }
 
   private static func paths(_ group: String, _ names: String) -> [String] {

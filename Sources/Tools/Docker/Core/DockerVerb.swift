@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Getopt
 import Resources
 
 /// One command of docker: `run`, `network create`.
@@ -34,7 +35,7 @@ extension DockerVerb {
   /// The flags of the real command that this one does not declare.
   var unsimulatedFlags: [FlagSpec] {
     let declared = flags.map(\.name)
-    return RealFlags.of(path).filter { !declared.contains($0.name) }
+    return FlagTables.docker[title].specs.filter { !declared.contains($0.name) }
   }
 }
 

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Resources
 
 /// The limits of minikube and gcloud.
@@ -31,32 +32,19 @@ enum ClusterClientLimitations {
         instead: Text(
           "Use minikube service NAME --url or kubectl port-forward.",
           "请使用 minikube service NAME --url 或 kubectl port-forward。")),
-      .init(
-        [
-          "addons configure", "addons images", "addons open", "cache", "completion", "config", "cp",
-          "dashboard", "delete", "docker-env", "image", "license", "logs", "mount", "node",
-          "options",
-          "pause", "podman-env", "profile", "ssh-host", "ssh-key", "unpause", "update-check",
-          "update-context",
-        ],
-        real: Text("The real minikube has this command.", "真实的 minikube 提供该命令。"),
+      .init(other: "other flags", instead: omitted),
+    ]
+      + FlagTables.clients["commands of minikube"].rows(
         instead: Text(
           "Run minikube --help for the commands that work here.", "运行 minikube --help 查看这里可用的命令。")),
-      .init(
-        ["other flags"], real: Text("The real minikube applies it.", "真实的 minikube 会应用该选项。"),
-        instead: omitted),
-    ])
+    describe: { FlagTables.clients.description(of: "minikube " + $0) })
 
   static let addons: LimitationTable = LimitationTable(
     "minikube add-ons", prefix: Text("the minikube add-on ", "minikube 插件 "),
-    [
-      .init(
-        MinikubeAddons.all.map(\.name).filter { !MinikubeAddons.simulated.contains($0) },
-        real: Text("The real minikube installs it in the cluster.", "真实的 minikube 会把它安装到集群中。"),
-        instead: Text(
-          "The add-ons that work here are default-storageclass, ingress, metrics-server and storage-provisioner.",
-          "这里可用的插件有 default-storageclass、ingress、metrics-server 和 storage-provisioner。"))
-    ])
+    FlagTables.clients["add-ons of minikube"].rows(
+      instead: Text(
+        "The add-ons that work here are default-storageclass, ingress, metrics-server and storage-provisioner.",
+        "这里可用的插件有 default-storageclass、ingress、metrics-server 和 storage-provisioner。")))
 
   static let gcloud: LimitationTable = LimitationTable(
     "gcloud", prefix: Text("gcloud ", "gcloud "),
@@ -87,11 +75,12 @@ enum ClusterClientLimitations {
           "这里已登录到 \(GKECluster.project)，默认可用区为 \(Gcloud.defaultZone)；如需其他可用区，请使用 --zone。")),
       .init(
         ["other commands"],
-        real: Text("The real gcloud has many more commands.", "真实的 gcloud 还有很多其他命令。"),
+        real: Text(
+          "The real gcloud also manages node pools, VMs, networks and other Google Cloud resources.",
+          "真实的 gcloud 还可以管理节点池、虚拟机、网络等 Google Cloud 资源。"),
         instead: Text(
           "Run gcloud --help for the commands that work here.", "运行 gcloud --help 查看这里可用的命令。")),
-      .init(
-        ["other flags"], real: Text("The real gcloud applies it.", "真实的 gcloud 会应用该选项。"),
-        instead: omitted),
-    ])
+      .init(other: "other flags", instead: omitted),
+    ],
+    describe: { FlagTables.clients.description(of: "gcloud " + $0) })
 }

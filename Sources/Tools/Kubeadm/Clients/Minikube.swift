@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Getopt
 import Resources
 import Simulation
 import Tree
@@ -10,26 +11,10 @@ package struct Minikube: Command {
   package let isInContainers: Bool = false
 
   private static let version: String = "v1.35.0"
-  /// Each command with the flags that take effect and its other real flags.
-  private static let commands: [(name: String, usage: String, simulated: String, ignored: String)] =
-    [
-      (
-        "addons", "list|enable NAME|disable NAME", "",
-        "docs,d force images= output,o= refresh registries="
-      ),
-      ("ip", "", "", "node,n="),
-      (
-        "service", "NAME [--url]|--all|list", "all namespace,n= url",
-        "format= https interval= output,o= wait="
-      ),
-      (
-        "start", "", "addons= driver,d= vm-driver=",
-        "apiserver-ips= apiserver-name= apiserver-names= apiserver-port= base-image= binary-mirror= cache-images cert-expiration= cni= container-runtime,c= cpus= cri-socket= delete-on-failure disable-metrics disk-size= dns-domain= docker-env= docker-opt= download-only dry-run embed-certs extra-config= extra-disks= feature-gates= force force-systemd gpus,g= ha image-mirror-country= image-repository= insecure-registry= install-addons interactive iso-url= keep-context kubernetes-version= listen-address= memory= mount mount-string= namespace= network= network-plugin= no-kubernetes no-vtx-check nodes,n= output,o= ports= preload registry-mirror= service-cluster-ip-range= static-ip= subnet= vm wait= wait-timeout="
-      ),
-      ("status", "", "", "format,f= layout,l= node,n= output,o= watch,w"),
-      ("stop", "", "all", "cancel-scheduled keep-context-active output,o= schedule="),
-      ("version", "", "short", "components output,o="),
-    ]
+  private static let commands: [(name: String, usage: String)] = [
+    ("addons", "list|enable NAME|disable NAME"), ("ip", ""), ("service", "NAME [--url]|--all|list"),
+    ("start", ""), ("status", ""), ("stop", ""), ("version", ""),
+  ]
 
   package init() {}
 
@@ -87,15 +72,18 @@ package struct Minikube: Command {
         "Error: unknown command \(goQuoted(words.first ?? arguments[0])) for \"minikube\"\nRun 'minikube --help' for usage."
       )
     }
-    let active: [FlagSpec] = FlagSpec.list(command.simulated + " profile,p=")
-    let others: [FlagSpec] = FlagSpec.list(command.ignored + " alsologtostderr user= v,v=")
+    let tables: [FlagTable] = ["minikube " + command.name, "minikube"].map {
+      FlagTables.clients[$0]
+    }
+    let active: [FlagSpec] = tables.flatMap(\.simulatedSpecs)
     let flags: ParsedFlags
-    do throws(FlagError) { flags = try FlagParser.parse(arguments, active + others) } catch {
+    do throws(FlagError) { flags = try FlagParser.parse(arguments, tables.flatMap(\.specs)) } catch
+    {
       throw .exit(14, "Error: \(error.message)\nSee 'minikube \(command.name) --help' for usage.")
     }
     for name in flags.order {
       let isOtherDriver: Bool = name.hasSuffix("driver") && flags.list(name).last != "docker"
-      guard isOtherDriver || others.contains(where: { $0.name == name }) else { continue }
+      guard isOtherDriver || !active.contains(where: { $0.name == name }) else { continue }
       let shown: String = "\(command.name) --\(name)"
       system.report(ClusterClientLimitations.minikube["other flags", shownAs: shown])
     }

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 import Patterns
 
 /// Files below a folder by name, kind, size and age (POSIX.1-2017, find).
@@ -41,16 +42,6 @@ private struct Search {
   private var separator = "\n"
   private let now: Int64
 
-  /// The operators, tests and actions of GNU find that are not simulated.
-  private static let unsimulated: [String] = WordList.split(
-    """
-    ( ) , --help --version -H -L -P -amin -anewer -atime -cmin -cnewer -ctime -daystart -depth
-    -exec -execdir -executable -false -fls -follow -fprint -fprintf -fstype -gid -group -ilname
-    -inum -ipath -iregex -links -lname -ls -mount -newer -newermt -nogroup -nouser -o -ok -or
-    -perm -printf -prune -quit -readable -regex -regextype -samefile -true -uid -user -wholename
-    -writable -xdev -xtype
-    """)
-
   init(_ words: [String], _ system: inout System) throws(Halt) {
     now = system.now().unixSeconds
     var rest = words[...]
@@ -61,7 +52,7 @@ private struct Search {
         continue
       }
       if ["-print", "-a", "-and"].contains(word) { continue }
-      if Self.unsimulated.contains(word) { throw system.unsimulated("find " + word) }
+      if FlagTables.shell["find"].contains(word) { throw system.unsimulated("find " + word) }
       if word == "-print0" {
         separator = "\0"
         continue

@@ -19,7 +19,7 @@ struct Git: Command {
     }
     let verb = arguments.first ?? "help"
     guard verb == "clone" else {
-      if verb.hasPrefix("-") || RealSubcommands.git.contains(verb) {
+      if verb.hasPrefix("-") || FlagTables.shell["git"].contains(verb) {
         throw system.unsimulated("git " + verb, kind: "git")
       }
       throw .exit(1, "git: '\(verb)' is not a git command. See 'git --help'.")

@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 import Tree
 
 /// `npm` and `yarn`: they put packages into `node_modules` and run the scripts of `package.json`.
@@ -52,7 +53,7 @@ struct NodePackages: ImageSpecificCommand {
       system.note("\(name) \(verb)", kind: "ignored options")
       return 0
     default:
-      if RealSubcommands.npm.contains(verb) || verb == "global" {
+      if FlagTables.shell["npm"].contains(verb) || verb == "global" {
         throw system.unsimulated("\(name) \(verb)")
       }
       if isYarn { return try script(verb, isYarn, &system) }

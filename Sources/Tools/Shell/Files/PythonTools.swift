@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 import Servers
 
 /// `pip`: it puts packages where python finds them.
@@ -37,7 +38,7 @@ struct PythonPackages: ImageSpecificCommand {
       return 0
     }
     let verb = words.popFirst() ?? "help"
-    if verb.hasPrefix("-") && !words.contains("install") || RealSubcommands.pip.contains(verb) {
+    if verb.hasPrefix("-") && !words.contains("install") || FlagTables.shell["pip"].contains(verb) {
       throw system.unsimulated("pip " + verb)
     }
     if verb.hasPrefix("-") {

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Tree
 
 /// `jq`: picks, filters and reshapes JSON, as jq 1.6 does; without `def` and modules.
@@ -150,7 +151,7 @@ struct JQ: Command {
   {
     guard case .syntax(let text) = failure else { return .exit(3, "") }
     let word = String(text.prefix { $0 != "/" && $0 != " " })
-    if RealSubcommands.jq.contains(word) { return system.unsimulated("jq " + word, status: 3) }
+    if FlagTables.shell["jq"].contains(word) { return system.unsimulated("jq " + word, status: 3) }
     return .exit(3, "jq: error: \(text) at <top-level>, line 1:\n\(filter)\njq: 1 compile error")
   }
 

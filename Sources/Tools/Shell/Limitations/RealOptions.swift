@@ -1,54 +1,57 @@
 import Cluster
+import Getopt
 
-/// All options of a real program, which tell an option that is not simulated from a mistake.
-struct RealOptions: Sendable {
-  private let letters: String
-  private let busyboxLetters: String?
-  private let longNames: String
-
-  /// - Parameter longNames: words of the form `NAME`, or `NAME=LETTER` if there is a short equivalent.
-  init(_ letters: String, busybox: String?, _ longNames: String) {
-    self.letters = letters
-    busyboxLetters = busybox
-    self.longNames = longNames
-  }
-
-  init?(of program: String) {
-    guard let options = Self.table[Self.relatives[program] ?? program] else { return nil }
-    self = options
-  }
-
-  private static let relatives: [String: String] = [
-    "egrep": "grep", "fgrep": "grep", "gunzip": "gzip", "zcat": "gzip",
-    "hd": "hexdump",
-    "sha1sum": "md5sum", "sha256sum": "md5sum", "sha512sum": "md5sum", "rmmod": "modprobe",
-  ]
-
+/// Tells an option that is not simulated from a mistake.
+enum RealOptions {
   /// Long options that change nothing where output has no colors, buffers or pager.
   static let withoutEffect: [String] = [
     "color", "colour", "line-buffered", "no-ask-password", "no-pager", "unbuffered", "utc",
   ]
 
-  var long: [(name: String, letter: Character?)] {
-    WordList.split(longNames).map { word in
-      (String(word.prefix { $0 != "=" }), word.contains("=") ? word.last : nil)
-    }
-  }
+  /// Programs without a getopt parser of their own, with the leading options that they act on or may ignore.
+  fileprivate static let accepted: [String: String] = [
+    "arch": "", "chroot": "", "clear": "-x", "dirname": "", "printenv": "", "rev": "", "sleep": "",
+    "tty": "",
+    "which": "-a", "whoami": "", "yes": "", "nohup": "", "type": "-a", "command": "-v -V",
+    "timeout": "-s -k --foreground --kill-after --signal",
+  ]
+  /// Programs that handle their other options themselves, but not `--help` and `--version`.
+  fileprivate static let withoutHelp: Set<String> = Set(
+    WordList.split(
+      "addgroup adduser apt-cache apt-mark dd deluser dpkg expr groupadd less more nice setsid stdbuf sudo sync useradd userdel usermod watch"
+    ))
+}
 
-  /// The long name that `prefix` is or abbreviates without ambiguity, as in getopt_long(3).
-  func expansion(of prefix: String) -> String? {
-    let names: [String] = long.map(\.name).filter { $0.hasPrefix(prefix) }
-    return names.contains(prefix) ? prefix : names.count == 1 ? names.first : nil
-  }
-
-  /// - Parameter option: `-x` or `--name`.
-  func contains(_ option: String, isBusybox: Bool) -> Bool {
-    let applet: String? = isBusybox ? busyboxLetters : nil
+extension System {
+  /// True if the real program `name` has the option `-x` or `--name`, which can be abbreviated.
+  func isRealOption(_ option: String, of name: String) -> Bool {
+    let table: FlagTable = FlagTables.linux[name]
+    guard !table.flags.isEmpty else { return false }
+    let applet: String? = imageBase.isBusybox ? FlagTables.linux["busybox"][name]?.value : nil
     guard option.hasPrefix("--") else {
-      return option.last.map((applet ?? letters).contains) ?? false
+      return option.last.map { applet?.contains($0) ?? table.contains("-\($0)") } ?? false
     }
     if option == "--help" { return true }
     if option == "--version" { return applet == nil }
-    return expansion(of: String(option.dropFirst(2).prefix { $0 != "=" })) != nil
+    return table.completions(of: String(option.prefix { $0 != "=" })).count == 1
+  }
+
+  /// Ends a program with a note if its first argument is a real option that it would misread as an operand, or skip.
+  mutating func screenOptions(_ arguments: [String], of name: String) throws(Halt) {
+    guard let word = arguments.first, word.hasPrefix("-"), word.count > 1, word != "--" else {
+      return
+    }
+    let option: String = String(word.hasPrefix("--") ? word.prefix { $0 != "=" } : word.prefix(2))
+    let accepted: String? = RealOptions.accepted[name]
+    if ["--help", "--version"].contains(option),
+      accepted != nil || RealOptions.withoutHelp.contains(name)
+    {
+      throw unsimulated("\(name) \(option)")
+    }
+    guard let accepted, !WordList.split(accepted).contains(option), isRealOption(option, of: name)
+    else { return }
+    // These only change details of a command that still has to run.
+    guard name != "timeout" else { return note("\(name) \(option)", kind: "ignored options") }
+    throw unsimulated("\(name) \(option)")
   }
 }

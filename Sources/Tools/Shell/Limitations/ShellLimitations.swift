@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Resources
 
 /// What the shell and its commands do not simulate.
@@ -13,15 +14,11 @@ package enum ShellLimitations {
     "The shell and its commands",
     [
       LimitationTable.Row(
-        [anyFeature],
-        real: Text("The real program supports it.", "真实的程序支持它。"),
+        other: anyFeature,
         instead: Text("Do without it here, or try it on a real system.", "在这里请不要使用它，或改在真实系统上尝试。")),
       LimitationTable.Row(
-        ["ignored options"],
-        real: Text(
-          "The real program acts on it; here the command ran without it.",
-          "真实的程序会让它生效；这里的命令在忽略它的情况下运行。"),
-        instead: Text("Expect the result to differ in that respect.", "请注意结果在这方面会有所不同。")),
+        other: "ignored options",
+        instead: Text("Here the command runs without it.", "这里会忽略它，继续执行命令。")),
       LimitationTable.Row(
         ["git"],
         real: Text("Real git manages repositories and their history.", "真实的 git 可以管理仓库及其历史。"),
@@ -115,7 +112,8 @@ package enum ShellLimitations {
         ["find -exec"],
         real: Text("Real find runs a command for each file.", "真实的 find 会对每个文件运行命令。"),
         instead: Text("Pipe the names to `xargs`.", "请把文件名通过管道传给 `xargs`。")),
-    ])
+    ],
+    describe: { FlagTables.linux.description(of: $0) ?? FlagTables.shell.description(of: $0) })
 }
 
 extension System {

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Hashing
 import Resources
 import TLS
@@ -29,7 +30,9 @@ struct OpenSSL: Command {
           + "genpkey   genrsa   pkey   rand   req   rsa   s_client   verify   version   x509")
       return 0
     case let other:
-      if RealSubcommands.openssl.contains(other) { throw system.unsimulated("openssl " + other) }
+      if FlagTables.shell["openssl"].contains(other) {
+        throw system.unsimulated("openssl " + other)
+      }
       throw .exit(1, "Invalid command '\(other)'; type \"help\" for a list.")
     }
   }
@@ -93,7 +96,7 @@ struct OpenSSLOptions {
         given.append((String(name), value))
       } else if flags.contains(name) || Self.silent.contains(String(name)) {
         given.append((String(name), ""))
-      } else if RealSubcommands.opensslOptions.contains(String(name)) {
+      } else if FlagTables.shell["openssl *"].contains("-" + name) {
         throw system.unsimulated("openssl \(verb) -\(name)")
       } else {
         throw .exit(1, "\(verb): Unknown option: -\(name)\n\(verb): Use -help for summary.")

@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Resources
 import Tree
 
@@ -11,7 +12,7 @@ struct PackageCache: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let packages = try system.requiredPackages(for: name)
-    if let verb = arguments.first, RealSubcommands.aptCache.contains(verb) {
+    if let verb = arguments.first, FlagTables.shell["apt-cache"].contains(verb) {
       throw system.unsimulated("apt-cache " + verb)
     }
     for word in arguments.dropFirst() {

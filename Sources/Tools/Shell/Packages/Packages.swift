@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Getopt
 
 /// `apt-get`, `apt` and `apk`. They install the programs that small images lack (`SystemPackage`, `ServerPackage`). Other real
 /// packages give a note and leave programs that cannot run.
@@ -103,7 +104,7 @@ struct Packages: ImageSpecificCommand {
     case "remove", "purge", "del":
       remove(Array(words.dropFirst()), &system)
       return 0
-    case _ where (isAlpine ? RealSubcommands.apk : RealSubcommands.apt).contains(verb):
+    case _ where FlagTables.shell[isAlpine ? "apk" : "apt"].contains(verb):
       throw system.unsimulated("\(name) \(verb)")
     default:
       throw .exit(

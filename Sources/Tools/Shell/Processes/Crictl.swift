@@ -118,7 +118,7 @@ struct Crictl: Command {
       system.print("crictl version v1.32.0")
       return 0
     case _
-    where RealSubcommands.crictl.contains(verb)
+    where FlagTables.shell["crictl"].contains(verb)
       || ["-D", "--debug", "-c", "--config", "-t", "--timeout"].contains(verb):
       throw system.unsimulated("crictl " + verb)
     default: throw .exit(1, "No help topic for '\(verb)'")

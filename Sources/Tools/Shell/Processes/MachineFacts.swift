@@ -27,7 +27,7 @@ struct MachineFact: Command {
       }
     }
     let options = try system.options(
-      RealOptions(of: name) == nil ? [] : arguments, of: name,
+      name == "tty" || FlagTables.linux[name].flags.isEmpty ? [] : arguments, of: name,
       flags: name.hasPrefix("swap") ? "asv" : "",
       long: name == "swapon" ? ["show": "s"] : name == "nproc" ? ["all": "a"] : [:])
     switch name {

@@ -44,7 +44,9 @@ struct Systemctl: Command {
       }
       return list(chosen, &system)
     }
-    if RealSubcommands.systemctl.contains(verb) { throw system.unsimulated("systemctl " + verb) }
+    if FlagTables.shell["systemctl"].contains(verb) {
+      throw system.unsimulated("systemctl " + verb)
+    }
     if ["daemon-reload", "daemon-reexec", "reset-failed"].contains(verb) { return 0 }
     guard
       [

@@ -1,10 +1,23 @@
+import Getopt
 import Messages
 
 /// What the network commands do not simulate.
 package enum NetworkToolLimitations {
-  package static let tables: [LimitationTable] = [
-    LimitationTable("Options of network commands", optionRows), keywords, internet, swarm, kernel,
-  ]
+  package static let tables: [LimitationTable] = [commands, internet, swarm, kernel]
+
+  private static let commands: LimitationTable = LimitationTable(
+    "Options and subcommands of network commands",
+    [
+      .init(
+        FlagTables.network.all.map(\.command).filter { !$0.hasSuffix("*") }
+          + ["bridge", "dig", "getent", "ip", "ipset", "iptables", "lsof", "nslookup"],
+        real: Text(
+          "The real commands have many more options, such as proxies, IPv6 and tunnels.",
+          "真实的命令还有很多选项，例如代理、IPv6 和隧道。"),
+        instead: Text(
+          "Their common options work; any other real option gets a note.",
+          "常用选项可以使用；其他真实存在的选项会给出提示。"))
+    ])
 
   package static let swarm: LimitationTable = LimitationTable(
     "Swarm service discovery",
@@ -26,23 +39,8 @@ package enum NetworkToolLimitations {
     return note.subject[.english].split(separator: ".").last.map(String.init)
   }
 
-  private static let real: Text = Text("The real command supports it.", "真实的命令支持它。")
   private static let instead: Text = Text(
     "Leave it out, or try it on a real Linux machine.", "请去掉它，或在真实的 Linux 机器上尝试。")
-
-  private static var optionRows: [LimitationTable.Row] {
-    ToolOptions.tools.map { tool in
-      let names = ToolOptions.of(tool)?.unsimulated ?? []
-      return LimitationTable.Row(names.map { "\(tool) \($0)" }, real: real, instead: instead)
-    }
-  }
-
-  private static let keywords: LimitationTable = LimitationTable(
-    "Subcommands and keywords of network commands",
-    ToolKeywords.all.map { command, words in
-      let names = words.split(whereSeparator: \.isWhitespace).map { "\(command) \($0)" }
-      return LimitationTable.Row(names, real: real, instead: instead)
-    })
 
   static let internet: LimitationTable = LimitationTable(
     "The internet", prefix: Text("the internet host ", "互联网主机 "),
@@ -60,14 +58,12 @@ package enum NetworkToolLimitations {
     "Kernel parameters", prefix: Text("the kernel parameter ", "内核参数 "),
     [
       .init(
-        ["NAME"],
-        real: Text(
-          "A real kernel acts on its value; here the value changes nothing.",
-          "真实的内核会按它的值工作，这里它不起作用。"),
+        other: "any other parameter",
         instead: Text(
-          "net.ipv4.ip_forward, net.bridge.bridge-nf-call-iptables and rp_filter do take effect.",
-          "net.ipv4.ip_forward、net.bridge.bridge-nf-call-iptables 和 rp_filter 会实际生效。"))
-    ])
+          "Here the value changes nothing; only net.ipv4.ip_forward, net.bridge.bridge-nf-call-iptables and rp_filter take effect.",
+          "这里它不起作用；只有 net.ipv4.ip_forward、net.bridge.bridge-nf-call-iptables 和 rp_filter 会实际生效。"))
+    ],
+    describe: { FlagTables.network["sysctl *"].description(of: $0) })
 
   static let partialListing: Limitation = Limitation(
     Text("the full list of sysctl -a", "sysctl -a 的完整列表"),
@@ -75,18 +71,25 @@ package enum NetworkToolLimitations {
     instead: Text("The model has only those listed here.", "模型只有这里列出的参数。"))
 
   /// For a feature without which the command cannot run.
-  static func missing(_ subject: String) -> Limitation {
+  /// - Parameter inFull: the subject without abbreviations.
+  static func missing(_ subject: String, inFull: String? = nil) -> Limitation {
     let isCapture = ["tcpdump -w", "tcpdump -r"].contains(subject)
     let capture = Text(
       "To save packets for Wireshark, run capture FILE.pcapng COMMAND.",
       "要保存数据包供 Wireshark 查看，请运行 capture FILE.pcapng COMMAND。")
-    return Limitation(subject, real: real, instead: isCapture ? capture : instead)
+    return Limitation(
+      subject, real: real(inFull ?? subject), instead: isCapture ? capture : instead)
   }
 
   /// For an option that the command runs without.
   static func skipped(_ subject: String) -> Limitation {
     Limitation(
-      subject, real: real,
+      subject, real: real(subject),
       instead: Text("Here the command runs without it.", "这里会忽略它，继续执行命令。"))
+  }
+
+  private static func real(_ subject: String) -> Text {
+    FlagTables.networkKeywords.description(of: subject)
+      ?? FlagTables.network.description(of: subject) ?? Limitation.undescribed
   }
 }

@@ -1,37 +1,25 @@
+import Getopt
 import Messages
 
 /// The valid nginx directives and ingress-nginx flags that have no effect in the model.
 package enum NginxLimitations {
   package static let tables: [LimitationTable] = [directives, controllerFlags]
 
-  private static let real: Text = Text(
-    "nginx applies it; here it is only checked for syntax.", "真实的 nginx 会应用它，这里只检查语法。")
   private static let instead: Text = Text(
-    "Static files, rewrites, headers, access rules, TLS and HTTP proxying do work.",
-    "静态文件、重写、响应头、访问控制、TLS 和 HTTP 代理都会生效。")
+    "Here only its syntax is checked. Static files, rewrites, headers, access rules, TLS and HTTP proxying do work.",
+    "这里只检查其语法。静态文件、重写、响应头、访问控制、TLS 和 HTTP 代理都会生效。")
   private static let prefix: Text = Text("the nginx directive ", "nginx 指令 ")
 
   private static let directives: LimitationTable = LimitationTable(
     "nginx directives", prefix: prefix,
-    [.init(NginxRule.names.filter(isIgnored), real: real, instead: instead)])
+    NginxRule.names.filter(isIgnored).map { .init([$0], real: real($0), instead: instead) })
 
   static let controllerFlags: LimitationTable = LimitationTable(
     "ingress-nginx flags", prefix: Text("the ingress-nginx flag --", "ingress-nginx 的参数 --"),
-    [
-      .init(
-        [
-          "annotations-prefix", "default-backend-service", "default-ssl-certificate",
-          "disable-catch-all", "enable-ssl-passthrough", "enable-topology-aware-routing",
-          "healthz-port", "http-port", "https-port", "ingress-class-by-name",
-          "publish-status-address", "tcp-services-configmap", "udp-services-configmap",
-          "update-status", "watch-ingress-without-class", "watch-namespace",
-          "watch-namespace-selector",
-        ],
-        real: Text("The controller applies it; here it has no effect.", "真实的控制器会应用它，在这里不起作用。"),
-        instead: Text(
-          "Give each Ingress its own ingressClassName, tls and defaultBackend.",
-          "请在每个 Ingress 中分别设置 ingressClassName、tls 和 defaultBackend。"))
-    ])
+    FlagTables.servers["ingress-nginx flags"].rows(
+      instead: Text(
+        "Here it has no effect. Give each Ingress its own ingressClassName, tls and defaultBackend.",
+        "这里它不起作用。请在每个 Ingress 中分别设置 ingressClassName、tls 和 defaultBackend。")))
 
   /// The directives that the model acts on.
   private static let simulated: Set<Substring> = Set(
@@ -55,6 +43,10 @@ package enum NginxLimitations {
     "fastcgi_index", "fastcgi_split", "real_ip_header", "real_ip_recursive",
   ]
 
+  private static func real(_ name: String) -> Text {
+    FlagTables.servers["nginx"].description(of: name) ?? Limitation.undescribed
+  }
+
   private static func isIgnored(_ name: String) -> Bool {
     !simulated.contains(name[...]) && name != "use" && name != "zone"
       && !tuning.contains { name.contains($0) }
@@ -69,7 +61,7 @@ package enum NginxLimitations {
       }
       if directive.arguments == ["off"] { return [] }
       let subject = Text(prefix.english + name, prefix.chinese + name)
-      return [Limitation(subject, real: real, instead: instead)]
+      return [Limitation(subject, real: real(name), instead: instead)]
     }
   }
 }

@@ -14,8 +14,22 @@ struct ReferenceCommand: ParsableCommand {
   @Flag(help: .localized("Print the list of what is not simulated instead.", "改为输出未模拟内容的列表。"))
   var limits: Bool = false
 
+  @Argument(
+    help: .localized("With --limits, the topic to print in full.", "与 --limits 连用，完整输出该主题。"))
+  var topic: String?
+
   mutating func run() throws {
     _ = try Languages.chosen(lang)
+    if let topic {
+      let topics: [LimitsTopic] = LimitsTopic.all
+      guard limits, let found = topics.first(where: { $0.name == topic }) else {
+        let names: String = topics.map(\.name).joined(separator: ", ")
+        throw ValidationError(
+          localized(
+            "Use --limits with one of these topics: \(names).", "请使用 --limits 和以下主题之一：\(names)。"))
+      }
+      return Output.write(ReferencePage.limits(of: found).markdown)
+    }
     if limits { return Output.write(ReferencePage.limits.markdown) }
     var page = ReferencePage()
     page.heading(1, localized("Command reference", "命令参考"))

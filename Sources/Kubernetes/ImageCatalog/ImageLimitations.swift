@@ -1,4 +1,5 @@
 import Files
+import Getopt
 import Resources
 
 /// What the catalogue and its images lack.
@@ -81,14 +82,10 @@ package enum ImageLimitations {
 
   private static let variables: LimitationTable = LimitationTable(
     "Environment variables of images", prefix: Text("the environment variable ", "环境变量 "),
-    [
-      LimitationTable.Row(
-        ignoredVariables.flatMap(\.prefixes),
-        real: Text("The real image configures its server with it.", "真实镜像会用它来配置服务。"),
-        instead: Text(
-          "Here it has no effect, and the server runs as if it were not set.",
-          "这里它不起作用，服务的行为与未设置时相同。"))
-    ])
+    FlagTables.settings["image variables"].rows(
+      instead: Text(
+        "Here it has no effect, and the server runs as if it were not set.",
+        "这里它不起作用，服务的行为与未设置时相同。")))
 
   /// The variables that real images read and their simulated servers do not, by the start of their names.
   private static let ignoredVariables: [(repository: String, prefixes: [String])] = [

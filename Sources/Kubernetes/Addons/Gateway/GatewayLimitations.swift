@@ -1,3 +1,4 @@
+import Getopt
 import Messages
 import Resources
 import Tree
@@ -8,24 +9,10 @@ package enum GatewayLimitations {
 
   private static let fields: LimitationTable = LimitationTable(
     "Gateway API", prefix: Text("the Gateway API's ", "Gateway API 的 "),
-    [
-      .init(
-        [
-          "BackendTLSPolicy", "Gateway spec.addresses", "Gateway spec.backendTLS",
-          "Gateway spec.infrastructure.parametersRef", "Gateway spec.listeners.protocol: TLS",
-          "Gateway spec.listeners.tls.options", "Gateway spec.listeners.tls.mode: Passthrough",
-          "HTTPRoute spec.rules.timeouts", "HTTPRoute spec.rules.retry",
-          "HTTPRoute spec.rules.sessionPersistence", "HTTPRoute spec.rules.backendRefs.filters",
-          "HTTPRoute spec.rules.filters.requestMirror", "HTTPRoute spec.rules.filters.extensionRef",
-          "HTTPRoute spec.rules.filters.cors", otherProxyFields,
-        ],
-        real: Text(
-          "A controller that supports it applies it; here it has no effect.",
-          "支持它的控制器会应用它，在这里不起作用。"),
-        instead: Text(
-          "Matches, weights, redirects, rewrites, header changes and TLS termination do work.",
-          "匹配规则、权重、重定向、重写、修改 HTTP 头和 TLS 终止都会生效。"))
-    ])
+    FlagTables.settings["Gateway API"].rows(
+      instead: Text(
+        "Here it has no effect. Matches, weights, redirects, rewrites, header changes and TLS termination do work.",
+        "这里它不起作用。匹配规则、权重、重定向、重写、修改 HTTP 头和 TLS 终止都会生效。")))
 
   /// Stands for every field of an NginxProxy that is not in `proxyFields`.
   private static let otherProxyFields: String = "NginxProxy (other fields)"

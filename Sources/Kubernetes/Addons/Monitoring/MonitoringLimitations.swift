@@ -50,7 +50,9 @@ package enum MonitoringLimitations {
         instead: Text("Pass --sink=log and read the pod's log.", "可以加上 --sink=log，然后查看 Pod 日志。")),
       .init(
         ["other flags"],
-        real: Text("The real Heapster acts on it or rejects it.", "真实的 Heapster 会应用或拒绝该参数。"),
+        real: Text(
+          "Heapster's other flags set its listen address, TLS, logging and label handling.",
+          "Heapster 的其他参数用于设置监听地址、TLS、日志和标签处理。"),
         instead: Text(
           "The model reads --source, --sink=log and --metric_resolution.",
           "这里支持 --source、--sink=log 和 --metric_resolution。")),

@@ -1,3 +1,4 @@
+import Getopt
 import Messages
 
 /// The settings of flannel, the CNI and kube-proxy that are not simulated.
@@ -61,20 +62,8 @@ package enum NetworkAgentLimitations {
 
   static let proxy: LimitationTable = LimitationTable(
     "kube-proxy settings", prefix: Text("the kube-proxy setting ", "kube-proxy 配置项 "),
-    [
-      .init(
-        [
-          "bindAddress", "bindAddressHardFail", "clientConnection", "clusterCIDR",
-          "configSyncPeriod", "conntrack", "detectLocal", "detectLocalMode", "enableProfiling",
-          "featureGates", "healthzBindAddress", "hostnameOverride", "iptables", "ipvs", "logging",
-          "metricsBindAddress", "nftables", "nodePortAddresses", "oomScoreAdj", "portRange",
-          "showHiddenMetricsForVersion",
-        ],
-        real: Text(
-          "kube-proxy would apply it; here it runs with kubeadm's defaults.",
-          "真实的 kube-proxy 会应用它，这里始终使用 kubeadm 的默认配置。"),
-        instead: Text(
-          "To see the rules that it writes, run iptables-save on a node.",
-          "在节点上运行 iptables-save 可以查看它写入的规则。"))
-    ])
+    FlagTables.settings["kube-proxy"].rows(
+      instead: Text(
+        "Here kube-proxy keeps kubeadm's defaults. To see its rules, run iptables-save on a node.",
+        "这里的 kube-proxy 始终使用 kubeadm 的默认配置。在节点上运行 iptables-save 可以查看其规则。")))
 }

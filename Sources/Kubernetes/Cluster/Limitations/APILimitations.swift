@@ -1,3 +1,4 @@
+import Getopt
 import Resources
 import Tree
 
@@ -96,7 +97,7 @@ package enum APILimitations {
   }
 
   private static let documented: Text = Text(
-    "A real cluster handles it as kubectl explain describes.", "真实集群会按 kubectl explain 的说明处理。")
+    "Run kubectl explain to read what it does.", "可以用 kubectl explain 查看其作用。")
   private static let stored: Text = Text(
     "Here it is stored but has no effect; use a real cluster to test it.",
     "这里只保存该设置，不会生效；请在真实集群中验证。")
@@ -152,20 +153,11 @@ package enum APILimitations {
     [
       .init(
         [
-          "PodSpec.hostUsers", "PodSpec.resourceClaims", "PodSpec.resources",
-          "Container.resizePolicy", "ResourceRequirements.claims", "SecurityContext.procMount",
-          "PodSecurityContext.supplementalGroupsPolicy", "PodSecurityContext.seLinuxChangePolicy",
-          "PersistentVolumeClaimSpec.volumeAttributesClassName",
-          "PersistentVolumeSpec.volumeAttributesClassName",
-        ],
-        real: Text(
-          "Kubernetes 1.32 acts on it only when its feature gate is enabled, and otherwise drops it.",
-          "Kubernetes 1.32 只在启用相应特性门控时使用该字段，否则会将其丢弃。"), instead: stored),
-      .init(
-        [
           "PodSecurityContext.seLinuxOptions", "SecurityContext.seLinuxOptions",
         ],
-        real: Text("A real kernel confines the container as configured.", "真实的内核会按配置限制容器。"),
+        real: Text(
+          "It sets the SELinux label that limits what the container can access.",
+          "它用于设置 SELinux 标签，限制容器可以访问的资源。"),
         instead: Text(
           "Here nothing is confined; try capabilities, runAsUser or readOnlyRootFilesystem.",
           "这里不会施加该限制；可以试试 capabilities、runAsUser 或 readOnlyRootFilesystem。")),
@@ -269,7 +261,11 @@ package enum APILimitations {
         instead: Text(
           "Here they are not checked; use type, enum, pattern, required and bounds.",
           "这里不检查这些规则；请使用 type、enum、pattern、required 和取值范围。")),
-    ])
+    ] + FlagTables.settings["feature-gated fields"].rows(instead: gated))
+
+  private static let gated: Text = Text(
+    "Kubernetes 1.32 drops it unless its feature gate is enabled. Here it is stored but has no effect.",
+    "未启用相应特性门控时，Kubernetes 1.32 会丢弃该字段。这里只保存该设置，不会生效。")
 
   private static let annotations: LimitationTable = LimitationTable(
     "Annotations of Kubernetes and cloud providers", prefix: Text("the annotation ", "注解 "),

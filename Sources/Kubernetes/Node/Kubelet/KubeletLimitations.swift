@@ -1,4 +1,5 @@
 import Controllers
+import Getopt
 import Resources
 
 /// What the model's nodes do not simulate.
@@ -79,86 +80,22 @@ package enum KubeletLimitations {
     ])
 
   package static let fields: LimitationTable = settings(
-    "Kubelet configuration fields", Text("the kubelet setting ", "kubelet 配置项 "),
-    """
-    address authentication authorization cgroupDriver cgroupRoot cgroupsPerQOS clusterDNS
-    clusterDomain configMapAndSecretChangeDetectionStrategy containerLogMaxFiles
-    containerLogMaxSize containerLogMaxWorkers containerLogMonitorInterval
-    containerRuntimeEndpoint contentType cpuCFSQuota cpuCFSQuotaPeriod cpuManagerPolicy
-    cpuManagerPolicyOptions cpuManagerReconcilePeriod crashLoopBackOff enableContentionProfiling
-    enableControllerAttachDetach enableDebugFlagsHandler enableDebuggingHandlers
-    enableProfilingHandler enableServer enableSystemLogHandler enableSystemLogQuery
-    enforceNodeAllocatable eventBurst eventRecordQPS evictionMaxPodGracePeriod
-    evictionMinimumReclaim evictionSoft evictionSoftGracePeriod failCgroupV1 failSwapOn
-    featureGates fileCheckFrequency hairpinMode healthzBindAddress healthzPort httpCheckFrequency
-    imageGCHighThresholdPercent imageGCLowThresholdPercent imageMaximumGCAge imageMinimumGCAge
-    imageServiceEndpoint iptablesDropBit iptablesMasqueradeBit kernelMemcgNotification
-    kubeAPIBurst kubeAPIQPS kubeReservedCgroup kubeletCgroups localStorageCapacityIsolation
-    logging makeIPTablesUtilChains maxOpenFiles maxParallelImagePulls memoryManagerPolicy
-    memorySwap memoryThrottlingFactor nodeLeaseDurationSeconds nodeStatusMaxImages
-    nodeStatusReportFrequency nodeStatusUpdateFrequency oomScoreAdj podCIDR podLogsDir
-    podPidsLimit port protectKernelDefaults providerID qosReserved readOnlyPort registerNode
-    registerWithTaints registryBurst registryPullQPS reservedMemory reservedSystemCPUs resolvConf
-    rotateCertificates runOnce runtimeRequestTimeout seccompDefault serializeImagePulls
-    serverTLSBootstrap showHiddenMetricsForVersion shutdownGracePeriod
-    shutdownGracePeriodByPodPriority shutdownGracePeriodCriticalPods singleProcessOOMKill
-    staticPodPath staticPodURL staticPodURLHeader streamingConnectionIdleTimeout syncFrequency
-    systemCgroups systemReservedCgroup tlsCertFile tlsCipherSuites tlsMinVersion tlsPrivateKeyFile
-    topologyManagerPolicy topologyManagerPolicyOptions topologyManagerScope tracing
-    volumePluginDir volumeStatsAggPeriod
-    """)
+    "Kubelet configuration fields", Text("the kubelet setting ", "kubelet 配置项 ")
+  ) { $0.hasPrefix("-") ? nil : $0 }
 
   package static let flags: LimitationTable = settings(
-    "Kubelet flags", Text("the kubelet flag --", "kubelet 参数 --"),
-    """
-    address anonymous-auth application-metrics-count-limit authentication-token-webhook
-    authentication-token-webhook-cache-ttl authorization-mode
-    authorization-webhook-cache-authorized-ttl authorization-webhook-cache-unauthorized-ttl
-    boot-id-file bootstrap-kubeconfig cert-dir cgroup-driver cgroup-root cgroups-per-qos
-    client-ca-file cloud-config cloud-provider cluster-dns cluster-domain config config-dir
-    container-hints container-log-max-files container-log-max-size container-runtime-endpoint
-    containerd containerd-namespace contention-profiling cpu-cfs-quota cpu-cfs-quota-period
-    cpu-manager-policy cpu-manager-policy-options cpu-manager-reconcile-period
-    enable-controller-attach-detach enable-debugging-handlers enable-load-reader enable-server
-    enforce-node-allocatable event-burst event-qps event-storage-age-limit
-    event-storage-event-limit eviction-max-pod-grace-period eviction-minimum-reclaim eviction-soft
-    eviction-soft-grace-period exit-on-lock-contention experimental-allocatable-ignore-eviction
-    experimental-mounter-path fail-cgroupv1 fail-swap-on feature-gates file-check-frequency
-    global-housekeeping-interval hairpin-mode healthz-bind-address healthz-port help
-    hostname-override housekeeping-interval http-check-frequency image-credential-provider-bin-dir
-    image-credential-provider-config image-gc-high-threshold image-gc-low-threshold
-    image-service-endpoint kernel-memcg-notification kube-api-burst kube-api-content-type
-    kube-api-qps kube-reserved-cgroup kubeconfig kubelet-cgroups local-storage-capacity-isolation
-    lock-file log-cadvisor-usage log-flush-frequency log-json-info-buffer-size
-    log-json-split-stream log-text-info-buffer-size log-text-split-stream logging-format
-    machine-id-file make-iptables-util-chains manifest-url manifest-url-header max-open-files
-    maximum-dead-containers maximum-dead-containers-per-container memory-manager-policy
-    minimum-container-ttl-duration minimum-image-ttl-duration node-ip node-labels
-    node-status-max-images node-status-update-frequency oom-score-adj pod-cidr
-    pod-infra-container-image pod-manifest-path pod-max-pids port protect-kernel-defaults
-    provider-id qos-reserved read-only-port register-node register-schedulable
-    register-with-taints registry-burst registry-qps reserved-cpus reserved-memory resolv-conf
-    root-dir rotate-certificates rotate-server-certificates runonce runtime-cgroups
-    runtime-request-timeout seccomp-default serialize-image-pulls storage-driver-buffer-duration
-    storage-driver-db storage-driver-host storage-driver-password storage-driver-secure
-    storage-driver-table storage-driver-user streaming-connection-idle-timeout sync-frequency
-    system-cgroups system-reserved-cgroup tls-cert-file tls-cipher-suites tls-min-version
-    tls-private-key-file topology-manager-policy topology-manager-policy-options
-    topology-manager-scope v version vmodule volume-plugin-dir volume-stats-agg-period
-    """)
+    "Kubelet flags", Text("the kubelet flag --", "kubelet 参数 --")
+  ) { $0.hasPrefix("-") ? String($0.dropFirst(2)) : nil }
 
-  private static func settings(_ title: String, _ prefix: Text, _ names: String) -> LimitationTable
+  private static func settings(_ title: String, _ prefix: Text, naming: (String) -> String?)
+    -> LimitationTable
   {
     let keys = KubeletSettings.fields.map(\.key)
+    let instead: Text = Text(
+      "These settings work here: \(keys.joined(separator: ", ")).",
+      "这里生效的配置项有：\(keys.joined(separator: "、"))。")
     return LimitationTable(
       title, prefix: prefix,
-      [
-        .init(
-          names.split(whereSeparator: \.isWhitespace).map(String.init),
-          real: Text("A real kubelet applies it when it starts.", "真实的 kubelet 会在启动时应用它。"),
-          instead: Text(
-            "These settings work here: \(keys.joined(separator: ", ")).",
-            "这里生效的配置项有：\(keys.joined(separator: "、"))。"))
-      ])
+      FlagTables.controlPlane["kubelet"].rows(instead: instead, naming: naming))
   }
 }

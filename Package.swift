@@ -150,14 +150,15 @@ let tools: [Target] = layer(
   "Tools",
   sources: [
     library("Flags", ["Getopt", "Resources"]),
-    library("Shell", ["Cluster", "Getopt", "GoTemplates", "Sites"]),
+    library("ClientHelp", ["Flags", "Messages", "Typography"], unoptimized, embedsData: true),
+    library("Shell", ["ClientHelp", "Cluster", "Getopt", "GoTemplates", "Sites"]),
     library(
       "Kubectl", ["Cluster", "Flags", "GoTemplates", "Manifest", "Sites", "Typography"], testable,
       embedsData: true),
-    library("Kubeadm", ["Flags", "Shell"], unoptimized),
-    library("DatabaseClients", ["Shell"], unoptimized),
-    library("Etcdctl", ["Cluster", "Flags"], unoptimized),
-    library("Docker", ["Cluster", "Flags", "GoTemplates", "Manifest"], unoptimized),
+    library("Kubeadm", ["ClientHelp", "Flags", "Shell"], unoptimized),
+    library("DatabaseClients", ["ClientHelp", "Shell"], unoptimized),
+    library("Etcdctl", ["ClientHelp", "Cluster", "Flags"], unoptimized),
+    library("Docker", ["ClientHelp", "Cluster", "Flags", "GoTemplates", "Manifest"], unoptimized),
   ],
   tests: [
     tests("ShellTests", ["Shell"], data: ["Fixtures"]),

@@ -1,3 +1,4 @@
+import ClientHelp
 import Cluster
 import Getopt
 import Servers
@@ -8,13 +9,17 @@ enum ClientOptions {
   static func check(
     _ given: Arguments, of name: String, _ system: inout System
   ) throws(Halt) {
+    if given.unknown.contains(where: ["--help", "-?"].contains) {
+      let page: String = ["mariadb": "mysql", "mariadb-admin": "mysqladmin"][name] ?? name
+      system.print(HelpPage([page]).text(system.context.language).replacing(page, with: name))
+      throw .exit(0, "")
+    }
     let options: FlagTable = FlagTables.servers[name]
     guard let problem = given.problem else { return }
     guard !given.unknown.isEmpty, given.unknown.allSatisfy(options.contains) else {
       throw .exit(1, "\(name): \(problem)")
     }
     for option in given.unknown { system.report(ServerLimitations.option("\(name) \(option)")) }
-    if given.unknown.contains(where: ["--help", "-?"].contains) { throw .exit(0, "") }
   }
 
   /// The version in an image's variable, without its packaging suffix.

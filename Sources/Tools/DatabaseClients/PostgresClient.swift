@@ -116,8 +116,8 @@ struct PostgresClient: Command {
     if text.hasPrefix("\\") {
       system.printError(
         Text(
-          "psql: \(command) is not in this model, which has \\l, \\dt and \\q",
-          "psql：本模型不支持 \(command)，只支持 \\l、\\dt 和 \\q")[system.context.language])
+          "psql: \(command) is not simulated. Use \\l, \\dt or \\q.",
+          "psql：未模拟 \(command)。可以使用 \\l、\\dt 或 \\q。")[system.context.language])
       return 1
     }
     let host = options.host.isEmpty ? "127.0.0.1" : options.host

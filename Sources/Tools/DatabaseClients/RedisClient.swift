@@ -1,3 +1,4 @@
+import ClientHelp
 import Cluster
 import Servers
 import Shell
@@ -38,6 +39,9 @@ struct RedisClient: Command {
       case "--no-auth-warning", "-c": continue
       case "--no-raw": options.isFormatted = true
       case "--raw": options.isRaw = true
+      case "--help":
+        system.print(HelpPage([name]).text(system.context.language))
+        return 0
       case "-v", "--version":
         system.print("redis-cli " + (ClientOptions.version("REDIS_VERSION", system) ?? "7.4.6"))
         return 0

@@ -1,3 +1,4 @@
+import ClientHelp
 import Cluster
 import Flags
 import Getopt
@@ -17,7 +18,7 @@ package struct Docker: Command {
   }
 
   /// The flags that the command of a line takes.
-  package func flags(of line: [String]) -> [FlagSpec] { Self.find(line)?.verb.flags ?? [] }
+  package func flags(of line: [String]) -> [FlagSpec] { Self.find(line)?.verb.help.flags ?? [] }
 
   package func run(
     _ arguments: [String], input: String, _ system: inout System
@@ -36,7 +37,7 @@ package struct Docker: Command {
     var words = global.positional
     if words.first == "help" { words = words.count > 1 ? words.dropFirst() + ["--help"] : [] }
     guard !words.isEmpty, !global.bool("help") else {
-      system.print(DockerHelp.overview(system.context.language))
+      system.print(HelpPage([name]).text(system.context.language))
       return 0
     }
     guard let (verb, rest) = Self.find(words) else { return try group(words, &system) }
@@ -67,7 +68,7 @@ package struct Docker: Command {
     if flags.bool("help") {
       // Compose lists its own commands when it is given none.
       if verb is ComposeVerb { return try verb.run(ParsedFlags([]), &client) }
-      client.system.print(DockerHelp.text(of: verb, client.system.context.language))
+      client.system.print(verb.help.text(client.system.context.language))
       return 0
     }
     if let problem = verb.count.problem(flags.positional.count, verb.title) {
@@ -108,7 +109,7 @@ package struct Docker: Command {
   /// A word that only leads to commands (`docker network`), or one that is none.
   private func group(_ words: [String], _ system: inout System) throws(Halt) -> Int32 {
     let first = words[0]
-    let below = DockerHelp.commands(below: first)
+    let below = Self.commands(below: first)
     let table = DockerLimitations.commands
     let path = words.prefix(2).joined(separator: " ")
     let groupRow = table.rows.lazy.flatMap(\.names).first { $0.hasPrefix(first + " ") }
@@ -130,7 +131,9 @@ package struct Docker: Command {
         "docker: unknown command: docker \(first) \(words[1])\n\nUsage:  docker \(first)\n\nRun 'docker \(first) --help' for more information"
       )
     }
-    system.print(DockerHelp.group(first, system.context.language))
+    var page = HelpPage([name, first])
+    page.commands = below
+    system.print(page.text(system.context.language))
     return 0
   }
 }

@@ -1,3 +1,4 @@
+import ClientHelp
 import Cluster
 import Flags
 import Resources
@@ -28,15 +29,13 @@ package struct Etcdctl: Command {
         system.report(limitation)
         return 1
       }
-      let group = Self.commands.filter { $0.path.count > 1 && $0.path.first == words.first }
-      if !group.isEmpty {
-        system.print("USAGE:\n" + group.map { "\t" + $0.usage }.joined(separator: "\n"))
-        return 0
-      }
-      if words.isEmpty || words == ["help"] || arguments.contains("--help")
-        || arguments.contains("-h")
+      let isGroup: Bool = Self.commands.contains { $0.path.count > 1 && $0.path[0] == words.first }
+      if isGroup || (words.first ?? "help") == "help"
+        || arguments.contains(where: ["--help", "-h"].contains)
       {
-        system.print(Self.help(system.context.language))
+        let path: [String] = Array(words.drop { $0 == "help" })
+        let page = Self.command(in: path)?.help() ?? HelpPage([name] + path, inherits: true)
+        system.print(page.text(system.context.language))
         return 0
       }
       throw .exit(
@@ -46,7 +45,7 @@ package struct Etcdctl: Command {
     }
     let flags = try EtcdFlags(arguments, for: command)
     if flags.has("help") {
-      system.print(command.usage)
+      system.print(command.help().text(system.context.language))
       return 0
     }
     for limitation in flags.limitations { system.report(limitation) }
@@ -95,43 +94,11 @@ package struct Etcdctl: Command {
     try system.sleep(.seconds(5))
     throw EtcdFlags.silence
   }
-
-  private static func help(_ language: Language) -> String {
-    let list = commands.map { "\t" + $0.path.joined(separator: " ") }.joined(separator: "\n")
-    return Text(
-      """
-      etcdctl speaks to the store itself, past the API server. Values are shown as JSON: the API server here runs with
-      --storage-media-type=application/json (the default is a binary form).
-
-      USAGE:
-      \tetcdctl [flags] COMMAND
-
-      COMMANDS:
-      \(list)
-
-      OPTIONS:
-      \t--endpoints, --cacert, --cert, --key, --command-timeout, -w simple|json|table
-      """,
-      """
-      etcdctl 绕过 API 服务器，直接访问 etcd。值以 JSON 显示：这里的 API 服务器使用
-      --storage-media-type=application/json（默认是二进制格式）。
-
-      用法：
-      \tetcdctl [选项] 命令
-
-      命令：
-      \(list)
-
-      选项：
-      \t--endpoints、--cacert、--cert、--key、--command-timeout、-w simple|json|table
-      """)[language]
-  }
 }
 
 /// One of etcdctl's commands.
 protocol EtcdCommand: Sendable {
   var path: [String] { get }
-  var usage: String { get }
   /// Its own flags.
   var flags: [FlagSpec] { get }
   /// True when the command contacts the etcd members.
@@ -143,6 +110,15 @@ extension EtcdCommand {
   var flags: [FlagSpec] { [] }
   var asksMembers: Bool { true }
 
+  /// Lists the flags that produce no note.
+  func help(inherits: Bool = true) -> HelpPage {
+    let simulated: [FlagSpec] = flags.filter {
+      (EtcdLimitations.flags["--" + $0.name] ?? EtcdLimitations.flags["\(path[0]) --\($0.name)"])
+        == nil
+    }
+    return HelpPage(["etcdctl"] + path, flags: simulated, inherits: inherits)
+  }
+
   /// False for commands that report on each endpoint, and for reads that an isolated member can serve.
   fileprivate func needsEndpoint(_ line: EtcdFlags) -> Bool {
     asksMembers && !flags.contains { $0.name == "cluster" }
@@ -153,7 +129,6 @@ extension EtcdCommand {
 /// `etcdctl version`.
 struct VersionCommand: EtcdCommand {
   let path = ["version"]
-  let usage = "etcdctl version"
   let asksMembers = false
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {

@@ -1,3 +1,4 @@
+import ClientHelp
 import Cluster
 
 /// etcdutl 3.5: looks into snapshots and restores them, without a member to ask.
@@ -19,11 +20,17 @@ package struct Etcdutl: Command {
         system.report(limitation)
         return 1
       }
-      let list = commands.map { "\t" + $0.usage.replacing("etcdctl", with: name) }
-      system.print("Usage:\n" + list.joined(separator: "\n"))
+      var page = HelpPage([name])
+      page.commands = commands.map { ($0.path.joined(separator: " "), ["etcdctl"] + $0.path) }
+      system.print(page.text(system.context.language))
       return words.isEmpty || words == ["help"] ? 0 : 1
     }
     let flags = try EtcdFlags(arguments, for: command)
+    if flags.has("help") {
+      let text: String = command.help(inherits: false).text(system.context.language)
+      system.print(text.replacing("etcdctl", with: name))
+      return 0
+    }
     for limitation in flags.limitations { system.report(limitation) }
     return try command.run(flags, input: input, &system)
   }

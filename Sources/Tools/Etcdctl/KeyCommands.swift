@@ -30,7 +30,6 @@ extension KeyCommand {
 /// `etcdctl get KEY [END]`.
 struct GetCommand: KeyCommand {
   let path = ["get"]
-  let usage = "etcdctl get [options] <key> [range_end]"
   let flags = [
     FlagSpec("prefix", nil, .bool), FlagSpec("from-key", nil, .bool),
     FlagSpec("keys-only", nil, .bool), FlagSpec("count-only", nil, .bool),
@@ -85,7 +84,6 @@ struct GetCommand: KeyCommand {
 /// `etcdctl put KEY VALUE`.
 struct PutCommand: KeyCommand {
   let path = ["put"]
-  let usage = "etcdctl put [options] <key> <value> (<value> can also be given from stdin)"
   let flags = [
     FlagSpec("prev-kv", nil, .bool), FlagSpec("lease"), FlagSpec("ignore-value", nil, .bool),
     FlagSpec("ignore-lease", nil, .bool),
@@ -126,7 +124,6 @@ struct PutCommand: KeyCommand {
 /// `etcdctl del KEY [END]`.
 struct DelCommand: KeyCommand {
   let path = ["del"]
-  let usage = "etcdctl del [options] <key> [range_end]"
   let flags = [
     FlagSpec("prefix", nil, .bool), FlagSpec("from-key", nil, .bool),
     FlagSpec("prev-kv", nil, .bool),
@@ -148,7 +145,6 @@ struct DelCommand: KeyCommand {
 /// `etcdctl watch KEY [END]`: until Ctrl-C.
 struct WatchCommand: EtcdCommand {
   let path = ["watch"]
-  let usage = "etcdctl watch [options] [key or prefix] [range_end]"
   let flags = [
     FlagSpec("prefix", nil, .bool), FlagSpec("from-key", nil, .bool), FlagSpec("rev", nil, .int),
     FlagSpec("prev-kv", nil, .bool), FlagSpec("interactive", "i", .bool),

@@ -6,7 +6,6 @@ import Tree
 /// `etcdctl lease grant TTL`.
 struct LeaseGrantCommand: EtcdCommand {
   let path: [String] = ["lease", "grant"]
-  let usage: String = "etcdctl lease grant <ttl>"
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     guard flags.arguments.count == 1 else {
@@ -29,7 +28,6 @@ struct LeaseGrantCommand: EtcdCommand {
 /// `etcdctl lease list`.
 struct LeaseListCommand: EtcdCommand {
   let path: [String] = ["lease", "list"]
-  let usage: String = "etcdctl lease list"
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     let reply = try LeaseReply(.list, &system)
@@ -44,7 +42,6 @@ struct LeaseListCommand: EtcdCommand {
 /// `etcdctl lease revoke ID`.
 struct LeaseRevokeCommand: EtcdCommand {
   let path: [String] = ["lease", "revoke"]
-  let usage: String = "etcdctl lease revoke <leaseID>"
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     let id = try leaseID(flags, needs: "1 argument")
@@ -62,7 +59,6 @@ struct LeaseRevokeCommand: EtcdCommand {
 /// `etcdctl lease timetolive ID`.
 struct LeaseTimeToLiveCommand: EtcdCommand {
   let path: [String] = ["lease", "timetolive"]
-  let usage: String = "etcdctl lease timetolive <leaseID> [--keys]"
   let flags: [FlagSpec] = [FlagSpec("keys", nil, .bool)]
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
@@ -92,7 +88,6 @@ struct LeaseTimeToLiveCommand: EtcdCommand {
 /// `etcdctl lease keep-alive ID`: renews the lease once, or after each third of its TTL until Ctrl-C.
 struct LeaseKeepAliveCommand: EtcdCommand {
   let path: [String] = ["lease", "keep-alive"]
-  let usage: String = "etcdctl lease keep-alive [--once] <leaseID>"
   let flags: [FlagSpec] = [FlagSpec("once", nil, .bool)]
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {

@@ -4,7 +4,6 @@ import Flags
 /// `etcdctl compaction REVISION`; cobra takes `compact` for it too.
 struct CompactionCommand: EtcdCommand {
   let path: [String]
-  let usage = "etcdctl compaction [options] <revision>"
   let flags = [FlagSpec("physical", nil, .bool)]
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
@@ -23,7 +22,6 @@ struct CompactionCommand: EtcdCommand {
 /// `etcdctl defrag`. The model's database has no free pages, so its size stays.
 struct DefragCommand: EtcdCommand {
   let path = ["defrag"]
-  let usage = "etcdctl defrag"
   let flags = [FlagSpec("cluster", nil, .bool)]
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
@@ -42,7 +40,6 @@ struct DefragCommand: EtcdCommand {
 /// `etcdctl alarm list`. The model's store has no quota to run into, so it raises no alarm.
 struct AlarmListCommand: EtcdCommand {
   let path = ["alarm", "list"]
-  let usage = "etcdctl alarm list"
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     guard case .healthy = try system.store(.health) else { throw EtcdFlags.silence }

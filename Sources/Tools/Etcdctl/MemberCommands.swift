@@ -5,7 +5,6 @@ import Tree
 /// `etcdctl member list`.
 struct MemberListCommand: EtcdCommand {
   let path = ["member", "list"]
-  let usage = "etcdctl member list"
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     guard case .members(let etcd, _, _) = try system.store(.members) else {
@@ -31,7 +30,6 @@ struct MemberListCommand: EtcdCommand {
 /// `etcdctl endpoint status`.
 struct EndpointStatusCommand: EtcdCommand {
   let path = ["endpoint", "status"]
-  let usage = "etcdctl endpoint status"
   let flags = [FlagSpec("cluster", nil, .bool)]
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
@@ -74,7 +72,6 @@ struct EndpointStatusCommand: EtcdCommand {
 /// `etcdctl endpoint health`.
 struct EndpointHealthCommand: EtcdCommand {
   let path = ["endpoint", "health"]
-  let usage = "etcdctl endpoint health"
   let flags = [FlagSpec("cluster", nil, .bool)]
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {

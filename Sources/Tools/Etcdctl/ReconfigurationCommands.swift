@@ -5,7 +5,6 @@ import Tree
 /// `etcdctl member add NAME --peer-urls URLS`.
 struct MemberAddCommand: EtcdCommand {
   let path: [String] = ["member", "add"]
-  let usage: String = "etcdctl member add <memberName> --peer-urls=<urls> [--learner]"
   let flags: [FlagSpec] = [FlagSpec("peer-urls"), FlagSpec("learner", nil, .bool)]
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
@@ -60,7 +59,6 @@ struct MemberAddCommand: EtcdCommand {
 /// `etcdctl member remove ID`.
 struct MemberRemoveCommand: EtcdCommand {
   let path: [String] = ["member", "remove"]
-  let usage: String = "etcdctl member remove <memberID>"
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     let id = try memberID(flags)
@@ -73,7 +71,6 @@ struct MemberRemoveCommand: EtcdCommand {
 /// `etcdctl member promote ID`.
 struct MemberPromoteCommand: EtcdCommand {
   let path: [String] = ["member", "promote"]
-  let usage: String = "etcdctl member promote <memberID>"
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     let id = try memberID(flags)
@@ -86,7 +83,6 @@ struct MemberPromoteCommand: EtcdCommand {
 /// `etcdctl move-leader ID`. One of the endpoints must be the leader.
 struct MoveLeaderCommand: EtcdCommand {
   let path: [String] = ["move-leader"]
-  let usage: String = "etcdctl move-leader <transferee-member-id>"
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     guard flags.arguments.count == 1 else {

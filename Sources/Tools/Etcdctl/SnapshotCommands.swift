@@ -7,7 +7,6 @@ import Tree
 /// `etcdctl snapshot save FILE`.
 struct SnapshotSaveCommand: EtcdCommand {
   let path = ["snapshot", "save"]
-  let usage = "etcdctl snapshot save <filename>"
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     guard flags.arguments.count == 1 else {
@@ -27,7 +26,6 @@ struct SnapshotSaveCommand: EtcdCommand {
 /// `etcdctl snapshot status FILE`.
 struct SnapshotStatusCommand: EtcdCommand {
   let path = ["snapshot", "status"]
-  let usage = "etcdctl snapshot status <filename>"
   let asksMembers = false
   /// True for etcdctl's, which sends people to etcdutl.
   var isDeprecated = true
@@ -49,7 +47,6 @@ struct SnapshotStatusCommand: EtcdCommand {
 /// `etcdctl snapshot restore FILE --data-dir DIR`: a data directory that a member can start from.
 struct SnapshotRestoreCommand: EtcdCommand {
   let path = ["snapshot", "restore"]
-  let usage = "etcdctl snapshot restore <filename> --data-dir {output dir} [options]"
   let flags = [
     FlagSpec("data-dir"), FlagSpec("name"), FlagSpec("initial-cluster"),
     FlagSpec("initial-cluster-token"), FlagSpec("initial-advertise-peer-urls"),

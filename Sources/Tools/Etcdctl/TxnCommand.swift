@@ -5,7 +5,6 @@ import Tree
 /// `etcdctl txn`: reads comparisons, success requests and failure requests, each list ended by a blank line.
 struct TxnCommand: EtcdCommand {
   let path: [String] = ["txn"]
-  let usage: String = "etcdctl txn [options] < FILE"
   let flags: [FlagSpec] = [FlagSpec("interactive", "i", .bool)]
 
   private struct Request {

@@ -1,3 +1,4 @@
+import ClientHelp
 import Cluster
 import Flags
 import Resources
@@ -8,15 +9,6 @@ import Tree
 package struct Kubeadm: Command {
   package let name = "kubeadm"
   package let isInContainers = false
-  private static let commands = [
-    "certs check-expiration", "certs renew NAME|all", "config images list",
-    "init --pod-network-cidr 10.244.0.0/16", "init phase preflight",
-    "init phase control-plane all|apiserver|controller-manager|scheduler", "init phase etcd local",
-    "join ADDRESS --token TOKEN --discovery-token-ca-cert-hash HASH", "reset",
-    "token create [--print-join-command]", "token delete TOKEN", "token generate", "token list",
-    "upgrade plan", "upgrade apply VERSION",
-    "upgrade node", "version",
-  ]
 
   package init() {}
 
@@ -26,8 +18,9 @@ package struct Kubeadm: Command {
     if arguments.isEmpty || arguments[0] == "help" || arguments.contains("--help")
       || arguments.contains("-h")
     {
-      system.print(Text("Usage:", "用法：")[system.context.language])
-      for command in Self.commands { system.print("  kubeadm " + command) }
+      let words: [String] = arguments.filter { $0 != "help" && !$0.hasPrefix("-") }
+      let page = HelpPage([name] + words, flags: KubeadmGrammar.flags(of: words))
+      system.print(page.text(system.context.language))
       return 0
     }
     let flags: ParsedFlags = try KubeadmGrammar.parse(arguments, &system)

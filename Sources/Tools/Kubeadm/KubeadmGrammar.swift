@@ -18,6 +18,11 @@ struct KubeadmGrammar {
 
   private var table: FlagTable { FlagTables.clients["kubeadm " + path.joined(separator: " ")] }
 
+  /// The simulated flags of the command that the words begin with.
+  static func flags(of words: [String]) -> [FlagSpec] {
+    FlagSpec.list(all.first { words.starts(with: $0.path) }?.simulated ?? "")
+  }
+
   /// Checks a command line and reports what is not simulated. Returns it with only the simulated flags.
   static func parse(_ arguments: [String], _ system: inout System) throws(Halt) -> ParsedFlags {
     let words = Array(arguments.prefix { !$0.hasPrefix("-") })

@@ -13,25 +13,15 @@ struct BuildVerb: DockerVerb {
   let arguments = "[OPTIONS] PATH | URL | -"
   /// Buildx counts the arguments itself, under its own name.
   let count = WordCount.any
-  let summary = Text("Build an image from a Dockerfile", "根据 Dockerfile 构建镜像")
   let flags = [
     FlagSpec("add-host", nil, .stringList), FlagSpec("build-context", nil, .stringArray),
-    FlagSpec(
-      "build-arg", nil, .stringArray, help: Text("A value for ARG, as NAME=VALUE.", "ARG 的值：名称=值。")),
-    FlagSpec("builder"),
-    FlagSpec("file", "f", help: Text("The Dockerfile.", "Dockerfile 的路径。")), FlagSpec("iidfile"),
-    FlagSpec("label", nil, .stringArray), FlagSpec("network"),
-    FlagSpec("no-cache", nil, .bool, help: Text("Do every step again.", "不使用缓存。")),
-    FlagSpec("no-cache-filter", nil, .stringList), FlagSpec("output", "o", .stringArray),
-    FlagSpec("platform", nil, .stringList), FlagSpec("progress", nil, default: "auto"),
-    FlagSpec("provenance"), FlagSpec("pull", nil, .bool), FlagSpec("push", nil, .bool), .quiet,
-    FlagSpec("sbom"),
-    FlagSpec(
-      "secret", nil, .stringArray,
-      help: Text(
-        "A secret for RUN --mount, as id=NAME,src=FILE.", "供 RUN --mount 使用的 secret：id=名称,src=文件。")),
-    FlagSpec("tag", "t", .stringArray, help: Text("The image's name.", "镜像名和标签。")),
-    FlagSpec("target", nil, help: Text("The last stage to build.", "要构建的阶段。")),
+    FlagSpec("build-arg", nil, .stringArray), FlagSpec("builder"), FlagSpec("file", "f"),
+    FlagSpec("iidfile"), FlagSpec("label", nil, .stringArray), FlagSpec("network"),
+    FlagSpec("no-cache", nil, .bool), FlagSpec("no-cache-filter", nil, .stringList),
+    FlagSpec("output", "o", .stringArray), FlagSpec("platform", nil, .stringList),
+    FlagSpec("progress", nil, default: "auto"), FlagSpec("provenance"),
+    FlagSpec("pull", nil, .bool), FlagSpec("push", nil, .bool), .quiet, FlagSpec("sbom"),
+    FlagSpec("secret", nil, .stringArray), FlagSpec("tag", "t", .stringArray), FlagSpec("target"),
   ]
   /// The default builder always loads its result, and Buildx ignores the flags of the legacy builder.
   let ineffectiveFlags: [String] = [

@@ -73,10 +73,7 @@ struct BuilderPruneVerb: DockerVerb {
   let aliases = [["buildx", "prune"]]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("Remove build cache", "删除构建缓存")
-  let flags = [
-    FlagSpec("all", "a", .bool), FlagSpec("force", "f", .bool, help: Text("Do not ask.", "不询问。")),
-  ]
+  let flags = [FlagSpec("all", "a", .bool), FlagSpec("force", "f", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     if !flags.bool("force") {
@@ -99,7 +96,6 @@ struct BuilderDiskVerb: DockerVerb {
   let aliases = [["builder", "du"]]
   let arguments = ""
   let count = WordCount.none
-  let summary = Text("Disk usage", "显示构建缓存占用的空间")
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let cache = try docker.buildCache()
@@ -127,7 +123,6 @@ struct BuilderListVerb: DockerVerb {
   let aliases = [["builder", "ls"]]
   let arguments = ""
   let count = WordCount.none
-  let summary = Text("List builder instances", "列出构建器")
   let flags = [FlagSpec.format]
   let ineffectiveFlags: [String] = ["no-trunc"]
 
@@ -158,7 +153,6 @@ struct BuilderInspectVerb: DockerVerb {
   let path = ["buildx", "inspect"]
   let arguments = "[NAME]"
   let count = WordCount.atMost(1)
-  let summary = Text("Inspect current builder instance", "查看当前构建器")
   let ineffectiveFlags: [String] = ["bootstrap"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -186,11 +180,6 @@ struct OtherBuilderVerb: DockerVerb {
   var path: [String] { ["buildx", name] }
   var arguments: String { name == "create" ? "[OPTIONS] [CONTEXT|ENDPOINT]" : "[OPTIONS] NAME" }
   let count = WordCount.atMost(1)
-  var summary: Text {
-    name == "create"
-      ? Text("Create a new builder instance", "新建构建器")
-      : Text("Set the current builder instance", "切换当前构建器")
-  }
   /// The note about the command covers its flags.
   var ineffectiveFlags: [String] { unsimulatedFlags.map(\.name) }
 
@@ -218,7 +207,6 @@ struct BuilderVersionVerb: DockerVerb {
   let path = ["buildx", "version"]
   let arguments = ""
   let count = WordCount.none
-  let summary = Text("Show buildx version information", "显示 buildx 的版本")
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     docker.system.print("github.com/docker/buildx \(DockerVersion.buildx)")

@@ -10,7 +10,6 @@ struct ComposeCommand: DockerVerb {
 
   let name: String
   let arguments: String
-  let summary: Text
   /// False if it can work from the labels of containers when there is a project name but no file.
   let needsFile: Bool
   /// Nil for the commands that need no project.
@@ -19,12 +18,11 @@ struct ComposeCommand: DockerVerb {
   var global: ParsedFlags = ParsedFlags([])
 
   init(
-    _ name: String, _ arguments: String, _ summary: Text, needsFile: Bool = false,
+    _ name: String, _ arguments: String, needsFile: Bool = false,
     action: Action? = nil
   ) {
     self.name = name
     self.arguments = ("[OPTIONS] " + arguments).trimmed
-    self.summary = summary
     self.needsFile = needsFile
     self.action = action
   }
@@ -43,9 +41,7 @@ struct ComposeCommand: DockerVerb {
 
   var flags: [FlagSpec] {
     FlagTables.docker["compose " + name].simulatedSpecs.map { flag in
-      FlagSpec(
-        flag.name, flag.short, flag.kind, default: Self.defaults[flag.name] ?? "",
-        help: Self.help(of: flag.name, in: name))
+      FlagSpec(flag.name, flag.short, flag.kind, default: Self.defaults[flag.name] ?? "")
     }
   }
 
@@ -63,7 +59,7 @@ struct ComposeCommand: DockerVerb {
       parsed = try FlagParser.parse(words, specs, stopsAtWord: stopsAtWord)
     } catch { throw .failure(error.message) }
     if parsed.bool("help") {
-      docker.system.print(DockerHelp.text(of: self, docker.system.context.language))
+      docker.system.print(help.text(docker.system.context.language))
       return 0
     }
     let found = parsed.positional.count

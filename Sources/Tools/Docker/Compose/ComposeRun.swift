@@ -72,7 +72,7 @@ struct ComposeRun {
     let id = try container(of: flags.positional[0], &docker).id
     let terminal = wantsTerminal && docker.input.isEmpty ? ["-it"] : ["-i"]
     return try docker.run(
-      ["exec"] + terminal + passed("env", "user", "workdir", "detach", "privileged") + [id]
+      ["exec"] + terminal + passed("env", "user", "workdir", "detach") + [id]
         + flags.positional.dropFirst())
   }
 

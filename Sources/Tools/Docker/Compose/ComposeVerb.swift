@@ -1,3 +1,4 @@
+import ClientHelp
 import Cluster
 import Flags
 import Getopt
@@ -9,15 +10,10 @@ struct ComposeVerb: DockerVerb {
   let arguments = "[OPTIONS] COMMAND"
   let count = WordCount.any
   let stopsAtWord = true
-  let summary = Text("Define and run multi-container applications", "定义并运行多容器应用")
   let flags: [FlagSpec] =
     [
-      FlagSpec("file", "f", .stringArray, help: Text("The compose file.", "compose 文件。")),
-      FlagSpec("project-name", "p", help: Text("The project's name.", "项目名。")),
-      FlagSpec("profile", nil, .stringArray, help: Text("A profile to enable.", "要启用的 profile。")),
-      FlagSpec(
-        "env-file", nil, .stringArray,
-        help: Text("A file to read instead of .env.", "代替 .env 读取的文件。")),
+      FlagSpec("file", "f", .stringArray), FlagSpec("project-name", "p"),
+      FlagSpec("profile", nil, .stringArray), FlagSpec("env-file", nil, .stringArray),
     ]
     + FlagTables.docker["compose"].specs
 
@@ -26,8 +22,7 @@ struct ComposeVerb: DockerVerb {
     var words = flags.positional
     if words.first == "help" { words = words.count > 1 ? [words[1], "--help"] : [] }
     guard let name = words.first else {
-      docker.system.print(DockerHelp.text(of: self, docker.system.context.language))
-      docker.system.print(Self.list(docker.system.context.language))
+      docker.system.print(HelpPage(["docker", "compose"]).text(docker.system.context.language))
       return 0
     }
     if let limitation = ComposeLimitations.commands[name] {
@@ -48,12 +43,5 @@ struct ComposeVerb: DockerVerb {
     }
     command.global = flags
     return try command.run(Array(words.dropFirst()), &docker)
-  }
-
-  private static func list(_ language: Language) -> String {
-    let rows = ComposeCommand.all.map {
-      "  \($0.name)\(String(repeating: " ", count: 12 - $0.name.count))\($0.summary[language])"
-    }
-    return (language == .english ? "Commands:\n" : "命令：\n") + rows.joined(separator: "\n")
   }
 }

@@ -11,11 +11,9 @@ struct DockerCopyVerb: DockerVerb {
   let arguments =
     "[OPTIONS] CONTAINER:SRC_PATH DEST_PATH|-\n\tdocker cp [OPTIONS] SRC_PATH|- CONTAINER:DEST_PATH"
   let count = WordCount.exactly(2)
-  let summary = Text(
-    "Copy files/folders between a container and the local filesystem", "在容器与本地之间复制文件")
   let flags = [
-    FlagSpec("archive", "a", .bool, help: Text("Keep owners.", "保留文件属主。")),
-    FlagSpec("follow-link", "L", .bool), FlagSpec("quiet", "q", .bool),
+    FlagSpec("archive", "a", .bool), FlagSpec("follow-link", "L", .bool),
+    FlagSpec("quiet", "q", .bool),
   ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -133,8 +131,6 @@ struct DiffVerb: DockerVerb {
   let aliases = [["container", "diff"]]
   let arguments = "CONTAINER"
   let count = WordCount.exactly(1)
-  let summary = Text(
-    "Inspect changes to files or directories on a container's filesystem", "查看容器文件系统的改动")
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let container = try docker.container(flags.positional[0])

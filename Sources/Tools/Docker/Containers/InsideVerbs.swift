@@ -12,15 +12,10 @@ struct DockerExecVerb: DockerVerb {
   let arguments = "[OPTIONS] CONTAINER COMMAND [ARG...]"
   let count = WordCount.atLeast(2)
   let stopsAtWord = true
-  let summary = Text("Execute a command in a running container", "在运行中的容器里执行命令")
   let flags = [
-    FlagSpec("detach", "d", .bool),
-    FlagSpec("env", "e", .stringArray, help: Text("A variable, as NAME=VALUE.", "环境变量：名称=值。")),
-    FlagSpec("env-file", nil, .stringArray),
-    FlagSpec("interactive", "i", .bool, help: Text("Pass standard input on.", "传入标准输入。")),
-    FlagSpec("tty", "t", .bool, help: Text("A terminal for the program.", "分配终端。")),
-    FlagSpec("user", "u", help: Text("Whom it runs as.", "运行用户。")),
-    FlagSpec("workdir", "w", help: Text("The folder that it starts in.", "工作目录。")),
+    FlagSpec("detach", "d", .bool), FlagSpec("env", "e", .stringArray),
+    FlagSpec("env-file", nil, .stringArray), FlagSpec("interactive", "i", .bool),
+    FlagSpec("tty", "t", .bool), FlagSpec("user", "u"), FlagSpec("workdir", "w"),
   ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -111,7 +106,6 @@ struct PortVerb: DockerVerb {
   let aliases = [["container", "port"]]
   let arguments = "CONTAINER [PRIVATE_PORT[/PROTO]]"
   let count = WordCount.atLeast(1)
-  let summary = Text("List port mappings or a specific mapping for the container", "查看容器的端口映射")
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let container = try docker.container(flags.positional[0])
@@ -140,7 +134,6 @@ struct DockerTopVerb: DockerVerb {
   let arguments = "CONTAINER [ps OPTIONS]"
   let count = WordCount.atLeast(1)
   let stopsAtWord = true
-  let summary = Text("Display the running processes of a container", "显示容器中运行的进程")
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let container = try docker.container(flags.positional[0])

@@ -5,7 +5,6 @@ import Resources
 /// Commands that do one thing to each container named: `start`, `stop`, `kill`, `rm` and their like.
 struct LifeVerb: DockerVerb {
   let path: [String]
-  let summary: Text
   var flags: [FlagSpec] = []
   let request: @Sendable (String, ParsedFlags) -> DockerRequest
 
@@ -27,11 +26,9 @@ struct LifeVerb: DockerVerb {
     }
   }
 
-  private static let time = FlagSpec(
-    "timeout", "t", .int, help: Text("Seconds before it is killed.", "强制终止前等待的秒数。"))
+  private static let time = FlagSpec("timeout", "t", .int)
 
-  private static let signal = FlagSpec(
-    "signal", "s", help: Text("The signal that asks it to end.", "要求容器结束的信号。"))
+  private static let signal = FlagSpec("signal", "s")
 
   /// The signal and the time that a line gives a container.
   private static func ending(_ flags: ParsedFlags) -> DockerStopOptions {
@@ -41,39 +38,19 @@ struct LifeVerb: DockerVerb {
   }
 
   static let all: [any DockerVerb] = [
-    LifeVerb(
-      path: ["stop"], summary: Text("Stop one or more running containers", "停止容器"),
-      flags: [time, FlagSpec("time", nil, .int), signal]
-    ) { .stop($0, ending($1)) },
-    LifeVerb(
-      path: ["restart"], summary: Text("Restart one or more containers", "重启容器"),
-      flags: [time, FlagSpec("time", nil, .int), signal]
-    ) { .restart($0, ending($1)) },
-    LifeVerb(
-      path: ["kill"], summary: Text("Kill one or more running containers", "强制终止容器"),
-      flags: [
-        FlagSpec("signal", "s", default: "KILL", help: Text("The signal.", "信号。"))
-      ]
-    ) { .kill($0, signal: $1.string("signal")) },
-    LifeVerb(
-      path: ["pause"],
-      summary: Text("Pause all processes within one or more containers", "暂停容器内的所有进程")
-    ) {
-      name, _ in .pause(name)
+    LifeVerb(path: ["stop"], flags: [time, FlagSpec("time", nil, .int), signal]) {
+      .stop($0, ending($1))
     },
-    LifeVerb(
-      path: ["unpause"],
-      summary: Text("Unpause all processes within one or more containers", "恢复容器内的所有进程")
-    ) {
-      name, _ in .unpause(name)
+    LifeVerb(path: ["restart"], flags: [time, FlagSpec("time", nil, .int), signal]) {
+      .restart($0, ending($1))
     },
-    LifeVerb(
-      path: ["rm"], summary: Text("Remove one or more containers", "删除容器"),
-      flags: [
-        FlagSpec("force", "f", .bool, help: Text("Running ones too.", "强制删除运行中的容器。")),
-        FlagSpec("volumes", "v", .bool, help: Text("Its nameless volumes too.", "同时删除匿名卷。")),
-      ]
-    ) { .remove($0, force: $1.bool("force"), volumes: $1.bool("volumes")) },
+    LifeVerb(path: ["kill"], flags: [FlagSpec("signal", "s", default: "KILL")]) {
+      .kill($0, signal: $1.string("signal"))
+    },
+    LifeVerb(path: ["pause"]) { name, _ in .pause(name) },
+    LifeVerb(path: ["unpause"]) { name, _ in .unpause(name) },
+    LifeVerb(path: ["rm"], flags: [FlagSpec("force", "f", .bool), FlagSpec("volumes", "v", .bool)])
+    { .remove($0, force: $1.bool("force"), volumes: $1.bool("volumes")) },
   ]
 }
 
@@ -83,11 +60,7 @@ struct StartVerb: DockerVerb {
   let aliases = [["container", "start"]]
   let arguments = "[OPTIONS] CONTAINER [CONTAINER...]"
   let count = WordCount.atLeast(1)
-  let summary = Text("Start one or more stopped containers", "启动已停止的容器")
-  let flags = [
-    FlagSpec("attach", "a", .bool, help: Text("Show what it prints.", "显示输出。")),
-    FlagSpec("interactive", "i", .bool),
-  ]
+  let flags = [FlagSpec("attach", "a", .bool), FlagSpec("interactive", "i", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     guard flags.bool("attach") || flags.bool("interactive") else {
@@ -117,9 +90,6 @@ struct DockerAttachVerb: DockerVerb {
   let aliases = [["container", "attach"]]
   let arguments = "[OPTIONS] CONTAINER"
   let count = WordCount.exactly(1)
-  let summary = Text(
-    "Attach local standard input, output, and error streams to a running container",
-    "附加到运行中容器的标准输入输出")
   let flags = [
     FlagSpec("no-stdin", nil, .bool), FlagSpec("sig-proxy", nil, .bool, default: "true"),
   ]
@@ -144,8 +114,6 @@ struct DockerWaitVerb: DockerVerb {
   let aliases = [["container", "wait"]]
   let arguments = "CONTAINER [CONTAINER...]"
   let count = WordCount.atLeast(1)
-  let summary = Text(
-    "Block until one or more containers stop, then print their exit codes", "等待容器停止并输出退出码")
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     for name in flags.positional {
@@ -163,7 +131,6 @@ struct RenameVerb: DockerVerb {
   let aliases = [["container", "rename"]]
   let arguments = "CONTAINER NEW_NAME"
   let count = WordCount.exactly(2)
-  let summary = Text("Rename a container", "重命名容器")
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     _ = try docker.ask(.rename(flags.positional[0], flags.positional[1]))

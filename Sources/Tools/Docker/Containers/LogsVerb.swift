@@ -10,11 +10,8 @@ struct DockerLogsVerb: DockerVerb {
   let aliases = [["container", "logs"]]
   let arguments = "[OPTIONS] CONTAINER"
   let count = WordCount.exactly(1)
-  let summary = Text("Fetch the logs of a container", "查看容器日志")
   let flags =
-    LogChoice.flags + [
-      FlagSpec("follow", "f", .bool, help: Text("Go on with what comes.", "持续输出。"))
-    ]
+    LogChoice.flags + [FlagSpec("follow", "f", .bool)]
   let ineffectiveFlags: [String] = ["details"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

@@ -10,11 +10,9 @@ struct PsVerb: DockerVerb {
   let aliases = [["container", "ls"], ["container", "list"], ["container", "ps"]]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("List containers", "列出容器")
   let flags = [
-    FlagSpec("all", "a", .bool, help: Text("Stopped ones too.", "包括已停止的容器。")), .filter, .format,
-    FlagSpec("last", "n", .int, default: "-1"), FlagSpec("latest", "l", .bool), .noTrunc, .quiet,
-    FlagSpec("size", "s", .bool),
+    FlagSpec("all", "a", .bool), .filter, .format, FlagSpec("last", "n", .int, default: "-1"),
+    FlagSpec("latest", "l", .bool), .noTrunc, .quiet, FlagSpec("size", "s", .bool),
   ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

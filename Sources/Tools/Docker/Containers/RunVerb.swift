@@ -10,13 +10,9 @@ struct RunVerb: DockerVerb {
   let arguments = "[OPTIONS] IMAGE [COMMAND] [ARG...]"
   let count = WordCount.atLeast(1)
   let stopsAtWord = true
-  let summary = Text("Create and run a new container from an image", "从镜像创建并运行新容器")
   let flags =
     OrderFlags.all + [
-      FlagSpec(
-        "detach", "d", .bool,
-        help: Text("Run in the background and print the ID.", "在后台运行并输出容器 ID。")),
-      FlagSpec("sig-proxy", nil, .bool, default: "true"),
+      FlagSpec("detach", "d", .bool), FlagSpec("sig-proxy", nil, .bool, default: "true"),
     ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -59,7 +55,6 @@ struct CreateVerb: DockerVerb {
   let arguments = "[OPTIONS] IMAGE [COMMAND] [ARG...]"
   let count = WordCount.atLeast(1)
   let stopsAtWord = true
-  let summary = Text("Create a new container", "创建新容器")
   let flags = OrderFlags.all
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

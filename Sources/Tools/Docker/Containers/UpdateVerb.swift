@@ -8,15 +8,10 @@ struct DockerUpdateVerb: DockerVerb {
   let aliases = [["container", "update"]]
   let arguments = "[OPTIONS] CONTAINER [CONTAINER...]"
   let count = WordCount.atLeast(1)
-  let summary = Text("Update configuration of one or more containers", "更新容器的资源限制和重启策略")
   let flags = [
-    FlagSpec("cpu-period", nil, .int), FlagSpec("cpu-quota", nil, .int),
-    FlagSpec("cpus", nil, help: Text("Processors that it may use, as 0.5.", "可用的 CPU 数，例如 0.5。")),
-    FlagSpec("memory", "m", help: Text("Memory that it may use, as 256m.", "内存上限，例如 256m。")),
-    FlagSpec(
-      "memory-swap", nil,
-      help: Text("Memory and swap together; -1 for no limit.", "内存加交换空间的上限；-1 表示不限。")),
-    FlagSpec("restart", nil, help: Text("When dockerd starts it again.", "重启策略。")),
+    FlagSpec("cpu-period", nil, .int, default: "100000"), FlagSpec("cpu-quota", nil, .int),
+    FlagSpec("cpus"),
+    FlagSpec("memory", "m"), FlagSpec("memory-swap"), FlagSpec("restart"),
   ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

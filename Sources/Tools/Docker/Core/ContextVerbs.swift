@@ -8,7 +8,6 @@ struct ContextListVerb: DockerVerb {
   let aliases = [["context", "list"]]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("List contexts", "列出 context")
   let flags = [FlagSpec.format, .quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -37,11 +36,6 @@ struct ContextVerb: DockerVerb {
   var path: [String] { ["context", shows ? "show" : "use"] }
   var arguments: String { shows ? "" : "CONTEXT" }
   var count: WordCount { shows ? .none : .exactly(1) }
-  var summary: Text {
-    shows
-      ? Text("Print the name of the current context", "显示当前 context 的名称")
-      : Text("Set the current docker context", "切换当前 context")
-  }
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let name = flags.positional.first ?? "default"

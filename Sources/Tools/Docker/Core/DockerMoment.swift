@@ -44,11 +44,8 @@ extension Milliseconds {
 /// The part of a log that somebody wants to see (`--since`, `--until`, `--tail`), and how (`--timestamps`).
 struct LogChoice {
   static let flags = [
-    FlagSpec(
-      "since", nil, help: Text("Only what came later, as 10m or a time.", "只显示此后的日志，如 10m 或某个时间。")),
-    FlagSpec("until", nil, help: Text("Only what came before.", "只显示此前的日志。")),
-    FlagSpec("tail", "n", default: "all", help: Text("Only so many lines.", "只显示最后若干行。")),
-    FlagSpec("timestamps", "t", .bool, help: Text("With the time of each.", "显示时间戳。")),
+    FlagSpec("since"), FlagSpec("until"), FlagSpec("tail", "n", default: "all"),
+    FlagSpec("timestamps", "t", .bool),
   ]
 
   private var since: Instant?

@@ -94,10 +94,8 @@ struct DockerTable {
 }
 
 extension FlagSpec {
-  static let format = FlagSpec(
-    "format", nil, help: Text("Print with a Go template, or json.", "用 Go 模板输出，或 json。"))
-  static let quiet = FlagSpec("quiet", "q", .bool, help: Text("Only IDs.", "只显示 ID。"))
-  static let noTrunc = FlagSpec("no-trunc", nil, .bool, help: Text("Do not shorten.", "不截断输出。"))
-  static let filter = FlagSpec(
-    "filter", "f", .stringArray, help: Text("Only what fits, as NAME=VALUE.", "按 名称=值 筛选。"))
+  static let format = FlagSpec("format")
+  static let quiet = FlagSpec("quiet", "q", .bool)
+  static let noTrunc = FlagSpec("no-trunc", nil, .bool)
+  static let filter = FlagSpec("filter", "f", .stringArray)
 }

@@ -20,7 +20,6 @@ protocol DockerVerb: Sendable {
   var flagLimitations: LimitationTable { get }
   /// True where flags end at the first word that is none: the rest belongs to another program.
   var stopsAtWord: Bool { get }
-  var summary: Text { get }
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32
 }
 

@@ -14,9 +14,8 @@ struct DockerInspectVerb: DockerVerb {
       + (kind.map { "\($0.uppercased()) [\($0.uppercased())...]" } ?? "NAME|ID [NAME|ID...]")
   }
   let count = WordCount.atLeast(1)
-  let summary = Text("Return low-level information on Docker objects", "查看 Docker 对象的底层信息")
   var flags: [FlagSpec] {
-    [FlagSpec("format", "f", help: Text("Print with a Go template, or json.", "用 Go 模板输出，或 json。"))]
+    [FlagSpec("format", "f")]
       + (kind == nil ? [FlagSpec("type")] : [])
       + (kind == nil || kind == "container" ? [FlagSpec("size", "s", .bool)] : [])
   }

@@ -8,10 +8,8 @@ struct LoginVerb: DockerVerb {
   let path = ["login"]
   let arguments = "[OPTIONS] [SERVER]"
   let count = WordCount.atMost(1)
-  let summary = Text("Authenticate to a registry", "登录镜像仓库")
   let flags = [
-    FlagSpec("password", "p"), FlagSpec("password-stdin", nil, .bool),
-    FlagSpec("username", "u", help: Text("Your name there.", "用户名。")),
+    FlagSpec("password", "p"), FlagSpec("password-stdin", nil, .bool), FlagSpec("username", "u"),
   ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -33,7 +31,6 @@ struct LogoutVerb: DockerVerb {
   let path = ["logout"]
   let arguments = "[SERVER]"
   let count = WordCount.atMost(1)
-  let summary = Text("Log out from a registry", "退出镜像仓库")
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let server = LoginFile.server(flags.positional.first)

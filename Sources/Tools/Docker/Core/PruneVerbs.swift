@@ -12,19 +12,10 @@ struct PruneVerb: DockerVerb {
   let arguments = "[OPTIONS]"
   let count = WordCount.none
   var flags: [FlagSpec] {
-    let all = FlagSpec("all", "a", .bool, help: Text("Those with a name too.", "包括有名称的。"))
+    let all = FlagSpec("all", "a", .bool)
     return (kind == .image || kind == .volume ? [all] : []) + [
-      FlagSpec("force", "f", .bool, help: Text("Do not ask.", "不询问。")), Pruning.filter,
+      FlagSpec("force", "f", .bool), Pruning.filter,
     ]
-  }
-
-  var summary: Text {
-    switch kind {
-    case .container: Text("Remove all stopped containers", "删除所有已停止的容器")
-    case .network: Text("Remove all unused networks", "删除所有未使用的网络")
-    case .volume: Text("Remove unused local volumes", "删除未使用的本地卷")
-    case .image: Text("Remove unused images", "删除未使用的镜像")
-    }
   }
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -57,11 +48,9 @@ struct SystemPruneVerb: DockerVerb {
   let path = ["system", "prune"]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("Remove unused data", "删除未使用的数据")
   let flags = [
-    FlagSpec("all", "a", .bool, help: Text("Images with a name too.", "包括有名称的镜像。")),
-    FlagSpec("force", "f", .bool, help: Text("Do not ask.", "不询问。")), Pruning.filter,
-    FlagSpec("volumes", nil, .bool, help: Text("Nameless volumes too.", "同时删除匿名卷。")),
+    FlagSpec("all", "a", .bool), FlagSpec("force", "f", .bool), Pruning.filter,
+    FlagSpec("volumes", nil, .bool),
   ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -105,9 +94,7 @@ struct SystemPruneVerb: DockerVerb {
 
 /// The flag, the rule and the work that all prunes share.
 private enum Pruning {
-  static let filter = FlagSpec(
-    "filter", nil, .stringArray,
-    help: Text("Only what fits, as until=24h or label=NAME.", "筛选条件，如 until=24h 或 label=名称。"))
+  static let filter = FlagSpec("filter", nil, .stringArray)
 
   static func rule(
     _ flags: ParsedFlags, _ docker: inout DockerClient

@@ -8,7 +8,6 @@ struct DockerVersionVerb: DockerVerb {
   let path = ["version"]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("Show the Docker version information", "显示 Docker 版本信息")
   let flags = [FlagSpec("format", "f")]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -57,7 +56,6 @@ struct DockerInfoVerb: DockerVerb {
   let aliases = [["system", "info"]]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("Display system-wide information", "显示系统信息")
   let flags = [FlagSpec("format", "f")]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -135,7 +133,6 @@ struct SystemDiskVerb: DockerVerb {
   let path = ["system", "df"]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("Show docker disk usage", "显示磁盘占用")
   let flags = [FlagSpec.format]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -195,8 +192,6 @@ struct DockerStatsVerb: DockerVerb {
   let aliases = [["container", "stats"]]
   let arguments = "[OPTIONS] [CONTAINER...]"
   let count = WordCount.any
-  let summary = Text(
-    "Display a live stream of container(s) resource usage statistics", "显示容器的资源使用情况")
   let flags = [FlagSpec("all", "a", .bool), .format, FlagSpec("no-stream", nil, .bool), .noTrunc]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

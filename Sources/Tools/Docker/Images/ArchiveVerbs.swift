@@ -8,9 +8,6 @@ struct SaveVerb: DockerVerb {
   let aliases = [["image", "save"]]
   let arguments = "[OPTIONS] IMAGE [IMAGE...]"
   let count = WordCount.atLeast(1)
-  let summary = Text(
-    "Save one or more images to a tar archive (streamed to STDOUT by default)",
-    "把镜像保存为 tar 归档（默认写到标准输出）")
   let flags = [Archives.output]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -28,10 +25,7 @@ struct LoadVerb: DockerVerb {
   let aliases = [["image", "load"]]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("Load an image from a tar archive or STDIN", "从 tar 归档或标准输入加载镜像")
-  let flags = [
-    FlagSpec("input", "i", help: Text("The archive.", "归档文件。"))
-  ]
+  let flags = [FlagSpec("input", "i")]
   let ineffectiveFlags: [String] = ["quiet"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -58,7 +52,6 @@ struct ExportVerb: DockerVerb {
   let aliases = [["container", "export"]]
   let arguments = "[OPTIONS] CONTAINER"
   let count = WordCount.exactly(1)
-  let summary = Text("Export a container's filesystem as a tar archive", "把容器的文件系统导出为 tar 归档")
   let flags = [Archives.output]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -76,8 +69,6 @@ struct ImportVerb: DockerVerb {
   let aliases = [["image", "import"]]
   let arguments = "[OPTIONS] file|URL|- [REPOSITORY[:TAG]]"
   let count = WordCount.atLeast(1)
-  let summary = Text(
-    "Import the contents from a tarball to create a filesystem image", "从 tar 归档创建镜像")
   let flags = [ChangeFlag.spec, FlagSpec("message", "m")]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -104,8 +95,7 @@ struct ImportVerb: DockerVerb {
 
 /// Archives as files, or on standard output.
 private enum Archives {
-  static let output = FlagSpec(
-    "output", "o", help: Text("A file instead of standard output.", "写入文件，而不是标准输出。"))
+  static let output = FlagSpec("output", "o")
 
   static func check(
     _ flags: ParsedFlags, _ verb: String, _ docker: DockerClient

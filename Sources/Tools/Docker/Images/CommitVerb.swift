@@ -8,10 +8,7 @@ struct CommitVerb: DockerVerb {
   let aliases = [["container", "commit"]]
   let arguments = "[OPTIONS] CONTAINER [REPOSITORY[:TAG]]"
   let count = WordCount.atLeast(1)
-  let summary = Text("Create a new image from a container's changes", "用容器的改动创建新镜像")
-  let flags = [
-    FlagSpec("author", "a"), ChangeFlag.spec, FlagSpec("message", "m"),
-  ]
+  let flags = [FlagSpec("author", "a"), ChangeFlag.spec, FlagSpec("message", "m")]
   /// A commit takes no time here, so no program can write during it.
   let ineffectiveFlags: [String] = ["pause"]
 
@@ -32,10 +29,7 @@ struct CommitVerb: DockerVerb {
 
 /// `--change`: instructions of a Dockerfile on an image that is made without one.
 enum ChangeFlag {
-  static let spec = FlagSpec(
-    "change", "c", .stringArray,
-    help: Text(
-      "An instruction of a Dockerfile, as 'CMD [\"sh\"]'.", "Dockerfile 指令，例如 'CMD [\"sh\"]'。"))
+  static let spec = FlagSpec("change", "c", .stringArray)
 
   private static let allowed = [
     "CMD", "ENTRYPOINT", "ENV", "EXPOSE", "HEALTHCHECK", "LABEL", "ONBUILD", "STOPSIGNAL", "USER",

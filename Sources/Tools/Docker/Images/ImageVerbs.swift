@@ -9,10 +9,7 @@ struct ImagesVerb: DockerVerb {
   let aliases = [["image", "ls"], ["image", "list"]]
   let arguments = "[OPTIONS] [REPOSITORY[:TAG]]"
   let count = WordCount.atMost(1)
-  let summary = Text("List images", "列出镜像")
-  let flags = [
-    FlagSpec("digests", nil, .bool), .filter, .format, .noTrunc, .quiet,
-  ]
+  let flags = [FlagSpec("digests", nil, .bool), .filter, .format, .noTrunc, .quiet]
   /// BuildKit leaves no intermediate images.
   let ineffectiveFlags: [String] = ["all"]
 
@@ -65,10 +62,7 @@ struct HistoryVerb: DockerVerb {
   let aliases = [["image", "history"]]
   let arguments = "[OPTIONS] IMAGE"
   let count = WordCount.exactly(1)
-  let summary = Text("Show the history of an image", "查看镜像的构建历史")
-  let flags = [
-    .format, FlagSpec("human", "H", .bool, default: "true"), .noTrunc, .quiet,
-  ]
+  let flags = [.format, FlagSpec("human", "H", .bool, default: "true"), .noTrunc, .quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     guard case .image(let image) = try docker.ask(.image(flags.positional[0])) else { return 1 }
@@ -106,10 +100,7 @@ struct RemoveImageVerb: DockerVerb {
   let aliases = [["image", "rm"], ["image", "remove"]]
   let arguments = "[OPTIONS] IMAGE [IMAGE...]"
   let count = WordCount.atLeast(1)
-  let summary = Text("Remove one or more images", "删除镜像")
-  let flags = [
-    FlagSpec("force", "f", .bool, help: Text("Used ones too.", "强制删除。"))
-  ]
+  let flags = [FlagSpec("force", "f", .bool)]
   /// No image here has an untagged parent.
   let ineffectiveFlags: [String] = ["no-prune"]
 
@@ -134,8 +125,6 @@ struct TagVerb: DockerVerb {
   let aliases = [["image", "tag"]]
   let arguments = "SOURCE_IMAGE[:TAG] TARGET_IMAGE[:TAG]"
   let count = WordCount.exactly(2)
-  let summary = Text(
-    "Create a tag TARGET_IMAGE that refers to SOURCE_IMAGE", "为镜像创建新标签")
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     if let problem = Reference.problem(flags.positional[1]) {

@@ -9,7 +9,6 @@ struct PullVerb: DockerVerb {
   let aliases = [["image", "pull"]]
   let arguments = "[OPTIONS] NAME[:TAG|@DIGEST]"
   let count = WordCount.exactly(1)
-  let summary = Text("Download an image from a registry", "从镜像仓库下载镜像")
   let flags = [FlagSpec.quiet]
   let ineffectiveFlags: [String] = ["disable-content-trust"]
 
@@ -120,7 +119,6 @@ struct PushVerb: DockerVerb {
   let aliases = [["image", "push"]]
   let arguments = "[OPTIONS] NAME[:TAG]"
   let count = WordCount.exactly(1)
-  let summary = Text("Upload an image to a registry", "把镜像上传到镜像仓库")
   let flags = [FlagSpec("all-tags", "a", .bool), .quiet]
   let ineffectiveFlags: [String] = ["disable-content-trust"]
 

@@ -7,10 +7,7 @@ struct SearchVerb: DockerVerb {
   let path = ["search"]
   let arguments = "[OPTIONS] TERM"
   let count = WordCount.exactly(1)
-  let summary = Text("Search Docker Hub for images", "在 Docker Hub 上搜索镜像")
-  let flags = [
-    .filter, .format, FlagSpec("limit", nil, .int, help: Text("So many at most.", "最多显示几条。")),
-  ]
+  let flags = [.filter, .format, FlagSpec("limit", nil, .int)]
   let ineffectiveFlags: [String] = ["no-trunc"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

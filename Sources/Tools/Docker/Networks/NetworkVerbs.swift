@@ -8,7 +8,6 @@ struct NetworkListVerb: DockerVerb {
   let aliases = [["network", "list"]]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("List networks", "列出网络")
   let flags = [.filter, .format, .noTrunc, FlagSpec.quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -58,14 +57,10 @@ struct NetworkCreateVerb: DockerVerb {
   let path = ["network", "create"]
   let arguments = "[OPTIONS] NETWORK"
   let count = WordCount.exactly(1)
-  let summary = Text("Create a network", "创建网络")
   let flags = [
     FlagSpec("attachable", nil, .bool), FlagSpec("driver", "d", default: "bridge"),
     FlagSpec("gateway"), FlagSpec("internal", nil, .bool), FlagSpec("ip-range"),
-    FlagSpec("label", nil, .stringArray),
-    FlagSpec(
-      "subnet", nil, .stringList,
-      help: Text("Its addresses, as 172.30.0.0/16.", "网段，例如 172.30.0.0/16。")),
+    FlagSpec("label", nil, .stringArray), FlagSpec("subnet", nil, .stringList),
   ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -122,11 +117,6 @@ struct NetworkMemberVerb: DockerVerb {
   var path: [String] { ["network", joins ? "connect" : "disconnect"] }
   let arguments = "[OPTIONS] NETWORK CONTAINER"
   let count = WordCount.exactly(2)
-  var summary: Text {
-    joins
-      ? Text("Connect a container to a network", "把容器连接到网络")
-      : Text("Disconnect a container from a network", "把容器从网络断开")
-  }
   var flags: [FlagSpec] {
     joins
       ? [FlagSpec("alias", nil, .stringList), FlagSpec("ip")] : []
@@ -154,10 +144,6 @@ struct RemoveVerb: DockerVerb {
     kind == "network" ? "NETWORK [NETWORK...]" : "[OPTIONS] VOLUME [VOLUME...]"
   }
   let count = WordCount.atLeast(1)
-  var summary: Text {
-    kind == "network"
-      ? Text("Remove one or more networks", "删除网络") : Text("Remove one or more volumes", "删除卷")
-  }
   let flags = [FlagSpec("force", "f", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

@@ -9,7 +9,6 @@ struct VolumeListVerb: DockerVerb {
   let aliases = [["volume", "list"]]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("List volumes", "列出卷")
   let flags = [.filter, .format, FlagSpec.quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -51,7 +50,6 @@ struct VolumeCreateVerb: DockerVerb {
   let path = ["volume", "create"]
   let arguments = "[OPTIONS] [VOLUME]"
   let count = WordCount.atMost(1)
-  let summary = Text("Create a volume", "创建卷")
   let flags = [
     FlagSpec("driver", "d", default: "local"), FlagSpec("label", nil, .stringArray),
     FlagSpec("name"),

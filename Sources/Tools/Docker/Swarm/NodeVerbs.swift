@@ -9,7 +9,6 @@ struct NodeListVerb: DockerVerb {
   let aliases = [["node", "list"]]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("List nodes in the swarm", "列出 Swarm 中的节点")
   let flags = [.format, FlagSpec.quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -50,11 +49,9 @@ struct NodeUpdateVerb: DockerVerb {
   let path = ["node", "update"]
   let arguments = "[OPTIONS] NODE"
   let count = WordCount.exactly(1)
-  let summary = Text("Update a node", "更新节点")
   let flags = [
-    FlagSpec("availability", nil, help: Text("active, pause or drain.", "active、pause 或 drain。")),
-    FlagSpec("label-add", nil, .stringArray), FlagSpec("label-rm", nil, .stringArray),
-    FlagSpec("role"),
+    FlagSpec("availability"), FlagSpec("label-add", nil, .stringArray),
+    FlagSpec("label-rm", nil, .stringArray), FlagSpec("role"),
   ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -82,11 +79,6 @@ struct NodeRoleVerb: DockerVerb {
   var path: [String] { ["node", promotes ? "promote" : "demote"] }
   let arguments = "NODE [NODE...]"
   let count = WordCount.atLeast(1)
-  var summary: Text {
-    promotes
-      ? Text("Promote one or more nodes to manager in the swarm", "将节点提升为管理节点")
-      : Text("Demote one or more nodes from manager in the swarm", "将管理节点降级")
-  }
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     for name in flags.positional {
@@ -114,7 +106,6 @@ struct NodeRemoveVerb: DockerVerb {
   let aliases = [["node", "remove"]]
   let arguments = "[OPTIONS] NODE [NODE...]"
   let count = WordCount.atLeast(1)
-  let summary = Text("Remove one or more nodes from the swarm", "从 Swarm 移除节点")
   let flags = [FlagSpec("force", "f", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

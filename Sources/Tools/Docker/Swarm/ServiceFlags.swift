@@ -7,21 +7,13 @@ import Tree
 /// The flags of `docker service create` and `update`, and the service spec that they make.
 enum ServiceFlags {
   static let common = [
-    FlagSpec("detach", "d", .bool, help: Text("Do not wait for its tasks.", "不等待任务就绪。")),
-    FlagSpec("entrypoint"), FlagSpec("health-cmd"), FlagSpec("health-interval", nil, .duration),
-    FlagSpec("health-retries", nil, .int), FlagSpec("hostname"), FlagSpec("limit-cpu"),
-    FlagSpec("limit-memory"), FlagSpec("quiet", "q", .bool),
-    FlagSpec("replicas", nil, .int, help: Text("How many tasks.", "任务数量。")),
-    FlagSpec(
-      "restart-condition", nil, help: Text("none, on-failure or any.", "none、on-failure 或 any。")),
+    FlagSpec("detach", "d", .bool), FlagSpec("entrypoint"), FlagSpec("health-cmd"),
+    FlagSpec("health-interval", nil, .duration), FlagSpec("health-retries", nil, .int),
+    FlagSpec("hostname"), FlagSpec("limit-cpu"), FlagSpec("limit-memory"),
+    FlagSpec("quiet", "q", .bool), FlagSpec("replicas", nil, .int), FlagSpec("restart-condition"),
     FlagSpec("restart-delay", nil, .duration), FlagSpec("restart-max-attempts", nil, .int),
-    FlagSpec("stop-grace-period", nil, .duration),
-    FlagSpec("update-delay", nil, .duration, help: Text("A pause between updates.", "更新之间的间隔。")),
-    FlagSpec(
-      "update-failure-action", nil, help: Text("pause or rollback.", "失败时 pause 或 rollback。")),
-    FlagSpec(
-      "update-parallelism", nil, .int, default: "1",
-      help: Text("How many tasks at a time.", "同时更新的任务数。")),
+    FlagSpec("stop-grace-period", nil, .duration), FlagSpec("update-delay", nil, .duration),
+    FlagSpec("update-failure-action"), FlagSpec("update-parallelism", nil, .int, default: "1"),
     FlagSpec("user", "u"), FlagSpec("workdir", "w"),
   ]
 

@@ -9,10 +9,7 @@ struct ServiceInspectVerb: DockerVerb {
   let path = ["service", "inspect"]
   let arguments = "[OPTIONS] SERVICE [SERVICE...]"
   let count = WordCount.atLeast(1)
-  let summary = Text("Display detailed information on one or more services", "查看服务的详细信息")
-  let flags = [
-    FlagSpec("format", "f"), FlagSpec("pretty", nil, .bool, help: Text("For people.", "便于阅读的格式。")),
-  ]
+  let flags = [FlagSpec("format", "f"), FlagSpec("pretty", nil, .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let (swarm, _) = try docker.swarm()

@@ -10,22 +10,13 @@ struct ServiceCreateVerb: DockerVerb {
   let arguments = "[OPTIONS] IMAGE [COMMAND] [ARG...]"
   let count = WordCount.atLeast(1)
   let stopsAtWord = true
-  let summary = Text("Create a new service", "创建服务")
   let flags =
     ServiceFlags.common + [
-      FlagSpec(
-        "constraint", nil, .stringArray,
-        help: Text("Which nodes, as node.role==worker.", "节点条件，例如 node.role==worker。")),
-      FlagSpec("container-label", nil, .stringArray), FlagSpec("env", "e", .stringArray),
-      FlagSpec("label", "l", .stringArray),
-      FlagSpec(
-        "mode", nil, default: "replicated",
-        help: Text("replicated, or global for one on every node.", "replicated，或 global（每个节点一个）。")),
-      FlagSpec("mount", nil, .stringArray), FlagSpec("name", nil, help: Text("Its name.", "服务名。")),
-      FlagSpec("network", nil, .stringArray),
-      FlagSpec(
-        "publish", "p", .stringArray,
-        help: Text("A port of every node, as 8080:80.", "在每个节点上发布端口，例如 8080:80。")),
+      FlagSpec("constraint", nil, .stringArray), FlagSpec("container-label", nil, .stringArray),
+      FlagSpec("env", "e", .stringArray), FlagSpec("label", "l", .stringArray),
+      FlagSpec("mode", nil, default: "replicated"), FlagSpec("mount", nil, .stringArray),
+      FlagSpec("name"), FlagSpec("network", nil, .stringArray),
+      FlagSpec("publish", "p", .stringArray),
     ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -80,7 +71,6 @@ struct ServiceListVerb: DockerVerb {
   let aliases = [["service", "list"]]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("List services", "列出服务")
   let flags = [.filter, .format, FlagSpec.quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -133,7 +123,6 @@ struct ServiceScaleVerb: DockerVerb {
   let path = ["service", "scale"]
   let arguments = "SERVICE=REPLICAS [SERVICE=REPLICAS...]"
   let count = WordCount.atLeast(1)
-  let summary = Text("Scale one or multiple replicated services", "调整服务的副本数")
   let flags = [FlagSpec("detach", "d", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -173,20 +162,16 @@ struct ServiceUpdateVerb: DockerVerb {
   let path = ["service", "update"]
   let arguments = "[OPTIONS] SERVICE"
   let count = WordCount.exactly(1)
-  let summary = Text("Update a service", "更新服务")
   let flags =
     ServiceFlags.common + [
       FlagSpec("args"), FlagSpec("constraint-add", nil, .stringArray),
       FlagSpec("constraint-rm", nil, .stringArray), FlagSpec("env-add", nil, .stringArray),
-      FlagSpec("env-rm", nil, .stringArray),
-      FlagSpec("force", nil, .bool, help: Text("Make all tasks anew.", "重新创建所有任务。")),
-      FlagSpec("image", nil, help: Text("Another image.", "新镜像。")),
+      FlagSpec("env-rm", nil, .stringArray), FlagSpec("force", nil, .bool), FlagSpec("image"),
       FlagSpec("label-add", nil, .stringArray), FlagSpec("label-rm", nil, .stringArray),
       FlagSpec("mount-add", nil, .stringArray), FlagSpec("mount-rm", nil, .stringArray),
       FlagSpec("network-add", nil, .stringArray), FlagSpec("network-rm", nil, .stringArray),
       FlagSpec("publish-add", nil, .stringArray), FlagSpec("publish-rm", nil, .stringArray),
-      FlagSpec(
-        "rollback", nil, .bool, help: Text("Back to the previous specification.", "回滚到上一版本。")),
+      FlagSpec("rollback", nil, .bool),
     ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -234,7 +219,6 @@ struct ServiceRollbackVerb: DockerVerb {
   let path = ["service", "rollback"]
   let arguments = "[OPTIONS] SERVICE"
   let count = WordCount.exactly(1)
-  let summary = Text("Revert changes to a service's configuration", "回滚服务配置")
   let flags = [FlagSpec("detach", "d", .bool), FlagSpec("quiet", "q", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -252,7 +236,6 @@ struct ServiceRemoveVerb: DockerVerb {
   let aliases = [["service", "remove"]]
   let arguments = "SERVICE [SERVICE...]"
   let count = WordCount.atLeast(1)
-  let summary = Text("Remove one or more services", "删除服务")
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     try docker.each(flags.positional) { .swarm(.remove($0)) }
@@ -264,7 +247,6 @@ struct ServiceLogsVerb: DockerVerb {
   let path = ["service", "logs"]
   let arguments = "[OPTIONS] SERVICE|TASK"
   let count = WordCount.exactly(1)
-  let summary = Text("Fetch the logs of a service or task", "查看服务或任务的日志")
   let flags = LogChoice.flags + [FlagSpec("raw", nil, .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

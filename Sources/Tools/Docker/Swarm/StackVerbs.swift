@@ -10,13 +10,9 @@ struct StackDeployVerb: DockerVerb {
   let aliases = [["stack", "up"]]
   let arguments = "[OPTIONS] STACK"
   let count = WordCount.exactly(1)
-  let summary = Text("Deploy a new stack or update an existing stack", "部署或更新 stack")
   let flags = [
-    FlagSpec(
-      "compose-file", "c", .stringArray, help: Text("The compose file.", "compose 文件。")),
-    FlagSpec("detach", "d", .bool, default: "true"),
-    FlagSpec(
-      "prune", nil, .bool, help: Text("Remove what the file no longer has.", "删除文件中已没有的服务。")),
+    FlagSpec("compose-file", "c", .stringArray), FlagSpec("detach", "d", .bool, default: "true"),
+    FlagSpec("prune", nil, .bool),
   ]
   let ineffectiveFlags: [String] = ["quiet", "resolve-image", "with-registry-auth"]
 
@@ -169,7 +165,6 @@ struct StackListVerb: DockerVerb {
   let aliases = [["stack", "list"]]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("List stacks", "列出 stack")
   let flags = [FlagSpec.format]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -189,12 +184,7 @@ struct StackLookVerb: DockerVerb {
   var path: [String] { ["stack", showsTasks ? "ps" : "services"] }
   let arguments = "[OPTIONS] STACK"
   let count = WordCount.exactly(1)
-  var summary: Text {
-    showsTasks
-      ? Text("List the tasks in the stack", "列出 stack 的任务")
-      : Text("List the services in the stack", "列出 stack 的服务")
-  }
-  let flags = [.filter, .format, .noTrunc, FlagSpec("no-resolve", nil, .bool), FlagSpec.quiet]
+  var flags: [FlagSpec] { [.filter, .format, .quiet] + (showsTasks ? [.noTrunc] : []) }
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let stack = flags.positional[0]
@@ -215,7 +205,6 @@ struct StackRemoveVerb: DockerVerb {
   let aliases = [["stack", "remove"], ["stack", "down"]]
   let arguments = "[OPTIONS] STACK [STACK...]"
   let count = WordCount.atLeast(1)
-  let summary = Text("Remove one or more stacks", "删除 stack")
   let ineffectiveFlags: [String] = ["detach"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

@@ -26,10 +26,7 @@ struct SwarmInitVerb: DockerVerb {
   let path = ["swarm", "init"]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("Initialize a swarm", "初始化 Swarm")
-  let flags = [
-    FlagSpec("advertise-addr", nil, help: Text("Its address for the others.", "供其他节点访问的地址。"))
-  ]
+  let flags = [FlagSpec("advertise-addr")]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let (swarm, node) = try docker.swarm(.begin(address: flags.string("advertise-addr")))
@@ -47,10 +44,7 @@ struct SwarmJoinVerb: DockerVerb {
   let path = ["swarm", "join"]
   let arguments = "[OPTIONS] HOST:PORT"
   let count = WordCount.exactly(1)
-  let summary = Text("Join a swarm as a node and/or manager", "以节点身份加入 Swarm")
-  let flags = [
-    FlagSpec("token", nil, help: Text("What lets it in.", "加入所需的令牌。"))
-  ]
+  let flags = [FlagSpec("token")]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let request = SwarmRequest.join(token: flags.string("token"), address: flags.positional[0])
@@ -66,11 +60,7 @@ struct JoinTokenVerb: DockerVerb {
   let path = ["swarm", "join-token"]
   let arguments = "[OPTIONS] (worker|manager)"
   let count = WordCount.exactly(1)
-  let summary = Text("Manage join tokens", "管理加入令牌")
-  let flags = [
-    FlagSpec("quiet", "q", .bool, help: Text("The token alone.", "只显示令牌。")),
-    FlagSpec("rotate", nil, .bool, help: Text("Make a new one.", "换新令牌。")),
-  ]
+  let flags = [FlagSpec("quiet", "q", .bool), FlagSpec("rotate", nil, .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let role = flags.positional[0]
@@ -97,8 +87,7 @@ struct SwarmLeaveVerb: DockerVerb {
   let path = ["swarm", "leave"]
   let arguments = "[OPTIONS]"
   let count = WordCount.none
-  let summary = Text("Leave the swarm", "离开 Swarm")
-  let flags = [FlagSpec("force", "f", .bool, help: Text("A manager too.", "管理节点也强制离开。"))]
+  let flags = [FlagSpec("force", "f", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     _ = try docker.ask(.swarm(.leave(force: flags.bool("force"))))

@@ -10,15 +10,7 @@ struct TaskListVerb: DockerVerb {
   var path: [String] { [ofNodes ? "node" : "service", "ps"] }
   var arguments: String { "[OPTIONS] " + (ofNodes ? "[NODE...]" : "SERVICE [SERVICE...]") }
   var count: WordCount { ofNodes ? .any : .atLeast(1) }
-  var summary: Text {
-    ofNodes
-      ? Text(
-        "List tasks running on one or more nodes, defaults to current node", "列出节点上的任务，默认为当前节点")
-      : Text("List the tasks of one or more services", "列出服务的任务")
-  }
-  let flags = [
-    .filter, .format, .noTrunc, FlagSpec.quiet,
-  ]
+  let flags = [.filter, .format, .noTrunc, FlagSpec.quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     try list(flags, of: flags.positional, &docker)

@@ -1,3 +1,4 @@
+import ClientHelp
 import Cluster
 import Resources
 import Simulation
@@ -11,10 +12,9 @@ package struct Gcloud: Command {
   static let defaultZone: String = "europe-west1-b"
   /// The nodes' addresses must stay below those that other machines on the LAN get.
   static let machineLimit: Int = 60
-  private static let commands: [(name: String, usage: String, flags: [String])] = [
-    ("create", "NAME [--num-nodes N] [--machine-type TYPE]", ["num-nodes", "machine-type"]),
-    ("delete", "NAME", []), ("get-credentials", "NAME", []), ("list", "", []),
-    ("resize", "NAME --num-nodes N", ["num-nodes", "size", "node-pool"]),
+  private static let commands: [(name: String, flags: [String])] = [
+    ("create", ["num-nodes", "machine-type"]), ("delete", []), ("get-credentials", []),
+    ("list", []), ("resize", ["num-nodes", "size", "node-pool"]),
   ]
 
   package init() {}
@@ -22,17 +22,14 @@ package struct Gcloud: Command {
   package func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
+    let line = GcloudArguments(arguments, input: input)
     if arguments.isEmpty || arguments[0] == "help" || arguments.contains("--help")
       || arguments.contains("-h")
     {
-      system.print(Text("Usage:", "用法：")[system.context.language])
-      system.print("  gcloud container clusters COMMAND [--zone ZONE | --region REGION] [--quiet]")
-      for command in Self.commands {
-        system.print("    " + "\(command.name) \(command.usage)".withoutBlanks)
-      }
+      let page = HelpPage([name] + line.words.drop { $0 == "help" }, inherits: true)
+      system.print(page.text(system.context.language))
       return 0
     }
-    let line = GcloudArguments(arguments, input: input)
     guard line.words.starts(with: ["container", "clusters"]), line.words.count > 2,
       let command = Self.commands.first(where: { $0.name == line.words[2] })
     else { throw unknown(line, arguments, &system) }

@@ -1,3 +1,4 @@
+import ClientHelp
 import Cluster
 import Flags
 import Getopt
@@ -11,10 +12,6 @@ package struct Minikube: Command {
   package let isInContainers: Bool = false
 
   private static let version: String = "v1.35.0"
-  private static let commands: [(name: String, usage: String)] = [
-    ("addons", "list|enable NAME|disable NAME"), ("ip", ""), ("service", "NAME [--url]|--all|list"),
-    ("start", ""), ("status", ""), ("stop", ""), ("version", ""),
-  ]
 
   package init() {}
 
@@ -22,10 +19,10 @@ package struct Minikube: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     if arguments.isEmpty || arguments.contains(where: ["help", "--help", "-h"].contains) {
-      system.print(Text("Usage:", "用法：")[system.context.language])
-      for command in Self.commands {
-        system.print("  " + "minikube \(command.name) \(command.usage)".withoutBlanks)
-      }
+      let words: [String] = arguments.filter { $0 != "help" && !$0.hasPrefix("-") }
+      let flags = FlagTables.clients["minikube " + (words.first ?? "")].simulatedSpecs
+      let page = HelpPage([name] + words, flags: flags, inherits: true)
+      system.print(page.text(system.context.language))
       return 0
     }
     let flags: ParsedFlags = try parse(arguments, &system)
@@ -66,25 +63,25 @@ package struct Minikube: Command {
     where ClusterClientLimitations.minikube[name] != nil {
       throw Self.unsimulated(name, shownAs: name, &system)
     }
-    guard let command = Self.commands.first(where: { $0.name == words.first }) else {
+    guard let command = words.first, FlagTables.clients.commands(of: name).contains(command) else {
       throw .exit(
         1,
         "Error: unknown command \(goQuoted(words.first ?? arguments[0])) for \"minikube\"\nRun 'minikube --help' for usage."
       )
     }
-    let tables: [FlagTable] = ["minikube " + command.name, "minikube"].map {
+    let tables: [FlagTable] = ["minikube " + command, "minikube"].map {
       FlagTables.clients[$0]
     }
     let active: [FlagSpec] = tables.flatMap(\.simulatedSpecs)
     let flags: ParsedFlags
     do throws(FlagError) { flags = try FlagParser.parse(arguments, tables.flatMap(\.specs)) } catch
     {
-      throw .exit(14, "Error: \(error.message)\nSee 'minikube \(command.name) --help' for usage.")
+      throw .exit(14, "Error: \(error.message)\nSee 'minikube \(command) --help' for usage.")
     }
     for name in flags.order {
       let isOtherDriver: Bool = name.hasSuffix("driver") && flags.list(name).last != "docker"
       guard isOtherDriver || !active.contains(where: { $0.name == name }) else { continue }
-      let shown: String = "\(command.name) --\(name)"
+      let shown: String = "\(command) --\(name)"
       system.report(ClusterClientLimitations.minikube["other flags", shownAs: shown])
     }
     return flags

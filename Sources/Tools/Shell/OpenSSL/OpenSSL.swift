@@ -26,7 +26,7 @@ struct OpenSSL: Command {
       return 0
     case "help", "-help", "--help":
       system.printError(
-        "help:\n\nCommands of the model:\n"
+        "help:\n\nStandard commands\n"
           + "genpkey   genrsa   pkey   rand   req   rsa   s_client   verify   version   x509")
       return 0
     case let other:

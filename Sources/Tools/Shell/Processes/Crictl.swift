@@ -1,3 +1,4 @@
+import ClientHelp
 import Cluster
 import Getopt
 import GoTemplates
@@ -31,11 +32,13 @@ struct Crictl: Command {
       }
       arguments = arguments.dropFirst(word.contains("=") ? 1 : 2)
     }
-    guard let verb = arguments.first, verb != "--help", verb != "-h" else {
-      throw .exit(
-        0,
-        "NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl ps|pods|images|logs|exec|inspect|inspectp|stats|stop|version"
-      )
+    // What follows the container in `exec` belongs to another program.
+    let own: ArraySlice<String> = arguments.first == "exec" ? arguments.prefix(2) : arguments
+    guard let verb = arguments.first, verb != "help", !own.contains("--help"), !own.contains("-h")
+    else {
+      let page = HelpPage([name] + arguments.drop { $0 == "help" })
+      system.print(page.text(system.context.language))
+      return 0
     }
     let listing = system.runtimeListing()
     if listing.isDown {

@@ -189,7 +189,7 @@
     - {run: "docker compose -f oci://example.com/app:1 up", exit: 1, notes: "oci://example.com/app:1"}
     - {run: docker compose up --nope, exit: 1, has: "unknown flag: --nope"}
     - {run: docker compose up --help, exit: 0, has: ['^Usage:  docker compose up \[OPTIONS\] \[SERVICE...\]$', "-d, --detach"]}
-    - {run: docker compose --help, has: "^  up +Create and start containers$"}
+    - {run: docker compose --help, has: "^  up +Create or update services and start them$"}
     - {run: docker-compose --version, has: ^Docker Compose version v2}
 
 - id: stack

@@ -20,7 +20,7 @@ import Testing
     #expect(Array(bytes.prefix(4)) == [0x0A, 0x0D, 0x0D, 0x0A])
     let text = String(decoding: bytes, as: UTF8.self)
     #expect(text.contains("pod1/eth0") && text.contains("node2/flannel.1"))
-    #expect(text.contains(language == .english ? "wrapped in VXLAN" : "封装成 VXLAN"))
+    #expect(text.contains(language == .english ? "encapsulated in VXLAN" : "封装成 VXLAN"))
     #expect(console.drainFiles().isEmpty)
   }
 

@@ -9,9 +9,9 @@ package enum Recipient: Sendable, CustomStringConvertible {
 
   package var description: String {
     switch self {
-    case .echoResponder: "the kernel, which answers the echo request"
-    case .pingSocket: "a program that pings"
-    case .originatingSocket: "the socket that sent what it is about"
+    case .echoResponder: "the kernel, which replies to the echo request"
+    case .pingSocket: "the ping socket"
+    case .originatingSocket: "the socket that sent the original packet"
     case .unknownSocket: "a socket"
     case .tcpSocket(let owner): "TCP \(owner)"
     case .program(let name): name

@@ -19,15 +19,16 @@ package enum SendReason: Sendable, CustomStringConvertible {
     switch self {
     case .packet(let program): "\(program) sends it"
     case .frame(let program): "\(program) sends a frame"
-    case .arpReply(let address): "\(address) is an address of this host: it answers"
-    case .reply(let program): "\(program) answers"
+    case .arpReply(let address): "\(address) is a local address, so the kernel replies"
+    case .reply(let program): "\(program) replies"
     case .tcpSegment(let flags): "TCP \(flags)"
     case .tcpReset: "TCP reset"
-    case .bridgeBroadcast: "for everybody: the bridge itself takes it too"
-    case .gratuitousARP(let address, let mac): "tells its neighbours that \(address) is at \(mac)"
+    case .bridgeBroadcast: "the bridge itself also receives the broadcast"
+    case .gratuitousARP(let address, let mac):
+      "a gratuitous ARP announces that \(address) is at \(mac)"
     case .tunWrite(let device): "written into \(device)"
     case .icmpError(let source, let destination): "ICMP error about \(source) > \(destination)"
-    case .flanneldEncapsulation: "flanneld wraps it in UDP"
+    case .flanneldEncapsulation: "flanneld encapsulates it in UDP"
     case .flanneldICMPError: "flanneld writes an ICMP error about it"
     }
   }

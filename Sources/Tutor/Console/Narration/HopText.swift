@@ -92,8 +92,8 @@ extension SendReason {
     case .arpReply(let address): "\(address) 是本机地址：应答"
     case .reply(let program): "\(program) 应答"
     case .tcpSegment, .tcpReset: description
-    case .bridgeBroadcast: "发给所有人：网桥自己也接收"
-    case .gratuitousARP(let address, let mac): "告知邻居：\(address) is at \(mac)"
+    case .bridgeBroadcast: "网桥自身也接收该广播帧"
+    case .gratuitousARP(let address, let mac): "免费 ARP 通告：\(address) is at \(mac)"
     case .tunWrite(let device): "写入 \(device)"
     case .icmpError(let source, let destination): "ICMP 差错，关于 \(source) > \(destination)"
     case .flanneldEncapsulation: "flanneld 把它封装进 UDP"
@@ -106,7 +106,7 @@ extension Recipient {
   fileprivate var chinese: String {
     switch self {
     case .echoResponder: "内核，由它应答回显请求"
-    case .pingSocket: "正在 ping 的程序"
+    case .pingSocket: "ping 的套接字"
     case .originatingSocket: "发出原数据包的套接字"
     case .unknownSocket: "一个套接字"
     case .tcpSocket(let owner): "TCP \(owner)"

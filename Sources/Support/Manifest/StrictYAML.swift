@@ -22,11 +22,11 @@ package enum StrictYAML {
   {
     let documents = try documents(text, allowsDates: allowsDates)
     guard let first = documents.first else {
-      throw StrictYAMLError(problem: "there is nothing in this file")
+      throw StrictYAMLError(problem: "the file is empty")
     }
     guard documents.count == 1 else {
       throw StrictYAMLError(
-        line: documents[1].firstLine, problem: "a second document begins here: one was expected")
+        line: documents[1].firstLine, problem: "expected one YAML document, found a second")
     }
     return first
   }
@@ -81,17 +81,17 @@ extension ManifestDocument {
         return (node.place.line, StrictYAML.fullWidthColon)
       }
       guard case .scalar(let name, let isPlain) = node.content else {
-        return (node.place.line, "a key must be text")
+        return (node.place.line, "a key must be a string")
       }
       let line = tree[key].place.line
       if isPlain, node.tag == nil {
         switch YAMLScalar(name) {
         case .string, .merge: break
-        default: return (line, "the key \(name) is not text: write \"\(name)\"")
+        default: return (line, "the key \(name) is not a string: write \"\(name)\"")
         }
       }
       if let first = seen[name] {
-        return (line, "\(name) is given twice: it already stands in line \(first + firstLine - 1)")
+        return (line, "duplicate key \(name), first defined on line \(first + firstLine - 1)")
       }
       seen[name] = line
     }
@@ -105,17 +105,18 @@ private enum Ambiguity {
     let quotes = "\"\(text)\""
     switch YAMLScalar(text) {
     case .bool(let flag) where text != "true" && text != "false":
-      return "\(text) means \(flag) to kubectl: write \(flag), or \(quotes) for the word"
+      return "\(text) means \(flag) to kubectl: write \(flag), or \(quotes) for a string"
     case .null where !["", "null", "~"].contains(text):
-      return "\(text) means null to kubectl: write null, or \(quotes) for the word"
+      return "\(text) means null to kubectl: write null, or \(quotes) for a string"
     case .int(let number) where text != String(number):
-      return "\(text) means \(number) to kubectl: write \(number), or \(quotes) for the text"
+      return "\(text) means \(number) to kubectl: write \(number), or \(quotes) for a string"
     case .decimal(let number) where text != number:
-      return "\(text) means \(number) to kubectl: write \(number), or \(quotes) for the text"
-    case .special: return "\(text) is no number that JSON has: write \(quotes) for the text"
-    case .timestamp where !allowsDates: return "\(text) is a date to some readers: write \(quotes)"
+      return "\(text) means \(number) to kubectl: write \(number), or \(quotes) for a string"
+    case .special: return "\(text) is not a valid JSON number: write \(quotes) for a string"
+    case .timestamp where !allowsDates:
+      return "\(text) is a date in some YAML parsers: write \(quotes)"
     case .string where isSexagesimal(text):
-      return "\(text) is a number of base 60 to some readers: write \(quotes)"
+      return "\(text) is a base-60 number in YAML 1.1: write \(quotes)"
     default: return nil
     }
   }

@@ -47,7 +47,7 @@ struct InlineReader {
   private mutating func upTo(_ end: String, after start: String) throws(MarkdownProblem) -> String {
     rest = rest.dropFirst(start.count)
     guard var stop = rest.indices.first(where: { rest[$0...].utf8.starts(with: end.utf8) }) else {
-      throw MarkdownProblem(line, "\(start) has no \(end) that ends it")
+      throw MarkdownProblem(line, "unclosed \(start): missing \(end)")
     }
     var next = rest.utf8.index(stop, offsetBy: end.utf8.count)
     // A value may itself end with a brace, as JSONPaths do: the last two of a row are meant.

@@ -56,7 +56,7 @@ package struct MarkdownReader {
       position += 1
       if lines[position - 1].contains("-->") { return }
     }
-    throw MarkdownProblem(number, "this comment does not end: --> is missing")
+    throw MarkdownProblem(number, "unclosed comment: missing -->")
   }
 
   private mutating func fence(_ line: String, _ number: Int) throws(MarkdownProblem) -> Block {
@@ -68,14 +68,14 @@ package struct MarkdownReader {
       position += 1
     }
     guard position < lines.count else {
-      throw MarkdownProblem(number, "this block does not end: ``` is missing")
+      throw MarkdownProblem(number, "unclosed code block: missing ```")
     }
     position += 1
     guard name == "console" else { return Block(content: .code(body), line: number) }
     let commands = body.filter { !$0.allSatisfy(\.isWhitespace) }
     guard !commands.isEmpty, commands.allSatisfy({ $0.hasPrefix("$ ") }) else {
       throw MarkdownProblem(
-        number, "a console block holds commands only, each after \"$ \": output is live")
+        number, "each line of a console block must start with \"$ \"; kubestep adds the output")
     }
     return Block(content: .commands(commands.map { String($0.dropFirst(2)) }), line: number)
   }

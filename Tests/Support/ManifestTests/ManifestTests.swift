@@ -93,13 +93,13 @@ private func yaml(_ problem: String) -> String { "error converting YAML to JSON:
   }
 
   @Test(arguments: [
-    ("a: yes", "line 1: yes means true to kubectl: write true, or \"yes\" for the word"),
-    ("a:\n- 010", "line 2: 010 means 8 to kubectl: write 8, or \"010\" for the text"),
-    ("a: 1.10", "line 1: 1.10 means 1.1 to kubectl: write 1.1, or \"1.10\" for the text"),
-    ("a: 1:30", "line 1: 1:30 is a number of base 60 to some readers: write \"1:30\""),
-    ("a: 2026-01-01", "line 1: 2026-01-01 is a date to some readers: write \"2026-01-01\""),
-    ("a: 1\nb: 2\na: 3", "line 3: a is given twice: it already stands in line 1"),
-    ("on: 1", "line 1: the key on is not text: write \"on\""),
+    ("a: yes", "line 1: yes means true to kubectl: write true, or \"yes\" for a string"),
+    ("a:\n- 010", "line 2: 010 means 8 to kubectl: write 8, or \"010\" for a string"),
+    ("a: 1.10", "line 1: 1.10 means 1.1 to kubectl: write 1.1, or \"1.10\" for a string"),
+    ("a: 1:30", "line 1: 1:30 is a base-60 number in YAML 1.1: write \"1:30\""),
+    ("a: 2026-01-01", "line 1: 2026-01-01 is a date in some YAML parsers: write \"2026-01-01\""),
+    ("a: 1\nb: 2\na: 3", "line 3: duplicate key a, first defined on line 1"),
+    ("on: 1", "line 1: the key on is not a string: write \"on\""),
     ("a: 1\n---\nb: [", "line 4: did not find expected node content"),
   ])
   func strictness(text: String, message: String) {

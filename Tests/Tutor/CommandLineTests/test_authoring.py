@@ -139,7 +139,7 @@ def test_errors_name_the_real_path_and_line(file, old, new, status):
 def test_duplicate_ids_are_refused():
     succeed("new", "lesson", "all/one")
     shutil.copytree("all/one", "all/two")
-    assert "all/two/lesson.yaml:3: id: one is already the ID of all/one" in run("learn", "all").stderr
+    assert "all/two/lesson.yaml:3: id: duplicate lesson ID one, also used by all/one" in run("learn", "all").stderr
 
 
 @pytest.mark.parametrize(

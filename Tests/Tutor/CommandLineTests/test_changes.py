@@ -250,10 +250,10 @@ def test_check_finds_a_pause_that_cannot_be_done():
     first, second, third = WALK["pauses"]
     blind = {**first, "inspect": {"command": "kubectl get pods", "shows": "NotReady"}}
     write_walk({**WALK, "pauses": [blind, second, third]})
-    assert "kubectl get pods printed something else" in run("check", "walk").stdout
+    assert "unexpected output from kubectl get pods" in run("check", "walk").stdout
     never = {**second, "predict": {"next": [{"change": "restarted"}, {"change": "cordoned"}]}}
     write_walk({**WALK, "pauses": [first, never, third]})
-    assert "pause evicted has 0 right answers" in run("check", "walk").stdout
+    assert "pause evicted: expected one correct answer, found 0" in run("check", "walk").stdout
 
 
 def test_the_course_teaches_by_walks():

@@ -67,7 +67,7 @@ def test_strict_check_wants_readable_goals(text):
     out = run("check", "mine/demo", "--strict").stdout
     assert "one: write the goal in words" in out
     # Only the built-in course needs a goal for every check, so older lessons still pass a strict check.
-    assert "two: put this check under a goal" not in out
+    assert "two: this check has no goal" not in out
     assert "goal" not in run("check", "mine/demo").stdout
 
 

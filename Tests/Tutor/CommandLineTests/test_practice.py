@@ -47,7 +47,7 @@ def test_the_report_names_the_weak_domain_and_its_lesson():
 def test_a_competency_must_name_real_tasks():
     lessons = copy_course()
     edit_yaml(lessons / "practice.yaml", lambda d: d["exams"][0]["domains"][0]["competencies"][0].update(tasks=["x"]))
-    assert "there is no task x" in run("exam", "--list", "--lessons", lessons).stderr
+    assert "unknown task x" in run("exam", "--list", "--lessons", lessons).stderr
 
 
 def test_a_quiz_draws_from_opened_lessons():

@@ -84,7 +84,7 @@ import Testing
     let proof = Self.proof(Self.guarded + ", attempts: " + attempts)
     #expect(proof.holds, "\(proof.text)")
     let broken = Self.proof(Self.guarded.replacingOccurrences(of: "cm/a", with: "cm/c"))
-    #expect(broken.text.contains("this guard fails before anything is done: Kept"))
+    #expect(broken.text.contains("this guard fails before the task starts: Kept"))
   }
 
   @Test func aBuiltInTaskNeedsTwoSolutionsAndTwoWrongOnes() {

@@ -128,21 +128,21 @@ import Testing
       "    form: number", "    form: nunber",
       "questions.yaml:9: questions[0].form: unsupported value nunber"
     ),
-    ("<more>?\"", "<mroe>?\"", "questions.yaml:6: questions[0]: scaled: vars has no mroe"),
+    ("<more>?\"", "<mroe>?\"", "questions.yaml:6: questions[0]: scaled: undefined variable <mroe>"),
     ("    reach: [{count: pods, equals: 0}]\n", "", "missing required field reach"),
-    ("      - {text: Pod, event: {does: creates, kind: pod}}\n", "", "items are 3 to 8"),
+    ("      - {text: Pod, event: {does: creates, kind: pod}}\n", "", "expected 3 to 8 items"),
     (
       "    source: https://kubernetes.io/docs/concepts/architecture/\n", "",
-      "pairs: an answer that the model does not compute needs its source"
+      "pairs: an answer that is not computed needs a source"
     ),
-    ("{count: pods, equals: 0}", "{count: pods, atMost: 9}", "3 choices are right"),
-    ("earns: 50", "earns: 30", "earns 50, not 30"),
+    ("{count: pods, equals: 0}", "{count: pods, atMost: 9}", "one correct choice, found 3"),
+    ("earns: 50", "earns: 30", "scores 50%, but earns expects 30%"),
     (
       "      - answer: <copies>\n", "      - answer: <more>\n",
-      "is called wrong, but the model says the same"
+      "is listed in wrong, but it is correct"
     ),
-    ("kubectl run web --image=nginx:1.27", "kubectl get pods", "does not reach: It is there"),
-    ("那是之前的数目。", "那是之前的数目!", "no exclamation marks"),
+    ("kubectl run web --image=nginx:1.27", "kubectl get pods", "solution fails \"It is there"),
+    ("那是之前的数目。", "那是之前的数目!", "remove the exclamation mark"),
   ])
   func problemsAreNamed(_ old: String, _ new: String, _ message: String) throws {
     #expect(SmallPractice.questions.contains(old))

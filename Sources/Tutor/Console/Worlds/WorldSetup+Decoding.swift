@@ -40,7 +40,7 @@ extension WorldSetup {
     if let format = root["format"]?.int, format != 1 {
       throw reader.error(
         "format",
-        "this world is of format \(format), and this kubestep reads format 1: use a newer one")
+        "unsupported format \(format); this version of kubestep reads format 1")
     }
     if let found = root["name"] { name = try reader.string(found, "name") }
     if let found = root["seed"] { seed = UInt64(bitPattern: try reader.int(found, "seed")) }
@@ -50,7 +50,7 @@ extension WorldSetup {
         fields: ["podCIDR", "serviceCIDR", "controlPlane", "etcdMembers", "cloud"])
       if let found = cluster["cloud"] {
         guard let flag = found.bool else {
-          throw reader.error("cluster.cloud", "cluster.cloud is true or false")
+          throw reader.error("cluster.cloud", "cluster.cloud must be true or false")
         }
         hasCloud = flag
       }
@@ -60,7 +60,7 @@ extension WorldSetup {
       if let found = cluster["etcdMembers"] {
         storeMembers = Int(try reader.int(found, "cluster.etcdMembers"))
         guard [1, 3, 5, 7].contains(storeMembers) else {
-          throw reader.error("cluster.etcdMembers", "cluster.etcdMembers is 1, 3, 5 or 7")
+          throw reader.error("cluster.etcdMembers", "cluster.etcdMembers must be 1, 3, 5 or 7")
         }
       }
       if let found = cluster["podCIDR"] { podRange = try reader.range(found, "cluster.podCIDR") }
@@ -73,7 +73,7 @@ extension WorldSetup {
       if let found = clock["age"] {
         age = try reader.int(found, "clock.age")
         guard (0...3_600).contains(age) else {
-          throw reader.error("clock.age", "clock.age is a number of seconds from 0 to 3600")
+          throw reader.error("clock.age", "clock.age must be between 0 and 3600 seconds")
         }
       }
     }
@@ -81,7 +81,7 @@ extension WorldSetup {
       try reader.check(network, at: "network", fields: ["laboratory"])
       let text = try reader.string(network["laboratory"] ?? "", "network.laboratory")
       guard let backend = FlannelBackend(rawValue: text) else {
-        throw reader.error("network.laboratory", "network.laboratory is udp, vxlan or host-gw")
+        throw reader.error("network.laboratory", "network.laboratory must be udp, vxlan or host-gw")
       }
       laboratory = backend
       age = 0
@@ -94,18 +94,18 @@ extension WorldSetup {
         !names.contains(where: { name in nodes.contains { $0.name == name } })
       else {
         throw reader.error(
-          "docker", "docker is a list of up to 100 names of machines that are no nodes")
+          "docker", "docker must list 1 to 100 host names that differ from the node names")
       }
       dockerHosts = names
     }
     guard case .array(let found) = root["objects"] ?? [] else {
-      throw reader.error("objects", "objects is a list of manifests")
+      throw reader.error("objects", "objects must be a list of manifests")
     }
     objects = found
     try checkPodRange(reader)
     guard controlPlane.isEmpty || nodes.contains(where: { $0.name == controlPlane }) else {
       throw reader.error(
-        "cluster.controlPlane", "cluster.controlPlane is the name of one of the machines")
+        "cluster.controlPlane", "cluster.controlPlane must name one of the machines")
     }
   }
 
@@ -116,26 +116,26 @@ extension WorldSetup {
     guard nodes.count > room else { return }
     throw reader.error(
       "cluster.podCIDR",
-      "cluster.podCIDR \(podRange) has room for \(room) machines, and there are \(nodes.count): take a wider range, such as 10.128.0.0/9"
+      "cluster.podCIDR \(podRange) has room for \(room) nodes, but the world has \(nodes.count); use a larger range, such as 10.128.0.0/9"
     )
   }
 
   private mutating func readMachines(_ tree: Value, _ reader: FileReader) throws(WorldFileError) {
     guard case .array(let machines) = tree, !machines.isEmpty else {
-      throw reader.error("machines", "machines is a list of at least one machine, each with a name")
+      throw reader.error("machines", "machines must list at least one machine")
     }
     guard machines.count <= Self.nodeLimit else {
-      throw reader.error("machines", "a world has at most \(Self.nodeLimit) machines")
+      throw reader.error("machines", "a world can have at most \(Self.nodeLimit) machines")
     }
     for (index, machine) in machines.enumerated() {
       let place = "machines[\(index)]"
       try reader.check(machine, at: place, fields: Self.machineFields)
       guard let name = machine["name"]?.string, NameRules.dns1123Subdomain(name).isEmpty else {
         throw reader.error(
-          place + ".name", "a machine needs a name of lower case letters, digits and '-'")
+          place + ".name", "a machine needs a name of lowercase letters, digits and hyphens")
       }
       if nodes.contains(where: { $0.name == name }) {
-        throw reader.error(place + ".name", "there are two machines named \(name)")
+        throw reader.error(place + ".name", "duplicate machine name \(name)")
       }
       var node = NodeSetup(name)
       for (field, path) in [
@@ -150,7 +150,7 @@ extension WorldSetup {
         node.address = try reader.string(found, place + ".address")
         guard IPv4Address(parsing: node.address, as: .strict) != nil else {
           throw reader.error(
-            place + ".address", "\(place).address is an address such as 192.168.49.2")
+            place + ".address", "\(place).address must be an IPv4 address such as 192.168.49.2")
         }
       }
       if let found = machine["labels"] { node.labels = try reader.decode(found, place + ".labels") }
@@ -159,7 +159,7 @@ extension WorldSetup {
       }
       if let found = machine["staticPods"] {
         guard case .array(let pods) = found else {
-          throw reader.error(place + ".staticPods", "staticPods is a list of manifests of pods")
+          throw reader.error(place + ".staticPods", "staticPods must be a list of Pod manifests")
         }
         node.staticPods = pods
       }
@@ -187,36 +187,37 @@ struct FileReader {
     guard case .object(let members) = tree else {
       throw error(
         path,
-        "\(path.isEmpty ? "the file" : path) is a mapping of \(fields.joined(separator: ", "))")
+        "\(path.isEmpty ? "the file" : path) must be a mapping with these fields: \(fields.joined(separator: ", "))"
+      )
     }
     for name in members.names where !fields.contains(name) {
       let place = path.isEmpty ? name : path + "." + name
       throw error(
-        place, "there is no field \(name) here; known are \(fields.joined(separator: ", "))")
+        place, "unknown field \(name); expected one of \(fields.joined(separator: ", "))")
     }
   }
 
   func string(_ tree: Value, _ path: String) throws(WorldFileError) -> String {
-    guard let text = tree.string else { throw error(path, "\(path) is a text") }
+    guard let text = tree.string else { throw error(path, "\(path) must be a string") }
     return text
   }
 
   func int(_ tree: Value, _ path: String) throws(WorldFileError) -> Int64 {
-    guard let number = tree.int else { throw error(path, "\(path) is a whole number") }
+    guard let number = tree.int else { throw error(path, "\(path) must be an integer") }
     return number
   }
 
   func range(_ tree: Value, _ path: String) throws(WorldFileError) -> String {
     let text = try string(tree, path)
     guard let range = CIDR(parsing: text, as: .strict), (4...24).contains(range.length)
-    else { throw error(path, "\(path) is a range such as 10.244.0.0/16") }
+    else { throw error(path, "\(path) must be a CIDR from /4 to /24, such as 10.244.0.0/16") }
     return text
   }
 
   func quantity(_ tree: Value, _ path: String) throws(WorldFileError) -> String {
     let text = tree.string ?? tree.int.map(String.init) ?? ""
     guard let quantity = try? Quantity(parsing: text), !quantity.isNegative else {
-      throw error(path, "\(path) is a quantity such as 4, 500m or 8Gi")
+      throw error(path, "\(path) must be a quantity such as 4, 500m or 8Gi")
     }
     return text
   }

@@ -39,7 +39,7 @@ package struct Course: Sendable {
     for entry in try root.required("lessons").list() {
       let item = try Item(entry)
       guard !items.contains(where: { $0.id == item.id || $0.folder == item.folder }) else {
-        throw entry.problem("\(item.id) is in the course already")
+        throw entry.problem("\(item.id): duplicate lesson ID or folder")
       }
       items.append(item)
     }
@@ -54,7 +54,8 @@ package struct Course: Sendable {
       let entry = try root.required("id")
       let id = try entry.identifier()
       if let other = items.first(where: { $0.id == id }) {
-        throw entry.problem("\(id) is already the ID of \(files.location(of: other.folder))")
+        throw entry.problem(
+          "duplicate lesson ID \(id), also used by \(files.location(of: other.folder))")
       }
       let title = try root.required("title").bothLanguages()
       items.append(Item(id: id, folder: folder, title: title, isPresent: true))
@@ -94,7 +95,7 @@ package struct Course: Sendable {
     let lesson = try Lesson(folder: item.folder, in: files)
     guard lesson.id == item.id else {
       throw try lesson.definition.required("id").problem(
-        "the lesson is called \(lesson.id), but course.yaml calls it \(item.id)")
+        "\(lesson.id) does not match the ID \(item.id) in course.yaml")
     }
     return lesson
   }

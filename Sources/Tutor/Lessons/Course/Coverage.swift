@@ -20,7 +20,7 @@ struct Coverage: Sendable {
       try entry.only("topic", "fact", "source", "lesson", "step")
       for field in ["topic", "fact", "source"]
       where try entry.required(field).lines().joined().trimmed.isEmpty {
-        throw entry.problem("\(field) is empty")
+        throw entry.problem("\(field) must not be empty")
       }
       return Topic(
         name: try entry.required("topic").string(),

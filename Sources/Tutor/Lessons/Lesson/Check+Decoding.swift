@@ -16,7 +16,7 @@ extension Check {
     }
     guard let head = heads.first, heads.count == 1 else {
       throw entry.problem(
-        "a check says one of object, count, output, lines, typed, failed, not, any, "
+        "a check needs exactly one of object, count, output, lines, typed, failed, not, any, "
           + StateCheck.subjects.joined(separator: ", "))
     }
     let subject = try entry.required(head)
@@ -55,7 +55,7 @@ extension Check.Comparison {
     }
     guard let name = names.first, names.count == 1 else {
       throw entry.problem(
-        "a check compares by one of equals, atLeast, atMost, contains, exists")
+        "a check needs exactly one of equals, atLeast, atMost, contains, exists")
     }
     let value = try entry.required(name)
     switch name {
@@ -72,7 +72,7 @@ extension Entry {
   func fieldPath() throws(LessonProblem) -> String {
     let text = try string()
     guard text.hasPrefix(".") || text.hasPrefix("[") else {
-      throw problem("a path begins with a dot: .\(text)")
+      throw problem("a path must start with a dot, as in .\(text)")
     }
     return text
   }
@@ -80,7 +80,7 @@ extension Entry {
   func selector() throws(LessonProblem) -> String {
     let text = try string()
     do throws(SelectorError) { _ = try Selector(parsing: text) } catch {
-      throw problem("this is no label selector: \(error.description)")
+      throw problem("invalid label selector: \(error.description)")
     }
     return text
   }

@@ -30,7 +30,7 @@ extension LessonStart {
     for file in files { console.place(file: file.path, file.text) }
     let refused = objects.map { "\($0.kind)/\($0.name)" }.filter { console.record($0) == nil }
     return WorldCache.Built(
-      console: console, problems: refused.map { "the world begins without \($0): it was refused" })
+      console: console, problems: refused.map { "cannot create \($0): the API server rejected it" })
   }
 
   private func cachedWorld(
@@ -49,7 +49,7 @@ extension Console {
     timeline.reduceCheckpoints()
     return lines.compactMap { line in
       let outcome = run(line) { (nil, "there is no file \($0)") }
-      return outcome.exit == 0 ? nil : "the set-up line fails: \(line): \(outcome.err.trimmed)"
+      return outcome.exit == 0 ? nil : "setup command failed: \(line): \(outcome.err.trimmed)"
     }
   }
 }

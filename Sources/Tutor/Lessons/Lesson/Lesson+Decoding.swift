@@ -27,11 +27,11 @@ extension Lesson {
     for entry in entries {
       let step = try Step(entry, start: start, folder: folder, files)
       guard !steps.contains(where: { $0.id == step.id }) else {
-        throw entry.problem("a step before this one is also called \(step.id)")
+        throw entry.problem("duplicate step ID \(step.id)")
       }
       steps.append(step)
     }
-    guard !steps.isEmpty else { throw root.problem("a lesson without steps teaches nothing") }
+    guard !steps.isEmpty else { throw root.problem("a lesson needs at least one step") }
     self.steps = steps
     let languages = Language.allCases.filter {
       files.isStrict || files.has(folder + "/\($0.rawValue).md")
@@ -59,7 +59,7 @@ extension LessonStart {
     if let name = entry.value.string {
       guard let found = Worlds.named(name) else {
         let known = Worlds.all.map(\.name).joined(separator: ", ")
-        throw entry.problem("there is no world \(name); known are \(known)")
+        throw entry.problem("unknown world \(name); expected one of \(known)")
       }
       setup = found
       return
@@ -81,7 +81,7 @@ extension LessonStart {
       }
       let name = try item.string()
       guard let text = try? files.text(folder + "/" + name) else {
-        throw item.problem("there is no file \(name) in \(files.location(of: folder))")
+        throw item.problem("file \(name) not found in \(files.location(of: folder))")
       }
       self.files.append((name, text))
     }
@@ -94,7 +94,7 @@ extension LessonStart {
       }
       let path = folder + "/" + (try item.string())
       guard let text = try? files.text(path) else {
-        throw item.problem("there is no file \(files.location(of: path))")
+        throw item.problem("file not found: \(files.location(of: path))")
       }
       var line: Int?
       do throws(StrictYAMLError) {
@@ -126,7 +126,7 @@ extension LessonStart {
       return WorldSetup.numbered(try entry.integer(in: 1...100)).nodes
     }
     guard entry.value.array != nil else {
-      throw entry.problem("how many nodes there are, or a list of their names, is wanted")
+      throw entry.problem("expected a number of nodes or a list of node names")
     }
     return try entry.list().mapping { item throws(LessonProblem) in
       WorldSetup.NodeSetup(try item.identifier())

@@ -42,7 +42,7 @@ extension Step {
       )
       let question = try Question(entry)
       if kind == .predict, question.experiment.isEmpty {
-        throw entry.problem("a prediction needs an experiment: lines that show what happens")
+        throw entry.problem("a prediction needs an experiment: the commands that reveal the answer")
       }
       content = kind == .predict ? .predict(question) : .question(question)
     case .task:
@@ -84,10 +84,10 @@ extension Question.Truth {
     try entry.only("count", "output", "words", "choices", "known")
     let heads = ["count", "output", "words", "choices", "known"].filter { entry[$0] != nil }
     guard let head = heads.first, heads.count == 1 else {
-      throw entry.problem("an answer is one of count, output, words, choices, known")
+      throw entry.problem("an answer needs exactly one of count, output, words, choices, known")
     }
     guard (head == "choices") == (form == .choice || form == .choices) || head == "known" else {
-      throw entry.problem("\(head) does not answer a question of the form \(form.rawValue)")
+      throw entry.problem("\(head) cannot be used with form: \(form.rawValue)")
     }
     let value = try entry.required(head)
     switch head {

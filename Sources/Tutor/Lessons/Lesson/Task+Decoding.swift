@@ -1,7 +1,7 @@
 extension Task {
   init(_ entry: Entry) throws(LessonProblem) {
     goals = try Goal.list(entry.required("checks"))
-    guard !goals.isEmpty else { throw entry.problem("a task without checks is never solved") }
+    guard !goals.isEmpty else { throw entry.problem("a task needs at least one check") }
     solution = try entry.required("solution").lines()
     others =
       try entry["others"]?.list().mapping { item throws(LessonProblem) in try item.lines() } ?? []
@@ -12,7 +12,7 @@ extension Task {
         try item.only("lines", "draws")
         let draws = try item.required("draws").identifier()
         guard hints.contains(where: { $0.id == draws }) else {
-          throw item.problem("this task has no hint \(draws)")
+          throw item.problem("draws refers to the unknown hint \(draws)")
         }
         return Attempt(lines: try item.required("lines").lines(), draws: draws, line: item.line)
       } ?? []

@@ -7,16 +7,16 @@ extension Walk {
     then = try entry["then"]?.lines() ?? []
     pauses = try entry.required("pauses").list().mapping(Pause.init)
     guard !pauses.isEmpty, !run.isEmpty else {
-      throw entry.problem("a walk needs a line to run and pauses to stop at")
+      throw entry.problem("a walk needs at least one command in run and one item in pauses")
     }
     let isTrace: Bool = run.last?.hasPrefix("trace ") ?? false
-    if isTrace, let then = entry["then"] { throw then.problem("a walk along a trace has no then") }
+    if isTrace, let then = entry["then"] { throw then.problem("not allowed in a trace walk") }
     for (pause, item) in zip(pauses, try entry.required("pauses").list()) {
       if case .hop = pause.stop, !isTrace {
-        throw item.problem("only a walk whose last line is  trace FROM TO  comes by hops")
+        throw item.problem("a pause at a hop requires run to end with \"trace FROM TO\"")
       }
       if isTrace, pause.event != nil || pause.prediction?.next.isEmpty == false {
-        throw item.problem("a walk along a trace pauses at hops, and has no events")
+        throw item.problem("a trace walk can pause only at hops, and cannot refer to events")
       }
     }
   }
@@ -35,7 +35,7 @@ extension Walk.Pause {
     prediction = try entry["predict"].mapping(Walk.Prediction.init)
     inspection = try entry["inspect"].mapping(Walk.Inspection.init)
     if prediction != nil, inspection != nil {
-      throw entry.problem("a pause has either predict or inspect, not both")
+      throw entry.problem("use either predict or inspect, not both")
     }
   }
 }
@@ -46,7 +46,7 @@ extension Walk.Prediction {
       try entry.only("form", "answer")
       (question, next) = (try Question(entry), [])
       guard [.number, .choice, .choices].contains(question.form) else {
-        throw entry.problem("the form of a prediction at a pause is number, choice or choices")
+        throw entry.problem("at a pause, form must be number, choice or choices")
       }
       return
     }
@@ -55,7 +55,7 @@ extension Walk.Prediction {
       (AnswerReader.letter(at: $0), $1)
     }
     guard (2...8).contains(next.count) else {
-      throw choices.problem("next lists 2 to 8 events, one for each choice")
+      throw choices.problem("expected 2 to 8 events, one for each choice")
     }
     question = Question(
       form: .choice, experiment: [], truth: .choices(next.map { ($0.letter, []) }), wrong: [],
@@ -84,10 +84,10 @@ extension EventPattern {
     value = try entry["becomes"]?.word()
     note = try entry["note"]?.string()
     guard self != EventPattern() else {
-      throw entry.problem("an event says at least one of change, by, does, kind, name, path, note")
+      throw entry.problem("an event needs at least one of change, by, does, kind, name, path, note")
     }
     if change != nil, action != nil || path != nil || value != nil || note != nil {
-      throw entry.problem("change goes only with by, kind and name")
+      throw entry.problem("change can be combined only with by, kind and name")
     }
   }
 }

@@ -31,13 +31,13 @@ package struct Assignment: Sendable {
     marks = try entry.required("marks").list().mapping { item throws(LessonProblem) in
       try item.only("points", "guard", "words", "when")
       let isGuard = try item["guard"]?.flag() ?? false
-      if isGuard, let points = item["points"] { throw points.problem("a guard earns no points") }
+      if isGuard, let points = item["points"] { throw points.problem("a guard cannot have points") }
       return Mark(
         points: isGuard ? 0 : try item["points"]?.integer(in: 1...100) ?? 1,
         words: try Prose(item.required("words")), checks: try Check.list(item.required("when")))
     }
     guard !marks.isEmpty, marks.allSatisfy({ !$0.checks.isEmpty }) else {
-      throw entry.problem("marks name what is checked: each with at least one check")
+      throw entry.problem("a task needs at least one mark, and each mark needs a check in when")
     }
     guard !marks.allSatisfy(\.isGuard) else {
       throw entry.problem("at least one mark must not be a guard")

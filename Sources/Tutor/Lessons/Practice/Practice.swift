@@ -74,17 +74,17 @@ package struct Practice: Sendable {
     for name in try names?.list() ?? [] {
       let path = try name.string()
       guard files.has(path) else {
-        throw name.problem("there is no file \(files.location(of: path))")
+        throw name.problem("file not found: \(files.location(of: path))")
       }
       let root = try DataFile(path, in: files).root
       if member == "tasks", !topics.contains(where: { $0.id == root.value["topic"]?.string }) {
-        throw root.problem("topic names one of \(topics.map(\.id).joined(separator: ", "))")
+        throw root.problem("topic must be one of \(topics.map(\.id).joined(separator: ", "))")
       }
       for template in try self.templates(in: root, member, files) {
         if !ids.insert(template.id).inserted,
           let other = templates.first(where: { $0.id == template.id })
         {
-          throw template.problem("\(other.location) has one of this name already")
+          throw template.problem("duplicate ID, also used in \(other.location)")
         }
         templates.append(template)
       }

@@ -55,7 +55,7 @@ package struct Prose: Sendable {
     var blocks: [Block] = []
     while let item = try reader.next(in: entry.file.location) {
       guard case .block(let block) = item else {
-        throw entry.problem("a heading has no place here")
+        throw entry.problem("headings are not allowed in this text")
       }
       blocks.append(block)
     }

@@ -51,13 +51,13 @@ package struct Template: Sendable {
     let variables = try Variables(entry["vars"], seed: random.next())
     let filled = Entry(value: variables.filled(entry.value), path: entry.path, file: entry.file)
     if let name = Variables.unknownName(in: filled.value) {
-      throw problem("vars has no \(name), which stands in the text as <\(name)>")
+      throw problem("undefined variable <\(name)>; define it in vars")
     }
     guard var world = filled["world"] else { return (filled, nil) }
     if let name = world.value.string, let known = worlds?[name] {
       world = Entry(value: variables.filled(known.value), path: known.path, file: known.file)
       if let name = Variables.unknownName(in: world.value) {
-        throw problem("its world needs a variable \(name)")
+        throw problem("undefined variable <\(name)> in the world; define it in vars")
       }
     }
     var start = try LessonStart(world, folder: folder, files)

@@ -9,7 +9,7 @@ struct Variables: Sendable {
 
   init(_ entry: Entry?, seed: UInt64) throws(LessonProblem) {
     guard let entry else { return }
-    guard let fields = entry.value.object else { throw entry.problem("vars is a mapping") }
+    guard let fields = entry.value.object else { throw entry.problem("expected a mapping") }
     var random = Random(seed: seed)
     var computed: [(name: String, entry: Entry)] = []
     for name in fields.names {
@@ -19,7 +19,7 @@ struct Variables: Sendable {
         continue
       }
       let options = try item.list().mapping { option throws(LessonProblem) in try option.word() }
-      guard !options.isEmpty else { throw item.problem("an empty list has nothing to pick") }
+      guard !options.isEmpty else { throw item.problem("expected at least one value") }
       let unused = options.filter { option in !values.contains { $0.text == option } }
       let choices = unused.isEmpty ? options : unused
       values.append((name, choices[random.below(choices.count)]))
@@ -31,7 +31,7 @@ struct Variables: Sendable {
         let text = try item.entry.word()
         return !names.contains { text.contains("<\($0)>") }
       }
-      guard let place else { throw computed[0].entry.problem("this is computed from itself") }
+      guard let place else { throw computed[0].entry.problem("circular variable reference") }
       let (name, item) = computed.remove(at: place)
       let text = filled(try item.word())
       values.append((name, Arithmetic.value(of: text).map(String.init) ?? text))

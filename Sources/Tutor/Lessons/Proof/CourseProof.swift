@@ -33,13 +33,13 @@ package struct CourseProof: Sendable {
       steps += lesson.steps.map { (lesson.id, $0.id) }
       for need in lesson.needs where course.find(need)?.id != need {
         let problem = (lesson.definition["needs"] ?? lesson.definition)
-          .problem("the course has no lesson \(need)")
+          .problem("unknown lesson \(need)")
         proof.add(Finding(problem), .warning, isStrict: files.isStrict)
       }
       let earlier = course.recommended.prefix { $0.id != item.id }.map(\.id)
       for need in lesson.needs where item.isCore && !earlier.contains(need) {
         let problem = (lesson.definition["needs"] ?? lesson.definition)
-          .problem("a core lesson can need only earlier core lessons, not \(need)")
+          .problem("\(need) is not an earlier core lesson, so a core lesson cannot depend on it")
         proof.add(Finding(problem), .warning, isStrict: files.isStrict)
       }
     }
@@ -64,10 +64,10 @@ package struct CourseProof: Sendable {
     }
     var seen: [String] = []
     for claim in claims.claims {
-      if seen.contains(claim.id) { fail(claim, "this id is given twice") }
+      if seen.contains(claim.id) { fail(claim, "duplicate ID") }
       seen.append(claim.id)
       guard let item = course.items.first(where: { $0.id == claim.lesson }) else {
-        fail(claim, "the course has no lesson \(claim.lesson)")
+        fail(claim, "unknown lesson \(claim.lesson)")
         continue
       }
       if item.isPresent,
@@ -77,7 +77,7 @@ package struct CourseProof: Sendable {
       }
       let texts = [claim.words, claim.english, claim.better.english, claim.better.chinese]
       if texts.contains(where: { $0.trimmed.isEmpty }) || claim.sources.isEmpty {
-        fail(claim, "words, english, better and source must all say something")
+        fail(claim, "words, english, better and source must not be empty")
       }
     }
     if !claims.claims.isEmpty { proof.count("claims", claims.claims.count) }
@@ -102,7 +102,7 @@ package struct CourseProof: Sendable {
     for term in glossary.terms {
       if seen.contains(term.id) {
         proof.findings.append(
-          Finding(files.location(of: "glossary.yaml"), term.line, "\(term.id) is given twice"))
+          Finding(files.location(of: "glossary.yaml"), term.line, "duplicate term ID \(term.id)"))
       }
       seen.append(term.id)
     }

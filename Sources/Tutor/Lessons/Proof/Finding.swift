@@ -27,7 +27,7 @@ package struct Proof: Sendable {
   package let subject: String
   package internal(set) var findings: [Finding] = []
   var warnings: [Finding] = []
-  /// Counts of the things proved, such as `wrong answers refuted`.
+  /// Counts of the things proved, such as `wrong answers`.
   package internal(set) var counts: [(name: String, count: Int)] = []
   /// True when the files cannot be read at all.
   package internal(set) var isBroken = false

@@ -23,21 +23,21 @@ extension LessonProof {
       for lines in LessonProof.vandals {
         var copy = walkthrough
         for line in lines { copy.type(line) }
-        count("ways of wandering off")
+        count("detours")
         leave(&copy)
         guard place + 1 < lesson.steps.count else {
           if !copy.isComplete {
-            fail(step.line, "after \(lines.joined(separator: "; ")) the lesson does not end")
+            fail(step.line, "the lesson cannot be finished after: \(lines.joined(separator: "; "))")
           }
           continue
         }
         if copy.index != place + 1 {
           fail(
-            step.line, "after \(lines.joined(separator: "; ")) the learner is stuck at \(step.id)")
+            step.line, "\(step.id): cannot leave this step after: \(lines.joined(separator: "; "))")
         } else if copy.truth != next {
           fail(
             as: .warning, lesson.steps[place + 1].line,
-            "after \(lines.joined(separator: "; ")) at \(step.id), the right answer to \(copy.step.id) is another: it needs more under needs"
+            "\(copy.step.id): the correct answer changes if the learner runs \(lines.joined(separator: "; ")) at \(step.id); list the state that it depends on in needs"
           )
         }
       }
@@ -64,16 +64,16 @@ extension LessonProof {
   mutating func checkReturn(to step: Step, _ walkthrough: Walkthrough) {
     var other = Walkthrough(lesson, Surroundings(language: walkthrough.language))
     other.goOn(after: walkthrough.items)
-    count("returns")
+    count("resume points")
     let parts = [
-      ("place", "\(walkthrough.prompt)\(walkthrough.phase)", "\(other.prompt)\(other.phase)"),
-      ("answer", "\(walkthrough.truth)", "\(other.truth)"),
-      ("number of points", "\(walkthrough.score.points)", "\(other.score.points)"),
+      ("position", "\(walkthrough.prompt)\(walkthrough.phase)", "\(other.prompt)\(other.phase)"),
+      ("correct answer", "\(walkthrough.truth)", "\(other.truth)"),
+      ("score", "\(walkthrough.score.points)", "\(other.score.points)"),
     ]
     for (name, before, after) in parts where before != after {
       fail(
         as: .warning, step.line,
-        "who comes back to \(step.id) finds another \(name): \(after), not \(before)")
+        "\(step.id): after resuming here, the \(name) is \(after); expected \(before)")
     }
   }
 }

@@ -13,7 +13,7 @@ extension LessonProof {
     guard let text = goal.text else {
       return fail(
         as: .course, goal.line,
-        "\(step.id): put this check under a goal: {goal: TEXT, when: [CHECKS]}")
+        "\(step.id): this check has no goal; write {goal: TEXT, when: [CHECKS]}")
     }
     for language in Language.allCases {
       if !Goal.isReadable(text[language]) {

@@ -11,10 +11,10 @@ extension LessonProof {
     for (place, step) in lesson.steps.enumerated() {
       guard walkthrough.index == place else {
         return fail(
-          step.line, "the lesson does not come to \(step.id): it stays at \(walkthrough.step.id)")
+          step.line, "\(step.id) is unreachable: the lesson stops at \(walkthrough.step.id)")
       }
       if isFirst { checkReturn(to: step, walkthrough) }
-      checkClaims(step.needs + step.claims, walkthrough, step, "when \(step.id) begins")
+      checkClaims(step.needs + step.claims, walkthrough, step, "at the start of \(step.id)")
       checkLive(of: step, walkthrough, language)
       switch step.content {
       case .text: break
@@ -26,14 +26,14 @@ extension LessonProof {
         if isFirst { attempt(task, step, walkthrough) }
         play(task, step, &walkthrough)
       }
-      checkClaims(step.proves, walkthrough, step, "when \(step.id) is over")
+      checkClaims(step.proves, walkthrough, step, "at the end of \(step.id)")
       type("", &walkthrough, step)
     }
-    if !walkthrough.isComplete { fail(nil, "the lesson does not come to its end") }
+    if !walkthrough.isComplete { fail(nil, "the lesson does not finish after its last step") }
     if walkthrough.score.points != walkthrough.score.possible {
       fail(
         nil,
-        "right answers and solutions give \(walkthrough.score.points) of \(walkthrough.score.possible) points"
+        "the correct answers and solutions earn only \(walkthrough.score.points) of \(walkthrough.score.possible) points"
       )
     }
   }
@@ -42,9 +42,9 @@ extension LessonProof {
     _ claims: [Check], _ walkthrough: Walkthrough, _ step: Step, _ moment: String
   ) {
     for claim in claims {
-      count("claims on the model")
+      count("assertions")
       if !claim.holds(in: walkthrough.scene) {
-        fail(step.line, "\(moment), this does not hold: \(claim.text)")
+        fail(step.line, "assertion failed \(moment): \(claim.text)")
       }
     }
   }
@@ -60,7 +60,7 @@ extension LessonProof {
       for case .live(let expression) in block.inlines {
         count("live values")
         if walkthrough.values.value(of: expression) == nil {
-          fail(text, block.line, "{{\(expression)}} has no value here")
+          fail(text, block.line, "{{\(expression)}} cannot be evaluated at this step")
         }
       }
     }
@@ -76,7 +76,9 @@ extension LessonProof {
       fail(text, block.line, "$ \(line): \(outcome.err.trimmed)")
     }
     if copy.differs(from: walkthrough.console) {
-      fail(text, block.line, "$ \(line) changes the world: a text only looks")
+      fail(
+        text, block.line,
+        "$ \(line) changes the world; commands in a console block must be read-only")
     }
   }
 
@@ -88,10 +90,12 @@ extension LessonProof {
     let isOwn = LessonVerbs.find(line) == nil
     checkScreen(isOwn ? Array(spans.drop { $0.style != .right }) : spans, walkthrough)
     if isOwn, printed.contains("kubestep: not simulated") {
-      fail(as: .warning, step.line, "\(step.id): this is not simulated: \(line)")
+      fail(
+        as: .warning, step.line,
+        "\(step.id): this command uses a feature that is not simulated: \(line)")
     }
     for part in ["{{", "command not found", "未找到命令"] where printed.contains(part) {
-      fail(step.line, "\(step.id) prints \(part): a live value or command does not work")
+      fail(step.line, "\(step.id): a live value or command failed; the output contains \"\(part)\"")
     }
   }
 
@@ -102,37 +106,37 @@ extension LessonProof {
     else {
       return fail(
         step.line,
-        "\(step.id) has \(walkthrough.truth.count) right answers: \(walkthrough.truth.joined(separator: " "))"
+        "\(step.id): expected one correct answer, found \(walkthrough.truth.count): \(walkthrough.truth.joined(separator: " "))"
       )
     }
     type("answer " + walkthrough.truth.joined(separator: " "), &walkthrough, step)
     if walkthrough.score.steps[walkthrough.index].state != .right {
-      fail(step.line, "the right answer to \(step.id) is not taken")
+      fail(step.line, "\(step.id): the correct answer is rejected")
     }
   }
 
   private mutating func refute(_ question: Question, _ step: Step, _ walkthrough: Walkthrough) {
     if question.wrong.isEmpty {
-      fail(as: .style, step.line, "\(step.id) lists no wrong answers that people give")
+      fail(as: .style, step.line, "\(step.id): list at least one common wrong answer in wrong")
     }
     if case .choices(let choices) = question.truth, question.wrong.count + 1 < choices.count {
-      fail(as: .style, step.line, "\(step.id): each choice but the right one stands under wrong")
+      fail(as: .style, step.line, "\(step.id): list every incorrect choice in wrong")
     }
     for wrong in question.wrong {
       guard let words = question.read(wrong) else {
-        fail(step.line, "\(wrong) is no answer to \(step.id)")
+        fail(step.line, "\(step.id): \(wrong) in wrong is not a valid answer for this form")
         continue
       }
       guard words != walkthrough.truth else {
-        fail(step.line, "\(wrong) is called wrong at \(step.id), but the model says the same")
+        fail(step.line, "\(step.id): \(wrong) is listed in wrong, but it is the correct answer")
         continue
       }
       var copy = walkthrough
       type("answer " + words.joined(separator: " "), &copy, step)
-      if walkthrough.language == lesson.languages.first { count("wrong answers refuted") }
+      if walkthrough.language == lesson.languages.first { count("wrong answers") }
       let state = copy.score.steps[copy.index].state
       if step.kind == .predict ? state != .wrong : state == .right {
-        fail(step.line, "\(wrong) is taken for right at \(step.id)")
+        fail(step.line, "\(step.id): the wrong answer \(wrong) is accepted")
       }
     }
   }
@@ -141,28 +145,30 @@ extension LessonProof {
 
   private mutating func play(_ task: Task, _ step: Step, _ walkthrough: inout Walkthrough) {
     if task.checks.allHold(in: walkthrough.scene) {
-      return fail(step.line, "\(step.id) is solved before anything was done")
+      return fail(step.line, "\(step.id): the checks already pass before the task starts")
     }
     for line in task.solution { type(line, &walkthrough, step) }
-    if walkthrough.phase != .over { fail(step.line, "the solution does not solve \(step.id)") }
+    if walkthrough.phase != .over { fail(step.line, "\(step.id): the solution fails the checks") }
     if let hint = walkthrough.lastHint {
-      fail(step.line, "the solution of \(step.id) draws the hint \(hint)")
+      fail(step.line, "\(step.id): the solution triggers the hint \(hint)")
     }
   }
 
   private mutating func attempt(_ task: Task, _ step: Step, _ walkthrough: Walkthrough) {
     if task.attempts.count < 3 {
-      fail(as: .style, step.line, "\(step.id) carries fewer than three wrong attempts")
+      fail(as: .style, step.line, "\(step.id): list at least three wrong solutions in attempts")
     }
     if !task.hints.contains(where: \.when.isEmpty) {
-      fail(as: .style, step.line, "\(step.id) has no plain hint")
+      fail(as: .style, step.line, "\(step.id): add a general hint, without a when condition")
     }
     for road in task.others {
       var copy = walkthrough
       for line in road { copy.type(line) }
-      count("other roads")
+      count("alternative solutions")
       if copy.phase != .over {
-        fail(step.line, "this road does not solve \(step.id): \(road.joined(separator: "; "))")
+        fail(
+          step.line,
+          "\(step.id): this solution in others fails the checks: \(road.joined(separator: "; "))")
       }
     }
     for attempt in task.attempts {
@@ -172,14 +178,14 @@ extension LessonProof {
       if copy.phase == .over {
         fail(
           attempt.line,
-          "this attempt is taken for a solution: \(attempt.lines.joined(separator: "; "))")
+          "this wrong attempt passes the checks: \(attempt.lines.joined(separator: "; "))")
         continue
       }
       if copy.lastHint == nil { copy.type("done") }
       if copy.lastHint != attempt.draws {
         fail(
           attempt.line,
-          "this attempt draws \(copy.lastHint ?? "no hint"), not \(attempt.draws): \(attempt.lines.joined(separator: "; "))"
+          "this attempt triggers \(copy.lastHint ?? "no hint"), but draws expects \(attempt.draws): \(attempt.lines.joined(separator: "; "))"
         )
       }
     }

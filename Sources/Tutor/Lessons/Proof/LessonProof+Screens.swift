@@ -42,7 +42,8 @@ extension LessonProof {
       walkthrough.console.traceWalk == nil
     {
       fail(
-        as: .style, step.line, "\(place) has \(output) lines of output; name the key line in mark")
+        as: .style, step.line,
+        "\(place) has \(output) lines of output; highlight the key line with mark")
     }
     if let note = lines.first(where: { $0.contains("kubestep: not simulated") }) {
       fail(as: .warning, step.line, "\(step.id): \(String(note).trimmed)")

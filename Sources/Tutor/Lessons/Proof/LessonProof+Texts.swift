@@ -31,7 +31,7 @@ extension LessonProof {
       fail(step.line, "step \(step.id) has no text in \(text.location)")
     }
     if order.count == ids.count, order != ids {
-      fail(as: .warning, text, nil, "the steps stand in another order than in lesson.yaml")
+      fail(as: .warning, text, nil, "the order of the steps differs from lesson.yaml")
     }
     for step in lesson.steps {
       guard let words = text.step(step.id) else { continue }
@@ -39,10 +39,10 @@ extension LessonProof {
         let isRequired = name.hasPrefix("hint ") || name.hasPrefix("pause ")
         fail(
           as: isRequired ? .error : .warning, text, words.line,
-          "\(step.id) has no part  ### \(name)")
+          "\(step.id): missing section \"### \(name)\"")
       }
       for part in words.parts where !step.allows(part: part.name) {
-        fail(text, part.line, "\(step.id) has no use for a part \(part.name)")
+        fail(text, part.line, "\(step.id): unexpected section \"### \(part.name)\"")
       }
       checkChoices(step, words, text)
     }
@@ -77,7 +77,7 @@ extension LessonProof {
       }
     }
     if commands(one) != commands(other) {
-      fail(as: .warning, text, line, "\(place): the commands are not those of the English text")
+      fail(as: .warning, text, line, "\(place): the commands differ from the English text")
     }
     let values = { (blocks: [Block]) in
       blocks.flatMap(\.inlines).compactMap { part in
@@ -86,7 +86,7 @@ extension LessonProof {
       .sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
     if values(one) != values(other) {
-      fail(as: .warning, text, line, "\(place): the live values are not those of the English text")
+      fail(as: .warning, text, line, "\(place): the live values differ from the English text")
     }
   }
 
@@ -101,7 +101,7 @@ extension LessonProof {
         let unit = language == .english ? "words" : "characters"
         fail(
           as: .style, text, line,
-          "\(step.id)\(name.isEmpty ? "" : ", \(name)") has \(size) \(unit); at most \(limit) are read at once"
+          "\(step.id)\(name.isEmpty ? "" : ", \(name)") has \(size) \(unit); the limit is \(limit)"
         )
       }
       for block in blocks {

@@ -11,10 +11,10 @@ extension LessonProof {
       count += 1
       for pause in walk.pauses.prefix(max(1, walk.pauses.count - 1))
       where pause.prediction == nil && pause.inspection == nil {
-        fail(as: .course, step.line, "\(step.id): the pause \(pause.id) needs predict or inspect")
+        fail(as: .course, step.line, "\(step.id): pause \(pause.id) needs predict or inspect")
       }
     }
-    if count < 2 { fail(as: .course, nil, "a lesson has at least two walks, this one \(count)") }
+    if count < 2 { fail(as: .course, nil, "expected at least 2 walks, found \(count)") }
   }
 
   mutating func play(_ walk: Walk, _ step: Step, _ walkthrough: inout Walkthrough) {
@@ -22,14 +22,14 @@ extension LessonProof {
     type("", &walkthrough, step)
     for (number, pause) in walk.pauses.enumerated() {
       guard walkthrough.phase == .paused(number) else {
-        return fail(step.line, "the walk does not come to its pause \(pause.id)")
+        return fail(step.line, "\(step.id): the walk never reaches pause \(pause.id)")
       }
       count("pauses")
-      checkClaims(pause.claims, walkthrough, step, "at the pause \(pause.id)")
+      checkClaims(pause.claims, walkthrough, step, "at pause \(pause.id)")
       let isLast: Bool = number == walk.pauses.count - 1
       if let prediction = pause.prediction {
         guard explains || !isLast else {
-          return fail(step.line, "\(step.id) ends with a prediction, so it needs  ### explain")
+          return fail(step.line, "\(step.id) ends with a prediction, so it needs \"### explain\"")
         }
         play(prediction, at: pause, step, &walkthrough)
         continue
@@ -55,7 +55,10 @@ extension LessonProof {
     count("predictions at pauses")
     let truth: [String] = walkthrough.truth
     if truth.isEmpty || prediction.question.form == .choice && truth.count > 1 {
-      fail(step.line, "\(place) has \(truth.count) right answers: \(truth.joined(separator: " "))")
+      fail(
+        step.line,
+        "\(place): expected one correct answer, found \(truth.count): \(truth.joined(separator: " "))"
+      )
     }
   }
 
@@ -69,13 +72,13 @@ extension LessonProof {
     let place: String = "\(step.id), pause \(pause.id)"
     guard walkthrough.waitingPause == nil else {
       let output: String = spans.map(\.text).joined().trimmed
-      return fail(step.line, "\(place): \(inspection.command) printed something else: \(output)")
+      return fail(step.line, "\(place): unexpected output from \(inspection.command): \(output)")
     }
     if walkthrough.console.timeline.branch.injections.count
       > before.timeline.branch.injections.count,
       walkthrough.console.differs(from: before)
     {
-      fail(as: .warning, step.line, "\(place): \(inspection.command) changes the world")
+      fail(as: .warning, step.line, "\(place): \(inspection.command) is not read-only")
     }
     checkScreen(spans, walkthrough, needsMark: false)
   }

@@ -54,11 +54,11 @@ struct LessonProof {
     let steps = lesson.steps
     count("steps", steps.count)
     if !(10...20).contains(steps.count) {
-      fail(as: .style, nil, "a lesson has 10 to 20 steps, this one \(steps.count)")
+      fail(as: .style, nil, "expected 10 to 20 steps, found \(steps.count)")
     }
     for (step, next) in zip(steps, steps.dropFirst()) where step.kind == .text && next.kind == .text
     {
-      fail(as: .style, next.line, "\(step.id) and \(next.id) are two steps of reading in a row")
+      fail(as: .style, next.line, "\(step.id) and \(next.id) are consecutive text steps")
     }
     let runs = steps.split { $0.kind == .task || $0.walkPauses.contains { $0.inspection != nil } }
     for run in runs where run.count > 2 {
@@ -68,15 +68,15 @@ struct LessonProof {
         "\(ids): at least every third step must be a task, or a walk with inspect")
     }
     if steps.last?.kind != .text {
-      fail(as: .style, steps.last?.line, "the last step sums up what was found")
+      fail(as: .style, steps.last?.line, "the last step must be a text step with a summary")
     }
     if !steps.suffix(3).contains(where: { $0.kind == .task }) {
-      fail(as: .style, steps.last?.line, "a lesson ends with a task, before its summary")
+      fail(as: .style, steps.last?.line, "one of the last three steps must be a task")
     }
     if !steps.contains(where: {
       $0.kind == .predict || $0.walkPauses.contains { $0.prediction != nil }
     }) {
-      fail(as: .style, nil, "nothing is predicted here")
+      fail(as: .style, nil, "the lesson needs at least one prediction")
     }
   }
 

@@ -35,10 +35,10 @@ enum Measure {
     if case .quote = block.content { return [] }
     let text = block.inlines.map { $0.set }.joined()
     var problems: [String] = []
-    if text.contains("!") || text.contains("！") { problems.append("no exclamation marks") }
+    if text.contains("!") || text.contains("！") { problems.append("remove the exclamation mark") }
     guard language == .chinese else {
       if let found = text.first(where: \.isHan) {
-        problems.append("Chinese in an English text: \(found)")
+        problems.append("Chinese character in English text: \(found)")
       }
       return problems
     }
@@ -46,10 +46,10 @@ enum Measure {
     for character in text {
       if let last = previous {
         if touches(last, character) || touches(character, last) {
-          problems.append("a space belongs between \(last) and \(character)")
+          problems.append("missing space between \(last) and \(character)")
         }
         if last.isHan, ",;:?".contains(character) {
-          problems.append("full-width punctuation belongs after \(last): \(character)")
+          problems.append("use full-width punctuation instead of \(character) after \(last)")
         }
       }
       previous = character

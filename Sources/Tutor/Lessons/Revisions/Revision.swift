@@ -24,7 +24,9 @@ package struct Revision: Hashable, Sendable {
     let text = try files.text(path)
     guard let tree = try? Value(json: text), tree["format"]?.int == 1,
       let folder = tree["folder"]?.string, let entries = tree["files"]?.object
-    else { throw LessonProblem(files.location(of: path), nil, "not a revision in format 1") }
+    else {
+      throw LessonProblem(files.location(of: path), nil, "invalid revision file; expected format 1")
+    }
     self.folder = folder
     self.entries = entries
   }

@@ -40,27 +40,27 @@ package struct LessonText: Sendable {
       }
     }
     guard !title.isEmpty else {
-      throw LessonProblem(self.location, 1, "a text begins with # Title")
+      throw LessonProblem(self.location, 1, "the file must start with \"# Title\"")
     }
   }
 
   private mutating func begin(_ text: String, _ line: Int) throws(LessonProblem) {
     let parts = text.split(separator: ":", maxSplits: 1).map(String.init)
     guard parts.count == 2, parts[1].first == " " else {
-      throw LessonProblem(location, line, "a step's heading is written  ## step-id: Title")
+      throw LessonProblem(location, line, "expected a heading like \"## step-id: Title\"")
     }
     guard step(parts[0]) == nil else {
-      throw LessonProblem(location, line, "\(parts[0]) has a heading already")
+      throw LessonProblem(location, line, "duplicate heading for step \(parts[0])")
     }
     steps.append(StepText(id: parts[0], title: parts[1].trimmed, line: line))
   }
 
   private mutating func beginPart(_ name: String, _ line: Int) throws(LessonProblem) {
     guard let last = steps.indices.last else {
-      throw LessonProblem(location, line, "### \(name) stands before the first step")
+      throw LessonProblem(location, line, "\"### \(name)\" must follow a step heading")
     }
     guard steps[last].part(name) == nil else {
-      throw LessonProblem(location, line, "\(steps[last].id) has a part \(name) already")
+      throw LessonProblem(location, line, "\(steps[last].id): duplicate section \"### \(name)\"")
     }
     steps[last].parts.append((name, line, []))
   }

@@ -35,7 +35,7 @@ package struct Curriculum: Sendable {
       topics = try entry.required("topics").lines()
       domains = []
       if let name = topics.first(where: { name in !known.contains { $0.id == name } }) {
-        throw entry.problem("there is no topic \(name)")
+        throw entry.problem("unknown topic \(name)")
       }
       return
     }
@@ -71,11 +71,11 @@ extension Curriculum.Domain {
       try item.only("name", "tasks", "unsimulated")
       let tasks = try item["tasks"]?.lines() ?? []
       if let task = tasks.first(where: { !known.contains($0) }) {
-        throw item.problem("there is no task \(task)")
+        throw item.problem("unknown task \(task)")
       }
       let unsimulated = try item["unsimulated"]?.string()
       guard !tasks.isEmpty || unsimulated != nil else {
-        throw item.problem("list the tasks that test it, or say in unsimulated why there are none")
+        throw item.problem("list the tasks that test it, or give the reason in unsimulated")
       }
       return Curriculum.Competency(
         name: try item.required("name").string(), tasks: tasks, unsimulated: unsimulated)

@@ -48,11 +48,11 @@ package struct Exam: StagedSession {
   ) throws(LessonProblem) {
     tasks = try chosen.mapping { id throws(LessonProblem) in
       guard let template = practice.task(id) else {
-        throw LessonProblem(practice.files.root, nil, "there is no task \(id)")
+        throw LessonProblem(practice.files.root, nil, "unknown task \(id)")
       }
       return try ExamTask(template, seed: seed)
     }
-    guard !tasks.isEmpty else { throw LessonProblem(practice.files.root, nil, "there is no task") }
+    guard !tasks.isEmpty else { throw LessonProblem(practice.files.root, nil, "no tasks found") }
     self.seed = seed
     self.minutes = minutes
     self.course = course

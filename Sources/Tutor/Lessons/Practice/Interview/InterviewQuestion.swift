@@ -108,7 +108,7 @@ extension Practice {
         let question = try InterviewQuestion(
           entry, worlds: root["worlds"], folder: folder, files)
         guard !questions.contains(where: { $0.id == question.id }) else {
-          throw entry.problem("\(question.id) is asked already")
+          throw entry.problem("duplicate question ID \(question.id)")
         }
         questions.append(question)
       }

@@ -16,7 +16,7 @@ extension PracticeProof {
     for claim in claims.claims where !questions.contains(where: { $0.claims.contains(claim.id) }) {
       fail(
         as: .style, practice.files.location(of: "claims.yaml"), claim.line,
-        "no question of the interview is about \(claim.id)")
+        "no interview question covers the claim \(claim.id)")
     }
     for question in questions { prove(question) }
   }
@@ -24,13 +24,13 @@ extension PracticeProof {
   private mutating func prove(_ question: InterviewQuestion) {
     let file = question.location
     for claim in question.claims where !claims.claims.contains(where: { $0.id == claim }) {
-      fail(file, question.line, "\(question.id): claims.yaml has no \(claim)")
+      fail(file, question.line, "\(question.id): the claim \(claim) is not in claims.yaml")
     }
     if let lesson = question.lesson, course.find(lesson)?.id != lesson {
-      fail(file, question.line, "\(question.id): the course has no lesson \(lesson)")
+      fail(file, question.line, "\(question.id): unknown lesson \(lesson)")
     }
     if !(3...6).contains(question.points.count) {
-      fail(as: .style, file, question.line, "\(question.id): an answer has 3 to 6 points to tick")
+      fail(as: .style, file, question.line, "\(question.id): expected 3 to 6 key points")
     }
     for text in [question.ask, question.answer, question.next.ask, question.next.answer]
       + question.points.map(\.text)
@@ -42,7 +42,8 @@ extension PracticeProof {
       if size > limit {
         fail(
           as: .style, file, question.line,
-          "\(question.id): \(size) words or characters take longer than half a minute")
+          "\(question.id): the \(language.rawValue) answer has \(size) words or characters; the limit is \(limit)"
+        )
       }
     }
     proveKeywords(question)
@@ -61,10 +62,10 @@ extension PracticeProof {
       count("demonstrations")
       for part in ["{{", "command not found", "未找到命令", "error:"]
       where printed.contains(part) {
-        fail(file, question.line, "\(question.id): what it shows prints \(part)")
+        fail(file, question.line, "\(question.id): the output of show contains \"\(part)\"")
       }
       if printed.contains("not simulated") {
-        fail(as: .style, file, question.line, "\(question.id): what it shows is not simulated")
+        fail(as: .style, file, question.line, "\(question.id): show uses an unsimulated feature")
       }
     }
   }
@@ -85,7 +86,7 @@ extension PracticeProof {
       for problem in problems {
         fail(
           as: point.hasKeywords ? .error : .style, question.location, question.line,
-          "\(question.id): \(problem)" + (point.hasKeywords ? "" : "; give it keywords"))
+          "\(question.id): \(problem)" + (point.hasKeywords ? "" : "; add keywords"))
       }
     }
   }

@@ -8,7 +8,9 @@ extension PracticeProof {
     texts += question.reasons.compactMap { $0 } + question.places
     texts += question.corrections.map(\.words)
     check(texts, template)
-    if question.explanation[.english].isEmpty { fail(as: .style, template, "explain is missing") }
+    if question.explanation[.english].isEmpty {
+      fail(as: .style, template, "missing field explain")
+    }
     if let world = question.world {
       for problem in world.setUpProblems(seed: seed) { fail(template, problem) }
     }
@@ -44,11 +46,13 @@ extension PracticeProof {
     var printed = quiz.takeSpans().map(\.text).joined()
     for line in lines { printed += quiz.type(line) }
     if quiz.results.first?.score != 1_000 {
-      fail(template, "the right answer is not taken: \(lines.joined(separator: "; "))")
+      fail(template, "the correct answer is rejected: \(lines.joined(separator: "; "))")
     }
     guard quiz.question.imported == nil else { return }
     for part in ["{{", "command not found", "未找到命令"] where printed.contains(part) {
-      fail(template, "\(language.rawValue) prints \(part): a live value or command does not work")
+      fail(
+        template,
+        "a live value or command failed; the \(language.rawValue) output contains \"\(part)\"")
     }
   }
 
@@ -60,42 +64,43 @@ extension PracticeProof {
     let right = question.right(in: console)
     count("answers")
     guard !right.isEmpty, right != [""] else {
-      fail(template, "the model gives no answer")
+      fail(template, "the computed answer is empty")
       return []
     }
     if question.form == .choice, right.count != 1 {
-      fail(template, "\(right.count) choices are right: \(texts(right, asked))")
+      fail(template, "expected one correct choice, found \(right.count): \(texts(right, asked))")
     }
     if question.form == .choices, right.count == question.options {
-      fail(as: .style, template, "every choice is right")
+      fail(as: .style, template, "every choice is correct; add an incorrect one")
     }
     if !asked.stated.isEmpty, asked.stated != right {
       fail(
         template,
-        "the file says \(texts(asked.stated, asked)), the model says \(texts(right, asked))")
+        "the stated answer is \(texts(asked.stated, asked)), but the computed answer is \(texts(right, asked))"
+      )
     }
     if case .known = question.truth, asked.sources.isEmpty {
-      fail(as: .style, template, "an answer that the model does not compute needs its source")
+      fail(as: .style, template, "an answer that is not computed needs a source")
     }
     let shown = asked.options.map { option in option.text }
     let allowsRepeats = question.key != nil && question.form == .match
     if !allowsRepeats,
       shown.enumerated().contains(where: { shown[..<$0.offset].contains($0.element) })
     {
-      fail(template, "two choices read the same")
+      fail(template, "two choices have the same text")
     }
     if [.number, .word, .list].contains(question.form), question.wrong.isEmpty, question.key == nil
     {
-      fail(as: .style, template, "no wrong answers that people give are listed")
+      fail(as: .style, template, "list at least one common wrong answer in wrong")
     }
     for wrong in question.wrong {
-      count("wrong answers refuted")
+      count("wrong answers")
       guard let answer = question.read(wrong) else {
-        fail(template, "\(wrong) is no answer to this question")
+        fail(template, "\(wrong) in wrong is not a valid answer for this form")
         continue
       }
       if question.share(of: answer, right: right) == 1_000 {
-        fail(template, "\(wrong) is called wrong, but the model says the same (seed \(seed))")
+        fail(template, "\(wrong) is listed in wrong, but it is correct (seed \(seed))")
       }
     }
     return right

@@ -65,14 +65,15 @@ package struct PracticeProof: Sendable {
     }
     for template in practice.questions + practice.tasks {
       guard course.items.contains(where: { $0.id == template.lesson }) else {
-        fail(template, "the course has no lesson \(template.lesson)")
+        fail(template, "unknown lesson \(template.lesson)")
         continue
       }
       guard template.topic.isEmpty, let known = steps[template.lesson] else { continue }
       if !known.contains(template.step) {
         fail(
           as: template.step.isEmpty ? .style : .error, template,
-          "\(template.lesson) has no step \(template.step.isEmpty ? "(step is missing)" : template.step)"
+          template.step.isEmpty
+            ? "missing field step" : "\(template.lesson) has no step \(template.step)"
         )
       }
     }
@@ -116,8 +117,8 @@ package struct PracticeProof: Sendable {
     console.timeline.reduceCheckpoints()
     for (mark, isEarned) in zip(task.marks, task.judged(in: console))
     where isEarned != mark.isGuard {
-      let problem = isEarned ? "this holds" : "this guard fails"
-      fail(template, "\(problem) before anything is done: \(mark.words.text)")
+      let problem = isEarned ? "this mark is earned" : "this guard fails"
+      fail(template, "\(problem) before the task starts: \(mark.words.text)")
     }
     for road in [task.solution] + task.others {
       var copy = console
@@ -125,18 +126,19 @@ package struct PracticeProof: Sendable {
       count("solutions")
       for (mark, isEarned) in zip(task.marks, task.judged(in: copy, atRest: isAtRest))
       where !isEarned {
-        fail(template, "\(road.joined(separator: "; ")): does not reach: \(mark.words.text)")
+        fail(
+          template, "this solution fails \"\(mark.words.text)\": \(road.joined(separator: "; "))")
       }
     }
     for attempt in task.attempts {
       var copy = console
       copy.type(attempt.lines)
-      count("wrong roads")
+      count("wrong attempts")
       let earns = (task.share(of: task.judged(in: copy, atRest: isAtRest)) + 5) / 10
       if earns != attempt.earns {
         fail(
           template.location, attempt.line,
-          "\(template.id): \(attempt.lines.joined(separator: "; ")): earns \(earns), not \(attempt.earns)"
+          "\(template.id): this attempt scores \(earns)%, but earns expects \(attempt.earns)%: \(attempt.lines.joined(separator: "; "))"
         )
       }
     }

@@ -56,7 +56,8 @@ package struct Quiz: StagedSession {
   {
     guard let first = chosen.first, let template = practice.question(first) else {
       throw LessonProblem(
-        practice.files.root, nil, "there is no question \(chosen.first ?? "here")")
+        practice.files.root, nil,
+        chosen.first.map { "unknown question \($0)" } ?? "no questions found")
     }
     self.practice = practice
     self.seed = seed
@@ -122,7 +123,7 @@ package struct Quiz: StagedSession {
     let id = chosen[results.count]
     do throws(LessonProblem) {
       guard let template = practice.question(id) else {
-        throw LessonProblem(practice.files.root, nil, "there is no question \(id)")
+        throw LessonProblem(practice.files.root, nil, "unknown question \(id)")
       }
       question = try QuizQuestion(template, seed: seed)
     } catch {

@@ -90,7 +90,7 @@ private struct Letters {
 
   private mutating func choices(_ entry: Entry) throws(LessonProblem) -> Question.Truth {
     let items = shuffled(try entry.required("choices").list())
-    guard (2...8).contains(items.count) else { throw entry.problem("choices are 2 to 8") }
+    guard (2...8).contains(items.count) else { throw entry.problem("expected 2 to 8 choices") }
     for (_, item) in items {
       try item.only("text", "right", "when", "run", "because")
       if let text = try item["text"].mapping(Prose.init) {
@@ -118,7 +118,8 @@ private struct Letters {
         })
     }
     guard !stated.isEmpty else {
-      throw entry.problem("a choice is right by  right: true,  when: CHECKS  or  run: LINE")
+      throw entry.problem(
+        "no choice is correct; give one \"right: true\", \"when: CHECKS\" or \"run: COMMAND\"")
     }
     return .known(stated.joined(separator: " "))
   }
@@ -127,7 +128,7 @@ private struct Letters {
 
   private mutating func order(_ entry: Entry) throws(LessonProblem) -> Question.Truth {
     let listed = try entry.required("items").list()
-    guard (3...8).contains(listed.count) else { throw entry.problem("items are 3 to 8") }
+    guard (3...8).contains(listed.count) else { throw entry.problem("expected 3 to 8 items") }
     let listing = try entry["listing"]?.string()
     let items = shuffled(listed)
     var moments: [(id: String, moment: Question.Moment)] = []
@@ -145,7 +146,7 @@ private struct Letters {
     stated = letters
     guard moments.isEmpty else {
       guard moments.count == items.count else {
-        throw entry.problem("all items name their event, or all their line in the listing, or none")
+        throw entry.problem("give event or line (with listing) to every item, or to none")
       }
       return .order(moments)
     }
@@ -156,7 +157,7 @@ private struct Letters {
 
   private mutating func match(_ entry: Entry) throws(LessonProblem) -> Question.Truth {
     let pairs = try entry.required("pairs").list()
-    guard (3...8).contains(pairs.count) else { throw entry.problem("pairs are 3 to 8") }
+    guard (3...8).contains(pairs.count) else { throw entry.problem("expected 3 to 8 pairs") }
     let items = shuffled(pairs)
     for pair in pairs {
       try pair.only("left", "right")

@@ -200,7 +200,7 @@ package struct Console: Sendable {
       say(travel(to: timeline.branch.tip, .whereabouts))
     } else if first == "ssh", let host = expanded(word: words.dropFirst().joined(separator: " ")) {
       say(laidOut(outcome(of: SSHVerb(), host)))
-    } else if let verb = Verbs.find(first, words), visited.isEmpty || verb.isForPlaces {
+    } else if let verb = Verbs.find(first, words) {
       if verb.isFilterable(words), let end = line.firstIndex(where: { "|>".contains($0) }) {
         return pass(verb, self.words(of: line[..<end]), on: String(line[end...]))
       }

@@ -1,4 +1,5 @@
 import Console
+import Lessons
 import Tree
 
 /// Turns a session into the lines of a transcript, as it goes.

@@ -19,8 +19,8 @@ struct FrameChanges {
   /// - Parameter earlier: nil at the start, or when what led here is hidden from the learner.
   init(_ session: any Session, _ console: Console, since earlier: (any Session, Console)?) {
     self.console = console
-    let pause = (session as? Walkthrough)?.pausedChange
-    let earlierPause = (earlier?.0 as? Walkthrough)?.pausedChange
+    let pause = session.pausedChange
+    let earlierPause = earlier?.0.pausedChange
     let shown: VisibleChange? = console.steppedChange ?? pause?.change
     let before: VisibleChange? = earlier?.1.steppedChange ?? earlierPause?.change
     self.shown = shown

@@ -25,9 +25,9 @@ package struct ViewFrame: Sendable {
   }
 
   /// The console whose world is shown.
-  package var console: Console { Self.console(of: session) }
+  package var console: Console { session.console }
   /// The console of the previous frame.
-  package var previousConsole: Console? { earlier.map(Self.console) }
+  package var previousConsole: Console? { earlier?.console }
   package var language: Language { session.surroundings.language }
 
   /// The scene to show: never `docker`, which is a variant of `cluster`.
@@ -68,7 +68,7 @@ package struct ViewFrame: Sendable {
 
   var changes: FrameChanges {
     let start: (any Session)? = hasHiddenSetup ? nil : earlier
-    return FrameChanges(session, console, since: start.map { ($0, Self.console(of: $0)) })
+    return FrameChanges(session, console, since: start.map { ($0, $0.console) })
   }
 
   /// The scenes just after one of the frame's `changes`; nil for an unknown index.
@@ -106,8 +106,8 @@ package struct ViewFrame: Sendable {
   }
 
   private var step: Value {
-    guard let walkthrough = session as? Walkthrough else { return .null }
-    let (lesson, index) = (walkthrough.lesson, walkthrough.shownStepIndex)
+    guard let lesson = session.lessonPosition?.lesson else { return .null }
+    let index = session.itemIndex
     let id = lesson.steps[index].id
     return [
       "id": .string(id), "title": .string(lesson.text(in: language).step(id)?.title ?? id),
@@ -118,37 +118,22 @@ package struct ViewFrame: Sendable {
   /// The command whose effects the frame shows, whoever typed it. Hidden setup is never named.
   private var command: String {
     guard !hasHiddenSetup, let previousConsole else { return "" }
-    let isWalk = (session as? Walkthrough)?.step.kind == .walk
+    let isWalk = session.lessonPosition.map { $0.lesson.steps[$0.step].kind } == .walk
     return console.lastCommand(since: previousConsole, mayBeOlder: isWalk) ?? ""
   }
 
   /// True when the input began a step or a question that prepares its world out of sight.
   private var hasHiddenSetup: Bool {
-    guard let earlier, Self.position(of: earlier) != Self.position(of: session) else {
-      return false
-    }
-    guard let walkthrough = session as? Walkthrough else { return true }
-    let step = walkthrough.lesson.steps[walkthrough.shownStepIndex]
+    guard let earlier, earlier.itemIndex != session.itemIndex else { return false }
+    guard let step = session.lessonPosition?.lesson.steps[session.itemIndex] else { return true }
     return step.world != nil || !step.before.isEmpty
   }
 
   // MARK: Sessions
 
-  private static func console(of session: any Session) -> Console {
-    session as? Console ?? (session as? any StyledSession)?.console ?? Stage.emptyConsole
-  }
-
   /// Nil while a quiz or an exam has not built its world.
   private static func builtConsole(of session: any Session) -> Console? {
-    (session as? any StagedSession)?.stage.pending == nil ? console(of: session) : nil
-  }
-
-  /// Identifies the lesson step, question or task on the screen; nil in the sandbox.
-  private static func position(of session: any Session) -> String? {
-    if let walkthrough = session as? Walkthrough {
-      return "\(walkthrough.lesson.id) \(walkthrough.shownStepIndex)"
-    }
-    return (session as? any StagedSession).map { "\($0.itemIndex)" }
+    session.pendingWorld == nil ? session.console : nil
   }
 
   /// A step picks the scene when it begins. After that `map` and `trace` change it, and outside
@@ -156,10 +141,10 @@ package struct ViewFrame: Sendable {
   private static func choose(for session: any Session, input: String, previous: ViewFrame?)
     -> SceneKind?
   {
-    let walkthrough = session as? Walkthrough
-    guard let previous, position(of: previous.session) == position(of: session) else {
-      if let walkthrough { return walkthrough.lesson.scene(ofStep: walkthrough.shownStepIndex) }
-      return (session as? Console)?.suitableScene
+    let lesson = session.lessonPosition?.lesson
+    guard let previous, previous.session.itemIndex == session.itemIndex else {
+      if let lesson { return lesson.scene(ofStep: session.itemIndex) }
+      return session.mode == .sandbox ? session.console.suitableScene : nil
     }
     let line = input.trimmed
     // An answer to a question may look like a command.
@@ -167,7 +152,7 @@ package struct ViewFrame: Sendable {
       console.typed.last?.trimmed == line
     else { return previous.choice }
     guard line.hasPrefix("map") || line.hasPrefix("trace") else {
-      return walkthrough == nil ? asked : previous.choice
+      return lesson == nil ? asked : previous.choice
     }
     guard session.exit == 0 else { return previous.choice }
     guard line == "map" else { return asked }

@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import Lessons
 import Transcripts
 import Tree
 

@@ -1,6 +1,7 @@
 import Cluster
 import Console
 import Foundation
+import Lessons
 import Testing
 import Tree
 
@@ -103,7 +104,7 @@ import Tree
     _ = session.advance(events: 7)
     recorder.interrupted(after: session.rounds)
     session.interrupt()
-    text += recorder.output(session.drain().map(\.text).joined(), at: 2)
+    text += recorder.output(session.takeText(), at: 2)
     text += recorder.finished(session, at: 3)
     let replay = try SampleSession.replay(text.map { $0 + "\n" }.joined())
     #expect(replay.divergence == nil)

@@ -44,7 +44,7 @@ struct FrameRecording {
       }
     }
     frame = ViewFrame(session, input: line, previous: frame)
-    return session.drain().map(\.text).joined()
+    return session.takeText()
   }
 
   func things(_ scene: String, kind: String? = nil) -> [Value] {

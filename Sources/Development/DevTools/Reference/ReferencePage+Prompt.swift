@@ -17,12 +17,10 @@ extension ReferencePage {
         "Available in the sandbox, lessons and quizzes. Exams allow only `ssh` and `help`.",
         "可在沙箱、课程和测验中使用。考试中只能使用 `ssh` 和 `help`。"))
     table(localized("Command", "命令"), Verbs.all.map(Self.row))
-    addVerbs(localized("Lesson", "课程"), LessonVerbs.all.map { ($0.names, $0.summary) })
-    addVerbs(localized("Quiz", "测验"), QuizVerbs.Verb.allCases.map { ([$0.rawValue], $0.summary) })
-    addVerbs(localized("Exam", "考试"), ExamVerbs.Verb.allCases.map { ([$0.rawValue], $0.summary) })
-    addVerbs(
-      localized("Interview", "面试"), InterviewVerbs.Verb.allCases.map { ([$0.rawValue], $0.summary) }
-    )
+    addVerbs(localized("Lesson", "课程"), Walkthrough.table.commands)
+    addVerbs(localized("Quiz", "测验"), Quiz.table.commands)
+    addVerbs(localized("Exam", "考试"), Exam.table.commands)
+    addVerbs(localized("Interview", "面试"), Interview.table.commands)
   }
 
   private static func row(_ verb: any ConsoleVerb) -> (term: String, description: String) {
@@ -31,7 +29,7 @@ extension ReferencePage {
     return (code(forms + verb.names.dropFirst()), lines.dropFirst().joined(separator: " "))
   }
 
-  private mutating func addVerbs(_ title: String, _ verbs: [(names: [String], summary: Text)]) {
+  private mutating func addVerbs(_ title: String, _ verbs: [TutorCommand]) {
     heading(3, title)
     table(
       localized("Command", "命令"), verbs.map { (Self.code($0.names), $0.summary[Speech.language]) })

@@ -79,14 +79,14 @@ struct ExamCommand: ParsableCommand {
       factory: factory, profile: profile, start: start, record: record)
     let progress = isPaced ? ProgressFiles(learner: learner) : nil
     let driver = try open(opening, progress, language)
-    if json { driver.sink = { _, _ in } }
+    if json { driver.frontEnd.sink = { _ in } }
     if solve {
-      for line in (driver.session as? Exam)?.referenceInputs ?? [] { driver.take(line) }
+      for line in driver.session.referenceInputs ?? [] { driver.take(line) }
       _ = driver.end()
     } else {
       driver.run(historyName: "exam.history", endsWith: profile.isInputTerminal ? nil : "submit")
     }
-    guard let last = driver.session as? Exam else { return }
+    let last = driver.session
     guard last.isOver else {
       guard isPaced else {
         throw Leave(Text("the exam ended without being submitted", "考试未交卷就结束了"), status: 1)
@@ -104,7 +104,7 @@ struct ExamCommand: ParsableCommand {
   /// The exam that was broken off, with its clock where it stood, or a new one.
   @MainActor private func open(
     _ opening: PracticeOpening, _ progress: ProgressFiles?, _ language: Language
-  ) throws -> SessionDriver {
+  ) throws -> TerminalDriver {
     let practice = try opening.factory.classroom().practice(for: "exam")
     // Options that describe another exam start that exam.
     let isRequested = { (saved: SessionStart) -> Bool in

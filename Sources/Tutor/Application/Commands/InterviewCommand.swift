@@ -86,8 +86,7 @@ struct InterviewCommand: ParsableCommand {
       factory: factory, profile: profile, start: start, record: record
     ).begin()
     driver.afterLine = { session in
-      guard let interview = session as? Interview else { return }
-      memory.take(interview.results.filter(\.isScored).map { ("interview/" + $0.id, $0.score) })
+      memory.take(session.items.filter { $0.attempts > 0 }.map { ("interview/" + $0.id, $0.score) })
     }
     driver.run(historyName: "interview.history")
   }

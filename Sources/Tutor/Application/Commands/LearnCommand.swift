@@ -88,22 +88,22 @@ struct LearnCommand: ParsableCommand {
           overview.completed.isEmpty && overview.notPassed.isEmpty && overview.last == nil
         Output.write(
           Greeting.text(
-            for: opened.walkthrough, in: course, isFirstTime: isFirstTime, columns: profile.columns)
+            for: opened.session, in: course, isFirstTime: isFirstTime, columns: profile.columns)
         )
         greets = false
       }
       let last = run(opened, profile) { progress?.overview(lessonNames, language).progress ?? [:] }
       isReturning = false
-      status = last?.hasPassed == true ? 0 : 1
+      status = last.hasPassed ? 0 : 1
       name = nil
       // The ending of a failed lesson offers `open` as the way to start over.
-      isRetrying = last?.handover == .open(found.id) && last?.isComplete == true && status != 0
-      if case .practise(let kind, let words)? = last?.handover, isInteractive {
-        practise(kind, words, last?.language ?? language)
+      isRetrying = last.handover == .open(found.id) && last.isComplete && status != 0
+      if case .practise(let kind, let words)? = last.handover, isInteractive {
+        practise(kind, words, last.language)
         name = found.id
         isReturning = true
       }
-      if case .open(let next)? = last?.handover, isInteractive {
+      if case .open(let next)? = last.handover, isInteractive {
         name = next
         overview = progress?.overview(lessonNames, language) ?? overview
         record = record.map { nextRecord($0, found.id, next) }
@@ -144,49 +144,50 @@ struct LearnCommand: ParsableCommand {
   @MainActor private func run(
     _ opened: LessonOpening.Opened, _ profile: TerminalProfile,
     savedProgress: @escaping () -> [String: CourseList.Progress]
-  ) -> Walkthrough? {
-    let driver = SessionDriver(
-      opened.walkthrough, profile: profile, recording: opened.recording)
+  ) -> any Session {
+    let driver = TerminalDriver(opened.session, profile: profile, recording: opened.recording)
     if profile.isInputTerminal { driver.savedProgress = savedProgress }
     if let note = opened.note {
-      Output.write(Speech.fitted(note[opened.walkthrough.language] + "\n\n"))
+      Output.write(Speech.fitted(note[opened.session.language] + "\n\n"))
     }
     if opened.isBack {
       driver.greet()
-      if opened.isReview { driver.remark(FinishedLesson.reviewAdvice) }
-    } else if let advice = opened.walkthrough.prerequisiteAdvice {
+      if opened.isReview { driver.say(FinishedLesson.reviewAdvice) }
+    } else if let advice = opened.session.lessonPosition?.lesson.prerequisiteAdvice(
+      completed: opened.session.surroundings.completed)
+    {
       if profile.isInputTerminal {
-        driver.remark(advice)
+        driver.say(advice)
       } else {
-        Speech.message(advice[opened.walkthrough.language] + "\n")
+        Speech.message(advice[opened.session.language] + "\n")
       }
     }
     if profile.isInputTerminal, !opened.recording.paths.isEmpty {
       // Below the first page, which may be longer than the window.
-      driver.remark(Greeting.recorded)
+      driver.say(Greeting.recorded)
     }
-    var wasComplete = opened.walkthrough.isComplete
+    var wasComplete = opened.session.isComplete
     driver.afterLine = { [recording = opened.recording] session in
-      guard profile.isInputTerminal, !wasComplete, let lesson = session as? Walkthrough,
-        lesson.isComplete
-      else { return }
+      guard profile.isInputTerminal, !wasComplete, session.isComplete else { return }
       wasComplete = true
-      if let path = recording.paths.last { Output.write(Greeting.handIn(path, lesson.language)) }
+      if let path = recording.paths.last { Output.write(Greeting.handIn(path, session.language)) }
     }
     _ = driver.run(historyName: "learn.history")
     if opened.recording.isEmpty { opened.newFile?.remove() }
-    let last = driver.session as? Walkthrough
-    if let last, profile.isInputTerminal, last.handover == nil || last.handover == .quit {
+    let last = driver.session
+    if let lesson = last.lessonPosition?.lesson, profile.isInputTerminal,
+      last.handover == nil || last.handover == .quit
+    {
       Output.write(
         Greeting.farewell(
-          to: last, opened.recording, command: resumeCommand(last, opened.recording)))
+          to: last, opened.recording, command: resumeCommand(lesson, opened.recording)))
     }
     return last
   }
 
   /// The command line that continues a lesson.
-  private func resumeCommand(_ walkthrough: Walkthrough, _ recording: Recording) -> String {
-    var words = ["kubestep", "learn", walkthrough.lesson.id]
+  private func resumeCommand(_ lesson: Lesson, _ recording: Recording) -> String {
+    var words = ["kubestep", "learn", lesson.id]
     if let learner { words += ["--learner", learner] }
     if let lessons { words += ["--lessons", lessons] }
     words += reading.paths.flatMap { ["--allow-read", $0] }
@@ -205,7 +206,7 @@ struct LearnCommand: ParsableCommand {
     var words = words
     if let learner { words += ["--learner", learner] }
     if let lessons { words += ["--lessons", lessons] }
-    CourseVerbs.run(kind, words, language)
+    NestedCommand.run([kind] + words, language)
     Output.write("\n")
   }
 

@@ -6,7 +6,7 @@ import Terminal
 import Transcripts
 import Tree
 
-import protocol Console.Session
+import protocol Lessons.Session
 
 /// The options that `quiz` and `review` share, and the session that both run.
 struct QuizOptions: ParsableArguments {
@@ -74,19 +74,17 @@ struct QuizOptions: ParsableArguments {
     let driver = try PracticeOpening(
       factory: factory, profile: profile, start: start, record: record
     ).begin()
-    let report = json ? QuizReport() : nil
+    let report = json ? QuizReport(seed: seed) : nil
     if let report {
-      driver.sink = { _, _ in }
+      driver.frontEnd.sink = { _ in }
       report.take(driver.session)
     }
     driver.afterLine = { session in
-      guard let quiz = session as? Quiz else { return }
-      memory.take(quiz.results.map { ($0.id, $0.score) })
+      memory.take(session.items.filter { $0.outcome != .open }.map { ($0.id, $0.score) })
       report?.take(session)
     }
     driver.run(historyName: "quiz.history")
-    guard let last = driver.session as? Quiz, !profile.isInputTerminal || json else { return }
-    throw Leave(status: last.isComplete && last.score == last.possible ? 0 : 1)
+    if !profile.isInputTerminal || json { throw Leave(status: driver.session.hasPassed ? 0 : 1) }
   }
 
   /// The lessons that the learner has opened, or else the first one, with a note that says so.
@@ -122,21 +120,25 @@ struct QuizOptions: ParsableArguments {
 /// A quiz as JSON, an object a line: each question when it is asked, and what came of its answer.
 @MainActor
 private final class QuizReport {
+  private let seed: UInt64
   private var answered = 0
   private var asked: String?
 
+  init(seed: UInt64) { self.seed = seed }
+
   func take(_ session: any Session) {
-    guard let quiz = session as? Quiz else { return }
-    for result in quiz.results[answered...] {
-      write(["result": result.item.tree])
+    let results = session.items.filter { $0.outcome != .open }
+    for result in results[answered...] {
+      write(["result": result.tree])
       asked = nil
     }
-    answered = quiz.results.count
-    if quiz.isComplete {
-      write(["score": .decimal(quiz.score.points), "maximum": .decimal(quiz.possible.points)])
-    } else if asked != quiz.question.id {
-      asked = quiz.question.id
-      write(["question": quiz.question.tree(seed: quiz.seed, quiz.language, isOpen: true)])
+    answered = results.count
+    if session.isComplete {
+      let points = Points(session.items)
+      write(["score": .decimal(points.score.points), "maximum": .decimal(points.maximum.points)])
+    } else if let question = session.quizQuestion, asked != question.id {
+      asked = question.id
+      write(["question": question.tree(seed: seed, session.language, isOpen: true)])
     }
   }
 

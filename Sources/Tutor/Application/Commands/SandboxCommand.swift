@@ -1,6 +1,7 @@
 import ArgumentParser
 import Cluster
 import Console
+import Lessons
 import Resources
 import Terminal
 import Transcripts
@@ -70,7 +71,7 @@ struct SandboxCommand: ParsableCommand {
     let driver =
       try resume
       ? goOn(opening, progress, language) : opening.begin(keeping: isKept ? progress : nil)
-    driver.viewFeed.show(driver.session)
+    driver.frontEnd.viewFeed.show(driver.session)
     if json { throw Leave(status: JSONLines.run(lines, driver)) }
     if lines.isEmpty {
       if profile.isInputTerminal, !resume {
@@ -80,9 +81,7 @@ struct SandboxCommand: ParsableCommand {
       }
       throw Leave(status: driver.run(historyName: "sandbox.history"))
     }
-    for line in lines where driver.takeViewCommand(line) == nil && !driver.takeCourseVerb(line) {
-      if !driver.takeTranscriptVerb(line) { driver.take(line) }
-    }
+    for line in lines where driver.runCommand(in: line) == nil { driver.take(line) }
     let status = driver.end()
     if profile.isInputTerminal { LiveView.waitBeforeExit() }
     throw Leave(status: status)
@@ -90,7 +89,7 @@ struct SandboxCommand: ParsableCommand {
 
   @MainActor private func goOn(
     _ opening: PracticeOpening, _ progress: ProgressFiles, _ language: Language
-  ) throws -> SessionDriver {
+  ) throws -> TerminalDriver {
     if world != nil || nodes != nil || seed != nil || manual {
       Speech.message(
         localized(

@@ -7,7 +7,7 @@ import Terminal
 import Transcripts
 import Tree
 
-import protocol Console.Session
+import protocol Lessons.Session
 
 /// `kubestep start ASSIGNMENT --learner ID`.
 struct StartCommand: ParsableCommand {
@@ -96,7 +96,7 @@ struct StartCommand: ParsableCommand {
 
   @MainActor private func resume(
     _ opening: PracticeOpening, _ progress: ProgressFiles
-  ) throws -> SessionDriver? {
+  ) throws -> TerminalDriver? {
     var surroundings = opening.start.surroundings
     if let record { progress.adopt(record, continuing: opening.start) }
     guard
@@ -116,7 +116,7 @@ struct StartCommand: ParsableCommand {
     if lang == nil { surroundings.language = resumption.session.surroundings.language }
     let (session, recording) = try resumption.open(file, record: record, surroundings)
     if let note = resumption.note { say(note, session) }
-    return SessionDriver(session, profile: opening.profile, recording: recording)
+    return TerminalDriver(session, profile: opening.profile, recording: recording)
   }
 
   private func introduce(_ file: AssignmentFile, _ session: any Session) {
@@ -132,13 +132,13 @@ struct StartCommand: ParsableCommand {
           ? Text("It was due \(due.text) and will be marked late.", "截止时间 \(due.text) 已过，将记为迟交。")
           : Text("Due \(due.text).", "截止时间：\(due.text)。"), session)
     }
-    if session is Exam {
+    if session.mode == .exam {
       say(Text("The clock keeps running if you quit.", "退出后仍会继续计时。"), session)
     }
     Output.write("\n")
   }
 
-  @MainActor private func conclude(_ file: AssignmentFile, _ driver: SessionDriver) throws {
+  @MainActor private func conclude(_ file: AssignmentFile, _ driver: TerminalDriver) throws {
     let session = driver.session
     let points = Points(session.items)
     let hasPassed =
@@ -149,13 +149,13 @@ struct StartCommand: ParsableCommand {
         Text(
           "Assignment finished: \(points.text), \(result.english).",
           "作业已完成：\(points.text)，\(result.chinese)。"), session)
-      if !hasPassed, session is Walkthrough {
+      if !hasPassed, session.mode == .lesson {
         say(Text("Add --fresh to start over.", "加上 --fresh 可以从头重做。"), session)
       }
     } else {
       say(
         Text("Not finished. Run the same command to continue.", "作业尚未完成。再次运行同一条命令即可继续。"), session)
-      if session is Exam {
+      if session.mode == .exam {
         say(
           Text(
             "The clock is still running, and the exam earns no points until you submit it.",

@@ -179,8 +179,8 @@ package struct Grader {
 
   /// Adds the remarks that leave the status alone.
   private func review(_ transcript: Transcript, _ result: Reproduction, _ grade: inout Grade) {
-    if let exam = result.replay.session as? Exam, !grade.has(.solve),
-      exam.referenceInputs == transcript.lines.map(\.record.line)
+    if let inputs = result.replay.session.referenceInputs, !grade.has(.solve),
+      inputs == transcript.lines.map(\.record.line)
     {
       grade.add(
         .referenceSolutions, "all \(grade.lines) inputs are exactly those that --solve types",

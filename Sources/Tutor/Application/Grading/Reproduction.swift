@@ -97,10 +97,7 @@ extension SessionFactory {
     var start = part.start
     start.surroundings.isHeadless = isHeadless
     var session = try session(start, "", on: edition)
-    if var lesson = session as? Walkthrough, let route = edition.route(transcript, part) {
-      lesson.follow(route)
-      session = lesson
-    }
+    if let route = edition.route(transcript, part) { session.follow(route) }
     return Replay(transcript, part: part, session: session, isSameContent: edition.isExact)
   }
 }

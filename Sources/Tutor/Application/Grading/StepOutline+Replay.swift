@@ -10,20 +10,20 @@ extension StepOutline {
     let session = result.replay.session
     solutions += result.replay.viewedSolutions.map(\.step)
     stoppedAt = nil
-    if let walkthrough = session as? Walkthrough {
+    if let played = session.lessonPosition?.lesson {
       // An archived revision has no prose, so the installed lesson supplies the titles.
-      let lesson = (try? factory.classroom().lesson(start.lesson)) ?? walkthrough.lesson
+      let lesson = (try? factory.classroom().lesson(start.lesson)) ?? played
       title = lesson.title
       let chinese = lesson.text(in: .chinese)
       for step in lesson.text(in: .english).steps where !step.title.isEmpty {
         titles[step.id] = Text(step.title, chinese.step(step.id)?.title ?? step.title)
       }
       // `viewedSolutions` leaves out the tasks that are worth no points.
-      solutions += walkthrough.score.steps.filter { $0.kind == .task && $0.sawSolution }.map(\.id)
-      wrongPredictions += walkthrough.score.steps.filter(\.isSurprise).map(\.id)
-      if !session.isFinished { stoppedAt = walkthrough.stepID }
-    } else if let exam = session as? Exam {
-      for task in exam.tasks { titles[task.id] = task.title }
+      solutions += session.stepResults.filter { $0.kind == .task && $0.sawSolution }.map(\.id)
+      wrongPredictions += session.stepResults.filter(\.isSurprise).map(\.id)
+      if !session.isFinished { stoppedAt = session.stepID }
+    } else if !session.tasks.isEmpty {
+      for task in session.tasks { titles[task.id] = task.title }
     } else {
       if !session.isFinished { stoppedAt = result.items.first { $0.outcome == .open }?.id }
       guard result.edition.revision == nil, let practice = result.edition.practice else { return }

@@ -28,8 +28,8 @@ struct ViewFeed {
 
   /// An exam offers only what a real cluster does, so the view does not follow it.
   private func wantsFrame(of session: any Session) -> Bool {
-    if LiveView.isOn { return !(session is Exam) }
-    return keepsPast && (session is Console || session is Walkthrough)
+    if LiveView.isOn { return !session.mode.isRestricted }
+    return keepsPast && [.sandbox, .lesson].contains(session.mode)
       && session.eventCount <= FrameHistory.Limit.whileOff.events / 10
   }
 }

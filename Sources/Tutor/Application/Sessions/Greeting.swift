@@ -5,17 +5,19 @@ import Typography
 /// The greeting when the course is opened: an introduction, or where the learner left off.
 enum Greeting {
   static func text(
-    for walkthrough: Walkthrough, in course: Course, isFirstTime: Bool, columns: Int
+    for session: any Session, in course: Course, isFirstTime: Bool, columns: Int
   ) -> String {
-    let paragraphs = isFirstTime ? welcome(walkthrough, course) : welcomeBack(walkthrough)
-    return paragraphs.map { $0[walkthrough.language] }.flatMap { paragraph in
+    guard let (lesson, step) = session.lessonPosition else { return "" }
+    let paragraphs =
+      isFirstTime
+      ? welcome(lesson, course) : [welcomeBack(lesson, session.hasPassed ? nil : step + 1)]
+    return paragraphs.map { $0[session.language] }.flatMap { paragraph in
       paragraph.wrapped(width: min(columns, 80)) + [""]
     }
     .map { $0 + "\n" }.joined()
   }
 
-  private static func welcome(_ walkthrough: Walkthrough, _ course: Course) -> [Text] {
-    let lesson = walkthrough.lesson
+  private static func welcome(_ lesson: Lesson, _ course: Course) -> [Text] {
     let place = (course.present.firstIndex { $0.id == lesson.id } ?? 0) + 1
     let count = course.present.count
     return [
@@ -35,10 +37,10 @@ enum Greeting {
     "（学习过程和进度会记录在本机；transcript off 停止记录。）")
 
   /// The message on leaving a lesson: how far progress is saved, and where the recording is.
-  static func farewell(to walkthrough: Walkthrough, _ recording: Recording, command: String)
+  static func farewell(to session: any Session, _ recording: Recording, command: String)
     -> String
   {
-    let line = { (text: Text) in Speech.fitted(text[walkthrough.language] + "\n") }
+    let line = { (text: Text) in Speech.fitted(text[session.language] + "\n") }
     guard !recording.isEmpty, let path = recording.paths.last ?? recording.stoppedPath else {
       return recording.paths.isEmpty
         ? line(Text("Nothing was recorded, so your progress was not saved.", "本次没有记录，进度未保存。")) : ""
@@ -46,12 +48,12 @@ enum Greeting {
     var text = ""
     if recording.stoppedPath != nil {
       text = line(Text("Progress after transcript off was not saved.", "transcript off 之后的进度未保存。"))
-    } else if !walkthrough.isFinished {
+    } else if !session.isFinished {
       text =
         line(Text("Progress saved. To continue, run:", "本课尚未完成，进度已保存。继续学习请运行："))
         + "  \(command)\n"
     }
-    return text + handIn(path, walkthrough.language)
+    return text + handIn(path, session.language)
   }
 
   /// Names the recording. The path stays whole, so that it can be copied.
@@ -59,15 +61,15 @@ enum Greeting {
     Text("Transcript:", "记录文件：")[language] + "\n  \(path)\n"
   }
 
-  private static func welcomeBack(_ walkthrough: Walkthrough) -> [Text] {
-    let (title, place) = (walkthrough.lesson.title, walkthrough.place)
-    return [
-      walkthrough.hasPassed
-        ? Text(
-          "Welcome back. You have completed \(title.english).", "欢迎回来。你已完成“\(title.chinese)”。")
-        : Text(
-          "Welcome back: \(title.english), step \(place.step) of \(place.count).",
-          "欢迎回来：\(title.chinese)，第 \(place.step) 步，共 \(place.count) 步。")
-    ]
+  /// - Parameter step: counted from 1; nil if the lesson is passed.
+  private static func welcomeBack(_ lesson: Lesson, _ step: Int?) -> Text {
+    let (title, count) = (lesson.title, lesson.steps.count)
+    guard let step else {
+      return Text(
+        "Welcome back. You have completed \(title.english).", "欢迎回来。你已完成“\(title.chinese)”。")
+    }
+    return Text(
+      "Welcome back: \(title.english), step \(step) of \(count).",
+      "欢迎回来：\(title.chinese)，第 \(step) 步，共 \(count) 步。")
   }
 }

@@ -1,11 +1,12 @@
 import Console
+import Lessons
 import Terminal
 import Tree
 
 /// `sandbox --json`: a line in, an object out, flushed.
 @MainActor
 enum JSONLines {
-  static func run(_ lines: [String], _ driver: SessionDriver) -> Int32 {
+  static func run(_ lines: [String], _ driver: TerminalDriver) -> Int32 {
     for line in lines { answer(line, driver) }
     if lines.isEmpty {
       let reader = PlainReader()
@@ -21,23 +22,19 @@ enum JSONLines {
     return driver.end()
   }
 
-  private static func outcome(of line: String, _ driver: SessionDriver) -> Outcome {
+  private static func answer(_ line: String, _ driver: TerminalDriver) {
     var outcome = Outcome()
-    driver.sink = { text, isError in
-      if isError { outcome.err += text } else { outcome.out += text }
+    driver.frontEnd.sink = { span in
+      switch span.style {
+      case .limitation: outcome.notes.append(String(span.text.dropLast()))
+      case .error: outcome.err += span.text
+      default: outcome.out += span.text
+      }
     }
-    driver.noteSink = { outcome.notes.append($0) }
-    if driver.takeTranscriptVerb(line) { return outcome }
-    driver.take(line)
-    outcome.exit = driver.hasFileProblem ? 1 : driver.session.exit
-    return outcome
-  }
-
-  private static func answer(_ line: String, _ driver: SessionDriver) {
-    let outcome = driver.takeViewCommand(line) ?? outcome(of: line, driver)
+    let exit: Int32 = driver.runCommand(in: line, opensCourse: false) ?? driver.take(line)
     var object: Value = [
       "line": .string(line), "out": .string(outcome.out), "err": .string(outcome.err),
-      "exit": .int(Int64(outcome.exit)),
+      "exit": .int(Int64(exit)),
     ]
     if !outcome.notes.isEmpty { object["notes"] = .array(outcome.notes.map(Value.string)) }
     Output.write(object.json(escapingHTML: false) + "\n")

@@ -23,7 +23,7 @@ struct LessonOpening {
 
   /// A lesson that is open, with what writes it down.
   struct Opened {
-    var walkthrough: Walkthrough
+    let session: any Session
     let recording: Recording
     /// The newly created progress file, if any; not needed when nothing is typed.
     var newFile: TranscriptFile?
@@ -48,7 +48,7 @@ struct LessonOpening {
     let file = progress?.newFile(lesson.id, attempt: attempt, surroundings.language)
     if let file { files.insert(file, at: 0) }
     return Opened(
-      walkthrough: walkthrough, recording: Recording(header, try factory.identified(start), files),
+      session: walkthrough, recording: Recording(header, try factory.identified(start), files),
       newFile: file)
   }
 
@@ -69,8 +69,8 @@ struct LessonOpening {
     var today = surroundings
     if !isLanguageChosen { today.language = resumption.session.surroundings.language }
     let (session, recording) = try resumption.open(file, record: record, today)
-    guard let walkthrough = session as? Walkthrough else { return try begin(surroundings) }
-    return Opened(walkthrough: walkthrough, recording: recording, isBack: true, note: note)
+    guard session.mode == .lesson else { return try begin(surroundings) }
+    return Opened(session: session, recording: recording, isBack: true, note: note)
   }
 
   private static let open = Text(

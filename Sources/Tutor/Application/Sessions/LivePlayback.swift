@@ -4,7 +4,7 @@ import Resources
 import Terminal
 import Transcripts
 
-import protocol Console.Session
+import protocol Lessons.Session
 
 /// `play --step` and `play --at`: shows the recorded screen while a replay keeps the world live.
 @MainActor
@@ -49,7 +49,7 @@ struct LivePlayback {
               "kubestep：第 \(replay.played) 条输入现在的输出有所不同；播放的是记录中的画面\n"))
         }
         guard replay.played >= firstPause ?? 1 else { continue }
-        let console = (replay.session as? any StyledSession)?.console ?? replay.session
+        let console: any Session = replay.session.console
         guard isStepping else {
           // An archived revision has no text to continue the lesson with.
           let session = isArchived ? console : replay.session
@@ -71,10 +71,10 @@ struct LivePlayback {
     return driver.ending == .nextInput || driver.ending == .endOfInput && !profile.isInputTerminal
   }
 
-  private func driver(for session: any Session, _ feed: ViewFeed) -> SessionDriver {
+  private func driver(for session: any Session, _ feed: ViewFeed) -> TerminalDriver {
     let recording = Recording(CastHeader(), SessionStart(kind: "playback"))
-    let driver = SessionDriver(session, profile: profile, recording: recording, isKept: false)
-    driver.viewFeed = feed
+    let driver = SessionDriver(session, recording: recording, frontEnd: TerminalFrontEnd(profile))
+    driver.frontEnd.viewFeed = feed
     return driver
   }
 }

@@ -13,12 +13,12 @@ struct PracticeOpening {
   /// The file that `--record` names.
   let record: String?
 
-  func begin(keeping progress: ProgressFiles? = nil) throws -> SessionDriver {
+  func begin(keeping progress: ProgressFiles? = nil) throws -> TerminalDriver {
     let session = try factory.session(start, "")
     var files = try record.map { [try TranscriptFile.named($0)] } ?? []
     let own = progress?.newFile(start.kind, start.surroundings.language)
     if let own { files.insert(own, at: 0) }
-    let driver = SessionDriver(
+    let driver = TerminalDriver(
       session, profile: profile, recording: Recording(header, try factory.identified(start), files))
     driver.ownFile = own
     return driver
@@ -27,12 +27,12 @@ struct PracticeOpening {
   /// Resumes the latest unfinished session, if there is one and `accepts` its start record.
   func goOn(
     _ progress: ProgressFiles, accepts: (SessionStart) -> Bool = { _ in true }
-  ) throws -> SessionDriver? {
+  ) throws -> TerminalDriver? {
     guard let resumption = latest(in: progress, accepts), let file = resumption.reopen() else {
       return nil
     }
     let (session, recording) = try resumption.open(file, record: record, start.surroundings)
-    return SessionDriver(session, profile: profile, recording: recording)
+    return TerminalDriver(session, profile: profile, recording: recording)
   }
 
   /// Sandboxes that were only looked at give way to an earlier one.
@@ -46,7 +46,7 @@ struct PracticeOpening {
       guard !attempt.isComplete, let resumption = Resumption(attempt, factory, language) else {
         break
       }
-      if (resumption.session as? Console)?.hasActed ?? true { return resumption }
+      if resumption.session.hasActed { return resumption }
       untouched = untouched ?? resumption
     }
     return untouched

@@ -1,6 +1,6 @@
 import Console
+import Lessons
 import Platform
-import Terminal
 import Transcripts
 
 /// A session being recorded, to any number of files: the learner's own progress, the one that `--record` names, or none.

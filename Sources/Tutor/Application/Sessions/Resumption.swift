@@ -48,7 +48,7 @@ struct Resumption {
     self.attempt = attempt
     self.start = start
     unrecordedScreen =
-      isRestart ? session.drain().map(\.text).joined() : count == 0 ? replay.screen : ""
+      isRestart ? session.takeText() : count == 0 ? replay.screen : ""
   }
 
   /// The transcript up to its last complete input.
@@ -80,14 +80,7 @@ struct Resumption {
     recording.output(unrecordedScreen)
     var session = session
     session.surroundings = surroundings
-    if var lesson = session as? Walkthrough {
-      lesson.handover = nil
-      session = lesson
-    }
-    if var styled = session as? any StyledSession {
-      styled.welcomeBack()
-      session = styled
-    }
+    session.welcomeBack()
     return (session, recording)
   }
 

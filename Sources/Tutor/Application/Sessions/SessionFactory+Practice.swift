@@ -3,7 +3,7 @@ import Lessons
 import Transcripts
 import Tree
 
-import protocol Console.Session
+import protocol Lessons.Session
 
 /// Quizzes, interviews and exams, from what a recording says of their beginning.
 extension SessionFactory {

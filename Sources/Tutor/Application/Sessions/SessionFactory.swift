@@ -5,7 +5,7 @@ import Resources
 import Transcripts
 import Tree
 
-import protocol Console.Session
+import protocol Lessons.Session
 
 /// Begins sessions, for learners and from what a transcript says of its beginning.
 ///

@@ -1,7 +1,7 @@
 import Console
+import Lessons
 import Platform
 import Synchronization
-import Terminal
 
 /// Work on a session in a thread of its own, so that Ctrl-C does not have to wait for it.
 ///
@@ -26,16 +26,17 @@ final class SessionThread: Sendable {
   }
 
   /// Does the work. Where Ctrl-C leaves it, the session is `fallback` afterwards and the result nil.
-  static func run(_ session: inout any Session, fallback: any Session, _ work: @escaping Work)
-    -> Advance?
-  {
+  static func run(
+    _ session: inout any Session, fallback: any Session, until isInterrupted: () -> Bool,
+    _ work: @escaping Work
+  ) -> Advance? {
     guard let ends = try? FileDescriptor.pipe() else { return work(&session) }
     let thread = SessionThread(session, work, done: ends.write)
     session = fallback
     if (try? DetachedThread.start({ thread.finish() })) == nil { thread.finish() }
     var left = patience
     while !ends.read.poll(milliseconds: 5) {
-      if Interrupts.isPending { left -= 5 }
+      if isInterrupted() { left -= 5 }
       if left <= 0 { return nil }
     }
     guard let result = thread.slot.withLock({ $0.take() }) else { return nil }

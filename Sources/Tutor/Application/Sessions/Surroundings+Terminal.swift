@@ -13,8 +13,8 @@ extension Surroundings {
   }
 
   /// The width in which a session prints.
-  static func columns(_ profile: TerminalProfile, for session: any Session) -> Int {
-    session is Console ? profile.columns : min(widestLesson, profile.columns)
+  static func columns(_ window: Int, in mode: SessionMode) -> Int {
+    mode == .sandbox ? window : min(widestLesson, window)
   }
 
   /// The same for a lesson.

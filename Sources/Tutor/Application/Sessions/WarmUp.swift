@@ -8,7 +8,7 @@ import Platform
 enum WarmUp {
   /// Builds the cluster of a question or task while the learner reads it.
   static func start(for session: any Session) {
-    guard let world = (session as? any StagedSession)?.pendingWorld else { return }
+    guard let world = session.pendingWorld else { return }
     try? DetachedThread.start { _ = world.value }
   }
 

@@ -5,6 +5,7 @@ import Simulation
 /// `stop PROCESS[@HOST]`: down until start.
 struct StopVerb: ConsoleVerb {
   let names = ["stop"]
+  let arguments: TutorCommand.Arguments = .programs
   let summary = Text("stop a process with SIGTERM", "停止一个组件，直到 start")
   let usage = Text.ofFault(
     "stop PROCESS[@HOST]\nSends SIGTERM. The process stays down until you run start.",
@@ -19,6 +20,7 @@ struct StopVerb: ConsoleVerb {
 /// `start PROCESS[@HOST]`: up again, awake again, quick again.
 struct StartVerb: ConsoleVerb {
   let names = ["start"]
+  let arguments: TutorCommand.Arguments = .programs
   let summary = Text("restore a stopped, hung or slow process", "重新启动停止的组件")
   let usage = Text.ofFault(
     "start PROCESS[@HOST]\nStarts a stopped process, resumes a hung one, or removes the delay from a slow one.",
@@ -33,6 +35,7 @@ struct StartVerb: ConsoleVerb {
 /// `crash PROCESS[@HOST]`: SIGKILL; what supervises it decides what follows.
 struct CrashVerb: ConsoleVerb {
   let names = ["crash"]
+  let arguments: TutorCommand.Arguments = .programs
   let summary = Text("kill a process with SIGKILL", "用 SIGKILL 杀死进程")
   let usage = Text.ofFault(
     "crash PROCESS[@HOST]\nSends SIGKILL. The process's supervisor (systemd or the kubelet), if it has one, decides whether to restart it.",
@@ -47,6 +50,7 @@ struct CrashVerb: ConsoleVerb {
 /// `hang PROCESS[@HOST]`: SIGSTOP, until start.
 struct HangVerb: ConsoleVerb {
   let names = ["hang"]
+  let arguments: TutorCommand.Arguments = .programs
   let summary = Text("suspend a process with SIGSTOP", "用 SIGSTOP 挂起进程，直到 start")
   let usage = Text.ofFault(
     "hang PROCESS[@HOST]\nSends SIGSTOP. The process is suspended until you run start.",
@@ -61,6 +65,7 @@ struct HangVerb: ConsoleVerb {
 /// `slow PROCESS[@HOST]`: every answer that much later, until start.
 struct SlowVerb: ConsoleVerb {
   let names = ["slow"]
+  let arguments: TutorCommand.Arguments = .programs
   let summary = Text("delay a process's responses", "让进程的每个应答都变慢")
   let usage = Text.ofFault(
     "slow PROCESS[@HOST] [SECONDS]\nDelays every response by SECONDS (default: 1) until you run start.",

@@ -6,6 +6,7 @@ import Tree
 /// `inspect THING`: the inside of a component, or an object's history.
 struct InspectVerb: ConsoleVerb {
   let names = ["inspect"]
+  let arguments: TutorCommand.Arguments = .objects
   let onlyLooks = true
   let summary = Text("show the internal state of a component or object", "组件、存储或对象的内部")
   let usage = Text(

@@ -5,6 +5,7 @@ import Simulation
 /// `unplug HOST`: its cable is out.
 struct UnplugVerb: ConsoleVerb {
   let names = ["unplug"]
+  let arguments: TutorCommand.Arguments = .machines
   let summary = Text("disconnect a machine from the network", "拔掉一台机器的网线")
   let usage = Text(
     "unplug HOST\nDrops all traffic to and from the machine until you run plug.",
@@ -18,6 +19,7 @@ struct UnplugVerb: ConsoleVerb {
 /// `plug HOST`: its cable is in again.
 struct PlugVerb: ConsoleVerb {
   let names = ["plug"]
+  let arguments: TutorCommand.Arguments = .machines
   let summary = Text("reconnect a machine to the network", "插回一台机器的网线")
   let usage = Text("plug HOST\nReconnects an unplugged machine.", "plug HOST\n网线重新插上。")
 
@@ -29,6 +31,7 @@ struct PlugVerb: ConsoleVerb {
 /// `partition HOST…`: these reach each other and nobody else.
 struct PartitionVerb: ConsoleVerb {
   let names = ["partition"]
+  let arguments: TutorCommand.Arguments = .machines
   let summary = Text("isolate machines from the rest of the network", "把一些机器与其他机器隔开")
   let usage = Text(
     "partition HOST…\nLets these machines reach only each other until you run heal.",

@@ -46,6 +46,7 @@ struct BranchesVerb: ConsoleVerb {
 /// `branch NAME`: to the end of another branch.
 struct BranchVerb: ConsoleVerb {
   let names = ["branch"]
+  let arguments: TutorCommand.Arguments = .branches
   let summary = Text("switch to another branch", "转到另一条时间线")
   let usage = Text(
     "branch NAME\nSwitches to the latest event of another branch.", "branch NAME\n转到另一分支的末端。")

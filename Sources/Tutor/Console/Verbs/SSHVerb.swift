@@ -4,6 +4,7 @@ import Resources
 /// `ssh HOST`: the lines that follow are typed there, until `exit`.
 struct SSHVerb: ConsoleVerb {
   let names = ["ssh"]
+  let arguments: TutorCommand.Arguments = .machines
   let summary = Text("open a shell on a machine or in a pod", "登录到机器或 Pod，直到 exit")
   let usage = Text(
     "ssh HOST [COMMAND…]\nOpens a shell on a node, a machine or NAMESPACE/POD; exit closes it. To run a single command, you can also use on HOST COMMAND.",

@@ -5,6 +5,7 @@ import Simulation
 /// `break ACTOR|KIND|OBJECT|EVENT`.
 struct BreakVerb: ConsoleVerb {
   let names = ["break"]
+  let arguments: TutorCommand.Arguments = .objects
   let summary = Text("set or list breakpoints", "在某个参与者、类别、对象或事件处停下")
   let usage = Text(
     "break [ACTOR|KIND|OBJECT|EVENT]\nPauses continue when a component acts (kube-scheduler, kubelet@node-1, replicaset-controller), when any object of a kind (pods) or a specific object (pod/web) is written, or after an event. Without an argument, lists the breakpoints.",
@@ -28,6 +29,7 @@ struct BreakVerb: ConsoleVerb {
 /// `watch OBJECT PATH`.
 struct WatchVerb: ConsoleVerb {
   let names = ["watch"]
+  let arguments: TutorCommand.Arguments = .objects
   let summary = Text("pause when a field changes", "当某个字段变化时停下")
   let usage = Text(
     "watch OBJECT PATH\nPauses continue when the field changes. Example: watch pod/web .status.phase",

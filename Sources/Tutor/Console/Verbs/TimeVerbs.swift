@@ -72,6 +72,7 @@ struct ContinueVerb: ConsoleVerb {
 /// `goto EVENT|NAME`: to a place in time.
 struct GotoVerb: ConsoleVerb {
   let names = ["goto"]
+  let arguments: TutorCommand.Arguments = .marks
   let summary = Text("jump to an event or a mark", "转到某个事件或标记")
   let usage = Text(
     "goto EVENT|NAME\nJumps to just after the event with that number, or to a mark.",

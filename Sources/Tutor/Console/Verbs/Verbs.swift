@@ -9,8 +9,7 @@ package protocol ConsoleVerb: Sendable {
   var summary: Text { get }
   /// How it is written, and what it does, for `help VERB`.
   var usage: Text { get }
-  /// True when the verb also works while the learner is on a machine by ssh.
-  var isForPlaces: Bool { get }
+  var arguments: TutorCommand.Arguments { get }
   /// True when the verb changes neither the world nor the position in time.
   var onlyLooks: Bool { get }
   /// True when the output of a line with these words can go on to `|` or `>`.
@@ -19,7 +18,7 @@ package protocol ConsoleVerb: Sendable {
 }
 
 extension ConsoleVerb {
-  var isForPlaces: Bool { true }
+  var arguments: TutorCommand.Arguments { .none }
   var onlyLooks: Bool { false }
   func isFilterable(_ words: [String]) -> Bool { onlyLooks }
 }

@@ -7,8 +7,9 @@ import Tree
 /// `why [OBJECT [PATH]]`: the chain of causes, back to a line typed or the world's start.
 struct WhyVerb: ConsoleVerb {
   let names = ["why"]
+  let arguments: TutorCommand.Arguments = .objects
   let onlyLooks = true
-  let summary = Text("explain what caused a change", "说明原因：一直追溯到你输入的命令")
+  let summary = Text("explain what caused a change, as in why pod/web", "说明原因，例如 why pod/web")
   let usage = Text(
     "why [--events] [-n NAMESPACE] [OBJECT [PATH]]\nExplains the most significant result of the last command, or the change that you moved to. With an object, explains its latest change and what it is waiting for; with a path, the last change of that field, as in why deploy/web .spec.replicas. --events lists every internal event in the chain.",
     "why [--events] [-n 命名空间] [对象 [字段路径]]\n说明上一条命令最重要的结果，或当前停留的那个变化。指定对象时，说明该对象最近一次变化的原因，以及它在等待什么；再加上字段路径，则说明该字段最近一次变化的原因，例如 why deploy/web .spec.replicas。--events 列出因果链上的每个内部事件。"

@@ -44,5 +44,5 @@ extension Step {
 
 extension Walkthrough {
   /// The index of the step on the screen: an earlier one after `previous`.
-  package var shownStepIndex: Int { shownPause.map { pastPauses[$0].index } ?? index }
+  package var itemIndex: Int { shownPause.map { pastPauses[$0].index } ?? index }
 }

@@ -3,6 +3,8 @@ package struct Span: Hashable, Sendable {
   package enum Style: String, Sendable {
     case text, rule, emphasis, code, command, output, question, quote, right, wrong, hint, note
     case error, keyLine
+    /// A note in the sandbox on what is not simulated.
+    case limitation
   }
 
   package let style: Style

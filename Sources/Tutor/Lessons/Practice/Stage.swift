@@ -127,14 +127,6 @@ package struct Stage: Sendable {
     page { $0.item(margin, [.text(text[$0.language])], values, .note) }
   }
 
-  /// The words of a session, each with what it does.
-  mutating func list(_ words: [(name: String, summary: Text)]) {
-    for word in words {
-      let line = "  " + word.name.padded(to: 10) + "  " + word.summary[language] + "\n"
-      page { $0.verbatim(.text, line) }
-    }
-  }
-
   var values: LiveValues { LiveValues(scene: Check.Scene(console), score: Score(), step: "") }
 
   /// `values`, without building a pending world for a text that does not quote it.
@@ -153,6 +145,14 @@ package struct Stage: Sendable {
   mutating func begin(_ line: String) {
     running = line
     console.submit(line)
+  }
+
+  mutating func advance(events limit: Int) -> Advance {
+    guard running != nil else { return .finished }
+    let reached: Advance = console.advance(events: limit)
+    collect()
+    if case .finished = reached { running = nil }
+    return reached
   }
 
   /// True when the line moves along the current packet trace, as Enter does until the packet arrives.
@@ -180,9 +180,4 @@ package struct Stage: Sendable {
       pieces.append(Span(piece.isError ? .error : .output, piece.text))
     }
   }
-}
-
-extension StagedSession {
-  /// The world that can be built in the background while the learner reads.
-  package var pendingWorld: DeferredConsole? { stage.pending }
 }

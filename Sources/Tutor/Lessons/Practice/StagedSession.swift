@@ -1,34 +1,8 @@
 import Console
 import Resources
 
-/// A session whose output has styles.
-package protocol StyledSession: Session {
-  /// Returns the output since the last call.
-  mutating func takeSpans() -> [Span]
-  /// Shows a returning learner where they are.
-  mutating func welcomeBack()
-  /// The world that commands run in.
-  var console: Console { get }
-}
-
-extension StyledSession {
-  /// Returns the output since the last call, without its styles.
-  package mutating func drain() -> [(isError: Bool, text: String)] {
-    var pieces: [(isError: Bool, text: String)] = []
-    for span in takeSpans() {
-      let isError = span.style == .error
-      if let last = pieces.indices.last, pieces[last].isError == isError {
-        pieces[last].text += span.text
-      } else {
-        pieces.append((isError, span.text))
-      }
-    }
-    return pieces
-  }
-}
-
 /// A session on a stage: lines that are no words of its own go to the world that is shown.
-package protocol StagedSession: StyledSession {
+package protocol StagedSession: Session {
   var stage: Stage { get set }
   /// A line of the console's is done.
   mutating func judge(after line: String)
@@ -36,7 +10,8 @@ package protocol StagedSession: StyledSession {
 
 extension StagedSession {
   package var console: Console { stage.console }
-  package var language: Language { stage.language }
+  package var promptConsole: Console { stage.foreground }
+  package var pendingWorld: DeferredConsole? { stage.pending }
   package var exit: Int32 { stage.foreground.exit }
   package var isElsewhere: Bool { stage.foreground.isElsewhere }
   package var eventCount: Int { stage.foreground.eventCount }
@@ -54,15 +29,14 @@ extension StagedSession {
     return stage.pieces
   }
 
+  package mutating func judge(after line: String) {}
+
   /// Carries on with the console's line, for so many events at most.
   package mutating func advance(events limit: Int) -> Advance {
-    guard let line = stage.running else { return .finished }
-    let reached = stage.console.advance(events: limit)
-    stage.collect()
-    guard case .finished = reached else { return reached }
-    stage.running = nil
-    judge(after: line)
-    return .finished
+    let line: String? = stage.running
+    let reached: Advance = stage.advance(events: limit)
+    if let line, stage.running == nil { judge(after: line) }
+    return reached
   }
 
   package mutating func supply(file path: String, _ text: String?, problem: String) {
@@ -84,16 +58,12 @@ extension StagedSession {
   /// Types a line to its end; gives back what it prints. Files of the disk are out of reach.
   @discardableResult
   package mutating func type(_ line: String) -> String {
-    submit(line)
-    while true {
-      switch advance(events: 2_000) {
-      case .running: continue
-      case .finished: return takeSpans().map(\.text).joined()
-      case .wantsFile(let path):
-        supply(file: path, nil, problem: Console.noDisk(path).problem)
-      case .wantsEdit: supply(edited: nil, problem: "")
-      }
-    }
+    run(line, readFile: Console.noDisk).map(\.text).joined()
+  }
+
+  mutating func listCommands() {
+    let lines: String = Self.table.commands.listing(language, columns: surroundings.columns)
+    stage.page { $0.verbatim(.text, lines) }
   }
 
   mutating func changeLanguage(_ argument: String) {

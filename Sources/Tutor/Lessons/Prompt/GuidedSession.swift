@@ -3,11 +3,11 @@ import Resources
 
 /// A session that can tell a confused learner what to do next, without changing its state.
 protocol GuidedSession: Session {
-  /// The console that knows the command names and the current prompt.
-  var promptConsole: Console { get }
+  var course: Course? { get }
   /// False while sentences are the expected input.
   var expectsCommands: Bool { get }
-  var allowsGlossary: Bool { get }
+  /// The terms that the session defines.
+  func glossary(builtIn: Glossary) -> Glossary
   /// The reader of the open question, if there is one.
   var openReader: AnswerReader? { get }
   /// How to answer the open question.
@@ -15,15 +15,33 @@ protocol GuidedSession: Session {
   /// The current step or task, and the commands that help with it.
   var guidance: [Span] { get }
   func reading(_ line: String) -> AnswerReader.Reading
-  /// True for the session's own commands.
+  /// True for an input that the session expects, besides answers and the commands in its table.
   func handles(_ line: String) -> Bool
 }
 
 extension GuidedSession {
   var expectsCommands: Bool { true }
-  var allowsGlossary: Bool { true }
+  func glossary(builtIn: Glossary) -> Glossary { builtIn }
   var openReader: AnswerReader? { nil }
   var reminder: [Span] { [] }
+  func reading(_ line: String) -> AnswerReader.Reading { .none }
+  func handles(_ line: String) -> Bool { false }
+
+  package func reply(to line: String, builtIn: Glossary) -> PromptReply? {
+    guard isListening, !isTableCommand(line.trimmed), !handles(line.trimmed) else { return nil }
+    return PromptReply(to: line, in: self, glossary: glossary(builtIn: builtIn))
+  }
+
+  /// True for a command in the mode's table. `help me` is a sentence, but `help all` is not.
+  private func isTableCommand(_ line: String) -> Bool {
+    if ControlWord.find(line) != nil, mode != .sandbox { return true }
+    let words: [String] = line.split(separator: " ").map(String.init)
+    guard words.first?.lowercased() == "help" else {
+      return Self.table.find(line) != nil || driverCommand(in: line) != nil
+    }
+    return words.count == 2
+      && (words[1] == "all" || commands.named(words[1]) != nil || Self.table.find(words[1]) != nil)
+  }
 
   /// False while a program other than a shell, such as a database client, reads the lines.
   var isListening: Bool {
@@ -51,9 +69,7 @@ extension GuidedSession {
     return note(
       "(You're in another shell. Type exit to leave it.)", "（你正在另一个 Shell 中，输入 exit 可退出。）")
   }
-}
 
-extension GuidedSession where Self: StyledSession {
   /// What a copy of the session prints.
   fileprivate func preview(_ action: (inout Self) -> Void) -> [Span] {
     var copy: Self = self
@@ -63,13 +79,7 @@ extension GuidedSession where Self: StyledSession {
 }
 
 extension Console: GuidedSession {
-  var promptConsole: Console { self }
-  func reading(_ line: String) -> AnswerReader.Reading { .none }
-
-  func handles(_ line: String) -> Bool {
-    line.hasPrefix("glossary ") || line.hasPrefix("术语 ")
-      || [.lessons, .glossary].contains(ControlWord.find(line)?.word)
-  }
+  var course: Course? { nil }
 
   var guidance: [Span] {
     note(
@@ -80,7 +90,7 @@ extension Console: GuidedSession {
 }
 
 extension Walkthrough: GuidedSession {
-  var promptConsole: Console { console }
+  func glossary(builtIn: Glossary) -> Glossary { glossary }
 
   var openReader: AnswerReader? {
     guard isAsking, !isFree, confirmation == nil, console.shellPrompt == nil else {
@@ -90,13 +100,7 @@ extension Walkthrough: GuidedSession {
   }
 
   func handles(_ line: String) -> Bool {
-    if LessonVerbs.find(line) != nil || LessonVerbs.asksForHelp(line) { return true }
-    if ControlWord.find(line) != nil || line.lowercased().hasPrefix("answer") { return true }
-    if line.hasPrefix("help "), line.split(separator: " ").count == 2,
-      LessonVerbs.find(String(line.dropFirst(5))) != nil
-    {
-      return true
-    }
+    if Self.asksForHelp(line) || line.lowercased().hasPrefix("answer") { return true }
     guard confirmation != nil else { return false }
     let plain: PlainLine = PlainLine(line, at: console)
     return !plain.isQuestion && !plain.isPlea && !plain.hasOpenQuote
@@ -146,19 +150,11 @@ extension Walkthrough: GuidedSession {
 }
 
 extension Quiz: GuidedSession {
-  var promptConsole: Console { stage.foreground }
-
   var openReader: AnswerReader? {
     guard phase == .asking, case .question(let asked) = question.content, !stage.isBusy else {
       return nil
     }
     return reader(of: asked)
-  }
-
-  func handles(_ line: String) -> Bool {
-    ControlWord.find(line) != nil
-      || QuizVerbs.find(line) != nil && !line.lowercased().hasPrefix("help ")
-      || line.hasPrefix("glossary ")
   }
 
   var reminder: [Span] { preview { $0.remind() } }
@@ -173,17 +169,12 @@ extension Quiz: GuidedSession {
 
 extension Exam: GuidedSession {
   var expectsCommands: Bool { !isOutOfTime }
-  var allowsGlossary: Bool { false }
-  func reading(_ line: String) -> AnswerReader.Reading { .none }
-
-  func handles(_ line: String) -> Bool {
-    ControlWord.find(line) != nil || ExamVerbs.find(line).map { $0.verb != .help } == true
-      || isConfirming && AnswerReader.confirmation(line) != nil
-  }
+  func glossary(builtIn: Glossary) -> Glossary { .empty }
+  func handles(_ line: String) -> Bool { isConfirming && AnswerReader.confirmation(line) != nil }
 
   var guidance: [Span] {
     if isConfirming { return note("(Type yes or no.)", "（请输入 yes 或 no。）") }
-    return preview { $0.perform(.objective, "") }
+    return preview { $0.show() }
       + note(
         "(An exam has no hints or glossary. Type flag to mark this task, next to move on, or help for the commands.)",
         "（考试中没有提示和术语表。输入 flag 标记本题，next 进入下一题，help 查看命令。）") + shellNote
@@ -191,13 +182,8 @@ extension Exam: GuidedSession {
 }
 
 extension Interview: GuidedSession {
-  var promptConsole: Console { stage.foreground }
   var expectsCommands: Bool { phase == .over }
-  func reading(_ line: String) -> AnswerReader.Reading { .none }
-
-  func handles(_ line: String) -> Bool {
-    ControlWord.find(line) != nil || controlWord(in: line) != nil || line.hasPrefix("glossary ")
-  }
+  func handles(_ line: String) -> Bool { controlWord(in: line) != nil }
 
   var guidance: [Span] {
     note("(Press Enter to continue, or type help for the commands.)", "（按回车继续，或输入 help 查看命令。）")

@@ -12,10 +12,9 @@ package enum PromptReply {
   package static let notAnAttempt: Text = AnswerReader.notUnderstood
 
   /// Returns nil for a line that the session should get.
-  package init?(to text: String, in session: any Session, glossary: Glossary) {
-    guard let session = session as? any GuidedSession, session.isListening else { return nil }
+  init?(to text: String, in session: some GuidedSession, glossary: Glossary) {
     let line: PlainLine = PlainLine(text, at: session.promptConsole)
-    guard !line.text.isEmpty, !session.handles(line.text) else { return nil }
+    guard !line.text.isEmpty else { return nil }
     let isSentence: Bool = line.isSentence
     guard isSentence || !line.startsWithCommand else { return nil }
     let isAsking: Bool = isSentence && (line.isQuestion || line.isPlea)
@@ -45,7 +44,7 @@ package enum PromptReply {
     let isOneWord: Bool = !line.text.contains(" ") && session.promptConsole.shellPrompt == nil
     guard isSentence || isOneWord && !line.resemblesCommand else { return nil }
     let terms: [Glossary.Term?] = line.subjects.map { glossary.terms(named: $0).first }
-    if session.allowsGlossary, !terms.isEmpty, terms.allSatisfy({ $0 != nil }) {
+    if !terms.isEmpty, terms.allSatisfy({ $0 != nil }) {
       let entries: [Span] = session.spans { page in
         for term in terms.compactMap(\.self).prefix(3) { page.define(term) }
       }

@@ -87,7 +87,7 @@ extension LessonProof {
     let spans = walkthrough.run(line) { Console.noDisk($0) }
     let printed = spans.map(\.text).joined()
     // What the learner's own commands print is not part of a pause.
-    let isOwn = LessonVerbs.find(line) == nil
+    let isOwn = Walkthrough.table.find(line) == nil
     checkScreen(isOwn ? Array(spans.drop { $0.style != .right }) : spans, walkthrough)
     if isOwn, printed.contains("kubestep: not simulated") {
       fail(

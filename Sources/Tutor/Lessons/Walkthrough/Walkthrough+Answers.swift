@@ -34,16 +34,16 @@ extension Walkthrough {
   /// Reads a line as a possible answer to the open question.
   func reading(_ line: String) -> AnswerReader.Reading {
     guard isAsking, !isFree, console.shellPrompt == nil, let question = currentQuestion,
-      !LessonVerbs.asksForHelp(line), ControlWord.find(line) == nil
+      !Self.asksForHelp(line), ControlWord.find(line) == nil
     else { return .none }
-    if let verb = LessonVerbs.find(line), verb.name != "answer" { return .none }
+    if let verb = Self.table.find(line), verb.name != "answer" { return .none }
     return reader(of: question).read(line: line) { isCommand($0, isAlone: !line.contains(" ")) }
   }
 
   package func answer(in line: String) -> [String]? { reading(line.trimmed).words }
 
   package func wouldRejectAnswer(_ line: String) -> Bool {
-    isAsking && LessonVerbs.find(line)?.name ?? "answer" == "answer"
+    isAsking && Self.table.find(line)?.name ?? "answer" == "answer"
       && answer(in: line) == nil
   }
 
@@ -67,7 +67,7 @@ extension Walkthrough {
 
   /// True when a line that begins with this word is a command; it may be misspelt only if more words follow.
   private func isCommand(_ word: String, isAlone: Bool) -> Bool {
-    LessonVerbs.find(word) != nil || word.contains("/")
+    Self.table.find(word) != nil || word.contains("/")
       || (isAlone ? console.has(command: word) : console.knows(command: word))
   }
 

@@ -16,7 +16,7 @@ extension Walkthrough {
   private func guidance(for line: String) -> Text? {
     let words = line.narrowed.lowercased().split { " ?.,!，、？".contains($0) }.map(String.init)
     guard let first = words.first, !console.has(command: first) else { return nil }
-    if let verb = Spelling.nearest(to: first, among: LessonVerbs.words) {
+    if let verb = Spelling.nearest(to: first, among: Self.table.actionNames) {
       return Text("(Did you mean \(verb)?)", "（你是想输入 \(verb) 吗？）")
     }
     if words.count == 1 || isQuestion(line, first), let term = term(in: line, words) {

@@ -18,6 +18,7 @@ extension Walkthrough {
 
   /// Shows the place once more; what has been answered is not asked again.
   package mutating func welcomeBack() {
+    handover = nil
     switch phase {
     case .complete: sayComplete()
     case .over:

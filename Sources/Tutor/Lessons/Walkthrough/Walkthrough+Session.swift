@@ -2,7 +2,10 @@ import Console
 import Resources
 
 /// A lesson is driven and recorded as the sandbox is.
-extension Walkthrough: StyledSession {
+extension Walkthrough: Session {
+  package var mode: SessionMode { .lesson }
+  package var lessonPosition: (lesson: Lesson, step: Int)? { (lesson, index) }
+  package var stepResults: [StepResult] { score.steps }
   /// True when the learner has asked to quit, or for another lesson.
   package var isOver: Bool { handover != nil }
   package var isElsewhere: Bool { console.isElsewhere || isFree || isVisiting }
@@ -14,7 +17,7 @@ extension Walkthrough: StyledSession {
   package var eventCount: Int { console.eventCount }
 
   package func isWhole(_ line: String) -> Bool {
-    LessonVerbs.find(line) != nil || confirmation != nil
+    Self.table.find(line) != nil || confirmation != nil
       || isAsking && AnswerReader.isShrug(line) || console.isWhole(line)
       || reading(line) != .none
   }

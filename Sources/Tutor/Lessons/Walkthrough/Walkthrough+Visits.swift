@@ -83,7 +83,6 @@ extension Walkthrough {
     guard var here = home.first else { return }
     here.score = scoreAfterVisit
     here.pieces = pieces
-    here.handover = handover
     here.surroundings = surroundings
     self = here
     say(.note, Text("(You're back where you were.)", "（回到原来的位置。）"))

@@ -2,6 +2,14 @@ import Cluster
 import Console
 import Resources
 
+/// A request that only the program driving a lesson can carry out.
+package enum Handover: Hashable, Sendable {
+  case open(String)
+  /// `quiz`, `review`, `interview` or `exam`, with what follows it; then the lesson goes on.
+  case practise(String, [String])
+  case quit
+}
+
 /// A learner in a lesson: a value that takes lines, as the console does, and says what is to be printed.
 ///
 /// Its output follows from lesson, seed, language, lines and files alone. Lines that are not lesson verbs go to the
@@ -24,14 +32,6 @@ package struct Walkthrough: Sendable {
 
   /// The pending question that a bare yes or no answers.
   enum Confirmation: Hashable, Sendable { case solution, solutionAsHint, reset }
-
-  /// A request that only the program driving the lesson can carry out.
-  package enum Handover: Hashable, Sendable {
-    case open(String)
-    /// `quiz`, `review`, `interview` or `exam`, with what follows it; then the lesson goes on.
-    case practise(String, [String])
-    case quit
-  }
 
   package let lesson: Lesson
   package let course: Course?
@@ -125,18 +125,9 @@ package struct Walkthrough: Sendable {
   package var isIdle: Bool { running == nil }
   package var exit: Int32 { console.exit }
 
-  package var columns: Int {
-    get { console.columns }
-    set { console.columns = newValue }
-  }
-
-  /// Which step this is, counted from 1, of how many.
-  package var place: (step: Int, count: Int) { (index + 1, lesson.steps.count) }
-
   /// `selectors 4/15 > `, or what is wanted.
   package var prompt: String {
-    let shown = shownPause.map { pastPauses[$0].index } ?? index
-    let place = "\(lesson.id) \(shown + 1)/\(lesson.steps.count)"
+    let place = "\(lesson.id) \(itemIndex + 1)/\(lesson.steps.count)"
     let words =
       switch confirmation {
       case .solution?, .solutionAsHint?, .reset?: Text("yes or no? ", "yes 还是 no？ ")
@@ -203,18 +194,15 @@ package struct Walkthrough: Sendable {
     return .finished
   }
 
-  /// Returns the output since the last call.
   package mutating func takeSpans() -> [Span] {
     defer { pieces = [] }
     return pieces
   }
 
-  /// Answers `wantsFile`.
   package mutating func supply(file path: String, _ text: String?, problem: String) {
     console.supply(file: path, text, problem: problem)
   }
 
-  /// Answers `wantsEdit`; nil without a problem where there is no editor.
   package mutating func supply(edited text: String?, problem: String) {
     console.supply(edited: text, problem: problem)
   }
@@ -226,23 +214,6 @@ package struct Walkthrough: Sendable {
     console.interrupt()
     collect()
     running = nil
-  }
-
-  /// A whole line with all that it prints, where nobody has an editor.
-  package mutating func run(
-    _ line: String, readFile: (String) -> (text: String?, problem: String)
-  ) -> [Span] {
-    submit(line)
-    while true {
-      switch advance(events: 2_000) {
-      case .running: continue
-      case .finished: return takeSpans()
-      case .wantsFile(let path):
-        let found = readFile(path)
-        supply(file: path, found.text, problem: found.problem)
-      case .wantsEdit: supply(edited: nil, problem: "")
-      }
-    }
   }
 
   mutating func collect() {

@@ -20,22 +20,22 @@ enum EarlierReading {
     if let item = record.items.first {
       // A line that was marked keeps the reading that it was marked on.
       guard record.items.count == 1, item.outcome != .skipped, let recorded = item.answer,
-        !isControlWord || session is Quiz,
+        !isControlWord || session.mode == .quiz,
         answer.map({ !AnswerReader.isLiteral(record.line, $0) }) ?? isControlWord,
         answer?.joined(separator: " ") != recorded.replacing(", ", with: " ")
       else { return nil }
       return "answer = " + recorded
     }
     // A prediction at a pause leaves no item in the record, but it is an answer.
-    if answer != nil, (session as? Walkthrough)?.isPredictingAtPause == true { return nil }
+    if answer != nil, session.isPredictingAtPause { return nil }
     // The line was no attempt when it was typed.
     if answer != nil { return ignored }
     guard isControlWord, provenance?.build.isEmpty == true else { return nil }
     let verb = String(record.line.narrowed.lowercased().prefix { $0 != " " })
     let isVerb =
       record.line.narrowed.split(separator: " ").count == 1 || ["task", "lang"].contains(verb)
-    if session is Exam { return isVerb && examVerbs.contains(verb) ? nil : ignored }
-    guard session is Quiz else { return nil }
+    if session.mode == .exam { return isVerb && examVerbs.contains(verb) ? nil : ignored }
+    guard session.mode == .quiz else { return nil }
     // `next` left an explanation, but did not skip a question.
     var copy = session
     copy.submit(record.line)

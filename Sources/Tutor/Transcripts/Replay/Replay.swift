@@ -45,7 +45,7 @@ package struct Replay: Sendable {
     self.session = session
     lines = transcript.lines[part?.range ?? 0..<0]
     played = lines.startIndex
-    if let part, let lesson = (session as? Walkthrough)?.lesson {
+    if let part, let lesson = session.lessonPosition?.lesson {
       stepIDs = transcript.stepIDs(in: part, lessonSteps: lesson.steps.map(\.id))
     } else {
       stepIDs = lines.map { _ in nil }
@@ -55,7 +55,7 @@ package struct Replay: Sendable {
     isFromThisEngine = transcript.isFromThisEngine
     isHeadless = session.surroundings.isHeadless
     translatesNames = !isHeadless && !(isSameContent && transcript.isFromThisEngine)
-    screen = self.session.drain().map(\.text).joined()
+    screen = self.session.takeText()
     if translatesNames, let first = lines.first {
       learn(recorded: first.splitScreen.before, replayed: screen)
     }
@@ -80,7 +80,7 @@ package struct Replay: Sendable {
     session.pass(to: record.time)
     var text = ""
     // A submitted exam accepts no more input.
-    if isWanted, !record.isAbandoned, !(session.isOver && session is Exam) {
+    if isWanted, !record.isAbandoned, !(session.isOver && session.mode == .exam) {
       guard run(record, &text, isStopped) else { return nil }
     }
     played += 1
@@ -117,12 +117,12 @@ package struct Replay: Sendable {
     var edits = record.edits[...]
     while true {
       let state = session.advance(events: min(2_000, max(1, untilInterrupt(record))))
-      text += printed()
+      text += session.takeText()
       if case .finished = state { return true }
       if isStopped() { return false }
       if untilInterrupt(record) <= 0 {
         session.interrupt()
-        text += printed()
+        text += session.takeText()
         return true
       }
       switch state {
@@ -157,8 +157,9 @@ package struct Replay: Sendable {
       return "answer = " + names.translated(answer)
     }
     if record.exit == 0 {
-      var copy = session
-      names.learn(typed: record.line) { copy.completions($0, cursor: $0.utf8.count).map(\.text) }
+      names.learn(typed: record.line) { [session] in
+        session.completions($0, cursor: $0.utf8.count).map(\.text)
+      }
     }
     return numbers.translated(answer: names.translated(record.line))
   }
@@ -172,8 +173,6 @@ package struct Replay: Sendable {
     record.interrupted.map { $0 - session.rounds }
       ?? record.interruptedAtEvent.map { $0 - session.eventCount } ?? .max
   }
-
-  private mutating func printed() -> String { session.drain().map(\.text).joined() }
 
   private mutating func compare(_ line: Transcript.Line) {
     var replayed = line.record

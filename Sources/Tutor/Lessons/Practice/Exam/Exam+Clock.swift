@@ -52,13 +52,7 @@ extension Exam {
   package var rounds: Int { waitRounds + (wait == nil ? stage.foreground.rounds : 0) }
 
   package mutating func advance(events limit: Int) -> Advance {
-    guard let wait else {
-      guard stage.running != nil else { return .finished }
-      let state = stage.console.advance(events: limit)
-      stage.collect()
-      if case .finished = state { stage.running = nil }
-      return state
-    }
+    guard let wait else { return stage.advance(events: limit) }
     for _ in 0..<limit {
       waitRounds += 1
       if waitRounds < Self.mostEvents, stage.console.step(toward: wait.end) { continue }

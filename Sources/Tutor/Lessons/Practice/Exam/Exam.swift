@@ -65,6 +65,8 @@ package struct Exam: StagedSession {
     open(0)
   }
 
+  package var mode: SessionMode { .exam }
+  package var itemIndex: Int { current }
   package var isOver: Bool { results != nil }
   package var isComplete: Bool { isOver }
 
@@ -100,12 +102,12 @@ package struct Exam: StagedSession {
 
   /// The console that the next command goes to. A task that has had no command has no open shell,
   /// so its world need not be built.
-  var promptConsole: Console {
+  package var promptConsole: Console {
     clocks[current].waited > 0 ? stage.console : stage.foreground
   }
 
   package func isWhole(_ line: String) -> Bool {
-    ExamVerbs.find(line) != nil || stage.foreground.isWhole(line)
+    Self.table.find(line) != nil || stage.foreground.isWhole(line)
   }
 
   // MARK: Tasks
@@ -196,24 +198,20 @@ package struct Exam: StagedSession {
       return end()
     }
     if isConfirming, confirm(line) { return }
-    if let (verb, argument) = ExamVerbs.find(line), takes(verb) {
-      return perform(verb, argument)
+    if let found = Self.table.find(line), takes(found.name) {
+      return found.run(&self, found.argument)
     }
     if refuse(controlWord: line) { return }
     if let word = stage.foreground.debuggerVerb(in: line) {
-      return stage.say(
-        .error,
-        Text(
-          "\(word) is a tutor command, so it is not available in an exam.",
-          "\(word) 是教程的命令：考试中只有集群本身提供的命令。"))
+      return stage.say(.error, Self.refusal(of: word))
     }
     schedule(line)
   }
 
   /// True when the exam handles the verb here: a shell in a container has its own commands, but none that ends an exam.
-  private func takes(_ verb: ExamVerbs.Verb) -> Bool {
-    if stage.foreground.shellPrompt == nil || verb == .submit && !stage.isLegacy { return true }
-    return isInNestedShell && [.task, .tasks, .flag, .submit, .objective].contains(verb)
+  private func takes(_ verb: String) -> Bool {
+    if stage.foreground.shellPrompt == nil || verb == "submit" && !stage.isLegacy { return true }
+    return isInNestedShell && ["task", "tasks", "flag", "submit", "objective"].contains(verb)
   }
 
   /// True in a shell that a command started, such as `sudo -i`. Without a terminal it has no prompt.
@@ -222,8 +220,6 @@ package struct Exam: StagedSession {
     if prompt.isEmpty { return !stage.isLegacy && !stage.foreground.isTerminal }
     return prompt.hasSuffix("# ") || prompt.hasSuffix("$ ")
   }
-
-  package mutating func judge(after line: String) {}
 
   /// Ends the exam: every task is judged by the cluster that was left.
   mutating func end() {
@@ -245,8 +241,7 @@ package struct Exam: StagedSession {
 
   package var hasPassed: Bool { results != nil && share >= passMark.percent * 10 }
 
-  /// The inputs that solve every task and submit the exam.
-  package var referenceInputs: [String] {
+  package var referenceInputs: [String]? {
     tasks.enumerated().flatMap { ["task \($0.offset + 1)"] + $0.element.assignment.solution }
       + ["submit"]
   }

@@ -15,7 +15,7 @@ extension Quiz {
       where: folded.hasPrefix)
     {
       text = text.dropFirst(prefix.count).trimmed
-    } else if QuizVerbs.find(text) != nil {
+    } else if Self.isCommand(text) {
       return nil
     }
     return text.isEmpty ? nil : key.listedAnswer(text) ?? key.read(text, shared: asked.read)

@@ -1,26 +1,42 @@
 import Console
 import Resources
 
-/// The words of an interview; everything else is what the learner says.
-package enum InterviewVerbs {
-  package enum Verb: String, CaseIterable {
-    case show, hint, skip, submit, objective, lang, help
-
-    package var summary: Text {
-      switch self {
-      case .show: Text("show me: open a cluster that demonstrates the answer", "演示：打开能看到答案的集群")
-      case .hint: Text("show the first key point", "提示第一个要点")
-      case .submit: Text("end the interview and list the weak questions", "结束面试，列出薄弱的题目")
-      case .skip: Text("go to the next question", "跳到下一题")
-      case .objective: Text("show the question again", "再次显示问题")
-      case .lang: Text("lang [en|zh-Hans]: switch the language", "切换语言，也可写 lang en|zh-Hans")
-      case .help: Text("list these commands", "显示这些命令")
-      }
-    }
-  }
-}
-
 extension Interview {
+  private typealias Row = CommandTable<Interview>.Row
+
+  /// Only control words are the interview's own commands; everything else is what the learner says.
+  package static let table: CommandTable<Interview> = CommandTable(rows + Row.course + Row.common)
+
+  private static let rows: [Row] = [
+    Row(
+      "show", summary: Text("show me: open a cluster that demonstrates the answer", "演示：打开能看到答案的集群")
+    ) { $0.demonstrate() },
+    Row("hint", summary: Text("show the first key point", "提示第一个要点")) { $0.hint() },
+    Row(
+      "solution", aliases: ["done"],
+      summary: Text("show the key points, or the follow-up's answer", "显示要点或追问的答案")
+    ) {
+      if $0.phase == .ticking { return $0.listPoints() }
+      if $0.phase != .over { $0.submit("") }
+    },
+    Row("skip", aliases: ["next"], summary: Text("go to the next question", "跳到下一题")) {
+      $0.closeQuestion()
+      $0.goOn()
+    },
+    Row("submit", summary: Text("end the interview and list the weak questions", "结束面试，列出薄弱的题目")) {
+      if $0.phase == .ticking { $0.closeQuestion() }
+      $0.finish()
+    },
+    Row("objective", summary: Text("show the question again", "再次显示问题")) { $0.ask() },
+    Row(.language) { interview, argument in
+      let other: Language = interview.language == .english ? .chinese : .english
+      interview.changeLanguage(argument.isEmpty ? other.rawValue : argument)
+      interview.ask()
+    },
+    Row("help", summary: Text("list these commands", "显示这些命令")) { $0.listCommands() },
+    Row(.progress, driver: .subcommand("lessons")),
+  ]
+
   /// The control word that a line consists of, among those that the session's marking has.
   func controlWord(in line: String) -> (word: ControlWord, argument: String)? {
     if marking == .manual {
@@ -36,26 +52,10 @@ extension Interview {
 
   mutating func perform(_ word: ControlWord, _ argument: String) {
     guard phase != .complete else { return }
-    switch word {
-    case .show: demonstrate()
-    case .hint: hint()
-    case .skip, .next:
-      closeQuestion()
-      goOn()
-    case .solution, .done:
-      if phase == .ticking { listPoints() } else if phase != .over { submit("") }
-    case .submit:
-      if phase == .ticking { closeQuestion() }
-      finish()
-    case .objective: ask()
-    case .lang:
-      let other: Language = language == .english ? .chinese : .english
-      changeLanguage(argument.isEmpty ? other.rawValue : argument)
-      ask()
-    case .help:
-      stage.list(InterviewVerbs.Verb.allCases.map { ($0.rawValue, $0.summary) })
-    default: stage.say(.note, word.unavailable(in: .interview))
+    guard let action = Self.table.row(named: word.rawValue)?.action else {
+      return stage.say(.note, word.unavailable(in: mode))
     }
+    action(&self, argument)
   }
 
   /// Records the question that is being left. A skipped question earns nothing; an answered one

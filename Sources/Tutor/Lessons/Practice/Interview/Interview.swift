@@ -52,6 +52,8 @@ package struct Interview: StagedSession {
     if questions.isEmpty { phase = .complete } else { ask() }
   }
 
+  package var mode: SessionMode { .interview }
+  package var itemIndex: Int { questions.firstIndex { $0.id == question.id } ?? 0 }
   package var isOver: Bool { phase == .complete }
   package var isComplete: Bool { phase == .complete }
   package var isFinished: Bool { isComplete || results.count == questions.count }
@@ -107,16 +109,6 @@ package struct Interview: StagedSession {
     case .over: if line.isEmpty { goOn() } else { stage.begin(line) }
     case .complete: return
     }
-  }
-
-  package mutating func judge(after line: String) {}
-
-  package mutating func completions(
-    _ line: String, cursor: Int
-  ) -> [(text: String, summary: String)] {
-    let verbs = InterviewVerbs.Verb.allCases.filter { $0.rawValue.hasPrefix(line) }
-      .map { ($0.rawValue, $0.summary[language]) }
-    return phase == .over ? verbs + stage.console.completions(line, cursor: cursor) : verbs
   }
 }
 

@@ -68,6 +68,9 @@ package struct Quiz: StagedSession {
     begin()
   }
 
+  package var mode: SessionMode { .quiz }
+  package var itemIndex: Int { results.count - (phase == .asking ? 0 : 1) }
+  package var quizQuestion: QuizQuestion? { question }
   package var isOver: Bool { phase == .complete }
   package var isComplete: Bool { phase == .complete }
   package var isFinished: Bool { results.count == chosen.count }
@@ -88,7 +91,7 @@ package struct Quiz: StagedSession {
   }
 
   package func isWhole(_ line: String) -> Bool {
-    reading(line) != .none || QuizVerbs.find(line) != nil || stage.console.isWhole(line)
+    reading(line) != .none || Self.isCommand(line) || stage.console.isWhole(line)
   }
 
   package func wouldRejectAnswer(_ line: String) -> Bool {
@@ -186,7 +189,10 @@ package struct Quiz: StagedSession {
       }
     case .over: break
     }
-    if let (verb, argument) = QuizVerbs.find(line) { return perform(verb, argument) }
+    if let found = Self.table.find(line) { return found.run(&self, found.argument) }
+    if let word = ControlWord.find(line)?.word {
+      return stage.say(.note, word.unavailable(in: mode))
+    }
     if phase == .asking, !isTask, isProse(line) { return askAgain(after: line) }
     stage.begin(line)
   }

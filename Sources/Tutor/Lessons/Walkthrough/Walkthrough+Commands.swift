@@ -1,27 +1,89 @@
 import Console
 import Resources
 
-/// The lesson's verbs.
+/// The lesson's commands.
 extension Walkthrough {
+  private typealias Row = CommandTable<Walkthrough>.Row
+
+  package static let table: CommandTable<Walkthrough> = CommandTable(stepRows + courseRows) {
+    line in
+    let parts: [String] = line.split(separator: " ", maxSplits: 1).map(String.init)
+    return (parts.first?.narrowed ?? "next", parts.count > 1 ? parts[1].trimmed : "")
+  }
+
+  private static let stepRows: [Row] = [
+    Row("next", "n", summary: Text("continue the lesson (same as Enter)", "继续课程，到下一个暂停处（与回车相同）")) {
+      $0.goOn()
+    },
+    Row(
+      "previous", "prev",
+      summary: Text("show the previous pause, with the cluster as it was", "回看上一个暂停处及当时的集群")
+    ) { $0.showPreviousPause() },
+    Row("objective", summary: Text("show the current step again", "再次显示这一步的内容")) {
+      $0.console.traceWalk = nil
+      $0.showOpening()
+    },
+    Row(
+      "answer", summary: Text("answer ANSWER: submit an answer", "answer 答案：你的回答"),
+      arguments: .answers
+    ) { $0.refuse(Text("There is no question to answer here.", "这里没有提问。")) },
+    Row("hint", summary: Text("show a hint; a new one may cost a point", "给出提示；新提示可能扣一分")) {
+      $0.hint()
+    },
+    Row("done", summary: Text("check the task and show what is missing", "任务完成了吗，还缺什么")) {
+      $0.done()
+    },
+    Row("solution", summary: Text("show the solution (asks for confirmation)", "显示解答（会先询问）")) {
+      $0.solution()
+    },
+    Row("skip", summary: Text("skip this step and show the answer", "不作答，直接看答案并继续")) { $0.skip() },
+    Row("free", summary: Text("experiment freely until you type return", "自由操作，直到输入 return")) {
+      $0.beginFreePlay()
+    },
+    Row(
+      "return", summary: Text("end free play or a visit, and restore the lesson", "结束自由操作或回看，恢复原状")
+    ) { $0.comeBack() },
+    Row(
+      TutorCommand(
+        "visit",
+        summary: Text(
+          "visit STEP: revisit an earlier step until you type return", "visit 步骤：回到前面的某一步；return 返回"
+        ))
+    ) { $0.visit($1) },
+    Row("reset", summary: Text("restart this step (asks for confirmation)", "重新开始这一步（会先询问）")) {
+      $0.askForReset()
+    },
+    Row(.language) { $0.changeLanguage($1) },
+  ]
+
+  private static let courseRows: [Row] =
+    [
+      Row(.view, driver: .view),
+      Row(.lessons, driver: .lessonList) { lesson, _ in lesson.showLessons() },
+      Row(.open.with(alias: "lesson"), driver: .lessonList) { $0.open($1) },
+      Row(.progress) { lesson, _ in lesson.showProgress() },
+      Row(.glossary) { $0.explainTerm($1) },
+      Row(.transcript, driver: .transcript) { lesson, _ in
+        lesson.say(.note, Text("This session is not recorded.", "本次会话没有记录。"))
+      },
+      Row(.exit, driver: .exit),
+      Row(.quit, driver: .quit) { lesson, _ in lesson.handover = .quit },
+    ] + TutorCommand.practice.map { command in Row(command) { $0.practice(command.name, $1) } }
+
+  /// True when the line is one of the usual ways to ask for help.
+  static func asksForHelp(_ line: String) -> Bool {
+    line.narrowed.lowercased() == "h" || ControlWord.find(line)?.word == .help
+  }
+
   /// Carries out a verb of the lesson; false for every other line.
   mutating func perform(verb line: String) -> Bool {
-    if LessonVerbs.asksForHelp(line) {
-      help()
-      return true
-    }
-    if line == "help all" { helpAll() }
-    if line.hasPrefix("help "), let verb = LessonVerbs.find(String(line.dropFirst(5))),
-      verb.name != "next" || line.count > 5
-    {
-      explain(verb: verb.name)
-      return true
-    }
+    if help(line) { return true }
     if ["yes", "no"].contains(line) {
       // The `yes` program would print for ever.
       say(.note, Text("There is no yes-or-no question right now.", "这里没有需要回答 yes 或 no 的问题。"))
       return true
     }
-    guard let (name, argument) = LessonVerbs.find(line) else {
+    guard let (name, argument, run) = Self.table.find(line) else {
       guard let (word, _) = ControlWord.find(line), !console.has(command: line) else {
         return false
       }
@@ -42,39 +104,14 @@ extension Walkthrough {
       }
       return true
     }
-    if !perform(atPause: name) { perform(name, argument) }
+    if !perform(atPause: name) { run(&self, argument) }
     return true
   }
 
-  private mutating func perform(_ name: String, _ argument: String) {
-    switch name {
-    case "next": goOn()
-    case "previous": showPreviousPause()
-    case "objective":
-      console.traceWalk = nil
-      showOpening()
-    case "answer": refuse(Text("There is no question to answer here.", "这里没有提问。"))
-    case "hint": hint()
-    case "done": done()
-    case "solution": solution()
-    case "skip": skip()
-    case "free": beginFreePlay()
-    case "return": comeBack()
-    case "visit": visit(argument)
-    case "reset": askForReset()
-    case "progress": showProgress()
-    case "lessons": showLessons()
-    case "open": open(argument)
-    case "glossary": explainTerm(argument)
-    case "lang": changeLanguage(argument)
-    // A driver that records the lesson handles `transcript` before the line gets here.
-    case "transcript": say(.note, Text("This session is not recorded.", "本次会话没有记录。"))
-    case "quiz", "review", "interview", "exam":
-      let words = argument.split(separator: " ").map(String.init)
-      // Here the interviewer asks about this lesson.
-      handover = .practise(name, name == "interview" && words.isEmpty ? [lesson.id] : words)
-    default: handover = .quit
-    }
+  private mutating func practice(_ kind: String, _ argument: String) {
+    let words: [String] = argument.split(separator: " ").map(String.init)
+    // Here the interviewer asks about this lesson.
+    handover = .practise(kind, kind == "interview" && words.isEmpty ? [lesson.id] : words)
   }
 
   /// Takes the answer to a question of the program's; false when the line is something else.

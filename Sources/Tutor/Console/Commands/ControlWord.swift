@@ -5,8 +5,6 @@ package enum ControlWord: String, CaseIterable, Sendable {
   case next, previous, hint, skip, done, solution, objective, progress, submit, tasks, task, flag
   case show, lang, help, quit, lessons, glossary, reset
 
-  package enum Mode: Sendable { case lesson, quiz, interview, exam }
-
   /// Other ways to say the word.
   package var aliases: [String] {
     switch self {
@@ -59,7 +57,7 @@ package enum ControlWord: String, CaseIterable, Sendable {
   }
 
   /// The reply in a mode that has no use for the word.
-  package func unavailable(in mode: Mode) -> Text {
+  package func unavailable(in mode: SessionMode) -> Text {
     switch (mode, self) {
     case (.exam, .hint), (.exam, .done), (.exam, .solution), (.exam, .show):
       Text(

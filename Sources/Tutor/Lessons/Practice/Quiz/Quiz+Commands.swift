@@ -1,47 +1,47 @@
 import Console
 import Resources
 
-/// The words of a quiz.
-package enum QuizVerbs {
-  package enum Verb: String, CaseIterable {
-    case answer, hint, skip, done, objective, progress, lang, help
-
-    package var summary: Text {
-      switch self {
-      case .answer:
-        Text(
-          "answer ANSWER: submit an answer (usually ANSWER is enough)",
-          "answer 答案：你的回答；多数时候直接写答案即可")
-      case .hint: Text("show a hint; each costs a quarter of the points", "提示；每条扣四分之一的分数")
-      case .skip: Text("skip the question and show the answer", "跳过；会显示答案")
-      case .done: Text("check a hands-on task and show what is missing", "检查还缺什么（操作题）")
-      case .objective: Text("show the question again", "再次显示题目")
-      case .progress: Text("show your score so far", "目前的得分")
-      case .lang: Text("lang en|zh-Hans: switch the language", "lang en|zh-Hans：语言")
-      case .help: Text("list these commands", "显示这些命令")
-      }
-    }
-  }
-
-  /// What a line asks of a quiz.
-  enum Request {
-    case verb(Verb)
-    case control(ControlWord)
-  }
-
-  /// The verb that a line begins with, however it is separated from what follows: `answer：b`, `answer　２`.
-  static func find(_ line: String) -> (verb: Request, argument: String)? {
-    if let (word, argument) = ControlWord.find(line) {
-      return (Verb(rawValue: word.rawValue).map(Request.verb) ?? .control(word), argument)
-    }
-    let line = line.narrowed
-    let word = line.prefix { $0 != " " && $0 != ":" }
-    guard let verb = Verb(rawValue: word.lowercased()) else { return nil }
-    return (.verb(verb), String(line.dropFirst(word.count).drop { $0 == " " || $0 == ":" }))
-  }
-}
-
 extension Quiz {
+  private typealias Row = CommandTable<Quiz>.Row
+
+  /// A colon may also separate the argument: `answer：b`.
+  package static let table: CommandTable<Quiz> = CommandTable(rows + Row.course + Row.common) {
+    let line: String = $0.narrowed
+    let word: Substring = line.prefix { $0 != " " && $0 != ":" }
+    return (word.lowercased(), String(line.dropFirst(word.count).drop { $0 == " " || $0 == ":" }))
+  }
+
+  private static let rows: [Row] = [
+    Row(
+      "answer",
+      summary: Text(
+        "answer ANSWER: submit an answer (usually ANSWER is enough)", "answer 答案：你的回答；多数时候直接写答案即可"),
+      arguments: .answers
+    ) { $0.stage.say(.note, Text("There is no question to answer here.", "这里没有提问。")) },
+    Row("hint", summary: Text("show a hint; each costs a quarter of the points", "提示；每条扣四分之一的分数")) {
+      $0.hint()
+    },
+    Row(
+      "skip", aliases: ["next", "solution"],
+      summary: Text("skip the question and show the answer", "跳过；会显示答案")
+    ) { $0.skip() },
+    Row("done", summary: Text("check a hands-on task and show what is missing", "检查还缺什么（操作题）")) {
+      $0.done()
+    },
+    Row("objective", summary: Text("show the question again", "再次显示题目")) { $0.ask() },
+    Row("progress", summary: Text("show your score so far", "目前的得分")) { $0.showProgress() },
+    Row(.language) { quiz, argument in
+      quiz.changeLanguage(argument)
+      quiz.ask()
+    },
+    Row("help", summary: Text("list these commands", "显示这些命令")) { $0.help() },
+  ]
+
+  /// True for the quiz's own commands and for every control word.
+  static func isCommand(_ line: String) -> Bool {
+    table.find(line) != nil || ControlWord.find(line) != nil
+  }
+
   /// Reads a line as a possible answer to the current question.
   func reading(_ line: String) -> AnswerReader.Reading {
     guard phase == .asking, case .question(let question) = question.content, !stage.isBusy else {
@@ -64,7 +64,7 @@ extension Quiz {
       reader.candidates += question.right(in: beginning)
     }
     return reader.read(line: line) { word in
-      if QuizVerbs.Verb(rawValue: word) != nil { return true }
+      if Self.table.actionNames.contains(word) { return true }
       // Where a word is asked for, one that only resembles a program's name is the answer.
       return question.form == .word || question.form == .list
         ? stage.console.has(command: word) || word.hasPrefix("./")
@@ -92,32 +92,12 @@ extension Quiz {
     reader(of: question).asksForCommand { stage.console.has(command: $0) }
   }
 
-  mutating func perform(_ request: QuizVerbs.Request, _ argument: String) {
-    switch request {
-    case .verb(let verb): perform(verb, argument)
-    case .control(.next), .control(.solution): skip()
-    case .control(let word): stage.say(.note, word.unavailable(in: .quiz))
-    }
-  }
-
-  private mutating func perform(_ verb: QuizVerbs.Verb, _ argument: String) {
-    switch verb {
-    case .answer: stage.say(.note, Text("There is no question to answer here.", "这里没有提问。"))
-    case .hint: hint()
-    case .skip: skip()
-    case .done: done()
-    case .objective: ask()
-    case .progress:
-      stage.say(
-        .text,
-        Text(
-          "\(results.count) of \(chosen.count) answered, \(points(score)) points.",
-          "已答 \(results.count)/\(chosen.count) 题，得 \(points(score)) 分。"))
-    case .lang:
-      changeLanguage(argument)
-      ask()
-    case .help: help()
-    }
+  private mutating func showProgress() {
+    stage.say(
+      .text,
+      Text(
+        "\(results.count) of \(chosen.count) answered, \(points(score)) points.",
+        "已答 \(results.count)/\(chosen.count) 题，得 \(points(score)) 分。"))
   }
 
   private mutating func hint() {
@@ -156,20 +136,11 @@ extension Quiz {
   }
 
   private mutating func help() {
-    stage.list(QuizVerbs.Verb.allCases.map { ($0.rawValue, $0.summary) })
+    listCommands()
     stage.say(
       .note,
       Text(
-        "You can also run any command on the simulated cluster. Type quit to exit.",
-        "其他命令也都可以用：眼前是一个真实的集群模型。quit 结束。"))
-  }
-
-  package mutating func completions(
-    _ line: String, cursor: Int
-  ) -> [(text: String, summary: String)] {
-    let others = stage.console.completions(line, cursor: cursor)
-    guard !line.contains(" ") else { return others }
-    return QuizVerbs.Verb.allCases.filter { $0.rawValue.hasPrefix(line) }
-      .map { ($0.rawValue, $0.summary[language]) } + others
+        "You can also run any command on the simulated cluster.",
+        "其他命令也都可以用：眼前是一个真实的集群模型。"))
   }
 }

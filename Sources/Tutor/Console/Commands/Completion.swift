@@ -5,22 +5,23 @@ import Kubectl
 import Resources
 import Shell
 
+/// A word that Tab offers.
+package typealias Suggestion = (text: String, summary: String)
+
 extension Console {
-  /// The completions at the cursor: verbs, programs, kinds and the names that exist right now.
-  package mutating func completions(
-    _ line: String, cursor: Int
-  ) -> [(text: String, summary: String)] {
-    let before = String(decoding: Array(line.utf8.prefix(cursor)), as: UTF8.self)
-    var words = before.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
-    let current = before.last == " " || words.isEmpty ? "" : words.removeLast()
-    let memory = world.memory(at: visited.last.map { .host($0) } ?? .workstation)
-    if let text = words.first.flatMap({ memory.aliases[$0] }) {
-      // `k get po` is completed as what k stands for.
-      words = text.split(separator: " ").map(String.init) + words.dropFirst()
-    }
-    let found = words.isEmpty ? firstWords : candidates(after: words, current)
-    return found.filter { $0.text.hasPrefix(current) && $0.text != current }
-      .sorted { $0.text.precedes($1.text) }
+  /// The completions of an argument: kinds, flags, files and the names that exist right now.
+  ///
+  /// - Parameter arguments: what a tutor command takes; nil after a program.
+  package func completions(
+    of current: String, after words: [String], _ arguments: TutorCommand.Arguments?
+  ) -> [Suggestion] {
+    (arguments.map { candidates(for: $0, current) } ?? candidates(after: words, current))
+      .filter { $0.text != current }.sorted { $0.text.precedes($1.text) }
+  }
+
+  /// The programs and the learner's aliases, in no order.
+  package var programNames: [String] {
+    Console.shell.names + world.memory(at: .workstation).aliases.keys
   }
 
   /// True when the word names a program, an alias or function of the learner's, or a debugger verb.
@@ -36,39 +37,37 @@ extension Console {
       || word.count > 3 && Spelling.nearest(to: word, among: Console.shell.names) != nil
   }
 
-  private var firstWords: [(text: String, summary: String)] {
-    Verbs.all.flatMap { verb in verb.names.map { ($0, verb.summary[language]) } }
-      + [("view", ViewHelp.summary[language])]
-      + (Console.shell.names + world.memory(at: .workstation).aliases.keys).map { ($0, "") }
-  }
-
-  private func candidates(
-    after words: [String], _ current: String
-  ) -> [(text: String, summary: String)] {
-    if words[0] == "kubectl" { return kubectlCandidates(Array(words.dropFirst()), current) }
-    if words[0] == "docker" { return dockerCandidates(Array(words.dropFirst()), current) }
-    switch words[0] {
-    case "ssh", "on", "unplug", "plug", "partition":
-      return world.machineNames.filter { $0 != Place.workstationName }.map { ($0, "") }
-    case "why", "break", "watch", "inspect": return objectCandidates(current)
-    case "stop", "start", "crash", "hang", "slow":
-      return
-        (["etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager"]
+  private func candidates(for arguments: TutorCommand.Arguments, _ current: String) -> [Suggestion]
+  {
+    switch arguments {
+    case .machines: world.machineNames.filter { $0 != Place.workstationName }.map { ($0, "") }
+    case .objects: objectCandidates(current)
+    case .programs:
+      (["etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager"]
         + world.machineNames.prefix(20).flatMap { host in
           Set(world.namedPrograms(on: host).map { $0.names[0] + "@" + host }).sortedByBytes()
         }).map { ($0, "") }
-    case "help":
-      return Verbs.all.map { ($0.names[0], $0.summary[language]) }
-        + [("view", ViewHelp.summary[language])]
-    case "view": return words.count == 1 ? [("off", "")] : []
-    case "branch": return timeline.branches.map { ($0.name, "") }
-    case "goto": return timeline.marks.map { ($0.name, "") }
-    default: return Verbs.find(words[0], words) == nil ? fileCandidates(current) : []
+    case .branches: timeline.branches.map { ($0.name, "") }
+    case .marks: timeline.marks.map { ($0.name, "") }
+    default: []
+    }
+  }
+
+  private func candidates(after words: [String], _ current: String) -> [Suggestion] {
+    // `k get po` is completed as what k stands for.
+    let memory = world.memory(at: visited.last.map { .host($0) } ?? .workstation)
+    let program: [String] =
+      (memory.aliases[words[0]] ?? words[0]).split(separator: " ").map(String.init)
+    let arguments: [String] = Array((program + words.dropFirst()).dropFirst())
+    return switch program.first {
+    case "kubectl": kubectlCandidates(arguments, current)
+    case "docker": dockerCandidates(arguments, current)
+    default: fileCandidates(current)
     }
   }
 
   /// Files of the session, as far as the learner has typed their folders.
-  private func fileCandidates(_ current: String) -> [(text: String, summary: String)] {
+  private func fileCandidates(_ current: String) -> [Suggestion] {
     let folder = current.lastIndex(of: "/").map { String(current[...$0]) } ?? ""
     let path = folder.isEmpty ? "." : folder
     let names = visited.isEmpty ? world.writtenNames(in: path) : remoteNames(in: path)
@@ -89,7 +88,7 @@ extension Console {
       .map(String.init)
   }
 
-  private func flagCandidates(_ flags: [FlagSpec]) -> [(text: String, summary: String)] {
+  private func flagCandidates(_ flags: [FlagSpec]) -> [Suggestion] {
     flags.filter { !$0.help[language].isEmpty }.map { ("--" + $0.name, $0.help[language]) }
   }
 
@@ -99,7 +98,7 @@ extension Console {
   ]
 
   /// `pod/` first, and names behind the slash.
-  private func objectCandidates(_ current: String) -> [(text: String, summary: String)] {
+  private func objectCandidates(_ current: String) -> [Suggestion] {
     guard let slash = current.firstIndex(of: "/") else {
       return world.api.types.enumerated().filter { world.api.store.tables[$0.offset].count > 0 }
         .map { ($0.element.resource.singular + "/", "") }
@@ -115,9 +114,7 @@ extension Console {
       .prefix(500).map(\.name)
   }
 
-  private func kubectlCandidates(
-    _ words: [String], _ current: String
-  ) -> [(text: String, summary: String)] {
+  private func kubectlCandidates(_ words: [String], _ current: String) -> [Suggestion] {
     let namespace =
       words.firstIndex { $0 == "-n" || $0 == "--namespace" }
       .flatMap { $0 + 1 < words.count ? words[$0 + 1] : nil } ?? "default"
@@ -143,9 +140,7 @@ extension Console {
   }
 
   /// Commands of docker, then the containers and images of the learner's own machine.
-  private func dockerCandidates(
-    _ words: [String], _ current: String
-  ) -> [(text: String, summary: String)] {
+  private func dockerCandidates(_ words: [String], _ current: String) -> [Suggestion] {
     if current.hasPrefix("-") { return flagCandidates(Docker().flags(of: words)) }
     let next = Docker().words(after: words)
     guard next.isEmpty else { return next.map { ($0, "") } }

@@ -1,0 +1,35 @@
+import Console
+import Lessons
+import Resources
+
+import struct Cluster.Edit
+
+/// What a `SessionDriver` needs from the place where the learner sits.
+@MainActor
+protocol FrontEnd {
+  typealias File = (text: String?, problem: String)
+
+  /// True when a person is typing, who can answer a question, edit a file and interrupt a line.
+  var isInteractive: Bool { get }
+  var columns: Int { get }
+  /// True from Ctrl-C until `takeInterrupt`.
+  var isInterrupted: Bool { get }
+  func takeInterrupt() -> Bool
+  func show(_ span: Span)
+
+  /// - Parameter isConfined: true if the line may read only the start folder and the allowed paths.
+  func willRun(_ line: String, in session: any Session, isConfined: Bool)
+  func report(progress: String)
+  func didRun(_ line: String, in session: any Session)
+
+  func read(_ path: String, for session: any Session) -> File
+  func edit(_ edit: Edit, _ language: Language) -> File
+  /// Returns the files that could not be written. The session reads `wanted` next.
+  func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
+    -> [(path: String, problem: String)]
+
+  /// Starts or stops the live view, and returns the exit code.
+  func setView(isOn: Bool, showing session: any Session) -> Int32
+  /// Runs a subcommand of kubestep to its end.
+  func open(subcommand: String, _ arguments: [String], _ language: Language)
+}

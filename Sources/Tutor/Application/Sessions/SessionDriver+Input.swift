@@ -1,0 +1,117 @@
+import Console
+import Lessons
+import Resources
+
+/// What a person or a pipe types at the prompt.
+extension SessionDriver {
+  enum Input {
+    case line(String)
+    /// Ctrl-C.
+    case interrupt(isLineEmpty: Bool)
+    /// Ctrl-D, or the end of a file.
+    case end
+  }
+
+  /// Acts on the input that answers `nextPrompt`.
+  func enter(_ input: Input) {
+    switch (question.take(), input) {
+    case (.continuation(let text)?, .line(let line)): takeIfWhole(text + "\n" + line)
+    case (.continuation(let text)?, .end): take(text)
+    case (let asked?, .line(let line)): answer(asked, with: line)
+    case (nil, .line(let line)): dispatch(line)
+    case (nil, .interrupt(isLineEmpty: true)): if let line = session.lineForInterrupt { take(line) }
+    case (_, .interrupt): break
+    case (_?, .end) where !hasInnerPlace: ending = .endOfInput
+    case (_, .end):
+      guard hasInnerPlace, isLive else { return leave(.endOfInput) }
+      // Ctrl-D leaves the current shell, or returns from the past.
+      frontEnd.show(Span(.text, "exit\n"))
+      take("exit")
+    }
+  }
+
+  /// True when `exit` leaves something other than the session.
+  private var hasInnerPlace: Bool { session.isElsewhere || session.isLookingBack }
+
+  /// True when a person is typing, and not at a playback pause.
+  private var isLive: Bool { frontEnd.isInteractive && playbackPosition == nil }
+
+  /// True for piped input to the sandbox, which keeps the shell's behavior.
+  private var isScript: Bool { session.mode == .sandbox && !frontEnd.isInteractive }
+
+  private func dispatch(_ line: String) {
+    if let (command, arguments) = session.driverCommand(in: line), arguments.isEmpty {
+      if command == .quit { return ending = .quit }
+      if command == .exit, !hasInnerPlace { return leave(.quit) }
+    }
+    // Enter belongs to a trace that was started at this pause.
+    if playbackPosition != nil, ["", "next", "n"].contains(line.trimmed),
+      recording.isEmpty || session.mode != .sandbox
+        || session.console.traceWalk?.isOfLesson != false
+    {
+      return ending = .nextInput
+    }
+    guard runCommand(in: line) == nil else { return }
+    switch isScript ? nil : session.reply(to: line, builtIn: CourseFiles.builtInGlossary) {
+    case .help(let spans)?: spans.forEach(frontEnd.show)
+    case .suggestion(let answer, let text, let reminder)?:
+      if !frontEnd.isInteractive { say(PromptReply.notAnAttempt) }
+      say(text, .question)
+      guard frontEnd.isInteractive else { return reminder.forEach(frontEnd.show) }
+      question = .suggestion(answer: answer, reminder: reminder)
+    case nil:
+      if !session.isWhole(line), continues(line) { return question = .continuation(line) }
+      if take(line) == 127, line.hasPrefix("view "), !session.mode.isRestricted {
+        say(
+          Text(
+            "Here, view opens the live view and view off closes it. To read a file, use cat or vi.",
+            "这里的 view 用于打开实时视图，view off 用于关闭。查看文件请用 cat 或 vi。"), .error)
+      }
+    }
+  }
+
+  /// Asks before leaving an exam, because a candidate types `exit` and Ctrl-D to leave a node.
+  private func leave(_ reason: Ending) {
+    guard session.mode == .exam, isLive else { return ending = reason }
+    say(
+      Text(
+        "No SSH session or shell is open here. You can quit kubestep without submitting the exam.",
+        "当前没有打开的 SSH 会话或 Shell。你可以退出 kubestep，退出不会交卷。"), .text)
+    question = .leaveExam
+  }
+
+  /// A reply that is neither yes nor no is the next line.
+  private func answer(_ question: Question, with line: String) {
+    switch (line.trimmed.isEmpty ? false : AnswerReader.confirmation(line), question) {
+    case (nil, _): dispatch(line)
+    case (true?, .suggestion(let answer, _)): take(answer)
+    case (false?, .suggestion(_, let reminder)): reminder.forEach(frontEnd.show)
+    case (true?, _): ending = .quit
+    case (false?, _): say(Text("The exam continues.", "继续考试。"), .text)
+    }
+  }
+
+  private func takeIfWhole(_ text: String) {
+    if session.isWhole(text) { take(text) } else { question = .continuation(text) }
+  }
+
+  /// Whether an incomplete line continues on the next one. If so, tells a person how to cancel it.
+  private func continues(_ line: String) -> Bool {
+    guard !isScript, !line.hasSuffix("\\") else { return true }
+    let plain: PlainLine = PlainLine(line, at: session.promptConsole)
+    if plain.hasStrayQuote { return false }
+    guard frontEnd.isInteractive else { return true }
+    if plain.hasOpenQuote {
+      say(
+        Text(
+          "(A quote is still open. Close it, or press Ctrl-C to cancel.)",
+          "（引号还没有闭合。请补上引号，或按 Ctrl-C 取消。）"))
+    } else if !line.contains("<<") {
+      say(
+        Text(
+          "(The command isn't complete. Finish it, or press Ctrl-C to cancel.)",
+          "（命令还不完整。请继续输入，或按 Ctrl-C 取消。）"))
+    }
+    return true
+  }
+}

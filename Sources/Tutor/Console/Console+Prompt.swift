@@ -1,0 +1,69 @@
+import Cluster
+import Shell
+
+extension Console {
+  package var surroundings: Surroundings {
+    get {
+      var around = Surroundings(language: language, columns: columns)
+      around.isTerminal = isTerminal
+      around.isAccessible = isAccessible
+      return around
+    }
+    set {
+      language = newValue.language
+      columns = newValue.columns
+      isTerminal = newValue.isTerminal
+      isAccessible = newValue.isAccessible
+    }
+  }
+
+  package var prompt: String {
+    let past = timeline.isInPast ? "@\(world.journal.count)" : ""
+    let due = world.isSettled ? "" : "…"
+    if let shell = shellPrompt { return timeline.isInPast ? past + " " + shell : shell }
+    return visited.last.map { "root@\($0)\(past)\(due):\(folder(on: $0))# " }
+      ?? "kubestep\(past)\(due)> "
+  }
+
+  /// The prompt of the program that waits for input; nil when no program does.
+  package var shellPrompt: String? { world.reader.flatMap { world.process($0)?.inputPrompt } }
+
+  /// The prompt of the shell or program that lines go to; nil at the learner's own machine.
+  package var promptElsewhere: String? {
+    shellPrompt ?? visited.last.map { "root@\($0):\(folder(on: $0))# " }
+  }
+
+  /// The working directory of an SSH session, as bash's prompt shows it.
+  private func folder(on host: String) -> String {
+    let folder: String = world.memory(at: .host(host)).folder
+    return folder == "/root" || folder.hasPrefix("/root/") ? "~" + folder.dropFirst(5) : folder
+  }
+
+  package var lineForInterrupt: String? {
+    let place = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
+    let jobs = world.memory(at: place).jobs
+    let last = held.last { world.process($0)?.isRunning == true }
+    return jobs.first { $0.pid == last }.map { "kill %\($0.number); wait %\($0.number)" }
+  }
+
+  package func isWhole(_ line: String) -> Bool {
+    let words = line.split(separator: " ", maxSplits: 2).map(String.init)
+    guard let first = words.first, Verbs.find(first, words) == nil else { return true }
+    return Shell.isComplete(line)
+  }
+  package var isElsewhere: Bool {
+    !visited.isEmpty || world.reader != nil || traceWalk.map { !$0.isOfLesson } ?? false
+  }
+  package var isLookingBack: Bool { isAtEvent && timeline.isInPast }
+  package var eventCount: Int { world.journal.count }
+  /// A fingerprint of what has been done to the world.
+  package mutating func digest() -> String { timeline.digest() }
+}
+
+extension Timeline {
+  /// The digest of the world here.
+  package mutating func digest() -> String {
+    var copy = world
+    return copy.updatedDigest()
+  }
+}

@@ -190,7 +190,7 @@ let tutor: [Target] = layer(
     library("Terminal", ["CEditShim", "Platform", "Typography"], testable),
     library(
       "Application", ["Web", "Platform", "HTTPServer", "Submissions", "Terminal", "CHeap", parser],
-      unoptimized, embedsData: true),
+      unoptimized + testable, embedsData: true),
   ],
   tests: [
     library("Scenarios", ["Console"]),
@@ -199,6 +199,7 @@ let tutor: [Target] = layer(
     tests("TranscriptsTests", ["Transcripts"]),
     tests("WebTests", ["Web"]),
     tests("PlatformTests", ["Platform"]),
+    tests("ApplicationTests", ["Application"]),
     tests("SubmissionsTests", ["Submissions"]),
     // The terminal tests drive this program on a pseudo-terminal.
     .executableTarget(name: "editor-probe", dependencies: ["Platform", "Terminal"]),

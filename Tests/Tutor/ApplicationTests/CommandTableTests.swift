@@ -1,0 +1,78 @@
+import Console
+import Lessons
+import Testing
+import Transcripts
+
+import protocol Lessons.Session
+
+@testable import Application
+
+@MainActor @Suite struct CommandTableTests {
+  @Test(arguments: ["sandbox", "lesson", "quiz", "interview", "exam"])
+  func everyRowIsDispatchedListedAndCompleted(_ kind: String) throws {
+    let start = try Repository.start(kind)
+    var session = try Repository.factory.session(start, "")
+    session.surroundings.columns = 200
+    // While a question is open, `answer` is read as an answer.
+    if kind == "quiz" { session.submit("skip") }
+    _ = session.takeSpans()
+    check(session, start)
+  }
+
+  func check<Mode: Session>(_ session: Mode, _ start: SessionStart) {
+    let names = Mode.table.rows.flatMap { $0.command.names + $0.command.aliases }
+    #expect(Set(names).count == names.count)
+    let help = SessionDriver<MemoryFrontEnd>(session, start)
+      .type(.line(session.mode == .interview ? "help" : "help all")).output
+      .split(separator: "\n").map { $0.split(separator: " ").joined(separator: " ") }
+    for command in Mode.table.commands {
+      let summary = command.summary.english
+      #expect(help.contains(command.names.joined(separator: ", ") + " " + summary))
+      for name in command.names {
+        let offered = session.completions(String(name.prefix(1)), cursor: 1)
+        #expect(offered.filter { $0.text == name }.map(\.summary) == [summary])
+      }
+    }
+    for row in Mode.table.rows {
+      for name in row.command.names { checkDispatch(of: name, row, session, start) }
+    }
+  }
+
+  func checkDispatch<Mode: Session>(
+    of name: String, _ row: CommandTable<Mode>.Row, _ session: Mode, _ start: SessionStart
+  ) {
+    let driver = SessionDriver<MemoryFrontEnd>(session, start)
+    driver.savedProgress = { [:] }
+    let argument = row.driver == .subcommand("learn") ? " selectors" : ""
+    let output = driver.type(.line(name + argument)).output
+    let comment: Comment = "\(name): \(output)"
+    #expect(driver.recording.isEmpty == (row.driver != nil), comment)
+    switch row.driver {
+    case .quit?, .exit?: #expect(driver.ending == .quit, comment)
+    case .view?: #expect(driver.frontEnd.requests == (session.mode == .exam ? [] : ["view"]))
+    case .transcript?: #expect(output == "This session is not recorded.\n")
+    case .glossary?: #expect(output.contains("ReplicaSet"), comment)
+    case .lessonList?: #expect(output.contains("flannel"), comment)
+    case .subcommand(let subcommand)?: #expect(driver.frontEnd.requests == [subcommand + argument])
+    case nil:
+      guard let action = row.action else { return #expect(driver.session.exit != 127, comment) }
+      var expected = session
+      action(&expected, "")
+      #expect(output == expected.takeText(), comment)
+      #expect(driver.session.handover == expected.handover, comment)
+    }
+  }
+
+  @Test(arguments: [
+    ("sandbox", "help op", ["open"]), ("sandbox", "unplug node-", ["node-1", "node-2", "node-3"]),
+    ("sandbox", "view ", ["off"]),
+    ("sandbox", "stop kube-s", ["kube-scheduler"]), ("sandbox", "kubectl sca", ["scale"]),
+    ("lesson", "open sel", ["selectors"]), ("lesson", "glossary kubele", ["kubelet"]),
+    ("quiz", "lang z", ["zh-Hans"]), ("quiz", "rewi", ["rewind"]), ("exam", "rewi", []),
+    ("exam", "task", ["task", "tasks"]), ("interview", "kubect", []),
+  ]) func completes(_ kind: String, _ line: String, _ expected: [String]) throws {
+    let session = try Repository.factory.session(Repository.start(kind), "")
+    let offered = session.completions(line, cursor: line.utf8.count).map(\.text)
+    #expect(offered.filter { !$0.contains("@") } == expected)
+  }
+}

@@ -20,7 +20,7 @@ struct KubeadmGrammar {
 
   /// The simulated flags of the command that the words begin with.
   static func flags(of words: [String]) -> [FlagSpec] {
-    FlagSpec.list(all.first { words.starts(with: $0.path) }?.simulated ?? "")
+    all.first { words.starts(with: $0.path) }?.table.simulatedSpecs ?? []
   }
 
   /// Checks a command line and reports what is not simulated. Returns it with only the simulated flags.

@@ -4,7 +4,7 @@ import json
 import re
 
 import pytest
-from support import ROOT, grade, run, verdict, write
+from support import ROOT, grade, read, run, verdict, write
 
 WEB = "kubectl create deployment web --image=nginx:1.27 --replicas=3"
 OUTAGE = [WEB, "kubectl expose deployment web --port=80", "unplug node-2", "sleep 600"]
@@ -244,6 +244,17 @@ def test_a_walk_waits_for_inspections_and_predictions():
     assert_in_order(screen.splitlines(), *parts)
     assert "revision" not in screen
     assert verdict(grade("a.cast", "--lessons", "walk")[0]) == ("verified", 4, 4, True)
+
+
+def test_a_prediction_from_another_build_is_replayed():
+    write_walk()
+    lines = ["", "kubectl get no", "", "b", "", "", "kubectl scale deploy web --replicas=4", ""]
+    assert "Solved" in run("learn", "./walk", "--record", "a.cast", lines=lines).stdout
+    cast = read("a.cast")
+    cast.start["build"] = "0" * 16
+    path = write("b.cast", cast.sealed())
+    [row] = grade(path, "--lessons", "walk", "--detail")
+    assert (*verdict(row), row["screen"]) == ("verified", 4, 4, True, "same")
 
 
 def test_check_finds_a_pause_that_cannot_be_done():

@@ -90,7 +90,8 @@ package struct Watches: Sendable {
   ) -> WatchID {
     issued += 1
     let id = WatchID(issued)
-    let node = selection.fields?.exactValue(of: "spec.nodeName")
+    // The index by node leaves out unscheduled pods.
+    let node = selection.fields?.exactValue(of: "spec.nodeName").flatMap { $0.isEmpty ? nil : $0 }
     let watch = Watch(id: id, kind: kind, client: client, selection: selection, node: node)
     if let node {
       byNode[TextKey(node), default: []].append(watch)

@@ -150,33 +150,30 @@ package struct GarbageCollector: Sendable {
     if !isBlocked { removeFinalizer("foregroundDeletion", record, kind, &look) }
   }
 
-  /// Orphans the object's dependents: they lose their owner reference and are kept.
+  /// Orphans the object's dependents: they lose their owner reference and are kept. The owner stays until all have.
   private func orphan(_ record: any Record, _ kind: Int, _ look: inout Reconciliation) {
     for node in dependents[TextKey(record.uid)]?.all ?? [] {
       guard let dependent = look.cache.table(node.kind)[node.key] else { continue }
-      look.patch(
-        dependent, kind: node.kind,
-        [
-          "metadata": [
-            "ownerReferences": [["$patch": "delete", "uid": .string(record.uid)]],
-            "uid": .string(dependent.uid),
-          ]
-        ])
+      let others: [Value] = dependent.ownerReferences.filter { $0.uid != record.uid }.map(\.tree)
+      replace("ownerReferences", with: others, in: dependent, node.kind, &look)
     }
-    removeFinalizer("orphan", record, kind, &look)
+    if look.requests.isEmpty { removeFinalizer("orphan", record, kind, &look) }
   }
 
   private func removeFinalizer(
     _ name: String, _ record: any Record, _ kind: Int, _ look: inout Reconciliation
   ) {
     let left = record.metadata.finalizers.filter { $0 != name }
-    look.patch(
-      record, kind: kind,
-      [
-        "metadata": [
-          "finalizers": .array(left.map(Value.string)),
-          "resourceVersion": .string(record.metadata.resourceVersion),
-        ]
-      ], type: .merge)
+    replace("finalizers", with: left.map(Value.string), in: record, kind, &look)
+  }
+
+  /// Replaces a list in the metadata by a merge patch, which custom resources accept too.
+  private func replace(
+    _ field: String, with items: [Value], in record: any Record, _ kind: Int,
+    _ look: inout Reconciliation
+  ) {
+    let version: Value = .string(record.metadata.resourceVersion)
+    let patch: Value = ["metadata": [field: .array(items), "resourceVersion": version]]
+    look.patch(record, kind: kind, patch, type: .merge)
   }
 }

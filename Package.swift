@@ -142,6 +142,12 @@ let kubernetes: [Target] = layer(
   ],
   tests: [
     tests("ResourcesTests", ["Resources", "Mutations"]),
+    tests("StoreTests", ["Resources", "Simulation", "Store"]),
+    tests(
+      "APIServingTests", ["APIServing", "ClusterAPI", "Resources", "Simulation", "Store", "Tree"]),
+    tests(
+      "ControllersTests",
+      ["APIServing", "ClusterAPI", "Controllers", "Resources", "Simulation", "Store", "Tree"]),
     tests("SchedulingTests", ["Cluster", "Kubectl", "Oracle"], data: ["Fixtures"]),
     tests("ClusterTests", ["Cluster"]),
   ])

@@ -2,7 +2,6 @@ import Resources
 import Simulation
 import Testing
 
-@testable import Cluster
 @testable import Controllers
 
 /// How fast an autoscaler may change a size.

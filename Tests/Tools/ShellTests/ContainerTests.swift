@@ -34,14 +34,14 @@ import Tree
     return ContainerLog.lines(log.current).map(\.text)
   }
 
-  private func run(_ line: String, _ world: inout World) -> String {
+  private func run(_ line: String, _ world: inout World) -> (out: String, err: String) {
     guard let pod = world.api.store.get(Pod.self, ObjectKey("default", "p")) else {
-      return "no pod"
+      return ("", "no pod")
     }
     var bench = Bench(world)
     let result = bench.run(line, at: .container(node: "node-1", pod: pod.uid, name: "c"))
     world = bench.world
-    return result.out + result.err
+    return (result.out, result.err)
   }
 
   @Test func anEndlessLoopGoesOnFromItsCheckpoint() {
@@ -90,8 +90,8 @@ import Tree
     #expect(
       run(
         "ls /etc/cfg; hostname; cat /var/run/secrets/kubernetes.io/serviceaccount/namespace", &world
-      ) == "L\nk\np\ndefault")
-    #expect(run("echo x > /etc/cfg/k", &world).contains("Read-only file system"))
+      ) == ("L\nk\np\ndefault", ""))
+    #expect(run("echo x > /etc/cfg/k", &world).err.contains("Read-only file system"))
   }
 
   @Test func aMissingConfigMapKeepsTheContainerWaiting() {
@@ -128,7 +128,7 @@ import Tree
       pod(
         "echo ok > /tmp/healthy; sleep 30; rm /tmp/healthy; sleep 3600",
         ["livenessProbe": ["exec": ["command": ["cat", "/tmp/healthy"]], "periodSeconds": 5]]))
-    #expect(run("ls /tmp", &world) == "healthy\n")
+    #expect(run("ls /tmp", &world) == ("healthy\n", ""))
     world.run(until: world.now + .seconds(90))
     let status = world.api.store.get(Pod.self, ObjectKey("default", "p"))?.status.containerStatuses
       .first

@@ -6,6 +6,7 @@ import Scenarios
 import Testing
 
 /// Scenarios as text: a line beginning with `▷ ` is typed, what follows up to the next is what it printed.
+/// Lines of stderr start with `!`.
 ///
 /// Headers: `# lesson NAME` (else the small one), `# zh-Hans`, `# accessible`, `# columns N`.
 @Suite struct ScenarioTests {
@@ -37,8 +38,11 @@ import Testing
     var result = headers.map { $0 + "\n" }.joined()
     result += walkthrough.takeSpans().map(\.text).joined() + walkthrough.prompt + "\n"
     for line in lines where line.hasPrefix("▷ ") || line == "▷" {
-      let typed = walkthrough.typed(String(line.dropFirst(2)))
-      result += line + "\n" + typed + walkthrough.prompt + "\n"
+      let spans = walkthrough.run(String(line.dropFirst(2))) {
+        (nil, "error: the path \"\($0)\" does not exist")
+      }
+      let printed = spans.map { $0.style == .error ? PromptScenario.marked($0.text) : $0.text }
+      result += line + "\n" + printed.joined() + walkthrough.prompt + "\n"
     }
     return PromptScenario.masked(result)
   }

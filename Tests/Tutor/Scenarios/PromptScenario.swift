@@ -4,6 +4,7 @@ import Resources
 import Testing
 
 /// A session as text: a line that starts with `$` is typed, and the lines up to the next one are its output.
+/// Lines of stderr follow those of stdout and start with `!`.
 ///
 /// Comments start with `#` and stand at the top or behind an empty line. At the top, `# world NAME`, `# manual`, `# zh-Hans`
 /// and `# accessible` set the console up, and `# masked` hides the numbers and times of events.
@@ -27,11 +28,18 @@ package enum PromptScenario {
       guard line == "$" || line.hasPrefix("$ ") else { continue }
       isOutput = true
       let outcome = console.run(String(line.dropFirst(2))) { read($0, in: folder) }
-      let printed = outcome.out + outcome.err + outcome.notes.map { $0 + "\n" }.joined()
+      let printed = outcome.out + marked(outcome.err) + outcome.notes.map { $0 + "\n" }.joined()
       result += line + "\n" + (has("masked") ? masked(printed) : printed)
       result += outcome.exit == 0 ? "\n" : "[exit \(outcome.exit)]\n\n"
     }
     return result
+  }
+
+  /// Starts each line of stderr with `!`.
+  package static func marked(_ stderr: String) -> String {
+    stderr.split(separator: "\n", omittingEmptySubsequences: false)
+      .dropLast(stderr.isEmpty || stderr.hasSuffix("\n") ? 1 : 0)
+      .map { $0.isEmpty ? "!\n" : "! \($0)\n" }.joined()
   }
 
   package static func read(_ path: String, in folder: String) -> (text: String?, problem: String) {

@@ -31,7 +31,6 @@ extension DockerEngine {
       guard container.isRunning else { return start(place, at: now, &effects) }
       // The client that waits for the container's exit gets its response from the start that follows.
       waiting.append(Waiting(pid: pid, container: container.id, wantsStatus: false))
-      containers[place].state = .restarting
       containers[place].delay = -1
       terminate(place, ending, at: now, &effects)
       return nil

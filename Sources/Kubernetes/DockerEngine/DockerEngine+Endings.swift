@@ -46,7 +46,7 @@ extension DockerEngine {
   ) {
     guard let place = containers.firstIndex(where: { $0.id == id }) else { return }
     let container = containers[place]
-    guard container.isRunning || container.state == .restarting else { return }
+    guard container.isRunning else { return }
     let isRestart = container.delay == -1
     effects += container.recording(
       .containerExited(container.name, exitCode: status, isOutOfMemory: isOutOfMemory))
@@ -141,7 +141,7 @@ extension DockerEngine {
       effects.append(.answer(pid: pid, fetched(reference, registry)))
     case .kill(let id, let started):
       guard let place = container(id), containers[place].startedAt == started,
-        containers[place].isRunning || containers[place].state == .restarting
+        containers[place].isRunning
       else { return }
       effects.append(.signal(container: id, "KILL"))
     case .restart(let id):

@@ -24,10 +24,12 @@ extension DockerEngine {
       if container.state == .paused {
         return .failure(409, "cannot start a paused container, try unpause instead")
       }
+      (containers[place].restarts, containers[place].delay) = (0, 0)
       return start(place, at: now, &effects)
     case .stop(_, let ending): return stop(place, ending, from: pid, at: now, &effects)
     case .restart(_, let ending):
       containers[place].wasStopped = false
+      (containers[place].restarts, containers[place].delay) = (0, 0)
       guard container.isRunning else { return start(place, at: now, &effects) }
       // The client that waits for the container's exit gets its response from the start that follows.
       waiting.append(Waiting(pid: pid, container: container.id, wantsStatus: false))

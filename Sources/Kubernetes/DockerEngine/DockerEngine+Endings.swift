@@ -12,7 +12,7 @@ extension DockerEngine {
     }
     containers[place].wasStopped = true
     if containers[place].state == .restarting {
-      containers[place].state = .exited
+      cancelRestart(place, &effects)
       return .done
     }
     guard containers[place].isRunning else { return .done }
@@ -99,6 +99,11 @@ extension DockerEngine {
     }
   }
 
+  private mutating func cancelRestart(_ index: Int, _ effects: inout [DockerEffect]) {
+    containers[index].state = .exited
+    answerWaiting(for: containers[index].id, containers[index].exitCode, &effects)
+  }
+
   private mutating func answerWaiting(
     for id: String, _ status: Int32, _ effects: inout [DockerEffect]
   ) {
@@ -147,7 +152,7 @@ extension DockerEngine {
     case .restart(let id):
       guard let place = container(id), containers[place].state == .restarting else { return }
       containers[place].restarts += 1
-      if case .failure = start(place, at: now, &effects) { containers[place].state = .exited }
+      if case .failure = start(place, at: now, &effects) { cancelRestart(place, &effects) }
     case .remove(let id):
       guard let place = container(id), !containers[place].isRunning else { return }
       discard(id, volumes: true, &effects)

@@ -148,6 +148,7 @@ let kubernetes: [Target] = layer(
     tests(
       "ControllersTests",
       ["APIServing", "ClusterAPI", "Controllers", "Resources", "Simulation", "Store", "Tree"]),
+    tests("DockerEngineTests", ["DockerEngine", "ImageCatalog", "Resources", "Simulation"]),
     tests("SchedulingTests", ["Cluster", "Kubectl", "Oracle"], data: ["Fixtures"]),
     tests("ClusterTests", ["Cluster"]),
   ])

@@ -15,28 +15,33 @@ struct LineStart: Sendable {
     events = world.journal.count
     totalEffort = world.totalEffort
   }
+
+  private static let mostEvents: Int = 10_000_000
+
+  /// True when the line has used up its budget. The budget is counted in the model, so that a line ends at the same
+  /// point in every replay.
+  func isOverBudget(in world: World, timeLimit: Milliseconds) -> Bool {
+    // About a second's worth of program steps. A line may also list all pods once for each pod.
+    let pods: Int = world.api.store.tables[Catalog.pods].count
+    return world.now - at > timeLimit || world.journal.count - events > Self.mostEvents
+      || world.totalEffort - totalEffort > 20_000_000 + 100 * pods * pods
+  }
 }
 
-// The budget of one line. It is counted in the model, so that a line ends at the same point in every replay.
 extension Console {
-  private static let mostEvents = 10_000_000
-  /// The limit on program steps, about a second's worth. A line may list all pods once for each pod.
-  private var effortLimit: Int {
-    let pods = timeline.world.api.store.tables[Catalog.pods].count
-    return 20_000_000 + 100 * pods * pods
+  /// The share of a line that one call of `advance` handles. Ctrl-C takes effect between two calls.
+  struct Slice {
+    let lastRound: Int
+    /// The world's effort when the call began.
+    let effort: Int
+
+    func isSpent(in world: World) -> Bool { abs(world.totalEffort - effort) > 500_000 }
   }
 
-  /// Work after which `advance` comes back, whatever it was asked for: Ctrl-C is taken between two calls.
-  static let slice = 500_000
-
-  /// Ends the foreground program when it has used up the line's budget; returns true if it did.
-  mutating func endOverdue(_ pid: Int) -> Bool {
-    let time = timeline.world.now - lineStart.at
-    let events = timeline.world.journal.count - lineStart.events
-    guard
-      time > longestLine || events > Self.mostEvents
-        || timeline.world.totalEffort - lineStart.totalEffort > effortLimit
-    else { return false }
+  /// Ends the foreground program, which has used up the line's budget.
+  mutating func endOverdue(_ pid: Int) {
+    let time = world.now - lineStart.at
+    let events = world.journal.count - lineStart.events
     timeline.inject(.interrupt(process: pid))
     take(pid)
     let seconds = time.count / 1000
@@ -47,6 +52,5 @@ extension Console {
           "此行已终止：它用了模型时间 \(seconds) 秒、\(events) 个事件仍未结束。已完成的部分保留；能自行结束的命令（限定次数或超时）可以走得更远。\n"
         )[language], exit: 124))
     activity = .idle
-    return true
   }
 }

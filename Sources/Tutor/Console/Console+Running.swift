@@ -4,106 +4,81 @@ import Simulation
 
 // Advances a submitted line: runs programs, lets the cluster settle, travels in time.
 extension Console {
-  /// Carries on with what is under way, for so many events at most.
+  /// Continues the current activity for at most `limit` rounds. A round is an event or a change of activity.
   package mutating func advance(events limit: Int = 2_000) -> Advance {
-    let before = timeline.world.totalEffort
-    for _ in 0..<limit {
-      if abs(timeline.world.totalEffort - before) > Self.slice { return .running }
+    let slice: Slice = Slice(lastRound: rounds + limit, effort: world.totalEffort)
+    while rounds < slice.lastRound, !slice.isSpent(in: world) {
       rounds += 1
       switch activity {
       case .idle:
         endCaptureOfLine()
-        collectNotes(from: timeline.world.limitations)
+        collectNotes(from: world.limitations)
         hintIfFailed()
         return .finished
       case .looking(let look):
         if let wanted = advance(look) { return wanted }
       case .saving(let saving): return .wantsFile(saving.target)
       case .program(let pid):
-        if let wanted = advance(pid) { return wanted }
+        if let wanted = advance(pid, slice) { return wanted }
       case .settling(let latest):
-        if let path = timeline.world.fileWantedBehind {
+        if let path = world.fileWantedBehind {
           if let wanted = give(path) { return wanted }
         } else {
-          settle(latest, atBreaks: true)
+          settle(latest, atBreaks: true, slice)
         }
-      case .finishing(let latest): settle(latest, atBreaks: false)
+      case .finishing(let latest): settle(latest, atBreaks: false, slice)
       case .stepping(let left, let count): step(left, of: count)
       case .travelling(let target, let arrival):
-        if timeline.approach(target) { continue }
-        say(Outcome(out: text(of: arrival)))
-        activity = .idle
+        let limit: Int = slice.lastRound - rounds + 1
+        if let count = timeline.approach(target, atMost: limit, while: { !slice.isSpent(in: $1) }) {
+          rounds += count - 1
+        } else {
+          say(Outcome(out: text(of: arrival)))
+          activity = .idle
+        }
       }
     }
     return .running
   }
 
-  private mutating func advance(_ pid: Int) -> Advance? {
+  private mutating func advance(_ pid: Int, _ slice: Slice) -> Advance? {
     take(pid)
-    guard let process = timeline.world.process(pid), process.isRunning else {
-      exit = timeline.world.process(pid)?.exitStatus ?? 0
+    let foreground: ForegroundProcess = ForegroundProcess(
+      pid: pid, isManual: isManual, returnsAtOnce: returnsAtOnce, start: lineStart,
+      timeLimit: longestLine)
+    switch foreground.state(in: world) {
+    case .running:
+      let printed: Int? = world.process(pid)?.output.count
+      run(slice) { _, world in
+        guard case .running = foreground.state(in: world) else { return false }
+        return world.processes[pid].output.count == printed
+      }
+    case .exited(let code):
+      exit = code
       followJobs()
-      activity =
-        isManual && pause == nil ? .idle : .settling(latest: timeline.world.now + Self.settlingTime)
-      return nil
-    }
-    if process.inputPrompt != nil {
+      returnToPrompt()
+    case .readingInput:
       // The prompt is the program's now; it may yet be ended before a line is typed.
       leave(pid)
       exit = 0
-      activity =
-        isManual && pause == nil ? .idle : .settling(latest: timeline.world.now + Self.settlingTime)
-      return nil
+      returnToPrompt()
+    case .needsFile(let path): return give(path)
+    case .needsEdit(let edit): return .wantsEdit(edit)
+    case .serving(let isContainer): keep(pid, isContainer: isContainer)
+    case .watchingInBackground: leave(pid)
+    case .watchingObjects: followWatch(pid, worker: world.worker(of: pid))
+    case .watchExhausted: endForeground(pid, worker: world.worker(of: pid))
+    case .overBudget: endOverdue(pid)
+    case .endless: endForeground(pid, worker: pid)
     }
-    if let path = process.wantedFile ?? timeline.world.fileWantedBehind { return give(path) }
-    if let edit = process.wantedEdit { return .wantsEdit(edit) }
-    let worker = timeline.world.worker(of: pid)
-    // `fg` waits for its job; once that has ended, its own end is an event that is still to come.
-    let isWatching =
-      timeline.world.process(worker)?.isRunning == true && timeline.world.isWatching(worker)
-      && !timeline.world.hasDeadline(of: worker)
-    if timeline.world.isHeldByContainers(worker, patience: Self.patience) {
-      keep(pid, worker: worker, isContainer: true)
-      return nil
-    }
-    if isWatching, timeline.world.syncsFiles(worker) {
-      keep(pid, worker: worker)
-      return nil
-    }
-    let isForeground = timeline.world.showsContainers(worker)
-    if isWatching, isManual, pause == nil, !isForeground {
-      // The watch goes on by itself, with the prompt back.
-      leave(pid)
-      return nil
-    }
-    if isWatching, timeline.world.watchesObjects(worker), followWatch(pid, worker: worker) {
-      return nil
-    }
-    if !isForeground, isWatching, timeline.world.isSettled,
-      !timeline.world.hasWorkAhead || age(of: process) > Self.longestWatch
-    {
-      // Nothing more will come: the sandbox ends a watch as Ctrl-C would.
-      endForeground(pid, worker: worker)
-      return nil
-    }
-    if timeline.world.isServing(worker) || timeline.world.waitsForHungEngine(worker),
-      !timeline.world.hasDeadline(of: worker)
-    {
-      keep(pid, worker: worker)
-      return nil
-    }
-    if endOverdue(pid) { return nil }
-    if isEndless(process), !isManual, !timeline.world.hasDeadline(of: pid) {
-      // The learner cannot press Ctrl-C in model time, so the sandbox interrupts the program.
-      endForeground(pid, worker: pid)
-      return nil
-    }
-    guard let entry = timeline.step() else {
-      activity = .idle
-      return nil
-    }
-    stop(at: entry)
     return nil
+  }
+
+  /// True when the prompt returns as soon as a program ends, without waiting for the cluster to settle.
+  private var returnsAtOnce: Bool { isManual && pause == nil }
+
+  private mutating func returnToPrompt() {
+    activity = returnsAtOnce ? .idle : .settling(latest: world.now + Self.settlingTime)
   }
 
   /// Ends a command that a real terminal would wait for until Ctrl-C, and says so.
@@ -134,18 +109,6 @@ extension Console {
     return nil
   }
 
-  /// How long a program has run, in microseconds.
-  private func age(of process: Process) -> Int64 {
-    let start = process.startedBy.flatMap { timeline.world.journal[$0]?.at }
-    return start.map { timeline.world.now.microseconds - $0.microseconds } ?? 0
-  }
-
-  /// How long a container may have the terminal before the prompt comes back without its end.
-  private static let patience = Milliseconds.seconds(15)
-
-  /// How long a watch goes on that nobody stops, in microseconds.
-  private static let longestWatch: Int64 = 600_000_000
-
   /// The most events that a verb replays in one call; longer jumps report their progress.
   private static let shortJourney = 50_000
 
@@ -156,7 +119,7 @@ extension Console {
       activity = .travelling(target, arrival)
       return Outcome()
     }
-    while timeline.approach(target) {}
+    timeline.go(to: target)
     return Outcome(out: text(of: arrival))
   }
 
@@ -169,42 +132,57 @@ extension Console {
     }
   }
 
-  /// True when a machine's program would run for ever: nothing more will arrive, or 15 seconds have passed.
-  private func isEndless(_ process: Process) -> Bool {
-    guard process.isUsingTool, let tool = process.tool else { return false }
-    return timeline.world.isEndless(tool: tool)
-  }
-
-  private mutating func settle(_ latest: Instant, atBreaks: Bool) {
-    guard let next = timeline.world.queue.nextForegroundInstant, next <= latest else {
-      activity = .idle
-      return
+  private mutating func settle(_ latest: Instant, atBreaks: Bool, _ slice: Slice) {
+    let isDue: (World) -> Bool = { $0.queue.nextForegroundInstant.map { $0 <= latest } ?? false }
+    guard isDue(world) else { return activity = .idle }
+    var traffic: Int = traffic
+    run(slice, atBreaks: atBreaks) { entry, world in
+      if !entry.signal.isBackground { traffic = entry.signal.isTraffic ? traffic + 1 : 0 }
+      return traffic <= Self.mostTraffic && isDue(world) && world.fileWantedBehind == nil
     }
-    guard let entry = timeline.step() else {
-      activity = .idle
-      return
-    }
-    stop(at: entry, atBreaks: atBreaks)
-    if !entry.signal.isBackground { traffic = entry.signal.isTraffic ? traffic + 1 : 0 }
     // A container that keeps sending requests to another never settles, so it is not waited for.
     if traffic > Self.mostTraffic, case .settling = activity { activity = .idle }
-    if case .idle = activity { traffic = 0 }
+    self.traffic = isIdle ? 0 : traffic
   }
 
   private static let mostTraffic = 5_000
 
-  mutating func stop(at entry: JournalEntry, atBreaks: Bool = true) {
-    if !left.isEmpty { takeLeft() }
-    if let pause, pause.matches(entry, timeline.world) {
+  /// Handles events for the current round, and counts each one after the first as a further round.
+  private mutating func run(
+    _ slice: Slice, atBreaks: Bool = true, while proceeds: (JournalEntry, World) -> Bool
+  ) {
+    let count: Int = run(atMost: slice.lastRound - rounds + 1, atBreaks: atBreaks) {
+      proceeds($0, $1) && !slice.isSpent(in: $1)
+    }
+    if count == 0 { activity = .idle } else { rounds += count - 1 }
+  }
+
+  /// Handles events until `proceeds` returns false, a job prints, or a pause or breakpoint matches.
+  /// - Returns: the number of events, which is 0 only if none is pending.
+  mutating func run(
+    atMost limit: Int, atBreaks: Bool = true, while proceeds: (JournalEntry, World) -> Bool
+  ) -> Int {
+    var isAtPause: Bool = false
+    var reason: String?
+    let events = timeline.run(atMost: limit) { [left, pause, stops, language] entry, world in
+      isAtPause = pause?.matches(entry, world) ?? false
+      if atBreaks, !isAtPause { reason = stops.hit(by: entry, world, language) }
+      return proceeds(entry, world) && !isAtPause && reason == nil
+        && left.allSatisfy { (world.process($0.pid)?.output.count ?? 0) == $0.taken }
+    }
+    guard let events else { return 0 }
+    takeLeft()
+    if isAtPause {
       if case .program(let pid) = activity { take(pid) }
-      self.pause = nil
+      pause = nil
       paused = (activity, taken)
       activity = .idle
-    } else if atBreaks, let reason = stops.hit(by: entry, timeline.world, language) {
+    } else if let reason {
       if case .program(let pid) = activity { leave(pid) }
       say(Outcome(out: aloud(reason)))
       activity = .idle
     }
+    return events.count
   }
 
   /// True when time has stopped at `pause` and not resumed since.
@@ -247,7 +225,8 @@ extension Console {
   }
 
   /// Gives the prompt back while a program waits for connections, as a second terminal would; it becomes a job.
-  private mutating func keep(_ pid: Int, worker: Int, isContainer: Bool = false) {
+  private mutating func keep(_ pid: Int, isContainer: Bool) {
+    let worker: Int = world.worker(of: pid)
     let line = timeline.world.process(worker)?.line ?? ""
     let place = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
     var session = timeline.world.memory(at: place)
@@ -277,8 +256,7 @@ extension Console {
         "(It goes on while you type; \(keys.english) ends it.)\n",
         "（它在后台继续运行，可以接着输入命令；用\(keys.chinese)结束。）\n")
     say(laidOut(Outcome(err: text[language])))
-    activity =
-      isManual && pause == nil ? .idle : .settling(latest: timeline.world.now + Self.settlingTime)
+    returnToPrompt()
   }
 
   /// Shows what the jobs of the prompt print, as it comes.

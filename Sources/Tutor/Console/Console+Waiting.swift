@@ -3,14 +3,19 @@ import Simulation
 
 // Model time that passes while the prompt waits for a line.
 extension Console {
-  /// Processes the next event that is due by `instant`. If there is none, moves the clock there and
-  /// returns false.
-  package mutating func step(toward instant: Instant) -> Bool {
-    if let next = timeline.world.queue.nextInstant, next <= instant, timeline.step() != nil {
-      return true
+  /// Handles up to `limit` events that are due by `instant`, and returns their number. If that is below the limit, no
+  /// more are due and the clock has moved to `instant`.
+  @discardableResult
+  package mutating func run(toward instant: Instant, atMost limit: Int) -> Int {
+    let isDue: (World) -> Bool = { $0.queue.nextInstant.map { $0 <= instant } ?? false }
+    var count: Int = 0
+    while count < limit, isDue(world),
+      let events = timeline.run(atMost: limit - count, while: { isDue($1) })
+    {
+      count += events.count
     }
-    if timeline.world.now < instant { timeline.inject(.advance(to: instant)) }
-    return false
+    if count < limit, world.now < instant { timeline.inject(.advance(to: instant)) }
+    return count
   }
 
   /// Takes the output that background jobs and open shells have printed since the last line.

@@ -6,34 +6,27 @@ import Tree
 
 // Runs `kubectl get --watch` and `kubectl events --watch` for as long as changes are coming.
 extension Console {
-  /// The most model time that a watch takes, and how far ahead it looks for a change.
-  private static let watchMinutes: Int64 = 10
+  private static let watchMinutes: Int64 = ForegroundProcess.watchTimeout.count / 60_000
   /// The most events of one look ahead.
   private static let mostEventsAhead: Int = 100_000
 
-  /// Runs up to the watch's next change, or ends the watch and says why. Returns false while the cluster is at work.
-  mutating func followWatch(_ pid: Int, worker: Int) -> Bool {
-    let span = Milliseconds.seconds(Self.watchMinutes * 60)
-    let end: Instant = (timeline.world.process(worker)?.startedAt ?? timeline.world.now) + span
-    guard timeline.world.now <= end else {
-      endForeground(pid, worker: worker, saying: Self.limitReached)
-      return true
+  /// Runs up to the watch's next change, or ends the watch and says why.
+  mutating func followWatch(_ pid: Int, worker: Int) {
+    let end: Instant = world.endOfWatch(worker)
+    guard world.now <= end else {
+      return endForeground(pid, worker: worker, saying: Self.limitReached)
     }
-    guard timeline.world.isSettled else { return false }
-    let ahead = lookAhead(for: worker, until: timeline.world.now + span)
-    guard let events = ahead.events else {
-      endForeground(pid, worker: worker, saying: Self.nothing(in: ahead.at - timeline.world.now))
-      return true
+    let ahead = lookAhead(for: worker, until: world.now + ForegroundProcess.watchTimeout)
+    guard var events = ahead.events else {
+      return endForeground(pid, worker: worker, saying: Self.nothing(in: ahead.at - world.now))
     }
     guard ahead.at <= end else {
-      endForeground(pid, worker: worker, saying: Self.limitReached)
-      return true
+      return endForeground(pid, worker: worker, saying: Self.limitReached)
     }
-    for _ in 0..<events {
-      guard case .program = activity, let entry = timeline.step() else { break }
-      stop(at: entry)
+    while events > 0, case .program = activity {
+      let count: Int = run(atMost: events) { _, _ in true }
+      events = count == 0 ? 0 : events - count
     }
-    return true
   }
 
   /// The number of events up to the watch's next change, and its time; without a change, the time that was covered.

@@ -40,12 +40,7 @@ package struct Console: Sendable {
     case event
   }
 
-  /// Boxed, because every type that contains a `World` inline compiles to tens of kilobytes of copy code.
-  private var sharedTimeline: Shared<Timeline>
-  package var timeline: Timeline {
-    _read { yield sharedTimeline.wrappedValue }
-    _modify { yield &sharedTimeline.wrappedValue }
-  }
+  package var timeline: Timeline
   package var language: Language
   /// The seed of the world's random numbers.
   package let seed: UInt64
@@ -140,7 +135,7 @@ package struct Console: Sendable {
     self.language = language
     self.isManual = isManual
     seed = setup.seed
-    sharedTimeline = Shared(wrappedValue: Timeline(World(setup, interpreter: Console.shell)))
+    timeline = Timeline(World(setup, interpreter: Console.shell))
   }
 
   /// The shell with every program that the prompt knows.
@@ -167,7 +162,7 @@ package struct Console: Sendable {
     timeline = Timeline(world)
   }
 
-  /// The present world. Code that runs at every event says `timeline.world`: from another file this may be a copy.
+  /// The present world. Code that runs at every event gets it from `Timeline.run` instead.
   package var world: World { _read { yield timeline.world } }
   package var isIdle: Bool { if case .idle = activity { true } else { false } }
 

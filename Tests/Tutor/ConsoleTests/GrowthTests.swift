@@ -133,9 +133,9 @@ import Testing
     var timeline = Timeline(Self.world)
     let started = timeline.inject(.line("poll 60", ProcessContext()))
     let pid = try #require(started)
-    while timeline.world.processes[pid].output.count < 30 { timeline.step() }
+    while timeline.world.processes[pid].output.count < 30 { timeline.run(atMost: 1) }
     timeline.inject(.fault(.apiServer, .stop, name: "apiserver"))
-    while timeline.world.processes[pid].isRunning { timeline.step() }
+    while timeline.world.processes[pid].isRunning { timeline.run(atMost: 1) }
     #expect(timeline.world.processes[pid].output.count { $0.text.hasSuffix("ok\n") } == 30)
   }
 

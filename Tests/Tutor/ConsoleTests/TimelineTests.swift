@@ -41,7 +41,7 @@ private func rolledOut() -> Console {
     let before = console.digest()
     let count = console.world.journal.count
     for _ in 0..<20 { console.timeline.go(toEvent: console.world.journal.count - 1) }
-    while console.world.journal.count < count { console.timeline.step() }
+    while console.world.journal.count < count { console.timeline.run(atMost: 1) }
     #expect(console.digest() == before)
   }
 
@@ -81,7 +81,7 @@ private func rolledOut() -> Console {
     console.timeline.inject(.line("kubectl scale deployment web --replicas=9", ProcessContext()))
     var digests: [(event: Int, digest: String)] = []
     for _ in 0..<60 {
-      guard console.timeline.step() != nil else { break }
+      guard console.timeline.run(atMost: 1) != nil else { break }
       digests.append((console.timeline.place.events, console.digest()))
     }
     #expect(digests.count == 60)

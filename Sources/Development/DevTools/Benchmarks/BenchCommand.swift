@@ -63,7 +63,7 @@ struct BenchCommand: ParsableCommand {
     var forward: [Duration] = []
     while console.timeline.isInPast {
       let begun = clock.now
-      console.timeline.step(keeping: true)
+      console.timeline.step()
       forward.append(clock.now - begun)
     }
     var backward: [Duration] = []

@@ -86,12 +86,17 @@ package struct ChangeLog: Sendable {
     var timeline: Timeline = future.wrappedValue
     let (start, end): (TimelinePosition, Instant) = (timeline.place, world.now + Self.horizon)
     var first: Instant?
-    for _ in 0..<Self.mostEvents {
-      // The changes of one burst are read together, so that repetitions can be grouped.
-      guard let next = timeline.world.queue.nextInstant,
-        next <= first.map({ $0 + Milliseconds(200) }) ?? end, let entry = timeline.step()
-      else { break }
-      if first == nil, !ChangeReader(timeline.world).changes(in: entry).isEmpty { first = entry.at }
+    // The changes of one burst are read together, so that repetitions can be grouped.
+    let isDue: (World) -> Bool = { world in
+      world.queue.nextInstant.map { $0 <= first.map { $0 + Milliseconds(200) } ?? end } ?? false
+    }
+    var left: Int = Self.mostEvents
+    while left > 0, isDue(timeline.world) {
+      let events = timeline.run(atMost: left) { entry, world in
+        if first == nil, !ChangeReader(world).changes(in: entry).isEmpty { first = entry.at }
+        return isDue(world)
+      }
+      left -= events?.count ?? left
     }
     guard first != nil else { return false }
     future = Shared(wrappedValue: timeline)

@@ -52,3 +52,30 @@ package struct Branch: Sendable {
   /// The furthest place that has been reached.
   package var tip = TimelinePosition(events: 0, injections: 0)
 }
+
+extension Injection {
+  func isSame(as other: Injection) -> Bool {
+    switch (self, other) {
+    case (.line(let left, let context), .line(let right, let other)):
+      left == right && context == other
+    case (.input(let left, let text), .input(let right, let other)):
+      left == right && text == other
+    case (.file(let left, let text, _), .file(let right, let other, _)):
+      left == right && text == other
+    case (.edited(let left, let text, let problem), .edited(let right, let other, let reason)):
+      left == right && text == other && problem == reason
+    case (.interrupt(let left), .interrupt(let right)): left == right
+    case (.saved(let left), .saved(let right)): left == right
+    case (.advance(let left), .advance(let right)): left == right
+    case (.machineFault(let left), .machineFault(let right)): left == right
+    case (.placeholders(let left, let ports), .placeholders(let right, let other)):
+      left == right && ports == other
+    case (.observe(let left), .observe(let right)): left == right
+    case (.remember(let left, let place), .remember(let right, let other)):
+      left == right && place == other
+    case (.fault(let left, let fault, _), .fault(let right, let other, _)):
+      left == right && fault == other
+    default: false
+    }
+  }
+}

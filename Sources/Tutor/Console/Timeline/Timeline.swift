@@ -6,20 +6,14 @@ import Simulation
 /// Going back restores the nearest earlier copy of the world and replays from there. A line that is typed in the
 /// past starts a branch; the old future stays and can be visited.
 package struct Timeline: Sendable {
-  /// A class, so that a copy of a timeline does not copy every world in it.
-  private final class Checkpoint: Sendable {
+  private struct Checkpoint: Sendable {
     let place: TimelinePosition
-    let world: World
+    let world: Shared<World>
     /// True for a checkpoint made while the world ran by itself, not at an injection or where the learner stopped.
     let isPassing: Bool
     /// The number of checkpoints made before this one, including dropped ones.
     let ordinal: Int
     let objectCount: Int
-
-    init(place: TimelinePosition, world: World, isPassing: Bool, ordinal: Int) {
-      (self.place, self.world, self.isPassing, self.ordinal) = (place, world, isPassing, ordinal)
-      objectCount = world.api.store.tables.reduce(0) { $0 + $1.count }
-    }
   }
 
   /// How often a copy is made while the world runs by itself, and which of those are kept.
@@ -36,7 +30,7 @@ package struct Timeline: Sendable {
     }
 
     init(of world: World) {
-      switch world.api.store.tables.reduce(0, { $0 + $1.count }) {
+      switch world.objectCount {
       case ..<200: self.init(interval: 32)
       case ..<2_000: self.init(interval: 2_000)
       case ..<5_000: self.init(interval: 100_000)
@@ -45,7 +39,13 @@ package struct Timeline: Sendable {
     }
   }
 
-  package private(set) var world: World
+  /// Boxed, because every type that contains a `World` inline compiles to tens of kilobytes of copy code.
+  private var sharedWorld: Shared<World>
+  /// The present world. Each use may copy it, so code that runs at every event belongs in `run`.
+  package private(set) var world: World {
+    _read { yield sharedWorld.wrappedValue }
+    _modify { yield &sharedWorld.wrappedValue }
+  }
   package private(set) var branches: [Branch]
   package private(set) var current = 0
   package private(set) var marks: [(name: String, branch: Int, place: TimelinePosition)] = []
@@ -60,7 +60,7 @@ package struct Timeline: Sendable {
   private static let thinningStart: Int = 256
 
   package init(_ world: World, pace: Pace? = nil) {
-    self.world = world
+    sharedWorld = Shared(wrappedValue: world)
     self.pace = pace ?? Pace(of: world)
     branches = [Branch(name: "main")]
     branches[0].tip = TimelinePosition(events: world.journal.count, injections: 0)
@@ -126,26 +126,41 @@ package struct Timeline: Sendable {
     applied < branch.injections.count && branch.injections[applied].events <= world.journal.count
   }
 
-  /// One event forward; what was typed at this place before is typed again first. Nil when nothing will happen.
+  /// Handles events until `proceeds` returns false. This is the only loop over a timeline's events.
+  ///
+  /// `proceeds` borrows the world after each event, without a copy. It cannot reach the world any other way: the
+  /// compiler rejects a closure that reads the timeline, or the console that owns it, during this call.
+  ///
+  /// Input that was recorded at this position is applied first. The run also ends at the next recorded input and when
+  /// a checkpoint is due, so callers repeat it.
+  /// - Returns: the number of events and the last of them; nil if no event is pending.
   @discardableResult
-  package mutating func step(keeping: Bool = false) -> JournalEntry? {
+  package mutating func run(
+    atMost limit: Int, while proceeds: (JournalEntry, World) -> Bool = { _, _ in true }
+  ) -> (count: Int, last: JournalEntry)? {
     while hasInjectionHere { applyNext() }
-    let last = checkpoints[checkpoints.count - 1].place
-    if keeping {
-      checkpoint()
-    } else if world.journal.count - last.events >= interval {
-      checkpoint(isPassing: true)
-    }
-    let entry = world.step()
-    noteTip()
-    return entry
+    let now: Int = place.events
+    if now >= nextCheckpoint { checkpoint(isPassing: true) }
+    var end: Int = nextCheckpoint
+    if applied < branch.injections.count { end = min(end, branch.injections[applied].events) }
+    defer { noteTip() }
+    return world.run(atMost: min(limit, end - now), while: proceeds)
   }
 
-  /// Events from one copy to the next: more where much has happened, or a busy network would fill the memory with copies.
-  /// A world that has grown since its start also gets fewer, because each one makes later writes copy more pages.
-  private var interval: Int {
-    let objectCount = checkpoints[checkpoints.count - 1].objectCount
-    return max(pace.interval, world.journal.count / 300, min(objectCount - 500, 2_000))
+  /// Handles one event, after a checkpoint so that `back` replays nothing. Nil if no event is pending.
+  @discardableResult
+  package mutating func step() -> JournalEntry? {
+    while hasInjectionHere { applyNext() }
+    checkpoint()
+    return run(atMost: 1)?.last
+  }
+
+  /// The event count at which the next checkpoint is due. The interval grows with the journal, or a busy network would
+  /// fill the memory with copies, and with the world, because each copy makes later writes duplicate more pages.
+  private var nextCheckpoint: Int {
+    let last: Checkpoint = checkpoints[checkpoints.count - 1]
+    return last.place.events
+      + max(pace.interval, last.place.events / 300, min(last.objectCount - 500, 2_000))
   }
 
   private mutating func noteTip() {
@@ -160,7 +175,9 @@ package struct Timeline: Sendable {
     }
     let ordinal = checkpoints.last.map { $0.ordinal + 1 } ?? 0
     checkpoints.append(
-      Checkpoint(place: here, world: world, isPassing: isPassing, ordinal: ordinal))
+      Checkpoint(
+        place: here, world: sharedWorld, isPassing: isPassing, ordinal: ordinal,
+        objectCount: world.objectCount))
     guard ordinal >= Self.thinningStart else { return }
     // Gaps double with age, so going back replays a small fraction of the distance.
     checkpoints.removeAll {
@@ -173,7 +190,7 @@ package struct Timeline: Sendable {
   /// Goes to a place of the branch, in the past or in the future that has been seen.
   package mutating func go(to target: TimelinePosition) {
     turn(to: target)
-    while approach(target) {}
+    while approach(target) != nil {}
   }
 
   /// Goes to just after the n-th event; what was typed there is typed again when time goes on.
@@ -190,24 +207,30 @@ package struct Timeline: Sendable {
     if target < place { restore(before: target) }
   }
 
-  /// One event towards a place ahead; false once it is reached, and what was typed there is typed.
-  mutating func approach(_ target: TimelinePosition) -> Bool {
-    if world.journal.count < target.events {
+  /// Handles some of the events before a position ahead, and returns their number. Nil once the position is reached
+  /// and the input recorded there is applied.
+  mutating func approach(
+    _ target: TimelinePosition, atMost limit: Int = .max,
+    while proceeds: (JournalEntry, World) -> Bool = { _, _ in true }
+  ) -> Int? {
+    if place.events < target.events {
       // An injection that lets time pass may reach the target by itself.
-      while hasInjectionHere, world.journal.count != target.events { applyNext() }
-      if world.journal.count == target.events || step() != nil { return true }
+      while hasInjectionHere, place.events != target.events { applyNext() }
+      let left: Int = max(1, target.events - place.events)
+      if place.events == target.events { return 1 }
+      if let events = run(atMost: min(limit, left), while: proceeds) { return events.count }
     }
     while applied < min(target.injections, branch.injections.count), hasInjectionHere {
       applyNext()
     }
-    return false
+    return nil
   }
 
   private mutating func restore(before target: TimelinePosition) {
     let index = checkpoints.lastIndex { $0.place <= target } ?? 0
     let checkpoint = checkpoints[index]
     checkpoints.removeSubrange((index + 1)...)
-    world = checkpoint.world
+    sharedWorld = checkpoint.world
     scheduled.removeSubrange(checkpoint.place.injections...)
   }
 
@@ -297,29 +320,17 @@ package struct Timeline: Sendable {
   }
 }
 
-extension Injection {
-  func isSame(as other: Injection) -> Bool {
-    switch (self, other) {
-    case (.line(let left, let context), .line(let right, let other)):
-      left == right && context == other
-    case (.input(let left, let text), .input(let right, let other)):
-      left == right && text == other
-    case (.file(let left, let text, _), .file(let right, let other, _)):
-      left == right && text == other
-    case (.edited(let left, let text, let problem), .edited(let right, let other, let reason)):
-      left == right && text == other && problem == reason
-    case (.interrupt(let left), .interrupt(let right)): left == right
-    case (.saved(let left), .saved(let right)): left == right
-    case (.advance(let left), .advance(let right)): left == right
-    case (.machineFault(let left), .machineFault(let right)): left == right
-    case (.placeholders(let left, let ports), .placeholders(let right, let other)):
-      left == right && ports == other
-    case (.observe(let left), .observe(let right)): left == right
-    case (.remember(let left, let place), .remember(let right, let other)):
-      left == right && place == other
-    case (.fault(let left, let fault, _), .fault(let right, let other, _)):
-      left == right && fault == other
-    default: false
+extension World {
+  fileprivate var objectCount: Int { api.store.tables.reduce(0) { $0 + $1.count } }
+
+  fileprivate mutating func run(
+    atMost limit: Int, while proceeds: (JournalEntry, World) -> Bool
+  ) -> (count: Int, last: JournalEntry)? {
+    var count: Int = 0
+    while let entry = step() {
+      count += 1
+      if !proceeds(entry, self) || count >= limit { return (count, entry) }
     }
+    return count == 0 ? nil : journal.last.map { (count, $0) }
   }
 }

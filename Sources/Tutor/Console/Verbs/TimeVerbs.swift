@@ -126,7 +126,7 @@ extension Console {
 
   /// Steps one event; background events do not count while anything else is due.
   mutating func step(_ left: Int, of count: Int) {
-    let entry = timeline.step(keeping: true)
+    let entry = timeline.step()
     if let entry {
       if entry.signal.isBackground, !world.isSettled { return }
       if count <= 20 || left <= 5 { say(Outcome(out: line(for: entry))) }

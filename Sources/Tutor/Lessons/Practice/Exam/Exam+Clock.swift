@@ -53,11 +53,12 @@ extension Exam {
 
   package mutating func advance(events limit: Int) -> Advance {
     guard let wait else { return stage.advance(events: limit) }
-    for _ in 0..<limit {
+    let allowed: Int = min(limit, Self.mostEvents - 1 - waitRounds)
+    let count: Int = stage.console.run(toward: wait.end, atMost: allowed)
+    waitRounds += count
+    if count < limit {
       waitRounds += 1
-      if waitRounds < Self.mostEvents, stage.console.step(toward: wait.end) { continue }
       run(wait)
-      break
     }
     return .running
   }
@@ -96,7 +97,7 @@ extension Exam {
     guard earned.contains(false), clock.waited > 0, clock.waited + seconds(since: clock) >= 60
     else { return earned }
     let end = console.world.now + .seconds(300)
-    for _ in 0..<Self.mostEvents { guard console.step(toward: end) else { break } }
+    console.run(toward: end, atMost: Self.mostEvents)
     let later = assignment.judged(in: console, atRest: true)
     return assignment.share(of: later) > assignment.share(of: earned) ? later : earned
   }

@@ -1,0 +1,88 @@
+import Cluster
+import Simulation
+
+/// Decides what the console does next with the program that has the prompt. It is asked after every event.
+struct ForegroundProcess {
+  enum State {
+    /// The next event can be handled.
+    case running
+    case exited(code: Int32)
+    /// The program reads lines from the prompt.
+    case readingInput
+    case needsFile(String)
+    case needsEdit(Edit)
+    /// The program runs until it is interrupted, so it becomes a job.
+    case serving(isContainer: Bool)
+    /// The prompt returns, and the watch continues.
+    case watchingInBackground
+    /// A watch of API objects waits for its next change, or has reached its time limit.
+    case watchingObjects
+    /// A watch has nothing left to wait for, and ends as if by Ctrl-C.
+    case watchExhausted
+    case overBudget
+    /// A network tool would run forever. The learner cannot press Ctrl-C in simulated time, so it is interrupted.
+    case endless
+  }
+
+  /// How long a container may keep the terminal before the prompt returns.
+  private static let containerTimeout: Milliseconds = .seconds(15)
+  /// How long a watch continues if nobody stops it.
+  static let watchTimeout: Milliseconds = .seconds(600)
+
+  let pid: Int
+  let isManual: Bool
+  /// True when the prompt does not wait for the cluster to settle.
+  let returnsAtOnce: Bool
+  let start: LineStart
+  /// The most simulated time that the line may take.
+  let timeLimit: Milliseconds
+
+  func state(in world: World) -> State {
+    guard let process = world.process(pid) else { return .exited(code: 0) }
+    guard process.isRunning else { return .exited(code: process.exitStatus ?? 0) }
+    if process.inputPrompt != nil { return .readingInput }
+    if let path = process.wantedFile ?? world.fileWantedBehind { return .needsFile(path) }
+    if let edit = process.wantedEdit { return .needsEdit(edit) }
+    let worker: Int = world.worker(of: pid)
+    if world.isHeldByContainers(worker, patience: Self.containerTimeout) {
+      return .serving(isContainer: true)
+    }
+    if !world.hasDeadline(of: worker) {
+      // `fg` waits for its job; once that has ended, its own end is an event that is still to come.
+      if world.isWatching(worker), world.process(worker)?.isRunning == true,
+        let state = state(ofWatch: worker, for: process, in: world)
+      {
+        return state
+      }
+      if world.isServing(worker) || world.waitsForHungEngine(worker) {
+        return .serving(isContainer: false)
+      }
+    }
+    if start.isOverBudget(in: world, timeLimit: timeLimit) { return .overBudget }
+    if !isManual, process.isUsingTool, let tool = process.tool, !world.hasDeadline(of: pid),
+      world.isEndless(tool: tool)
+    {
+      return .endless
+    }
+    return .running
+  }
+
+  private func state(ofWatch worker: Int, for process: Process, in world: World) -> State? {
+    if world.syncsFiles(worker) { return .serving(isContainer: false) }
+    let showsContainers: Bool = world.showsContainers(worker)
+    if returnsAtOnce, !showsContainers { return .watchingInBackground }
+    if world.watchesObjects(worker), world.isSettled || world.now > world.endOfWatch(worker) {
+      return .watchingObjects
+    }
+    guard !showsContainers, world.isSettled else { return nil }
+    let started: Instant = process.startedBy.flatMap { world.journal[$0]?.at } ?? world.now
+    return !world.hasWorkAhead || world.now > started + Self.watchTimeout ? .watchExhausted : nil
+  }
+}
+
+extension World {
+  /// The time at which a watch of API objects reaches its limit.
+  func endOfWatch(_ pid: Int) -> Instant {
+    (process(pid)?.startedAt ?? now) + ForegroundProcess.watchTimeout
+  }
+}

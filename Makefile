@@ -8,11 +8,13 @@ PREFIX ?= /usr/local
 # Some shells pass PREFIX=~/.local without expanding it.
 DESTINATION = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))
 # A job in the background ignores SIGINT and SIGQUIT, which the terminal's tests send.
-TESTS = env --default-signal=INT,QUIT SWIFT_BACKTRACE=enable=no .build/release/kubestepPackageTests.xctest --testing-library swift-testing
+TESTS_IN = env --default-signal=INT,QUIT SWIFT_BACKTRACE=enable=no $(1)/release/kubestepPackageTests.xctest --testing-library swift-testing
+TESTS = $(call TESTS_IN,.build)
+TESTED = $(sort $(patsubst %Tests,%,$(shell ls Tests/*/*Tests/*.swift | cut -d/ -f3)))
 VENV = $$(scripts/venv pytest==8.4.2 distributed==2025.9.1 pexpect==4.9.0 pyyaml==6.0.2 playwright==1.66.1)
 PYTEST = $(VENV)/pytest
 
-.PHONY: run build install uninstall reference site screenshot dist test-dist test test-build test-tools test-swift test-cli test-browser test-course quick-test questions lint oracle differential bench fuzz integrity safety profile needs needs-test needs-browser clean
+.PHONY: run build install uninstall reference site screenshot dist test-dist test test-build test-tools test-swift test-cli test-browser test-course quick-test test-target questions lint oracle differential bench fuzz integrity safety profile needs needs-test needs-browser clean
 
 run: needs
 	@scripts/run
@@ -90,10 +92,15 @@ test-course:
 	SWIFT_DETERMINISTIC_HASHING=1 $(BINARY) check architecture services practice
 	$(BINARY) fuzz --seconds 4
 
-# The Swift tests without the optimiser, for the minutes between two edits; ONLY names some.
+# The Swift tests without optimization. ONLY is a regular expression that selects tests by name.
 quick-test: needs-test
-	scripts/build debug --build-tests
-	swift test --scratch-path .build/tests --skip-build $(if $(ONLY),--filter $(ONLY))
+	@scripts/build quick --build-tests
+	@$(call TESTS_IN,.build/quick) $(if $(ONLY),--filter '$(ONLY)')
+
+# The same for one target, such as TARGET=Controllers. Nothing above it is built.
+test-target:
+	@test -n "$(filter $(TARGET),$(TESTED))" || { echo "TARGET must be one of: $(TESTED)" >&2; exit 2; }
+	@KUBESTEP_TEST_TARGET=$(TARGET)Tests $(MAKE) --no-print-directory quick-test
 
 # Proves every question and exam task as so many learners get them.
 questions: build
@@ -107,8 +114,7 @@ differential: build
 	@scripts/differential/run $(BINARY) $(if $(RECORD),--record)
 
 bench: build needs-browser
-	@PYTHON=$(VENV)/python scripts/bench $(BINARY)
-	@python3 scripts/bench_grading.py $(BINARY) $(BASELINE)
+	@PYTHON=$(VENV)/python scripts/bench $(BINARY) $(BASELINE)
 
 # Records anew what release builds know of the engine's branches; worth it when the engine has changed much.
 profile: needs
@@ -127,4 +133,4 @@ safety: build
 
 clean:
 	@swift package clean
-	@rm -rf .build/tests .build/quick .build/interfaces
+	@rm -rf .build/quick .build/built

@@ -5,10 +5,6 @@ import PackageDescription
 let unoptimized: [SwiftSetting] = [
   .unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"], .when(configuration: .release))
 ]
-/// Optimizes file by file, so that an edit does not recompile the whole module.
-let fileByFile: [SwiftSetting] = [
-  .unsafeFlags(["-no-whole-module-optimization"], .when(configuration: .release))
-]
 /// The tests link the objects of the release build, so that nothing is compiled twice.
 let testable: [SwiftSetting] = [.unsafeFlags(["-enable-testing"])]
 /// `scripts/build` links the Swift runtime statically where it can: the program starts sooner and
@@ -179,7 +175,7 @@ let tutor: [Target] = layer(
     library(
       "Console",
       ["Shell", "Kubectl", "Docker", "Etcdctl", "Kubeadm", "DatabaseClients", "Typography"],
-      fileByFile, embedsData: true),
+      embedsData: true),
     library("Lessons", ["Console", "Markdown"], unoptimized),
     .target(
       name: "Transcripts", dependencies: ["Lessons"], swiftSettings: unoptimized + testable,
@@ -227,13 +223,49 @@ let program: Target = .executableTarget(
   name: "kubestep", dependencies: ["Application", "DevTools"],
   swiftSettings: [.unsafeFlags(runtime)], linkerSettings: [.unsafeFlags(runtime)])
 
+let targets: [Target] = [support, host, kubernetes, tools, tutor, development, [program]]
+  .flatMap { $0 }
+
+func name(of dependency: Target.Dependency) -> String? {
+  switch dependency {
+  case .byNameItem(let name, _), .targetItem(let name, _), .productItem(let name, _, _, _): name
+  @unknown default: nil
+  }
+}
+
+/// The direct and indirect dependencies of a target, each once.
+@MainActor func allDependencies(of target: Target) -> [Target.Dependency] {
+  var all: [Target.Dependency] = target.dependencies
+  var index: Int = 0
+  while index < all.count {
+    for next in targets.first(where: { $0.name == name(of: all[index]) })?.dependencies ?? []
+    where !all.contains(where: { name(of: $0) == name(of: next) }) {
+      all.append(next)
+    }
+    index += 1
+  }
+  return all
+}
+
+// SwiftPM recompiles a target only when a direct dependency changes, although its code also depends
+// on the layout of types in indirect ones. So every target declares everything below it.
+for target in targets where target.type != .system && target.type != .plugin {
+  target.dependencies = allDependencies(of: target)
+}
+
+/// `make test-target` narrows the package to one test target, because SwiftPM builds all that it has.
+let only: Target? = targets.first { $0.name == Context.environment["KUBESTEP_TEST_TARGET"] }
+
 let package = Package(
   name: "kubestep",
-  products: [.executable(name: "kubestep", targets: ["kubestep"])],
+  products: only == nil ? [.executable(name: "kubestep", targets: ["kubestep"])] : [],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
     .package(url: "https://github.com/apple/swift-collections", from: "1.6.0"),
   ],
-  targets: [support, host, kubernetes, tools, tutor, development, [program]].flatMap { $0 },
+  targets: targets.filter { target in
+    guard let only, target !== only, target.type != .plugin else { return true }
+    return only.dependencies.contains { name(of: $0) == target.name }
+  },
   swiftLanguageModes: [.v6]
 )

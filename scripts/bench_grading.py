@@ -10,8 +10,7 @@ from pathlib import Path
 
 from cast import Cast
 
-RELEASED = Path(__file__).resolve().parents[1] / "Tests/Tutor/CommandLineTests/Releases/0.4.0/hand-ins"
-ROUNDS = 5
+ROUNDS = 3
 
 
 def cpu_seconds(command: list[str]) -> float:
@@ -23,16 +22,30 @@ def cpu_seconds(command: list[str]) -> float:
     return usage.ru_utime + usage.ru_stime
 
 
+def samples(program: str) -> list[str]:
+    """The lesson transcripts of the checkout in which a program was built. It replays those exactly."""
+    for folder in Path(program).resolve().parents:
+        if files := sorted(map(str, folder.glob("transcripts/*.en.cast"))):
+            return files
+    sys.exit(f"{program} is not inside a checkout with sample transcripts")
+
+
+def grading_seconds(program: str) -> float:
+    files = samples(program)
+    return cpu_seconds([program, "grade", "--jobs", "1", *files]) / len(files)
+
+
+def page_seconds(program: str) -> float:
+    convert = [program, "transcript", "convert", "--to", "html"]
+    return statistics.mean(cpu_seconds([*convert, file]) for file in samples(program))
+
+
 def replay_times(programs: list[str]) -> None:
-    files = sorted(str(path) for path in RELEASED.glob("*.*.cast"))
-    for label, paths in [*((Path(file).name, [file]) for file in files), ("all seven, per transcript", files)]:
-        rounds = [
-            [cpu_seconds([program, "grade", "--jobs", "1", *paths]) / len(paths) for program in programs]
-            for _ in range(ROUNDS)
-        ]
+    for label, seconds in (("grade", grading_seconds), ("replay page of", page_seconds)):
+        rounds = [[seconds(program) for program in programs] for _ in range(ROUNDS)]
         new, *old = (statistics.median(column) for column in zip(*rounds, strict=True))
         comparison = f", baseline {old[0] * 1000:.0f} ms, {old[0] / new:.1f}x faster" if old else ""
-        print(f"grade {label}: {new * 1000:.0f} ms of CPU, median of {ROUNDS}{comparison}", flush=True)
+        print(f"{label} a sample transcript: {new * 1000:.0f} ms of CPU, median of {ROUNDS}{comparison}", flush=True)
 
 
 def peak_mebibytes(command: list[str]) -> tuple[float, float]:

@@ -93,10 +93,11 @@ class ControlPlane:
         return result.returncode == 0
 
     def wait_for(self, server: str, *words: str) -> None:
-        for _ in range(120):
+        deadline = time.monotonic() + 120
+        while time.monotonic() < deadline:
             if self.kubectl(*words, check=False):
                 return
-            time.sleep(1)
+            time.sleep(0.2)
         raise SystemExit(f"{server} did not start:\n{(self.folder / f'{server}.log').read_text()[-2000:]}")
 
     def write_credentials(self) -> None:
@@ -135,10 +136,8 @@ class ControlPlane:
             process.wait()
 
     @contextlib.contextmanager
-    def running(self) -> Iterator[None]:
-        """There is no scheduler and no kubelet, so pods stay Pending and nodes are only objects."""
-        isolate()
-        self.write_credentials()
+    def servers(self) -> Iterator[None]:
+        """Starts etcd, the API server and the controller manager. Call `isolate` and `write_credentials` first."""
         etcd = """--data-dir=etcd --unsafe-no-fsync --max-txn-ops=10000 --listen-peer-urls=http://127.0.0.1:2380
             --listen-client-urls=http://127.0.0.1:2379 --advertise-client-urls=http://127.0.0.1:2379"""
         api_server = """--etcd-servers=http://127.0.0.1:2379 --bind-address=127.0.0.1 --advertise-address=127.0.0.1
@@ -155,8 +154,16 @@ class ControlPlane:
             self.wait_for("kube-apiserver", "get", "--raw=/readyz")
             with self.server("kube-controller-manager", controllers):
                 self.wait_for("kube-controller-manager", "get", "serviceaccount/default", "cm/kube-root-ca.crt")
-                nodes = [{"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}} for name in NODES]
-                self.kubectl("create", "-f", "-", text="".join(map(json.dumps, nodes)))
-                self.settle(0, quiet=3)
-                self.baseline = self.contents()
                 yield
+
+    @contextlib.contextmanager
+    def running(self) -> Iterator[None]:
+        """There is no scheduler and no kubelet, so pods stay Pending and nodes are only objects."""
+        isolate()
+        self.write_credentials()
+        with self.servers():
+            nodes = [{"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}} for name in NODES]
+            self.kubectl("create", "-f", "-", text="".join(map(json.dumps, nodes)))
+            self.settle(0, quiet=3)
+            self.baseline = self.contents()
+            yield

@@ -123,9 +123,8 @@ extension Console {
     return Outcome(out: text(of: arrival))
   }
 
-  private mutating func text(of arrival: Arrival) -> String {
-    shownEvent = timeline.world.journal.last?.id
-    return switch arrival {
+  private func text(of arrival: Arrival) -> String {
+    switch arrival {
     case .whereabouts: whereText()
     case .event:
       timeline.world.journal.last.map { Text("back at ", "回到 ")[language] + line(for: $0) } ?? ""

@@ -83,8 +83,6 @@ package struct Console: Sendable {
   var undone: [Undone] = []
   /// The aliases and functions from before an `undo`, until a line that acts takes them into the world.
   var keptDefinitions: (aliases: StringMap, functions: StringMap)?
-  /// The event that a verb of time has shown last.
-  var shownEvent: EventID?
   /// The start of the learner's own actions: `undo` takes back nothing before it.
   var ground = TimelinePosition(events: 0, injections: 0)
   /// The files that the line under way has read from the disk while it was tried.

@@ -70,7 +70,7 @@ struct GatewayHost: Sendable {
       }
     }
     for place in hosts.indices { hosts[place].sort() }
-    return stablySorted(hosts) { left, right in
+    return hosts.sorted { left, right in
       left.port == right.port ? left.name.precedes(right.name) : left.port < right.port
     }
   }
@@ -88,9 +88,9 @@ struct GatewayHost: Sendable {
 
   private mutating func sort() {
     for place in paths.indices {
-      paths[place].choices = stablySorted(paths[place].choices) { $0.precedes($1) }
+      paths[place].choices.sort { $0.precedes($1) }
     }
-    paths = stablySorted(paths) { left, right in
+    paths.sort { left, right in
       left.path == right.path ? left.type.precedes(right.type) : left.path.precedes(right.path)
     }
   }

@@ -82,8 +82,6 @@ package struct Process: Sendable {
   package internal(set) var effort = 0
   /// The programs that wait for its end.
   var waiters: [Int] = []
-  /// Stopped by Ctrl-C or a signal rather than by itself.
-  package internal(set) var wasKilled = false
 
   package init(line: String, context: ProcessContext, role: Role = .typed) {
     self.line = line

@@ -131,12 +131,10 @@ enum ProcessLifecycle {
       guard env.runtime.standaloneContainer(at: process.context.place)?.spec.usesInit == true,
         let status = DockerSignal.exitStatus(name)
       else { return true }
-      env.processes[pid].wasKilled = true
       env.cancelTimers(of: pid)
       end(pid, status, cause: cause, &env)
       return true
     }
-    env.processes[pid].wasKilled = true
     env.cancelTimers(of: pid)
     end(pid, name == "KILL" ? 137 : name == "INT" ? 130 : 143, cause: cause, &env)
     return true
@@ -171,7 +169,6 @@ enum ProcessLifecycle {
     env.processes[pid].exitStatus = 130
     env.guests.removeSorted(pid)
     env.abandonTool(of: pid)
-    env.processes[pid].wasKilled = true
     env.cancelTimers(of: pid)
     env.closeWatches(of: pid)
     if !env.attachments.isEmpty { ProcessAttachments.notify(attachedTo: pid, cause: cause, &env) }

@@ -35,7 +35,6 @@ extension World: MonitoringEnvironment {
       return resolve(pid, .flag(true), cause: cause)
     }
     if let main = runtime.mainProcesses[place] {
-      processes[main].wasKilled = true
       cancelTimers(of: main)
       return end(main, 137, isOutOfMemory: true, cause: cause)
     }

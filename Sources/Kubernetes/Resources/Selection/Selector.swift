@@ -80,14 +80,3 @@ public struct Selector: Hashable, Sendable {
 extension Selector: CustomStringConvertible {
   public var description: String { text }
 }
-
-/// Sorted, where those that neither precede each other keep their order.
-public func stablySorted<Element>(
-  _ elements: [Element], by precedes: (Element, Element) -> Bool
-) -> [Element] {
-  elements.enumerated().sorted { left, right in
-    if precedes(left.element, right.element) { return true }
-    if precedes(right.element, left.element) { return false }
-    return left.offset < right.offset
-  }.map(\.element)
-}

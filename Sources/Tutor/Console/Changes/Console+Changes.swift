@@ -74,7 +74,6 @@ extension Console {
       target == cursor.log.changes.count && stop.events == timeline.branch.tip.events
     timeline.go(to: isTip ? timeline.branch.tip : stop)
     (cursor.count, cursor.place) = (target, timeline.place)
-    shownEvent = world.journal.last?.id
     return Outcome(out: page(at: cursor), err: isShort ? limit[language] + "\n" : "")
   }
 

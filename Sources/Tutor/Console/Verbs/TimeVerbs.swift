@@ -130,7 +130,6 @@ extension Console {
     if let entry {
       if entry.signal.isBackground, !world.isSettled { return }
       if count <= 20 || left <= 5 { say(Outcome(out: line(for: entry))) }
-      shownEvent = entry.id
       if left > 1 { return activity = .stepping(left: left - 1, of: count) }
     } else {
       say(Outcome(out: Text("No more events are pending.", "没有待处理的事件了。")[language] + "\n"))

@@ -12,10 +12,10 @@ struct ScratchFile: ~Copyable {
     var template = Array("/tmp/kubestep-test-XXXXXX".utf8CString)
     let file = mkstemp(&template)
     try #require(file >= 0)
-    path = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
-    if let bytes { try FileDescriptor.open(path, [.writeOnly]).write(bytes) }
     close(file)
-    if bytes == nil { unlink(path) }
+    let name = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
+    if let bytes { try FileDescriptor.open(name, [.writeOnly]).write(bytes) } else { unlink(name) }
+    path = name
   }
 
   deinit { unlink(path) }

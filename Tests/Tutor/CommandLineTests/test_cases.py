@@ -1,8 +1,12 @@
 """Sandbox sessions whose expected results come from the real system's documentation or source.
 
 Each file in Cases/ is a list of cases with `id`, `source`, `steps` and optionally `world` and `files`.
-A step is a line, or a mapping with `run` and any of `has` and `lacks` (patterns for its output), `exit`,
-and `notes` (one pattern for each note). A step without `notes` must produce none.
+A step is a line, or a mapping with `run` and any of these keys:
+
+- `out` and `err`: patterns that stdout and stderr must match.
+- `lacks`: patterns that neither stream may match.
+- `exit`: the exit code (default: 0).
+- `notes`: one pattern for each note (default: no notes).
 """
 
 import json
@@ -37,17 +41,18 @@ def test_case(case):
         save(Path(name), **(content if isinstance(content, dict) else {"text": content}))
     steps = [step if isinstance(step, dict) else {"run": step} for step in case["steps"]]
     assert case["source"]
-    assert {key for step in steps for key in step} <= {"run", "has", "lacks", "exit", "notes"}
+    assert {key for step in steps for key in step} <= {"run", "out", "err", "lacks", "exit", "notes"}
     assert any(len(step) > 1 for step in steps)
     lines = [word for step in steps for word in ("-c", step["run"])]
     result = run("sandbox", "--json", "--world", case.get("world", "default"), *lines)
     rows = [json.loads(row) for row in result.stdout.split("\n") if row]
     assert len(rows) == len(steps), result.stderr
     for step, row in zip(steps, rows, strict=True):
-        output, notes = row["out"] + row["err"], row.get("notes", [])
-        shown = f"$ {step['run']}\n{output}{notes}"
-        assert [p for p in patterns(step, "has") if not re.search(p, output, re.MULTILINE)] == [], shown
-        assert [p for p in patterns(step, "lacks") if re.search(p, output, re.MULTILINE)] == [], shown
-        assert row["exit"] == step.get("exit", row["exit"]), shown
+        notes = row.get("notes", [])
+        shown = f"$ {step['run']}\nstdout:\n{row['out']}stderr:\n{row['err']}notes: {notes}"
+        for stream in ("out", "err"):
+            assert [p for p in patterns(step, stream) if not re.search(p, row[stream], re.MULTILINE)] == [], shown
+            assert [p for p in patterns(step, "lacks") if re.search(p, row[stream], re.MULTILINE)] == [], shown
+        assert row["exit"] == step.get("exit", 0), shown
         assert len(notes) == len(patterns(step, "notes")), shown
         assert all(any(re.search(p, note) for note in notes) for p in patterns(step, "notes")), shown

@@ -33,7 +33,7 @@ def test_previous_shows_the_earlier_cluster_and_keeps_the_score():
     detour = ["previous", "kubectl get pod one", "kubectl run two --image=nginx", "", "kubectl get pod one two"]
     lines = SOLUTION[:2] + detour + SOLUTION[2:]
     result = run("learn", "demo", *MINE, "--record", "b.cast", lines=lines)
-    assert re.findall(r'pods "(\w+)" not found', result.stdout + result.stderr) == ["one", "two"]
+    assert re.findall(r'pods "(\w+)" not found', result.stderr) == ["one", "two"]
     assert result.stdout.count("demo  2/5") == 2
     assert [verdict(row) for row in grade(learn(), "b.cast", *MINE)] == [("verified", 10, 10, True)] * 2
 

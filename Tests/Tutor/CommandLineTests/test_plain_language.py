@@ -31,7 +31,8 @@ CHOICES = [
 
 def lesson(*lines):
     result = run("learn", "demo", *MINE, "--fresh", lines=lines)
-    return result.stdout + result.stderr
+    assert result.stderr == ""
+    return result.stdout
 
 
 def ask(text, **fields):

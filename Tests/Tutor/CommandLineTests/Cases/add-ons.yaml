@@ -5,21 +5,22 @@
   - kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
   - "kubectl -n kube-system patch deploy metrics-server --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/args/-\",\"value\":\"--kubelet-insecure-tls\"}]'"
   - sleep 60
-  - {run: kubectl top nodes, has: node-1, exit: 0}
-  - {run: kubectl api-resources, has: NodeMetrics, exit: 0}
+  - {run: kubectl top nodes, out: node-1, exit: 0}
+  - {run: kubectl api-resources, out: NodeMetrics, exit: 0}
   - kubectl delete clusterrolebinding system:metrics-server
   - sleep 20
   - {run: kubectl top nodes, exit: 1}
-  - {run: kubectl -n kube-system logs deploy/metrics-server --tail=20, has: 403 Forbidden}
+  - {run: kubectl -n kube-system logs deploy/metrics-server --tail=20, out: 403 Forbidden}
   - kubectl -n kube-system scale deploy metrics-server --replicas=0
   - sleep 5
-  - {run: kubectl top nodes, has: Metrics API not available}
-  - {run: kubectl get --raw /apis/metrics.k8s.io/v1beta1/nodes, has: ServiceUnavailable}
+  - {run: kubectl top nodes, err: Metrics API not available, exit: 1}
+  - {run: kubectl get --raw /apis/metrics.k8s.io/v1beta1/nodes, err: ServiceUnavailable, exit: 1}
   - run: kubectl api-resources
-    has: [^pods, 'error: unable to retrieve the complete list of server APIs: metrics.k8s.io/v1beta1: stale']
+    out: ^pods
+    err: 'error: unable to retrieve the complete list of server APIs: metrics.k8s.io/v1beta1: stale'
     exit: 1
   - kubectl delete apiservice v1beta1.metrics.k8s.io
-  - {run: kubectl get --raw /apis/metrics.k8s.io/v1beta1, has: NotFound}
+  - {run: kubectl get --raw /apis/metrics.k8s.io/v1beta1, err: NotFound, exit: 1}
   - {run: kubectl api-resources, lacks: metrics, exit: 0}
 
 - id: api-service-without-an-api-server
@@ -38,12 +39,12 @@
         versionPriority: 100
   steps:
   - kubectl apply -f api.yaml
-  - {run: kubectl get apiservice v1.shop.example.com, has: 'False \(ServiceNotFound\)'}
-  - {run: kubectl api-resources -o name, has: 'shop.example.com/v1: stale', exit: 1}
+  - {run: kubectl get apiservice v1.shop.example.com, out: 'False \(ServiceNotFound\)'}
+  - {run: kubectl api-resources -o name, err: 'shop.example.com/v1: stale', exit: 1}
   - kubectl run shop --image=nginx
   - kubectl expose pod shop --port=443 --target-port=80
   - sleep 15
-  - {run: kubectl get apiservice v1.shop.example.com, has: 'False \(FailedDiscoveryCheck\)'}
+  - {run: kubectl get apiservice v1.shop.example.com, out: 'False \(FailedDiscoveryCheck\)'}
 
 - id: add-ons-without-permissions
   source: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/

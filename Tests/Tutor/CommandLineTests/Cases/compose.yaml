@@ -11,8 +11,8 @@
           environment: {B: "${GREETING}", PRICE: $$5}
           command: sh -c 'echo "$$A|$$B|$$C|$$PRICE"'
   steps:
-    - {run: docker compose run --rm -e C=flag app, has: ['^from file\|good morning\|flag\|\$5$', Network store_default]}
-    - {run: GREETING=hi docker compose run --rm app, has: '\|hi\|file\|'}
+    - {run: docker compose run --rm -e C=flag app, out: '^from file\|good morning\|flag\|\$5$', err: Network store_default}
+    - {run: GREETING=hi docker compose run --rm app, out: '\|hi\|file\|'}
 
 - id: secrets-and-configs
   source: https://docs.docker.com/compose/how-tos/use-secrets/; docker/compose pkg/compose/secrets.go
@@ -33,10 +33,10 @@
       configs: {motd: {content: "welcome\n"}}
   steps:
     - {run: docker compose up -d, exit: 0, lacks: lost}
-    - {run: docker compose exec app cat /run/secrets/key /etc/app/motd /run/secrets/api, has: '\Afile secret\nwelcome\nabc'}
-    - {run: docker compose exec app ls -l /run/secrets/api, has: '^-r-------- '}
-    - {run: docker compose stop; docker compose ps -a, has: 'Exited \(143\)'}
-    - {run: docker compose up -d lost, exit: 1, has: [secret file s_gone does not exist, bind source path does not exist]}
+    - {run: docker compose exec app cat /run/secrets/key /etc/app/motd /run/secrets/api, out: '\Afile secret\nwelcome\nabc'}
+    - {run: docker compose exec app ls -l /run/secrets/api, out: '^-r-------- '}
+    - {run: docker compose stop; docker compose ps -a, out: 'Exited \(143\)'}
+    - {run: docker compose up -d lost, exit: 1, err: [secret file s_gone does not exist, bind source path does not exist]}
 
 - id: networks
   source: https://docs.docker.com/reference/compose-file/networks/
@@ -57,14 +57,14 @@
         back: {internal: true, ipam: {config: [{subnet: 10.77.0.0/24}]}}
   steps:
     - {run: docker compose up -d && sleep 3, exit: 0}
-    - {run: docker compose exec side wget -qO- 127.0.0.1, has: Welcome to nginx}
-    - {run: docker compose exec client wget -qO- site, has: Welcome to nginx}
-    - {run: docker compose exec client ping -c1 old, has: 10\.77\.0\.9}
-    - {run: docker compose exec web cat /etc/hosts, has: '172\.17\.0\.1\s+host.docker.internal'}
-    - {run: "docker network inspect -f '{{.Internal}}' lan_back", has: ^true$}
-    - {run: docker compose up -d, has: lan-web-1  Running, lacks: Recreated}
-    - {run: sed -i s/10.77/10.78/ compose.yaml; docker compose up -d, exit: 0, has: [lan_back  Removed, lan-side-1  Recreated]}
-    - {run: docker compose exec client ping -c1 web, has: 10\.78\.0\.9}
+    - {run: docker compose exec side wget -qO- 127.0.0.1, out: Welcome to nginx}
+    - {run: docker compose exec client wget -qO- site, out: Welcome to nginx}
+    - {run: docker compose exec client ping -c1 old, out: 10\.77\.0\.9}
+    - {run: docker compose exec web cat /etc/hosts, out: '172\.17\.0\.1\s+host.docker.internal'}
+    - {run: "docker network inspect -f '{{.Internal}}' lan_back", out: ^true$}
+    - {run: docker compose up -d, err: lan-web-1  Running, lacks: Recreated}
+    - {run: sed -i s/10.77/10.78/ compose.yaml; docker compose up -d, exit: 0, err: [lan_back  Removed, lan-side-1  Recreated]}
+    - {run: docker compose exec client ping -c1 web, out: 10\.78\.0\.9}
 
 - id: volumes-survive-recreation
   source: https://docs.docker.com/reference/cli/docker/compose/up/
@@ -76,14 +76,14 @@
         reader: {image: "alpine:3.20", volumes_from: ["app:ro"], profiles: [tools]}
       volumes: {data: , unused: }
   steps:
-    - {run: docker compose up -d, has: v_data, lacks: unused}
+    - {run: docker compose up -d, err: v_data, lacks: unused}
     - docker compose exec app sh -c 'echo kept > /scratch/a; echo named > /data/a'
-    - {run: docker compose up -d --force-recreate, has: Recreated}
-    - {run: docker compose run --rm reader cat /scratch/a /data/a, has: [^kept$, ^named$]}
-    - {run: docker compose run --rm reader touch /data/b, has: Read-only file system}
+    - {run: docker compose up -d --force-recreate, err: Recreated}
+    - {run: docker compose run --rm reader cat /scratch/a /data/a, out: [^kept$, ^named$]}
+    - {run: docker compose run --rm reader touch /data/b, err: Read-only file system, exit: 1}
     - {run: docker compose up -d -V; docker compose exec app cat /scratch/a, exit: 1}
-    - {run: docker compose volumes -q, has: \Av_data\n\Z}
-    - {run: docker compose down -v, has: [Volume v_data  Removed, Network v_default  Removed]}
+    - {run: docker compose volumes -q, out: \Av_data\n\Z}
+    - {run: docker compose down -v, err: [Volume v_data  Removed, Network v_default  Removed]}
 
 - id: dependency-conditions
   source: docker/compose pkg/compose/convergence.go
@@ -101,11 +101,11 @@
             migrate: {condition: service_completed_successfully}
         unchecked: {image: "nginx:1.27", depends_on: {plain: {condition: service_healthy}}}
   steps:
-    - {run: STATUS=3 docker compose up -d app, exit: 1, has: "service \"migrate\" didn't complete successfully: exit 3"}
-    - {run: docker compose ps --status created --services, has: \Aapp\n\Z}
-    - {run: docker compose up -d --wait app, exit: 0, has: [d-cache-1  Healthy, d-migrate-1  Exited, d-app-1  Started]}
-    - {run: docker compose restart cache, has: d-app-1  Started}
-    - {run: docker compose up -d unchecked, exit: 1, has: "dependency failed to start: container d-plain-1 has no healthcheck configured"}
+    - {run: STATUS=3 docker compose up -d app, exit: 1, err: "service \"migrate\" didn't complete successfully: exit 3"}
+    - {run: docker compose ps --status created --services, out: \Aapp\n\Z}
+    - {run: docker compose up -d --wait app, exit: 0, err: [d-cache-1  Healthy, d-migrate-1  Exited, d-app-1  Started]}
+    - {run: docker compose restart cache, err: d-app-1  Started}
+    - {run: docker compose up -d unchecked, exit: 1, err: "dependency failed to start: container d-plain-1 has no healthcheck configured"}
 
 - id: foreground
   source: https://docs.docker.com/reference/cli/docker/compose/up/
@@ -116,11 +116,11 @@
         server: {image: "nginx:1.27"}
         test: {image: "alpine:3.20", command: "sh -c 'sleep 3; echo checked; exit 4'"}
   steps:
-    - {run: docker compose up --exit-code-from test, exit: 4, has: ['^test-1 +\| checked$', test-1 exited with code 4, f-server-1  Stopped]}
-    - {run: docker compose up, has: '^test-1 +\| checked$', lacks: '(?s)checked.*checked'}
-    - {run: docker compose up -d server; docker compose logs -f server, exit: 0, has: '^server-1 +\| '}
-    - {run: docker compose up --abort-on-container-exit server, has: Attaching to server-1}
-    - {run: docker compose up -d --abort-on-container-exit, exit: 1, has: cannot be combined}
+    - {run: docker compose up --exit-code-from test, exit: 4, out: ['^test-1 +\| checked$', test-1 exited with code 4], err: f-server-1  Stopped}
+    - {run: docker compose up, out: '^test-1 +\| checked$', lacks: '(?s)checked.*checked'}
+    - {run: docker compose up -d server; docker compose logs -f server, exit: 0, out: '^server-1 +\| '}
+    - {run: docker compose up --abort-on-container-exit server, out: Attaching to server-1}
+    - {run: docker compose up -d --abort-on-container-exit, exit: 1, err: cannot be combined}
 
 - id: scaling-and-orphans
   source: docker/compose pkg/compose/create.go
@@ -135,13 +135,13 @@
         cache: {image: "redis:7"}
     page.html: copied
   steps:
-    - {run: docker compose start, exit: 1, has: service "web" has no container to start}
-    - {run: docker compose create, has: o-web-1  Created, lacks: Started}
-    - {run: docker compose scale web=2; docker compose port --index 2 web 80, has: '^0.0.0.0:8081$'}
-    - {run: "docker compose cp page.html web:/usr/share/nginx/html/index.html; sleep 2; curl -s localhost:8081", has: ^copied}
-    - {run: docker compose -f other.yaml up -d, has: 'Found orphan containers \(\[o-web-1 o-web-2\]\)'}
-    - {run: mkdir sub; cd sub; docker compose ps --services, has: \Acache\nweb\n\Z}
-    - {run: cd /tmp; docker compose -p o down; docker ps -aq | wc -l, has: [Network o_default  Removed, ^0$]}
+    - {run: docker compose start, exit: 1, err: service "web" has no container to start}
+    - {run: docker compose create, err: o-web-1  Created, lacks: Started}
+    - {run: docker compose scale web=2; docker compose port --index 2 web 80, out: '^0.0.0.0:8081$'}
+    - {run: "docker compose cp page.html web:/usr/share/nginx/html/index.html; sleep 2; curl -s localhost:8081", out: ^copied}
+    - {run: docker compose -f other.yaml up -d, err: 'Found orphan containers \(\[o-web-1 o-web-2\]\)'}
+    - {run: mkdir sub; cd sub; docker compose ps --services, out: \Acache\nweb\n\Z}
+    - {run: cd /tmp; docker compose -p o down; docker ps -aq | wc -l, out: ^0$, err: Network o_default  Removed}
 
 - id: build-keys
   source: https://docs.docker.com/reference/compose-file/build/
@@ -160,9 +160,9 @@
               ARG FLAVOR
               RUN echo $$FLAVOR > /flavor
   steps:
-    - {run: docker compose build -q, exit: 0, has: \A\Z, notes: build\.cache_from}
-    - {run: docker run --rm extra:1 cat /flavor, has: ^mint$}
-    - {run: docker compose build --build-arg FLAVOR=lime; docker compose run --rm app cat /flavor, has: ^lime$}
+    - {run: docker compose build -q, exit: 0, out: \A\Z, err: \A\Z, notes: build\.cache_from}
+    - {run: docker run --rm extra:1 cat /flavor, out: ^mint$}
+    - {run: docker compose build --build-arg FLAVOR=lime; docker compose run --rm app cat /flavor, out: ^lime$}
 
 - id: keys-without-effect-get-notes
   source: https://docs.docker.com/reference/compose-file/services/
@@ -181,16 +181,16 @@
   steps:
     - {run: docker compose config -q, exit: 0}
     - {run: docker compose --dry-run up -d, exit: 1, notes: --dry-run}
-    - {run: docker ps -aq, has: \A\Z}
+    - {run: docker ps -aq, out: \A\Z, err: \A\Z}
     - run: docker compose up -d
       exit: 0
       notes: [ulimits, limits\.pids, volume\.labels, ipv6_address, volumes\.driver_opts]
     - {run: docker compose events, exit: 1, notes: compose events}
     - {run: "docker compose -f oci://example.com/app:1 up", exit: 1, notes: "oci://example.com/app:1"}
-    - {run: docker compose up --nope, exit: 1, has: "unknown flag: --nope"}
-    - {run: docker compose up --help, exit: 0, has: ['^Usage:  docker compose up \[OPTIONS\] \[SERVICE...\]$', "-d, --detach"]}
-    - {run: docker compose --help, has: "^  up +Create or update services and start them$"}
-    - {run: docker-compose --version, has: ^Docker Compose version v2}
+    - {run: docker compose up --nope, exit: 1, err: "unknown flag: --nope"}
+    - {run: docker compose up --help, exit: 0, out: ['^Usage:  docker compose up \[OPTIONS\] \[SERVICE...\]$', "-d, --detach"]}
+    - {run: docker compose --help, out: "^  up +Create or update services and start them$"}
+    - {run: docker-compose --version, out: ^Docker Compose version v2}
 
 - id: stack
   source: https://docs.docker.com/reference/cli/docker/stack/deploy/
@@ -206,5 +206,5 @@
   world: docker
   steps:
     - docker swarm init
-    - {run: docker stack deploy -c stack.yaml s, has: "Ignoring unsupported options: restart", lacks: obsolete, notes: update_config\.order}
-    - {run: sleep 20; docker stack services s, has: "2/2 +nginx:1.27"}
+    - {run: docker stack deploy -c stack.yaml s, err: "Ignoring unsupported options: restart", lacks: obsolete, notes: update_config\.order}
+    - {run: sleep 20; docker stack services s, out: "2/2 +nginx:1.27"}

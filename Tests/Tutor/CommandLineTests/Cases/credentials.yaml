@@ -1,41 +1,41 @@
 - id: kubeconfig-is-a-file
   source: https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/
   steps:
-  - {run: ls -a ~; ls -l ~/.kube, has: ['\.kube\n', '-rw------- .* config']}
-  - {run: "grep client-certificate-data ~/.kube/config | awk '{print $2}' | base64 -d | openssl x509 -noout -subject", has: kubernetes-admin}
-  - {run: 'grep -rl current-context .', lacks: config}
+  - {run: ls -a ~; ls -l ~/.kube, out: ['\.kube\n', '-rw------- .* config']}
+  - {run: "grep client-certificate-data ~/.kube/config | awk '{print $2}' | base64 -d | openssl x509 -noout -subject", out: kubernetes-admin}
+  - {run: 'grep -rl current-context .', lacks: config, exit: 1}
   - mv ~/.kube/config moved
-  - {run: kubectl get nodes, has: 'localhost:8080 was refused', exit: 1}
-  - {run: kubectl config current-context, has: not set, exit: 1}
-  - {run: KUBECONFIG=absent:moved kubectl get nodes, has: node-3, exit: 0}
-  - {run: ssh node-2 kubectl get nodes, has: node-3, exit: 0}
+  - {run: kubectl get nodes, err: 'localhost:8080 was refused', exit: 1}
+  - {run: kubectl config current-context, err: not set, exit: 1}
+  - {run: KUBECONFIG=absent:moved kubectl get nodes, out: node-3, exit: 0}
+  - {run: ssh node-2 kubectl get nodes, out: node-3, exit: 0}
   - rm -r ~/.kube
   - kubectl config set-cluster lab --server=https://127.0.0.1:6443
-  - {run: cat ~/.kube/config, has: 'name: lab', lacks: kubernetes-admin}
+  - {run: cat ~/.kube/config, out: 'name: lab', lacks: kubernetes-admin}
   - cp moved ~/.kube/config
-  - {run: sudo kubectl get nodes, has: node-3, exit: 0}
-  - {run: HOME=/tmp kubectl get nodes, has: 'localhost:8080', exit: 1}
+  - {run: sudo kubectl get nodes, out: node-3, exit: 0}
+  - {run: HOME=/tmp kubectl get nodes, err: 'localhost:8080', exit: 1}
   - "sed -i 's/^current-context:.*/current-context: gone/' ~/.kube/config"
-  - {run: kubectl get nodes, has: 'context was not found for specified context: gone', exit: 1}
+  - {run: kubectl get nodes, err: 'context was not found for specified context: gone', exit: 1}
 
 - id: server-and-authority
   source: client-go, tools/clientcmd/client_config.go and transport/transport.go
   world: kubeadm
   steps:
-  - {run: 'kubectl get nodes -s https://192.168.56.10:6443', has: node-2, exit: 0}
-  - {run: 'kubectl get nodes -s https://192.168.56.11:6443', has: '192.168.56.11:6443 was refused', exit: 1}
-  - {run: 'kubectl get nodes -s https://192.168.56.77:6443', has: 'dial tcp 192.168.56.77:6443: connect: no route to host', exit: 1}
-  - {run: 'kubectl get nodes -s https://nowhere.invalid:6443', has: 'lookup nowhere.invalid', exit: 1}
-  - {run: 'ssh node-1 kubectl get nodes -s https://127.0.0.1:6443', has: was refused, exit: 1}
-  - {run: ssh node-1 kubectl cluster-info, has: 'https://192.168.56.10:6443', exit: 0}
+  - {run: 'kubectl get nodes -s https://192.168.56.10:6443', out: node-2, exit: 0}
+  - {run: 'kubectl get nodes -s https://192.168.56.11:6443', err: '192.168.56.11:6443 was refused', exit: 1}
+  - {run: 'kubectl get nodes -s https://192.168.56.77:6443', err: 'dial tcp 192.168.56.77:6443: connect: no route to host', exit: 1}
+  - {run: 'kubectl get nodes -s https://nowhere.invalid:6443', err: 'lookup nowhere.invalid', exit: 1}
+  - {run: 'ssh node-1 kubectl get nodes -s https://127.0.0.1:6443', err: was refused, exit: 1}
+  - {run: ssh node-1 kubectl cluster-info, out: 'https://192.168.56.10:6443', exit: 0}
   - kubectl config view > redacted
-  - {run: kubectl get nodes --kubeconfig redacted, has: PEM, exit: 1}
-  - {run: 'kubectl --kubeconfig /dev/null -s https://127.0.0.1:6443 --token $(kubectl create token default) get pods', has: unknown authority, exit: 1}
-  - {run: 'kubectl --kubeconfig /dev/null -s https://127.0.0.1:6443 --insecure-skip-tls-verify --token $(kubectl create token default) get pods', has: Forbidden, exit: 1}
-  - {run: ssh control-plane kubectl get nodes --certificate-authority /etc/kubernetes/pki/etcd/ca.crt, has: unknown authority, exit: 1}
-  - {run: ssh control-plane kubectl get nodes --certificate-authority /etc/kubernetes/pki/ca.crt, has: node-2, exit: 0}
+  - {run: kubectl get nodes --kubeconfig redacted, err: PEM, exit: 1}
+  - {run: 'kubectl --kubeconfig /dev/null -s https://127.0.0.1:6443 --token $(kubectl create token default) get pods', err: unknown authority, exit: 1}
+  - {run: 'kubectl --kubeconfig /dev/null -s https://127.0.0.1:6443 --insecure-skip-tls-verify --token $(kubectl create token default) get pods', err: Forbidden, exit: 1}
+  - {run: ssh control-plane kubectl get nodes --certificate-authority /etc/kubernetes/pki/etcd/ca.crt, err: unknown authority, exit: 1}
+  - {run: ssh control-plane kubectl get nodes --certificate-authority /etc/kubernetes/pki/ca.crt, out: node-2, exit: 0}
   - ssh control-plane 'cp /etc/kubernetes/scheduler.conf ~/.kube/config'
-  - {run: ssh control-plane kubectl auth whoami, has: 'system:kube-scheduler'}
+  - {run: ssh control-plane kubectl auth whoami, out: 'system:kube-scheduler'}
 
 - id: service-account-in-a-small-world
   source: https://kubernetes.io/docs/reference/kubectl/#in-cluster-authentication-and-namespace-overrides
@@ -43,22 +43,22 @@
   - kubectl create namespace ops
   - kubectl -n ops run cli --image=bitnami/kubectl --command -- sleep 3600
   - kubectl -n ops wait --for=condition=Ready pod/cli
-  - {run: kubectl -n ops exec cli -- kubectl get pods, has: 'serviceaccount:ops:default" cannot list .* namespace "ops"', exit: 1}
+  - {run: kubectl -n ops exec cli -- kubectl get pods, err: 'serviceaccount:ops:default" cannot list .* namespace "ops"', exit: 1}
   - kubectl -n ops create rolebinding look --clusterrole=view --serviceaccount=ops:default
-  - {run: kubectl -n ops exec cli -- kubectl get pods, has: cli +1/1, exit: 0}
-  - {run: kubectl -n ops exec cli -- env POD_NAMESPACE=default kubectl get pods, has: 'namespace "default"', exit: 1}
-  - {run: kubectl -n ops exec cli -- env KUBERNETES_SERVICE_HOST= kubectl get pods, has: 'localhost:8080', exit: 1}
+  - {run: kubectl -n ops exec cli -- kubectl get pods, out: cli +1/1, exit: 0}
+  - {run: kubectl -n ops exec cli -- env POD_NAMESPACE=default kubectl get pods, err: 'namespace "default"', exit: 1}
+  - {run: kubectl -n ops exec cli -- env KUBERNETES_SERVICE_HOST= kubectl get pods, err: 'localhost:8080', exit: 1}
   # https://github.com/kubernetes/kubernetes/issues/93474
-  - {run: kubectl -n ops exec cli -- kubectl get pods --request-timeout=5s, has: 'localhost:8080', exit: 1}
+  - {run: kubectl -n ops exec cli -- kubectl get pods --request-timeout=5s, err: 'localhost:8080', exit: 1}
   - run: >-
       kubectl -n ops exec cli -- sh -c 'cd /var/run/secrets/kubernetes.io/serviceaccount;
       curl -s --cacert ca.crt -H "Authorization: Bearer $(cat token)" https://$KUBERNETES_SERVICE_HOST/api/v1/namespaces/ops/pods'
-    has: PodList
-  - {run: kubectl -n ops exec cli -- sh -c 'kubectl config set-credentials me --token=x; cat /.kube/config', has: 'token: x', exit: 0}
+    out: PodList
+  - {run: kubectl -n ops exec cli -- sh -c 'kubectl config set-credentials me --token=x; cat /.kube/config', out: 'token: x', exit: 0}
   - |-
     kubectl run bare --image=bitnami/kubectl --overrides='{"spec":{"automountServiceAccountToken":false}}' --command -- sleep 3600
   - kubectl wait --for=condition=Ready pod/bare
-  - {run: kubectl exec bare -- kubectl get pods, has: 'localhost:8080', exit: 1}
+  - {run: kubectl exec bare -- kubectl get pods, err: 'localhost:8080', exit: 1}
 
 - id: managed-control-plane-from-a-pod
   source: https://kubernetes.io/docs/tasks/run-application/access-api-from-pod/
@@ -66,7 +66,7 @@
   steps:
   - kubectl run cli --image=bitnami/kubectl --command -- sleep 3600
   - kubectl wait --for=condition=Ready pod/cli
-  - {run: kubectl exec cli -- kubectl auth whoami, has: 'system:serviceaccount:default:default', exit: 0}
+  - {run: kubectl exec cli -- kubectl auth whoami, out: 'system:serviceaccount:default:default', exit: 0}
 
 - id: egress-policy-blocks-kubectl
   source: https://kubernetes.io/docs/concepts/services-networking/network-policies/#default-deny-all-egress-traffic
@@ -80,34 +80,34 @@
   steps:
   - kubectl run cli --image=bitnami/kubectl --command -- sleep 3600
   - kubectl wait --for=condition=Ready pod/cli
-  - {run: kubectl exec cli -- kubectl version, has: Server Version, exit: 0}
+  - {run: kubectl exec cli -- kubectl version, out: Server Version, exit: 0}
   - kubectl apply -f deny.yaml
-  - {run: kubectl exec cli -- kubectl get pods, has: 'dial tcp 10.96.0.1:443: i/o timeout', exit: 1}
+  - {run: kubectl exec cli -- kubectl get pods, err: 'dial tcp 10.96.0.1:443: i/o timeout', exit: 1}
 
 - id: kubectl-in-a-docker-container
   source: https://hub.docker.com/r/bitnami/kubectl
   steps:
-  - {run: docker run --rm bitnami/kubectl get nodes, has: 'localhost:8080', exit: 1}
-  - {run: 'docker run --rm --network host -v ~/.kube/config:/.kube/config bitnami/kubectl get nodes', has: permission denied, exit: 1}
-  - {run: 'docker run --rm --network host -u 1000 -v ~/.kube:/.kube bitnami/kubectl get nodes', has: node-3, exit: 0}
+  - {run: docker run --rm bitnami/kubectl get nodes, err: 'localhost:8080', exit: 1}
+  - {run: 'docker run --rm --network host -v ~/.kube/config:/.kube/config bitnami/kubectl get nodes', err: permission denied, exit: 1}
+  - {run: 'docker run --rm --network host -u 1000 -v ~/.kube:/.kube bitnami/kubectl get nodes', out: node-3, exit: 0}
   - cp ~/.kube/config shared; chmod 644 shared
-  - {run: 'docker run --rm -v $PWD/shared:/.kube/config bitnami/kubectl get nodes', has: '127.0.0.1:6443 was refused', exit: 1}
-  - {run: 'docker run --rm --network host -v $PWD/shared:/.kube/config bitnami/kubectl get nodes', has: node-3, exit: 0}
+  - {run: 'docker run --rm -v $PWD/shared:/.kube/config bitnami/kubectl get nodes', err: '127.0.0.1:6443 was refused', exit: 1}
+  - {run: 'docker run --rm --network host -v $PWD/shared:/.kube/config bitnami/kubectl get nodes', out: node-3, exit: 0}
 
 - id: kubeadm-needs-a-kubeconfig
   source: kubeadm, cmd/kubeadm/app/cmd/util/cmdutil.go
   world: kubeadm
   steps:
-  - {run: ssh node-1 'rm -r ~/.kube; kubeadm token create', has: 'failed to load admin kubeconfig: open /root/.kube/config', exit: 1}
-  - {run: ssh node-1 kubeadm upgrade plan, has: 'admin.conf: no such file', exit: 1}
-  - {run: ssh control-plane 'rm -r ~/.kube; kubeadm token create', has: '\w{6}\.\w{16}', exit: 0}
+  - {run: ssh node-1 'rm -r ~/.kube; kubeadm token create', err: 'failed to load admin kubeconfig: open /root/.kube/config', exit: 1}
+  - {run: ssh node-1 kubeadm upgrade plan, err: 'admin.conf: no such file', exit: 1}
+  - {run: ssh control-plane 'rm -r ~/.kube; kubeadm token create', out: '\w{6}\.\w{16}', exit: 0}
 
 - id: etcdctl-needs-etcds-certificates
   source: https://kubernetes.io/docs/setup/best-practices/certificates/
   world: kubeadm
   steps:
-  - {run: ssh control-plane 'cd /etc/kubernetes/pki; etcdctl --cacert ca.crt --cert apiserver.crt --key apiserver.key member list', has: deadline exceeded, exit: 1}
-  - {run: ssh control-plane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key peer.key member list', has: does not match, exit: 128}
+  - {run: ssh control-plane 'cd /etc/kubernetes/pki; etcdctl --cacert ca.crt --cert apiserver.crt --key apiserver.key member list', err: deadline exceeded, exit: 1}
+  - {run: ssh control-plane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key peer.key member list', err: does not match, exit: 128}
   - ssh control-plane 'cp /etc/kubernetes/pki/etcd/* /tmp'
-  - {run: "ssh control-plane 'cd /tmp; etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://192.168.56.10:2379 get /registry/namespaces/default --keys-only'", has: /registry, exit: 0}
-  - {run: "ssh control-plane 'cd /tmp; etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://127.0.0.1:2399 get a'", has: deadline exceeded, exit: 1}
+  - {run: "ssh control-plane 'cd /tmp; etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://192.168.56.10:2379 get /registry/namespaces/default --keys-only'", out: /registry, exit: 0}
+  - {run: "ssh control-plane 'cd /tmp; etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://127.0.0.1:2399 get a'", err: deadline exceeded, exit: 1}

@@ -5,9 +5,9 @@
   - {run: docker manifest inspect nginx, exit: 1, notes: docker manifest inspect}
   - {run: docker scout cves nginx, exit: 1, notes: docker scout}
   - {run: docker secret, exit: 1, notes: docker secret}
-  - {run: docker manifest frob, exit: 1, has: "unknown command: docker manifest frob"}
-  - {run: docker run --gpu all alpine true, exit: 125, has: "unknown flag: --gpu"}
-  - {run: docker run --gpus all alpine echo ran, exit: 0, has: ^ran$, notes: --gpus}
+  - {run: docker manifest frob, exit: 1, err: "unknown command: docker manifest frob"}
+  - {run: docker run --gpu all alpine true, exit: 125, err: "unknown flag: --gpu"}
+  - {run: docker run --gpus all alpine echo ran, exit: 0, out: ^ran$, notes: --gpus}
   - {run: docker run --platform linux/amd64 alpine true, exit: 0}
   - {run: docker run --platform linux/arm64 alpine true, notes: linux/arm64}
   - {run: docker swarm init --autolock, exit: 0, notes: --autolock}
@@ -17,9 +17,9 @@
   steps:
   - docker run -d --init --name with alpine sleep 300
   - docker run -d --name without alpine sleep 300
-  - {run: docker exec with ps, has: [' 1 root .* /sbin/docker-init -- sleep 300$', ' 7 root .* sleep 300$']}
+  - {run: docker exec with ps, out: [' 1 root .* /sbin/docker-init -- sleep 300$', ' 7 root .* sleep 300$']}
   - docker stop with without
-  - {run: "docker inspect -f '{{.State.ExitCode}}' with without", has: ^143\n137}
+  - {run: "docker inspect -f '{{.State.ExitCode}}' with without", out: ^143\n137}
 - id: bind-mounts-of-files-on-disk
   source: https://docs.docker.com/engine/storage/bind-mounts/
   files:
@@ -29,18 +29,18 @@
   steps:
   - docker run -d --name web -p 8080:80 -v ./www:/usr/share/nginx/html:ro nginx
   - sleep 2
-  - {run: curl -s localhost:8080; curl -s localhost:8080/css/a.css, has: first\nnested}
-  - {run: echo second > www/index.html; curl -s localhost:8080, has: ^second$}
-  - {run: rm www/css/a.css; curl -s localhost:8080/css/a.css, has: "404"}
-  - {run: docker exec web touch /usr/share/nginx/html/x, has: Read-only file system}
-  - {run: docker run --rm -v ./tool.sh:/t.sh alpine /t.sh, has: ^tool ran$}
-  - {run: "docker run --rm --mount type=bind,src=./www,dst=/w alpine sh -c 'echo back > /w/new'; cat www/new", has: ^back$}
-  - {run: "docker run --mount type=bind,src=./absent,dst=/w alpine true", exit: 125, has: "bind source path does not exist: /.*/absent$"}
-  - {run: "docker run --rm -v ./absent:/w alpine true; ls -ld absent", has: ^d.* (root|0) }
-  - {run: "docker run -v ./typo.conf:/etc/nginx/nginx.conf nginx", has: mount a directory onto a file}
-  - {run: "docker run -v www/css:/w alpine true", exit: 125, has: includes invalid characters for a local volume name}
-  - {run: "docker run -v ./www:w alpine true", exit: 125, has: mount path must be absolute}
-  - {run: "docker run -v ./www:/w:readonly alpine true", exit: 125, has: "invalid mode: readonly"}
+  - {run: curl -s localhost:8080; curl -s localhost:8080/css/a.css, out: first\nnested}
+  - {run: echo second > www/index.html; curl -s localhost:8080, out: ^second$}
+  - {run: rm www/css/a.css; curl -s localhost:8080/css/a.css, out: "404"}
+  - {run: docker exec web touch /usr/share/nginx/html/x, err: Read-only file system, exit: 1}
+  - {run: docker run --rm -v ./tool.sh:/t.sh alpine /t.sh, out: ^tool ran$}
+  - {run: "docker run --rm --mount type=bind,src=./www,dst=/w alpine sh -c 'echo back > /w/new'; cat www/new", out: ^back$}
+  - {run: "docker run --mount type=bind,src=./absent,dst=/w alpine true", exit: 125, err: "bind source path does not exist: /.*/absent$"}
+  - {run: "docker run --rm -v ./absent:/w alpine true; ls -ld absent", out: ^d.* (root|0) }
+  - {run: "docker run -v ./typo.conf:/etc/nginx/nginx.conf nginx", err: mount a directory onto a file, exit: 125}
+  - {run: "docker run -v www/css:/w alpine true", exit: 125, err: includes invalid characters for a local volume name}
+  - {run: "docker run -v ./www:w alpine true", exit: 125, err: mount path must be absolute}
+  - {run: "docker run -v ./www:/w:readonly alpine true", exit: 125, err: "invalid mode: readonly"}
 - id: volumes-are-filled-once
   source: https://docs.docker.com/engine/storage/volumes/#mounting-a-volume-over-existing-data
   files:
@@ -50,12 +50,12 @@
   steps:
   - docker build -q -t seeded .
   - docker create --name one -v kept:/data seeded
-  - {run: "docker run --rm -v kept:/v alpine stat -c '%u %a %n' /v /v/f", has: 70 755 /v\n70 600 /v/f}
-  - {run: "docker run --rm -v kept:/etc/nginx nginx ls /etc/nginx", has: ^f$, lacks: nginx.conf}
+  - {run: "docker run --rm -v kept:/v alpine stat -c '%u %a %n' /v /v/f", out: 70 755 /v\n70 600 /v/f}
+  - {run: "docker run --rm -v kept:/etc/nginx nginx ls /etc/nginx", out: ^f$, lacks: nginx.conf}
   - {run: "docker run --rm -v bare:/data:nocopy seeded ls /data", exit: 0, lacks: f}
   - {run: "docker run --rm -v ./empty:/data seeded ls /data", exit: 0, lacks: f}
-  - {run: "docker run --rm -v /data seeded cat /data/f", has: seed}
-  - {run: "docker run --rm --volumes-from one:ro alpine sh -c 'cat /data/f; rm /data/f'", has: [seed, Read-only]}
+  - {run: "docker run --rm -v /data seeded cat /data/f", out: seed}
+  - {run: "docker run --rm --volumes-from one:ro alpine sh -c 'cat /data/f; rm /data/f'", out: seed, err: Read-only, exit: 1}
   - docker rm one; docker volume rm kept
   - {run: "docker run --rm -v kept:/v alpine ls /v", exit: 0, lacks: f}
 - id: env-file
@@ -66,69 +66,69 @@
     export.env: "export A=1\n"
   steps:
   - export FROM_SHELL=yes
-  - {run: docker run --rm --env-file windows.env alpine env, has: [^A=1$, '^B="two" $', ^FROM_SHELL=yes$], lacks: UNSET}
-  - {run: docker run --env-file wide.env alpine env, exit: 125, has: 'invalid env file \(wide.env\): invalid utf8 bytes at line 1: \[255 254 65 0'}
-  - {run: docker run --env-file export.env alpine env, exit: 125, has: variable 'export A' contains whitespaces}
+  - {run: docker run --rm --env-file windows.env alpine env, out: [^A=1$, '^B="two" $', ^FROM_SHELL=yes$], lacks: UNSET}
+  - {run: docker run --env-file wide.env alpine env, exit: 125, err: 'invalid env file \(wide.env\): invalid utf8 bytes at line 1: \[255 254 65 0'}
+  - {run: docker run --env-file export.env alpine env, exit: 125, err: variable 'export A' contains whitespaces}
   - docker run -d --name box alpine sleep 100
-  - {run: docker exec --env-file windows.env box printenv A, has: ^1$}
+  - {run: docker exec --env-file windows.env box printenv A, out: ^1$}
 - id: network-modes
   source: https://docs.docker.com/engine/network/
   steps:
   - docker run -d --name web -p 8080:80 nginx
   - sleep 2
-  - {run: "docker run --rm --network container:web alpine wget -qO- 127.0.0.1", has: Welcome to nginx}
-  - {run: "docker run --network container:web -p 81:80 alpine true", exit: 125, has: conflicting options}
-  - {run: "docker run --rm --add-host host.docker.internal:host-gateway alpine wget -qO- host.docker.internal:8080", has: Welcome to nginx}
-  - {run: "docker run --rm --network none alpine ip -o link", has: "lo:", lacks: eth0}
+  - {run: "docker run --rm --network container:web alpine wget -qO- 127.0.0.1", out: Welcome to nginx}
+  - {run: "docker run --network container:web -p 81:80 alpine true", exit: 125, err: conflicting options}
+  - {run: "docker run --rm --add-host host.docker.internal:host-gateway alpine wget -qO- host.docker.internal:8080", out: Welcome to nginx}
+  - {run: "docker run --rm --network none alpine ip -o link", out: "lo:", lacks: eth0}
   - docker run -d --network host nginx
-  - {run: sleep 2; curl -s localhost, has: Welcome to nginx}
+  - {run: sleep 2; curl -s localhost, out: Welcome to nginx}
 - id: subnets
   source: moby daemon/container_operations.go, validateEndpointSettings
   steps:
   - docker network create --subnet 10.5.0.0/24 --ip-range 10.5.0.128/25 --gateway 10.5.0.1 fixed
   - docker network create --internal closed
-  - {run: docker run --rm --network fixed --ip 10.5.0.9 alpine hostname -i, has: ^10.5.0.9$}
-  - {run: docker run --rm --network fixed alpine hostname -i, has: ^10.5.0.128$}
-  - {run: docker run --network fixed --ip 10.6.0.9 alpine true, exit: 125, has: no configured subnet}
-  - {run: docker run --ip 172.17.0.9 alpine true, exit: 125, has: user defined networks only}
+  - {run: docker run --rm --network fixed --ip 10.5.0.9 alpine hostname -i, out: ^10.5.0.9$}
+  - {run: docker run --rm --network fixed alpine hostname -i, out: ^10.5.0.128$}
+  - {run: docker run --network fixed --ip 10.6.0.9 alpine true, exit: 125, err: no configured subnet}
+  - {run: docker run --ip 172.17.0.9 alpine true, exit: 125, err: user defined networks only}
   - {run: docker run --rm --network closed alpine ip route, lacks: default}
-  - {run: docker run --rm --network closed --network fixed alpine ip route, has: default via 10.5.0.1}
+  - {run: docker run --rm --network closed --network fixed alpine ip route, out: default via 10.5.0.1}
   - docker run -d --name hidden --network closed -p 8080:80 nginx
   - {run: sleep 2; curl -s localhost:8080, exit: 7}
 - id: sizes
   source: docker/go-units size.go, RAMInBytes
   steps:
-  - {run: docker run --rm -m 1.5g alpine cat /sys/fs/cgroup/memory.max, has: ^1610612736$}
-  - {run: docker run --rm -m 64MiB alpine cat /sys/fs/cgroup/memory.max, has: ^67108864$}
-  - {run: docker run -m 512Mi alpine true, exit: 125, has: "invalid suffix: 'mi'"}
-  - {run: docker run -m 512 alpine true, exit: 125, has: Minimum memory limit allowed is 6MB}
+  - {run: docker run --rm -m 1.5g alpine cat /sys/fs/cgroup/memory.max, out: ^1610612736$}
+  - {run: docker run --rm -m 64MiB alpine cat /sys/fs/cgroup/memory.max, out: ^67108864$}
+  - {run: docker run -m 512Mi alpine true, exit: 125, err: "invalid suffix: 'mi'"}
+  - {run: docker run -m 512 alpine true, exit: 125, err: Minimum memory limit allowed is 6MB}
 - id: published-ports
   source: https://docs.docker.com/engine/network/#published-ports
   steps:
   - docker run -d -p 127.0.0.1:8081:80 nginx; sleep 2
-  - {run: curl -s localhost:8081, has: Welcome to nginx}
-  - {run: docker run --rm alpine wget -qO- 172.17.0.1:8081, exit: 1, has: refused}
-  - {run: docker run -d -p 80:80 -p 80:81 nginx, exit: 125, has: port is already allocated}
-  - {run: docker run -d -p 7000-7002:7000-7002 nginx; docker ps -l, has: "0.0.0.0:7000-7002->7000-7002/tcp"}
+  - {run: curl -s localhost:8081, out: Welcome to nginx}
+  - {run: docker run --rm alpine wget -qO- 172.17.0.1:8081, exit: 1, err: refused}
+  - {run: docker run -d -p 80:80 -p 80:81 nginx, exit: 125, err: port is already allocated}
+  - {run: docker run -d -p 7000-7002:7000-7002 nginx; docker ps -l, out: "0.0.0.0:7000-7002->7000-7002/tcp"}
 - id: filters-and-templates
   source: https://docs.docker.com/reference/cli/docker/container/ls/#filter
   steps:
   - docker run -d --name web -l tier=front nginx; docker run -d --name web2 nginx; docker run -d --name db redis
-  - {run: "docker ps -f 'name=^web$' -f name=db --format '{{.Names}}'", has: \Adb\nweb\n\Z}
-  - {run: "docker ps -f label=tier --format '{{.Label \"tier\"}}'", has: \Afront\n\Z}
-  - {run: docker volume ls -f colour=red, exit: 1, has: invalid filter 'colour'}
+  - {run: "docker ps -f 'name=^web$' -f name=db --format '{{.Names}}'", out: \Adb\nweb\n\Z}
+  - {run: "docker ps -f label=tier --format '{{.Label \"tier\"}}'", out: \Afront\n\Z}
+  - {run: docker volume ls -f colour=red, exit: 1, err: invalid filter 'colour'}
   - {run: docker network ls -q -f label=absent, lacks: .}
   - {run: "docker inspect -f '{{.GraphDriver.Name}}' web", exit: 1, notes: GraphDriver}
-  - {run: "docker inspect -f '{{.Graphdriver.Name}}' web", exit: 1, has: no entry for key}
+  - {run: "docker inspect -f '{{.Graphdriver.Name}}' web", exit: 1, err: no entry for key}
   - {run: docker rm -f absent, exit: 0}
 - id: standard-streams
   source: docker/cli cli/streams/in.go, cli/command/container/start.go
   steps:
   - docker run -d --name box alpine sleep 100
-  - {run: printf abc | docker exec -i box cat, has: \Aabc\Z}
-  - {run: echo abc | docker exec -it box cat, exit: 1, has: the input device is not a TTY}
+  - {run: printf abc | docker exec -i box cat, out: \Aabc\Z}
+  - {run: echo abc | docker exec -it box cat, exit: 1, err: the input device is not a TTY}
   - docker run --name once alpine echo hello
-  - {run: docker start -a once, has: \Ahello\n\Z}
+  - {run: docker start -a once, out: \Ahello\n\Z}
 - id: daemon-settings
   source: https://docs.docker.com/reference/cli/dockerd/#daemon-configuration-file
   steps:
@@ -139,18 +139,18 @@
   steps:
   - docker network create own; docker run -d --name web --network own nginx
   - docker run -d --name box alpine sleep 100
-  - {run: docker exec box cat /etc/resolv.conf, has: ^nameserver, lacks: 127.0.0.11}
+  - {run: docker exec box cat /etc/resolv.conf, out: ^nameserver, lacks: 127.0.0.11}
   - {run: docker exec box nslookup example.com, exit: 0}
-  - {run: docker exec box ping -c1 web, exit: 1, has: bad address}
+  - {run: docker exec box ping -c1 web, exit: 1, err: bad address}
   - docker network connect own box
-  - {run: docker exec box cat /etc/resolv.conf, has: ^nameserver 127.0.0.11$}
+  - {run: docker exec box cat /etc/resolv.conf, out: ^nameserver 127.0.0.11$}
   - {run: docker exec box ping -c1 web, exit: 0}
-  - {run: docker run --rm --dns 1.1.1.1 --dns-search corp.test alpine cat /etc/resolv.conf, has: ^nameserver 1.1.1.1\nsearch corp.test$}
+  - {run: docker run --rm --dns 1.1.1.1 --dns-search corp.test alpine cat /etc/resolv.conf, out: ^nameserver 1.1.1.1\nsearch corp.test$}
 - id: attach-and-follow
   source: https://docs.docker.com/reference/cli/docker/container/attach/
   steps:
   - docker pull -q alpine
-  - {run: "docker run -d --name one alpine sh -c 'echo old; sleep 3; echo new'; sleep 1; docker attach one", has: ^new$, lacks: ^old$}
-  - {run: "docker start one; sleep 1; docker logs -f one", has: \Aone\nold\nnew\nold\nnew\n\Z}
+  - {run: "docker run -d --name one alpine sh -c 'echo old; sleep 3; echo new'; sleep 1; docker attach one", out: ^new$, lacks: ^old$}
+  - {run: "docker start one; sleep 1; docker logs -f one", out: \Aone\nold\nnew\nold\nnew\n\Z}
   - docker run -d --name owner alpine sleep 100; docker run -d --name guest --network container:owner alpine sleep 100
-  - {run: docker kill owner; docker restart -t 0 guest, exit: 1, has: non running container}
+  - {run: docker kill owner; docker restart -t 0 guest, exit: 1, err: non running container}

@@ -2,62 +2,62 @@
   source: etcd v3.5.16, etcdctl/README.md (LEASE) and server/lease/lessor.go
   steps:
     - L=$(etcdctl lease grant 30 | cut -d' ' -f2)
-    - {run: etcdctl put lock me --lease $L, has: OK}
-    - {run: etcdctl lease list, has: 'found 1 leases\n[0-9a-f]{16}'}
+    - {run: etcdctl put lock me --lease $L, out: OK}
+    - {run: etcdctl lease list, out: 'found 1 leases\n[0-9a-f]{16}'}
     - sleep 20
-    - {run: etcdctl lease timetolive $L --keys, has: 'TTL\(30s\), remaining\(\ds\), attached keys\(\[lock\]\)'}
-    - {run: etcdctl lease keep-alive --once $L, has: 'keepalived with TTL\(30\)'}
+    - {run: etcdctl lease timetolive $L --keys, out: 'TTL\(30s\), remaining\(\ds\), attached keys\(\[lock\]\)'}
+    - {run: etcdctl lease keep-alive --once $L, out: 'keepalived with TTL\(30\)'}
     - sleep 20
-    - {run: etcdctl get lock -w json, has: '"lease":\d+'}
+    - {run: etcdctl get lock -w json, out: '"lease":\d+'}
     - sleep 11
     - {run: etcdctl get lock, lacks: me}
-    - {run: etcdctl lease timetolive $L, has: already expired}
-    - {run: etcdctl lease keep-alive --once $L, has: requested lease not found, exit: 2}
-    - {run: etcdctl put lock me --lease $L, has: requested lease not found, exit: 1}
+    - {run: etcdctl lease timetolive $L, out: already expired}
+    - {run: etcdctl lease keep-alive --once $L, err: requested lease not found, exit: 2}
+    - {run: etcdctl put lock me --lease $L, err: requested lease not found, exit: 1}
 
 - id: lease-revoke
   source: etcd v3.5.16, etcdctl/README.md (LEASE REVOKE, PUT)
   steps:
-    - {run: etcdctl lease grant 0, has: 'TTL\(2s\)'}
-    - {run: etcdctl lease grant 9000000001, has: 'failed to grant lease \(etcdserver: too large', exit: 1}
+    - {run: etcdctl lease grant 0, out: 'TTL\(2s\)'}
+    - {run: etcdctl lease grant 9000000001, err: 'failed to grant lease \(etcdserver: too large', exit: 1}
     - L=$(etcdctl lease grant 9000000000 | cut -d' ' -f2)
     - etcdctl put k1 a --lease $L; etcdctl put k2 b --lease $L
     - etcdctl put k1 c --ignore-lease; etcdctl put k2 --ignore-value
-    - {run: etcdctl lease revoke $L, has: revoked}
-    - {run: etcdctl get k --prefix, has: 'k2\nb', lacks: k1}
-    - {run: etcdctl lease revoke $L, has: failed to revoke lease, exit: 1}
+    - {run: etcdctl lease revoke $L, out: revoked}
+    - {run: etcdctl get k --prefix, out: 'k2\nb', lacks: k1}
+    - {run: etcdctl lease revoke $L, err: failed to revoke lease, exit: 1}
 
 - id: transaction
   source: etcd v3.5.16, etcdctl/ctlv3/command/txn_command.go
   steps:
     - run: printf 'create("a") = "0"\n\nput a "x y"\nput b 2\n\nget a\n\n' | etcdctl txn
-      has: 'SUCCESS\n\nOK\n\nOK'
+      out: 'SUCCESS\n\nOK\n\nOK'
     - run: printf 'create("a") = "0"\n\nput a z\n\nget a\n\n' | etcdctl txn -i
-      has: ['compares:', 'FAILURE\n\na\nx y']
-    - {run: "etcdctl get a c -w json | jq '.kvs[0].mod_revision == .kvs[1].mod_revision'", has: 'true'}
-    - {run: "printf 'value(\"c\") != \"1\"\\n\\n\\n\\n' | etcdctl txn", has: FAILURE}
-    - {run: "printf '\\nput c 1\\nput c 2\\n\\n\\n' | etcdctl txn", has: duplicate key, exit: 1}
-    - {run: "printf '\\nput c 1\\nput d 2 --lease=7\\n\\n\\n' | etcdctl txn", has: lease not found, exit: 1}
+      out: ['compares:', 'FAILURE\n\na\nx y']
+    - {run: "etcdctl get a c -w json | jq '.kvs[0].mod_revision == .kvs[1].mod_revision'", out: 'true'}
+    - {run: "printf 'value(\"c\") != \"1\"\\n\\n\\n\\n' | etcdctl txn", out: FAILURE}
+    - {run: "printf '\\nput c 1\\nput c 2\\n\\n\\n' | etcdctl txn", err: duplicate key, exit: 1}
+    - {run: "printf '\\nput c 1\\nput d 2 --lease=7\\n\\n\\n' | etcdctl txn", err: lease not found, exit: 1}
     - {run: etcdctl get c, lacks: '1'}
-    - {run: "printf '\\nput c 1\\n' | etcdctl txn", has: 'Error: EOF', exit: 3}
+    - {run: "printf '\\nput c 1\\n' | etcdctl txn", err: 'Error: EOF', exit: 3}
     - {run: etcdctl txn -i, exit: 3, notes: [etcdctl txn]}
 
 - id: second-member-costs-quorum
   source: https://etcd.io/docs/v3.5/op-guide/runtime-configuration/#add-a-new-member
   steps:
     - run: etcdctl member add two --peer-urls=http://10.0.0.12:2380
-      has: [added to cluster, 'ETCD_INITIAL_CLUSTER=".*two=http://10.0.0.12:2380"']
-    - {run: etcdctl member list, has: 'unstarted, , http://10.0.0.12:2380, , false'}
-    - {run: etcdctl put a b, has: context deadline exceeded, exit: 1}
-    - {run: on control-plane journalctl -u etcd, has: stepped down to follower}
+      out: [added to cluster, 'ETCD_INITIAL_CLUSTER=".*two=http://10.0.0.12:2380"']
+    - {run: etcdctl member list, out: 'unstarted, , http://10.0.0.12:2380, , false'}
+    - {run: etcdctl put a b, err: context deadline exceeded, exit: 1}
+    - {run: on control-plane journalctl -u etcd, out: stepped down to follower}
 
 - id: learner-does-not-vote
   source: https://etcd.io/docs/v3.5/op-guide/runtime-configuration/#add-a-new-member-as-learner
   steps:
     - etcdctl member add two --learner --peer-urls=http://10.0.0.12:2380
-    - {run: etcdctl put a b, has: OK}
-    - {run: "etcdctl member promote $(etcdctl member list | grep unstarted | cut -d, -f1)", has: in sync with leader, exit: 1}
-    - {run: "etcdctl member remove $(etcdctl member list | grep default | cut -d, -f1)", has: not enough started members, exit: 1}
+    - {run: etcdctl put a b, out: OK}
+    - {run: "etcdctl member promote $(etcdctl member list | grep unstarted | cut -d, -f1)", err: in sync with leader, exit: 1}
+    - {run: "etcdctl member remove $(etcdctl member list | grep default | cut -d, -f1)", err: not enough started members, exit: 1}
 
 - id: replace-a-member
   source: etcd v3.5.16, server/etcdserver/server.go (mayAddMember, mayRemoveMember)
@@ -66,16 +66,16 @@
     - &certificates export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
     - &id "id_of() { etcdctl member list | grep $1 | cut -d, -f1; }"
     - stop etcd@cp-3
-    - {run: etcdctl member add cp-4 --peer-urls=https://192.168.56.14:2380, has: unhealthy cluster, exit: 1}
-    - {run: etcdctl member remove $(id_of cp-2), has: unhealthy cluster, exit: 1}
-    - {run: etcdctl member remove $(id_of cp-3), has: removed from cluster}
+    - {run: etcdctl member add cp-4 --peer-urls=https://192.168.56.14:2380, err: unhealthy cluster, exit: 1}
+    - {run: etcdctl member remove $(id_of cp-2), err: unhealthy cluster, exit: 1}
+    - {run: etcdctl member remove $(id_of cp-3), out: removed from cluster}
     - {run: etcdctl endpoint health --cluster, lacks: 56\.13}
     - etcdctl member add cp-3 --peer-urls=https://192.168.56.13:2380
     - on cp-3 rm -rf /var/lib/etcd/member
     - start etcd@cp-3
-    - {run: etcdctl member list, has: 'started, cp-3', lacks: unstarted}
+    - {run: etcdctl member list, out: 'started, cp-3', lacks: unstarted}
     - stop etcd@cp-2
-    - {run: etcdctl put a b, has: OK}
+    - {run: etcdctl put a b, out: OK}
 
 - id: removed-member-exits
   source: https://etcd.io/docs/v3.5/op-guide/runtime-configuration/#remove-a-member
@@ -85,10 +85,10 @@
     - *id
     - etcdctl member remove $(id_of cp-1)
     - sleep 40
-    - {run: kubectl -n kube-system logs etcd-cp-1, has: permanently removed from the cluster}
-    - {run: etcdctl put a b, has: OK}
+    - {run: kubectl -n kube-system logs etcd-cp-1, out: permanently removed from the cluster}
+    - {run: etcdctl put a b, out: OK}
     - stop etcd@cp-3
-    - {run: etcdctl put a b, has: context deadline exceeded, exit: 1}
+    - {run: etcdctl put a b, err: context deadline exceeded, exit: 1}
 
 - id: move-leader
   source: etcd v3.5.16, etcdctl/ctlv3/command/move_leader_command.go and raft/raft.go
@@ -96,13 +96,13 @@
   steps:
     - *certificates
     - *id
-    - {run: kubectl -n kube-system logs etcd-cp-1, has: became leader at term 2}
-    - {run: etcdctl --endpoints=192.168.56.12:2379 move-leader $(id_of cp-2), has: no leader endpoint given, exit: 128}
-    - {run: etcdctl move-leader 12, has: bad leader transferee, exit: 1}
-    - {run: etcdctl move-leader $(id_of cp-2), has: Leadership transferred from}
-    - {run: "etcdctl endpoint status | grep 56.12", has: 'true, false, 3,'}
-    - {run: kubectl -n kube-system logs etcd-cp-2, has: [MsgTimeoutNow, became leader at term 3]}
+    - {run: kubectl -n kube-system logs etcd-cp-1, out: became leader at term 2}
+    - {run: etcdctl --endpoints=192.168.56.12:2379 move-leader $(id_of cp-2), err: no leader endpoint given, exit: 128}
+    - {run: etcdctl move-leader 12, err: bad leader transferee, exit: 1}
+    - {run: etcdctl move-leader $(id_of cp-2), out: Leadership transferred from}
+    - {run: "etcdctl endpoint status | grep 56.12", out: 'true, false, 3,'}
+    - {run: kubectl -n kube-system logs etcd-cp-2, out: [MsgTimeoutNow, became leader at term 3]}
     - stop etcd@cp-2
     - sleep 5
-    - {run: kubectl -n kube-system logs etcd-cp-3, has: ['lost leader \w+ at term 3', 'elected leader \w+ at term 4']}
-    - {run: etcdctl --endpoints=192.168.56.12:2379 get a, has: context deadline exceeded, exit: 1}
+    - {run: kubectl -n kube-system logs etcd-cp-3, out: ['lost leader \w+ at term 3', 'elected leader \w+ at term 4']}
+    - {run: etcdctl --endpoints=192.168.56.12:2379 get a, err: context deadline exceeded, exit: 1}

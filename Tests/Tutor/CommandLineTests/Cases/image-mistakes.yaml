@@ -35,4 +35,4 @@
   - docker tag store/front:3 localhost:5000/store/front:3
   - {run: 'docker push localhost:5000/store/front:3', exit: 0}
   - {run: 'kubectl run c --image=localhost:5000/store/front:4; sleep 10', notes: 'The registry has localhost:5000/store/front:3'}
-  - {run: why pod/c, has: 'The\s+registry\s+has', lacks: simulat}
+  - {run: why pod/c, out: 'The\s+registry\s+has', lacks: simulat}

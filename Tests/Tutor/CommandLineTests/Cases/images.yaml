@@ -18,25 +18,25 @@
   steps:
   - {run: kubectl apply -f app.yaml, notes: 'may well exist.*placeholder ghcr.io/acme/cart:2.1$'}
   - sleep 100
-  - {run: kubectl get pod cart, has: 'Init:(ImagePullBackOff|ErrImagePull)'}
-  - {run: why pod/cart, has: 'Not simulated: the image ghcr.io/acme/cart:2.1'}
+  - {run: kubectl get pod cart, out: 'Init:(ImagePullBackOff|ErrImagePull)'}
+  - {run: why pod/cart, out: 'Not simulated: the image ghcr.io/acme/cart:2.1'}
   - {run: placeholder ghcr.io/acme/cart:2.1, exit: 0}
-  - {run: kubectl get pod cart, has: '1/1\s+Running\s+0'}
-  - {run: kubectl logs cart -c main, has: [placeholder for ghcr.io/acme/cart:2.1, port 7070]}
-  - {run: kubectl exec cart -c main -- curl -s localhost:7070/any, has: placeholder}
+  - {run: kubectl get pod cart, out: '1/1\s+Running\s+0'}
+  - {run: kubectl logs cart -c main, out: [placeholder for ghcr.io/acme/cart:2.1, port 7070]}
+  - {run: kubectl exec cart -c main -- curl -s localhost:7070/any, out: placeholder}
   - {run: kubectl exec cart -c main -- cartctl list, exit: 127, notes: cartctl}
-  - {run: why pod/cart, has: runs as a placeholder, lacks: Not simulated}
+  - {run: why pod/cart, out: runs as a placeholder, lacks: Not simulated}
 - id: placeholder-is-undone
   source: docs/simulation.md
   world: kubeadm
   steps:
   - {run: kubectl create deployment kubia --image=luksa/kubia:v1, notes: luksa/kubia:v1}
-  - {run: why deployment/kubia, has: placeholder luksa/kubia:v1}
+  - {run: why deployment/kubia, out: placeholder luksa/kubia:v1}
   - placeholder --all --port 3000
   - undo
-  - {run: kubectl get pods, has: 0/1}
-  - {run: placeholder nginx, exit: 1, has: already}
-  - {run: placeholder a/b --port 0, has: '--port takes'}
+  - {run: kubectl get pods, out: 0/1}
+  - {run: placeholder nginx, exit: 1, err: already}
+  - {run: placeholder a/b --port 0, err: '--port takes', exit: 2}
   - {run: placeholder Bad, exit: 1}
 - id: placeholder-in-docker
   source: docs/simulation.md; the pull error is moby's (distribution/errors.go)
@@ -45,26 +45,26 @@
       FROM gradle:8
       RUN gradle build
   steps:
-  - {run: docker run -d -p 8081:8081 mongo-express, has: pull access denied, exit: 125, notes: mongo-express}
+  - {run: docker run -d -p 8081:8081 mongo-express, err: pull access denied, exit: 125, notes: mongo-express}
   - placeholder mongo-express gradle:8
   - {run: docker run -d --name ui -p 8081:8081 mongo-express --flag, exit: 0}
-  - {run: curl -s localhost:8081, has: placeholder for mongo-express}
+  - {run: curl -s localhost:8081, out: placeholder for mongo-express}
   - {run: docker build ., exit: 1, notes: program gradle}
 - id: typos-get-no-note
   source: https://hub.docker.com/search?badges=official
   steps:
-  - {run: docker pull ngnix, has: pull access denied}
-  - {run: docker pull myapp, has: pull access denied}
-  - {run: docker pull traefik/whoamii, has: pull access denied}
-  - {run: 'docker pull nginx:1.999', has: manifest unknown}
-  - {run: 'docker pull nginx:1.91', has: manifest unknown}
-  - {run: 'docker pull nginx:doesnotexist', has: manifest unknown}
-  - {run: 'docker pull nginx:alpne', has: manifest unknown}
+  - {run: docker pull ngnix, err: pull access denied, exit: 1}
+  - {run: docker pull myapp, err: pull access denied, exit: 1}
+  - {run: docker pull traefik/whoamii, err: pull access denied, exit: 1}
+  - {run: 'docker pull nginx:1.999', err: manifest unknown, exit: 1}
+  - {run: 'docker pull nginx:1.91', err: manifest unknown, exit: 1}
+  - {run: 'docker pull nginx:doesnotexist', err: manifest unknown, exit: 1}
+  - {run: 'docker pull nginx:alpne', err: manifest unknown, exit: 1}
   - {run: 'docker pull gcr.io/google-samples/kubernetes-bootcamp:v10', exit: 1}
   - {run: 'docker pull ubuntu:25.04', exit: 1, notes: 'ubuntu:25.04'}
   - {run: 'docker pull openjdk:17.0.2-jdk', exit: 1, notes: 'openjdk:17.0.2-jdk'}
   - {run: 'docker pull -q python:3.11.4-slim && docker pull -q postgres:16-bookworm && docker pull -q maven:3.9-eclipse-temurin-21', exit: 0}
-  - {run: 'docker run --rm node:18.16.1-alpine3.18 node -v', has: ^v18.16.1$}
+  - {run: 'docker run --rm node:18.16.1-alpine3.18 node -v', out: ^v18.16.1$}
 - id: mirrors
   source: https://github.com/DaoCloud/public-image-mirror (README)
   steps:
@@ -73,7 +73,7 @@
   - {run: 'docker pull -q m.daocloud.io/docker.io/library/redis:7', exit: 0}
   - {run: 'docker pull -q abcd1234.mirror.aliyuncs.com/library/alpine', exit: 0}
   - 'docker run -d -p 8080:80 docker.m.daocloud.io/nginx:1.27-alpine'
-  - {run: curl -s localhost:8080, has: Welcome to nginx}
+  - {run: curl -s localhost:8080, out: Welcome to nginx}
   - {run: docker pull docker.m.daocloud.io/ngnix, exit: 1}
 - id: programs-of-real-images
   source: https://github.com/docker-library/golang and docker-library/mongo (Dockerfiles)
@@ -82,9 +82,9 @@
   - {run: 'docker run --rm maven sh -c "mvn package"', exit: 127, notes: program mvn}
   - {run: 'docker run -d --name db mongo:7', notes: server in mongo}
   - {run: docker exec db mongosh, exit: 127, notes: mongosh}
-  - {run: 'docker run --rm alpine go version', has: executable file not found}
-  - {run: 'docker run --name j1 eclipse-temurin:21 java -jar app.jar', notes: program java}
-  - {run: why j1, has: 'Not simulated: the program java'}
+  - {run: 'docker run --rm alpine go version', err: executable file not found, exit: 127}
+  - {run: 'docker run --name j1 eclipse-temurin:21 java -jar app.jar', notes: program java, exit: 127}
+  - {run: why j1, out: 'Not simulated: the program java'}
   - {run: docker run -d prom/prometheus --config.file=/etc/p.yml, exit: 0, notes: server in prom/prometheus}
   - {run: 'docker run nginx sh -c "echo a | envsubst"', exit: 127, notes: envsubst}
 - id: php-variants
@@ -94,20 +94,20 @@
     site/info.php: <?php phpinfo(); ?>
   steps:
   - docker run -d -p 8080:80 -v ./site:/var/www/html php:8.3-apache
-  - {run: curl -s localhost:8080, has: hello}
+  - {run: curl -s localhost:8080, out: hello}
   - {run: curl -s localhost:8080/info.php, notes: info.php}
 - id: loopback-in-docker
   source: https://docs.docker.com/engine/network/port-publishing/
   steps:
   - docker network create shop
   - docker run -d --name web --network shop -p 8000:8000 python:3.12 python -m http.server --bind 127.0.0.1
-  - {run: curl -sS localhost:8000, has: 'curl: \((52|56)\)'}
-  - {run: docker exec web curl -s localhost:8000, has: Directory listing}
+  - {run: curl -sS localhost:8000, err: 'curl: \((52|56)\)', exit: 52}
+  - {run: docker exec web curl -s localhost:8000, out: Directory listing}
   - {run: docker run --rm --network shop curlimages/curl -sS web:8000, exit: 7}
-  - {run: why web, has: 'listens on 127.0.0.1:8000'}
+  - {run: why web, out: 'listens on 127.0.0.1:8000'}
   - docker run -d --name cache --network shop redis:7 --bind 127.0.0.1
-  - {run: docker run --rm --network shop redis:7 redis-cli -h cache ping, has: Connection refused}
-  - {run: docker exec cache redis-cli ping, has: PONG}
+  - {run: docker run --rm --network shop redis:7 redis-cli -h cache ping, err: Connection refused, exit: 1}
+  - {run: docker exec cache redis-cli ping, out: PONG}
 - id: loopback-in-a-pod
   source: kubernetes/kubernetes, pkg/kubelet/prober/prober.go
   world: kubeadm
@@ -124,9 +124,9 @@
           readinessProbe: {tcpSocket: {port: 3000}}
   steps:
   - kubectl apply -f pod.yaml
-  - {run: kubectl get pod web, has: '0/1\s+Running'}
-  - {run: kubectl exec web -- curl -s 127.0.0.1:3000, has: up}
-  - {run: why pod/web, has: 'listens on 127.0.0.1:3000'}
+  - {run: kubectl get pod web, out: '0/1\s+Running'}
+  - {run: kubectl exec web -- curl -s 127.0.0.1:3000, out: up}
+  - {run: why pod/web, out: 'listens on 127.0.0.1:3000'}
 - id: entrypoint-scripts
   source: execve(2); opencontainers/runc, libcontainer/standard_init_linux.go
   files:
@@ -142,16 +142,16 @@
       CMD ["echo", "started"]
   steps:
   - docker build -q -t demo .
-  - {run: docker run --name a1 demo, has: '^exec /crlf-entrypoint.sh: no such file or directory$', exit: 255}
-  - {run: why a1, has: CRLF}
-  - {run: docker run --name b1 --entrypoint /bash.sh demo, has: no such file or directory, exit: 255}
-  - {run: why b1, has: has no bash}
-  - {run: docker run --name c1 --entrypoint /plain.sh demo, has: exec format error, exit: 255}
-  - {run: why c1, has: 'does not start with #!'}
-  - {run: docker run --name d1 --entrypoint /closed.sh demo, has: permission denied, exit: 126}
-  - {run: why d1, has: execute bit}
-  - {run: docker run --entrypoint /docker-entrypoint.sh demo echo next, has: "own script\nnext"}
-  - {run: docker run --entrypoint sh demo -c 'apk add bash && /bash.sh', has: started}
+  - {run: docker run --name a1 demo, err: '^exec /crlf-entrypoint.sh: no such file or directory$', exit: 255}
+  - {run: why a1, out: CRLF}
+  - {run: docker run --name b1 --entrypoint /bash.sh demo, err: no such file or directory, exit: 255}
+  - {run: why b1, out: has no bash}
+  - {run: docker run --name c1 --entrypoint /plain.sh demo, err: exec format error, exit: 255}
+  - {run: why c1, out: 'does not start with #!'}
+  - {run: docker run --name d1 --entrypoint /closed.sh demo, err: permission denied, exit: 126}
+  - {run: why d1, out: execute bit}
+  - {run: docker run --entrypoint /docker-entrypoint.sh demo echo next, out: "own script\nnext"}
+  - {run: docker run --entrypoint sh demo -c 'apk add bash && /bash.sh', out: started}
 - id: scripts-in-pods
   source: execve(2); opencontainers/runc, libcontainer/standard_init_linux.go
   world: kubeadm
@@ -177,37 +177,37 @@
         volumes: [{name: s, configMap: {name: scripts}}]
   steps:
   - kubectl apply -f pods.yaml
-  - {run: kubectl logs bash, has: '^exec /s/run.sh: no such file or directory$'}
-  - {run: why pod/bash, has: has no bash}
-  - {run: kubectl describe pod closed, has: 'exec: "/s/run.sh": permission denied'}
-  - {run: why pod/closed, has: execute bit}
+  - {run: kubectl logs bash, out: '^exec /s/run.sh: no such file or directory$'}
+  - {run: why pod/bash, out: has no bash}
+  - {run: kubectl describe pod closed, out: 'exec: "/s/run.sh": permission denied'}
+  - {run: why pod/closed, out: execute bit}
 - id: postgres-passwords
   source: https://github.com/docker-library/postgres (docker-entrypoint.sh)
   files:
     init/1.sql: CREATE TABLE fruit (name text); INSERT INTO fruit VALUES ('pear');
   steps:
-  - {run: 'docker run --name none postgres:16', has: superuser password is not specified, exit: 1}
-  - {run: why none, has: POSTGRES_PASSWORD}
+  - {run: 'docker run --name none postgres:16', err: superuser password is not specified, exit: 1}
+  - {run: why none, out: POSTGRES_PASSWORD}
   - docker network create shop
   - docker run -d --name old -e POSTGRES_PASSWORD=first -v data:/var/lib/postgresql/data -v ./init:/docker-entrypoint-initdb.d postgres:16
   - docker rm -f old
   - docker run -d --name db --network shop -e POSTGRES_PASSWORD=second -v data:/var/lib/postgresql/data postgres:16
-  - {run: 'docker run --network shop -e PGPASSWORD=second postgres:16 psql -h db -U postgres -c "select 1"', has: password authentication failed}
-  - {run: 'docker run --network shop -e PGPASSWORD=first postgres:16 psql -h db -U postgres -c "select * from fruit"', has: pear}
-  - {run: why db, has: new POSTGRES_PASSWORD is ignored}
-  - {run: 'docker exec db psql -U postgres -c "select name from fruit group by name"', notes: GROUP}
-  - {run: 'docker exec db psql -U postgres -c "selec 1"', has: syntax error}
-  - {run: 'docker run -e POSTGRES_PASSWORD=first -v data:/var/lib/postgresql/data postgres:17', has: files are incompatible, exit: 1}
+  - {run: 'docker run --network shop -e PGPASSWORD=second postgres:16 psql -h db -U postgres -c "select 1"', err: password authentication failed, exit: 2}
+  - {run: 'docker run --network shop -e PGPASSWORD=first postgres:16 psql -h db -U postgres -c "select * from fruit"', out: pear}
+  - {run: why db, out: new POSTGRES_PASSWORD is ignored}
+  - {run: 'docker exec db psql -U postgres -c "select name from fruit group by name"', notes: GROUP, exit: 1}
+  - {run: 'docker exec db psql -U postgres -c "selec 1"', err: syntax error, exit: 1}
+  - {run: 'docker run -e POSTGRES_PASSWORD=first -v data:/var/lib/postgresql/data postgres:17', err: files are incompatible, exit: 1}
 - id: mysql-passwords
   source: https://github.com/docker-library/mysql (docker-entrypoint.sh)
   steps:
-  - {run: 'docker run --name none mysql:8', has: password option is not specified, exit: 1}
-  - {run: why none, has: MYSQL_ROOT_PASSWORD}
+  - {run: 'docker run --name none mysql:8', err: password option is not specified, exit: 1}
+  - {run: why none, out: MYSQL_ROOT_PASSWORD}
   - docker run -d --name old -e MYSQL_ROOT_PASSWORD=first -v data:/var/lib/mysql mysql:8
   - docker rm -f old
   - {run: 'docker run -d --name db -e MYSQL_ROOT_PASSWORD=second -v data:/var/lib/mysql mysql:8 --max-connections=5', notes: max-connections}
-  - {run: 'docker exec db mysql -psecond -e "select 1"', has: Access denied}
-  - {run: why db, has: new MYSQL_ROOT_PASSWORD is ignored}
+  - {run: 'docker exec db mysql -psecond -e "select 1"', err: Access denied, exit: 1}
+  - {run: why db, out: new MYSQL_ROOT_PASSWORD is ignored}
 - id: flask-counts-in-redis
   source: https://docs.docker.com/compose/gettingstarted/
   files:
@@ -229,27 +229,27 @@
   - docker build -q -t counter . && docker network create shop
   - docker run -d --name cache --network shop redis:7 --requirepass secret
   - docker run -d --network shop -p 5000:5000 counter
-  - {run: curl -sS localhost:5000, has: visit 1}
-  - {run: curl -sS localhost:5000, has: visit 2}
+  - {run: curl -sS localhost:5000, out: visit 1}
+  - {run: curl -sS localhost:5000, out: visit 2}
 - id: language-limits
   source: https://docs.python.org/3/library/functions.html
   steps:
   - {run: 'docker run python:3.12 python -c "print(divmod(7, 2))"', exit: 1, notes: divmod}
-  - {run: 'docker run python:3.12 python -c "print(nothing)"', has: NameError}
-  - {run: 'docker run python:3.12 python -m venv /env', notes: venv}
+  - {run: 'docker run python:3.12 python -c "print(nothing)"', err: NameError, exit: 1}
+  - {run: 'docker run python:3.12 python -m venv /env', notes: venv, exit: 1}
 - id: first-process-ignores-sigterm
   source: pid_namespaces(7)
   steps:
   - docker run -d --name bare python:3.12 python -m http.server
   - docker run -d --name tini --init python:3.12 python -m http.server
   - docker stop bare tini
-  - {run: "docker inspect -f '{{.State.ExitCode}}' bare tini", has: "137\n143"}
+  - {run: "docker inspect -f '{{.State.ExitCode}}' bare tini", out: "137\n143"}
 - id: distribution-releases
   source: os-release(5)
   steps:
-  - {run: 'docker run --rm ubuntu:22.04 cat /etc/os-release', has: [VERSION_ID="22.04", jammy]}
-  - {run: 'docker run --rm debian:bullseye-slim cat /etc/os-release', has: VERSION_ID="11"}
-  - {run: 'docker run --rm alpine:3.18 cat /etc/alpine-release', has: ^3\.18\.}
+  - {run: 'docker run --rm ubuntu:22.04 cat /etc/os-release', out: [VERSION_ID="22.04", jammy]}
+  - {run: 'docker run --rm debian:bullseye-slim cat /etc/os-release', out: VERSION_ID="11"}
+  - {run: 'docker run --rm alpine:3.18 cat /etc/alpine-release', out: ^3\.18\.}
 - id: pushed-image-keeps-its-base
   source: execve(2)
   world: kubeadm
@@ -263,14 +263,14 @@
   steps:
   - docker build -q -t registry.example.com/app:1 . && docker push registry.example.com/app:1
   - kubectl run app --image=registry.example.com/app:1
-  - {run: kubectl logs app, has: 'exec /start.sh: no such file or directory'}
+  - {run: kubectl logs app, out: 'exec /start.sh: no such file or directory'}
   - kubectl run version --image=registry.example.com/app:1 --restart=Never -- python -c 'print(6 * 7)'
-  - {run: kubectl logs version, has: ^42$}
+  - {run: kubectl logs version, out: ^42$}
   - docker tag registry.example.com/app:1 me/app:1
   - {run: 'kubectl run local --image=me/app:1', notes: was never pushed}
-  - {run: why pod/local, has: exists only in a Docker engine}
+  - {run: why pod/local, out: exists only in a Docker engine}
 - id: wrapper-around-the-stock-entrypoint
   source: https://github.com/docker-library/postgres (docker-entrypoint.sh)
   steps:
   - docker run -d --name db -e POSTGRES_PASSWORD=secret --entrypoint sh postgres:16 -c 'echo first; exec docker-entrypoint.sh postgres'
-  - {run: docker logs db, has: [first, ready to accept connections]}
+  - {run: docker logs db, out: first, err: ready to accept connections}

@@ -2,16 +2,16 @@
 - id: ignored-flag
   source: kubectl options
   steps:
-  - {run: kubectl get namespaces -v=8, has: kube-system, exit: 0, notes: kubectl --v\.}
-  - {run: kubectl get namespaces --v=0 --chunk-size=1 --server-print=true, has: kube-system, exit: 0}
-  - {run: kubectl get namespaces --verbose, has: 'unknown flag: --verbose', exit: 1}
+  - {run: kubectl get namespaces -v=8, out: kube-system, exit: 0, notes: kubectl --v\.}
+  - {run: kubectl get namespaces --v=0 --chunk-size=1 --server-print=true, out: kube-system, exit: 0}
+  - {run: kubectl get namespaces --verbose, err: 'unknown flag: --verbose', exit: 1}
 
 - id: refused-flag
   source: kubectl config set-credentials --help
   steps:
   - {run: kubectl config set-credentials cloud --exec-command=aws, exit: 1, notes: --exec-command}
   - {run: kubectl config get-users, lacks: cloud}
-  - {run: kubectl config set-cluster lab --tls-server-name=lab.test, has: Cluster "lab" set, exit: 0}
+  - {run: kubectl config set-cluster lab --tls-server-name=lab.test, out: Cluster "lab" set, exit: 0}
 
 - id: own-flag-with-the-name-of-a-global-one
   source: kubectl debug --help
@@ -23,21 +23,21 @@
   source: kubectl --help
   steps:
   - {run: kubectl completion bash, exit: 1, notes: kubectl completion}
-  - {run: kubectl krew install ctx, has: unknown command, exit: 1, notes: kubectl krew}
-  - {run: kubectl lst pods, has: unknown command, exit: 1}
+  - {run: kubectl krew install ctx, err: unknown command, exit: 1, notes: kubectl krew}
+  - {run: kubectl lst pods, err: unknown command, exit: 1}
 
 - id: other-server
   source: https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/
   steps:
   - {run: 'kubectl get namespaces --server=https://127.0.0.1:6443', exit: 0}
   - kubectl config set-cluster kubernetes --server=https://127.0.0.1:6553
-  - {run: kubectl get namespaces, has: '127.0.0.1:6553 was refused', exit: 1}
+  - {run: kubectl get namespaces, err: '127.0.0.1:6553 was refused', exit: 1}
 
 - id: kubeconfig-of-a-control-plane
   source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/
   world: kubeadm
   steps:
-  - {run: ssh control-plane KUBECONFIG=/etc/kubernetes/admin.conf kubectl get nodes, has: node-1, exit: 0}
+  - {run: ssh control-plane KUBECONFIG=/etc/kubernetes/admin.conf kubectl get nodes, out: node-1, exit: 0}
 
 - id: kustomization-keys
   source: kustomize v5.5, api/types/kustomization.go
@@ -48,8 +48,8 @@
     remote/kustomization.yaml: 'resources: [github.com/shop/deploy/base]'
   steps:
   - {run: kubectl apply -k copy, exit: 1, notes: key replacements}
-  - {run: kubectl kustomize empty, has: 'name: a-6ct58987ht', exit: 0}
-  - {run: kubectl kustomize typo, has: unknown field "replacement", exit: 1}
+  - {run: kubectl kustomize empty, out: 'name: a-6ct58987ht', exit: 0}
+  - {run: kubectl kustomize typo, err: unknown field "replacement", exit: 1}
   - {run: kubectl kustomize remote, exit: 1, notes: github.com/shop/deploy/base}
 
 - id: replace-a-running-pod-with-its-export
@@ -57,8 +57,8 @@
   steps:
   - kubectl run cache --image=redis:7
   - kubectl get pod cache -o yaml | sed 's/run:/role:/' > cache.yaml
-  - {run: kubectl replace --force -f cache.yaml, has: pod/cache replaced, exit: 0}
-  - {run: kubectl get pods -l role=cache, has: 'cache +1/1 +Running'}
+  - {run: kubectl replace --force -f cache.yaml, out: pod/cache replaced, exit: 0}
+  - {run: kubectl get pods -l role=cache, out: 'cache +1/1 +Running'}
 
 - id: system-objects-come-back
   source: kubernetes, pkg/controlplane/controller/kubernetesservice and systemnamespaces
@@ -66,15 +66,15 @@
   - kubectl delete service kubernetes
   - kubectl delete namespace kube-node-lease
   - sleep 70
-  - {run: kubectl get service/kubernetes endpoints/kubernetes, has: ['10\.96\.0\.1 ', ':6443'], exit: 0}
-  - {run: kubectl get namespace kube-node-lease, has: Active}
+  - {run: kubectl get service/kubernetes endpoints/kubernetes, out: ['10\.96\.0\.1 ', ':6443'], exit: 0}
+  - {run: kubectl get namespace kube-node-lease, out: Active}
 
 - id: grant-only-what-you-hold
   source: https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping
   steps:
   - kubectl create rolebinding lead --clusterrole=admin --user=ann
   - {run: kubectl create rolebinding a --clusterrole=view --user=bob --as=ann, exit: 0}
-  - {run: kubectl create rolebinding b --clusterrole=cluster-admin --user=bob --as=ann, has: not currently held, exit: 1}
+  - {run: kubectl create rolebinding b --clusterrole=cluster-admin --user=bob --as=ann, err: not currently held, exit: 1}
   - kubectl create role binder --verb=bind --resource=clusterroles --resource-name=cluster-admin
   - kubectl create rolebinding binder --role=binder --user=ann
   - {run: kubectl create rolebinding b --clusterrole=cluster-admin --user=bob --as=ann, exit: 0}
@@ -83,5 +83,5 @@
   source: kubernetes, pkg/registry/rbac/validation/rule.go, appliesToUser
   steps:
   - kubectl create rolebinding robot --clusterrole=view --serviceaccount=x:robot --dry-run=client -o yaml | grep -v namespace | kubectl create -f -
-  - {run: 'kubectl auth can-i list pods --as=system:serviceaccount:default:robot', has: ^yes}
-  - {run: 'kubectl auth can-i list pods --as=system:serviceaccount:x:robot', has: ^no}
+  - {run: 'kubectl auth can-i list pods --as=system:serviceaccount:default:robot', out: ^yes}
+  - {run: 'kubectl auth can-i list pods --as=system:serviceaccount:x:robot', out: ^no, exit: 1}

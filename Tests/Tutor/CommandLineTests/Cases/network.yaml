@@ -5,11 +5,11 @@
   - kubectl run small --image=busybox:1.36 -- sleep 3600
   - kubectl run large --image=nicolaka/netshoot -- sleep 3600
   - sleep 30
-  - {run: kubectl exec small -- nslookup wbe.default, has: NXDOMAIN, exit: 1}
-  - {run: kubectl exec large -- nslookup kube-dns.kube-system, has: 'kube-dns\.kube-system\.svc\.cluster\.local', exit: 0}
-  - {run: on node-1 ping -c1 absent.test, has: Name or service not known, exit: 2}
-  - {run: on node-1 dig shop.example.com, has: 'status: NXDOMAIN'}
-  - {run: kubectl exec small -- nslookup wikipedia.org, has: NXDOMAIN, notes: wikipedia\.org.*no internet}
+  - {run: kubectl exec small -- nslookup wbe.default, out: NXDOMAIN, exit: 1}
+  - {run: kubectl exec large -- nslookup kube-dns.kube-system, out: 'kube-dns\.kube-system\.svc\.cluster\.local', exit: 0}
+  - {run: on node-1 ping -c1 absent.test, err: Name or service not known, exit: 2}
+  - {run: on node-1 dig shop.example.com, out: 'status: NXDOMAIN'}
+  - {run: kubectl exec small -- nslookup wikipedia.org, out: NXDOMAIN, notes: wikipedia\.org.*no internet, exit: 1}
   - {run: on node-1 dig example.com MX, exit: 1, notes: MX}
 
 - id: corefile-plugins
@@ -42,14 +42,14 @@
   - kubectl run box --image=nicolaka/netshoot -- sleep 3600
   - kubectl -n kube-system create configmap coredns --from-file=Corefile --dry-run=client -o yaml | kubectl replace -f -
   - sleep 130
-  - {run: kubectl exec box -- dig +short printer.corp, has: 192\.0\.2\.8}
-  - {run: kubectl exec box -- dig +short api.corp, has: 10\.96\.0\.1}
-  - {run: kubectl exec box -- dig +short a.b.wild.test, has: 192\.0\.2\.9}
-  - {run: kubectl exec box -- dig +short kube-dns.kube-system.svc.second.test, has: 10\.96\.0\.10}
-  - {run: kubectl exec box -- dig 10-244-1-2.default.pod.cluster.local, has: NXDOMAIN}
-  - {run: kubectl exec box -- dig db.consul.test, has: SERVFAIL}
+  - {run: kubectl exec box -- dig +short printer.corp, out: 192\.0\.2\.8}
+  - {run: kubectl exec box -- dig +short api.corp, out: 10\.96\.0\.1}
+  - {run: kubectl exec box -- dig +short a.b.wild.test, out: 192\.0\.2\.9}
+  - {run: kubectl exec box -- dig +short kube-dns.kube-system.svc.second.test, out: 10\.96\.0\.10}
+  - {run: kubectl exec box -- dig 10-244-1-2.default.pod.cluster.local, out: NXDOMAIN}
+  - {run: kubectl exec box -- dig db.consul.test, out: SERVFAIL}
   - run: kubectl -n kube-system logs -l k8s-app=kube-dns --tail=50
-    has: [Reloading complete, '"A IN printer\.corp\. udp', '10\.150\.0\.1:53: i/o timeout']
+    out: [Reloading complete, '"A IN printer\.corp\. udp', '10\.150\.0\.1:53: i/o timeout']
 
 - id: corefile-errors
   source: coredns/caddy, caddyfile/parse.go; coredns/coredns, plugin/loop
@@ -57,12 +57,12 @@
   steps:
   - kubectl -n kube-system get cm coredns -o yaml | sed 's/forward \./proxy ./' | kubectl replace -f -
   - sleep 130
-  - {run: kubectl -n kube-system logs deploy/coredns, has: reload failed}
+  - {run: kubectl -n kube-system logs deploy/coredns, out: reload failed}
   - kubectl -n kube-system delete pod -l k8s-app=kube-dns
-  - {run: kubectl -n kube-system logs deploy/coredns, has: "Corefile:13 - Error during parsing: Unknown directive 'proxy'"}
+  - {run: kubectl -n kube-system logs deploy/coredns, out: "Corefile:13 - Error during parsing: Unknown directive 'proxy'"}
   - kubectl -n kube-system get cm coredns -o yaml | sed 's#proxy . /etc/resolv.conf#forward . 127.0.0.53#' | kubectl replace -f -
   - kubectl -n kube-system delete pod -l k8s-app=kube-dns
-  - {run: kubectl -n kube-system logs deploy/coredns, has: 'FATAL. plugin/loop: Loop'}
+  - {run: kubectl -n kube-system logs deploy/coredns, out: 'FATAL. plugin/loop: Loop'}
   - run: kubectl -n kube-system get cm coredns -o yaml | sed 's/127.0.0.53/8.8.8.8/; s/loadbalance/autopath @kubernetes/' | kubectl replace -f -; sleep 60
     notes: autopath
 
@@ -70,11 +70,11 @@
   source: flannel-io/flannel, pkg/subnet/kube/kube.go (AcquireLease)
   world: kubeadm
   steps:
-  - {run: on node-1 cat /run/flannel/subnet.env, has: FLANNEL_SUBNET=10\.244\.1\.1/24}
+  - {run: on node-1 cat /run/flannel/subnet.env, out: FLANNEL_SUBNET=10\.244\.1\.1/24}
   - kubectl -n kube-flannel get cm kube-flannel-cfg -o yaml | sed 's#10.244.0.0/16#172.20.0.0/16#' | kubectl replace -f -
   - kubectl -n kube-flannel delete pod -l app=flannel
-  - {run: kubectl -n kube-flannel logs ds/kube-flannel-ds, has: 'subnet "172\.20\.0\.0/16" specified in the flannel net config doesn.t contain'}
-  - {run: kubectl -n kube-flannel get pod, has: CrashLoopBackOff|Error}
+  - {run: kubectl -n kube-flannel logs ds/kube-flannel-ds, out: 'subnet "172\.20\.0\.0/16" specified in the flannel net config doesn.t contain'}
+  - {run: kubectl -n kube-flannel get pod, out: CrashLoopBackOff|Error}
   - kubectl -n kube-flannel get cm kube-flannel-cfg -o yaml | sed 's#172.20.0.0#10.244.0.0#; s/vxlan/host-gw/' | kubectl replace -f -
   - {run: kubectl -n kube-flannel delete pod -l app=flannel, notes: host-gw}
   - "kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/mode: \"\"/mode: nftables/' | kubectl replace -f -"
@@ -87,7 +87,7 @@
   - stop app@pod3
   - {run: on pod1 curl -sS 10.244.2.2:8080, exit: 7}
   - start app@pod3
-  - {run: on pod1 curl -sS 10.244.2.2:8080, has: hi}
+  - {run: on pod1 curl -sS 10.244.2.2:8080, out: hi}
   - hang app@pod3
   - {run: on pod1 curl -sS -m 2 10.244.2.2:8080, exit: 28}
   - crash app@pod3
@@ -100,19 +100,19 @@
   steps:
   - kubectl run who --image=traefik/whoami
   - IP=$(kubectl get pod who -o jsonpath={.status.podIP})
-  - {run: "on node-1 curl -s -u ann:pw -A probe -b a=1 $IP", has: ['Authorization: Basic YW5uOnB3', 'User-Agent: probe', 'Cookie: a=1']}
-  - {run: "on node-1 curl -s --retry 3 $IP", has: Hostname, exit: 0, notes: curl --retry}
+  - {run: "on node-1 curl -s -u ann:pw -A probe -b a=1 $IP", out: ['Authorization: Basic YW5uOnB3', 'User-Agent: probe', 'Cookie: a=1']}
+  - {run: "on node-1 curl -s --retry 3 $IP", out: Hostname, exit: 0, notes: curl --retry}
   - {run: "on node-1 curl -x proxy:3128 $IP", lacks: Hostname, exit: 2, notes: curl -x}
-  - {run: "on node-1 curl --nonesuch $IP", has: 'option --nonesuch: is unknown', exit: 2}
+  - {run: "on node-1 curl --nonesuch $IP", err: 'option --nonesuch: is unknown', exit: 2}
   - {run: on node-1 ip netns add red, exit: 1, notes: ip netns add}
   - {run: on node-1 ping -c1 9.8.7.6, exit: 1, notes: 9\.8\.7\.6.*no internet}
-  - {run: on node-1 getent passwd 0, has: '^root:'}
-  - {run: on node-1 ip nonesuch, has: is unknown}
-  - {run: on node-1 iptables -A INPUT -m limit --limit 1/s -j ACCEPT, notes: iptables -m limit}
+  - {run: on node-1 getent passwd 0, out: '^root:'}
+  - {run: on node-1 ip nonesuch, err: is unknown, exit: 1}
+  - {run: on node-1 iptables -A INPUT -m limit --limit 1/s -j ACCEPT, notes: iptables -m limit, exit: 1}
   - {run: on node-1 tcpdump -w out.pcap, exit: 1, notes: capture FILE}
   - on node-1 sh -c 'mkdir -p /etc/sysctl.d; echo "net.ipv4.ip_forward = 0" > /etc/sysctl.d/k8s.conf'
-  - {run: on node-1 sysctl --system, has: Applying /etc/sysctl.d/k8s.conf, exit: 0}
-  - {run: on node-1 sysctl -n net.ipv4.ip_forward, has: ^0$}
+  - {run: on node-1 sysctl --system, out: Applying /etc/sysctl.d/k8s.conf, exit: 0}
+  - {run: on node-1 sysctl -n net.ipv4.ip_forward, out: ^0$}
   - {run: on node-1 sysctl -w vm.max_map_count=262144, exit: 0, notes: vm\.max_map_count}
 
 - id: nginx-ignored-directive
@@ -134,25 +134,25 @@
   - URL=192.168.56.11:$(kubectl -n ingress-nginx get svc ingress-nginx-controller -o jsonpath={.spec.ports[0].nodePort})
   - kubectl create ingress new --class=nginx --rule='/*=new:80' --annotation=$A/canary=true --annotation=$A/canary-by-header=X-Beta --annotation=$A/canary-by-cookie=beta
   - kubectl create ingress old --class=nginx --rule='/*=old:80'
-  - {run: curl -s $URL, has: 'Hostname: old'}
-  - {run: "curl -s -H 'X-Beta: always' $URL", has: 'Hostname: new'}
-  - {run: curl -s -b beta=always $URL, has: 'Hostname: new'}
-  - {run: "curl -s -b beta=always -H 'X-Beta: never' $URL", has: 'Hostname: old'}
+  - {run: curl -s $URL, out: 'Hostname: old'}
+  - {run: "curl -s -H 'X-Beta: always' $URL", out: 'Hostname: new'}
+  - {run: curl -s -b beta=always $URL, out: 'Hostname: new'}
+  - {run: "curl -s -b beta=always -H 'X-Beta: never' $URL", out: 'Hostname: old'}
   - kubectl annotate ingress new $A/canary-weight=50
-  - {run: 'for i in $(seq 12); do curl -s $URL | grep Hostname; done', has: ['Hostname: old', 'Hostname: new']}
+  - {run: 'for i in $(seq 12); do curl -s $URL | grep Hostname; done', out: ['Hostname: old', 'Hostname: new']}
   - kubectl delete ingress new
   - kubectl annotate ingress old $A/affinity=cookie $A/enable-cors=true
-  - {run: "curl -si -c jar -H 'Origin: http://a.test' $URL", has: ['Set-Cookie: INGRESSCOOKIE=\w+', 'Access-Control-Allow-Origin: \*']}
-  - {run: 'for i in 1 2 3 4; do curl -s -b jar $URL | grep Hostname; done | sort -u | wc -l', has: ^1$}
+  - {run: "curl -si -c jar -H 'Origin: http://a.test' $URL", out: ['Set-Cookie: INGRESSCOOKIE=\w+', 'Access-Control-Allow-Origin: \*']}
+  - {run: 'for i in 1 2 3 4; do curl -s -b jar $URL | grep Hostname; done | sort -u | wc -l', out: ^1$}
   - kubectl annotate ingress old $A/auth-type=basic $A/auth-secret=users
-  - {run: curl -si $URL, has: HTTP/1.1 503}
+  - {run: curl -si $URL, out: HTTP/1.1 503}
   - kubectl create secret generic users --from-literal='auth=ann:{PLAIN}pw'
-  - {run: curl -si $URL, has: HTTP/1.1 401}
-  - {run: "curl -si -u ann:pw $URL", has: HTTP/1.1 200}
+  - {run: curl -si $URL, out: HTTP/1.1 401}
+  - {run: "curl -si -u ann:pw $URL", out: HTTP/1.1 200}
   - kubectl annotate ingress old $A/whitelist-source-range=198.51.100.0/24
-  - {run: "curl -si -u ann:pw $URL", has: HTTP/1.1 403}
+  - {run: "curl -si -u ann:pw $URL", out: HTTP/1.1 403}
   - kubectl annotate ingress old $A/permanent-redirect=https://example.com/
-  - {run: curl -si $URL, has: [HTTP/1.1 301, 'Location: https://example.com/']}
+  - {run: curl -si $URL, out: [HTTP/1.1 301, 'Location: https://example.com/']}
   - {run: kubectl annotate ingress old $A/limit-rps=5 $A/not-real=1, notes: limit-rps}
   - {run: "kubectl create ingress copy --class=nginx --rule='/*=new:80'", notes: webhook.*already defined in ingress default/old}
   - kubectl create ingress other --class=nginx --rule='/other*=new:80'
@@ -167,13 +167,13 @@
   - on node-1 mv /etc/cni/net.d/10-flannel.conflist /root/
   - on node-2 rm /run/flannel/subnet.env
   - sleep 30
-  - {run: kubectl describe node node-1, has: Ready\s+False.*cni plugin not initialized}
+  - {run: kubectl describe node node-1, out: Ready\s+False.*cni plugin not initialized}
   - kubectl run web --image=nginx:1.27
-  - {run: kubectl describe pod web, has: 'FailedCreatePodSandBox.*open /run/flannel/subnet\.env: no such file'}
+  - {run: kubectl describe pod web, out: 'FailedCreatePodSandBox.*open /run/flannel/subnet\.env: no such file'}
   - kubectl -n kube-flannel delete pod -l app=flannel
   - sleep 30
   - {run: kubectl get nodes, lacks: NotReady}
-  - {run: kubectl get pod web, has: 1/1\s+Running}
+  - {run: kubectl get pod web, out: 1/1\s+Running}
 
 - id: service-without-selector
   source: Kubernetes documentation, Services without selectors
@@ -187,7 +187,7 @@
   steps:
   - kubectl apply -f outside.yaml
   - kubectl run box --image=nginx:1.27
-  - {run: kubectl exec box -- curl -s -m 3 outside, has: Example Domain}
+  - {run: kubectl exec box -- curl -s -m 3 outside, out: Example Domain}
 
 - id: gateway-ignored-field
   source: Gateway API reference, HTTPRouteRule

@@ -5,9 +5,9 @@
   - "kubectl patch cronjob report -p '{\"spec\":{\"concurrencyPolicy\":\"Replace\"}}'"
   - kubectl create job extra --from=cronjob/report
   - sleep 130
-  - {run: kubectl get jobs, has: ['^extra\s+Running', '^report-\d+']}
-  - {run: "kubectl get cronjob report -o jsonpath='{.status.active[*].name}'", has: '^report-\d+$'}
-  - {run: kubectl describe cronjob report, has: 'UnexpectedJob.*did not create or forgot: extra', lacks: 'UnexpectedJob.*report-'}
+  - {run: kubectl get jobs, out: ['^extra\s+Running', '^report-\d+']}
+  - {run: "kubectl get cronjob report -o jsonpath='{.status.active[*].name}'", out: '^report-\d+$'}
+  - {run: kubectl describe cronjob report, out: 'UnexpectedJob.*did not create or forgot: extra', lacks: 'UnexpectedJob.*report-'}
 
 - id: probe-back-off-counts-from-the-previous-exit
   source: doBackOff in pkg/kubelet/kuberuntime/kuberuntime_manager.go
@@ -24,4 +24,4 @@
   steps:
   # A cycle of about 27 seconds outlasts back-offs of 0, 0, 10 and 20 seconds, but not the next one of 40.
   - run: kubectl apply -f pod.yaml; sleep 122; kubectl get pod slow; sleep 25; kubectl describe pod slow
-    has: ['Running\s+4 ', 'Reason:\s+CrashLoopBackOff', 'Restart Count:\s+4']
+    out: ['Running\s+4 ', 'Reason:\s+CrashLoopBackOff', 'Restart Count:\s+4']

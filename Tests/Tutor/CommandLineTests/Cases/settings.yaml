@@ -30,11 +30,11 @@
                 volumeMounts: [{name: data, mountPath: /data, mountPropagation: HostToContainer}]
   steps:
     - {run: kubectl apply -f app.yaml --dry-run=server, exit: 0}
-    - {run: kubectl apply -f app.yaml 2>&1 | wc -l, has: '^1$', notes: VolumeMount.mountPropagation}
+    - {run: kubectl apply -f app.yaml 2>&1 | wc -l, out: '^1$', notes: VolumeMount.mountPropagation}
     - kubectl scale deployment app --replicas=2
     - run: kubectl patch deployment app -p '{"spec":{"template":{"spec":{"hostUsers":false}}}}'
       notes: PodSpec.hostUsers.*feature gate
-    - {run: 'kubectl patch deployment app -p ''{"spec":{"hostUser":false}}''', has: unknown field}
+    - {run: 'kubectl patch deployment app -p ''{"spec":{"hostUser":false}}''', err: unknown field}
 
 - id: webhook-and-cel
   source: Kubernetes documentation, Dynamic Admission Control; Validation rules
@@ -93,50 +93,50 @@
   steps:
     - {run: ssh node-1 kubeadm reset -f --dry-run, exit: 1, lacks: Stopping, notes: kubeadm reset --dry-run}
     - {run: ssh control-plane kubeadm upgrade diff, exit: 1, notes: kubeadm upgrade diff}
-    - {run: ssh control-plane kubeadm token make, exit: 1, has: unknown command "make" for "kubeadm token"}
-    - {run: ssh control-plane kubeadm token list --all, exit: 1, has: 'unknown flag: --all'}
+    - {run: ssh control-plane kubeadm token make, exit: 1, err: unknown command "make" for "kubeadm token"}
+    - {run: ssh control-plane kubeadm token list --all, exit: 1, err: 'unknown flag: --all'}
     - {run: ssh control-plane kubeadm token create --groups a, exit: 0, notes: token create --groups}
-    - {run: ssh control-plane kubeadm version -o short, has: '^v1\.32\.\d+$'}
+    - {run: ssh control-plane kubeadm version -o short, out: '^v1\.32\.\d+$'}
 
 - id: etcdctl-commands-and-flags
   source: etcd 3.5, etcdctl/README.md
   steps:
     - {run: etcdctl --endpoints 127.0.0.1:2379 user add tom, exit: 1, notes: etcdctl user}
-    - {run: etcdctl --endpoints 127.0.0.1:2379 fetch a, exit: 1, has: unknown command "fetch"}
+    - {run: etcdctl --endpoints 127.0.0.1:2379 fetch a, exit: 1, err: unknown command "fetch"}
     - etcdctl put a 1
-    - {run: etcdctl put a 2 --prev-kv, has: '^OK\na\n1$'}
+    - {run: etcdctl put a 2 --prev-kv, out: '^OK\na\n1$'}
     - {run: etcdctl get a --hex, notes: etcdctl --hex}
 
 - id: full-width-punctuation
   source: POSIX Shell Command Language, Quoting
   steps:
-    - {run: kubectl run web --image＝nginx, has: 'hint: .*full-width.*＝ with ='}
-    - {run: kubectl get pods -l “app=web”, has: 'curly quotes.*“ with "'}
-    - {run: "kubectl\u3000get pods", has: full-width or no-break space}
-    - {run: kubectl get pods –o wide, has: '– with -'}
+    - {run: kubectl run web --image＝nginx, err: 'hint: .*full-width.*＝ with =', exit: 1}
+    - {run: kubectl get pods -l “app=web”, err: 'curly quotes.*“ with "', exit: 1}
+    - {run: "kubectl\u3000get pods", err: full-width or no-break space, exit: 127}
+    - {run: kubectl get pods –o wide, err: '– with -', exit: 1}
     - {run: echo “done”, lacks: hint}
     - {run: 'echo "你好，世界" | grep -q other', exit: 1, lacks: hint}
-    - {run: 'false', lacks: hint}
+    - {run: 'false', lacks: hint, exit: 1}
 
 - id: saving-a-key-warns
   source: docs/simulation.md
   steps:
     - openssl genrsa -out a.key 2048
-    - {run: save a.key, has: weak by design, exit: 0}
+    - {run: save a.key, err: weak by design, exit: 0}
     - kubectl create secret generic a --from-file=a.key --dry-run=client -o yaml > secret.yaml
-    - {run: save secret.yaml, has: weak by design}
+    - {run: save secret.yaml, err: weak by design}
     - openssl req -x509 -key a.key -subj /CN=a -out a.crt
     - {run: save a.crt, lacks: weak, exit: 0}
 
 - id: piped-input-of-docker-run
   source: docker container run reference, --interactive
   steps:
-    - {run: echo 'echo hi' | docker run -i --rm alpine sh, has: '^hi$'}
-    - {run: echo hi | docker run -i --rm alpine cat, has: '^hi$'}
+    - {run: echo 'echo hi' | docker run -i --rm alpine sh, out: '^hi$'}
+    - {run: echo hi | docker run -i --rm alpine cat, out: '^hi$'}
 
 - id: sed-appends-indented-lines
   source: GNU sed 4.9
   steps:
     - run: echo x | sed '/x/a\  - a\n  - b'
-      has: '\Ax\n  - a\n  - b\n\Z'
-    - {run: echo x | sed '/x/a   b', has: '\Ax\nb\n\Z'}
+      out: '\Ax\n  - a\n  - b\n\Z'
+    - {run: echo x | sed '/x/a   b', out: '\Ax\nb\n\Z'}

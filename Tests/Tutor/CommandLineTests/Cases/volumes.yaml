@@ -19,8 +19,8 @@
             volumes: [{name: store, persistentVolumeClaim: {claimName: store}}]
   steps:
   - kubectl apply -f app.yaml
-  - {run: kubectl get deploy web, has: 3/3}
-  - {run: "kubectl get pods -o custom-columns=:.spec.nodeName --no-headers | sort -u | wc -l", has: ^1$}
+  - {run: kubectl get deploy web, out: 3/3}
+  - {run: "kubectl get pods -o custom-columns=:.spec.nodeName --no-headers | sort -u | wc -l", out: ^1$}
 
 - id: read-write-many-unsupported
   source: rancher/local-path-provisioner, provisioner.go
@@ -28,9 +28,9 @@
   files: {app.yaml: *shared}
   steps:
   - sed s/ReadWriteOnce/ReadWriteMany/ app.yaml | kubectl apply -f -
-  - {run: kubectl describe pvc store, has: ProvisioningFailed.*only supports ReadWriteOnce}
-  - {run: kubectl get deploy web, has: 0/3}
-  - {run: why pvc/store, has: only supports ReadWriteOnce}
+  - {run: kubectl describe pvc store, out: ProvisioningFailed.*only supports ReadWriteOnce}
+  - {run: kubectl get deploy web, out: 0/3}
+  - {run: why pvc/store, out: only supports ReadWriteOnce}
 
 - id: read-write-once-pod
   source: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes
@@ -38,8 +38,8 @@
   files: {app.yaml: *shared}
   steps:
   - sed s/ReadWriteOnce/ReadWriteOncePod/ app.yaml | kubectl apply -f -
-  - {run: kubectl get deploy web, has: 1/3}
-  - {run: kubectl get events, has: ReadWriteOncePod access mode}
+  - {run: kubectl get deploy web, out: 1/3}
+  - {run: kubectl get events, out: ReadWriteOncePod access mode}
 
 - id: unknown-provisioner
   source: kubernetes/pkg/controller/volume/persistentvolume/pv_controller.go
@@ -51,7 +51,7 @@
       {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: store}, spec: {storageClassName: shared, accessModes: [ReadWriteMany], resources: {requests: {storage: 2Gi}}}}
   steps:
   - {run: kubectl apply -f claim.yaml, notes: nfs.csi.k8s.io}
-  - {run: kubectl get pvc store, has: Pending}
+  - {run: kubectl get pvc store, out: Pending}
 
 - id: multi-attach
   source: kubernetes/pkg/controller/volume/attachdetach/reconciler/reconciler.go
@@ -74,11 +74,11 @@
   - kubectl exec on-6k2p -- touch /store/kept
   - sed s/NODE/q8xd/ pod.yaml | kubectl apply -f -
   - run: kubectl describe pod on-q8xd
-    has: FailedAttachVolume.*attachdetach-controller +Multi-Attach error .* already used by pod\(s\) on-6k2p
-  - {run: why pod/on-q8xd, has: one node at a time}
+    out: FailedAttachVolume.*attachdetach-controller +Multi-Attach error .* already used by pod\(s\) on-6k2p
+  - {run: why pod/on-q8xd, out: one node at a time}
   - kubectl delete pod on-6k2p
   - sleep 10
-  - {run: kubectl exec on-q8xd -- ls /store, has: kept}
+  - {run: kubectl exec on-q8xd -- ls /store, out: kept}
 
 - id: local-volumes
   source: https://kubernetes.io/docs/concepts/storage/volumes/#local
@@ -111,11 +111,11 @@
   - kubectl apply -f class.yaml
   - for n in node-1 node-2; do sed s/NODE/$n/ volume.yaml | kubectl apply -f -; done
   - kubectl apply -f app.yaml
-  - {run: kubectl get pvc store, has: Bound +disk-node-2}
-  - {run: kubectl describe pod web, has: 'NewMounter initialization failed for volume "disk-node-2" : path "/mnt/ssd" does not exist'}
+  - {run: kubectl get pvc store, out: Bound +disk-node-2}
+  - {run: kubectl describe pod web, out: 'NewMounter initialization failed for volume "disk-node-2" : path "/mnt/ssd" does not exist'}
   - on node-2 mkdir /mnt/ssd
   - sleep 10
-  - {run: kubectl get pod web, has: 1/1 +Running}
+  - {run: kubectl get pod web, out: 1/1 +Running}
 
 - id: claim-protection
   source: kubernetes/pkg/controller/volume/pvcprotection/pvc_protection_controller.go, podUsesPVC
@@ -138,12 +138,12 @@
   - {run: kubectl delete pvc store --timeout=10s, exit: 0}
   - kubectl delete pod once
   - kubectl apply -f app.yaml
-  - {run: kubectl get pod once, has: Completed}
+  - {run: kubectl get pod once, out: Completed}
   - kubectl delete pvc store --wait=false
-  - {run: kubectl get pvc store, has: Terminating}
-  - {run: why pvc/store, has: pod/once}
+  - {run: kubectl get pvc store, out: Terminating}
+  - {run: why pvc/store, out: pod/once}
   - kubectl delete pod once
-  - {run: kubectl get pvc store, has: NotFound}
+  - {run: kubectl get pvc store, err: NotFound, exit: 1}
 
 - id: generic-ephemeral-volume
   source: https://kubernetes.io/docs/concepts/storage/ephemeral-volumes/#generic-ephemeral-volumes
@@ -159,9 +159,9 @@
   steps:
   - kubectl apply -f pod.yaml
   - sleep 10
-  - {run: "kubectl get pod,pvc", has: [1/1 +Running, web-tmp +Bound]}
+  - {run: "kubectl get pod,pvc", out: [1/1 +Running, web-tmp +Bound]}
   - kubectl delete pod web
-  - {run: kubectl get pvc, has: No resources found}
+  - {run: kubectl get pvc, err: No resources found}
 
 - id: subpath-keeps-its-file
   source: https://kubernetes.io/docs/concepts/storage/volumes/#configmap
@@ -189,11 +189,12 @@
   - kubectl patch configmap settings -p '{"data":{"mode":"new"}}'
   - kubectl label pod web tier=two --overwrite
   - sleep 90
-  - {run: kubectl exec web -- cat /whole/mode /etc/mode /etc/labels, has: ^newoldtier="one"}
-  - {run: kubectl exec web -- ls -ld /etc/absent, has: ^d}
-  - {run: kubectl exec web -- touch /etc/mode, has: Read-only file system}
-  - kubectl exec web -- nginx -s stop
-  - {run: kubectl exec web -- cat /etc/mode /etc/labels, has: ^newtier="two"}
+  - {run: kubectl exec web -- cat /whole/mode /etc/mode /etc/labels, out: ^newoldtier="one"}
+  - {run: kubectl exec web -- ls -ld /etc/absent, out: ^d}
+  - {run: kubectl exec web -- touch /etc/mode, err: Read-only file system, exit: 1}
+  # The command races with the container's exit, so its exit code varies.
+  - kubectl exec web -- nginx -s stop || true
+  - {run: kubectl exec web -- cat /etc/mode /etc/labels, out: ^newtier="two"}
 
 - id: subpath-of-writable-volume
   source: kubernetes/pkg/kubelet/kubelet_pods.go, makeMounts
@@ -213,9 +214,9 @@
         volumes: [{name: logs, emptyDir: {}}]
   steps:
   - kubectl apply -f pod.yaml
-  - {run: "kubectl exec box -- sh -c 'touch /mine/a; ls /all/box'", has: ^a$}
+  - {run: "kubectl exec box -- sh -c 'touch /mine/a; ls /all/box'", out: ^a$}
   - sed 's/(POD)/(OTHER)/; s/{name. box}/{name:\ other}/' pod.yaml | kubectl apply -f -
-  - {run: kubectl describe pod other, has: [CreateContainerConfigError, missing value for OTHER]}
+  - {run: kubectl describe pod other, out: [CreateContainerConfigError, missing value for OTHER]}
 
 - id: file-and-directory-mismatch
   source: opencontainers/runc, libcontainer/rootfs_linux.go
@@ -232,9 +233,9 @@
   - "sed 's/NAME/a/; s|MOUNT|mountPath: /etc/nginx/nginx.conf|' pod.yaml | kubectl apply -f -"
   - "sed 's/NAME/b/; s|MOUNT|mountPath: /etc/nginx, subPath: site|' pod.yaml | kubectl apply -f -"
   - "sed 's/NAME/c/; s|MOUNT|mountPath: /etc/nginx/nginx.conf, subPath: typo|' pod.yaml | kubectl apply -f -"
-  - {run: kubectl describe pod a, has: [StartError, not a directory]}
-  - {run: kubectl describe pod b, has: [StartError, not a directory]}
-  - {run: why pod/c, has: [not a directory, subPath]}
+  - {run: kubectl describe pod a, out: [StartError, not a directory]}
+  - {run: kubectl describe pod b, out: [StartError, not a directory]}
+  - {run: why pod/c, out: [not a directory, subPath]}
 
 - id: sources-that-cannot-mount
   source: kubernetes/pkg/volume (hostpath, nfs, csi, projected)
@@ -261,9 +262,9 @@
   - "sh run.sh i 'persistentVolumeClaim: {claimName: absent}'"
   - kubectl create configmap settings --from-literal=a=b
   - "sh run.sh j 'projected: {sources: [{configMap: {name: settings, items: [{key: z, path: z}]}}]}'"
-  - {run: kubectl get pods --no-headers | grep -c ContainerCreating, has: ^10$}
+  - {run: kubectl get pods --no-headers | grep -c ContainerCreating, out: ^10$}
   - run: kubectl get events
-    has:
+    out:
     - /srv/site is not a directory
     - /etc is not a file
     - docker.sock is not a socket file
@@ -274,13 +275,13 @@
     - external-attacher of ebs.csi.aws.com
     - error processing PVC default/absent
     - "non-existent config key: z"
-  - {run: why pod/a, has: hostPath type check failed}
+  - {run: why pod/a, out: hostPath type check failed}
   - on node-1 mkdir /srv/site
   - "sh run.sh k 'hostPath: {path: /srv/made, type: FileOrCreate}'"
   - "sh run.sh l 'hostPath: {path: /run/containerd/containerd.sock, type: Socket}'"
   - sleep 30
-  - {run: kubectl get pods a k l --no-headers | grep -c Running, has: ^3$}
-  - {run: on node-1 ls -l /srv/made, has: ^-}
+  - {run: kubectl get pods a k l --no-headers | grep -c Running, out: ^3$}
+  - {run: on node-1 ls -l /srv/made, out: ^-}
 
 - id: static-volume-rules
   source: kubernetes/pkg/controller/volume/persistentvolume/pv_controller.go, pkg/volume/hostpath/host_path.go
@@ -298,10 +299,10 @@
   steps:
   - kubectl apply -f claim.yaml
   - kubectl apply -f disk.yaml
-  - {run: kubectl describe pvc store, has: ["Status: +Pending", VolumeMismatch.*requested PV is too small]}
+  - {run: kubectl describe pvc store, out: ["Status: +Pending", VolumeMismatch.*requested PV is too small]}
   - kubectl delete pvc store
   - sed s/9Gi/1Gi/ claim.yaml | kubectl apply -f -
-  - {run: kubectl get pvc store, has: Bound}
+  - {run: kubectl get pvc store, out: Bound}
   - kubectl delete pvc store
-  - {run: kubectl describe pv disk, has: ["Status: +Failed", host_path deleter only supports /tmp]}
+  - {run: kubectl describe pv disk, out: ["Status: +Failed", host_path deleter only supports /tmp]}
   - {run: kubectl delete pv disk --timeout=5s, exit: 0}

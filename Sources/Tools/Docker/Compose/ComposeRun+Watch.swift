@@ -71,7 +71,7 @@ extension ComposeRun {
       top = FilePath.split(top).folder
     }
     var known = try texts(below: paths, &docker)
-    docker.system.printError("Watch enabled")
+    docker.system.print("Watch enabled")
     while true {
       try docker.system.awaitChange(of: top)
       let now = try texts(below: paths, &docker)
@@ -122,7 +122,7 @@ extension ComposeRun {
     }
     guard restarts || !copies.isEmpty else { return }
     if !copies.isEmpty {
-      docker.system.printError(
+      docker.system.print(
         "Syncing service \(goQuoted(service.name)) after \(copies.count) changes were detected")
     }
     for container in try containers(&docker, of: [service.name]) where container.isRunning {

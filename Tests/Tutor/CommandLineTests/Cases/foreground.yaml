@@ -10,7 +10,7 @@
     Dockerfile: "FROM nginx:1.27\nCOPY conf /conf\n"
     conf/color: "red\n"
   steps:
-    - {run: docker compose watch, err: [Watch enabled, 'kill %1']}
+    - {run: docker compose watch, out: Watch enabled, err: 'kill %1'}
     - echo blue > conf/color
     - {run: docker compose exec web cat /conf/color, out: '^blue$'}
     - kill %1

@@ -24,8 +24,8 @@
     - {run: docker exec rdb redis-cli get a, out: early}
     - {run: docker exec aof redis-cli get a, out: early}
     - {run: docker exec none redis-cli get a, lacks: early}
-    # The client races with the container's exit, so its exit code varies.
-    - {run: docker exec rdb redis-cli shutdown || true, lacks: Could not}
+    # The container's exit kills the client.
+    - {run: docker exec rdb redis-cli shutdown, lacks: Could not, exit: 137}
 
 - id: postgres-18-refuses-the-old-mount
   source: https://github.com/docker-library/postgres/blob/master/docker-entrypoint.sh

@@ -192,8 +192,8 @@
   - {run: kubectl exec web -- cat /whole/mode /etc/mode /etc/labels, out: ^newoldtier="one"}
   - {run: kubectl exec web -- ls -ld /etc/absent, out: ^d}
   - {run: kubectl exec web -- touch /etc/mode, err: Read-only file system, exit: 1}
-  # The command races with the container's exit, so its exit code varies.
-  - kubectl exec web -- nginx -s stop || true
+  # The container's exit kills the command. On a real node, the command can also finish first.
+  - {run: kubectl exec web -- nginx -s stop, exit: 137}
   - {run: kubectl exec web -- cat /etc/mode /etc/labels, out: ^newtier="two"}
 
 - id: subpath-of-writable-volume

@@ -52,7 +52,8 @@ struct PagePictures {
   private var hasDroppedChangeScenes: Bool = false
   private var listsChanges: Bool = true
   private var detailCount: Int = 0
-  /// What identifies the world of the last frame that has details.
+  private var cache: DetailsCache = DetailsCache()
+  /// The scenes, time and language of the last frame that has details.
   private var lastState: [Value?] = []
   /// The number of leading frames that have details.
   private var detailedFrames: Int = 0
@@ -102,10 +103,9 @@ struct PagePictures {
     let scenes = [tree["cluster"], tree["objects"], tree["packet"]?["network"]]
     let ids = scenes.flatMap { $0?["things"]?.array ?? [] }
       .compactMap { $0["id"]?.string }.filter { seen.insert($0).inserted }
-    var console = frame.console
-    let state =
-      scenes + [tree["event"], tree["time"], tree["language"], .string(console.digest())]
-    if state == lastState {
+    let (console, earlier): (Console, Console?) = (frame.console, frame.previousConsole)
+    let state: [Value?] = scenes + [tree["time"], tree["language"]]
+    if state == lastState, earlier.map(console.isUnchanged) == true {
       // About half of a lesson's inputs leave the world alone, and details are most of the work.
       for index in layers.indices where layers[index].field == "changes" {
         layers[index].clear(ids, frame: detailedFrames)
@@ -114,8 +114,9 @@ struct PagePictures {
       let cost = ids.count * max(1, ids.count / 50)
       guard detailCount + cost <= Self.detailLimit else { return }
       detailCount += cost
+      cache.move(from: earlier, to: console)
       for id in ids {
-        let details = frame.details(of: id)
+        let details: Value? = console.details(of: id, since: earlier, &cache)?.tree
         for index in layers.indices {
           let text = details?[layers[index].field] ?? .null
           layers[index].record(text, of: id, frame: detailedFrames)

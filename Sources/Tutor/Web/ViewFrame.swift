@@ -95,14 +95,16 @@ package struct ViewFrame: Sendable {
     let change: VisibleChange = steps[index].change
     let before: Console? =
       steps.last { $0.change.place < change.place }.map { console.moved(to: $0.change) }
-    return console.moved(to: change).details(of: id, since: before ?? previousConsole)?.tree
+    var cache: DetailsCache = DetailsCache()
+    return console.moved(to: change).details(of: id, since: before ?? previousConsole, &cache)?.tree
   }
 
   private var isAboutDocker: Bool { (choice ?? console.suitableScene) == .docker }
 
   /// The YAML, the changes since the previous frame and the `why` of a thing; nil for an unknown id.
   package func details(of id: String) -> Value? {
-    console.details(of: id, since: previousConsole)?.tree
+    var cache: DetailsCache = DetailsCache()
+    return console.details(of: id, since: previousConsole, &cache)?.tree
   }
 
   private var step: Value {

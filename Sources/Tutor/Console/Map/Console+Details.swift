@@ -16,32 +16,61 @@ package struct ThingDetails: Sendable {
   }
 }
 
+/// What the details of many things share, in one frame and from one frame to the next.
+package struct DetailsCache {
+  fileprivate typealias Machinery = [String: (thing: Panorama.Thing, component: Component?)]
+
+  /// The machines' things by ID, without and with the workstation's Docker.
+  fileprivate var machinery: [Bool: Machinery] = [:]
+  fileprivate var earlierMachinery: [Bool: Machinery] = [:]
+  fileprivate var manifests: [String: (record: any Record, yaml: String)] = [:]
+  fileprivate var stories: StoryCache = [:]
+
+  package init() {}
+
+  /// Prepares for the next frame.
+  package mutating func move(from earlier: Console?, to console: Console) {
+    guard let earlier, console.continues(earlier), console.language == earlier.language else {
+      return self = DetailsCache()
+    }
+    (earlierMachinery, machinery) = (machinery, [:])
+  }
+}
+
 extension Console {
   /// The details of a thing in the cluster or objects scene; nil when there is no such thing.
-  package func details(of id: String, since earlier: Console?) -> ThingDetails? {
+  package func details(of id: String, since earlier: Console?, _ cache: inout DetailsCache)
+    -> ThingDetails?
+  {
     let (kind, key) = Panorama.parts(of: id)
     let machineKinds = ["Client", "ControlPlane", "Host", "Component", "Container", "Network"]
     if machineKinds.contains(kind) || world.isLaboratory {
-      return machineDetails(of: id, since: earlier)
+      return machineDetails(of: id, since: earlier, &cache)
     }
     guard let index = self.kind(kind.lowercased()) else { return nil }
     let new = world.api.store.get(index, key)
     let old = earlier.flatMap { console in
       console.kind(kind.lowercased()).flatMap { console.world.api.store.get($0, key) }
     }
-    var details = (kind == "Node" ? machineDetails(of: id, since: earlier) : nil) ?? ThingDetails()
+    var details: ThingDetails =
+      (kind == "Node" ? machineDetails(of: id, since: earlier, &cache) : nil) ?? ThingDetails()
     if new == nil, old == nil {
       // A node may run before it registers, and an object may be referred to without existing.
       if !details.yaml.isEmpty { return details }
       let objects = Panorama(objectsOf: world, PodCensus(world), language)
       guard objects.things.contains(where: { $0.id == id }) else { return nil }
     }
-    var tree = new?.tree
-    tree?["metadata"]?["managedFields"] = nil
-    details.yaml = tree?.yaml() ?? ""
+    if let new, cache.manifests[id]?.record !== new {
+      var tree: Value = new.tree
+      tree["metadata"]?["managedFields"] = nil
+      cache.manifests[id] = (new, tree.yaml())
+    }
+    details.yaml = new == nil ? "" : cache.manifests[id]?.yaml ?? ""
     if earlier != nil { details.changes += changes(from: old, to: new) }
     let scope = ["", "default"].contains(key.namespace) ? "" : key.namespace + ":"
-    details.why += output(of: WhyVerb(), [scope + kind.lowercased() + "/" + key.name])
+    let name: String = scope + kind.lowercased() + "/" + key.name
+    let why: Outcome = WhyVerb().explain([name], in: self, &cache.stories)
+    details.why += why.out + why.err
     return details
   }
 
@@ -68,20 +97,30 @@ extension Console {
 
   // MARK: Machines, components and containers
 
-  private func machinery(_ id: String) -> (thing: Panorama.Thing, component: Component?)? {
+  private func machinery(_ id: String, _ known: inout [Bool: DetailsCache.Machinery]) -> (
+    thing: Panorama.Thing, component: Component?
+  )? {
     let isWorkstation =
       id.hasSuffix(" " + Place.workstationName)
       || id.hasSuffix("@" + Place.workstationName)
-    let scene = ClusterScene(world, language, isAboutDocker: isWorkstation)
-    return scene.panorama.things.first { $0.id == id }.map { ($0, scene.components[id]) }
+    if known[isWorkstation] == nil {
+      let scene = ClusterScene(world, language, isAboutDocker: isWorkstation)
+      known[isWorkstation] = Dictionary(
+        scene.panorama.things.map { ($0.id, ($0, scene.components[$0.id])) },
+        uniquingKeysWith: { first, _ in first })
+    }
+    return known[isWorkstation]?[id]
   }
 
-  private func machineDetails(of id: String, since earlier: Console?) -> ThingDetails? {
-    guard let (thing, component) = machinery(id) else { return nil }
+  private func machineDetails(of id: String, since earlier: Console?, _ cache: inout DetailsCache)
+    -> ThingDetails?
+  {
+    guard let (thing, component) = machinery(id, &cache.machinery) else { return nil }
     var details = ThingDetails()
     if var earlier {
       earlier.language = language
-      details.changes = changes(from: earlier.machinery(id)?.thing, to: thing)
+      let old: Panorama.Thing? = earlier.machinery(id, &cache.earlierMachinery)?.thing
+      details.changes = changes(from: old, to: thing)
     }
     let host = String(id.split(separator: "@").last ?? "")
     switch thing.kind {
@@ -103,7 +142,10 @@ extension Console {
     case "Client":
       details.yaml = output(of: "kubectl config view", on: Place.workstationName)
       details.why = output(of: WhyVerb(), [])
-    case "Node": details.yaml = output(of: InspectVerb(), [thing.name])
+    case "Node":
+      // A registered node shows its manifest instead.
+      guard world.api.store.get(Catalog.nodes, ObjectKey("", thing.name)) == nil else { break }
+      details.yaml = output(of: InspectVerb(), [thing.name])
     default:
       let line = world.isLaboratory ? "on \(thing.name) ip addr" : "docker ps -a"
       details.yaml = output(of: line, on: world.isLaboratory ? Place.workstationName : thing.name)

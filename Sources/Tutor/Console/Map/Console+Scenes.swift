@@ -70,6 +70,16 @@ extension Console {
       .allSatisfy { $0.events == $1.events && $0.injection.isSame(as: $1.injection) }
   }
 
+  /// True when nothing but the shell's variables has changed since an earlier state of the session.
+  package func isUnchanged(since earlier: Console) -> Bool {
+    let count: Int = timeline.place.injections - earlier.timeline.place.injections
+    return eventCount == earlier.eventCount && continues(earlier)
+      && world.api.store.revision == earlier.world.api.store.revision
+      && timeline.injections(before: .max).prefix(count).allSatisfy {
+        if case .remember = $0 { true } else { false }
+      }
+  }
+
   /// The scene that shows most of this world.
   package var suitableScene: SceneKind {
     if world.isLaboratory { return .packet }

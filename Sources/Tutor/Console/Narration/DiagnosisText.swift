@@ -7,7 +7,7 @@ import Tree
 extension Console {
   /// What affects an object or the pods that it selects, a paragraph each.
   func diagnosisText(of record: any Record) -> String {
-    let named: [Text] = obstacles(of: record) + limitations(namedIn: record.tree).map(\.explanation)
+    let named: [Text] = obstacles(of: record) + limitations(namedIn: record).map(\.explanation)
     if let pod = record as? Object<Pod> { return paragraphs(named + diagnoses(of: pod)) }
     let selector: Value? = record.tree["spec"]?["selector"]
     let labels: Fields? = (selector?["matchLabels"] ?? selector)?.object
@@ -49,13 +49,13 @@ extension Console {
   }
 
   /// The reported limitations whose subject ends in one of an object's annotations or field paths.
-  private func limitations(namedIn tree: Value) -> [Limitation] {
+  private func limitations(namedIn record: any Record) -> [Limitation] {
     world.limitations.entries.filter { limitation in
       guard let name = limitation.subject.english.split(separator: " ").last.map(String.init),
         name.contains(".")
       else { return false }
-      return tree["metadata"]?["annotations"]?[name] != nil
-        || name.hasPrefix("spec.") && tree.value(at: "." + name) != nil
+      return record.metadata.annotations[name] != nil
+        || name.hasPrefix("spec.") && record.tree.value(at: "." + name) != nil
     }
   }
 

@@ -4,6 +4,9 @@ import Simulation
 import Store
 import Tree
 
+/// The causes of objects' latest changes, which stay the same while time moves forward on one branch.
+typealias StoryCache = [String: String]
+
 /// `why [OBJECT [PATH]]`: the chain of causes, back to a line typed or the world's start.
 struct WhyVerb: ConsoleVerb {
   let names = ["why"]
@@ -16,6 +19,11 @@ struct WhyVerb: ConsoleVerb {
   )
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
+    var stories: StoryCache = [:]
+    return explain(arguments, in: console, &stories)
+  }
+
+  func explain(_ arguments: [String], in console: Console, _ stories: inout StoryCache) -> Outcome {
     let withEvents = arguments.contains("--events")
     guard let arguments = console.qualified(arguments.filter { $0 != "--events" }) else {
       return console.misused(self, Text("-n needs a namespace.", "-n 后面需要命名空间。"))
@@ -50,17 +58,21 @@ struct WhyVerb: ConsoleVerb {
     guard let change = console.lastChange(of: object.kind, object.key, path) else {
       return console.neverSet(object.kind, object.key, object.name, path)
     }
+    let latest: VisibleChange? =
+      path == nil && !withEvents
+      ? CauseFinder(console.world).latestChange(of: object.kind, object.key) : nil
+    let key: String = "\(arguments) \(withEvents) \(change.revision) \(latest?.revision ?? 0)"
     var text: String
-    if path == nil, !withEvents,
-      let latest = CauseFinder(console.world).latestChange(of: object.kind, object.key),
-      let event = latest.event
-    {
+    if let known = stories[key] {
+      text = known
+    } else if let latest, let event = latest.event {
       text =
         Narrator.subject(change.record) + Text(":\n", "：\n")[console.language]
         + console.story(of: event, change: latest)
     } else {
       text = console.explanation(of: change, path, withEvents: withEvents)
     }
+    stories[key] = text
     if object.kind == Catalog.pods, path == nil,
       let verdict = console.world.scheduler.verdict(of: object.key)
     {

@@ -77,7 +77,7 @@ package struct TraceWalk: Sendable {
         language] + "\n"
     for line in TracePacket(step, isMarked: !isAccessible).lines(language) { text += "  \(line)\n" }
     if isAccessible { text += changes(step, language) }
-    if showsBytes { text += trace.marked(step) + "\n" }
+    if showsBytes { text += step.hexDump + "\n" }
     if position == steps.count - 1 { text += ending(language) }
     return text
   }
@@ -164,5 +164,19 @@ package struct TraceWalk: Sendable {
     return trace.isAnswered
       ? Text("End of the path: a response arrived.", "路径到此结束：已收到应答。")
       : Text("End of the path: no response arrived.", "路径到此结束：没有应答。")
+  }
+}
+
+extension Trace.Step {
+  /// The frame's bytes in rows of 16, with the changed ones in brackets.
+  fileprivate var hexDump: String {
+    let ranges: [Range<Int>] = changed.map { dissection.layers[$0.layer].fields[$0.field].range }
+    var text: String = ""
+    for (index, byte) in frame.bytes.enumerated() {
+      if index % 16 == 0 { text += (index == 0 ? "" : "\n") + "      " }
+      let hex: String = hexByte(byte)
+      text += ranges.contains { $0.contains(index) } ? "[\(hex)]" : " \(hex) "
+    }
+    return text
   }
 }

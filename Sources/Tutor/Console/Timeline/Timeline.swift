@@ -1,4 +1,5 @@
 import Cluster
+import Resources
 import Simulation
 
 /// A world with its past: it goes back to any event, and forward again over what was typed.

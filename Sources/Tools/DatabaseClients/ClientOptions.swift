@@ -6,9 +6,7 @@ import Servers
 /// Tells the real options of a database client that are not simulated from mistakes.
 enum ClientOptions {
   /// Reports a note for each real option that was not recognized. Any other problem is a usage error.
-  static func check(
-    _ given: Arguments, of name: String, _ system: inout System
-  ) throws(Halt) {
+  static func check(_ given: Arguments, of name: String, _ system: inout System) throws(Halt) {
     if given.unknown.contains(where: ["--help", "-?"].contains) {
       let page: String = ["mariadb": "mysql", "mariadb-admin": "mysqladmin"][name] ?? name
       system.print(HelpPage([page]).text(system.context.language).replacing(page, with: name))

@@ -22,9 +22,7 @@ extension ComposeCommand {
     ComposeCommand(
       "create", "[SERVICE...]", needsFile: true
     ) { run, docker throws(Halt) in try run.up(starts: false, &docker) },
-    ComposeCommand(
-      "down", "[SERVICE...]"
-    ) { run, docker throws(Halt) in try run.down(&docker) },
+    ComposeCommand("down", "[SERVICE...]") { run, docker throws(Halt) in try run.down(&docker) },
     ComposeCommand(
       "exec", "SERVICE COMMAND [ARGS...]"
     ) { run, docker throws(Halt) in try run.exec(&docker) },
@@ -37,20 +35,15 @@ extension ComposeCommand {
     ComposeCommand(
       "kill", "[SERVICE...]"
     ) { run, docker throws(Halt) in try run.change("kill", &docker) },
-    ComposeCommand(
-      "logs", "[SERVICE...]"
-    ) { run, docker throws(Halt) in try run.logs(&docker) },
-    ComposeCommand(
-      "ls", ""),
+    ComposeCommand("logs", "[SERVICE...]") { run, docker throws(Halt) in try run.logs(&docker) },
+    ComposeCommand("ls", ""),
     ComposeCommand(
       "pause", "[SERVICE...]"
     ) { run, docker throws(Halt) in try run.change("pause", &docker) },
     ComposeCommand(
       "port", "SERVICE PRIVATE_PORT"
     ) { run, docker throws(Halt) in try run.showPort(&docker) },
-    ComposeCommand(
-      "ps", "[SERVICE...]"
-    ) { run, docker throws(Halt) in try run.list(&docker) },
+    ComposeCommand("ps", "[SERVICE...]") { run, docker throws(Halt) in try run.list(&docker) },
     ComposeCommand(
       "pull", "[SERVICE...]", needsFile: true
     ) { run, docker throws(Halt) in try run.pull(&docker) },
@@ -60,18 +53,14 @@ extension ComposeCommand {
     ComposeCommand(
       "restart", "[SERVICE...]"
     ) { run, docker throws(Halt) in try run.change("restart", &docker) },
-    ComposeCommand(
-      "rm", "[SERVICE...]"
-    ) { run, docker throws(Halt) in try run.remove(&docker) },
+    ComposeCommand("rm", "[SERVICE...]") { run, docker throws(Halt) in try run.remove(&docker) },
     ComposeCommand(
       "run", "SERVICE [COMMAND] [ARGS...]", needsFile: true
     ) { run, docker throws(Halt) in try run.runOnce(&docker) },
     ComposeCommand(
       "scale", "SERVICE=REPLICAS...", needsFile: true
     ) { run, docker throws(Halt) in try run.scale(&docker) },
-    ComposeCommand(
-      "start", "[SERVICE...]"
-    ) { run, docker throws(Halt) in try run.start(&docker) },
+    ComposeCommand("start", "[SERVICE...]") { run, docker throws(Halt) in try run.start(&docker) },
     ComposeCommand(
       "stats", "[SERVICE]"
     ) { run, docker throws(Halt) in try run.showStatistics(&docker) },
@@ -87,8 +76,7 @@ extension ComposeCommand {
     ComposeCommand(
       "up", "[SERVICE...]", needsFile: true
     ) { run, docker throws(Halt) in try run.up(starts: !run.flags.bool("no-start"), &docker) },
-    ComposeCommand(
-      "version", ""),
+    ComposeCommand("version", ""),
     ComposeCommand(
       "volumes", "[SERVICE...]"
     ) { run, docker throws(Halt) in try run.listVolumes(&docker) },

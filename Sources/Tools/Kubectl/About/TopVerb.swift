@@ -16,8 +16,7 @@ struct TopVerb: Verb {
     FlagSpec("use-protocol-buffers", nil, .bool, default: "true"),
   ]
 
-  static let node = TopVerb(
-    path: ["top", "node"], aliases: ["nodes", "no"], flags: shared)
+  static let node = TopVerb(path: ["top", "node"], aliases: ["nodes", "no"], flags: shared)
   static let pod = TopVerb(
     path: ["top", "pod"], aliases: ["pods", "po"],
     flags: shared + [

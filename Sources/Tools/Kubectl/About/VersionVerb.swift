@@ -6,9 +6,7 @@ import Tree
 /// `kubectl version`: this program's version and the server's.
 struct VersionVerb: Verb {
   let path = ["version"]
-  let flags = [
-    FlagSpec("client", nil, .bool), FlagSpec("output", "o"),
-  ]
+  let flags = [FlagSpec("client", nil, .bool), FlagSpec("output", "o")]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     if !flags.positional.isEmpty {

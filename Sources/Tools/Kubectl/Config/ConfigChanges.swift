@@ -77,9 +77,7 @@ struct ConfigEntryVerb: Verb {
       FlagSpec("exec-arg", nil, .stringList), FlagSpec("exec-env", nil, .stringArray),
       FlagSpec("exec-interactive-mode"), FlagSpec("exec-provide-cluster-info", nil, .bool),
     ]
-    return [
-      FlagSpec("embed-certs", nil, .bool)
-    ]
+    return [FlagSpec("embed-certs", nil, .bool)]
       + (noun == "user" ? plugins : [FlagSpec("proxy-url")])
   }
 

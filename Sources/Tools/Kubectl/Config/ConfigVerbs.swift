@@ -49,17 +49,12 @@ struct ConfigListVerb: Verb {
   let path: [String]
   var flags: [FlagSpec] {
     guard path[1] == "get-contexts" else { return [] }
-    return [
-      FlagSpec.noHeaders, FlagSpec("output", "o"),
-    ]
+    return [FlagSpec.noHeaders, FlagSpec("output", "o")]
   }
 
-  static let contexts = ConfigListVerb(
-    path: ["config", "get-contexts"])
-  static let clusters = ConfigListVerb(
-    path: ["config", "get-clusters"])
-  static let users = ConfigListVerb(
-    path: ["config", "get-users"])
+  static let contexts = ConfigListVerb(path: ["config", "get-contexts"])
+  static let clusters = ConfigListVerb(path: ["config", "get-clusters"])
+  static let users = ConfigListVerb(path: ["config", "get-users"])
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     let output = flags.string("output")

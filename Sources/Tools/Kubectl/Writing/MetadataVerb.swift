@@ -50,9 +50,7 @@ extension MetadataVerb {
     return 0
   }
 
-  func list(
-    _ tree: Value, _ target: Target, _ isAlone: Bool, _ kubectl: inout Session
-  ) {
+  func list(_ tree: Value, _ target: Target, _ isAlone: Bool, _ kubectl: inout Session) {
     if !isAlone {
       kubectl.print(
         "Listing \(noun)s for \(target.resource.kind).\(target.resource.group)/\(target.name):")

@@ -6,9 +6,7 @@ import Tree
 struct Diff: Command {
   let name = "diff"
 
-  func run(
-    _ arguments: [String], input: String, _ system: inout System
-  ) throws(Halt) -> Int32 {
+  func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "uqNbBwir", values: "U",
       long: ["unified": "u", "brief": "q", "new-file": "N"], status: 2, ignored: "NbBwir")

@@ -153,8 +153,7 @@ struct StartCommand: ParsableCommand {
         say(Text("Add --fresh to start over.", "加上 --fresh 可以从头重做。"), session)
       }
     } else {
-      say(
-        Text("Not finished. Run the same command to continue.", "作业尚未完成。再次运行同一条命令即可继续。"), session)
+      say(Text("Not finished. Run the same command to continue.", "作业尚未完成。再次运行同一条命令即可继续。"), session)
       if session.mode == .exam {
         say(
           Text(

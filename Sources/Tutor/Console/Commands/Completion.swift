@@ -93,9 +93,7 @@ extension Console {
   }
 
   /// The values of `-o`.
-  private static let formats = [
-    "custom-columns=", "json", "jsonpath=", "name", "wide", "yaml",
-  ]
+  private static let formats = ["custom-columns=", "json", "jsonpath=", "name", "wide", "yaml"]
 
   /// `pod/` first, and names behind the slash.
   private func objectCandidates(_ current: String) -> [Suggestion] {

@@ -192,8 +192,7 @@ struct FileReader {
     }
     for name in members.names where !fields.contains(name) {
       let place = path.isEmpty ? name : path + "." + name
-      throw error(
-        place, "unknown field \(name); expected one of \(fields.joined(separator: ", "))")
+      throw error(place, "unknown field \(name); expected one of \(fields.joined(separator: ", "))")
     }
   }
 

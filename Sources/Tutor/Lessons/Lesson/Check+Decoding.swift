@@ -54,8 +54,7 @@ extension Check.Comparison {
       return
     }
     guard let name = names.first, names.count == 1 else {
-      throw entry.problem(
-        "a check needs exactly one of equals, atLeast, atMost, contains, exists")
+      throw entry.problem("a check needs exactly one of equals, atLeast, atMost, contains, exists")
     }
     let value = try entry.required(name)
     switch name {

@@ -8,9 +8,7 @@ struct ViewLastApplied: Verb {
   let path = ["apply", "view-last-applied"]
   let flags =
     FlagSpec.files
-    + [
-      FlagSpec.labelSelector, FlagSpec.all, FlagSpec("output", "o", default: "yaml"),
-    ]
+    + [FlagSpec.labelSelector, FlagSpec.all, FlagSpec("output", "o", default: "yaml")]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     let format = flags.string("output")
@@ -40,9 +38,7 @@ struct SetLastApplied: Verb {
   let path = ["apply", "set-last-applied"]
   let flags =
     FlagSpec.files.filter { $0.name == "filename" } + FlagSpec.output
-    + [
-      FlagSpec.dryRun, FlagSpec("create-annotation", nil, .bool),
-    ]
+    + [FlagSpec.dryRun, FlagSpec("create-annotation", nil, .bool)]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     if !flags.hasFiles { throw kubectl.fail(TargetQuery.missing) }

@@ -8,9 +8,7 @@ struct CertificateVerb: Verb {
   let approves: Bool
   var path: [String] { ["certificate", approves ? "approve" : "deny"] }
   let flags =
-    FlagSpec.files + FlagSpec.output + [
-      FlagSpec("force", nil, .bool)
-    ]
+    FlagSpec.files + FlagSpec.output + [FlagSpec("force", nil, .bool)]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     if flags.positional.isEmpty, !flags.hasFiles {

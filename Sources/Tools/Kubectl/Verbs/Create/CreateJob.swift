@@ -7,9 +7,7 @@ import Tree
 struct CreateJob: Generator {
   let path = ["create", "job"]
   let failure: String? = "failed to create job:"
-  let ownFlags = [
-    FlagSpec("image"), FlagSpec("from"),
-  ]
+  let ownFlags = [FlagSpec("image"), FlagSpec("from")]
 
   func object(
     _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
@@ -87,9 +85,7 @@ struct CreateCronJob: Generator {
   let aliases = ["cj"]
   let required = ["image", "schedule"]
   let failure: String? = "failed to create cronjob:"
-  let ownFlags = [
-    FlagSpec("image"), FlagSpec("schedule"), FlagSpec("restart"),
-  ]
+  let ownFlags = [FlagSpec("image"), FlagSpec("schedule"), FlagSpec("restart")]
 
   func object(
     _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session

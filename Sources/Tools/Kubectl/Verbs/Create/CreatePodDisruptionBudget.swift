@@ -8,9 +8,7 @@ struct CreatePodDisruptionBudget: Generator {
   let path = ["create", "poddisruptionbudget"]
   let aliases = ["pdb"]
   let failure: String? = "failed to create poddisruptionbudgets:"
-  let ownFlags = [
-    FlagSpec("selector"), FlagSpec("min-available"), FlagSpec("max-unavailable"),
-  ]
+  let ownFlags = [FlagSpec("selector"), FlagSpec("min-available"), FlagSpec("max-unavailable")]
 
   func object(
     _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session

@@ -8,9 +8,7 @@ struct CreateQuota: Generator {
   let path = ["create", "quota"]
   let aliases = ["resourcequota"]
   let failure: String? = "failed to create quota:"
-  let ownFlags = [
-    FlagSpec("hard"), FlagSpec("scopes"),
-  ]
+  let ownFlags = [FlagSpec("hard"), FlagSpec("scopes")]
 
   func object(
     _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session

@@ -28,9 +28,7 @@ struct CreateGenericSecret: Generator {
 struct CreateTLSSecret: Generator {
   let path = ["create", "secret", "tls"]
   let failure: String? = "failed to create secret"
-  let ownFlags = [
-    FlagSpec("cert"), FlagSpec.appendHash, FlagSpec("key"),
-  ]
+  let ownFlags = [FlagSpec("cert"), FlagSpec.appendHash, FlagSpec("key")]
 
   func object(
     _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session

@@ -25,9 +25,7 @@ struct CreateService: Generator {
         FlagSpec("clusterip"),
       ]
     case "NodePort":
-      return [
-        ports, FlagSpec("node-port", nil, .int),
-      ]
+      return [ports, FlagSpec("node-port", nil, .int)]
     case "ExternalName":
       return [
         ports,

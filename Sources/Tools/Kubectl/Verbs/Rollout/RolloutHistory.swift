@@ -8,9 +8,7 @@ struct RolloutHistory: Verb {
   let path = ["rollout", "history"]
   let flags =
     FlagSpec.files + FlagSpec.output
-    + [
-      FlagSpec.labelSelector, FlagSpec("revision", nil, .int),
-    ]
+    + [FlagSpec.labelSelector, FlagSpec("revision", nil, .int)]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     if flags.positional.isEmpty, !flags.hasFiles {

@@ -8,9 +8,7 @@ struct RolloutUndo: Verb {
   let path = ["rollout", "undo"]
   let flags =
     FlagSpec.files + FlagSpec.output
-    + [
-      FlagSpec.dryRun, FlagSpec.labelSelector, FlagSpec("to-revision", nil, .int),
-    ]
+    + [FlagSpec.dryRun, FlagSpec.labelSelector, FlagSpec("to-revision", nil, .int)]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     if flags.positional.isEmpty, !flags.hasFiles {

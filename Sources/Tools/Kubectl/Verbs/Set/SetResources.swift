@@ -8,9 +8,7 @@ struct SetResources: Verb {
   let path = ["set", "resources"]
   let flags =
     FlagSpec.setting
-    + [
-      FlagSpec("containers", "c", default: "*"), FlagSpec("limits"), FlagSpec("requests"),
-    ]
+    + [FlagSpec("containers", "c", default: "*"), FlagSpec("limits"), FlagSpec("requests")]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
     if flags.positional.isEmpty, !flags.hasFiles {

@@ -11,6 +11,9 @@ let testable: [SwiftSetting] = [.unsafeFlags(["-enable-testing"])]
 /// needs no toolchain. `--static-swift-stdlib` would also apply to the tests, where it fails.
 let runtime: [String] =
   Context.environment["KUBESTEP_STATIC_RUNTIME"] == nil ? [] : ["-static-stdlib"]
+/// What the static FoundationEssentials needs. `Platform` imports it internally, which hides these from the linker.
+let runtimeLibraries: [String] =
+  runtime.isEmpty ? [] : ["-l_FoundationCollections", "-l_FoundationCShims"]
 
 let heap: Target.Dependency = .product(name: "HeapModule", package: "swift-collections")
 let deque: Target.Dependency = .product(name: "DequeModule", package: "swift-collections")
@@ -221,7 +224,7 @@ let development: [Target] = layer(
 
 let program: Target = .executableTarget(
   name: "kubestep", dependencies: ["Application", "DevTools"],
-  swiftSettings: [.unsafeFlags(runtime)], linkerSettings: [.unsafeFlags(runtime)])
+  swiftSettings: [.unsafeFlags(runtime)], linkerSettings: [.unsafeFlags(runtime + runtimeLibraries)])
 
 let targets: [Target] = [support, host, kubernetes, tools, tutor, development, [program]]
   .flatMap { $0 }

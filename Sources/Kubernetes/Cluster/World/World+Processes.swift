@@ -36,7 +36,10 @@ extension World {
   }
 
   package func status(ofProcess pid: Int) -> ProcessStatus {
-    let process = processes[pid]
+    // Swarm sends requests to an engine without a process.
+    guard let process = process(pid) else {
+      return ProcessStatus(place: .workstation, startedAt: now, isRunning: false, cpu: 0, memory: 0)
+    }
     let work: Int64 = if case .sleep(_, isWork: true)? = process.tape.pending { 1000 } else { 0 }
     return ProcessStatus(
       place: process.context.place, startedAt: process.startedAt, isRunning: process.isRunning,

@@ -5,7 +5,7 @@ import Resources
 struct MapVerb: ConsoleVerb {
   let names = ["map"]
   let onlyLooks = true
-  let summary = Text("draw owners, selectors and pod placement", "一张图：谁拥有谁，什么在哪里运行")
+  let summary = Text("draw owners, selectors and pod placement", "画出属主关系、选择器和 Pod 的分布")
   let usage = Text(
     "map [NAMESPACE|cluster|network]\nDraws the owners, selectors and nodes of a namespace. map cluster draws the cluster's components, and map network draws the machines. Changes since the last map are marked.",
     "map [NAMESPACE|cluster|network]\n画出命名空间中的属主、选择算符与节点；map cluster 画出集群的各个组件，map network 画出各机器的网络。与上次查看相比有变化的会标出。"

@@ -21,21 +21,20 @@ import Tree
     #expect(text.replacing("\n", with: "|") == expected)
   }
 
-  @Test func agreesWithTheStandardLibrary() {
+  @Test func isValidAndAsShortAsTheStandardLibrarys() {
     var random = Random(seed: 1)
     for _ in 0..<2000 {
       let old = (0..<random.below(12)).map { _ in "\(random.below(4))" }
       let new = (0..<random.below(12)).map { _ in "\(random.below(4))" }
       let difference = LineDifference(old, new)
       let expected = new.difference(from: old)
-      let removals = difference.changes.flatMap(\.old).map {
-        CollectionDifference.Change.remove(offset: $0, element: old[$0], associatedWith: nil)
+      // Several diffs can be equally short, so the edits themselves may differ.
+      var patched = old
+      for change in difference.changes.reversed() {
+        patched.replaceSubrange(change.old, with: new[change.new])
       }
-      let insertions = difference.changes.flatMap(\.new).map {
-        CollectionDifference.Change.insert(offset: $0, element: new[$0], associatedWith: nil)
-      }
-      #expect(removals == expected.removals && insertions == expected.insertions)
-      #expect(difference.commonCount == old.count - removals.count)
+      #expect(patched == new)
+      #expect(difference.commonCount == old.count - expected.removals.count)
     }
   }
 

@@ -16,10 +16,10 @@ ROUNDS: int = 3
 
 def measure(command: list[str], runs: int) -> tuple[float, float]:
     """The median wall time in milliseconds, and the peak memory in MiB."""
-    times = []
+    times, quiet = [], subprocess.DEVNULL
     for _ in range(runs):
         began = time.monotonic()
-        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL) as process:
+        with subprocess.Popen(command, stdin=quiet, stdout=quiet, stderr=quiet) as process:
             _, status, usage = os.wait4(process.pid, 0)
         times.append((time.monotonic() - began) * 1000)
         # A lesson that is left unfinished exits with 1.

@@ -160,8 +160,10 @@ package struct Timeline: Sendable {
   /// fill the memory with copies, and with the world, because each copy makes later writes duplicate more pages.
   private var nextCheckpoint: Int {
     let last: Checkpoint = checkpoints[checkpoints.count - 1]
-    return last.place.events
-      + max(pace.interval, last.place.events / 300, min(last.objectCount - 500, 2_000))
+    // Most long commands are never rewound, so a replay of the past adds the checkpoints in between.
+    let growth: Int = last.objectCount - 500
+    let interval: Int = isInPast ? min(growth, 2_000) : min(10 * growth, 20_000)
+    return last.place.events + max(pace.interval, last.place.events / 300, interval)
   }
 
   private mutating func noteTip() {

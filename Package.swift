@@ -224,7 +224,8 @@ let development: [Target] = layer(
 
 let program: Target = .executableTarget(
   name: "kubestep", dependencies: ["Application", "DevTools"],
-  swiftSettings: [.unsafeFlags(runtime)], linkerSettings: [.unsafeFlags(runtime + runtimeLibraries)])
+  swiftSettings: [.unsafeFlags(runtime)], linkerSettings: [.unsafeFlags(runtime + runtimeLibraries)]
+)
 
 let targets: [Target] = [support, host, kubernetes, tools, tutor, development, [program]]
   .flatMap { $0 }

@@ -34,18 +34,19 @@ def add_nodes(plane: ControlPlane) -> None:
 
 
 def time_deployment(plane: ControlPlane) -> float:
-    bound = "/api/v1/pods?watch=true&timeoutSeconds=300&fieldSelector=spec.nodeName%21%3D"
+    bound = "/api/v1/pods?watch=true&timeoutSeconds=120&fieldSelector=spec.nodeName%21%3D"
     command = [str(plane.programs / "kubectl"), f"--kubeconfig={plane.kubeconfig}", "get", "--raw", bound]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, env={"HOME": str(plane.folder)}) as watch:
-        began = time.monotonic()
-        plane.kubectl(*CREATE.split())
-        added = (event for event in watch.stdout or () if event.startswith(b'{"type":"ADDED"'))
-        count = sum(1 for _ in itertools.islice(added, PODS))
-        seconds = time.monotonic() - began
-        watch.kill()
-    if count < PODS:
-        raise SystemExit(f"the real scheduler bound only {count} of {PODS} pods")
-    return seconds
+    began = time.monotonic()
+    plane.kubectl(*CREATE.split())
+    # The server closes a watch that falls behind. A new one starts with the pods that are already bound.
+    while time.monotonic() - began < 120:
+        with subprocess.Popen(command, stdout=subprocess.PIPE, env={"HOME": str(plane.folder)}) as watch:
+            added = (event for event in watch.stdout or () if event.startswith(b'{"type":"ADDED"'))
+            count = sum(1 for _ in itertools.islice(added, PODS))
+            watch.kill()
+        if count == PODS:
+            return time.monotonic() - began
+    raise SystemExit(f"the real scheduler did not bind {PODS} pods in two minutes")
 
 
 def time_real(programs: Path) -> tuple[float, float]:

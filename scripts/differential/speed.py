@@ -4,7 +4,6 @@ The real side has no kubelets, so its time ends when the last pod is bound. kube
 """
 
 import argparse
-import itertools
 import json
 import statistics
 import subprocess
@@ -30,23 +29,21 @@ def add_nodes(plane: ControlPlane) -> None:
         for number in range(NODES)
     ]
     plane.kubectl("create", "-f", "-", text="".join(map(json.dumps, nodes)))
-    plane.settle(0, quiet=1)
+    time.sleep(3)  # The controllers and the scheduler catch up.
 
 
 def time_deployment(plane: ControlPlane) -> float:
-    bound = "/api/v1/pods?watch=true&timeoutSeconds=120&fieldSelector=spec.nodeName%21%3D"
-    command = [str(plane.programs / "kubectl"), f"--kubeconfig={plane.kubeconfig}", "get", "--raw", bound]
+    kubectl = [str(plane.programs / "kubectl"), f"--kubeconfig={plane.kubeconfig}"]
+    unbound = [*kubectl, "get", "--raw", "/api/v1/pods?limit=1&fieldSelector=spec.nodeName%3D"]
     began = time.monotonic()
     plane.kubectl(*CREATE.split())
-    # The server closes a watch that falls behind. A new one starts with the pods that are already bound.
-    while time.monotonic() - began < 120:
-        with subprocess.Popen(command, stdout=subprocess.PIPE, env={"HOME": str(plane.folder)}) as watch:
-            added = (event for event in watch.stdout or () if event.startswith(b'{"type":"ADDED"'))
-            count = sum(1 for _ in itertools.islice(added, PODS))
-            watch.kill()
-        if count == PODS:
-            return time.monotonic() - began
-    raise SystemExit(f"the real scheduler did not bind {PODS} pods in two minutes")
+    plane.kubectl("wait", "deployment/web", f"--for=jsonpath={{.status.replicas}}={PODS}", "--timeout=120s")
+    # A watch of all pods would itself slow the control plane down.
+    while json.loads(subprocess.check_output(unbound, env={"HOME": str(plane.folder)}))["items"]:
+        if time.monotonic() - began > 240:
+            raise SystemExit(f"the real scheduler did not bind {PODS} pods in four minutes")
+        time.sleep(0.25)
+    return time.monotonic() - began
 
 
 def time_real(programs: Path) -> tuple[float, float]:

@@ -38,6 +38,16 @@ struct Page: Sendable {
     needsBlank = false
   }
 
+  /// Marks the spans that `write` adds as the terminal's form of a passage.
+  mutating func add(_ passage: Passage, _ write: (inout Page) -> Void) {
+    separate()
+    let start: Int = spans.count
+    write(&self)
+    for index in start..<spans.count {
+      spans[index].source = index + 1 < spans.count ? .partOfPassage : .endOfPassage(passage)
+    }
+  }
+
   /// Text as it is, with its newlines.
   mutating func verbatim(_ style: Span.Style, _ text: String) {
     guard !text.isEmpty else { return }
@@ -47,7 +57,13 @@ struct Page: Sendable {
 
   /// `── selectors  4/15  title ──────`, or a sentence.
   mutating func rule(lesson: String, step: Int, of count: Int, title: String) {
-    separate()
+    add(.heading(position: "\(lesson) \(step)/\(count)", title: title)) {
+      $0.drawRule(lesson: lesson, step: step, of: count, title: title)
+    }
+    blank()
+  }
+
+  private mutating func drawRule(lesson: String, step: Int, of count: Int, title: String) {
     if isAccessible {
       let text = Text(
         "\(lesson), step \(step) of \(count): \(title)",
@@ -60,7 +76,6 @@ struct Page: Sendable {
       let end = rest > 0 ? " " + String(repeating: "─", count: rest) : ""
       spans.append(Span(.rule, lines.joined(separator: "\n") + end + "\n"))
     }
-    blank()
   }
 
   /// A sentence of the program's own.
@@ -115,8 +130,9 @@ struct Page: Sendable {
       paragraph(values.filled(parts), first: "│ ", rest: "│ ", style: .quote)
     case .table(var table):
       table.rows = table.rows.map { $0.map(values.filled) }
-      show(table)
-    case .code(let lines): verbatim(.code, lines.map { "    \($0)\n" }.joined())
+      add(.table(table)) { $0.show(table) }
+    case .code(let lines):
+      add(.code(lines)) { $0.verbatim(.code, lines.map { "    \($0)\n" }.joined()) }
     case .commands(let lines):
       for line in lines { command(line, values.output(of: line)) }
     }
@@ -132,7 +148,6 @@ struct Page: Sendable {
       }
     }
     if !isAccessible, let lines = layout.spans() {
-      separate()
       spans += lines
     } else {
       for item in layout.listItems(language) { paragraph(item, first: "- ", rest: "  ") }
@@ -146,15 +161,11 @@ struct Page: Sendable {
   }
 
   mutating func commandLine(_ line: String) {
-    separate()
-    guard line.contains("\n") else {
-      for part in Self.continued(line, columns) { spans.append(Span(.command, part + "\n")) }
-      return
-    }
-    let lines = line.split(separator: "\n", omittingEmptySubsequences: false)
-    for (number, part) in lines.enumerated() {
-      spans.append(Span(.command, (number == 0 ? "  $ " : "  > ") + part + "\n"))
-    }
+    let lines: [Substring] = line.split(separator: "\n", omittingEmptySubsequences: false)
+    let rows: [String] =
+      lines.count == 1
+      ? Self.continued(line, columns) : lines.enumerated().map { ($0 == 0 ? "  $ " : "  > ") + $1 }
+    add(.command(line)) { $0.spans += rows.map { Span(.command, $0 + "\n") } }
   }
 
   /// A long command goes on behind `\`, as one would write it, so that it can be copied.
@@ -231,12 +242,15 @@ struct Page: Sendable {
   private mutating func paragraph(
     _ parts: [Inline], first: String = "", rest: String = "", style: Span.Style = .text
   ) {
-    separate()
     // A screen reader would read out the signs that stand in for styles.
     let marked = Marks.text(of: parts, isStyled: isStyled || isAccessible)
     var here = style
-    for line in marked.wrapped(width: columns, indent: first, continuation: rest) {
-      spans += Marks.spans(of: line, style, &here)
+    let marker: String = first.filter { $0 != " " }
+    let isChoice: Bool = style == .question && marker.count == 1 && marker.allSatisfy(\.isLetter)
+    add(isChoice ? .choice(letter: marker, parts) : .paragraph(marker: marker, parts, style)) {
+      for line in marked.wrapped(width: $0.columns, indent: first, continuation: rest) {
+        $0.spans += Marks.spans(of: line, style, &here)
+      }
     }
   }
 }

@@ -7,8 +7,18 @@ package struct Span: Hashable, Sendable {
     case limitation
   }
 
+  /// How the span relates to the `Passage` that it was wrapped from.
+  package enum Source: Hashable, Sendable {
+    /// Preformatted text, such as a program's output.
+    case verbatim
+    case partOfPassage
+    /// The passage's last span.
+    case endOfPassage(Passage)
+  }
+
   package let style: Style
   package let text: String
+  package var source: Source = .verbatim
 
   package init(_ style: Style, _ text: String) {
     self.style = style

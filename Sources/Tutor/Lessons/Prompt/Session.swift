@@ -21,6 +21,8 @@ package protocol Session: Sendable {
 
   /// The prompt text before the cursor.
   var prompt: String { get }
+  /// The buttons, checklist and clock that go with the prompt.
+  var controls: Controls { get }
   /// True when `exit` leaves a machine rather than the session.
   var isElsewhere: Bool { get }
   /// True when the learner has gone back in time; `exit` returns to the present.

@@ -128,7 +128,9 @@ extension Walkthrough {
     let picture: String = subject.map(console.picture) ?? ""
     let field: String = pattern.path.map { difference(at: $0, in: entry) } ?? ""
     page { page in
-      page.verbatim(.emphasis, lines.map { $0 + "\n" }.joined())
+      page.add(.change(time: head.trimmed, sentence: sentence)) {
+        $0.verbatim(.emphasis, lines.map { $0 + "\n" }.joined())
+      }
       page.verbatim(.note, field)
       page.verbatim(.text, picture + "\n")
     }

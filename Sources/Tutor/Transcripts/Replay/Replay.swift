@@ -16,6 +16,8 @@ package struct Replay: Sendable {
   package private(set) var played: Int
   /// The screen output of the last input: its prompt, the input and its output.
   package private(set) var screen: String
+  /// The output of the last input, or before the first one the opening, with its styles.
+  package private(set) var spans: [Span] = []
   /// The steps whose solution was shown, each with the number of the input that showed it.
   package private(set) var viewedSolutions: [(step: String, input: Int)] = []
   /// The number of the last input that changed the score or finished the work. An exam is scored
@@ -56,7 +58,8 @@ package struct Replay: Sendable {
     isFromThisEngine = transcript.isFromThisEngine
     isHeadless = session.surroundings.isHeadless
     translatesNames = !isHeadless && !(isSameContent && transcript.isFromThisEngine)
-    screen = self.session.takeText()
+    spans = self.session.takeSpans()
+    screen = spans.map(\.text).joined()
     if translatesNames, let first = lines.first {
       learn(recorded: first.splitScreen.before, replayed: screen)
     }
@@ -80,11 +83,12 @@ package struct Replay: Sendable {
     session.pass(to: record.asked)
     if !isHeadless { screen += session.prompt + record.line + "\n" }
     session.pass(to: record.time)
-    var text = ""
+    spans = []
     // A submitted exam accepts no more input.
     if isWanted, !record.isAbandoned, !(session.isOver && session.mode == .exam) {
-      guard run(record, &text, isStopped) else { return nil }
+      guard run(record, isStopped) else { return nil }
     }
+    let text: String = spans.map(\.text).joined()
     played += 1
     screen = record.isAbandoned ? line.screen : screen + text
     for step in session.viewedSolutions where !viewed.contains(step) {
@@ -111,9 +115,7 @@ package struct Replay: Sendable {
   }
 
   /// Runs an input with its recorded files, edits and interrupt. Nothing touches the disk.
-  private mutating func run(
-    _ record: LineRecord, _ text: inout String, _ isStopped: () -> Bool
-  ) -> Bool {
+  private mutating func run(_ record: LineRecord, _ isStopped: () -> Bool) -> Bool {
     defer { _ = session.drainFiles() }
     // The model no longer asks for these, so it gets the recorded text in advance.
     for file in record.files where WorkstationFiles.formerDiskFiles.contains(file.path) {
@@ -124,12 +126,12 @@ package struct Replay: Sendable {
     var edits = record.edits[...]
     while true {
       let state = session.advance(events: min(2_000, max(1, untilInterrupt(record))))
-      text += session.takeText()
+      spans += session.takeSpans()
       if case .finished = state { return true }
       if isStopped() { return false }
       if untilInterrupt(record) <= 0 {
         session.interrupt()
-        text += session.takeText()
+        spans += session.takeSpans()
         return true
       }
       switch state {

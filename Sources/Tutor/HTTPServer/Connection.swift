@@ -4,31 +4,37 @@ import Platform
 /// A client's connection. evhttp 2.1 neither counts connections nor limits how long a slow client
 /// keeps one, so the event loop holds a reference of its own to each connection's bufferevent.
 final class Connection {
-  /// The most bytes that a client may send ahead of what has been parsed.
-  private static let inputLimit: Int = 64 << 10
   /// A stream gets no new events while this many bytes wait for its client.
   private static let outputLimit: Int = 256 << 10
 
   let buffers: OpaquePointer
+  /// The most bytes that a client may send ahead of what has been parsed.
+  private let inputLimit: Int
+  private var inputCallback: OpaquePointer?
   /// When the connection is closed, unless an authorized request or a drained stream extends it.
   var deadline: ContinuousClock.Instant
   /// True once the client has shown the token.
   var isAuthorized: Bool = false
   var stream: (request: OpaquePointer, next: (inout Int?) -> String?)?
+  /// A request whose response is not ready yet.
+  var waiting: (request: OpaquePointer, poll: () -> HTTPResponse?)?
   private var cursor: Int?
 
-  init?(_ base: OpaquePointer, deadline: ContinuousClock.Instant) {
+  init?(_ base: OpaquePointer, deadline: ContinuousClock.Instant, bodyLimit: Int) {
     guard let buffers = bufferevent_socket_new(base, -1, Int32(BEV_OPT_CLOSE_ON_FREE.rawValue))
     else { return nil }
     self.buffers = buffers
     self.deadline = deadline
+    inputLimit = bodyLimit + 64 << 10
     bufferevent_incref(buffers)
-    evbuffer_add_cb(
+    inputCallback = evbuffer_add_cb(
       bufferevent_get_input(buffers),
-      { input, _, buffers in
-        guard evbuffer_get_length(input) > Connection.inputLimit else { return }
-        Sockets.shutdown(bufferevent_getfd(OpaquePointer(buffers)))
-      }, UnsafeMutableRawPointer(buffers))
+      { input, _, context in
+        guard let context else { return }
+        let connection: Connection = Unmanaged.fromOpaque(context).takeUnretainedValue()
+        guard evbuffer_get_length(input) > connection.inputLimit else { return }
+        Sockets.shutdown(bufferevent_getfd(connection.buffers))
+      }, Unmanaged.passUnretained(self).toOpaque())
   }
 
   /// True when evhttp has freed its side, which clears the callbacks.
@@ -59,6 +65,11 @@ final class Connection {
   /// Drops the reference. evhttp then sees the end of the input and frees its side, if it has not.
   func close() {
     endStream(isFinal: false)
+    // evhttp frees a request only when it is answered, even if the client has gone.
+    if let request = waiting.take()?.request {
+      evhttp_send_reply(request, HTTP_SERVUNAVAIL, nil, nil)
+    }
+    evbuffer_remove_cb_entry(bufferevent_get_input(buffers), inputCallback)
     Sockets.shutdown(bufferevent_getfd(buffers))
     bufferevent_decref(buffers)
   }

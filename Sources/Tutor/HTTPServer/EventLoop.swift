@@ -5,14 +5,13 @@ import Platform
 /// After `init`, only that thread uses the object.
 final class EventLoop {
   private static let headerLimit: Int = 16 << 10
-  private static let bodyLimit: Int = 1 << 10
   private static let connectionLimit: Int = 64
-  /// The time that a client has to send its first authorized request.
+  /// The time that a client has to send its first authorized request, unless that can be an upload.
   private static let requestTimeout: Duration = .seconds(5)
   /// The time that it then has to read a response and send the next request.
   private static let idleTimeout: Duration = .seconds(30)
 
-  private let responder: Responder
+  private var responder: Responder
   /// Held for libevent, which does not close it.
   private let socket: FileDescriptor
   private let wakeUp: FileDescriptor
@@ -43,7 +42,7 @@ final class EventLoop {
   func run() {
     let context = Unmanaged.passUnretained(self).toOpaque()
     evhttp_set_max_headers_size(http, Self.headerLimit)
-    evhttp_set_max_body_size(http, Self.bodyLimit)
+    evhttp_set_max_body_size(http, responder.policy.bodyLimit)
     // The responder refuses methods, so that the refusal has the usual headers.
     evhttp_set_allowed_methods(http, .max)
     evhttp_set_bevcb(http, { EventLoop.from($1)?.accept() }, context)
@@ -78,6 +77,10 @@ final class EventLoop {
       if connection.pendingBytes == 0 { connection.deadline = .now + Self.idleTimeout }
       connection.push()
     }
+    for connection in connections where connection.waiting != nil {
+      connection.deadline = .now + Self.idleTimeout
+      responder.sendIfReady(on: connection)
+    }
     closeConnections { $0.isFinished || $0.deadline < .now }
     evconnlistener_enable(listener)
   }
@@ -100,9 +103,11 @@ final class EventLoop {
       closeConnections { $0 === evicted }
       pauseAccepting()
     }
-    guard let connection = Connection(base, deadline: .now + Self.requestTimeout) else {
-      return nil
-    }
+    let timeout: Duration = responder.policy.acceptsPosts ? Self.idleTimeout : Self.requestTimeout
+    guard
+      let connection = Connection(
+        base, deadline: .now + timeout, bodyLimit: responder.policy.bodyLimit)
+    else { return nil }
     connections.append(connection)
     return connection.buffers
   }

@@ -6,11 +6,17 @@ package enum HTTPResponse: Sendable {
   /// It advances the stream's cursor and returns one line of data, or nil if nothing is new.
   /// When the server stops, the stream gets an event named `end`.
   case events(@Sendable (_ cursor: inout Int?) -> String?)
+  case json(String, status: Int32)
+  /// A response that another thread prepares. The function runs after each `HTTPServer.notify`,
+  /// until it returns one.
+  case later(@Sendable () -> HTTPResponse?)
   case notFound
 }
 
-/// A GET or HEAD request that has passed the access checks.
+/// A request that has passed the access checks.
 package struct HTTPRequest: Sendable {
   /// The percent-decoded path segments after the token. The root is `[""]`.
   package let path: [String]
+  /// Nil unless the method is POST.
+  package let body: [UInt8]?
 }

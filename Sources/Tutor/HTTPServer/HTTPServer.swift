@@ -1,27 +1,51 @@
 import Platform
 
-/// A read-only HTTP server behind a secret path. It runs libevent's evhttp on a thread of its own,
+/// An HTTP server behind a secret path. It runs libevent's evhttp on a thread of its own,
 /// and no method waits for a client.
 package final class HTTPServer {
   /// Runs on the server's thread.
   package typealias Handler = @Sendable (HTTPRequest) -> HTTPResponse
 
-  /// The root URL, including the token.
+  package enum Endpoint {
+    case address(ListenAddress)
+    /// A Unix socket for a proxy.
+    ///
+    /// - Parameter isAuthenticated: true if the proxy signs users in, which replaces the token.
+    case socket(path: String, isAuthenticated: Bool)
+  }
+
+  /// The largest body of a POST request.
+  package static let bodyLimit: Int = 2 << 20
+
+  /// The root URL, including the token. On a socket, it has nginx's form `http://unix:PATH:/`.
   package let url: String
   /// Shared with the event loop.
   private let listener: FileDescriptor
   /// A byte on this socket wakes the event loop, and closing it ends the loop.
   private let wakeUp: FileDescriptor
 
-  package init(address: ListenAddress, handler: @escaping Handler) throws(SystemError) {
-    var address = address
-    let socket = try Sockets.listen(
-      on: address.host.filter { !"[]".contains($0) }, port: &address.port)
-    let (policy, ends) = (AccessPolicy(address: address), try Sockets.pair())
+  package init(_ endpoint: Endpoint, acceptsPosts: Bool = false, handler: @escaping Handler)
+    throws(SystemError)
+  {
+    let socket: FileDescriptor
+    let policy: AccessPolicy
+    let origin: String
+    switch endpoint {
+    case .address(var address):
+      socket = try Sockets.listen(
+        on: address.host.filter { !"[]".contains($0) }, port: &address.port)
+      policy = AccessPolicy(address: address, needsToken: true, acceptsPosts: acceptsPosts)
+      origin = "\(address.browserHost):\(address.port)"
+    case .socket(let path, let isAuthenticated):
+      socket = try Sockets.listen(atPath: path)
+      policy = AccessPolicy(address: nil, needsToken: !isAuthenticated, acceptsPosts: acceptsPosts)
+      origin = "unix:\(path):"
+    }
+    let ends: (FileDescriptor, FileDescriptor) = try Sockets.pair()
     nonisolated(unsafe) let loop = try EventLoop(listening: socket, wakeUp: ends.0, policy, handler)
     // The terminal's signals go to the prompt, and SIGPIPE has no effect.
     try DetachedThread.start(blockingSignals: true) { loop.run() }
-    url = "http://\(address.browserHost):\(address.port)/\(policy.token)/"
+    url = "http://\(origin)/" + (policy.token.map { $0 + "/" } ?? "")
     (listener, wakeUp) = (socket, ends.1)
   }
 
@@ -34,6 +58,6 @@ package final class HTTPServer {
     wakeUp.poll(milliseconds: 30)
   }
 
-  /// Makes every event stream send what is new. If the socket is full, a wake-up is already pending.
+  /// Sends the events and responses that are ready. If the socket is full, a wake-up is already pending.
   package func notify() { Sockets.wake(wakeUp) }
 }

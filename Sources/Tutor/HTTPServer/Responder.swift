@@ -13,35 +13,58 @@ struct Responder {
 
   let policy: AccessPolicy
   let handler: HTTPServer.Handler
+  private var rateLimit: RateLimit = RateLimit()
+
+  init(policy: AccessPolicy, handler: @escaping HTTPServer.Handler) {
+    (self.policy, self.handler) = (policy, handler)
+  }
 
   /// Returns true if the request was authorized.
-  func respond(to request: Request, on connection: Connection) -> Bool {
+  mutating func respond(to request: Request, on connection: Connection) -> Bool {
     let input = evhttp_request_get_input_headers(request)
     let header = { (name: String) in evhttp_find_header(input, name).map { String(cString: $0) } }
     let target = evhttp_request_get_evhttp_uri(request)
     let path = evhttp_uri_get_path(target).map { String(cString: $0) } ?? ""
-    let segments = path.split(separator: "/", omittingEmptySubsequences: false)
-    guard segments.count > 1, evhttp_uri_get_host(target) == nil,
-      policy.allows(host: header("Host"), origin: header("Origin"), token: segments[1])
+    let method = evhttp_request_get_command(request)
+    let isPost: Bool = method == EVHTTP_REQ_POST && policy.acceptsPosts
+    guard evhttp_uri_get_host(target) == nil, let segments = policy.route(of: path),
+      policy.allows(header, isPost: isPost)
     else {
       add("Connection", "close", to: request)
       send(403, "Forbidden. Use the whole address that the program printed.\n", to: request)
       return false
     }
-    let method = evhttp_request_get_command(request)
-    if method != EVHTTP_REQ_GET, method != EVHTTP_REQ_HEAD {
-      add("Allow", "GET, HEAD", to: request)
+    if method != EVHTTP_REQ_GET, method != EVHTTP_REQ_HEAD, !isPost {
+      add("Allow", policy.acceptsPosts ? "GET, HEAD, POST" : "GET, HEAD", to: request)
       add("Connection", "close", to: request)
       send(405, "Method not allowed.\n", to: request)
-    } else if segments.count == 2 {
+    } else if policy.acceptsPosts, !rateLimit.admit() {
+      add("Retry-After", "1", to: request)
+      send(429, "Too many requests.\n", to: request)
+    } else if segments.isEmpty {
       // Relative URLs need the trailing slash.
-      add("Location", "/\(policy.token)/", to: request)
+      add("Location", (policy.token ?? ".") + "/", to: request)
       send(302, "", to: request)
     } else {
-      let response = handler(HTTPRequest(path: segments.dropFirst(2).map(Self.decoded)))
+      let body: [UInt8]? = isPost ? Self.body(of: request) : nil
+      let response = handler(HTTPRequest(path: segments.map(Self.decoded), body: body))
       send(response, to: request, on: connection)
     }
     return true
+  }
+
+  /// Sends the response that a connection waits for, if the handler has it now.
+  func sendIfReady(on connection: Connection) {
+    guard let (request, poll) = connection.waiting, let response = poll() else { return }
+    connection.waiting = nil
+    send(response, to: request, on: connection)
+  }
+
+  private static func body(of request: Request) -> [UInt8] {
+    let buffer: OpaquePointer? = evhttp_request_get_input_buffer(request)
+    var bytes: [UInt8] = Array(repeating: 0, count: evbuffer_get_length(buffer))
+    evbuffer_remove(buffer, &bytes, evbuffer_get_length(buffer))
+    return bytes
   }
 
   private static func decoded(_ segment: Substring) -> String {
@@ -54,6 +77,8 @@ struct Responder {
   private func send(_ response: HTTPResponse, to request: Request, on connection: Connection) {
     switch response {
     case .notFound: send(404, "Not found.\n", to: request)
+    case .json(let body, let status): send(status, body, type: "application/json", to: request)
+    case .later(let poll): connection.waiting = (request, poll)
     case .content(let body, let type, let policy):
       send(200, body, type: type, policy: policy, to: request)
     case .events where evhttp_request_get_command(request) == EVHTTP_REQ_HEAD:

@@ -13,6 +13,25 @@ package enum CurrentProcess {
   /// The largest resident set size so far, in bytes.
   package static var peakMemory: Int { usage.ru_maxrss << 10 }
 
+  /// The CPU time of all threads so far.
+  package static var cpuMilliseconds: Int64 {
+    SystemClock(id: CLOCK_PROCESS_CPUTIME_ID).milliseconds
+  }
+
+  /// The resident set size now, in bytes.
+  package static var residentMemory: Int {
+    let text: [UInt8] = (try? FileDescriptor.open("/proc/self/statm").read(upTo: 256)) ?? []
+    let pages: Int? = text.split(separator: 32).dropFirst().first.flatMap {
+      Int(String(decoding: $0, as: UTF8.self))
+    }
+    return (pages ?? 0) * sysconf(Int32(_SC_PAGESIZE))
+  }
+
+  /// Makes SIGINT and SIGTERM end the process even as a container's PID 1, which ignores them by default.
+  package static func exitOnSignals() {
+    for number in [SIGINT, SIGTERM] { signal(number) { _exit(128 + $0) } }
+  }
+
   package static func exit(_ code: Int32) -> Never { Glibc.exit(code) }
 
   /// Makes writing to a closed pipe an error instead of a fatal SIGPIPE.

@@ -17,6 +17,7 @@ package struct FileStatus {
   package var permissions: UInt32 { mode & 0o777 }
   package var isRegular: Bool { mode & S_IFMT == S_IFREG }
   package var isDirectory: Bool { mode & S_IFMT == S_IFDIR }
+  package var isSocket: Bool { mode & S_IFMT == S_IFSOCK }
   package var isSymbolicLink: Bool { mode & S_IFMT == S_IFLNK }
 
   package init(of path: CPath, followingLinks: Bool = true) throws(SystemError) {

@@ -45,6 +45,35 @@ package enum Sockets {
     return listener
   }
 
+  /// Opens a listening Unix socket that only this user can connect to. It replaces a socket that
+  /// nothing listens on, as a killed process leaves behind, but no other file.
+  package static func listen(atPath path: String) throws(SystemError) -> FileDescriptor {
+    var storage: sockaddr_un = sockaddr_un()
+    storage.sun_family = sa_family_t(AF_UNIX)
+    guard path.utf8.count < MemoryLayout.size(ofValue: storage.sun_path) else {
+      throw SystemError(code: ENAMETOOLONG)
+    }
+    guard !path.isEmpty else { throw .notFound }
+    withUnsafeMutableBytes(of: &storage.sun_path) { $0.copyBytes(from: path.utf8) }
+    let call = { (function: (Int32, UnsafePointer<sockaddr>, socklen_t) -> Int32, file: Int32) in
+      withUnsafePointer(to: storage) { pointer in
+        function(
+          file, UnsafeRawPointer(pointer).assumingMemoryBound(to: sockaddr.self),
+          socklen_t(MemoryLayout<sockaddr_un>.size))
+      }
+    }
+    if let status = try? FileStatus(of: path, followingLinks: false) {
+      guard status.isSocket else { throw .fileExists }
+      let probe: FileDescriptor = FileDescriptor(owning: try check(socket(AF_UNIX, type, 0)))
+      if call({ connect($0, $1, $2) }, probe.rawValue) < 0, errno == ECONNREFUSED { unlink(path) }
+    }
+    let listener: FileDescriptor = FileDescriptor(owning: try check(socket(AF_UNIX, type, 0)))
+    try check(call({ bind($0, $1, $2) }, listener.rawValue))
+    try check(chmod(path, 0o600))
+    try check(Glibc.listen(listener.rawValue, 128))
+    return listener
+  }
+
   package static func pair() throws(SystemError) -> (FileDescriptor, FileDescriptor) {
     var ends: [Int32] = [0, 0]
     try check(socketpair(AF_UNIX, type, 0, &ends))

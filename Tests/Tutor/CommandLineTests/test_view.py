@@ -166,7 +166,7 @@ def test_access_checks():
         accepted = [client.get(Origin=f"http://{own}"), client.get(Host=f"localhost:{client.port}")]
         accepted += [client.get(method="HEAD"), client.get("events")]
         assert {response.status for response in accepted} == {200}
-        assert client.get(client.root[:-1]).headers["Location"] == client.root
+        assert client.get(client.root[:-1]).headers["Location"] == client.root[1:]
         for response in refused + accepted:
             policy = response.headers["Content-Security-Policy"]
             assert "default-src 'none'" in policy and "frame-ancestors 'none'" in policy and "unsafe" not in policy

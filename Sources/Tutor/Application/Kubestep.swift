@@ -1,6 +1,7 @@
 import ArgumentParser
 import CHeap
 import Platform
+import Resources
 import Terminal
 
 /// kubestep: a tutor that stops the machine so that you can look inside.
@@ -14,12 +15,14 @@ package struct Kubestep: ParsableCommand {
 
       \(localized("Examples:", "示例："))
         kubestep learn selectors
+        kubestep web
         kubestep sandbox
         kubestep sandbox -c 'kubectl run web --image=nginx' -c 'kubectl get pods'
       """,
     version: "kubestep \(engineVersion)",
     subcommands: [
-      LearnCommand.self, LessonsCommand.self, SandboxCommand.self, WorldsCommand.self,
+      LearnCommand.self, WebCommand.self, LessonsCommand.self, SandboxCommand.self,
+      WorldsCommand.self,
       PlayCommand.self, GradeCommand.self, CheckCommand.self, QuizCommand.self,
       ReviewCommand.self, InterviewCommand.self, ExamCommand.self,
       StartCommand.self, TranscriptCommand.self, ArchiveCommand.self, NewCommand.self,
@@ -79,7 +82,7 @@ package enum Main {
   /// True unless the arguments name a subcommand that never prompts, or give the sandbox its lines.
   private static func opensPrompt(_ arguments: ArraySlice<String>) -> Bool {
     let others: [String] = [
-      "lessons", "worlds", "grade", "check", "transcript", "archive", "new", "autograder",
+      "lessons", "worlds", "grade", "check", "transcript", "archive", "new", "autograder", "web",
     ]
     return !others.contains(arguments.first ?? "") && !arguments.contains("-c")
   }
@@ -89,6 +92,8 @@ package enum Main {
 package struct Leave: Error {
   let status: Int32
   let message: String
+  /// The message in both languages, without the program's name and the place.
+  var text: Text?
 
   package init(status: Int32, message: String = "") {
     self.status = status

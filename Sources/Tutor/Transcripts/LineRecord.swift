@@ -24,6 +24,8 @@ package struct LineRecord: Hashable, Sendable {
   package var date: Int64?
   /// The lesson step at which the line was entered.
   package var step: String?
+  /// The ID of the browser's request, by which a retry is recognized after a restart.
+  package var request: String?
   /// The surroundings where they are others than before.
   package var surroundings: Surroundings?
   package var files: [File] = []
@@ -56,6 +58,7 @@ package struct LineRecord: Hashable, Sendable {
     ]
     tree["date"] = date.map(Value.int)
     tree["step"] = step.map(Value.string)
+    tree["request"] = request.map(Value.string)
     if isFinished, !isComplete { tree["finished"] = true }
     if let surroundings { tree["around"] = surroundings.tree }
     if !files.isEmpty {
@@ -110,5 +113,6 @@ package struct LineRecord: Hashable, Sendable {
     isFinished = isComplete || tree["finished"] == true
     date = tree["date"]?.int
     step = tree["step"]?.string
+    request = tree["request"]?.string
   }
 }

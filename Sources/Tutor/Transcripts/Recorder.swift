@@ -69,7 +69,8 @@ package struct Recorder: Sendable {
 
   /// A line is typed, and will be submitted next.
   package mutating func typed(
-    _ line: String, _ session: inout any Session, at now: Int64, date: Int64? = nil
+    _ line: String, _ session: inout any Session, at now: Int64, date: Int64? = nil,
+    request: String? = nil
   ) -> [String] {
     if prompt == nil { _ = asks(&session, at: now) }
     guard let (text, asked) = prompt else { return [] }
@@ -77,6 +78,7 @@ package struct Recorder: Sendable {
     var record = LineRecord(line: line, asked: asked, time: max(asked, now - beginning))
     if session.surroundings != surroundings { record.surroundings = session.surroundings }
     record.date = date
+    record.request = request
     record.step = session.stepID
     self.record = record
     session.pass(to: record.time)

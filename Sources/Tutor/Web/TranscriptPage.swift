@@ -17,6 +17,7 @@ package struct TranscriptPage {
   private let turns: [Transcript.Turn]
   private let terminal: Value
   private var pictures: PagePictures
+  private var prose: PageProse
   private var lastFrame: ViewFrame?
   private var replayedItems: [[ScoredItem]] = []
   private var replayedSteps: [String] = []
@@ -33,11 +34,14 @@ package struct TranscriptPage {
     terminal = Self.terminal(turns, columns: transcript.header.columns)
     // The code, the marks and the notices take the rest.
     let code = ["css", "js"].map { WebAssets.joined($0, parts: ["base"] + Self.parts).utf8.count }
-    let used = code.reduce(terminal.json().utf8.count + turns.count * 200 + 20_000, +)
+    let screenBytes: Int = terminal.json().utf8.count
+    let proseBytes: Int = min(screenBytes * 2, 150_000)
+    prose = PageProse(budget: proseBytes)
+    let used = code.reduce(screenBytes + proseBytes + turns.count * 200 + 20_000, +)
     pictures = PagePictures(budget: budget ?? max(Self.byteLimit - used, Self.byteLimit / 4))
   }
 
-  private static var parts: [String] { WebAssets.viewer + ["player"] }
+  private static var parts: [String] { WebAssets.viewer + ["prose", "player"] }
 
   /// False once the page has no room for more frames.
   package var acceptsFrames: Bool { !pictures.isFull }
@@ -52,12 +56,14 @@ package struct TranscriptPage {
     self.isSameContent = isSameContent
     guard lastFrame == nil else { return }
     replayedSteps = replay.session.items.map(\.id)
+    prose.add(replay.spans, recorded: turns[0].output)
     addFrame(of: replay.session, input: "")
   }
 
   /// Adds the frame of the input that the replay has just played.
   package mutating func add(_ replay: Replay) {
     replayedItems.append(replay.changedItems)
+    prose.add(replay.spans, recorded: turns[min(replay.played, turns.count - 1)].output)
     resultDivergence = resultDivergence ?? replay.resultDivergence?.number
     screenDivergence = screenDivergence ?? replay.divergence?.number
     addFrame(of: replay.session, input: transcript.lines[replay.played - 1].record.line)
@@ -81,7 +87,8 @@ package struct TranscriptPage {
     let notices = (warnings.map { ($0, true) } + (notes + pictures.notices).map { ($0, false) })
     let data: Value = [
       "title": .string(title), "learner": .string(Harmless.line(learner)),
-      "terminal": terminal, "marks": .array(marks.marks), "pictures": pictures.tree,
+      "terminal": terminal, "prose": .array(prose.turns),
+      "marks": .array(marks.marks), "pictures": pictures.tree,
       "notices": .array(
         notices.map { text, isWarning in
           [
@@ -156,10 +163,9 @@ package struct TranscriptPage {
       }
       return tree
     }
-    let wide = characters.sorted().filter { DisplayWidth.of(Character($0)) == 2 }
     return [
       "columns": .int(Int64(min(max(columns, 40), 120))), "turns": .array(trees),
-      "wide": .string(String(String.UnicodeScalarView(wide))),
+      "wide": .wideCharacters(among: characters),
     ]
   }
 }

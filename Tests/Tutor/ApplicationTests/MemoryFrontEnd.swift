@@ -37,7 +37,7 @@ final class MemoryFrontEnd: FrontEnd {
     (files[path], files[path] == nil ? "No such file or directory" : "")
   }
 
-  func edit(_ edit: Edit, _ language: Language) -> File { (editor(edit.text), "") }
+  func edit(_ edit: Edit, _ language: Language) -> File? { (editor(edit.text), "") }
 
   func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
     -> [(path: String, problem: String)]

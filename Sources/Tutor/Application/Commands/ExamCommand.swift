@@ -57,23 +57,10 @@ struct ExamCommand: ParsableCommand {
     let profile = TerminalProfile.current()
     let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.chance : 1)
     if list { return try show(practice, seed, language) }
-    let tasks = tasks ?? 16
-    guard (1...100).contains(tasks) else { throw Leave(option: "--tasks", outside: 1...100) }
-    guard (1...1_440).contains(minutes ?? 1) else {
-      throw Leave(option: "--minutes", outside: 1...1_440)
-    }
-    guard let chosen = practice.setTasks(topics: topic, count: tasks, seed: seed) else {
-      throw unknownTopic(practice)
-    }
     let isPaced = profile.isInputTerminal && !solve
-    var start = SessionStart(
-      kind: "exam",
-      setup: SessionFactory.setup(
-        chosen: chosen, isPaced: isPaced,
-        minutes: minutes ?? chosen.count * Exam.minutesPerTask,
-        curriculum: practice.curriculum(among: topic)),
-      surroundings: .ofLesson(profile, language, completed: []), seed: seed)
-    start.learner = learner ?? ""
+    var start: SessionStart = try SessionPlanner(
+      factory: factory, profile: profile, language: language, learner: learner
+    ).exam(topics: topic, tasks: tasks ?? 16, minutes: minutes, seed: seed, isPaced: isPaced)
     if solve { start.setup["solve"] = true }
     let opening = PracticeOpening(
       factory: factory, profile: profile, start: start, record: record)
@@ -131,20 +118,11 @@ struct ExamCommand: ParsableCommand {
     for line in text[language].wrapped(width: profile.columns) { Output.write(line + "\n") }
   }
 
-  private func unknownTopic(_ practice: Practice) -> Leave {
-    let exams = practice.exams.flatMap { exam in
-      [exam.id] + exam.domains.map { exam.id + "/" + $0.id }
-    }
-    return Leave(
-      unknown: Text("topic", "主题"), topic.joined(separator: " "),
-      choices: exams + practice.topics.map(\.id))
-  }
-
   private func show(_ practice: Practice, _ seed: UInt64, _ language: Language) throws {
     let found = try PracticeFiles.reading { () throws(LessonProblem) in
       try practice.list(topics: topic, seed: seed)
     }
-    guard let tasks = found else { throw unknownTopic(practice) }
+    guard let tasks = found else { throw SessionPlanner.unknownExamTopic(topic, practice) }
     let curriculum = practice.curriculum(among: topic)
     if json {
       let summaries = tasks.map { task in

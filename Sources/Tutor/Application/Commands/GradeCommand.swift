@@ -16,7 +16,10 @@ struct GradeCommand: ParsableCommand {
       "Exit code: 0 all passed, 1 some did not, 2 a file is unreadable, 3 the course is broken, 4 a transcript is modified or unverified. The highest applies.",
       "退出码：0 全部通过，1 有人未通过，2 有文件无法读取，3 课程文件有误，4 有记录被修改或无法验证。取其中的最大值。"))
 
-  @Argument(help: .localized("Transcripts, folders and zip files.", "记录文件、目录或 zip 压缩包。"))
+  @Argument(
+    help: .localized(
+      "Transcripts, folders, zip files, or a class server's data folder.",
+      "记录文件、目录、zip 压缩包，或班级服务器的数据目录。"))
   var paths: [String] = []
   @Option(
     help: .localized("Check submissions against an assignment.", "对照作业文件检查。", valueName: "file"))
@@ -97,7 +100,10 @@ struct GradeCommand: ParsableCommand {
     }
     let grades = Gradebook(roster: try roster.map(readRoster), sheet: sheet, assignment: file)
     let folder = format == .html ? try output.map(ReportFolder.init) : nil
-    try collect(into: grades, pool, pagesIn: folder, sparing: destination)
+    try collect(
+      into: grades, pool,
+      HostedWork(assignment: file, includesPractice: file == nil && sheet == nil),
+      pagesIn: folder, sparing: destination)
     guard grades.count > 0 || roster != nil else {
       if format == .gradescope {
         try destination.write(GradescopeResults(language: Speech.language).text(for: []))
@@ -184,17 +190,31 @@ struct GradeCommand: ParsableCommand {
   }
 
   private func collect(
-    into gradebook: Gradebook, _ pool: WorkerPool, pagesIn folder: ReportFolder?,
+    into gradebook: Gradebook, _ pool: WorkerPool, _ hosted: HostedWork,
+    pagesIn folder: ReportFolder?,
     sparing destination: ReportDestination
   ) throws {
     var progress = Progress(profile: .current())
     defer { progress.finish() }
     let reader = SubmissionReader(paths: paths)
+    var hosted: HostedWork = hosted
+    let arguments: Set<String> = Set(paths)
     while let submission = reader.next() {
       if folder?.contains(submission) == true { continue }
       let (path, pathInCollection) = (submission.path, submission.pathInCollection)
-      let add = { (grade: Grade) in
-        try gradebook.add(grade, pathInCollection: pathInCollection)
+      var (content, isHosted, remark): (Submission.Content, Bool, Remark?) = (
+        submission.content, false, nil
+      )
+      switch arguments.contains(path) ? .unrelated : hosted.verdict(on: path) {
+      case .unrelated: break
+      case .ignored: continue
+      case .chosen(let text, let attempt):
+        (content, isHosted, remark) = (.transcript(Array(text.utf8)), true, attempt)
+      }
+      let add = { [isHosted, remark] (grade: Grade) in
+        var grade: Grade = grade
+        if let remark { grade.add(remark) }
+        try gradebook.add(grade, pathInCollection: pathInCollection, isHosted: isHosted)
         if let problem = grade.problem ?? grade.pageProblem {
           progress.finish()
           warn(path, problem)
@@ -202,7 +222,7 @@ struct GradeCommand: ParsableCommand {
         progress.report(
           localized("Graded \(gradebook.count): \(path)", "已评 \(gradebook.count) 份：\(path)"))
       }
-      switch submission.content {
+      switch content {
       case .transcript(let bytes):
         try destination.protect(path)
         try pool.submit(

@@ -34,6 +34,7 @@ extension Leave {
     let place = path.map { [$0 + (line.map { ":\($0)" } ?? "")] } ?? []
     let parts = ["kubestep"] + place + [text[Speech.language]]
     self.init(status: status, message: parts.joined(separator: localized(": ", "：")))
+    self.text = text
   }
 
   /// The usage error for a number outside its range.

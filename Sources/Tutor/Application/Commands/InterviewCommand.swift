@@ -60,9 +60,6 @@ struct InterviewCommand: ParsableCommand {
   @Option(help: .record) var record: String?
   @Option(help: .lessons) var lessons: String?
 
-  /// The number of questions in a round on a terminal.
-  private static let roundSize: Int = 5
-
   mutating func run() throws {
     let asked = self
     try MainActor.assumeIsolated { try asked.start() }
@@ -91,29 +88,21 @@ struct InterviewCommand: ParsableCommand {
       learner, isKept: !isReading && (profile.isInputTerminal || learner != nil))
     let isPaced: Bool = profile.isInputTerminal && !json && !isReading
     let sessionSeed: UInt64 = seed ?? (isPaced ? PracticeFiles.chance : 1)
-    let isOpenChoice: Bool = isPaced && subjects.isEmpty && ids.isEmpty && !all
-    var questions = try selection(
-      in: classroom, memory.memory, shuffledBy: isOpenChoice ? sessionSeed : seed)
-    var note: Text?
-    if isOpenChoice {
-      (questions, note) = studied(among: questions, in: classroom.course, language)
-    }
-    if isPaced { questions = round(of: questions, in: classroom.course, memory.memory) }
-    questions = Array(questions.prefix(max(1, count ?? questions.count)))
+    let choice: InterviewChoice = InterviewChoice(
+      subjects: subjects, ids: ids, all: all, count: count, learner: learner)
+    let (questions, note) = try choice.questions(
+      in: classroom, memory.memory, seed: seed, pacedBy: isPaced ? sessionSeed : nil, language)
     if isReading {
       let sheet = InterviewSheet(questions, course: classroom.course, language: language)
       if json { return Output.write(sheet.tree.json(escapingHTML: false) + "\n") }
       return Output.write(list ? sheet.list : sheet.markdown)
     }
     if let note { Output.write(profile.styled(Speech.fitted(note[language] + "\n\n"), .dim)) }
-    var setup = SessionFactory.setup(chosen: questions.map(\.id), isPaced: isPaced)
-    let marking: Interview.Marking = followUps || isPaced ? .followUps : .selfAssessed
-    setup["marking"] = .string(marking.rawValue)
-    var start = SessionStart(
-      kind: "interview",
-      setup: setup,
-      surroundings: .ofLesson(profile, language, completed: []), seed: sessionSeed)
-    start.learner = learner ?? ""
+    let start: SessionStart = SessionPlanner(
+      factory: factory, profile: profile, language: language, learner: learner
+    ).interview(
+      questions, marking: followUps || isPaced ? .followUps : .selfAssessed, isPaced: isPaced,
+      seed: sessionSeed)
     let driver = try PracticeOpening(
       factory: factory, profile: profile, start: start, record: record
     ).begin()
@@ -123,94 +112,9 @@ struct InterviewCommand: ParsableCommand {
       report.take(driver.session)
     }
     driver.afterLine = { session in
-      memory.take((session as? Interview)?.reviewScores ?? [])
+      memory.take(session.reviewResults)
       report?.take(session)
     }
     driver.run(historyName: "interview.history")
-  }
-
-  /// Puts the questions that are due first, and keeps a short round unless the arguments ask for more.
-  @MainActor private func round(
-    of questions: [InterviewQuestion], in course: Course, _ memory: ReviewMemory
-  ) -> [InterviewQuestion] {
-    let due: Set<String> = Set(memory.due(on: MemoryFile.today))
-    let ordered: [InterviewQuestion] =
-      questions.filter { $0.isDue(among: due) } + questions.filter { !$0.isDue(among: due) }
-    let namesQuestion: Bool = subjects.contains { name in
-      questions.contains { $0.id == name } && !course.present.contains { $0.id == name }
-    }
-    let isShort: Bool = count == nil && !all && ids.isEmpty && !namesQuestion
-    return isShort ? Array(ordered.prefix(Self.roundSize)) : ordered
-  }
-
-  /// The questions from completed lessons, or else from opened ones, or else from the first one,
-  /// with a note that says which.
-  private func studied(
-    among questions: [InterviewQuestion], in course: Course, _ language: Language
-  ) -> ([InterviewQuestion], Text?) {
-    let lessons: [String] = course.present.map(\.id).filter { id in
-      questions.contains { $0.lesson == id }
-    }
-    guard lessons.count > 1 else { return (questions, nil) }
-    let progress: ProgressFiles = ProgressFiles(learner: learner, course: course)
-    let overview: ProgressFiles.Overview = progress.overview(lessons, language)
-    let sources: [(lessons: [String], note: Text)] = [
-      (
-        overview.completed + overview.notPassed,
-        Text("Questions are from the lessons that you have completed.", "题目来自你已完成的课程。")
-      ),
-      (
-        progress.opened(among: lessons),
-        Text(
-          "You have not completed a lesson yet, so questions are from those that you have opened.",
-          "你还没有完成课程，所以从打开过的课程中出题。")
-      ),
-      (
-        [lessons[0]],
-        Text(
-          "You have not completed a lesson yet, so questions are from the first one.",
-          "你还没有完成课程，所以从第一课出题。")
-      ),
-    ]
-    guard let source = sources.first(where: { !$0.lessons.isEmpty }) else {
-      return (questions, nil)
-    }
-    let note: Text = Text(
-      source.note.english + " Add a lesson ID to choose another, or --all for every question.",
-      source.note.chinese + "加上课程 ID 可以指定课程，加上 --all 可以练习全部题目。")
-    return (questions.filter { $0.lesson.map(source.lessons.contains) ?? true }, note)
-  }
-
-  /// The questions that the arguments name, in the order in which they are asked.
-  @MainActor private func selection(
-    in classroom: Classroom, _ memory: ReviewMemory, shuffledBy seed: UInt64?
-  ) throws -> [InterviewQuestion] {
-    let (practice, today) = (try classroom.practice(for: "interview"), MemoryFile.today)
-    let all = try PracticeFiles.reading { () throws(LessonProblem) in
-      try practice.interviewQuestions(seed: seed, memory: memory, today: today)
-    }
-    if let id = ids.first(where: { id in !all.contains { $0.id == id } }) {
-      throw Leave(
-        Text(
-          "unknown question \(id); kubestep interview --list shows the IDs",
-          "没有题目 \(id)；用 kubestep interview --list 查看题目 ID"))
-    }
-    var chosen = Set(ids)
-    for name in subjects {
-      var found = all.filter { $0.id == name }
-      if found.isEmpty { found = all.filter { $0.topics.contains(name) } }
-      let lessonIDs = classroom.course.present.map(\.id)
-      if found.isEmpty || lessonIDs.contains(name) {
-        guard let lesson = classroom.course.find(name) else {
-          throw Leave(
-            unknown: Text("lesson, question or topic", "课程、题目或主题"), name, choices: lessonIDs)
-        }
-        found = try PracticeFiles.reading { () throws(LessonProblem) in
-          try practice.about(lesson.id, of: all)
-        }
-      }
-      chosen.formUnion(found.map(\.id))
-    }
-    return all.filter { chosen.isEmpty || chosen.contains($0.id) }
   }
 }

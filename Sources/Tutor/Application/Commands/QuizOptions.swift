@@ -40,24 +40,17 @@ struct QuizOptions: ParsableArguments {
     let profile = TerminalProfile.current()
     let isPaced = profile.isInputTerminal && !json
     let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.chance : 1)
-    guard (1...1_000).contains(count) else {
-      throw Leave(option: "--count", outside: 1...1_000)
-    }
+    let planner = SessionPlanner(
+      factory: factory, profile: profile, language: language, learner: learner)
     let memory = MemoryFile(
       learner,
       isKept: imported == nil && (profile.isInputTerminal || learner != nil || scope == .due))
     var (topics, note) = (topics, Text?.none)
     if topics.isEmpty, scope == .opened, isPaced, imported == nil {
-      (topics, note) = openedLessons(of: practice, in: try factory.classroom().course)
+      (topics, note) = try planner.openedLessons(of: practice)
     }
-    guard
-      let chosen = practice.choose(
-        topics: topics, count: count, seed: seed, memory: memory.memory, today: MemoryFile.today,
-        onlyDue: scope == .due)
-    else {
-      throw Leave(
-        unknown: Text("topic", "主题"), topics.joined(separator: " "), choices: practice.subjects)
-    }
+    let chosen: [String] = try planner.questions(
+      of: practice, topics: topics, count: count, seed: seed, memory.memory, onlyDue: scope == .due)
     guard !chosen.isEmpty else {
       let ids = practice.choose(topics: topics, count: .max, seed: seed) ?? []
       let reason: Text =
@@ -68,13 +61,9 @@ struct QuizOptions: ParsableArguments {
       return json ? Output.message(text) : Output.write(Speech.fitted(text))
     }
     if let note { Output.write(profile.styled(Speech.fitted(note[language] + "\n\n"), .dim)) }
-    var start = SessionStart(
-      kind: "quiz",
-      setup: SessionFactory.setup(
-        chosen: chosen, isPaced: isPaced,
-        imported: imported?.text),
-      surroundings: .ofLesson(profile, language, completed: []), seed: seed)
-    start.learner = learner ?? ""
+    let start: SessionStart = planner.start(
+      "quiz", SessionFactory.setup(chosen: chosen, isPaced: isPaced, imported: imported?.text),
+      seed: seed)
     let driver = try PracticeOpening(
       factory: factory, profile: profile, start: start, record: record
     ).begin()
@@ -84,28 +73,11 @@ struct QuizOptions: ParsableArguments {
       report.take(driver.session)
     }
     driver.afterLine = { session in
-      memory.take(session.items.filter { $0.outcome != .open }.map { ($0.id, $0.score) })
+      memory.take(session.reviewResults)
       report?.take(session)
     }
     driver.run(historyName: "quiz.history")
     if !profile.isInputTerminal || json { throw Leave(status: driver.session.hasPassed ? 0 : 1) }
-  }
-
-  /// The lessons that the learner has opened, or else the first one, with a note that says so.
-  private func openedLessons(of practice: Practice, in course: Course) -> ([String], Text?) {
-    let subjects = practice.subjects
-    guard subjects.count > 1 else { return ([], nil) }
-    let opened = ProgressFiles(learner: learner, course: course).opened(among: subjects)
-    guard opened.count < subjects.count else { return ([], nil) }
-    let note =
-      opened.isEmpty
-      ? Text(
-        "You have not opened a lesson yet, so these questions are from the first one. Add --all for the whole course.",
-        "你还没有打开过课程，所以从第一课出题。加上 --all 可以从全部课程出题。")
-      : Text(
-        "Questions are from the lessons that you have opened. Add --all for the rest.",
-        "题目来自你打开过的课程。加上 --all 可以从全部课程出题。")
-    return (opened.isEmpty ? [subjects[0]] : opened, note)
   }
 
   @MainActor private func nothingDue(next day: Int?) -> Text {

@@ -47,7 +47,9 @@ struct StartCommand: ParsableCommand {
       throw Leave(Text("the live view is not available in an exam", "考试中不能使用实时视图"))
     }
     let profile = TerminalProfile.current()
-    let start = try sessionStart(file, factory, profile)
+    let start: SessionStart = try SessionPlanner(
+      factory: factory, profile: profile, language: try Languages.chosen(lang), learner: learner
+    ).assignment(file, path: assignment)
     let opening = PracticeOpening(factory: factory, profile: profile, start: start, record: record)
     try view.start(start.surroundings.language)
     var driver: TerminalDriver = try run(file, opening, isFresh: fresh)
@@ -77,6 +79,7 @@ struct StartCommand: ParsableCommand {
     throws -> TerminalDriver
   {
     let progress = ProgressFiles(learner: learner, assignment: file)
+    if isFresh, let last = progress.latestAttempt(file.mode) { try file.checkRestart(after: last) }
     let resumed = isFresh ? nil : try resume(opening, progress)
     let driver =
       try resumed ?? opening.begin(keeping: progress, restart: isFresh ? .requested : .unavailable)
@@ -106,42 +109,8 @@ struct StartCommand: ParsableCommand {
   /// The quiz's ending recommends `kubestep review`, which needs its answers.
   @MainActor private func keepForReview(_ driver: TerminalDriver) {
     let memory: MemoryFile = MemoryFile(learner, isKept: true)
-    let earlier: Int = driver.session.items.count { $0.outcome != .open }
-    driver.afterLine = { session in
-      memory.take(
-        session.items.filter { $0.outcome != .open }.dropFirst(earlier).map { ($0.id, $0.score) })
-    }
-  }
-
-  private func sessionStart(
-    _ file: AssignmentFile, _ factory: SessionFactory, _ profile: TerminalProfile
-  ) throws -> SessionStart {
-    var start = SessionStart(
-      kind: file.mode, surroundings: .ofLesson(profile, try Languages.chosen(lang), completed: []),
-      seed: file.seed(for: learner))
-    start.learner = learner
-    start.assignment = file.id
-    if case .lesson(let id) = file.work {
-      start.setup = Classroom.setup(try factory.classroom().lesson(id))
-      start.surroundings.mark = file.passMark
-      return start
-    }
-    do {
-      let practice = try factory.classroom().practice(for: file.mode)
-      let chosen = try file.draw(from: practice, seed: start.seed)
-      var curriculum: Curriculum?
-      if case .exam(let topics, _, _) = file.work {
-        curriculum = practice.curriculum(among: topics)
-      }
-      start.setup = SessionFactory.setup(
-        chosen: chosen, isPaced: profile.isInputTerminal,
-        minutes: file.minutes(forTasks: chosen.count, learner: learner)?.upperBound,
-        curriculum: curriculum)
-    } catch let problem as LessonProblem {
-      throw Leave(path: assignment, problem)
-    }
-    start.setup["pass"] = .int(Int64(file.passMark.percent))
-    return start
+    let earlier: Int = driver.session.reviewResults.count
+    driver.afterLine = { memory.take(Array($0.reviewResults.dropFirst(earlier))) }
   }
 
   @MainActor private func resume(

@@ -39,10 +39,11 @@ final class Gradebook {
     self.assignment = assignment
   }
 
-  func add(_ grade: Grade, pathInCollection: String) throws {
+  /// - Parameter isHosted: true if a class server recorded the ID, so that the path need not name anyone.
+  func add(_ grade: Grade, pathInCollection: String, isHosted: Bool = false) throws {
     var grade = grade
-    identify(&grade, submitter: submitter(ofPath: pathInCollection))
-    if LMSFileName.isMarkedLate(pathInCollection) {
+    identify(&grade, submitter: isHosted ? nil : submitter(ofPath: pathInCollection))
+    if !isHosted, LMSFileName.isMarkedLate(pathInCollection) {
       grade.add(.late, "late: Canvas marked the upload as LATE", "迟交：Canvas 将此文件标记为 LATE")
     }
     let student = Roster.Student(id: grade.student, name: grade.name)
@@ -108,15 +109,16 @@ final class Gradebook {
       ?? Roster.canonical(id: grade.learner)
   }
 
-  private func identify(_ grade: inout Grade, submitter: Roster.Submitter) {
+  private func identify(_ grade: inout Grade, submitter: Roster.Submitter?) {
     guard let roster else { return }
     let (learner, author) = (grade.learner, author(of: grade))
-    if let student = submitter.student ?? author {
+    if let student = submitter?.student ?? author {
       (grade.student, grade.name) = (student.id, student.name)
       submitters.insert(student.id)
     }
     guard grade.status != .unreadable else { return }
     switch submitter {
+    case nil: break
     case .student(let student):
       guard let author, author != student else { break }
       grade.add(

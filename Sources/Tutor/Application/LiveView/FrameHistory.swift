@@ -33,7 +33,9 @@ final class FrameHistory: Sendable {
     var nextNumber: Int = 0
   }
 
-  private let state: Mutex<State> = Mutex(State())
+  private let state: Mutex<State>
+
+  init(firstNumber: Int = 0) { state = Mutex(State(nextNumber: firstNumber)) }
 
   /// The frames in ascending order.
   var entries: [Entry] { state.withLock { $0.entries } }

@@ -23,7 +23,7 @@ enum LiveView {
     do {
       running =
         if let server { server } else {
-          try HTTPServer(address: address) { routes.response(to: $0) }
+          try HTTPServer(.address(address)) { routes.response(to: $0) }
         }
     } catch {
       throw Problem(text: failure(error))
@@ -66,12 +66,7 @@ enum LiveView {
 
   private static func failure(_ error: SystemError) -> Text {
     let place = address.host + (address.port == 0 ? "" : ":\(address.port)")
-    let reason =
-      switch error {
-      case .addressInUse: Text("the port is already in use", "端口已被占用")
-      case .addressNotAvailable: Text("this machine has no such address", "本机没有这个地址")
-      default: error.text
-      }
+    let reason: Text = error.listeningText
     return Text(
       "cannot serve the live view on \(place): \(reason.english)",
       "无法在 \(place) 上启动实时视图：\(reason.chinese)")

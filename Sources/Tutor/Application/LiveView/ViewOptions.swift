@@ -1,5 +1,6 @@
 import ArgumentParser
 import HTTPServer
+import Platform
 import Resources
 import Terminal
 
@@ -24,15 +25,30 @@ struct ViewOptions: ParsableArguments {
   /// Starts the view if an option asks for it.
   @MainActor func start(_ language: Language) throws {
     guard isEnabled else { return }
-    if let address {
-      guard let parsed = ListenAddress(address) else {
-        throw Leave(
-          Text(
-            "--view-address must be an IP address with an optional port, such as 0.0.0.0:8080 or [::1], not '\(address)'",
-            "--view-address 应为 IP 地址，可带端口，例如 0.0.0.0:8080 或 [::1]，而不是“\(address)”"))
-      }
-      LiveView.address = parsed
-    }
+    if let address { LiveView.address = try ListenAddress(address, option: "--view-address") }
     do { Output.message(try LiveView.start(language)) } catch { throw Leave(error.text) }
+  }
+}
+
+extension ListenAddress {
+  init(_ text: String, option: String) throws {
+    guard let parsed = ListenAddress(text) else {
+      throw Leave(
+        Text(
+          "\(option) must be an IP address with an optional port, such as 0.0.0.0:8080 or [::1], not '\(text)'",
+          "\(option) 应为 IP 地址，可带端口，例如 0.0.0.0:8080 或 [::1]，而不是“\(text)”"))
+    }
+    self = parsed
+  }
+}
+
+extension SystemError {
+  /// Why a server cannot listen.
+  var listeningText: Text {
+    switch self {
+    case .addressInUse: Text("the port is already in use", "端口已被占用")
+    case .addressNotAvailable: Text("this machine has no such address", "本机没有这个地址")
+    default: text
+    }
   }
 }

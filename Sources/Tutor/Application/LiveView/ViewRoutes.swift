@@ -23,19 +23,7 @@ struct ViewRoutes: Sendable {
       return .content(page.html, type: "text/html", policy: page.contentSecurityPolicy)
     }
     if path == ["events"] { return .events { update(after: &$0) } }
-    guard path.count >= 2, let number = Int(path[1]),
-      let entry = history.entries.last(where: { $0.number == number })
-    else { return .notFound }
-    let value: Value? =
-      switch (path[0], path.count) {
-      case ("frames", 2): numbered(entry.frame.tree, entry)
-      case ("frames", 3): entry.frame.details(of: path[2]) ?? Value.null
-      case ("changes", 3): Int(path[2]).flatMap(entry.frame.scenes(atChange:))
-      case ("changes", 4):
-        Int(path[2]).map { entry.frame.details(of: path[3], atChange: $0) ?? Value.null }
-      default: Optional<Value>.none
-      }
-    guard let value else { return .notFound }
+    guard let value = history.value(at: path) else { return .notFound }
     return .content(value.json(escapingHTML: true), type: "application/json")
   }
 
@@ -48,15 +36,36 @@ struct ViewRoutes: Sendable {
     cursor = last.number
     let update: Value = [
       "first": .int(Int64(first.number)),
-      "summaries": .array(added.map { numbered($0.frame.summary, $0) }),
+      "summaries": .array(added.map(\.summary)),
     ]
     return update.json(escapingHTML: true)
   }
+}
 
-  private func numbered(_ value: Value, _ entry: FrameHistory.Entry) -> Value {
+extension FrameHistory {
+  /// What a path below `frames` or `changes` names.
+  func value(at path: [String]) -> Value? {
+    guard path.count >= 2, let number = Int(path[1]),
+      let entry = entries.last(where: { $0.number == number })
+    else { return nil }
+    return switch (path[0], path.count) {
+    case ("frames", 2): entry.numbered(entry.frame.tree)
+    case ("frames", 3): entry.frame.details(of: path[2]) ?? Value.null
+    case ("changes", 3): Int(path[2]).flatMap(entry.frame.scenes(atChange:))
+    case ("changes", 4):
+      Int(path[2]).map { entry.frame.details(of: path[3], atChange: $0) ?? Value.null }
+    default: Optional<Value>.none
+    }
+  }
+}
+
+extension FrameHistory.Entry {
+  var summary: Value { numbered(frame.summary) }
+
+  fileprivate func numbered(_ value: Value) -> Value {
     var value = value
-    value["n"] = .int(Int64(entry.number))
-    if entry.frame.number == 0 { value["opening"] = true }
+    value["n"] = .int(Int64(number))
+    if frame.number == 0 { value["opening"] = true }
     return value
   }
 }

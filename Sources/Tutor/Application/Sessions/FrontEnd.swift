@@ -20,10 +20,13 @@ protocol FrontEnd {
   /// - Parameter isConfined: true if the line may read only the start folder and the allowed paths.
   func willRun(_ line: String, in session: any Session, isConfined: Bool)
   func report(progress: String)
+  /// A resource limit that the running line has exceeded, which rolls the line back.
+  func exceededLimit(_ session: any Session, isRunning: Bool) -> Text?
   func didRun(_ line: String, in session: any Session)
 
   func read(_ path: String, for session: any Session) -> File
-  func edit(_ edit: Edit, _ language: Language) -> File
+  /// Nil leaves the editor open, and the line waits for `SessionDriver.finishEdit`.
+  func edit(_ edit: Edit, _ language: Language) -> File?
   /// Returns the files that could not be written. The session reads `wanted` next.
   func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
     -> [(path: String, problem: String)]
@@ -32,4 +35,8 @@ protocol FrontEnd {
   func setView(isOn: Bool, showing session: any Session) -> Int32
   /// Runs a subcommand of kubestep to its end.
   func open(subcommand: String, _ arguments: [String], _ language: Language)
+}
+
+extension FrontEnd {
+  func exceededLimit(_ session: any Session, isRunning: Bool) -> Text? { nil }
 }

@@ -137,6 +137,16 @@ struct ProgressFiles {
       .sorted { $0.extent == $1.extent ? $0.changed > $1.changed : $0.extent > $1.extent }
   }
 
+  /// The first of `attempts`, even if it is empty, without reading the earlier ones.
+  func latestAttempt(_ lesson: String) -> Attempt? {
+    let names: [(name: String, number: Int)] = names(lesson)
+    return Set(names.map(\.number)).sorted(by: >).lazy.compactMap { number in
+      names.filter { $0.number == number }
+        .compactMap { read(folder + "/" + $0.name, number, Speech.language) }
+        .max { $0.extent == $1.extent ? $0.changed < $1.changed : $0.extent < $1.extent }
+    }.first { _ in true }
+  }
+
   /// A recording; one that cannot be used is set aside under another name and said so.
   private func read(_ path: String, _ number: Int, _ language: Language) -> Attempt? {
     // A full disk leaves an empty file.

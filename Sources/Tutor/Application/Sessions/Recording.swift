@@ -1,6 +1,7 @@
 import Console
 import Lessons
 import Platform
+import Resources
 import Transcripts
 
 /// A session being recorded, to any number of files: the learner's own progress, the one that `--record` names, or none.
@@ -15,12 +16,16 @@ final class Recording {
   private(set) var stoppedPath: String?
 
   private(set) var diskFiles: RecordedFiles = RecordedFiles()
+  var requests: RequestLog = RequestLog()
+  private(set) var inputCount: Int = 0
 
   /// The files that hold all of it.
   var paths: [String] { files.filter { $0.problem == nil }.map(\.path) }
   var failedFiles: [TranscriptFile] {
     (files + stoppedFiles).filter { $0.problem != nil }
   }
+  /// Why a file lacks part of the recording.
+  var problem: Text? { failedFiles.first?.problem }
   /// The file that `--record` names.
   var namedPath: String? { files.first(where: \.isNamed)?.path }
   /// False if the `--record` file is incomplete, or without one, the file in the state folder.
@@ -49,6 +54,8 @@ final class Recording {
     self.files = files
     isEmpty = transcript.lines.isEmpty
     diskFiles = RecordedFiles(transcript)
+    requests = RequestLog(transcript)
+    inputCount = transcript.lines.count
     sync()
   }
 
@@ -68,7 +75,9 @@ final class Recording {
   func asks(_ session: inout any Session) -> String { recorder.asks(&session, at: now) }
 
   func typed(_ line: String, _ session: inout any Session) {
-    write(recorder.typed(line, &session, at: now, date: SystemClock.unixTime))
+    write(
+      recorder.typed(
+        line, &session, at: now, date: SystemClock.unixTime, request: requests.record()))
   }
 
   func read(_ path: String, _ text: String?, problem: String) {
@@ -86,6 +95,7 @@ final class Recording {
   /// The line is done; before the next is asked for, it is on the disk.
   func finished(_ session: any Session) {
     if stoppedPath == nil { isEmpty = false }
+    inputCount += 1
     write(recorder.finished(session, at: now))
     sync()
   }
@@ -101,8 +111,23 @@ final class Recording {
   func end(status: Int32) {
     write(recorder.end(status: status, at: now))
     sync()
-    for file in files { file.release() }
+    release()
   }
+
+  func release() { for file in files { file.release() } }
+
+  /// Ends and unlocks the files until `reclaim`, so that they can be graded or continued elsewhere.
+  func suspend(status: Int32) {
+    var copy: Recorder = recorder
+    let ending: String = copy.end(status: status, at: now).map { $0 + "\n" }.joined()
+    for file in files { file.suspend(ending: ending) }
+  }
+
+  /// False if another process has written to a suspended file.
+  var isUnchanged: Bool { files.allSatisfy(\.isUnchanged) }
+
+  /// Returns false if another process has taken over a suspended file.
+  func reclaim() -> Bool { files.allSatisfy { $0.reclaim() } }
 }
 
 extension SessionStart {

@@ -16,6 +16,8 @@ struct Resumption {
   private(set) var isRestart: Bool = false
   /// True if Ctrl-C stopped the replay.
   let wasInterrupted: Bool
+  /// The last inputs with their output, for a front end that shows what came before.
+  private(set) var recentTurns: [(prompt: String, input: String?, spans: [Span])] = []
   private let start: SessionStart
   /// The opening page, if no input has sealed it into the transcript yet.
   private let unrecordedScreen: String
@@ -31,10 +33,16 @@ struct Resumption {
       isSameContent: start.provenance.content == part.start.provenance.content)
     var progress = Progress(profile: .current())
     let count = part.range.count
-    wasInterrupted = !replay.finish(unless: {
+    let isStopped = {
       progress.report(Text("Restoring progress: \(count) lines", "正在恢复进度：\(count) 行")[language])
       return Interrupts.take()
-    })
+    }
+    if count > 0 { recentTurns = [("", nil, replay.spans)] }
+    while case let prompt = replay.session.prompt, replay.next(unless: isStopped) != nil {
+      let input: String = transcript.lines[replay.played - 1].record.line
+      recentTurns = recentTurns.suffix(49) + [(prompt, input, replay.spans)]
+    }
+    wasInterrupted = !replay.isAtEnd
     progress.finish()
     session = replay.session
     if start.kind == "lesson", wasInterrupted || !session.items.hasSamePoints(as: transcript.items)
@@ -95,7 +103,7 @@ struct Resumption {
     recording.output(unrecordedScreen)
     var session = session
     session.surroundings = surroundings
-    session.welcomeBack()
+    if session.handover != nil || !session.isOver { session.welcomeBack() }
     return (session, recording)
   }
 

@@ -46,6 +46,10 @@ extension SessionDriver {
   }
 
   private func transcript(_ argument: String?) {
+    if let transcriptNotice {
+      say(transcriptNotice)
+      return frontEnd.show(Span(.text, recording.diskFiles.summary(session.language)))
+    }
     let path: String? = recording.paths.last
     let text: Text =
       switch (argument, path) {

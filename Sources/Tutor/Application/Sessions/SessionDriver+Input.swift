@@ -14,6 +14,7 @@ extension SessionDriver {
 
   /// Acts on the input that answers `nextPrompt`.
   func enter(_ input: Input) {
+    wasCutShort = false
     switch (question.take(), input) {
     case (.continuation(let text)?, .line(let line)): takeIfWhole(text + "\n" + line)
     case (.continuation(let text)?, .end): take(text)

@@ -2,6 +2,8 @@ import Console
 import Lessons
 import Resources
 
+import struct Cluster.Edit
+
 /// Runs a session one input at a time and records it. All input and output go through the front end.
 @MainActor
 final class SessionDriver<Front: FrontEnd> {
@@ -33,6 +35,14 @@ final class SessionDriver<Front: FrontEnd> {
   var ownFile: TranscriptFile?
   /// The options that the commands in a closing report need. A recorded screen cannot contain them.
   var courseOptions: [String] = []
+  /// The reply to `transcript` where recording is always on and paths are of no use.
+  var transcriptNotice: Text?
+  /// The editor that the current line waits for.
+  private(set) var openEdit: Edit?
+  /// True if the last line was interrupted or rolled back.
+  var wasCutShort: Bool = false
+  /// The current line, and the session before it if the line can be rolled back.
+  private var running: (line: String, before: (any Session)?)?
   /// True when a file produced by the last line could not be written.
   private var hasFileProblem: Bool = false
 
@@ -73,6 +83,13 @@ final class SessionDriver<Front: FrontEnd> {
   /// Shows what is waiting and is no part of the session: where the learner is who has come back.
   func greet() { flush(isRecorded: false) }
 
+  /// Shows where the learner is, as after resuming.
+  func showPosition(in language: Language) {
+    session.surroundings.language = language
+    if session.handover != nil || !session.isOver { session.welcomeBack() }
+    greet()
+  }
+
   /// Shows a message that is no part of the session, below what the session has printed.
   func say(_ text: Text, _ style: Span.Style = .note) {
     flush()
@@ -94,14 +111,34 @@ final class SessionDriver<Front: FrontEnd> {
     recording.typed(line, &session)
     frontEnd.willRun(line, in: session, isConfined: isAssignment || session.mode.isRestricted)
     // Keeping a copy duplicates the history on each line, so it is done only where Ctrl-C needs it.
-    let before: (any Session)? = frontEnd.isInteractive ? session : nil
-    var unsubmitted: String? = line
+    running = (line, frontEnd.isInteractive ? session : nil)
     hasFileProblem = false
+    return run(isNew: true)
+  }
+
+  /// Continues the line that waits for `openEdit`.
+  func finishEdit(_ edited: FrontEnd.File) {
+    guard openEdit.take() != nil else { return }
+    supply(edited)
+    _ = run(isNew: false)
+  }
+
+  private func supply(_ edited: FrontEnd.File) {
+    recording.edited(edited.text, problem: edited.problem)
+    session.supply(edited: edited.text, problem: edited.problem)
+  }
+
+  /// Runs the current line to its end or to an editor that stays open.
+  private func run(isNew: Bool) -> Int32 {
+    guard let (line, before) = running else { return session.exit }
+    var unsubmitted: String? = isNew ? line : nil
     var stride: Stride = Stride()
     while proceed(from: stride.measure { advance(unsubmitted.take(), events: $0, before) }) {
       let count: Int = session.eventCount
       frontEnd.report(progress: Text("\(count) events", "\(count) 个事件")[session.language])
     }
+    guard openEdit == nil else { return 0 }
+    running = nil
     frontEnd.didRun(line, in: session)
     writeFiles()
     recording.finished(session)
@@ -123,17 +160,22 @@ final class SessionDriver<Front: FrontEnd> {
   private func proceed(from state: Advance?) -> Bool {
     guard let state else {
       _ = frontEnd.takeInterrupt()
-      recording.abandoned()
-      let text: String = Text(
-        "\n(Interrupted during an event, so the command was rolled back.)\n",
-        "\n（在一个事件的中途停止，因此这条命令已撤回，一切恢复到输入之前。）\n")[session.language]
-      recording.output(text)
-      frontEnd.show(Span(.error, text))
-      return false
+      return rollBack(
+        Text(
+          "(Interrupted during an event, so the command was rolled back.)",
+          "（在一个事件的中途停止，因此这条命令已撤回，一切恢复到输入之前。）"))
     }
     flush()
-    if case .finished = state { return false }
+    let isRunning: Bool = if case .finished = state { false } else { true }
+    if let limit = frontEnd.exceededLimit(session, isRunning: isRunning) {
+      return rollBack(
+        Text(
+          "(The command was rolled back, because this server allows \(limit.english).)",
+          "（这条命令已撤回，因为此服务器的上限为\(limit.chinese)。）"))
+    }
+    guard isRunning else { return false }
     if frontEnd.takeInterrupt() {
+      wasCutShort = true
       recording.interrupted(after: session.rounds)
       session.interrupt()
       flush()
@@ -148,12 +190,25 @@ final class SessionDriver<Front: FrontEnd> {
       recording.read(path, found.text, problem: found.problem)
       session.supply(file: path, found.text, problem: found.problem)
     case .wantsEdit(let edit) where frontEnd.isInteractive:
-      let edited: FrontEnd.File = frontEnd.edit(edit, session.language)
-      recording.edited(edited.text, problem: edited.problem)
-      session.supply(edited: edited.text, problem: edited.problem)
+      guard let edited = frontEnd.edit(edit, session.language) else {
+        openEdit = edit
+        return false
+      }
+      supply(edited)
     case .wantsEdit: session.supply(edited: nil, problem: "")
     }
     return true
+  }
+
+  /// Takes the current line back, and returns false because it has ended.
+  private func rollBack(_ reason: Text) -> Bool {
+    if let before = running?.before { session = before }
+    wasCutShort = true
+    recording.abandoned()
+    let text: String = "\n" + reason[session.language] + "\n"
+    recording.output(text)
+    frontEnd.show(Span(.error, text))
+    return false
   }
 
   /// Writes the files that the session has handed out; the problem with the one that it reads back is for it to tell.

@@ -53,7 +53,7 @@ final class TerminalFrontEnd: FrontEnd {
     return policy.read(path)
   }
 
-  func edit(_ edit: Edit, _ language: Language) -> File {
+  func edit(_ edit: Edit, _ language: Language) -> File? {
     progress?.finish()
     let edited: File = LearnersEditor.edit(edit, language)
     policy.walks.noteWritten(edited.text ?? "")

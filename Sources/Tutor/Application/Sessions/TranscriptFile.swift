@@ -15,6 +15,8 @@ final class TranscriptFile {
   private var waiting = ""
   private var writeProblem: Text?
   private var syncProblem: Text?
+  /// While suspended, the file's size without and with its provisional ending.
+  private var suspended: (size: Int, total: Int)?
 
   private init(_ path: String, _ file: FileDescriptor?, isNamed: Bool) {
     self.path = path
@@ -117,6 +119,31 @@ final class TranscriptFile {
 
   /// Unlocks the file, so that another session may continue it.
   func release() { file?.unlock() }
+
+  /// Appends an ending that `reclaim` removes again, and unlocks the file.
+  func suspend(ending: String) {
+    guard suspended == nil, let file, let size = try? file.status().size else { return }
+    do { try file.write(ending) } catch { try? file.truncate(to: size) }
+    suspended = (size, (try? file.status().size) ?? size)
+    file.unlock()
+  }
+
+  var isUnchanged: Bool {
+    guard let suspended else { return true }
+    guard let status = try? FileStatus(of: path) else { return false }
+    return status.size == suspended.total && status.identity == (try? file?.status())?.identity
+  }
+
+  func reclaim() -> Bool {
+    guard let file, let size = suspended?.size else { return true }
+    guard file.lock() else { return false }
+    guard isUnchanged, (try? file.truncate(to: size)) != nil else {
+      file.unlock()
+      return false
+    }
+    suspended = nil
+    return true
+  }
 
   /// Waits until what was written is on the disk.
   func sync() {

@@ -16,10 +16,10 @@ enum WarmUp {
     if ["quiz", "review", "exam", "interview"].contains(subcommand) {
       try? DetachedThread.start { _ = Stage.emptyConsole }
     }
-    guard ["learn", "sandbox"].contains(subcommand) else { return }
+    guard ["learn", "sandbox", "web"].contains(subcommand) else { return }
     try? DetachedThread.start {
       World.prepareTables()
-      guard subcommand == "learn" else { return }
+      guard subcommand != "sandbox" else { return }
       // The rest is built by a world that is thrown away.
       var console = Console(.standard)
       for line in ["kubectl run web --image=nginx:1.27", "kubectl get pod/web node/node-1 -o json"]

@@ -15,6 +15,8 @@ package struct AssignmentFile: Sendable {
   package let passMark: PassMark
   /// The deadline of students without an accommodation.
   package let due: Deadline?
+  /// How often a student may start the work; nil for a lesson without a limit.
+  package let attempts: Int?
   /// The folder with a quiz's questions or an exam's tasks, as written in the file.
   package let folder: String?
   private let accommodations: [Accommodation]
@@ -24,7 +26,7 @@ package struct AssignmentFile: Sendable {
   /// - Parameter localOffset: the local time zone's offset from UTC at a given time, in seconds.
   package init(parsing text: String, localOffset: (CivilTime) -> Int) throws(LessonProblem) {
     let root = try DataFile("", text: text.withUnixLineEndings, allowsDates: true).root
-      .only("format", "id", "lesson", "quiz", "exam", "pass", "due", "accommodations")
+      .only("format", "id", "lesson", "quiz", "exam", "pass", "due", "attempts", "accommodations")
     try root.checkFormat()
     id = try root.required("id").word().trimmed
     guard (1...100).contains(id.count) else {
@@ -52,6 +54,10 @@ package struct AssignmentFile: Sendable {
     }
     passMark = try root["pass"].mapping(Self.passMark) ?? .standard(for: modes[0])
     self.work = work
+    if let limit = root["attempts"], modes[0] != "lesson" {
+      throw limit.problem("attempts applies only to a lesson; a quiz or an exam has one attempt")
+    }
+    attempts = modes[0] == "lesson" ? try root["attempts"]?.integer(in: 1...100) : 1
     folder = try entry["folder"]?.word()
     let due: Deadline? = try root["due"].mapping { entry throws(LessonProblem) in
       try Deadline(entry, localOffset: localOffset)

@@ -15,11 +15,14 @@ package struct Remark: Hashable, Sendable {
     case submitterNotChecked = "submitter-not-checked"
     case fast, similar
     case publishedInputs = "published-inputs"
+    /// The best of several attempts on a class server.
+    case attempt
 
     /// True if a gradebook stays blank for this work until the teacher has decided what it earns.
     package var needsDecision: Bool {
       switch self {
-      case .missing, .unfinished, .truncated, .viewedSolution, .assignmentNotChecked: false
+      case .missing, .unfinished, .truncated, .viewedSolution, .assignmentNotChecked, .attempt:
+        false
       default: true
       }
     }

@@ -5,8 +5,12 @@ const TERMINAL_TURNS = 200;
 
 /** Shows the recorded screen up to a position. */
 class PlayerTerminal {
-  /** @param {RecordedTerminal} terminal */
-  constructor(terminal) {
+  /**
+   * @param {RecordedTerminal} terminal
+   * @param {RecordedPassage[][]} prose
+   */
+  constructor(terminal, prose) {
+    this.prose = prose;
     this.turns = terminal.turns;
     this.wide = new Set(terminal.wide);
     /** @type {Map<number, HTMLElement>} */
@@ -35,7 +39,7 @@ class PlayerTerminal {
     for (let index = position; index >= first; index--) {
       /** @type {HTMLElement} */
       const turn =
-        this.shown.get(index) || this.screen.insertBefore(this.render(this.turns[index]), next);
+        this.shown.get(index) || this.screen.insertBefore(this.render(index), next);
       this.shown.set(index, turn);
       turn.classList.toggle("current", index === position);
       next = turn;
@@ -48,8 +52,9 @@ class PlayerTerminal {
     this.element.scrollTo(0, current && position > 0 ? current.offsetTop - 8 : 0);
   }
 
-  /** @param {RecordedTurn} turn */
-  render(turn) {
+  /** @param {number} index */
+  render(index) {
+    const turn = this.turns[index];
     return el(
       "div",
       { class: "turn" },
@@ -59,10 +64,31 @@ class PlayerTerminal {
           "pre",
           { class: "turn-input" },
           el("span", { class: "turn-prompt" }, this.styled(turn.prompt || "")),
-          el("kbd", null, this.aligned(turn.input))
+          el("kbd", null, alignedText(turn.input, this.wide))
         ),
-      turn.output && el("pre", null, this.styled(turn.output))
+      this.output(turn.output, this.prose[index] || [])
     );
+  }
+
+  /**
+   * Typesets the lines that belong to a passage, and keeps the others as they were recorded.
+   * @param {string} text
+   * @param {RecordedPassage[]} passages
+   */
+  output(text, passages) {
+    const lines = text.split("\n");
+    let next = 0;
+    /** @param {number} end */
+    const screen = (end) => {
+      const rest = lines.slice(next, end).join("\n").replace(/^\n+/, "");
+      return rest && el("pre", null, this.styled(rest));
+    };
+    const parts = passages.map(([start, count, block]) => {
+      const before = screen(start);
+      next = start + count;
+      return [before, proseBlock(block)];
+    });
+    return [parts, screen(lines.length)];
   }
 
   /**
@@ -76,37 +102,9 @@ class PlayerTerminal {
     return text.split("\u001b").map((piece, index) => {
       const end = index === 0 ? -1 : piece.indexOf("m");
       if (end > 0) applySGR(style, piece.slice(1, end));
-      const content = this.aligned(piece.slice(end + 1));
+      const content = alignedText(piece.slice(end + 1), this.wide);
       return style.size ? el("span", { class: [...style.values()].join(" ") }, content) : content;
     });
-  }
-
-  /**
-   * Gives each wide character exactly two columns, whatever font draws it.
-   * @param {string} text
-   * @returns {Child[]}
-   */
-  aligned(text) {
-    if (this.wide.size === 0) return [text];
-    /** @type {Child[]} */
-    const runs = [];
-    let run = "";
-    let count = 0;
-    const flush = () => {
-      const span = count > 0 ? el("span", { class: "wide" }, run) : null;
-      if (span) span.style.width = `${count * 2}ch`;
-      runs.push(span || run);
-      run = "";
-      count = 0;
-    };
-    for (const character of text) {
-      const isWide = this.wide.has(character);
-      if (isWide !== count > 0) flush();
-      run += character;
-      if (isWide) count++;
-    }
-    flush();
-    return runs;
   }
 }
 

@@ -3,6 +3,8 @@ interface Recording {
   title: string;
   learner: string;
   terminal: RecordedTerminal;
+  /** The passages in each turn's output. Later turns may have no entry. */
+  prose: RecordedPassage[][];
   /** In ascending order of position. */
   marks: RecordedMark[];
   pictures: RecordedPictures;
@@ -24,6 +26,8 @@ interface RecordedTurn {
   input?: string;
   output: string;
 }
+
+type RecordedPassage = [firstLine: number, lineCount: number, block: ProseBlock];
 
 type MarkKind = "task" | "hint" | "solution" | "skipped" | "wrong" | "failed" | "lost";
 

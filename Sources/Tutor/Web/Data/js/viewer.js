@@ -331,6 +331,7 @@ class Viewer {
   handleKey(event) {
     if (event.defaultPrevented || event.isComposing) return;
     if (event.ctrlKey || event.altKey || event.metaKey) return;
+    if (event.target instanceof HTMLTextAreaElement) return;
     if (event.key === "Escape" && this.selection !== null) this.closeInspector();
     else if (event.key === "/" && event.target !== this.selectorBox.input) {
       this.selectorBox.input.focus();

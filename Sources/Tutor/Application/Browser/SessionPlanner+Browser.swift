@@ -1,0 +1,50 @@
+import Cluster
+import Console
+import Lessons
+import Resources
+import Transcripts
+
+extension SessionPlanner {
+  /// A practice session with the defaults that its command has on a terminal.
+  func practice(_ kind: SessionKey.Practice, _ choice: PracticeChoice) throws -> SessionStart {
+    let seed: UInt64 = PracticeFiles.chance
+    let memory: ReviewMemory = MemoryFile(learner, isKept: true).memory
+    switch kind {
+    case .sandbox:
+      let name: String = choice.topics.first ?? "default"
+      guard var setup = Worlds.all.first(where: { $0.name == name })?.setup else {
+        throw Leave(unknown: Text("world", "环境"), name, choices: Worlds.all.map(\.name))
+      }
+      setup.use(.newest)
+      var start: SessionStart = start(
+        "sandbox", ["world": setup.tree, "manual": false], seed: setup.seed)
+      start.surroundings = Surroundings(profile, language)
+      return start
+    case .exam:
+      return try exam(
+        topics: choice.topics, tasks: choice.count ?? 16, minutes: nil, seed: seed, isPaced: true)
+    case .quiz:
+      let practice: Practice = try factory.classroom().practice(for: "quiz")
+      let isOpen: Bool = choice.topics.isEmpty && !choice.isReview
+      let chosen: [String] = try questions(
+        of: practice, topics: isOpen ? try openedLessons(of: practice).lessons : choice.topics,
+        count: choice.count ?? 10, seed: seed, memory, onlyDue: choice.isReview)
+      guard !chosen.isEmpty else {
+        throw choice.isReview
+          ? WebError(409, "Nothing is due today.", "今天没有需要复习的题。")
+          : WebError(409, "This course has no quiz questions.", "此课程没有测验题。")
+      }
+      return start("quiz", SessionFactory.setup(chosen: chosen, isPaced: true), seed: seed)
+    case .interview:
+      let round: InterviewChoice = InterviewChoice(
+        subjects: choice.topics, ids: [], all: false, count: choice.count, learner: learner)
+      let questions: [InterviewQuestion] = try round.questions(
+        in: factory.classroom(), memory, seed: nil, pacedBy: seed, language
+      ).questions
+      guard !questions.isEmpty else {
+        throw WebError(409, "There are no interview questions on this topic.", "这个主题没有面试题。")
+      }
+      return interview(questions, marking: .followUps, isPaced: true, seed: seed)
+    }
+  }
+}

@@ -1,0 +1,54 @@
+import HTTPServer
+import Resources
+import Tree
+
+/// A refused request. Its text is shown on the page, so it names no path of the server.
+struct WebError: Error {
+  let status: Int32
+  let text: Text
+
+  init(_ status: Int32, _ english: String, _ chinese: String) {
+    (self.status, text) = (status, Text(english, chinese))
+  }
+
+  init(_ error: any Error) {
+    if let error = error as? WebError {
+      self = error
+      return
+    }
+    let leave: Leave? = error as? Leave
+    guard let text = leave?.text, leave?.status == 2 else {
+      Speech.message((leave?.message ?? "kubestep: \(error)") + "\n")
+      self.init(
+        500, "The course has an error. The server's log has the details.", "课程文件有误，详情见服务器日志。")
+      return
+    }
+    self.init(400, "Cannot start: \(text.english).", "无法开始：\(text.chinese)。")
+  }
+
+  static let notFound: WebError = WebError(
+    404, "There is no such lesson, assignment or file.", "没有这个课程、作业或文件。")
+  static let busy: WebError = WebError(
+    503, "Another session is still running a command.", "另一个会话中的命令仍在运行。")
+  static let examInProgress: WebError = WebError(
+    403, "This is not available until you submit your exam.", "交卷之前不能使用此功能。")
+  static let openElsewhere: WebError = WebError(
+    409, "This session is open in a terminal. Type quit there, then try again.",
+    "此会话已在终端中打开。请先在终端输入 quit，再重试。")
+
+  /// For a request that the tutor's own page would not send.
+  static func invalid(_ reason: String) -> WebError {
+    WebError(400, "Invalid request: \(reason).", "请求无效：\(reason)。")
+  }
+
+  static func notSaved(_ reason: Text) -> WebError {
+    WebError(
+      507, "Not saved: \(reason.english). Your earlier work is safe.",
+      "未能保存：\(reason.chinese)。之前的内容不受影响。")
+  }
+
+  func response(in language: Language) -> HTTPResponse {
+    let body: Value = ["error": .string(text[language])]
+    return .json(body.json(escapingHTML: true), status: status)
+  }
+}

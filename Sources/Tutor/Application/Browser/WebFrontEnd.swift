@@ -1,0 +1,118 @@
+import Console
+import Lessons
+import Platform
+import Resources
+import Web
+
+import struct Cluster.Edit
+
+/// The tutor's page: output goes to a log that the page fetches, and files are the learner's uploads.
+@MainActor
+final class WebFrontEnd: FrontEnd {
+  let isInteractive: Bool = true
+  var columns: Int = 80
+  var log: SessionLog = SessionLog()
+  var hasInterrupt: Bool = false
+  /// Answers other requests while a line runs. It must not read the driver's session.
+  var whileRunning: () -> Void = {}
+  /// What the learner asked to open, as a subcommand with its arguments.
+  var destination: (subcommand: String, arguments: [String])?
+  private(set) var progress: String = ""
+
+  /// Nil in an assigned exam on a class server, where notes from practice must stay out.
+  private let files: FileStore?
+  private let isHosted: Bool
+  /// Nil if the disk is out of reach.
+  private var policy: ReadPolicy?
+  private var limits: HostedLimits?
+
+  init(_ settings: WebSettings, files: FileStore?) {
+    self.files = files
+    isHosted = settings.isHosted
+    policy = settings.readsDisk ? ReadPolicy(allowing: AllowReadOptions.allowed) : nil
+  }
+
+  /// On a class server, Ctrl-C waits for the current event, because an abandoned one keeps its thread.
+  var isInterrupted: Bool {
+    whileRunning()
+    return hasInterrupt && !isHosted
+  }
+
+  func takeInterrupt() -> Bool {
+    whileRunning()
+    defer { hasInterrupt = false }
+    return hasInterrupt
+  }
+
+  func show(_ span: Span) {
+    limits?.printed += span.text.utf8.count
+    log.add(span)
+  }
+
+  /// Shows a sentence that is not part of the transcript.
+  func say(_ text: String, _ style: Span.Style = .note) {
+    var span: Span = Span(style, text)
+    span.source = .endOfPassage(.paragraph(marker: "", [.text(text)], style))
+    log.add(span)
+  }
+
+  func willRun(_ line: String, in session: any Session, isConfined: Bool) {
+    if isHosted { limits = HostedLimits(session) }
+    policy?.isConfined = isConfined
+    policy?.begin(line, running: session.console.world.runningCommands)
+  }
+
+  func report(progress: String) { self.progress = progress }
+
+  func exceededLimit(_ session: any Session, isRunning: Bool) -> Text? {
+    limits?.exceeded(by: session, isRunning: isRunning)
+  }
+
+  func didRun(_ line: String, in session: any Session) {
+    progress = ""
+    for notice in policy?.notices.drain() ?? [] { say(notice[session.language]) }
+  }
+
+  func read(_ path: String, for session: any Session) -> File {
+    let own: File? = files?.read(path)
+    if let own, !path.hasSuffix("/") { return own }
+    policy?.walks.resume(session.console.world.commands(waitingFor: path))
+    let disk: File = policy?.read(path) ?? Self.emptyDisk(path)
+    guard let entries = own?.text else { return disk }
+    let lines: [Substring] = (entries + (disk.text ?? "")).split(separator: "\n")
+    return (Set(lines).sorted().map { $0 + "\n" }.joined(), "")
+  }
+
+  /// A disk that has only the folders that every machine has.
+  private static func emptyDisk(_ path: String) -> File {
+    let name: String = path.split(separator: "/").joined(separator: "/")
+    let folders: [String] = path.hasPrefix("/") ? ["", "home", "mnt", "opt", "srv", "tmp"] : ["."]
+    guard folders.contains(name) else { return (nil, SystemError.notFound.text.english) }
+    return path.hasSuffix("/") ? ("", "") : (nil, SystemError.isDirectory.text.english)
+  }
+
+  func edit(_ edit: Edit, _ language: Language) -> File? { nil }
+
+  func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
+    -> [(path: String, problem: String)]
+  {
+    files.compactMap { path, bytes in
+      guard let store = self.files else { return (path, SystemError.permissionDenied.text.english) }
+      guard !store.has(path) else { return (path, SystemError.fileExists.text.english) }
+      do throws(WebError) { try store.put(path, bytes) } catch {
+        return (path, String(error.text[language].dropLast()))
+      }
+      say(Text("You can download \(path) under Files.", "可以在“文件”中下载 \(path)。")[language])
+      return nil
+    }
+  }
+
+  func setView(isOn: Bool, showing session: any Session) -> Int32 {
+    say(Text("The picture is always on this page.", "图示始终显示在本页面上。")[session.language])
+    return 0
+  }
+
+  func open(subcommand: String, _ arguments: [String], _ language: Language) {
+    destination = (subcommand, arguments)
+  }
+}

@@ -1,0 +1,75 @@
+import HTTPServer
+import Platform
+import Resources
+import Synchronization
+import Tree
+
+/// A page's request, which the server's thread receives and the main thread answers.
+final class WebRequest: Sendable {
+  enum Action: String {
+    case course, start, open, state, input, interrupt, complete, view, close
+    case transcript, files, upload, download, delete
+  }
+
+  let action: Action
+  let fields: Value
+  let received: Int64 = SystemClock.monotonic.milliseconds
+  private let answer: Mutex<HTTPResponse?> = Mutex(nil)
+
+  init(_ action: Action, _ fields: Value) { (self.action, self.fields) = (action, fields) }
+
+  var response: HTTPResponse? { answer.withLock { $0 } }
+  var language: Language {
+    fields["language"]?.string.flatMap(Language.init(rawValue:)) ?? .english
+  }
+  /// The width of the page's output, in characters.
+  var columns: Int { integer("columns").map { min(max($0, 40), 200) } ?? 80 }
+
+  /// Only the first response counts.
+  func respond(_ response: HTTPResponse) { answer.withLock { $0 = $0 ?? response } }
+
+  func integer(_ name: String) -> Int? { fields[name]?.int.map { Int(clamping: $0) } }
+  func strings(_ name: String) -> [String] { (fields[name]?.array ?? []).compactMap(\.string) }
+
+  func string(_ name: String) throws(WebError) -> String {
+    guard let text = fields[name]?.string else { throw .invalid("\(name) must be a string") }
+    return text
+  }
+
+  func key() throws(WebError) -> SessionKey {
+    guard let key = SessionKey(try string("session")) else { throw .notFound }
+    return key
+  }
+}
+
+/// The requests that wait for the main thread.
+final class RequestQueue: Sendable {
+  private static let limit: Int = 32
+
+  private let requests: Mutex<[WebRequest]> = Mutex([])
+  private let ends: (FileDescriptor, FileDescriptor)
+
+  init() throws(SystemError) { ends = try Sockets.pair() }
+
+  /// Returns false if the queue is full.
+  func add(_ request: WebRequest) -> Bool {
+    defer { Sockets.wake(ends.1) }
+    return requests.withLock { requests in
+      guard requests.count < Self.limit else { return false }
+      requests.append(request)
+      return true
+    }
+  }
+
+  /// Removes the oldest request that matches.
+  func take(where matches: (WebRequest) -> Bool = { _ in true }) -> WebRequest? {
+    requests.withLock { requests in
+      requests.firstIndex(where: matches).map { requests.remove(at: $0) }
+    }
+  }
+
+  /// Waits until a request may have arrived.
+  func wait(milliseconds: Int32) {
+    if ends.0.poll(milliseconds: milliseconds) { _ = try? ends.0.read(upTo: 4_096) }
+  }
+}

@@ -1,0 +1,237 @@
+import Console
+import Hashing
+import Lessons
+import Platform
+import Resources
+import Tree
+import Web
+
+/// An open session of `kubestep web`. It runs each input exactly once, and reports success only
+/// when the input is on disk.
+///
+/// Between inputs, its transcript is complete and unlocked, so that it can be graded or continued
+/// in a terminal.
+@MainActor
+final class WebSession {
+  /// What became of an input.
+  enum Outcome {
+    /// - Parameter draft: its last lines, if they are not yet a whole command.
+    case done(draft: String = "")
+    case editing
+    /// It did not run, because the session is no longer as the page showed it.
+    case stale
+  }
+
+  let key: SessionKey
+  let driver: SessionDriver<WebFrontEnd>
+  /// Numbered from a random start, so that a page does not mistake them for an earlier opening's.
+  let frames: FrameHistory = FrameHistory(firstNumber: Int.random(in: 1..<1 << 30))
+  /// The transcript.
+  let path: String
+  /// The names of the attempts beside the transcript, when the session was opened.
+  var siblings: [String] = []
+  /// The last input that led to another page, with that page's session.
+  var destination: (input: String, key: String)?
+  var lastUsed: Int64 = SystemClock.monotonic.milliseconds
+  /// When an exam's time runs out, on the boot clock.
+  private(set) var deadline: Int64?
+
+  private let title: Text
+  /// Tells this opening's log from an earlier one's.
+  private let epoch: String = String(UInt64.random(in: 0...UInt64.max), radix: 16)
+  /// The input that is running or waiting for its editor, with its next line.
+  private var current: (input: WebInput, line: Int, edits: Int)?
+  /// The latest finished inputs. The transcript has the IDs of all recorded ones.
+  private var finished: [(id: String, draft: String)] = []
+  /// What the page shows around the log. It is kept because the session cannot be read while it runs.
+  private var panel: Value = .emptyObject
+  private var prompt: String = ""
+
+  private var frontEnd: WebFrontEnd { driver.frontEnd }
+
+  init(_ key: SessionKey, title: Text, _ driver: SessionDriver<WebFrontEnd>, path: String) {
+    (self.key, self.title, self.driver, self.path) = (key, title, driver, path)
+    refresh()
+    addFrame(input: "")
+  }
+
+  /// Changes with each recorded input and each new attempt.
+  var position: String {
+    "\(path.split(separator: "/").last ?? ""):\(driver.recording.inputCount)"
+  }
+
+  var isEditing: Bool { driver.openEdit != nil }
+  var isOutOfTime: Bool { deadline.map { $0 <= SystemClock.boot.milliseconds } ?? false }
+
+  // MARK: Inputs
+
+  /// True for a retry of an input that has run.
+  func has(_ input: WebInput) -> Bool { driver.recording.requests.find(input.id) != nil }
+
+  func receive(_ input: WebInput) throws(WebError) -> Outcome {
+    if let current {
+      guard current.input.id == input.id else { return .stale }
+      return try run(edit: input.edit)
+    }
+    if let known = finished.first(where: { $0.id == input.id }) { return .done(draft: known.draft) }
+    var next: Int = 0
+    if let (line, isLatest) = driver.recording.requests.find(input.id) {
+      // The server was restarted, possibly in the middle of a paste.
+      guard isLatest, input.kind == .text, line + 1 < input.lines.count else { return .done() }
+      next = line + 1
+    } else if input.position != position || driver.session.isOver {
+      return .stale
+    }
+    guard driver.recording.reclaim() else { throw .openElsewhere }
+    frontEnd.hasInterrupt = false
+    current = (input, next, 0)
+    return try run(edit: input.edit)
+  }
+
+  /// Submits an exam whose time has run out. An open editor's text is not saved.
+  func endIfOutOfTime() throws(WebError) {
+    guard isOutOfTime else { return }
+    while let edit = driver.openEdit { driver.finishEdit((edit.text, "")) }
+    (current, driver.question) = (nil, nil)
+    guard driver.isOutOfTime else { return }
+    _ = try receive(WebInput(id: "timeout", line: "submit", position: position))
+  }
+
+  /// Runs the current input to its end, or to an editor that `edit` does not answer.
+  private func run(edit: (editor: String, text: String)?) throws(WebError) -> Outcome {
+    while let (input, line, edits) = current {
+      if isEditing {
+        guard let edit, edit.editor == editorID else { return .editing }
+        current?.edits = edits + 1
+        driver.finishEdit((edit.text, ""))
+      } else if hasMore(input, at: line) {
+        current = (input, line + 1, 0)
+        enter(input, at: line)
+      } else {
+        break
+      }
+      if let problem = driver.recording.problem { throw .notSaved(problem) }
+      guard !isEditing else { continue }
+      if !isContinuing { addFrame(input: input.lines[max(0, (current?.line ?? 1) - 1)]) }
+      prompt = driver.nextPrompt()?.text ?? ""
+    }
+    var draft: String = ""
+    if isContinuing {
+      driver.question = nil
+      draft = frontEnd.log.retractInput() + "\n"
+    }
+    finished = finished.suffix(63) + [(current?.input.id ?? "", draft)]
+    current = nil
+    refresh()
+    return .done(draft: draft)
+  }
+
+  private var isContinuing: Bool {
+    if case .continuation? = driver.question { true } else { false }
+  }
+
+  private func hasMore(_ input: WebInput, at line: Int) -> Bool {
+    guard line > 0 else { return true }
+    // Ctrl-C drops the rest of a paste, and a paste's final newline is not another Enter.
+    guard line < input.lines.count, !driver.wasCutShort, !frontEnd.takeInterrupt(),
+      driver.ending == nil, frontEnd.destination == nil, !driver.session.isOver
+    else { return false }
+    return line + 1 < input.lines.count || !input.lines[line].isEmpty || isContinuing
+  }
+
+  private func enter(_ input: WebInput, at line: Int) {
+    driver.recording.requests.next = (input.id, line)
+    let text: String = input.lines[line]
+    if isContinuing {
+      frontEnd.log.continueInput(with: text)
+    } else {
+      frontEnd.log.beginTurn(prompt: prompt, input: input.kind == .interrupt ? "^C" : text)
+    }
+    switch input.kind {
+    case .text: driver.enter(.line(text))
+    case .interrupt: driver.enter(.interrupt(isLineEmpty: true))
+    case .end: driver.enter(.end)
+    }
+  }
+
+  /// The same after a restart, so that the page can save a text that it was editing before.
+  private var editorID: String? {
+    guard let edit = driver.openEdit, let current else { return nil }
+    return "\(current.line)-\(current.edits)-" + SHA256.hex(of: edit.name).prefix(8)
+  }
+
+  /// Continues in another language, as `learn --lang` does.
+  func use(_ language: Language) {
+    guard language != driver.session.language, current == nil else { return }
+    frontEnd.log.beginTurn()
+    driver.showPosition(in: language)
+    refresh()
+    addFrame(input: "")
+  }
+
+  /// Returns to the session after an input that asked for another one.
+  func stay() {
+    if driver.session.handover != nil {
+      frontEnd.log.beginTurn()
+      driver.showPosition(in: driver.session.language)
+    }
+    refresh()
+  }
+
+  // MARK: State
+
+  private func refresh() {
+    prompt = driver.nextPrompt()?.text ?? ""
+    let session: any Session = driver.session
+    var controls: Controls = session.controls
+    if driver.question != nil { controls.actions = Controls.confirmation.actions }
+    deadline = controls.secondsLeft.map { SystemClock.boot.milliseconds + Int64($0) * 1_000 }
+    panel = [
+      "title": .string(title[session.language]), "language": .string(session.language.rawValue),
+      "prompt": .string(prompt), "controls": controls.tree(session.language),
+      "isOver": .bool(session.isOver), "hasPicture": .bool(!session.mode.isRestricted),
+      "position": .string(position),
+    ]
+    driver.recording.suspend(status: session.exit)
+    WarmUp.start(for: session)
+  }
+
+  private func addFrame(input: String) {
+    let session: any Session = driver.session
+    guard !session.mode.isRestricted else { return }
+    let frame: ViewFrame = ViewFrame(session, input: input, previous: frames.entries.last?.frame)
+    _ = frames.append(frame, events: session.eventCount, limit: .whileOff)
+  }
+
+  /// `TutorState` in `Web/Data/js/types-tutor.d.ts`.
+  ///
+  /// - Parameter outcome: nil while a line runs.
+  func state(for request: WebRequest, _ outcome: Outcome?) -> Value {
+    var state: Value = panel
+    let isKnown: Bool = request.fields["epoch"]?.string == epoch
+    state["epoch"] = .string(epoch)
+    state["revision"] = .int(Int64(frontEnd.log.revision))
+    state["turns"] = frontEnd.log.turns(after: isKnown ? request.integer("revision") ?? 0 : 0)
+    state["millisecondsLeft"] = deadline.map { .int(max(0, $0 - SystemClock.boot.milliseconds)) }
+    let entries: [FrameHistory.Entry] = frames.entries
+    let seen: Int = isKnown ? request.integer("frame") ?? 0 : 0
+    state["firstFrame"] = .int(Int64(entries.first?.number ?? 0))
+    state["frames"] = .array(entries.filter { $0.number > seen }.map(\.summary))
+    switch outcome {
+    case nil: (state["outcome"], state["progress"]) = ("running", .string(frontEnd.progress))
+    case .done(let draft)?: (state["outcome"], state["draft"]) = ("done", .string(draft))
+    case .editing?: state["outcome"] = "editing"
+    case .stale?: state["outcome"] = "stale"
+    }
+    if let edit = driver.openEdit, let input = current?.input, let editorID {
+      state["editor"] = [
+        "id": .string(editorID), "name": .string(edit.name), "text": .string(edit.text),
+        "input": [
+          "id": .string(input.id), "kind": .string(input.kind.rawValue),
+          "text": .string(input.lines.joined(separator: "\n")), "position": .string(input.position),
+        ],
+      ]
+    }
+    return state
+  }
+}

@@ -1,0 +1,115 @@
+import Console
+import Lessons
+import Platform
+import Resources
+import Transcripts
+
+/// The open sessions of `kubestep web`. The transcripts are the truth: a session can be dropped at
+/// any time between inputs, and is then replayed when a request needs it.
+@MainActor
+final class WebSessions {
+  private static let limit: Int = 3
+  private static let idleMilliseconds: Int64 = 30 * 60_000
+  /// A practice exam's clock stops when its page has been silent for this long.
+  private static let idleExamMilliseconds: Int64 = 3 * 60_000
+
+  let opening: WebOpening
+  private var sessions: [WebSession] = []
+  /// The assigned exam that a student on a class server is taking, and its end in Unix seconds.
+  private var exam: (key: SessionKey, end: Int64)?
+
+  init(_ opening: WebOpening) {
+    self.opening = opening
+    guard opening.settings.isHosted else { return }
+    for assignment in opening.assignments.current().valid where assignment.file.mode == "exam" {
+      guard let attempt = opening.progress(of: assignment).latestAttempt("exam"),
+        !attempt.isComplete, let end = attempt.transcript.examEnd, end > SystemClock.unixTime
+      else { continue }
+      exam = (.assignment(assignment.file.id), end)
+    }
+  }
+
+  /// The exam that keeps everything else closed.
+  var examInProgress: SessionKey? {
+    exam.flatMap { $0.end > SystemClock.unixTime ? $0.key : nil }
+  }
+
+  func checkAccess(to key: SessionKey?) throws(WebError) {
+    if let examInProgress, examInProgress != key { throw .examInProgress }
+  }
+
+  /// The session, if it is in memory.
+  func find(_ key: SessionKey) -> WebSession? { sessions.first { $0.key == key } }
+
+  /// The latest attempt, which begins now if there is none.
+  func open(_ key: SessionKey, for request: WebRequest) throws -> WebSession {
+    try checkAccess(to: key)
+    if let known = find(key), !known.isEditing, !opening.isCurrent(known) { close(key) }
+    let session: WebSession = try find(key) ?? add(opening.open(key, for: request))
+    session.lastUsed = SystemClock.monotonic.milliseconds
+    session.driver.frontEnd.columns = request.columns
+    try update(session) { () throws(WebError) in try session.endIfOutOfTime() }
+    return session
+  }
+
+  /// Begins another attempt, or the first one of an assignment.
+  func start(_ key: SessionKey, _ choice: PracticeChoice, for request: WebRequest) throws {
+    try checkAccess(to: key)
+    guard let session = try opening.start(key, choice, for: request) else { return }
+    close(key)
+    _ = try add(session)
+  }
+
+  /// Runs something that writes to a session's transcript. If that fails, the session is dropped,
+  /// which takes it back to what the disk has.
+  func update<Result>(_ session: WebSession, _ work: () throws(WebError) -> Result)
+    throws(WebError) -> Result
+  {
+    do {
+      let result: Result = try work()
+      if session.driver.session.isOver, exam?.key == session.key { exam = nil }
+      return result
+    } catch {
+      close(session.key)
+      throw error
+    }
+  }
+
+  func close(_ key: SessionKey) {
+    find(key)?.driver.recording.release()
+    sessions.removeAll { $0.key == key }
+  }
+
+  /// Submits exams whose time has run out, and drops idle sessions.
+  func tick() {
+    let now: Int64 = SystemClock.monotonic.milliseconds
+    for session in sessions {
+      try? update(session) { () throws(WebError) in try session.endIfOutOfTime() }
+      let isPracticeExam: Bool = session.key == .practice(.exam) && session.deadline != nil
+      let limit: Int64 = isPracticeExam ? Self.idleExamMilliseconds : Self.idleMilliseconds
+      if now - session.lastUsed > limit { close(session.key) }
+    }
+  }
+
+  private func add(_ session: WebSession) throws(WebError) -> WebSession {
+    if let problem = session.driver.recording.problem {
+      session.driver.recording.release()
+      throw .notSaved(problem)
+    }
+    if sessions.count >= Self.limit, let oldest = sessions.min(by: { $0.lastUsed < $1.lastUsed }) {
+      close(oldest.key)
+    }
+    sessions.append(session)
+    if opening.settings.isHosted, case .assignment = session.key, let deadline = session.deadline {
+      exam = (
+        session.key, SystemClock.unixTime + (deadline - SystemClock.boot.milliseconds) / 1_000
+      )
+    }
+    return session
+  }
+}
+
+extension Transcript {
+  /// When an assigned exam's time runs out, in Unix seconds.
+  var examEnd: Int64? { start?.minutes.map { startDate + Int64($0) * 60 } }
+}

@@ -1,0 +1,177 @@
+import Console
+import HTTPServer
+import Lessons
+import Platform
+import Resources
+import Tree
+
+/// Answers the requests of the tutor's page, one at a time on the main thread.
+@MainActor
+final class WebTutor {
+  /// How long a request waits for a running line before it gets the output so far.
+  private static let patience: Int64 = 400
+
+  let queue: RequestQueue
+  let sessions: WebSessions
+  private var notify: () -> Void = {}
+
+  init(_ settings: WebSettings) throws {
+    queue = try Disk.at("socketpair") { try RequestQueue() }
+    if settings.isHosted { try HostedWork.markStateFolder() }
+    sessions = WebSessions(try WebOpening(settings))
+  }
+
+  func serve(notifying server: HTTPServer) -> Never {
+    notify = server.notify
+    while true {
+      while let request = queue.take() { respond(to: request) { try result(of: request) } }
+      sessions.tick()
+      queue.wait(milliseconds: 1_000)
+    }
+  }
+
+  private func respond(to request: WebRequest, with result: () throws -> Value) {
+    do { request.respond(.json(try result().json(escapingHTML: true), status: 200)) } catch {
+      request.respond(WebError(error).response(in: request.language))
+    }
+    notify()
+  }
+
+  private func result(of request: WebRequest) throws -> Value {
+    switch request.action {
+    case .course:
+      return try CourseOverview(
+        opening: sessions.opening, language: request.language,
+        examInProgress: sessions.examInProgress
+      ).tree()
+    case .start:
+      let choice: PracticeChoice = PracticeChoice(
+        topics: request.strings("topics"), count: request.integer("count"),
+        isReview: request.fields["review"] == true)
+      try sessions.start(request.key(), choice, for: request)
+      return .emptyObject
+    case .open, .state:
+      let session: WebSession = try sessions.open(request.key(), for: request)
+      if request.action == .open { session.use(request.language) }
+      return session.state(for: request, session.isEditing ? .editing : .done())
+    case .input: return try input(request)
+    case .complete: return try completions(request)
+    case .view:
+      try sessions.checkAccess(to: request.key())
+      guard let frames = sessions.find(try request.key())?.frames,
+        let value = frames.value(at: request.strings("path"))
+      else { throw WebError.notFound }
+      return value
+    case .close:
+      // Only a practice exam gains from closing: its clock stops.
+      if sessions.find(.practice(.exam))?.isEditing == false { sessions.close(.practice(.exam)) }
+      return .emptyObject
+    // The line that it was meant for has ended.
+    case .interrupt: return .emptyObject
+    case .transcript, .files, .upload, .download, .delete:
+      try sessions.checkAccess(to: nil)
+      return try fileResult(of: request)
+    }
+  }
+
+  private func input(_ request: WebRequest) throws -> Value {
+    let input: WebInput = try WebInput(request)
+    let session: WebSession = try sessions.open(request.key(), for: request)
+    if sessions.opening.settings.isHosted, !session.isEditing, !session.has(input) {
+      try HostedLimits.check(transcriptAt: session.path)
+    }
+    session.driver.frontEnd.whileRunning = { [unowned self, unowned session] in
+      serve(during: request, in: session)
+    }
+    defer { session.driver.frontEnd.whileRunning = {} }
+    let outcome: WebSession.Outcome = try sessions.update(session) { () throws(WebError) in
+      try session.receive(input)
+    }
+    session.destination =
+      (try destination(of: session, for: request)).map { (input.id, $0) }
+      ?? session.destination
+    var state: Value = session.state(for: request, outcome)
+    if let (id, key) = session.destination, id == input.id { state["go"] = .string(key) }
+    return state
+  }
+
+  /// Keeps the pages responsive while a line runs.
+  private func serve(during running: WebRequest, in session: WebSession) {
+    let now: Int64 = SystemClock.monotonic.milliseconds
+    let isOverdue = { (request: WebRequest) in now - request.received > Self.patience }
+    if running.response == nil, isOverdue(running) {
+      respond(to: running) { session.state(for: running, nil) }
+    }
+    while let request = queue.take(where: {
+      [.interrupt, .course, .view].contains($0.action) || isOverdue($0)
+    }) {
+      let isSameSession: Bool = (try? request.key()) == session.key
+      if request.action == .interrupt, isSameSession { session.driver.frontEnd.hasInterrupt = true }
+      respond(to: request) {
+        switch request.action {
+        case .interrupt, .course, .view: try result(of: request)
+        case .open where isSameSession, .state where isSameSession, .input where isSameSession:
+          session.state(for: request, nil)
+        default: throw WebError.busy
+        }
+      }
+    }
+  }
+
+  /// The session that the last input asked for, or "" for the course page.
+  private func destination(of session: WebSession, for request: WebRequest) throws -> String? {
+    let driver: SessionDriver<WebFrontEnd> = session.driver
+    var wanted: (subcommand: String, arguments: [String])? = driver.frontEnd.destination.take()
+    switch driver.session.handover {
+    case .open(let id)?: wanted = ("learn", [id])
+    case .practise(let kind, let words)?: wanted = (kind, words)
+    case .quit?: wanted = ("lessons", [])
+    case nil: if driver.ending.take() != nil { wanted = ("lessons", []) }
+    }
+    guard let (subcommand, arguments) = wanted else { return nil }
+    session.stay()
+    do {
+      return try open(subcommand, arguments, from: session, for: request)?.text ?? ""
+    } catch {
+      driver.frontEnd.say(WebError(error).text[request.language], .error)
+      return nil
+    }
+  }
+
+  /// Arguments are only ever topics, so an option such as `--lessons` is an unknown topic.
+  private func open(
+    _ subcommand: String, _ arguments: [String], from session: WebSession, for request: WebRequest
+  ) throws -> SessionKey? {
+    if let kind = SessionKey.Practice(rawValue: subcommand == "review" ? "quiz" : subcommand) {
+      guard !arguments.contains(where: { $0.hasPrefix("-") }) else {
+        throw WebError(
+          400, "Here, \(subcommand) takes only topics. The course page has more options.",
+          "这里的 \(subcommand) 只接受主题。更多选项见课程页面。")
+      }
+      let choice: PracticeChoice = PracticeChoice(
+        topics: arguments, isReview: subcommand == "review")
+      try sessions.start(.practice(kind), choice, for: request)
+      return .practice(kind)
+    }
+    guard subcommand == "learn", let name = arguments.first else { return nil }
+    let current: any Session = session.driver.session
+    guard name == current.lessonPosition?.lesson.id else {
+      return .lesson(try CourseFiles.item(name, in: sessions.opening.factory.classroom().course).id)
+    }
+    // The ending of a failed lesson offers `open` as the way to start over.
+    if current.isComplete, !current.hasPassed {
+      try sessions.start(session.key, PracticeChoice(), for: request)
+    }
+    return session.key
+  }
+
+  private func completions(_ request: WebRequest) throws -> Value {
+    let line: String = try request.string("text")
+    guard line.utf8.count <= 4_096 else { return [] }
+    let session: any Session = try sessions.open(request.key(), for: request).driver.session
+    return .array(
+      session.completions(line, cursor: line.utf8.count).prefix(200).map {
+        ["text": .string($0.text), "summary": .string($0.summary)]
+      })
+  }
+}

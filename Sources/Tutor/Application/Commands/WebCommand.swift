@@ -1,0 +1,120 @@
+import ArgumentParser
+import HTTPServer
+import Platform
+import Resources
+import Terminal
+import Tree
+
+/// `kubestep web`: the tutor in a browser.
+struct WebCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "web", abstract: localized("Open the tutor in your browser.", "在浏览器中打开教程。"),
+    discussion: localized(
+      "Prints a private URL on standard error and serves it until you press Ctrl-C. Progress is shared with the terminal, so you can continue a lesson in either.",
+      "在标准错误输出中显示一个私有地址，并持续提供服务，按 Ctrl-C 结束。进度与终端共用，同一课可以在任意一边继续。"))
+
+  @Option(
+    help: .localized(
+      "IP address to listen on, such as 0.0.0.0:8080 in a container (default: 127.0.0.1 and a free port).",
+      "监听的 IP 地址，例如在容器中使用 0.0.0.0:8080（默认为 127.0.0.1 和任一空闲端口）。", valueName: "host[:port]"))
+  var address: String?
+  @Option(
+    help: .localized(
+      "Listen on this Unix socket, for a reverse proxy.", "监听此 Unix 套接字，供反向代理使用。", valueName: "path"
+    ))
+  var socket: String?
+  @Flag(help: .localized("Do not open a browser.", "不打开浏览器。")) var noOpen: Bool = false
+  @Option(
+    help: .localized(
+      "Learner ID. Each learner has separate progress.", "学习者 ID，各学习者的进度分别保存。", valueName: "id"))
+  var learner: String?
+  @Option(
+    help: .localized("Folder of assignment files to offer.", "作业文件所在的目录。", valueName: "dir"))
+  var assignments: String?
+  @Flag(
+    help: .localized(
+      "Serve one student of a class behind JupyterHub: take the ID from JUPYTERHUB_USER, read no local files, and apply resource limits.",
+      "在 JupyterHub 之后为班级中的一名学生提供服务：从 JUPYTERHUB_USER 获取学号，不读取本机文件，并限制资源用量。"))
+  var hosted: Bool = false
+  @Option(help: .language) var lang: String?
+  @OptionGroup var reading: AllowReadOptions
+  @Option(help: .lessons) var lessons: String?
+
+  mutating func run() throws {
+    let command: WebCommand = self
+    try MainActor.assumeIsolated { try command.start() }
+  }
+
+  @MainActor private func start() throws {
+    let (endpoint, isLoopback): (HTTPServer.Endpoint, Bool) = try endpoint()
+    let readsDisk: Bool = isLoopback && !hosted
+    guard readsDisk || reading.paths.isEmpty else {
+      throw Leave(
+        Text(
+          "--allow-read needs a loopback address, and cannot be combined with --hosted",
+          "--allow-read 只能用于回环地址，且不能与 --hosted 同时使用"))
+    }
+    try reading.apply()
+    let learner: String? = try learnerID()
+    if let assignments {
+      _ = try Disk.at(assignments) { try FileSystem.names(in: assignments) }
+      guard learner != nil else {
+        throw Leave(Text("--assignments needs --learner", "--assignments 需要与 --learner 一起使用"))
+      }
+    }
+    let settings: WebSettings = WebSettings(
+      learner: learner, lessons: lessons, assignments: assignments, isHosted: hosted,
+      readsDisk: readsDisk, language: try lang.map(Languages.chosen))
+    let tutor: WebTutor = try WebTutor(settings)
+    let routes: WebRoutes = WebRoutes(queue: tutor.queue, settings)
+    let server: HTTPServer
+    do {
+      server = try HTTPServer(endpoint, acceptsPosts: true) { routes.response(to: $0) }
+    } catch {
+      throw Leave(path: socket ?? address, socket == nil ? error.listeningText : error.text)
+    }
+    CurrentProcess.exitOnSignals()
+    if hosted { HostedLimits.holdMemory() }
+    // Nothing follows the URL on its line, so that a terminal can link it.
+    Output.message(localized("kubestep is at \(server.url)\n", "kubestep 的地址：\(server.url)\n"))
+    if !isLoopback, socket == nil {
+      Speech.message(
+        localized(
+          "The connection is not encrypted. Anyone with this URL can work as you.\n",
+          "连接未加密。任何拿到此地址的人都能以你的身份操作。\n"))
+    }
+    if !hosted { Speech.message(localized("Press Ctrl-C to stop.\n", "按 Ctrl-C 结束。\n")) }
+    if !noOpen, !hosted, socket == nil { BrowserLauncher.open(server.url) }
+    tutor.serve(notifying: server)
+  }
+
+  private func endpoint() throws -> (HTTPServer.Endpoint, isLoopback: Bool) {
+    if let socket {
+      guard address == nil else {
+        throw Leave(
+          Text("--address cannot be combined with --socket", "--address 不能与 --socket 同时使用"))
+      }
+      return (.socket(path: socket, isAuthenticated: hosted), false)
+    }
+    let parsed: ListenAddress =
+      try address.map { try ListenAddress($0, option: "--address") } ?? .loopback
+    return (.address(parsed), parsed.isLoopback)
+  }
+
+  private func learnerID() throws -> String? {
+    var id: String? = learner?.trimmed
+    if hosted {
+      id = CurrentProcess.environment["JUPYTERHUB_USER"]
+      guard id != nil, learner == nil else {
+        throw Leave(
+          Text(
+            "--hosted takes the learner's ID from JUPYTERHUB_USER, which JupyterHub sets, and not from --learner",
+            "--hosted 从 JupyterHub 设置的 JUPYTERHUB_USER 获取学号，不能使用 --learner"))
+      }
+    }
+    guard (1...80).contains(id?.utf8.count ?? 1) else {
+      throw Leave(Text("a learner's ID must have 1 to 80 bytes", "学号应为 1 到 80 字节"))
+    }
+    return id
+  }
+}

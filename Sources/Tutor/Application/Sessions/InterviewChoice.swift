@@ -1,0 +1,120 @@
+import Lessons
+import Resources
+
+/// Selects the questions of an interview.
+@MainActor
+struct InterviewChoice {
+  /// The number of questions in a round for a person.
+  private static let roundSize: Int = 5
+
+  let subjects: [String]
+  let ids: [String]
+  let all: Bool
+  let count: Int?
+  let learner: String?
+
+  /// The questions, with a note if the learner's progress chose them.
+  ///
+  /// - Parameters:
+  ///   - seed: the seed that the learner asked for.
+  ///   - sessionSeed: nil unless a person answers.
+  func questions(
+    in classroom: Classroom, _ memory: ReviewMemory, seed: UInt64?, pacedBy sessionSeed: UInt64?,
+    _ language: Language
+  ) throws -> (questions: [InterviewQuestion], note: Text?) {
+    let isOpenChoice: Bool = sessionSeed != nil && subjects.isEmpty && ids.isEmpty && !all
+    var questions: [InterviewQuestion] = try selection(
+      in: classroom, memory, shuffledBy: isOpenChoice ? sessionSeed : seed)
+    var note: Text?
+    if isOpenChoice {
+      (questions, note) = studied(among: questions, in: classroom.course, language)
+    }
+    if sessionSeed != nil { questions = round(of: questions, in: classroom.course, memory) }
+    return (Array(questions.prefix(max(1, count ?? questions.count))), note)
+  }
+
+  /// Puts the questions that are due first, and keeps a short round unless the arguments ask for more.
+  private func round(
+    of questions: [InterviewQuestion], in course: Course, _ memory: ReviewMemory
+  ) -> [InterviewQuestion] {
+    let due: Set<String> = Set(memory.due(on: MemoryFile.today))
+    let ordered: [InterviewQuestion] =
+      questions.filter { $0.isDue(among: due) } + questions.filter { !$0.isDue(among: due) }
+    let namesQuestion: Bool = subjects.contains { name in
+      questions.contains { $0.id == name } && !course.present.contains { $0.id == name }
+    }
+    let isShort: Bool = count == nil && !all && ids.isEmpty && !namesQuestion
+    return isShort ? Array(ordered.prefix(Self.roundSize)) : ordered
+  }
+
+  /// The questions from completed lessons, or else from opened ones, or else from the first one,
+  /// with a note that says which.
+  private func studied(
+    among questions: [InterviewQuestion], in course: Course, _ language: Language
+  ) -> ([InterviewQuestion], Text?) {
+    let lessons: [String] = course.present.map(\.id).filter { id in
+      questions.contains { $0.lesson == id }
+    }
+    guard lessons.count > 1 else { return (questions, nil) }
+    let progress: ProgressFiles = ProgressFiles(learner: learner, course: course)
+    let overview: ProgressFiles.Overview = progress.overview(lessons, language)
+    let sources: [(lessons: [String], note: Text)] = [
+      (
+        overview.completed + overview.notPassed,
+        Text("Questions are from the lessons that you have completed.", "题目来自你已完成的课程。")
+      ),
+      (
+        progress.opened(among: lessons),
+        Text(
+          "You have not completed a lesson yet, so questions are from those that you have opened.",
+          "你还没有完成课程，所以从打开过的课程中出题。")
+      ),
+      (
+        [lessons[0]],
+        Text(
+          "You have not completed a lesson yet, so questions are from the first one.",
+          "你还没有完成课程，所以从第一课出题。")
+      ),
+    ]
+    guard let source = sources.first(where: { !$0.lessons.isEmpty }) else {
+      return (questions, nil)
+    }
+    let note: Text = Text(
+      source.note.english + " Add a lesson ID to choose another, or --all for every question.",
+      source.note.chinese + "加上课程 ID 可以指定课程，加上 --all 可以练习全部题目。")
+    return (questions.filter { $0.lesson.map(source.lessons.contains) ?? true }, note)
+  }
+
+  /// The questions that the arguments name, in the order in which they are asked.
+  private func selection(
+    in classroom: Classroom, _ memory: ReviewMemory, shuffledBy seed: UInt64?
+  ) throws -> [InterviewQuestion] {
+    let (practice, today) = (try classroom.practice(for: "interview"), MemoryFile.today)
+    let all = try PracticeFiles.reading { () throws(LessonProblem) in
+      try practice.interviewQuestions(seed: seed, memory: memory, today: today)
+    }
+    if let id = ids.first(where: { id in !all.contains { $0.id == id } }) {
+      throw Leave(
+        Text(
+          "unknown question \(id); kubestep interview --list shows the IDs",
+          "没有题目 \(id)；用 kubestep interview --list 查看题目 ID"))
+    }
+    var chosen = Set(ids)
+    for name in subjects {
+      var found = all.filter { $0.id == name }
+      if found.isEmpty { found = all.filter { $0.topics.contains(name) } }
+      let lessonIDs = classroom.course.present.map(\.id)
+      if found.isEmpty || lessonIDs.contains(name) {
+        guard let lesson = classroom.course.find(name) else {
+          throw Leave(
+            unknown: Text("lesson, question or topic", "课程、题目或主题"), name, choices: lessonIDs)
+        }
+        found = try PracticeFiles.reading { () throws(LessonProblem) in
+          try practice.about(lesson.id, of: all)
+        }
+      }
+      chosen.formUnion(found.map(\.id))
+    }
+    return all.filter { chosen.isEmpty || chosen.contains($0.id) }
+  }
+}

@@ -1,0 +1,120 @@
+import Console
+import Lessons
+import Resources
+import Terminal
+import Transcripts
+import Tree
+
+/// Turns what a learner asks for into the start of a session, for the terminal and the browser.
+@MainActor
+struct SessionPlanner {
+  let factory: SessionFactory
+  let profile: TerminalProfile
+  let language: Language
+  let learner: String?
+
+  func start(_ kind: String, _ setup: Value, seed: UInt64) -> SessionStart {
+    var start: SessionStart = SessionStart(
+      kind: kind, setup: setup, surroundings: .ofLesson(profile, language, completed: []),
+      seed: seed)
+    start.learner = learner ?? ""
+    return start
+  }
+
+  /// The IDs of a quiz's questions.
+  func questions(
+    of practice: Practice, topics: [String], count: Int, seed: UInt64, _ memory: ReviewMemory,
+    onlyDue: Bool
+  ) throws -> [String] {
+    guard (1...1_000).contains(count) else { throw Leave(option: "--count", outside: 1...1_000) }
+    guard
+      let chosen = practice.choose(
+        topics: topics, count: count, seed: seed, memory: memory, today: MemoryFile.today,
+        onlyDue: onlyDue)
+    else {
+      throw Leave(
+        unknown: Text("topic", "主题"), topics.joined(separator: " "), choices: practice.subjects)
+    }
+    return chosen
+  }
+
+  /// The lessons that the learner has opened, or else the first one, with a note that says so.
+  func openedLessons(of practice: Practice) throws -> (lessons: [String], note: Text?) {
+    let course: Course = try factory.classroom().course
+    let subjects = practice.subjects
+    guard subjects.count > 1 else { return ([], nil) }
+    let opened = ProgressFiles(learner: learner, course: course).opened(among: subjects)
+    guard opened.count < subjects.count else { return ([], nil) }
+    let note =
+      opened.isEmpty
+      ? Text(
+        "You have not opened a lesson yet, so these questions are from the first one. Add --all for the whole course.",
+        "你还没有打开过课程，所以从第一课出题。加上 --all 可以从全部课程出题。")
+      : Text(
+        "Questions are from the lessons that you have opened. Add --all for the rest.",
+        "题目来自你打开过的课程。加上 --all 可以从全部课程出题。")
+    return (opened.isEmpty ? [subjects[0]] : opened, note)
+  }
+
+  func interview(
+    _ questions: [InterviewQuestion], marking: Interview.Marking, isPaced: Bool, seed: UInt64
+  ) -> SessionStart {
+    var setup: Value = SessionFactory.setup(chosen: questions.map(\.id), isPaced: isPaced)
+    setup["marking"] = .string(marking.rawValue)
+    return start("interview", setup, seed: seed)
+  }
+
+  func exam(topics: [String], tasks: Int, minutes: Int?, seed: UInt64, isPaced: Bool) throws
+    -> SessionStart
+  {
+    let practice: Practice = try factory.classroom().practice(for: "exam")
+    guard (1...100).contains(tasks) else { throw Leave(option: "--tasks", outside: 1...100) }
+    guard (1...1_440).contains(minutes ?? 1) else {
+      throw Leave(option: "--minutes", outside: 1...1_440)
+    }
+    guard let chosen = practice.setTasks(topics: topics, count: tasks, seed: seed) else {
+      throw Self.unknownExamTopic(topics, practice)
+    }
+    let setup: Value = SessionFactory.setup(
+      chosen: chosen, isPaced: isPaced, minutes: minutes ?? chosen.count * Exam.minutesPerTask,
+      curriculum: practice.curriculum(among: topics))
+    return start("exam", setup, seed: seed)
+  }
+
+  nonisolated static func unknownExamTopic(_ topics: [String], _ practice: Practice) -> Leave {
+    let exams = practice.exams.flatMap { exam in
+      [exam.id] + exam.domains.map { exam.id + "/" + $0.id }
+    }
+    return Leave(
+      unknown: Text("topic", "主题"), topics.joined(separator: " "),
+      choices: exams + practice.topics.map(\.id))
+  }
+
+  /// - Parameter path: names the file in errors.
+  func assignment(_ file: AssignmentFile, path: String) throws -> SessionStart {
+    let learner: String = learner ?? ""
+    var start: SessionStart = start(file.mode, .emptyObject, seed: file.seed(for: learner))
+    start.assignment = file.id
+    if case .lesson(let id) = file.work {
+      start.setup = Classroom.setup(try factory.classroom().lesson(id))
+      start.surroundings.mark = file.passMark
+      return start
+    }
+    do {
+      let practice = try factory.classroom().practice(for: file.mode)
+      let chosen = try file.draw(from: practice, seed: start.seed)
+      var curriculum: Curriculum?
+      if case .exam(let topics, _, _) = file.work {
+        curriculum = practice.curriculum(among: topics)
+      }
+      start.setup = SessionFactory.setup(
+        chosen: chosen, isPaced: profile.isInputTerminal,
+        minutes: file.minutes(forTasks: chosen.count, learner: learner)?.upperBound,
+        curriculum: curriculum)
+    } catch let problem as LessonProblem {
+      throw Leave(path: path, problem)
+    }
+    start.setup["pass"] = .int(Int64(file.passMark.percent))
+    return start
+  }
+}

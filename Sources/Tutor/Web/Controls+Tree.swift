@@ -1,0 +1,32 @@
+import Lessons
+import Resources
+import Tree
+
+extension Controls {
+  /// `TutorControls` in `Data/js/types-tutor.d.ts`.
+  package func tree(_ language: Language) -> Value {
+    var tree: Value = [
+      "actions": .array(
+        actions.map { action in
+          [
+            "label": .string(action.label[language]), "line": .string(action.line),
+            "isPrimary": .bool(action.isPrimary),
+            "warning": .string(action.warning?[language] ?? ""),
+          ]
+        }),
+      "checklist": .array(checklist.map { ["parts": $0.parts.tree, "isMet": .bool($0.isMet)] }),
+      "tasks": .array(
+        tasks.map { task in
+          [
+            "label": .harmless(task.label[language]), "line": .string(task.line),
+            "weight": .int(Int64(task.weight)), "isCurrent": .bool(task.isCurrent),
+            "isOpened": .bool(task.isOpened), "isFlagged": .bool(task.isFlagged),
+          ]
+        }),
+    ]
+    tree["choices"] = choices.map {
+      ["form": .string($0.form.rawValue), "letters": .array($0.letters.map(Value.string))]
+    }
+    return tree
+  }
+}

@@ -1,0 +1,95 @@
+"use strict";
+
+/** The terminal's list markers that have a typographic form. */
+const PROSE_MARKERS = new Map([
+  ["-", "•"],
+  ["?", ""],
+  ["│", ""],
+  ["[x]", "☑"],
+  ["[]", "☐"],
+]);
+
+/** @param {ProsePart[]} parts */
+function proseParts(parts) {
+  return parts.map(([kind, text]) => (kind === "text" ? text : el(kind === "code" ? "code" : "strong", null, text)));
+}
+
+/**
+ * @param {ProseBlock} block
+ * @param {"div" | "button"} [choiceTag]
+ * @returns {HTMLElement}
+ */
+function proseBlock(block, choiceTag = "div") {
+  /** @param {string} text */
+  const marker = (text) => text && [el("span", { class: "prose-marker" }, text), " "];
+  switch (block.kind) {
+    case "heading":
+      return el("h2", { class: "prose prose-heading" }, marker(block.marker), block.text);
+    case "change":
+      return el("p", { class: "prose prose-change" }, marker(block.marker), el("span", null, block.text));
+    case "paragraph": {
+      const symbol = PROSE_MARKERS.get(block.marker);
+      return el(
+        "p",
+        { class: `prose prose-paragraph prose-${block.style}` },
+        marker(symbol === undefined ? block.marker : symbol),
+        el("span", null, proseParts(block.parts))
+      );
+    }
+    case "choice":
+      return el(
+        choiceTag,
+        { class: "prose prose-choice", "data-letter": block.marker },
+        marker(block.marker),
+        el("span", null, proseParts(block.parts))
+      );
+    case "table": {
+      const rows = block.rows.map((cells, row) =>
+        el("tr", null, cells.map((cell, column) =>
+          el(row === 0 ? "th" : "td", { class: `align-${block.alignments[column]}` }, proseParts(cell))
+        ))
+      );
+      return el("table", { class: "prose prose-table" }, el("thead", null, rows[0]), el("tbody", null, rows.slice(1)));
+    }
+    case "code":
+    case "command":
+      return el("pre", { class: `prose prose-${block.kind}` }, block.text);
+    case "output": {
+      const wide = new Set(block.wide);
+      const last = block.runs.length - 1;
+      const runs = block.runs.map(([style, text], index) =>
+        el("span", { class: `prose-${style}` }, alignedText(index === last ? text.trimEnd() : text, wide))
+      );
+      return el("pre", { class: "prose prose-screen" }, runs);
+    }
+  }
+}
+
+/**
+ * Gives each wide character exactly two columns, whatever font draws it.
+ * @param {string} text
+ * @param {Set<string>} wide
+ * @returns {Child[]}
+ */
+function alignedText(text, wide) {
+  if (wide.size === 0) return [text];
+  /** @type {Child[]} */
+  const runs = [];
+  let run = "";
+  let count = 0;
+  const flush = () => {
+    const span = count > 0 ? el("span", { class: "wide" }, run) : null;
+    if (span) span.style.width = `${count * 2}ch`;
+    runs.push(span || run);
+    run = "";
+    count = 0;
+  };
+  for (const character of text) {
+    const isWide = wide.has(character);
+    if (isWide !== count > 0) flush();
+    run += character;
+    if (isWide) count++;
+  }
+  flush();
+  return runs;
+}

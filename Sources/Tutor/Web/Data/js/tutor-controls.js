@@ -1,0 +1,123 @@
+"use strict";
+
+/** The buttons, the checklist and the exam's task list. They only type the lines that the server names. */
+class TutorButtons {
+  /**
+   * @param {TutorLog} log
+   * @param {TutorPrompt} prompt
+   * @param {(line: string) => void} press
+   */
+  constructor(log, prompt, press) {
+    this.log = log;
+    this.prompt = prompt;
+    this.press = press;
+    /** @type {TutorControls["choices"]} */
+    this.choices = undefined;
+    /** @type {HTMLButtonElement[]} */
+    this.choiceButtons = [];
+    this.checklist = el("ul", { class: "tutor-checklist" });
+    this.letters = el("div", { class: "tutor-letters", role: "group" });
+    this.actions = el("div", { class: "tutor-actions" });
+    this.tasks = el("ol", { class: "tutor-tasks", hidden: true });
+  }
+
+  /**
+   * @param {TutorControls} controls
+   * @param {Child} extra The page's own buttons.
+   */
+  update({ actions, choices, checklist, tasks }, extra) {
+    const focused = document.activeElement;
+    // Only the keyboard makes a button's focus visible.
+    const line = focused instanceof HTMLElement && focused.matches(":focus-visible") && focused.dataset.line;
+    this.choices = choices;
+    const letters = choices ? choices.letters : [];
+    const offered = this.log.offer(letters);
+    const latest = this.log.latest();
+    const isInView = offered.length > 0 && latest !== undefined && latest.contains(offered[0]);
+    const chips = (isInView ? [] : letters).map((letter) =>
+      tutorButton(letter, () => this.choose(letter), { "data-letter": letter })
+    );
+    this.letters.replaceChildren(...chips);
+    this.letters.setAttribute("aria-label", tr("Choices", "选项"));
+    this.choiceButtons = [...offered, ...chips];
+    this.markChosen();
+
+    this.actions.replaceChildren();
+    fillElement(this.actions, null, [
+      actions.map(({ label, line, isPrimary, warning }) =>
+        tutorButton(label, () => (!warning || confirm(warning)) && this.press(line), {
+          class: isPrimary && "primary",
+          "data-line": line,
+          title: line || "Enter",
+        })
+      ),
+      choices &&
+        choices.form !== "choice" &&
+        tutorButton(tr("Answer", "提交答案"), () => this.prompt.submit(), { class: "primary" }),
+      extra,
+    ]);
+
+    this.checklist.setAttribute("aria-label", tr("Checklist", "检查清单"));
+    this.checklist.replaceChildren(
+      ...checklist.map(({ parts, isMet }) =>
+        el(
+          "li",
+          { "data-met": String(isMet) },
+          proseBlock({ kind: "paragraph", marker: isMet ? "[x]" : "[]", style: isMet ? "right" : "text", parts })
+        )
+      )
+    );
+    this.tasks.setAttribute("aria-label", tr("Tasks", "题目"));
+    this.tasks.replaceChildren(...tasks.map((task, index) => el("li", null, this.task(task, index + 1))));
+
+    // The focus stays on the button that was pressed, or else returns to the prompt.
+    const isLost = focused instanceof HTMLButtonElement && (!focused.isConnected || focused.disabled);
+    if (!isLost || matchMedia("(pointer: coarse)").matches) return;
+    const buttons = [...this.actions.querySelectorAll("button")];
+    const again = buttons.find(({ dataset }) => line && dataset.line === line);
+    (again || this.prompt.field).focus();
+  }
+
+  /**
+   * @param {TutorControls["tasks"][0]} task
+   * @param {number} number
+   */
+  task({ label, line, weight, isCurrent, isOpened, isFlagged }, number) {
+    const facts = tr(`Weight: ${weight}${isOpened ? "" : " · not opened"}`, `分值：${weight}${isOpened ? "" : " · 未打开"}`);
+    return tutorButton(
+      [
+        el("strong", null, number),
+        el("span", { class: "task-label" }, label, el("small", null, facts)),
+        isFlagged && el("span", { class: "task-flag", role: "img", "aria-label": tr("Flagged", "已标记") }, "⚑"),
+      ],
+      () => this.press(line),
+      { "aria-current": isCurrent }
+    );
+  }
+
+  /** The letters that the prompt holds, if it holds nothing else. */
+  chosen() {
+    const words = this.prompt.field.value.split(" ").filter(Boolean).map((word) => word.replace(/^\d+/, ""));
+    return words.every((word) => this.choices && this.choices.letters.includes(word)) ? words : [];
+  }
+
+  /**
+   * Answers at once, or for several letters builds the answer at the prompt.
+   * @param {string} letter
+   */
+  choose(letter) {
+    if (!this.choices) return;
+    if (this.choices.form === "choice") return this.press(letter);
+    const [chosen, isMatch] = [this.chosen(), this.choices.form === "match"];
+    const next = chosen.includes(letter) && !isMatch ? chosen.filter((it) => it !== letter) : [...chosen, letter];
+    this.prompt.setValue(next.map((it, index) => (isMatch ? `${index + 1}${it}` : it)).join(" "));
+  }
+
+  markChosen() {
+    if (!this.choices || this.choices.form === "choice") return;
+    const chosen = this.chosen();
+    for (const button of this.choiceButtons) {
+      button.setAttribute("aria-pressed", String(chosen.includes(button.dataset.letter || "")));
+    }
+  }
+}

@@ -1,0 +1,249 @@
+"use strict";
+
+/** A lesson, quiz, interview, exam or sandbox. It shows the server's state and decides nothing itself. */
+class SessionPage {
+  /**
+   * @param {TutorClient} client
+   * @param {string} key
+   */
+  constructor(client, key) {
+    this.client = client;
+    this.key = key;
+    /** @type {TutorState | null} */
+    this.state = null;
+    /** @type {Viewer | null} */
+    this.viewer = null;
+    /** @type {number | null} When an exam ends, by `Date.now`. */
+    this.deadline = null;
+    this.lastResponse = Date.now();
+    this.isRefreshing = false;
+    this.wantsPicture = true;
+
+    const storage = new TutorStorage("sessionStorage", `${location.pathname}:${key}`);
+    this.queue = new TutorQueue(this, storage);
+    this.source = new TutorSource(client, key);
+    this.editor = new TutorEditor(storage, (edit, text) => this.queue.answer(edit, text));
+    /** @type {TutorLog} */
+    this.log = new TutorLog((letter) => this.buttons.choose(letter));
+    /** @type {TutorPrompt} */
+    this.prompt = new TutorPrompt(storage, {
+      enter: (text, kind) => this.enter(text, kind),
+      interrupt: () => this.interrupt(),
+      complete: (text) => client.send("complete", { ...this.requestFields(), text }).catch(() => []),
+      onEdit: () => this.buttons.markChosen(),
+    });
+    /** @type {TutorButtons} */
+    this.buttons = new TutorButtons(this.log, this.prompt, (line) => this.queue.inputs.length || this.enter(line));
+
+    this.back = el("a", { href: "./" });
+    this.title = el("h1");
+    this.clock = el("span", { class: "tutor-clock", role: "timer", hidden: true });
+    this.status = el("p", { class: "tutor-status" });
+    this.picture = el("section", { hidden: true });
+    this.pictureButton = tutorButton("", () => this.togglePicture(), { class: "quiet", hidden: true });
+    this.restartButton = tutorButton("", () => this.restart(), { class: "quiet", hidden: !key.startsWith("lesson/") });
+    this.panes = el("main", { class: "tutor-panes" });
+    this.layOut();
+
+    this.otherTabs = new BroadcastChannel(`kubestep:${location.pathname}:${key}`);
+    this.otherTabs.onmessage = () => document.hidden || this.refresh("state");
+    window.addEventListener("focus", () => this.refresh("state"));
+    document.addEventListener("visibilitychange", () => document.hidden || this.refresh("state"));
+    window.addEventListener("pageshow", () => this.refresh("open"));
+    // Leaving for the course page stops a practice exam's clock.
+    this.back.addEventListener("click", () => key === "exam" && client.send("close", {}, true).catch(() => {}));
+    onLanguage(() => {
+      this.label();
+      if (this.state && this.state.language !== pageLanguage()) this.refresh("open");
+    });
+    setInterval(() => this.tick(), 500);
+    this.label();
+  }
+
+  layOut() {
+    const { client, buttons, prompt } = this;
+    const files = new TutorFiles(client, this.key);
+    const dock = [buttons.checklist, buttons.letters, buttons.actions, this.status, prompt.completions, prompt.element];
+    this.panes.append(
+      el("div", { class: "tutor-work" }, this.log.element, el("div", { class: "tutor-dock" }, dock)),
+      el("div", { class: "tutor-side" }, this.picture, buttons.tasks, this.editor.element)
+    );
+    const tools = [this.clock, this.restartButton, this.pictureButton, files.button];
+    document.body.classList.add("tutor-session");
+    document.body.append(
+      tutorHeader(client.settings, this.back, this.title, tools),
+      client.banner,
+      this.panes,
+      files.dialog
+    );
+    prompt.resize();
+    if (!matchMedia("(pointer: coarse)").matches) prompt.field.focus();
+  }
+
+  label() {
+    setText(this.back, tr("← Course", "← 课程"));
+    setText(this.restartButton, tr("Start over", "从头开始"));
+    setText(this.pictureButton, this.wantsPicture ? tr("Hide the picture", "隐藏图示") : tr("Show the picture", "显示图示"));
+    this.picture.setAttribute("aria-label", tr("Picture", "图示"));
+    this.log.element.setAttribute("aria-label", tr("Text and output", "正文和输出"));
+  }
+
+  /** What every request says about this page, so that the response holds only what is new. */
+  requestFields() {
+    const { epoch, revision } = this.state || { epoch: "", revision: 0 };
+    return { session: this.key, epoch, revision, frame: this.source.latest(), columns: this.log.columns() };
+  }
+
+  /** @param {"open" | "state"} action "open" also switches the session to the page's language. */
+  async refresh(action) {
+    if (action === "state" && (this.isRefreshing || this.queue.isSending || !this.state)) return;
+    this.isRefreshing = true;
+    try {
+      let state;
+      do {
+        state = await this.client.request(action, this.requestFields());
+        this.show(state);
+      } while (state.outcome === "running" && !this.queue.isSending);
+      this.queue.send();
+    } catch (error) {
+      this.lastResponse = Date.now();
+      const retry = () => {
+        this.client.clear();
+        this.refresh("open");
+      };
+      if (!this.queue.isBlocked) this.client.show(errorText(error), tutorButton(tr("Try again", "重试"), retry));
+    }
+    this.isRefreshing = false;
+    this.markBusy();
+  }
+
+  /**
+   * @param {string} text
+   * @param {TutorInput["kind"]} [kind]
+   */
+  enter(text, kind = "text") {
+    if (!this.queue.isBlocked && !this.client.isReconnecting) this.client.clear();
+    this.queue.add(text, kind);
+    this.markBusy();
+  }
+
+  /** Ctrl-C also drops what was typed ahead. Returns false if nothing is running. */
+  interrupt() {
+    if (!this.queue.isSending && !(this.state && this.state.outcome === "running")) return false;
+    this.queue.store(this.queue.inputs.slice(0, 1));
+    this.client.send("interrupt", { session: this.key }).catch(() => {});
+    return true;
+  }
+
+  /** The queue has nothing more to send for now. */
+  didSettle() {
+    this.markBusy();
+    if (this.queue.hasProgressed) this.otherTabs.postMessage(null);
+    this.queue.hasProgressed = false;
+  }
+
+  markBusy() {
+    this.panes.dataset.busy = String(this.queue.isSending);
+  }
+
+  async restart() {
+    if (!confirm(restartWarning())) return;
+    try {
+      await this.client.request("start", this.requestFields());
+      await this.refresh("open");
+    } catch (error) {
+      this.client.show(errorText(error));
+    }
+  }
+
+  togglePicture() {
+    this.wantsPicture = !this.wantsPicture;
+    this.label();
+    this.showSide();
+  }
+
+  /** @param {TutorState} state */
+  show(state) {
+    const before = this.state;
+    const isReplayed = !before || before.epoch !== state.epoch;
+    // Responses can overtake each other.
+    if (before && !isReplayed && state.revision < before.revision) return;
+    this.state = state;
+    this.lastResponse = Date.now();
+    this.deadline = state.millisecondsLeft === undefined ? null : Date.now() + state.millisecondsLeft;
+    if (isReplayed) {
+      this.log.clear();
+      this.source.known = [];
+    }
+    if (!before && this.prompt.history.length === 0) {
+      for (const { input } of state.turns) this.prompt.remember(input || "");
+    }
+    this.log.update(state.turns);
+    this.source.merge(state);
+    if (!before || before.language !== state.language) setLanguage(state.language);
+    setText(this.title, state.title);
+    document.title = `${state.title} · kubestep`;
+    setText(this.prompt.label, state.prompt);
+    this.showStatus(state);
+    if (state.turns.length > 0 || !before || JSON.stringify(before.controls) !== JSON.stringify(state.controls)) {
+      const leave = el("a", { class: "button primary", href: "./" }, tr("Back to the course", "返回课程"));
+      this.buttons.update(state.controls, state.isOver && leave);
+    }
+    this.showEditor(state);
+    if (state.turns.length > 0) this.log.reveal(state.isOver || state.outcome === "running");
+    this.panes.dataset.position = state.position;
+    this.tick();
+  }
+
+  /** @param {TutorState} state */
+  showStatus({ outcome, progress, draft }) {
+    const running = tr(`Running. ${progress ? `${progress}. ` : ""}Ctrl-C interrupts.`, `正在运行。${progress ? `${progress}。` : ""}按 Ctrl-C 中断。`);
+    const incomplete = tr("The command is not complete. Finish it, or press Ctrl-C.", "命令还不完整。请继续输入，或按 Ctrl-C 取消。");
+    setText(this.status, outcome === "running" ? running : draft ? incomplete : "");
+  }
+
+  /** @param {TutorState} state */
+  showEditor(state) {
+    const { editor, prompt, queue } = this;
+    const wasOpen = !editor.element.hidden;
+    const isNew = state.editor !== undefined && editor.open(state.editor);
+    // After a restart, the queue opens the editor again.
+    if (!state.editor && (state.isOver || queue.inputs.length === 0)) editor.close(false);
+    prompt.element.hidden = state.isOver || editor.edit !== null;
+    this.buttons.actions.hidden = editor.edit !== null;
+    this.showSide();
+    if (isNew) editor.field.focus();
+    else if (wasOpen && !editor.edit) prompt.field.focus();
+  }
+
+  showSide() {
+    if (!this.state) return;
+    const { hasPicture, controls } = this.state;
+    let side = hasPicture && this.wantsPicture ? "picture" : "none";
+    if (controls.tasks.length > 0) side = "tasks";
+    if (this.editor.edit) side = "editor";
+    this.panes.dataset.side = side;
+    this.editor.element.hidden = side !== "editor";
+    this.buttons.tasks.hidden = side !== "tasks";
+    this.picture.hidden = side !== "picture";
+    this.pictureButton.hidden = !hasPicture;
+    if (side !== "picture") return;
+    this.viewer = this.viewer || new Viewer(this.picture, this.source, { timeline: false, header: false, switches: false });
+    // The picture of an input that is followed by others would not be seen.
+    const latest = this.source.latest();
+    if (this.picture.dataset.latest === String(latest) || this.queue.inputs.length > 0) return;
+    this.picture.dataset.latest = String(latest);
+    this.viewer.show(latest);
+  }
+
+  /** Runs an exam's clock. The server's clock decides, and the requests keep a practice exam open. */
+  tick() {
+    this.clock.hidden = this.deadline === null;
+    if (this.deadline === null) return;
+    const seconds = Math.max(0, Math.ceil((this.deadline - Date.now()) / 1000));
+    const pad = (/** @type {number} */ n) => String(Math.floor(n) % 60).padStart(2, "0");
+    setText(this.clock, `${Math.floor(seconds / 3600)}:${pad(seconds / 60)}:${pad(seconds)}`);
+    this.clock.classList.toggle("is-low", seconds <= 300);
+    if (Date.now() - this.lastResponse > (seconds === 0 ? 1000 : 30000)) this.refresh("state");
+  }
+}

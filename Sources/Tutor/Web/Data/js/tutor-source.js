@@ -1,0 +1,63 @@
+"use strict";
+
+/**
+ * The frames of a session's picture.
+ * @implements {Source}
+ */
+class TutorSource {
+  /**
+   * @param {TutorClient} client
+   * @param {string} session
+   */
+  constructor(client, session) {
+    this.client = client;
+    this.session = session;
+    /** @type {FrameSummary[]} */
+    this.known = [];
+  }
+
+  summaries() {
+    return this.known;
+  }
+
+  latest() {
+    return this.known.length > 0 ? this.known[this.known.length - 1].n : 0;
+  }
+
+  /** @param {TutorState} state */
+  merge({ firstFrame, frames }) {
+    const latest = this.latest();
+    this.known = [...this.known.filter(({ n }) => n >= firstFrame), ...frames.filter(({ n }) => n > latest)];
+  }
+
+  /** @param {...(string | number)} path */
+  request(...path) {
+    return this.client.send("view", { session: this.session, path: path.map(String) });
+  }
+
+  /** @param {number} n */
+  async frame(n) {
+    // An older frame must not switch the page back to its language.
+    return Object.defineProperty(await this.request("frames", n), "language", { get: pageLanguage });
+  }
+
+  /**
+   * @param {number} n
+   * @param {number} index
+   */
+  changeScenes(n, index) {
+    return this.request("changes", n, index);
+  }
+
+  /**
+   * @param {number} n
+   * @param {string} id
+   * @param {number} [index]
+   */
+  details(n, id, index) {
+    return index === undefined ? this.request("frames", n, id) : this.request("changes", n, index, id);
+  }
+
+  /** The page tells the viewer which frame to show. */
+  subscribe() {}
+}

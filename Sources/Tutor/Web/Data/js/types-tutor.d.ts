@@ -1,0 +1,115 @@
+/** What `WebRoutes` embeds. */
+interface TutorSettings {
+  learner: string;
+  isHosted: boolean;
+  /** True if the page's initial language comes from an option or the server's locale. */
+  isLanguageChosen: boolean;
+}
+
+interface TutorTurn {
+  n: number;
+  prompt: string;
+  input: string | null;
+  blocks: ProseBlock[];
+  isTruncated: boolean;
+  clearsScreen: boolean;
+}
+
+/** Each `line` is what its button types. */
+interface TutorControls {
+  actions: { label: string; line: string; isPrimary: boolean; warning: string }[];
+  choices?: { form: "choice" | "choices" | "order" | "match"; letters: string[] };
+  checklist: { parts: ProsePart[]; isMet: boolean }[];
+  tasks: { label: string; line: string; weight: number; isCurrent: boolean; isOpened: boolean; isFlagged: boolean }[];
+}
+
+/** An input that the server has not acknowledged. */
+interface TutorInput {
+  id: string;
+  kind: "text" | "interrupt" | "end";
+  text: string;
+  /** The position that the learner saw. An input that was typed ahead gets it when its turn comes. */
+  position?: string;
+  /** The ID of the editor that `edited` answers. */
+  editor?: string;
+  edited?: string;
+}
+
+interface TutorEdit {
+  id: string;
+  name: string;
+  text: string;
+  input: TutorInput;
+}
+
+interface TutorState {
+  /** Changes when the server has replayed the session, which starts a new log and new frames. */
+  epoch: string;
+  revision: number;
+  position: string;
+  title: string;
+  language: PageLanguage;
+  prompt: string;
+  /** Only the turns and frames that the request lacked. */
+  turns: TutorTurn[];
+  frames: FrameSummary[];
+  firstFrame: number;
+  controls: TutorControls;
+  hasPicture: boolean;
+  isOver: boolean;
+  millisecondsLeft?: number;
+  /** Only "done" acknowledges an input. A "stale" one did not run. */
+  outcome: "done" | "running" | "editing" | "stale";
+  progress?: string;
+  /** The end of the input, if it is not a whole command yet. */
+  draft?: string;
+  editor?: TutorEdit;
+  /** The session to go to, or "" for the course page. */
+  go?: string;
+}
+
+type WorkState = "new" | "in-progress" | "expired" | "passed" | "not-passed";
+
+interface CourseWork {
+  session: string;
+  title: string;
+  state: WorkState;
+  score: string;
+}
+
+interface CourseLesson extends CourseWork {
+  number: string;
+  isCore: boolean;
+  isNext: boolean;
+  needs: string[];
+}
+
+interface CourseAssignment extends CourseWork {
+  summary: string;
+  isTimed: boolean;
+  pass: number;
+  attempt: number;
+  attempts?: number;
+  canRestart: boolean;
+  /** Unix seconds. */
+  due?: number;
+  isOverdue?: boolean;
+}
+
+interface CoursePractice {
+  session: string;
+  title: string;
+  canResume: boolean;
+  topics: { id: string; name: string }[];
+  counts: number[];
+}
+
+interface CourseData {
+  title: string;
+  isExamInProgress: boolean;
+  assignments: CourseAssignment[];
+  brokenAssignments: string[];
+  lessons: CourseLesson[];
+  practice: CoursePractice[];
+  dueReviews: number;
+}

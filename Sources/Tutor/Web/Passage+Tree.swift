@@ -1,0 +1,56 @@
+import Lessons
+import Markdown
+import Tree
+import Typography
+
+extension Passage {
+  /// The passage as a `ProseBlock` of `Data/js/types-prose.d.ts`.
+  var tree: Value {
+    switch self {
+    case .heading(let position, let title):
+      ["kind": "heading", "marker": .harmless(position), "text": .harmless(title)]
+    case .paragraph(let marker, let parts, let style):
+      [
+        "kind": "paragraph", "marker": .harmless(marker), "style": .string(style.rawValue),
+        "parts": parts.tree,
+      ]
+    case .choice(let letter, let parts):
+      ["kind": "choice", "marker": .harmless(letter), "parts": parts.tree]
+    case .change(let time, let sentence):
+      ["kind": "change", "marker": .harmless(time), "text": .harmless(sentence)]
+    case .table(let table):
+      [
+        "kind": "table", "rows": .array(table.rows.map { .array($0.map(\.tree)) }),
+        "alignments": .array(
+          table.alignments.map { $0 == .left ? "left" : $0 == .right ? "right" : "center" }),
+      ]
+    case .code(let lines): ["kind": "code", "text": .harmless(lines.joined(separator: "\n"))]
+    case .command(let line): ["kind": "command", "text": .harmless(line)]
+    }
+  }
+}
+
+extension [Inline] {
+  var tree: Value {
+    .array(
+      map { part in
+        switch part {
+        case .text(let text), .live(let text): ["text", .harmless(text)]
+        case .emphasis(let text): ["emphasis", .harmless(text)]
+        case .code(let text): ["code", .harmless(text)]
+        }
+      })
+  }
+}
+
+extension Value {
+  /// A string with its control characters made visible.
+  static func harmless(_ text: String) -> Value { .string(Harmless.text(text)) }
+
+  /// The distinct characters of a text that take two columns.
+  static func wideCharacters(among scalars: some Sequence<Unicode.Scalar>) -> Value {
+    let wide: [Unicode.Scalar] = Set(scalars.lazy.filter { !$0.isASCII }).sorted()
+      .filter { DisplayWidth.of(Character($0)) == 2 }
+    return .string(String(String.UnicodeScalarView(wide)))
+  }
+}

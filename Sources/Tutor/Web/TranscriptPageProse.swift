@@ -1,0 +1,39 @@
+import Lessons
+import Tree
+
+/// Finds a replay's passages in the recorded screen, so that a transcript page can typeset them.
+/// Only lines that match the recording exactly are replaced; the rest stays terminal text.
+struct PageProse {
+  /// For each turn, triples of a first line, a line count and the passage.
+  private(set) var turns: [Value] = []
+  private var budget: Int
+
+  /// - Parameter budget: the bytes that the passages may take.
+  init(budget: Int) { self.budget = budget }
+
+  mutating func add(_ spans: [Span], recorded: String) {
+    let lines: [Substring] = Self.lines(of: recorded)
+    var places: [Substring: ArraySlice<Int>] = [:]
+    if spans.contains(where: { $0.source != .verbatim }) {
+      for (index, line) in lines.enumerated() { places[line, default: []].append(index) }
+    }
+    var (found, text, next): ([Value], String, Int) = ([], "", 0)
+    for span in spans where span.source != .verbatim {
+      text += span.text
+      guard case .endOfPassage(let passage) = span.source else { continue }
+      let wanted: ArraySlice<Substring> = Self.lines(of: text).dropLast()
+      text = ""
+      guard let first = wanted.first else { continue }
+      places[first] = places[first]?.drop { $0 < next }
+      guard let start = places[first]?.first, lines[start...].starts(with: wanted) else { continue }
+      found.append([.int(Int64(start)), .int(Int64(wanted.count)), passage.tree])
+      next = start + wanted.count
+    }
+    budget -= Value.array(found).json(escapingHTML: true).utf8.count
+    if budget >= 0 { turns.append(.array(found)) }
+  }
+
+  private static func lines(of text: String) -> [Substring] {
+    text.utf8.split(separator: 10, omittingEmptySubsequences: false).map(Substring.init)
+  }
+}

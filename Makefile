@@ -12,12 +12,17 @@ TESTS_IN = env --default-signal=HUP,INT,QUIT SWIFT_BACKTRACE=enable=no $(1)/rele
 TESTS = $(call TESTS_IN,.build)
 TESTED = $(sort $(patsubst %Tests,%,$(shell ls Tests/*/*Tests/*.swift | cut -d/ -f3)))
 VENV = $$(scripts/venv pytest==8.4.2 distributed==2025.9.1 pexpect==4.9.0 pyyaml==6.0.2 playwright==1.66.1)
+HUB = $$(scripts/venv $$(cat packaging/classroom/requirements.txt))
 PYTEST = $(VENV)/pytest
 
-.PHONY: run build install uninstall reference site screenshot dist test-dist test test-build test-tools test-swift test-cli test-browser test-course quick-test test-target questions lint oracle differential bench fuzz integrity safety profile needs needs-test needs-browser clean
+.PHONY: run classroom build install uninstall reference site screenshot dist test-dist test test-build test-tools test-swift test-cli test-browser test-course quick-test test-target questions lint oracle differential bench fuzz integrity safety profile needs needs-test needs-browser clean
 
 run: needs
 	@scripts/run
+
+# A class on JupyterHub, on loopback. CLASS names its folder, and PORT the first of three ports.
+classroom: build
+	@PATH="$(HUB):$$PATH" KUBESTEP=$(BINARY) packaging/classroom/start "$(or $(CLASS),classroom)"
 
 build: needs
 	@scripts/build release --product=kubestep $$(scripts/release-flags)
@@ -75,6 +80,7 @@ test-build:
 
 test-tools: needs-test
 	@$(MAKE) --no-print-directory lint needs-browser
+	@echo "$(HUB)" >/dev/null
 
 # Output is tested with random and with deterministic hashing: equal results prove that no hash order leaks.
 test-swift:

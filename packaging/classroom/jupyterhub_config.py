@@ -30,9 +30,9 @@ class LoopbackAuthenticator(DummyAuthenticator):  # type: ignore[misc]
     """Accepts any name and password, but not through a reverse proxy or under another host name."""
 
     async def authenticate(self, handler: Any, data: dict[str, str]) -> Any:
-        headers = handler.request.headers
-        clients = [handler.request.remote_ip, *headers.get("X-Forwarded-For", "127.0.0.1").split(",")]
-        hosts = [urlsplit("//" + handler.request.host).hostname, *(client.strip() for client in clients)]
+        request = handler.request
+        forwarded = request.headers.get("X-Forwarded-For", "").replace(",", " ").split()
+        hosts = [urlsplit("//" + request.host).hostname, request.remote_ip, *forwarded]
         return await super().authenticate(handler, data) if all(map(is_loopback, hosts)) else None
 
 
@@ -45,6 +45,13 @@ def state_folder(spawner: Any) -> str:
 c.JupyterHub.bind_url = f"http://127.0.0.1:{PORT}"
 c.JupyterHub.hub_bind_url = f"http://127.0.0.1:{PORT + 1}"
 c.ConfigurableHTTPProxy.api_url = f"http://127.0.0.1:{PORT + 2}"
+# By default this proxy forwards ten requests at a time, so ten slow commands would stall the class.
+c.ConfigurableHTTPProxy.command = [
+    sys.executable,
+    "-c",
+    "from tornado.httpclient import AsyncHTTPClient; AsyncHTTPClient.configure(None, max_clients=1000)\n"
+    "from configurable_http_proxy.cli import main; main()",
+]
 
 # Students run no real programs, so their servers can share one system account.
 c.JupyterHub.spawner_class = "simple"

@@ -71,6 +71,15 @@ final class WebFrontEnd: FrontEnd {
   func didRun(_ line: String, in session: any Session) {
     progress = ""
     for notice in policy?.notices.drain() ?? [] { say(notice[session.language]) }
+    // The simulated ls leaves out the start folder's files, which here would look like a lost upload.
+    let words: [Substring] = line.split(separator: " ")
+    guard words.first == "ls", words.dropFirst().allSatisfy({ $0.hasPrefix("-") }),
+      !session.promptConsole.isElsewhere, let names = files?.files.keys.sorted(), !names.isEmpty
+    else { return }
+    let list: String = names.joined(separator: "  ")
+    say(
+      Text("Commands can also read these files in ~: \(list)", "命令还可以读取 ~ 中的这些文件：\(list)")[
+        session.language])
   }
 
   func read(_ path: String, for session: any Session) -> File {

@@ -18,8 +18,10 @@ final class WebSessions {
   /// The assigned exam that a student on a class server is taking, and its end in Unix seconds.
   private var exam: (key: SessionKey, end: Int64)?
 
-  init(_ opening: WebOpening) {
-    self.opening = opening
+  init(_ opening: WebOpening) { self.opening = opening }
+
+  /// Finds the exam that was running when the last process ended.
+  func restoreExam() {
     guard opening.settings.isHosted else { return }
     for assignment in opening.assignments.current().valid where assignment.file.mode == "exam" {
       guard let attempt = opening.progress(of: assignment).latestAttempt("exam"),

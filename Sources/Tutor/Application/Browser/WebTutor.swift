@@ -23,6 +23,7 @@ final class WebTutor {
 
   func serve(notifying server: HTTPServer) -> Never {
     notify = server.notify
+    sessions.restoreExam()
     while true {
       while let request = queue.take() { respond(to: request) { try result(of: request) } }
       sessions.tick()

@@ -15,7 +15,7 @@ from string import Template
 ROOT = Path(__file__).resolve().parents[1]
 SAMPLES = ROOT / "transcripts"
 ASSETS = ROOT / "Sources/Tutor/Web/Data"
-SCREENSHOT = ROOT / "docs/images/view.png"
+SCREENSHOT = ROOT / "docs/images/web.png"
 GENERATOR = '<meta name="generator" content="kubestep gallery">'
 SANDBOXES = {
     "sandbox-branches": ("Rewind and branch", "回退与分支"),
@@ -53,8 +53,8 @@ def index_page(version: str, lessons: list[str], sandboxes: list[str], has_scree
     style = asset("css/base.css", "css/gallery.css")
     script = asset("js/base.js", "js/gallery.js") + "\nstartGallery();\n"
     picture = (
-        '<a href="flannel.en.html"><img src="view.png" '
-        'alt="The flannel lesson: a terminal beside a packet that crosses nodes in a VXLAN tunnel"></a>'
+        '<a href="flannel.en.html"><img src="web.png" '
+        'alt="The flannel lesson: its text beside a packet that crosses nodes in a VXLAN tunnel"></a>'
     )
     return Template((ROOT / "scripts/gallery.html").read_text(encoding="utf-8")).substitute(
         policy=f"default-src 'none'; script-src {hash_source(script)}; style-src {hash_source(style)}; "
@@ -109,7 +109,7 @@ def main(kubestep: Path, site: Path) -> None:
         page.chmod(0o644)
 
     if SCREENSHOT.exists():
-        shutil.copyfile(SCREENSHOT, site / "view.png")
+        shutil.copyfile(SCREENSHOT, site / "web.png")
     version = run(kubestep, "--version").split()[-1]
     index.write_text(index_page(version, lessons, sandboxes, SCREENSHOT.exists()), encoding="utf-8")
     print(index)

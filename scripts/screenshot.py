@@ -1,12 +1,12 @@
-"""Takes the README's picture from the flannel lesson's replay page: screenshot.py KUBESTEP FILE.png."""
+"""Takes the README's picture from the flannel lesson in `kubestep web`: screenshot.py KUBESTEP FILE.png."""
 
-import json
 import os
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
+from cast import Cast
 from playwright.sync_api import Page, sync_playwright
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -16,31 +16,18 @@ STEP = "kernel"
 MAXIMUM_BYTES = 250_000
 
 
-def sample_inputs() -> list[tuple[str, str]]:
-    """Each input of the sample transcript, with its step."""
-    events = [json.loads(line) for line in TRANSCRIPT.read_text(encoding="utf-8").splitlines()[1:]]
-    records = [json.loads(text) for _, code, text in events if code == "k"]
-    return [(record["line"], record["step"]) for record in records if record["what"] == "line"]
-
-
-def write_replay(kubestep: str, folder: Path) -> Path:
-    """Types the sample's inputs again, so that the terminal shows the current lesson."""
-    cast, replay = folder / "flannel.cast", folder / "flannel.html"
-    environment = {**os.environ, "KUBESTEP_LESSONS": str(ROOT / "lessons"), "XDG_STATE_HOME": str(folder)}
-    lines = "".join(line + "\n" for line, _ in sample_inputs())
-    learn = [kubestep, "learn", "flannel", "--lang", "en", "--seed", "1", "--pass", "0", "--record", str(cast)]
-    subprocess.run(learn, input=lines, text=True, capture_output=True, env=environment, check=True)
-    convert = [kubestep, "transcript", "convert", str(cast), "--to", "html", "--lang", "en", "--output", str(replay)]
-    subprocess.run(convert, env=environment, check=True)
-    return replay
-
-
 def seek_encapsulation(page: Page, url: str) -> None:
-    """Moves to the first input after which the packet has a VXLAN header."""
-    for number in [number for number, (_, step) in enumerate(sample_inputs(), 1) if step == STEP]:
-        page.goto(f"{url}#input={number}&scene=packet")
-        page.wait_for_selector(f'body[data-position="{number}"]')
-        page.wait_for_selector(f'.viewer[data-frame="{number}"]')
+    """Types the sample's inputs up to the first one after which the packet has a VXLAN header."""
+    page.goto(url + "?open=lesson/flannel")
+    page.wait_for_selector('main[data-busy="false"]')
+    for record in Cast(TRANSCRIPT.read_text(encoding="utf-8")).lines:
+        page.fill("#prompt", record["line"])
+        page.keyboard.press("Enter")
+        page.wait_for_selector('main[data-busy="false"]')
+        if record["step"] != STEP:
+            continue
+        # The picture follows the text.
+        page.wait_for_timeout(1_000)
         if page.locator(".packet-stack:visible", has_text="VXLAN").count():
             return
     sys.exit(f"no input of step {STEP} shows a VXLAN header")
@@ -49,12 +36,20 @@ def seek_encapsulation(page: Page, url: str) -> None:
 def main(kubestep: str, output: Path) -> None:
     debian = "/usr/bin/chromium" if Path("/usr/lib/chromium/chromium").exists() else None
     with tempfile.TemporaryDirectory() as folder, sync_playwright() as playwright:
-        replay = write_replay(kubestep, Path(folder))
-        browser = playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or debian)
-        page = browser.new_page(viewport={"width": 1280, "height": 760}, color_scheme="light", reduced_motion="reduce")
-        seek_encapsulation(page, replay.as_uri())
-        picture = page.screenshot(animations="disabled")
-        browser.close()
+        environment = {**os.environ, "KUBESTEP_LESSONS": str(ROOT / "lessons"), "XDG_STATE_HOME": folder}
+        command = [kubestep, "web", "--no-open", "--lang", "en"]
+        with subprocess.Popen(command, env=environment, stderr=subprocess.PIPE, text=True) as server:
+            try:
+                assert server.stderr
+                browser = playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or debian)
+                page = browser.new_page(
+                    viewport={"width": 1366, "height": 768}, color_scheme="light", reduced_motion="reduce"
+                )
+                seek_encapsulation(page, server.stderr.readline().split()[-1])
+                picture = page.screenshot(animations="disabled")
+                browser.close()
+            finally:
+                server.terminate()
     if len(picture) >= MAXIMUM_BYTES:
         sys.exit(f"the picture has {len(picture)} bytes, but must stay under {MAXIMUM_BYTES}")
     output.parent.mkdir(parents=True, exist_ok=True)

@@ -65,6 +65,27 @@ def test_live_view(kubestep: Installation) -> None:
         assert finish(terminal) == 0
 
 
+def test_web(kubestep: Installation) -> None:
+    with kubestep.spawn("web", "--no-open", "--address", "127.0.0.1:0") as server:
+        server.expect(r"http://(127\.0\.0\.1:\d+)(/\w{32}/)")
+        address, root = server.match.groups()
+        connection = http.client.HTTPConnection(address, timeout=60)
+
+        def post(action: str, **fields: str) -> dict:
+            body = json.dumps({"session": "lesson/selectors", **fields})
+            connection.request("POST", f"{root}api/{action}", body, {"X-Requested-With": "kubestep"})
+            return json.load(connection.getresponse())
+
+        connection.request("GET", root)
+        assert "startTutor" in connection.getresponse().read().decode()
+        position = post("open")["position"]
+        while (state := post("input", id="1", text="", position=position))["outcome"] == "running":
+            pass
+        assert state["prompt"].startswith("selectors 2/")
+        server.sendintr()
+        assert finish(server) == 130
+
+
 def test_edit(kubestep: Installation) -> None:
     with kubestep.spawn("sandbox") as terminal:
         enter(terminal, "kubectl create configmap demo --from-literal=color=green", "created")

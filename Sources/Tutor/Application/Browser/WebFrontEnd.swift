@@ -71,7 +71,20 @@ final class WebFrontEnd: FrontEnd {
   func didRun(_ line: String, in session: any Session) {
     progress = ""
     for notice in policy?.notices.drain() ?? [] { say(notice[session.language]) }
-    // The simulated ls leaves out the start folder's files, which here would look like a lost upload.
+    mentionUploads(after: line, in: session)
+    // A closing report names terminal commands, and is the same in every front end.
+    if session.isOver, session.mode != .lesson,
+      !session.items.allSatisfy({ $0.score == $0.maximum })
+    {
+      say(
+        Text(
+          "In the browser, open lessons, reviews and more practice from the course page.",
+          "在浏览器中，请从课程页面打开课程、复习和其他练习。")[session.language])
+    }
+  }
+
+  /// The simulated ls leaves out the start folder's files, which here would look like a lost upload.
+  private func mentionUploads(after line: String, in session: any Session) {
     let words: [Substring] = line.split(separator: " ")
     guard words.first == "ls", words.dropFirst().allSatisfy({ $0.hasPrefix("-") }),
       !session.promptConsole.isElsewhere, let names = files?.files.keys.sorted(), !names.isEmpty

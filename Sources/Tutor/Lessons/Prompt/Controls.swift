@@ -170,11 +170,13 @@ extension Exam {
   private var actions: [Controls.Action] {
     let submit: Controls.Action = Controls.Action("Submit the exam", "交卷", "submit")
     guard stage.foreground.shellPrompt == nil else { return [submit, .exit] }
+    let next: Controls.Action = Controls.Action("Next task", "下一题", "next", isPrimary: true)
     return [
-      submit, Controls.Action("Show the task", "显示题目", "objective"),
+      Controls.Action("Show the task", "显示题目", "objective"),
       flagged[current]
         ? Controls.Action("Remove the flag", "取消标记", "flag")
         : Controls.Action("Flag", "标记", "flag"),
-    ] + (current + 1 < tasks.count ? [Controls.Action("Next task", "下一题", "next")] : [])
+      submit,
+    ] + (current + 1 < tasks.count ? [next] : [])
   }
 }

@@ -60,7 +60,9 @@ function proseBlock(block, choiceTag = "div") {
       const runs = block.runs.map(([style, text], index) =>
         el("span", { class: `prose-${style}` }, alignedText(index === last ? text.trimEnd() : text, wide))
       );
-      return el("pre", { class: "prose prose-screen" }, runs);
+      // Wrapping would break up columns and diagrams.
+      const hasColumns = block.runs.some(([, text]) => /\S {2,}\S|\t/.test(text));
+      return el("pre", { class: hasColumns ? "prose prose-screen" : "prose prose-screen prose-wrapped" }, runs);
     }
   }
 }

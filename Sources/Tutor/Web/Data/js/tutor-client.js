@@ -9,6 +9,8 @@ class TutorClient {
   constructor(settings) {
     this.settings = settings;
     this.banner = el("div", { class: "tutor-banner", role: "alert" });
+    /** @type {Child[]} What the banner shows while the server answers. */
+    this.notice = [];
     this.isReconnecting = false;
   }
 
@@ -24,19 +26,41 @@ class TutorClient {
     if (body.size > 2 << 20) {
       throw new TutorRefusal(tr("This is larger than the limit of 2 MiB.", "内容超过 2 MiB 的上限。"));
     }
-    const response = await fetch(`api/${action}`, {
+    // A connection can go silent without failing. A slow one gets time for 10 KB a second.
+    const timeout = new AbortController();
+    const timer = setTimeout(() => timeout.abort(), 20000 + body.size / 10);
+    try {
+      return await this.read(await this.post(action, body, { keepalive, signal: timeout.signal }));
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  /**
+   * @param {string} action
+   * @param {Blob} body
+   * @param {RequestInit} options
+   */
+  post(action, body, options) {
+    return fetch(`api/${action}`, {
       method: "POST",
       headers: { "Content-Type": "application/json", "X-Requested-With": "kubestep" },
       body,
-      keepalive,
+      ...options,
       redirect: "manual",
       // Under the page's policy, some browsers send "null" as the origin.
       referrerPolicy: "same-origin",
     });
+  }
+
+  /** @param {Response} response */
+  async read(response) {
     const isJSON = (response.headers.get("Content-Type") || "").startsWith("application/json");
     const result = isJSON ? await response.json() : null;
     if (isJSON && response.ok) return result;
     if (result && result.error && response.status !== 503) throw new TutorRefusal(result.error);
+    // A proxy can have a lower limit than kubestep.
+    if (response.status === 413) throw new TutorRefusal(tr("This is too large for the server.", "内容过大，服务器拒绝接收。"));
     if (response.type === "opaqueredirect" || [403, 424].includes(response.status)) this.signInAgain();
     throw new Error((result && result.error) || "");
   }
@@ -50,14 +74,33 @@ class TutorClient {
     for (let failures = 0; ; failures++) {
       try {
         const result = await this.send(action, fields);
-        if (this.isReconnecting) this.clear();
+        this.didReconnect();
         return result;
       } catch (error) {
-        if (error instanceof TutorRefusal) throw error;
-        if (failures > 0) this.showReconnecting(error instanceof TypeError ? "" : errorText(error));
-        await new Promise((resolve) => setTimeout(resolve, Math.min(200 * 2 ** failures, 4000)));
+        await this.recover(error, failures);
       }
     }
+  }
+
+  /**
+   * Waits before a request is repeated, or throws its error if that is a refusal.
+   * @param {unknown} error
+   * @param {number} failures How often the request had failed before.
+   */
+  async recover(error, failures) {
+    if (error instanceof TutorRefusal) {
+      this.didReconnect();
+      throw error;
+    }
+    // Only the server's own errors are written for a learner.
+    if (failures > 0) this.showReconnecting(error instanceof Error && error.name === "Error" ? error.message : "");
+    await tutorPause(Math.min(200 * 2 ** failures, 4000));
+  }
+
+  didReconnect() {
+    if (!this.isReconnecting) return;
+    this.isReconnecting = false;
+    this.draw(this.notice);
   }
 
   /** @param {string} reason */
@@ -68,7 +111,7 @@ class TutorClient {
           "Reconnecting. Your work is saved. If kubestep has stopped, run kubestep web again and open its new URL.",
           "正在重新连接。你的进度已保存。如果 kubestep 已退出，请重新运行 kubestep web 并打开新地址。"
         );
-    if (this.banner.textContent !== (reason || text)) this.show(reason || text);
+    if (this.banner.textContent !== (reason || text)) this.draw([el("span", null, reason || text)]);
     this.isReconnecting = true;
   }
 
@@ -85,13 +128,20 @@ class TutorClient {
    * @param {...Child} buttons
    */
   show(text, ...buttons) {
-    this.clear();
-    fillElement(this.banner, null, [el("span", null, text), buttons]);
+    this.notice = [el("span", null, text), buttons];
+    this.isReconnecting = false;
+    this.draw(this.notice);
   }
 
   clear() {
-    this.isReconnecting = false;
+    this.notice = [];
+    if (!this.isReconnecting) this.draw([]);
+  }
+
+  /** @param {Child[]} children */
+  draw(children) {
     this.banner.replaceChildren();
+    fillElement(this.banner, null, children);
   }
 }
 

@@ -15,6 +15,10 @@ class TutorButtons {
     this.choices = undefined;
     /** @type {HTMLButtonElement[]} */
     this.choiceButtons = [];
+    /** The answer that the buttons have put at the prompt. */
+    this.built = "";
+    /** @type {{button: HTMLButtonElement, label: string} | null} The action that is the Enter key. */
+    this.enter = null;
     this.checklist = el("ul", { class: "tutor-checklist" });
     this.letters = el("div", { class: "tutor-letters", role: "group" });
     this.actions = el("div", { class: "tutor-actions" });
@@ -39,23 +43,25 @@ class TutorButtons {
     );
     this.letters.replaceChildren(...chips);
     this.letters.setAttribute("aria-label", tr("Choices", "选项"));
+    const isSameQuestion = offered.length > 0 && offered[0] === this.choiceButtons[0];
+    for (const button of this.choiceButtons) button.removeAttribute("data-places");
     this.choiceButtons = [...offered, ...chips];
-    this.markChosen();
 
+    const isBuilding = choices && choices.form !== "choice";
+    const { prompt } = this;
+    this.enter = null;
     this.actions.replaceChildren();
     fillElement(this.actions, null, [
-      actions.map(({ label, line, isPrimary, warning }) =>
-        tutorButton(label, () => (!warning || confirm(warning)) && this.press(line), {
-          class: isPrimary && "primary",
-          "data-line": line,
-          title: line || "Enter",
-        })
-      ),
-      choices &&
-        choices.form !== "choice" &&
-        tutorButton(tr("Answer", "提交答案"), () => this.prompt.submit(), { class: "primary" }),
+      actions.map((action) => this.action(action)),
+      isBuilding && [
+        tutorButton(tr("Clear", "清除"), () => prompt.setValue("")),
+        tutorButton(tr("Answer", "提交答案"), () => prompt.field.value && prompt.submit(), { class: "primary" }),
+      ],
       extra,
     ]);
+    if (!isSameQuestion && this.built && prompt.field.value === this.built) prompt.setValue("");
+    if (!isSameQuestion) this.built = "";
+    this.followPrompt();
 
     this.checklist.setAttribute("aria-label", tr("Checklist", "检查清单"));
     this.checklist.replaceChildren(
@@ -69,13 +75,27 @@ class TutorButtons {
     );
     this.tasks.setAttribute("aria-label", tr("Tasks", "题目"));
     this.tasks.replaceChildren(...tasks.map((task, index) => el("li", null, this.task(task, index + 1))));
+    const current = this.tasks.querySelector('[aria-current="true"]');
+    if (current) current.scrollIntoView({ block: "nearest" });
 
     // The focus stays on the button that was pressed, or else returns to the prompt.
     const isLost = focused instanceof HTMLButtonElement && (!focused.isConnected || focused.disabled);
-    if (!isLost || matchMedia("(pointer: coarse)").matches) return;
+    if (!isLost || isTouchScreen()) return;
     const buttons = [...this.actions.querySelectorAll("button")];
     const again = buttons.find(({ dataset }) => line && dataset.line === line);
     (again || this.prompt.field).focus();
+  }
+
+  /** @param {TutorControls["actions"][0]} action */
+  action({ label, line, isPrimary, warning }) {
+    const press = () => {
+      if (line === "" && this.prompt.field.value.trim()) this.prompt.submit();
+      else if (!warning || confirm(warning)) this.press(line);
+    };
+    const attributes = { class: isPrimary && "primary", "data-line": line, title: line || "Enter" };
+    const button = tutorButton(label, press, attributes);
+    if (line === "") this.enter = { button, label };
+    return button;
   }
 
   /**
@@ -83,7 +103,7 @@ class TutorButtons {
    * @param {number} number
    */
   task({ label, line, weight, isCurrent, isOpened, isFlagged }, number) {
-    const facts = tr(`Weight: ${weight}${isOpened ? "" : " · not opened"}`, `分值：${weight}${isOpened ? "" : " · 未打开"}`);
+    const facts = tr(`Weight: ${weight}`, `分值：${weight}`) + (isOpened ? "" : tr(" · not opened", " · 未打开"));
     return tutorButton(
       [
         el("strong", null, number),
@@ -110,14 +130,22 @@ class TutorButtons {
     if (this.choices.form === "choice") return this.press(letter);
     const [chosen, isMatch] = [this.chosen(), this.choices.form === "match"];
     const next = chosen.includes(letter) && !isMatch ? chosen.filter((it) => it !== letter) : [...chosen, letter];
-    this.prompt.setValue(next.map((it, index) => (isMatch ? `${index + 1}${it}` : it)).join(" "));
+    this.built = next.map((it, index) => (isMatch ? `${index + 1}${it}` : it)).join(" ");
+    this.prompt.setValue(this.built);
   }
 
-  markChosen() {
+  /** Marks the chosen letters. While the prompt holds text, the Enter button sends that text. */
+  followPrompt() {
+    if (this.enter) setText(this.enter.button, this.prompt.field.value.trim() ? tr("Send", "发送") : this.enter.label);
     if (!this.choices || this.choices.form === "choice") return;
-    const chosen = this.chosen();
+    const [chosen, words] = [this.chosen(), this.prompt.field.value.split(" ").filter(Boolean)];
     for (const button of this.choiceButtons) {
-      button.setAttribute("aria-pressed", String(chosen.includes(button.dataset.letter || "")));
+      const places = chosen.flatMap((letter, index) =>
+        letter === button.dataset.letter ? [parseInt(words[index], 10) || index + 1] : []
+      );
+      button.setAttribute("aria-pressed", String(places.length > 0));
+      if (places.length === 0) button.removeAttribute("data-places");
+      else button.dataset.places = this.choices.form === "choices" ? "✓" : places.join(", ");
     }
   }
 }

@@ -97,7 +97,7 @@ class CoursePage {
       el(
         "div",
         null,
-        next && el("h3", null, next.title),
+        next && el("h3", null, tr(`Next: ${next.title}`, `下一课：${next.title}`)),
         el("p", { class: "muted" }, count),
         el("progress", { value: done, max: lessons.length, "aria-label": count })
       ),

@@ -60,8 +60,14 @@ class TutorEditor {
     this.field.value = draft && draft.name === edit.name ? draft.text : edit.text;
     setText(this.name, edit.name);
     this.numberLines();
-    this.field.setSelectionRange(0, 0);
     return true;
+  }
+
+  /** Goes to the first line, where `kubectl edit` explains why it has opened the text again. */
+  focus() {
+    this.field.setSelectionRange(0, 0);
+    this.field.focus();
+    this.field.scrollTo(0, 0);
   }
 
   /** @param {boolean} isSaved True if the server has the text, so that the draft can go. */
@@ -136,6 +142,7 @@ class TutorEditor {
    * @param {string} text
    */
   insert(text) {
+    if (this.field.readOnly) return;
     if (document.execCommand(text ? "insertText" : "delete", false, text)) return;
     this.field.setRangeText(text, this.field.selectionStart, this.field.selectionEnd, "end");
     this.field.dispatchEvent(new Event("input"));

@@ -30,7 +30,8 @@ class TutorFiles {
         "p",
         { class: "muted" },
         tr(
-          "Commands find uploads in the home folder. What they read is copied into the transcript, so do not upload secrets. Files from save and capture appear here too.",
+          "Commands find uploads in the home folder. What they read is copied into the transcript, " +
+            "so do not upload secrets. Files from save and capture appear here too.",
           "命令可以在主目录中找到上传的文件。读取的内容会写入会话记录，请勿上传机密信息。save 和 capture 生成的文件也在这里。"
         )
       ),
@@ -86,7 +87,7 @@ class TutorFiles {
     const problems = [];
     for (const file of files) {
       try {
-        if (file.size > 1 << 20) throw new Error(tr("An upload can have 1 MiB.", "上传的文件最大为 1 MiB。"));
+        if (file.size > 1 << 20) throw new Error(tr("The size limit is 1 MiB.", "上传的文件最大为 1 MiB。"));
         const bytes = new Uint8Array(await file.arrayBuffer());
         const data = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
         await this.update("upload", { name: file.name, data });

@@ -9,6 +9,19 @@ class TutorLog {
     this.ruler = el("span", { class: "tutor-ruler", "aria-hidden": true }, "0".repeat(50));
     this.list = el("div");
     this.element = el("div", { class: "tutor-log", role: "log", tabindex: 0 }, this.ruler, this.list);
+    // The keyboard has Page Down, so this is not a tab stop.
+    this.more = el("button", { type: "button", class: "tutor-more", tabindex: -1, hidden: true });
+    this.more.addEventListener("mousedown", (event) => event.preventDefault());
+    this.more.addEventListener("click", () => this.turnPage(1));
+    /** @type {HTMLElement | undefined} The turn to read from its beginning. Without one, the end is in view. */
+    this.reading = undefined;
+    /** False while the learner has scrolled elsewhere. */
+    this.isFollowing = true;
+    this.element.addEventListener("scroll", () => {
+      this.isFollowing = Math.abs(this.element.scrollTop - this.target()) < 2;
+      this.markMore();
+    });
+    new ResizeObserver(() => this.fit()).observe(this.element);
     this.element.addEventListener("click", (event) => {
       const button = event.target instanceof Element && event.target.closest("button");
       if (button && event.detail < 2) choose(button.dataset.letter || "");
@@ -42,6 +55,7 @@ class TutorLog {
         turn.isTruncated && el("p", { class: "prose prose-note" }, truncated)
       );
       const old = this.turns.get(turn.n);
+      if (!old && turn.input === "") this.mergeNotes(element);
       if (old) old.replaceWith(element);
       else this.list.append(element);
       this.turns.set(turn.n, element);
@@ -50,6 +64,19 @@ class TutorLog {
       /** @type {HTMLElement} */ (this.turns.get(n)).remove();
       this.turns.delete(n);
     }
+  }
+
+  /**
+   * Empties a turn that only repeats the notes above it, and points at those instead.
+   * @param {HTMLElement} turn
+   */
+  mergeNotes(turn) {
+    const [latest, notes] = [this.latest(), [...turn.children]];
+    const above = latest ? [...latest.children].slice(-notes.length) : [];
+    if (!notes.every((note, index) => note.matches("p.prose-note") && note.isEqualNode(above[index] || null))) return;
+    turn.replaceChildren();
+    if (notes.length === 0 || reducedMotion()) return;
+    for (const note of above) note.animate({ opacity: [0.2, 1] }, 600);
   }
 
   /**
@@ -70,11 +97,42 @@ class TutorLog {
 
   /**
    * Scrolls to the end, but keeps the beginning of a long text in view.
-   * @param {boolean} isAtEnd True to show the end in any case.
+   * @param {boolean} isRunning
+   * @param {boolean} isOver A report that ends with its verdict shows that first.
    */
-  reveal(isAtEnd) {
+  reveal(isRunning, isOver) {
     const turn = this.latest();
-    const isProse = turn && !isAtEnd && turn.querySelector(".prose:not(pre)");
-    this.element.scrollTop = turn && isProse ? turn.offsetTop : this.element.scrollHeight;
+    const hasVerdict = isOver && turn && turn.querySelector(".prose-right:last-child, .prose-wrong:last-child");
+    this.reading = turn && !isRunning && !hasVerdict && turn.querySelector(".prose:not(pre)") ? turn : undefined;
+    this.isFollowing = true;
+    this.fit();
+  }
+
+  /** Leaves room below the latest step, so that every step begins at the top. */
+  fit() {
+    const step = [...this.turns.values()].reverse().find((turn) => turn.querySelector(".prose-heading"));
+    this.list.style.minHeight = step ? `${step.offsetTop + this.element.clientHeight}px` : "";
+    if (this.isFollowing) this.element.scrollTop = this.target();
+    this.markMore();
+  }
+
+  /** The greatest scroll position. */
+  end() {
+    return this.element.scrollHeight - this.element.clientHeight;
+  }
+
+  target() {
+    return this.reading ? Math.min(this.reading.offsetTop, this.end()) : this.end();
+  }
+
+  markMore() {
+    const turn = this.latest();
+    const { scrollTop, clientHeight } = this.element;
+    this.more.hidden = !turn || turn.offsetTop + turn.offsetHeight - scrollTop - clientHeight < 16;
+  }
+
+  /** @param {1 | -1} direction */
+  turnPage(direction) {
+    this.element.scrollBy({ top: direction * 0.85 * this.element.clientHeight });
   }
 }

@@ -20,6 +20,7 @@ class TutorPrompt {
    * @param {() => boolean} owner.interrupt Returns false if nothing is running.
    * @param {(text: string) => Promise<{text: string, summary: string}[]>} owner.complete
    * @param {() => void} owner.onEdit
+   * @param {(direction: 1 | -1) => void} owner.scroll
    */
   constructor(storage, owner) {
     this.storage = storage;
@@ -29,6 +30,8 @@ class TutorPrompt {
     /** How far back the history is shown, and the text that it replaced. */
     this.depth = 0;
     this.unsent = "";
+    /** True after Escape, when Tab moves the focus instead of completing. */
+    this.releasesTab = false;
     this.label = el("label", { for: "prompt" });
     this.field = el("textarea", { ...PLAIN_FIELD, id: "prompt", rows: 1, enterkeyhint: "send" });
     this.completions = el("div", { class: "tutor-completions" });
@@ -86,6 +89,12 @@ class TutorPrompt {
     this.storage.set("history", this.history);
   }
 
+  /** @param {string} text The beginning of a command, which the history gets again when it is whole. */
+  forget(text) {
+    this.history = this.history.filter((line) => line !== text);
+    this.storage.set("history", this.history);
+  }
+
   submit() {
     const text = this.field.value;
     this.remember(text);
@@ -132,7 +141,21 @@ class TutorPrompt {
         tabindex: -1,
       })
     );
+    this.completions.classList.toggle("is-compact", !found.some(({ summary }) => summary));
     this.completions.replaceChildren(...rows);
+  }
+
+  /**
+   * Takes over typing that was meant for the prompt, after a click in the text has moved the focus.
+   * @param {KeyboardEvent} event
+   */
+  adopt(event) {
+    if (this.element.hidden || event.metaKey || event.altKey) return;
+    // Space scrolls, and the picture has the other keys.
+    const isTyping = !event.ctrlKey && (/^[^ ,./]$/.test(event.key) || event.key === "Enter");
+    if (!isTyping && !(event.ctrlKey && event.key === "c" && String(getSelection()) === "")) return;
+    this.field.focus();
+    this.handleKey(event);
   }
 
   /** @param {KeyboardEvent} event */
@@ -141,11 +164,14 @@ class TutorPrompt {
     const { value, selectionStart, selectionEnd } = this.field;
     const key = (event.ctrlKey ? "^" : "") + (event.shiftKey ? "+" : "") + event.key;
     const hasSelection = selectionStart !== selectionEnd || String(getSelection()) !== "";
+    const releasesTab = this.releasesTab;
+    this.releasesTab = key === "Escape";
     // Holding Enter down would run through a lesson.
     if (key === "Enter") event.repeat || this.submit();
-    else if (key === "Tab" && value) this.complete();
+    else if (key === "Tab" && value && !releasesTab) this.complete();
     else if (key === "ArrowUp" && !value.slice(0, selectionStart).includes("\n")) this.recall(1);
     else if (key === "ArrowDown" && !value.slice(selectionEnd).includes("\n")) this.recall(-1);
+    else if (key === "PageUp" || key === "PageDown") this.owner.scroll(key === "PageUp" ? -1 : 1);
     else if (key === "Escape") this.completions.replaceChildren();
     else if (key === "^c" && !hasSelection) this.interrupt();
     else if (key === "^d" && !value) this.owner.enter("", "end");

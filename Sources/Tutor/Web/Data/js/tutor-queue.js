@@ -1,5 +1,8 @@
 "use strict";
 
+/** The milliseconds between the requests that follow a running command. */
+const RUNNING_PAUSE = 100;
+
 /**
  * Sends inputs in order, and keeps each until the server has acknowledged it. The server recognizes
  * a retry by its ID, so neither a reload nor a lost response repeats an input.
@@ -95,12 +98,14 @@ class TutorQueue {
       );
     } else if (state.outcome === "done") {
       const rest = this.inputs.filter(({ id }) => id !== input.id);
+      if (state.draft === `${input.text}\n`) page.prompt.forget(input.text);
       if (state.draft && rest.length > 0) rest[0].text = state.draft + rest[0].text;
       else if (state.draft) page.prompt.setValue(state.draft + page.prompt.field.value);
       this.store(rest);
       this.hasProgressed = true;
     }
     page.show(state);
+    if (state.outcome === "running") await tutorPause(RUNNING_PAUSE);
     if (state.go === undefined) return state.outcome !== "editing" || this.inputs[0] !== input;
     this.giveBack();
     location.assign(tutorAddress(state.go));
@@ -113,12 +118,13 @@ class TutorQueue {
    */
   async deliver(input) {
     const { page } = this;
-    for (let restarts = 0; restarts < 3; ) {
+    for (let restarts = 0, failures = 0; restarts < 3; failures++) {
       try {
-        return await page.client.send("input", { ...page.requestFields(), ...input });
+        const state = await page.client.send("input", { ...page.requestFields(), ...input });
+        page.client.didReconnect();
+        return state;
       } catch (error) {
-        if (error instanceof TutorRefusal) throw error;
-        await new Promise((resolve) => setTimeout(resolve, 300));
+        await page.client.recover(error, failures);
         const epoch = page.state && page.state.epoch;
         /** @type {TutorState} */
         const state = await page.client.request("state", page.requestFields());
@@ -137,12 +143,15 @@ class TutorQueue {
       client.clear();
       this.isBlocked = false;
       this.send();
+      this.page.markBusy();
+      this.page.focusInput();
     };
     const cancel = () => {
       client.clear();
       editor.close(false);
       this.giveBack();
       this.page.refresh("state");
+      this.page.focusInput();
     };
     client.show(reason, tutorButton(tr("Try again", "重试"), retry), tutorButton(tr("Cancel", "取消"), cancel));
   }

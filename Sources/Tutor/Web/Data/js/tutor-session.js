@@ -16,12 +16,17 @@ class SessionPage {
     /** @type {number | null} When an exam ends, by `Date.now`. */
     this.deadline = null;
     this.lastResponse = Date.now();
+    this.lastInput = 0;
     this.isRefreshing = false;
+    /** True if the response that is on its way may be older than the news that asked for another. */
+    this.needsRefresh = false;
+    /** True until the session has followed the language switch, which waits for a command or an editor. */
+    this.needsLanguage = false;
     this.wantsPicture = true;
 
     const storage = new TutorStorage("sessionStorage", `${location.pathname}:${key}`);
     this.queue = new TutorQueue(this, storage);
-    this.source = new TutorSource(client, key);
+    this.source = new TutorSource(client, key, () => this.refresh("state"));
     this.editor = new TutorEditor(storage, (edit, text) => this.queue.answer(edit, text));
     /** @type {TutorLog} */
     this.log = new TutorLog((letter) => this.buttons.choose(letter));
@@ -30,7 +35,11 @@ class SessionPage {
       enter: (text, kind) => this.enter(text, kind),
       interrupt: () => this.interrupt(),
       complete: (text) => client.send("complete", { ...this.requestFields(), text }).catch(() => []),
-      onEdit: () => this.buttons.markChosen(),
+      onEdit: () => {
+        this.buttons.followPrompt();
+        this.showStatus();
+      },
+      scroll: (direction) => this.log.turnPage(direction),
     });
     /** @type {TutorButtons} */
     this.buttons = new TutorButtons(this.log, this.prompt, (line) => this.queue.inputs.length || this.enter(line));
@@ -39,6 +48,7 @@ class SessionPage {
     this.title = el("h1");
     this.clock = el("span", { class: "tutor-clock", role: "timer", hidden: true });
     this.status = el("p", { class: "tutor-status" });
+    this.unsent = el("pre", { class: "tutor-unsent" });
     this.picture = el("section", { hidden: true });
     this.pictureButton = tutorButton("", () => this.togglePicture(), { class: "quiet", hidden: true });
     this.restartButton = tutorButton("", () => this.restart(), { class: "quiet", hidden: !key.startsWith("lesson/") });
@@ -54,18 +64,27 @@ class SessionPage {
     this.back.addEventListener("click", () => key === "exam" && client.send("close", {}, true).catch(() => {}));
     onLanguage(() => {
       this.label();
-      if (this.state && this.state.language !== pageLanguage()) this.refresh("open");
+      this.needsLanguage = this.state !== null && this.state.language !== pageLanguage();
+      this.followLanguage();
     });
-    setInterval(() => this.tick(), 500);
+    setInterval(() => {
+      this.tick();
+      this.showUnsent();
+    }, 500);
     this.label();
   }
 
   layOut() {
     const { client, buttons, prompt } = this;
     const files = new TutorFiles(client, this.key);
-    const dock = [buttons.checklist, buttons.letters, buttons.actions, this.status, prompt.completions, prompt.element];
+    const dock = el(
+      "div",
+      { class: "tutor-dock" },
+      [buttons.checklist, buttons.letters, buttons.actions],
+      [this.status, this.unsent, prompt.completions, prompt.element]
+    );
     this.panes.append(
-      el("div", { class: "tutor-work" }, this.log.element, el("div", { class: "tutor-dock" }, dock)),
+      el("div", { class: "tutor-work" }, this.log.element, this.log.more, dock),
       el("div", { class: "tutor-side" }, this.picture, buttons.tasks, this.editor.element)
     );
     const tools = [this.clock, this.restartButton, this.pictureButton, files.button];
@@ -77,7 +96,19 @@ class SessionPage {
       files.dialog
     );
     prompt.resize();
-    if (!matchMedia("(pointer: coarse)").matches) prompt.field.focus();
+    this.focusInput();
+    this.log.element.addEventListener("keydown", (event) => event.target === this.log.element && prompt.adopt(event));
+  }
+
+  focusInput() {
+    if (!isTouchScreen()) (this.editor.edit ? this.editor.field : this.prompt.field).focus();
+  }
+
+  followLanguage() {
+    if (!this.needsLanguage || this.queue.isSending || !this.state) return;
+    if (this.state.editor || this.state.outcome === "running") return;
+    this.needsLanguage = false;
+    this.refresh("open");
   }
 
   label() {
@@ -86,6 +117,8 @@ class SessionPage {
     setText(this.pictureButton, this.wantsPicture ? tr("Hide the picture", "隐藏图示") : tr("Show the picture", "显示图示"));
     this.picture.setAttribute("aria-label", tr("Picture", "图示"));
     this.log.element.setAttribute("aria-label", tr("Text and output", "正文和输出"));
+    setText(this.log.more, tr("↓ More", "↓ 更多"));
+    this.showStatus();
   }
 
   /** What every request says about this page, so that the response holds only what is new. */
@@ -96,17 +129,21 @@ class SessionPage {
 
   /** @param {"open" | "state"} action "open" also switches the session to the page's language. */
   async refresh(action) {
+    this.needsRefresh = action === "state" && this.isRefreshing;
     if (action === "state" && (this.isRefreshing || this.queue.isSending || !this.state)) return;
     this.isRefreshing = true;
     try {
       let state;
       do {
+        if (state) await tutorPause(RUNNING_PAUSE);
+        this.needsRefresh = false;
         state = await this.client.request(action, this.requestFields());
         this.show(state);
-      } while (state.outcome === "running" && !this.queue.isSending);
+      } while ((state.outcome === "running" || this.needsRefresh) && !this.queue.isSending);
       this.queue.send();
     } catch (error) {
       this.lastResponse = Date.now();
+      if (!this.state) this.prompt.element.hidden = true;
       const retry = () => {
         this.client.clear();
         this.refresh("open");
@@ -122,7 +159,8 @@ class SessionPage {
    * @param {TutorInput["kind"]} [kind]
    */
   enter(text, kind = "text") {
-    if (!this.queue.isBlocked && !this.client.isReconnecting) this.client.clear();
+    if (!this.queue.isBlocked) this.client.clear();
+    this.lastInput = Date.now();
     this.queue.add(text, kind);
     this.markBusy();
   }
@@ -140,10 +178,22 @@ class SessionPage {
     this.markBusy();
     if (this.queue.hasProgressed) this.otherTabs.postMessage(null);
     this.queue.hasProgressed = false;
+    this.followLanguage();
   }
 
   markBusy() {
     this.panes.dataset.busy = String(this.queue.isSending);
+    this.editor.field.readOnly = this.queue.isSending && this.queue.inputs.some(({ editor }) => editor !== undefined);
+    this.showUnsent();
+  }
+
+  /** Lists the inputs that the log does not have yet, so that the learner does not type them again. */
+  showUnsent() {
+    const isEchoed = this.state !== null && ["running", "editing"].includes(this.state.outcome);
+    const lines = this.queue.inputs.slice(isEchoed ? 1 : 0).map(({ text }) => text || "↵");
+    const isDue = this.unsent.textContent !== "" || Date.now() - this.lastInput > 400;
+    const text = tr("Waiting to run:", "等待执行：");
+    setText(this.unsent, isDue && lines.length > 0 ? [text, ...lines].join("\n") : "");
   }
 
   async restart() {
@@ -184,22 +234,32 @@ class SessionPage {
     setText(this.title, state.title);
     document.title = `${state.title} · kubestep`;
     setText(this.prompt.label, state.prompt);
-    this.showStatus(state);
     if (state.turns.length > 0 || !before || JSON.stringify(before.controls) !== JSON.stringify(state.controls)) {
       const leave = el("a", { class: "button primary", href: "./" }, tr("Back to the course", "返回课程"));
       this.buttons.update(state.controls, state.isOver && leave);
     }
     this.showEditor(state);
-    if (state.turns.length > 0) this.log.reveal(state.isOver || state.outcome === "running");
+    this.showStatus();
+    if (state.turns.length > 0) this.log.reveal(state.outcome === "running", state.isOver);
+    if (state.isOver && !(before && before.isOver)) this.log.element.focus();
     this.panes.dataset.position = state.position;
+    this.showUnsent();
     this.tick();
   }
 
-  /** @param {TutorState} state */
-  showStatus({ outcome, progress, draft }) {
-    const running = tr(`Running. ${progress ? `${progress}. ` : ""}Ctrl-C interrupts.`, `正在运行。${progress ? `${progress}。` : ""}按 Ctrl-C 中断。`);
-    const incomplete = tr("The command is not complete. Finish it, or press Ctrl-C.", "命令还不完整。请继续输入，或按 Ctrl-C 取消。");
-    setText(this.status, outcome === "running" ? running : draft ? incomplete : "");
+  showStatus() {
+    if (!this.state) return;
+    const { outcome, progress, draft } = this.state;
+    let text = "";
+    if (outcome === "running") {
+      const detail = progress ? progress + tr(". ", "。") : "";
+      text = tr(`Running. ${detail}Ctrl-C interrupts.`, `正在运行。${detail}按 Ctrl-C 中断。`);
+    } else if (this.editor.edit) {
+      text = tr("To continue, save or cancel in the editor.", "请先在编辑器中保存或取消。");
+    } else if (draft && this.prompt.field.value.startsWith(draft)) {
+      text = tr("The command is not complete. Finish it, or press Ctrl-C.", "命令还不完整。请继续输入，或按 Ctrl-C 取消。");
+    }
+    setText(this.status, text);
   }
 
   /** @param {TutorState} state */
@@ -212,7 +272,7 @@ class SessionPage {
     prompt.element.hidden = state.isOver || editor.edit !== null;
     this.buttons.actions.hidden = editor.edit !== null;
     this.showSide();
-    if (isNew) editor.field.focus();
+    if (isNew) editor.focus();
     else if (wasOpen && !editor.edit) prompt.field.focus();
   }
 
@@ -228,7 +288,8 @@ class SessionPage {
     this.picture.hidden = side !== "picture";
     this.pictureButton.hidden = !hasPicture;
     if (side !== "picture") return;
-    this.viewer = this.viewer || new Viewer(this.picture, this.source, { timeline: false, header: false, switches: false });
+    const options = { timeline: false, header: false, switches: false };
+    this.viewer = this.viewer || new Viewer(this.picture, this.source, options);
     // The picture of an input that is followed by others would not be seen.
     const latest = this.source.latest();
     if (this.picture.dataset.latest === String(latest) || this.queue.inputs.length > 0) return;

@@ -8,8 +8,10 @@ class TutorSource {
   /**
    * @param {TutorClient} client
    * @param {string} session
+   * @param {() => void} reopen Fetches the session's state, with new frames if the server has dropped the old ones.
    */
-  constructor(client, session) {
+  constructor(client, session, reopen) {
+    this.reopen = reopen;
     this.client = client;
     this.session = session;
     /** @type {FrameSummary[]} */
@@ -31,8 +33,13 @@ class TutorSource {
   }
 
   /** @param {...(string | number)} path */
-  request(...path) {
-    return this.client.send("view", { session: this.session, path: path.map(String) });
+  async request(...path) {
+    try {
+      return await this.client.request("view", { session: this.session, path: path.map(String) });
+    } catch (error) {
+      this.reopen();
+      throw error;
+    }
   }
 
   /** @param {number} n */

@@ -34,6 +34,16 @@ function tutorHeader(settings, ...children) {
   return el("header", { class: "tutor-header" }, children, learner, pageSwitches());
 }
 
+/** @param {number} milliseconds */
+function tutorPause(milliseconds) {
+  return new Promise((resolve) => setTimeout(resolve, milliseconds));
+}
+
+/** True on a tablet, where focusing a field opens a keyboard over the page. */
+function isTouchScreen() {
+  return matchMedia("(pointer: coarse)").matches;
+}
+
 /**
  * Ignores the second click of a double click, which would reach the next step's button.
  * @param {() => void} action

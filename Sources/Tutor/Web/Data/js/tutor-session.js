@@ -97,6 +97,12 @@ class SessionPage {
     );
     prompt.resize();
     this.focusInput();
+    // After a click, Enter must not press the same button again.
+    document.addEventListener("click", ({ detail, target }) => {
+      const isButton = target instanceof Element && target.closest(":is(.tutor-header, .tutor-work) button");
+      if (detail > 0 && isButton && !files.dialog.open) this.focusInput();
+    });
+    files.dialog.addEventListener("close", () => this.focusInput());
     this.log.element.addEventListener("keydown", (event) => event.target === this.log.element && prompt.adopt(event));
   }
 
@@ -201,6 +207,7 @@ class SessionPage {
     try {
       await this.client.request("start", this.requestFields());
       await this.refresh("open");
+      this.focusInput();
     } catch (error) {
       this.client.show(errorText(error));
     }
@@ -292,7 +299,8 @@ class SessionPage {
     this.viewer = this.viewer || new Viewer(this.picture, this.source, options);
     // The picture of an input that is followed by others would not be seen.
     const latest = this.source.latest();
-    if (this.picture.dataset.latest === String(latest) || this.queue.inputs.length > 0) return;
+    const isOvertaken = this.queue.inputs.length > 0 && this.state.outcome === "done";
+    if (this.picture.dataset.latest === String(latest) || isOvertaken) return;
     this.picture.dataset.latest = String(latest);
     this.viewer.show(latest);
   }

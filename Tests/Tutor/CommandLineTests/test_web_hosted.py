@@ -123,6 +123,15 @@ def test_grading_the_data_folder():
         assert "skipped" not in result.stderr
 
 
+def test_attempt_at_the_changed_assignment_is_graded():
+    Path("work").mkdir()
+    with hosted("s1") as web:
+        for count in (2, 3):
+            quiz = assign("quiz", quiz={"topics": ["selectors"], "count": count})
+            web.post("start", session="assignment/quiz")
+    assert [(row["status"], row["maximum"]) for row in grade("data", "--assignment", quiz)] == [("verified", 3)]
+
+
 def test_attempts_in_a_terminal():
     author()
     start = ["start", assign("week", lesson="demo", attempts=1), "--learner", "s1", *MINE]

@@ -41,6 +41,8 @@ final class WebFrontEnd: FrontEnd {
   func takeInterrupt() -> Bool {
     whileRunning()
     defer { hasInterrupt = false }
+    // A terminal echoes the key by itself.
+    if hasInterrupt { log.add(Span(.note, "^C\n")) }
     return hasInterrupt
   }
 

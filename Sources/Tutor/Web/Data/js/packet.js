@@ -71,9 +71,9 @@ class PacketScene {
   drawNetwork(data, rowWidth) {
     const note = (/** @type {Child[]} */ ...parts) => el("p", { class: "packet-hint" }, parts);
     const hint = note(
-      tr("To follow a packet, type ", "要跟踪数据包，请在终端输入 "),
+      tr("To follow a packet, type ", "要跟踪数据包，请在命令行输入 "),
       el("code", null, "trace FROM TO"),
-      tr(" in the terminal.", "。")
+      tr(" at the prompt.", "。")
     );
     if (!data) {
       this.diagram = null;
@@ -133,7 +133,7 @@ class PacketScene {
         ),
         [...new Set(losses)].map((text) => el("p", { class: "packet-result lost" }, text)),
         isLast && isCut &&
-          el("p", null, tr("The remaining hops are shown only in the terminal.", "之后的步骤只在终端中显示。")),
+          el("p", null, tr("The remaining hops are shown only as text.", "之后的步骤只以文字显示。")),
         isLast && el("p", { class: `packet-result${trace.answered ? "" : " lost"}`, lang }, trace.result),
         el("ol", { class: "packet-decisions", lang }, hop.decisions.map((text) => el("li", null, text)))
       )

@@ -51,6 +51,7 @@ class SessionPage {
     this.unsent = el("pre", { class: "tutor-unsent" });
     this.picture = el("section", { hidden: true });
     this.pictureButton = tutorButton("", () => this.togglePicture(), { class: "quiet", hidden: true });
+    this.enlargeButton = tutorButton("", () => this.toggleSize(), { class: "quiet tutor-enlarge", hidden: true });
     this.restartButton = tutorButton("", () => this.restart(), { class: "quiet", hidden: !key.startsWith("lesson/") });
     this.panes = el("main", { class: "tutor-panes" });
     this.layOut();
@@ -87,7 +88,7 @@ class SessionPage {
       el("div", { class: "tutor-work" }, this.log.element, this.log.more, dock),
       el("div", { class: "tutor-side" }, this.picture, buttons.tasks, this.editor.element)
     );
-    const tools = [this.clock, this.restartButton, this.pictureButton, files.button];
+    const tools = [this.clock, this.restartButton, this.enlargeButton, this.pictureButton, files.button];
     document.body.classList.add("tutor-session");
     document.body.append(
       tutorHeader(client.settings, this.back, this.title, tools),
@@ -121,6 +122,8 @@ class SessionPage {
     setText(this.back, tr("← Course", "← 课程"));
     setText(this.restartButton, tr("Start over", "从头开始"));
     setText(this.pictureButton, this.wantsPicture ? tr("Hide the picture", "隐藏图示") : tr("Show the picture", "显示图示"));
+    const isLarge = this.panes.classList.contains("is-enlarged");
+    setText(this.enlargeButton, isLarge ? tr("Shrink", "缩小") : tr("Enlarge", "放大"));
     this.picture.setAttribute("aria-label", tr("Picture", "图示"));
     this.log.element.setAttribute("aria-label", tr("Text and output", "正文和输出"));
     setText(this.log.more, tr("↓ More", "↓ 更多"));
@@ -213,6 +216,11 @@ class SessionPage {
     }
   }
 
+  toggleSize() {
+    this.panes.classList.toggle("is-enlarged");
+    this.label();
+  }
+
   togglePicture() {
     this.wantsPicture = !this.wantsPicture;
     this.label();
@@ -294,6 +302,7 @@ class SessionPage {
     this.buttons.tasks.hidden = side !== "tasks";
     this.picture.hidden = side !== "picture";
     this.pictureButton.hidden = !hasPicture;
+    this.enlargeButton.hidden = side !== "picture";
     if (side !== "picture") return;
     const options = { timeline: false, header: false, switches: false };
     this.viewer = this.viewer || new Viewer(this.picture, this.source, options);

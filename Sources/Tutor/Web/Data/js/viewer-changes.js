@@ -50,8 +50,8 @@ class ViewerChanges {
     );
     const summary = count
       ? tr(
-          `${count} visible ${count === 1 ? "change" : "changes"}. Step with the , and . keys.`,
-          `共 ${count} 个可见的变化，可按 , 和 . 键逐个查看。`
+          `${count} visible ${count === 1 ? "change" : "changes"}. Step through with these buttons.`,
+          `共 ${count} 个可见的变化，可用左侧的按钮逐个查看。`
         )
       : tr("No visible changes to step through.", "没有可逐个查看的变化。");
     const note = frame.lacksScenes

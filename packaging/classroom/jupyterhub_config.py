@@ -6,17 +6,23 @@ Without that file, the hub has a test login that only this machine can use.
 
 import ipaddress
 import os
+import shlex
 import sys
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlsplit
 
 from jupyterhub.auth import DummyAuthenticator
+from jupyterhub.spawner import SimpleLocalProcessSpawner
 
 c: Any = get_config()  # type: ignore[name-defined]  # noqa: F821
+HERE = Path(__file__).parent
 CLASS = Path.cwd().parent
 SITE_CONFIG = CLASS / "site_config.py"
 PORT = int(os.environ.get("PORT", "8000"))
+# A prefix for the hub's child processes, so that killing the hub leaves none behind.
+ENDS_WITH_HUB = ["setpriv", "--pdeathsig", "TERM"]
+PROXY_HEADERS = ("forwarded", "via", "x-forwarded-", "x-real-ip")
 
 
 def is_loopback(host: str | None) -> bool:
@@ -31,9 +37,17 @@ class LoopbackAuthenticator(DummyAuthenticator):  # type: ignore[misc]
 
     async def authenticate(self, handler: Any, data: dict[str, str]) -> Any:
         request = handler.request
-        forwarded = request.headers.get("X-Forwarded-For", "").replace(",", " ").split()
-        hosts = [urlsplit("//" + request.host).hostname, request.remote_ip, *forwarded]
-        return await super().authenticate(handler, data) if all(map(is_loopback, hosts)) else None
+        is_forwarded = any(name.lower().startswith(PROXY_HEADERS) for name in request.headers)
+        hosts = [urlsplit("//" + request.host).hostname, request.remote_ip]
+        if is_forwarded or not all(map(is_loopback, hosts)):
+            self.log.warning("The test login works only on this machine. Name an authenticator in %s", SITE_CONFIG)
+            return None
+        return await super().authenticate(handler, data)
+
+
+class StudentSpawner(SimpleLocalProcessSpawner):  # type: ignore[misc]
+    def load_state(self, state: dict[str, Any]) -> None:
+        """No server outlives the hub, so a saved process ID could only be another program's by now."""
 
 
 def state_folder(spawner: Any) -> str:
@@ -45,18 +59,13 @@ def state_folder(spawner: Any) -> str:
 c.JupyterHub.bind_url = f"http://127.0.0.1:{PORT}"
 c.JupyterHub.hub_bind_url = f"http://127.0.0.1:{PORT + 1}"
 c.ConfigurableHTTPProxy.api_url = f"http://127.0.0.1:{PORT + 2}"
-# By default this proxy forwards ten requests at a time, so ten slow commands would stall the class.
-c.ConfigurableHTTPProxy.command = [
-    sys.executable,
-    "-c",
-    "from tornado.httpclient import AsyncHTTPClient; AsyncHTTPClient.configure(None, max_clients=1000)\n"
-    "from configurable_http_proxy.cli import main; main()",
-]
+# Without --no-x-forward, it overwrites the client's address and scheme as a reverse proxy reports them.
+c.ConfigurableHTTPProxy.command = [*ENDS_WITH_HUB, sys.executable, str(HERE / "hub_proxy.py"), "--no-x-forward"]
 
 # Students run no real programs, so their servers can share one system account.
-c.JupyterHub.spawner_class = "simple"
+c.JupyterHub.spawner_class = StudentSpawner
 c.SimpleLocalProcessSpawner.home_dir_template = str(CLASS / "hub/home").replace("{", "{{").replace("}", "}}")
-c.Spawner.cmd = [str(Path(__file__).with_name("kubestep-student"))]
+c.Spawner.cmd = [*ENDS_WITH_HUB, str(HERE / "kubestep-student")]
 c.Spawner.env_keep = ["PATH", "LANG", "TZ", "KUBESTEP", "KUBESTEP_LESSONS"]
 c.Spawner.environment = {
     "XDG_STATE_HOME": state_folder,
@@ -70,7 +79,10 @@ c.JupyterHub.concurrent_spawn_limit = 0
 c.Spawner.poll_interval = 5
 c.JupyterHub.implicit_spawn_seconds = 0.1
 c.JupyterHub.services = [
-    {"name": "idle-culler", "command": [sys.executable, "-m", "jupyterhub_idle_culler", "--timeout=3600"]}
+    {
+        "name": "idle-culler",
+        "command": [*ENDS_WITH_HUB, sys.executable, "-m", "jupyterhub_idle_culler", "--timeout=3600"],
+    }
 ]
 c.JupyterHub.load_roles = [
     {
@@ -78,19 +90,19 @@ c.JupyterHub.load_roles = [
         "scopes": ["list:users", "read:users:activity", "read:servers", "delete:servers"],
         "services": ["idle-culler"],
     },
-    # Without the scope for tokens, a student cannot hand out access to their server.
+    # Unlike the default role, this one cannot create API tokens.
     {"name": "user", "scopes": ["read:users!user", "servers!user", "access:servers!user", "users:activity!user"]},
 ]
 
 if SITE_CONFIG.exists():
     # If that file names no authenticator, nobody can sign in.
     c.JupyterHub.authenticator_class = "null"
-    exec(compile(SITE_CONFIG.read_text(), SITE_CONFIG, "exec"), {"c": c, "__file__": str(SITE_CONFIG)})
+    exec(compile(SITE_CONFIG.read_bytes(), SITE_CONFIG, "exec"), {"c": c, "__file__": str(SITE_CONFIG)})
 else:
     c.JupyterHub.authenticator_class = LoopbackAuthenticator
     c.Authenticator.allow_all = True
     print(
         f"The class is at {c.JupyterHub.bind_url}/ on this machine only. Sign in with any name and password.\n"
-        f"Assignments: {CLASS / 'assignments'}\nTo grade: kubestep grade {CLASS / 'data'}",
+        f"Assignments: {CLASS / 'assignments'}\nTo grade: kubestep grade {shlex.quote(str(CLASS / 'data'))}",
         file=sys.stderr,
     )

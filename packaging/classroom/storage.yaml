@@ -1,0 +1,30 @@
+# The class's volume on Kubernetes, and a Pod in which the teacher adds assignments and grades.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: kubestep-class
+spec:
+  # The storage class must support ReadWriteMany and file locks.
+  accessModes: [ReadWriteMany]
+  resources:
+    requests:
+      storage: 30Gi
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: teacher
+spec:
+  automountServiceAccountToken: false
+  # The same user and group as the students' Pods.
+  securityContext: {runAsUser: 1000, fsGroup: 100}
+  containers:
+    - name: teacher
+      image: registry.example.edu/kubestep-student:1
+      command: [sh, -c, "mkdir -p assignments data && exec sleep infinity"]
+      workingDir: /class
+      volumeMounts:
+        - {name: class, mountPath: /class}
+  volumes:
+    - name: class
+      persistentVolumeClaim: {claimName: kubestep-class}

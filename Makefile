@@ -11,11 +11,12 @@ DESTINATION = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))
 TESTS_IN = env --default-signal=HUP,INT,QUIT SWIFT_BACKTRACE=enable=no $(1)/release/kubestepPackageTests.xctest --testing-library swift-testing
 TESTS = $(call TESTS_IN,.build)
 TESTED = $(sort $(patsubst %Tests,%,$(shell ls Tests/*/*Tests/*.swift | cut -d/ -f3)))
-VENV = $$(scripts/venv pytest==8.4.2 distributed==2025.9.1 pexpect==4.9.0 pyyaml==6.0.2 playwright==1.66.1)
-HUB = $$(scripts/venv $$(cat packaging/classroom/requirements.txt))
+PACKAGES := pytest==8.4.2 distributed==2025.9.1 pexpect==4.9.0 pyyaml==6.0.2 playwright==1.66.1
+VENV = $$(scripts/venv $(PACKAGES))
+HUB ?= $$(scripts/venv $$(cat packaging/classroom/requirements.txt))
 PYTEST = $(VENV)/pytest
 
-.PHONY: run classroom build install uninstall reference site screenshot dist test-dist test test-build test-tools test-swift test-cli test-browser test-course quick-test test-target questions lint oracle differential bench fuzz integrity safety profile needs needs-test needs-browser clean
+.PHONY: run classroom build install uninstall reference site screenshot dist test-dist test test-build test-tools test-swift test-cli test-browser test-web test-course quick-test test-target questions lint oracle differential bench fuzz integrity safety profile needs needs-test needs-browser clean
 
 run: needs
 	@scripts/run
@@ -91,7 +92,13 @@ test-cli:
 	KUBESTEP=$(abspath $(BINARY)) $(PYTEST) Tests/Tutor/CommandLineTests
 
 test-browser: needs-browser
-	KUBESTEP=$(abspath $(BINARY)) $(PYTEST) Tests/Tutor/BrowserTests
+	KUBESTEP=$(abspath $(BINARY)) $(PYTEST) Tests/Tutor/BrowserTests -k 'not playthrough'
+
+# Plays whole lessons in Chromium and Firefox ESR, and one through JupyterHub. Screenshots go to .build/screenshots.
+# FIREFOX names a Firefox to use instead of Debian's.
+test-web: build needs-browser
+	@scripts/needs --no-install-recommends fonts-noto-cjk $(if $(FIREFOX),,firefox-esr)
+	KUBESTEP=$(abspath $(BINARY)) $$(scripts/venv $(PACKAGES) marionette_driver==3.8.0)/pytest Tests/Tutor/BrowserTests -k playthrough
 
 test-course:
 	$(BINARY) check
@@ -119,6 +126,7 @@ oracle: build
 differential: build
 	@scripts/differential/run $(BINARY) $(if $(RECORD),--record)
 
+# STUDENTS and DURATION (in seconds) size the measurement of a class.
 bench: build needs-browser
 	@PYTHON=$(VENV)/python scripts/bench $(BINARY) $(BASELINE)
 

@@ -1,0 +1,190 @@
+#!/usr/bin/env python3
+"""Print the latency of `kubestep web` for one learner in Chromium, and for a class behind JupyterHub.
+
+STUDENTS is the size of the class, and DURATION the seconds of each of its two measurements.
+"""
+
+import itertools
+import math
+import os
+import random
+import re
+import shutil
+import statistics
+import sys
+import tempfile
+import threading
+import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from playwright.sync_api import sync_playwright
+from sample_inputs import LESSONS, SHOWCASE, sample_inputs
+from scripted_student import ScriptedStudent
+from web_servers import Hub, class_hub, local_tutor
+
+STUDENTS = int(os.environ.get("STUDENTS") or 120)
+INTERVAL = 10
+ROUNDS = math.ceil(int(os.environ.get("DURATION") or 120) / INTERVAL)
+SIGN_INS_AT_ONCE = 10
+CONTROL_PLANE_MIB = 600
+HEAVY = ["kubectl create deployment big --image=nginx:1.27 --replicas=2000", "kubectl delete deployment big"]
+# Resolves with the milliseconds from the next Enter key until the browser has painted the text and the picture.
+WATCH = """() => {
+  const pressed = new Promise((resolve) =>
+    addEventListener("keydown", (event) => resolve(event.timeStamp), { once: true, capture: true }));
+  const painted = (element, attribute) => new Promise((resolve) => {
+    const before = element.getAttribute(attribute);
+    const observer = new MutationObserver(() => {
+      if (element.getAttribute(attribute) === before) return;
+      observer.disconnect();
+      requestAnimationFrame(() => setTimeout(() => resolve(performance.now())));
+    });
+    observer.observe(element, { attributeFilter: [attribute] });
+  });
+  const text = painted(document.querySelector("main"), "data-position");
+  const picture = painted(document.querySelector(".viewer"), "data-frame");
+  window.times = null;
+  Promise.all([pressed, text, picture]).then(([start, ...ends]) => (window.times = ends.map((end) => end - start)));
+}"""
+
+
+def report(name: str, times: list[float], target: int | None = None) -> None:
+    percentile = sorted(times)[math.ceil(0.95 * len(times)) - 1]
+    print(
+        f"{name}: {statistics.median(times):.0f} ms median of {len(times)}, {percentile:.0f} ms 95th percentile, "
+        f"{max(times):.0f} ms worst" + (f" (target: {target} ms)" if target else ""),
+        flush=True,
+    )
+
+
+def measure_learner(binary: str, state: Path) -> None:
+    times: dict[str, list[float]] = {}
+    with local_tutor(binary, state) as url, sync_playwright() as playwright:
+        browser = playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or shutil.which("chromium"))
+        page = browser.new_page(viewport={"width": 1366, "height": 768})
+        for lesson in SHOWCASE:
+            page.goto(f"{url}?open=lesson/{lesson}")
+            page.wait_for_selector(".viewer[data-frame]")
+            for number, line in enumerate(sample_inputs(lesson), 1):
+                page.fill("#prompt", line)
+                page.evaluate(WATCH)
+                time.sleep(0.3)
+                page.keyboard.press("Enter")
+                result = page.wait_for_function("() => window.times", polling=100)
+                times[f"{lesson} {number}"] = result.json_value()
+        browser.close()
+    report("web, one learner, Enter to painted text", [text for text, _ in times.values()], target=100)
+    report("web, one learner, Enter to painted picture", [picture for _, picture in times.values()], target=100)
+    slowest = sorted(times, key=lambda name: -times[name][0])[:3]
+    print("web, one learner, slowest inputs: " + ", ".join(f"{name} ({times[name][0]:.0f} ms)" for name in slowest))
+
+
+def prepare(student: ScriptedStudent, lesson: str) -> Iterator[str]:
+    """Takes the student to a random point of the lesson, so that all of its parts are measured. Returns the rest."""
+    inputs = sample_inputs(lesson)
+    start = random.Random(student.name).randint(0, len(inputs) - 2 * ROUNDS)
+    for line in inputs[:start]:
+        student.enter(line)
+    return iter(inputs[start:])
+
+
+def measure_inputs(name: str, students: list[ScriptedStudent], scripts: list[Iterator[str]]) -> None:
+    """Each student sends an input every INTERVAL seconds, at a random phase. Being late counts as latency."""
+    start = time.monotonic() + 1
+
+    def work(student: ScriptedStudent, script: Iterator[str]) -> list[tuple[float, float]]:
+        phase, times = random.Random(student.name).uniform(0, INTERVAL), []
+        for number in range(ROUNDS):
+            due = start + phase + number * INTERVAL
+            time.sleep(max(0, due - time.monotonic()))
+            student.enter(next(script))
+            answered = time.monotonic()
+            student.view()
+            times.append((1000 * (answered - due), 1000 * (time.monotonic() - due)))
+        return times
+
+    with ThreadPoolExecutor(len(students)) as pool:
+        times = list(itertools.chain.from_iterable(pool.map(work, students, scripts)))
+    report(f"{name}, input to response", [response for response, _ in times], target=300)
+    report(f"{name}, input to picture data", [picture for _, picture in times])
+
+
+def run_heavy_commands(student: ScriptedStudent, stop: threading.Event) -> list[float]:
+    times = []
+    while not stop.is_set():
+        for line in HEAVY:
+            start = time.monotonic()
+            student.enter(line)
+            times.append(1000 * (time.monotonic() - start))
+            student.view()
+    return times
+
+
+def pss(pid: int) -> float:
+    """A process's memory in MiB, with shared pages divided among the processes that share them."""
+    return int(re.findall(r"^Pss: +(\d+)", Path(f"/proc/{pid}/smaps_rollup").read_text(), re.MULTILINE)[0]) / 1024
+
+
+def report_memory(name: str, hub: Hub) -> None:
+    parents = hub.processes()
+    tutors = [pid for pid in parents if Path(f"/proc/{pid}/cmdline").read_text().split("\0")[1:2] == ["web"]]
+    if len(tutors) != STUDENTS:
+        sys.exit(f"{len(tutors)} servers are running for {STUDENTS} students")
+    proxies = [parents[pid] for pid in tutors]
+    tutor, proxy = statistics.mean(map(pss, tutors)), statistics.mean(map(pss, proxies))
+    print(
+        f"{name}, memory per student (PSS): {tutor + proxy:.0f} MiB, of which kubestep {tutor:.0f} and its proxy "
+        f"{proxy:.0f}; one real control plane needs about {CONTROL_PLANE_MIB} MiB"
+    )
+    shared = {hub.pid, *parents} - {*tutors, *proxies}
+    print(f"{name}, memory of the hub and its services (PSS): {sum(map(pss, shared)):.0f} MiB")
+
+
+def report_transcripts(name: str, students: list[ScriptedStudent]) -> None:
+    copies = [count for student in students for count in student.copies()]
+    lost, repeated = copies.count(0), sum(count > 1 for count in copies)
+    retries = sum(student.retries for student in students)
+    print(f"{name}, acknowledged inputs: {len(copies)}, {lost} lost, {repeated} repeated, {retries} requests retried")
+    if lost or repeated:
+        sys.exit("the transcripts do not hold each acknowledged input exactly once")
+
+
+def measure_class(binary: str, folder: Path) -> None:
+    name = f"web, class of {STUDENTS}"
+    lessons = [LESSONS[number % len(LESSONS)] for number in range(STUDENTS)]
+    with class_hub(binary, folder) as hub:
+        students = [ScriptedStudent(hub, f"s{number}", f"lesson/{lesson}") for number, lesson in enumerate(lessons)]
+        with ThreadPoolExecutor(SIGN_INS_AT_ONCE) as pool:
+            start = time.monotonic()
+            list(pool.map(ScriptedStudent.sign_in, students))
+            seconds = time.monotonic() - start
+            print(f"{name}, all signed in with a lesson open, {SIGN_INS_AT_ONCE} at a time: {seconds:.0f} s")
+            scripts = list(pool.map(prepare, students, lessons))
+        measure_inputs(name, students, scripts)
+        report_memory(name, hub)
+
+        heavy, stop = ScriptedStudent(hub, "heavy", "sandbox"), threading.Event()
+        heavy.sign_in()
+        with ThreadPoolExecutor(1) as pool:
+            commands = pool.submit(run_heavy_commands, heavy, stop)
+            try:
+                measure_inputs(f"{name} beside heavy commands", students, scripts)
+            finally:
+                stop.set()
+        report(f"{name}, the heavy commands themselves", commands.result())
+        report_transcripts(name, [*students, heavy])
+
+
+def main(binary: str) -> None:
+    longest = min(len(sample_inputs(lesson)) for lesson in LESSONS) // 2 * INTERVAL
+    if STUDENTS < 1 or not 0 < ROUNDS * INTERVAL <= longest:
+        sys.exit(f"STUDENTS must be positive, and DURATION between 1 and {longest}")
+    for measure in (measure_learner, measure_class):
+        with tempfile.TemporaryDirectory() as folder:
+            measure(binary, Path(folder))
+
+
+if __name__ == "__main__":
+    main(sys.argv[1])

@@ -16,10 +16,13 @@ VENV = $$(scripts/venv $(PACKAGES))
 HUB ?= $$(scripts/venv $$(cat packaging/classroom/requirements.txt))
 PYTEST = $(VENV)/pytest
 
-.PHONY: run classroom build install uninstall reference site screenshot dist test-dist test test-build test-tools test-swift test-cli test-browser test-web test-course quick-test test-target questions lint oracle differential bench fuzz integrity safety profile needs needs-test needs-browser clean
+.PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-build test-tools test-swift test-cli test-browser test-web test-course quick-test test-target questions lint oracle differential bench fuzz integrity safety profile needs needs-test needs-browser clean
 
 run: needs
 	@scripts/run
+
+web: build
+	@$(BINARY) web
 
 # A class on JupyterHub, on loopback. CLASS names its folder, and PORT the first of three ports.
 classroom: build
@@ -45,7 +48,7 @@ site: build
 
 # Regenerates the README's picture from the flannel lesson's transcript.
 screenshot: build needs-browser
-	@$(VENV)/python scripts/screenshot.py $(BINARY) docs/images/view.png
+	@$(VENV)/python scripts/screenshot.py $(BINARY) docs/images/web.png
 
 # An archive, a Debian package, a Python wheel and an OCI image, for people without a Swift toolchain.
 dist: build

@@ -102,7 +102,7 @@ class TutorLog {
    */
   reveal(isRunning, isOver) {
     const turn = this.latest();
-    const hasVerdict = isOver && turn && turn.querySelector(".prose-right:last-child, .prose-wrong:last-child");
+    const hasVerdict = isOver && turn && turn.querySelector(":is(.prose-right, .prose-wrong):nth-last-child(-n+2)");
     this.reading = turn && !isRunning && !hasVerdict && turn.querySelector(".prose:not(pre)") ? turn : undefined;
     this.isFollowing = true;
     this.fit();

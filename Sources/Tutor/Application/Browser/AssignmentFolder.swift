@@ -53,7 +53,8 @@ final class AssignmentFolder {
       // A broken file is read again, because its lesson folder may have arrived since.
       if assignment == nil {
         let factory: SessionFactory = SessionFactory(lessons: lessons)
-        let file = try AssignmentFile(text.get(), path: path, factory, isGrading: false)
+        let file: AssignmentFile = try AssignmentFile(
+          text.get(), path: path, factory, isGrading: false)
         assignment = Assignment(file: file, factory: factory)
       }
       guard earlier.contains(where: { $0.file.id == assignment?.file.id }) else {

@@ -15,7 +15,7 @@ struct CourseOverview {
 
   func tree() throws -> Value {
     let classroom: Classroom = try opening.factory.classroom()
-    let (valid, broken) = opening.assignments.current()
+    let (valid, broken): ([AssignmentFolder.Assignment], [String]) = opening.assignments.current()
     let assignments: [AssignmentFolder.Assignment] = valid.filter {
       examInProgress == nil || examInProgress == .assignment($0.file.id)
     }

@@ -170,7 +170,8 @@ struct WebOpening {
     (surroundings.isTerminal, surroundings.isInteractive) = (true, true)
     (surroundings.isStyled, surroundings.isAccessible) = (true, false)
     surroundings.hasLegacyScoring = false
-    let (session, recording) = try resumption.open(file, record: nil, surroundings)
+    let (session, recording): (any Session, Recording) = try resumption.open(
+      file, record: nil, surroundings)
     let driver: SessionDriver<WebFrontEnd> = driver(session, recording, work, for: request)
     for turn in resumption.recentTurns {
       driver.frontEnd.log.beginTurn(prompt: turn.prompt, input: turn.input)

@@ -40,7 +40,7 @@ struct QuizOptions: ParsableArguments {
     let profile = TerminalProfile.current()
     let isPaced = profile.isInputTerminal && !json
     let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.chance : 1)
-    let planner = SessionPlanner(
+    let planner: SessionPlanner = SessionPlanner(
       factory: factory, profile: profile, language: language, learner: learner)
     let memory = MemoryFile(
       learner,

@@ -77,7 +77,7 @@ struct HostedWork {
       groups[[start.learner] + work, default: []].append(path)
     }
     for paths in groups.values {
-      let (path, remark) = best(of: paths)
+      let (path, remark): (String, Remark?) = best(of: paths)
       chosen[path] = .some(remark)
     }
     return chosen

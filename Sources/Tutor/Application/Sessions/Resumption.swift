@@ -33,7 +33,7 @@ struct Resumption {
       isSameContent: start.provenance.content == part.start.provenance.content)
     var progress = Progress(profile: .current())
     let count = part.range.count
-    let isStopped = {
+    let isStopped: () -> Bool = {
       progress.report(Text("Restoring progress: \(count) lines", "正在恢复进度：\(count) 行")[language])
       return Interrupts.take()
     }

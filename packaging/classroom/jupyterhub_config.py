@@ -65,6 +65,8 @@ c.ConfigurableHTTPProxy.command = [*ENDS_WITH_HUB, sys.executable, str(HERE / "h
 # Students run no real programs, so their servers can share one system account.
 c.JupyterHub.spawner_class = StudentSpawner
 c.SimpleLocalProcessSpawner.home_dir_template = str(CLASS / "hub/home").replace("{", "{{").replace("}", "}}")
+# Linux compares priorities only within a session, and kubestep lowers its own during heavy commands.
+c.LocalProcessSpawner.popen_kwargs = {"start_new_session": False}
 c.Spawner.cmd = [*ENDS_WITH_HUB, str(HERE / "kubestep-student")]
 c.Spawner.env_keep = ["PATH", "LANG", "TZ", "KUBESTEP", "KUBESTEP_LESSONS"]
 c.Spawner.environment = {

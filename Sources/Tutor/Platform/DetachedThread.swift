@@ -9,6 +9,9 @@ package final class DetachedThread {
 
   private init(_ work: @escaping @Sendable () -> Void) { self.work = work }
 
+  /// Lets other threads and processes go first. On Linux, this affects only the calling thread.
+  package static func lowerPriority() { setpriority(Int32(PRIO_PROCESS.rawValue), 0, 15) }
+
   /// - Parameter blockingSignals: true to leave all signals to the other threads.
   package static func start(blockingSignals: Bool = false, _ work: @escaping @Sendable () -> Void)
     throws(SystemError)

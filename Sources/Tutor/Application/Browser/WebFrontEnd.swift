@@ -32,6 +32,8 @@ final class WebFrontEnd: FrontEnd {
     policy = settings.readsDisk ? ReadPolicy(allowing: AllowReadOptions.allowed) : nil
   }
 
+  var isLowPriority: Bool { isHosted && CPUShare.isExceeded }
+
   /// On a class server, Ctrl-C waits for the current event, because an abandoned one keeps its thread.
   var isInterrupted: Bool {
     whileRunning()

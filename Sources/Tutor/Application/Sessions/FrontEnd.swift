@@ -12,6 +12,8 @@ protocol FrontEnd {
   /// True when a person is typing, who can answer a question, edit a file and interrupt a line.
   var isInteractive: Bool { get }
   var columns: Int { get }
+  /// True while the session's work should yield the CPU to other processes.
+  var isLowPriority: Bool { get }
   /// True from Ctrl-C until `takeInterrupt`.
   var isInterrupted: Bool { get }
   func takeInterrupt() -> Bool
@@ -38,5 +40,6 @@ protocol FrontEnd {
 }
 
 extension FrontEnd {
+  var isLowPriority: Bool { false }
   func exceededLimit(_ session: any Session, isRunning: Bool) -> Text? { nil }
 }

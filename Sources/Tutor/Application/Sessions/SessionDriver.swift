@@ -153,7 +153,9 @@ final class SessionDriver<Front: FrontEnd> {
       return session.advance(events: events)
     }
     guard let before else { return work(&session) }
-    return SessionThread.run(&session, fallback: before, until: { frontEnd.isInterrupted }, work)
+    return SessionThread.run(
+      &session, fallback: before, isLowPriority: frontEnd.isLowPriority,
+      until: { frontEnd.isInterrupted }, work)
   }
 
   /// Shows the output so far and supplies what the line waits for; false when the line has ended.

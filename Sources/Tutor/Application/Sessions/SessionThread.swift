@@ -27,13 +27,18 @@ final class SessionThread: Sendable {
 
   /// Does the work. Where Ctrl-C leaves it, the session is `fallback` afterwards and the result nil.
   static func run(
-    _ session: inout any Session, fallback: any Session, until isInterrupted: () -> Bool,
-    _ work: @escaping Work
+    _ session: inout any Session, fallback: any Session, isLowPriority: Bool,
+    until isInterrupted: () -> Bool, _ work: @escaping Work
   ) -> Advance? {
     guard let ends = try? FileDescriptor.pipe() else { return work(&session) }
     let thread = SessionThread(session, work, done: ends.write)
     session = fallback
-    if (try? DetachedThread.start({ thread.finish() })) == nil { thread.finish() }
+    do {
+      try DetachedThread.start {
+        if isLowPriority { DetachedThread.lowerPriority() }
+        thread.finish()
+      }
+    } catch { thread.finish() }
     var left = patience
     while !ends.read.poll(milliseconds: 5) {
       if isInterrupted() { left -= 5 }

@@ -136,9 +136,11 @@ def teach(kubestep, browser, folder, homework):
 
 def grades(kubestep, folder, assignment):
     """The grades that `grade` writes into a Moodle worksheet, by student."""
+    # These students really do type the published solutions, and faster than people.
+    accepted = [f"--accept={flag}" for flag in ("fast", "reference-solutions", "published-inputs", "similar")]
     result = subprocess.run(
         [kubestep, "grade", folder / "data", "--assignment", folder / f"assignments/{assignment}.yaml",
-         "--gradebook", ROOT / "transcripts/worksheet.csv", "--accept", "fast", "--accept", "reference-solutions"],
+         "--gradebook", ROOT / "transcripts/worksheet.csv", *accepted],
         capture_output=True, encoding="utf-8-sig",
     )  # fmt: skip
     # Most of the worksheet's students have no work, so not all have passed.

@@ -140,7 +140,8 @@ def test_practice_modes_are_saved_and_feed_the_review():
         assert web.post("open", session="quiz", language="zh-Hans")["prompt"].startswith("测验 1/1")
         assert web.type("sandbox", "open selectors")["go"] == "lesson/selectors"
         assert web.type("sandbox", "quit")["go"] == ""
-        assert "takes only topics" in web.output("sandbox", "quiz --import /etc/passwd")
+        for line in ("quiz --import", "open selectors --fresh", "open selectors flannel", "lessons --json"):
+            assert f"does not take {line.split()[-1]}." in web.output("sandbox", line)
         assert web.post("complete", session="sandbox", text="kubectl get depl")[0]["text"] == "deployments"
 
         assert web.type("interview", "I would check the events.", "")["controls"]["choices"]["form"] == "choice"

@@ -3,6 +3,7 @@
 import base64
 import csv
 import json
+import os
 import time
 from pathlib import Path
 
@@ -47,6 +48,26 @@ def test_command_beyond_a_limit_is_rolled_back():
         assert "No resources found" in web.output("sandbox", "kubectl get deployments")
     (row,) = grade(*Path("data").rglob("*.cast"))
     assert (row["status"], row["lines"]) == ("verified", 2)
+
+
+def test_limits_on_output_and_stored_work():
+    assign("week", lesson="selectors")
+    with hosted("s1") as web:
+        line = "for i in $(seq 20); do seq 100000; sleep 1; done"
+        state = web.type("sandbox", line)
+        (path,) = Path("data").rglob("*.cast")
+        assert state["turns"][-1]["isTruncated"] and read(path).lines[-1]["abandoned"]
+        assert "allows 2 MiB of output" in text(state["turns"][-1])
+        with pytest.raises(Refused, match="507.*16 MiB"):
+            for _ in range(10):
+                web.type("sandbox", line)
+        os.truncate(write(path.with_name("filler"), ""), 200 << 20)
+        with pytest.raises(Refused, match="507.*200 MiB"):
+            web.post("start", session="quiz")
+        with pytest.raises(Refused, match="507.*200 MiB"):
+            web.post("open", session="lesson/selectors")
+        web.post("start", session=WEEK)
+        assert web.type(WEEK, "")["outcome"] == "done"
 
 
 def test_exam_closes_everything_else_until_it_ends():

@@ -117,9 +117,6 @@ struct WebOpening {
       if isUntouched || file.mode != "lesson" { return nil }
       try file.checkRestart(after: last)
     }
-    if settings.isHosted, work.assignment == nil || last != nil {
-      try HostedLimits.check(folder: ProgressFiles(learner: settings.learner).folder)
-    }
     let session: WebSession = try begin(key, work, choice, for: request)
     if isUntouched, let last, let file = try? FileDescriptor.open(last.path), file.lock() {
       FileSystem.removeFile(last.path)
@@ -132,6 +129,12 @@ struct WebOpening {
     _ key: SessionKey, _ work: Work, _ choice: PracticeChoice, after earlier: [ScoredItem] = [],
     for request: WebRequest
   ) throws -> WebSession {
+    // A full folder must not keep a student from assigned work.
+    if settings.isHosted,
+      work.assignment == nil || Disk.list(work.progress.folder)?.isEmpty == false
+    {
+      try HostedLimits.check(folder: ProgressFiles(learner: settings.learner).folder)
+    }
     let start: SessionStart = try work.factory.identified(
       sessionStart(key, work, choice, after: earlier, for: request))
     let session: any Session = try work.factory.session(start, "")

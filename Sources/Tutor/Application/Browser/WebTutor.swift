@@ -139,16 +139,20 @@ final class WebTutor {
     }
   }
 
-  /// Arguments are only ever topics, so an option such as `--lessons` is an unknown topic.
+  /// Arguments are only topics or one lesson, because an option such as `--lessons` could name a file.
   private func open(
     _ subcommand: String, _ arguments: [String], from session: WebSession, for request: WebRequest
   ) throws -> SessionKey? {
-    if let kind = SessionKey.Practice(rawValue: subcommand == "review" ? "quiz" : subcommand) {
-      guard !arguments.contains(where: { $0.hasPrefix("-") }) else {
-        throw WebError(
-          400, "Here, \(subcommand) takes only topics. The course page has more options.",
-          "这里的 \(subcommand) 只接受主题。更多选项见课程页面。")
-      }
+    let kind: SessionKey.Practice? = .init(rawValue: subcommand == "review" ? "quiz" : subcommand)
+    let limit: Int = kind != nil ? .max : subcommand == "learn" ? 1 : 0
+    if let extra = arguments.first(where: { $0.hasPrefix("-") }) ?? arguments.dropFirst(limit).first
+    {
+      throw WebError(
+        400,
+        "In the browser, this command does not take \(extra). The course page has more options.",
+        "在浏览器中，此命令不接受 \(extra)。更多选项见课程页面。")
+    }
+    if let kind {
       let choice: PracticeChoice = PracticeChoice(
         topics: arguments, isReview: subcommand == "review")
       try sessions.start(.practice(kind), choice, for: request)

@@ -209,7 +209,10 @@ final class SessionDriver<Front: FrontEnd> {
     recording.abandoned()
     let text: String = "\n" + reason[session.language] + "\n"
     recording.output(text)
-    frontEnd.show(Span(.error, text))
+    var span: Span = Span(.error, text)
+    // As a passage, it is shown even where a page has cut the output short.
+    span.source = .endOfPassage(.paragraph(marker: "", [.text(reason[session.language])], .error))
+    frontEnd.show(span)
     return false
   }
 

@@ -98,8 +98,8 @@ package struct GradeReport: Sendable {
         "To review: \(late) late, \(duplicate) duplicate\(others).\n",
         "需复核：迟交 \(late) 份，重复 \(duplicate) 份\(others)。\n")
     let caveat = Text(
-      "A transcript proves what its inputs earn, but not who typed them or when.\n",
-      "记录只能证明这些输入应得多少分，不能证明由谁输入、何时输入。\n")
+      "A transcript proves what its inputs earn, but not who typed them or when, unless a class server recorded it.\n",
+      "记录只能证明这些输入应得多少分，不能证明由谁输入、何时输入（班级服务器上的记录除外）。\n")
     return (count > 1 ? total[language] + flagged[language] : "") + caveat[language]
   }
 

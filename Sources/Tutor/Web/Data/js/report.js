@@ -53,8 +53,8 @@ function reportSections(data, state) {
       "footer",
       null,
       tr(
-        `Graded by kubestep ${data.version}. A transcript proves what its inputs earn, but not who typed them or when.`,
-        `由 kubestep ${data.version} 评分。记录只能证明这些输入应得多少分，不能证明由谁输入、何时输入。`
+        `Graded by kubestep ${data.version}. A transcript proves what its inputs earn, but not who typed them or when, unless a class server recorded it.`,
+        `由 kubestep ${data.version} 评分。记录只能证明这些输入应得多少分，不能证明由谁输入、何时输入（班级服务器上的记录除外）。`
       )
     ),
   ];

@@ -69,7 +69,8 @@ def test_the_obvious_solution_is_not_a_copy():
         elif solution := solutions[record["step"]]:
             lines += [*([solution] if isinstance(solution, str) else solution), ""]
             solutions[record["step"]] = None
-    rows = grade(*(pace(selectors(lines, learner)) for learner in ("s1", "s2")))
+    # Two people do not type at the same times to the millisecond, which would be a duplicate.
+    rows = grade(pace(selectors(lines, "s1")), pace(selectors(lines, "s2"), lambda line: 1700 + 110 * len(line)))
     assert [(row["passed"], flags(row)) for row in rows] == [(True, set())] * 2
 
 

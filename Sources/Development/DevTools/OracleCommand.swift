@@ -18,6 +18,6 @@ struct OracleCommand: ParsableCommand {
   mutating func run() throws {
     let report = OracleRunner(shownDisagreements: shown).run(folder: folder)
     for line in report.lines { Output.write(line + "\n") }
-    if report.failed { throw Leave(status: 1) }
+    if report.failed { throw ExitError(status: 1) }
   }
 }

@@ -14,7 +14,7 @@ extension OracleRunner {
       node.isFullyRandom = false
       var rules = ProxyRules(node)
       let slices = objects(oneCase["EndpointSlices"], EndpointSlice.self)
-      for service in objects(oneCase["Services"], Resources.Service.self) {
+      for service in objects(oneCase["Services"], Service.self) {
         let own = slices.filter {
           $0.namespace == service.namespace
             && $0.metadata.labels[EndpointSlice.serviceLabel] == service.name

@@ -2,7 +2,7 @@ import Simulation
 
 /// All that was written, by the disk that it lies on: a machine's, a container's own layer, a volume's.
 package struct Disks: Sendable {
-  private var trees = QuickTable<String, FileTree>()
+  private var trees = PagedDictionary<String, FileTree>()
 
   package init() {}
 
@@ -49,7 +49,7 @@ package struct Disks: Sendable {
 }
 
 /// Where something lies: a disk, and a path of its own.
-package struct FileSpot: Hashable, Sendable {
+package struct FileLocation: Hashable, Sendable {
   package let disk: String
   package let path: String
 
@@ -61,7 +61,7 @@ package struct FileSpot: Hashable, Sendable {
 
 /// A change that a program makes.
 package enum FileChange: Sendable {
-  case set(FileSpot, FileEntry)
+  case set(FileLocation, FileEntry)
   /// Adds to the end of a file, at a second since 1970.
-  case append(FileSpot, String, time: Int64)
+  case append(FileLocation, String, time: Int64)
 }

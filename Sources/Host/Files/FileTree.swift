@@ -17,9 +17,9 @@ package protocol FileLayer: Sendable {
 
 /// The files of one disk, image or volume, by absolute path; the root is the empty one.
 package struct FileTree: FileLayer {
-  private var entries = QuickTable<String, FileEntry>()
+  private var entries = PagedDictionary<String, FileEntry>()
   /// Names in each folder in byte order.
-  private var folders = QuickTable<String, [String]>()
+  private var folders = PagedDictionary<String, [String]>()
 
   package init() {}
 

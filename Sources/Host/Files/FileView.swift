@@ -131,7 +131,7 @@ package struct FileView: Sendable {
   package func place(
     for path: String, _ disks: Disks, as who: FileUser = .root, followsLast: Bool = true,
     links: Int = 0
-  ) throws(FileProblem) -> (path: String, spot: FileSpot, old: FileNode?, folder: FileNode) {
+  ) throws(FileProblem) -> (path: String, spot: FileLocation, old: FileNode?, folder: FileNode) {
     guard path.utf8.count(where: { $0 == UInt8(ascii: "/") }) <= Self.depthLimit else {
       throw .nameTooLong
     }
@@ -149,7 +149,7 @@ package struct FileView: Sendable {
     guard let mount = mount(of: whole), let disk = mount.disk, !mount.isReadOnly else {
       throw .readOnly
     }
-    return (whole, FileSpot(disk: disk, path: mount.inside(whole)), old, parent.node)
+    return (whole, FileLocation(disk: disk, path: mount.inside(whole)), old, parent.node)
   }
 
   /// The names in a folder, in byte order.

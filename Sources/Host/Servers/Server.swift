@@ -18,7 +18,7 @@ package protocol Server: Sendable {
   /// The server's response to a client that begins a TLS handshake on a port.
   mutating func greet(
     _ hello: ClientHello, on port: UInt16, _ host: inout ServerHost
-  ) -> SecureGreeting
+  ) -> TLSHandshakeReply
 
   /// Takes a signal by its name (`TERM`, `HUP`); one that ends it throws the exit status.
   mutating func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt)
@@ -57,7 +57,7 @@ package protocol Server: Sendable {
 extension Server {
   package mutating func greet(
     _ hello: ClientHello, on port: UInt16, _ host: inout ServerHost
-  ) -> SecureGreeting { .open }
+  ) -> TLSHandshakeReply { .open }
 
   package mutating func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt) {
     if ["TERM", "INT", "QUIT"].contains(signal) { throw .exit(0) }

@@ -42,10 +42,10 @@ package struct ServerHost: Sendable {
   /// How many microseconds it has waited in vain before it ended.
   package private(set) var waited: Int64 = 0
   /// Answers of other machines that are known already, in the order of the questions.
-  private let answers: [OtherAnswer]
+  private let answers: [UpstreamResponse]
   private var asked = 0
   /// The request to another machine that the server is waiting on.
-  package private(set) var question: OtherQuestion?
+  package private(set) var question: UpstreamRequest?
 
   package struct LogPiece: Hashable, Sendable {
     package let text: String
@@ -62,7 +62,7 @@ package struct ServerHost: Sendable {
     address: String = "127.0.0.1", folder: String = "/", time: Timestamp = Timestamp(seconds: 0),
     release: String = "",
     files: ProgramFiles = ProgramFiles(),
-    ports: [UInt16] = [], portsInUse: [UInt16] = [], answers: [OtherAnswer] = []
+    ports: [UInt16] = [], portsInUse: [UInt16] = [], answers: [UpstreamResponse] = []
   ) {
     self.arguments = arguments
     self.variables = variables
@@ -174,7 +174,7 @@ package struct ServerHost: Sendable {
   /// Sends bytes to another server, encrypted or not, and waits for all that it answers.
   package mutating func ask(
     _ host: String, _ port: UInt16, _ bytes: [UInt8], isSecure: Bool = false
-  ) throws(ServerHalt) -> OtherAnswer {
+  ) throws(ServerHalt) -> UpstreamResponse {
     try put(.connection(host: host, port: port, bytes, isSecure: isSecure))
   }
 
@@ -184,7 +184,7 @@ package struct ServerHost: Sendable {
     return []
   }
 
-  private mutating func put(_ question: OtherQuestion) throws(ServerHalt) -> OtherAnswer {
+  private mutating func put(_ question: UpstreamRequest) throws(ServerHalt) -> UpstreamResponse {
     if answers.indices.contains(asked) {
       asked += 1
       return answers[asked - 1]
@@ -195,12 +195,12 @@ package struct ServerHost: Sendable {
 }
 
 /// A server's request to another machine.
-package enum OtherQuestion: Hashable, Sendable {
+package enum UpstreamRequest: Hashable, Sendable {
   case connection(host: String, port: UInt16, [UInt8], isSecure: Bool)
   case name(String)
 }
 
-package enum OtherAnswer: Hashable, Sendable {
+package enum UpstreamResponse: Hashable, Sendable {
   case bytes([UInt8])
   case addresses([String])
   /// Nothing listens there.

@@ -23,7 +23,7 @@ package struct APIServer: Sendable {
   var aggregation: Shared<Aggregation>?
   var sharedSpecs = SharedSpecs()
   package var plugins = AdmissionPlugins()
-  package var admissions = AdmissionMemory()
+  package var admissions = AdmissionCache()
   package var random: Random
   /// The Kubernetes release that the API server runs.
   package var release = Release.usual

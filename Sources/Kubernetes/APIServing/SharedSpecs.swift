@@ -9,7 +9,9 @@ struct SharedSpecs: Sendable {
   private static let limit = 8
   private var recent: [(spec: Shared<PodSpec>, isValid: Bool)] = []
   /// By node: the spec that was bound to it last.
-  private var onNodes = QuickTable<TextKey, (before: Shared<PodSpec>, after: Shared<PodSpec>)>()
+  private var onNodes = PagedDictionary<
+    TextKey, (before: Shared<PodSpec>, after: Shared<PodSpec>)
+  >()
 
   /// An equal spec that is known already, or the one given.
   mutating func shared(_ spec: Shared<PodSpec>) -> Shared<PodSpec> {

@@ -6,18 +6,19 @@ import Store
 /// The state of the container runtimes on all machines.
 package struct ContainerRuntime: Sendable {
   /// The ID of each container's main process, unless that is a server.
-  package var mainProcesses: QuickTable<ProcessContext.Place, Int> = QuickTable()
+  package var mainProcesses: PagedDictionary<ProcessContext.Place, Int> = PagedDictionary()
   /// The containers that belong to no pod, by ID.
-  package private(set) var standalone: QuickTable<String, StandaloneContainer> = QuickTable()
+  package private(set) var standalone: PagedDictionary<String, StandaloneContainer> =
+    PagedDictionary()
   /// The servers of containers that differ from the others of their image.
-  package var servers: QuickTable<ProcessContext.Place, [RunningServer]> = QuickTable()
+  package var servers: PagedDictionary<ProcessContext.Place, [RunningServer]> = PagedDictionary()
   /// By image: the cached server start for containers that set only the image name.
   package var sharedServers: [String: ServerStart] = [:]
   /// The CPU time of containers whose servers have done work.
-  package var cpuShares: [ProcessContext.Place: ProcessorShare] = [:]
-  package var logs: QuickTable<ProcessContext.Place, ContainerLog> = QuickTable()
+  package var cpuShares: [ProcessContext.Place: CPUQuota] = [:]
+  package var logs: PagedDictionary<ProcessContext.Place, ContainerLog> = PagedDictionary()
   /// What the servers of a container have found wrong with its configuration, for `why`.
-  package var diagnoses: QuickTable<ProcessContext.Place, [Text]> = QuickTable()
+  package var diagnoses: PagedDictionary<ProcessContext.Place, [Text]> = PagedDictionary()
 
   // MARK: Standalone containers
 

@@ -4,9 +4,9 @@ import Simulation
 /// The limitations that a world has run into, in order and once per subject.
 package struct LimitationLog: Sendable {
   package private(set) var entries: PagedArray<Limitation> = PagedArray()
-  private var subjects: QuickSet<String> = QuickSet()
+  private var subjects: PagedSet<String> = PagedSet()
   /// The limitations that have affected a pod, by UID, or a Docker container, by ID.
-  private var affected: QuickTable<String, [Limitation]> = QuickTable()
+  private var affected: PagedDictionary<String, [Limitation]> = PagedDictionary()
 
   package init() {}
 

@@ -53,7 +53,7 @@ package final class ServerStart: Sendable {
 }
 
 /// The server of an image that has none of its own in `Servers`: pages at fixed paths, or a bare open port.
-package struct PagesServer: HTTPServer {
+package struct PagesServer: HTTPHandler {
   package static var opensFiles: Bool { false }
   private let image: Image
 
@@ -90,6 +90,6 @@ package struct PagesServer: HTTPServer {
 /// The result of asking a container's servers.
 package enum ServerOutcome {
   case answered(ServerAnswer)
-  case waits(OtherQuestion)
+  case waits(UpstreamRequest)
   case refused
 }

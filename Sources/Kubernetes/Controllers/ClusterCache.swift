@@ -23,7 +23,7 @@ package struct ClusterCache: Sendable {
   private var positions: [PagedArray<Int32>]
   /// By the UID of the controller and the kind: the slots of what it manages, in the order of creation; -1 where one is
   /// gone.
-  private var owned = QuickTable<Owned, PagedArray<Int32>>()
+  private var owned = PagedDictionary<Owned, PagedArray<Int32>>()
   /// Pods that nobody manages, by namespace.
   private var strayPods: [String: Table] = [:]
 
@@ -34,7 +34,7 @@ package struct ClusterCache: Sendable {
 
   /// Takes in one change and gives back the version that it replaces.
   @discardableResult
-  package mutating func apply(_ notice: WatchNotice) -> (any Record)? {
+  package mutating func apply(_ notice: WatchEvent) -> (any Record)? {
     while tables.count <= notice.kind {
       tables.append(Table())
       positions.append(PagedArray())

@@ -24,8 +24,8 @@ package struct ControllerManager: Sendable {
 
   package private(set) var cache: ClusterCache
   package private(set) var queues: [WorkQueue]
-  private var rounds = QuickTable<RoundKey, Round>()
-  private var errands = QuickTable<Int, Errand>()
+  private var rounds = PagedDictionary<RoundKey, Round>()
+  private var errands = PagedDictionary<Int, Errand>()
   private var tickets = 0
   private let component: Component
   private var recorder: EventRecorder
@@ -94,7 +94,7 @@ package struct ControllerManager: Sendable {
     reflectors.watch(kind, background: kind == Catalog.leases, &effects)
   }
 
-  package mutating func receive(_ notice: WatchNotice, _ effects: inout Effects) {
+  package mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
     let old = cache.apply(notice)
     let new = notice.type == .deleted ? nil : notice.record
     let cloudWork = cloud?.work(for: notice.kind, old: old, new: new, cache)
@@ -138,7 +138,7 @@ package struct ControllerManager: Sendable {
     finish(errand.controller, errand.key, failed: round.hasFailed, &effects)
   }
 
-  package mutating func wake(_ wake: Wake, _ effects: inout Effects) {
+  package mutating func wake(_ wake: TimerReason, _ effects: inout Effects) {
     switch wake {
     case .start, .elect: elector?.attempt(&effects)
     case .discovered(let kind), .reflect(let kind): watch(kind, &effects)

@@ -17,12 +17,12 @@ package struct GarbageCollector: Sendable {
   }
 
   /// By owner UID: the objects that name it. Kept in order of arrival, so that runs are equal.
-  private var dependents = QuickTable<TextKey, Members>()
+  private var dependents = PagedDictionary<TextKey, Members>()
   /// UIDs of the objects that exist, as far as the watches have told.
-  private var living = QuickTable<TextKey, Node>()
+  private var living = PagedDictionary<TextKey, Node>()
 
   private struct Members: Sendable {
-    var slots = QuickTable<Node, Int>()
+    var slots = PagedDictionary<Node, Int>()
     var rows = PagedArray<Node?>()
 
     mutating func insert(_ node: Node) {

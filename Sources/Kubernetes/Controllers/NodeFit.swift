@@ -5,7 +5,9 @@ import Tree
 
 /// The controllers' check that a node has the labels and fields that a pod requires.
 enum NodeFit {
-  static func fits(_ spec: PodSpec, _ node: Object<Node>) -> Bool { NodeNeeds(spec).match(node) }
+  static func fits(_ spec: PodSpec, _ node: Object<Node>) -> Bool {
+    RequiredNodeAffinity(spec).match(node)
+  }
 
   /// The node that a pod is on, or is meant for by the affinity that its DaemonSet gave it.
   static func target(of pod: Object<Pod>) -> String {

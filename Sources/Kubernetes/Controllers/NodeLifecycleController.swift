@@ -26,14 +26,14 @@ package struct NodeLifecycleController: Sendable {
   ]
 
   /// When each node was last heard of.
-  private var signs = QuickTable<String, Instant>()
+  private var signs = PagedDictionary<String, Instant>()
   /// A lower bound on the last heartbeat of all nodes not yet known to be silent; until it expires, no node needs a
   /// check.
   private var earliest = Instant(microseconds: .max)
   /// Nodes that are not ready, or that carry a taint from the time when they were not.
-  private var unwell = QuickSet<String>()
+  private var unwell = PagedSet<String>()
   /// The last verdict for each unwell node: true to evict its pods, false to let them stay again.
-  private var verdicts = QuickTable<String, Bool>()
+  private var verdicts = PagedDictionary<String, Bool>()
   private var nextEviction = Instant.zero
 
   package init() {}

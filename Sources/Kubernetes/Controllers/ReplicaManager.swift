@@ -28,11 +28,11 @@ package struct ReplicaManager: Sendable {
   /// The most creations per reconcile; more would flood the API server.
   private static let burst: Int32 = 500
 
-  private var expectations = QuickTable<ObjectKey, Expectations>()
+  private var expectations = PagedDictionary<ObjectKey, Expectations>()
   /// By owner: the error of the last failed creation or deletion; cleared by the next success.
-  private var refusals = QuickTable<ObjectKey, String>()
-  private var batches = QuickTable<ObjectKey, Int32>()
-  private var tallies = QuickTable<TextKey, Tally>()
+  private var refusals = PagedDictionary<ObjectKey, String>()
+  private var batches = PagedDictionary<ObjectKey, Int32>()
+  private var tallies = PagedDictionary<TextKey, Tally>()
 
   private struct Tally: Sendable {
     let owner: TalliedOwner

@@ -6,7 +6,7 @@ package struct SelectorIndex: Sendable {
   private struct Entry: Sendable {
     let selector: Selector
     /// Chosen pods; a slot each, in the order of their coming.
-    var slots = QuickTable<ObjectKey, Int>()
+    var slots = PagedDictionary<ObjectKey, Int>()
     var rows = PagedArray<ObjectKey?>()
 
     mutating func set(_ pod: ObjectKey, isChosen: Bool) {
@@ -21,7 +21,7 @@ package struct SelectorIndex: Sendable {
     }
   }
 
-  private var entries = QuickTable<ObjectKey, Entry>()
+  private var entries = PagedDictionary<ObjectKey, Entry>()
   /// By namespace: who selects there.
   private var owners: [String: [ObjectKey]] = [:]
 

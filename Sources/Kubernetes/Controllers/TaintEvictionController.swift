@@ -7,11 +7,11 @@ import Tree
 ///
 /// After `pkg/controller/tainteviction`: the time that a pod is given counts from when the controller saw the taint.
 package struct TaintEvictionController: Sendable {
-  private var podsByNode = QuickTable<TextKey, [ObjectKey]>()
+  private var podsByNode = PagedDictionary<TextKey, [ObjectKey]>()
   /// False until a node has had a taint: so long no pod's node needs to be looked up.
   var hasSeenTaint = false
   /// The start of each pod's toleration period; before that, the pod tolerated its node.
-  private var running = QuickTable<ObjectKey, Instant>()
+  private var running = PagedDictionary<ObjectKey, Instant>()
 
   package init() {}
 

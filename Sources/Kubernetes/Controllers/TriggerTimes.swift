@@ -10,10 +10,10 @@ struct TriggerTimes: Sendable {
 
   private struct Seen: Sendable {
     var service: Time?
-    var pods = QuickTable<String, Time>()
+    var pods = PagedDictionary<String, Time>()
   }
 
-  private var services = QuickTable<ObjectKey, Seen>()
+  private var services = PagedDictionary<ObjectKey, Seen>()
 
   mutating func forget(_ key: ObjectKey) { services[key] = nil }
 

@@ -7,11 +7,11 @@ import Simulation
 /// After client-go's `workqueue`: a key that is added while it is being worked on comes back afterwards.
 package struct WorkQueue: Sendable {
   private var waiting = Deque<ObjectKey>()
-  private var dirty = QuickSet<ObjectKey>()
-  private var processing = QuickSet<ObjectKey>()
-  private var failures = QuickTable<ObjectKey, Int>()
+  private var dirty = PagedSet<ObjectKey>()
+  private var processing = PagedSet<ObjectKey>()
+  private var failures = PagedDictionary<ObjectKey, Int>()
   /// When the keys are due that are to be added later.
-  private var later = QuickTable<ObjectKey, Instant>()
+  private var later = PagedDictionary<ObjectKey, Instant>()
 
   package init() {}
 

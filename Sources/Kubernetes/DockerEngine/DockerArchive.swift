@@ -168,7 +168,7 @@ extension DockerImage {
 struct DockerArchiveError: Error, Hashable { let text: String }
 
 extension DockerEngine {
-  func save(_ names: [String]) -> DockerAnswer {
+  func save(_ names: [String]) -> DockerResponse {
     var chosen: [(image: DockerImage, tags: [String])] = []
     // A repository without a tag stands for all of its tags.
     let tagged = names.flatMap { name -> [String] in
@@ -196,7 +196,7 @@ extension DockerEngine {
     return .text(DockerArchive.text(chosen))
   }
 
-  mutating func load(_ text: String) -> DockerAnswer {
+  mutating func load(_ text: String) -> DockerResponse {
     switch DockerArchive.images(in: text) {
     case .failure(let problem): return .failure(500, problem.text)
     case .success(let found):

@@ -71,7 +71,7 @@ extension DockerDaemon {
   ) throws(AccountProblem) -> ContainerSpec {
     var spec = imageSpec(for: container, on: host, env)
     let owner = env.docker.engine(on: host)?.networkOwner(of: container) ?? container
-    spec.words = ContainerLine(container.line, spec.image).words
+    spec.words = ContainerCommand(container.line, spec.image).words
     if container.line.count > 1 { spec.script = container.line[0] }
     spec.mounts = mounts(of: container, on: host, env)
     let accounts = accounts(of: spec, env)

@@ -9,7 +9,7 @@ extension DockerDaemon {
   /// Answers what needs the files of containers; nil for all other requests. Reports pulls from outside the catalogue.
   static func answerByFiles(
     _ request: DockerRequest, _ engine: Int, _ env: inout some DockerEnvironment
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     switch request {
     case .pull(let name): env.reportUnknownImage(name)
     case .build(.resolve(let name)) where env.docker.engines[engine].image(name) == nil:
@@ -27,7 +27,7 @@ extension DockerDaemon {
 
   private static func commit(
     _ name: String, _ note: DockerCommit, on engine: Int, _ env: inout some DockerEnvironment
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     guard let index = env.docker.engines[engine].container(name) else {
       return DockerEngine.missing(name)
     }
@@ -51,7 +51,7 @@ extension DockerDaemon {
   private static func keep(
     _ layer: DockerLayer, over layers: [DockerLayer], _ configuration: DockerImageConfiguration,
     _ note: DockerCommit, base: String, on engine: Int, _ env: inout some DockerEnvironment
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     var layer = layer
     layer.created = env.now.unixSeconds
     layer.comment = note.comment
@@ -65,7 +65,7 @@ extension DockerDaemon {
   /// All files of a container but those of its volumes; a remark tells which image the programs come from.
   private static func export(
     _ name: String, on engine: Int, _ env: some DockerEnvironment
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     guard let index = env.docker.engines[engine].container(name) else {
       return DockerEngine.missing(name)
     }
@@ -93,7 +93,7 @@ extension DockerDaemon {
 
   private static func importFiles(
     _ text: String, _ note: DockerCommit, on engine: Int, _ env: inout some DockerEnvironment
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     guard let archive = TarArchive(parsing: text) else {
       return .failure(500, "archive/tar: invalid tar header")
     }

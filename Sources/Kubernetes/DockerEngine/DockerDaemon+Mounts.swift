@@ -68,7 +68,7 @@ extension DockerDaemon {
   /// The error for a new container whose `--mount` names a host path that does not exist.
   static func missingSource(
     in order: DockerCreateOptions, on host: String, _ env: some DockerEnvironment
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     order.mounts.first {
       $0.kind == .bind && !$0.createsSource && !$0.isSystemPath
         && source(of: $0, on: host, env) == nil

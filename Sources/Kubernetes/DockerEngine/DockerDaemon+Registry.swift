@@ -13,7 +13,7 @@ extension DockerDaemon {
   /// Why an image can neither be pushed nor pulled: nothing answers at the port that its name has.
   static func registryProblem(
     _ request: DockerRequest, on host: String, _ env: some DockerEnvironment
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     let name: String
     switch request {
     case .pull(let reference), .push(let reference), .build(.resolve(let reference)):

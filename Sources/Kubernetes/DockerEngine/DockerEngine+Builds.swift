@@ -18,7 +18,7 @@ extension DockerEngine {
   mutating func handleBuilds(
     _ request: BuildRequest, from pid: Int, _ registry: ImageRegistry,
     _ effects: inout [DockerEffect]
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     switch request {
     case .look: return .images(builds)
     case .resolve(let name):
@@ -50,7 +50,7 @@ extension DockerEngine {
   }
 
   /// The layers of a base have arrived.
-  mutating func fetched(_ reference: String, _ registry: ImageRegistry) -> DockerAnswer {
+  mutating func fetched(_ reference: String, _ registry: ImageRegistry) -> DockerResponse {
     guard let found = registry.find(reference) else { return Self.missingImage(reference) }
     var image = registry.build(reference) ?? DockerImage(found)
     image.tags = [FamiliarName.text(reference)]

@@ -4,7 +4,7 @@ import Simulation
 extension DockerEngine {
   mutating func handleContainers(
     _ request: DockerRequest, from pid: Int, at now: Instant, _ effects: inout [DockerEffect]
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     if case .containers = request { return .containers(containers) }
     if case .create(let order) = request { return create(order, at: now, &effects) }
     if case .pruneContainers(let rule) = request {
@@ -108,7 +108,7 @@ extension DockerEngine {
   }
 
   /// Refuses a name that no container can have, or that another one has.
-  func refusal(ofName name: String) -> DockerAnswer? {
+  func refusal(ofName name: String) -> DockerResponse? {
     guard Self.isValid(name: name) else {
       return .failure(
         400, "Invalid container name (\(name)), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed")
@@ -124,7 +124,7 @@ extension DockerEngine {
 
   mutating func start(
     _ place: Int, at now: Instant, _ effects: inout [DockerEffect]
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     let container = containers[place]
     containers[place].wasStopped = false
     containers[place].problem = ""

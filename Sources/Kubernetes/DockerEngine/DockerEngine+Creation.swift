@@ -8,7 +8,7 @@ extension DockerEngine {
   mutating func create(
     _ order: DockerCreateOptions, at now: Instant, _ effects: inout [DockerEffect]
   )
-    -> DockerAnswer
+    -> DockerResponse
   {
     guard let found = image(order.image) else { return Self.missingImage(order.image) }
     if !order.name.isEmpty, let problem = refusal(ofName: order.name) { return problem }
@@ -97,7 +97,7 @@ extension DockerEngine {
   }
 
   /// Sets a new container's endpoints, or the namespace that it shares. Returns the refusal, if any.
-  private func joinNetworks(_ container: inout DockerContainer) -> DockerAnswer? {
+  private func joinNetworks(_ container: inout DockerContainer) -> DockerResponse? {
     let order = container.order
     if order.network.hasPrefix("container:") {
       let name = String(order.network.dropFirst(10))

@@ -6,7 +6,7 @@ extension DockerEngine {
   mutating func stop(
     _ place: Int, _ ending: DockerStopOptions, from pid: Int, at now: Instant,
     _ effects: inout [DockerEffect]
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     if let signal = ending.signal, DockerSignal.name(signal) == nil {
       return .failure(400, "invalid signal: \(signal)")
     }
@@ -64,7 +64,7 @@ extension DockerEngine {
     if isRestart {
       containers[place].delay = 0
       if case .failure(let code, let text) = start(place, at: now, &effects) {
-        let refusal = DockerAnswer.failure(
+        let refusal = DockerResponse.failure(
           code, "Cannot restart container \(container.name): \(text)")
         for one in waiting where one.container == id && !one.wantsStatus {
           effects.append(.answer(pid: one.pid, refusal))

@@ -20,7 +20,7 @@ extension DockerEngine {
   mutating func handleImages(
     _ request: DockerRequest, from pid: Int, at now: Instant, _ registry: ImageRegistry,
     _ effects: inout [DockerEffect]
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     switch request {
     case .images: return .images(images)
     case .image(let name):
@@ -47,13 +47,13 @@ extension DockerEngine {
     }
   }
 
-  static func missingImage(_ name: String) -> DockerAnswer {
+  static func missingImage(_ name: String) -> DockerResponse {
     .failure(404, "No such image: \(FamiliarName.text(name))")
   }
 
   /// Puts an image among those of the machine, the newest first, under names that others lose.
   @discardableResult
-  mutating func add(_ image: DockerImage, tags: [String]) -> DockerAnswer {
+  mutating func add(_ image: DockerImage, tags: [String]) -> DockerResponse {
     if !images.contains(where: { $0.id == image.id }) { images.insert(image, at: 0) }
     for tag in tags { give(FamiliarName.text(tag), to: image.id) }
     return .image(images.first { $0.id == image.id } ?? image)
@@ -70,7 +70,7 @@ extension DockerEngine {
   /// An image comes over the network at about 40 MB a second, and at once where it is there already.
   func pull(
     _ reference: String, _ pid: Int, _ registry: ImageRegistry, _ effects: inout [DockerEffect]
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     if let refusal = Self.refusal(of: reference, registry) { return refusal }
     guard let found = registry.find(reference) else { return Self.missingImage(reference) }
     let tag = "\(found.repository):\(found.tag)"
@@ -83,7 +83,7 @@ extension DockerEngine {
   }
 
   /// Why a registry does not give an image; nil where it has it.
-  static func refusal(of reference: String, _ registry: ImageRegistry) -> DockerAnswer? {
+  static func refusal(of reference: String, _ registry: ImageRegistry) -> DockerResponse? {
     let name = ImageName(reference)
     guard registry.hasRepository(reference) else {
       let familiar = FamiliarName.repository(name)
@@ -106,7 +106,7 @@ extension DockerEngine {
   }
 
   /// An image has arrived.
-  mutating func pulled(_ reference: String, _ registry: ImageRegistry) -> DockerAnswer {
+  mutating func pulled(_ reference: String, _ registry: ImageRegistry) -> DockerResponse {
     guard let found = registry.find(reference) else { return Self.missingImage(reference) }
     var image = registry.build(reference) ?? DockerImage(found)
     let known = images.first { $0.id == image.id }
@@ -124,7 +124,7 @@ extension DockerEngine {
 
   private mutating func push(
     _ reference: String, _ effects: inout [DockerEffect]
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     let name = FamiliarName.text(reference)
     guard let place = images.firstIndex(where: { $0.tags.contains(name) }) else {
       return .failure(
@@ -142,7 +142,7 @@ extension DockerEngine {
 
   // MARK: Removing
 
-  private mutating func removeImage(_ reference: String, force: Bool) -> DockerAnswer {
+  private mutating func removeImage(_ reference: String, force: Bool) -> DockerResponse {
     guard let place = image(reference) else { return Self.missingImage(reference) }
     let image = images[place]
     let short = image.shortID

@@ -11,7 +11,7 @@ extension DockerEngine {
 
   mutating func handleNetworks(
     _ request: DockerRequest, at now: Instant, _ effects: inout [DockerEffect]
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     switch request {
     case .createNetwork(let name, let subnet, let gateway, let isInternal, let labels, let range):
       return makeNetwork(name, subnet, gateway, isInternal, labels, pool: range, at: now, &effects)
@@ -39,7 +39,7 @@ extension DockerEngine {
   private mutating func makeNetwork(
     _ name: String, _ subnet: String, _ gateway: String, _ isInternal: Bool, _ labels: StringMap,
     pool: String = "", at now: Instant, _ effects: inout [DockerEffect]
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     if networks.contains(where: { $0.name == name && $0.isPredefined }) {
       return .failure(403, "operation is not permitted on predefined \(name) network")
     }
@@ -108,7 +108,7 @@ extension DockerEngine {
 
   private mutating func removeNetwork(
     _ name: String, _ effects: inout [DockerEffect]
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     guard let place = network(name) else { return .failure(404, "network \(name) not found") }
     let network = networks[place]
     if network.isPredefined {
@@ -130,7 +130,7 @@ extension DockerEngine {
 
   private mutating func connect(
     _ container: String, _ wanted: DockerEndpoint, _ effects: inout [DockerEffect]
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     let name = wanted.network
     guard let net = network(name) else { return .failure(404, "network \(name) not found") }
     guard let place = self.container(container) else { return Self.missing(container) }
@@ -174,7 +174,7 @@ extension DockerEngine {
 
   private mutating func disconnect(
     _ container: String, from name: String, _ effects: inout [DockerEffect]
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     guard let net = network(name) else { return .failure(404, "network \(name) not found") }
     guard let place = self.container(container) else { return Self.missing(container) }
     if networks[net].name == "none", containers[place].isOnNoneNetwork {
@@ -227,7 +227,7 @@ extension DockerEngine {
   }
 
   /// Gives a container's endpoint an address: the one asked for, else the network's first free one.
-  mutating func give(_ place: Int, _ endpoint: Int) -> DockerAnswer? {
+  mutating func give(_ place: Int, _ endpoint: Int) -> DockerResponse? {
     let wanted = containers[place].endpoints[endpoint].staticAddress
     let name = containers[place].endpoints[endpoint].network
     guard let network = networks.first(where: { $0.name == name }),

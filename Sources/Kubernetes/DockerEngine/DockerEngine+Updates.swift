@@ -5,9 +5,9 @@ extension DockerEngine {
   /// Sets new limits, which count at once for a container that runs.
   mutating func update(
     _ place: Int, _ change: DockerUpdate, _ effects: inout [DockerEffect]
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     let container = containers[place]
-    func refuse(_ reason: String) -> DockerAnswer {
+    func refuse(_ reason: String) -> DockerResponse {
       .failure(409, "Cannot update container \(container.id): \(reason)")
     }
     var limits = container.limits

@@ -4,7 +4,7 @@ import Simulation
 extension DockerEngine {
   mutating func handleVolumes(
     _ request: DockerRequest, at now: Instant, _ effects: inout [DockerEffect]
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     switch request {
     case .createVolume(let name, let labels):
       if let problem = DockerVolume.problem(ofName: name) { return .failure(400, problem) }

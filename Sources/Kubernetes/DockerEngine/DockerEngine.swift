@@ -16,7 +16,7 @@ package enum DockerEffect: Sendable {
   case limit(container: String, memory: Int64)
   /// A container is no more: its files and its log go.
   case remove(container: String)
-  case answer(pid: Int, DockerAnswer)
+  case answer(pid: Int, DockerResponse)
   case wake(DockerWake, after: Milliseconds)
   case connect(DockerContainer, DockerEndpoint)
   case disconnect(DockerContainer, DockerEndpoint)
@@ -98,7 +98,7 @@ package struct DockerEngine: Sendable {
   mutating func handle(
     _ request: DockerRequest, from pid: Int, at now: Instant, _ registry: ImageRegistry,
     _ effects: inout [DockerEffect]
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     switch request {
     case .version: return .done
     case .images, .image, .pull, .push, .tag, .removeImage, .pruneImages, .commitImage, .save,
@@ -125,7 +125,7 @@ package struct DockerEngine: Sendable {
     return alike.count == 1 ? alike[0] : nil
   }
 
-  static func missing(_ name: String) -> DockerAnswer {
+  static func missing(_ name: String) -> DockerResponse {
     .failure(404, "No such container: \(name)")
   }
 }

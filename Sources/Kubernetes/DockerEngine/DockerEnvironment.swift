@@ -41,7 +41,7 @@ package protocol DockerEnvironment {
   func output(ofProcess pid: Int) -> String
   mutating func start(_ spec: ProcessSpec, cause: EventID?) -> Int
   mutating func kill(_ pid: Int, cause: EventID?)
-  mutating func respond(to pid: Int, _ answer: DockerAnswer, cause: EventID)
+  mutating func respond(to pid: Int, _ answer: DockerResponse, cause: EventID)
 
   // MARK: Network
 

@@ -214,14 +214,14 @@ package enum DockerNetworking {
     }
     var outer: [PodService] = []
     // Containers on the same networks know the same names.
-    var names: [[String]: Machines.Service] = [:]
+    var names: [[String]: SocketService] = [:]
     let running = engine.containers.filter(\.isRunning)
     for container in running {
       var inner = running.filter { $0.networkNamespace == container.networkNamespace }
         .flatMap { env.servers(at: Place(container: $0.id, on: host)) }.flatMap { server in
           server.ports.map {
             PodService(
-              $0, Machines.Service(answeredOutside: server.name),
+              $0, SocketService(answeredOutside: server.name),
               isLoopback: server.loopbackPorts.contains($0))
           }
         }
@@ -242,12 +242,12 @@ package enum DockerNetworking {
       }
       outer += container.ports.filter { $0.transport == "tcp" }.map {
         PodService(
-          $0.host, Machines.Service(answeredOutside: "docker-proxy"),
+          $0.host, SocketService(answeredOutside: "docker-proxy"),
           isLoopback: $0.address.hasPrefix("127."))
       }
     }
     outer += SwarmManager.publishedPorts(on: host, env).map {
-      PodService($0, Machines.Service(answeredOutside: "dockerd"))
+      PodService($0, SocketService(answeredOutside: "dockerd"))
     }
     env.changeFabric(cause: cause) { $0.setServices(outer, of: host) }
   }

@@ -161,7 +161,7 @@ package struct DockerCommit: Hashable, Sendable {
 }
 
 /// An engine's answer.
-package enum DockerAnswer: Sendable {
+package enum DockerResponse: Sendable {
   case done
   case text(String)
   case names([String])

@@ -76,11 +76,11 @@ extension DockerState {
 
   /// Docker's name server at 127.0.0.11.
   func nameServer(for container: DockerContainer, _ engine: DockerEngine)
-    -> Machines.Service
+    -> SocketService
   {
     let names = known(to: container, engine)
     let isForwarding = engine.externalEndpoint(of: container) != nil
-    return Machines.Service("docker-dns") { request in
+    return SocketService("docker-dns") { request in
       guard let question = try? DNS.Message(parsing: request.bytes) else { return nil }
       let records = names.filter { $0.name == question.name }
         .map { DNS.Record(question.name, .address($0.address)) }

@@ -31,7 +31,7 @@ package struct Image: Sendable {
   /// The arguments of a container that names none.
   package var command: [String] { recipe.command }
   /// The program that it is made for; empty for one that has none.
-  package var program: String { ContainerLine(entrypoint + command, self).words.first ?? "" }
+  package var program: String { ContainerCommand(entrypoint + command, self).words.first ?? "" }
 
   /// True when the image contains a server of this name or path.
   package func serves(_ program: String) -> Bool {

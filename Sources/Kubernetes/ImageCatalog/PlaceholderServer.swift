@@ -70,7 +70,7 @@ package struct PlaceholderServer: Server {
   }
 
   /// The same response to every HTTP request.
-  private struct Page: HTTPServer {
+  private struct Page: HTTPHandler {
     let text: String
 
     init(text: String) { self.text = text }

@@ -25,7 +25,7 @@ package struct NodeAdmission {
     func failed(_ plugin: String, _ message: String) -> (String, String) {
       (plugin, "Predicate \(plugin) failed: \(message)")
     }
-    if !NodeNeeds(spec).match(node) {
+    if !RequiredNodeAffinity(spec).match(node) {
       return failed(NodeAffinity.name, "node(s) didn't match Pod's node affinity/selector")
     }
     if HostPort.all(of: spec).contains(where: { hostPorts.contains(where: $0.conflicts) }) {

@@ -17,7 +17,7 @@ extension Scheduler {
     }
   }
 
-  package mutating func receive(_ notice: WatchNotice, _ effects: inout Effects) {
+  package mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
     let isGone = notice.type == .deleted
     switch notice.record {
     case let pod as Object<Pod>: receive(pod, isGone: isGone, &effects)

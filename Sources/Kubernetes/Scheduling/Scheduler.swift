@@ -24,7 +24,7 @@ package struct Scheduler: Sendable {
   var demands = DemandCache()
   var nominations = Nominations()
   var verdicts = Verdicts()
-  var bindings = QuickTable<Int, Binding>()
+  var bindings = PagedDictionary<Int, Binding>()
   /// Pods that wait for their claims' volumes before they are bound.
   var claimants: [Binding] = []
   var tickets = 0
@@ -95,7 +95,7 @@ package struct Scheduler: Sendable {
     return placement.verdict()
   }
 
-  package mutating func wake(_ wake: Wake, _ effects: inout Effects) {
+  package mutating func wake(_ wake: TimerReason, _ effects: inout Effects) {
     switch wake {
     case .start, .elect: elector?.attempt(&effects)
     case .reflect(let kind): reflectors.watch(kind, &effects)

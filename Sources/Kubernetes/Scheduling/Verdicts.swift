@@ -7,7 +7,7 @@ struct Verdicts: Sendable {
   static let detailLimit = 200
   private static let limit = 256
 
-  private var byPod = QuickTable<ObjectKey, (number: Int, verdict: Verdict)>()
+  private var byPod = PagedDictionary<ObjectKey, (number: Int, verdict: Verdict)>()
   private var order: [(number: Int, pod: ObjectKey)] = []
   private var next = 0
   /// How many at the front of `order` are forgotten already.

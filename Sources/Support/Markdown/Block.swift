@@ -9,7 +9,7 @@ package struct Block: Hashable, Sendable {
     /// Words of the interview text.
     case quote([Inline])
     case question([Inline])
-    case table(Table)
+    case table(MarkdownTable)
     case code([String])
     /// Commands that are run on the model when the text is shown.
     case commands([String])

@@ -83,13 +83,15 @@ package struct MarkdownReader {
   }
 
   /// The table whose header is the current line.
-  private func tableStart() -> Table? {
+  private func tableStart() -> MarkdownTable? {
     guard position + 1 < lines.count, Opening(lines[position]) == .plain else { return nil }
-    return Table(header: lines[position], delimiter: lines[position + 1])
+    return MarkdownTable(header: lines[position], delimiter: lines[position + 1])
   }
 
-  private mutating func rows(of start: Table, _ number: Int) throws(MarkdownProblem) -> Block {
-    var table: Table = start
+  private mutating func rows(of start: MarkdownTable, _ number: Int) throws(MarkdownProblem)
+    -> Block
+  {
+    var table: MarkdownTable = start
     position += 2
     while position < lines.count, lines[position].contains("|"),
       continuation(lines[position], of: .plain) != nil

@@ -42,7 +42,7 @@ struct EtcdFlags: Sendable {
   }
 
   /// The words of a line that are neither flags nor the values of global flags.
-  static func words(in line: [String]) -> [String] { LineSoFar(line, global).words }
+  static func words(in line: [String]) -> [String] { PartialCommandLine(line, global).words }
 
   /// The limitations of the flags that were given.
   var limitations: [Limitation] {

@@ -60,7 +60,7 @@ package struct Helm: Command {
   private func runGroup(_ path: [String], _ words: [String], _ system: inout System) throws(Halt)
     -> Int32
   {
-    let rest: [String] = LineSoFar(words, HelmFlags.global).words
+    let rest: [String] = PartialCommandLine(words, HelmFlags.global).words
     let asksHelp: Bool = path.isEmpty && rest.first == "help"
     if let limitation = HelmLimitations.command(asksHelp ? Array(rest.dropFirst()) : path + rest) {
       system.report(limitation)

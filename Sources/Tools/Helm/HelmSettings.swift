@@ -65,14 +65,16 @@ struct HelmSettings {
   /// Stands for helm where kubectl's session asks which command runs.
   private struct Client: Verb {
     let path: [String]
-    func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 { 0 }
+    func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 { 0 }
   }
 
   /// The namespace of the command, without contacting the cluster.
   func namespace(_ system: inout System) throws(Halt) -> String {
     do throws(Halt) {
-      return try Session.open(&system, connectionFlags, input: "", verb: Client(path: ["config"]))
-        .namespace
+      return try KubectlSession.open(
+        &system, connectionFlags, input: "", verb: Client(path: ["config"])
+      )
+      .namespace
     } catch {
       guard error.helmMessage != nil else { throw error }
       return self["HELM_NAMESPACE"].isEmpty ? "default" : self["HELM_NAMESPACE"]
@@ -88,7 +90,8 @@ struct HelmSettings {
     var cluster: ClusterClient
     do throws(Halt) {
       cluster = ClusterClient(
-        session: try Session.open(&system, connectionFlags, input: "", verb: Client(path: ["helm"]))
+        session: try KubectlSession.open(
+          &system, connectionFlags, input: "", verb: Client(path: ["helm"]))
       )
     } catch { throw error.wrapped(prefix) }
     defer { system = cluster.session.system }

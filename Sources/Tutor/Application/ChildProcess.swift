@@ -24,7 +24,7 @@ package final class ChildProcess {
       (input, lines) = (theirs.write, LineBuffer(mine.read))
     } catch {
       let reason: Text = error.text
-      throw Leave(
+      throw ExitError(
         Text("cannot start a worker process: \(reason.english)", "无法启动工作进程：\(reason.chinese)"))
     }
   }

@@ -79,14 +79,16 @@ package enum Disk {
 
   /// Runs system calls on a path. A failure ends the program with the path and the reason.
   static func at<Result>(_ path: String, _ body: () throws -> Result) throws -> Result {
-    do { return try body() } catch let error as SystemError { throw Leave(path: path, error.text) }
+    do { return try body() } catch let error as SystemError {
+      throw ExitError(path: path, error.text)
+    }
   }
 
   /// Reads a file or a pipe that the user has named.
   static func bytes(_ path: String, limit: Int) throws -> [UInt8] {
     let bytes: [UInt8] = try at(path) { try FileDescriptor.open(path).readAll(limit: limit) }
     if bytes.count <= limit { return bytes }
-    throw Leave(path: path, Text("larger than \(limit >> 10) KiB", "超过 \(limit >> 10) KiB"))
+    throw ExitError(path: path, Text("larger than \(limit >> 10) KiB", "超过 \(limit >> 10) KiB"))
   }
 
   /// Syncs a folder to disk: a file whose directory entry is lost is lost too.

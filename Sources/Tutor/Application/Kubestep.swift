@@ -48,12 +48,12 @@ package enum Main {
       try runCommand(of: root)
       let status: Int32 = UnsavedWork.report(status: 0)
       if status != 0 { CurrentProcess.exit(status) }
-    } catch let leave as Leave {
-      if !leave.message.isEmpty { Speech.message(leave.message + "\n") }
+    } catch let leave as ExitError {
+      if !leave.message.isEmpty { CLIMessages.message(leave.message + "\n") }
       CurrentProcess.exit(UnsavedWork.report(status: leave.status))
     } catch {
       let code = root.exitCode(for: error)
-      let text = Speech.laidOut(
+      let text = CLIMessages.laidOut(
         ParserMessages.text(for: error, in: root),
         columns: TerminalProfile.current().columns)
       if code == .success {
@@ -73,7 +73,7 @@ package enum Main {
       try command.run()
     } catch {
       // Lines that follow a session which fails to start were meant for its prompt.
-      let status: Int32 = (error as? Leave)?.status ?? root.exitCode(for: error).rawValue
+      let status: Int32 = (error as? ExitError)?.status ?? root.exitCode(for: error).rawValue
       if status != 0, opensPrompt(CommandLine.arguments.dropFirst()) { TypeAhead.discardAtExit() }
       throw error
     }
@@ -89,7 +89,7 @@ package enum Main {
 }
 
 /// Ends the program with a message on standard error and a status.
-package struct Leave: Error {
+package struct ExitError: Error {
   let status: Int32
   let message: String
   /// The message in both languages, without the program's name and the place.

@@ -84,6 +84,6 @@ struct Proving {
 
   /// One report from the outputs of a target's processes. A shard that failed to finish has a message instead of JSON.
   private static func report(from outputs: [String]) -> String {
-    Proof(merging: outputs)?.text ?? outputs.filter { !$0.hasPrefix("{") }.joined()
+    CheckReport(merging: outputs)?.text ?? outputs.filter { !$0.hasPrefix("{") }.joined()
   }
 }

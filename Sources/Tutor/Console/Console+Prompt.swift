@@ -2,9 +2,9 @@ import Cluster
 import Shell
 
 extension Console {
-  package var surroundings: Surroundings {
+  package var surroundings: SessionSettings {
     get {
-      var around = Surroundings(language: language, columns: columns)
+      var around = SessionSettings(language: language, columns: columns)
       around.isTerminal = isTerminal
       around.isAccessible = isAccessible
       return around

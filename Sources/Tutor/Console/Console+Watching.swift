@@ -44,7 +44,7 @@ extension Console {
   }
 
   /// True for a kubelet's periodic report that changes nothing in the node's row. A watch does not wait for those.
-  private func isHeartbeat(_ notice: WatchNotice) -> Bool {
+  private func isHeartbeat(_ notice: WatchEvent) -> Bool {
     guard notice.kind == Catalog.nodes, notice.type == .modified,
       let old = timeline.world.api.store.tables[Catalog.nodes][notice.record.key]
     else { return false }

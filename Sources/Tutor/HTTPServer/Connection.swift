@@ -17,7 +17,7 @@ final class Connection {
   var isAuthorized: Bool = false
   var stream: (request: OpaquePointer, next: (inout Int?) -> String?)?
   /// A request whose response is not ready yet.
-  var waiting: (request: OpaquePointer, poll: () -> HTTPResponse?)?
+  var waiting: (request: OpaquePointer, poll: () -> ServerResponse?)?
   private var cursor: Int?
 
   init?(_ base: OpaquePointer, deadline: ContinuousClock.Instant, bodyLimit: Int) {

@@ -4,7 +4,7 @@ import Platform
 /// and no method waits for a client.
 package final class HTTPServer {
   /// Runs on the server's thread.
-  package typealias Handler = @Sendable (HTTPRequest) -> HTTPResponse
+  package typealias Handler = @Sendable (ServerRequest) -> ServerResponse
 
   package enum Endpoint {
     case address(ListenAddress)

@@ -47,7 +47,7 @@ struct Responder {
       send(302, "", to: request)
     } else {
       let body: [UInt8]? = isPost ? Self.body(of: request) : nil
-      let response = handler(HTTPRequest(path: segments.map(Self.decoded), body: body))
+      let response = handler(ServerRequest(path: segments.map(Self.decoded), body: body))
       send(response, to: request, on: connection)
     }
     return true
@@ -74,7 +74,7 @@ struct Responder {
     return String(decoding: UnsafeRawBufferPointer(start: bytes, count: count), as: UTF8.self)
   }
 
-  private func send(_ response: HTTPResponse, to request: Request, on connection: Connection) {
+  private func send(_ response: ServerResponse, to request: Request, on connection: Connection) {
     switch response {
     case .notFound: send(404, "Not found.\n", to: request)
     case .json(let body, let status): send(status, body, type: "application/json", to: request)

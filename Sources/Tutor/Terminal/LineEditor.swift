@@ -12,7 +12,7 @@ import Typography
 
   package let isInteractive = true
   /// The lines typed before, and why they are not kept, if so.
-  package private(set) var history: History
+  package private(set) var history: LineHistory
   package private(set) var lastLineWasPasted = false
   package private(set) var lastLineWasEmpty = false
 
@@ -27,7 +27,7 @@ import Typography
   ) {
     self.profile = profile
     self.complete = complete
-    history = History(path: historyFile)
+    history = LineHistory(path: historyFile)
     let me = Unmanaged.passUnretained(self).toOpaque()
     guard ce_open("kubestep", profile.isDumb, completeForEditor, me) == 0 else { return nil }
     for line in history.lines { ce_history_add(line) }
@@ -77,7 +77,7 @@ import Typography
       return false
     }
     guard isSecond && step.candidates.count > 1 else { return true }
-    var listing = Harmless.text(step.listing(columns: profile.columns, rows: profile.rows))
+    var listing = TerminalSanitizer.text(step.listing(columns: profile.columns, rows: profile.rows))
     listing.withUTF8 { bytes in
       bytes.withMemoryRebound(to: CChar.self) { ce_write_below($0.baseAddress, $0.count) }
     }

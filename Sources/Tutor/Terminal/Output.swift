@@ -11,7 +11,7 @@ package enum Output {
 
   /// Writes what a recording shows: of all sequences only its colours pass.
   package static func replay(_ text: String) {
-    send(Harmless.text(text, keepingColors: true), to: .standardOutput)
+    send(TerminalSanitizer.text(text, keepingColors: true), to: .standardOutput)
   }
 
   /// Writes a message to standard error. When nobody reads it, it is lost.
@@ -26,7 +26,7 @@ package enum Output {
 
   /// Draws over the last line of standard error; an empty text takes it away.
   static func overdraw(_ text: String) {
-    send("\r\u{1B}[K" + Harmless.line(text), to: .standardError)
+    send("\r\u{1B}[K" + TerminalSanitizer.line(text), to: .standardError)
   }
 
   private static func send(_ text: String, to file: FileDescriptor) {

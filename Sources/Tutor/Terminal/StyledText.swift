@@ -5,9 +5,9 @@ package struct StyledText: Equatable, Sendable {
   /// As the terminal gets it.
   package let sequence: String
 
-  package init(_ text: String) { sequence = Harmless.text(text) }
+  package init(_ text: String) { sequence = TerminalSanitizer.text(text) }
 
   init(_ text: String, between start: String, and end: String) {
-    sequence = start + Harmless.text(text) + end
+    sequence = start + TerminalSanitizer.text(text) + end
   }
 }

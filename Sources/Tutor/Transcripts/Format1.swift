@@ -18,7 +18,7 @@ package enum Format1 {
     let language = record["lang"]?.string.flatMap(Language.init(rawValue:)) ?? .english
     var start = SessionStart(
       kind: mode, setup: setup,
-      surroundings: Surroundings(language: language, columns: min(columns, 10_000)),
+      surroundings: SessionSettings(language: language, columns: min(columns, 10_000)),
       seed: record["seed"]?.string.flatMap { UInt64($0) } ?? 1)
     start.surroundings.hasLegacyScoring = true
     start.provenance.engine = record["engine"]?.string ?? ""

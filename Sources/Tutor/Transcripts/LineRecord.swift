@@ -27,7 +27,7 @@ package struct LineRecord: Hashable, Sendable {
   /// The ID of the browser's request, by which a retry is recognized after a restart.
   package var request: String?
   /// The surroundings where they are others than before.
-  package var surroundings: Surroundings?
+  package var surroundings: SessionSettings?
   package var files: [File] = []
   /// In the order in which the line asked for them.
   package var edits: [Edit] = []
@@ -92,7 +92,7 @@ package struct LineRecord: Hashable, Sendable {
     self.init(line: line, asked: asked, time: time)
     self.exit = exit
     if let around = tree["around"] {
-      guard let surroundings = Surroundings(around) else { return nil }
+      guard let surroundings = SessionSettings(around) else { return nil }
       self.surroundings = surroundings
     }
     if let rounds = tree["interrupted"] {

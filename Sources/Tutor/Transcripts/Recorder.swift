@@ -9,7 +9,7 @@ package struct Recorder: Sendable {
   /// When the session began, and when the last event was, in milliseconds of any clock that only goes forward.
   private let beginning: Int64
   private var last: Int64
-  private var surroundings: Surroundings
+  private var surroundings: SessionSettings
   /// The prompt that is waiting, and since when.
   private var prompt: (text: String, time: Int64)?
   private var record: LineRecord?
@@ -34,7 +34,7 @@ package struct Recorder: Sendable {
     if transcript.parts.last?.range.isEmpty == false { _ = tally.changes(session.items) }
   }
 
-  private init(_ chain: Chain, _ beginning: Int64, _ last: Int64, _ surroundings: Surroundings) {
+  private init(_ chain: Chain, _ beginning: Int64, _ last: Int64, _ surroundings: SessionSettings) {
     self.chain = chain
     self.beginning = beginning
     self.last = last

@@ -11,7 +11,7 @@ package struct SessionStart: Hashable, Sendable {
   package var kind: String
   /// The setup for this kind of session: a sandbox's whole world, or a lesson's name and version.
   package var setup: Value
-  package var surroundings: Surroundings
+  package var surroundings: SessionSettings
   package var seed: UInt64
   package var learner = ""
   /// The ID of the assignment that the session was started from.
@@ -26,7 +26,7 @@ package struct SessionStart: Hashable, Sendable {
   package var minutes: Int? { setup["minutes"]?.int.map { Int(min(max($0, 0), 1_000_000)) } }
 
   package init(
-    kind: String, setup: Value = .emptyObject, surroundings: Surroundings = Surroundings(),
+    kind: String, setup: Value = .emptyObject, surroundings: SessionSettings = SessionSettings(),
     seed: UInt64 = 1
   ) {
     self.kind = kind
@@ -48,7 +48,7 @@ package struct SessionStart: Hashable, Sendable {
 
   init?(_ tree: Value) {
     guard tree["format"]?.int == Self.format, let kind = tree["kind"]?.string,
-      let setup = tree["setup"], let around = tree["around"].flatMap(Surroundings.init),
+      let setup = tree["setup"], let around = tree["around"].flatMap(SessionSettings.init),
       let seed = tree["seed"]?.string.flatMap({ UInt64($0) })
     else { return nil }
     self.init(kind: kind, setup: setup, surroundings: around, seed: seed)
@@ -58,7 +58,7 @@ package struct SessionStart: Hashable, Sendable {
   }
 }
 
-extension Surroundings {
+extension SessionSettings {
   var tree: Value {
     var tree: Value = ["lang": .string(language.rawValue), "columns": .int(Int64(columns))]
     if isTerminal { tree["terminal"] = true }

@@ -6,7 +6,7 @@ import Typography
 extension Transcript {
   package var plainText: String {
     let bytes = events.filter { $0.code == "o" }.flatMap(\.data.utf8).filter { $0 != 13 }
-    return Harmless.text(String(decoding: bytes, as: UTF8.self))
+    return TerminalSanitizer.text(String(decoding: bytes, as: UTF8.self))
   }
 
   /// The recording as asciicast v2, whose times count from the start.
@@ -16,13 +16,13 @@ extension Transcript {
       "idle_time_limit": 2,
     ]
     if header.timestamp > 0 { first["timestamp"] = .int(header.timestamp) }
-    if !header.title.isEmpty { first["title"] = .string(Harmless.line(header.title)) }
+    if !header.title.isEmpty { first["title"] = .string(TerminalSanitizer.line(header.title)) }
     var text = first.json(escapingHTML: false) + "\n"
     var elapsed: Int64 = 0
     for event in events {
       elapsed = min(elapsed + event.milliseconds, 1 << 60)
       guard event.code == "o" else { continue }
-      let data = Harmless.text(event.data, keepingColors: true)
+      let data = TerminalSanitizer.text(event.data, keepingColors: true)
       text += CastEvent(milliseconds: elapsed, code: "o", data: data).line + "\n"
     }
     return text

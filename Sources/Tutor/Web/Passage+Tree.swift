@@ -45,7 +45,7 @@ extension [Inline] {
 
 extension Value {
   /// A string with its control characters made visible.
-  static func harmless(_ text: String) -> Value { .string(Harmless.text(text)) }
+  static func harmless(_ text: String) -> Value { .string(TerminalSanitizer.text(text)) }
 
   /// The distinct characters of a text that take two columns.
   static func wideCharacters(among scalars: some Sequence<Unicode.Scalar>) -> Value {

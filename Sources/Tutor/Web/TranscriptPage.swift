@@ -70,7 +70,7 @@ package struct TranscriptPage {
   }
 
   /// Records why the remaining inputs have no frames.
-  package mutating func stopReplay(reason: String) { stopReason = Harmless.line(reason) }
+  package mutating func stopReplay(reason: String) { stopReason = TerminalSanitizer.line(reason) }
 
   private mutating func addFrame(of session: any Session, input: String) {
     let frame = ViewFrame(session, input: input, previous: lastFrame)
@@ -80,13 +80,13 @@ package struct TranscriptPage {
 
   package var html: String {
     let name = transcript.header.title.isEmpty ? "kubestep" : transcript.header.title
-    let title = Harmless.line(String(name.unicodeScalars.prefix(200)))
+    let title = TerminalSanitizer.line(String(name.unicodeScalars.prefix(200)))
     let learner = String((transcript.start?.learner ?? "").unicodeScalars.prefix(100))
     let marks = PageMarks(
       transcript, turns: turns, replayedItems: replayedItems, replayedSteps: replayedSteps)
     let notices = (warnings.map { ($0, true) } + (notes + pictures.notices).map { ($0, false) })
     let data: Value = [
-      "title": .string(title), "learner": .string(Harmless.line(learner)),
+      "title": .string(title), "learner": .string(TerminalSanitizer.line(learner)),
       "terminal": terminal, "prose": .array(prose.turns),
       "marks": .array(marks.marks), "pictures": pictures.tree,
       "notices": .array(
@@ -153,7 +153,7 @@ package struct TranscriptPage {
     var characters: Set<Unicode.Scalar> = []
     let text = { (text: String, keepsColors: Bool) -> Value in
       for scalar in text.unicodeScalars where !scalar.isASCII { characters.insert(scalar) }
-      return .string(Harmless.text(text, keepingColors: keepsColors))
+      return .string(TerminalSanitizer.text(text, keepingColors: keepsColors))
     }
     let trees = turns.map { turn in
       var tree: Value = ["output": text(turn.output, true)]

@@ -50,7 +50,7 @@ struct PageMarks {
   private mutating func add(_ kind: Kind, at position: Int, _ text: String, id: String? = nil) {
     var mark: Value = [
       "kind": .string(kind.rawValue), "at": .int(Int64(position)),
-      "text": .string(Harmless.line(String(text.unicodeScalars.prefix(120)))),
+      "text": .string(TerminalSanitizer.line(String(text.unicodeScalars.prefix(120)))),
     ]
     mark["id"] = id.map(Value.string)
     marks.append(mark)

@@ -24,7 +24,7 @@ import Wire
     let client = try #require(lab.fabric.namespace(named: "pod1"))
     lab.perform { fabric in
       fabric.serve(
-        Service("coredns") { request in
+        SocketService("coredns") { request in
           guard let question = try? DNS.Message(parsing: request.bytes) else { return nil }
           let known = question.name == "web.default.svc.cluster.local"
           let reply = question.answer(

@@ -11,7 +11,7 @@ import Testing
       let cause: EventID? = number % 10 == 1 ? nil : EventID(UInt64(number - 1))
       journal.append(
         JournalEntry(
-          id: EventID(UInt64(number)), at: .zero, cause: cause, signal: Signal(.resume(0)),
+          id: EventID(UInt64(number)), at: .zero, cause: cause, signal: EventPayload(.resume(0)),
           revisions: 1..<1, notes: []))
     }
     #expect(journal.count == 20)

@@ -23,8 +23,8 @@ struct ControlPlane {
   private var now = Instant.zero
   private var requests: [Effects.Send] = []
   private var responses: [(Response, Ticket)] = []
-  private var notices: [WatchNotice] = []
-  private var timers: [(due: Instant, wake: Wake)] = []
+  private var notices: [WatchEvent] = []
+  private var timers: [(due: Instant, wake: TimerReason)] = []
 
   /// Creates the namespace `test` and the nodes `n0` and `n1`.
   init(seed: Int) {
@@ -119,7 +119,7 @@ struct ControlPlane {
   private mutating func notify(_ kind: Int, _ type: WatchEventType, _ record: any Record) {
     let revision = api.store.revision
     notices.append(
-      WatchNotice(watch: WatchID(kind), kind: kind, type: type, record: record, revision: revision))
+      WatchEvent(watch: WatchID(kind), kind: kind, type: type, record: record, revision: revision))
   }
 
   private mutating func deliverNotice() {

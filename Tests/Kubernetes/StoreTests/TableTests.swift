@@ -42,10 +42,10 @@ import Testing
     #expect(table[ObjectKey("a", "10")] == nil)
   }
 
-  /// The same of `QuickTable`, by all its ways in, with a copy that must not change.
+  /// The same of `PagedDictionary`, by all its ways in, with a copy that must not change.
   @Test func aQuickTableIsADictionary() {
     var random = Random(seed: 5)
-    var table = QuickTable<ObjectKey, [Int]>()
+    var table = PagedDictionary<ObjectKey, [Int]>()
     var expected: [ObjectKey: [Int]] = [:]
     var copy = (table, expected)
     for number in 0..<30_000 {

@@ -3,8 +3,6 @@ import Lessons
 import Testing
 import Transcripts
 
-import protocol Lessons.Session
-
 @testable import Application
 
 @MainActor @Suite struct CommandTableTests {

@@ -5,8 +5,6 @@ import Lessons
 import Resources
 import Transcripts
 
-import protocol Lessons.Session
-
 @testable import Application
 
 /// A front end with no terminal, disk or editor.
@@ -67,7 +65,7 @@ enum Repository {
   static func start(_ kind: String) throws -> SessionStart {
     let classroom = try factory.classroom()
     var start = SessionStart(kind: kind, setup: ["world": WorldSetup.standard.tree])
-    if kind == "lesson" { start.setup = Classroom.setup(try classroom.lesson("selectors")) }
+    if kind == "lesson" { start.setup = LoadedCourse.setup(try classroom.lesson("selectors")) }
     guard !["sandbox", "lesson"].contains(kind) else { return start }
     let practice = try classroom.practice(for: kind)
     let ids =

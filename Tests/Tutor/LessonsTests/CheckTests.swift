@@ -5,7 +5,7 @@ import Testing
 
 /// The checks of meaning accept every spelling of a state and refuse other states.
 @Suite struct CheckTests {
-  private static func proof(_ fields: String, isStrict: Bool = false) -> Proof {
+  private static func proof(_ fields: String, isStrict: Bool = false) -> CheckReport {
     let tasks = """
       format: 1
       topic: pods
@@ -104,7 +104,7 @@ import Testing
       let shards = try ["0/2", "1/2"].map {
         PracticeProof.proof(files, seeds: [1], shard: try #require(Shard(parsing: $0))).json
       }
-      #expect(Proof(merging: shards)?.text == PracticeProof.proof(files, seeds: [1]).text)
+      #expect(CheckReport(merging: shards)?.text == PracticeProof.proof(files, seeds: [1]).text)
     }
   }
 }

@@ -12,7 +12,8 @@ import Testing
   static func quiz(_ text: String) throws -> Quiz {
     let practice = try Practice(bank(text).cards)
     return try Quiz(
-      practice, asking: practice.questions.map(\.id), seed: 1, on: Stage(language: .english))
+      practice, asking: practice.questions.map(\.id), seed: 1,
+      on: PracticeContext(language: .english))
   }
 
   static func score(_ text: String, _ answer: String) throws -> Int? {

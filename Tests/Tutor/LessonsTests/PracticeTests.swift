@@ -11,7 +11,7 @@ import Testing
   init() throws { practice = try Practice(SmallPractice.files()) }
 
   func quiz(_ ids: [String], _ language: Language = .english) throws -> Quiz {
-    try Quiz(practice, asking: ids, seed: 7, on: Stage(language: language))
+    try Quiz(practice, asking: ids, seed: 7, on: PracticeContext(language: language))
   }
 
   @Test func theSmallPracticeIsProved() {
@@ -68,7 +68,8 @@ import Testing
 
   @Test func anExamIsJudgedByWhatIsLeft() throws {
     var exam = try Exam(
-      practice, setting: ["labelled", "second"], seed: 3, minutes: 10, on: Stage(language: .chinese)
+      practice, setting: ["labelled", "second"], seed: 3, minutes: 10,
+      on: PracticeContext(language: .chinese)
     )
     #expect(exam.prompt.contains("1/2 0:10:00"))
     exam.pass(to: 61_000)
@@ -91,7 +92,8 @@ import Testing
   /// An open shell, another default namespace and words of one's own do not change what was reached.
   @Test func anExamIsJudgedAtAFreshPrompt() throws {
     var exam = try Exam(
-      practice, setting: ["labelled", "second"], seed: 3, minutes: 10, on: Stage(language: .english)
+      practice, setting: ["labelled", "second"], seed: 3, minutes: 10,
+      on: PracticeContext(language: .english)
     )
     for line in exam.tasks[0].assignment.solution {
       exam.type(line.replacingOccurrences(of: "kubectl", with: "k"))
@@ -175,7 +177,7 @@ import Testing
   }
 
   @Test func anEarlyAnswerKeepsTheSchedule() {
-    var memory = ReviewMemory()
+    var memory = ReviewSchedule()
     for _ in 0..<5 { memory.take("pairs", score: 1_000, on: 100) }
     #expect(memory.nextDue(among: ["pairs"]) == 101)
     for day in [101, 103, 106] { memory.take("pairs", score: 1_000, on: day) }
@@ -185,7 +187,7 @@ import Testing
   }
 
   @Test func whatWasMissedComesBack() throws {
-    var memory = ReviewMemory()
+    var memory = ReviewSchedule()
     memory.take("pairs", score: 1_000, on: 100)
     memory.take("scaled", score: 0, on: 100)
     #expect(memory.due(on: 100) == ["scaled"])
@@ -197,7 +199,7 @@ import Testing
     #expect(memory.due(on: 101) == ["pairs", "scaled"])
     let all = try #require(practice.choose(count: 9, seed: 1, memory: memory, today: 100))
     #expect(all.suffix(2).sorted() == ["pairs", "scaled"])
-    #expect(ReviewMemory(memory.text) == memory)
-    #expect(ReviewMemory(String(memory.text.dropLast(4))) == nil)
+    #expect(ReviewSchedule(memory.text) == memory)
+    #expect(ReviewSchedule(String(memory.text.dropLast(4))) == nil)
   }
 }

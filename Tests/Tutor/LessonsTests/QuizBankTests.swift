@@ -14,7 +14,7 @@ import Testing
     let all: Practice = try practice.get()
     return try all.questions(all.questions.map(\.id), seed: 7)
   }
-  private static let console = Stage(language: .english).console
+  private static let console = PracticeContext(language: .english).console
 
   private struct Row {
     let id: String
@@ -42,7 +42,7 @@ import Testing
       if ["word", "list"].contains(asked.form) {
         // The right word comes from the model.
         var quiz = try Quiz(
-          Self.practice.get(), asking: [asked.id], seed: 7, on: Stage(language: language))
+          Self.practice.get(), asking: [asked.id], seed: 7, on: PracticeContext(language: language))
         quiz.submit(fields[4])
         reading = quiz.results.first.map { $0.score == 1_000 ? "right" : "wrong" }
       } else {

@@ -30,7 +30,7 @@ import Testing
       glossary = try Glossary(SmallLesson.course)
       lesson = try whole.lesson(try #require(whole.find(name)), SmallLesson.course)
     }
-    var around = Surroundings(
+    var around = SessionSettings(
       language: header("zh-Hans") == nil ? .english : .chinese,
       columns: Int(header("columns") ?? "") ?? 80)
     around.isAccessible = header("accessible") != nil

@@ -34,7 +34,7 @@ struct ScratchFile: ~Copyable {
 @Suite struct HistoryTests {
   @Test func isPlainTextForTheUserAlone() throws {
     let file = try ScratchFile()
-    var history = History(path: file.path)
+    var history = LineHistory(path: file.path)
     #expect(history.lines.isEmpty && history.problem == nil)
     let typed = ["kubectl get pods", "kubectl get pods", " ", "查看 节点"]
     let added = typed.map { history.append($0) }
@@ -43,14 +43,14 @@ struct ScratchFile: ~Copyable {
     var status = stat()
     stat(file.path, &status)
     #expect(status.st_mode & 0o777 == 0o600)
-    #expect(History(path: file.path).lines == ["kubectl get pods", "查看 节点"])
+    #expect(LineHistory(path: file.path).lines == ["kubectl get pods", "查看 节点"])
   }
 
   @Test func leavesWhatItCannotRead() throws {
     let foreign: [UInt8] =
       Array("_HiStOrY_V2_\ngood\n".utf8) + [0xFF, 0, 1, 10] + Array("half".utf8)
     let file = try ScratchFile(foreign)
-    var history = History(path: file.path)
+    var history = LineHistory(path: file.path)
     #expect(history.lines == ["_HiStOrY_V2_", "good", "half"])
     let isAdded = history.append("next")
     #expect(isAdded)
@@ -60,7 +60,7 @@ struct ScratchFile: ~Copyable {
   @Test func keepsTheNewestTenThousand() throws {
     let many = (0..<11_500).map { "line \($0)\n" }.joined()
     let file = try ScratchFile(Array(many.utf8))
-    let history = History(path: file.path)
+    let history = LineHistory(path: file.path)
     #expect(history.lines.count == 10_000 && history.lines.first == "line 1500")
     #expect(file.contents() == Array(many.utf8.suffix(many.utf8.count - prefixBytes(1500))))
   }
@@ -70,7 +70,7 @@ struct ScratchFile: ~Copyable {
   }
 
   @Test func saysWhenNothingIsKept() {
-    var history = History(path: "/dev/null/history")
+    var history = LineHistory(path: "/dev/null/history")
     let isAdded = history.append("a")
     #expect(isAdded)
     #expect(history.problem != nil && history.lines == ["a"])

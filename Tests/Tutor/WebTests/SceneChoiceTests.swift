@@ -67,7 +67,8 @@ import Web
     let practice = try Practice(FrameRecording.course, for: "exam")
     let tasks = practice.tasks.prefix(2).map(\.id)
     var run = FrameRecording(
-      try Exam(practice, setting: tasks, seed: 1, minutes: 60, on: Stage(language: .english)))
+      try Exam(
+        practice, setting: tasks, seed: 1, minutes: 60, on: PracticeContext(language: .english)))
     run.type("kubectl run mine --image=nginx:1.27")
     run.type("map network")
     #expect(run.thing("Pod default/mine") != nil)

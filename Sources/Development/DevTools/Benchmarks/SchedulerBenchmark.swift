@@ -55,7 +55,7 @@ package struct SchedulerBenchmark: Sendable {
     return placed
   }
 
-  private static func notice(_ record: any Record, _ kind: Int) -> WatchNotice {
-    WatchNotice(watch: WatchID(0), kind: kind, type: .added, record: record, revision: 1)
+  private static func notice(_ record: any Record, _ kind: Int) -> WatchEvent {
+    WatchEvent(watch: WatchID(0), kind: kind, type: .added, record: record, revision: 1)
   }
 }

@@ -39,10 +39,10 @@ struct FuzzCommand: ParsableCommand {
     if let worker { return try work(worker) }
     var findings = 0
     if let only, !Self.names.contains(only) {
-      throw Leave(unknown: Text("target", "测试目标"), only, choices: Self.names)
+      throw ExitError(unknown: Text("target", "测试目标"), only, choices: Self.names)
     }
     for name in Self.names where only == nil || only == name { findings += try supervise(name) }
-    guard findings == 0 else { throw Leave(status: 1) }
+    guard findings == 0 else { throw ExitError(status: 1) }
   }
 
   private func kind(_ name: String) throws -> FuzzKind? {
@@ -64,7 +64,7 @@ struct FuzzCommand: ParsableCommand {
   // MARK: In the worker
 
   private func work(_ name: String) throws {
-    guard let kind = try kind(name) else { throw Leave(status: 2) }
+    guard let kind = try kind(name) else { throw ExitError(status: 2) }
     // Memory beyond this is a finding too.
     Limits.holdMemory()
     for number in first..<max(first, runs) {

@@ -51,7 +51,7 @@ struct IntegrityCommand: ParsableCommand {
     let entries = try texts.map { text in
       let grade = Grader(factory: factory).grade(text, file: "")
       guard grade.status == .verified, grade.isEnded else {
-        throw Leave(
+        throw ExitError(
           Text(
             "an unmodified transcript failed verification:\n\(grade.text(in: .english))",
             "未经修改的记录没有通过验证：\n\(grade.text(in: .chinese))"), status: 1)
@@ -87,6 +87,6 @@ struct IntegrityCommand: ParsableCommand {
     Output.write(
       "\(runs) changes of \(texts.count) recordings: \(refused) refused, \(told) reported, \(harmless) without effect on the grade\n\(silent) changed a grade unreported\n"
     )
-    if silent > 0 { throw Leave(status: 1) }
+    if silent > 0 { throw ExitError(status: 1) }
   }
 }

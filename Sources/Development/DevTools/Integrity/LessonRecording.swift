@@ -10,10 +10,11 @@ struct LessonRecording {
 
   init(_ lesson: Lesson, _ factory: SessionFactory) throws {
     let classroom = try factory.classroom()
-    let around = Surroundings()
+    let around = SessionSettings()
     let answers = LessonRecording.answers(
       to: lesson, classroom.begin(lesson, seed: 1, around))
-    var start = SessionStart(kind: "lesson", setup: Classroom.setup(lesson), surroundings: around)
+    var start = SessionStart(
+      kind: "lesson", setup: LoadedCourse.setup(lesson), surroundings: around)
     start.learner = "anna"
     var session: any Session = classroom.begin(lesson, seed: 1, around)
     var (recorder, rows) = Recorder.begin(CastHeader(), try factory.identified(start), at: 0)

@@ -24,7 +24,7 @@ extension ReferencePage {
   }
 
   private static func row(_ verb: any ConsoleVerb) -> (term: String, description: String) {
-    let lines = verb.usage[Speech.language].split(separator: "\n")
+    let lines = verb.usage[CLIMessages.language].split(separator: "\n")
     let forms = lines.prefix(1).flatMap { $0.split(separator: " | ") }.map { String($0) }
     return (code(forms + verb.names.dropFirst()), lines.dropFirst().joined(separator: " "))
   }
@@ -32,6 +32,7 @@ extension ReferencePage {
   private mutating func addVerbs(_ title: String, _ verbs: [TutorCommand]) {
     heading(3, title)
     table(
-      localized("Command", "命令"), verbs.map { (Self.code($0.names), $0.summary[Speech.language]) })
+      localized("Command", "命令"),
+      verbs.map { (Self.code($0.names), $0.summary[CLIMessages.language]) })
   }
 }

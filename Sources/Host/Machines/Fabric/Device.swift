@@ -83,7 +83,7 @@ package struct Device: Sendable {
   package var promiscuity = 0
   package var noQueueLength = 1000
   /// A bridge's or a VXLAN device's forwarding database.
-  package var forwarding = Table<MACAddress, ForwardingEntry>()
+  package var forwarding = OrderedTable<MACAddress, ForwardingEntry>()
 
   package init(_ name: String, _ kind: Kind, mac: MACAddress, mtu: Int) {
     self.name = name

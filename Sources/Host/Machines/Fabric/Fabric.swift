@@ -13,14 +13,14 @@ package struct Fabric: Sendable {
 
   var slots = PagedArray<Slot>()
   package internal(set) var machines = PagedArray<Machine>()
-  package internal(set) var processes = QuickTable<Int, HostProcess>()
+  package internal(set) var processes = PagedDictionary<Int, HostProcess>()
   package internal(set) var leases = LeaseHistory()
   /// The rule set of the cluster's kube-proxies; nil when there is no kube-proxy.
   var proxyRules: ProxyRules?
   /// The names that the cluster's CoreDNS serves.
   package internal(set) var names = ClusterNames()
-  var podNetworks = QuickTable<Int, PodNetwork>()
-  var hosts = QuickTable<String, NamespaceID>()
+  var podNetworks = PagedDictionary<Int, PodNetwork>()
+  var hosts = PagedDictionary<String, NamespaceID>()
   var machineNames: [String: MachineID] = [:]
   /// Waits with a timeout: each waiter, with the generation that a timeout signal must carry to be valid.
   var waits: [Waiter: UInt64] = [:]

@@ -56,7 +56,7 @@ package struct FabricOutput: Sendable {
   /// Answers to calls that were begun from outside.
   package var answers: [(token: UInt64, answer: HostAnswer)] = []
   /// Requests to servers whose responses are computed outside the fabric.
-  package var questions: [ServiceQuestion] = []
+  package var questions: [ServiceRequest] = []
   /// The hosts whose servers answered a connection, in order.
   package var served: [String] = []
   /// Processes that ended.

@@ -11,8 +11,8 @@ package struct NetworkNamespace: Sendable {
   private(set) var own: [OwnAddress] = []
   /// The main table, in the order of lookup.
   package internal(set) var routes: [Route] = []
-  package internal(set) var neighbours = Table<Neighbour.Key, Neighbour>()
-  package internal(set) var sockets = Table<SocketID, Socket>()
+  package internal(set) var neighbours = OrderedTable<Neighbour.Key, Neighbour>()
+  package internal(set) var sockets = OrderedTable<SocketID, Socket>()
   package internal(set) var pathMTUs: [PathMTU] = []
   var reassembly: [Reassembly] = []
   var icmpBudgets: [ICMPBudget] = []

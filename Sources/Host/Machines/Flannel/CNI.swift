@@ -20,14 +20,15 @@ struct PodPlan: Sendable {
 /// A server of a pod, which needs no process of its own.
 package struct PodService: Sendable {
   package let port: UInt16
-  package let service: Service
+  package let service: SocketService
   /// `.listener` for TCP, or `.udp`.
   package let kind: Socket.Kind
   /// True when the server listens only on 127.0.0.1.
   package let isLoopback: Bool
 
   package init(
-    _ port: UInt16, _ service: Service, kind: Socket.Kind = .listener, isLoopback: Bool = false
+    _ port: UInt16, _ service: SocketService, kind: Socket.Kind = .listener,
+    isLoopback: Bool = false
   ) {
     self.isLoopback = isLoopback
     self.port = port

@@ -29,7 +29,7 @@ package enum FlannelBackend: String, Hashable, Sendable {
 }
 
 /// A subnet that a node has: from its podCIDR and the annotations of its flanneld.
-package struct Lease: Hashable, Sendable {
+package struct SubnetLease: Hashable, Sendable {
   package let subnet: CIDR
   package let node: IPv4Address
   package let vtep: MACAddress
@@ -39,7 +39,7 @@ package struct Lease: Hashable, Sendable {
   /// When its forwarding entry went: one whose MAC has been replaced stays (flannel's vxlan backend never takes it out).
   var forgotten: Int?
 
-  package static func == (left: Lease, right: Lease) -> Bool {
+  package static func == (left: SubnetLease, right: SubnetLease) -> Bool {
     left.subnet == right.subnet && left.node == right.node && left.vtep == right.vtep
       && left.added == right.added
   }
@@ -48,9 +48,9 @@ package struct Lease: Hashable, Sendable {
 /// Every lease there ever was, in the order of the watch; a node's view is how far its flanneld has read.
 package struct LeaseHistory: Sendable {
   package private(set) var revision = 0
-  private var records = PagedArray<Lease>()
-  private var bySubnet = QuickTable<UInt32, [Int]>()
-  private var byVTEP = QuickTable<MACAddress, [Int]>()
+  private var records = PagedArray<SubnetLease>()
+  private var bySubnet = PagedDictionary<UInt32, [Int]>()
+  private var byVTEP = PagedDictionary<MACAddress, [Int]>()
 
   /// A node appears, or its lease changes, at a revision of the API server where there is one.
   package mutating func add(
@@ -62,7 +62,7 @@ package struct LeaseHistory: Sendable {
       records[number].removed = revision
       if records[number].vtep == vtep { records[number].forgotten = revision }
     }
-    records.append(Lease(subnet: subnet.network, node: node, vtep: vtep, added: revision))
+    records.append(SubnetLease(subnet: subnet.network, node: node, vtep: vtep, added: revision))
     bySubnet[key, default: []].append(records.count - 1)
     byVTEP[vtep, default: []].append(records.count - 1)
   }
@@ -77,29 +77,29 @@ package struct LeaseHistory: Sendable {
   }
 
   /// The lease that a subnet has now.
-  package func current(_ subnet: CIDR) -> Lease? {
+  package func current(_ subnet: CIDR) -> SubnetLease? {
     (bySubnet[subnet.network.address.bits] ?? []).lazy.map { records[$0] }
       .last { $0.removed == nil }
   }
 
-  private func isLive(_ lease: Lease, at revision: Int) -> Bool {
+  private func isLive(_ lease: SubnetLease, at revision: Int) -> Bool {
     lease.added <= revision && lease.removed.map { $0 > revision } ?? true
   }
 
-  func lease(subnet: UInt32, at revision: Int) -> Lease? {
+  func lease(subnet: UInt32, at revision: Int) -> SubnetLease? {
     (bySubnet[subnet] ?? []).lazy.map { records[$0] }.last { isLive($0, at: revision) }
   }
-  func lease(vtep: MACAddress, at revision: Int) -> Lease? {
+  func lease(vtep: MACAddress, at revision: Int) -> SubnetLease? {
     (byVTEP[vtep] ?? []).lazy.map { records[$0] }.last { isForwarded($0, at: revision) }
   }
-  private func isForwarded(_ lease: Lease, at revision: Int) -> Bool {
+  private func isForwarded(_ lease: SubnetLease, at revision: Int) -> Bool {
     lease.added <= revision && lease.forgotten.map { $0 > revision } ?? true
   }
   /// The leases that have a forwarding entry.
-  func forwarded(at revision: Int) -> [Lease] {
+  func forwarded(at revision: Int) -> [SubnetLease] {
     records.filter { isForwarded($0, at: revision) }
   }
-  func all(at revision: Int) -> [Lease] { records.filter { isLive($0, at: revision) } }
+  func all(at revision: Int) -> [SubnetLease] { records.filter { isLive($0, at: revision) } }
 }
 
 /// The entries that a node's flanneld has derived from the leases that it has seen.
@@ -116,11 +116,11 @@ package struct FlannelView: Sendable {
   package var device: DeviceIndex?
   package var underlay: DeviceIndex
   /// Leases that ended while no flanneld was watching; their entries are still in the kernel.
-  var stale: [Lease] = []
+  var stale: [SubnetLease] = []
 }
 
 extension Fabric {
-  func lease(for address: IPv4Address, seenBy view: FlannelView) -> Lease? {
+  func lease(for address: IPv4Address, seenBy view: FlannelView) -> SubnetLease? {
     let key = CIDR(address, view.subnetLength).network.address.bits
     guard key != view.subnet.network.address.bits else { return nil }
     return leases.lease(subnet: key, at: view.seen)
@@ -128,7 +128,7 @@ extension Fabric {
   }
 
   /// The route that stands for a lease; the udp backend needs none.
-  func route(for lease: Lease, _ view: FlannelView) -> Route? {
+  func route(for lease: SubnetLease, _ view: FlannelView) -> Route? {
     switch view.backend {
     case .udp: return nil
     case .vxlan:

@@ -10,14 +10,14 @@ package enum Netlab {
   }
 
   /// The recorded pods' servers: a small HTTP server and an echo.
-  static let web = Service("web") { request in
+  static let web = SocketService("web") { request in
     let text =
       request.bytes.starts(with: Array("GET /".utf8))
       ? "HTTP/1.0 200 OK\r\n\r\nhi"
       : "\(request.host) saw \(request.peer):\(request.peerPort)"
     return (Array(text.utf8), true)
   }
-  static let echo = Service("echo") { request in
+  static let echo = SocketService("echo") { request in
     (Array("reply to ".utf8) + request.bytes, false)
   }
 }
@@ -35,7 +35,7 @@ extension Fabric {
       let socket = self[here].sockets[position]
       guard let usual = services.first(where: { $0.service.name == socket.service?.name })?.service
       else { continue }
-      self[here].sockets[position].service = Service(
+      self[here].sockets[position].service = SocketService(
         usual.name, delayMicroseconds: usual.delayMicroseconds + delayMicroseconds
       ) { isHung ? nil : usual.answer($0) }
     }

@@ -46,9 +46,9 @@ package struct ClusterNames: Sendable {
 
   package static let zone = "cluster.local"
 
-  private var services = QuickTable<String, Service>()
+  private var services = PagedDictionary<String, Service>()
   /// The name of an address: a Service's before an endpoint's.
-  private var pointers = QuickTable<UInt32, [String]>()
+  private var pointers = PagedDictionary<UInt32, [String]>()
   private var namespaces: [String: Int] = [:]
 
   package init() {}

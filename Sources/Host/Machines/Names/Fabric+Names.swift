@@ -1,8 +1,8 @@
 import Wire
 
-extension Service {
+extension SocketService {
   /// The resolver that a LAN's router offers.
-  package static let resolver = Service("resolver") { request in
+  package static let resolver = SocketService("resolver") { request in
     guard let question = try? DNS.Message(parsing: request.bytes),
       request.local != clusterDNS || isForInternet(question.name)
     else { return nil }
@@ -29,7 +29,7 @@ extension Fabric {
   package mutating func resolveInternetNamesForPods(on router: MachineID) {
     let here: NamespaceID = machines[router.index].namespace
     guard let loopback = self[here].device(named: "lo") else { return }
-    _ = addAddress(CIDR(Service.clusterDNS, 32), to: loopback, scope: .universe, here)
+    _ = addAddress(CIDR(SocketService.clusterDNS, 32), to: loopback, scope: .universe, here)
   }
 
   package mutating func setName(_ key: String, _ service: ClusterNames.Service?) {

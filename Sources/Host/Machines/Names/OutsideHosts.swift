@@ -111,7 +111,7 @@ extension Fabric {
       for port: UInt16 in [80, 443] {
         var socket = Socket(.listener)
         (socket.local, socket.localPort) = (host.address, port)
-        socket.service = Service(answeredOutside: host.name)
+        socket.service = SocketService(answeredOutside: host.name)
         _ = open(socket, here)
       }
     }

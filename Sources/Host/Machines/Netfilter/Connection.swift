@@ -66,8 +66,8 @@ package struct Connection: Sendable {
 
 /// All connections of a namespace, found by either direction's tuple.
 package struct ConnectionTable: Sendable {
-  private var entries = QuickTable<Int, Connection>()
-  private var index = QuickTable<FlowTuple, Int>()
+  private var entries = PagedDictionary<Int, Connection>()
+  private var index = PagedDictionary<FlowTuple, Int>()
   private var next = 1
   /// Connections whose first packet is still on its way through the host.
   private var fresh: [Int] = []
@@ -129,8 +129,8 @@ package struct ConnectionTable: Sendable {
   }
 
   package mutating func removeAll() {
-    entries = QuickTable()
-    index = QuickTable()
+    entries = PagedDictionary()
+    index = PagedDictionary()
     fresh = []
   }
 

@@ -100,7 +100,7 @@ extension Fabric {
       }
       var socket = Socket(.listener)
       (socket.local, socket.localPort) = (address, 80)
-      socket.service = Service(answeredOutside: "load-balancer")
+      socket.service = SocketService(answeredOutside: "load-balancer")
       _ = open(socket, here)
     }
   }

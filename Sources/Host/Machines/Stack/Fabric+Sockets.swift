@@ -37,7 +37,7 @@ extension Fabric {
 
   /// Starts a service on a port.
   package mutating func serve(
-    _ service: Service, on port: UInt16, kind: Socket.Kind, in here: NamespaceID,
+    _ service: SocketService, on port: UInt16, kind: Socket.Kind, in here: NamespaceID,
     isLoopback: Bool = false
   ) {
     wake(here)
@@ -51,7 +51,7 @@ extension Fabric {
 
   /// Starts a service of a program that holds its port: it can have only one that is free, on an address of its own.
   package mutating func listen(
-    for service: Service, on address: IPv4Address, _ port: UInt16, in here: NamespaceID
+    for service: SocketService, on address: IPv4Address, _ port: UInt16, in here: NamespaceID
   ) -> Result<UInt16, Errno> {
     wake(here)
     if address != .any, self[here].localDevice(address) == nil { return .failure(.noSuchAddress) }
@@ -144,12 +144,12 @@ extension Fabric {
       guard case .datagram(let asked) = self[here].sockets[place].queue.removeFirst() else {
         continue
       }
-      let request = Service.Request(
+      let request = SocketService.Request(
         host: self[here].name, peer: asked.source, peerPort: asked.sourcePort,
         local: asked.destination, localPort: socket.localPort, bytes: asked.bytes)
       if service.isAnsweredOutside {
         outbox.questions.append(
-          ServiceQuestion(
+          ServiceRequest(
             namespace: here, socket: id, request: request, isDatagram: true, session: nil))
         continue
       }
@@ -165,7 +165,7 @@ extension Fabric {
   /// Sends a response that was computed outside the fabric; an incomplete request is delivered again with
   /// the bytes that follow. A handshake message does not count as a served response.
   package mutating func reply(
-    _ answer: Service.Answer, to question: ServiceQuestion, session: SecureSession? = nil,
+    _ answer: SocketService.Answer, to question: ServiceRequest, session: SecureSession? = nil,
     isHandshake: Bool = false
   ) {
     let here = question.namespace
@@ -192,7 +192,7 @@ extension Fabric {
   }
 
   private mutating func serveConnection(
-    _ id: SocketID, _ service: Service, _ here: NamespaceID
+    _ id: SocketID, _ service: SocketService, _ here: NamespaceID
   ) {
     guard let socket = self[here].sockets[key: id], let connection = socket.tcp,
       let remote = socket.remote
@@ -201,12 +201,12 @@ extension Fabric {
       if connection.isFinReceived { closeConnection(id, here) }
       return
     }
-    let request = Service.Request(
+    let request = SocketService.Request(
       host: self[here].name, peer: remote, peerPort: socket.remotePort, local: socket.local,
       localPort: socket.localPort, bytes: connection.incoming)
     if service.isAnsweredOutside {
       return outbox.questions.append(
-        ServiceQuestion(
+        ServiceRequest(
           namespace: here, socket: id, request: request, isDatagram: false,
           session: connection.session))
     }

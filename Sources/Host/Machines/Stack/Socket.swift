@@ -70,7 +70,7 @@ package struct Socket: Sendable {
   package var tcp: TCPConnection?
   var backlog: [SocketID] = []
   /// The server that answers on this socket without a process of its own.
-  package var service: Service?
+  package var service: SocketService?
   /// Where the stream goes on in another namespace.
   var joint: Joint?
   /// The TUN device that flanneld carries packets from and to.
@@ -98,7 +98,7 @@ package struct SocketOptions: Hashable, Sendable {
 }
 
 /// A server that needs no process: what it answers to a datagram or to the first bytes of a connection.
-package struct Service: Sendable {
+package struct SocketService: Sendable {
   package let name: String
   package let delayMicroseconds: Int64
   package typealias Answer = (bytes: [UInt8], closes: Bool)
@@ -136,10 +136,10 @@ package struct Service: Sendable {
 }
 
 /// A request to a server whose responses are computed outside the fabric.
-package struct ServiceQuestion: Hashable, Sendable {
+package struct ServiceRequest: Hashable, Sendable {
   package let namespace: NamespaceID
   package let socket: SocketID
-  package let request: Service.Request
+  package let request: SocketService.Request
   /// True when the request came as a datagram; the response must then be a datagram too.
   package let isDatagram: Bool
   /// The TLS session, if the connection is encrypted.

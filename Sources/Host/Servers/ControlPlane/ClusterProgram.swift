@@ -5,7 +5,7 @@ import Tree
 
 /// A program of the control plane as its container has it: it reads its flags and the files that they name, opens its ports and
 /// says how it is. What it does for the cluster is the world's own.
-package struct ClusterProgram: HTTPServer {
+package struct ClusterProgram: HTTPHandler {
   package static var opensFiles: Bool { false }
 
   /// The ports on which etcd serves its clients, and the file of the authority that has signed its certificate.

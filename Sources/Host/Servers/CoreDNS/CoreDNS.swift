@@ -143,7 +143,7 @@ package struct CoreDNS: Server {
     return try endpoint.answer(request, &host)
   }
 
-  private struct Endpoint: HTTPServer {
+  private struct Endpoint: HTTPHandler {
     let path: String
 
     init(path: String) { self.path = path }

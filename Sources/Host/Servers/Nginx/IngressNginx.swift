@@ -40,7 +40,7 @@ package struct IngressNginx: Server {
 
   package mutating func greet(
     _ hello: ClientHello, on port: UInt16, _ host: inout ServerHost
-  ) -> SecureGreeting {
+  ) -> TLSHandshakeReply {
     reload(&host)
     guard var server = nginx?.server(for: hello, on: port, at: host.address) else { return .open }
     // A renewed Secret is shown at once: its file has the same name, so nothing is reloaded.

@@ -150,7 +150,7 @@ struct Nginx: Server {
 
   func greet(
     _ hello: ClientHello, on port: UInt16, _ host: inout ServerHost
-  ) -> SecureGreeting {
+  ) -> TLSHandshakeReply {
     server(for: hello, on: port, at: host.address)?.greeting ?? .open
   }
 
@@ -258,7 +258,7 @@ extension NginxProblem {
 }
 
 extension NginxBackendAnswer {
-  init(_ answer: OtherAnswer, to request: HTTPRequest) {
+  init(_ answer: UpstreamResponse, to request: HTTPRequest) {
     switch answer {
     case .bytes(let bytes):
       let response = HTTPResponse(bytes, isClosed: true, isHead: request.method == "HEAD")

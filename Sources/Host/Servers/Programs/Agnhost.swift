@@ -2,7 +2,7 @@ import Messages
 import Tree
 
 /// agnhost, the program of Kubernetes' own tests: `netexec`, `serve-hostname`, `pause`, `liveness` and others.
-struct Agnhost: HTTPServer {
+struct Agnhost: HTTPHandler {
   private enum Work: Hashable {
     case network, hostName(closes: Bool), nothing, liveness, porter(String)
   }

@@ -3,7 +3,7 @@ import Messages
 import Tree
 
 /// Apache httpd: the files of its folder, and what PHP pages print.
-struct Apache: HTTPServer {
+struct Apache: HTTPHandler {
   private var address: String = "0.0.0.0"
   private var port: UInt16 = 80
   private var root: String

@@ -3,7 +3,7 @@ import Tree
 import Wire
 
 /// httpd of BusyBox: the files of a folder.
-struct BusyboxHTTPD: HTTPServer {
+struct BusyboxHTTPD: HTTPHandler {
   private var root: String
   private var verbosity = 0
 

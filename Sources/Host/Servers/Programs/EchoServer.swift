@@ -1,7 +1,7 @@
 import Tree
 
 /// registry.k8s.io/echoserver: tells all of a request and of its own pod.
-struct EchoServer: HTTPServer {
+struct EchoServer: HTTPHandler {
   private let pod: [(String, String)]
 
   init(_ host: inout ServerHost) throws(ServerHalt) {

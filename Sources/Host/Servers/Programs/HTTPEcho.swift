@@ -1,7 +1,7 @@
 import Tree
 
 /// hashicorp/http-echo: answers every request with the text that it was started with.
-struct HTTPEcho: HTTPServer {
+struct HTTPEcho: HTTPHandler {
   private let text: String
   private let status: Int
 

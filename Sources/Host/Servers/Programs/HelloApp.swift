@@ -1,7 +1,7 @@
 import Tree
 
 /// Google's hello-app: its version and its host's name.
-struct HelloApp: HTTPServer {
+struct HelloApp: HTTPHandler {
   private let version: String
 
   init(_ host: inout ServerHost) throws(ServerHalt) {

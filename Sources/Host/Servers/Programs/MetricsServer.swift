@@ -1,7 +1,7 @@
 import Tree
 
 /// metrics-server: has what kubelets measure, and is ready once there is something to serve.
-package struct MetricsServer: HTTPServer {
+package struct MetricsServer: HTTPHandler {
   /// True where it takes the certificates that kubelets sign themselves (`--kubelet-insecure-tls`).
   package let trustsAnyKubelet: Bool
   package private(set) var looks = 0

@@ -3,7 +3,7 @@ import Tree
 import Wire
 
 /// node with a user's script.
-struct NodeServer: HTTPServer {
+struct NodeServer: HTTPHandler {
   private var script: ScriptServer
 
   static var remembers: Bool { true }

@@ -4,7 +4,7 @@ import Tree
 import Wire
 
 /// python3 with a user's script, or with a module that serves: `http.server`, `flask`, `uvicorn`, `gunicorn`.
-struct PythonServer: HTTPServer {
+struct PythonServer: HTTPHandler {
   private enum Work {
     case folder(PythonFolder)
     case script(ScriptServer)

@@ -1,7 +1,7 @@
 import Tree
 
 /// registry of the distribution project: it tells by HTTP which images have been pushed to it.
-struct RegistryServer: HTTPServer {
+struct RegistryServer: HTTPHandler {
   private static let repositories = "/var/lib/registry/docker/registry/v2/repositories"
 
   init(_ host: inout ServerHost) throws(ServerHalt) {

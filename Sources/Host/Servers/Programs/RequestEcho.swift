@@ -1,7 +1,7 @@
 import Tree
 
 /// jmalloc/echo-server and minikube's kicbase/echo-server: the response names the host and repeats the request.
-struct RequestEcho: HTTPServer {
+struct RequestEcho: HTTPHandler {
   init(_ host: inout ServerHost) throws(ServerHalt) {
     let port: String = host.variables["PORT"] ?? "8080"
     host.print("Echo server listening on port \(port).")

@@ -1,7 +1,7 @@
 import Tree
 
 /// traefik/whoami: tells who it is and what it was asked.
-struct Whoami: HTTPServer {
+struct Whoami: HTTPHandler {
   private let name: String
 
   init(_ host: inout ServerHost) throws(ServerHalt) {

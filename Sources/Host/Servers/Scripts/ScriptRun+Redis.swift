@@ -51,7 +51,7 @@ extension ScriptRun {
     let command: String = (login + [words, ["QUIT"]]).map { RedisReply.texts($0).wire }.joined()
     let server = memory[place].fields["host"].map { text($0) } ?? ""
     let port = memory[place].fields["port"].map { text($0) } ?? ""
-    let answer: OtherAnswer
+    let answer: UpstreamResponse
     do throws(ServerHalt) {
       answer = try host.ask(server, UInt16(port) ?? 6379, Array(command.utf8))
     } catch { throw .host(error) }

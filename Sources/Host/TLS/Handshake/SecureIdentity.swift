@@ -16,7 +16,7 @@ package struct SecureIdentity: Hashable, Sendable {
 }
 
 /// A server's answer to a client that begins to encrypt.
-package enum SecureGreeting: Hashable, Sendable {
+package enum TLSHandshakeReply: Hashable, Sendable {
   /// The port does not use TLS: the bytes are a request like any other.
   case open
   case identity(SecureIdentity)

@@ -58,7 +58,7 @@ package struct PodController: Sendable {
     }
   }
 
-  package mutating func receive(_ notice: WatchNotice, _ effects: inout Effects) {
+  package mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
     cache.apply(notice)
     if program.isConcerned(by: notice.record) { awaitLook(&effects) }
   }
@@ -88,7 +88,7 @@ package struct PodController: Sendable {
   }
 
   /// Does what it was woken for; gives back what follows for containers and its own log.
-  package mutating func wake(_ wake: Wake, _ effects: inout Effects) -> ReconcileContext? {
+  package mutating func wake(_ wake: TimerReason, _ effects: inout Effects) -> ReconcileContext? {
     switch wake {
     case .reflect(let kind): reflectors.watch(kind, &effects)
     case .reconcile:

@@ -17,7 +17,7 @@ struct GKEFrontEnd {
   let store: Store
 
   /// The response to a request; nil while the request is incomplete.
-  func respond(to question: ServiceQuestion, send: Transport) -> [UInt8]? {
+  func respond(to question: ServiceRequest, send: Transport) -> [UInt8]? {
     switch HTTPRequest.read(question.request.bytes) {
     case .incomplete: return nil
     case .malformed: return Self.page(400, "Bad Request\n").bytes()
@@ -29,7 +29,7 @@ struct GKEFrontEnd {
   }
 
   private func forward(
-    _ original: HTTPRequest, of question: ServiceQuestion, send: Transport
+    _ original: HTTPRequest, of question: ServiceRequest, send: Transport
   ) -> HTTPResponse {
     guard let backend = ingress.spec.backend(for: original) else {
       return Self.page(
@@ -43,7 +43,7 @@ struct GKEFrontEnd {
     request.headers["Via"] = "1.1 google"
     let failure = Self.page(502, "Error: Server Error\n")
     let key = ObjectKey(ingress.namespace, backend.name)
-    guard let service = store.get(Resources.Service.self, key),
+    guard let service = store.get(Service.self, key),
       let port = GKEIngressController.port(of: backend, in: service)
     else { return failure }
     let pods = store.slices(of: service).ready(on: port)

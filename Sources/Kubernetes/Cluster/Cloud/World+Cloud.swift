@@ -21,7 +21,7 @@ extension World {
       wrappedValue: ControllerManager(kinds: api.types.count, cloud: cloud))
   }
 
-  mutating func wakeCloudManager(_ wake: Wake, _ effects: inout Effects) {
+  mutating func wakeCloudManager(_ wake: TimerReason, _ effects: inout Effects) {
     if case .work(.cloudNode) = wake {
       let names = kubelets.names
       sharedCloudManager?.wrappedValue.cloud?.instances = names
@@ -49,7 +49,7 @@ extension World {
   }
 
   /// Answers a request to an Ingress's address; false where the request is for something else.
-  mutating func serveGKEIngress(_ question: ServiceQuestion, cause: EventID?) -> Bool {
+  mutating func serveGKEIngress(_ question: ServiceRequest, cause: EventID?) -> Bool {
     guard question.request.host == Place.outsideName,
       let ingress = cloud?.httpLoadBalancers
         .first(where: { $0.address == "\(question.request.local)" })?.ingress

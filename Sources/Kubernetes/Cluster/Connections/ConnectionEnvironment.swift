@@ -14,17 +14,17 @@ protocol ConnectionEnvironment: ServerEnvironment, EndpointSource {
 
   mutating func provideNames(at place: ProcessContext.Place, in space: NamespaceID)
   mutating func changeFabric(cause: EventID?, _ work: (inout Fabric) -> Void)
-  mutating func serve(_ question: ServiceQuestion, answers: [OtherAnswer], cause: EventID?)
+  mutating func serve(_ question: ServiceRequest, answers: [UpstreamResponse], cause: EventID?)
   @discardableResult
   mutating func schedule(
-    _ body: Signal.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
+    _ body: EventPayload.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
   ) -> EventID
 }
 
 extension ConnectionEnvironment {
   /// Sends a response within this event, or schedules it if it has a delay.
   mutating func reply(
-    _ bytes: [UInt8], to question: ServiceQuestion, closes: Bool, session: SecureSession? = nil,
+    _ bytes: [UInt8], to question: ServiceRequest, closes: Bool, session: SecureSession? = nil,
     afterMicroseconds delay: Int64 = 0, cause: EventID?
   ) {
     guard delay > 0 else {

@@ -8,10 +8,10 @@ import Wire
 
 /// A server's upstream request in flight as frames, and the client that waits for the server's response.
 struct PendingExchange: Sendable {
-  let question: ServiceQuestion
+  let question: ServiceRequest
   let place: ProcessContext.Place
   /// The answers that it had before.
-  let answers: [OtherAnswer]
+  let answers: [UpstreamResponse]
   let isName: Bool
 }
 
@@ -24,8 +24,8 @@ enum ConnectionHandler {
 
   /// Answers what a server was asked, now or when it has asked others.
   static func serve(
-    _ question: ServiceQuestion, at place: ProcessContext.Place, port: UInt16,
-    answers: [OtherAnswer], cause: EventID?, _ env: inout some ConnectionEnvironment
+    _ question: ServiceRequest, at place: ProcessContext.Place, port: UInt16,
+    answers: [UpstreamResponse], cause: EventID?, _ env: inout some ConnectionEnvironment
   ) {
     let (content, before): ([UInt8], [UInt8])
     var session: SecureSession?
@@ -67,7 +67,7 @@ enum ConnectionHandler {
   /// True for a connection to a published port whose server is bound to the container's loopback
   /// address. It fails, because docker-proxy connects to eth0.
   static func refusesPublished(
-    _ question: ServiceQuestion, at place: ProcessContext.Place, _ port: UInt16,
+    _ question: ServiceRequest, at place: ProcessContext.Place, _ port: UInt16,
     _ env: some RuntimeEnvironment
   ) -> Bool {
     guard let spec = env.runtime.standaloneContainer(at: place)?.spec else { return false }
@@ -78,8 +78,8 @@ enum ConnectionHandler {
   // MARK: Upstream requests
 
   private static func startExchange(
-    _ other: OtherQuestion, for question: ServiceQuestion, at place: ProcessContext.Place,
-    answers: [OtherAnswer], cause: EventID?, _ env: inout some ConnectionEnvironment
+    _ other: UpstreamRequest, for question: ServiceRequest, at place: ProcessContext.Place,
+    answers: [UpstreamResponse], cause: EventID?, _ env: inout some ConnectionEnvironment
   ) {
     // A server that proxies to itself opens two connections for each request.
     if let open = env.network?.exchanges.values.count(where: { $0.place == place }),
@@ -123,7 +123,7 @@ enum ConnectionHandler {
     env.network?.exchanges[number] = nil
     env.network?.fabric.reap(process.id)
     let text = process.output.text
-    let answer: OtherAnswer =
+    let answer: UpstreamResponse =
       switch status {
       case 0: exchange.isName ? .addresses([text]) : .bytes(Exchange.bytes(text))
       case Exchange.unknownName: exchange.isName ? .addresses([]) : .unknownName
@@ -138,7 +138,7 @@ enum ConnectionHandler {
 extension WorldNetwork {
   /// Notes a proxy's request to another server, when somebody looks at frames.
   fileprivate mutating func noteRelay(
-    of question: ServiceQuestion, to target: String, _ bytes: [UInt8]
+    of question: ServiceRequest, to target: String, _ bytes: [UInt8]
   ) {
     guard isObserved else { return }
     relays.append(

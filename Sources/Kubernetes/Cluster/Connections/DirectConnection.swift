@@ -8,9 +8,9 @@ import Wire
 enum DirectConnection {
   /// One server's question, answered by another.
   static func answer(
-    _ question: OtherQuestion, from place: ProcessContext.Place, depth: Int,
+    _ question: UpstreamRequest, from place: ProcessContext.Place, depth: Int,
     _ env: inout some ConnectionEnvironment
-  ) -> OtherAnswer {
+  ) -> UpstreamResponse {
     switch question {
     case .name(let name): return .addresses(EndpointResolver.addresses(of: name, from: place, env))
     case .connection(let host, let port, let bytes, let isSecure):
@@ -36,7 +36,7 @@ enum DirectConnection {
     let request = ServerRequest(
       port: target.port, peer: peer ?? env.address(of: place) ?? "127.0.0.1", bytes: bytes,
       session: isSecure ? .ofMessages : nil)
-    var answers: [OtherAnswer] = []
+    var answers: [UpstreamResponse] = []
     while true {
       switch ServerRunner.ask(target.place, request, answers: answers, cause: nil, &env) {
       case .answered(.bytes(let bytes, _)): return bytes

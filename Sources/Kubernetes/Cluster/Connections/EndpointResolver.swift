@@ -14,7 +14,7 @@ protocol EndpointSource {
   func fileView(at place: ProcessContext.Place) -> FileView
   func container(at place: ProcessContext.Place) -> ContainerView?
   func servers(at place: ProcessContext.Place) -> [RunningServer]
-  func slices(of service: Object<Resources.Service>) -> [Object<EndpointSlice>]
+  func slices(of service: Object<Service>) -> [Object<EndpointSlice>]
 }
 
 /// Resolves names to addresses, and addresses to listening containers, without sending packets.
@@ -40,7 +40,7 @@ enum EndpointResolver {
       return nil
     }
     let services = env.api.store.tables[Catalog.services].records.lazy.compactMap {
-      $0 as? Object<Resources.Service>
+      $0 as? Object<Service>
     }
     guard let service = services.first(where: { $0.spec.clusterIP == address }),
       let wanted = service.spec.ports.first(where: { $0.port == Int32(port) })
@@ -118,7 +118,7 @@ enum EndpointResolver {
     let labels = name.split(separator: ".").map(String.init)
     guard labels.count >= 5 else { return [] }
     let key = ObjectKey(labels[labels.count - 4], labels[labels.count - 5])
-    guard let service = env.api.store.get(Resources.Service.self, key) else { return [] }
+    guard let service = env.api.store.get(Service.self, key) else { return [] }
     var names = ClusterNames()
     names.set(key.text, ClusterNames.Service(service, env.slices(of: service)))
     return names.answer(DNS.Message(question: name, identifier: 0)).addresses.map { "\($0)" }

@@ -17,7 +17,7 @@ enum TLSTermination {
 
   /// - Parameter greet: the answer of the port's server to a client that begins to encrypt.
   static func open(
-    _ question: ServiceQuestion, now: Instant, greet: (ClientHello) -> SecureGreeting
+    _ question: ServiceRequest, now: Instant, greet: (ClientHello) -> TLSHandshakeReply
   ) -> Opened {
     let bytes = question.request.bytes
     guard var session = question.session else {

@@ -8,7 +8,8 @@ import Tree
 
 // Routes connections to the servers that answer them.
 extension World: ConnectionEnvironment {
-  mutating func serve(_ question: ServiceQuestion, answers: [OtherAnswer] = [], cause: EventID?) {
+  mutating func serve(_ question: ServiceRequest, answers: [UpstreamResponse] = [], cause: EventID?)
+  {
     if let open = apiListener(for: question) { return serve(question, by: open, cause: cause) }
     if serveInternet(question, cause: cause) { return }
     if serveGKEIngress(question, cause: cause) || serveUnit(question, cause: cause) { return }
@@ -36,14 +37,14 @@ extension World: ConnectionEnvironment {
   }
 
   mutating func open(
-    _ question: ServiceQuestion, greet: (inout World, ClientHello) -> SecureGreeting
+    _ question: ServiceRequest, greet: (inout World, ClientHello) -> TLSHandshakeReply
   ) -> TLSTermination.Opened {
     TLSTermination.open(question, now: now) { greet(&self, $0) }
   }
 
   package mutating func answer(
-    _ question: OtherQuestion, from place: ProcessContext.Place, depth: Int = 0
-  ) -> OtherAnswer {
+    _ question: UpstreamRequest, from place: ProcessContext.Place, depth: Int = 0
+  ) -> UpstreamResponse {
     DirectConnection.answer(question, from: place, depth: depth, &self)
   }
 
@@ -64,7 +65,7 @@ extension World: ConnectionEnvironment {
 
   /// The container whose server a question was put to, and its port there.
   private func target(
-    of question: ServiceQuestion
+    of question: ServiceRequest
   ) -> (place: ProcessContext.Place, port: UInt16)? {
     let (host, port) = (question.request.host, question.request.localPort)
     if let target = DockerNetworking.backend(

@@ -18,9 +18,9 @@ protocol EtcdEnvironment: OccurrenceRecorder {
 
   @discardableResult
   mutating func schedule(
-    _ body: Signal.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
+    _ body: EventPayload.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
   ) -> EventID
-  mutating func resolve(_ pid: Int, _ answer: Answer, cause: EventID)
+  mutating func resolve(_ pid: Int, _ answer: SyscallResult, cause: EventID)
   mutating func announce(since place: Int, cause: EventID, background: Bool)
   mutating func exit(_ component: Component, _ status: Int32, cause: EventID?)
   mutating func answerWaiting(cause: EventID?)

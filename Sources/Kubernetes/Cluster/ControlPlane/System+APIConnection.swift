@@ -61,7 +61,7 @@ extension World {
   func addRemoteAPIServer(to fabric: inout Fabric) {
     guard controlPlane == nil, let router = fabric.machine(named: Place.outsideName) else { return }
     fabric.addRemoteServer(
-      Machines.Service(answeredOutside: "kube-apiserver"), at: Self.remoteServerAddress,
+      SocketService(answeredOutside: "kube-apiserver"), at: Self.remoteServerAddress,
       Self.serverPort, behind: router)
   }
 

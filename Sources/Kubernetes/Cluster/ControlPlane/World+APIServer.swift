@@ -18,7 +18,9 @@ extension World {
   // MARK: Waiting requests
 
   /// Lets a request wait that cannot be answered now; false where it can.
-  mutating func holdsBack(_ request: Request, _ ticket: Ticket, _ event: Event<Signal>) -> Bool {
+  mutating func holdsBack(_ request: Request, _ ticket: Ticket, _ event: Event<EventPayload>)
+    -> Bool
+  {
     let isHung = faults.isHung(.apiServer)
     guard isHung || !hasStore,
       let (number, timeout) = storeAccess.hold(

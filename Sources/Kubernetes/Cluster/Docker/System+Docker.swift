@@ -7,7 +7,7 @@ extension System {
   /// Sends a request to a machine's Docker engine; an empty name means the machine that the program runs on.
   package mutating func ask(
     docker request: DockerRequest, on machine: String
-  ) throws(Halt) -> DockerAnswer {
+  ) throws(Halt) -> DockerResponse {
     let host = machine.isEmpty ? context.place.machineName : machine
     guard case .docker(let answer) = try perform(.docker(request, host: host)) else {
       preconditionFailure("an engine was answered by something else")
@@ -104,7 +104,7 @@ extension System {
   /// The bytes that a container has received and sent, apart from loopback.
   package mutating func traffic(of container: DockerContainer) -> (received: Int64, sent: Int64) {
     let world = world
-    func total(_ count: (Device) -> UInt64) -> Answer {
+    func total(_ count: (Device) -> UInt64) -> SyscallResult {
       guard let fabric = world.network?.fabric,
         let space = fabric.namespace(named: container.networkNamespace)
       else { return .number(0) }

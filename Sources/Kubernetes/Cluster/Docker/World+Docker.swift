@@ -88,7 +88,7 @@ extension World: DockerEnvironment {
     processes[pid].text(.output) + processes[pid].text(.error)
   }
 
-  package mutating func respond(to pid: Int, _ answer: DockerAnswer, cause: EventID) {
+  package mutating func respond(to pid: Int, _ answer: DockerResponse, cause: EventID) {
     resolve(pid, .docker(answer), cause: cause)
   }
 

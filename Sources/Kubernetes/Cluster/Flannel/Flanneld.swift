@@ -8,12 +8,12 @@ struct Flanneld {
   /// What flanneld does next.
   enum Action {
     case send(Request)
-    case wake(Wake, afterMicroseconds: Int64, isBackground: Bool = false)
+    case wake(TimerReason, afterMicroseconds: Int64, isBackground: Bool = false)
   }
 
   let host: String
 
-  func receive(_ notice: WatchNotice, _ network: inout WorldNetwork?, _ store: Store) -> Action? {
+  func receive(_ notice: WatchEvent, _ network: inout WorldNetwork?, _ store: Store) -> Action? {
     guard let machine = network?.fabric.machine(named: host),
       let process = network?.fabric.flanneldProcess(on: machine)
     else { return nil }
@@ -41,7 +41,8 @@ struct Flanneld {
     }
   }
 
-  func wake(_ wake: Wake, _ network: inout WorldNetwork?, _ api: inout APIServer) -> Action? {
+  func wake(_ wake: TimerReason, _ network: inout WorldNetwork?, _ api: inout APIServer) -> Action?
+  {
     switch wake {
     case .start where runningMachine(network) != nil:
       api.watches.closeAll(of: .flanneld(host))

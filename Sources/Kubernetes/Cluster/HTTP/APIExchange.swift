@@ -7,7 +7,7 @@ import Tree
 
 /// A request to the API server that came over HTTP, and the program that sees to it.
 package struct APIExchange: Hashable, Sendable {
-  let question: ServiceQuestion
+  let question: ServiceRequest
   /// The bytes of the request, without encryption.
   let content: [UInt8]
   /// The state of an encrypted connection, and the bytes that go before the answer.

@@ -58,7 +58,7 @@ extension World {
     let result = change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { fabric in
         fabric.listen(
-          for: Machines.Service(answeredOutside: "kubectl"), on: address, listener.port, in: space)
+          for: SocketService(answeredOutside: "kubectl"), on: address, listener.port, in: space)
       }
     }
     switch result {
@@ -88,7 +88,7 @@ extension World {
   }
 
   /// The API port on which a request arrived; nil when the request is for another server.
-  func apiListener(for question: ServiceQuestion) -> BoundListener? {
+  func apiListener(for question: ServiceRequest) -> BoundListener? {
     let (host, port) = (question.request.host, question.request.localPort)
     if port == Self.serverPort, host == Place.outsideName {
       return BoundListener(pid: nil, host: host, listener: Self.ownListener)
@@ -122,7 +122,7 @@ extension World {
     change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { fabric in
         _ = fabric.listen(
-          for: Machines.Service(answeredOutside: "kube-apiserver"), on: .loopback, Self.serverPort,
+          for: SocketService(answeredOutside: "kube-apiserver"), on: .loopback, Self.serverPort,
           in: space)
       }
     }
@@ -131,7 +131,7 @@ extension World {
   }
 
   /// Starts the program that sees to a request, once all of it is there.
-  mutating func serve(_ question: ServiceQuestion, by open: BoundListener, cause: EventID?) {
+  mutating func serve(_ question: ServiceRequest, by open: BoundListener, cause: EventID?) {
     func reply(_ bytes: [UInt8], closes: Bool, _ session: SecureSession? = nil) {
       change(cause: cause) { fabric, now, out in
         fabric.within(now, &out) { $0.reply((bytes, closes), to: question, session: session) }
@@ -139,7 +139,7 @@ extension World {
     }
     if open.listener.isOwn, faults.isDown(.apiServer) { return reply([], closes: true) }
     let isOwn = open.listener.isOwn
-    let opened = self.open(question) { world, _ -> SecureGreeting in
+    let opened = self.open(question) { world, _ -> TLSHandshakeReply in
       guard isOwn, let identity = world.serverIdentity else { return .open }
       return .identity(identity)
     }

@@ -100,7 +100,7 @@ extension System {
   fileprivate mutating func endpoint(
     of record: (any Record)?, _ target: ProxyTarget
   ) throws(Status) -> (address: String, port: Int32, node: String) {
-    guard let service = record as? Object<Resources.Service> else {
+    guard let service = record as? Object<Service> else {
       throw .badRequest("the resource cannot be proxied to")
     }
     let number = Int64(target.port)

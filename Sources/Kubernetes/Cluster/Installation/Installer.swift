@@ -25,7 +25,7 @@ protocol InstallerEnvironment {
 
   @discardableResult
   mutating func schedule(
-    _ body: Signal.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
+    _ body: EventPayload.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
   ) -> EventID
   mutating func inflict(_ fault: ComponentFault, on component: Component, cause: EventID?)
   mutating func set(_ component: Component, down isDown: Bool, cause: EventID?)

@@ -8,7 +8,7 @@ import TLS
 // Routes requests to the simulated internet.
 extension World {
   /// Responds to a request to an internet host; false if the request is for something else.
-  mutating func serveInternet(_ question: ServiceQuestion, cause: EventID?) -> Bool {
+  mutating func serveInternet(_ question: ServiceRequest, cause: EventID?) -> Bool {
     guard let host = OutsideHosts.name(of: question.request.local), let fabric = network?.fabric,
       fabric.machine(named: question.request.host) == fabric.router
     else { return false }

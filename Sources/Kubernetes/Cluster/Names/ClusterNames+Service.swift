@@ -4,7 +4,7 @@ import Wire
 
 extension ClusterNames.Service {
   /// A Service as CoreDNS keeps it.
-  init(_ service: Object<Resources.Service>, _ slices: [Object<EndpointSlice>]) {
+  init(_ service: Object<Service>, _ slices: [Object<EndpointSlice>]) {
     self.init(service.name, in: service.namespace)
     if service.spec.type == "ExternalName" {
       alias = service.spec.externalName.lowercased()

@@ -11,7 +11,7 @@ enum CoreDNSHandler {
 
   /// Answers a datagram. Returns false if the container does not run CoreDNS.
   static func serve(
-    _ datagram: ServiceQuestion, at place: ProcessContext.Place, port: UInt16, cause: EventID?,
+    _ datagram: ServiceRequest, at place: ProcessContext.Place, port: UInt16, cause: EventID?,
     _ env: inout some ConnectionEnvironment
   ) -> Bool {
     guard let before = env.coreDNS(at: place) else { return false }
@@ -90,7 +90,7 @@ enum CoreDNSHandler {
 
   /// The default format of the `log` plugin.
   private static func logLine(
-    _ datagram: ServiceQuestion, _ question: DNS.Message, _ answer: DNS.Message
+    _ datagram: ServiceRequest, _ question: DNS.Message, _ answer: DNS.Message
   ) -> String {
     let request = datagram.request
     let flags =

@@ -8,7 +8,7 @@ extension World {
   /// True for a cluster that was set up without a name server.
   package var lacksClusterDNS: Bool {
     !isLaboratory && controlPlane == nil && !kubelets.names.isEmpty
-      && api.store.get(Resources.Service.self, ObjectKey("kube-system", "kube-dns")) == nil
+      && api.store.get(Service.self, ObjectKey("kube-system", "kube-dns")) == nil
   }
 
   /// The machines' own /etc/resolv.conf.

@@ -59,7 +59,7 @@ extension World {
 
   // MARK: Inputs
 
-  mutating func controllerReceives(_ notice: WatchNotice, _ effects: inout Effects) {
+  mutating func controllerReceives(_ notice: WatchEvent, _ effects: inout Effects) {
     guard let place = place(ofController: effects.sender) else { return }
     podControllers[place].receive(notice, &effects)
   }
@@ -72,7 +72,7 @@ extension World {
     if let line { log([line], at: podControllers[place].home.place) }
   }
 
-  mutating func controllerWakes(_ wake: Wake, _ effects: inout Effects) {
+  mutating func controllerWakes(_ wake: TimerReason, _ effects: inout Effects) {
     guard let place = place(ofController: effects.sender) else { return }
     if case .start = wake { return podControllers[place].start(&effects) }
     guard let look = podControllers[place].wake(wake, &effects) else { return }

@@ -56,7 +56,7 @@ struct Lookahead: Sendable {
 
 extension System {
   /// Gets the answer to the pending call from the private copy of the world, or suspends the program.
-  mutating func lookAhead(past call: Call) throws(Halt) -> Answer {
+  mutating func lookAhead(past call: Syscall) throws(Halt) -> SyscallResult {
     guard canLookAhead(past: call), previewPipes(during: call), var state = lookahead.take()
     else { throw .suspended }
     defer { lookahead = state }
@@ -81,7 +81,7 @@ extension System {
     throw .suspended
   }
 
-  private func canLookAhead(past call: Call) -> Bool {
+  private func canLookAhead(past call: Syscall) -> Bool {
     // After a checkpoint the tape is short again.
     guard let lookahead, lookahead.waitsLeft > 0, lookahead.eventsLeft > 0, !hasCheckpointed,
       levels < Lookahead.levelLimit

@@ -21,7 +21,7 @@ package struct PipeReader: Sendable {
   }
 
   /// A preview reads the whole pipe, so long output is shown in growing blocks while the writer only sends requests.
-  fileprivate func needsPreview(size: Int, during call: Call) -> Bool {
+  fileprivate func needsPreview(size: Int, during call: Syscall) -> Bool {
     guard let previewedSize else { return true }
     if !canClose, size > Self.unbufferedSize, case .request = call {
       return size > previewedSize + previewedSize / 4
@@ -32,7 +32,7 @@ package struct PipeReader: Sendable {
 
 extension System {
   /// Shows the output of pipelines at a wait that does not suspend the program; false when a reader closes its pipe.
-  mutating func previewPipes(during call: Call) -> Bool {
+  mutating func previewPipes(during call: Syscall) -> Bool {
     guard outputSink == innermostBuffer else { return true }
     let size = capturedSoFar.utf8.count
     for index in pipeReaders.indices.reversed() {

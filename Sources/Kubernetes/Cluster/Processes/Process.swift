@@ -30,7 +30,7 @@ package struct Process: Sendable {
   package internal(set) var line: String
   package let role: Role
   package let context: ProcessContext
-  var tape = Tape<Call, Answer>()
+  var tape = Tape<Syscall, SyscallResult>()
   /// Where the program goes on instead of from its start; the tape then begins there.
   var checkpoint: (any ProgramState)?
   /// The shell session at the time when the program started.
@@ -57,7 +57,7 @@ package struct Process: Sendable {
   /// The exit message of a process whose container is killed.
   var killMessage = ""
   /// Watch events that have come and were not asked for yet.
-  var inbox: [WatchNotice] = []
+  var inbox: [WatchEvent] = []
   package internal(set) var output = PagedArray<Piece>()
   package internal(set) var exitStatus: Int32?
   /// The event that started it.
@@ -131,7 +131,7 @@ package struct Process: Sendable {
     }
   }
   /// The files of a pending batch that have arrived.
-  var receivedFiles: [Answer] = []
+  var receivedFiles: [SyscallResult] = []
 
   /// The prompt for the line that the process waits for; nil when it is not waiting for input.
   package var inputPrompt: String? {

@@ -18,7 +18,7 @@ protocol ProcessLifecycleEnvironment {
 
   @discardableResult
   mutating func schedule(
-    _ body: Signal.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
+    _ body: EventPayload.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
   ) -> EventID
   mutating func cancelTimers(of pid: Int)
 

@@ -4,7 +4,7 @@ import Simulation
 
 /// The effects of a program from the time it resumes until it waits or exits.
 struct RunResult: Sendable {
-  let tape: Tape<Call, Answer>.Delta
+  let tape: Tape<Syscall, SyscallResult>.Delta
   let pieces: [(stream: Process.Stream, text: String)]
   let limitations: [Limitation]
   let writes: [FileChange]

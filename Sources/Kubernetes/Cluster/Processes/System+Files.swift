@@ -3,7 +3,7 @@ import Resources
 import Tree
 
 /// The result of looking up a path.
-package enum FileFinding: Sendable {
+package enum FileLookup: Sendable {
   case text(String)
   case folder
   /// With the reason that the system gave; empty where there simply is nothing.
@@ -23,7 +23,7 @@ package enum FileAnswer: Sendable {
   case found(path: String, FileNode)
   case names([String])
   case change(FileChange)
-  case spot(FileSpot)
+  case spot(FileLocation)
   case problem(FileProblem)
   /// Only the disk outside can tell.
   case unknown
@@ -87,7 +87,7 @@ extension System {
   // MARK: Reading
 
   /// Looks up a path: in the world, else on the disk that the session was started on.
-  package mutating func find(_ path: String) throws(Halt) -> FileFinding {
+  package mutating func find(_ path: String) throws(Halt) -> FileLookup {
     let whole = absolute(path)
     if whole == "/dev/null" { return .text("") }
     if let text = try readKernelParameter(at: whole) { return .text(text) }
@@ -265,7 +265,7 @@ extension System {
   /// Opens a file to write into it from its beginning, or on from its end.
   package mutating func open(
     _ path: String, appending: Bool
-  ) throws(Halt) -> Result<FileSpot, FileProblem> {
+  ) throws(Halt) -> Result<FileLocation, FileProblem> {
     var before = ""
     // Before appending, copy up the existing content from the layer or disk below.
     if appending {
@@ -282,7 +282,7 @@ extension System {
         return .spot(try view.place(for: whole, disks, as: user).spot)
       } catch {
         guard isOutside else { throw error }
-        return .spot(FileSpot(disk: DiskName.workstation, path: whole))
+        return .spot(FileLocation(disk: DiskName.workstation, path: whole))
       }
     }
     switch answer {
@@ -293,7 +293,7 @@ extension System {
   }
 
   /// Where a file lies; nil where there is no folder for it.
-  mutating func spot(of path: String) -> FileSpot? {
+  mutating func spot(of path: String) -> FileLocation? {
     let whole = absolute(path)
     let answer = ask { view, disks, _ throws(FileProblem) in
       let (folder, name) = FilePath.split(whole)
@@ -306,13 +306,13 @@ extension System {
       let parent = try view.find(folder.isEmpty ? "/" : folder, disks).path
       let real = (try? view.find(whole, disks))?.path ?? FilePath.absolute(name, in: parent)
       guard let mount = view.mount(of: real), let disk = mount.disk else { throw .readOnly }
-      return .spot(FileSpot(disk: disk, path: mount.inside(real)))
+      return .spot(FileLocation(disk: disk, path: mount.inside(real)))
     }
     if case .spot(let spot) = answer { return spot }
     return nil
   }
 
-  mutating func append(_ text: String, to spot: FileSpot) {
+  mutating func append(_ text: String, to spot: FileLocation) {
     if isPreview || effort.isSpent { return }
     make(.append(spot, text, time: world.now.unixSeconds))
   }
@@ -339,7 +339,7 @@ extension System {
           FileEntry.node(FileNode($0, user: user.user, group: user.group, changed: time))
         }
         return .change(
-          .set(FileSpot(disk: DiskName.workstation, path: path), entry ?? .hidden))
+          .set(FileLocation(disk: DiskName.workstation, path: path), entry ?? .hidden))
       }
     }
     switch answer {

@@ -37,7 +37,7 @@ extension System {
   /// What is written takes effect with `flushKernelParameter`.
   package mutating func openKernelParameter(
     at path: String
-  ) throws(Halt) -> Result<FileSpot, FileProblem>? {
+  ) throws(Halt) -> Result<FileLocation, FileProblem>? {
     guard case .host(let host) = context.place, let name = kernelParameter(at: path)
     else { return nil }
     guard try readKernelParameter(at: path) != nil else { return .failure(.missing) }
@@ -47,7 +47,7 @@ extension System {
       return .unknown
     }
     if case .problem(let problem) = answer { return .failure(problem) }
-    let spot = FileSpot(disk: Self.parameterDisk + host, path: "/" + name)
+    let spot = FileLocation(disk: Self.parameterDisk + host, path: "/" + name)
     empty(spot)
     return .success(spot)
   }
@@ -69,7 +69,7 @@ extension System {
     return try sysctl(["-qw", "\(spot.path.dropFirst())=\(value)"]) != nil
   }
 
-  private mutating func empty(_ spot: FileSpot) {
+  private mutating func empty(_ spot: FileLocation) {
     if isPreview || effort.isSpent { return }
     make(.set(spot, .node(FileNode(.text("")))))
   }

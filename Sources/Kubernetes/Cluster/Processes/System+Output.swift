@@ -6,7 +6,7 @@ package enum Sink: Hashable, Sendable {
   /// Kept for a pipe or a substitution, by number.
   case buffer(Int)
   /// Appended to a file.
-  case file(FileSpot)
+  case file(FileLocation)
   case nowhere
 }
 

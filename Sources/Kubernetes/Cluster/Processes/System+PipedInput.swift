@@ -38,8 +38,8 @@ extension System {
   }
 
   /// Leaves out the node, because a pod has none when its client opens the pipe.
-  private static func pipe(of place: ProcessContext.Place) -> FileSpot? {
+  private static func pipe(of place: ProcessContext.Place) -> FileLocation? {
     guard case .container(_, let pod, let name) = place else { return nil }
-    return FileSpot(disk: "pipes", path: "/\(pod).\(name)")
+    return FileLocation(disk: "pipes", path: "/\(pod).\(name)")
   }
 }

@@ -12,7 +12,7 @@ extension System {
     for (path, file) in zip(wanted, files) { prefetched[path] = file }
   }
 
-  mutating func diskFile(_ path: String) throws(Halt) -> Answer {
+  mutating func diskFile(_ path: String) throws(Halt) -> SyscallResult {
     if let file = prefetched.removeValue(forKey: path) { return file }
     return try perform(.diskFile(path))
   }
@@ -20,7 +20,7 @@ extension System {
 
 extension Process {
   /// Takes the file that `wantedFile` names; returns true if the program can now resume.
-  mutating func receive(file: Answer) -> Bool {
+  mutating func receive(file: SyscallResult) -> Bool {
     guard case .diskFiles(let paths)? = tape.pending else {
       tape.resolve(file)
       return true

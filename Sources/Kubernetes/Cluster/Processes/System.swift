@@ -16,7 +16,7 @@ package struct System: Sendable {
   /// The world as it is now, for what is answered on the spot and kept on the tape.
   var world: World { _read { yield sharedWorld.wrappedValue } }
   var sharedWorld: Shared<World>
-  var tape: Tape<Call, Answer>
+  var tape: Tape<Syscall, SyscallResult>
   package let pid: Int
   /// Where standard output and standard error go now.
   package var outputSink = Sink.screen(.output)
@@ -43,7 +43,7 @@ package struct System: Sendable {
   /// The file tree that was looked at last.
   var seenFiles: SeenFiles?
   /// Disk files that were read in a batch and not used yet, by path.
-  var prefetched: [String: Answer] = [:]
+  var prefetched: [String: SyscallResult] = [:]
   var progress: Process.Progress
   /// Signals that were taken, since the world's beginning.
   var signalsTaken: Int
@@ -97,11 +97,11 @@ package struct System: Sendable {
     effort = Effort(pods: process.peakPodCount)
   }
 
-  mutating func perform(_ call: Call) throws(Halt) -> Answer {
+  mutating func perform(_ call: Syscall) throws(Halt) -> SyscallResult {
     if isPreview || lookahead?.isAbandoned == true { throw .suspended }
     effort.ask()
     try checkEffort()
-    let answer: Answer
+    let answer: SyscallResult
     do { answer = try tape.perform(call) } catch { answer = try lookAhead(past: call) }
     if case .interrupted = answer, let deadline { isOverdue = now() >= deadline }
     if case .interrupted = answer, !call.isWait { throw .brokenPipe }
@@ -124,7 +124,7 @@ package struct System: Sendable {
   /// Waits for the next event of a watch; nil when the instant has come first.
   package mutating func nextEvent(
     _ watch: WatchID, until: Instant? = nil
-  ) throws(Halt) -> WatchNotice? {
+  ) throws(Halt) -> WatchEvent? {
     if case .event(let notice) = try perform(.nextEvent(watch, until: until)) { return notice }
     return nil
   }

@@ -6,7 +6,7 @@ import Wire
 extension ProxyPort {
   /// The ports of a Service with the endpoints of its slices; none where nothing is to be translated.
   package static func ports(
-    of service: Object<Resources.Service>, _ slices: [Object<EndpointSlice>]
+    of service: Object<Service>, _ slices: [Object<EndpointSlice>]
   ) -> [ProxyPort] {
     guard service.spec.type != "ExternalName",
       let address = IPv4Address(parsing: service.spec.clusterIP)
@@ -29,7 +29,7 @@ extension ProxyPort {
   }
 
   /// Sets the port's external access and session affinity.
-  private mutating func open(_ service: Resources.Service, _ port: ServicePort) {
+  private mutating func open(_ service: Service, _ port: ServicePort) {
     let spec = service.spec
     nodePort = UInt16(truncatingIfNeeded: port.nodePort)
     externalAddresses = spec.externalIPs.compactMap { IPv4Address(parsing: $0) }

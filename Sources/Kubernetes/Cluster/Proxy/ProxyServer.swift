@@ -7,7 +7,7 @@ import Wire
 /// The pages that kube-proxy serves on its own ports: its mode, and the health checks by which load balancers choose
 /// nodes.
 enum ProxyServer {
-  private static let service: Machines.Service = Machines.Service(answeredOutside: "kube-proxy")
+  private static let service: SocketService = SocketService(answeredOutside: "kube-proxy")
   /// `metricsBindAddress`: only the node itself reaches it.
   private static let metricsPort: UInt16 = UnitPort.proxyMetrics.number
 
@@ -27,7 +27,7 @@ enum ProxyServer {
   }
 
   /// The answer of a node's kube-proxy; nil where the port is not one of its own.
-  static func page(for question: ServiceQuestion, healthChecks: [ObjectKey: UInt16], _ store: Store)
+  static func page(for question: ServiceRequest, healthChecks: [ObjectKey: UInt16], _ store: Store)
     -> HTTPResponse?
   {
     let (node, port) = (question.request.host, question.request.localPort)
@@ -41,7 +41,7 @@ enum ProxyServer {
     let checks = healthChecks.filter { $0.value == port }.keys.sorted {
       $0.text.precedes($1.text)
     }
-    guard let key = checks.first, let service = store.get(Resources.Service.self, key) else {
+    guard let key = checks.first, let service = store.get(Service.self, key) else {
       return nil
     }
     return healthPage(of: service, on: node, store)
@@ -49,7 +49,7 @@ enum ProxyServer {
 
   /// Healthy is a node with an endpoint of its own (pkg/proxy/healthcheck/service_health.go).
   private static func healthPage(
-    of service: Object<Resources.Service>, on node: String, _ store: Store
+    of service: Object<Service>, on node: String, _ store: Store
   ) -> HTTPResponse {
     let count = store.slices(of: service).flatMap(\.body.endpoints)
       .count { $0.nodeName == node && $0.conditions.ready != false }

@@ -48,7 +48,7 @@ extension WorldNetwork {
       slices[ObjectKey(slice.namespace, name)]?.append(slice)
     }
     let found = changed.map { key in
-      let service = store.get(Resources.Service.self, key)
+      let service = store.get(Service.self, key)
       let own = slices[key] ?? []
       let all = own.isEmpty ? store.mirroredSlices(of: key) : own
       return (

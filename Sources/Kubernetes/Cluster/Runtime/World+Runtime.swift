@@ -48,7 +48,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
   }
 
   mutating func ask(
-    _ place: ProcessContext.Place, _ request: ServerRequest, answers: [OtherAnswer] = [],
+    _ place: ProcessContext.Place, _ request: ServerRequest, answers: [UpstreamResponse] = [],
     cause: EventID?
   ) -> ServerOutcome {
     ServerRunner.ask(place, request, answers: answers, cause: cause, &self)

@@ -34,12 +34,12 @@ extension World: MountEnvironment, ProvisioningEnvironment {
     DynamicProvisioning.observe(record, cause: cause, &self)
   }
 
-  mutating func provisionerWakes(_ wake: Wake, _ name: String, _ effects: inout Effects) {
+  mutating func provisionerWakes(_ wake: TimerReason, _ name: String, _ effects: inout Effects) {
     if DynamicProvisioning.wake(wake, name, &effects, &self) { apply(effects) }
   }
 
   package mutating func scheduleWake(
-    _ wake: Wake, ofProvisioner name: String, afterMicroseconds delay: Int64, cause: EventID?
+    _ wake: TimerReason, ofProvisioner name: String, afterMicroseconds delay: Int64, cause: EventID?
   ) {
     schedule(.wake(.provisioner(name), wake), afterMicroseconds: delay, cause: cause)
   }

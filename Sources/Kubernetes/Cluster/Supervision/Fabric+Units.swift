@@ -21,7 +21,7 @@ extension Fabric {
   }
 
   mutating func setPorts(of unit: MachineUnit, in space: NamespaceID, open isOpen: Bool) {
-    let service = Machines.Service(answeredOutside: ProcessEntry.program(of: unit.command))
+    let service = SocketService(answeredOutside: ProcessEntry.program(of: unit.command))
     for port in unit.ports {
       if isOpen {
         _ = listen(for: service, on: port.address, port.number, in: space)

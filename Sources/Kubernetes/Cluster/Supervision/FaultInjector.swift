@@ -21,7 +21,7 @@ protocol FaultEnvironment {
   mutating func materialiseNetwork()
   @discardableResult
   mutating func schedule(
-    _ body: Signal.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
+    _ body: EventPayload.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
   ) -> EventID
 }
 

@@ -21,14 +21,14 @@ package struct Faults: Sendable {
   /// The event with which a program began that had been down.
   private var starts: [(component: Component, event: EventID)] = []
   /// Programs that a signal holds still, each with what has come for it meanwhile.
-  private var held: [(component: Component, signals: [Signal])] = []
+  private var held: [(component: Component, signals: [EventPayload])] = []
   /// By how many microseconds what a program sends is late.
   private var delays: [(component: Component, time: Int64)] = []
   /// Nodes that no message passes to or from.
   package internal(set) var cutOff: [String] = []
 
   /// Requests that wait in the sockets of containers whose servers are held still.
-  private var questions: [(place: ProcessContext.Place, question: ServiceQuestion)] = []
+  private var questions: [(place: ProcessContext.Place, question: ServiceRequest)] = []
 
   package init() {}
 
@@ -84,7 +84,7 @@ package struct Faults: Sendable {
   }
 
   /// Keeps what comes for a program that is held still; false where it is not.
-  mutating func keep(_ signal: Signal, for component: Component) -> Bool {
+  mutating func keep(_ signal: EventPayload, for component: Component) -> Bool {
     guard !held.isEmpty, let place = held.firstIndex(where: { $0.component == component }) else {
       return false
     }
@@ -93,7 +93,7 @@ package struct Faults: Sendable {
   }
 
   /// Keeps an event for a program that is held still; requests wait at the API server's own door.
-  mutating func keepIfHung(_ signal: Signal) -> Bool {
+  mutating func keepIfHung(_ signal: EventPayload) -> Bool {
     switch signal.body {
     case .response(_, let component, _), .watchEvent(_, let component):
       return keep(signal, for: component)
@@ -107,13 +107,13 @@ package struct Faults: Sendable {
   }
 
   /// Resumes a hung component and returns the signals that were queued for it, in order.
-  mutating func release(_ component: Component) -> [Signal] {
+  mutating func release(_ component: Component) -> [EventPayload] {
     guard let place = held.firstIndex(where: { $0.component == component }) else { return [] }
     return held.remove(at: place).signals
   }
 
   /// Keeps a request until its server goes on. A connection's newest one holds all of its bytes.
-  mutating func keep(_ question: ServiceQuestion, for place: ProcessContext.Place) {
+  mutating func keep(_ question: ServiceRequest, for place: ProcessContext.Place) {
     if !question.isDatagram {
       questions.removeAll { $0.place == place && $0.question.socket == question.socket }
     }
@@ -121,7 +121,7 @@ package struct Faults: Sendable {
     if questions.count < 512 { questions.append((place, question)) }
   }
 
-  mutating func takeQuestions(for place: ProcessContext.Place) -> [ServiceQuestion] {
+  mutating func takeQuestions(for place: ProcessContext.Place) -> [ServiceRequest] {
     if questions.isEmpty { return [] }
     defer { questions.removeAll { $0.place == place } }
     return questions.filter { $0.place == place }.map(\.question)

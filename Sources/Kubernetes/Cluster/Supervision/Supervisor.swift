@@ -9,7 +9,7 @@ protocol SupervisorEnvironment: UnitStatusEnvironment {
 
   @discardableResult
   mutating func schedule(
-    _ body: Signal.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
+    _ body: EventPayload.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
   ) -> EventID
   mutating func cancelTimers(of component: Component)
 

@@ -27,11 +27,11 @@ extension UnitPort {
     Reply(bytes: Array("SSH-2.0-OpenSSH_9.2p1\r\nInvalid SSH identification string.\r\n".utf8))
   }
 
-  static func healthReply(to question: ServiceQuestion) -> Reply {
+  static func healthReply(to question: ServiceRequest) -> Reply {
     Reply(bytes: (question.path == "/healthz" ? HTTPResponse(200, "ok") : .goNotFound).bytes())
   }
 
-  static func kubeletGreeting(on host: String) -> SecureGreeting {
+  static func kubeletGreeting(on host: String) -> TLSHandshakeReply {
     ClusterCertificates.kubeletServer(host).map { .identity($0) } ?? .open
   }
 
@@ -52,7 +52,7 @@ extension UnitPort {
   }
 }
 
-extension ServiceQuestion {
+extension ServiceRequest {
   /// The path of an HTTP request.
   var path: Substring? {
     let line = request.bytes.prefix { $0 != 13 && $0 != 10 }

@@ -82,7 +82,7 @@ extension World: FaultEnvironment, SupervisorEnvironment {
   }
 
   /// Keeps an event for a program that is held still; requests wait at the API server's own door.
-  mutating func isHeld(_ signal: Signal) -> Bool {
+  mutating func isHeld(_ signal: EventPayload) -> Bool {
     faults.keepIfHung(signal)
   }
 
@@ -154,7 +154,7 @@ extension World {
     schedule(.request(request, Ticket(0)), afterMicroseconds: Effects.messageDelay + 1, cause: nil)
   }
 
-  mutating func serverWakes(_ wake: Wake, cause: EventID) {
+  mutating func serverWakes(_ wake: TimerReason, cause: EventID) {
     switch wake {
     case .giveUp(let number): giveUp(number, cause: cause)
     case .reconnect: reconnect(cause: cause)

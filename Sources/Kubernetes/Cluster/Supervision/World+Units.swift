@@ -141,7 +141,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
   }
 
   /// Answers at the port of a machine's service; false where the request is for something else.
-  mutating func serveUnit(_ question: ServiceQuestion, cause: EventID?) -> Bool {
+  mutating func serveUnit(_ question: ServiceRequest, cause: EventID?) -> Bool {
     let host = question.request.host
     guard host != Place.workstationName, let port = UnitPort(rawValue: question.request.localPort),
       let unit = units(of: host).first(where: { $0.isRunning && $0.ports.contains(port) })

@@ -104,7 +104,7 @@ extension World: MonitoringEnvironment {
     // A paced request also counts for the requests that were skipped; slow requests limit their own rate.
     let small = 150 * toolPace.weight
     let limit = ResourceUsage.processorLimit(of: place, self)
-    runtime.cpuShares[place, default: ProcessorShare()].compute(
+    runtime.cpuShares[place, default: CPUQuota()].compute(
       work + small, at: now.microseconds, limit: limit)
   }
 

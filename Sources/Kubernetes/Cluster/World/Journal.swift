@@ -5,13 +5,13 @@ package struct JournalEntry: Sendable {
   package let id: EventID
   package let at: Instant
   package let cause: EventID?
-  package let signal: Signal
+  package let signal: EventPayload
   /// The revisions that the event committed.
   package let revisions: Range<Int64>
   package let notes: [Note]
 
   package init(
-    id: EventID, at: Instant, cause: EventID?, signal: Signal, revisions: Range<Int64>,
+    id: EventID, at: Instant, cause: EventID?, signal: EventPayload, revisions: Range<Int64>,
     notes: [Note]
   ) {
     self.id = id

@@ -31,7 +31,7 @@ package struct Load: Sendable {
 }
 
 /// A page to ask for, and where its host is: `HOST:PORT:ADDRESS`.
-package struct WebPage: Sendable {
+package struct LoadTarget: Sendable {
   let url: String
   let place: String
 

@@ -22,7 +22,7 @@ extension World {
     network?.recordLeases(in: api.store, since: place)
   }
 
-  mutating func flanneldReceives(_ notice: WatchNotice, on host: String, cause: EventID) {
+  mutating func flanneldReceives(_ notice: WatchEvent, on host: String, cause: EventID) {
     perform(Flanneld(host: host).receive(notice, &network, api.store), on: host, cause: cause)
   }
 
@@ -30,7 +30,7 @@ extension World {
     perform(Flanneld(host: host).receive(response, &network, api.store), on: host, cause: cause)
   }
 
-  mutating func flanneldWakes(_ wake: Wake, on host: String, cause: EventID) {
+  mutating func flanneldWakes(_ wake: TimerReason, on host: String, cause: EventID) {
     perform(Flanneld(host: host).wake(wake, &network, &api), on: host, cause: cause)
   }
 

@@ -124,7 +124,7 @@ extension World {
   }
 
   /// The output of a machine's program after the first `seen` bytes; nil when there is nothing new.
-  mutating func toolAnswer(_ number: Int, seen: Int) -> Answer? {
+  mutating func toolAnswer(_ number: Int, seen: Int) -> SyscallResult? {
     guard let process = network?.fabric.processes[number] else { return .toolOutput([], 255) }
     for limitation in process.output.limitations { report(toolNote: limitation) }
     let new = ToolPiece.pieces(of: process.output, after: seen)
@@ -198,7 +198,7 @@ extension World {
 
   /// Sends requests from a namespace until all are over; meant for a copy of the world.
   package mutating func load(
-    _ count: Int, from space: NamespaceID, _ page: WebPage
+    _ count: Int, from space: NamespaceID, _ page: LoadTarget
   ) -> Load {
     var load = Load()
     for _ in 0..<count {
@@ -213,7 +213,7 @@ extension World {
   ///
   /// - Parameter watch: looks on after each event.
   mutating func request(
-    _ page: WebPage, from space: NamespaceID, watch: (World) -> Void = { _ in }
+    _ page: LoadTarget, from space: NamespaceID, watch: (World) -> Void = { _ in }
   ) -> (exit: Int32, status: String)? {
     guard let tool = HostTools.find("curl") else { return nil }
     network?.firstServer = nil

@@ -10,7 +10,7 @@ import Wire
 extension World: ProbeEnvironment {
 
   /// Sends the network probe that a kubelet's timer stands for; false for any other timer.
-  mutating func startsProbe(_ wake: Wake, on node: String, cause: EventID) -> Bool {
+  mutating func startsProbe(_ wake: TimerReason, on node: String, cause: EventID) -> Bool {
     Prober.start(wake, on: node, cause: cause, &self)
   }
 
@@ -61,7 +61,7 @@ extension World: ProbeEnvironment {
   package mutating func greeting(
     for hello: ClientHello, at place: ProcessContext.Place, port: UInt16
   )
-    -> SecureGreeting
+    -> TLSHandshakeReply
   {
     ServerRunner.greet(hello, at: place, port: port, cause: nil, &self)
   }
@@ -84,7 +84,8 @@ extension World: ProbeEnvironment {
   }
 
   package mutating func wakeKubelet(
-    _ node: String, _ wake: Wake, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
+    _ node: String, _ wake: TimerReason, afterMicroseconds delay: Int64, cause: EventID?,
+    background: Bool
   ) {
     schedule(
       .wake(.kubelet(node), wake), afterMicroseconds: delay, cause: cause, background: background)

@@ -219,7 +219,7 @@ extension World {
     return processes[pid].checkpoint != nil || time > .seconds(10)
   }
 
-  mutating func resolve(_ pid: Int, _ answer: Answer, cause: EventID) {
+  mutating func resolve(_ pid: Int, _ answer: SyscallResult, cause: EventID) {
     processes[pid].tape.resolve(answer)
     schedule(.resume(pid), cause: cause)
   }
@@ -246,13 +246,13 @@ extension World {
     schedule(.resume(pid), cause: process.startedBy)
   }
 
-  mutating func answer(_ pid: Int, _ answer: Answer, cause: EventID) {
+  mutating func answer(_ pid: Int, _ answer: SyscallResult, cause: EventID) {
     guard processes[pid].isRunning, case .request? = processes[pid].tape.pending else { return }
     processes[pid].tape.resolve(answer)
     run(pid, cause: cause, endsEvent: true)
   }
 
-  mutating func deliver(_ notice: WatchNotice, to pid: Int, cause: EventID) {
+  mutating func deliver(_ notice: WatchEvent, to pid: Int, cause: EventID) {
     guard processes[pid].isRunning else { return }
     if case .nextEvent(let watch, _)? = processes[pid].tape.pending, watch == notice.watch {
       processes[pid].tape.resolve(.event(notice))

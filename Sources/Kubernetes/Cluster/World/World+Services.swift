@@ -7,7 +7,7 @@ import Wire
 
 // Routes changes of Services to kube-proxy and CoreDNS.
 extension World {
-  func slices(of service: Object<Resources.Service>) -> [Object<EndpointSlice>] {
+  func slices(of service: Object<Service>) -> [Object<EndpointSlice>] {
     api.store.slices(of: service)
   }
 
@@ -60,7 +60,7 @@ extension World {
 
   /// Opens the port for a Service's health checks on every node, or closes the one that it had.
   private mutating func openHealthCheck(of key: ObjectKey) {
-    let service = api.store.get(Resources.Service.self, key)
+    let service = api.store.get(Service.self, key)
     let wanted = service?.spec.healthCheckPort
     let before = network?.healthChecks[key]
     guard wanted != before else { return }
@@ -73,7 +73,7 @@ extension World {
     }
   }
 
-  func proxyPage(for question: ServiceQuestion) -> HTTPResponse? {
+  func proxyPage(for question: ServiceRequest) -> HTTPResponse? {
     guard kubelets[question.request.host] != nil else { return nil }
     return ProxyServer.page(for: question, healthChecks: network?.healthChecks ?? [:], api.store)
   }

@@ -27,7 +27,7 @@ extension World {
   /// Steps of a program that a frame on its way counts as: two bridges that are joined twice pass one on for ever.
   private static let costOfFrame = 10
 
-  private mutating func handle(_ event: Event<Signal>, _ effects: inout Effects) {
+  private mutating func handle(_ event: Event<EventPayload>, _ effects: inout Effects) {
     if faults.holdsAny, isHeld(event.signal) { return }
     switch event.signal.body {
     case .request(let request, let ticket):
@@ -57,7 +57,7 @@ extension World {
 
   // MARK: The API server
 
-  private mutating func serve(_ request: Request, _ ticket: Ticket, _ event: Event<Signal>) {
+  private mutating func serve(_ request: Request, _ ticket: Ticket, _ event: Event<EventPayload>) {
     let background = event.signal.isBackground
     if isCutOff(request.client) { return lose(request, ticket, cause: event.id) }
     // The connection that a watch would use went with the process.
@@ -123,7 +123,7 @@ extension World {
     _ watch: Watch, _ change: Change, _ cause: EventID, _ background: Bool
   ) {
     guard let type = watch.view(of: change) else { return }
-    let notice = WatchNotice(
+    let notice = WatchEvent(
       watch: watch.id, kind: change.kind, type: type, record: change.record,
       revision: change.revision)
     let delay = Effects.messageDelay + faults.delay(of: .apiServer)
@@ -137,7 +137,7 @@ extension World {
   ) {
     guard let backlog = try? api.backlog(of: request) else { return }
     for item in backlog {
-      let notice = WatchNotice(
+      let notice = WatchEvent(
         watch: watch, kind: request.kind, type: item.type, record: item.record,
         revision: item.revision)
       schedule(
@@ -176,7 +176,7 @@ extension World {
   }
 
   private mutating func receive(
-    _ notice: WatchNotice, _ component: Component, _ effects: inout Effects
+    _ notice: WatchEvent, _ component: Component, _ effects: inout Effects
   ) {
     if faults.hasEnded(component, since: effects.event) || isCutOff(component) { return }
     effects.sender = component
@@ -194,7 +194,8 @@ extension World {
     follow(component, cause: effects.event)
   }
 
-  private mutating func wake(_ component: Component, _ wake: Wake, _ effects: inout Effects) {
+  private mutating func wake(_ component: Component, _ wake: TimerReason, _ effects: inout Effects)
+  {
     effects.sender = component
     if case .restart = wake { return restart(component, cause: effects.event) }
     if faults.hasEnded(component, since: effects.event), !wake.isOfRuntime { return }

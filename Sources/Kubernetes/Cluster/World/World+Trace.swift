@@ -2,7 +2,7 @@ import Machines
 
 extension World {
   /// The way of a request for a page, proxies included; it runs in a copy of the world.
-  package func trace(_ page: WebPage, from space: NamespaceID) -> Trace {
+  package func trace(_ page: LoadTarget, from space: NamespaceID) -> Trace {
     var copy = self
     copy.observeFrames(true)
     var record = RequestRecord()

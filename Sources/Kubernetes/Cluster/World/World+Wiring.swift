@@ -100,7 +100,7 @@ extension World {
     let servers = servers(at: place).flatMap { server in
       server.ports.map {
         PodService(
-          $0, Machines.Service(answeredOutside: server.name),
+          $0, SocketService(answeredOutside: server.name),
           isLoopback: server.loopbackPorts.contains($0))
       }
     }
@@ -240,7 +240,7 @@ extension Fabric {
   ) {
     func services(_ server: WiredPod.Server) -> [PodService] {
       let service = PodService(
-        server.port, Machines.Service(answeredOutside: server.program),
+        server.port, SocketService(answeredOutside: server.program),
         isLoopback: server.isLoopback)
       // Names are asked for by UDP as well.
       guard server.program == "coredns", ![8080, 8181, 9153].contains(server.port) else {

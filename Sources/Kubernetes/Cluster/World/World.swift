@@ -6,7 +6,7 @@ import TLS
 
 /// A cluster and everything around it as one value, which advances one event at a time.
 package struct World: Sendable {
-  package internal(set) var queue = EventQueue<Signal>()
+  package internal(set) var queue = EventQueue<EventPayload>()
   package internal(set) var journal = Journal()
   package internal(set) var api: APIServer
   // Shared: these two hold many of a world's references, and most events change neither.
@@ -36,12 +36,12 @@ package struct World: Sendable {
   /// The controllers that run in pods, the oldest first.
   var podControllers: [PodController] = []
   /// The nodes that have Calico's plugin and agent.
-  var calico = QuickTable<String, CalicoNode>()
+  var calico = PagedDictionary<String, CalicoNode>()
   package var provisioners: [Provisioner] = []
   /// Nil while no metrics-server runs.
   var meter: MetricsServerState?
   /// The shell state that is kept between two lines, at the workstation and on each host.
-  package var sessions = QuickTable<ProcessContext.Place, ShellSession>()
+  package var sessions = PagedDictionary<ProcessContext.Place, ShellSession>()
   package internal(set) var faults = Faults()
   package internal(set) var etcd = Etcd()
   var storeAccess = StoreAccess()
@@ -91,11 +91,12 @@ package struct World: Sendable {
 extension World {
   @discardableResult
   mutating func schedule(
-    _ body: Signal.Body, afterMicroseconds delay: Int64 = 0, cause: EventID?,
+    _ body: EventPayload.Body, afterMicroseconds delay: Int64 = 0, cause: EventID?,
     background: Bool = false
   ) -> EventID {
     queue.schedule(
-      Signal(body, isBackground: background), at: now.after(microseconds: delay), cause: cause,
+      EventPayload(body, isBackground: background), at: now.after(microseconds: delay),
+      cause: cause,
       background: background)
   }
 

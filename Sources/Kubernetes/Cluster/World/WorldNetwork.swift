@@ -17,13 +17,13 @@ package struct WorldNetwork: Sendable {
   var owners: [Int: Int] = [:]
 
   /// The checks of kubelets that are under way, by their program.
-  var probes = QuickTable<Int, RunningProbe>()
+  var probes = PagedDictionary<Int, RunningProbe>()
 
   /// The upstream requests that servers wait for, by the program that performs each.
   var exchanges: [Int: PendingExchange] = [:]
 
   /// The pods that each node's CNI plugin has wired.
-  var wired = QuickTable<String, [WiredPod]>()
+  var wired = PagedDictionary<String, [WiredPod]>()
 
   /// The host whose server has answered a connection first since this was last emptied.
   var firstServer: String?
@@ -35,7 +35,7 @@ package struct WorldNetwork: Sendable {
   var areBalancersStale: Bool = true
 
   /// The lease attributes that each node's flanneld reports for its own machine.
-  var machineLeases = QuickTable<String, MachineLease>()
+  var machineLeases = PagedDictionary<String, MachineLease>()
   /// Watch events that wait for a flanneld which is stopped by a signal.
   var unread: [UnreadLease] = []
 

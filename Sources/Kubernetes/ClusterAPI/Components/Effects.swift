@@ -11,7 +11,7 @@ public struct Effects: Sendable {
 
   public struct Timer: Sendable {
     public let component: Component
-    public let wake: Wake
+    public let wake: TimerReason
     /// Microseconds from now.
     public let delay: Int64
     public let isBackground: Bool
@@ -44,7 +44,7 @@ public struct Effects: Sendable {
   }
 
   public mutating func wake(
-    _ component: Component, _ wake: Wake, after delay: Milliseconds, background: Bool = false
+    _ component: Component, _ wake: TimerReason, after delay: Milliseconds, background: Bool = false
   ) {
     // A timer for the largest number that a spec can hold waits a thousand years: no sum overflows.
     let milliseconds = min(delay.count, 31_557_600_000_000)
@@ -55,7 +55,8 @@ public struct Effects: Sendable {
 
   /// The same on a finer clock, for what takes less than a millisecond.
   public mutating func wake(
-    _ component: Component, _ wake: Wake, afterMicroseconds delay: Int64, background: Bool = false
+    _ component: Component, _ wake: TimerReason, afterMicroseconds delay: Int64,
+    background: Bool = false
   ) {
     timers.append(Timer(component: component, wake: wake, delay: delay, isBackground: background))
   }

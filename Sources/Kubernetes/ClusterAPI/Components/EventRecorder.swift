@@ -97,8 +97,8 @@ public struct EventRecorder: Sendable {
 
   private let component: String
   private let host: String
-  private var recent = QuickTable<Fingerprint, Subject>()
-  private var older = QuickTable<Fingerprint, Subject>()
+  private var recent = PagedDictionary<Fingerprint, Subject>()
+  private var older = PagedDictionary<Fingerprint, Subject>()
   private var sequence: UInt64 = 0
 
   public init(component: String, host: String = "") {
@@ -115,7 +115,7 @@ public struct EventRecorder: Sendable {
     let key = Fingerprint(component, draft.object, draft.fieldPath)
     if recent.count >= Self.limit, !recent.contains(key) {
       older = recent
-      recent = QuickTable()
+      recent = PagedDictionary()
     }
     let known = older.isEmpty ? nil : older[key]
     // In place: the streams of a subject that was taken out would be copied when one is added.

@@ -11,7 +11,7 @@ package struct VolumeBinder: Sendable {
   /// Unbound claims, in order of appearance: a new volume may suit one of them.
   private var waiting: [ObjectKey] = []
   /// By claim: the pods that name it.
-  private var users = QuickTable<ObjectKey, [ObjectKey]>()
+  private var users = PagedDictionary<ObjectKey, [ObjectKey]>()
 
   static let bound = "pv.kubernetes.io/bind-completed"
   static let boundByController = "pv.kubernetes.io/bound-by-controller"

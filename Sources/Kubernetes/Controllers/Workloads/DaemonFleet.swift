@@ -30,8 +30,8 @@ struct DaemonFleet: Sendable {
     var tally = Tally()
   }
 
-  private var sites = QuickTable<String, Site>()
-  private var marked = QuickSet<String>()
+  private var sites = PagedDictionary<String, Site>()
+  private var marked = PagedSet<String>()
   private var toVisit = Deque<String>()
   /// Nodes whose pod may be of an old template, in the order in which they are to be updated.
   private var toUpdate = Deque<String>()

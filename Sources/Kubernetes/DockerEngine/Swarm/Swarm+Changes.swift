@@ -6,7 +6,7 @@ extension Swarm {
   /// Takes a request in; gives back why not.
   mutating func change(
     _ request: SwarmRequest, at now: Instant, _ effects: inout [SwarmEffect]
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     switch request {
     case .rotate(let forManagers): rotate(forManagers: forManagers)
     case .changeNode(let name, let change): return self.change(name, change)
@@ -23,13 +23,13 @@ extension Swarm {
     return nil
   }
 
-  private func missing(_ kind: String, _ name: String) -> DockerAnswer {
+  private func missing(_ kind: String, _ name: String) -> DockerResponse {
     .failure(404, "\(kind) \(name) not found")
   }
 
   // MARK: Nodes
 
-  private mutating func change(_ name: String, _ change: SwarmNodeChange) -> DockerAnswer? {
+  private mutating func change(_ name: String, _ change: SwarmNodeChange) -> DockerResponse? {
     guard let place = node(name) else { return missing("node", name) }
     if change.isManager == false, nodes[place].isManager, nodes.count(where: \.isManager) == 1 {
       return .failure(
@@ -45,7 +45,7 @@ extension Swarm {
     return nil
   }
 
-  private mutating func removeNode(_ name: String, force: Bool) -> DockerAnswer? {
+  private mutating func removeNode(_ name: String, force: Bool) -> DockerResponse? {
     guard let place = node(name) else { return missing("node", name) }
     let node = nodes[place]
     if node.isManager {
@@ -67,7 +67,7 @@ extension Swarm {
   // MARK: Services
 
   /// Published ports are taken for all of a swarm.
-  private func conflict(_ spec: SwarmSpec, except id: String = "") -> DockerAnswer? {
+  private func conflict(_ spec: SwarmSpec, except id: String = "") -> DockerResponse? {
     for other in services where other.id != id {
       for port in spec.template.ports
       where other.spec.template.ports.contains(where: { $0.host == port.host }) {
@@ -92,7 +92,7 @@ extension Swarm {
     return spec
   }
 
-  private mutating func create(_ wanted: SwarmSpec, at now: Instant) -> DockerAnswer? {
+  private mutating func create(_ wanted: SwarmSpec, at now: Instant) -> DockerResponse? {
     let id = newID()
     var spec = numbered(wanted)
     if spec.name.isEmpty { spec.name = "service_" + id.prefix(8) }
@@ -109,7 +109,7 @@ extension Swarm {
 
   private mutating func update(
     _ name: String, _ wanted: SwarmSpec, at now: Instant
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     guard let place = service(name) else { return missing("service", name) }
     let spec = numbered(wanted)
     if let conflict = conflict(spec, except: services[place].id) { return conflict }
@@ -131,7 +131,7 @@ extension Swarm {
       update == .updating ? "update in progress" : "rollback in progress"
   }
 
-  private mutating func rollBack(_ name: String, at now: Instant) -> DockerAnswer? {
+  private mutating func rollBack(_ name: String, at now: Instant) -> DockerResponse? {
     guard let place = service(name) else { return missing("service", name) }
     guard let previous = services[place].previous else {
       return .failure(
@@ -145,7 +145,7 @@ extension Swarm {
 
   private mutating func remove(
     _ name: String, _ effects: inout [SwarmEffect]
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     guard let place = service(name) else { return missing("service", name) }
     let id = services.remove(at: place).id
     for task in tasks.indices where tasks[task].service == id {

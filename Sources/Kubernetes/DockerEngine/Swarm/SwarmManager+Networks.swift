@@ -19,7 +19,7 @@ extension Swarm {
   /// Makes a network; gives back why not.
   mutating func makeNetwork(
     _ name: String, subnet given: String, labels: StringMap, isAttachable: Bool
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     guard !networks.contains(where: { $0.name == name }) else {
       return .failure(409, "network with name \(name) already exists")
     }
@@ -40,7 +40,7 @@ extension Swarm {
     return (1...255).lazy.map { "10.0.\($0).0/24" }.first { !taken.contains($0) } ?? "10.1.0.0/24"
   }
 
-  mutating func removeNetwork(_ name: String) -> DockerAnswer? {
+  mutating func removeNetwork(_ name: String) -> DockerResponse? {
     guard let place = networks.firstIndex(where: { $0.name == name || $0.id.hasPrefix(name) })
     else { return .failure(404, "network \(name) not found") }
     let network = networks[place]

@@ -159,7 +159,7 @@ extension SwarmManager {
   @discardableResult
   private static func ask(
     _ request: DockerRequest, _ host: String, cause: EventID, _ env: inout some DockerEnvironment
-  ) -> DockerAnswer? {
+  ) -> DockerResponse? {
     guard let engine = env.docker.engineIndex(on: host) else { return nil }
     var effects: [DockerEffect] = []
     let answer = env.docker.engines[engine].handle(

@@ -15,7 +15,7 @@ enum SwarmManager {
 
   static func handle(
     _ request: SwarmRequest, on host: String, cause: EventID, _ env: inout some DockerEnvironment
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     switch request {
     case .begin(let address): return beginSwarm(on: host, address, cause: cause, &env)
     case .join(let token, let address): return join(token, address, host, cause: cause, &env)
@@ -45,7 +45,7 @@ enum SwarmManager {
 
   private static func beginSwarm(
     on host: String, _ given: String, cause: EventID, _ env: inout some DockerEnvironment
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     guard env.docker.swarm(of: host) == nil else { return .failure(503, Self.isMember) }
     guard let address = address(ofEngine: host, cause: cause, &env) else {
       return .failure(500, "could not find the system's IP address")
@@ -74,7 +74,7 @@ enum SwarmManager {
   private static func join(
     _ token: String, _ remote: String, _ host: String, cause: EventID,
     _ env: inout some DockerEnvironment
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     guard env.docker.swarm(of: host) == nil else { return .failure(503, Self.isMember) }
     guard let address = address(ofEngine: host, cause: cause, &env) else {
       return .failure(500, "could not find local IP address")
@@ -128,7 +128,7 @@ enum SwarmManager {
 
   private static func leave(
     _ host: String, force: Bool, cause: EventID, _ env: inout some DockerEnvironment
-  ) -> DockerAnswer {
+  ) -> DockerResponse {
     guard let place = env.docker.swarm(of: host),
       let own = env.docker.swarms[place].nodes.lastIndex(where: { $0.host == host })
     else { return .failure(503, "This node is not part of a swarm") }

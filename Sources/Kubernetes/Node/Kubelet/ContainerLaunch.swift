@@ -17,7 +17,7 @@ final class ContainerLaunch: Sendable {
     podSpec = pod.body.sharedSpec
     self.name = spec.name
     let image = registry.find(name)
-    let line = ContainerLine(spec, image).words
+    let line = ContainerCommand(spec, image).words
     let program = line.first ?? ""
     let isServer = image?.serves(program) ?? false
     (self.line, self.isServer) = (line, isServer)

@@ -52,7 +52,7 @@ extension Kubelet {
   }
 
   /// The end of a container that nobody waited for: its kubelet finds it when it is back.
-  mutating func miss(_ wake: Wake, _ effects: inout Effects) {
+  mutating func miss(_ wake: TimerReason, _ effects: inout Effects) {
     guard case .runtime(let uid, let name, .exited(let exit)) = wake else { return }
     withWorker(uid) { kubelet, worker in
       kubelet.end(&worker, name, exit, &effects)

@@ -106,7 +106,7 @@ package struct Kubelet: Sendable {
     effects.send(request, Ticket(0))
   }
 
-  mutating func receive(_ notice: WatchNotice, _ effects: inout Effects) {
+  mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
     if notice.kind == Catalog.nodes {
       return reports.take(notice.type == .deleted ? nil : notice.record as? Object<Node>)
     }
@@ -235,7 +235,7 @@ package struct Kubelet: Sendable {
     worker.configuration.outstanding = worker.configuration.items.count
   }
 
-  mutating func wake(_ wake: Wake, _ registry: ImageRegistry, _ effects: inout Effects) {
+  mutating func wake(_ wake: TimerReason, _ registry: ImageRegistry, _ effects: inout Effects) {
     switch wake {
     case .start: start(&effects)
     case .heartbeat:

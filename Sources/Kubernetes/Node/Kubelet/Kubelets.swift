@@ -7,7 +7,7 @@ import Tree
 package struct Kubelets: Sendable {
   /// Each behind one reference: the first change after a copy of the world copies a page of these.
   private var all = PagedArray<Shared<Kubelet>>()
-  private var places = QuickTable<TextKey, Int>()
+  private var places = PagedDictionary<TextKey, Int>()
 
   package init() {}
 
@@ -26,13 +26,13 @@ package struct Kubelets: Sendable {
     all[place].wrappedValue.receive(response, ticket, &effects)
   }
 
-  package mutating func receive(_ notice: WatchNotice, node: String, _ effects: inout Effects) {
+  package mutating func receive(_ notice: WatchEvent, node: String, _ effects: inout Effects) {
     guard let place = places[TextKey(node)] else { return }
     all[place].wrappedValue.receive(notice, &effects)
   }
 
   package mutating func wake(
-    _ wake: Wake, node: String, _ registry: ImageRegistry, _ effects: inout Effects
+    _ wake: TimerReason, node: String, _ registry: ImageRegistry, _ effects: inout Effects
   ) {
     guard let place = places[TextKey(node)] else { return }
     all[place].wrappedValue.wake(wake, registry, &effects)
@@ -105,7 +105,7 @@ package struct Kubelets: Sendable {
   }
 
   /// Handles a runtime event while the node's kubelet is down.
-  package mutating func miss(_ wake: Wake, node: String, _ effects: inout Effects) {
+  package mutating func miss(_ wake: TimerReason, node: String, _ effects: inout Effects) {
     guard let place = places[TextKey(node)] else { return }
     all[place].wrappedValue.miss(wake, &effects)
   }

@@ -3,7 +3,7 @@ import Tree
 
 /// The workers of one kubelet by their pods' UIDs.
 package struct PodWorkers: Sendable {
-  private var places = QuickTable<TextKey, Int>()
+  private var places = PagedDictionary<TextKey, Int>()
   private var rows = PagedArray<PodWorker?>()
   /// Places whose pods are gone.
   private var free: [Int] = []

@@ -32,12 +32,13 @@ package protocol ProbeEnvironment {
     peer: String?, isSecure: Bool, depth: Int
   ) -> [UInt8]?
   mutating func greeting(for hello: ClientHello, at place: ProcessContext.Place, port: UInt16)
-    -> SecureGreeting
+    -> TLSHandshakeReply
   /// Sends a probe as frames; false if it remains a message.
   mutating func startFrameProbe(_ check: NetworkCheck, _ probe: RunningProbe, cause: EventID)
     -> Bool
   mutating func wakeKubelet(
-    _ node: String, _ wake: Wake, afterMicroseconds delay: Int64, cause: EventID?, background: Bool)
+    _ node: String, _ wake: TimerReason, afterMicroseconds delay: Int64, cause: EventID?,
+    background: Bool)
 }
 
 /// Runs the network probes and HTTP lifecycle hooks of kubelets.
@@ -55,7 +56,7 @@ package enum Prober {
 
   /// Sends the network probe that a kubelet's timer stands for; false for any other timer.
   package static func start(
-    _ wake: Wake, on node: String, cause: EventID, _ env: inout some ProbeEnvironment
+    _ wake: TimerReason, on node: String, cause: EventID, _ env: inout some ProbeEnvironment
   ) -> Bool {
     guard case .runtime(let pod, let container, .probe(let kind)) = wake,
       let check = env.kubelets[node]?.networkCheck(pod, container, kind, at: env.now)

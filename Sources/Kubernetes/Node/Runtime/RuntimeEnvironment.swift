@@ -22,7 +22,7 @@ package protocol RuntimeEnvironment {
 /// The process control that `ContainerLifecycle` needs.
 package protocol LifecycleEnvironment: RuntimeEnvironment {
   var registry: ImageRegistry { get }
-  var sessions: QuickTable<ProcessContext.Place, ShellSession> { get set }
+  var sessions: PagedDictionary<ProcessContext.Place, ShellSession> { get set }
 
   func programs(at place: ProcessContext.Place) -> [Int]
   @discardableResult mutating func start(_ process: ProcessSpec, cause: EventID?) -> Int
@@ -49,8 +49,8 @@ package protocol ServerEnvironment: RuntimeEnvironment {
   func placeholderTask(at place: ProcessContext.Place, process: Int?) -> PlaceholderServer.Task
 
   mutating func report(_ limitation: Limitation, at place: ProcessContext.Place, process: Int?)
-  mutating func answer(_ question: OtherQuestion, from place: ProcessContext.Place, depth: Int)
-    -> OtherAnswer
+  mutating func answer(_ question: UpstreamRequest, from place: ProcessContext.Place, depth: Int)
+    -> UpstreamResponse
   mutating func writeFiles(_ changes: [FileChange])
   mutating func wireServers(at place: ProcessContext.Place, cause: EventID?)
   mutating func note(work: Int64, at place: ProcessContext.Place)

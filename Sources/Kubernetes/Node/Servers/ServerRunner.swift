@@ -52,7 +52,7 @@ package enum ServerRunner {
     let folder = session?.folder ?? env.folder(at: place)
     var words = words.map { word in ContainerEnvironment.expanded(word) { variables[$0] } }
     // A shell may call the image's stock entrypoint script itself.
-    let line: ContainerLine = ContainerLine(words, container.image)
+    let line: ContainerCommand = ContainerCommand(words, container.image)
     words = line.words
     if let image = container.image, image.isAlias(words.first ?? "") { words[0] = image.program }
     let program = words.first ?? ""
@@ -70,7 +70,7 @@ package enum ServerRunner {
     for limitation in container.image.map({ ImageLimitations.ignored(variables, by: $0) }) ?? [] {
       env.report(limitation, at: place, process: process)
     }
-    var answers: [OtherAnswer] = []
+    var answers: [UpstreamResponse] = []
     while true {
       var host = makeHost(
         container, place, words, folder, variables: variables, answers: answers, env)
@@ -116,7 +116,7 @@ package enum ServerRunner {
   static func makeHost(
     _ container: RuntimeContainer, _ place: ProcessContext.Place, _ words: [String],
     _ folder: String, ports: [UInt16] = [], variables: StringMap = StringMap(),
-    answers: [OtherAnswer] = [], opensFiles: Bool = true, _ env: some ServerEnvironment
+    answers: [UpstreamResponse] = [], opensFiles: Bool = true, _ env: some ServerEnvironment
   ) -> ServerHost {
     var view = opensFiles ? env.fileView(at: place) : FileView([])
     if opensFiles, words.first == "etcd" || words.first?.hasPrefix("kube-") == true {
@@ -231,7 +231,7 @@ package enum ServerRunner {
 
   /// Hands a request to whatever listens on its port in a container.
   package static func ask(
-    _ place: ProcessContext.Place, _ request: ServerRequest, answers: [OtherAnswer] = [],
+    _ place: ProcessContext.Place, _ request: ServerRequest, answers: [UpstreamResponse] = [],
     cause: EventID?, _ env: inout some ServerEnvironment
   ) -> ServerOutcome {
     var all = env.servers(at: place)
@@ -268,7 +268,7 @@ package enum ServerRunner {
   package static func greet(
     _ hello: ClientHello, at place: ProcessContext.Place, port: UInt16, cause: EventID?,
     _ env: inout some ServerEnvironment
-  ) -> SecureGreeting {
+  ) -> TLSHandshakeReply {
     var all = env.servers(at: place)
     guard let index = all.firstIndex(where: { $0.ports.contains(port) }),
       let container = env.runtimeContainer(at: place), !all[index].isFrozen

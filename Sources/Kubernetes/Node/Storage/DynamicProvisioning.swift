@@ -15,7 +15,8 @@ package protocol ProvisioningEnvironment {
   var hasCloud: Bool { get }
 
   mutating func scheduleWake(
-    _ wake: Wake, ofProvisioner name: String, afterMicroseconds delay: Int64, cause: EventID?)
+    _ wake: TimerReason, ofProvisioner name: String, afterMicroseconds delay: Int64, cause: EventID?
+  )
 }
 
 /// Creates, expands and reclaims the volumes of claims.
@@ -123,7 +124,7 @@ package enum DynamicProvisioning {
 
   /// A provisioner comes to what it has to do. Returns false if there was nothing to do.
   package static func wake(
-    _ wake: Wake, _ name: String, _ effects: inout Effects,
+    _ wake: TimerReason, _ name: String, _ effects: inout Effects,
     _ env: inout some ProvisioningEnvironment
   ) -> Bool {
     guard let place = provisioner(named: name, &env) else { return false }

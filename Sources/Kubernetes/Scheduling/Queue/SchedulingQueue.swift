@@ -40,7 +40,7 @@ package struct SchedulingQueue: Sendable {
 
   private static let leftoverAge = Milliseconds.seconds(300)
 
-  private var entries = QuickTable<ObjectKey, Entry>()
+  private var entries = PagedDictionary<ObjectKey, Entry>()
   /// By descending priority: the pods that are next, in the order of their coming.
   private var lanes: [(priority: Int32, waiting: PagedQueue<(key: ObjectKey, ticket: Int)>)] = []
   private var backoffs = Heap<Backoff>()

@@ -10,7 +10,7 @@ struct Companions: Sendable {
   /// The selectors of Services, by namespace.
   private var services: [String: [(name: String, selector: StringMap)]] = [:]
   /// The selectors of workloads, by kind and key.
-  private var workloads = QuickTable<String, Selector>()
+  private var workloads = PagedDictionary<String, Selector>()
   private(set) var budgets: [DisruptionBudget] = []
   /// Counts up whenever a selector changes.
   private(set) var revision = 0

@@ -9,13 +9,13 @@ import Tree
 package struct NodeSnapshot: Sendable {
   /// By slot; nil where a node is gone.
   private(set) var slots = PagedArray<NodeRecord?>()
-  private var places = QuickTable<TextKey, Int32>()
+  private var places = PagedDictionary<TextKey, Int32>()
   /// The nodes' names by slot; one that is gone leaves its own until another comes.
   private(set) var names: [String] = []
   private var freeSlots: [Int32] = []
   /// Slots in the order in which nodes are tried: zone by zone in turn.
   private(set) var order: [Int32] = []
-  private var placed = QuickTable<ObjectKey, Spot>()
+  private var placed = PagedDictionary<ObjectKey, Spot>()
   /// Pods on nodes that the scheduler has not heard of yet.
   private var strays: [String: [NodeRecord.Placed]] = [:]
   private(set) var changes = ChangeLog()

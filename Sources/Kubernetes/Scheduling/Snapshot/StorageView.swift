@@ -45,8 +45,8 @@ struct StorageView: Sendable {
     var topologies: [NodeTerm] = []
   }
 
-  private(set) var claims = QuickTable<ObjectKey, Claim>()
-  private var volumes = QuickTable<String, Volume>()
+  private(set) var claims = PagedDictionary<ObjectKey, Claim>()
+  private var volumes = PagedDictionary<String, Volume>()
   private var classes: [String: Class] = [:]
   /// Names of volumes in byte order.
   private(set) var volumeNames: [String] = []

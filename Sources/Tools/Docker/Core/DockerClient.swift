@@ -28,7 +28,7 @@ struct DockerClient {
   }
 
   /// Sends a request and gives back the answer; what the engine refuses ends the program in its words.
-  mutating func ask(_ request: DockerRequest) throws(Halt) -> DockerAnswer {
+  mutating func ask(_ request: DockerRequest) throws(Halt) -> DockerResponse {
     try shareFiles(for: request)
     let answer = try system.ask(docker: request, on: machine)
     switch answer {
@@ -40,8 +40,9 @@ struct DockerClient {
   }
 
   /// The same, with a refusal as a value.
-  mutating func `try`(_ request: DockerRequest) throws(Halt) -> Result<DockerAnswer, DockerRefusal>
-  {
+  mutating func `try`(_ request: DockerRequest) throws(Halt) -> Result<
+    DockerResponse, DockerRefusal
+  > {
     try shareFiles(for: request)
     switch try system.ask(docker: request, on: machine) {
     case .failure(let status, let message):

@@ -15,8 +15,8 @@ enum ChartFolder {
   }
 
   /// Looks up a path; the disk reports a folder with the error "is a directory".
-  static func find(_ path: String, _ system: inout System) throws(Halt) -> FileFinding {
-    let found: FileFinding = try system.find(path)
+  static func find(_ path: String, _ system: inout System) throws(Halt) -> FileLookup {
+    let found: FileLookup = try system.find(path)
     if case .missing("is a directory") = found { return .folder }
     return found
   }
@@ -43,7 +43,7 @@ enum ChartFolder {
     for (name, isFolder) in entries where name != ".git" {
       try system.spend()
       let path: String = folder + "/" + name
-      switch isFolder ? FileFinding.folder : try find(path, &system) {
+      switch isFolder ? FileLookup.folder : try find(path, &system) {
       case .text(let text): files.append(ChartFile(path: prefix + name, content: text))
       case .folder: try collect(path, prefix + name + "/", depth: depth + 1, &files, &system)
       case .missing(let reason):

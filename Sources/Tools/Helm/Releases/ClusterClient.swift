@@ -6,7 +6,7 @@ import Tree
 
 /// Helm's connection to the API server.
 struct ClusterClient {
-  var session: Session
+  var session: KubectlSession
   /// Such as `v1.32.0`.
   var serverVersion: String = ""
 

@@ -12,7 +12,7 @@ struct APIResourcesVerb: Verb {
     FlagSpec("output", "o"), FlagSpec("sort-by"), FlagSpec("verbs", nil, .stringList),
   ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if !flags.positional.isEmpty {
       throw usageError("unexpected arguments: [\(flags.positional.joined(separator: " "))]")
     }
@@ -56,7 +56,7 @@ struct APIResourcesVerb: Verb {
   }
 
   /// Fails, after the list, if the server of an aggregated API does not respond.
-  private func finish(_ kubectl: inout Session) throws(Halt) -> Int32 {
+  private func finish(_ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     guard case .tree(let list) = try kubectl.ask("/apis?timeout=32s").body else { return 0 }
     let served = kubectl.kinds().map(\.resource.apiVersion) + [Catalog.newEvents.apiVersion]
     let stale = (list["groups"]?.array ?? []).flatMap { $0["versions"]?.array ?? [] }
@@ -72,7 +72,7 @@ struct APIResourcesVerb: Verb {
       + (output == "wide" ? ["VERBS", "CATEGORIES"] : [])
   }
 
-  private func chosen(_ flags: ParsedFlags, _ kubectl: inout Session) -> [Resource] {
+  private func chosen(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) -> [Resource] {
     var resources =
       kubectl.kinds().map(\.resource).filter { !$0.kind.isEmpty } + [Catalog.newEvents]
     if flags.isSet("api-group") {
@@ -101,7 +101,7 @@ struct APIResourcesVerb: Verb {
   }
 }
 
-extension Session {
+extension KubectlSession {
   /// Prints the warning that client-go logs when API discovery fails.
   fileprivate mutating func warnOfDiscovery(_ status: Status) {
     let reason = "couldn't get current server API group list: \(status.words)"
@@ -114,7 +114,7 @@ extension Session {
 struct APIVersionsVerb: Verb {
   let path = ["api-versions"]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if !flags.positional.isEmpty {
       throw usageError("unexpected arguments: [\(flags.positional.joined(separator: " "))]")
     }

@@ -8,7 +8,7 @@ struct WhoAmIVerb: Verb {
   let path = ["auth", "whoami"]
   let flags = FlagSpec.output
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let format = try kubectl.outputFormat(flags)
     guard let kind = kubectl.lookUpKind("selfsubjectreviews.authentication.k8s.io") else {
       throw kubectl.fail(
@@ -43,7 +43,7 @@ struct CanIVerb: Verb {
     FlagSpec.subresource,
   ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.bool("list") { return try list(flags, &kubectl) }
     guard flags.positional.count == 2 else {
       throw kubectl.fail(
@@ -70,7 +70,7 @@ struct CanIVerb: Verb {
   }
 
   /// Everything that the caller may do in the namespace.
-  private func list(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  private func list(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if !flags.positional.isEmpty {
       throw kubectl.fail("list option must be specified with no arguments")
     }
@@ -96,7 +96,7 @@ struct CanIVerb: Verb {
   ]
 
   private func review(
-    _ flags: ParsedFlags, _ kubectl: inout Session
+    _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     let verb = flags.positional[0]
     let object = flags.positional[1]

@@ -21,7 +21,7 @@ struct ClusterDumpVerb: Verb {
     ("deployments", "deployments.apps"), ("replicasets", "replicasets.apps"), ("pods", "pods"),
   ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let folder = flags.string("output-directory")
     try put(try list("nodes", in: "", &kubectl).text, "nodes.json", folder, &kubectl)
     var namespaces = flags.list("namespaces")
@@ -44,7 +44,7 @@ struct ClusterDumpVerb: Verb {
   }
 
   private func list(
-    _ word: String, in namespace: String, _ kubectl: inout Session
+    _ word: String, in namespace: String, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (text: String, records: [any Record]) {
     let kind = try kubectl.kind(named: word)
     let response = try kubectl.demand(Request(.list, kind, namespace: namespace))
@@ -53,7 +53,7 @@ struct ClusterDumpVerb: Verb {
     return (text, list.records)
   }
 
-  private func logs(of pod: Value, _ kubectl: inout Session) -> String {
+  private func logs(of pod: Value, _ kubectl: inout KubectlSession) -> String {
     let place = "\(pod.text("metadata", "namespace"))/\(pod.name)"
     var text = ""
     for container in pod.items("spec", "containers").map({ $0.text("name") }) {
@@ -69,14 +69,14 @@ struct ClusterDumpVerb: Verb {
   }
 
   private func put(
-    _ logs: String, _ pod: Value, _ folder: String, _ kubectl: inout Session
+    _ logs: String, _ pod: Value, _ folder: String, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     try put(logs, "\(pod.text("metadata", "namespace"))/\(pod.name)/logs.txt", folder, &kubectl)
   }
 
   /// To standard output, or into a file below the folder.
   private func put(
-    _ text: String, _ name: String, _ folder: String, _ kubectl: inout Session
+    _ text: String, _ name: String, _ folder: String, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     guard !folder.isEmpty, folder != "-" else { return kubectl.write(text) }
     let path = kubectl.system.absolute(folder) + "/" + name

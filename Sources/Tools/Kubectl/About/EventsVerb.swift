@@ -12,7 +12,7 @@ struct EventsVerb: Verb {
       FlagSpec("types", nil, .stringList), FlagSpec("watch", "w", .bool),
     ] + FlagSpec.output
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let types = flags.list("types")
     for type in types where !["normal", "warning"].contains(type.lowercased()) {
       throw kubectl.fail("valid --types are Normal or Warning")
@@ -38,7 +38,7 @@ struct EventsVerb: Verb {
       rows += trees.map { row($0, flags, &kubectl) }
       kubectl.write(table.text(rows))
     } else {
-      try kubectl.printObject(Session.list(of: trees), format, flags)
+      try kubectl.printObject(KubectlSession.list(of: trees), format, flags)
     }
     guard flags.bool("watch") else { return 0 }
     list.verb = .watch
@@ -56,7 +56,7 @@ struct EventsVerb: Verb {
   }
 
   private func request(
-    _ flags: ParsedFlags, _ kubectl: inout Session
+    _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Request {
     var list = Request(
       .list, Catalog.events, namespace: flags.bool("all-namespaces") ? "" : kubectl.namespace)
@@ -81,7 +81,7 @@ struct EventsVerb: Verb {
   }
 
   private func row(
-    _ event: Value, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ event: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) -> [String] {
     let now = kubectl.system.now().unixSeconds
     let page = Description(now: now)

@@ -17,7 +17,7 @@ struct ProxyVerb: Verb {
     FlagSpec("www-prefix", "P", default: "/static/"),
   ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
 
     var listener = APIListener(as: kubectl.user, with: kubectl.credentials)
     listener.address = flags.string("address")

@@ -7,7 +7,7 @@ import Tree
 struct OptionsVerb: Verb {
   let path = ["options"]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     kubectl.print(
       kubectl.language == .english
         ? "Every command accepts these options:\n" : "以下选项可用于任何命令：\n")
@@ -21,7 +21,7 @@ struct PluginListVerb: Verb {
   let path = ["plugin", "list"]
   let flags = [FlagSpec("name-only", nil, .bool)]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     throw kubectl.fail("unable to find any kubectl plugins in your PATH")
   }
 }
@@ -31,7 +31,7 @@ struct AlphaVerb: Verb {
   let path = ["alpha"]
   let flags: [FlagSpec] = []
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     kubectl.print("No alpha commands are available in this version of kubectl")
     return 0
   }
@@ -41,7 +41,7 @@ struct AlphaVerb: Verb {
 struct CompletionVerb: Verb {
   let path: [String] = ["completion"]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     guard let shell = flags.positional.first else { throw usageError("Shell not specified.") }
     guard ["bash", "zsh", "fish", "powershell"].contains(shell) else {
       throw usageError("Unsupported shell type \(goQuoted(shell)).")

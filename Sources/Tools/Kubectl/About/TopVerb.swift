@@ -24,7 +24,7 @@ struct TopVerb: Verb {
       FlagSpec("sum", nil, .bool),
     ])
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let isOfNodes = path[1] == "node"
     if flags.positional.count > 1 {
       throw usageError("\(path[1]) [NAME | -l label]")
@@ -51,7 +51,7 @@ struct TopVerb: Verb {
   /// One object, or all that the selectors choose.
   private func fetch(
     _ name: String, _ kind: Int, _ namespace: String, _ flags: ParsedFlags,
-    _ kubectl: inout Session
+    _ kubectl: inout KubectlSession
   ) throws(Halt) -> [any Record] {
     var request = Request(name.isEmpty ? .list : .get, kind, namespace: namespace, name: name)
     if name.isEmpty {
@@ -68,7 +68,7 @@ struct TopVerb: Verb {
   // MARK: Nodes
 
   private func showNodes(
-    _ name: String, _ kind: Int, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ kind: Int, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Int32 {
     let metrics = try fetch(name, kind, "", flags, &kubectl).compactMap {
       $0 as? Object<NodeMetrics>
@@ -104,7 +104,7 @@ struct TopVerb: Verb {
   // MARK: Pods
 
   private func showPods(
-    _ name: String, _ kind: Int, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ kind: Int, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Int32 {
     let showsAll = flags.bool("all-namespaces")
     let namespace = showsAll ? "" : kubectl.namespace
@@ -152,7 +152,7 @@ struct TopVerb: Verb {
 
   /// Explains an empty result: pods without metrics are too young, or something is wrong.
   private func explainNothing(
-    _ namespace: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ namespace: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let pods = try fetch("", Catalog.pods, namespace, flags, &kubectl)
     guard !pods.isEmpty else { return }

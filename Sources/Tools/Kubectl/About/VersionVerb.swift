@@ -8,7 +8,7 @@ struct VersionVerb: Verb {
   let path = ["version"]
   let flags = [FlagSpec("client", nil, .bool), FlagSpec("output", "o")]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if !flags.positional.isEmpty {
       throw kubectl.fail("extra arguments: [\(flags.positional.joined(separator: " "))]")
     }
@@ -55,7 +55,7 @@ struct VersionVerb: Verb {
 struct ClusterInfoVerb: Verb {
   let path = ["cluster-info"]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     var list = Request(.list, Catalog.services, namespace: "kube-system")
     list.labelSelector = "kubernetes.io/cluster-service=true"
     let response = try kubectl.request(list)

@@ -9,7 +9,7 @@ struct ConfigDeleteVerb: Verb {
   let noun: String
   var path: [String] { ["config", "delete-" + noun] }
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     guard flags.positional.count == 1, let name = flags.positional.first else {
       Help.print(path, &kubectl.system)
       return 0
@@ -35,7 +35,7 @@ struct ConfigDeleteVerb: Verb {
 struct ConfigRenameVerb: Verb {
   let path = ["config", "rename-context"]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     guard flags.positional.count == 2 else {
       Help.print(path, &kubectl.system)
       return 0
@@ -96,7 +96,7 @@ struct ConfigEntryVerb: Verb {
       ("client-certificate", "client-certificate"), ("client-key", "client-key"),
     ])
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     guard flags.positional.count == 1, let name = flags.positional.first else {
       Help.print(path, &kubectl.system)
       throw kubectl.fail("Unexpected args: [\(flags.positional.joined(separator: " "))]")
@@ -136,7 +136,7 @@ struct ConfigPropertyVerb: Verb {
   var path: [String] { ["config", sets ? "set" : "unset"] }
   let flags = [FlagSpec("set-raw-bytes", nil, .bool)]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let words = flags.positional
     guard words.count == (sets ? 2 : 1) else {
       Help.print(path, &kubectl.system)

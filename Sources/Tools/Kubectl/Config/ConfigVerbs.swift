@@ -12,7 +12,7 @@ struct ConfigViewVerb: Verb {
       FlagSpec("minify", nil, .bool), FlagSpec("raw", nil, .bool),
     ] + FlagSpec.output
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if !flags.positional.isEmpty {
       throw usageError("unexpected arguments: [\(flags.positional.joined(separator: " "))]")
     }
@@ -36,7 +36,7 @@ struct ConfigViewVerb: Verb {
 struct ConfigCurrentContextVerb: Verb {
   let path = ["config", "current-context"]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let name = try Configuration.read(&kubectl.system, flags).currentContext
     if name.isEmpty { throw kubectl.fail("current-context is not set") }
     kubectl.print(name)
@@ -56,7 +56,7 @@ struct ConfigListVerb: Verb {
   static let clusters = ConfigListVerb(path: ["config", "get-clusters"])
   static let users = ConfigListVerb(path: ["config", "get-users"])
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let output = flags.string("output")
     if path[1] == "get-contexts", !["", "name", "wide"].contains(output) {
       throw kubectl.fail(
@@ -104,7 +104,7 @@ struct ConfigUseContextVerb: Verb {
   let path = ["config", "use-context"]
   let aliases = ["use"]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     guard flags.positional.count == 1, let name = flags.positional.first else {
       Help.print(path, &kubectl.system)
       throw .exit(1, "error: Unexpected args: [\(flags.positional.joined(separator: " "))]")
@@ -124,7 +124,7 @@ struct ConfigSetContextVerb: Verb {
   let path = ["config", "set-context"]
   let flags = [FlagSpec("current", nil, .bool)]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     var configuration = try Configuration.read(&kubectl.system, flags)
     if flags.positional.count > 1 {
       throw kubectl.fail("Unexpected args: [\(flags.positional.joined(separator: " "))]")

@@ -10,7 +10,7 @@ struct AttachVerb: Verb {
     FlagSpec.container, FlagSpec.stdin, FlagSpec.tty, FlagSpec.quiet, FlagSpec.podRunningTimeout,
   ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let words = flags.positional
     if words.isEmpty { throw kubectl.fail("at least 1 argument is required for attach") }
     if words.count > 2 {

@@ -14,13 +14,13 @@ struct Attachment {
   var isPiped: Bool = false
 
   /// Makes a container that has not started yet wait for piped input, if there is any.
-  mutating func openPipe(_ kubectl: inout Session) {
+  mutating func openPipe(_ kubectl: inout KubectlSession) {
     isPiped = stdin && !kubectl.input.isEmpty
     if isPiped { kubectl.system.openPipe(to: place) }
   }
 
   /// Reports piped input that the container, which has started, does not wait for.
-  func reportUnreadInput(_ kubectl: inout Session) {
+  func reportUnreadInput(_ kubectl: inout KubectlSession) {
     guard isPiped, kubectl.system.mainProgram(of: place) == nil else { return }
     kubectl.system.report(KubectlLimitations.commands["run -i with a server or an interpreter"])
   }
@@ -31,7 +31,7 @@ struct Attachment {
   }
 
   /// Passes lines and output on until the program ends; gives back why there is nothing to attach to, where that is so.
-  func run(_ kubectl: inout Session) throws(Halt) -> String? {
+  func run(_ kubectl: inout KubectlSession) throws(Halt) -> String? {
     if tty, spec?["tty"]?.bool != true, !isQuiet {
       kubectl.warn("error: Unable to use a TTY - container \(container) did not allocate one")
     }
@@ -67,7 +67,7 @@ struct Attachment {
   }
 
   /// Why there is nothing to attach to, as the container's kubelet knows before the API server does; nil where there is.
-  private func problem(_ kubectl: inout Session) throws(Halt) -> String? {
+  private func problem(_ kubectl: inout KubectlSession) throws(Halt) -> String? {
     if let problem = kubectl.system.kubeletProblem(of: pod.text("spec", "nodeName")) {
       return "error dialing backend: " + problem
     }
@@ -81,7 +81,7 @@ struct Attachment {
   }
 
   private func converse(
-    _ pid: Int, _ printed: Int, _ kubectl: inout Session
+    _ pid: Int, _ printed: Int, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     var types =
       stdin && spec?["stdin"]?.bool == true && kubectl.system.context.isInteractive
@@ -113,7 +113,7 @@ struct Attachment {
   }
 
   /// A server takes no lines: what it logs from now on is shown.
-  private func follow(_ kubectl: inout Session) throws(Halt) {
+  private func follow(_ kubectl: inout KubectlSession) throws(Halt) {
     try LogReader(
       sources: [LogSource(pod: pod, container: container)], choice: LogChoice(follows: true)
     ).run(&kubectl)

@@ -30,7 +30,7 @@ struct CopyVerb: Verb {
     }
   }
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     guard flags.positional.count == 2 else {
       throw kubectl.fail("source and destination are required")
     }
@@ -56,7 +56,7 @@ struct CopyVerb: Verb {
   // MARK: Into a container
 
   private func copyIn(
-    _ source: Spec, _ target: Spec, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ source: Spec, _ target: Spec, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     guard let tree = try CopiedFile(source.path, &kubectl.system) else {
       throw kubectl.fail("\(source.path) doesn't exist in local filesystem")
@@ -77,7 +77,7 @@ struct CopyVerb: Verb {
   // MARK: Out of a container
 
   private func copyOut(
-    _ source: Spec, _ target: Spec, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ source: Spec, _ target: Spec, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     if source.path.isEmpty || target.path.isEmpty {
       throw kubectl.fail("filepath can not be empty")
@@ -97,7 +97,7 @@ struct CopyVerb: Verb {
 
   /// The container, by the way that `exec` takes to it.
   private func place(
-    _ spec: Spec, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ spec: Spec, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> ProcessContext {
     let namespace = kubectl.namespace
     if !spec.namespace.isEmpty { kubectl.namespace = spec.namespace }

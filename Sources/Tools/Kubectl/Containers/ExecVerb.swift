@@ -12,7 +12,7 @@ struct ExecVerb: Verb {
     FlagSpec.quiet, FlagSpec.stdin, FlagSpec.tty,
   ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let words = flags.positional
     let target = flags.dash == 0 ? nil : words.first
     var command: [String] = []
@@ -33,7 +33,7 @@ struct ExecVerb: Verb {
   }
 
   private func run(
-    _ target: String, _ command: [String], _ flags: ParsedFlags, _ kubectl: inout Session
+    _ target: String, _ command: [String], _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Int32 {
     if command.isEmpty {
       throw kubectl.fail("you must specify at least one command for the container")
@@ -68,7 +68,7 @@ struct ExecVerb: Verb {
 
   /// Where a program runs that is started in a container, which must run.
   func context(
-    in pod: Value, _ flags: ParsedFlags, _ kubectl: inout Session
+    in pod: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> ProcessContext {
     let container = try container(of: pod, flags, &kubectl)
     var context = kubectl.system.context
@@ -79,7 +79,7 @@ struct ExecVerb: Verb {
 
   /// The container, which must run.
   private func container(
-    of pod: Value, _ flags: ParsedFlags, _ kubectl: inout Session
+    of pod: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> String {
     let phase = pod.text("status", "phase")
     if phase == "Succeeded" || phase == "Failed" {

@@ -8,7 +8,7 @@ struct LogReader {
   var sources: [LogSource]
   let choice: LogChoice
 
-  func run(_ kubectl: inout Session) throws(Halt) {
+  func run(_ kubectl: inout KubectlSession) throws(Halt) {
     var sources = self.sources
     var left = choice.limit > 0 ? choice.limit : Int.max
     for place in sources.indices {
@@ -21,7 +21,7 @@ struct LogReader {
 
   /// Polls every second while lines may come; afterwards only when the pod changes.
   private func follow(
-    _ sources: [LogSource], _ left: inout Int, _ kubectl: inout Session
+    _ sources: [LogSource], _ left: inout Int, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     var sources = sources
     var round = 0
@@ -43,7 +43,7 @@ struct LogReader {
     }
   }
 
-  private func waitForChange(of pod: Value, _ kubectl: inout Session) throws(Halt) {
+  private func waitForChange(of pod: Value, _ kubectl: inout KubectlSession) throws(Halt) {
     var apiRequest = Request(
       .watch, Catalog.pods, namespace: pod.text("metadata", "namespace"))
     apiRequest.fieldSelector = "metadata.name=" + pod.name
@@ -52,7 +52,8 @@ struct LogReader {
     _ = try kubectl.system.nextEvent(watch)
   }
 
-  private func isRunning(_ source: LogSource, _ kubectl: inout Session) throws(Halt) -> Bool {
+  private func isRunning(_ source: LogSource, _ kubectl: inout KubectlSession) throws(Halt) -> Bool
+  {
     let found = try kubectl.object(
       "pods", namespace: source.pod.text("metadata", "namespace"), name: source.pod.name)
     guard let pod = found.tree,
@@ -63,7 +64,7 @@ struct LogReader {
   }
 
   private func lines(
-    _ source: LogSource, _ kubectl: inout Session
+    _ source: LogSource, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Process.Piece] {
     let node = source.pod.text("spec", "nodeName")
     if node.isEmpty { return [] }
@@ -101,7 +102,8 @@ struct LogReader {
       previous: choice.isPrevious && !isWaiting) ?? []
   }
 
-  private func chosen(_ lines: [Process.Piece], _ kubectl: inout Session) -> [Process.Piece] {
+  private func chosen(_ lines: [Process.Piece], _ kubectl: inout KubectlSession) -> [Process.Piece]
+  {
     var lines = lines
     if choice.since.nanoseconds > 0 {
       let start = kubectl.system.now().microseconds - choice.since.nanoseconds / 1000
@@ -115,7 +117,7 @@ struct LogReader {
   }
 
   private func print(
-    _ line: Process.Piece, _ source: LogSource, _ left: inout Int, _ kubectl: inout Session
+    _ line: Process.Piece, _ source: LogSource, _ left: inout Int, _ kubectl: inout KubectlSession
   ) {
     guard left > 0 else { return }
     var text = ""

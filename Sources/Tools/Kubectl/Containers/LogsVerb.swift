@@ -18,7 +18,7 @@ struct LogsVerb: Verb {
     FlagSpec("timestamps", nil, .bool),
   ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     try check(flags)
     var choice = LogChoice(flags)
     let pods = try pods(&choice, flags, &kubectl)
@@ -83,7 +83,7 @@ struct LogsVerb: Verb {
   }
 
   private func pods(
-    _ choice: inout LogChoice, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ choice: inout LogChoice, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Value] {
     let selector = flags.string("selector")
     if !selector.isEmpty {
@@ -134,7 +134,7 @@ struct LogChoice: Sendable {
   }
 
   /// The containers of a pod that are wanted.
-  func sources(in pod: Value, _ kubectl: inout Session) throws(Halt) -> [LogSource] {
+  func sources(in pod: Value, _ kubectl: inout KubectlSession) throws(Halt) -> [LogSource] {
     let containers = pod.items("spec", "containers").map { $0.text("name") }
     let initial = pod.items("spec", "initContainers").map { $0.text("name") }
     if allContainers {

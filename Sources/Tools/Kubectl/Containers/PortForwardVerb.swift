@@ -20,7 +20,7 @@ struct PortForwardVerb: Verb {
     let remote: UInt16
   }
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let words = flags.positional
     guard words.count >= 2 else {
       throw usageError("TYPE/NAME and list of ports are required for port-forward")
@@ -50,7 +50,7 @@ struct PortForwardVerb: Verb {
   }
 
   /// The Service that the word names, whose ports stand for its target ports.
-  private func service(_ word: String, _ kubectl: inout Session) throws(Halt) -> Value? {
+  private func service(_ word: String, _ kubectl: inout KubectlSession) throws(Halt) -> Value? {
     let parts = word.split(separator: "/").map(String.init)
     guard parts.count == 2, try kubectl.kind(named: parts[0]) == Catalog.services else {
       return nil
@@ -64,7 +64,7 @@ struct PortForwardVerb: Verb {
 
   /// The word with the container's port as a number.
   private func numbered(
-    _ word: String, _ pod: Value, _ service: Value?, _ kubectl: Session
+    _ word: String, _ pod: Value, _ service: Value?, _ kubectl: KubectlSession
   ) throws(Halt) -> String {
     let parts = word.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
     let remote = parts.count == 2 ? parts[1] : parts[0]
@@ -97,7 +97,7 @@ struct PortForwardVerb: Verb {
 
   /// The container's port behind a Service's.
   private func target(
-    of port: Int64, _ service: Value, _ pod: Value, _ kubectl: Session
+    of port: Int64, _ service: Value, _ pod: Value, _ kubectl: KubectlSession
   ) throws(Halt) -> Int64 {
     guard let found = service.items("spec", "ports").first(where: { $0.int("port") == port })
     else {
@@ -110,7 +110,7 @@ struct PortForwardVerb: Verb {
   }
 
   private func number(
-    ofPort name: String, _ pod: Value, _ kubectl: Session
+    ofPort name: String, _ pod: Value, _ kubectl: KubectlSession
   ) throws(Halt) -> Int64 {
     let ports = pod.items("spec", "containers").flatMap { $0.items("ports") }
     guard let port = ports.first(where: { $0.text("name") == name }) else {
@@ -120,7 +120,7 @@ struct PortForwardVerb: Verb {
   }
 
   private func refuseDatagrams(
-    _ port: Int64, named name: String, _ pod: Value, _ kubectl: Session
+    _ port: Int64, named name: String, _ pod: Value, _ kubectl: KubectlSession
   ) throws(Halt) {
     let same = pod.items("spec", "containers").flatMap { $0.items("ports") }
       .filter { $0.int("containerPort") == port }
@@ -129,7 +129,7 @@ struct PortForwardVerb: Verb {
     }
   }
 
-  private func pair(_ word: String, _ kubectl: Session) throws(Halt) -> Pair {
+  private func pair(_ word: String, _ kubectl: KubectlSession) throws(Halt) -> Pair {
     let parts = word.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
     guard parts.count <= 2 else { throw kubectl.fail("invalid port format '\(word)'") }
     func number(_ text: String, _ side: String) throws(Halt) -> UInt16 {
@@ -148,7 +148,7 @@ struct PortForwardVerb: Verb {
   // MARK: Connections
 
   private func forward(
-    _ pairs: [Pair], to pod: Value, _ addresses: [String], _ kubectl: inout Session
+    _ pairs: [Pair], to pod: Value, _ addresses: [String], _ kubectl: inout KubectlSession
   ) throws(Halt) -> Int32 {
     var listeners: [String] = []
     var forwarded: [Pair] = []

@@ -79,7 +79,7 @@ struct Configuration {
   }
 
   /// The default file is never looked up on the real disk.
-  private static func find(_ file: String, _ system: inout System) throws(Halt) -> FileFinding {
+  private static func find(_ file: String, _ system: inout System) throws(Halt) -> FileLookup {
     file == defaultFile(system) && system.known(file) == nil ? .missing("") : try system.find(file)
   }
 

@@ -8,7 +8,7 @@ package enum OutputFormat: Sendable {
   case standard(wide: Bool)
   case yaml, kyaml, json, name
   case jsonPath(JSONPath, asJSON: Bool)
-  case goTemplate(Template)
+  case goTemplate(OutputTemplate)
   case customColumns([CustomColumn])
 
   package var isStandard: Bool { if case .standard = self { true } else { false } }
@@ -21,7 +21,7 @@ package enum OutputFormat: Sendable {
   static let tableFormats = ["custom-columns", "custom-columns-file", "wide"]
 }
 
-extension Session {
+extension KubectlSession {
   /// Reads `-o`; `takesTables` where wide and custom columns are known too (`get`, `events`).
   package mutating func outputFormat(
     _ flags: ParsedFlags, takesTables: Bool = false
@@ -50,7 +50,7 @@ extension Session {
     case "go-template", "template", "go-template-file", "templatefile":
       let text = try template(argument, word, isFile: word.hasSuffix("file"))
       do throws(TemplateProblem) {
-        return .goTemplate(try Template(text, allowsMissingKeys: allowsMissing))
+        return .goTemplate(try OutputTemplate(text, allowsMissingKeys: allowsMissing))
       } catch { throw fail("error parsing template \(text), \(error.message)") }
     case "custom-columns" where takesTables:
       if argument.isEmpty { throw emptyTemplate(word) }

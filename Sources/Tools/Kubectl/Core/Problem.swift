@@ -76,7 +76,7 @@ extension Status {
   }
 }
 
-extension Session {
+extension KubectlSession {
   /// Ends the program with what the server said.
   package func fail(_ status: Status) -> Halt { Problem.status(status).halt }
 

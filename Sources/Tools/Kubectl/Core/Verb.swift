@@ -10,7 +10,7 @@ package protocol Verb: Sendable {
   var aliases: [String] { get }
   /// Its own flags; the global ones come on top.
   var flags: [FlagSpec] { get }
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32
 }
 
 extension Verb {

@@ -5,7 +5,7 @@ struct ConfigMapDescriber: KindDescriber {
   let kinds = ["ConfigMap"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.labelsAndAnnotations(tree)
@@ -36,7 +36,7 @@ struct SecretDescriber: KindDescriber {
   let showsEvents = false
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.labelsAndAnnotations(tree)
@@ -63,7 +63,7 @@ struct ServiceAccountDescriber: KindDescriber {
   let kinds = ["ServiceAccount"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.labelsAndAnnotations(tree)
@@ -102,7 +102,7 @@ struct NamespaceDescriber: KindDescriber {
   let showsEvents = false
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.field("Name", tree.name)
     page.labelsAndAnnotations(tree)

@@ -12,7 +12,7 @@ struct DescribeVerb: Verb {
       FlagSpec("show-events", nil, .bool, default: "true"),
     ] + FlagSpec.files
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.positional.isEmpty, flags.list("filename").isEmpty, !flags.isSet("kustomize") {
       throw kubectl.fail(
         "You must specify the type of resource to describe. Use \"kubectl api-resources\" for a complete list of supported resources."
@@ -52,7 +52,7 @@ struct DescribeVerb: Verb {
 
   /// A name that is not found may be the beginning of others.
   private func matching(
-    _ part: Listing.Part, _ kubectl: inout Session
+    _ part: Listing.Part, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Value] {
     let apiRequest = Request(.list, part.kind, namespace: part.request.namespace)
     guard case .list(let list) = try kubectl.request(apiRequest).body else { return [] }
@@ -60,7 +60,7 @@ struct DescribeVerb: Verb {
   }
 
   private func text(
-    _ tree: Value, showsEvents: Bool, _ kubectl: inout Session
+    _ tree: Value, showsEvents: Bool, _ kubectl: inout KubectlSession
   ) throws(Halt) -> String {
     let version = tree.text("apiVersion")
     let group = version.contains("/") ? String(version.prefix { $0 != "/" }) : ""

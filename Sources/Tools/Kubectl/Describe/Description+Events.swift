@@ -55,7 +55,7 @@ enum EventOrder {
   }
 }
 
-extension Session {
+extension KubectlSession {
   /// The events about an object; those about a kind of the whole cluster may lie anywhere.
   mutating func events(about tree: Value, uid: String? = nil) throws(Halt) -> [Value] {
     let namespace = tree.text("metadata", "namespace")

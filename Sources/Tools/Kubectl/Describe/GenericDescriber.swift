@@ -6,7 +6,7 @@ struct GenericDescriber: KindDescriber {
   let kinds: [String] = []
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.labelsAndAnnotations(tree)

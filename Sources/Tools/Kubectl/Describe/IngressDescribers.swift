@@ -5,7 +5,7 @@ struct IngressDescriber: KindDescriber {
   let kinds = ["Ingress.networking.k8s.io"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let namespace = tree.text("metadata", "namespace")
     page.field("Name", tree.name)
@@ -48,7 +48,7 @@ struct IngressDescriber: KindDescriber {
 
   /// `service:port (endpoints)`.
   private func text(
-    of backend: Value, _ namespace: String, _ kubectl: inout Session
+    of backend: Value, _ namespace: String, _ kubectl: inout KubectlSession
   ) throws(Halt) -> String {
     if let service = backend.at("service") {
       let name = service.text("name")
@@ -79,7 +79,7 @@ struct IngressClassDescriber: KindDescriber {
   let kinds = ["IngressClass.networking.k8s.io"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.field("Name", tree.name)
     page.labelsAndAnnotations(tree)
@@ -97,7 +97,7 @@ struct NetworkPolicyDescriber: KindDescriber {
   let showsEvents = false
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     let created = tree.text("metadata", "creationTimestamp")

@@ -5,7 +5,7 @@ struct JobDescriber: KindDescriber {
   let kinds = ["Job.batch"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.field("Selector", SelectorText.text(tree.at("spec", "selector") ?? .emptyObject))
@@ -57,7 +57,7 @@ struct CronJobDescriber: KindDescriber {
   let kinds = ["CronJob.batch"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.labelsAndAnnotations(tree)
@@ -93,7 +93,7 @@ struct AutoscalerDescriber: KindDescriber {
   let kinds = ["HorizontalPodAutoscaler.autoscaling"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.labelsAndAnnotations(tree)
@@ -176,7 +176,7 @@ struct DisruptionBudgetDescriber: KindDescriber {
   let kinds = ["PodDisruptionBudget.policy"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     if tree.has("spec", "minAvailable") {

@@ -8,7 +8,7 @@ protocol KindDescriber: Sendable {
   /// True when the description ends with the object's events.
   var showsEvents: Bool { get }
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt)
 }
 

@@ -5,7 +5,7 @@ struct NodeDescriber: KindDescriber {
   let kinds = ["Node"]
 
   func describe(
-    _ node: Value, _ page: inout Description, _ kubectl: inout Session
+    _ node: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.field("Name", node.name)
     page.field("Roles", Self.roles(node))
@@ -58,7 +58,7 @@ struct NodeDescriber: KindDescriber {
   }
 
   private func lease(
-    _ node: Value, _ page: inout Description, _ kubectl: inout Session
+    _ node: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let found = try kubectl.object(
       "leases.coordination.k8s.io", namespace: "kube-node-lease", name: node.name)

@@ -5,7 +5,7 @@ struct PodDescriber: KindDescriber {
   let kinds = ["Pod"]
 
   func describe(
-    _ pod: Value, _ page: inout Description, _ kubectl: inout Session
+    _ pod: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(pod)
     page.optional("Priority", pod.text("spec", "priority"))

@@ -6,7 +6,7 @@ struct QuotaDescriber: KindDescriber {
   let showsEvents = false
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     QuotaTable.scopes(tree, " * ", level: 0, &page)
@@ -57,7 +57,7 @@ struct LimitRangeDescriber: KindDescriber {
   let showsEvents = false
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     LimitTable.header("", &page)

@@ -7,7 +7,7 @@ struct RoleDescriber: KindDescriber {
   let showsEvents = false
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.field("Name", tree.name)
     page.labelsAndAnnotations(tree)
@@ -27,7 +27,7 @@ struct RoleBindingDescriber: KindDescriber {
   let showsEvents = false
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.field("Name", tree.name)
     page.labelsAndAnnotations(tree)

@@ -5,7 +5,7 @@ struct ServiceDescriber: KindDescriber {
   let kinds = ["Service"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let spec = tree.at("spec") ?? .emptyObject
     page.nameAndNamespace(tree)
@@ -79,7 +79,7 @@ struct EndpointsDescriber: KindDescriber {
   let kinds = ["Endpoints"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.labelsAndAnnotations(tree)
@@ -110,7 +110,7 @@ struct EndpointSliceDescriber: KindDescriber {
   let kinds = ["EndpointSlice.discovery.k8s.io"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     func orUnset(_ text: String) -> String { text.isEmpty ? "<unset>" : text }
     page.nameAndNamespace(tree)

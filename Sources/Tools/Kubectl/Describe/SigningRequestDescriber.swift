@@ -7,7 +7,7 @@ struct SigningRequestDescriber: KindDescriber {
   let kinds = ["CertificateSigningRequest.certificates.k8s.io"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.field("Name", tree.name)
     page.labelsAndAnnotations(tree)

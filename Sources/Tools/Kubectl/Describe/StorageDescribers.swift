@@ -6,7 +6,7 @@ struct VolumeDescriber: KindDescriber {
   let kinds = ["PersistentVolume"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.field("Name", tree.name)
     page.labelsAndAnnotations(tree)
@@ -46,7 +46,7 @@ struct ClaimDescriber: KindDescriber {
   let kinds = ["PersistentVolumeClaim"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.field("StorageClass", tree.text("spec", "storageClassName"))
@@ -91,7 +91,7 @@ struct StorageClassDescriber: KindDescriber {
   let kinds = ["StorageClass.storage.k8s.io"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.field("Name", tree.name)
     let annotations = tree.members("metadata", "annotations")
@@ -114,7 +114,7 @@ struct PriorityClassDescriber: KindDescriber {
   let kinds = ["PriorityClass.scheduling.k8s.io"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.field("Name", tree.name)
     page.field("Value", String(tree.int("value")))

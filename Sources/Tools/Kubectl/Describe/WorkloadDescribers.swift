@@ -5,7 +5,7 @@ struct DeploymentDescriber: KindDescriber {
   let kinds = ["Deployment.apps"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.field("CreationTimestamp", Age.date(tree.text("metadata", "creationTimestamp")))
@@ -29,7 +29,7 @@ struct DeploymentDescriber: KindDescriber {
   }
 
   private func replicaSets(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let sets = try kubectl.objects("replicasets.apps", controlledBy: tree).sorted {
       $0.text("metadata", "creationTimestamp").precedes($1.text("metadata", "creationTimestamp"))
@@ -57,7 +57,7 @@ struct ReplicaSetDescriber: KindDescriber {
   let kinds = ["ReplicaSet.apps"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.field("Selector", SelectorText.text(tree.at("spec", "selector") ?? .emptyObject))
@@ -76,7 +76,7 @@ struct ReplicationControllerDescriber: KindDescriber {
   let kinds = ["ReplicationController"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.field("Selector", tree.members("spec", "selector").labelText)
@@ -94,7 +94,7 @@ struct DaemonSetDescriber: KindDescriber {
   let kinds = ["DaemonSet.apps"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.field("Name", tree.name)
     if kubectl.release.has(.describeDaemonSetNamespace) {
@@ -122,7 +122,7 @@ struct StatefulSetDescriber: KindDescriber {
   let kinds = ["StatefulSet.apps"]
 
   func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout Session
+    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     page.nameAndNamespace(tree)
     page.field("CreationTimestamp", Age.date(tree.text("metadata", "creationTimestamp")))
@@ -163,13 +163,13 @@ enum PodCounts {
     "\(counts("Running")) Running / \(counts("Pending")) Waiting / \(counts("Succeeded")) Succeeded / \(counts("Failed")) Failed"
   }
 
-  static func text(of tree: Value, _ kubectl: inout Session) throws(Halt) -> String {
+  static func text(of tree: Value, _ kubectl: inout KubectlSession) throws(Halt) -> String {
     let pods = try kubectl.objects("pods", controlledBy: tree)
     return text { phase in pods.filter { $0.text("status", "phase") == phase }.count }
   }
 }
 
-extension Session {
+extension KubectlSession {
   fileprivate mutating func objects(_ type: String, controlledBy owner: Value) throws(Halt)
     -> [Value]
   {

@@ -13,7 +13,7 @@ struct EditVerb: Verb {
       FlagSpec("output-patch", nil, .bool), FlagSpec.windowsLineEndings,
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     var editing = try Editing(.object, flags, kubectl)
     let targets = try kubectl.edited(flags)
     if targets.isEmpty { throw kubectl.fail("edit cancelled, no objects found") }
@@ -29,7 +29,7 @@ struct EditLastApplied: Verb {
       FlagSpec.fieldManager, FlagSpec.validate, FlagSpec.windowsLineEndings,
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     var editing = try Editing(.lastApplied, flags, kubectl)
     let targets = try kubectl.edited(flags).filter {
       $0.tree.flatMap { LastApplied.text(of: $0) } != nil
@@ -43,7 +43,7 @@ struct EditLastApplied: Verb {
   }
 }
 
-extension Session {
+extension KubectlSession {
   /// The objects to edit as the server has them; whatever cannot be had ends the program.
   fileprivate mutating func edited(_ flags: ParsedFlags) throws(Halt) -> [Target] {
     var targets = try targets(flags.positional, flags, listsAll: true)

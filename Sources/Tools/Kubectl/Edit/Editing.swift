@@ -13,7 +13,7 @@ struct Editing {
   private let isJSON: Bool
   private var report = EditReport()
 
-  init(_ mode: Mode, _ flags: ParsedFlags, _ kubectl: Session) throws(Halt) {
+  init(_ mode: Mode, _ flags: ParsedFlags, _ kubectl: KubectlSession) throws(Halt) {
     self.mode = mode
     self.flags = flags
     let format = mode == .beforeCreation ? "" : flags.string("output")
@@ -26,7 +26,7 @@ struct Editing {
   }
 
   /// Opens the editor on `targets`, whose trees are what is there now, and sends what changes.
-  mutating func run(_ targets: [Target], _ kubectl: inout Session) throws(Halt) -> Int32 {
+  mutating func run(_ targets: [Target], _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let original = text(of: targets)
     var edited = ""
     var isAgain = false
@@ -114,7 +114,7 @@ struct Editing {
   }
 
   /// A name as Go's `os.CreateTemp` makes it; its number follows from the text and the moment (FNV-1a).
-  private func fileName(for text: String, _ kubectl: inout Session) -> String {
+  private func fileName(for text: String, _ kubectl: inout KubectlSession) -> String {
     var number: UInt32 = 2_166_136_261
     for byte in "\(kubectl.system.now().microseconds) \(text)".utf8 {
       number = (number ^ UInt32(byte)) &* 16_777_619
@@ -125,18 +125,18 @@ struct Editing {
   // MARK: The copy
 
   /// Keeps a copy in the world, in place of the one before.
-  private func keep(_ text: String, _ file: String, _ kubectl: inout Session) -> String {
+  private func keep(_ text: String, _ file: String, _ kubectl: inout KubectlSession) -> String {
     forget(&kubectl)
     kubectl.system.writeFile(file, text)
     return file
   }
 
-  private func forget(_ kubectl: inout Session) {
+  private func forget(_ kubectl: inout KubectlSession) {
     if !report.file.isEmpty { kubectl.system.removeFile(report.file) }
   }
 
   /// Names the copy of what was edited before the program ends.
-  private func preserved(_ halt: Halt, _ kubectl: inout Session) -> Halt {
+  private func preserved(_ halt: Halt, _ kubectl: inout KubectlSession) -> Halt {
     if !report.file.isEmpty {
       kubectl.warn("A copy of your changes has been stored to \(goQuoted(report.file))")
     }
@@ -146,7 +146,7 @@ struct Editing {
   // MARK: Sending
 
   private func requireNamespace(
-    _ objects: [ManifestObject], _ kubectl: inout Session
+    _ objects: [ManifestObject], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     for object in objects where object.resource.isNamespaced {
       guard object.namespace != kubectl.namespace else { continue }
@@ -158,7 +158,7 @@ struct Editing {
   }
 
   private mutating func send(
-    _ object: ManifestObject, _ targets: [Target], _ kubectl: inout Session
+    _ object: ManifestObject, _ targets: [Target], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     var object = object
     if flags.isKnown("save-config"), flags.bool("save-config") {
@@ -177,7 +177,7 @@ struct Editing {
   }
 
   private mutating func patch(
-    _ object: ManifestObject, _ targets: [Target], _ kubectl: inout Session
+    _ object: ManifestObject, _ targets: [Target], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let uid = object.tree["metadata"]?["uid"]
     guard let target = targets.first(where: { $0.tree?["metadata"]?["uid"] == uid }),
@@ -208,7 +208,7 @@ struct Editing {
   }
 
   private func difference(
-    _ live: Value, _ wanted: Value, _ target: Target, _ kubectl: inout Session
+    _ live: Value, _ wanted: Value, _ target: Target, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (Value, PatchType) {
     let kind = kubectl.kinds()[target.kind]
     guard kind.isBuiltIn, flags.string("subresource") != "scale" else {
@@ -222,7 +222,7 @@ struct Editing {
 
   /// Writes the edited object into the last-applied annotation.
   private mutating func annotate(
-    _ object: ManifestObject, _ targets: [Target], _ kubectl: inout Session
+    _ object: ManifestObject, _ targets: [Target], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     guard let target = targets.first(where: { $0.matches(object) }), let live = target.tree else {
       throw preserved(kubectl.fail("no original object found for \(object.name)"), &kubectl)
@@ -238,7 +238,7 @@ struct Editing {
   }
 
   private func say(
-    _ tree: Value, _ operation: String, _ kubectl: inout Session
+    _ tree: Value, _ operation: String, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let format = try kubectl.outputFormat(flags)
     try kubectl.printObject(tree, format, flags, operation: operation)

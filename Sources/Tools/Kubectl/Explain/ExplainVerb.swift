@@ -11,7 +11,7 @@ struct ExplainVerb: Verb {
     FlagSpec("recursive", nil, .bool),
   ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     guard let word = flags.positional.first else {
       throw kubectl.fail(
         "You must specify the type of resource to explain. Use \"kubectl api-resources\" for a complete list of supported resources."
@@ -63,7 +63,7 @@ struct ExplainVerb: Verb {
 
   /// A kind and a path below it; a kind's group may come before the path.
   private func find(
-    _ word: String, _ kubectl: inout Session
+    _ word: String, _ kubectl: inout KubectlSession
   ) -> (kind: Int, path: [String])? {
     let parts = word.split(separator: ".", omittingEmptySubsequences: true).map(String.init)
     guard let first = parts.first, let kind = kubectl.lookUpKind(first) else { return nil }

@@ -16,7 +16,7 @@ struct GetVerb: Verb {
       FlagSpec("watch", "w", .bool), FlagSpec("watch-only", nil, .bool),
     ] + FlagSpec.files + FlagSpec.output
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.isSet("raw") {
       if !flags.positional.isEmpty {
         throw kubectl.fail("arguments may not be passed when --raw is specified")
@@ -56,7 +56,7 @@ struct GetVerb: Verb {
     return 0
   }
 
-  private func check(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) {
+  private func check(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) {
     if flags.bool("output-watch-events"), !flags.bool("watch"), !flags.bool("watch-only") {
       throw kubectl.fail(
         "--output-watch-events option can only be used with --watch or --watch-only")
@@ -67,7 +67,7 @@ struct GetVerb: Verb {
     }
   }
 
-  private func missingType(_ kubectl: Session) -> Halt {
+  private func missingType(_ kubectl: KubectlSession) -> Halt {
     .failure(
       """
       You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.
@@ -79,7 +79,7 @@ struct GetVerb: Verb {
   }
 
   /// Without the objects' trees, which would be made for their names alone.
-  private func printNames(_ listing: Listing, _ kubectl: inout Session) {
+  private func printNames(_ listing: Listing, _ kubectl: inout KubectlSession) {
     for part in listing.parts {
       if let tree = part.tree { kubectl.print(part.resource.qualifiedKind + "/" + tree.name) }
       for record in part.records where part.tree == nil {
@@ -90,7 +90,8 @@ struct GetVerb: Verb {
 
   /// Everything in one document: an object alone as itself, else a List.
   private func printObjects(
-    _ listing: Listing, _ format: OutputFormat, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ listing: Listing, _ format: OutputFormat, _ flags: ParsedFlags,
+    _ kubectl: inout KubectlSession
   ) throws(Halt) {
     if format.isName, flags.string("sort-by").isEmpty {
       return printNames(listing, &kubectl)
@@ -109,7 +110,7 @@ struct GetVerb: Verb {
     } else if listing.isSingle, trees.count == 1 {
       try kubectl.printObject(trees[0], format, flags)
     } else {
-      try kubectl.printObject(Session.list(of: trees), format, flags)
+      try kubectl.printObject(KubectlSession.list(of: trees), format, flags)
     }
   }
 }

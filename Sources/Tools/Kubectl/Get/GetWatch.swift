@@ -10,7 +10,7 @@ struct GetWatch {
   let format: OutputFormat
   let flags: ParsedFlags
 
-  func run(_ kubectl: inout Session) throws(Halt) {
+  func run(_ kubectl: inout KubectlSession) throws(Halt) {
     guard listing.parts.count == 1, var part = listing.parts.first else {
       throw kubectl.fail(
         "you may only specify a single resource type: watch is only supported on individual resources and resource collections"
@@ -57,7 +57,7 @@ private struct WatchPrinter {
   private var rows: [[String]] = []
   private var hasPrinted = false
 
-  init(_ watch: GetWatch, _ part: Listing.Part, _ kubectl: inout Session) throws(Halt) {
+  init(_ watch: GetWatch, _ part: Listing.Part, _ kubectl: inout KubectlSession) throws(Halt) {
     layout = TablePrinting(watch.flags, watch.format, watch.listing)
     release = kubectl.system.serverRelease()
     columns = release.adjusted(kubectl.kinds()[part.kind].columnNames, of: part.kind)
@@ -67,7 +67,7 @@ private struct WatchPrinter {
   }
 
   mutating func print(
-    _ record: any Record, _ event: String, _ kubectl: inout Session
+    _ record: any Record, _ event: String, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     if format.isStandard {
       if !hasPrinted, layout.showsHeaders { rows.append(layout.headers(columns, resource)) }
@@ -84,7 +84,7 @@ private struct WatchPrinter {
     hasPrinted = true
   }
 
-  mutating func flush(_ kubectl: inout Session) {
+  mutating func flush(_ kubectl: inout KubectlSession) {
     kubectl.write(table.text(rows))
     rows = []
   }

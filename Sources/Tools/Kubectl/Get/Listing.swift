@@ -51,7 +51,7 @@ struct Listing {
     parts.flatMap { part in part.tree.map { [$0] } ?? part.records.map(\.tree) }
   }
 
-  init(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) {
+  init(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) {
     ignoresNotFound = flags.bool("ignore-not-found")
     showsManagers =
       flags.bool("show-managed-fields") || flags.templateText.firstRange(of: "managedFields") != nil
@@ -84,7 +84,7 @@ struct Listing {
     parts.append(Part(kind: kind, resource: resource, request: request, isNamed: true))
   }
 
-  mutating func fetch(asTable: Bool, _ kubectl: inout Session) throws(Halt) {
+  mutating func fetch(asTable: Bool, _ kubectl: inout KubectlSession) throws(Halt) {
     let responses = try parts.map { part throws(Halt) in
       var request = part.request
       request.wantsTable = asTable

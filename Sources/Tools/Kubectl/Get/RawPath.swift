@@ -12,7 +12,8 @@ struct RawPath {
   init(_ text: String) { path = ResourcePath(text) }
 
   /// `create`, `replace` and `delete` send the file of `-f` as the body.
-  static func send(_ method: String, _ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt)
+  static func send(_ method: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession)
+    throws(Halt)
     -> Int32
   {
     let count = flags.list("filename").count
@@ -31,7 +32,9 @@ struct RawPath {
     return 0
   }
 
-  func print(_ kubectl: inout Session, method: String = "GET", body: Value? = nil) throws(Halt) {
+  func print(_ kubectl: inout KubectlSession, method: String = "GET", body: Value? = nil)
+    throws(Halt)
+  {
     let types = kubectl.kinds()
     let apiRequest: Request?
     do throws(Status) { apiRequest = try path.request(method, body: body, types) } catch {

@@ -29,7 +29,7 @@ struct TablePrinting {
   }
 
   /// Prints the parts, those of one kind in a row as one table, with an empty line between kinds.
-  func print(_ listing: Listing, _ kubectl: inout Session) throws(Halt) {
+  func print(_ listing: Listing, _ kubectl: inout KubectlSession) throws(Halt) {
     var groups:
       [(resource: Resource, columns: [(name: String, priority: Int)], rows: [ObjectTable.Row])] = []
     var lastKind: Int?

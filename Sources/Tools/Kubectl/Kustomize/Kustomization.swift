@@ -16,7 +16,7 @@ struct Kustomization {
 
   /// The objects of a folder, in the order in which they are to be made.
   static func build(
-    _ folder: String, isRestricted: Bool = true, _ kubectl: inout Session
+    _ folder: String, isRestricted: Bool = true, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Value] {
     do throws(Halt) {
       if let text = Sites.kustomization(folder) {
@@ -41,7 +41,7 @@ struct Kustomization {
   }
 
   private init(
-    _ folder: String, from roots: [String], _ isRestricted: Bool, _ kubectl: inout Session
+    _ folder: String, from roots: [String], _ isRestricted: Bool, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     self.folder = folder.hasSuffix("/") ? String(folder.dropLast()) : folder
     loader = KustomizeLoader(folder: self.folder, isRestricted: isRestricted)
@@ -75,7 +75,7 @@ struct Kustomization {
     try check(root, &kubectl)
   }
 
-  private func check(_ root: String, _ kubectl: inout Session) throws(Halt) {
+  private func check(_ root: String, _ kubectl: inout KubectlSession) throws(Halt) {
     if (file.object?.names ?? []).allSatisfy(["apiVersion", "kind"].contains) {
       throw .failure("kustomization.yaml is empty")
     }
@@ -107,13 +107,15 @@ struct Kustomization {
   }
 
   /// Fails if kubectl cannot reach the host of a remote location.
-  private static func connect(to location: String, _ kubectl: inout Session) throws(Halt) {
+  private static func connect(to location: String, _ kubectl: inout KubectlSession) throws(Halt) {
     guard let error = try kubectl.system.goDialError(for: location) else { return }
     throw .failure("Get \(goQuoted(location)): \(error)")
   }
 
   /// Fails with a note if a location is on the internet and not a local path.
-  private static func refuse(remote location: String, at path: String, _ kubectl: inout Session)
+  private static func refuse(
+    remote location: String, at path: String, _ kubectl: inout KubectlSession
+  )
     throws(Halt)
   {
     guard location.contains("/"), let limitation = URLLimitations.limitation(for: location),
@@ -131,7 +133,7 @@ struct Kustomization {
 
   /// Adds what this folder builds on, and changes everything that there is then: a component changes objects of others.
   private func accumulate(
-    _ objects: inout [KustomizedObject], _ kubectl: inout Session
+    _ objects: inout [KustomizedObject], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     for entry in (file["resources"]?.array ?? []) + (file["bases"]?.array ?? []) {
       try add(entry.string ?? "", to: &objects, &kubectl)
@@ -157,7 +159,7 @@ struct Kustomization {
   }
 
   private func add(
-    _ entry: String, to objects: inout [KustomizedObject], _ kubectl: inout Session
+    _ entry: String, to objects: inout [KustomizedObject], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     if let text = Sites.resource(entry) {
       kubectl.system.report(PathLimitations.example(at: entry))
@@ -220,7 +222,7 @@ struct Kustomization {
   }
 
   private func add(
-    component entry: String, to objects: inout [KustomizedObject], _ kubectl: inout Session
+    component entry: String, to objects: inout [KustomizedObject], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let path = folder + "/" + entry
     let part: Kustomization
@@ -252,7 +254,7 @@ struct Kustomization {
   }
 }
 
-extension Session {
+extension KubectlSession {
   /// `error: `, which `get` and `describe` leave out where a folder cannot be built.
   fileprivate var kustomizePrefix: String {
     ["get", "describe"].contains(verb.path[0]) ? "" : "error: "

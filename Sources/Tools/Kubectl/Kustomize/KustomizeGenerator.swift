@@ -10,7 +10,8 @@ struct KustomizeGenerator {
 
   /// Adds the object, or with `behavior` merges it into or replaces the one that a base generated.
   func add(
-    _ kind: String, _ entry: Value, to objects: inout [KustomizedObject], _ kubectl: inout Session
+    _ kind: String, _ entry: Value, to objects: inout [KustomizedObject],
+    _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let new = try object(kind, entry, &kubectl)
     let place = objects.firstIndex {
@@ -73,7 +74,7 @@ struct KustomizeGenerator {
   }
 
   private func object(
-    _ kind: String, _ entry: Value, _ kubectl: inout Session
+    _ kind: String, _ entry: Value, _ kubectl: inout KubectlSession
   ) throws(Halt) -> KustomizedObject {
     let name = entry["name"]?.string ?? ""
     let pairs = try pairs(entry, &kubectl.system)

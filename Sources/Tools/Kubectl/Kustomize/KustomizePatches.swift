@@ -10,7 +10,7 @@ struct KustomizePatches {
   let file: Value
 
   func apply(
-    to objects: inout [KustomizedObject], _ kubectl: inout Session
+    to objects: inout [KustomizedObject], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     for entry in file["patchesStrategicMerge"]?.array ?? [] {
       let isInline = entry.string?.utf8.contains(10) == true
@@ -22,7 +22,7 @@ struct KustomizePatches {
   }
 
   private func apply(
-    _ entry: Value, to objects: inout [KustomizedObject], _ kubectl: inout Session
+    _ entry: Value, to objects: inout [KustomizedObject], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     var text = entry["patch"]?.string ?? ""
     if let path = entry["path"]?.string {
@@ -86,7 +86,7 @@ struct KustomizePatches {
   }
 
   private func patched(
-    _ tree: Value, _ patch: Value, _ kubectl: inout Session
+    _ tree: Value, _ patch: Value, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     do throws(PatchError) {
       if case .array = patch { return try JSONPatch(patch).applied(to: tree) }

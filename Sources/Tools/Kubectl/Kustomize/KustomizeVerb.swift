@@ -17,7 +17,7 @@ struct KustomizeVerb: Verb {
     FlagSpec("network-name", default: "bridge"),
   ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     guard flags.positional.count < 2 else {
       throw kubectl.fail("specify one path to kustomization.yaml")
     }

@@ -18,7 +18,7 @@ struct Annotate: MetadataVerb {
 
   func change(
     _ target: Target, _ words: PairArguments, isAlone: Bool, _ flags: ParsedFlags,
-    _ kubectl: inout Session
+    _ kubectl: inout KubectlSession
   ) throws(Halt) -> Problem? {
     guard let live = target.record?.tree ?? target.tree else { return nil }
     if flags.bool("list") {

@@ -12,7 +12,7 @@ struct AuthReconcile: Verb {
       FlagSpec("remove-extra-subjects", nil, .bool),
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if !flags.hasFiles { throw kubectl.fail("must specify one of -f and -k") }
     if !flags.positional.isEmpty { throw kubectl.fail("no arguments are allowed") }
     _ = try kubectl.dryRun(flags)
@@ -23,7 +23,9 @@ struct AuthReconcile: Verb {
     return 0
   }
 
-  private func reconcile(_ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session)
+  private func reconcile(
+    _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
+  )
     throws(Halt)
   {
     // kubectl reads these files without a REST mapping, so it adds no namespace.

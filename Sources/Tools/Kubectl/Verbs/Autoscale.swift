@@ -14,7 +14,7 @@ struct Autoscale: Verb {
       FlagSpec.record,
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.isSet("cpu-percent"), kubectl.release.has(.autoscaleTargets) {
       kubectl.warn(
         "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU)."
@@ -68,7 +68,7 @@ struct Autoscale: Verb {
   }
 
   /// The metrics that the flags ask for, as `autoscaling/v2` has them.
-  private func metrics(_ flags: ParsedFlags, _ kubectl: Session) throws(Halt) -> [Value] {
+  private func metrics(_ flags: ParsedFlags, _ kubectl: KubectlSession) throws(Halt) -> [Value] {
     let percent: Int = flags.int("cpu-percent")
     var cpu: String = flags.string("cpu")
     if percent > 0, !cpu.isEmpty {

@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-extension Session {
+extension KubectlSession {
   /// What follows `deleted` in the report of a deletion.
   func deletionPlace(of target: Target) -> String {
     release.has(.deletedFromNamespace) && target.resource.isNamespaced
@@ -23,7 +23,7 @@ struct Delete: Verb {
       FlagSpec("ignore-not-found", nil, .bool),
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.isSet("raw") { return try RawPath.send("DELETE", flags, &kubectl) }
     let options = try DeletionOptions(flags, kubectl)
     let dryRun = try kubectl.dryRun(flags)
@@ -85,7 +85,7 @@ struct Delete: Verb {
 
   /// Asks on standard input, whose first letter answers.
   private func isConfirmed(
-    _ targets: [Target], _ kubectl: inout Session
+    _ targets: [Target], _ kubectl: inout KubectlSession
   ) throws(Halt) -> Bool {
     kubectl.print("You are about to delete the following \(targets.count) resource(s):")
     for target in targets { kubectl.print(target.qualifiedName) }
@@ -110,7 +110,7 @@ struct Delete: Verb {
 
   private func report(
     _ target: Target, _ options: DeletionOptions, _ dryRun: DryRun, isName: Bool,
-    _ kubectl: inout Session
+    _ kubectl: inout KubectlSession
   ) {
     if isName { return kubectl.print(target.qualifiedName) }
     let word = options.gracePeriod == 0 ? "force deleted" : "deleted"
@@ -120,7 +120,7 @@ struct Delete: Verb {
 
   private func wait(
     _ going: [(target: Target, uid: String)], _ options: DeletionOptions,
-    _ kubectl: inout Session
+    _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let deadline = kubectl.deadline(options.timeout)
     for next in going {

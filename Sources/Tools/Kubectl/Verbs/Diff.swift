@@ -16,7 +16,7 @@ struct Diff: Verb {
     ]
 
   /// As diff does: 1 where something differs, more where something went wrong.
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     do throws(Halt) { return try compare(flags, &kubectl) ? 1 : 0 } catch {
       guard case .exit(let status, let message) = error else { throw error }
       throw .exit(max(2, status), message)
@@ -24,7 +24,7 @@ struct Diff: Verb {
   }
 
   private func compare(
-    _ flags: ParsedFlags, _ kubectl: inout Session
+    _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Bool {
     if !flags.hasFiles {
       throw kubectl.fail("must specify one of -f and -k")
@@ -53,7 +53,7 @@ struct Diff: Verb {
 
   /// The object that the server would make of the manifest.
   private func merge(
-    _ live: Value?, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ live: Value?, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     var apiRequest: Request
     if flags.bool("server-side") {
@@ -93,7 +93,7 @@ struct Diff: Verb {
   }
 
   private func print(
-    _ before: String, _ after: String, _ object: ManifestObject, _ kubectl: inout Session
+    _ before: String, _ after: String, _ object: ManifestObject, _ kubectl: inout KubectlSession
   ) {
     let resource = object.resource
     let version = (resource.group.isEmpty ? "" : resource.group + ".") + resource.version

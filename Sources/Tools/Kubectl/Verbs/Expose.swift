@@ -16,7 +16,7 @@ struct Expose: Verb {
       FlagSpec.record,
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let dryRun = try kubectl.dryRun(flags)
     // Its own --selector is the Service's, not one that chooses what to expose.
     var query = flags
@@ -44,7 +44,7 @@ struct Expose: Verb {
   }
 
   private func service(
-    for exposed: ExposedWorkload, _ target: Target, _ flags: ParsedFlags, _ kubectl: Session
+    for exposed: ExposedWorkload, _ target: Target, _ flags: ParsedFlags, _ kubectl: KubectlSession
   ) throws(Halt) -> Value {
     var selector = exposed.selector
     if !flags.string("selector").isEmpty {
@@ -86,7 +86,7 @@ struct Expose: Verb {
   }
 
   private func ports(
-    _ exposed: ExposedWorkload, _ flags: ParsedFlags, _ kubectl: Session
+    _ exposed: ExposedWorkload, _ flags: ParsedFlags, _ kubectl: KubectlSession
   ) throws(Halt) -> [Value] {
     let text = flags.string("port")
     let numbers =
@@ -119,7 +119,7 @@ struct ExposedWorkload {
   /// Why the object gives no selector.
   var problem: String?
 
-  init(_ tree: Value, _ resource: Resource, _ kubectl: Session) throws(Halt) {
+  init(_ tree: Value, _ resource: Resource, _ kubectl: KubectlSession) throws(Halt) {
     labels = tree["metadata"]?["labels"]?.object ?? Fields()
     var containers: [Value] = []
     switch resource.groupResource {

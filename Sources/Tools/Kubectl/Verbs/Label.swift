@@ -18,7 +18,7 @@ struct Label: MetadataVerb {
 
   func change(
     _ target: Target, _ words: PairArguments, isAlone: Bool, _ flags: ParsedFlags,
-    _ kubectl: inout Session
+    _ kubectl: inout KubectlSession
   ) throws(Halt) -> Problem? {
     guard let live = target.record?.tree ?? target.tree else { return nil }
     let labels = live["metadata"]?["labels"]

@@ -14,7 +14,7 @@ struct Patch: Verb {
       FlagSpec.subresource, FlagSpec.local, FlagSpec.record,
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let type = try type(flags, kubectl)
     _ = try kubectl.dryRun(flags)
     let text = try text(flags, &kubectl)
@@ -29,7 +29,7 @@ struct Patch: Verb {
     return 0
   }
 
-  private func type(_ flags: ParsedFlags, _ kubectl: Session) throws(Halt) -> PatchType {
+  private func type(_ flags: ParsedFlags, _ kubectl: KubectlSession) throws(Halt) -> PatchType {
     switch flags.string("type").lowercased() {
     case "json": return .json
     case "merge": return .merge
@@ -40,7 +40,7 @@ struct Patch: Verb {
     }
   }
 
-  private func text(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> String {
+  private func text(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> String {
     let inline = flags.string("patch")
     let file = flags.string("patch-file")
     if inline.isEmpty, file.isEmpty {
@@ -59,7 +59,7 @@ struct Patch: Verb {
 
   private func patch(
     _ target: Target, _ text: String, _ type: PatchType, _ flags: ParsedFlags,
-    _ kubectl: inout Session
+    _ kubectl: inout KubectlSession
   ) throws(Halt) -> Problem? {
     let change: Value
     switch read(text, shownAs: flags.string("patch")) {
@@ -90,7 +90,7 @@ struct Patch: Verb {
 
   /// Prints the result; a dry run gets the same message as a real patch.
   private func report(
-    _ before: Value, _ after: Value, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ before: Value, _ after: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let word = after == before ? "patched (no change)" : "patched"
     try kubectl.printObject(after, try kubectl.outputFormat(flags), flags, operation: word)
@@ -118,7 +118,7 @@ struct Patch: Verb {
   }
 
   private func rehearse(
-    _ before: Value, _ change: Value, _ type: PatchType, _ target: Target, _ kubectl: Session
+    _ before: Value, _ change: Value, _ type: PatchType, _ target: Target, _ kubectl: KubectlSession
   ) throws(Halt) -> Value {
     var kubectl = kubectl
     switch type {

@@ -10,7 +10,7 @@ struct Replace: Verb {
     FlagSpec.files + FlagSpec.writing + DeletionOptions.flags.filter { $0.name != "now" }
     + [FlagSpec.saveConfig, FlagSpec.validate, FlagSpec.raw, FlagSpec.subresource]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.isSet("raw") { return try RawPath.send("PUT", flags, &kubectl) }
     if !flags.hasFiles {
       throw kubectl.fail("must specify one of -f and -k")
@@ -40,7 +40,7 @@ struct Replace: Verb {
   }
 
   private func replace(
-    _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Problem? {
     var tree = object.tree
     let isAnnotated = LastApplied.text(of: tree) != nil
@@ -62,7 +62,7 @@ struct Replace: Verb {
 
   /// `--force`: deletes all, waits until they are gone, and creates them.
   private func recreate(
-    _ objects: [ManifestObject], _ flags: ParsedFlags, _ kubectl: inout Session
+    _ objects: [ManifestObject], _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Problem] {
     var options = try DeletionOptions(flags, kubectl)
     if flags.int("grace-period") < 0 { options.gracePeriod = nil }

@@ -13,7 +13,7 @@ extension Run {
 
   /// Stays with the pod until it has ended, and gives back the status of its container where it is not restarted.
   func attach(
-    to pod: Value, _ flags: ParsedFlags, _ kubectl: inout Session
+    to pod: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Int32 {
     let target = try target(of: pod, &kubectl)
     let container = pod.items("spec", "containers").first?.text("name") ?? ""
@@ -46,7 +46,7 @@ extension Run {
   }
 
   /// Deletes what `--rm` created, whatever became of it.
-  func remove(_ pod: Value, _ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) {
+  func remove(_ pod: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) {
     let target = try target(of: pod, &kubectl)
     var apiRequest = target.request(.delete)
     apiRequest.propagation = .background
@@ -63,7 +63,7 @@ extension Run {
   }
 
   /// The container's program, or its log where there is no program any more.
-  private func show(_ attachment: Attachment, _ kubectl: inout Session) throws(Halt) {
+  private func show(_ attachment: Attachment, _ kubectl: inout KubectlSession) throws(Halt) {
     let (pod, container): (Value, String) = (attachment.pod, attachment.container)
     attachment.reportUnreadInput(&kubectl)
     if pod.text("status", "phase") == "Running" {
@@ -77,14 +77,14 @@ extension Run {
     ).run(&kubectl)
   }
 
-  private func target(of pod: Value, _ kubectl: inout Session) throws(Halt) -> Target {
+  private func target(of pod: Value, _ kubectl: inout KubectlSession) throws(Halt) -> Target {
     let namespace = pod.text("metadata", "namespace")
     return Target(Catalog.pods, kubectl.resource(Catalog.pods), namespace, pod.name)
   }
 
   /// The pod once its phase is one that is waited for; nil when the deadline came first or it is gone.
   private func wait(
-    for target: Target, until deadline: Instant?, _ kubectl: inout Session,
+    for target: Target, until deadline: Instant?, _ kubectl: inout KubectlSession,
     _ isReached: (String) -> Bool
   ) throws(Halt) -> Value? {
     let watch = try kubectl.watch(target)

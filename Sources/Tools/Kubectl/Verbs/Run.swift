@@ -21,7 +21,7 @@ struct Run: Verb {
       FlagSpec("force", nil, .bool), FlagSpec.saveConfig, FlagSpec.record,
     ] + FlagSpec.files + FlagSpec.writing
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if !flags.isSet("image") { throw .failure("error: required flag(s) \"image\" not set") }
     guard let name = flags.beforeDash.first else { throw usageError("NAME is required for run") }
     let restart = try restartPolicy(flags)
@@ -63,7 +63,7 @@ struct Run: Verb {
   }
 
   private func stay(
-    with pod: Value, _ flags: ParsedFlags, _ kubectl: inout Session
+    with pod: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Int32 {
     let status: Int32
     do throws(Halt) { status = try attach(to: pod, flags, &kubectl) } catch {
@@ -83,7 +83,7 @@ struct Run: Verb {
     return word
   }
 
-  private func check(_ flags: ParsedFlags, _ kubectl: Session) throws(Halt) {
+  private func check(_ flags: ParsedFlags, _ kubectl: KubectlSession) throws(Halt) {
     let attaches = Self.attaches(flags)
     if flags.bool("rm"), !attaches {
       throw usageError("--rm should only be used for attached containers")
@@ -108,7 +108,7 @@ struct Run: Verb {
   }
 
   private func labels(
-    _ flags: ParsedFlags, _ name: String, _ kubectl: Session
+    _ flags: ParsedFlags, _ name: String, _ kubectl: KubectlSession
   ) throws(Halt) -> Value {
     guard flags.isSet("labels"), !flags.string("labels").isEmpty else {
       return ["run": .string(name)]
@@ -131,7 +131,7 @@ struct Run: Verb {
 
   private func pod(
     _ name: String, _ image: String, _ labels: Value, _ command: [String], _ restart: String,
-    _ flags: ParsedFlags, _ kubectl: Session
+    _ flags: ParsedFlags, _ kubectl: KubectlSession
   ) throws(Halt) -> Value {
     var container: Value = ["image": .string(image), "name": .string(name), "resources": [:]]
     if !command.isEmpty {
@@ -176,7 +176,7 @@ struct Run: Verb {
   }
 
   private func annotations(
-    _ flags: ParsedFlags, _ kubectl: Session
+    _ flags: ParsedFlags, _ kubectl: KubectlSession
   ) throws(Halt) -> Fields {
     var found = Fields()
     for text in flags.list("annotations") {

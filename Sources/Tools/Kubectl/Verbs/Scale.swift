@@ -14,7 +14,7 @@ struct ScaleVerb: Verb {
       FlagSpec.resourceVersion, FlagSpec("timeout", nil, .duration),
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if !flags.isSet("replicas") {
       throw .failure("error: required flag(s) \"replicas\" not set")
     }
@@ -57,7 +57,7 @@ struct ScaleVerb: Verb {
 
   /// The objects that the line names, and the errors for those that could not be read or found.
   private func scalable(
-    _ flags: ParsedFlags, _ kubectl: inout Session
+    _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (targets: [Target], problems: [Problem]) {
     if !flags.hasFiles {
       let found = try kubectl.fetch(try kubectl.targets(flags.positional, flags))
@@ -77,7 +77,7 @@ struct ScaleVerb: Verb {
   }
 
   private func scale(
-    _ target: Target, _ replicas: Int, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ target: Target, _ replicas: Int, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let current = flags.int("current-replicas")
     let version = flags.string("resource-version")
@@ -108,7 +108,7 @@ struct ScaleVerb: Verb {
 
   /// Waits until the controller has observed the desired replicas and that many exist.
   private func wait(
-    _ target: Target, _ replicas: Int, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ target: Target, _ replicas: Int, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let deadline = kubectl.deadline(flags.duration("timeout"))
     let watch = try kubectl.watch(target)

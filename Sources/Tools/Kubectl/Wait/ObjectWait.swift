@@ -27,7 +27,7 @@ package struct ObjectWait: Sendable {
     ObjectWait(target: target, condition: .delete, time: time)
   }
 
-  package func run(_ kubectl: inout Session) throws(Halt) -> End {
+  package func run(_ kubectl: inout KubectlSession) throws(Halt) -> End {
     let end = kubectl.system.now() + time.waitingTime
     var list = Request(.list, target.kind, namespace: target.namespace)
     list.fieldSelector = "metadata.name=" + target.name

@@ -14,7 +14,7 @@ struct WaitVerb: Verb {
       FlagSpec("timeout", nil, .duration, default: "30s"),
     ] + FlagSpec.files.filter { $0.name != "kustomize" } + FlagSpec.output
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let condition = try WaitCondition.parse(flags.string("for"))
     let format = try kubectl.outputFormat(flags)
     if flags.positional.isEmpty, flags.list("filename").isEmpty {
@@ -44,7 +44,7 @@ struct WaitVerb: Verb {
 
   /// The objects to wait for; with `create`, those that a selector will choose later.
   private func targets(
-    _ condition: WaitCondition, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ condition: WaitCondition, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Target] {
     var targets = try kubectl.targets(flags.positional, flags)
     guard case .create = condition, targets.isEmpty else { return targets }

@@ -22,7 +22,7 @@ enum ChangeCause {
   }
 }
 
-extension Session {
+extension KubectlSession {
   /// Adds the change-cause annotation by a separate patch, after a change to another part of the object left it out.
   mutating func record(_ tree: Value, _ target: Target, _ flags: ParsedFlags) throws(Halt) {
     let recorded = ChangeCause.recorded(tree, flags, verb)

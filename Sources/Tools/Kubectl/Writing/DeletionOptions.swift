@@ -19,7 +19,7 @@ struct DeletionOptions {
     FlagSpec("wait", nil, .bool, default: "true"), FlagSpec("timeout", nil, .duration),
   ]
 
-  init(_ flags: ParsedFlags, _ kubectl: Session) throws(Halt) {
+  init(_ flags: ParsedFlags, _ kubectl: KubectlSession) throws(Halt) {
     propagation = try Self.propagation(flags, kubectl)
     isForced = flags.bool("force")
     waits = flags.bool("wait")
@@ -44,7 +44,7 @@ struct DeletionOptions {
   }
 
   static func propagation(
-    _ flags: ParsedFlags, _ kubectl: Session
+    _ flags: ParsedFlags, _ kubectl: KubectlSession
   ) throws(Halt) -> Propagation {
     switch flags.string("cascade") {
     case "background", "true": return .background
@@ -56,7 +56,7 @@ struct DeletionOptions {
     }
   }
 
-  func warn(_ flags: ParsedFlags, _ kubectl: inout Session) {
+  func warn(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) {
     if let word = FlagText.bool(flags.string("cascade")) {
       kubectl.warn(
         "warning: --cascade=\(word) is deprecated (boolean value) and can be replaced with --cascade=\(word ? "background" : "orphan")."

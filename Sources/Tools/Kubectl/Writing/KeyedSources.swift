@@ -20,7 +20,7 @@ struct KeyedSources {
     FlagSpec("from-env-file", nil, .stringList),
   ]
 
-  mutating func read(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) {
+  mutating func read(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) {
     let files = flags.list("from-file")
     let literals = flags.list("from-literal")
     let environments = flags.list("from-env-file")
@@ -37,7 +37,7 @@ struct KeyedSources {
     for file in environments { try addEnvironment(file, &kubectl) }
   }
 
-  private mutating func addLiteral(_ source: String, _ kubectl: Session) throws(Halt) {
+  private mutating func addLiteral(_ source: String, _ kubectl: KubectlSession) throws(Halt) {
     guard let equals = source.firstIndex(of: "="), equals != source.startIndex else {
       throw kubectl.fail("invalid literal source \(source), expected key=value")
     }
@@ -45,7 +45,7 @@ struct KeyedSources {
     try add(String(source[..<equals]), text, kubectl)
   }
 
-  private mutating func addFile(_ source: String, _ kubectl: inout Session) throws(Halt) {
+  private mutating func addFile(_ source: String, _ kubectl: inout KubectlSession) throws(Halt) {
     let parts = source.split(separator: "=", omittingEmptySubsequences: false).map(String.init)
     var key = parts[0]
     var file = parts[0]
@@ -66,7 +66,7 @@ struct KeyedSources {
     try add(key, try text(of: file, &kubectl), kubectl)
   }
 
-  private func isFolder(_ path: String, _ kubectl: inout Session) throws(Halt) -> Bool {
+  private func isFolder(_ path: String, _ kubectl: inout KubectlSession) throws(Halt) -> Bool {
     switch try kubectl.system.find(path) {
     case .folder, .missing("is a directory"): true
     default: false
@@ -74,7 +74,7 @@ struct KeyedSources {
   }
 
   /// Every file of a folder whose name can be a key.
-  private mutating func addFolder(_ folder: String, _ kubectl: inout Session) throws(Halt) {
+  private mutating func addFolder(_ folder: String, _ kubectl: inout KubectlSession) throws(Halt) {
     for (name, isFolder) in try kubectl.system.entries(in: folder)
     where !isFolder && NameRules.configMapKey(name).isEmpty {
       let path = folder.hasSuffix("/") ? folder + name : folder + "/" + name
@@ -82,7 +82,7 @@ struct KeyedSources {
     }
   }
 
-  private func text(of file: String, _ kubectl: inout Session) throws(Halt) -> String {
+  private func text(of file: String, _ kubectl: inout KubectlSession) throws(Halt) -> String {
     if file == "/dev/stdin" { return kubectl.input }
     do throws(Halt) { return try kubectl.system.readFile(file) } catch {
       guard case .exit = error else { throw error }
@@ -90,7 +90,8 @@ struct KeyedSources {
     }
   }
 
-  private mutating func addEnvironment(_ file: String, _ kubectl: inout Session) throws(Halt) {
+  private mutating func addEnvironment(_ file: String, _ kubectl: inout KubectlSession) throws(Halt)
+  {
     let read = EnvironmentFile(try text(of: file, &kubectl))
     for (key, value) in read.entries {
       let problems = NameRules.envVarName(key)
@@ -108,7 +109,7 @@ struct KeyedSources {
     }
   }
 
-  private mutating func add(_ key: String, _ text: String, _ kubectl: Session) throws(Halt) {
+  private mutating func add(_ key: String, _ text: String, _ kubectl: KubectlSession) throws(Halt) {
     let problems = NameRules.configMapKey(key)
     if !problems.isEmpty {
       let list = problems.joined(separator: ",")

@@ -10,12 +10,12 @@ protocol MetadataVerb: Verb {
 
   func change(
     _ target: Target, _ words: PairArguments, isAlone: Bool, _ flags: ParsedFlags,
-    _ kubectl: inout Session
+    _ kubectl: inout KubectlSession
   ) throws(Halt) -> Problem?
 }
 
 extension MetadataVerb {
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let words = try PairArguments(flags.positional, noun, kubectl)
     if flags.bool("list"), !flags.string("output").isEmpty {
       throw kubectl.fail("--list and --output may not be specified together")
@@ -50,7 +50,7 @@ extension MetadataVerb {
     return 0
   }
 
-  func list(_ tree: Value, _ target: Target, _ isAlone: Bool, _ kubectl: inout Session) {
+  func list(_ tree: Value, _ target: Target, _ isAlone: Bool, _ kubectl: inout KubectlSession) {
     if !isAlone {
       kubectl.print(
         "Listing \(noun)s for \(target.resource.kind).\(target.resource.group)/\(target.name):")

@@ -11,7 +11,7 @@ struct PairArguments {
   var isEmpty: Bool { assigned.isEmpty && removed.isEmpty }
 
   /// `noun` is `label` or `annotation`.
-  init(_ words: [String], _ noun: String, _ kubectl: Session) throws(Halt) {
+  init(_ words: [String], _ noun: String, _ kubectl: KubectlSession) throws(Halt) {
     var pairs: [String] = []
     for word in words {
       let isPair = word.contains("=") && !word.hasPrefix("=") || word.hasSuffix("-")
@@ -39,7 +39,7 @@ struct PairArguments {
   }
 
   private mutating func read(
-    _ pair: String, _ noun: String, _ kubectl: Session
+    _ pair: String, _ noun: String, _ kubectl: KubectlSession
   ) throws(Halt) {
     guard let equals = pair.firstIndex(of: "=") else {
       if pair.count > 1 { removed.append(String(pair.dropLast())) }

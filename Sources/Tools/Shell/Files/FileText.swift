@@ -41,7 +41,7 @@ enum FileText {
 
 extension System {
   /// Like `find`, but a folder that exists only on the real disk counts as a folder.
-  mutating func lookUp(_ path: String) throws(Halt) -> FileFinding {
+  mutating func lookUp(_ path: String) throws(Halt) -> FileLookup {
     let finding = try find(path)
     if case .missing("is a directory") = finding { return .folder }
     return finding

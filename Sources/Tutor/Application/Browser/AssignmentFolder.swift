@@ -60,9 +60,9 @@ final class AssignmentFolder {
       guard earlier.contains(where: { $0.file.id == assignment?.file.id }) else {
         return assignment
       }
-      throw Leave(path: path, Text("another assignment has the same id", "另一份作业使用了相同的 id"))
+      throw ExitError(path: path, Text("another assignment has the same id", "另一份作业使用了相同的 id"))
     } catch {
-      if !isUnchanged { Speech.message(((error as? Leave)?.message ?? "\(error)") + "\n") }
+      if !isUnchanged { CLIMessages.message(((error as? ExitError)?.message ?? "\(error)") + "\n") }
       return nil
     }
   }

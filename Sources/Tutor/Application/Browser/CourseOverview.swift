@@ -14,7 +14,7 @@ struct CourseOverview {
   let examInProgress: SessionKey?
 
   func tree() throws -> Value {
-    let classroom: Classroom = try opening.factory.classroom()
+    let classroom: LoadedCourse = try opening.factory.classroom()
     let (valid, broken): ([AssignmentFolder.Assignment], [String]) = opening.assignments.current()
     let assignments: [AssignmentFolder.Assignment] = valid.filter {
       examInProgress == nil || examInProgress == .assignment($0.file.id)
@@ -31,7 +31,7 @@ struct CourseOverview {
     let kinds: [SessionKey.Practice] =
       Practice.exists(in: classroom.files) ? SessionKey.Practice.allCases : [.sandbox]
     tree["practice"] = .array(kinds.map { row(for: $0, classroom) })
-    let memory: ReviewMemory = MemoryFile(opening.settings.learner, isKept: true).memory
+    let memory: ReviewSchedule = MemoryFile(opening.settings.learner, isKept: true).memory
     guard kinds.contains(.quiz), !memory.due(on: MemoryFile.today).isEmpty else { return tree }
     let due: [String]? = try classroom.practice(for: "quiz").choose(
       topics: [], count: .max, seed: 1, memory: memory, today: MemoryFile.today, onlyDue: true)
@@ -101,7 +101,7 @@ struct CourseOverview {
     }
   }
 
-  private func row(for kind: SessionKey.Practice, _ classroom: Classroom) -> Value {
+  private func row(for kind: SessionKey.Practice, _ classroom: LoadedCourse) -> Value {
     let last: ProgressFiles.Attempt? = ProgressFiles(learner: opening.settings.learner)
       .latestAttempt(kind.rawValue)
     let lessons: [(id: String, name: Text)] = classroom.course.present.map { ($0.id, $0.title) }

@@ -8,17 +8,17 @@ extension SessionPlanner {
   /// A practice session with the defaults that its command has on a terminal.
   func practice(_ kind: SessionKey.Practice, _ choice: PracticeChoice) throws -> SessionStart {
     let seed: UInt64 = PracticeFiles.chance
-    let memory: ReviewMemory = MemoryFile(learner, isKept: true).memory
+    let memory: ReviewSchedule = MemoryFile(learner, isKept: true).memory
     switch kind {
     case .sandbox:
       let name: String = choice.topics.first ?? "default"
       guard var setup = Worlds.all.first(where: { $0.name == name })?.setup else {
-        throw Leave(unknown: Text("world", "环境"), name, choices: Worlds.all.map(\.name))
+        throw ExitError(unknown: Text("world", "环境"), name, choices: Worlds.all.map(\.name))
       }
       setup.use(.newest)
       var start: SessionStart = start(
         "sandbox", ["world": setup.tree, "manual": false], seed: setup.seed)
-      start.surroundings = Surroundings(profile, language)
+      start.surroundings = SessionSettings(profile, language)
       return start
     case .exam:
       return try exam(

@@ -16,9 +16,9 @@ struct WebError: Error {
       self = error
       return
     }
-    let leave: Leave? = error as? Leave
+    let leave: ExitError? = error as? ExitError
     guard let text = leave?.text, leave?.status == 2 else {
-      Speech.message((leave?.message ?? "kubestep: \(error)") + "\n")
+      CLIMessages.message((leave?.message ?? "kubestep: \(error)") + "\n")
       self.init(
         500, "The course has an error. The server's log has the details.", "课程文件有误，详情见服务器日志。")
       return
@@ -47,7 +47,7 @@ struct WebError: Error {
       "未能保存：\(reason.chinese)。之前的内容不受影响。")
   }
 
-  func response(in language: Language) -> HTTPResponse {
+  func response(in language: Language) -> ServerResponse {
     let body: Value = ["error": .string(text[language])]
     return .json(body.json(escapingHTML: true), status: status)
   }

@@ -7,8 +7,6 @@ import Terminal
 import Transcripts
 import Tree
 
-import protocol Lessons.Session
-
 /// What a new quiz, interview, exam or sandbox is about. A page can choose nothing else.
 struct PracticeChoice {
   /// For a sandbox, the name of a built-in world.
@@ -167,9 +165,9 @@ struct WebOpening {
     _ key: SessionKey, _ work: Work, _ resumption: Resumption, for request: WebRequest
   ) throws -> WebSession {
     guard let file = resumption.reopen(in: work.progress) else { throw WebError.openElsewhere }
-    var surroundings: Surroundings = resumption.session.surroundings
+    var surroundings: SessionSettings = resumption.session.surroundings
     surroundings.language = request.language
-    surroundings.columns = Surroundings.columns(request.columns, in: resumption.session.mode)
+    surroundings.columns = SessionSettings.columns(request.columns, in: resumption.session.mode)
     (surroundings.isTerminal, surroundings.isInteractive) = (true, true)
     (surroundings.isStyled, surroundings.isAccessible) = (true, false)
     surroundings.hasLegacyScoring = false
@@ -231,9 +229,9 @@ struct WebOpening {
       learner: settings.learner)
     if let file = work.assignment { return try planner.assignment(file, path: file.id) }
     guard case .practice(let kind) = key else {
-      let classroom: Classroom = try work.factory.classroom()
+      let classroom: LoadedCourse = try work.factory.classroom()
       var start: SessionStart = planner.start(
-        "lesson", Classroom.setup(try classroom.lesson(work.name), after: earlier), seed: 1)
+        "lesson", LoadedCourse.setup(try classroom.lesson(work.name), after: earlier), seed: 1)
       start.surroundings.completed =
         work.progress.overview(classroom.course.present.map(\.id), request.language).completed
       return start

@@ -14,11 +14,11 @@ final class WebRequest: Sendable {
   let action: Action
   let fields: Value
   let received: Int64 = SystemClock.monotonic.milliseconds
-  private let answer: Mutex<HTTPResponse?> = Mutex(nil)
+  private let answer: Mutex<ServerResponse?> = Mutex(nil)
 
   init(_ action: Action, _ fields: Value) { (self.action, self.fields) = (action, fields) }
 
-  var response: HTTPResponse? { answer.withLock { $0 } }
+  var response: ServerResponse? { answer.withLock { $0 } }
   var language: Language {
     fields["language"]?.string.flatMap(Language.init(rawValue:)) ?? .english
   }
@@ -26,7 +26,7 @@ final class WebRequest: Sendable {
   var columns: Int { integer("columns").map { min(max($0, 40), 200) } ?? 80 }
 
   /// Only the first response counts.
-  func respond(_ response: HTTPResponse) { answer.withLock { $0 = $0 ?? response } }
+  func respond(_ response: ServerResponse) { answer.withLock { $0 = $0 ?? response } }
 
   func integer(_ name: String) -> Int? { fields[name]?.int.map { Int(clamping: $0) } }
   func strings(_ name: String) -> [String] { (fields[name]?.array ?? []).compactMap(\.string) }

@@ -14,15 +14,15 @@ struct WebRoutes: Sendable {
   init(queue: RequestQueue, _ settings: WebSettings) {
     self.queue = queue
     page = WebPage(
-      title: "kubestep", language: settings.language ?? Speech.language,
+      title: "kubestep", language: settings.language ?? CLIMessages.language,
       parts: WebAssets.viewer + ["prose", "tutor"], entry: "startTutor",
       data: [
         "learner": .string(settings.learner ?? ""), "isHosted": .bool(settings.isHosted),
-        "isLanguageChosen": .bool(settings.language != nil || Speech.language != .english),
+        "isLanguageChosen": .bool(settings.language != nil || CLIMessages.language != .english),
       ], connects: true)
   }
 
-  func response(to request: HTTPRequest) -> HTTPResponse {
+  func response(to request: ServerRequest) -> ServerResponse {
     guard let body = request.body else {
       guard request.path == [""] else { return .notFound }
       return .content(page.html, type: "text/html", policy: page.contentSecurityPolicy)

@@ -35,12 +35,12 @@ struct ArchiveCommand: ParsableCommand {
 
   mutating func run() throws {
     _ = try Languages.chosen(lang)
-    let target = try Classroom(folder ?? lessons)
+    let target = try LoadedCourse(folder ?? lessons)
     var indexes: [String: RevisionIndex] = [:]
     var writes: [(path: String, text: String)] = []
     var changed: [RevisionIndex.Item] = []
     do {
-      for content in try contents(of: from.map { try Classroom($0) } ?? target) {
+      for content in try contents(of: from.map { try LoadedCourse($0) } ?? target) {
         let files = archive(for: content, in: target)
         let before = try indexes[files.root] ?? RevisionIndex(files)
         var index = before
@@ -52,14 +52,14 @@ struct ArchiveCommand: ParsableCommand {
         changed.append(item)
       }
     } catch let problem as LessonProblem {
-      throw Leave(broken: problem)
+      throw ExitError(broken: problem)
     }
     let names = changed.map(\.name).joined(separator: ", ")
     guard !changed.isEmpty else {
       return Output.write(localized("The archive is up to date.\n", "存档已是最新。\n"))
     }
     if check {
-      throw Leave(
+      throw ExitError(
         Text("not archived: \(names); run kubestep archive", "尚未存档：\(names)；请运行 kubestep archive"),
         status: 1)
     }
@@ -69,17 +69,17 @@ struct ArchiveCommand: ParsableCommand {
       Disk.makeFolder(Disk.folder(of: path), mode: 0o777)
       try Disk.at(path) { try AtomicFile.write(text, to: path, mode: 0o666) }
     }
-    Output.write(Speech.fitted(localized("Archived \(names).\n", "已存档：\(names)。\n")))
+    Output.write(CLIMessages.fitted(localized("Archived \(names).\n", "已存档：\(names)。\n")))
   }
 
   /// Checks the lessons and question banks to be archived, and stops with the findings if any fails.
-  private func verify(_ subjects: [String], in classroom: Classroom) throws {
+  private func verify(_ subjects: [String], in classroom: LoadedCourse) throws {
     var names: [String] = classroom.course.present.map(\.id).filter {
       subjects.contains(Content.subject(ofLesson: $0))
     }
     if names.count < subjects.count, !names.contains("practice") { names.append("practice") }
-    let course: Proof = try PracticeFiles.reading { () throws(LessonProblem) in
-      try CourseProof(classroom.files).proofOfCourse()
+    let course: CheckReport = try PracticeFiles.reading { () throws(LessonProblem) in
+      try CourseChecker(classroom.files).proofOfCourse()
     }
     var report: String = course.text
     let targets = names.map { Proving.Target(name: $0, folder: classroom.files.root).sharded }
@@ -91,20 +91,20 @@ struct ArchiveCommand: ParsableCommand {
     where !line.hasPrefix("ok  ") && !line.hasPrefix("warn  ") {
       Output.message(line + "\n")
     }
-    throw Leave(
+    throw ExitError(
       Text(
         "nothing was archived; fix these errors, or add --force to archive anyway",
         "未存档任何内容；请修正上述错误，或加上 --force 强制存档"), status: status)
   }
 
   /// A standalone lesson keeps its revisions in its own folder, so that they move with it.
-  private func archive(for content: Content, in classroom: Classroom) -> LessonFiles {
+  private func archive(for content: Content, in classroom: LoadedCourse) -> LessonFiles {
     let item = classroom.course.items.first { Content.subject(ofLesson: $0.id) == content.subject }
     guard classroom.course.isStandalone, let item else { return classroom.files }
     return classroom.files.subfolder(item.folder)
   }
 
-  private func contents(of classroom: Classroom) throws -> [Content] {
+  private func contents(of classroom: LoadedCourse) throws -> [Content] {
     let lessons = try classroom.course.present.map {
       Content(try classroom.lesson($0.id), in: classroom.files)
     }

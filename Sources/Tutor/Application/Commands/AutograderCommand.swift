@@ -35,9 +35,9 @@ struct AutograderCommand: ParsableCommand {
   func run() throws {
     if let root { return try GradescopeRun(root: root).writeResults() }
     _ = try Languages.chosen(lang)
-    guard let assignment else { throw Leave(Text("name an assignment file", "请指定作业文件")) }
+    guard let assignment else { throw ExitError(Text("name an assignment file", "请指定作业文件")) }
     guard (1...10_000).contains(points ?? 1) else {
-      throw Leave(Text("--points takes 1 to 10000", "--points 应为 1 到 10000"))
+      throw ExitError(Text("--points takes 1 to 10000", "--points 应为 1 到 10000"))
     }
     let factory: SessionFactory = SessionFactory(lessons: lessons)
     let text: String = try AssignmentFile.text(at: assignment)
@@ -48,7 +48,7 @@ struct AutograderCommand: ParsableCommand {
       assignment: text, roster: rosterText,
       classroom: try factory.classroom(),
       settings: GradescopeSettings(
-        points: points, visibility: visibility, language: Speech.language))
+        points: points, visibility: visibility, language: CLIMessages.language))
     try package.write(to: output)
     Output.write(
       localized(

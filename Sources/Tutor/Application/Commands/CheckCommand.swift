@@ -45,7 +45,7 @@ struct CheckCommand: ParsableCommand {
       } else {
         let files = try CourseFiles.find(lessons ?? paths.compactMap { $0 }.first)
         let proof = try courseProof(files)
-        if proof.isListBroken, !worker { throw Leave(status: report(proof.proofOfCourse())) }
+        if proof.isListBroken, !worker { throw ExitError(status: report(proof.proofOfCourse())) }
         targets.append(Proving.Target(name: try id(of: name, proof), folder: files.root))
       }
     }
@@ -54,10 +54,11 @@ struct CheckCommand: ParsableCommand {
       status = max(status, try check(targets[0]))
     } else {
       let options =
-        ["--seeds=\(seeds)", "--lang=" + Speech.language.rawValue] + (strict ? ["--strict"] : [])
+        ["--seeds=\(seeds)", "--lang=" + CLIMessages.language.rawValue]
+        + (strict ? ["--strict"] : [])
       status = max(status, try Proving(targets: targets, options: options).run())
     }
-    if status > 0 { throw Leave(status: status) }
+    if status > 0 { throw ExitError(status: status) }
   }
 
   /// What a folder holds. For a whole course, this first checks the files that its lessons share.
@@ -77,7 +78,7 @@ struct CheckCommand: ParsableCommand {
   }
 
   /// The ID that a name stands for: a lesson, a question, an exam task, or `practice`.
-  private func id(of name: String, _ proof: CourseProof) throws -> String {
+  private func id(of name: String, _ proof: CourseChecker) throws -> String {
     let (course, files) = (proof.course, proof.files)
     if name == "practice" { return name }
     if let known = try? Practice(files), known.question(name) ?? known.task(name) != nil {
@@ -105,14 +106,16 @@ struct CheckCommand: ParsableCommand {
     return max(status, report(result))
   }
 
-  private func courseProof(_ files: LessonFiles) throws -> CourseProof {
+  private func courseProof(_ files: LessonFiles) throws -> CourseChecker {
     var files = files
     if strict { files.isStrict = true }
-    do throws(LessonProblem) { return try CourseProof(files) } catch { throw Leave(broken: error) }
+    do throws(LessonProblem) { return try CourseChecker(files) } catch {
+      throw ExitError(broken: error)
+    }
   }
 
   /// Prints a result and returns its exit code.
-  private func report(_ proof: Proof) -> Int32 {
+  private func report(_ proof: CheckReport) -> Int32 {
     Output.write(shard == nil ? proof.text : proof.json)
     return proof.isBroken ? 3 : proof.holds ? 0 : 1
   }

@@ -76,7 +76,7 @@ struct ExamCommand: ParsableCommand {
     let last = driver.session
     guard last.isOver else {
       guard isPaced else {
-        throw Leave(Text("the exam ended without being submitted", "考试未交卷就结束了"), status: 1)
+        throw ExitError(Text("the exam ended without being submitted", "考试未交卷就结束了"), status: 1)
       }
       guard driver.recording.isSaved else { return }
       var words: [String] = ["kubestep", "exam"] + opening.courseOptions
@@ -86,7 +86,7 @@ struct ExamCommand: ParsableCommand {
       return Output.write("  " + words.map(LearnCommand.shellWord).joined(separator: " ") + "\n")
     }
     if json { Output.write(last.tree.json(escapingHTML: false) + "\n") }
-    throw Leave(status: last.hasPassed ? 0 : 1)
+    throw ExitError(status: last.hasPassed ? 0 : 1)
   }
 
   /// The exam that was broken off, with its clock where it stood, or a new one.

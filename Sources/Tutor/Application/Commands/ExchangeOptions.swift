@@ -42,7 +42,7 @@ struct ExchangeOptions: ParsableArguments {
     let practice = try importedQuestions(language)?.practice ?? factory.classroom().practice()
     let seed = seed ?? (TerminalProfile.current().isInputTerminal ? PracticeFiles.chance : 1)
     guard let chosen = practice.choose(topics: topics, count: .max, seed: seed) else {
-      throw Leave(
+      throw ExitError(
         unknown: Text("topic", "主题"), topics.joined(separator: " "), choices: practice.subjects)
     }
     let questions = try PracticeFiles.reading { () throws(LessonProblem) in

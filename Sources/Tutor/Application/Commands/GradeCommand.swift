@@ -89,7 +89,7 @@ struct GradeCommand: ParsableCommand {
     let pool = WorkerPool(
       size: min(jobs ?? CurrentProcess.processorCount, 256), limits: limits
     ) { try WorkerProcess(arguments, assignment: text) }
-    if stream { throw Leave(status: try GradeStream.run(on: pool)) }
+    if stream { throw ExitError(status: try GradeStream.run(on: pool)) }
     let destination = try ReportDestination(
       path: format == .html ? nil : output,
       inputs: paths + [assignment, roster, gradebook].compactMap { $0 })
@@ -106,79 +106,83 @@ struct GradeCommand: ParsableCommand {
       pagesIn: folder, sparing: destination)
     guard grades.count > 0 || roster != nil else {
       if format == .gradescope {
-        try destination.write(GradescopeResults(language: Speech.language).text(for: []))
+        try destination.write(GradescopeResults(language: CLIMessages.language).text(for: []))
         try destination.finish()
       }
-      throw Leave(Text("no transcripts found", "没有找到记录文件"))
+      throw ExitError(Text("no transcripts found", "没有找到记录文件"))
     }
     if let sheet, let gradebook {
       let filled = try FilledSheet(
-        sheet, with: grades, accepted: accept.compactMap(Remark.Code.init),
+        sheet, with: grades, accepted: accept.compactMap(GradeFlag.Code.init),
         checksAssignment: file != nil)
       let bytes = try Roster.reading(gradebook) { try filled.sheet.bytes() }
       try destination.write(bytes, showing: filled.sheet.text)
       try destination.finish()
       Output.message(filled.summary)
-      throw Leave(status: filled.exitCode)
+      throw ExitError(status: filled.exitCode)
     }
     if let folder { try writeIndex(grades, file, to: folder) }
-    throw Leave(status: try report(grades, to: destination))
+    throw ExitError(status: try report(grades, to: destination))
   }
 
   private func checkOptions() throws {
     _ = try Languages.chosen(lang)
     if lessons != nil { _ = try CourseFiles.folder(lessons) }
     guard (1...86_400).contains(limit) else {
-      throw Leave(Text("--limit takes 1 to 86400 seconds", "--limit 应为 1 到 86400 秒"))
+      throw ExitError(Text("--limit takes 1 to 86400 seconds", "--limit 应为 1 到 86400 秒"))
     }
-    guard (jobs ?? 1) > 0 else { throw Leave(Text("--jobs must be at least 1", "--jobs 至少为 1")) }
+    guard (jobs ?? 1) > 0 else {
+      throw ExitError(Text("--jobs must be at least 1", "--jobs 至少为 1"))
+    }
     if stream, !paths.isEmpty || roster != nil || output != nil || ![.text, .json].contains(format)
     {
-      throw Leave(
+      throw ExitError(
         Text(
           "--stream cannot be combined with paths, --roster, --output or --format",
           "--stream 不能与路径、--roster、--output 或 --format 同时使用"))
     }
     if gradebook != nil, stream || format != .text {
-      throw Leave(
+      throw ExitError(
         Text(
           "--gradebook cannot be combined with --format or --stream",
           "--gradebook 不能与 --format 或 --stream 同时使用"))
     }
     if let flag = column != nil ? "--column" : accept.isEmpty ? nil : "--accept", gradebook == nil {
-      throw Leave(Text("\(flag) needs --gradebook", "\(flag) 需要与 --gradebook 一起使用"))
+      throw ExitError(Text("\(flag) needs --gradebook", "\(flag) 需要与 --gradebook 一起使用"))
     }
-    let acceptable: [String] = Remark.Code.allCases.filter(\.isAcceptable).map(\.rawValue)
+    let acceptable: [String] = GradeFlag.Code.allCases.filter(\.isAcceptable).map(\.rawValue)
     if !accept.allSatisfy(acceptable.contains) {
-      throw Leave(
+      throw ExitError(
         Text(
           "--accept takes one of \(acceptable.joined(separator: ", "))",
           "--accept 应为以下之一：\(acceptable.joined(separator: "、"))"))
     }
     if let encoding, TextEncoding(named: encoding) == nil {
-      throw Leave(
+      throw ExitError(
         Text(
           "unknown encoding \"\(encoding)\"; try utf-8, windows-1252 or gb18030",
           "未知的编码“\(encoding)”；可以使用 utf-8、gb18030 或 windows-1252"))
     }
     if encoding != nil, roster == nil, gradebook == nil {
-      throw Leave(
+      throw ExitError(
         Text(
           "--encoding needs --roster or --gradebook", "--encoding 需要与 --roster 或 --gradebook 一起使用"))
     }
     if format == .html, output?.isEmpty ?? true {
-      throw Leave(
+      throw ExitError(
         Text(
           "--format html writes several files; name their folder with --output",
           "--format html 会写入多个文件；请用 --output 指定目录"))
     }
     guard stream || worker || !paths.isEmpty else {
-      throw Leave(Text("name a transcript, a folder or a zip file", "请指定记录文件、目录或 zip 压缩包"))
+      throw ExitError(Text("name a transcript, a folder or a zip file", "请指定记录文件、目录或 zip 压缩包"))
     }
   }
 
   private var workerArguments: [String] {
-    var arguments = ["grade", "--worker", "--limit=\(limit)", "--lang=" + Speech.language.rawValue]
+    var arguments = [
+      "grade", "--worker", "--limit=\(limit)", "--lang=" + CLIMessages.language.rawValue,
+    ]
     if let lessons { arguments.append("--lessons=" + lessons) }
     if let pass { arguments.append("--pass=\(pass.percent)") }
     if detail { arguments.append("--detail") }
@@ -202,7 +206,7 @@ struct GradeCommand: ParsableCommand {
     while let submission = reader.next() {
       if folder?.contains(submission) == true { continue }
       let (path, pathInCollection) = (submission.path, submission.pathInCollection)
-      var (content, isHosted, remark): (Submission.Content, Bool, Remark?) = (
+      var (content, isHosted, remark): (Submission.Content, Bool, GradeFlag?) = (
         submission.content, false, nil
       )
       switch arguments.contains(path) ? .unrelated : hosted.verdict(on: path) {
@@ -229,12 +233,12 @@ struct GradeCommand: ParsableCommand {
           String(decoding: bytes, as: UTF8.self), file: path, page: folder?.nextReplay(of: bytes),
           completion: add)
       case .unreadable(let reason):
-        let grade = Grade(path, status: .unreadable, problem: reason[Speech.language])
+        let grade = Grade(path, status: .unreadable, problem: reason[CLIMessages.language])
         try pool.submit(grade, completion: add)
       case .skipped(let reason):
         gradebook.skip(submission)
         progress.finish()
-        warn(path, localized("skipped: ", "已跳过：") + reason[Speech.language])
+        warn(path, localized("skipped: ", "已跳过：") + reason[CLIMessages.language])
       }
     }
     try pool.finish()
@@ -243,23 +247,23 @@ struct GradeCommand: ParsableCommand {
   private func writeIndex(
     _ gradebook: Gradebook, _ assignment: AssignmentFile?, to folder: ReportFolder
   ) throws {
-    var report = ClassReport(language: Speech.language)
+    var report = ClassReport(language: CLIMessages.language)
     try gradebook.read { grade in
       report.add(grade)
       if let page = grade.page { folder.keep(page) }
     }
     let data = report.tree(assignment: assignment?.id, due: assignment?.due?.text)
-    try folder.finish(index: ClassReportPage.html(data, language: Speech.language))
+    try folder.finish(index: ClassReportPage.html(data, language: CLIMessages.language))
     let path = folder.indexPath.inOneLine
     Output.write(localized("Wrote \(path).\n", "已写入 \(path)。\n"))
   }
 
   /// Returns the highest exit code of all rows.
   private func report(_ gradebook: Gradebook, to destination: ReportDestination) throws -> Int32 {
-    var report = GradeReport(format, language: Speech.language, isDetailed: detail)
+    var report = GradeReport(format, language: CLIMessages.language, isDetailed: detail)
     let write = { (text: String) in
       try destination.write(
-        format == .html || format == .text && output == nil ? Speech.fitted(text) : text)
+        format == .html || format == .text && output == nil ? CLIMessages.fitted(text) : text)
     }
     var exitCode: Int32 = 0
     var learners: Set<String> = []

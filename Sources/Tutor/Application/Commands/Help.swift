@@ -3,14 +3,14 @@ import Resources
 
 /// Text in the language of `--lang` or the locale.
 package func localized(_ english: String, _ chinese: String) -> String {
-  Text(english, chinese)[Speech.language]
+  Text(english, chinese)[CLIMessages.language]
 }
 
 extension ArgumentHelp {
   package static func localized(_ english: String, _ chinese: String, valueName: String? = nil)
     -> Self
   {
-    ArgumentHelp(Text(english, chinese)[Speech.language], valueName: valueName)
+    ArgumentHelp(Text(english, chinese)[CLIMessages.language], valueName: valueName)
   }
 
   package static var language: Self {
@@ -28,11 +28,11 @@ extension ArgumentHelp {
   }
 }
 
-extension Leave {
+extension ExitError {
   /// A usage error, or an error in a file that the user named.
   package init(path: String? = nil, line: Int? = nil, _ text: Text, status: Int32 = 2) {
     let place = path.map { [$0 + (line.map { ":\($0)" } ?? "")] } ?? []
-    let parts = ["kubestep"] + place + [text[Speech.language]]
+    let parts = ["kubestep"] + place + [text[CLIMessages.language]]
     self.init(status: status, message: parts.joined(separator: localized(": ", "：")))
     self.text = text
   }

@@ -69,15 +69,15 @@ struct InterviewCommand: ParsableCommand {
     try reading.apply()
     let language = try Languages.chosen(lang)
     if let export, !["markdown", "md"].contains(export) {
-      throw Leave(unknown: Text("export format", "导出格式"), export, choices: ["markdown"])
+      throw ExitError(unknown: Text("export format", "导出格式"), export, choices: ["markdown"])
     }
     if export != nil, list || json {
-      throw Leave(
+      throw ExitError(
         Text(
           "--export cannot be combined with --list or --json", "--export 不能与 --list 或 --json 同时使用"))
     }
     if json, !list, !followUps {
-      throw Leave(
+      throw ExitError(
         Text("--json needs --list or --follow-ups", "--json 需要与 --list 或 --follow-ups 一起使用"))
     }
     let factory = SessionFactory(lessons: lessons)
@@ -97,7 +97,7 @@ struct InterviewCommand: ParsableCommand {
       if json { return Output.write(sheet.tree.json(escapingHTML: false) + "\n") }
       return Output.write(list ? sheet.list : sheet.markdown)
     }
-    if let note { Output.write(profile.styled(Speech.fitted(note[language] + "\n\n"), .dim)) }
+    if let note { Output.write(profile.styled(CLIMessages.fitted(note[language] + "\n\n"), .dim)) }
     let start: SessionStart = SessionPlanner(
       factory: factory, profile: profile, language: language, learner: learner
     ).interview(

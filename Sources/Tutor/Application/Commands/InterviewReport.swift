@@ -4,8 +4,6 @@ import Terminal
 import Transcripts
 import Tree
 
-import protocol Lessons.Session
-
 /// An interview as JSON, one object per line: each prompt, each result and the totals.
 @MainActor
 final class InterviewReport {

@@ -71,15 +71,15 @@ struct LearnCommand: ParsableCommand {
           profile, command: "kubestep learn \(found.id)", title: found.title.english),
         seed: seed, learner: learner ?? "", progress: progress, record: record,
         isLanguageChosen: lang != nil)
-      var around = Surroundings.ofLesson(profile, language, completed: overview.completed)
+      var around = SessionSettings.ofLesson(profile, language, completed: overview.completed)
       around.mark = pass ?? .lesson
       let opened: LessonOpening.Opened
       do { opened = try open(opening, around, isInteractive, isReturning, isRetrying) } catch let
-        leave as Leave
+        leave as ExitError
         where record != self.record && !leave.message.isEmpty
       {
         // Only the first lesson's recording was requested; a later lesson opens even if it cannot be recorded.
-        Speech.message(leave.message + "\n")
+        CLIMessages.message(leave.message + "\n")
         opening.record = nil
         opened = try open(opening, around, isInteractive, isReturning, isRetrying)
       }
@@ -109,12 +109,12 @@ struct LearnCommand: ParsableCommand {
         record = record.map { nextRecord($0, found.id, next) }
       }
     }
-    throw Leave(status: isInteractive ? 0 : status)
+    throw ExitError(status: isInteractive ? 0 : status)
   }
 
   /// On a terminal the learner goes on where the last recording ends.
   @MainActor private func open(
-    _ opening: LessonOpening, _ around: Surroundings, _ isInteractive: Bool, _ isReturning: Bool,
+    _ opening: LessonOpening, _ around: SessionSettings, _ isInteractive: Bool, _ isReturning: Bool,
     _ isRetrying: Bool
   ) throws -> LessonOpening.Opened {
     guard isInteractive, !isRetrying, !fresh || isReturning, let progress = opening.progress else {
@@ -128,7 +128,7 @@ struct LearnCommand: ParsableCommand {
         switch FinishedLesson.ask(opening.lesson, last.progress, around.language) {
         case .review: break
         case .restart: return try opening.begin(around, restart: .requested)
-        case .quit: throw Leave(status: 0)
+        case .quit: throw ExitError(status: 0)
         }
       }
       var opened: LessonOpening.Opened = try opening.goOn(last, progress, around)
@@ -149,7 +149,7 @@ struct LearnCommand: ParsableCommand {
     let driver = TerminalDriver(opened.session, profile: profile, recording: opened.recording)
     if profile.isInputTerminal { driver.savedProgress = savedProgress }
     if let note = opened.note {
-      Output.write(Speech.fitted(note[opened.session.language] + "\n\n"))
+      Output.write(CLIMessages.fitted(note[opened.session.language] + "\n\n"))
     }
     if opened.isBack {
       driver.greet()
@@ -160,7 +160,7 @@ struct LearnCommand: ParsableCommand {
       if profile.isInputTerminal {
         driver.say(advice)
       } else {
-        Speech.message(advice[opened.session.language] + "\n")
+        CLIMessages.message(advice[opened.session.language] + "\n")
       }
     }
     if profile.isInputTerminal, !opened.recording.paths.isEmpty {
@@ -217,7 +217,7 @@ struct LearnCommand: ParsableCommand {
     var stem = path.hasSuffix(".cast") ? String(path.dropLast(5)) : path
     if stem.hasSuffix("-" + lesson) { stem.removeLast(lesson.count + 1) }
     let name = stem + "-" + next + ".cast"
-    Speech.message(
+    CLIMessages.message(
       localized("kubestep: recording \(next) to \(name)\n", "kubestep：\(next) 将记录到 \(name)\n"))
     return name
   }

@@ -28,19 +28,20 @@ struct NewLessonCommand: ParsableCommand {
     let names = EmbeddedFiles.paths.filter { $0.hasPrefix(prefix) }.map {
       String($0.dropFirst(prefix.count))
     }
-    guard !folder.isEmpty else { throw Leave(Text("the folder name is empty", "目录名不能为空")) }
+    guard !folder.isEmpty else { throw ExitError(Text("the folder name is empty", "目录名不能为空")) }
     let base = folder.hasSuffix("/") ? folder : folder + "/"
     // The other language's text, or a course, would be mixed up with the new files.
     let reserved = names + Language.allCases.map { $0.rawValue + ".md" } + ["course.yaml"]
     if let name = Disk.list(folder)?.first(where: { reserved.contains($0) }) {
-      throw Leave(path: base + name, Text("already exists; nothing was written", "文件已存在，未写入任何内容"))
+      throw ExitError(
+        path: base + name, Text("already exists; nothing was written", "文件已存在，未写入任何内容"))
     }
-    if let reason = Disk.makeFolder(folder, mode: 0o777) { throw Leave(path: folder, reason) }
+    if let reason = Disk.makeFolder(folder, mode: 0o777) { throw ExitError(path: folder, reason) }
     let id = Self.id(forFolder: Disk.realPath(folder) ?? folder)
     for name in names {
       let text = (EmbeddedFiles.text(prefix + name) ?? "").replacing("my-lesson", with: id)
       if let reason = Disk.put(base + name, Array(text.utf8)) {
-        throw Leave(path: base + name, reason)
+        throw ExitError(path: base + name, reason)
       }
     }
     let word = LearnCommand.shellWord(folder.hasPrefix("-") ? "./" + folder : folder)

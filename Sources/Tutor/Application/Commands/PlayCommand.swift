@@ -37,7 +37,7 @@ struct PlayCommand: ParsableCommand {
     let language = try Languages.chosen(lang)
     let transcript = try TranscriptFiles.read(file)
     guard let factor = Double(speed), factor == 0 || (0.001...1_000_000).contains(factor) else {
-      throw Leave(
+      throw ExitError(
         Text(
           "--speed must be 0 or between 0.001 and 1000000", "--speed 应为 0，或 0.001 到 1000000 之间的数"))
     }
@@ -53,12 +53,12 @@ struct PlayCommand: ParsableCommand {
         // Pauses are capped at two seconds, so that the viewer need not sit through the learner's thinking.
         wait(Double(min(event.milliseconds, 2_000)) / 1_000 / factor)
       }
-      if Interrupts.take() { throw Leave(status: 130) }
+      if Interrupts.take() { throw ExitError(status: 130) }
       if event.code == "o" { Output.replay(event.data) }
       try viewed?.follow(event)
     }
     if transcript.isTorn || transcript.start != nil && !transcript.isComplete {
-      Speech.warn(Text("the transcript ends unexpectedly", "记录在此处意外中断"))
+      CLIMessages.warn(Text("the transcript ends unexpectedly", "记录在此处意外中断"))
     }
     LiveView.waitBeforeExit()
   }
@@ -75,7 +75,7 @@ struct PlayCommand: ParsableCommand {
   @MainActor private func playLive(_ transcript: Transcript) throws {
     _ = try TranscriptFiles.replayable(transcript, file)
     if let at, !(1...max(1, transcript.lines.count)).contains(at) {
-      throw Leave(option: "--at", outside: 1...max(1, transcript.lines.count))
+      throw ExitError(option: "--at", outside: 1...max(1, transcript.lines.count))
     }
     if Double(speed) != 1 {
       Output.message(

@@ -6,8 +6,6 @@ import Terminal
 import Transcripts
 import Tree
 
-import protocol Lessons.Session
-
 /// The options that `quiz` and `review` share, and the session that both run.
 struct QuizOptions: ParsableArguments {
   /// The questions to draw from.
@@ -58,9 +56,9 @@ struct QuizOptions: ParsableArguments {
         ? Text("This course has no quiz questions.", "此课程没有测验题。")
         : nothingDue(next: memory.memory.nextDue(among: ids))
       let text = reason[language] + "\n"
-      return json ? Output.message(text) : Output.write(Speech.fitted(text))
+      return json ? Output.message(text) : Output.write(CLIMessages.fitted(text))
     }
-    if let note { Output.write(profile.styled(Speech.fitted(note[language] + "\n\n"), .dim)) }
+    if let note { Output.write(profile.styled(CLIMessages.fitted(note[language] + "\n\n"), .dim)) }
     let start: SessionStart = planner.start(
       "quiz", SessionFactory.setup(chosen: chosen, isPaced: isPaced, imported: imported?.text),
       seed: seed)
@@ -77,7 +75,9 @@ struct QuizOptions: ParsableArguments {
       report?.take(session)
     }
     driver.run(historyName: "quiz.history")
-    if !profile.isInputTerminal || json { throw Leave(status: driver.session.hasPassed ? 0 : 1) }
+    if !profile.isInputTerminal || json {
+      throw ExitError(status: driver.session.hasPassed ? 0 : 1)
+    }
   }
 
   @MainActor private func nothingDue(next day: Int?) -> Text {

@@ -65,7 +65,7 @@ struct SandboxCommand: ParsableCommand {
     let language = try Languages.chosen(lang)
     try view.start(language)
     LargeHeap.prepare(forNodes: setup.nodes.count)
-    var surroundings = Surroundings(profile, language)
+    var surroundings = SessionSettings(profile, language)
     if json { surroundings.isTerminal = false }
     let progress = ProgressFiles()
     let start = SessionStart(
@@ -77,38 +77,38 @@ struct SandboxCommand: ParsableCommand {
       try resume
       ? goOn(opening, progress, language) : opening.begin(keeping: isKept ? progress : nil)
     driver.frontEnd.viewFeed.show(driver.session)
-    if json { throw Leave(status: JSONLines.run(lines, driver)) }
+    if json { throw ExitError(status: JSONLines.run(lines, driver)) }
     if lines.isEmpty {
       if profile.isInputTerminal, !resume {
         let hasPast = isKept && !progress.attempts("sandbox", language).isEmpty
         let text = greeting(setup, language, hasPast: hasPast)
-        Output.write(Speech.laidOut(text, columns: profile.columns))
+        Output.write(CLIMessages.laidOut(text, columns: profile.columns))
       }
-      throw Leave(status: driver.run(historyName: "sandbox.history"))
+      throw ExitError(status: driver.run(historyName: "sandbox.history"))
     }
     for line in lines where driver.runCommand(in: line) == nil { driver.take(line) }
     let status = driver.end()
     if profile.isInputTerminal { LiveView.waitBeforeExit() }
-    throw Leave(status: status)
+    throw ExitError(status: status)
   }
 
   @MainActor private func goOn(
     _ opening: PracticeOpening, _ progress: ProgressFiles, _ language: Language
   ) throws -> TerminalDriver {
     if world != nil || nodes != nil || seed != nil || manual {
-      Speech.message(
+      CLIMessages.message(
         localized(
           "kubestep: --world, --nodes, --seed and --manual have no effect with --resume\n",
           "kubestep：使用 --resume 时，--world、--nodes、--seed 和 --manual 不起作用\n"))
     }
     if kubernetes != nil {
-      Speech.message(
+      CLIMessages.message(
         localized(
           "kubestep: --kubernetes has no effect with --resume\n",
           "kubestep：使用 --resume 时，--kubernetes 不起作用\n"))
     }
     guard let driver = try opening.goOn(progress) else {
-      throw Leave(
+      throw ExitError(
         Text(
           "there is no sandbox to resume; only interactive sessions are saved",
           "没有可恢复的沙箱；只有交互式会话才会保存"))
@@ -118,7 +118,7 @@ struct SandboxCommand: ParsableCommand {
     let text = Text(
       "Your last sandbox, as you left it: \(count) events have happened. undo and back go into its past.\n",
       "这是你上次离开时的沙箱，已发生 \(count) 个事件。可用 undo 和 back 回到过去。\n")
-    Output.write(Speech.laidOut(text[language], columns: opening.profile.columns))
+    Output.write(CLIMessages.laidOut(text[language], columns: opening.profile.columns))
     return driver
   }
 
@@ -155,13 +155,13 @@ struct SandboxCommand: ParsableCommand {
     }
     if let nodes {
       guard (1...5_000).contains(nodes) else {
-        throw Leave(option: "--nodes", outside: 1...5_000)
+        throw ExitError(option: "--nodes", outside: 1...5_000)
       }
       setup = .numbered(nodes)
     }
     if let kubernetes {
       guard let named = Release(named: kubernetes) else {
-        throw Leave(
+        throw ExitError(
           Text(
             "--kubernetes must be one of \(Release.supportedNames)",
             "--kubernetes 必须是以下版本之一：\(Release.supportedNames)"))

@@ -5,8 +5,6 @@ import Resources
 import Terminal
 import Transcripts
 
-import protocol Lessons.Session
-
 /// What `start` prints before and after the session.
 extension StartCommand {
   func introduce(_ file: AssignmentFile, _ session: any Session) {
@@ -89,6 +87,6 @@ extension StartCommand {
   }
 
   func say(_ text: Text, _ session: any Session) {
-    Output.write(Speech.fitted(text[session.surroundings.language] + "\n"))
+    Output.write(CLIMessages.fitted(text[session.surroundings.language] + "\n"))
   }
 }

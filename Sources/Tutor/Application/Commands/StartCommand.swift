@@ -6,8 +6,6 @@ import Terminal
 import Transcripts
 import Tree
 
-import protocol Lessons.Session
-
 /// `kubestep start ASSIGNMENT --learner ID`.
 struct StartCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
@@ -35,16 +33,16 @@ struct StartCommand: ParsableCommand {
   @MainActor private func start() throws {
     try reading.apply()
     guard (1...80).contains(learner.utf8.count) else {
-      throw Leave(Text("--learner takes an ID of 1 to 80 bytes", "--learner 应为 1 到 80 字节的学号"))
+      throw ExitError(Text("--learner takes an ID of 1 to 80 bytes", "--learner 应为 1 到 80 字节的学号"))
     }
     let factory = SessionFactory(lessons: lessons)
     let file = try AssignmentFile(
       AssignmentFile.text(at: assignment), path: assignment, factory, isGrading: false)
     guard !fresh || file.mode == "lesson" else {
-      throw Leave(Text("an assigned quiz or exam has only one attempt", "布置的测验和考试只有一次作答机会"))
+      throw ExitError(Text("an assigned quiz or exam has only one attempt", "布置的测验和考试只有一次作答机会"))
     }
     guard !view.isEnabled || file.mode != "exam" else {
-      throw Leave(Text("the live view is not available in an exam", "考试中不能使用实时视图"))
+      throw ExitError(Text("the live view is not available in an exam", "考试中不能使用实时视图"))
     }
     let profile = TerminalProfile.current()
     let start: SessionStart = try SessionPlanner(
@@ -72,7 +70,7 @@ struct StartCommand: ParsableCommand {
     {
       NestedCommand.run(["learn", next] + opening.courseOptions, driver.session.language)
     }
-    if !hasPassed { throw Leave(status: 1) }
+    if !hasPassed { throw ExitError(status: 1) }
   }
 
   @MainActor private func run(_ file: AssignmentFile, _ opening: PracticeOpening, isFresh: Bool)
@@ -84,7 +82,7 @@ struct StartCommand: ParsableCommand {
     let driver =
       try resumed ?? opening.begin(keeping: progress, restart: isFresh ? .requested : .unavailable)
     guard !driver.recording.paths.isEmpty else {
-      throw Leave(
+      throw ExitError(
         Text(
           "your work cannot be saved anywhere; free some space, or pass --record with a file on a writable disk",
           "作答无处保存；请释放磁盘空间，或用 --record 指定可写磁盘上的文件"))
@@ -122,14 +120,14 @@ struct StartCommand: ParsableCommand {
         .first
     else { return nil }
     guard let resumption = Resumption(attempt, opening.factory, surroundings.language) else {
-      throw Leave(
+      throw ExitError(
         path: attempt.path,
         Text(
           "this attempt needs questions that the course no longer has; hand it in as it is, or use --lessons with the course that you started it on",
           "课程中已没有这次作答所用的题目；请直接提交此文件，或用 --lessons 指定开始作答时的课程"))
     }
     guard let file = resumption.reopen(in: progress) else {
-      throw Leave(Text("this assignment is open in another window", "这份作业已在另一个窗口中打开"))
+      throw ExitError(Text("this assignment is open in another window", "这份作业已在另一个窗口中打开"))
     }
     if lang == nil { surroundings.language = resumption.session.surroundings.language }
     let driver: TerminalDriver = try opening.driver(continuing: resumption, in: file, surroundings)

@@ -34,7 +34,7 @@ struct TranscriptCommand: ParsableCommand {
       let chosen = try Languages.chosen(lang)
       if lessons != nil { _ = try CourseFiles.folder(lessons) }
       guard (1...86_400).contains(limit) else {
-        throw Leave(Text("--limit takes 1 to 86400 seconds", "--limit 应为 1 到 86400 秒"))
+        throw ExitError(Text("--limit takes 1 to 86400 seconds", "--limit 应为 1 到 86400 秒"))
       }
       let limits = Limits(seconds: limit)
       if worker { return try PageWorker.run(SessionFactory(lessons: lessons), limits) }

@@ -49,7 +49,7 @@ struct WebCommand: ParsableCommand {
     let (endpoint, isLoopback): (HTTPServer.Endpoint, Bool) = try endpoint()
     let readsDisk: Bool = isLoopback && !hosted
     guard readsDisk || reading.paths.isEmpty else {
-      throw Leave(
+      throw ExitError(
         Text(
           "--allow-read needs a loopback address, and cannot be combined with --hosted",
           "--allow-read 只能用于回环地址，且不能与 --hosted 同时使用"))
@@ -59,7 +59,7 @@ struct WebCommand: ParsableCommand {
     if let assignments {
       _ = try Disk.at(assignments) { try FileSystem.names(in: assignments) }
       guard learner != nil else {
-        throw Leave(Text("--assignments needs --learner", "--assignments 需要与 --learner 一起使用"))
+        throw ExitError(Text("--assignments needs --learner", "--assignments 需要与 --learner 一起使用"))
       }
     }
     let settings: WebSettings = WebSettings(
@@ -71,19 +71,19 @@ struct WebCommand: ParsableCommand {
     do {
       server = try HTTPServer(endpoint, acceptsPosts: true) { routes.response(to: $0) }
     } catch {
-      throw Leave(path: socket ?? address, socket == nil ? error.listeningText : error.text)
+      throw ExitError(path: socket ?? address, socket == nil ? error.listeningText : error.text)
     }
     CurrentProcess.exitOnSignals()
     if hosted { HostedLimits.holdMemory() }
     // Nothing follows the URL on its line, so that a terminal can link it.
     Output.message(localized("kubestep is at \(server.url)\n", "kubestep 的地址：\(server.url)\n"))
     if !isLoopback, socket == nil {
-      Speech.message(
+      CLIMessages.message(
         localized(
           "The connection is not encrypted. Anyone with this URL can work as you.\n",
           "连接未加密。任何拿到此地址的人都能以你的身份操作。\n"))
     }
-    if !hosted { Speech.message(localized("Press Ctrl-C to stop.\n", "按 Ctrl-C 结束。\n")) }
+    if !hosted { CLIMessages.message(localized("Press Ctrl-C to stop.\n", "按 Ctrl-C 结束。\n")) }
     if !noOpen, !hosted, socket == nil { BrowserLauncher.open(server.url) }
     tutor.serve(notifying: server)
   }
@@ -91,7 +91,7 @@ struct WebCommand: ParsableCommand {
   private func endpoint() throws -> (HTTPServer.Endpoint, isLoopback: Bool) {
     if let socket {
       guard address == nil else {
-        throw Leave(
+        throw ExitError(
           Text("--address cannot be combined with --socket", "--address 不能与 --socket 同时使用"))
       }
       return (.socket(path: socket, isAuthenticated: hosted), false)
@@ -106,14 +106,14 @@ struct WebCommand: ParsableCommand {
     if hosted {
       id = CurrentProcess.environment["JUPYTERHUB_USER"]
       guard id != nil, learner == nil else {
-        throw Leave(
+        throw ExitError(
           Text(
             "--hosted takes the learner's ID from JUPYTERHUB_USER, which JupyterHub sets, and not from --learner",
             "--hosted 从 JupyterHub 设置的 JUPYTERHUB_USER 获取学号，不能使用 --learner"))
       }
     }
     guard (1...80).contains(id?.utf8.count ?? 1) else {
-      throw Leave(Text("a learner's ID must have 1 to 80 bytes", "学号应为 1 到 80 字节"))
+      throw ExitError(Text("a learner's ID must have 1 to 80 bytes", "学号应为 1 到 80 字节"))
     }
     return id
   }

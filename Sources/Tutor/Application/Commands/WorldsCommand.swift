@@ -31,7 +31,7 @@ struct WorldsCommand: ParsableCommand {
       return
     }
     guard let setup = Worlds.named(name) else {
-      throw Leave(unknown: Text("world", "环境"), name, choices: Worlds.all.map(\.name))
+      throw ExitError(unknown: Text("world", "环境"), name, choices: Worlds.all.map(\.name))
     }
     Output.write(setup.tree.yaml())
   }

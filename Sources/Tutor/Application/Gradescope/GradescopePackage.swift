@@ -11,7 +11,7 @@ struct GradescopePackage {
 
   let assignment: String
   let roster: String?
-  let classroom: Classroom
+  let classroom: LoadedCourse
   let settings: GradescopeSettings
 
   func write(to path: String) throws {
@@ -19,7 +19,7 @@ struct GradescopePackage {
     let files: [Entry] = try programFiles() + courseFiles()
     _ = try Disk.at(path) { try FileDescriptor.open(temporary, [.writeOnly, .create]) }
     defer { FileSystem.removeFile(temporary) }
-    let failure: Leave = Leave(
+    let failure: ExitError = ExitError(
       path: path, Text("cannot write the zip; is the disk full?", "无法写入 zip 文件；请检查磁盘是否已满"))
     guard let zip = ZipWriter(path: temporary) else { throw failure }
     for (name, bytes) in generatedFiles {
@@ -30,7 +30,7 @@ struct GradescopePackage {
       let bytes: [UInt8] = try Disk.bytes(source, limit: Self.sizeLimit)
       size += bytes.count
       guard size <= Self.sizeLimit else {
-        throw Leave(path: source, Text("the package would exceed 512 MiB", "评分包将超过 512 MiB"))
+        throw ExitError(path: source, Text("the package would exceed 512 MiB", "评分包将超过 512 MiB"))
       }
       let isProgram: Bool = name.hasPrefix("bin/") || name.hasPrefix("lib/")
       guard zip.add(name, bytes, isExecutable: isProgram) else { throw failure }

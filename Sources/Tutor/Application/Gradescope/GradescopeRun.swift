@@ -59,7 +59,7 @@ struct GradescopeRun {
     if let rows = (try? Value(json: report))?.array { return rows.compactMap(Grade.init) }
     // An upload without a transcript is a usage error.
     guard exitCode == 2 else {
-      throw Leave(status: 3, message: "kubestep grade exited with \(exitCode)")
+      throw ExitError(status: 3, message: "kubestep grade exited with \(exitCode)")
     }
     return []
   }

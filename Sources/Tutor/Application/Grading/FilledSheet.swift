@@ -30,7 +30,8 @@ struct FilledSheet {
 
   /// - Parameter accepted: flags that the teacher has decided not to penalize.
   init(
-    _ sheet: GradeSheet, with gradebook: Gradebook, accepted: [Remark.Code], checksAssignment: Bool
+    _ sheet: GradeSheet, with gradebook: Gradebook, accepted: [GradeFlag.Code],
+    checksAssignment: Bool
   ) throws {
     self.sheet = sheet
     self.checksAssignment = checksAssignment
@@ -102,7 +103,7 @@ struct FilledSheet {
     }
     if entry.grade != nil || entry.isLocked {
       kept += 1
-      if !entry.isLocked { sheet.setNote(nil, in: Speech.language, for: student) }
+      if !entry.isLocked { sheet.setNote(nil, in: CLIMessages.language, for: student) }
       guard let earned else { return }
       if let old = entry.grade, holds.isEmpty, GradeSheet.isSame(old, earned) { return }
       let state =
@@ -113,7 +114,7 @@ struct FilledSheet {
     } else if let earned, holds.isEmpty {
       filled += 1
       sheet.setGrade(earned, for: student)
-      sheet.setNote(nil, in: Speech.language, for: student)
+      sheet.setNote(nil, in: CLIMessages.language, for: student)
     } else if let earned {
       held += 1
       var seen: Set<Text> = []
@@ -121,7 +122,7 @@ struct FilledSheet {
       let note = Text(
         "held for review: " + reasons.map(\.english).joined(separator: ", "),
         "待教师复核：" + reasons.map(\.chinese).joined(separator: "、"))
-      sheet.setNote(note, in: Speech.language, for: student)
+      sheet.setNote(note, in: CLIMessages.language, for: student)
       let isScored = works.count == 1 && works[0].points.maximum > 0
       let worth = isScored ? localized(" (the replay earns \(earned))", "（重放得分 \(earned)）") : ""
       list(label, localized("needs a decision", "需要您决定") + worth, details: evidence)
@@ -151,7 +152,7 @@ struct FilledSheet {
     }
     if entry.isDraft, !works.isEmpty {
       let reason = Text("still a draft in Moodle", "在 Moodle 中仍是草稿")
-      holds.append(Hold(reason: reason, evidence: reason[Speech.language]))
+      holds.append(Hold(reason: reason, evidence: reason[CLIMessages.language]))
     }
     return holds
   }
@@ -161,7 +162,7 @@ struct FilledSheet {
     lines += details.map { "  " + $0 }
   }
 
-  private static func work(_ grade: Grade, accepted: [Remark.Code]) -> Work {
+  private static func work(_ grade: Grade, accepted: [GradeFlag.Code]) -> Work {
     var holds = grade.remarks.filter { $0.code.needsDecision && !accepted.contains($0.code) }
       .map { Hold(reason: reason($0.code), evidence: $0.message) }
     if grade.status == .unreadable {
@@ -169,13 +170,13 @@ struct FilledSheet {
       holds.append(Hold(reason: Text("unreadable file", "文件无法读取"), evidence: evidence))
     } else if holds.isEmpty, grade.credit == nil {
       let reason = Text("the transcript has no score", "记录中没有得分")
-      holds.append(Hold(reason: reason, evidence: reason[Speech.language]))
+      holds.append(Hold(reason: reason, evidence: reason[CLIMessages.language]))
     }
     let subject = [grade.assignment, grade.lesson, grade.kind].first { !$0.isEmpty } ?? ""
     return Work(file: grade.file, subject: subject, points: grade.points, holds: holds)
   }
 
-  private static func reason(_ code: Remark.Code) -> Text {
+  private static func reason(_ code: GradeFlag.Code) -> Text {
     switch code {
     case .late: Text("late", "迟交")
     case .duplicate: Text("duplicate or extra attempt", "重复提交或多次作答")

@@ -56,9 +56,9 @@ enum GradeWorker {
       try ReportFolder.write(page, to: path)
       grade.page = path.split(separator: "/").last.map(String.init)
     } catch let failure as SystemError {
-      grade.failPage(failure.text[Speech.language])
+      grade.failPage(failure.text[CLIMessages.language])
     } catch {
-      grade.failPage((error as? Leave)?.reason ?? "\(error)")
+      grade.failPage((error as? ExitError)?.reason ?? "\(error)")
     }
   }
 }

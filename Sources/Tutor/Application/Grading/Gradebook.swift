@@ -73,7 +73,8 @@ final class Gradebook {
       var grade: Grade = withDuplicates(stored)
       if !grade.has(.duplicate), let (file, evidence) = nearCopies.match(at: position) {
         grade.add(
-          Remark(.similar, evidence.message(source: Text(file, " \(file) "))[Speech.language]))
+          GradeFlag(
+            .similar, evidence.message(source: Text(file, " \(file) "))[CLIMessages.language]))
       }
       position += 1
       try body(grade)

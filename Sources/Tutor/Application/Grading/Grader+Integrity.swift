@@ -6,8 +6,8 @@ import Transcripts
 extension Grader {
   func reviewInputs(_ transcript: Transcript, _ session: any Session, _ grade: inout Grade) {
     guard grade.points.score > 0, !grade.has(.solve) else { return }
-    func flag(_ code: Remark.Code, _ message: Text?) {
-      if let message { grade.add(Remark(code, message[Speech.language])) }
+    func flag(_ code: GradeFlag.Code, _ message: Text?) {
+      if let message { grade.add(GradeFlag(code, message[CLIMessages.language])) }
     }
     let inputs: [String] = transcript.lines.map(\.record.line)
     flag(

@@ -30,7 +30,7 @@ package struct Grader {
       transcript = try Transcript(parsing: text)
       if transcript.start == nil || transcript.changedAt == nil { _ = try transcript.replayable() }
     } catch {
-      return Grade(file, status: .unreadable, problem: error.message[Speech.language])
+      return Grade(file, status: .unreadable, problem: error.message[CLIMessages.language])
     }
     guard let start = transcript.start else { return Grade(file, status: .unreadable) }
     var grade = describe(transcript, start, file: file)
@@ -47,7 +47,7 @@ package struct Grader {
       let lastScoring = try replay(transcript, &grade)
       if !grade.items.isEmpty { lastInput = lastScoring ?? 0 }
     } catch {
-      let failure = error as? Leave ?? Leave(status: 4, message: "\(error)")
+      let failure = error as? ExitError ?? ExitError(status: 4, message: "\(error)")
       grade.fail(failure.reason)
       if ["lesson", "sandbox"].contains(start.kind) { grade.problemExitCode = failure.status }
     }
@@ -204,14 +204,14 @@ package struct Grader {
   }
 }
 
-extension Leave {
+extension ExitError {
   /// The message without the program's name.
   var reason: String { String(message.trimmingPrefix("kubestep").drop(while: ":： ".contains)) }
 }
 
 extension Grade {
-  mutating func add(_ code: Remark.Code, _ english: String, _ chinese: String) {
-    add(Remark(code, localized(english, chinese)))
+  mutating func add(_ code: GradeFlag.Code, _ english: String, _ chinese: String) {
+    add(GradeFlag(code, localized(english, chinese)))
   }
 
   /// Records that the replay page could not be written, which leaves the verdict alone.

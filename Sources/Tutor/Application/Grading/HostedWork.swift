@@ -11,7 +11,7 @@ struct HostedWork {
     case unrelated
     case ignored
     /// - Parameter remark: which attempt it is, if there are several.
-    case chosen(text: String, remark: Remark?)
+    case chosen(text: String, remark: GradeFlag?)
   }
 
   private static let marker: String = "/hosted"
@@ -19,7 +19,7 @@ struct HostedWork {
   private let assignment: AssignmentFile?
   private let includesPractice: Bool
   /// By state folder: the paths of the chosen transcripts, with their remarks.
-  private var choices: [String: [String: Remark?]] = [:]
+  private var choices: [String: [String: GradeFlag?]] = [:]
 
   init(assignment: AssignmentFile?, includesPractice: Bool) {
     (self.assignment, self.includesPractice) = (assignment, includesPractice)
@@ -27,7 +27,7 @@ struct HostedWork {
 
   static func markStateFolder() throws {
     let folder: String = Disk.stateFolder
-    if let problem = Disk.makeFolder(folder) { throw Leave(path: folder, problem) }
+    if let problem = Disk.makeFolder(folder) { throw ExitError(path: folder, problem) }
     // An empty file needs no space, so this also works on a full disk.
     _ = try Disk.at(folder) { try FileDescriptor.open(folder + marker, [.writeOnly, .create]) }
   }
@@ -55,8 +55,8 @@ struct HostedWork {
     return text
   }
 
-  private func choose(in state: String) -> [String: Remark?] {
-    var chosen: [String: Remark?] = [:]
+  private func choose(in state: String) -> [String: GradeFlag?] {
+    var chosen: [String: GradeFlag?] = [:]
     var groups: [[String]: [String]] = [:]
     for path in Self.transcripts(in: state + "/progress", depth: 3) {
       let head: [Substring.UTF8View] =
@@ -77,14 +77,14 @@ struct HostedWork {
       groups[[start.learner] + work, default: []].append(path)
     }
     for paths in groups.values {
-      let (path, remark): (String, Remark?) = best(of: paths)
+      let (path, remark): (String, GradeFlag?) = best(of: paths)
       chosen[path] = .some(remark)
     }
     return chosen
   }
 
   /// The highest score among the attempts that began on time, and the earliest of equals.
-  private func best(of all: [String]) -> (path: String, remark: Remark?) {
+  private func best(of all: [String]) -> (path: String, remark: GradeFlag?) {
     // Attempts from before the teacher changed the work count only if there are no others.
     let folder: Substring? = assignment.flatMap {
       ProgressFiles(learner: "", assignment: $0).folder.split(separator: "/").last
@@ -108,7 +108,7 @@ struct HostedWork {
     let message: String = localized(
       "attempt \(index + 1) of \(attempts.count), the best one",
       "共作答 \(attempts.count) 次，取成绩最好的第 \(index + 1) 次")
-    return (attempts[index].path, Remark(.attempt, message))
+    return (attempts[index].path, GradeFlag(.attempt, message))
   }
 
   private static func transcripts(in folder: String, depth: Int) -> [String] {

@@ -21,7 +21,7 @@ final class ReportDestination {
   /// Fails if the report would replace this file.
   func protect(_ input: String) throws {
     guard let path, let target = Disk.realPath(path), Disk.realPath(input) == target else { return }
-    throw Leave(path: path, Text("--output would overwrite an input", "--output 会覆盖输入文件"))
+    throw ExitError(path: path, Text("--output would overwrite an input", "--output 会覆盖输入文件"))
   }
 
   func write(_ text: String) throws {

@@ -25,7 +25,7 @@ final class ReportFolder {
     self.path = path
     isCreated = try Disk.at(path) { try FileSystem.makeDirectory(path, mode: 0o777) }
     guard Disk.isFolder(path) else {
-      throw Leave(
+      throw ExitError(
         path: path,
         Text("not a folder; --format html writes several files", "不是目录；--format html 会写入多个文件"))
     }
@@ -91,7 +91,7 @@ final class ReportFolder {
 
   private func checkIndex() throws {
     guard !isAvailable(Self.index) else { return }
-    throw Leave(
+    throw ExitError(
       path: indexPath,
       Text(
         "not written by kubestep grade, or edited since; move it or choose another --output",

@@ -59,7 +59,7 @@ struct Reproduction {
         }
       }
     }
-    guard let best else { throw failure ?? Leave(status: 4) }
+    guard let best else { throw failure ?? ExitError(status: 4) }
     return best
   }
 

@@ -8,13 +8,13 @@ extension Roster {
         bytes: Disk.bytes(path, limit: Self.maximumBytes),
         encoding: encoding.flatMap(TextEncoding.init(named:)))
     }
-    for warning in warnings { Speech.warn(path: path, warning) }
+    for warning in warnings { CLIMessages.warn(path: path, warning) }
   }
 
   /// Reports a `RosterError` with the file's path.
   static func reading<Result>(_ path: String, _ body: () throws -> Result) throws -> Result {
     do { return try body() } catch let error as RosterError {
-      throw Leave(path: path, line: error.line, error.message)
+      throw ExitError(path: path, line: error.line, error.message)
     }
   }
 }

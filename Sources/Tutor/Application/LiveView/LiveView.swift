@@ -54,7 +54,7 @@ enum LiveView {
   static func waitBeforeExit() {
     guard isOn else { return }
     if TerminalProfile.current().isInputTerminal {
-      Speech.message(localized("Press Enter to close the live view.\n", "按回车关闭实时视图。\n"))
+      CLIMessages.message(localized("Press Enter to close the live view.\n", "按回车关闭实时视图。\n"))
     }
     Interrupts.install()
     while !FileDescriptor.standardInput.poll(milliseconds: 50) { if Interrupts.take() { return } }

@@ -26,14 +26,14 @@ struct ViewOptions: ParsableArguments {
   @MainActor func start(_ language: Language) throws {
     guard isEnabled else { return }
     if let address { LiveView.address = try ListenAddress(address, option: "--view-address") }
-    do { Output.message(try LiveView.start(language)) } catch { throw Leave(error.text) }
+    do { Output.message(try LiveView.start(language)) } catch { throw ExitError(error.text) }
   }
 }
 
 extension ListenAddress {
   init(_ text: String, option: String) throws {
     guard let parsed = ListenAddress(text) else {
-      throw Leave(
+      throw ExitError(
         Text(
           "\(option) must be an IP address with an optional port, such as 0.0.0.0:8080 or [::1], not '\(text)'",
           "\(option) 应为 IP 地址，可带端口，例如 0.0.0.0:8080 或 [::1]，而不是“\(text)”"))

@@ -14,7 +14,7 @@ struct ViewRoutes: Sendable {
   let history: FrameHistory
   let language: Language
 
-  func response(to request: HTTPRequest) -> HTTPResponse {
+  func response(to request: ServerRequest) -> ServerResponse {
     let path = request.path
     if path == [""] {
       let page = WebPage(

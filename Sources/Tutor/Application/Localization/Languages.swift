@@ -7,7 +7,8 @@ package enum Languages {
   package static func chosen(_ flag: String?) throws -> Language {
     guard let flag else { return ofLocale }
     guard let language = Language(typed: flag) else {
-      throw Leave(unknown: Text("language", "语言"), flag, choices: Language.allCases.map(\.rawValue))
+      throw ExitError(
+        unknown: Text("language", "语言"), flag, choices: Language.allCases.map(\.rawValue))
     }
     return language
   }

@@ -50,7 +50,7 @@ enum ParserMessages {
   static func text(for error: any Error, in root: any ParsableCommand.Type) -> String {
     // The parser would break lines by counting characters, which is wrong for Chinese.
     let text = root.fullMessage(for: error, columns: 10_000)
-    guard Speech.language != .english else { return text }
+    guard CLIMessages.language != .english else { return text }
     return text.split(separator: "\n", omittingEmptySubsequences: false).map(translated)
       .joined(separator: "\n")
   }
@@ -60,7 +60,7 @@ enum ParserMessages {
       guard let values = captures(in: line, between: literals(of: template.english)) else {
         continue
       }
-      return zip(literals(of: template[Speech.language]), values + [""]).map { "\($0)\($1)" }
+      return zip(literals(of: template[CLIMessages.language]), values + [""]).map { "\($0)\($1)" }
         .joined()
     }
     return String(line)

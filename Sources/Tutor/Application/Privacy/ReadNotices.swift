@@ -47,7 +47,7 @@ struct ReadNotices {
   }
 
   private static func message(_ reason: Reason, _ entries: [Entry]) -> Text {
-    let paths: [String] = entries.prefix(mostNames).map { Harmless.line($0.path) }
+    let paths: [String] = entries.prefix(mostNames).map { TerminalSanitizer.line($0.path) }
     let more: Int = entries.count - paths.count
     let english: String = paths.joined(separator: ", ") + (more > 0 ? " and \(more) more" : "")
     let chinese: String = paths.joined(separator: "、") + (more > 0 ? " 等 \(entries.count) 项" : "")
@@ -78,7 +78,8 @@ struct ReadNotices {
     }
     let option: String =
       "--allow-read "
-      + (entries.count == 1 ? Harmless.line(LearnCommand.shellWord(entries[0].grant)) : "PATH")
+      + (entries.count == 1
+        ? TerminalSanitizer.line(LearnCommand.shellWord(entries[0].grant)) : "PATH")
     return Text(
       "kubestep: did not read \(english) from your disk. \(why.english) To allow it, start kubestep with \(option)",
       "kubestep：未从你的磁盘读取 \(chinese)。\(why.chinese)如需允许，请在启动 kubestep 时加上 \(option)")

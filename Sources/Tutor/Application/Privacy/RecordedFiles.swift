@@ -28,7 +28,9 @@ struct RecordedFiles {
       "The transcript contains these files from your computer:\n", "会话记录中含有以下来自你电脑的文件：\n")
     let listing: String = Text(" (file names only)", "（仅文件名）")[language]
     return heading[language]
-      + paths.sorted().map { "  " + Harmless.line($0) + ($0.hasSuffix("/") ? listing : "") + "\n" }
+      + paths.sorted().map {
+        "  " + TerminalSanitizer.line($0) + ($0.hasSuffix("/") ? listing : "") + "\n"
+      }
       .joined()
   }
 }

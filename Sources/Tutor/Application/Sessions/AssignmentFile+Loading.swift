@@ -8,7 +8,7 @@ extension AssignmentFile {
   /// Reads an assignment file's text.
   static func text(at path: String) throws -> String {
     guard let text = TextDecoding.decode(try Disk.bytes(path, limit: 64 << 10)) else {
-      throw Leave(
+      throw ExitError(
         path: path, Text("not UTF-8, UTF-16 or GBK text", "不是 UTF-8、UTF-16 或 GBK 编码的文本"))
     }
     return text
@@ -27,10 +27,10 @@ extension AssignmentFile {
         return offset(time.unixSeconds - Int64(offset(time.unixSeconds)))
       }
     } catch {
-      throw Leave(path: path, error)
+      throw ExitError(path: path, error)
     }
     if isGrading, !path.isEmpty, let due = localDeadline {
-      Speech.warn(
+      CLIMessages.warn(
         path: path,
         Text(
           "due has no UTC offset, so this machine's time zone applies; to make it the same everywhere, write due: \(due.text)",
@@ -52,7 +52,7 @@ extension AssignmentFile {
   private func use(folder name: String, path: String, _ factory: SessionFactory) throws {
     let folder: String = Self.resolve(name, relativeTo: path)
     if Disk.isFolder(folder) { return factory.folder = folder }
-    throw Leave(
+    throw ExitError(
       path: path, line: workLine,
       Text(
         "cannot find the folder \(name) relative to this file; put the folder there or pass it with --lessons",
@@ -80,11 +80,11 @@ extension AssignmentFile {
       : Text(
         "unknown lesson \(name); the lessons are \(known); for another course, pass --lessons FOLDER",
         "没有课程 \(name)；现有课程：\(known)；其他课程请用 --lessons 指定目录")
-    throw Leave(path: path, line: workLine, problem)
+    throw ExitError(path: path, line: workLine, problem)
   }
 }
 
-extension Leave {
+extension ExitError {
   /// An error in an assignment file.
   init(path: String, _ problem: LessonProblem) {
     self.init(path: path, line: problem.line, Text(problem.message, problem.message))
@@ -95,7 +95,7 @@ extension AssignmentFile {
   /// Throws if the last attempt was the last one allowed.
   func checkRestart(after last: ProgressFiles.Attempt) throws {
     guard let attempts, last.number >= attempts else { return }
-    throw Leave(
+    throw ExitError(
       Text(
         attempts == 1
           ? "this assignment has only one attempt" : "you have used all \(attempts) attempts",

@@ -13,33 +13,33 @@ package enum CourseFiles {
   static func folder(_ flag: String?) throws -> String {
     if let flag {
       guard Disk.isFolder(flag) else {
-        throw Leave(path: flag, Text("no such folder", "没有这个目录"))
+        throw ExitError(path: flag, Text("no such folder", "没有这个目录"))
       }
       return flag
     }
     if let given = CurrentProcess.environment["KUBESTEP_LESSONS"], !given.isEmpty {
       guard Disk.isFolder(given) else {
-        throw Leave(
+        throw ExitError(
           path: given,
           Text("no such folder (set by KUBESTEP_LESSONS)", "没有这个目录（由 KUBESTEP_LESSONS 指定）"))
       }
       return given
     }
     if let path = CourseFolder.builtInPath { return path }
-    throw Leave(
+    throw ExitError(
       Text(
         "cannot find the built-in course; specify its folder with --lessons or KUBESTEP_LESSONS",
         "找不到内置课程；请用 --lessons 或 KUBESTEP_LESSONS 指定课程目录"))
   }
 
   package static func course(_ files: LessonFiles) throws -> Course {
-    do throws(LessonProblem) { return try Course(files) } catch { throw Leave(broken: error) }
+    do throws(LessonProblem) { return try Course(files) } catch { throw ExitError(broken: error) }
   }
 
   static func item(_ name: String, in course: Course) throws -> Course.Item {
     guard let item = course.find(name) else { throw unknown(lesson: name, course) }
     guard item.isPresent else {
-      throw Leave(
+      throw ExitError(
         Text(
           "lesson \(item.id) is not available yet (course.yaml does not set present: true)",
           "课程 \(item.id) 尚未推出（course.yaml 中未设置 present: true）"))
@@ -50,19 +50,19 @@ package enum CourseFiles {
   static func lesson(_ name: String, _ course: Course, _ files: LessonFiles) throws -> Lesson {
     let item = try item(name, in: course)
     do throws(LessonProblem) { return try course.lesson(item, files) } catch {
-      throw Leave(broken: error)
+      throw ExitError(broken: error)
     }
   }
 
   /// The error for an unknown lesson name; it may be a misspelt command, since `learn` can be left out.
-  static func unknown(lesson name: String, _ course: Course) -> Leave {
+  static func unknown(lesson name: String, _ course: Course) -> ExitError {
     let lessons = course.present.map(\.id)
     let commands = Kubestep.configuration.subcommands.compactMap { $0.configuration.commandName }
     let near = Spelling.nearest(to: name, among: lessons + commands)
     let advice =
       near.map { localized("; did you mean \($0)?", "；你是想输入 \($0) 吗？") } ?? localized(".", "。")
     let list = lessons.joined(separator: localized(", ", "、"))
-    return Leave(
+    return ExitError(
       Text(
         "unknown lesson \(name)\(advice) Available lessons: \(list)",
         "没有课程 \(name)\(advice)现有课程：\(list)"))
@@ -73,7 +73,7 @@ package enum CourseFiles {
     guard files.has("glossary.yaml") else {
       return files.standaloneFolders.isEmpty ? .empty : builtInGlossary
     }
-    do throws(LessonProblem) { return try Glossary(files) } catch { throw Leave(broken: error) }
+    do throws(LessonProblem) { return try Glossary(files) } catch { throw ExitError(broken: error) }
   }
 
   /// Read on first use, because parsing it would take a quarter of the time to open a lesson.
@@ -88,7 +88,7 @@ package enum CourseFiles {
   }()
 }
 
-extension Leave {
+extension ExitError {
   /// An error in a course file.
   init(broken problem: LessonProblem) {
     self.init(

@@ -25,7 +25,7 @@ struct CourseFolder {
     } else if !Self.isLesson(folder) {
       files.standaloneFolders = Self.lessonFolders(in: folder)
       guard !files.standaloneFolders.isEmpty else {
-        throw Leave(
+        throw ExitError(
           path: folder,
           Text(
             "no course.yaml, lesson.yaml or lesson folders found",
@@ -60,7 +60,7 @@ struct CourseFolder {
       return argument
     }
     guard isPath else { return nil }
-    throw Leave(
+    throw ExitError(
       path: argument,
       Text("not a lesson folder (no lesson.yaml found)", "不是课程目录（没有找到 lesson.yaml）"))
   }

@@ -29,11 +29,11 @@ final class Editions {
   /// A revision and the folder whose archive holds it.
   private typealias Archived = (item: RevisionIndex.Item, files: LessonFiles)
 
-  private let classroom: Classroom
+  private let classroom: LoadedCourse
   private var indexes: [String: RevisionIndex] = [:]
   private var loaded: [String: Edition] = [:]
 
-  init(_ classroom: Classroom) { self.classroom = classroom }
+  init(_ classroom: LoadedCourse) { self.classroom = classroom }
 
   func installed(for start: SessionStart) throws -> Edition {
     if let known = loaded[start.subject] { return known }
@@ -88,13 +88,13 @@ final class Editions {
   }
 
   /// A transcript never says where its course is, so the user has to.
-  private func missingCourse(for start: SessionStart) -> Leave {
+  private func missingCourse(for start: SessionStart) -> ExitError {
     let content =
       start.kind == "lesson"
       ? Text("lesson \(start.lesson)", "课程（\(start.lesson)）") : Text("question bank", "题库")
     let root = classroom.files.root
     let place = classroom.isBuiltIn ? Text("the built-in course", "内置课程") : Text(root, " \(root) ")
-    return Leave(
+    return ExitError(
       Text(
         "this transcript's \(content.english) is not from \(place.english); pass --lessons FOLDER with the folder that contains its lesson.yaml or course.yaml",
         "这份记录的\(content.chinese)不在\(place.chinese)中；请用 --lessons 指定其 lesson.yaml 或 course.yaml 所在的目录"

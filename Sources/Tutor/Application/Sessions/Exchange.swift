@@ -13,13 +13,13 @@ enum Exchange {
     guard
       let text = TextDecoding.decode(try Disk.bytes(path, limit: 256 << 20))
     else {
-      throw Leave(
+      throw ExitError(
         path: path,
         Text(
           "not UTF-8, UTF-16 or GBK text; save it as UTF-8", "不是 UTF-8、UTF-16 或 GBK 文本；请另存为 UTF-8"))
     }
     guard !text.drop(while: \.isWhitespace).hasPrefix("<?xml") else {
-      throw Leave(
+      throw ExitError(
         path: path,
         Text(
           "Moodle XML is not supported; export the questions as GIFT", "不支持 Moodle XML；请导出为 GIFT 格式"
@@ -28,9 +28,9 @@ enum Exchange {
     let bank = try PracticeFiles.reading { () throws(LessonProblem) in
       try QuestionBank(text, file: path, language: language)
     }
-    for omission in bank.omissions { Speech.warn(path: path, omission.message) }
+    for omission in bank.omissions { CLIMessages.warn(path: path, omission.message) }
     guard !bank.cards.isEmpty else {
-      throw Leave(
+      throw ExitError(
         path: path, Text("no GIFT, Aiken or YAML questions found", "没有找到 GIFT、Aiken 或 YAML 格式的题目"))
     }
     return bank.cards
@@ -45,7 +45,7 @@ enum Exchange {
     case "yaml": result = (Practice.text(of: cards), [])
     default: throw unknown(format)
     }
-    for omission in result.omissions { Speech.warn(omission.message) }
+    for omission in result.omissions { CLIMessages.warn(omission.message) }
     Output.write(result.text)
   }
 
@@ -62,7 +62,7 @@ enum Exchange {
       var cards: [Card] = []
       for question in questions {
         guard let card = question.card(seed: seed, language) else {
-          Speech.warn(
+          CLIMessages.warn(
             Text(
               "skipped \(question.id): the question needs a cluster", "已跳过 \(question.id)：这道题需要集群"))
           continue
@@ -73,7 +73,7 @@ enum Exchange {
     }
   }
 
-  static func unknown(_ format: String) -> Leave {
-    Leave(unknown: Text("export format", "导出格式"), format, choices: formats)
+  static func unknown(_ format: String) -> ExitError {
+    ExitError(unknown: Text("export format", "导出格式"), format, choices: formats)
   }
 }

@@ -44,6 +44,6 @@ enum FinishedLesson {
     "（输入 progress 列出各步；输入 visit 加编号可回看某一步。）")
 
   private static func say(_ text: Text, _ language: Language) {
-    Output.write(Speech.fitted(text[language] + "\n"))
+    Output.write(CLIMessages.fitted(text[language] + "\n"))
   }
 }

@@ -40,7 +40,7 @@ enum Greeting {
   static func farewell(to session: any Session, _ recording: Recording, command: String)
     -> String
   {
-    let line = { (text: Text) in Speech.fitted(text[session.language] + "\n") }
+    let line = { (text: Text) in CLIMessages.fitted(text[session.language] + "\n") }
     // `UnsavedWork` explains what was not saved.
     guard recording.isSaved else { return "" }
     guard !recording.isEmpty, let path = recording.paths.last ?? recording.stoppedPath else {

@@ -19,7 +19,8 @@ struct InterviewChoice {
   ///   - seed: the seed that the learner asked for.
   ///   - sessionSeed: nil unless a person answers.
   func questions(
-    in classroom: Classroom, _ memory: ReviewMemory, seed: UInt64?, pacedBy sessionSeed: UInt64?,
+    in classroom: LoadedCourse, _ memory: ReviewSchedule, seed: UInt64?,
+    pacedBy sessionSeed: UInt64?,
     _ language: Language
   ) throws -> (questions: [InterviewQuestion], note: Text?) {
     let isOpenChoice: Bool = sessionSeed != nil && subjects.isEmpty && ids.isEmpty && !all
@@ -35,7 +36,7 @@ struct InterviewChoice {
 
   /// Puts the questions that are due first, and keeps a short round unless the arguments ask for more.
   private func round(
-    of questions: [InterviewQuestion], in course: Course, _ memory: ReviewMemory
+    of questions: [InterviewQuestion], in course: Course, _ memory: ReviewSchedule
   ) -> [InterviewQuestion] {
     let due: Set<String> = Set(memory.due(on: MemoryFile.today))
     let ordered: [InterviewQuestion] =
@@ -87,14 +88,14 @@ struct InterviewChoice {
 
   /// The questions that the arguments name, in the order in which they are asked.
   private func selection(
-    in classroom: Classroom, _ memory: ReviewMemory, shuffledBy seed: UInt64?
+    in classroom: LoadedCourse, _ memory: ReviewSchedule, shuffledBy seed: UInt64?
   ) throws -> [InterviewQuestion] {
     let (practice, today) = (try classroom.practice(for: "interview"), MemoryFile.today)
     let all = try PracticeFiles.reading { () throws(LessonProblem) in
       try practice.interviewQuestions(seed: seed, memory: memory, today: today)
     }
     if let id = ids.first(where: { id in !all.contains { $0.id == id } }) {
-      throw Leave(
+      throw ExitError(
         Text(
           "unknown question \(id); kubestep interview --list shows the IDs",
           "没有题目 \(id)；用 kubestep interview --list 查看题目 ID"))
@@ -106,7 +107,7 @@ struct InterviewChoice {
       let lessonIDs = classroom.course.present.map(\.id)
       if found.isEmpty || lessonIDs.contains(name) {
         guard let lesson = classroom.course.find(name) else {
-          throw Leave(
+          throw ExitError(
             unknown: Text("lesson, question or topic", "课程、题目或主题"), name, choices: lessonIDs)
         }
         found = try PracticeFiles.reading { () throws(LessonProblem) in

@@ -53,7 +53,7 @@ enum LearnersEditor {
   private static func announce(
     _ editor: InstalledEditor, replacing missing: String, _ language: Language
   ) {
-    Speech.message(editor.notice(replacing: missing)[language] + "\n")
+    CLIMessages.message(editor.notice(replacing: missing)[language] + "\n")
     // A full-screen editor hides the notice, so leave time to read keys that the user does not expect.
     let keys: Text? = InstalledEditor.keys(of: editor.name)
     if keys != nil, keys != InstalledEditor.keys(of: missing) { SystemClock.sleep(seconds: 4) }

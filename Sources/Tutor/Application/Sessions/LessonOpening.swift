@@ -34,22 +34,23 @@ struct LessonOpening {
     var note: Text?
   }
 
-  private func start(_ surroundings: Surroundings, after earlier: [ScoredItem] = []) -> SessionStart
+  private func start(_ surroundings: SessionSettings, after earlier: [ScoredItem] = [])
+    -> SessionStart
   {
     var start = SessionStart(
-      kind: "lesson", setup: Classroom.setup(lesson, after: earlier), surroundings: surroundings,
+      kind: "lesson", setup: LoadedCourse.setup(lesson, after: earlier), surroundings: surroundings,
       seed: seed)
     start.learner = learner
     return start
   }
 
-  func latestAttempt(_ surroundings: Surroundings) -> ProgressFiles.Attempt? {
+  func latestAttempt(_ surroundings: SessionSettings) -> ProgressFiles.Attempt? {
     progress?.attempts(like: start(surroundings), record: record).first
   }
 
   /// - Parameter attempt: its number; a new one where none is given.
   func begin(
-    _ surroundings: Surroundings, after earlier: [ScoredItem] = [], attempt: Int? = nil,
+    _ surroundings: SessionSettings, after earlier: [ScoredItem] = [], attempt: Int? = nil,
     restart: RecordFile.Restart = .available
   ) throws -> Opened {
     let start: SessionStart = start(surroundings, after: earlier)
@@ -65,7 +66,7 @@ struct LessonOpening {
 
   /// Goes on with an attempt; `surroundings` are today's.
   func goOn(
-    _ attempt: ProgressFiles.Attempt, _ progress: ProgressFiles, _ surroundings: Surroundings
+    _ attempt: ProgressFiles.Attempt, _ progress: ProgressFiles, _ surroundings: SessionSettings
   ) throws -> Opened {
     guard let resumption = Resumption(attempt, factory, surroundings.language) else {
       return try begin(surroundings)

@@ -4,8 +4,6 @@ import Resources
 import Terminal
 import Transcripts
 
-import protocol Lessons.Session
-
 /// `play --step` and `play --at`: shows the recorded screen while a replay keeps the world live.
 @MainActor
 struct LivePlayback {
@@ -25,7 +23,7 @@ struct LivePlayback {
 
   func run() throws {
     if isStepping, profile.isInputTerminal {
-      Speech.message(
+      CLIMessages.message(
         localized(
           "Enter plays the next input and quit ends playback. Any other command runs on a copy of the learner's cluster.\n\n",
           "回车播放下一条输入，quit 结束播放。其他命令会在学习者集群的副本上运行。\n\n"))
@@ -39,11 +37,13 @@ struct LivePlayback {
         let screen = line.splitScreen
         Output.replay(screen.before)
         Output.write("\(replay.played + 1)> \(line.record.line)\n")
-        guard replay.next(unless: { Interrupts.take() }) != nil else { throw Leave(status: 130) }
+        guard replay.next(unless: { Interrupts.take() }) != nil else {
+          throw ExitError(status: 130)
+        }
         feed.add(replay.session, input: line.record.line)
         Output.replay(screen.output)
         if replay.divergence?.number == replay.played {
-          Speech.message(
+          CLIMessages.message(
             localized(
               "kubestep: input \(replay.played) now gives different output; playback shows the recorded screen\n",
               "kubestep：第 \(replay.played) 条输入现在的输出有所不同；播放的是记录中的画面\n"))
@@ -53,7 +53,7 @@ struct LivePlayback {
         guard isStepping else {
           // An archived revision has no text to continue the lesson with.
           let session = isArchived ? console : replay.session
-          throw Leave(status: driver(for: session, feed).run(historyName: "play.history"))
+          throw ExitError(status: driver(for: session, feed).run(historyName: "play.history"))
         }
         guard pause(in: console, after: replay.played, feed) else { return }
       }
@@ -63,7 +63,7 @@ struct LivePlayback {
   /// Runs commands on a copy of the world; returns true to continue the recording.
   private func pause(in console: any Session, after input: Int, _ feed: ViewFeed) -> Bool {
     var console = console
-    console.surroundings = Surroundings(profile, Speech.language)
+    console.surroundings = SessionSettings(profile, CLIMessages.language)
     let driver = driver(for: console, feed)
     driver.playbackPosition = "[\(input)/\(transcript.lines.count)] "
     driver.run(historyName: "play.history")

@@ -9,10 +9,10 @@ enum NestedCommand {
     do {
       var command = try Kubestep.parseAsRoot(arguments + ["--lang", language.rawValue])
       try command.run()
-    } catch let leave as Leave {
-      if !leave.message.isEmpty { Speech.message(leave.message + "\n") }
+    } catch let leave as ExitError {
+      if !leave.message.isEmpty { CLIMessages.message(leave.message + "\n") }
     } catch {
-      Speech.message(ParserMessages.text(for: error, in: Kubestep.self) + "\n")
+      CLIMessages.message(ParserMessages.text(for: error, in: Kubestep.self) + "\n")
     }
   }
 }

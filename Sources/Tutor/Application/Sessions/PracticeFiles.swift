@@ -12,7 +12,7 @@ enum PracticeFiles {
   /// Runs `read`; an error in a file ends the program with the error's location.
   static func reading<Result>(_ read: () throws(LessonProblem) -> Result) throws -> Result {
     do throws(LessonProblem) { return try read() } catch {
-      throw Leave(status: 3, message: "kubestep: \(error.description)")
+      throw ExitError(status: 3, message: "kubestep: \(error.description)")
     }
   }
 
@@ -23,7 +23,7 @@ enum PracticeFiles {
 /// The file of what a learner has answered, for reviews: written whole after every answer.
 @MainActor
 final class MemoryFile {
-  private(set) var memory = ReviewMemory()
+  private(set) var memory = ReviewSchedule()
   private let path: String?
   private var taken = 0
 
@@ -38,11 +38,11 @@ final class MemoryFile {
     let path = folder + "/review.json"
     self.path = path
     guard let text = Disk.read(path).text else { return }
-    if let known = ReviewMemory(text) {
+    if let known = ReviewSchedule(text) {
       memory = known
     } else {
       let aside = Disk.setAside(path)
-      Speech.warn(
+      CLIMessages.warn(
         path: path, Text("invalid review history; moved to \(aside)", "复习记录无效，已移至 \(aside)"))
     }
   }

@@ -39,7 +39,7 @@ struct PracticeOpening {
   }
 
   func driver(
-    continuing resumption: Resumption, in file: TranscriptFile, _ surroundings: Surroundings
+    continuing resumption: Resumption, in file: TranscriptFile, _ surroundings: SessionSettings
   )
     throws -> TerminalDriver
   {

@@ -142,7 +142,7 @@ struct ProgressFiles {
     let names: [(name: String, number: Int)] = names(lesson)
     return Set(names.map(\.number)).sorted(by: >).lazy.compactMap { number in
       names.filter { $0.number == number }
-        .compactMap { read(folder + "/" + $0.name, number, Speech.language) }
+        .compactMap { read(folder + "/" + $0.name, number, CLIMessages.language) }
         .max { $0.extent == $1.extent ? $0.changed < $1.changed : $0.extent < $1.extent }
     }.first { _ in true }
   }

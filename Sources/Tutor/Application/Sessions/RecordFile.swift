@@ -16,20 +16,20 @@ enum RecordFile {
     _ = try earlierAttempt(at: path, start)
     switch restart {
     case .unavailable:
-      throw Leave(
+      throw ExitError(
         path: path,
         Text(
           "the file already holds an earlier session; choose another name for --record",
           "文件中已有之前的会话记录；请为 --record 换一个文件名"))
     case .available:
-      throw Leave(
+      throw ExitError(
         path: path,
         Text(
           "the file already holds an earlier attempt; add --fresh to rename it and start over, or choose another name for --record",
           "文件中已有之前的作答记录；加上 --fresh 可将其改名保留并从头开始，也可以为 --record 换一个文件名"))
     case .requested:
       let kept: String = try rename(path)
-      Speech.warn(Text("your earlier attempt is kept as \(kept)", "之前的作答已保留为 \(kept)"))
+      CLIMessages.warn(Text("your earlier attempt is kept as \(kept)", "之前的作答已保留为 \(kept)"))
       return try TranscriptFile.named(path)
     }
   }
@@ -64,7 +64,7 @@ enum RecordFile {
     guard let attempt = try? ProgressFiles.Attempt(path: path, number: 0, text: text),
       let other = attempt.transcript.start
     else {
-      throw Leave(
+      throw ExitError(
         path: path,
         Text(
           "the file already exists and is not a transcript that can be continued; choose another name for --record",
@@ -76,14 +76,14 @@ enum RecordFile {
     guard renamed.isSameWork(as: start), !other.learner.isEmpty else {
       let work: String = [other.assignment, other.kind, other.lesson].filter { !$0.isEmpty }
         .joined(separator: " ").inOneLine
-      throw Leave(
+      throw ExitError(
         path: path,
         Text(
           "the file already holds another session (\(work)); choose another name for --record",
           "文件中已有其他会话的记录（\(work)）；请为 --record 换一个文件名"))
     }
     let owner: String = LearnCommand.shellWord(other.learner.inOneLine)
-    throw Leave(
+    throw ExitError(
       path: path,
       Text(
         "the file was recorded with --learner \(owner), and work cannot move to another ID. Use that ID, or if it was mistyped, choose another name for --record",
@@ -91,14 +91,14 @@ enum RecordFile {
   }
 
   private static func conflict(_ recorded: ProgressFiles.Attempt, _ saved: ProgressFiles.Attempt)
-    -> Leave
+    -> ExitError
   {
     let (count, savedCount) = (recorded.transcript.lines.count, saved.transcript.lines.count)
     let cause: Text =
       recorded.hasSameStart(as: saved)
       ? Text("were continued separately and have diverged", "曾分别继续作答，内容已不一致")
       : Text("are different attempts", "不是同一次作答")
-    return Leave(
+    return ExitError(
       path: recorded.path,
       Text(
         "this file (inputs: \(count)) and the progress saved on this machine (inputs: \(savedCount)) \(cause.english). To continue the saved progress, choose another name for --record. To continue this file, move \(saved.path) to another folder",

@@ -84,7 +84,7 @@ struct Resumption {
   ///
   /// - Parameter record: the file that `--record` names.
   func open(
-    _ file: TranscriptFile, record: String?, _ surroundings: Surroundings
+    _ file: TranscriptFile, record: String?, _ surroundings: SessionSettings
   ) throws -> (session: any Session, recording: Recording) {
     var files = [file]
     if let record, Disk.realPath(record) ?? record != Disk.realPath(file.path) {

@@ -31,7 +31,7 @@ extension SessionDriver {
   private func isSentence(_ subcommand: String, _ words: [String]) -> Bool {
     guard session.mode.takesSentences else { return false }
     guard subcommand == "learn" else { return !words.isEmpty }
-    return words.count != 1 || (try? Classroom(nil).course.find(words[0])) == nil
+    return words.count != 1 || (try? LoadedCourse(nil).course.find(words[0])) == nil
   }
 
   /// `view FILE` is not this command.
@@ -67,14 +67,14 @@ extension SessionDriver {
       }
     if argument ?? "on" != "on", !isAssignment { recording.stop() }
     let report: String =
-      Speech.laidOut(text[session.language] + "\n", columns: session.surroundings.columns)
+      CLIMessages.laidOut(text[session.language] + "\n", columns: session.surroundings.columns)
       + ((path ?? recording.stoppedPath) == nil
         ? "" : recording.diskFiles.summary(session.language))
     frontEnd.show(Span(.text, report))
   }
 
   private func define(_ word: String) {
-    guard let glossary = try? Classroom(nil).glossary else { return }
+    guard let glossary = try? LoadedCourse(nil).glossary else { return }
     let language: Language = session.language
     let found: [Glossary.Term] = word.isEmpty ? [] : glossary.find(word)
     if found.isEmpty, !word.isEmpty {
@@ -83,6 +83,6 @@ extension SessionDriver {
     }
     let entries: String = found.map { "\($0.name[language])\n  \($0.meaning[language])\n" }.joined()
     let text: String = found.isEmpty ? glossary.names(in: language) + "\n" : entries
-    frontEnd.show(Span(.text, Speech.laidOut(text, columns: frontEnd.columns)))
+    frontEnd.show(Span(.text, CLIMessages.laidOut(text, columns: frontEnd.columns)))
   }
 }

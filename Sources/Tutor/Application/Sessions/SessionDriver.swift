@@ -95,7 +95,8 @@ final class SessionDriver<Front: FrontEnd> {
     flush()
     let line: String = text[session.language] + "\n"
     let isWrapped: Bool = session.surroundings.isTerminal
-    frontEnd.show(Span(style, isWrapped ? Speech.laidOut(line, columns: frontEnd.columns) : line))
+    frontEnd.show(
+      Span(style, isWrapped ? CLIMessages.laidOut(line, columns: frontEnd.columns) : line))
   }
 
   /// Submits a line to the session, runs it to its end and returns its exit code.
@@ -105,7 +106,7 @@ final class SessionDriver<Front: FrontEnd> {
     flush()
     if frontEnd.isInteractive {
       // Lines are broken at the width that the window has now; the recording keeps it.
-      let columns: Int = Surroundings.columns(frontEnd.columns, in: session.mode)
+      let columns: Int = SessionSettings.columns(frontEnd.columns, in: session.mode)
       if columns != session.surroundings.columns { session.surroundings.columns = columns }
     }
     recording.typed(line, &session)

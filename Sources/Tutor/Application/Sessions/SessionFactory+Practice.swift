@@ -3,8 +3,6 @@ import Lessons
 import Transcripts
 import Tree
 
-import protocol Lessons.Session
-
 /// Quizzes, interviews and exams, from what a recording says of their beginning.
 extension SessionFactory {
   /// The setup that a recording stores: the chosen questions or tasks, so that equal setups start equal sessions.
@@ -13,7 +11,7 @@ extension SessionFactory {
     imported: String? = nil
   ) -> Value {
     var setup: Value = ["chosen": .array(chosen.map(Value.string)), "paced": .bool(isPaced)]
-    // Transcripts of 0.4.0 lack this field; see `Stage.isLegacy`.
+    // Transcripts of 0.4.0 lack this field; see `PracticeContext.isLegacy`.
     setup["rules"] = 2
     if let curriculum { setup["curriculum"] = .string(curriculum.id) }
     if let minutes { setup["minutes"] = .int(Int64(minutes)) }
@@ -23,7 +21,7 @@ extension SessionFactory {
 
   func practice(_ start: SessionStart, on edition: Edition) throws -> any Session {
     let chosen = start.chosen
-    var stage = Stage(start.surroundings, isPaced: start.setup["paced"]?.bool ?? true)
+    var stage = PracticeContext(start.surroundings, isPaced: start.setup["paced"]?.bool ?? true)
     stage.isLegacy = start.setup["rules"] == nil
     guard let practice = edition.practice else {
       let text = start.setup["questions"]?.string ?? ""

@@ -5,8 +5,6 @@ import Resources
 import Transcripts
 import Tree
 
-import protocol Lessons.Session
-
 /// Begins sessions, for learners and from what a transcript says of its beginning.
 ///
 /// A further kind of session has its case in `session` and nothing else here: from then on it is recorded, resumed, played and
@@ -14,15 +12,15 @@ import protocol Lessons.Session
 package final class SessionFactory {
   /// The folder of the lessons, where it was named.
   var folder: String? { didSet { (opened, openedEditions) = (nil, nil) } }
-  private var opened: Classroom?
+  private var opened: LoadedCourse?
   private var openedEditions: Editions?
 
   package init(lessons folder: String? = nil) { self.folder = folder }
 
   /// The course with what has been read of it.
-  package func classroom() throws -> Classroom {
+  package func classroom() throws -> LoadedCourse {
     if let opened { return opened }
-    let classroom = try Classroom(folder)
+    let classroom = try LoadedCourse(folder)
     opened = classroom
     return classroom
   }
@@ -69,7 +67,7 @@ package final class SessionFactory {
     if let lesson = edition.lesson {
       var walkthrough = try classroom().begin(
         lesson, seed: start.seed, start.surroundings,
-        after: start.carried == nil ? Classroom.earlier(in: start.setup) : [])
+        after: start.carried == nil ? LoadedCourse.earlier(in: start.setup) : [])
       if let carried = start.carried { walkthrough.carry(over: carried) }
       return walkthrough
     }
@@ -77,7 +75,7 @@ package final class SessionFactory {
     case "sandbox": return try sandbox(start, path)
     case "quiz", "interview", "exam": return try practice(start, on: edition)
     default:
-      throw Leave(
+      throw ExitError(
         path: path, Text("unsupported session type \(start.kind)", "不支持的会话类型 \(start.kind)"))
     }
   }
@@ -89,7 +87,7 @@ package final class SessionFactory {
       let isManual = start.setup["manual"]?.bool ?? false
       return Console.sandbox(setup, start.surroundings, isManual: isManual)
     } catch {
-      throw Leave(
+      throw ExitError(
         path: path, Text("invalid world: \(error.message)", "环境定义有误：\(error.message)"), status: 3)
     }
   }
@@ -98,7 +96,7 @@ package final class SessionFactory {
 extension Console {
   /// The sandbox's prompt, where typing takes time.
   package static func sandbox(
-    _ setup: WorldSetup, _ surroundings: Surroundings, isManual: Bool
+    _ setup: WorldSetup, _ surroundings: SessionSettings, isManual: Bool
   ) -> Console {
     var console = Console(setup, language: surroundings.language, isManual: isManual)
     if !isManual { console.typingTime = Console.sandboxTypingTime }

@@ -23,16 +23,18 @@ struct SessionPlanner {
 
   /// The IDs of a quiz's questions.
   func questions(
-    of practice: Practice, topics: [String], count: Int, seed: UInt64, _ memory: ReviewMemory,
+    of practice: Practice, topics: [String], count: Int, seed: UInt64, _ memory: ReviewSchedule,
     onlyDue: Bool
   ) throws -> [String] {
-    guard (1...1_000).contains(count) else { throw Leave(option: "--count", outside: 1...1_000) }
+    guard (1...1_000).contains(count) else {
+      throw ExitError(option: "--count", outside: 1...1_000)
+    }
     guard
       let chosen = practice.choose(
         topics: topics, count: count, seed: seed, memory: memory, today: MemoryFile.today,
         onlyDue: onlyDue)
     else {
-      throw Leave(
+      throw ExitError(
         unknown: Text("topic", "主题"), topics.joined(separator: " "), choices: practice.subjects)
     }
     return chosen
@@ -68,9 +70,9 @@ struct SessionPlanner {
     -> SessionStart
   {
     let practice: Practice = try factory.classroom().practice(for: "exam")
-    guard (1...100).contains(tasks) else { throw Leave(option: "--tasks", outside: 1...100) }
+    guard (1...100).contains(tasks) else { throw ExitError(option: "--tasks", outside: 1...100) }
     guard (1...1_440).contains(minutes ?? 1) else {
-      throw Leave(option: "--minutes", outside: 1...1_440)
+      throw ExitError(option: "--minutes", outside: 1...1_440)
     }
     guard let chosen = practice.setTasks(topics: topics, count: tasks, seed: seed) else {
       throw Self.unknownExamTopic(topics, practice)
@@ -81,11 +83,11 @@ struct SessionPlanner {
     return start("exam", setup, seed: seed)
   }
 
-  nonisolated static func unknownExamTopic(_ topics: [String], _ practice: Practice) -> Leave {
+  nonisolated static func unknownExamTopic(_ topics: [String], _ practice: Practice) -> ExitError {
     let exams = practice.exams.flatMap { exam in
       [exam.id] + exam.domains.map { exam.id + "/" + $0.id }
     }
-    return Leave(
+    return ExitError(
       unknown: Text("topic", "主题"), topics.joined(separator: " "),
       choices: exams + practice.topics.map(\.id))
   }
@@ -96,7 +98,7 @@ struct SessionPlanner {
     var start: SessionStart = start(file.mode, .emptyObject, seed: file.seed(for: learner))
     start.assignment = file.id
     if case .lesson(let id) = file.work {
-      start.setup = Classroom.setup(try factory.classroom().lesson(id))
+      start.setup = LoadedCourse.setup(try factory.classroom().lesson(id))
       start.surroundings.mark = file.passMark
       return start
     }
@@ -112,7 +114,7 @@ struct SessionPlanner {
         minutes: file.minutes(forTasks: chosen.count, learner: learner)?.upperBound,
         curriculum: curriculum)
     } catch let problem as LessonProblem {
-      throw Leave(path: path, problem)
+      throw ExitError(path: path, problem)
     }
     start.setup["pass"] = .int(Int64(file.passMark.percent))
     return start

@@ -44,7 +44,7 @@ final class TerminalFrontEnd: FrontEnd {
   func didRun(_ line: String, in session: any Session) {
     progress?.finish()
     progress = nil
-    for notice in policy.notices.drain() { Speech.message(notice[session.language] + "\n") }
+    for notice in policy.notices.drain() { CLIMessages.message(notice[session.language] + "\n") }
     viewFeed.add(session, input: line)
   }
 

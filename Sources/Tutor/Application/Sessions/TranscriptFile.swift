@@ -43,8 +43,8 @@ final class TranscriptFile {
     return TranscriptFile(path, file, isNamed: true)
   }
 
-  static func inUse(_ path: String) -> Leave {
-    Leave(
+  static func inUse(_ path: String) -> ExitError {
+    ExitError(
       path: path,
       Text(
         "another window is recording to this file; continue there, or quit it first",
@@ -89,14 +89,16 @@ final class TranscriptFile {
     do {
       try file.write(waiting)
       (waiting, writeProblem) = ("", nil)
-      if !isFirst { Speech.warn(path: path, Text("the transcript is up to date again", "记录已补写完整")) }
+      if !isFirst {
+        CLIMessages.warn(path: path, Text("the transcript is up to date again", "记录已补写完整"))
+      }
     } catch {
       // Half a line would end the recording for whoever reads it.
       if let before { try? file.truncate(to: before) }
       let reason: Text = error.text
       writeProblem = reason
       guard isFirst else { return }
-      Speech.warn(
+      CLIMessages.warn(
         path: path,
         Text(
           "cannot be written (\(reason.english)); your work stays in memory until writing succeeds or the session ends",

@@ -14,14 +14,14 @@ enum TranscriptFiles {
 
   static func parse(_ text: String, path: String) throws -> Transcript {
     do throws(TranscriptError) { return try Transcript(parsing: text) } catch {
-      throw Leave(path: path, error.message)
+      throw ExitError(path: path, error.message)
     }
   }
 
   /// The beginning of its session; refused where not all of it can be played again.
   static func replayable(_ transcript: Transcript, _ path: String) throws -> SessionStart {
     do throws(TranscriptError) { return try transcript.replayable() } catch {
-      throw Leave(path: path, error.message)
+      throw ExitError(path: path, error.message)
     }
   }
 }

@@ -2,7 +2,7 @@ import Resources
 import Transcripts
 import Web
 
-/// Turns transcripts into self-contained web pages, in the language of `Speech`.
+/// Turns transcripts into self-contained web pages, in the language of `CLIMessages`.
 enum TranscriptPages {
   /// The page with the pictures of a replay. The replay has no limits of its own, so it belongs in
   /// a worker process.
@@ -15,7 +15,7 @@ enum TranscriptPages {
     _ transcript: Transcript, _ factory: SessionFactory, stop: (input: Int, reason: String)? = nil,
     willPlay: (Int, String) -> Void = { _, _ in }
   ) -> String {
-    var page = TranscriptPage(transcript, language: Speech.language)
+    var page = TranscriptPage(transcript, language: CLIMessages.language)
     if stop != nil { page.omitDetails() }
     do {
       // As in `grade`, a modified file is replayed as far as it can be read.
@@ -23,9 +23,9 @@ enum TranscriptPages {
       try replay(transcript, factory, into: &page, before: stop?.input ?? .max, willPlay)
       if let stop { page.stopReplay(reason: stop.reason) }
     } catch let error as TranscriptError {
-      page.stopReplay(reason: error.problem[Speech.language])
+      page.stopReplay(reason: error.problem[CLIMessages.language])
     } catch {
-      let message = ((error as? Leave)?.message ?? "\(error)").trimmingPrefix("kubestep")
+      let message = ((error as? ExitError)?.message ?? "\(error)").trimmingPrefix("kubestep")
       page.stopReplay(reason: String(message.drop(while: ":： ".contains)))
     }
     return page.html
@@ -33,7 +33,7 @@ enum TranscriptPages {
 
   /// The page of a transcript whose replay failed.
   static func terminalOnly(
-    _ transcript: Transcript, reason: String, language: Language = Speech.language
+    _ transcript: Transcript, reason: String, language: Language = CLIMessages.language
   ) -> String {
     var page = TranscriptPage(transcript, language: language)
     page.stopReplay(reason: reason)

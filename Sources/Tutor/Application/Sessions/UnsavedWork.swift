@@ -45,7 +45,7 @@ enum UnsavedWork {
   }
 
   private static func add(_ path: String, _ text: Text) {
-    let message: String = Leave(path: path, text).message
+    let message: String = ExitError(path: path, text).message
     if !messages.contains(message) { messages.append(message) }
   }
 

@@ -14,7 +14,7 @@ enum WarmUp {
 
   static func start(for subcommand: String) {
     if ["quiz", "review", "exam", "interview"].contains(subcommand) {
-      try? DetachedThread.start { _ = Stage.emptyConsole }
+      try? DetachedThread.start { _ = PracticeContext.emptyConsole }
     }
     guard ["learn", "sandbox", "web"].contains(subcommand) else { return }
     try? DetachedThread.start {

@@ -24,7 +24,7 @@ struct CauseFinder {
   private var world: World { reader.world }
 
   private static let mostEvents: Int = 100_000
-  private static let periodicWakes: [Wake] = [.monitorNodes, .elect, .heartbeat, .measure]
+  private static let periodicWakes: [TimerReason] = [.monitorNodes, .elect, .heartbeat, .measure]
 
   init(_ world: World) { reader = ChangeReader(world) }
 

@@ -134,7 +134,7 @@ package enum Narrator {
     return Text("\(who) gets a response (\(response.code))", "\(who) 收到答复（\(response.code)）")
   }
 
-  private static func woken(_ component: Component, _ wake: Wake, _ world: World) -> Text {
+  private static func woken(_ component: Component, _ wake: TimerReason, _ world: World) -> Text {
     let who = component.title(world)
     switch wake {
     case .work(let controller):

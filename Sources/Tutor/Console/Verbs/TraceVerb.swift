@@ -126,7 +126,7 @@ extension World {
 struct TraceTarget {
   let address: IPv4Address
   let probe: Trace.Probe
-  let page: WebPage
+  let page: LoadTarget
   /// True where a URL was given, and not only a place.
   let isPage: Bool
 
@@ -158,7 +158,7 @@ struct TraceTarget {
     let host = name.contains("/") ? "\(found.address)" : name
     let number = port ?? found.port ?? 80
     let isUsual = number == (scheme == "http" ? 80 : 443)
-    page = WebPage(
+    page = LoadTarget(
       "\(scheme)://\(host)" + (isUsual ? "" : ":\(number)") + path, host: host, port: number,
       address: "\(found.address)")
   }

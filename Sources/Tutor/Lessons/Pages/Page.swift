@@ -140,7 +140,7 @@ struct Page: Sendable {
   }
 
   /// Columns where there is room for them, and otherwise a list item for each row.
-  private mutating func show(_ table: Table) {
+  private mutating func show(_ table: MarkdownTable) {
     let layout: TableLayout = TableLayout(table, columns: columns) { [isStyled] parts, width in
       var style: Span.Style = .text
       return Marks.text(of: parts, isStyled: isStyled).wrapped(width: width).map {

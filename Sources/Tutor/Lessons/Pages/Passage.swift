@@ -9,7 +9,7 @@ package indirect enum Passage: Hashable, Sendable {
   case choice(letter: String, [Inline])
   /// A visible change, with the simulated time since the walk began.
   case change(time: String, sentence: String)
-  case table(Table)
+  case table(MarkdownTable)
   case code([String])
   case command(String)
 }

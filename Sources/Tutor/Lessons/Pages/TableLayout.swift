@@ -8,12 +8,12 @@ struct TableLayout {
   /// Columns are not wrapped to less than this.
   private static let narrowest: Int = 10
 
-  private let table: Table
+  private let table: MarkdownTable
   private let columns: Int
   private let wrap: ([Inline], Int) -> [[Span]]
 
   /// - Parameter wrap: breaks a cell into lines of at most a width; each ends with a newline.
-  init(_ table: Table, columns: Int, wrap: @escaping ([Inline], Int) -> [[Span]]) {
+  init(_ table: MarkdownTable, columns: Int, wrap: @escaping ([Inline], Int) -> [[Span]]) {
     self.table = table
     self.columns = columns
     self.wrap = wrap

@@ -3,7 +3,7 @@ import Resources
 
 /// A session on a stage: lines that are no words of its own go to the world that is shown.
 package protocol StagedSession: Session {
-  var stage: Stage { get set }
+  var stage: PracticeContext { get set }
   /// A line of the console's is done.
   mutating func judge(after line: String)
 }
@@ -16,7 +16,7 @@ extension StagedSession {
   package var isElsewhere: Bool { stage.foreground.isElsewhere }
   package var eventCount: Int { stage.foreground.eventCount }
   package var rounds: Int { stage.foreground.rounds }
-  package var surroundings: Surroundings {
+  package var surroundings: SessionSettings {
     get { stage.surroundings }
     set { stage.surroundings = newValue }
   }

@@ -9,7 +9,7 @@ import Tree
 package protocol Session: Sendable {
   static var table: CommandTable<Self> { get }
   var mode: SessionMode { get }
-  var surroundings: Surroundings { get set }
+  var surroundings: SessionSettings { get set }
   /// The console that commands run in. Using it builds a pending world.
   var console: Console { get }
   /// The console that knows the command names and the current prompt.

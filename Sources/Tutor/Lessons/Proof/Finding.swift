@@ -22,7 +22,7 @@ package struct Finding: Hashable, Sendable, CustomStringConvertible {
 }
 
 /// The result of proving one lesson, or the course's own files.
-package struct Proof: Sendable {
+package struct CheckReport: Sendable {
   /// A lesson's id, or `course`.
   package let subject: String
   package internal(set) var findings: [Finding] = []

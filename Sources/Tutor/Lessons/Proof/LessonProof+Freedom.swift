@@ -62,7 +62,7 @@ extension LessonProof {
 
   /// A learner who has done the steps before in another version of the lesson begins at the same question.
   mutating func checkReturn(to step: Step, _ walkthrough: Walkthrough) {
-    var other = Walkthrough(lesson, Surroundings(language: walkthrough.language))
+    var other = Walkthrough(lesson, SessionSettings(language: walkthrough.language))
     other.goOn(after: walkthrough.items)
     count("resume points")
     let parts = [

@@ -5,7 +5,7 @@ import Resources
 /// Plays a lesson: solutions, other roads, wrong attempts, right and wrong answers, walks to each pause.
 extension LessonProof {
   mutating func play(in language: Language) {
-    var walkthrough = Walkthrough(lesson, Surroundings(language: language))
+    var walkthrough = Walkthrough(lesson, SessionSettings(language: language))
     let isFirst = language == lesson.languages.first
     checkScreen(walkthrough.takeSpans(), walkthrough)
     for (place, step) in lesson.steps.enumerated() {

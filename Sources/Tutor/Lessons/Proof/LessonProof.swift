@@ -7,7 +7,7 @@ struct LessonProof {
   let file: String
   private let isStrict: Bool
   private let isBuiltIn: Bool
-  private(set) var proof: Proof
+  private(set) var proof: CheckReport
   /// The marks that have matched a line of output.
   var shownMarks: [(step: String, mark: String)] = []
 
@@ -16,10 +16,10 @@ struct LessonProof {
     self.lesson = lesson
     file = lesson.definition.file.location
     self.isStrict = isStrict
-    proof = Proof(subject: id)
+    proof = CheckReport(subject: id)
   }
 
-  static func proof(of lesson: Lesson, id: String, isStrict: Bool, isBuiltIn: Bool) -> Proof {
+  static func proof(of lesson: Lesson, id: String, isStrict: Bool, isBuiltIn: Bool) -> CheckReport {
     var work = LessonProof(lesson, id: id, isStrict: isStrict, isBuiltIn: isBuiltIn)
     if !lesson.steps.contains(where: \.isStandIn) {
       work.checkShape()

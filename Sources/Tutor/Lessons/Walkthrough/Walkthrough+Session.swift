@@ -26,7 +26,7 @@ extension Walkthrough: Session {
   package var items: [ScoredItem] { keptScore.steps.map(\.item) }
   package mutating func digest() -> String { console.digest() }
 
-  package var surroundings: Surroundings {
+  package var surroundings: SessionSettings {
     get {
       var around = console.surroundings
       around.isStyled = isStyled

@@ -88,7 +88,7 @@ package struct Walkthrough: Sendable {
 
   package init(
     _ lesson: Lesson, course: Course? = nil, glossary: Glossary = .empty, seed: UInt64 = 1,
-    _ surroundings: Surroundings = Surroundings()
+    _ surroundings: SessionSettings = SessionSettings()
   ) {
     self.lesson = lesson
     self.course = course

@@ -27,7 +27,7 @@ package struct Grade: Hashable, Sendable {
   package var problem: String?
   /// The exit code of a problem with the course rather than with the transcript.
   package var problemExitCode: Int32?
-  package var remarks: [Remark] = []
+  package var remarks: [GradeFlag] = []
 
   package var kind: String = ""
   /// The ID in the transcript.
@@ -86,12 +86,12 @@ package struct Grade: Hashable, Sendable {
   package var points: Points { Points(items) }
 
   /// Adds a remark, and takes the status that it implies unless the present one is more serious.
-  package mutating func add(_ remark: Remark) {
+  package mutating func add(_ remark: GradeFlag) {
     remarks.append(remark)
     status = Status.allCases.last { $0 == status || $0 == remark.code.status } ?? status
   }
 
-  package func has(_ code: Remark.Code) -> Bool { remarks.contains { $0.code == code } }
+  package func has(_ code: GradeFlag.Code) -> Bool { remarks.contains { $0.code == code } }
 
   /// True if the score is verified and was not earned with `--solve`.
   package var isCredited: Bool { status == .verified && !has(.solve) }

@@ -26,7 +26,7 @@ extension Grade {
 
   /// One row, or with `isDetailed` one for each question, prediction and task.
   func rows(isDetailed: Bool) -> [[String]] {
-    var seen: Set<Remark.Code> = []
+    var seen: Set<GradeFlag.Code> = []
     let flags = remarks.map(\.code).filter { seen.insert($0).inserted }.map(\.rawValue)
     let row: [String] = [
       file, learner, lesson.isEmpty ? kind : lesson, points.score.points, points.maximum.points,

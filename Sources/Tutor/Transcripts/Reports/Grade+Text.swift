@@ -142,5 +142,5 @@ private func counted(_ count: Int, _ noun: String) -> String {
 
 extension String {
   /// Untrusted text from a file, made safe to print within one line.
-  package var inOneLine: String { Harmless.line(self) }
+  package var inOneLine: String { TerminalSanitizer.line(self) }
 }

@@ -83,7 +83,7 @@ extension Grade {
     isEnded = tree["ended"] == true
     screen = Screen(rawValue: text(tree["screen"])) ?? .notCompared
     remarks = (tree["remarks"]?.array ?? []).compactMap { remark in
-      Remark.Code(rawValue: text(remark["code"])).map { Remark($0, text(remark["message"])) }
+      GradeFlag.Code(rawValue: text(remark["code"])).map { GradeFlag($0, text(remark["message"])) }
     }
     if let score = points("recordedScore"), let maximum = points("recordedMaximum") {
       recorded = Points(score: score, maximum: maximum)

@@ -16,7 +16,7 @@ package struct GradeReport: Sendable {
   private var count: Int = 0
   private var passed: Int = 0
   private var statuses: [Grade.Status: Int] = [:]
-  private var flags: [Remark.Code: Int] = [:]
+  private var flags: [GradeFlag.Code: Int] = [:]
   private var gradescope: GradescopeResults
 
   package init(_ format: GradeFormat, language: Language = .english, isDetailed: Bool = false) {
@@ -86,7 +86,7 @@ package struct GradeReport: Sendable {
       "\n\(passed) of \(count) passed (\(counts.joined(separator: ", "))).\n",
       "\n共 \(count) 份，通过 \(passed) 份（\(counts.joined(separator: "，"))）。\n")
     let (late, duplicate) = (flags[.late] ?? 0, flags[.duplicate] ?? 0)
-    let others = Remark.Code.allCases
+    let others = GradeFlag.Code.allCases
       .filter { $0.needsDecision && $0.status == .verified && $0 != .late && $0 != .duplicate }
       .compactMap { code in
         flags[code].map { Text(", \($0) \(code.rawValue)", "，\(code.rawValue) \($0) 份")[language] }

@@ -13,7 +13,7 @@ package struct GradescopeResults: Sendable {
 
   static let opening: String = "{\"tests\": ["
   /// Flags that tell a student why their upload earns less than they expect. The rest are hidden.
-  private static let studentFlags: Set<Remark.Code> = [
+  private static let studentFlags: Set<GradeFlag.Code> = [
     .modified, .unverified, .wrongSetup, .wrongSeed, .wrongLearner, .notOnRoster, .missing, .solve,
     .unfinished, .unknownSubmitter,
   ]

@@ -11,7 +11,7 @@ package struct NginxServer: Sendable {
   package let file: String
   package let line: Int
   /// Its answer to a client that begins to encrypt: a certificate, or an alert.
-  package internal(set) var greeting = SecureGreeting.open
+  package internal(set) var greeting = TLSHandshakeReply.open
 
   /// A name of `server_name`.
   package struct Name: Sendable {

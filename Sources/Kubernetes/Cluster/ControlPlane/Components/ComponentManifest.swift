@@ -22,7 +22,7 @@ struct ComponentManifest {
     api.plugins = AdmissionPlugins(
       enabled: flags.list("enable-admission-plugins"),
       disabled: flags.list("disable-admission-plugins"))
-    api.admissions = AdmissionMemory()
+    api.admissions = AdmissionCache()
     let ends = (flags["service-node-port-range"] ?? "").split(separator: "-").compactMap {
       UInt16($0)
     }

@@ -17,7 +17,7 @@ protocol ControlPlaneEnvironment {
   func servers(at place: ProcessContext.Place) -> [RunningServer]
   @discardableResult
   mutating func schedule(
-    _ body: Signal.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
+    _ body: EventPayload.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
   ) -> EventID
   mutating func set(_ component: Component, down isDown: Bool, cause: EventID?)
   mutating func setMember(_ place: Int, up isUp: Bool, cause: EventID?)

@@ -6,7 +6,7 @@ import Tree
 extension Apply {
   /// Compares the last-applied, desired and live configurations, and sends the difference.
   func applyByClient(
-    _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Outcome {
     if let prefix = object.tree["metadata"]?["generateName"]?.string, object.name.isEmpty {
       return .failed(.message("from \(prefix): cannot use generate name with apply"))
@@ -32,7 +32,8 @@ extension Apply {
   }
 
   private func create(
-    _ modified: Value, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ modified: Value, _ object: ManifestObject, _ flags: ParsedFlags,
+    _ kubectl: inout KubectlSession
   ) throws(Halt) -> Outcome {
     if flags.dryRun == .client { return .done(modified, "created") }
     let apiRequest = try kubectl.write(
@@ -46,7 +47,7 @@ extension Apply {
 
   private func update(
     _ live: Value, _ modified: Value, _ object: ManifestObject, _ flags: ParsedFlags,
-    _ kubectl: inout Session
+    _ kubectl: inout KubectlSession
   ) throws(Halt) -> Outcome {
     if LastApplied.text(of: live) == nil {
       kubectl.warn(
@@ -80,7 +81,7 @@ extension Apply {
   /// `--force`: deletes the object and creates it anew.
   private func replace(
     _ live: Value, _ modified: Value, _ object: ManifestObject, _ flags: ParsedFlags,
-    _ kubectl: inout Session
+    _ kubectl: inout KubectlSession
   ) throws(Halt) -> Outcome {
     var deletion = object.target.request(.delete)
     deletion.gracePeriod = flags.int("grace-period") >= 0 ? Int64(flags.int("grace-period")) : nil

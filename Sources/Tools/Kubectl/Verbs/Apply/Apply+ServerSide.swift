@@ -6,7 +6,7 @@ import Tree
 extension Apply {
   /// Sends the whole configuration; the server merges it and knows who manages what.
   func applyByServer(
-    _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Outcome {
     if object.name.isEmpty {
       let prefix = object.tree["metadata"]?["generateName"]?.string ?? ""
@@ -52,7 +52,7 @@ extension Apply {
 
   /// Gives the annotation of client-side apply a manager of its own, so that it outlives the migration.
   private func keepAnnotation(
-    _ tree: Value, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ tree: Value, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     guard flags.dryRun == .none, kubectl.manager == "kubectl",
       let text = LastApplied.text(of: tree)
@@ -78,7 +78,7 @@ extension Apply {
 
   /// Hands the fields of client-side apply over to the manager that applies now (csaupgrade).
   private func migrate(
-    _ tree: Value, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ tree: Value, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Bool {
     guard flags.dryRun == .none, let entries = tree["metadata"]?["managedFields"]?.array else {
       return false

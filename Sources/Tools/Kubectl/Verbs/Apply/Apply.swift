@@ -19,7 +19,7 @@ struct Apply: Verb {
       FlagSpec("openapi-patch", nil, .bool, default: "true"), FlagSpec.subresource,
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if !flags.hasFiles {
       if !flags.positional.isEmpty {
         throw usageError("Unexpected args: [\(flags.positional.joined(separator: " "))]")
@@ -64,7 +64,7 @@ struct Apply: Verb {
     return 0
   }
 
-  private func check(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) {
+  private func check(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) {
     let dryRun = try kubectl.dryRun(flags)
     _ = try kubectl.fieldValidation(flags)
     if flags.isSet("filename"), flags.isSet("kustomize") {

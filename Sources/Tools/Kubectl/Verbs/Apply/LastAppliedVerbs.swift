@@ -10,7 +10,7 @@ struct ViewLastApplied: Verb {
     FlagSpec.files
     + [FlagSpec.labelSelector, FlagSpec.all, FlagSpec("output", "o", default: "yaml")]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let format = flags.string("output")
     let (targets, problems) = try kubectl.fetched(flags.positional, flags)
     if let halt = Problem.halt(problems) { throw halt }
@@ -40,7 +40,7 @@ struct SetLastApplied: Verb {
     FlagSpec.files.filter { $0.name == "filename" } + FlagSpec.output
     + [FlagSpec.dryRun, FlagSpec("create-annotation", nil, .bool)]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if !flags.hasFiles { throw kubectl.fail(TargetQuery.missing) }
     for object in try kubectl.manifests(flags) {
       let response = try kubectl.request(object.target.request(.get))

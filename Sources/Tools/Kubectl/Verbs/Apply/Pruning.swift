@@ -24,7 +24,7 @@ struct Pruning {
     allowed = flags.list("prune-allowlist")
   }
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) {
     if allowed.isEmpty {
       kubectl.warn(
         "W\(kubectl.logStamp())       1 prune.go:71] Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag."
@@ -43,7 +43,7 @@ struct Pruning {
   }
 
   private func prune(
-    _ kind: Int, _ namespace: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ kind: Int, _ namespace: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     var apiRequest = Request(.list, kind, namespace: namespace)
     apiRequest.labelSelector = flags.string("selector")

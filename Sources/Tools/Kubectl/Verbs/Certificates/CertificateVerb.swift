@@ -10,7 +10,7 @@ struct CertificateVerb: Verb {
   let flags =
     FlagSpec.files + FlagSpec.output + [FlagSpec("force", nil, .bool)]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.positional.isEmpty, !flags.hasFiles {
       throw kubectl.fail("one or more CSRs must be specified as <name> or -f <filename>")
     }
@@ -26,7 +26,7 @@ struct CertificateVerb: Verb {
   }
 
   private func decide(
-    on target: Target, _ flags: ParsedFlags, _ kubectl: inout Session
+    on target: Target, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Problem? {
     let found = try kubectl.request(target.request(.get))
     if let status = found.failure { return .status(status) }

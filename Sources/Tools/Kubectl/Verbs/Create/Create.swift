@@ -13,7 +13,7 @@ struct Create: Verb {
       FlagSpec("edit", nil, .bool), FlagSpec.raw, FlagSpec.windowsLineEndings,
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.isSet("raw") { return try RawPath.send("POST", flags, &kubectl) }
     if !flags.positional.isEmpty {
       throw usageError("Unexpected args: [\(flags.positional.joined(separator: " "))]")
@@ -54,7 +54,7 @@ struct Create: Verb {
   }
 }
 
-extension Session {
+extension KubectlSession {
   /// The objects of manifests that `-l` chooses.
   func selected(
     _ objects: [ManifestObject], _ flags: ParsedFlags

@@ -11,7 +11,7 @@ struct CreateConfigMap: Generator {
   let ownFlags = KeyedSources.flags + [FlagSpec.appendHash]
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     var sources = KeyedSources("ConfigMap", name)
     try sources.read(flags, &kubectl)

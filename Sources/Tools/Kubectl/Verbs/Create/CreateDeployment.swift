@@ -15,7 +15,7 @@ struct CreateDeployment: Generator {
   ]
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     let images = flags.list("image")
     let command = flags.afterDash ?? []

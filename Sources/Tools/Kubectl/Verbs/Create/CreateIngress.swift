@@ -14,7 +14,7 @@ struct CreateIngress: Generator {
   ]
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     let texts = flags.list("rule")
     let fallback = flags.string("default-backend")

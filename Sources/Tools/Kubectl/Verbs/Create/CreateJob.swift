@@ -10,7 +10,7 @@ struct CreateJob: Generator {
   let ownFlags = [FlagSpec("image"), FlagSpec("from")]
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     let image = flags.string("image")
     let source = flags.string("from")
@@ -44,7 +44,7 @@ struct CreateJob: Generator {
 
   /// A Job as a CronJob would make it.
   private func copy(
-    of source: String, _ empty: Value, _ flags: ParsedFlags, _ kubectl: inout Session
+    of source: String, _ empty: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     let words = source.split(separator: " ").map(String.init)
     let wanted = try kubectl.query(words, flags)
@@ -88,7 +88,7 @@ struct CreateCronJob: Generator {
   let ownFlags = [FlagSpec("image"), FlagSpec("schedule"), FlagSpec("restart")]
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     let restart = flags.string("restart").isEmpty ? "OnFailure" : flags.string("restart")
     let template = CreateJob.template(

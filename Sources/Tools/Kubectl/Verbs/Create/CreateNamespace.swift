@@ -10,7 +10,7 @@ struct CreateNamespace: Generator {
   let isNamespaced = false
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     var tree = Value.object("v1", "Namespace", name)
     tree["spec"] = [:]

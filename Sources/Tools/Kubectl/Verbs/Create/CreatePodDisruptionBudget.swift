@@ -11,7 +11,7 @@ struct CreatePodDisruptionBudget: Generator {
   let ownFlags = [FlagSpec("selector"), FlagSpec("min-available"), FlagSpec("max-unavailable")]
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     let least = flags.string("min-available")
     let most = flags.string("max-unavailable")
@@ -35,7 +35,7 @@ struct CreatePodDisruptionBudget: Generator {
   }
 }
 
-extension Session {
+extension KubectlSession {
   /// A selector's text as the object that workloads hold (`metav1.ParseToLabelSelector`).
   func labelSelector(_ text: String) throws(Halt) -> Value {
     do throws(SelectorError) { return try LabelSelector(parsing: text).tree } catch {

@@ -15,7 +15,7 @@ struct CreatePriorityClass: Generator {
   ]
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     var tree = Value.object("scheduling.k8s.io/v1", "PriorityClass", name)
     tree["value"] = .int(Int64(flags.int("value")))

@@ -11,7 +11,7 @@ struct CreateQuota: Generator {
   let ownFlags = [FlagSpec("hard"), FlagSpec("scopes")]
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     var spec = Value.emptyObject
     let hard: Fields = try kubectl.quantities(flags.string("hard"))

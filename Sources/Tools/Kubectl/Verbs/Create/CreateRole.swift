@@ -28,7 +28,7 @@ struct CreateRole: Generator {
   }
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     let paths = isCluster ? flags.list("non-resource-url") : []
     let verbs = verbs(flags)
@@ -98,7 +98,7 @@ struct CreateRole: Generator {
 
   /// A rule for each API group, in the order of their names.
   private func rules(
-    _ verbs: [String], _ flags: ParsedFlags, _ kubectl: inout Session
+    _ verbs: [String], _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Value] {
     var names: [String] = []
     for name in flags.list("resource-name") where !names.contains(name) { names.append(name) }
@@ -121,7 +121,7 @@ struct CreateRole: Generator {
 
   /// The group and the plural name, with the subresource, that a word such as `deploy.apps/scale` means.
   private func resource(
-    _ text: String, _ kubectl: inout Session
+    _ text: String, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (group: String, resource: String) {
     let parts = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
       .map(String.init)

@@ -25,7 +25,7 @@ struct CreateRoleBinding: Generator {
   }
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     let clusterRole = flags.string("clusterrole")
     let role = isCluster ? "" : flags.string("role")
@@ -56,7 +56,7 @@ struct CreateRoleBinding: Generator {
   }
 
   /// The subject that `NAMESPACE:NAME` means.
-  static func account(_ text: String, _ kubectl: Session) throws(Halt) -> Value {
+  static func account(_ text: String, _ kubectl: KubectlSession) throws(Halt) -> Value {
     let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
     guard parts.count == 2, !parts[0].isEmpty, !parts[1].isEmpty else {
       throw kubectl.fail("serviceaccount must be <namespace>:<name>")

@@ -13,7 +13,7 @@ struct CreateGenericSecret: Generator {
     + [FlagSpec.appendHash, FlagSpec("type")]
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     var sources = KeyedSources("Secret", name)
     try sources.read(flags, &kubectl)
@@ -31,7 +31,7 @@ struct CreateTLSSecret: Generator {
   let ownFlags = [FlagSpec("cert"), FlagSpec.appendHash, FlagSpec("key")]
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     let files = (flags.string("cert"), flags.string("key"))
     if files.0.isEmpty || files.1.isEmpty {
@@ -48,7 +48,7 @@ struct CreateTLSSecret: Generator {
     return tree
   }
 
-  private func read(_ file: String, _ kubectl: inout Session) throws(Halt) -> String {
+  private func read(_ file: String, _ kubectl: inout KubectlSession) throws(Halt) -> String {
     do throws(Halt) { return try kubectl.system.readFile(file) } catch {
       guard case .exit = error else { throw error }
       throw kubectl.fail("Cannot read file \(file), open \(file): no such file or directory")
@@ -67,7 +67,7 @@ struct CreateRegistrySecret: Generator {
   ]
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     var tree = Value.object("v1", "Secret", name)
     tree["type"] = "kubernetes.io/dockerconfigjson"

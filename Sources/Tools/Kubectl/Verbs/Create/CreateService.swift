@@ -36,7 +36,7 @@ struct CreateService: Generator {
   }
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     let texts = flags.list("tcp")
     let isHeadless = flags.isKnown("clusterip") && flags.string("clusterip") == "None"
@@ -70,7 +70,7 @@ struct CreateService: Generator {
     return tree
   }
 
-  private func port(_ text: String, _ kubectl: Session) throws(Halt) -> Value {
+  private func port(_ text: String, _ kubectl: KubectlSession) throws(Halt) -> Value {
     let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
     let port = try GoNumber.port(parts[0], kubectl)
     var target = Value.int(port)
@@ -95,7 +95,7 @@ struct CreateService: Generator {
 
 /// Numbers in flags, with the messages of Go's strconv.
 enum GoNumber {
-  static func port(_ text: String, _ kubectl: Session) throws(Halt) -> Int64 {
+  static func port(_ text: String, _ kubectl: KubectlSession) throws(Halt) -> Int64 {
     if let number = UInt16(text), text.first != "+" { return Int64(number) }
     let isNumber = !text.isEmpty && text.allSatisfy { $0.isASCII && $0.isNumber }
     throw kubectl.fail(

@@ -10,7 +10,7 @@ struct CreateServiceAccount: Generator {
   let failure: String? = "failed to create serviceaccount:"
 
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     .object("v1", "ServiceAccount", name)
   }

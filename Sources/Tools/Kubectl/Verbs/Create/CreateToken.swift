@@ -12,7 +12,7 @@ struct CreateToken: Verb {
       FlagSpec("bound-object-kind"), FlagSpec("bound-object-name"), FlagSpec("bound-object-uid"),
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let names = flags.positional
     guard names.count == 1 else {
       throw usageError("exactly one NAME is required, got \(names.count)")
@@ -50,7 +50,7 @@ struct CreateToken: Verb {
     return 0
   }
 
-  private func check(_ flags: ParsedFlags, _ kubectl: Session) throws(Halt) {
+  private func check(_ flags: ParsedFlags, _ kubectl: KubectlSession) throws(Halt) {
     let duration = flags.duration("duration").nanoseconds
     if duration < 0 { throw kubectl.fail("--duration must be greater than or equal to 0") }
     if duration % 1_000_000_000 != 0 {

@@ -13,7 +13,7 @@ protocol Generator: Verb {
   var ownFlags: [FlagSpec] { get }
   /// The object as kubectl sends it: with the empty parts that Go writes out.
   func object(
-    _ name: String, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value
 }
 
@@ -26,7 +26,7 @@ extension Generator {
     ownFlags + FlagSpec.writing + [FlagSpec.saveConfig, FlagSpec.validate]
   }
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     try demand(required, flags)
     let names = flags.beforeDash
     guard names.count == 1 else {
@@ -55,7 +55,7 @@ extension Generator {
   }
 }
 
-extension Session {
+extension KubectlSession {
   /// Sends a new object and gives back what the server made of it.
   mutating func create(
     _ tree: Value, _ flags: ParsedFlags, failure: String?

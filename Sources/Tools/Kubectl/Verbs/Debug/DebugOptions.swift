@@ -69,7 +69,7 @@ struct DebugOptions {
   // MARK: Pods
 
   func debug(
-    pod: Value, _ kubectl: inout Session
+    pod: Value, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (pod: Value, container: String) {
     if isCopy { return try copy(pod, &kubectl) }
     let name = name(in: pod, &kubectl)
@@ -85,7 +85,7 @@ struct DebugOptions {
   }
 
   private func copy(
-    _ pod: Value, _ kubectl: inout Session
+    _ pod: Value, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (pod: Value, container: String) {
     let namespace = pod.text("metadata", "namespace")
     var spec = pod.at("spec") ?? .emptyObject
@@ -153,7 +153,7 @@ struct DebugOptions {
   // MARK: Nodes
 
   func debug(
-    node: String, _ kubectl: inout Session
+    node: String, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (pod: Value, container: String) {
     let given = flags.string("container")
     let name = given.isEmpty ? "debugger" : given
@@ -177,7 +177,7 @@ struct DebugOptions {
   // MARK: Parts
 
   private func create(
-    _ tree: Value, in namespace: String, _ kubectl: inout Session
+    _ tree: Value, in namespace: String, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
     var tree = tree
     tree["apiVersion"] = "v1"
@@ -224,7 +224,7 @@ struct DebugOptions {
     }
   }
 
-  private func name(in pod: Value, _ kubectl: inout Session) -> String {
+  private func name(in pod: Value, _ kubectl: inout KubectlSession) -> String {
     let given = flags.string("container")
     if !given.isEmpty { return given }
     let name = "debugger-" + suffix(&kubectl)
@@ -232,7 +232,7 @@ struct DebugOptions {
     return name
   }
 
-  private func suffix(_ kubectl: inout Session) -> String {
+  private func suffix(_ kubectl: inout KubectlSession) -> String {
     var random = Random(seed: UInt64(kubectl.system.now().microseconds))
     return random.suffix(length: 5)
   }

@@ -25,7 +25,7 @@ struct DebugVerb: Verb {
       FlagSpec("keep-" + $0, nil, .bool)
     } + [FlagSpec("keep-init-containers", nil, .bool, default: "true")]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let debugOptions = DebugOptions(flags)
     if let problem = debugOptions.problem { throw kubectl.fail(problem) }
     if !debugOptions.target.isEmpty, !debugOptions.isQuiet {
@@ -66,7 +66,8 @@ struct DebugVerb: Verb {
 
   /// Waits until the container runs, and shows it; one that has ended by then is shown by its log.
   private func attach(
-    to pod: Value, _ container: String, _ debugOptions: DebugOptions, _ kubectl: inout Session
+    to pod: Value, _ container: String, _ debugOptions: DebugOptions,
+    _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let target = Target(
       Catalog.pods, kubectl.resource(Catalog.pods), pod.text("metadata", "namespace"), pod.name)

@@ -12,7 +12,7 @@ struct Cordon: Verb {
 
   init(closes: Bool) { self.closes = closes }
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let (targets, problems) = try kubectl.nodes(flags)
     for target in targets { try kubectl.cordon(target, closes, flags) }
     if let halt = Problem.halt(problems) { throw halt }
@@ -20,7 +20,7 @@ struct Cordon: Verb {
   }
 }
 
-extension Session {
+extension KubectlSession {
   /// The nodes of a line of `cordon`, `uncordon` or `drain`.
   mutating func nodes(
     _ flags: ParsedFlags

@@ -15,7 +15,7 @@ struct Drain: Verb {
     FlagSpec("skip-wait-for-delete-timeout", nil, .int), FlagSpec.chunkSize,
   ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let (targets, problems) = try kubectl.nodes(flags)
     if let halt = Problem.halt(problems) { throw halt }
     for target in targets { try kubectl.cordon(target, true, flags) }
@@ -40,7 +40,7 @@ struct Drain: Verb {
 
   /// Empties one node; gives back why it cannot.
   private func drain(
-    _ node: Target, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ node: Target, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [String] {
     var list = Request(.list, Catalog.pods)
     list.fieldSelector = "spec.nodeName=" + node.name
@@ -152,7 +152,7 @@ struct Eviction {
     self.deadline = deadline
   }
 
-  func run(_ pods: [any Record], _ kubectl: inout Session) throws(Halt) -> [String] {
+  func run(_ pods: [any Record], _ kubectl: inout KubectlSession) throws(Halt) -> [String] {
     let verb = deletes ? "deleting" : "evicting"
     var rest = pods.map { Target(Catalog.pods, $0) }
     var problems: [String] = []
@@ -208,7 +208,7 @@ struct Eviction {
     return apiRequest
   }
 
-  private func wait(_ going: [Target], _ kubectl: inout Session) throws(Halt) -> [String] {
+  private func wait(_ going: [Target], _ kubectl: inout KubectlSession) throws(Halt) -> [String] {
     var problems: [String] = []
     for target in going {
       let uid = target.record?.uid ?? ""

@@ -10,7 +10,7 @@ struct TaintVerb: Verb {
     FlagSpec.writing
     + [FlagSpec.overwrite, FlagSpec.all, FlagSpec.labelSelector, FlagSpec.validate]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let dryRun = try kubectl.dryRun(flags)
     let words = flags.positional
     let isPair = { (word: String) in word.contains("=") || word.contains(":") || word.hasSuffix("-")
@@ -137,7 +137,7 @@ struct TaintChanges {
 
   /// The node's taints afterwards, and the word for what was done.
   func applied(
-    to node: Value, _ overwrites: Bool, _ kubectl: Session
+    to node: Value, _ overwrites: Bool, _ kubectl: KubectlSession
   ) throws(Halt) -> (taints: [Value], operation: String) {
     let old = node["spec"]?["taints"]?.array ?? []
     let name = node["metadata"]?["name"]?.string ?? ""

@@ -10,7 +10,7 @@ struct RolloutHistory: Verb {
     FlagSpec.files + FlagSpec.output
     + [FlagSpec.labelSelector, FlagSpec("revision", nil, .int)]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.positional.isEmpty, !flags.hasFiles {
       throw kubectl.fail("required resource not specified")
     }
@@ -23,7 +23,7 @@ struct RolloutHistory: Verb {
   }
 
   private func show(
-    _ target: Target, _ wanted: Int64, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ target: Target, _ wanted: Int64, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     guard let revisions = try RolloutRevisions(target, &kubectl) else {
       throw kubectl.fail(

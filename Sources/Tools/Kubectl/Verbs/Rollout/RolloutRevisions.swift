@@ -20,7 +20,7 @@ struct RolloutRevisions {
   static let causeAnnotation = "kubernetes.io/change-cause"
 
   /// Reads them; nil for kinds that keep none.
-  init?(_ target: Target, _ kubectl: inout Session) throws(Halt) {
+  init?(_ target: Target, _ kubectl: inout KubectlSession) throws(Halt) {
     guard let tree = target.record?.tree else { return nil }
     workload = tree
     let keeper: String

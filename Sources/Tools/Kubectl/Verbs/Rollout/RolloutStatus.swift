@@ -14,7 +14,7 @@ struct RolloutStatus: Verb {
       FlagSpec("revision", nil, .int), FlagSpec("timeout", nil, .duration),
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.positional.isEmpty, !flags.hasFiles {
       throw kubectl.fail("required resource not specified")
     }
@@ -38,7 +38,7 @@ struct RolloutStatus: Verb {
   /// Prints a line for every version of the object until the rollout is done.
   private func follow(
     _ target: Target, _ viewer: (Value, Int) -> RolloutProgress, _ deadline: Instant?,
-    _ flags: ParsedFlags, _ kubectl: inout Session
+    _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let watch = try kubectl.watch(target)
     var patience: Instant?
@@ -67,7 +67,7 @@ struct RolloutStatus: Verb {
   }
 
   /// The progress deadline, by which the controller will have reported a stalled rollout.
-  private func promised(_ tree: Value, _ kubectl: inout Session) -> Instant? {
+  private func promised(_ tree: Value, _ kubectl: inout KubectlSession) -> Instant? {
     guard let seconds = tree["spec"]?["progressDeadlineSeconds"]?.int, seconds < 86_400 else {
       return nil
     }

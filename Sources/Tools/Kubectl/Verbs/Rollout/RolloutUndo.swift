@@ -10,7 +10,7 @@ struct RolloutUndo: Verb {
     FlagSpec.files + FlagSpec.output
     + [FlagSpec.dryRun, FlagSpec.labelSelector, FlagSpec("to-revision", nil, .int)]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.positional.isEmpty, !flags.hasFiles {
       throw kubectl.fail("required resource not specified")
     }
@@ -22,7 +22,7 @@ struct RolloutUndo: Verb {
   }
 
   private func undo(
-    _ target: Target, _ flags: ParsedFlags, _ kubectl: inout Session
+    _ target: Target, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     if kubectl.release.has(.undoWarning),
       target.record?.metadata.annotations[LastApplied.annotation] != nil

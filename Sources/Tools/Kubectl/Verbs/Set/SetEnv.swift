@@ -14,7 +14,7 @@ struct SetEnv: Verb {
       FlagSpec.overwriteByDefault, FlagSpec("list", nil, .bool), FlagSpec("resolve", nil, .bool),
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let words = try PairArguments(
       flags.positional + flags.list("env").filter { $0 != "-" }, "environment", kubectl)
     if words.objects.isEmpty, !flags.hasFiles {
@@ -50,7 +50,7 @@ struct SetEnv: Verb {
   }
 
   /// The variables that `-e -` reads from standard input.
-  private func piped(_ flags: ParsedFlags, _ kubectl: Session) -> [Value] {
+  private func piped(_ flags: ParsedFlags, _ kubectl: KubectlSession) -> [Value] {
     guard flags.list("env").contains("-") else { return [] }
     return kubectl.input.replacingInvalidBytes.scannedLines.compactMap { line in
       let parts = line.prefix { $0 != "#" }.split(
@@ -101,7 +101,7 @@ struct SetEnv: Verb {
 
   /// The variables that `--from` takes over from a ConfigMap or Secret.
   private func variables(
-    _ flags: ParsedFlags, _ kubectl: inout Session
+    _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Value] {
     let source = flags.string("from")
     if source.isEmpty { return [] }
@@ -135,7 +135,7 @@ struct SetEnv: Verb {
     return found
   }
 
-  private func warn(_ target: Target, _ flags: ParsedFlags, _ kubectl: inout Session) {
+  private func warn(_ target: Target, _ flags: ParsedFlags, _ kubectl: inout KubectlSession) {
     guard let spec = PodTemplatePlace.spec(target.resource),
       let tree = target.record?.tree ?? target.tree
     else { return }
@@ -149,7 +149,7 @@ struct SetEnv: Verb {
 
   /// The value of a downward API variable, as far as the object itself tells.
   private func downward(
-    _ variable: Value, _ container: Value, _ tree: Value, _ kubectl: inout Session
+    _ variable: Value, _ container: Value, _ tree: Value, _ kubectl: inout KubectlSession
   ) -> String? {
     let name = variable.text("name")
     if let reference = variable.at("valueFrom", "resourceFieldRef") {
@@ -172,7 +172,7 @@ struct SetEnv: Verb {
 
   /// The value that a reference stands for; nil where it cannot be had.
   private func resolved(
-    _ variable: Value, _ target: Target, _ kubectl: inout Session
+    _ variable: Value, _ target: Target, _ kubectl: inout KubectlSession
   ) throws(Halt) -> String? {
     let name = variable["name"]?.string ?? ""
     for (reference, plural) in [("configMapKeyRef", "configmaps"), ("secretKeyRef", "secrets")] {
@@ -190,7 +190,9 @@ struct SetEnv: Verb {
     return nil
   }
 
-  private func list(_ tree: Value, _ target: Target, _ flags: ParsedFlags, _ kubectl: inout Session)
+  private func list(
+    _ tree: Value, _ target: Target, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
+  )
     throws(Halt)
   {
     guard let spec = PodTemplatePlace.spec(target.resource) else { return }

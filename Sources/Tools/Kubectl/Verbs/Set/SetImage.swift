@@ -8,7 +8,7 @@ struct SetImage: Verb {
   let path = ["set", "image"]
   let flags = FlagSpec.setting
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let words = try PairArguments(flags.positional, "image", kubectl)
     if words.objects.isEmpty, !flags.hasFiles {
       throw kubectl.fail(TargetQuery.missing)

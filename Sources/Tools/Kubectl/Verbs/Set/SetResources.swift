@@ -10,7 +10,7 @@ struct SetResources: Verb {
     FlagSpec.setting
     + [FlagSpec("containers", "c", default: "*"), FlagSpec("limits"), FlagSpec("requests")]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if flags.positional.isEmpty, !flags.hasFiles {
       throw kubectl.fail(TargetQuery.missing)
     }
@@ -45,7 +45,7 @@ struct SetResources: Verb {
   }
 }
 
-extension Session {
+extension KubectlSession {
   /// Reads a list such as `cpu=1,memory=1Gi`.
   func quantities(_ text: String) throws(Halt) -> Fields {
     var found = Fields()

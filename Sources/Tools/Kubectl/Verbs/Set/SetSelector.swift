@@ -25,7 +25,7 @@ struct SetSelector: Verb {
       "{Key:\(requirement["key"]?.string ?? "") Operator:\(requirement["operator"]?.string ?? "") Values:[\(values.joined(separator: " "))]}"
   }
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     var words = flags.positional
     if words.isEmpty { throw kubectl.fail("one selector is required") }
     let text = words.removeLast()

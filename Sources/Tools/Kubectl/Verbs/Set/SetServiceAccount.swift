@@ -9,7 +9,7 @@ struct SetServiceAccount: Verb {
   let aliases = ["sa"]
   let flags = FlagSpec.setting.filter { $0.name != "selector" }
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     var words = flags.positional
     guard let account = words.popLast() else { throw kubectl.fail("serviceaccount is required") }
     var (targets, problems) = try kubectl.settable(words, flags)

@@ -13,7 +13,7 @@ struct SetSubject: Verb {
       FlagSpec("serviceaccount", nil, .stringArray),
     ]
 
-  func run(_ flags: ParsedFlags, _ kubectl: inout Session) throws(Halt) -> Int32 {
+  func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     var subjects: [Value] = []
     for (flag, kind) in [("user", "User"), ("group", "Group")] {
       for name in flags.list(flag) {

@@ -24,7 +24,7 @@ package struct Exam: StagedSession {
   package var passMark: PassMark = PassMark(percent: Exam.mark)
   /// The lessons' titles, and which of them are there: where to go on from the report.
   let course: Course?
-  package var stage: Stage
+  package var stage: PracticeContext
   /// The results, once the exam is over.
   package internal(set) var results: [Result]?
   /// Each task's domain or topic.
@@ -44,7 +44,7 @@ package struct Exam: StagedSession {
 
   package init(
     _ practice: Practice, setting chosen: [String], seed: UInt64, minutes: Int,
-    course: Course? = nil, curriculum: Curriculum? = nil, on stage: Stage
+    course: Course? = nil, curriculum: Curriculum? = nil, on stage: PracticeContext
   ) throws(LessonProblem) {
     tasks = try chosen.mapping { id throws(LessonProblem) in
       guard let template = practice.task(id) else {

@@ -14,7 +14,7 @@ package struct ExamTask: Sendable {
   /// The task's weight relative to the other tasks.
   package let weight: Int
   package let ask: Prose
-  package let assignment: Assignment
+  package let assignment: TaskSpec
   /// The explanation for a candidate who missed something.
   package let explanation: Prose
   package let world: LessonStart
@@ -36,7 +36,7 @@ package struct ExamTask: Sendable {
     label = try entry["label"]?.bothLanguages() ?? (isFull ? title : Text.none)
     weight = try entry.required("weight").integer(in: 1...20)
     ask = try Prose(entry.required("ask"))
-    assignment = try Assignment(entry)
+    assignment = try TaskSpec(entry)
     explanation = try entry["explain"].mapping(Prose.init) ?? .empty
   }
 

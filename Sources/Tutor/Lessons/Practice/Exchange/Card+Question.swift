@@ -8,7 +8,7 @@ extension QuizQuestion {
   /// The world that the texts refer to; nil for an imported question.
   private func console(seed: UInt64, _ language: Language) -> Console? {
     guard imported == nil else { return nil }
-    return world?.console(seed: seed, language) ?? Stage(language: language).console
+    return world?.console(seed: seed, language) ?? PracticeContext(language: language).console
   }
 
   private func right(_ question: Question, on console: Console?) -> [String] {

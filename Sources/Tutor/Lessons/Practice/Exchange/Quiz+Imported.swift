@@ -30,7 +30,7 @@ extension Quiz {
   }
 }
 
-extension Stage {
+extension PracticeContext {
   /// A list item that may have several paragraphs and code blocks.
   mutating func importedItem(_ mark: String, _ prose: Prose, _ style: Span.Style) {
     let (blocks, values) = (prose[language], values)

@@ -35,7 +35,7 @@ package struct Interview: StagedSession {
   /// The follow-ups that this session asks, for each question.
   let followUps: [[FollowUp]]
   let claims: [Claims.Claim]
-  package var stage: Stage
+  package var stage: PracticeContext
   var results: [Result] = []
   let seed: UInt64
   let course: Course?
@@ -48,7 +48,7 @@ package struct Interview: StagedSession {
 
   package init(
     _ questions: [InterviewQuestion], _ claims: Claims?, course: Course? = nil,
-    marking: Marking = .manual, seed: UInt64, on stage: Stage
+    marking: Marking = .manual, seed: UInt64, on stage: PracticeContext
   ) {
     self.questions = questions
     followUps = questions.map { marking == .followUps ? $0.followUps(seed: seed) : [] }

@@ -84,7 +84,7 @@ extension Practice {
   /// The interview's questions as a learner gets them: those that are due or new before those that rest, each part in the
   /// order of their files, or shuffled by a seed.
   package func interviewQuestions(
-    seed: UInt64?, memory: ReviewMemory, today: Int
+    seed: UInt64?, memory: ReviewSchedule, today: Int
   ) throws(LessonProblem) -> [InterviewQuestion] {
     var rest = try interviewQuestions()
     if let seed {

@@ -56,7 +56,8 @@ extension PracticeProof {
     let isLive = show.words.spoken(in: .chinese).contains("{{")
     for language in isLive ? Language.allCases : [.english] {
       var talk = Interview(
-        [question], claims, marking: .selfAssessed, seed: 1, on: Stage(language: language))
+        [question], claims, marking: .selfAssessed, seed: 1, on: PracticeContext(language: language)
+      )
       for line in ["", "all", ""] { talk.type(line) }
       let printed = talk.type("show")
       count("demonstrations")
@@ -83,7 +84,7 @@ extension PracticeProof {
       proveStyle(of: followUp, question.followUpID(at: index), in: question.location)
     }
     for language in Language.allCases {
-      var stage: Stage = Stage(language: language)
+      var stage: PracticeContext = PracticeContext(language: language)
       stage.isHeadless = true
       var talk: Interview = Interview([question], nil, marking: .followUps, seed: 1, on: stage)
       for line in ["", "none"] { talk.type(line) }

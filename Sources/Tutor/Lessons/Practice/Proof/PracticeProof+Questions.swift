@@ -30,7 +30,8 @@ extension PracticeProof {
 
   private mutating func quiz(_ template: Template, _ seed: UInt64, _ language: Language) -> Quiz? {
     do throws(LessonProblem) {
-      return try Quiz(practice, asking: [template.id], seed: seed, on: Stage(language: language))
+      return try Quiz(
+        practice, asking: [template.id], seed: seed, on: PracticeContext(language: language))
     } catch {
       fail(template, error.message)
       return nil
@@ -59,7 +60,8 @@ extension PracticeProof {
   private mutating func prove(
     _ question: Question, _ asked: QuizQuestion, _ template: Template, _ seed: UInt64
   ) -> [String] {
-    let console = asked.world?.console(seed: seed, .english) ?? Stage(language: .english).console
+    let console =
+      asked.world?.console(seed: seed, .english) ?? PracticeContext(language: .english).console
     let right = question.right(in: console)
     count("answers")
     guard !right.isEmpty, right != [""] else {

@@ -6,14 +6,14 @@ package struct PracticeProof: Sendable {
   let practice: Practice
   let course: Course
   let claims: Claims
-  private(set) var proof = Proof(subject: "practice")
+  private(set) var proof = CheckReport(subject: "practice")
 
   /// - Parameter only: the questions or tasks that are proved; all, and the interview, where none is named.
   /// - Parameter shard: the part of them that is proved. The first also has everything that is proved only once.
   /// - Returns: the proof, or what is wrong with the files themselves.
   package static func proof(
     _ files: LessonFiles, seeds: some Sequence<UInt64>, only: [String] = [], shard: Shard = .whole
-  ) -> Proof {
+  ) -> CheckReport {
     var files = files.collectingProblems
     files.worldCache = WorldCache()
     do throws(LessonProblem) {
@@ -32,7 +32,7 @@ package struct PracticeProof: Sendable {
       work.proof.add(problemsIn: files)
       return work.proof
     } catch {
-      var proof = Proof(subject: "practice")
+      var proof = CheckReport(subject: "practice")
       proof.isBroken = true
       files.log?.add(error)
       proof.add(problemsIn: files)
@@ -125,7 +125,7 @@ package struct PracticeProof: Sendable {
   }
 
   /// An exam task shows that its marks accept more than one solution and refuse more than one wrong one.
-  private mutating func checkVariety(of task: Assignment, _ template: Template) {
+  private mutating func checkVariety(of task: TaskSpec, _ template: Template) {
     if Set([task.solution] + task.others).count < 2 {
       fail(as: .style, template, "an exam task needs a second, different solution (others)")
     }
@@ -138,14 +138,14 @@ package struct PracticeProof: Sendable {
   ///
   /// - Returns: true if the first solution earns every mark.
   @discardableResult
-  mutating func prove(_ task: Assignment, _ template: Template, _ console: Console) -> Bool {
+  mutating func prove(_ task: TaskSpec, _ template: Template, _ console: Console) -> Bool {
     // Exams are judged after a minute, questions as soon as the state is there.
     let isAtRest = !template.topic.isEmpty
     var console = console
     console.timeline.reduceCheckpoints()
     let start: Check.Scene = task.scene(of: console)
     for (place, isEarned) in task.judged(in: start).enumerated() {
-      let mark: Assignment.Mark = task.marks[place]
+      let mark: TaskSpec.Mark = task.marks[place]
       if isEarned, !mark.isGuard {
         fail(
           template.location, template.mark(at: place).line,
@@ -193,7 +193,7 @@ package struct PracticeProof: Sendable {
 
   /// Reports each check of a mark that fails.
   private mutating func explain(
-    _ mark: Assignment.Mark, at place: Int, _ template: Template, _ scene: Check.Scene,
+    _ mark: TaskSpec.Mark, at place: Int, _ template: Template, _ scene: Check.Scene,
     _ summary: String
   ) {
     for (check, message) in mark.checks.failures(in: scene) {

@@ -154,7 +154,7 @@ extension Quiz {
   // MARK: States to reach
 
   /// Ends a task with what has been reached.
-  mutating func settle(_ task: Assignment) {
+  mutating func settle(_ task: TaskSpec) {
     let earned = task.judged(in: stage.console)
     let share = task.share(of: earned)
     let score = share * max(0, 4 - hints) / 4
@@ -175,9 +175,9 @@ extension Quiz {
   }
 }
 
-extension Stage {
+extension PracticeContext {
   /// The marks of a task, each with whether it is earned.
-  mutating func list(_ task: Assignment, _ earned: [Bool]) {
+  mutating func list(_ task: TaskSpec, _ earned: [Bool]) {
     let page: Page = Page(
       columns: foreground.columns, isAccessible: foreground.isAccessible, isStyled: isStyled,
       language: language)

@@ -37,7 +37,7 @@ extension Quiz {
   }
 
   /// A hint that names the first command of the solution.
-  private func beginning(of task: Assignment) -> Text? {
+  private func beginning(of task: TaskSpec) -> Text? {
     guard let line = task.solution.first?.split(separator: "\n").first else { return nil }
     let words = line.split(separator: " ").prefix(3).joined(separator: " ")
     return Text("One solution starts with  \(words)", "一种做法的开头是  \(words)")

@@ -37,7 +37,7 @@ package struct Quiz: StagedSession {
   package let seed: UInt64
   /// The ids of the questions in their order.
   package let chosen: [String]
-  package var stage: Stage
+  package var stage: PracticeContext
   package internal(set) var results: [Result] = []
   package internal(set) var question: QuizQuestion
   var phase = Phase.asking
@@ -45,14 +45,16 @@ package struct Quiz: StagedSession {
   /// The course whose lessons the results point to; nil for imported questions.
   package var course: Course?
   /// The stage as it was when the question was asked.
-  private var initialStage: Stage
+  private var initialStage: PracticeContext
   /// The questions that earned less than a full point, as they were worded.
   private var missed: [(result: Result, words: [Inline])] = []
 
   /// The world as it was when the question was asked.
   var beginning: Console { initialStage.console }
 
-  package init(_ practice: Practice, asking chosen: [String], seed: UInt64, on stage: Stage)
+  package init(
+    _ practice: Practice, asking chosen: [String], seed: UInt64, on stage: PracticeContext
+  )
     throws(LessonProblem)
   {
     guard let first = chosen.first, let template = practice.question(first) else {

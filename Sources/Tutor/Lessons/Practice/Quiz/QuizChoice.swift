@@ -7,7 +7,7 @@ extension Practice {
   /// - Parameter topics: lessons by id or number, steps, or single questions; all when none is named.
   /// - Returns: nil where a topic means nothing.
   package func choose(
-    topics: [String] = [], count: Int, seed: UInt64, memory: ReviewMemory = ReviewMemory(),
+    topics: [String] = [], count: Int, seed: UInt64, memory: ReviewSchedule = ReviewSchedule(),
     today: Int = 0, onlyDue: Bool = false
   ) -> [String]? {
     let groups = topics.map { topic in questions.filter { $0.belongs(to: topic) }.map(\.id) }

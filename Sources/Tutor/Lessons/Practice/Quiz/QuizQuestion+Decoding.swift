@@ -41,7 +41,7 @@ extension QuizQuestion {
     }
     self.corrections = corrections
     guard entry["marks"] == nil else {
-      content = .task(try Assignment(entry))
+      content = .task(try TaskSpec(entry))
       (options, reasons, places, stated) = ([], [], [], [])
       return
     }

@@ -6,7 +6,7 @@ package struct QuizQuestion: Sendable {
   package enum Content: Sendable {
     case question(Question)
     /// The cluster is to be brought to a state.
-    case task(Assignment)
+    case task(TaskSpec)
   }
 
   package let id: String

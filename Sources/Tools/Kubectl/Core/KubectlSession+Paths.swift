@@ -1,0 +1,109 @@
+import Cluster
+import Flags
+import Resources
+import Sites
+import Tree
+
+extension KubectlSession {
+  /// The texts behind the paths of `-f`, in the order of the line (client-go's `Builder.FilenameParam`).
+  ///
+  /// A folder stands for its files in byte order, with those of its folders under `-R`. A path that does not
+  /// exist ends the program before anything is done; a file that cannot be read is one problem among others.
+  mutating func manifestTexts(
+    _ flags: ParsedFlags
+  ) throws(Halt) -> (texts: [(source: String, text: String)], problems: [Problem]) {
+    var texts: [(source: String, text: String)] = []
+    var errors: [Problem] = []
+    var problems: [Problem] = []
+    for path in flags.list("filename") {
+      if path == "-" {
+        texts.append(("STDIN", input))
+      } else if path.hasPrefix("http://") || path.hasPrefix("https://") {
+        if let error = try system.goDialError(for: path) {
+          errors.append(.message("Get \(goQuoted(path)): \(error)"))
+          continue
+        }
+        let answer = Sites.get(path)
+        if case .page(let text) = answer {
+          system.report(PathLimitations.example(at: path))
+          texts.append((path, text))
+          continue
+        }
+        if !Sites.isComplete(URLLimitations.parts(of: path).host) {
+          system.report(URLLimitations.note(for: path))
+          errors.append(.message("unable to read URL \(goQuoted(path))"))
+        } else {
+          errors.append(
+            .message(
+              "unable to read URL \(goQuoted(path)), server reported 404 Not Found, status code=404"
+            ))
+        }
+      } else {
+        let found = try read(path)
+        switch found {
+        case .text(let text): texts.append((path, text))
+        case .missing(let reason) where reason.isMissing:
+          errors.append(.message("the path \(goQuoted(path)) does not exist"))
+        case .missing(let reason): problems.append(.message("open \(path): \(reason)"))
+        case .folder:
+          try readFolder(path, flags.bool("recursive"), &texts, &problems)
+          if texts.isEmpty, errors.isEmpty, problems.isEmpty {
+            errors.append(
+              .message(
+                "error reading [\(path)]: recognized file extensions are [.json .yaml .yml]"))
+          }
+        }
+      }
+    }
+    if let halt = Problem.halt(errors) { throw halt }
+    return (texts, problems)
+  }
+
+  /// Looks up a path; the disk reports a folder with the error "is a directory".
+  private mutating func read(_ path: String) throws(Halt) -> FileLookup {
+    let found = try system.find(path)
+    if case .missing("is a directory") = found { return .folder }
+    return found
+  }
+
+  private mutating func readFolder(
+    _ folder: String, _ isRecursive: Bool, _ texts: inout [(source: String, text: String)],
+    _ problems: inout [Problem]
+  ) throws(Halt) {
+    let entries = try system.entries(in: folder).filter { entry in
+      entry.isFolder || [".json", ".yaml", ".yml"].contains { entry.name.hasSuffix($0) }
+    }
+    try system.prefetch(entries.filter { !$0.isFolder }.map { joined(folder, $0.name) })
+    for (name, isFolder) in entries {
+      let path = joined(folder, name)
+      if isFolder {
+        if isRecursive { try readFolder(path, true, &texts, &problems) }
+        continue
+      }
+      switch try read(path) {
+      case .text(let text): texts.append((path, text))
+      case .missing(let reason): problems.append(.message("open \(path): \(reason)"))
+      case .folder: continue
+      }
+    }
+  }
+
+  /// As Go's `filepath.Join`, for a folder as the line names it.
+  private func joined(_ folder: String, _ name: String) -> String {
+    var parts: [Substring] = []
+    for part in folder.split(separator: "/") where part != "." {
+      if part == "..", let last = parts.last, last != ".." {
+        parts.removeLast()
+      } else if part != ".." || !folder.hasPrefix("/") {
+        parts.append(part)
+      }
+    }
+    let root = folder.hasPrefix("/") ? "/" : ""
+    return root + (parts + [Substring(name)]).joined(separator: "/")
+  }
+}
+
+extension String {
+  /// True when this system error means that the path does not exist.
+  fileprivate var isMissing: Bool { isEmpty || lowercased() == "no such file or directory" }
+}

@@ -1,0 +1,140 @@
+import Cluster
+import Flags
+import Resources
+import Simulation
+import Tree
+
+/// One run of kubectl: whom it speaks as, in which namespace, and everything that verbs share.
+package struct KubectlSession: Sendable {
+  /// Boxed, to keep the code that copies this type small.
+  private var sharedSystem: Shared<System>
+  package var system: System {
+    _read { yield sharedSystem.wrappedValue }
+    _modify { yield &sharedSystem.wrappedValue }
+  }
+  /// From `-n`, else from the configuration's context, else `default`.
+  package var namespace: String
+  /// True when `-n` was given.
+  package let isNamespaceSet: Bool
+  /// Where the API server is, by the configuration.
+  package let server: String
+  /// kubectl's own release.
+  package let release: Release
+  /// Standard input.
+  package let input: String
+  /// The verb that runs, as usage errors name it.
+  package let verb: any Verb
+  /// The field manager of its writes; `kubectl-create`, unless `--field-manager` says otherwise.
+  package var manager: String
+  /// Whom `--as` names.
+  private let impersonated: User?
+  /// The user's credentials; nil for the certificate of `User.admin`.
+  let credentials: Credentials?
+  /// From `--request-timeout`; zero leaves the timeout to the server.
+  private let timeout: Milliseconds
+  /// Nil when the configuration names no server.
+  private let endpoint: Endpoint?
+  private var isConnected: Bool = false
+  private(set) var warned: [String] = []
+
+  init(
+    _ system: System, _ configuration: Configuration, _ endpoint: Endpoint?,
+    _ credentials: Credentials?, _ flags: ParsedFlags, input: String, verb: any Verb
+  ) throws(Halt) {
+    self.credentials = credentials
+    var system: System = system
+    release = system.kubectlRelease()
+    sharedSystem = Shared(wrappedValue: system)
+    server = configuration.server
+    self.endpoint = endpoint
+    isNamespaceSet = flags.isSet("namespace")
+    namespace = flags.string("namespace")
+    if namespace.isEmpty { namespace = configuration.namespace }
+    self.input = input
+    self.verb = verb
+    let given = flags.string("field-manager")
+    manager = given.isEmpty ? "kubectl-" + (verb.path.first ?? "") : given
+    timeout = try Self.timeout(flags.string("request-timeout"))
+    let name = flags.string("as")
+    var user = User(name, groups: Self.groups(name, flags.list("as-group")))
+    if flags.isSet("as-uid") { user.details = UserDetails(uid: flags.string("as-uid")) }
+    impersonated = name.isEmpty ? nil : user
+    if name.isEmpty, flags.isSet("as-group") || flags.isSet("as-uid") {
+      let who = configuration.context(configuration.currentContext)?.text("user") ?? ""
+      throw .failure(
+        "error: requesting uid, groups or user-extra for \(who) without impersonating a user")
+    }
+  }
+
+  /// `5s`, or a number of seconds.
+  private static func timeout(_ text: String) throws(Halt) -> Milliseconds {
+    if let seconds = Int64(text) { return .seconds(max(0, min(seconds, 1 << 40))) }
+    guard let duration = try? GoDuration(parsing: text.isEmpty ? "0s" : text) else {
+      throw .failure(
+        "error: Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)"
+      )
+    }
+    return Milliseconds(max(0, duration.nanoseconds / 1_000_000))
+  }
+
+  /// The groups of an impersonated user, as the API server adds them.
+  private static func groups(_ name: String, _ given: [String]) -> [String] {
+    if name == "system:anonymous" { return given + ["system:unauthenticated"] }
+    let parts = name.split(separator: ":")
+    let isAccount = name.hasPrefix("system:serviceaccount:") && parts.count == 4
+    let own =
+      isAccount && given.isEmpty
+      ? ["system:serviceaccounts", "system:serviceaccounts:\(parts[2])"] : given
+    return own + ["system:authenticated"]
+  }
+
+  /// Sends a request as the user that the line names, and shows the warnings of the answer.
+  package mutating func request(_ request: Request) throws(Halt) -> Response {
+    guard let endpoint else {
+      throw .failure(
+        "The connection to the server localhost:8080 was refused - did you specify the right host or port?"
+      )
+    }
+    var request = request
+    if let impersonated { request.user = impersonated }
+    if let credentials { request.credentials = credentials }
+    if request.manager == "kubectl" { request.manager = manager }
+    if timeout > .zero { request.timeout = timeout }
+    let failure: Status? = isConnected ? nil : try endpoint.connect(timeout: timeout, &system)
+    isConnected = failure == nil
+    var response: Response
+    if let failure {
+      response = Response(.failure(failure))
+    } else {
+      response = try system.request(request)
+    }
+    if var status = response.failure, status.code == 0 {
+      if status.reason == Status.connectionRefused.reason { status = endpoint.refusal }
+      status.transport = unanswered(request, status)
+      response.body = .failure(status)
+    }
+    NewerFeatures.reportFields(in: response, &system)
+    for warning in response.warnings where !warned.contains(warning) {
+      warned.append(warning)
+      system.printError("Warning: " + warning)
+    }
+    return response
+  }
+
+  package mutating func print(_ text: String) { system.print(text) }
+  /// Prints text that brings its own line breaks.
+  package mutating func write(_ text: String) {
+    if !text.isEmpty { system.print(text, terminator: "") }
+  }
+  package mutating func warn(_ text: String) { system.printError(text) }
+
+  package var language: Language { system.context.language }
+
+  /// Whom requests are made as.
+  package var user: User { impersonated ?? system.context.user }
+
+  /// The namespace of requests for a kind: none for kinds of the whole cluster.
+  package func namespace(for resource: Resource) -> String {
+    resource.isNamespaced ? namespace : ""
+  }
+}

@@ -1,0 +1,62 @@
+import Console
+import Lessons
+import Transcripts
+import Tree
+
+/// The course and its lessons, read once.
+package final class LoadedCourse {
+  package let course: Course
+  let files: LessonFiles
+  let glossary: Glossary
+  let isBuiltIn: Bool
+  /// The ID of the lesson whose folder was named instead of a course's.
+  let namedLesson: String?
+  private var lessons: [String: Lesson] = [:]
+  private var banks: [String?: Practice] = [:]
+
+  init(_ folder: String?) throws {
+    let location = try CourseFolder(CourseFiles.folder(folder))
+    files = location.files
+    isBuiltIn = location.isBuiltIn
+    course = try CourseFiles.course(files)
+    namedLesson = course.items.first { $0.folder == location.lesson }?.id
+    glossary = isBuiltIn ? CourseFiles.builtInGlossary : try CourseFiles.glossary(files)
+  }
+
+  /// Questions, tasks and interview, or only what `quiz`, `exam` or `interview` needs.
+  func practice(for mode: String? = nil) throws -> Practice {
+    if let known = banks[nil] ?? banks[mode] { return known }
+    let practice = try PracticeFiles.practice(files, for: mode)
+    banks[mode] = practice
+    return practice
+  }
+
+  package func lesson(_ name: String) throws -> Lesson {
+    if let known = lessons[name] { return known }
+    let lesson = try CourseFiles.lesson(name, course, files)
+    lessons[name] = lesson
+    return lesson
+  }
+
+  /// A lesson from its beginning, or from the first step that was not done in another version of it.
+  package func begin(
+    _ lesson: Lesson, seed: UInt64, _ surroundings: SessionSettings,
+    after earlier: [ScoredItem] = []
+  ) -> Walkthrough {
+    var walkthrough = Walkthrough(
+      lesson, course: course, glossary: glossary, seed: seed, surroundings)
+    if !earlier.isEmpty { walkthrough.goOn(after: earlier) }
+    return walkthrough
+  }
+
+  /// The setup that a recording stores for the start of a lesson.
+  package static func setup(_ lesson: Lesson, after earlier: [ScoredItem] = []) -> Value {
+    var setup: Value = ["lesson": .string(lesson.id), "version": .string(String(lesson.version))]
+    if !earlier.isEmpty { setup["earlier"] = .array(earlier.map(\.tree)) }
+    return setup
+  }
+
+  static func earlier(in setup: Value) -> [ScoredItem] {
+    (setup["earlier"]?.array ?? []).compactMap(ScoredItem.init)
+  }
+}

@@ -1,0 +1,31 @@
+import Console
+import Resources
+import Terminal
+
+extension SessionSettings {
+  /// Lines longer than this are hard to read.
+  private static let widestLesson = 100
+
+  init(_ profile: TerminalProfile, _ language: Language) {
+    self.init(language: language, columns: profile.columns)
+    isTerminal = profile.isOutputTerminal
+    isAccessible = profile.isAccessible
+  }
+
+  /// The width in which a session prints.
+  static func columns(_ window: Int, in mode: SessionMode) -> Int {
+    mode == .sandbox ? window : min(widestLesson, window)
+  }
+
+  /// The same for a lesson.
+  static func ofLesson(
+    _ profile: TerminalProfile, _ language: Language, completed: [String]
+  ) -> SessionSettings {
+    var around = SessionSettings(profile, language)
+    around.columns = min(widestLesson, profile.columns)
+    around.isStyled = profile.hasColor
+    around.isInteractive = profile.isInputTerminal
+    around.completed = completed
+    return around
+  }
+}

@@ -1,0 +1,28 @@
+import Resources
+
+/// The settings that shape a session's output: the terminal, the language, the learner's earlier progress.
+package struct SessionSettings: Hashable, Sendable {
+  package var language = Language.english
+  package var columns = 80
+  /// True when output goes to a terminal.
+  package var isTerminal = false
+  /// True when a person types the input, so that a lesson can ask for confirmation.
+  package var isInteractive: Bool = false
+  /// True for inputs recorded by 0.5.0 or earlier, where every `hint` cost a point.
+  package var hasLegacyScoring: Bool = false
+  /// True when the output can show styles.
+  package var isStyled = false
+  /// Sentences in place of boxes.
+  package var isAccessible = false
+  /// Ids of lessons that were completed before.
+  package var completed: [String] = []
+  /// The mark by which a lesson tells its result; a grade goes by the grader's own.
+  package var mark = PassMark.lesson
+  /// True when only the score is needed, so that pages are not rendered. It is never recorded.
+  package var isHeadless: Bool = false
+
+  package init(language: Language = .english, columns: Int = 80) {
+    self.language = language
+    self.columns = columns
+  }
+}

@@ -1,0 +1,183 @@
+import Cluster
+import Console
+import Markdown
+import Resources
+import Typography
+
+/// The shared part of a quiz, an interview and an exam: a world to type into, and pages to print.
+package struct PracticeContext: Sendable {
+  /// The console, or a stand-in with the learner's display settings while `pending` is not built.
+  package private(set) var foreground: Console
+  /// The world of the current question or task, until it is first changed.
+  package private(set) var pending: DeferredConsole?
+  /// True in a session that 0.4.0 began: worlds are built at once, and an exam's clock does not run them.
+  package var isLegacy: Bool = false
+  var isStyled = false
+  var isHeadless: Bool = false
+  var isInteractive: Bool = false
+  /// True when a person presses Enter to read on; with input from a file the session goes on by itself.
+  package var isPaced = true
+  /// The console's line that is under way.
+  var running: String?
+  var pieces: [Span] = []
+
+  package init(_ surroundings: SessionSettings, isPaced: Bool = true) {
+    foreground = Self.emptyConsole
+    self.isPaced = isPaced
+    self.surroundings = surroundings
+  }
+
+  package init(language: Language) { self.init(SessionSettings(language: language)) }
+
+  /// The world of a question that names none.
+  package static let emptyConsole: Console = Console(Worlds.named("single") ?? WorldSetup())
+
+  /// The world that commands run in. Using it builds a pending world.
+  package internal(set) var console: Console {
+    get { pending.map { adopting($0.value) } ?? foreground }
+    _modify {
+      buildWorld()
+      yield &foreground
+    }
+  }
+
+  package var language: Language { foreground.language }
+
+  /// The learner's display settings.
+  package var surroundings: SessionSettings {
+    get {
+      var around = foreground.surroundings
+      around.isStyled = isStyled
+      around.isHeadless = isHeadless
+      around.isInteractive = isInteractive
+      return around
+    }
+    set {
+      foreground.surroundings = newValue
+      isStyled = newValue.isStyled
+      isHeadless = newValue.isHeadless
+      isInteractive = newValue.isInteractive
+    }
+  }
+
+  /// Replaces the world and keeps the learner's display settings.
+  mutating func put(_ other: Console) {
+    foreground = adopting(other)
+    pending = nil
+  }
+
+  /// Replaces the world with one that is built when it is first needed.
+  mutating func put(_ other: DeferredConsole) {
+    guard !isLegacy else { return put(other.value) }
+    put(Self.emptyConsole)
+    pending = other
+  }
+
+  mutating func buildWorld() { if let pending { put(pending.value) } }
+
+  private func adopting(_ other: Console) -> Console {
+    var other = other
+    other.surroundings = foreground.surroundings
+    other.traceWalk = nil
+    return other
+  }
+
+  /// The files that commands have finished since the last call.
+  mutating func drainFiles() -> [(path: String, bytes: [UInt8])] { foreground.drainFiles() }
+
+  // MARK: Printing
+
+  mutating func page(_ write: (inout Page) -> Void) {
+    guard !isHeadless else { return }
+    var page = Page(
+      columns: foreground.columns, isAccessible: foreground.isAccessible, isStyled: isStyled,
+      language: language)
+    write(&page)
+    pieces += page.spans
+  }
+
+  mutating func say(_ style: Span.Style, _ text: Text) {
+    let sentence = text[language]
+    page { $0.say(style, sentence) }
+  }
+
+  mutating func blank() { page { $0.verbatim(.text, "\n") } }
+
+  /// Shows a text; what it quotes and runs is the model's as it is now.
+  mutating func show(_ prose: Prose) {
+    let (blocks, values) = (prose[language], values(for: prose))
+    page { $0.show(blocks, values) }
+  }
+
+  /// A line of a list behind its mark; wrapped lines stand under its text.
+  mutating func item(_ mark: String, _ prose: Prose, _ style: Span.Style = .text) {
+    if prose.imported != nil { return importedItem(mark, prose, style) }
+    let (parts, values) = (prose.inlines(in: language), values(for: prose))
+    page { $0.item(mark, parts, values, style) }
+  }
+
+  /// Names a lesson to study and the command that opens it.
+  mutating func recommend(lesson id: String, in course: Course?, indent: Int) {
+    let item = course?.items.first { $0.id == id }
+    let title = item?.title ?? Text(id, id)
+    let command = "kubestep \(item?.isPresent ?? true ? "learn" : "quiz") \(id)"
+    let text = Text("Study: \(title.english) (\(command))", "建议学习：\(title.chinese)（\(command)）")
+    let margin = String(repeating: " ", count: indent)
+    let values = values(for: .empty)
+    page { $0.item(margin, [.text(text[$0.language])], values, .note) }
+  }
+
+  var values: LiveValues { LiveValues(scene: Check.Scene(console), score: Score(), step: "") }
+
+  /// `values`, without building a pending world for a text that does not quote it.
+  func values(for prose: Prose) -> LiveValues {
+    let quotesWorld = prose[language].contains { block in
+      if case .commands = block.content { return true }
+      return block.inlines.contains { if case .live = $0 { true } else { false } }
+    }
+    return quotesWorld && !isHeadless
+      ? values : LiveValues(scene: Check.Scene(foreground), score: Score(), step: "")
+  }
+
+  // MARK: Lines
+
+  /// Gives a learner's line to the console; `advance` carries it on.
+  mutating func begin(_ line: String) {
+    running = line
+    console.submit(line)
+  }
+
+  mutating func advance(events limit: Int) -> Advance {
+    guard running != nil else { return .finished }
+    let reached: Advance = console.advance(events: limit)
+    collect()
+    if case .finished = reached { running = nil }
+    return reached
+  }
+
+  /// True when the line moves along the current packet trace, as Enter does until the packet arrives.
+  func follows(_ line: String) -> Bool {
+    foreground.traceWalk != nil && ["", "next", "n", "back", "b"].contains(line)
+  }
+
+  /// Runs a line of the program's own on the learner's world, and shows it.
+  mutating func run(_ line: String) {
+    page { $0.commandLine(line) }
+    console.perform(line)
+    console.finish { Console.noDisk($0) }
+    var whole = (out: "", err: "")
+    for piece in console.drain() {
+      if piece.isError { whole.err += piece.text } else { whole.out += piece.text }
+    }
+    page { page in
+      page.output(whole.out)
+      page.output(whole.err, isError: true)
+    }
+  }
+
+  mutating func collect() {
+    for piece in console.drain() {
+      pieces.append(Span(piece.isError ? .error : .output, piece.text))
+    }
+  }
+}

@@ -1,0 +1,119 @@
+import Cluster
+import Console
+import Resources
+
+/// A state to be reached in a prepared cluster, by whatever road; each of its marks earns a part.
+package struct TaskSpec: Sendable {
+  package struct Mark: Sendable {
+    package let points: Int
+    /// The description of the state that earns the mark.
+    package let words: Prose
+    package let checks: [Check]
+
+    /// True for a condition that holds at the start and earns nothing, but without which the task earns nothing.
+    package var isGuard: Bool { points == 0 }
+  }
+
+  /// Lines that are not a solution, with the hundredths that they earn.
+  package struct Attempt: Sendable {
+    package let lines: [String]
+    package let earns: Int
+    package let line: Int?
+  }
+
+  package let marks: [Mark]
+  package let solution: [String]
+  /// Alternative solutions.
+  package let others: [[String]]
+  package let attempts: [Attempt]
+
+  init(_ entry: Entry) throws(LessonProblem) {
+    marks = try entry.required("marks").list().mapping { item throws(LessonProblem) in
+      try item.only("points", "guard", "words", "when")
+      let isGuard = try item["guard"]?.flag() ?? false
+      if isGuard, let points = item["points"] { throw points.problem("a guard cannot have points") }
+      return Mark(
+        points: isGuard ? 0 : try item["points"]?.integer(in: 1...100) ?? 1,
+        words: try Prose(item.required("words")), checks: try Check.list(item.required("when")))
+    }
+    if marks.isEmpty || marks.contains(where: \.checks.isEmpty) {
+      if entry["marks"]?.isDamaged == false {
+        try entry.report("a task needs at least one mark, and each mark needs a check in when")
+      }
+    } else if marks.allSatisfy(\.isGuard), entry["marks"]?.isDamaged == false {
+      try entry.report("at least one mark must not be a guard")
+    }
+    solution = try entry.required("solution").lines()
+    others =
+      try entry["others"]?.list().mapping { item throws(LessonProblem) in try item.lines() } ?? []
+    attempts =
+      try entry["attempts"]?.list().mapping { item throws(LessonProblem) in
+        try item.only("lines", "earns")
+        return Attempt(
+          lines: try item.required("lines").lines(),
+          earns: try item.required("earns").integer(in: 0...99), line: item.line)
+      } ?? []
+  }
+
+  /// Which marks the world has earned.
+  ///
+  /// - Parameter isAtRest: whether a minute passes first, so that what was set going arrives in spite of back-offs.
+  func judged(in console: Console, atRest isAtRest: Bool = false) -> [Bool] {
+    judged(in: scene(of: console, atRest: isAtRest))
+  }
+
+  func judged(in scene: Check.Scene) -> [Bool] {
+    var cache: Check.OutputCache = [:]
+    return marks.map { $0.checks.allHold(in: scene, &cache) }
+  }
+
+  /// The scene in which the marks are checked.
+  func scene(of console: Console, atRest isAtRest: Bool = false) -> Check.Scene {
+    var copy = console
+    copy.sitDownAnew()
+    if isAtRest { copy.wait(seconds: 60) }
+    var scene = Check.Scene(copy)
+    scene.history = console.timeline
+    return scene
+  }
+
+  /// The part of the points that marks are worth, in thousandths.
+  func share(of earned: [Bool]) -> Int {
+    if zip(marks, earned).contains(where: { $0.isGuard && !$1 }) { return 0 }
+    let possible = marks.reduce(0) { $0 + $1.points }
+    return zip(marks, earned).reduce(0) { $0 + ($1.1 ? $1.0.points : 0) } * 1_000 / possible
+  }
+}
+
+extension Console {
+  /// Starts a fresh prompt on the learner's machine: leaves open shells, and keeps another default namespace and the
+  /// learner's own commands from affecting the checks.
+  fileprivate mutating func sitDownAnew() {
+    for _ in 0..<8 where isElsewhere { type(["exit"]) }
+    remember {
+      $0.aliases = StringMap()
+      $0.functions = StringMap()
+    }
+    var restored: World = world
+    restored.restoreKubeconfig()
+    timeline = Timeline(restored)
+  }
+
+  /// Lets time pass without a trial run or checkpoints, which a copy that is thrown away does not need.
+  fileprivate mutating func wait(seconds: Int) {
+    let wasLookingFree = isLookingFree
+    isLookingFree = false
+    timeline.reduceCheckpoints()
+    type(["sleep \(seconds)"])
+    isLookingFree = wasLookingFree
+  }
+
+  /// Changes what the shell at the learner's machine remembers.
+  mutating func remember(_ change: (inout ShellSession) -> Void) {
+    var world = world
+    var session = world.memory(at: .workstation)
+    change(&session)
+    world.remember(session, at: .workstation)
+    timeline = Timeline(world)
+  }
+}

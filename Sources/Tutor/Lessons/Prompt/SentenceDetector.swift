@@ -1,0 +1,179 @@
+import Console
+import Resources
+import Shell
+
+/// Tells a sentence in English or Chinese from a command.
+package struct SentenceDetector {
+  let text: String
+  let phrase: Phrase
+  /// The lowercase words between spaces.
+  private let words: [String]
+  private let console: Console
+
+  package init(_ line: String, at console: Console) {
+    text = line.trimmed
+    phrase = Phrase(text)
+    words = text.narrowed.lowercased().replacing("’", with: "'").split(separator: " ")
+      .map(String.init)
+    self.console = console
+  }
+
+  /// The first word as it was typed.
+  private var name: String { String(text.prefix { !$0.isWhitespace }) }
+
+  /// True when the line starts with a program, a tutor command, an assignment or shell syntax.
+  var startsWithCommand: Bool {
+    console.has(command: name) || Self.keywords.contains([name])
+      || name.contains { "=$(){}[<>|&;!#\\".contains($0) } && !name.hasSuffix("!")
+      || name.contains("/") && name.contains { $0.isLetter }
+      || ["!", "\"", "'", "`"].contains(String(name.prefix(1)))
+        && console.has(command: name.bare)
+      || name == "!"
+  }
+
+  var resemblesCommand: Bool { console.knows(command: name) }
+
+  var hasShellSyntax: Bool {
+    text.contains { "|&;<>$=".contains($0) } || words.contains { $0.count > 1 && $0.hasPrefix("-") }
+  }
+
+  /// True when only a closing quote is missing.
+  package var hasOpenQuote: Bool {
+    !text.hasSuffix("\\") && !Shell.isComplete(text)
+      && ["'", "\"", "`"].contains { Shell.isComplete(text + $0) }
+  }
+
+  /// True when the line leaves a quote open although it is not a command.
+  package var hasStrayQuote: Bool {
+    console.shellPrompt == nil && !startsWithCommand && hasOpenQuote
+  }
+
+  var isSentence: Bool {
+    guard let first = words.first?.bare, !text.contains("\n") else { return false }
+    if Self.commandsInSpeech.contains([first]) || Self.tools.contains([first]), startsWithCommand {
+      return continuesAsSentence(after: first)
+    }
+    guard !startsWithCommand else { return false }
+    if first.hasHan || Self.isContraction(first) || Self.openers.contains([first]) { return true }
+    guard !hasShellSyntax else { return false }
+    if hasQuestionMark || words.contains(where: Self.isContraction) || isPlea { return true }
+    if AnswerReader.isShrug(text) { return true }
+    // A container has programs that the console does not list.
+    guard console.shellPrompt == nil, !resemblesCommand else { return false }
+    return text.hasHan || hasOpenQuote || words.dropFirst().contains(where: Self.isGrammar)
+  }
+
+  /// True for `why is it pending` and `docker doesn't work`, but not `why pod/web` or `who am i`.
+  private func continuesAsSentence(after first: String) -> Bool {
+    guard words.count > 1, !hasShellSyntax, words != ["who", "am", "i"] else { return false }
+    let second: String = words[1].bare
+    // `a` and `one` are also names of objects.
+    if first != "which", words.count == 2, ["a", "one"].contains(second) { return false }
+    if second.first?.isHan == true { return true }
+    if Self.isContraction(second) { return true }
+    if Self.tools.contains([first]) { return Self.predicates.contains([second]) }
+    if words.count == 2, ["help", "which", "man"].contains(first), console.has(command: second) {
+      return false
+    }
+    guard Vocabulary.questions.contains([first]) || first == "help" else {
+      return Self.isGrammar(second)
+    }
+    return hasQuestionMark || words.dropFirst().contains(where: Self.isGrammar)
+  }
+
+  private var hasQuestionMark: Bool { text.narrowed.hasSuffix("?") }
+
+  /// True for a call for help, which is never an answer.
+  var isPlea: Bool { Self.pleas.occurs(in: phrase.words) }
+
+  /// True for a question that asks for information; `is it b?` proposes an answer instead.
+  var isQuestion: Bool {
+    let words: [String] = phrase.words
+    if words.dropFirst().first == "about" { return false }
+    let start: [String] = Array(words.drop { Self.interjections.contains([$0]) })
+    return Self.chineseQuestions.occurs(in: words) || Self.complaints.occurs(in: words)
+      || !start.isEmpty && !Self.questions.lengths(in: start, at: 0).isEmpty
+  }
+
+  /// What the line may ask to have defined: `pod` and `node` in `what are pods and nodes?`.
+  var subjects: [String] {
+    let kept: [String] = phrase.removing(Self.definitionFrame).words
+    return kept.split { ["and", "vs", "versus", "or", "和", "与", "跟"].contains($0) }
+      .map { Phrase(tokens: $0).text }
+  }
+
+  private static func isContraction(_ word: String) -> Bool {
+    let parts: [Substring] = word.bare.split(separator: "'", omittingEmptySubsequences: false)
+    return parts.count == 2 && !parts[0].isEmpty && parts[0].allSatisfy(\.isLetter)
+      && ["s", "t", "m", "re", "ve", "ll", "d"].contains(parts[1])
+  }
+
+  private static func isGrammar(_ word: String) -> Bool {
+    isContraction(word) || grammar.contains([word.bare])
+  }
+
+  /// Shell keywords, and the exam's short name for kubectl.
+  private static let keywords: PhraseList = PhraseList(
+    "if|then|else|elif|for|while|until|do|case|function|select|time|k")
+
+  /// Commands that also start sentences.
+  private static let commandsInSpeech: PhraseList = PhraseList(
+    """
+    why|help|which|who|where|wait|man|yes|do|then|if|while|until|start|stop|continue|finish|back
+    sort|more|undo|forward|rewind|watch|step|slow|time
+    """)
+
+  /// Programs that people talk about, and whose first argument is never a predicate.
+  private static let tools: PhraseList = PhraseList(
+    "kubectl|docker|docker-compose|kubeadm|kubelet|etcdctl|minikube|gcloud|crictl|curl|ssh|ping")
+
+  private static let predicates: PhraseList = PhraseList(
+    "is|does|did|was|will|says|said|keeps|means|not|fails|failed|cannot|doesnt|isnt|wont|what")
+
+  private static let openers: PhraseList = PhraseList(
+    """
+    i|im|what|whats|wat|how|why|who|where|when|which|is|are|am|does|did|can|could|should|would|will
+    please|sorry|explain|define|tell|it|its|this|that|the|my|stuck|lost|confused|huh|hmm|um|ugh|help
+    hi|hey|thanks|thank|ok|okay|so|but|idk|dunno|nothing|wait|hint|skip|solution
+    """)
+
+  private static let grammar: PhraseList = PhraseList(
+    """
+    i|im|me|my|we|you|it|its|this|that|these|the|a|an|one|is|are|am|was|were|do|does|did|can|cannot
+    should|would|will|has|have|not|no|what|how|why|of|to|with|but|please|pls|here|there|now|again
+    over|so|all|stuck|broken|wrong|dont|doesnt|isnt|wont|cant
+    """)
+
+  private static let interjections: PhraseList = PhraseList(
+    "so|but|and|ok|okay|wait|sorry|hmm|um|hey|hi|please|then|now|yes")
+
+  private static let questions: PhraseList = PhraseList(
+    """
+    what|what's|whats|why|how|how's|who|who's|where|where's|which|huh|explain|define|tell me|do i
+    can i|should i|can you|could you|am i|help
+    """)
+
+  private static let chineseQuestions: PhraseList = PhraseList(
+    "什么|啥|怎么|怎样|咋|如何|为何|哪|干嘛|干吗|是谁|解释")
+
+  private static let complaints: PhraseList = PhraseList(
+    "doesn't work|does not work|didn't work|isn't working|not working")
+
+  private static let pleas: PhraseList = PhraseList(
+    """
+    i'm stuck|im stuck|i am stuck|i'm still stuck|i'm so stuck|i got stuck|i'm lost|im lost
+    i am lost|confused|confusing|don't understand|dont understand|do not understand|don't get it
+    dont get it|help me|need help|please help|makes no sense|what to do|too hard|我卡住|我卡了|不懂|没懂
+    不明白|没明白|不理解|我不会|不会做|帮帮我|帮我|救命|求助|太难
+    """)
+
+  /// The words around the term in a request for a definition.
+  private static let definitionFrame: PhraseList = PhraseList(
+    """
+    what|what's|whats|is|are|a|an|the|does|do|mean|means|meaning of|meant by|stand for|exactly|again
+    explain|define|definition of|tell me about|tell me|can you|could you|please|so|but|ok|wait|sorry
+    difference between|used for|for|i|don't|dont|not|understand|know|get|什么是|啥是|什么叫|是什么|是啥|什么意思
+    是什么意思|啥意思|是啥意思|是干什么的|是做什么的|是干嘛的|有什么用|有什么区别|的区别|的作用|的意思|请问|请|解释|一下|到底|我|不懂
+    不明白|不理解|不知道|呢|啊|呀
+    """)
+}

@@ -1,0 +1,56 @@
+/// Something that a teacher should know about a submission, with its evidence.
+package struct GradeFlag: Hashable, Sendable {
+  package enum Code: String, CaseIterable, Sendable {
+    case modified, unverified, solve, late, clock, duplicate, missing, unfinished, truncated
+    case wrongSetup = "wrong-setup"
+    case wrongSeed = "wrong-seed"
+    case wrongLearner = "wrong-learner"
+    case referenceSolutions = "reference-solutions"
+    case viewedSolution = "viewed-solution"
+    case importedQuestions = "imported-questions"
+    case earlierSteps = "earlier-steps"
+    case assignmentNotChecked = "assignment-not-checked"
+    case notOnRoster = "not-on-roster"
+    case unknownSubmitter = "unknown-submitter"
+    case submitterNotChecked = "submitter-not-checked"
+    case fast, similar
+    case publishedInputs = "published-inputs"
+    /// The best of several attempts on a class server.
+    case attempt
+
+    /// True if a gradebook stays blank for this work until the teacher has decided what it earns.
+    package var needsDecision: Bool {
+      switch self {
+      case .missing, .unfinished, .truncated, .viewedSolution, .assignmentNotChecked, .attempt:
+        false
+      default: true
+      }
+    }
+
+    /// True for a flag that needs a decision but leaves the credit alone.
+    package var isAcceptable: Bool {
+      needsDecision && status == .verified
+        && ![.solve, .notOnRoster, .unknownSubmitter].contains(self)
+    }
+
+    /// The best status that a submission with this remark can have.
+    var status: Grade.Status {
+      switch self {
+      case .modified: .modified
+      case .unverified: .unverified
+      case .wrongSetup, .wrongSeed, .wrongLearner: .wrongAssignment
+      case .missing: .missing
+      default: .verified
+      }
+    }
+  }
+
+  package let code: Code
+  /// In the report's language.
+  package let message: String
+
+  package init(_ code: Code, _ message: String) {
+    self.code = code
+    self.message = message
+  }
+}

@@ -3,7 +3,7 @@ import ArgumentParser
 
 /// The root of the hidden subcommands that the Makefile runs.
 package struct DevCommands: ParsableCommand {
-  package static let configuration: CommandConfiguration = CommandConfiguration(
+  package static let configuration = CommandConfiguration(
     commandName: "kubestep", version: Kubestep.configuration.version,
     subcommands: [
       BenchCommand.self, FuzzCommand.self, IntegrityCommand.self, OracleCommand.self,

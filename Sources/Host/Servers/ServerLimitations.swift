@@ -7,7 +7,7 @@ package enum ServerLimitations {
     languages, sql, systemTables, options, settings, redisCommands, redisSettings, agnhost,
   ]
 
-  static let languages: LimitationTable = LimitationTable(
+  static let languages = LimitationTable(
     "Programming languages",
     [
       LimitationTable.Row(
@@ -25,7 +25,7 @@ package enum ServerLimitations {
           "这里的页面只会输出其中的 HTML，以及 echo 的字符串和 gethostname()。")),
     ])
 
-  static let sql: LimitationTable = LimitationTable(
+  static let sql = LimitationTable(
     "SQL", prefix: Text("the SQL feature ", "SQL 特性 "),
     FlagTables.servers["SQL"].rows(
       instead: Text(
@@ -41,11 +41,11 @@ package enum ServerLimitations {
     if names.dropFirst().contains("SELECT") { return sql["WITH", shownAs: "(SELECT ...)"] }
     guard isUnsupported, let note = sql["WITH", shownAs: names.prefix(2).joined(separator: " ")]
     else { return nil }
-    let real: Text = Text("A real database has the whole SQL language.", "真实的数据库支持完整的 SQL 语言。")
+    let real = Text("A real database has the whole SQL language.", "真实的数据库支持完整的 SQL 语言。")
     return Limitation(note.subject, real: real, instead: note.instead)
   }
 
-  private static let systemTables: LimitationTable = LimitationTable(
+  private static let systemTables = LimitationTable(
     "System tables of databases", prefix: Text("the system table ", "系统表 "),
     [
       LimitationTable.Row(
@@ -63,7 +63,7 @@ package enum ServerLimitations {
     systemTables[name.hasPrefix("pg_") ? "pg_catalog" : name.prefixed(upTo: "."), shownAs: name]
   }
 
-  private static let options: LimitationTable = LimitationTable(
+  private static let options = LimitationTable(
     "Options of programs in images",
     [
       LimitationTable.Row(
@@ -78,13 +78,13 @@ package enum ServerLimitations {
   }
 
   package static var redisDatabases: Limitation? {
-    let real: Text = Text("It switches to another numbered database.", "它用于切换到其他编号的数据库。")
+    let real = Text("It switches to another numbered database.", "它用于切换到其他编号的数据库。")
     return redisCommands["ACL", shownAs: "SELECT"].map {
       Limitation($0.subject, real: real, instead: $0.instead)
     }
   }
 
-  static let settings: LimitationTable = LimitationTable(
+  static let settings = LimitationTable(
     "Database settings",
     [
       LimitationTable.Row(
@@ -104,20 +104,20 @@ package enum ServerLimitations {
     settings["server options and configuration files", shownAs: name]
   }
 
-  static let redisCommands: LimitationTable = LimitationTable(
+  static let redisCommands = LimitationTable(
     "Redis commands", prefix: Text("the Redis command ", "Redis 命令 "),
     FlagTables.servers["Redis commands"].rows(
       instead: Text(
         "Here, use the basic commands for strings, lists, hashes and sets.",
         "在这里请使用字符串、列表、哈希和集合的基本命令。")))
 
-  static let redisSettings: LimitationTable = LimitationTable(
+  static let redisSettings = LimitationTable(
     "Redis settings", prefix: Text("the Redis setting ", "Redis 配置项 "),
     FlagTables.servers["Redis settings"].rows(
       instead: Text(
         "Here Redis runs as a single server without it.", "这里的 Redis 会忽略它，并以单实例运行。")))
 
-  static let agnhost: LimitationTable = LimitationTable(
+  static let agnhost = LimitationTable(
     "agnhost commands", prefix: Text("agnhost ", "agnhost "),
     FlagTables.servers["agnhost"].rows(
       instead: Text(

@@ -13,7 +13,7 @@ package struct HTTPHead: Sendable {
     var rest: ArraySlice<UInt8> = bytes[...]
     while !rest.isEmpty, length == nil {
       let line: ArraySlice<UInt8> = rest.prefix { $0 != 10 }
-      let text: String = String(decoding: line.last == 13 ? line.dropLast() : line, as: UTF8.self)
+      let text = String(decoding: line.last == 13 ? line.dropLast() : line, as: UTF8.self)
       if !text.isEmpty {
         lines.append(text)
       } else if line.endIndex < bytes.count {
@@ -36,7 +36,7 @@ package struct HTTPHead: Sendable {
 
   /// Lines without a colon are skipped.
   package var headers: HTTPHeaders {
-    var headers: HTTPHeaders = HTTPHeaders()
+    var headers = HTTPHeaders()
     for line in lines.dropFirst() {
       guard let colon = line.firstIndex(of: ":") else { continue }
       headers.add(String(line[..<colon]), String(line[colon...].dropFirst()).trimmingSpaces)

@@ -36,7 +36,7 @@ package struct HTTPRequest: Hashable, Sendable {
   package static func read(_ bytes: [UInt8]) -> Reading {
     // Reject a TLS handshake on a plain port at once, or the client would wait for ever.
     if bytes.starts(with: [22, 3]) { return .malformed("") }
-    let head: HTTPHead = HTTPHead(bytes)
+    let head = HTTPHead(bytes)
     let words = head.startLine.split(separator: " ", omittingEmptySubsequences: false)
       .map(String.init)
     // A request without a version has one line.

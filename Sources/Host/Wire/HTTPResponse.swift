@@ -19,7 +19,7 @@ package struct HTTPResponse: Hashable, Sendable {
 
   /// Reads an answer whose connection has closed, or that is whole; nil while bytes are missing.
   package init?(_ bytes: [UInt8], isClosed: Bool, isHead: Bool = false) {
-    let head: HTTPHead = HTTPHead(bytes)
+    let head = HTTPHead(bytes)
     guard let end = head.length, let line = head.status else { return nil }
     self.init(line.code, reason: line.reason, headers: head.headers)
     version = line.version

@@ -39,7 +39,7 @@ package enum AddOnLimitations {
     ),
   ]
 
-  private static let dependencies: LimitationTable = LimitationTable(
+  private static let dependencies = LimitationTable(
     "Half-removed add-ons", prefix: Text("the failure of ", "插件故障："),
     [
       .init(
@@ -68,7 +68,7 @@ package enum AddOnLimitations {
           "这里正在运行的制备器会继续工作；请重新应用它的清单。")),
     ])
 
-  private static let webhook: LimitationTable = LimitationTable(
+  private static let webhook = LimitationTable(
     "The ingress-nginx webhook",
     prefix: Text("the ValidatingWebhookConfiguration ", "ValidatingWebhookConfiguration "),
     [

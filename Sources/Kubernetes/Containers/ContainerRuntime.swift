@@ -6,19 +6,19 @@ import Store
 /// The state of the container runtimes on all machines.
 package struct ContainerRuntime: Sendable {
   /// The ID of each container's main process, unless that is a server.
-  package var mainProcesses: PagedDictionary<ProcessContext.Place, Int> = PagedDictionary()
+  package var mainProcesses = PagedDictionary<ProcessContext.Place, Int>()
   /// The containers that belong to no pod, by ID.
-  package private(set) var standalone: PagedDictionary<String, StandaloneContainer> =
-    PagedDictionary()
+  package private(set) var standalone =
+    PagedDictionary<String, StandaloneContainer>()
   /// The servers of containers that differ from the others of their image.
-  package var servers: PagedDictionary<ProcessContext.Place, [RunningServer]> = PagedDictionary()
+  package var servers = PagedDictionary<ProcessContext.Place, [RunningServer]>()
   /// By image: the cached server start for containers that set only the image name.
   package var sharedServers: [String: ServerStart] = [:]
   /// The CPU time of containers whose servers have done work.
   package var cpuShares: [ProcessContext.Place: CPUQuota] = [:]
-  package var logs: PagedDictionary<ProcessContext.Place, ContainerLog> = PagedDictionary()
+  package var logs = PagedDictionary<ProcessContext.Place, ContainerLog>()
   /// What the servers of a container have found wrong with its configuration, for `why`.
-  package var diagnoses: PagedDictionary<ProcessContext.Place, [Text]> = PagedDictionary()
+  package var diagnoses = PagedDictionary<ProcessContext.Place, [Text]>()
 
   // MARK: Standalone containers
 

@@ -3,10 +3,10 @@ import Simulation
 
 /// The limitations that a world has run into, in order and once per subject.
 package struct LimitationLog: Sendable {
-  package private(set) var entries: PagedArray<Limitation> = PagedArray()
-  private var subjects: PagedSet<String> = PagedSet()
+  package private(set) var entries = PagedArray<Limitation>()
+  private var subjects = PagedSet<String>()
   /// The limitations that have affected a pod, by UID, or a Docker container, by ID.
-  private var affected: PagedDictionary<String, [Limitation]> = PagedDictionary()
+  private var affected = PagedDictionary<String, [Limitation]>()
 
   package init() {}
 

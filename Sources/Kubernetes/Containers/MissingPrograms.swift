@@ -28,10 +28,10 @@ package enum MissingPrograms {
     tools[name] ?? utilities[anyUtility, shownAs: name]
   }
 
-  private static let prefix: Text = Text("the command ", "命令 ")
+  private static let prefix = Text("the command ", "命令 ")
   private static let anyUtility: String = "other programs of Debian, BusyBox and installed packages"
 
-  private static let utilities: LimitationTable = LimitationTable(
+  private static let utilities = LimitationTable(
     "Linux commands", prefix: prefix,
     [
       LimitationTable.Row(
@@ -47,7 +47,7 @@ package enum MissingPrograms {
     LimitationTable.Row(WordList.split(names), real: real, instead: instead)
   }
 
-  private static let tools: LimitationTable = LimitationTable(
+  private static let tools = LimitationTable(
     "Other tools", prefix: prefix,
     [
       row(

@@ -14,7 +14,7 @@ enum PodGarbageCollector {
   }
 
   /// The work queue key for the check of terminated pods. Other keys name nodes, which have no namespace.
-  static let terminatedKey: ObjectKey = ObjectKey("pods", "terminated")
+  static let terminatedKey = ObjectKey("pods", "terminated")
 
   /// Deletes the terminated pods in excess of a limit: evicted pods first, then the oldest (`gcTerminated`).
   static func collectTerminated(over limit: Int, _ look: inout Reconciliation) {

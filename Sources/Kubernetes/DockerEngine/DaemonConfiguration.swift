@@ -5,7 +5,7 @@ import Tree
 package enum DaemonConfiguration {
   private static let path: String = "/etc/docker/daemon.json"
 
-  package static let limitations: LimitationTable = LimitationTable(
+  package static let limitations = LimitationTable(
     "Docker Engine settings",
     [
       .init(

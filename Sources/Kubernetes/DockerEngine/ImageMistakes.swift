@@ -7,7 +7,7 @@ extension DockerEnvironment {
     guard registry.find(reference) == nil, ImageRegistry.invalidity(of: reference) == nil else {
       return nil
     }
-    let wanted: NearImages = NearImages(reference, registry)
+    let wanted = NearImages(reference, registry)
     let local: [String] = docker.engines.flatMap { $0.images.flatMap(\.tags) }
       .filter { registry.find($0) == nil }
     let pushed: Text? = wanted.list(among: registry.pushedNames).map {
@@ -29,7 +29,7 @@ extension DockerEnvironment {
 
   /// Reports a near miss in a request that needs a local image, such as a push.
   mutating func reportMissingImage(_ reference: String, on engine: Int) {
-    let wanted: NearImages = NearImages(reference, registry)
+    let wanted = NearImages(reference, registry)
     guard docker.engines[engine].image(reference) == nil,
       let names = wanted.list(among: docker.engines[engine].images.flatMap(\.tags))
     else { return }

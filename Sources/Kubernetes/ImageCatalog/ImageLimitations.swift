@@ -6,15 +6,15 @@ import Resources
 package enum ImageLimitations {
   package static let tables: [LimitationTable] = [images, programs, standIns, variables]
 
-  private static let images: LimitationTable = LimitationTable(
+  private static let images = LimitationTable(
     "Images", prefix: imagePrefix,
     [
       LimitationTable.Row(
         ["IMAGE"], real: mayExist, instead: offer("IMAGE"))
     ])
 
-  private static let imagePrefix: Text = Text("the image ", "镜像 ")
-  private static let mayExist: Text = Text(
+  private static let imagePrefix = Text("the image ", "镜像 ")
+  private static let mayExist = Text(
     "It may well exist: the pull fails because the simulated registries have only a small catalog.",
     "它很可能真实存在：拉取失败是因为模拟的镜像仓库只收录了少量镜像。")
 
@@ -37,7 +37,7 @@ package enum ImageLimitations {
     return String(limitation.subject.english.dropFirst(imagePrefix.english.count))
   }
 
-  private static let programs: LimitationTable = LimitationTable(
+  private static let programs = LimitationTable(
     "Programs in images", prefix: Text("the program ", "程序 "),
     [
       LimitationTable.Row(
@@ -63,7 +63,7 @@ package enum ImageLimitations {
       ))
   }
 
-  private static let standIns: LimitationTable = LimitationTable(
+  private static let standIns = LimitationTable(
     "Servers that only open their ports", prefix: Text("the server in ", "服务程序 "),
     [
       LimitationTable.Row(
@@ -80,7 +80,7 @@ package enum ImageLimitations {
           "这里它只会保持运行并打开默认端口，足以练习网络、存储卷和探针。"))
     ])
 
-  private static let variables: LimitationTable = LimitationTable(
+  private static let variables = LimitationTable(
     "Environment variables of images", prefix: Text("the environment variable ", "环境变量 "),
     FlagTables.settings["image variables"].rows(
       instead: Text(

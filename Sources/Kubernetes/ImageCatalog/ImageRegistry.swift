@@ -83,7 +83,7 @@ package struct ImageRegistry: Sendable {
 
   /// Makes an image pullable as a placeholder that listens on these ports, besides its container's.
   package mutating func addPlaceholder(_ reference: String, ports: [UInt16]) {
-    let name: ImageName = ImageName(reference)
+    let name = ImageName(reference)
     let tag: String = name.digest.isEmpty ? name.tag : "latest"
     placeholders[name.repository + ":" + tag] = ImageRecipe(
       name.repository, ImageTags(""), on: reference.contains("alpine") ? .alpine : .debian,

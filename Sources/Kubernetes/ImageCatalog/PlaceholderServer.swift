@@ -63,9 +63,9 @@ package struct PlaceholderServer: Server {
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer {
     let text: String = "\(label)\nHostname: \(host.hostName)\n"
-    let firstLine: String = String(decoding: request.bytes.prefix { $0 != 10 }, as: UTF8.self)
+    let firstLine = String(decoding: request.bytes.prefix { $0 != 10 }, as: UTF8.self)
     guard firstLine.contains(" HTTP/1.") else { return .bytes(Array(text.utf8), closes: true) }
-    var page: Page = Page(text: text)
+    var page = Page(text: text)
     return try page.answer(request, &host)
   }
 

@@ -16,7 +16,7 @@ struct SystemRelease {
   /// The text of a standard file; nil if the image has none at this path.
   static func text(at path: String, of image: Image) -> String? {
     guard known.contains(path), image.base.hasShell, image.base != .busybox else { return nil }
-    let release: SystemRelease = SystemRelease(image)
+    let release = SystemRelease(image)
     let own: String? =
       switch image.base {
       case .alpine: release.alpineFile(path)
@@ -52,7 +52,7 @@ struct SystemRelease {
       .first
     version =
       image.repository == repository && !image.version.isEmpty ? image.version : selected ?? usual
-    let major: String = String(version.prefix { $0 != "." })
+    let major = String(version.prefix { $0 != "." })
     codename = tags.name(of: name == "ubuntu" ? major + ".04" : major)
   }
 

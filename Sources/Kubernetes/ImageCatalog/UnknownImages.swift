@@ -3,7 +3,7 @@ import Resources
 extension ImageRegistry {
   /// The note for a pull that fails; nil if the image can be pulled or its name is evidently a mistake.
   package func limitation(pulling reference: String) -> Limitation? {
-    let name: ImageName = ImageName(reference)
+    let name = ImageName(reference)
     guard find(name) == nil, Self.invalidity(of: reference) == nil, !hasPushed(name.repository)
     else { return nil }
     let mayExist: Bool =

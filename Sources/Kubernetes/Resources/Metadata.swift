@@ -65,12 +65,12 @@ public struct Metadata: Modeled {
     @usableFromInline var creationTimestamp: Time?
     @usableFromInline var deletionTimestamp: Time?
     @usableFromInline var deletionGracePeriodSeconds: Int64?
-    @usableFromInline var labels: StringMap = StringMap()
-    @usableFromInline var annotations: StringMap = StringMap()
+    @usableFromInline var labels = StringMap()
+    @usableFromInline var annotations = StringMap()
     @usableFromInline var ownerReferences: [OwnerReference] = []
     @usableFromInline var finalizers: [String] = []
     @usableFromInline var managedFields: [ManagedFieldsEntry] = []
-    @usableFromInline var rest: Fields = Fields()
+    @usableFromInline var rest = Fields()
 
     init() {}
 

@@ -5,7 +5,7 @@ import Resources
 /// `generalFilter` in pkg/kubelet/lifecycle/predicate.go).
 package struct NodeAdmission {
   private let node: Object<Node>
-  private var requested: Amounts = Amounts()
+  private var requested = Amounts()
   private var hostPorts: [HostPort] = []
   private var count: Int64 = 0
 

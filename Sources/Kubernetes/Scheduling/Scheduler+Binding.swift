@@ -97,9 +97,9 @@ extension Scheduler {
       type: "DisruptionTarget", status: "True", reason: "PreemptionByScheduler",
       message: "\(profile): preempting to accommodate a higher priority pod")
     // The cache does not follow a running pod's status, so an update would overwrite it.
-    var status: PodStatus = PodStatus()
+    var status = PodStatus()
     status.set(condition, at: Time(effects.now))
-    var request: Request = Request(.patch, Catalog.pods, namespace: pod.namespace, name: pod.name)
+    var request = Request(.patch, Catalog.pods, namespace: pod.namespace, name: pod.name)
     request.subresource = "status"
     request.user = .scheduler
     request.manager = "kube-scheduler"

@@ -18,7 +18,7 @@ package struct Arguments: Sendable {
     _ arguments: some Sequence<String>, flags: String, values: String = "",
     long: [String: Character]? = nil
   ) {
-    var rest: ArraySlice<String> = ArraySlice(arguments)
+    var rest = ArraySlice<String>(arguments)
     while let word = rest.popFirst() {
       if word == "--" {
         operands += rest
@@ -51,7 +51,7 @@ package struct Arguments: Sendable {
   ) {
     let parts: [Substring] = word.split(
       separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-    let name: String = String(parts[0])
+    let name = String(parts[0])
     guard let letter = names[name] else {
       unknown.append("--" + name)
       return report("unrecognized option '--\(name)'")

@@ -14,15 +14,15 @@ import Messages
 /// A name with `*` describes every name that it matches. `[docker *]` describes the flags of all
 /// commands that begin with `docker`, and `[*]` those of every command in the file.
 package struct FlagTables: Sendable {
-  package static let clients: FlagTables = FlagTables(file: "clients")
-  package static let controlPlane: FlagTables = FlagTables(file: "control-plane")
-  package static let docker: FlagTables = FlagTables(file: "docker")
-  package static let linux: FlagTables = FlagTables(file: "linux")
-  package static let network: FlagTables = FlagTables(file: "network")
-  package static let networkKeywords: FlagTables = FlagTables(file: "network-keywords")
-  package static let servers: FlagTables = FlagTables(file: "servers")
-  package static let settings: FlagTables = FlagTables(file: "settings")
-  package static let shell: FlagTables = FlagTables(file: "shell")
+  package static let clients = FlagTables(file: "clients")
+  package static let controlPlane = FlagTables(file: "control-plane")
+  package static let docker = FlagTables(file: "docker")
+  package static let linux = FlagTables(file: "linux")
+  package static let network = FlagTables(file: "network")
+  package static let networkKeywords = FlagTables(file: "network-keywords")
+  package static let servers = FlagTables(file: "servers")
+  package static let settings = FlagTables(file: "settings")
+  package static let shell = FlagTables(file: "shell")
 
   /// The tables in the order of the file.
   package private(set) var all: [FlagTable] = []
@@ -58,7 +58,7 @@ package struct FlagTables: Sendable {
     let words: [Substring] = subject.split(separator: " ")
     for count in words.indices {
       let table: FlagTable = self[words[..<count].joined(separator: " ")]
-      let name: String = String(words[count].prefix { $0 != "=" })
+      let name = String(words[count].prefix { $0 != "=" })
       let names: [String] = [words[count...].joined(separator: " "), name]
       let full: [String] = name.hasPrefix("--") ? table.completions(of: name) : []
       let aliases: [String] = table[full.count == 1 ? full[0] : name]?.names ?? []
@@ -116,7 +116,7 @@ extension RandomAccessCollection<UInt8> {
 extension ArraySlice<UInt8> {
   /// The text without the space at either end.
   fileprivate var text: String {
-    let space: UInt8 = UInt8(ascii: " ")
+    let space = UInt8(ascii: " ")
     return String(
       decoding: dropFirst(first == space ? 1 : 0).dropLast(last == space ? 1 : 0), as: UTF8.self)
   }

@@ -28,7 +28,7 @@ public struct GoTemplate: Hashable, Sendable {
 
   /// Parses a template for a caller that runs the nodes itself, with its own functions.
   package init(parsing text: String, name: String, functions: Set<String>) throws(GoTemplateError) {
-    var parser: GoTemplateParser = GoTemplateParser(text, name: name)
+    var parser = GoTemplateParser(text, name: name)
     parser.functions = functions
     parser.checksAssignments = false
     try self.init(text, &parser)

@@ -166,8 +166,8 @@ extension GoTemplateParser {
       operand.kind = .number(.decimal(text))
     default:
       // YAML has no hexadecimal floats, such as `0x1p10`.
-      guard token.text.lowercased().contains("p"), let number: Double = Double(token.text),
-        let text: DecimalText = DecimalText(number.description.utf8)
+      guard token.text.lowercased().contains("p"), let number = Double(token.text),
+        let text = DecimalText(number.description.utf8)
       else { throw error("illegal number syntax: \(goQuoted(token.text))") }
       operand.kind = .number(.decimal(text.json))
     }

@@ -19,7 +19,7 @@ public struct Limitation: Hashable, Sendable {
   }
 
   /// Stands in for `real` when the user types a flag or word that no table lists.
-  public static let undescribed: Text = Text(
+  public static let undescribed = Text(
     "The real program's documentation describes it.", "其作用请查阅真实程序的文档。")
 
   /// A likely mistake of the user's, which is reported in place of a limitation that it resembles.

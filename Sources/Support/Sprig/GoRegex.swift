@@ -6,7 +6,7 @@ struct GoRegex {
 
   init(_ pattern: String) throws(Sprig.Failure) {
     let foldsCase: Bool = pattern.hasPrefix("(?i)")
-    let body: String = String(pattern.dropFirst(foldsCase ? 4 : 0))
+    let body = String(pattern.dropFirst(foldsCase ? 4 : 0))
     let translated: String = try Self.translated(body.scalars)
     do {
       regex = try Regex(translated, .perl, foldsCase: foldsCase)
@@ -25,7 +25,7 @@ struct GoRegex {
     var classStart: Int?
     var depth: Int = 0
     while let scalar: Unicode.Scalar = rest.popFirst() {
-      var piece: String = String(scalar)
+      var piece = String(scalar)
       if scalar == "\\" {
         guard let escaped: Unicode.Scalar = rest.popFirst() else {
           throw invalid("trailing backslash at end of expression", "")
@@ -78,7 +78,7 @@ struct GoRegex {
     var found: [[Int]] = []
     var position: Int = 0
     while position <= text.count, found.count != limit {
-      var effort: Effort = Effort()
+      var effort = Effort()
       let match: [Int]? = regex.match(text, from: position, &effort)
       if effort.isSpent { throw .budgetExceeded }
       try context.spend(effort.steps)
@@ -111,7 +111,7 @@ struct GoRegex {
         continue
       }
       rest = rest[(name.endIndex + braces)...]
-      let key: String = String(scalars: name)
+      let key = String(scalars: name)
       guard let group: Int = Int(key) ?? regex.names.first(where: { $0.name == key })?.group,
         group <= regex.groups, match[2 * group] >= 0, match[2 * group] <= match[2 * group + 1]
       else { continue }

@@ -46,7 +46,7 @@ struct ScaledDecimal {
 extension ScaledDecimal {
   init?(_ float: Double) {
     guard let text: String = DecimalText(float.description.utf8)?.json,
-      let digits: Int64 = Int64(text.filter { $0 != "." })
+      let digits = Int64(text.filter { $0 != "." })
     else { return nil }
     self.init(digits: digits, places: text.drop { $0 != "." }.dropFirst().count)
   }

@@ -11,7 +11,7 @@ package struct SemanticVersion: Sendable, Comparable, CustomStringConvertible {
   package static let invalidMessage: String = "invalid semantic version"
 
   package init?(_ text: String) {
-    guard let parts: VersionParts = VersionParts(text) else { return nil }
+    guard let parts = VersionParts(text) else { return nil }
     let numbers: [UInt64] = parts.numbers.compactMap { UInt64($0) }
     guard numbers.count == parts.numbers.count else { return nil }
     self.init(numbers, parts, original: text)

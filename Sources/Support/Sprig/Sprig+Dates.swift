@@ -32,7 +32,7 @@ extension Sprig {
   /// The years 1 to 9999.
   private static let supportedSeconds: ClosedRange<Int64> = -62_135_596_800...253_402_300_799
 
-  private static let dateInZone: Function = Function("dateInZone", [.string, .any, .string]) {
+  private static let dateInZone = Function("dateInZone", [.string, .any, .string]) {
     (call, context) throws(Failure) in
     try checkZone(call.string(2))
     return formatted(seconds(call[1], context), call.string(0))
@@ -78,7 +78,7 @@ extension Sprig {
 
   /// Formats with a Go layout, which is the reference time `Mon Jan 2 15:04:05 MST 2006`.
   private static func formatted(_ seconds: Int64, _ layout: String) -> Value {
-    let stamp: Timestamp = Timestamp(seconds: seconds)
+    let stamp = Timestamp(seconds: seconds)
     var rest: Substring = layout[...]
     var result: String = ""
     while let first: Character = rest.first {

@@ -15,7 +15,7 @@ extension Sprig {
     },
     .text("b32enc") { text in
       let digits: [UInt8] = regrouped(text.fileBytes, from: 8, to: 5, pads: true)
-      let padding: String = String(repeating: "=", count: (8 - digits.count % 8) % 8)
+      let padding = String(repeating: "=", count: (8 - digits.count % 8) % 8)
       return String(decoding: digits.map { base32[Int($0)] }, as: UTF8.self) + padding
     },
     .text("b32dec", base32Decoded),

@@ -36,7 +36,7 @@ extension Sprig {
     Function("chunk", [.int, .any], body: chunk),
   ]
 
-  private static let append: Function = Function("append", [.any, .any]) {
+  private static let append = Function("append", [.any, .any]) {
     (call, _) throws(Failure) in .array(try call.list(0, "push on") + [call[1]])
   }
 
@@ -63,7 +63,7 @@ extension Sprig {
       throw .failed("list should be type of slice or array but \(call[0].kindInGo)")
     }
     if items.isEmpty { return .null }
-    let start: Int = Int(clamping: call[1].integer)
+    let start = Int(clamping: call[1].integer)
     let end: Int = call.values.count > 2 ? Int(clamping: call[2].integer) : items.count
     guard start >= 0, start <= end, end <= items.count else {
       throw .failed("reflect.Value.Slice: slice index out of bounds")

@@ -50,7 +50,7 @@ extension Sprig {
     Function("seq", [], rest: .int, body: sequence),
   ]
 
-  private static let maximum: Function = Function("max", [.any], rest: .any) { call, _ in
+  private static let maximum = Function("max", [.any], rest: .any) { call, _ in
     .int(call.values.map(\.integer).max() ?? 0)
   }
 
@@ -99,8 +99,8 @@ extension Sprig {
     _ start: Int, _ stop: Int, _ step: Int, _ context: inout Context
   ) throws(Failure) -> [Value] {
     guard stop < start ? step < 0 : step > 0, start != stop else { return [] }
-    let distance: UInt = UInt(bitPattern: max(start, stop) &- min(start, stop))
-    let count: Int = Int(clamping: (distance - 1) / step.magnitude + 1)
+    let distance = UInt(bitPattern: max(start, stop) &- min(start, stop))
+    let count = Int(clamping: (distance - 1) / step.magnitude + 1)
     try context.spend(count *| elementCost)
     return (0..<count).map { Value(integer: start &+ $0 &* step) }
   }

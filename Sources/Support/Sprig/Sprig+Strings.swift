@@ -78,7 +78,7 @@ extension Sprig {
     Function("toStrings", [.any]) { call, _ in Value(strings: call[0].texts) },
   ]
 
-  private static let trimAll: Function = Function("trimAll", [.string, .string]) { call, _ in
+  private static let trimAll = Function("trimAll", [.string, .string]) { call, _ in
     let cutset: Set<Unicode.Scalar> = Set(call.string(0).unicodeScalars)
     return .string(call.string(1).trimming { cutset.contains($0) })
   }

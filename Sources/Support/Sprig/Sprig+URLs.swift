@@ -82,7 +82,7 @@ extension Sprig {
     let pieces: [String] = text.pieces(separatedBy: "%")
     var bytes: [UInt8] = pieces[0].fileBytes
     for piece in pieces.dropFirst() {
-      guard piece.count >= 2, let byte: UInt8 = UInt8(piece.prefix(2), radix: 16) else {
+      guard piece.count >= 2, let byte = UInt8(piece.prefix(2), radix: 16) else {
         return nil
       }
       bytes += [byte] + piece.fileBytes.dropFirst(2)

@@ -13,7 +13,7 @@ extension Sprig {
       ]
     },
     Function("semverCompare", [.string, .string]) { (call, _) throws(Failure) in
-      guard let constraint: VersionConstraint = VersionConstraint(call.string(0)) else {
+      guard let constraint = VersionConstraint(call.string(0)) else {
         throw .failed(VersionConstraint.invalidMessage(call.string(0)))
       }
       return .bool(constraint.allows(try parsedVersion(call.string(1))))
@@ -21,7 +21,7 @@ extension Sprig {
   ]
 
   private static func parsedVersion(_ text: String) throws(Failure) -> SemanticVersion {
-    guard let parsed: SemanticVersion = SemanticVersion(text) else {
+    guard let parsed = SemanticVersion(text) else {
       throw .failed(SemanticVersion.invalidMessage)
     }
     return parsed

@@ -102,7 +102,7 @@ extension Sprig {
 
   private static func lines(_ text: [UInt8], _ width: Int, breaksWords: Bool) -> [String] {
     let width: Int = max(1, width)
-    let space: UInt8 = UInt8(ascii: " ")
+    let space = UInt8(ascii: " ")
     var rest: ArraySlice<UInt8> = text[...]
     var lines: [String] = []
     while rest.count > width {

@@ -6,7 +6,7 @@ extension Value {
   init(strings: [String]) { self = .array(strings.map(Value.string)) }
 
   init(float: Double) throws(Sprig.Failure) {
-    guard float.isFinite, let number: DecimalText = DecimalText(float.description.utf8) else {
+    guard float.isFinite, let number = DecimalText(float.description.utf8) else {
       throw .notSimulated("a number that is not finite")
     }
     self = .decimal(number.json)

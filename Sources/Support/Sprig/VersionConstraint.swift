@@ -20,11 +20,11 @@ package struct VersionConstraint: Sendable {
         if version.isEmpty { version = words.popFirst() ?? "" }
         if symbol.isEmpty, words.first == "-" {
           words.removeFirst()
-          guard let lower: Comparison = Comparison(">=", version) else { return nil }
+          guard let lower = Comparison(">=", version) else { return nil }
           group.append(lower)
           (symbol, version) = ("<=", words.popFirst() ?? "")
         }
-        guard let comparison: Comparison = Comparison(symbol, version) else { return nil }
+        guard let comparison = Comparison(symbol, version) else { return nil }
         group.append(comparison)
       }
       guard !group.isEmpty else { return nil }
@@ -51,7 +51,7 @@ private struct Comparison: Sendable {
   init?(_ symbol: Substring, _ text: Substring) {
     let symbols: [Substring] = ["", "=", "!=", ">", "<", ">=", "=>", "<=", "=<", "~", "~>", "^"]
     let wildcards: [Substring] = ["x", "X", "*"]
-    guard symbols.contains(symbol), let parts: VersionParts = VersionParts(String(text)),
+    guard symbols.contains(symbol), let parts = VersionParts(String(text)),
       parts.numbers.allSatisfy({ wildcards.contains($0) || UInt64($0) != nil })
     else { return nil }
     let numbers: [UInt64] = parts.numbers.prefix { !wildcards.contains($0) }.compactMap {

@@ -92,7 +92,7 @@ struct AssignmentParser {
   private mutating func index() throws(ChartFailure) -> Int {
     let (text, stop): (String, Unicode.Scalar?) = read(until: "]")
     guard stop != nil else { throw .helm("error parsing index: EOF") }
-    guard let index: Int = Int(text) else {
+    guard let index = Int(text) else {
       throw .helm("error parsing index: strconv.Atoi: parsing \(goQuoted(text)): invalid syntax")
     }
     guard index >= 0 else { throw .helm("negative \(index) index not allowed") }
@@ -121,7 +121,7 @@ struct AssignmentParser {
 
   private mutating func json() throws(ChartFailure) -> Value {
     if skipSeparator() { return .null }
-    var reader: JSONReader = JSONReader(Array(rest))
+    var reader = JSONReader(Array(rest))
     guard let value: Value = try? reader.next() else { throw .helm("invalid JSON") }
     rest = rest.dropFirst(reader.offset)
     _ = skipSeparator()

@@ -43,7 +43,7 @@ extension Chart {
     count += selected.reduce(0) { $0 + $1.chartCount } - (chartCount - 1)
     guard count <= Self.maximumCount else { throw Self.tooManyCharts }
     subcharts = selected
-    var coalescing: Coalescing = Coalescing()
+    var coalescing = Coalescing()
     let all: Fields = try coalescing.values(given, for: self, keepsNulls: false)
     let disabled: [Value?] = entries.filter { !Self.isEnabled($0, .object(all), path: path) }.map {
       $0["name"]
@@ -69,9 +69,9 @@ extension Chart {
   private mutating func importValues() throws(ChartFailure) {
     for index in subcharts.indices { try subcharts[index].importValues() }
     guard !dependencies.isEmpty else { return }
-    var coalescing: Coalescing = Coalescing()
+    var coalescing = Coalescing()
     let all: Fields = try coalescing.values(Fields(), for: self, keepsNulls: true)
-    var imported: Fields = Fields()
+    var imported = Fields()
     for dependency in dependencies {
       for entry in dependency["import-values"]?.array ?? [] {
         let child: String = entry.string.map { "exports." + $0 } ?? entry["child"]?.goPrinted ?? ""

@@ -34,7 +34,7 @@ extension Chart {
     guard let header: ChartFile = files.first(where: { $0.path == "Chart.yaml" }) else {
       throw .helm("Chart.yaml file is missing")
     }
-    var chart: Chart = Chart(metadata: .emptyObject, raw: files)
+    var chart = Chart(metadata: .emptyObject, raw: files)
     var folders: [String: [ChartFile]] = [:]
     var names: [String] = []
     for file in [header] + files.filter({ $0.path != header.path }) {

@@ -4,7 +4,7 @@ import Tree
 extension Chart {
   /// Renders the chart as `helm install` does. The caller checks `isLibrary` and `missingDependencies` first.
   package func render(values: Fields, options: RenderOptions) throws(ChartFailure) -> Rendering {
-    var rendering: Rendering = Rendering()
+    var rendering = Rendering()
     var notes: [String] = []
     let files: [ChartFile] = try renderFiles(values: values, options: options, into: &rendering)
     for file in files {
@@ -24,13 +24,13 @@ extension Chart {
   package func renderFiles(values: Fields, options: RenderOptions) throws(ChartFailure)
     -> [ChartFile]
   {
-    var rendering: Rendering = Rendering()
+    var rendering = Rendering()
     return try renderFiles(values: values, options: options, into: &rendering)
   }
 
   /// The user's values over the defaults of the chart and its enabled subcharts.
   package func computedValues(_ values: Fields) throws(ChartFailure) -> Fields {
-    var coalescing: Coalescing = Coalescing()
+    var coalescing = Coalescing()
     return try coalescing.values(values, for: resolved(for: values), keepsNulls: false)
   }
 
@@ -42,7 +42,7 @@ extension Chart {
     do throws(ChartFailure) { chart = try resolved(for: values) } catch {
       throw error.prefixed("chart dependencies processing failed: ")
     }
-    var coalescing: Coalescing = Coalescing()
+    var coalescing = Coalescing()
     rendering.values = try coalescing.values(values, for: chart, keepsNulls: false)
     rendering.crds = chart.crds
     if !options.skipsSchemaValidation { try ValuesSchema.validate(rendering.values, for: chart) }
@@ -53,7 +53,7 @@ extension Chart {
         "chart requires kubeVersion: \(range) which is incompatible with Kubernetes \(options.kubeVersion)"
       )
     }
-    let engine: TemplateEngine = TemplateEngine(options: options)
+    let engine = TemplateEngine(options: options)
     defer { rendering.warnings = coalescing.warnings + engine.warnings }
     var sources: [Source] = []
     _ = chart.collect(
@@ -76,21 +76,21 @@ extension Chart {
     into sources: inout [Source], path: String, values: TemplateValue,
     shared: [(String, TemplateValue)]
   ) -> TemplateValue {
-    let own: TemplateValue = TemplateValue(members: values.map?.entries ?? [], type: .values)
-    let children: TemplateMap = TemplateMap([])
+    let own = TemplateValue(members: values.map?.entries ?? [], type: .values)
+    let children = TemplateMap([])
     for subchart in subcharts {
       children[subchart.name] = subchart.collect(
         into: &sources, path: path + "/charts/" + subchart.name,
         values: own.map?[subchart.name] ?? .null, shared: shared)
     }
-    let root: TemplateMap = TemplateMap(shared, type: .values)
+    let root = TemplateMap(shared, type: .values)
     root["Chart"] = ChartMetadata.templateValue(metadata, isRoot: path == name)
     root["Files"] = TemplateValue(
       members: files.map { ($0.path, .bytes($0.content)) }, type: .files)
     root["Values"] = own
     root["Subcharts"] = .map(children)
     for template in templates where !isLibrary || template.path.baseName.hasPrefix("_") {
-      let file: ChartFile = ChartFile(path: path + "/" + template.path, content: template.content)
+      let file = ChartFile(path: path + "/" + template.path, content: template.content)
       sources.append(
         Source(
           file: file, basePath: path + "/templates", root: root,

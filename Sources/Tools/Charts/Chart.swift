@@ -19,7 +19,7 @@ package struct Chart: Sendable {
   /// `metadata.yaml()` is the output of `helm show chart`.
   package var metadata: Value
   /// The default values, from values.yaml.
-  package var values: Fields = Fields()
+  package var values = Fields()
   /// The text of values.schema.json.
   package var schema: String?
   /// The files under `templates/`.

@@ -40,7 +40,7 @@ enum ChartMetadata {
   private static func record(_ source: Fields, _ fields: [Field], path: String) throws(ChartFailure)
     -> Value
   {
-    var result: Fields = Fields()
+    var result = Fields()
     for (key, _, shape) in fields {
       let value: Value? =
         source[key] ?? source.first { $0.key.lowercased() == key.lowercased() }?.value
@@ -62,7 +62,7 @@ enum ChartMetadata {
       guard let value, !value.isNull, value.bool == nil else { return value ?? .null }
       throw .helm(Decoding.yamlPrefix + Decoding.mismatch(value, "bool", field: field))
     case .stringMap:
-      var members: Fields = Fields()
+      var members = Fields()
       for (key, member) in try Decoding.object(value, "map[string]string", field: field) {
         members[key] = .string(try Decoding.string(member, field: field))
       }

@@ -16,7 +16,7 @@ package enum ChartValues {
         documents[documents.count - 1] += line + "\n"
       }
     }
-    var values: Fields = Fields()
+    var values = Fields()
     for document in documents {
       do throws(ChartFailure) {
         let tree: Value = try Decoding.yaml(document).withFloats
@@ -43,7 +43,7 @@ package enum ChartValues {
 
   /// New values over those of the last release, as for `--reuse-values`. A null deletes an old value.
   package static func coalesced(_ values: Fields, over old: Fields) -> Fields {
-    var coalescing: Coalescing = Coalescing()
+    var coalescing = Coalescing()
     return coalescing.tables(values, over: old, path: "", keepsNulls: false)
   }
 
@@ -78,7 +78,7 @@ package enum ChartValues {
       }
       return values = merged(values, with: object)
     }
-    var parser: AssignmentParser = AssignmentParser(text, flag: flag)
+    var parser = AssignmentParser(text, flag: flag)
     do throws(ChartFailure) { try parser.apply(to: &values) } catch {
       if flag == .json, case .helm = error { throw .helm("failed parsing --set-json data \(text)") }
       throw error.prefixed("failed parsing \(flag.rawValue) data: ")

@@ -36,7 +36,7 @@ struct PathPattern {
         guard let end: Int = rest.firstIndex(of: "}") else { return nil }
         choices = []
         for part in String(String.UnicodeScalarView(rest[..<end])).components(",") {
-          guard let inner: PathPattern = PathPattern(part, isExtended: true) else { return nil }
+          guard let inner = PathPattern(part, isExtended: true) else { return nil }
           choices += inner.alternatives
         }
         rest = rest[(end + 1)...]

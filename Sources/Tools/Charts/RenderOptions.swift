@@ -13,7 +13,7 @@ package struct RenderOptions {
   package var apiVersions: [String] = RenderOptions.defaultAPIVersions
   package var helmVersion: String = "v4.2.0"
   /// What `now` returns.
-  package var now: Timestamp = Timestamp(seconds: 0)
+  package var now = Timestamp(seconds: 0)
   /// Seeds the random functions.
   package var seed: UInt64 = 0
   /// As in `helm lint`, where `required` and `fail` do not stop rendering.

@@ -55,7 +55,7 @@ extension Rendering {
     {
       annotations[key] = try Decoding.string(value, field: field)
     }
-    let manifest: RenderedManifest = RenderedManifest(
+    let manifest = RenderedManifest(
       source: source, text: text, kind: kind,
       name: try Decoding.string(metadata["name"], field: ".metadata.name"))
     guard let hook: String = annotations["helm.sh/hook"] else { return manifests.append(manifest) }

@@ -31,7 +31,7 @@ package struct Rendering: Sendable {
   package var crds: [ChartFile] = []
   package var notes: String = ""
   /// The user's values over the defaults, as `helm get values --all` shows them.
-  package var values: Fields = Fields()
+  package var values = Fields()
   /// What Helm logs to standard error while it goes on.
   package var warnings: [String] = []
 

@@ -5,7 +5,7 @@ extension String {
   func components(_ separator: Unicode.Scalar) -> [String] {
     // A plain loop, because generic algorithms are slow in this unoptimized module.
     var (text, parts): (String, [String]) = (self, [])
-    let byte: UInt8 = UInt8(ascii: separator)
+    let byte = UInt8(ascii: separator)
     text.withUTF8 { bytes in
       var (start, index): (Int, Int) = (0, 0)
       let count: Int = bytes.count

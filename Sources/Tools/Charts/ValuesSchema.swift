@@ -29,7 +29,7 @@ struct ValuesSchema {
   private let root: Value
   private var steps: Int = 0
   private var depth: Int = 0
-  private var context: Sprig.Context = Sprig.Context(
+  private var context = Sprig.Context(
     now: Timestamp(seconds: 0), random: Random(seed: 0), budget: TemplateEngine.maximumWork)
 
   static func validate(_ values: Fields, for chart: Chart) throws(ChartFailure) {

@@ -30,7 +30,7 @@ struct MySQLClient: Command {
     if !system.hasServer("mariadbd") { try Exchanges.require("mysqld", for: name, &system) }
     // `-pWORD` takes a word only where it stands right behind.
     let asks = arguments.contains { $0 == "-p" || $0 == "--password" }
-    let given: Arguments = Arguments(
+    let given = Arguments(
       arguments.filter { $0 != "-p" && $0 != "--password" }, flags: "BNstvfAbrV",
       values: "hPupeDS",
       long: [

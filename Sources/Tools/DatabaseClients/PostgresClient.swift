@@ -43,7 +43,7 @@ struct PostgresClient: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Exchanges.require("postgres", for: name, &system)
-    let given: Arguments = Arguments(
+    let given = Arguments(
       arguments, flags: "tAqwWXlV", values: "hpUdcfvFoP",
       long: [
         "host": "h", "port": "p", "username": "U", "dbname": "d", "command": "c",

@@ -11,7 +11,7 @@ struct PostgresReadiness: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Exchanges.require("postgres", for: name, &system)
-    let given: Arguments = Arguments(
+    let given = Arguments(
       arguments, flags: "qV", values: "hpUdt",
       long: [
         "host": "h", "port": "p", "username": "U", "dbname": "d", "timeout": "t", "quiet": "q",

@@ -11,10 +11,10 @@ package enum EtcdLimitations {
       ?? commands[([program] + words.prefix(1)).joined(separator: " ")]
   }
 
-  private static let available: Text = Text(
+  private static let available = Text(
     "Run etcdctl --help for the commands that work here.", "运行 etcdctl --help 查看这里可用的命令。")
 
-  private static let commands: LimitationTable = LimitationTable(
+  private static let commands = LimitationTable(
     "etcd commands",
     [
       .init(
@@ -27,7 +27,7 @@ package enum EtcdLimitations {
         instead: Text("Use a client certificate, as Kubernetes does.", "请像 Kubernetes 一样使用客户端证书。")),
     ] + FlagTables.clients["commands of etcd"].rows(instead: available))
 
-  static let prompts: LimitationTable = LimitationTable(
+  static let prompts = LimitationTable(
     "etcdctl prompts", prefix: Text("typing requests into ", "交互式输入："),
     [
       .init(
@@ -37,7 +37,7 @@ package enum EtcdLimitations {
         instead: Text("Pass it through a pipe or a here-document.", "请通过管道或 here-document 传入。"))
     ])
 
-  static let flags: LimitationTable = LimitationTable(
+  static let flags = LimitationTable(
     "etcdctl flags", prefix: Text("etcdctl ", "etcdctl "),
     FlagTables.clients["etcdctl"].rows(
       instead: Text("Here the command runs as if you had omitted it.", "这里会按未指定该选项的方式执行。")))

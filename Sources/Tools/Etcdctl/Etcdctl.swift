@@ -72,7 +72,7 @@ package struct Etcdctl: Command {
 
   /// The help of a group of commands.
   private func page(_ path: [String], _ system: inout System) -> HelpPage {
-    var page: HelpPage = HelpPage([name] + path, inherits: true)
+    var page = HelpPage([name] + path, inherits: true)
     if system.etcdctlRelease().has(.noEtcdctlRestore) {
       page.commands.removeAll { Self.movedToEtcdutl.contains(Array($0.path.dropFirst())) }
     }

@@ -29,7 +29,7 @@ enum HelmFlags {
     }
 
   /// What `HelmOutput` reads.
-  static let output: FlagSpec = FlagSpec("output", "o", default: "table")
+  static let output = FlagSpec("output", "o", default: "table")
 
   static func switches(_ names: String...) -> [FlagSpec] { names.map { FlagSpec($0, nil, .bool) } }
 }

@@ -22,9 +22,9 @@ package enum HelmLimitations {
     return !found.isEmpty
   }
 
-  private static let omit: Text = Text("Run the command without it.", "请去掉该选项再运行。")
+  private static let omit = Text("Run the command without it.", "请去掉该选项再运行。")
 
-  private static let commands: LimitationTable = LimitationTable(
+  private static let commands = LimitationTable(
     "Helm commands",
     [
       .init(
@@ -53,7 +53,7 @@ package enum HelmLimitations {
         instead: Text("Install the archive by its path.", "请通过路径直接安装压缩包。")),
     ])
 
-  private static let flags: LimitationTable = LimitationTable(
+  private static let flags = LimitationTable(
     "Helm flags", prefix: Text("helm ", "helm "),
     [
       .init(

@@ -49,7 +49,7 @@ struct HelmSettings {
 
   /// The same connection settings as kubectl's flags.
   private var connectionFlags: ParsedFlags {
-    var result: ParsedFlags = ParsedFlags(FlagSpec.global)
+    var result = ParsedFlags(FlagSpec.global)
     let names: [(String, String)] = [
       ("KUBEAPISERVER", "server"), ("KUBEASGROUPS", "as-group"), ("KUBEASUSER", "as"),
       ("KUBECAFILE", "certificate-authority"), ("KUBECONTEXT", "context"), ("KUBETOKEN", "token"),

@@ -9,7 +9,7 @@ enum UserValues {
   static func read(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt)
     -> Fields
   {
-    var values: Fields = Fields()
+    var values = Fields()
     for path in flags.list("values") {
       let text: String = try file(path, input: input, &system)
       do throws(ChartFailure) {

@@ -77,10 +77,10 @@ package enum KubeadmLimitations {
   package static let tables: [LimitationTable] =
     [commands, flags] + ClusterClientLimitations.tables
 
-  private static let available: Text = Text(
+  private static let available = Text(
     "Run kubeadm --help for the commands that work here.", "运行 kubeadm --help 查看这里可用的命令。")
 
-  static let commands: LimitationTable = LimitationTable(
+  static let commands = LimitationTable(
     "kubeadm commands",
     [
       .init(
@@ -92,7 +92,7 @@ package enum KubeadmLimitations {
           "一个环境只有一个集群。请在 kubeadm 环境的 control-plane 上先运行 kubeadm reset，再运行 kubeadm init。"))
     ] + FlagTables.clients["commands of kubeadm"].rows(instead: available) { "kubeadm " + $0 })
 
-  static let flags: LimitationTable = LimitationTable(
+  static let flags = LimitationTable(
     "kubeadm flags",
     FlagTables.clients["kubeadm *"].rows(
       instead: Text(

@@ -23,7 +23,7 @@ extension Arguments {
     for flag in real.flags {
       let letter: Character? = flag.names[0].hasPrefix("--") ? nil : flag.names[0].last
       for name in flag.names where name.hasPrefix("--") {
-        let word: String = String(name.dropFirst(2))
+        let word = String(name.dropFirst(2))
         guard long[word] == nil else { continue }
         if RealOptions.withoutEffect.contains(word) { long[word] = "\0" }
         if let letter, flags.contains(letter) || values.contains(letter) { long[word] = letter }

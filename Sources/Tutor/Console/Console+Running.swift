@@ -6,7 +6,7 @@ import Simulation
 extension Console {
   /// Continues the current activity for at most `limit` rounds. A round is an event or a change of activity.
   package mutating func advance(events limit: Int = 2_000) -> Advance {
-    let slice: Slice = Slice(lastRound: rounds + limit, effort: world.totalEffort)
+    let slice = Slice(lastRound: rounds + limit, effort: world.totalEffort)
     while rounds < slice.lastRound, !slice.isSpent(in: world) {
       rounds += 1
       switch activity {
@@ -43,7 +43,7 @@ extension Console {
 
   private mutating func advance(_ pid: Int, _ slice: Slice) -> Advance? {
     take(pid)
-    let foreground: ForegroundProcess = ForegroundProcess(
+    let foreground = ForegroundProcess(
       pid: pid, isManual: isManual, returnsAtOnce: returnsAtOnce, start: lineStart,
       timeLimit: longestLine)
     switch foreground.state(in: world) {

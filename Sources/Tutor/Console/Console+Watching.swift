@@ -53,7 +53,7 @@ extension Console {
       && old.metadata.labels == new.metadata.labels
   }
 
-  private static let limitReached: Text = Text(
+  private static let limitReached = Text(
     "(The watch ended at its limit of \(watchMinutes) simulated minutes. Run it again to see more. A real watch runs until you press Ctrl-C.)\n",
     "（watch 已达到 \(watchMinutes) 分钟模拟时间的上限，再次运行可以继续观察。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n")
 

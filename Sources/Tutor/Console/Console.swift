@@ -64,7 +64,7 @@ package struct Console: Sendable {
   package internal(set) var stops = Stops()
   var activity = Activity.idle
   var pieces: [(isError: Bool, text: String)] = []
-  var notes: Notes = Notes()
+  var notes = Notes()
   /// How many pieces of the foreground program have been taken.
   var taken = 0
   /// Where the line that is under way began.
@@ -108,7 +108,7 @@ package struct Console: Sendable {
   private(set) var isAtEvent = false
   var changeCursor: Shared<ChangeCursor>?
   /// `changes` and `rewind` do not go back beyond this point.
-  var earliestChange: TimelinePosition = TimelinePosition(events: 0, injections: 0)
+  var earliestChange = TimelinePosition(events: 0, injections: 0)
   /// True once `step` or `back` has pointed to `forward` and `rewind`.
   package var hasSuggestedChanges: Bool = false
   /// The maps as they were last seen.

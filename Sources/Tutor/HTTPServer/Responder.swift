@@ -13,7 +13,7 @@ struct Responder {
 
   let policy: AccessPolicy
   let handler: HTTPServer.Handler
-  private var rateLimit: RateLimit = RateLimit()
+  private var rateLimit = RateLimit()
 
   init(policy: AccessPolicy, handler: @escaping HTTPServer.Handler) {
     (self.policy, self.handler) = (policy, handler)

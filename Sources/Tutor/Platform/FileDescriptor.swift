@@ -4,23 +4,23 @@ internal import Glibc
 package final class FileDescriptor: Sendable {
   /// The flags of open(2). Without `writeOnly` or `readWrite`, the file is opened for reading.
   package struct Option: Sendable {
-    package static let writeOnly: Self = Self(flag: O_WRONLY)
-    package static let readWrite: Self = Self(flag: O_RDWR)
-    package static let append: Self = Self(flag: O_APPEND)
-    package static let create: Self = Self(flag: O_CREAT)
-    package static let exclusive: Self = Self(flag: O_EXCL)
-    package static let truncate: Self = Self(flag: O_TRUNC)
-    package static let directory: Self = Self(flag: O_DIRECTORY)
-    package static let noFollow: Self = Self(flag: O_NOFOLLOW)
-    package static let nonBlocking: Self = Self(flag: O_NONBLOCK)
-    package static let noControllingTerminal: Self = Self(flag: O_NOCTTY)
+    package static let writeOnly = Self(flag: O_WRONLY)
+    package static let readWrite = Self(flag: O_RDWR)
+    package static let append = Self(flag: O_APPEND)
+    package static let create = Self(flag: O_CREAT)
+    package static let exclusive = Self(flag: O_EXCL)
+    package static let truncate = Self(flag: O_TRUNC)
+    package static let directory = Self(flag: O_DIRECTORY)
+    package static let noFollow = Self(flag: O_NOFOLLOW)
+    package static let nonBlocking = Self(flag: O_NONBLOCK)
+    package static let noControllingTerminal = Self(flag: O_NOCTTY)
 
     let flag: Int32
   }
 
-  package static let standardInput: FileDescriptor = FileDescriptor(owning: STDIN_FILENO)
-  package static let standardOutput: FileDescriptor = FileDescriptor(owning: STDOUT_FILENO)
-  package static let standardError: FileDescriptor = FileDescriptor(owning: STDERR_FILENO)
+  package static let standardInput = FileDescriptor(owning: STDIN_FILENO)
+  package static let standardOutput = FileDescriptor(owning: STDOUT_FILENO)
+  package static let standardError = FileDescriptor(owning: STDERR_FILENO)
 
   /// The number, for C libraries.
   package let rawValue: Int32

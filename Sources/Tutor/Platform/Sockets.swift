@@ -2,7 +2,7 @@ internal import Glibc
 
 /// Non-blocking stream sockets. An IPv6 address is any that contains a colon, and has no brackets.
 package enum Sockets {
-  private static let type: Int32 = Int32(
+  private static let type = Int32(
     SOCK_STREAM.rawValue | SOCK_NONBLOCK.rawValue | SOCK_CLOEXEC.rawValue)
 
   /// The canonical form of an IP address; nil if it is invalid.
@@ -64,10 +64,10 @@ package enum Sockets {
     }
     if let status = try? FileStatus(of: path, followingLinks: false) {
       guard status.isSocket else { throw .fileExists }
-      let probe: FileDescriptor = FileDescriptor(owning: try check(socket(AF_UNIX, type, 0)))
+      let probe = FileDescriptor(owning: try check(socket(AF_UNIX, type, 0)))
       if call({ connect($0, $1, $2) }, probe.rawValue) < 0, errno == ECONNREFUSED { unlink(path) }
     }
-    let listener: FileDescriptor = FileDescriptor(owning: try check(socket(AF_UNIX, type, 0)))
+    let listener = FileDescriptor(owning: try check(socket(AF_UNIX, type, 0)))
     try check(call({ bind($0, $1, $2) }, listener.rawValue))
     try check(chmod(path, 0o600))
     try check(Glibc.listen(listener.rawValue, 128))

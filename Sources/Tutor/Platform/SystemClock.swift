@@ -3,9 +3,9 @@ internal import Glibc
 /// A clock of the operating system.
 package struct SystemClock: Sendable {
   /// Stops while the machine is suspended.
-  package static let monotonic: Self = Self(id: CLOCK_MONOTONIC)
+  package static let monotonic = Self(id: CLOCK_MONOTONIC)
   /// Includes the time that the machine is suspended.
-  package static let boot: Self = Self(id: CLOCK_BOOTTIME)
+  package static let boot = Self(id: CLOCK_BOOTTIME)
 
   let id: Int32
 

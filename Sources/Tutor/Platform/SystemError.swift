@@ -3,16 +3,16 @@ import Messages
 
 /// An `errno` value. Messages for the user take `text`; the model and transcripts take `text.english`.
 package struct SystemError: Error, Equatable {
-  package static let notFound: Self = Self(code: ENOENT)
-  package static let permissionDenied: Self = Self(code: EACCES)
-  package static let fileExists: Self = Self(code: EEXIST)
-  package static let isDirectory: Self = Self(code: EISDIR)
-  package static let fileTooLarge: Self = Self(code: EFBIG)
-  package static let notSupported: Self = Self(code: ENOTSUP)
-  package static let invalidArgument: Self = Self(code: EINVAL)
-  package static let brokenPipe: Self = Self(code: EPIPE)
-  package static let addressInUse: Self = Self(code: EADDRINUSE)
-  package static let addressNotAvailable: Self = Self(code: EADDRNOTAVAIL)
+  package static let notFound = Self(code: ENOENT)
+  package static let permissionDenied = Self(code: EACCES)
+  package static let fileExists = Self(code: EEXIST)
+  package static let isDirectory = Self(code: EISDIR)
+  package static let fileTooLarge = Self(code: EFBIG)
+  package static let notSupported = Self(code: ENOTSUP)
+  package static let invalidArgument = Self(code: EINVAL)
+  package static let brokenPipe = Self(code: EPIPE)
+  package static let addressInUse = Self(code: EADDRINUSE)
+  package static let addressNotAvailable = Self(code: EADDRNOTAVAIL)
   /// The error that a C function has just reported.
   package static var last: Self { Self(code: errno) }
 

@@ -32,8 +32,8 @@ struct CSVReader {
 
   private static let maximumRows: Int = 100_000
   private static let maximumColumns: Int = 5_000
-  private static let quote: UInt8 = UInt8(ascii: "\"")
-  private static let space: UInt8 = UInt8(ascii: " ")
+  private static let quote = UInt8(ascii: "\"")
+  private static let space = UInt8(ascii: " ")
 
   let delimiter: [UInt8]
   private let text: [UInt8]

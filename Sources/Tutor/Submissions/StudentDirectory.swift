@@ -4,14 +4,14 @@ struct StudentDirectory: Sendable {
   private static let minimumDigitsInPath: Int = 5
   private static let maximumNameRotations: Int = 8
 
-  private var byID: StudentIndex = StudentIndex()
-  private var byAnyID: StudentIndex = StudentIndex()
-  private var byUnpaddedID: StudentIndex = StudentIndex()
-  private var byCanvasID: StudentIndex = StudentIndex()
-  private var byParticipant: StudentIndex = StudentIndex()
-  private var byMailbox: StudentIndex = StudentIndex()
-  private var byName: StudentIndex = StudentIndex()
-  private var byNameAndID: StudentIndex = StudentIndex()
+  private var byID = StudentIndex()
+  private var byAnyID = StudentIndex()
+  private var byUnpaddedID = StudentIndex()
+  private var byCanvasID = StudentIndex()
+  private var byParticipant = StudentIndex()
+  private var byMailbox = StudentIndex()
+  private var byName = StudentIndex()
+  private var byNameAndID = StudentIndex()
   private var hasCanvasIDs: Bool = false
   private var hasParticipants: Bool = false
 

@@ -18,7 +18,7 @@ package enum SubmissionLimits {
     Quota(entries: 2_500, inflatedBytes: 128 << 20),
   ]
   /// The quota that all of one student's files share in a Moodle or Canvas zip.
-  package static let studentQuota: Quota = Quota(entries: 10_000, inflatedBytes: 512 << 20)
+  package static let studentQuota = Quota(entries: 10_000, inflatedBytes: 512 << 20)
 
   package static var zipNesting: Int { archiveQuotas.count }
 }

@@ -6,7 +6,7 @@ import Tree
 package struct SessionStart: Hashable, Sendable {
   package static let format: Int64 = 2
 
-  package var provenance: Provenance = Provenance()
+  package var provenance = Provenance()
   /// `sandbox`, `lesson`, `quiz`, `interview` or `exam`.
   package var kind: String
   /// The setup for this kind of session: a sandbox's whole world, or a lesson's name and version.

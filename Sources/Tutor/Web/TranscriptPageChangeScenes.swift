@@ -9,7 +9,7 @@ struct PageChangeScenes {
   /// counts once for every 50 things in it.
   static let pageLimit: Int = 300
 
-  private var pool: ValuePool = ValuePool()
+  private var pool = ValuePool()
   /// Triples of a frame's number, a change's index in the frame, and its scenes' index in the pool.
   private var entries: [Int] = []
   private var cost: Int = 0

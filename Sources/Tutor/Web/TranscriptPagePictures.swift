@@ -11,7 +11,7 @@ struct PagePictures {
   private struct Layer {
     let field: String
     let title: Text
-    var pool: ValuePool = ValuePool()
+    var pool = ValuePool()
     /// Triples of a frame's number, a thing's ID and its new text; the last two index the pool.
     var updates: [Int] = []
     var latest: [String: Int] = [:]
@@ -38,7 +38,7 @@ struct PagePictures {
   static let detailLimit: Int = 10_000
 
   private let budget: Int
-  private var pool: ValuePool = ValuePool()
+  private var pool = ValuePool()
   private var frames: [Int] = []
   /// The layer to drop first comes last.
   private var layers: [Layer] = [
@@ -52,7 +52,7 @@ struct PagePictures {
   private var hasDroppedChangeScenes: Bool = false
   private var listsChanges: Bool = true
   private var detailCount: Int = 0
-  private var cache: DetailsCache = DetailsCache()
+  private var cache = DetailsCache()
   /// The scenes, time and language of the last frame that has details.
   private var lastState: [Value?] = []
   /// The number of leading frames that have details.

@@ -95,7 +95,7 @@ package struct ViewFrame: Sendable {
     let change: VisibleChange = steps[index].change
     let before: Console? =
       steps.last { $0.change.place < change.place }.map { console.moved(to: $0.change) }
-    var cache: DetailsCache = DetailsCache()
+    var cache = DetailsCache()
     return console.moved(to: change).details(of: id, since: before ?? previousConsole, &cache)?.tree
   }
 
@@ -103,7 +103,7 @@ package struct ViewFrame: Sendable {
 
   /// The YAML, the changes since the previous frame and the `why` of a thing; nil for an unknown id.
   package func details(of id: String) -> Value? {
-    var cache: DetailsCache = DetailsCache()
+    var cache = DetailsCache()
     return console.details(of: id, since: previousConsole, &cache)?.tree
   }
 

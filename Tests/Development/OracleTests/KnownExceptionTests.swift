@@ -13,7 +13,7 @@ import Tree
     try JSONEncoder().encode(["cases": (0..<count).map { ["n": $0] }])
       .write(to: folder.appending(path: "t.json"))
     let exceptions: [KnownException] = listed.map { .init(where: "n", is: $0, reason: "a test") }
-    let table: OracleTable = OracleTable("t", exceptions: exceptions) { oneCase, _ in
+    let table = OracleTable("t", exceptions: exceptions) { oneCase, _ in
       wrong.contains(oneCase["n"] ?? .null) ? "differs" : nil
     }
     return OracleRunner(tables: [table]).run(folder: folder.path)

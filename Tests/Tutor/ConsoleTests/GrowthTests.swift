@@ -21,7 +21,7 @@ import Testing
     }
   }
 
-  private static let world: World = World(
+  private static let world = World(
     .numbered(1), interpreter: Shell(commands: [Poll(), Kubectl()], verbs: []))
 
   /// Runs a line; returns its process and the state after each event.

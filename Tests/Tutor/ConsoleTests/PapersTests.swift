@@ -6,7 +6,7 @@ import Testing
 @Suite struct PapersTests {
   /// The sandbox sessions in the learner's guide are what the program prints.
   @Test func sessionsAreReal() throws {
-    let guide: TextFixture = TextFixture("docs/learning.md")
+    let guide = TextFixture("docs/learning.md")
     try #require(guide.text().contains("\n    kubestep> "))
     try guide.check(Self.replayed)
   }

@@ -25,7 +25,7 @@ struct FrameRecording {
     self.init(Walkthrough(try Lesson(folder: folder, in: Self.course)))
   }
 
-  static let course: LessonFiles = LessonFiles { path in
+  static let course = LessonFiles { path in
     let root = (0..<4).reduce(URL(filePath: #filePath)) { url, _ in url.deletingLastPathComponent()
     }
     return try? String(contentsOf: root.appending(path: "lessons/" + path), encoding: .utf8)

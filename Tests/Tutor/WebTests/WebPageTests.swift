@@ -5,7 +5,7 @@ import Web
 
 @Suite struct WebPageTests {
   private static let markup: String = "</script><!--<script>\"'&</title>"
-  private let page: WebPage = WebPage(
+  private let page = WebPage(
     title: markup, language: .chinese, parts: WebAssets.viewer, entry: "pageData",
     data: ["name": .string(markup)])
 

@@ -4,7 +4,7 @@ import Terminal
 
 /// `kubestep reference`: the source of docs/commands.md and docs/limits.md.
 struct ReferenceCommand: ParsableCommand {
-  static let configuration: CommandConfiguration = CommandConfiguration(
+  static let configuration = CommandConfiguration(
     commandName: "reference",
     abstract: localized("Print the command reference as Markdown.", "以 Markdown 格式输出命令参考。"),
     shouldDisplay: false)

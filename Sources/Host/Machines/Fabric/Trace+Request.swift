@@ -16,7 +16,7 @@ package struct RequestRecord: Sendable {
 
     /// `GET http://shop.example/cart`.
     private static func summary(_ request: [UInt8]) -> String {
-      let head: HTTPHead = HTTPHead(request)
+      let head = HTTPHead(request)
       let words = head.startLine.split(separator: " ")
       guard words.count > 1 else { return "a request" }
       return "\(words[0]) http://\(head.headers["Host"] ?? "")\(words[1])"

@@ -9,7 +9,7 @@ extension SocketService {
     return (ClusterNames.forwarded(question).bytes, false)
   }
 
-  fileprivate static let clusterDNS: IPv4Address = IPv4Address(10, 96, 0, 10)
+  fileprivate static let clusterDNS = IPv4Address(10, 96, 0, 10)
 
   /// True for a public name, with or without one of a pod's search domains.
   private static func isForInternet(_ name: String) -> Bool {

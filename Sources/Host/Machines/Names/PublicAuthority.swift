@@ -3,7 +3,7 @@ import TLS
 
 /// The certificate authority of the simulated internet, which clients trust by default.
 package enum PublicAuthority {
-  private static let name: DistinguishedName = DistinguishedName([
+  private static let name = DistinguishedName([
     ("O", "kubestep"), ("CN", "Simulated Internet Root CA"),
   ])
   private static let key: RSAKey? = RSAKey(bits: 2048, seed: Array("internet root".utf8))

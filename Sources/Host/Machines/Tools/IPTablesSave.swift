@@ -161,7 +161,7 @@ enum IPTablesSave {
 
   /// As ctime(3) in UTC.
   static func dateText(_ instant: Instant) -> String {
-    let time: CivilTime = CivilTime(unixSeconds: instant.unixSeconds)
+    let time = CivilTime(unixSeconds: instant.unixSeconds)
     let day: String = String(time.day).leftPadded(to: 2)
     return "\(time.weekdayName) \(time.monthName) \(day) \(time.clock) \(time.year)"
   }

@@ -46,7 +46,7 @@ package enum KubeletProbe {
   package static func verdict(on response: [UInt8], origin: String, path: String) -> Verdict {
     let prefix = "Get \"\(origin)\(path)\": "
     if response.isEmpty { return .failed(prefix + "EOF") }
-    let head: HTTPHead = HTTPHead(response)
+    let head = HTTPHead(response)
     guard let status = head.status?.code else {
       return .failed(
         prefix + "net/http: HTTP/1.x transport connection broken: malformed HTTP response")

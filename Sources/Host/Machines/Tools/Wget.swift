@@ -174,7 +174,7 @@ struct Wget {
     _ channel: inout Channel, _ host: inout HostSystem
   ) throws(Interruption) {
     while true {
-      let head: HTTPHead = HTTPHead(bytes)
+      let head = HTTPHead(bytes)
       if let end = head.length, let length = head.headers.contentLength, bytes.count - end >= length
       {
         return

@@ -18,7 +18,7 @@ package struct ClusterProgram: HTTPHandler {
     case valid(Value, kubeconfig: String?, ComponentDurations)
   }
 
-  package private(set) var durations: ComponentDurations = ComponentDurations()
+  package private(set) var durations = ComponentDurations()
   /// `--terminated-pod-gc-threshold`; 0 if it is not given.
   package private(set) var terminatedPodLimit: Int = 0
   /// The contents of the scheduler's `--config` file.

@@ -2,16 +2,16 @@ import Tree
 
 /// The timing flags of the scheduler and the controller manager, with their v1.32 defaults.
 package struct ComponentDurations: Sendable {
-  package var lease: GoDuration = GoDuration(seconds: 15)
-  package var renewDeadline: GoDuration = GoDuration(seconds: 10)
-  package var retryPeriod: GoDuration = GoDuration(seconds: 2)
-  package var nodeGracePeriod: GoDuration = GoDuration(seconds: 50)
-  package var nodeMonitorPeriod: GoDuration = GoDuration(seconds: 5)
-  package var autoscalerPeriod: GoDuration = GoDuration(seconds: 15)
-  package var downscaleWindow: GoDuration = GoDuration(seconds: 300)
+  package var lease = GoDuration(seconds: 15)
+  package var renewDeadline = GoDuration(seconds: 10)
+  package var retryPeriod = GoDuration(seconds: 2)
+  package var nodeGracePeriod = GoDuration(seconds: 50)
+  package var nodeMonitorPeriod = GoDuration(seconds: 5)
+  package var autoscalerPeriod = GoDuration(seconds: 15)
+  package var downscaleWindow = GoDuration(seconds: 300)
 
   /// The model runs no periodic loop more often than this, so that simulated time stays cheap.
-  package static let shortestPeriod: GoDuration = GoDuration(nanoseconds: 250_000_000)
+  package static let shortestPeriod = GoDuration(nanoseconds: 250_000_000)
 
   package init() {}
 

@@ -59,11 +59,11 @@ package enum ComponentLimitations {
     "RuntimeClass", "ServiceAccount",
   ]
 
-  private static let unchanged: Text = Text(
+  private static let unchanged = Text(
     "Here the component starts but keeps kubeadm's default behavior; use a real cluster to test the setting.",
     "这里组件能启动，但仍保持 kubeadm 的默认行为；请在真实集群中验证该设置。")
 
-  private static let settings: LimitationTable = LimitationTable(
+  private static let settings = LimitationTable(
     "Scheduler and controller manager settings",
     [
       .init(
@@ -86,7 +86,7 @@ package enum ComponentLimitations {
     ],
     describe: { FlagTables.servers.description(of: $0) })
 
-  private static let flags: LimitationTable = LimitationTable(
+  private static let flags = LimitationTable(
     "Control plane flags",
     [
       .init(

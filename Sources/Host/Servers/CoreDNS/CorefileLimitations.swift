@@ -10,25 +10,25 @@ package enum CorefileLimitations {
     "prometheus", "ready", "reload", "rewrite", "template",
   ]
 
-  static let plugins: LimitationTable = LimitationTable(
+  static let plugins = LimitationTable(
     "CoreDNS plugins", prefix: Text("the Corefile directive ", "Corefile 指令 "),
     FlagTables.servers["CoreDNS plugins"].rows(
       instead: Text(
         "Here it is skipped. To add names of your own, use hosts, rewrite, template or forward.",
         "这里会跳过它。要添加自定义域名，请使用 hosts、rewrite、template 或 forward。")))
 
-  static let options: LimitationTable = LimitationTable(
+  static let options = LimitationTable(
     "CoreDNS plugin options", prefix: Text("the Corefile option ", "Corefile 选项 "),
     FlagTables.servers["CoreDNS options"].rows(instead: ignored) + [
       .init(other: "other options", instead: ignored)
     ],
     describe: { FlagTables.servers.description(of: "CoreDNS " + $0) })
 
-  private static let ignored: Text = Text(
+  private static let ignored = Text(
     "Here it has no effect, and the rest of the Corefile still applies.",
     "这里它不起作用，Corefile 的其余部分仍然生效。")
 
-  static let endpoints: LimitationTable = LimitationTable(
+  static let endpoints = LimitationTable(
     "CoreDNS endpoints", prefix: Text("CoreDNS's ", "CoreDNS 的 "),
     [
       .init(

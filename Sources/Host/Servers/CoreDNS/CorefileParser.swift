@@ -33,7 +33,7 @@ struct CorefileParser {
 
   private let path: String
   private var tokens: ArraySlice<Token> = []
-  private var last: Token = Token(text: "", line: 1)
+  private var last = Token(text: "", line: 1)
 
   init(_ text: String, path: String) {
     self.path = path

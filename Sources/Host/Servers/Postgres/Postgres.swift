@@ -96,7 +96,7 @@ struct Postgres: Server {
     while let word = words.popFirst() {
       let value: String = word.count == 2 ? words.popFirst() ?? "" : String(word.dropFirst(2))
       let setting: String = ["-p": "port=", "-h": "listen_addresses="][word, default: ""] + value
-      let given: String = String(setting.drop { $0 != "=" }.dropFirst())
+      let given = String(setting.drop { $0 != "=" }.dropFirst())
       switch setting.prefixed(upTo: "=") {
       case "port": port = UInt16(given) ?? port
       case "listen_addresses": if ServerHost.isLoopback(given) { address = "127.0.0.1" }
@@ -154,7 +154,7 @@ struct Postgres: Server {
       throw .exit(1)
     }
     for statement in host.initializationStatements() {
-      var ignored: PostgresMessages = PostgresMessages()
+      var ignored = PostgresMessages()
       let notes: Int = host.limitations.count
       // A real error ends the script, but a limit of the simulation does not.
       if !query(statement, user, &ignored, &host), host.limitations.count == notes {

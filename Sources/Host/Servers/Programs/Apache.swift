@@ -246,7 +246,7 @@ enum PHP {
   static func isSimple(_ page: String) -> Bool {
     guard !page.contains("<?=") else { return false }
     return page.split(separator: "<?php", omittingEmptySubsequences: false).dropFirst().allSatisfy {
-      var code: String = String($0.split(separator: "?>").first ?? "")
+      var code = String($0.split(separator: "?>").first ?? "")
       for known in ["gethostname(", "for (", "sqrt("] { code = code.replacing(known, with: "") }
       return !code.contains("(")
         && !SQLDatabase.statements(code).contains { $0.contains("echo ") && $0.contains("$") }

@@ -83,7 +83,7 @@ struct MySQL: Server {
     if let name = setting("USER") {
       data.users.append(MySQLData.User(name: name, password: setting("PASSWORD") ?? ""))
     }
-    var session: MySQLData.Session = MySQLData.Session(
+    var session = MySQLData.Session(
       user: "root@localhost", database: setting("DATABASE") ?? "",
       now: HTTPDate(host.time.seconds).dashed)
     for statement in host.initializationStatements() {

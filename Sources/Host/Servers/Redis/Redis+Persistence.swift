@@ -85,7 +85,7 @@ extension Redis: TimedServer {
     host.files = host.files.seen(by: account)
     let path: String = appendOnlyPath
     if !isOlder(than: [7]), host.files.entry(at: path) == nil {
-      let stem: String = String(path.dropLast(".1.incr.aof".count))
+      let stem = String(path.dropLast(".1.incr.aof".count))
       let name: String = FilePath.split(stem).name
       try host.makeFolder(FilePath.split(path).folder)
       try host.write(stem + ".1.base.rdb", "REDIS0012\n")

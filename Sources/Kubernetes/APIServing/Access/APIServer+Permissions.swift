@@ -4,7 +4,7 @@ extension APIServer {
   /// True when RBAC allows a verb in all namespaces, on a resource such as `nodes/metrics` or `jobs.batch`.
   package func allows(_ user: User, _ verb: String, _ groupResource: String) -> Bool {
     let resource: Substring = groupResource.prefix { $0 != "." }
-    let attributes: AccessAttributes = AccessAttributes(
+    let attributes = AccessAttributes(
       verb: verb, group: String(groupResource.dropFirst(resource.count + 1)),
       resource: String(resource))
     return Authorizer(store).decide(user, attributes).isAllowed

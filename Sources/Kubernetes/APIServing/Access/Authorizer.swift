@@ -123,7 +123,7 @@ struct Authorizer {
   }
 
   /// The grant of `system:service-account-issuer-discovery`, a default role that the built-in worlds do not store.
-  private static let issuerDiscovery: PolicyRule = PolicyRule(
+  private static let issuerDiscovery = PolicyRule(
     ["get"],
     urls: [
       "/.well-known/openid-configuration", "/.well-known/openid-configuration/", "/openid/v1/jwks",

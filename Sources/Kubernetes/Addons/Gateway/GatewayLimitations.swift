@@ -7,7 +7,7 @@ import Tree
 package enum GatewayLimitations {
   package static let tables: [LimitationTable] = [fields]
 
-  private static let fields: LimitationTable = LimitationTable(
+  private static let fields = LimitationTable(
     "Gateway API", prefix: Text("the Gateway API's ", "Gateway API 的 "),
     FlagTables.settings["Gateway API"].rows(
       instead: Text(

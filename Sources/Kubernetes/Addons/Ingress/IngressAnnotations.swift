@@ -12,7 +12,7 @@ struct IngressAnnotations: Sendable {
 
   let ingress: Object<Ingress>
   /// The data of the controller's ConfigMap.
-  var defaults: StringMap = StringMap()
+  var defaults = StringMap()
 
   subscript(name: String) -> String? {
     let value =

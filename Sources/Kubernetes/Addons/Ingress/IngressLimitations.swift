@@ -5,21 +5,21 @@ import Messages
 package enum IngressLimitations {
   package static let tables: [LimitationTable] = [annotations, settings, admission, passwordHashes]
 
-  private static let instead: Text = Text(
+  private static let instead = Text(
     "Here it has no effect. Annotations for rewrites, redirects, canaries, source ranges, basic authentication, CORS and cookie affinity do work.",
     "这里它不起作用。重写、重定向、金丝雀、来源地址范围、Basic 认证、CORS 和 Cookie 会话保持的注解都会生效。")
 
-  static let annotations: LimitationTable = LimitationTable(
+  static let annotations = LimitationTable(
     "ingress-nginx annotations",
     prefix: Text("the annotation nginx.ingress.kubernetes.io/", "注解 nginx.ingress.kubernetes.io/"),
     FlagTables.settings["ingress-nginx annotations"].rows(instead: instead))
 
-  static let settings: LimitationTable = LimitationTable(
+  static let settings = LimitationTable(
     "ingress-nginx ConfigMap keys",
     prefix: Text("the ingress-nginx ConfigMap key ", "ingress-nginx 的 ConfigMap 配置项 "),
     FlagTables.settings["ingress-nginx ConfigMap"].rows(instead: instead))
 
-  private static let admission: LimitationTable = LimitationTable(
+  private static let admission = LimitationTable(
     "ingress-nginx admission", prefix: Text("the ingress-nginx ", "ingress-nginx 的 "),
     [
       .init(
@@ -29,7 +29,7 @@ package enum IngressLimitations {
           "Here it was stored anyway; fix or delete it.", "这里仍然保存了它，请修改或删除。"))
     ])
 
-  static let passwordHashes: LimitationTable = LimitationTable(
+  static let passwordHashes = LimitationTable(
     "Basic authentication", prefix: Text("passwords hashed with ", "密码哈希算法 "),
     [
       .init(

@@ -4,11 +4,11 @@ import Resources
 package enum MonitoringLimitations {
   package static let tables: [LimitationTable] = [endpoints, heapster]
 
-  private static let served: Text = Text(
+  private static let served = Text(
     "Try /stats/summary, /metrics/resource, /metrics/cadvisor, /configz, /pods or /healthz.",
     "可以访问 /stats/summary、/metrics/resource、/metrics/cadvisor、/configz、/pods 或 /healthz。")
 
-  package static let endpoints: LimitationTable = LimitationTable(
+  package static let endpoints = LimitationTable(
     "Kubelet endpoints", prefix: Text("the node endpoint ", "节点端点 "),
     [
       .init(
@@ -39,7 +39,7 @@ package enum MonitoringLimitations {
         instead: Text("Omit the port to reach the kubelet.", "省略端口即可访问 kubelet。")),
     ])
 
-  static let heapster: LimitationTable = LimitationTable(
+  static let heapster = LimitationTable(
     "Heapster", prefix: Text("Heapster's ", "Heapster 的 "),
     [
       .init(

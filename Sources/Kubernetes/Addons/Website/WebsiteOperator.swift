@@ -18,7 +18,7 @@ struct WebsiteOperator: ControllerProgram {
   mutating func reconcile(_ look: inout ReconcileContext) {
     guard let kind = look.kinds[Self.websites] else { return }
     for website in look.all(Self.websites) where !website.metadata.isBeingDeleted {
-      let objects: WebsiteObjects = WebsiteObjects(website: website)
+      let objects = WebsiteObjects(website: website)
       let deployment: Object<Deployment>? = look.cache.get(Deployment.self, website.key)
       ensure(
         look.cache.get(ConfigMap.self, website.key), is: objects.configMap,

@@ -5,7 +5,7 @@ import Messages
 package enum NetworkAgentLimitations {
   package static let tables: [LimitationTable] = [backends, flannel, plugins, modes, proxy]
 
-  static let backends: LimitationTable = LimitationTable(
+  static let backends = LimitationTable(
     "flannel backends", prefix: Text("the flannel backend ", "flannel 后端 "),
     [
       .init(
@@ -18,7 +18,7 @@ package enum NetworkAgentLimitations {
           "要比较各种后端，请使用 netlab-host-gw、netlab-udp 和 netlab-vxlan 这几个 world。"))
     ])
 
-  static let flannel: LimitationTable = LimitationTable(
+  static let flannel = LimitationTable(
     "flannel settings", prefix: Text("the net-conf.json setting ", "net-conf.json 配置项 "),
     [
       .init(
@@ -34,7 +34,7 @@ package enum NetworkAgentLimitations {
           "可以在节点上用 ip 和 iptables 手动修改。"))
     ])
 
-  static let plugins: LimitationTable = LimitationTable(
+  static let plugins = LimitationTable(
     "CNI plugins", prefix: Text("the CNI plugin ", "CNI 插件 "),
     [
       .init(
@@ -47,7 +47,7 @@ package enum NetworkAgentLimitations {
           "已模拟的插件是 flannel，以及 canal world 中的 calico。"))
     ])
 
-  static let modes: LimitationTable = LimitationTable(
+  static let modes = LimitationTable(
     "kube-proxy modes", prefix: Text("kube-proxy's mode ", "kube-proxy 的模式 "),
     [
       .init(
@@ -60,7 +60,7 @@ package enum NetworkAgentLimitations {
           "在节点上运行 iptables-save -t nat 可以查看这些规则。"))
     ])
 
-  static let proxy: LimitationTable = LimitationTable(
+  static let proxy = LimitationTable(
     "kube-proxy settings", prefix: Text("the kube-proxy setting ", "kube-proxy 配置项 "),
     FlagTables.settings["kube-proxy"].rows(
       instead: Text(

@@ -29,7 +29,7 @@ extension System {
       if case .exit = error { _ = endCapture() }
       throw error
     }
-    let text: String = String(endCapture().prefix { $0 != "\n" })
+    let text = String(endCapture().prefix { $0 != "\n" })
     guard let status else {
       return .failed("dial tcp \(host):\(port): connect: connection refused")
     }
@@ -55,7 +55,7 @@ extension System {
 
 extension World {
   /// The address of an API server that runs on no node: the endpoint of the Service `kubernetes`.
-  static let remoteServerAddress: IPv4Address = IPv4Address(192, 168, 49, 2)
+  static let remoteServerAddress = IPv4Address(192, 168, 49, 2)
 
   /// Lets pods and nodes reach an API server that runs on no node.
   func addRemoteAPIServer(to fabric: inout Fabric) {

@@ -20,12 +20,12 @@ protocol MachineFileSource: UnitEnvironment, HardwareSource, ProcFileSource, Pod
 
 /// Builds the mounts of the workstation and of other machines, and the kernel's file systems.
 enum MachineFiles {
-  private static let workstationFiles: FileTree = FileTree([
+  private static let workstationFiles = FileTree([
     ("/etc/hostname", FileNode(.text("workstation\n"))), ("/home", .folder),
     (ShellSession.home, FileNode(.folder, user: 1000, group: 1000)), ("/tmp", .sharedFolder),
   ])
 
-  private static let configurationFolders: FileTree = FileTree([
+  private static let configurationFolders = FileTree([
     ("/etc/modules-load.d", .folder), ("/etc/sysctl.d", .folder),
   ])
 

@@ -9,7 +9,7 @@ package enum WorkstationFiles {
     "/etc/group", "/etc/hosts", "/etc/os-release", "/etc/passwd", "/etc/resolv.conf",
   ]
 
-  package static let limitations: LimitationTable = LimitationTable(
+  package static let limitations = LimitationTable(
     "The workstation",
     [
       LimitationTable.Row(
@@ -30,7 +30,7 @@ package enum WorkstationFiles {
 
   private static let shells: [String] = ["/bin/bash", "/bin/sh", "/usr/bin/bash", "/usr/bin/sh"]
 
-  private static let fixed: FileTree = FileTree(
+  private static let fixed = FileTree(
     folders.map { ($0, FileNode.folder) } + shells.map { ($0, BaseFiles.program) } + [
       ("/root", FileNode(.folder, mode: 0o700)), ("/var/tmp", .sharedFolder),
       debian("/etc/os-release"), debian("/etc/group", adding: "learner:x:1000:\n"),
@@ -38,7 +38,7 @@ package enum WorkstationFiles {
     ])
 
   private static func debian(_ path: String, adding line: String = "") -> (String, FileNode) {
-    var root: Mount = Mount("/", source: "", type: "")
+    var root = Mount("/", source: "", type: "")
     root.layers = [BaseFiles.debian]
     return (path, FileNode(.text((FileView([root]).node(at: path, Disks())?.text ?? "") + line)))
   }

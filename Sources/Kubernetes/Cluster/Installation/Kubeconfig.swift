@@ -11,7 +11,7 @@ package struct Kubeconfig: Hashable, Sendable {
   var server: String = "https://127.0.0.1:6443"
 
   /// The workstation's kubeconfig in most worlds.
-  package static let usual: Kubeconfig = Kubeconfig()
+  package static let usual = Kubeconfig()
   private static let usualText: String = usual.tree.yaml()
 
   package static let authorityData: String = Base64.encoded(

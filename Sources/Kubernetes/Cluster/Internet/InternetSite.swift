@@ -13,7 +13,7 @@ enum InternetSite {
 
   /// - Parameter defaultHost: the site for a request whose Host header names none.
   static func reply(to request: HTTPRequest, defaultHost: String, isSecure: Bool) -> Reply {
-    let named: String = String((request.headers["Host"] ?? "").prefix { $0 != ":" })
+    let named = String((request.headers["Host"] ?? "").prefix { $0 != ":" })
     let host: String =
       OutsideHosts.address(of: named) == nil ? defaultHost : OutsideHosts.canonical(named)
     let url: String = (isSecure ? "https://" : "http://") + host + request.target
@@ -33,7 +33,7 @@ enum InternetSite {
   }
 
   private static func page(_ status: Int, _ text: String, type: String) -> Reply {
-    let headers: HTTPHeaders = HTTPHeaders([
+    let headers = HTTPHeaders([
       ("Content-Type", type), ("Content-Length", "\(text.utf8.count)"), ("Connection", "close"),
     ])
     return .response(HTTPResponse(status, headers: headers, body: Array(text.utf8)))

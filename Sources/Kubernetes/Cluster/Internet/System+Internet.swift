@@ -38,7 +38,7 @@ extension System {
     failure: ConnectionFailure, host: String, port: UInt16
   )? {
     let (name, path) = URLLimitations.parts(of: url)
-    let host: String = String(name)
+    let host = String(name)
     if OutsideHosts.isPublic(host), OutsideHosts.address(of: host) == nil { return nil }
     let given: UInt16? = url.dropLast(path.count).split(separator: ":").last.flatMap { UInt16($0) }
     let port: UInt16 = given ?? (url.hasPrefix("http://") ? 80 : 443)

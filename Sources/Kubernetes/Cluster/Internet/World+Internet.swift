@@ -33,7 +33,7 @@ extension World {
           bytes = response.bytes(toHead: request.method == "HEAD")
         case .unsimulated(let url):
           if let note = URLLimitations.limitation(for: url) { limitations.report(note) }
-          let headers: HTTPHeaders = HTTPHeaders([
+          let headers = HTTPHeaders([
             (OutsideHosts.unsimulatedHeader, url), ("Content-Length", "0"),
           ])
           bytes = HTTPResponse(501, headers: headers).bytes()

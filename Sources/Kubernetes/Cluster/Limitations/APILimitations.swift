@@ -49,7 +49,7 @@ package enum APILimitations {
     }
   }
 
-  private static let versions: LimitationTable = LimitationTable(
+  private static let versions = LimitationTable(
     "Versions of custom resources", prefix: Text("the additional served version ", "额外提供的版本 "),
     [
       .init(
@@ -70,7 +70,7 @@ package enum APILimitations {
     return gkeIngress[hasTLS ? "spec.tls" : name].map { [$0] } ?? []
   }
 
-  private static let gkeIngress: LimitationTable = LimitationTable(
+  private static let gkeIngress = LimitationTable(
     "Ingress on GKE", prefix: Text("GKE Ingress with ", "GKE Ingress 的 "),
     [
       .init(
@@ -101,16 +101,16 @@ package enum APILimitations {
       fields.title, fields.rows + [LimitationTable.Row(rest, real: documented, instead: stored)])
   }
 
-  private static let documented: Text = Text(
+  private static let documented = Text(
     "Run kubectl explain to read what it does.", "可以用 kubectl explain 查看其作用。")
-  private static let stored: Text = Text(
+  private static let stored = Text(
     "Here it is stored but has no effect; use a real cluster to test it.",
     "这里只保存该设置，不会生效；请在真实集群中验证。")
-  private static let builtInAdmission: Text = Text(
+  private static let builtInAdmission = Text(
     "Here it is stored but never enforced. To practice admission, use Pod Security labels, a LimitRange or a ResourceQuota.",
     "这里只保存该对象，不会执行。练习准入控制可以使用 Pod Security 标签、LimitRange 或 ResourceQuota。")
 
-  private static let kinds: LimitationTable = LimitationTable(
+  private static let kinds = LimitationTable(
     "API kinds", prefix: Text("the kind ", "资源类型 "),
     [
       .init(
@@ -138,7 +138,7 @@ package enum APILimitations {
           "这里无法安装驱动；请使用默认的 StorageClass 或 hostPath 卷。")),
     ])
 
-  private static let customKinds: LimitationTable = LimitationTable(
+  private static let customKinds = LimitationTable(
     "Custom resources of add-ons", prefix: Text("the kind ", "资源类型 "),
     [
       .init(
@@ -163,7 +163,7 @@ package enum APILimitations {
           "这里只保存该对象，不做校验，也不会生效；请使用 Gateway 自身的监听器和 HTTPRoute。")),
     ])
 
-  private static let fields: LimitationTable = LimitationTable(
+  private static let fields = LimitationTable(
     "API fields", prefix: Text("the field ", "字段 "),
     [
       .init(
@@ -278,11 +278,11 @@ package enum APILimitations {
           "这里不检查这些规则；请使用 type、enum、pattern、required 和取值范围。")),
     ] + FlagTables.settings["feature-gated fields"].rows(instead: gated))
 
-  private static let gated: Text = Text(
+  private static let gated = Text(
     "Kubernetes 1.32 drops it unless its feature gate is enabled. Here it is stored but has no effect.",
     "未启用相应特性门控时，Kubernetes 1.32 会丢弃该字段。这里只保存该设置，不会生效。")
 
-  private static let annotations: LimitationTable = LimitationTable(
+  private static let annotations = LimitationTable(
     "Annotations of Kubernetes and cloud providers", prefix: Text("the annotation ", "注解 "),
     [
       .init(

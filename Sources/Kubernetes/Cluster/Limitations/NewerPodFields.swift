@@ -4,7 +4,7 @@ import Tree
 
 /// Pod fields of releases after 1.32 that the API server stores but that the model does not act on.
 enum NewerPodFields {
-  static let table: LimitationTable = LimitationTable(
+  static let table = LimitationTable(
     "Pod fields of newer releases", prefix: Text("the field ", "字段 "),
     [
       .init(

@@ -4,7 +4,7 @@ import Resources
 package enum PathLimitations {
   package static let tables: [LimitationTable] = [endpoints, kernelFiles, examples]
 
-  private static let endpoints: LimitationTable = LimitationTable(
+  private static let endpoints = LimitationTable(
     "API server endpoints", prefix: Text("the API server endpoint ", "API 服务器端点 "),
     [
       .init(
@@ -36,7 +36,7 @@ package enum PathLimitations {
           "Use kubectl logs, or /readyz?verbose.", "可以用 kubectl logs，或访问 /readyz?verbose。")),
     ])
 
-  private static let kernelFiles: LimitationTable = LimitationTable(
+  private static let kernelFiles = LimitationTable(
     "Kernel files", prefix: Text("the kernel file ", "内核文件 "),
     [
       .init(
@@ -49,7 +49,7 @@ package enum PathLimitations {
           "可以试试 ip -d link、bridge -d link、ss、sysctl 或 ps。"))
     ])
 
-  private static let examples: LimitationTable = LimitationTable(
+  private static let examples = LimitationTable(
     "Documentation examples", prefix: Text("the original content of ", "示例的原始内容："),
     [
       .init(

@@ -5,7 +5,7 @@ import Resources
 package enum URLLimitations {
   package static let tables: [LimitationTable] = [addresses]
 
-  private static let addresses: LimitationTable = LimitationTable(
+  private static let addresses = LimitationTable(
     "Internet addresses", prefix: Text("the address ", "地址 "),
     [
       LimitationTable.Row(

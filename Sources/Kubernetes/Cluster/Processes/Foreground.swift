@@ -3,7 +3,7 @@ import Resources
 /// Commands that hold a real terminal until Ctrl-C.
 package enum Foreground {
   /// The tutor's message for one that ends by itself here.
-  package static let notice: Text = Text(
+  package static let notice = Text(
     "(On a real machine this command keeps running until you press Ctrl-C. Here the prompt returns, and its later output is not shown.)\n",
     "（在真实的机器上，这条命令会一直运行，按 Ctrl-C 才会停止。这里直接回到提示符，不再显示它之后的输出。）\n")
 }

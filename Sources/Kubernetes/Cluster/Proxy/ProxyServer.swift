@@ -7,7 +7,7 @@ import Wire
 /// The pages that kube-proxy serves on its own ports: its mode, and the health checks by which load balancers choose
 /// nodes.
 enum ProxyServer {
-  private static let service: SocketService = SocketService(answeredOutside: "kube-proxy")
+  private static let service = SocketService(answeredOutside: "kube-proxy")
   /// `metricsBindAddress`: only the node itself reaches it.
   private static let metricsPort: UInt16 = UnitPort.proxyMetrics.number
 

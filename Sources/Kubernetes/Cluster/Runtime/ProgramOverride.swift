@@ -15,7 +15,7 @@ extension System {
       guard searchPath != ProgramSearch.defaultPath || world.mayOverridePrograms(at: place) else {
         return .text(nil)
       }
-      let search: ProgramSearch = ProgramSearch(
+      let search = ProgramSearch(
         view: world.fileView(at: place), disks: world.files, folder: folder,
         searchPath: searchPath, image: world.runtimeContainer(at: place)?.image)
       if let script = search.script(name), script.isExecutable { return .text(script.path) }

@@ -39,7 +39,7 @@ package struct Journal: Sendable {
   private var causes = PagedArray<UInt32>()
 
   /// In order. Those of forgotten events are dropped with them.
-  package private(set) var occurrences: PagedArray<JournaledOccurrence> = PagedArray()
+  package private(set) var occurrences = PagedArray<JournaledOccurrence>()
   /// True from the start of an event until its entry is appended.
   var isDuringEvent: Bool = false
 
@@ -54,7 +54,7 @@ package struct Journal: Sendable {
       firstNumber += older.count
       older = newer
       newer = PagedArray()
-      var kept: PagedArray<JournaledOccurrence> = PagedArray()
+      var kept = PagedArray<JournaledOccurrence>()
       for item in occurrences where item.eventCount >= firstNumber { kept.append(item) }
       occurrences = kept
     }

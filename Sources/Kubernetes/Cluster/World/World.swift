@@ -15,7 +15,7 @@ package struct World: Sendable {
   var sharedCloudManager: Shared<ControllerManager>?
   package internal(set) var kubelets: Kubelets
   package internal(set) var processes = PagedArray<Process>()
-  package var runtime: ContainerRuntime = ContainerRuntime()
+  package var runtime = ContainerRuntime()
   /// All other programs that run, in the order of their numbers.
   var guests: [Int] = []
   /// Ports of machines behind which the API server answers.
@@ -60,9 +60,9 @@ package struct World: Sendable {
   private(set) var podRange = ""
   /// Steps that programs have taken so far.
   var effort = 0
-  package var docker: DockerState = DockerState()
+  package var docker = DockerState()
   package var registry: ImageRegistry
-  package var limitations: LimitationLog = LimitationLog()
+  package var limitations = LimitationLog()
   let interpreter: any Interpreter
 
   package internal(set) var controllers: ControllerManager {

@@ -37,7 +37,7 @@ public struct Elector: Sendable {
   public private(set) var isLeading = false
   /// True once it has failed to renew its Lease, which ends the process.
   public private(set) var hasLostLease: Bool = false
-  public var timing: Timing = Timing(
+  public var timing = Timing(
     leaseSeconds: 15, renewDeadline: .seconds(10), retryPeriod: .seconds(2))
   private var random: Random
   private var errand: Errand?

@@ -38,7 +38,7 @@ extension AutoscalerController {
       }
     }
 
-    private static let noScale: Failure = Failure(
+    private static let noScale = Failure(
       message: "the server could not find the requested resource")
 
     /// Looks a kind up as the discovery REST mapper does: the version is ignored, and the kind may be in lowercase.

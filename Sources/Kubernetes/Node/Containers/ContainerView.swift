@@ -87,7 +87,7 @@ extension ContainerView {
   ) -> (program: String, path: String, problem: ExecProblem)? {
     // A script comes from a volume or from an image that was pushed.
     guard registry.hasBuilds || spec.command.first?.contains("/") == true else { return nil }
-    let line: ContainerCommand = ContainerCommand(spec, image)
+    let line = ContainerCommand(spec, image)
     guard !line.followsScript, let program = line.words.first, !program.hasPrefix("/bin/")
     else { return nil }
     return lookup().problem(program).map { (program, $0.path, $0.problem) }

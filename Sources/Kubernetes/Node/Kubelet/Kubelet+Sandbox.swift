@@ -25,7 +25,7 @@ package struct PodPreparation: Sendable {
 // The steps before a pod's first container: volumes, then the sandbox and its network.
 extension Kubelet {
   /// How long the runtime takes to make a pod's sandbox and network.
-  private static let sandboxTime: Milliseconds = Milliseconds(150)
+  private static let sandboxTime = Milliseconds(150)
   static let networkNotReady: String =
     "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized"
 

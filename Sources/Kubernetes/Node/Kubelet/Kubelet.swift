@@ -36,9 +36,9 @@ package struct Kubelet: Sendable {
   var orphans: [Metadata] = []
   var connection = KubeletConnection()
   package var reports = NodeReports()
-  package var settings: KubeletSettings = KubeletSettings()
-  package var pressure: NodePressure = NodePressure()
-  var rejections: RejectionPace = RejectionPace()
+  package var settings = KubeletSettings()
+  package var pressure = NodePressure()
+  var rejections = RejectionPace()
 
   package init(node: String, address: String, podNetwork: UInt32, images: [String], random: Random)
   {

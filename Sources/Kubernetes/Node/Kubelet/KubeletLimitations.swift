@@ -6,11 +6,11 @@ import Resources
 package enum KubeletLimitations {
   package static let tables: [LimitationTable] = [volumes, storageDrivers, runtime, fields, flags]
 
-  private static let otherStorage: Text = Text(
+  private static let otherStorage = Text(
     "Use a PersistentVolumeClaim of the default StorageClass (the kubeadm, minikube and gke worlds have one), or a hostPath volume.",
     "可以改用默认 StorageClass 的 PersistentVolumeClaim（kubeadm、minikube 和 gke 环境都有），或者 hostPath 卷。")
 
-  static let volumes: LimitationTable = LimitationTable(
+  static let volumes = LimitationTable(
     "Volume types", prefix: Text("the volume type ", "卷类型 "),
     [
       .init(
@@ -35,7 +35,7 @@ package enum KubeletLimitations {
           "该类型已弃用，可以用 Init 容器把内容写入 emptyDir。")),
     ])
 
-  static let storageDrivers: LimitationTable = LimitationTable(
+  static let storageDrivers = LimitationTable(
     "Storage drivers", prefix: Text("the storage driver ", "存储驱动 "),
     [
       .init(
@@ -50,7 +50,7 @@ package enum KubeletLimitations {
     storageDrivers["CSI drivers and external provisioners", shownAs: name]
   }
 
-  package static let runtime: LimitationTable = LimitationTable(
+  package static let runtime = LimitationTable(
     "Container runtime on nodes",
     [
       .init(
@@ -91,7 +91,7 @@ package enum KubeletLimitations {
     -> LimitationTable
   {
     let keys = KubeletSettings.fields.map(\.key)
-    let instead: Text = Text(
+    let instead = Text(
       "These settings work here: \(keys.joined(separator: ", ")).",
       "这里生效的配置项有：\(keys.joined(separator: "、"))。")
     return LimitationTable(

@@ -22,7 +22,7 @@ package struct KubeletSettings: Sendable {
   package private(set) var configuration: Value?
   private var maxPods: Int64 = 0
   private var podsPerCore: Int64 = 0
-  private var reserved: NamedValues<Quantity> = NamedValues()
+  private var reserved = NamedValues<Quantity>()
   /// Nil for the defaults, which are not subtracted from the allocatable resources here.
   package private(set) var thresholds: [EvictionThreshold]?
   private(set) var pressureTransition: Milliseconds = .seconds(300)

@@ -10,7 +10,7 @@ package enum ContainerLifecycle {
   ) -> String? {
     var spec = spec
     let place = spec.place
-    let lookup: ProgramLookup = ProgramLookup(
+    let lookup = ProgramLookup(
       view: spec.fileView(kernelMounts: []), disks: env.files, folder: spec.folder,
       searchPath: spec.variables["PATH"] ?? "", image: spec.image, registry: env.registry)
     var followsScript: Bool = !spec.script.isEmpty && spec.words.first != spec.script

@@ -73,7 +73,7 @@ package enum CreationProblem: Sendable {
     lookup: ProgramLookup
   ) -> CreationProblem? {
     if view.spec.lacksMemory { return .start(outOfMemory) }
-    let line: ContainerCommand = ContainerCommand(view.spec, view.image)
+    let line = ContainerCommand(view.spec, view.image)
     let script: String? =
       line.followsScript ? view.spec.command.first ?? view.image?.entrypoint.first : nil
     var missing: String? = script.flatMap { lookup.search.isLost($0) ? $0 : nil }

@@ -52,7 +52,7 @@ package enum ServerRunner {
     let folder = session?.folder ?? env.folder(at: place)
     var words = words.map { word in ContainerEnvironment.expanded(word) { variables[$0] } }
     // A shell may call the image's stock entrypoint script itself.
-    let line: ContainerCommand = ContainerCommand(words, container.image)
+    let line = ContainerCommand(words, container.image)
     words = line.words
     if let image = container.image, image.isAlias(words.first ?? "") { words[0] = image.program }
     let program = words.first ?? ""

@@ -11,7 +11,7 @@ package struct CgroupUsage: Sendable {
   /// The working set in bytes.
   package var memory: Int64 = 0
 
-  package static let zero: CgroupUsage = CgroupUsage()
+  package static let zero = CgroupUsage()
 
   package static func + (left: CgroupUsage, right: CgroupUsage) -> CgroupUsage {
     CgroupUsage(

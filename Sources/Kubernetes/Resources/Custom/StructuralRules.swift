@@ -11,11 +11,11 @@ struct StructuralRules {
 
   private static let intOrString: Value = [["type": "integer"], ["type": "string"]]
 
-  private var errors: FieldErrors = FieldErrors()
+  private var errors = FieldErrors()
 
   /// The violations in a schema, sorted as the server sorts them.
   static func violations(in schema: Value, at path: String) -> FieldErrors {
-    var rules: StructuralRules = StructuralRules()
+    var rules = StructuralRules()
     rules.check(schema, .root, at: path)
     rules.checkCompleteness(of: schema, in: schema, at: path, specifiedAt: path)
     return rules.errors.sorted()

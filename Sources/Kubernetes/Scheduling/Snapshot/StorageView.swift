@@ -6,7 +6,7 @@ import Tree
 /// Claims, volumes and storage classes as the scheduler needs them.
 struct StorageView: Sendable {
   struct Claim: Sendable {
-    var key: ObjectKey = ObjectKey("", "")
+    var key = ObjectKey("", "")
     var uid: String = ""
     var volumeMode: String = ""
     var phase = ""

@@ -118,7 +118,7 @@ extension TemplateEngine {
       if isForJSON, map.type.isStruct {
         throw .notSimulated("\(map.type.rawValue) as YAML or JSON")
       }
-      var fields: Fields = Fields()
+      var fields = Fields()
       for (key, item) in map.entries {
         try spend(key.utf8.count)
         fields[key] = try tree(item, isForJSON: isForJSON, depth: depth + 1)

@@ -10,7 +10,7 @@ extension TemplateEngine {
   func callMapFunction(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
     switch call.name {
     case "dict":
-      let map: TemplateMap = TemplateMap([])
+      let map = TemplateMap([])
       for index in stride(from: 0, to: call.values.count, by: 2) {
         map[try printed(call[index])] =
           index + 1 < call.values.count ? call[index + 1] : .string("")
@@ -79,7 +79,7 @@ extension TemplateEngine {
       for item in list.items { items.append(try copy(item, depth: depth + 1)) }
       return TemplateValue(items: items, type: list.type)
     case .map(let map) where !map.type.isStruct && map.type != .files:
-      let result: TemplateMap = TemplateMap([], type: map.type)
+      let result = TemplateMap([], type: map.type)
       for (key, item) in map.entries { result[key] = try copy(item, depth: depth + 1) }
       return .map(result)
     default: return value

@@ -74,14 +74,14 @@ extension TemplateEngine {
       if lines.last == "" { lines.removeLast() }
       return TemplateValue(items: lines.map(TemplateValue.string), type: TemplateList.strings)
     case "Glob":
-      guard let pattern: PathPattern = PathPattern(try call.onlyString(), isExtended: true) else {
+      guard let pattern = PathPattern(try call.onlyString(), isExtended: true) else {
         throw .notSimulated("the file pattern \(goQuoted(try call.onlyString()))")
       }
       for path in files.keys { try spend(pattern.size * path.utf8.count) }
       return TemplateValue(members: files.entries.filter { pattern.matches($0.0) }, type: .files)
     default:
       try call.expect(0)
-      var fields: Fields = Fields()
+      var fields = Fields()
       for path in files.keys {
         let text: String = content(path)
         try spend(text.utf8.count * 10)

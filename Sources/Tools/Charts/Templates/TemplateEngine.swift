@@ -104,7 +104,7 @@ final class TemplateEngine {
       definitions[definition.name] = Definition(
         name: definition.name, nodes: definition.nodes, file: file)
     }
-    let main: Definition = Definition(name: name, nodes: file.nodes, file: file)
+    let main = Definition(name: name, nodes: file.nodes, file: file)
     if name != Self.inlineName { definitions[name] = main }
     return main
   }

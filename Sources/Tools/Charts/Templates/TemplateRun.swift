@@ -152,7 +152,7 @@ final class TemplateRun {
     _ piped: TemplateValue? = nil
   ) throws(TemplateFailure) -> TemplateValue {
     try engine.step()
-    let site: CallSite = CallSite(operand: operand, command: command, piped: piped, dot: dot)
+    let site = CallSite(operand: operand, command: command, piped: piped, dot: dot)
     let value: TemplateValue
     switch operand.kind {
     case .function(let name): return try call(name, site)

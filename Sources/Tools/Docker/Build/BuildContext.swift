@@ -7,13 +7,13 @@ import Simulation
 ///
 /// No other file is read, because everything that is read goes into the session's transcript.
 struct BuildContext {
-  private(set) var files: FileTree = FileTree()
+  private(set) var files = FileTree()
   private(set) var size: Int = 0
   /// The bytes of the ignore file; 0 if there is none.
   private(set) var ignoreSize: Int = 0
   /// True if any step reads from the folder.
   let isUsed: Bool
-  private var ignored: IgnoreRules = IgnoreRules([])
+  private var ignored = IgnoreRules([])
 
   static let fileLimit: Int = 5_000
   private static let depthLimit: Int = 40
@@ -56,7 +56,7 @@ struct BuildContext {
   /// The progress through a folder. A build resumes from it after each read of the disk.
   private struct Reading: Sendable {
     var sources: [FilePattern]
-    var files: FileTree = FileTree()
+    var files = FileTree()
     var size: Int = 0
     var count: Int = 0
     var isTruncated: Bool = false

@@ -6,7 +6,7 @@ import Resources
 package enum BuildLimitations {
   package static let tables: [LimitationTable] = [instructionFlags, flags, features, imageFiles]
 
-  static let instructionFlags: LimitationTable = LimitationTable(
+  static let instructionFlags = LimitationTable(
     "Dockerfile flags",
     [
       .init(
@@ -29,7 +29,7 @@ package enum BuildLimitations {
         instead: Text("The mount has no limit here.", "这里的挂载没有大小限制。")),
     ])
 
-  static let flags: LimitationTable = LimitationTable(
+  static let flags = LimitationTable(
     "Flags of docker build",
     [
       .init(
@@ -77,7 +77,7 @@ package enum BuildLimitations {
   static let folderAsBase: String = "FROM --build-context NAME=DIR"
   static let largeContext: String = "build context > \(BuildContext.fileLimit) files"
 
-  static let features: LimitationTable = LimitationTable(
+  static let features = LimitationTable(
     "Docker builds and images",
     [
       .init(
@@ -148,7 +148,7 @@ package enum BuildLimitations {
 
   static let anyPath: String = "/usr, /etc and other system paths"
 
-  static let imageFiles: LimitationTable = LimitationTable(
+  static let imageFiles = LimitationTable(
     "Files of images", prefix: Text("the image's files at ", "镜像中的文件 "),
     [
       .init(

@@ -18,8 +18,8 @@ struct BuildOptions {
   let network: String
   let hosts: [String]
   private(set) var progress: BuildProgress.Style = .automatic
-  private(set) var arguments: StringMap = StringMap()
-  private(set) var secrets: StringMap = StringMap()
+  private(set) var arguments = StringMap()
+  private(set) var secrets = StringMap()
   /// `--build-context`: folders and `docker-image://` references by name.
   let contexts: StringMap
   private(set) var tags: [String]

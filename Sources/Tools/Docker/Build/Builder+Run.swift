@@ -8,7 +8,7 @@ import Tree
 struct RunStep {
   let instruction: DockerfileInstruction
   var words: [String] = []
-  var order: DockerCreateOptions = DockerCreateOptions()
+  var order = DockerCreateOptions()
   /// The files that the step's mounts show. They do not become part of the image.
   var mounted: LayerWriter
   var mountPoints: [String] = []

@@ -10,7 +10,7 @@ struct Builder {
   let options: BuildOptions
   var progress: BuildProgress
   /// The ARGs before the first FROM, and the predefined ones.
-  private(set) var globals: StringMap = StringMap()
+  private(set) var globals = StringMap()
   /// Every stage of the Dockerfile.
   var stages: [BuildStage] = []
   /// The main context, and the folders of `--build-context` by name.

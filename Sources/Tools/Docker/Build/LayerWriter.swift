@@ -3,7 +3,7 @@ import Files
 /// Collects the files of a new layer over those of an image, as `copy` of tonistiigi/fsutil writes them.
 struct LayerWriter {
   private let below: FileView
-  private(set) var files: FileTree = FileTree()
+  private(set) var files = FileTree()
   /// What a missing folder is created as.
   var newFolder: FileNode = .folder
 

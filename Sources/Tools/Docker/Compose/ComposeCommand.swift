@@ -15,7 +15,7 @@ struct ComposeCommand: DockerVerb {
   /// Nil for the commands that need no project.
   let action: Action?
   /// Compose's own flags, before the command.
-  var global: ParsedFlags = ParsedFlags([])
+  var global = ParsedFlags([])
 
   init(
     _ name: String, _ arguments: String, needsFile: Bool = false,

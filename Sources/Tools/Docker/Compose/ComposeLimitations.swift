@@ -7,10 +7,10 @@ package enum ComposeLimitations {
   package static let tables: [LimitationTable] = [keys, commands, features]
 
   private static let otherKeys: String = "any other key"
-  private static let ignored: Text = Text(
+  private static let ignored = Text(
     "It is ignored here, and the rest of the file applies.", "这里会忽略它，文件的其余部分照常生效。")
 
-  static let keys: LimitationTable = LimitationTable(
+  static let keys = LimitationTable(
     "Compose keys", prefix: Text("the Compose key ", "Compose 配置项 "),
     [
       .init(
@@ -68,7 +68,7 @@ package enum ComposeLimitations {
 
   private static func key(_ name: String) -> String? { name.hasPrefix("-") ? nil : name }
 
-  static let commands: LimitationTable = LimitationTable(
+  static let commands = LimitationTable(
     "Compose commands", prefix: Text("docker compose ", "docker compose "),
     [
       .init(
@@ -93,10 +93,10 @@ package enum ComposeLimitations {
         }
       })
 
-  private static let plainConfig: Text = Text(
+  private static let plainConfig = Text(
     "Use docker compose config without this flag.", "请改用不带这个参数的 docker compose config。")
 
-  static let features: LimitationTable = LimitationTable(
+  static let features = LimitationTable(
     "Compose features",
     [
       .init(

@@ -34,7 +34,7 @@ struct ComposeService {
   /// Its part of the canonical model.
   let definition: Value
   /// Networks and volumes have the names of the file, not those of the engine.
-  private(set) var order: DockerCreateOptions = DockerCreateOptions()
+  private(set) var order = DockerCreateOptions()
   private(set) var networks: [DockerEndpoint] = []
   private(set) var dependencies: [Dependency] = []
   private(set) var files: [File] = []

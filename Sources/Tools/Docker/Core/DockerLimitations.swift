@@ -8,7 +8,7 @@ package enum DockerLimitations {
     commands, flags, otherFlags, features, DaemonConfiguration.limitations,
   ]
 
-  static let commands: LimitationTable = LimitationTable(
+  static let commands = LimitationTable(
     "Docker commands", prefix: Text("docker ", "docker "),
     [
       .init(
@@ -99,7 +99,7 @@ package enum DockerLimitations {
     ])
 
   /// Flags that mean the same for every command that has them.
-  static let flags: LimitationTable = LimitationTable(
+  static let flags = LimitationTable(
     "Docker flags",
     [
       .init(
@@ -149,7 +149,7 @@ package enum DockerLimitations {
   private static func flagName(_ name: String) -> String? { name.hasPrefix("-") ? name : nil }
 
   /// The remaining flags that a simulated command accepts without acting on them.
-  private static let otherFlags: LimitationTable = LimitationTable(
+  private static let otherFlags = LimitationTable(
     "Other Docker flags",
     Docker.verbs.flatMap { verb in
       verb.unsimulatedFlags.map(\.name).filter {
@@ -160,7 +160,7 @@ package enum DockerLimitations {
       }
     })
 
-  static let features: LimitationTable = LimitationTable(
+  static let features = LimitationTable(
     "Docker features",
     [
       .init(

@@ -83,9 +83,9 @@ enum ChartRepository {
         + "failed to fetch \(index) : 404 Not Found")
   }
 
-  private static let download: Text = Text(
+  private static let download = Text(
     "Helm would download from it.", "Helm 会从那里下载内容。")
-  private static let alternative: Text = Text(
+  private static let alternative = Text(
     "Use a chart in a local folder or .tgz file, or the built-in repository: helm repo add tutor \(url)",
     "请使用本地目录或 .tgz 文件中的 Chart，或使用内置仓库：helm repo add tutor \(url)")
 }

@@ -44,7 +44,7 @@ enum ChartSource {
       }
       return (try ChartFolder.read(path, &system), true)
     case .text(let text):
-      let file: ChartFile = ChartFile(path: system.absolute(path), content: text)
+      let file = ChartFile(path: system.absolute(path), content: text)
       do throws(ChartFailure) { return (try ChartArchive.unpack(file), false) } catch {
         throw error.halt(&system)
       }
@@ -92,8 +92,8 @@ enum ChartSource {
       throw .helm(
         "non-absolute URLs should be in form of repo_name/path_to_chart, got: \(reference)")
     }
-    let repository: String = String(reference[..<slash])
-    let name: String = String(reference[slash...].dropFirst())
+    let repository = String(reference[..<slash])
+    let name = String(reference[slash...].dropFirst())
     guard let address = try RepositoryFile(flags, &system).url(of: repository) else {
       throw .helm("repo \(repository) not found")
     }

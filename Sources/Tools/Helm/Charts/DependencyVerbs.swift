@@ -71,7 +71,7 @@ struct DependencyFetchVerb: HelmVerb {
         "the lock file (Chart.lock) is out of sync with the dependencies file (Chart.yaml). "
           + "Please update the dependencies with 'helm dependency update'")
     }
-    let repositories: RepositoryFile = try RepositoryFile(flags, &system)
+    let repositories = try RepositoryFile(flags, &system)
     if !repositories.entries.isEmpty, !(flags.isKnown("skip-refresh") && flags.bool("skip-refresh"))
     {
       try RepositoryFile.refresh(repositories.entries, &system)
@@ -106,7 +106,7 @@ struct DependencyFetchVerb: HelmVerb {
       }
       return (Dependency(name: name, version: dependency.version, repository: ""), nil)
     } else if url.hasPrefix("file://") {
-      let path: String = String(url.dropFirst("file://".count))
+      let path = String(url.dropFirst("file://".count))
       let whole: String = system.absolute(path.hasPrefix("/") ? path : folder + "/" + path)
       guard try ChartFolder.exists(whole, &system) else {
         throw .helm("directory \(whole) not found")

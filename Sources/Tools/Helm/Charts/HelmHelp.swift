@@ -11,7 +11,7 @@ enum HelmHelp {
     let described: [String] = HelpPage(["helm"] + path, flags: verb?.flags ?? []).flags
       .filter { $0.help != .none }.map(\.name)
     let flags: [FlagSpec] = (verb?.flags ?? []).filter { described.contains($0.name) }
-    var page: HelpPage = HelpPage(["helm"] + path, flags: flags, inherits: true)
+    var page = HelpPage(["helm"] + path, flags: flags, inherits: true)
     page.aliases = verb?.aliases ?? []
     system.print(page.text(system.context.language))
   }

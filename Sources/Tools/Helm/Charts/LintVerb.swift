@@ -13,7 +13,7 @@ struct LintVerb: HelmVerb {
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     let values: Fields = try UserValues.read(flags, input: input, &system)
-    var options: RenderOptions = RenderOptions(
+    var options = RenderOptions(
       releaseName: "test-release", namespace: try HelmSettings(flags, system).namespace(&system))
     options.isLinting = true
     options.skipsSchemaValidation = flags.bool("skip-schema-validation")
@@ -66,7 +66,7 @@ struct LintVerb: HelmVerb {
     if isFolder, !hasTemplates {
       hasTemplates = try ChartFolder.exists(path + "/templates", &system)
     }
-    var linter: ChartLinter = ChartLinter(
+    var linter = ChartLinter(
       files: files, folder: system.absolute(path), hasTemplates: hasTemplates)
     do throws(ChartFailure) { try linter.run(values, options) } catch {
       throw error.halt(&system)

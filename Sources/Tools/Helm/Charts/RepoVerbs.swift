@@ -18,7 +18,7 @@ struct RepoAddVerb: HelmVerb {
       throw .helm(
         "repository name (\(name)) contains '/', please specify a different name without '/'")
     }
-    var file: RepositoryFile = try RepositoryFile(flags, &system)
+    var file = try RepositoryFile(flags, &system)
     if !flags.bool("force-update"), let old = file.url(of: name) {
       guard old == url else {
         throw .helm("repository name (\(name)) already exists, please specify a different name")
@@ -46,8 +46,8 @@ struct RepoListVerb: HelmVerb {
   let flags: [FlagSpec] = [HelmFlags.output] + HelmFlags.switches("no-headers")
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let output: HelmOutput = try HelmOutput(flags)
-    let file: RepositoryFile = try RepositoryFile(flags, &system)
+    let output = try HelmOutput(flags)
+    let file = try RepositoryFile(flags, &system)
     let items: [Value] = file.entries.map { ["name": .string($0.name), "url": .string($0.url)] }
     if let text = output.encoded(.array(items)) {
       system.print(text)
@@ -68,7 +68,7 @@ struct RepoRemoveVerb: HelmVerb {
   let arguments: ClosedRange<Int> = 1...Int.max
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    var file: RepositoryFile = try RepositoryFile(flags, &system)
+    var file = try RepositoryFile(flags, &system)
     if file.entries.isEmpty { throw .helm("no repositories configured") }
     for name in flags.positional {
       if file.url(of: name) == nil { throw .helm("no repo named \(goQuoted(name)) found") }
@@ -88,7 +88,7 @@ struct RepoUpdateVerb: HelmVerb {
   let flags: [FlagSpec] = [FlagSpec("timeout")]
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let file: RepositoryFile = try RepositoryFile(flags, &system)
+    let file = try RepositoryFile(flags, &system)
     let names: [String] = flags.positional
     if file.entries.isEmpty {
       throw .helm("no repositories found. You must add one before updating")

@@ -15,7 +15,7 @@ struct SearchRepoVerb: HelmVerb {
     ] + HelmFlags.switches("devel", "fail-on-no-result")
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let output: HelmOutput = try HelmOutput(flags)
+    let output = try HelmOutput(flags)
     let rows: [[String]] = try results(flags, &system)
     if rows.isEmpty, flags.bool("fail-on-no-result") { throw .helm("no results found") }
     let keys: [String] = ["name", "version", "app_version", "description"]
@@ -33,7 +33,7 @@ struct SearchRepoVerb: HelmVerb {
 
   /// Matches in the chart's name come first, then those in REPO/NAME, then in the description.
   private func results(_ flags: ParsedFlags, _ system: inout System) throws(Halt) -> [[String]] {
-    let file: RepositoryFile = try RepositoryFile(flags, &system)
+    let file = try RepositoryFile(flags, &system)
     if file.entries.isEmpty { throw .helm("no repositories configured") }
     let (term, constraint) = (flags.positional.joined(separator: " "), flags.string("version"))
     if !constraint.isEmpty, VersionConstraint(constraint) == nil {

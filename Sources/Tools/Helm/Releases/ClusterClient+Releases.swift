@@ -87,7 +87,7 @@ extension ClusterClient {
 
   private mutating func createNamespace(serverSide: Bool) throws(Halt) {
     let name: Value = .string(session.namespace)
-    var namespace: Target = Target(
+    var namespace = Target(
       Catalog.namespaces, session.resource(Catalog.namespaces), "", session.namespace)
     namespace.tree = [
       "apiVersion": "v1", "kind": "Namespace",

@@ -32,7 +32,7 @@ extension ClusterClient {
     -> [HelmRelease]
   {
     try once { cluster throws(Halt) in
-      var request: Request = Request(.list, Catalog.secrets, namespace: namespace)
+      var request = Request(.list, Catalog.secrets, namespace: namespace)
       request.labelSelector = selector
       return try cluster.demand(request).listed.compactMap { Self.decode($0.tree) }
         .sorted { $0.revision < $1.revision }
@@ -43,9 +43,9 @@ extension ClusterClient {
     guard let outer = Base64.decoded(secret.string(at: "data", "release")),
       let bytes = Base64.decoded(String(decoding: outer, as: UTF8.self))
     else { return nil }
-    let text: String = String(fileBytes: bytes)
+    let text = String(fileBytes: bytes)
     guard let tree = try? Value(json: GzipFile.unpacked(text) ?? text) else { return nil }
-    var release: HelmRelease = HelmRelease(tree)
+    var release = HelmRelease(tree)
     release.labels = secret["metadata"]?["labels"]?.object ?? Fields()
     return release
   }
@@ -86,7 +86,7 @@ extension ClusterClient {
     labels["version"] = .string(String(release.revision))
     labels[verb == .create ? "createdAt" : "modifiedAt"] = .string(
       String(session.system.timestamp().seconds))
-    var request: Request = Request(
+    var request = Request(
       verb, Catalog.secrets, namespace: release.namespace, name: release.secretName)
     request.body = .tree([
       "apiVersion": "v1", "kind": "Secret", "type": "helm.sh/release.v1",

@@ -86,7 +86,7 @@ struct ClusterClient {
         let resource: Resource = cluster.session.resource(index)
         let place: String =
           !resource.isNamespaced ? "" : namespace.isEmpty ? cluster.session.namespace : namespace
-        var object: Target = Target(index, resource, place, name)
+        var object = Target(index, resource, place, name)
         object.tree = tree
         object.tree?.set("metadata", "namespace", to: place.isEmpty ? nil : .string(place))
         objects.append(object)
@@ -113,7 +113,7 @@ struct ClusterClient {
       )
     }
     let resource: Resource = session.resource(index)
-    let object: Target = Target(index, resource, resource.isNamespaced ? namespace : "", name)
+    let object = Target(index, resource, resource.isNamespaced ? namespace : "", name)
     if !name.isEmpty { return try get(object) }
     let items: [Value] = try demand(object.request(.list)).listed.map(\.tree)
     return ["apiVersion": .string(version), "kind": .string(kind + "List"), "items": .array(items)]

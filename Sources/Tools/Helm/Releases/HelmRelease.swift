@@ -33,12 +33,12 @@ struct HelmRelease: Sendable {
   /// The chart's metadata, default values and files.
   var chart: Value = .emptyObject
   /// The values that the user supplied.
-  var config: Fields = Fields()
+  var config = Fields()
   var manifest: String = ""
   var hooks: [ReleaseHook] = []
   var usesServerSideApply: Bool = true
   /// The labels of its Secret.
-  var labels: Fields = Fields()
+  var labels = Fields()
 
   var secretName: String { "\(Self.secretPrefix)\(name).v\(revision)" }
   var chartName: String { chart.string(at: "metadata", "name") }

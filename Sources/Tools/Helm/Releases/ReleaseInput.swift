@@ -39,13 +39,13 @@ struct ReleaseInput: Sendable {
         "an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to fetch missing dependencies: found in Chart.yaml, but missing in charts/ directory: "
           + chart.missingDependencies.joined(separator: ", "))
     }
-    let loaded: ReleaseInput = ReleaseInput(chart: chart, values: values, flags: flags)
+    let loaded = ReleaseInput(chart: chart, values: values, flags: flags)
     if let start { system.keep(loaded, ofPartFrom: start) }
     return loaded
   }
 
   func renderOptions(_ name: String, _ namespace: String, _ system: inout System) -> RenderOptions {
-    var options: RenderOptions = RenderOptions(releaseName: name, namespace: namespace)
+    var options = RenderOptions(releaseName: name, namespace: namespace)
     options.now = system.timestamp()
     options.seed = system.uniqueBytes(for: "helm").reduce(0) { $0 &* 257 &+ UInt64($1) }
     options.skipsSchemaValidation = flags.bool("skip-schema-validation")
@@ -58,7 +58,7 @@ struct ReleaseInput: Sendable {
     throws(Halt) -> HelmRelease
   {
     for warning in rendering.warnings { system.printError(warning) }
-    var release: HelmRelease = HelmRelease(name: options.releaseName, namespace: options.namespace)
+    var release = HelmRelease(name: options.releaseName, namespace: options.namespace)
     release.revision = options.revision
     (release.firstDeployed, release.lastDeployed) = (options.now, options.now)
     release.chart = chartRecord(rendering)
@@ -76,7 +76,7 @@ struct ReleaseInput: Sendable {
   }
 
   private func labels() throws(Halt) -> Fields {
-    var labels: Fields = Fields()
+    var labels = Fields()
     for pair in flags.list("labels") {
       guard let sign = pair.firstIndex(of: "=") else {
         throw .helm(
@@ -138,7 +138,7 @@ extension ClusterClient {
           }
         }
       }
-      let result: Result<Rendering, ChartFailure> = Result { () throws(ChartFailure) in
+      let result = Result<Rendering, ChartFailure> { () throws(ChartFailure) in
         try input.chart.render(values: input.values, options: options)
       }
       cluster = client

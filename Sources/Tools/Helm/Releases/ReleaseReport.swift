@@ -85,7 +85,7 @@ extension ClusterClient {
       if ["Deployment", "ReplicaSet", "StatefulSet", "DaemonSet"].contains(object.resource.kind),
         let labels = object.tree?[["spec", "selector", "matchLabels"]]?.object
       {
-        var pods: Request = Request(.list, Catalog.pods, namespace: object.namespace)
+        var pods = Request(.list, Catalog.pods, namespace: object.namespace)
         pods.labelSelector = labels.map { "\($0.key)=\($0.value.goPrinted)" }.joined(separator: ",")
         if !selectors.contains(pods.labelSelector) { requests.append(("v1/Pod(related)", pods)) }
         selectors.append(pods.labelSelector)

@@ -35,7 +35,7 @@ extension Timestamp {
 
   fileprivate var shortFraction: String {
     let digits: Substring = String(microseconds % 1_000_000 + 1_000_000).dropFirst()
-    let kept: String = String(digits.reversed().drop { $0 == "0" }.reversed())
+    let kept = String(digits.reversed().drop { $0 == "0" }.reversed())
     return kept.isEmpty ? "" : "." + kept
   }
 }

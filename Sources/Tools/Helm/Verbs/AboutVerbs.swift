@@ -43,7 +43,7 @@ struct EnvVerb: HelmVerb {
   let arguments: ClosedRange<Int> = 0...1
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let settings: HelmSettings = HelmSettings(flags, system)
+    let settings = HelmSettings(flags, system)
     let namespace: String = try settings.namespace(&system)
     let variables: [(name: String, value: String)] = settings.variables.map {
       $0.name == "HELM_NAMESPACE" ? ($0.name, namespace) : $0

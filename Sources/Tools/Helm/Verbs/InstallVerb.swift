@@ -20,8 +20,8 @@ struct InstallVerb: HelmVerb {
   }
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let format: HelmOutput = try HelmOutput(flags)
-    let options: ReleaseOptions = try ReleaseOptions(flags, &system)
+    let format = try HelmOutput(flags)
+    let options = try ReleaseOptions(flags, &system)
     do throws(Halt) {
       let (name, chart) = try Self.nameAndChart(flags, &system)
       let source: ReleaseInput = try ReleaseInput.load(chart, flags, input: input, &system)

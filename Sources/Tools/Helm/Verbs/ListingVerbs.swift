@@ -57,7 +57,7 @@ struct ReleaseListVerb: ClusterVerb {
   private static func text(_ time: Timestamp?, layout: String) -> String {
     guard let time else { return "-" }
     if layout.isEmpty { return time.goText }
-    var context: Sprig.Context = Sprig.Context(now: time, random: Random(seed: 0), budget: 1 << 20)
+    var context = Sprig.Context(now: time, random: Random(seed: 0), budget: 1 << 20)
     let arguments: [Value] = [.string(layout), .int(time.seconds)]
     return (try? Sprig.call("date", arguments: arguments, &context))?.string ?? time.goText
   }
@@ -79,7 +79,7 @@ struct ReleaseListVerb: ClusterVerb {
     }
     releases.removeAll { !states.isEmpty && !states.contains(where: $0.status.hasPrefix) }
     do throws(Expression.Failure) {
-      let pattern: Patterns.Regex = try Patterns.Regex(flags.string("filter"), .perl)
+      let pattern = try Patterns.Regex(flags.string("filter"), .perl)
       releases.removeAll { pattern.captures(in: $0.name) == nil }
     } catch { throw .helm("error parsing regexp: " + error.message) }
     if flags.isSet("selector") {

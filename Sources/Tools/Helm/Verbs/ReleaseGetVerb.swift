@@ -52,7 +52,7 @@ struct ReleaseGetVerb: ClusterVerb {
 
   /// The release by the names of Go's fields.
   private func fields(of release: HelmRelease) -> Value {
-    let metadata: Fields = Fields(
+    let metadata = Fields(
       (release.chart["metadata"]?.object ?? Fields()).map {
         (
           $0.key == "apiVersion"

@@ -23,8 +23,8 @@ extension ClusterVerb {
   var arguments: ClosedRange<Int> { 1...1 }
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let format: HelmOutput = try HelmOutput(flags)
-    let options: ReleaseOptions = try ReleaseOptions(flags, &system)
+    let format = try HelmOutput(flags)
+    let options = try ReleaseOptions(flags, &system)
     try options.settings.withCluster(&system) { cluster throws(Halt) in
       try run(options, format, &cluster)
     }

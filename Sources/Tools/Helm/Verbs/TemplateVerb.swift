@@ -21,7 +21,7 @@ struct TemplateVerb: HelmVerb {
   }
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let options: ReleaseOptions = try ReleaseOptions(flags, &system)
+    let options = try ReleaseOptions(flags, &system)
     if flags.isSet("dry-run"), options.dryRun == .none {
       throw .helm(
         "invalid dry-run value (\(goQuoted(flags.string("dry-run")))). Must be \"server\" or \"client\""

@@ -17,8 +17,8 @@ struct UpgradeVerb: HelmVerb {
   }
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let format: HelmOutput = try HelmOutput(flags)
-    let options: ReleaseOptions = try ReleaseOptions(flags, &system)
+    let format = try HelmOutput(flags)
+    let options = try ReleaseOptions(flags, &system)
     let name: String = flags.positional[0]
     var isNew: Bool = false
     if flags.bool("install") {

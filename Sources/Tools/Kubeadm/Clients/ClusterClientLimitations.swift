@@ -6,10 +6,10 @@ import Resources
 enum ClusterClientLimitations {
   static let tables: [LimitationTable] = [minikube, addons, gcloud]
 
-  private static let omitted: Text = Text(
+  private static let omitted = Text(
     "Here the command runs as if you had omitted it.", "这里会按未指定该选项的方式执行。")
 
-  static let minikube: LimitationTable = LimitationTable(
+  static let minikube = LimitationTable(
     "minikube", prefix: Text("minikube ", "minikube "),
     [
       .init(
@@ -39,14 +39,14 @@ enum ClusterClientLimitations {
           "Run minikube --help for the commands that work here.", "运行 minikube --help 查看这里可用的命令。")),
     describe: { FlagTables.clients.description(of: "minikube " + $0) })
 
-  static let addons: LimitationTable = LimitationTable(
+  static let addons = LimitationTable(
     "minikube add-ons", prefix: Text("the minikube add-on ", "minikube 插件 "),
     FlagTables.clients["add-ons of minikube"].rows(
       instead: Text(
         "The add-ons that work here are default-storageclass, ingress, metrics-server and storage-provisioner.",
         "这里可用的插件有 default-storageclass、ingress、metrics-server 和 storage-provisioner。")))
 
-  static let gcloud: LimitationTable = LimitationTable(
+  static let gcloud = LimitationTable(
     "gcloud", prefix: Text("gcloud ", "gcloud "),
     [
       .init(

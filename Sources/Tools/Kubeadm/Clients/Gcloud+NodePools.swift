@@ -24,7 +24,7 @@ extension Gcloud {
   }
 
   private func list(_ pools: [GKENodePool], _ system: inout System) {
-    let version: String = String(system.worldRelease.text.dropFirst())
+    let version = String(system.worldRelease.text.dropFirst())
     let rows: [[String]] = pools.map { [$0.name, $0.machineType, "100", version] }
     system.print(
       Kubeadm.table([["NAME", "MACHINE_TYPE", "DISK_SIZE_GB", "NODE_VERSION"]] + rows, gap: 2))

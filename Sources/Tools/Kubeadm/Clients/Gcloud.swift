@@ -122,7 +122,7 @@ package struct Gcloud: Command {
   }
 
   private func list(_ cluster: GKECluster, _ system: inout System) {
-    let version: String = String(system.worldRelease.text.dropFirst())
+    let version = String(system.worldRelease.text.dropFirst())
     let rows: [[String]] = [
       [
         "NAME", "LOCATION", "MASTER_VERSION", "MASTER_IP", "MACHINE_TYPE", "NODE_VERSION",

@@ -21,7 +21,7 @@ struct GcloudArguments {
         words.append(word)
         continue
       }
-      let flag: String = String(word.prefix { $0 != "=" })
+      let flag = String(word.prefix { $0 != "=" })
       let name: String = Self.shortNames[flag] ?? String(flag.drop { $0 == "-" })
       let isSwitch: Bool =
         ["quiet", "async", "spot", "preemptible", "internal-ip", "dns-endpoint"].contains(name)

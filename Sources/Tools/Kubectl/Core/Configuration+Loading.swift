@@ -15,7 +15,7 @@ extension Configuration {
     -> Configuration
   {
     if usesOwnKubeconfig(&system, flags, verb) {
-      var own: Configuration = Configuration(tree: system.initialKubeconfig().tree)
+      var own = Configuration(tree: system.initialKubeconfig().tree)
       do throws(Halt) { own.defaultNamespace = try read(&system, flags).namespace } catch {
         guard case .exit = error else { throw error }
       }

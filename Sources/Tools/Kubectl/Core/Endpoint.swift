@@ -46,7 +46,7 @@ struct Endpoint: Sendable {
         "error: specifying a root certificates file with the insecure flag is not allowed")
     }
     if data == Kubeconfig.authorityData { return .cluster }
-    var text: String = String(decoding: Base64.decoded(data) ?? [], as: UTF8.self)
+    var text = String(decoding: Base64.decoded(data) ?? [], as: UTF8.self)
     if data.isEmpty {
       guard case .text(let found) = try system.find(path) else {
         throw .failure(

@@ -38,16 +38,16 @@ extension FlagSpec {
   /// Keeps the command line in an annotation of what it changes.
   package static let record = FlagSpec("record", nil, .bool)
   package static let validate = FlagSpec("validate", default: "strict", noOptionDefault: "strict")
-  static let chunkSize: FlagSpec = FlagSpec("chunk-size", nil, .int, default: "500")
-  static let noHeaders: FlagSpec = FlagSpec("no-headers", nil, .bool)
-  static let subresource: FlagSpec = FlagSpec("subresource")
-  static let raw: FlagSpec = FlagSpec("raw")
-  static let resourceVersion: FlagSpec = FlagSpec("resource-version")
-  static let container: FlagSpec = FlagSpec("container", "c")
-  static let stdin: FlagSpec = FlagSpec("stdin", "i", .bool)
-  static let tty: FlagSpec = FlagSpec("tty", "t", .bool)
-  static let quiet: FlagSpec = FlagSpec("quiet", "q", .bool)
-  static let podRunningTimeout: FlagSpec = FlagSpec(
+  static let chunkSize = FlagSpec("chunk-size", nil, .int, default: "500")
+  static let noHeaders = FlagSpec("no-headers", nil, .bool)
+  static let subresource = FlagSpec("subresource")
+  static let raw = FlagSpec("raw")
+  static let resourceVersion = FlagSpec("resource-version")
+  static let container = FlagSpec("container", "c")
+  static let stdin = FlagSpec("stdin", "i", .bool)
+  static let tty = FlagSpec("tty", "t", .bool)
+  static let quiet = FlagSpec("quiet", "q", .bool)
+  static let podRunningTimeout = FlagSpec(
     "pod-running-timeout", nil, .duration, default: "1m0s")
-  static let windowsLineEndings: FlagSpec = FlagSpec("windows-line-endings", nil, .bool)
+  static let windowsLineEndings = FlagSpec("windows-line-endings", nil, .bool)
 }

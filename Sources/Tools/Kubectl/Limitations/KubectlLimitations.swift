@@ -26,7 +26,7 @@ package enum KubectlLimitations {
   }
 
   /// Commands that fail.
-  static let commands: LimitationTable = LimitationTable(
+  static let commands = LimitationTable(
     "kubectl commands", prefix: Text("kubectl ", "kubectl "),
     [
       LimitationTable.Row(
@@ -59,7 +59,7 @@ package enum KubectlLimitations {
     ])
 
   /// Flags that the command runs without.
-  static let ignoredFlags: LimitationTable = LimitationTable(
+  static let ignoredFlags = LimitationTable(
     "kubectl flags that have no effect", prefix: Text("kubectl ", "kubectl "),
     [
       LimitationTable.Row(
@@ -145,7 +145,7 @@ package enum KubectlLimitations {
     ])
 
   /// Flags that make the command fail.
-  static let refusedFlags: LimitationTable = LimitationTable(
+  static let refusedFlags = LimitationTable(
     "kubectl flags that are refused", prefix: Text("kubectl ", "kubectl "),
     [
       LimitationTable.Row(
@@ -169,7 +169,7 @@ package enum KubectlLimitations {
     ])
 
   /// Settings in a kubeconfig file.
-  static let kubeconfig: LimitationTable = LimitationTable(
+  static let kubeconfig = LimitationTable(
     "kubeconfig settings", prefix: Text("the kubeconfig setting ", "kubeconfig 配置项 "),
     [
       LimitationTable.Row(
@@ -199,7 +199,7 @@ package enum KubectlLimitations {
     ])
 
   /// Keys that make a build fail, because its output would be wrong without them.
-  static let kustomizationKeys: LimitationTable = LimitationTable(
+  static let kustomizationKeys = LimitationTable(
     "Kustomization keys", prefix: Text("the kustomization key ", "kustomization 字段 "),
     [
       LimitationTable.Row(

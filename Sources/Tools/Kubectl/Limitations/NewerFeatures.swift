@@ -46,7 +46,7 @@ enum NewerFeatures {
     }
   }
 
-  static let commands: LimitationTable = LimitationTable(
+  static let commands = LimitationTable(
     "kubectl features of releases after 1.32", prefix: Text("kubectl ", "kubectl "),
     [
       LimitationTable.Row(
@@ -73,7 +73,7 @@ enum NewerFeatures {
           "这里只有最后一个条件生效；请为每个条件各运行一次 kubectl wait。")),
     ])
 
-  static let api: LimitationTable = LimitationTable(
+  static let api = LimitationTable(
     "Kinds and fields of releases after 1.32",
     [
       LimitationTable.Row(

@@ -17,7 +17,7 @@ extension Run {
   ) throws(Halt) -> Int32 {
     let target = try target(of: pod, &kubectl)
     let container = pod.items("spec", "containers").first?.text("name") ?? ""
-    var attachment: Attachment = Attachment(
+    var attachment = Attachment(
       pod: pod, container: container, stdin: flags.bool("stdin"), tty: flags.bool("tty"),
       isQuiet: flags.bool("quiet"))
     attachment.openPipe(&kubectl)

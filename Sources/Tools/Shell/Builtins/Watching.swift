@@ -56,10 +56,10 @@ extension Interpretation {
     return .next
   }
 
-  private static let watchUnchanged: Text = Text(
+  private static let watchUnchanged = Text(
     "(watch ended because the output did not change for \(patience / 1000) simulated seconds. The real one runs until you press Ctrl-C.)\n",
     "（输出在 \(patience / 1000) 秒模拟时间内没有变化，watch 已结束。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n")
-  private static let watchLimit: Text = Text(
+  private static let watchLimit = Text(
     "(watch ended at its limit of \(longestWatch / 1000) simulated seconds or \(mostFrames) screens. The real one runs until you press Ctrl-C.)\n",
     "（watch 已达到上限：\(longestWatch / 1000) 秒模拟时间或 \(mostFrames) 屏输出。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n"
   )

@@ -224,7 +224,7 @@ struct Arithmetic {
     }
     // In bash and ash, a value is itself an expression.
     guard expansions < 20 else { throw Failure(message: "expression recursion level exceeded") }
-    var inner: Arithmetic = Arithmetic(text, dialect: dialect, lookUp: lookUp)
+    var inner = Arithmetic(text, dialect: dialect, lookUp: lookUp)
     (inner.depth, inner.expansions, inner.assignments) = (depth, expansions + 1, assignments)
     let value: Int64 = try inner.value()
     (expansions, assignments) = (inner.expansions, inner.assignments)

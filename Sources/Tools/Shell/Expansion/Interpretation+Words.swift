@@ -109,7 +109,7 @@ extension Interpretation {
   /// `~` at a word's start is the home folder.
   private func tilde(_ text: String, _ system: inout System, _ current: inout Field) -> String {
     guard text.hasPrefix("~") else { return text }
-    let name: String = String(text.dropFirst().prefix { $0 != "/" })
+    let name = String(text.dropFirst().prefix { $0 != "/" })
     let variable: String? =
       name.isEmpty ? "HOME" : isBash(system) ? ["+": "PWD", "-": "OLDPWD"][name] : nil
     guard let home = variable.flatMap({ system.session.variables[$0] }) else {

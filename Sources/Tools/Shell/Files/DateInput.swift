@@ -44,7 +44,7 @@ struct DateInput {
       return .time(time)
     }
     guard text.utf8.count < 200 else { return .unsupported }
-    var input: DateInput = DateInput(
+    var input = DateInput(
       words: words(of: text.lowercased())[...], time: CivilTime(unixSeconds: now))
     while let word = input.words.popFirst() {
       guard input.read(word) else {

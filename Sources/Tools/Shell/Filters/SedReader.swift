@@ -253,7 +253,7 @@ struct SedReader {
     case "x": return .exchange
     case "q", "Q":
       skipBlanks()
-      let status: Int32 = Int32(truncatingIfNeeded: number() ?? 0)
+      let status = Int32(truncatingIfNeeded: number() ?? 0)
       return letter == "q" ? .quit(status) : .quitSilently(status)
     case "P": return .printFirstLine
     case "D": return .deleteFirstLine

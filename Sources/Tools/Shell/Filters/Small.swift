@@ -149,7 +149,7 @@ struct Base64Filter: Command {
       }
       guard let bytes = Base64.decoded(String(decoding: plain, as: UTF8.self)) else {
         // What precedes the error is still decoded, which people rely on for the unpadded parts of a token.
-        let start: String = String(decoding: plain.prefix(while: isData), as: UTF8.self)
+        let start = String(decoding: plain.prefix(while: isData), as: UTF8.self)
         let bytes: [UInt8] =
           Base64.decoded(start.paddedForBase64) ?? Base64.decoded(String(start.dropLast())) ?? []
         system.print(String(decoding: bytes, as: UTF8.self), terminator: "")

@@ -11,7 +11,7 @@ extension Datum {
       while Self.hasMember(&rest) { items.append(Datum(validJSON: &rest)) }
       self = .array(items)
     case UInt8(ascii: "{"):
-      var members: Members = Members()
+      var members = Members()
       rest.removeFirst()
       while Self.hasMember(&rest) {
         let key: String = Datum(validJSON: &rest).text
@@ -28,7 +28,7 @@ extension Datum {
       } else {
         while end < rest.endIndex, !",]}".utf8.contains(rest[end]) { end += 1 }
       }
-      var reader: JSONReader = JSONReader(Array(rest.prefix(end - rest.startIndex)))
+      var reader = JSONReader(Array(rest.prefix(end - rest.startIndex)))
       rest = rest.dropFirst(end - rest.startIndex)
       self = Datum((try? reader.next()) ?? .null)
     }

@@ -19,7 +19,7 @@ extension JQRun {
       guard case .object(let members) = input.value else {
         return try call("map", [value], input, give)
       }
-      var result: Datum.Members = Datum.Members()
+      var result = Datum.Members()
       for key in members.keys { result[key] = try values(value, members[key] ?? .null).first }
       try give(Spot(value: .object(result)))
     case ("first", 1):

@@ -2,7 +2,7 @@ import Resources
 
 /// Packages that can be installed, but do nothing.
 enum PackageLimitations {
-  static let system: LimitationTable = LimitationTable(
+  static let system = LimitationTable(
     "Packages of apt and apk", prefix: Text("the package ", "软件包 "),
     [
       LimitationTable.Row(
@@ -21,7 +21,7 @@ enum PackageLimitations {
         instead: Text("Check the spelling, or leave it out here.", "请检查拼写，或在这里去掉它。")),
     ])
 
-  static let languages: LimitationTable = LimitationTable(
+  static let languages = LimitationTable(
     "Packages of pip and npm", prefix: Text("the package ", "软件包 "),
     [
       LimitationTable.Row(

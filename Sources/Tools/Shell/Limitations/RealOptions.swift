@@ -41,7 +41,7 @@ extension System {
     guard let word = arguments.first, word.hasPrefix("-"), word.count > 1, word != "--" else {
       return
     }
-    let option: String = String(word.hasPrefix("--") ? word.prefix { $0 != "=" } : word.prefix(2))
+    let option = String(word.hasPrefix("--") ? word.prefix { $0 != "=" } : word.prefix(2))
     let accepted: String? = RealOptions.accepted[name]
     if ["--help", "--version"].contains(option),
       accepted != nil || RealOptions.withoutHelp.contains(name)

@@ -10,7 +10,7 @@ package enum ShellLimitations {
 
   static let anyFeature: String = "other real options, subcommands and syntax"
 
-  static let features: LimitationTable = LimitationTable(
+  static let features = LimitationTable(
     "The shell and its commands",
     [
       LimitationTable.Row(

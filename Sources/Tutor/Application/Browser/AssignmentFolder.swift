@@ -44,7 +44,7 @@ final class AssignmentFolder {
 
   /// Reports an error on standard error, once for each version of a file.
   private func read(_ path: String, after earlier: [Assignment]) -> Assignment? {
-    let text: Result<String, any Error> = Result { try AssignmentFile.text(at: path) }
+    let text = Result<String, any Error> { try AssignmentFile.text(at: path) }
     let known: (text: String?, assignment: Assignment?)? = parsed[path]
     let isUnchanged: Bool = known != nil && known?.text == (try? text.get())
     var assignment: Assignment? = isUnchanged ? known?.assignment : nil
@@ -52,8 +52,8 @@ final class AssignmentFolder {
     do {
       // A broken file is read again, because its lesson folder may have arrived since.
       if assignment == nil {
-        let factory: SessionFactory = SessionFactory(lessons: lessons)
-        let file: AssignmentFile = try AssignmentFile(
+        let factory = SessionFactory(lessons: lessons)
+        let file = try AssignmentFile(
           text.get(), path: path, factory, isGrading: false)
         assignment = Assignment(file: file, factory: factory)
       }

@@ -66,7 +66,7 @@ struct CourseOverview {
     let learner: String = opening.settings.learner ?? ""
     let last: ProgressFiles.Attempt? = opening.progress(of: assignment).latestAttempt(file.mode)
     let isFinished: Bool = last?.transcript.lines.last?.record.isFinished ?? false
-    let points: Points = Points(last?.transcript.items ?? [])
+    let points = Points(last?.transcript.items ?? [])
     let hasPassed: Bool = file.passMark.isReached(by: points.score, of: points.maximum)
     let isExpired: Bool = last?.transcript.examEnd ?? .max <= SystemClock.unixTime
     let state: String =

@@ -36,7 +36,7 @@ extension SessionPlanner {
       }
       return start("quiz", SessionFactory.setup(chosen: chosen, isPaced: true), seed: seed)
     case .interview:
-      let round: InterviewChoice = InterviewChoice(
+      let round = InterviewChoice(
         subjects: choice.topics, ids: [], all: false, count: choice.count, learner: learner)
       let questions: [InterviewQuestion] = try round.questions(
         in: factory.classroom(), memory, seed: nil, pacedBy: seed, language

@@ -26,13 +26,13 @@ struct WebError: Error {
     self.init(400, "Cannot start: \(text.english).", "无法开始：\(text.chinese)。")
   }
 
-  static let notFound: WebError = WebError(
+  static let notFound = WebError(
     404, "There is no such lesson, assignment or file.", "没有这个课程、作业或文件。")
-  static let busy: WebError = WebError(
+  static let busy = WebError(
     503, "Another session is still running a command.", "另一个会话中的命令仍在运行。")
-  static let examInProgress: WebError = WebError(
+  static let examInProgress = WebError(
     403, "This is not available until you submit your exam.", "交卷之前不能使用此功能。")
-  static let openElsewhere: WebError = WebError(
+  static let openElsewhere = WebError(
     409, "This session is open in a terminal. Type quit there, then try again.",
     "此会话已在终端中打开。请先在终端输入 quit，再重试。")
 

@@ -11,7 +11,7 @@ import struct Cluster.Edit
 final class WebFrontEnd: FrontEnd {
   let isInteractive: Bool = true
   var columns: Int = 80
-  var log: SessionLog = SessionLog()
+  var log = SessionLog()
   var hasInterrupt: Bool = false
   /// Answers other requests while a line runs. It must not read the driver's session.
   var whileRunning: () -> Void = {}
@@ -55,7 +55,7 @@ final class WebFrontEnd: FrontEnd {
 
   /// Shows a sentence that is not part of the transcript.
   func say(_ text: String, _ style: Span.Style = .note) {
-    var span: Span = Span(style, text)
+    var span = Span(style, text)
     span.source = .endOfPassage(.paragraph(marker: "", [.text(text)], style))
     log.add(span)
   }

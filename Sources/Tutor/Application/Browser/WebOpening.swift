@@ -136,12 +136,12 @@ struct WebOpening {
     let start: SessionStart = try work.factory.identified(
       sessionStart(key, work, choice, after: earlier, for: request))
     let session: any Session = try work.factory.session(start, "")
-    var header: CastHeader = CastHeader(
+    var header = CastHeader(
       Self.profile(request), command: "kubestep web",
       title: session.lessonPosition?.lesson.title.english ?? "")
     header.terminal = ""
     let file: TranscriptFile = work.progress.newFile(work.name, request.language)
-    let recording: Recording = Recording(header, start, [file])
+    let recording = Recording(header, start, [file])
     if let problem = recording.problem {
       file.remove()
       throw WebError.notSaved(problem)
@@ -187,7 +187,7 @@ struct WebOpening {
   private func webSession(
     _ key: SessionKey, _ work: Work, _ driver: SessionDriver<WebFrontEnd>, path: String
   ) -> WebSession {
-    let session: WebSession = WebSession(key, title: work.title, driver, path: path)
+    let session = WebSession(key, title: work.title, driver, path: path)
     session.siblings = Self.siblings(of: path)
     return session
   }
@@ -196,16 +196,16 @@ struct WebOpening {
     _ session: any Session, _ recording: Recording, _ work: Work, for request: WebRequest
   ) -> SessionDriver<WebFrontEnd> {
     let isProctored: Bool = settings.isHosted && work.assignment?.mode == "exam"
-    let frontEnd: WebFrontEnd = WebFrontEnd(settings, files: isProctored ? nil : files)
+    let frontEnd = WebFrontEnd(settings, files: isProctored ? nil : files)
     frontEnd.columns = request.columns
-    let driver: SessionDriver<WebFrontEnd> = SessionDriver(
+    let driver = SessionDriver<WebFrontEnd>(
       session, recording: recording, frontEnd: frontEnd)
     driver.isAssignment = work.assignment != nil
     driver.transcriptNotice = Text(
       "In the browser, every session is recorded. You can download the transcript under Files.",
       "浏览器中的每个会话都会记录。可以在“文件”中下载记录。")
     if case .lesson = session.mode, let course = try? work.factory.classroom().course {
-      let progress: ProgressFiles = ProgressFiles(learner: settings.learner, course: course)
+      let progress = ProgressFiles(learner: settings.learner, course: course)
       driver.savedProgress = { progress.overview(course.present.map(\.id), .english).progress }
     }
     guard [.quiz, .interview].contains(session.mode) else { return driver }
@@ -224,7 +224,7 @@ struct WebOpening {
     _ key: SessionKey, _ work: Work, _ choice: PracticeChoice, after earlier: [ScoredItem],
     for request: WebRequest
   ) throws -> SessionStart {
-    let planner: SessionPlanner = SessionPlanner(
+    let planner = SessionPlanner(
       factory: work.factory, profile: Self.profile(request), language: request.language,
       learner: settings.learner)
     if let file = work.assignment { return try planner.assignment(file, path: file.id) }

@@ -14,7 +14,7 @@ final class WebRequest: Sendable {
   let action: Action
   let fields: Value
   let received: Int64 = SystemClock.monotonic.milliseconds
-  private let answer: Mutex<ServerResponse?> = Mutex(nil)
+  private let answer = Mutex<ServerResponse?>(nil)
 
   init(_ action: Action, _ fields: Value) { (self.action, self.fields) = (action, fields) }
 
@@ -46,7 +46,7 @@ final class WebRequest: Sendable {
 final class RequestQueue: Sendable {
   private static let limit: Int = 32
 
-  private let requests: Mutex<[WebRequest]> = Mutex([])
+  private let requests = Mutex<[WebRequest]>([])
   private let ends: (FileDescriptor, FileDescriptor)
 
   init() throws(SystemError) { ends = try Sockets.pair() }

@@ -33,7 +33,7 @@ struct WebRoutes: Sendable {
     guard let fields = try? Value(json: body), fields.object != nil else {
       return WebError.invalid("the body must be a JSON object").response(in: .english)
     }
-    let queued: WebRequest = WebRequest(action, fields)
+    let queued = WebRequest(action, fields)
     guard queue.add(queued) else { return WebError.busy.response(in: queued.language) }
     return .later { queued.response }
   }

@@ -25,7 +25,7 @@ final class WebSession {
   let key: SessionKey
   let driver: SessionDriver<WebFrontEnd>
   /// Numbered from a random start, so that a page does not mistake them for an earlier opening's.
-  let frames: FrameHistory = FrameHistory(firstNumber: Int.random(in: 1..<1 << 30))
+  let frames = FrameHistory(firstNumber: Int.random(in: 1..<1 << 30))
   /// The transcript.
   let path: String
   /// The names of the attempts beside the transcript, when the session was opened.
@@ -38,7 +38,7 @@ final class WebSession {
 
   private let title: Text
   /// Tells this opening's log from an earlier one's.
-  private let epoch: String = String(UInt64.random(in: 0...UInt64.max), radix: 16)
+  private let epoch = String(UInt64.random(in: 0...UInt64.max), radix: 16)
   /// The input that is running or waiting for its editor, with its next line.
   private var current: (input: WebInput, line: Int, edits: Int)?
   /// The latest finished inputs. The transcript has the IDs of all recorded ones.
@@ -199,7 +199,7 @@ final class WebSession {
   private func addFrame(input: String) {
     let session: any Session = driver.session
     guard !session.mode.isRestricted else { return }
-    let frame: ViewFrame = ViewFrame(session, input: input, previous: frames.entries.last?.frame)
+    let frame = ViewFrame(session, input: input, previous: frames.entries.last?.frame)
     _ = frames.append(frame, events: session.eventCount, limit: .whileOff)
   }
 

@@ -46,7 +46,7 @@ final class WebTutor {
         examInProgress: sessions.examInProgress
       ).tree()
     case .start:
-      let choice: PracticeChoice = PracticeChoice(
+      let choice = PracticeChoice(
         topics: request.strings("topics"), count: request.integer("count"),
         isReview: request.fields["review"] == true)
       try sessions.start(request.key(), choice, for: request)
@@ -76,7 +76,7 @@ final class WebTutor {
   }
 
   private func input(_ request: WebRequest) throws -> Value {
-    let input: WebInput = try WebInput(request)
+    let input = try WebInput(request)
     let session: WebSession = try sessions.open(request.key(), for: request)
     if sessions.opening.settings.isHosted, !session.isEditing, !session.has(input) {
       try HostedLimits.check(transcriptAt: session.path)
@@ -153,7 +153,7 @@ final class WebTutor {
         "在浏览器中，此命令不接受 \(extra)。更多选项见课程页面。")
     }
     if let kind {
-      let choice: PracticeChoice = PracticeChoice(
+      let choice = PracticeChoice(
         topics: arguments, isReview: subcommand == "review")
       try sessions.start(.practice(kind), choice, for: request)
       return .practice(kind)

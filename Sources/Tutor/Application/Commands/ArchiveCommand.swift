@@ -5,7 +5,7 @@ import Terminal
 
 /// `kubestep archive`: keeps the course's grading rules, so that later edits do not affect grades.
 struct ArchiveCommand: ParsableCommand {
-  static let configuration: CommandConfiguration = CommandConfiguration(
+  static let configuration = CommandConfiguration(
     commandName: "archive",
     abstract: localized("Archive a course's current revision for grading.", "存档课程的当前版本，供以后评分。"),
     discussion: localized(

@@ -7,7 +7,7 @@ import Transcripts
 
 /// `kubestep autograder ASSIGNMENT`.
 struct AutograderCommand: ParsableCommand {
-  static let configuration: CommandConfiguration = CommandConfiguration(
+  static let configuration = CommandConfiguration(
     commandName: "autograder",
     abstract: localized(
       "Build a Gradescope autograder for an assignment.", "为作业生成 Gradescope 自动评分包。"))
@@ -39,12 +39,12 @@ struct AutograderCommand: ParsableCommand {
     guard (1...10_000).contains(points ?? 1) else {
       throw ExitError(Text("--points takes 1 to 10000", "--points 应为 1 到 10000"))
     }
-    let factory: SessionFactory = SessionFactory(lessons: lessons)
+    let factory = SessionFactory(lessons: lessons)
     let text: String = try AssignmentFile.text(at: assignment)
     _ = try AssignmentFile(text, path: assignment, factory)
     _ = try ReportDestination(path: output, inputs: [assignment, roster].compactMap { $0 })
     let rosterText: String? = try roster.map { try Roster(file: $0).text }
-    let package: GradescopePackage = GradescopePackage(
+    let package = GradescopePackage(
       assignment: text, roster: rosterText,
       classroom: try factory.classroom(),
       settings: GradescopeSettings(

@@ -10,7 +10,7 @@ import Web
 
 /// `kubestep grade PATH…`.
 struct GradeCommand: ParsableCommand {
-  static let configuration: CommandConfiguration = CommandConfiguration(
+  static let configuration = CommandConfiguration(
     commandName: "grade", abstract: localized("Grade transcripts by replaying them.", "重放记录并评分。"),
     discussion: localized(
       "Exit code: 0 all passed, 1 some did not, 2 a file is unreadable, 3 the course is broken, 4 a transcript is modified or unverified. The highest applies.",

@@ -88,7 +88,7 @@ struct InterviewCommand: ParsableCommand {
       learner, isKept: !isReading && (profile.isInputTerminal || learner != nil))
     let isPaced: Bool = profile.isInputTerminal && !json && !isReading
     let sessionSeed: UInt64 = seed ?? (isPaced ? PracticeFiles.chance : 1)
-    let choice: InterviewChoice = InterviewChoice(
+    let choice = InterviewChoice(
       subjects: subjects, ids: ids, all: all, count: count, learner: learner)
     let (questions, note) = try choice.questions(
       in: classroom, memory.memory, seed: seed, pacedBy: isPaced ? sessionSeed : nil, language)

@@ -5,14 +5,14 @@ import Terminal
 
 /// `kubestep new`.
 struct NewCommand: ParsableCommand {
-  static let configuration: CommandConfiguration = CommandConfiguration(
+  static let configuration = CommandConfiguration(
     commandName: "new", abstract: localized("Create your own course content.", "创建自己的课程内容。"),
     subcommands: [NewLessonCommand.self])
 }
 
 /// `kubestep new lesson FOLDER`: copies `Data/skeleton` in one language.
 struct NewLessonCommand: ParsableCommand {
-  static let configuration: CommandConfiguration = CommandConfiguration(
+  static let configuration = CommandConfiguration(
     commandName: "lesson",
     abstract: localized("Create a small working lesson to edit.", "创建一节可以直接运行的示例课程，供你修改。"),
     discussion: localized(

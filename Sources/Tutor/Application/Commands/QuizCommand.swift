@@ -39,7 +39,7 @@ struct QuizCommand: ParsableCommand {
 
 /// `kubestep review [TOPIC…]`: the quiz questions that are due.
 struct ReviewCommand: ParsableCommand {
-  static let configuration: CommandConfiguration = CommandConfiguration(
+  static let configuration = CommandConfiguration(
     commandName: "review",
     abstract: localized("Repeat the quiz questions that are due.", "复习到期的测验题。"),
     discussion: localized(

@@ -38,7 +38,7 @@ struct QuizOptions: ParsableArguments {
     let profile = TerminalProfile.current()
     let isPaced = profile.isInputTerminal && !json
     let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.chance : 1)
-    let planner: SessionPlanner = SessionPlanner(
+    let planner = SessionPlanner(
       factory: factory, profile: profile, language: language, learner: learner)
     let memory = MemoryFile(
       learner,

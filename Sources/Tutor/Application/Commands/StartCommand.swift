@@ -8,7 +8,7 @@ import Tree
 
 /// `kubestep start ASSIGNMENT --learner ID`.
 struct StartCommand: ParsableCommand {
-  static let configuration: CommandConfiguration = CommandConfiguration(
+  static let configuration = CommandConfiguration(
     commandName: "start", abstract: localized("Start or resume an assignment.", "开始或继续一份作业。"),
     discussion: localized(
       "Run the same command again to resume. An exam's clock keeps running while kubestep is closed. Exit code: 0 passed, 1 not passed or not finished, 2 the transcript was not saved.",
@@ -106,7 +106,7 @@ struct StartCommand: ParsableCommand {
 
   /// The quiz's ending recommends `kubestep review`, which needs its answers.
   @MainActor private func keepForReview(_ driver: TerminalDriver) {
-    let memory: MemoryFile = MemoryFile(learner, isKept: true)
+    let memory = MemoryFile(learner, isKept: true)
     let earlier: Int = driver.session.reviewResults.count
     driver.afterLine = { memory.take(Array($0.reviewResults.dropFirst(earlier))) }
   }

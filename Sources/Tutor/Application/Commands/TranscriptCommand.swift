@@ -4,14 +4,14 @@ import Transcripts
 
 /// `kubestep transcript convert FILE --to FORMAT`.
 struct TranscriptCommand: ParsableCommand {
-  static let configuration: CommandConfiguration = CommandConfiguration(
+  static let configuration = CommandConfiguration(
     commandName: "transcript", abstract: localized("Convert transcripts.", "转换会话记录。"),
     subcommands: [Convert.self])
 
   struct Convert: ParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument { case cast2, text, html }
 
-    static let configuration: CommandConfiguration = CommandConfiguration(
+    static let configuration = CommandConfiguration(
       abstract: localized(
         "Convert a transcript to asciicast v2, plain text or a web page.",
         "把记录转换为 asciicast v2、纯文本或网页。"),

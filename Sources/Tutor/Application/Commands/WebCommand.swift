@@ -7,7 +7,7 @@ import Tree
 
 /// `kubestep web`: the tutor in a browser.
 struct WebCommand: ParsableCommand {
-  static let configuration: CommandConfiguration = CommandConfiguration(
+  static let configuration = CommandConfiguration(
     commandName: "web", abstract: localized("Open the tutor in your browser.", "在浏览器中打开教程。"),
     discussion: localized(
       "Prints a private URL on standard error and serves it until you press Ctrl-C. Progress is shared with the terminal, so you can continue a lesson in either.",
@@ -62,11 +62,11 @@ struct WebCommand: ParsableCommand {
         throw ExitError(Text("--assignments needs --learner", "--assignments 需要与 --learner 一起使用"))
       }
     }
-    let settings: WebSettings = WebSettings(
+    let settings = WebSettings(
       learner: learner, lessons: lessons, assignments: assignments, isHosted: hosted,
       readsDisk: readsDisk, language: try lang.map(Languages.chosen))
-    let tutor: WebTutor = try WebTutor(settings)
-    let routes: WebRoutes = WebRoutes(queue: tutor.queue, settings)
+    let tutor = try WebTutor(settings)
+    let routes = WebRoutes(queue: tutor.queue, settings)
     let server: HTTPServer
     do {
       server = try HTTPServer(endpoint, acceptsPosts: true) { routes.response(to: $0) }

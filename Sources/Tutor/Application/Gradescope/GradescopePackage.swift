@@ -19,7 +19,7 @@ struct GradescopePackage {
     let files: [Entry] = try programFiles() + courseFiles()
     _ = try Disk.at(path) { try FileDescriptor.open(temporary, [.writeOnly, .create]) }
     defer { FileSystem.removeFile(temporary) }
-    let failure: ExitError = ExitError(
+    let failure = ExitError(
       path: path, Text("cannot write the zip; is the disk full?", "无法写入 zip 文件；请检查磁盘是否已满"))
     guard let zip = ZipWriter(path: temporary) else { throw failure }
     for (name, bytes) in generatedFiles {
@@ -57,7 +57,7 @@ struct GradescopePackage {
     environment["LD_TRACE_LOADED_OBJECTS"] = "1"
     let listing: [UInt8] = try Disk.at(Disk.binaryPath) {
       var pipe: (read: FileDescriptor, write: FileDescriptor?) = try FileDescriptor.pipe()
-      let process: Subprocess = try Subprocess(
+      let process = try Subprocess(
         CurrentProcess.executable, arguments: ["kubestep"], environment: environment,
         input: .standardInput, output: pipe.write.take() ?? .standardOutput)
       defer { _ = process.wait() }

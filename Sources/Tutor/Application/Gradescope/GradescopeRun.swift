@@ -26,7 +26,7 @@ struct GradescopeRun {
   func writeResults() throws {
     var grades: [Grade] = try replayed().map(checkingSubmitter)
     if grades.isEmpty {
-      var missing: Grade = Grade("")
+      var missing = Grade("")
       missing.add(
         .missing, "no transcript was uploaded; upload the file that --record wrote",
         "没有上传记录文件；请上传 --record 写入的文件")
@@ -34,7 +34,7 @@ struct GradescopeRun {
     }
     let total: Value? = metadata["assignment"]?["total_points"]
     let platformTotal: Int? = total.flatMap { Int(points: $0.string.map(Value.decimal) ?? $0) }
-    let results: GradescopeResults = GradescopeResults(
+    let results = GradescopeResults(
       language: settings.language,
       total: settings.points.map { $0 * 1_000 } ?? platformTotal ?? 100_000,
       visibility: settings.visibility)
@@ -44,7 +44,7 @@ struct GradescopeRun {
 
   /// Runs `grade`, whose workers bound the time and memory that a submission can use.
   private func replayed() throws -> [Grade] {
-    let child: ChildProcess = try ChildProcess(
+    let child = try ChildProcess(
       [
         "grade", root + "/submission", "--assignment=\(root)/source/assignment.yaml",
         "--format=json", "--lang=" + settings.language.rawValue,

@@ -24,9 +24,9 @@ final class Gradebook {
   /// With a sheet, a roster that can have the IDs that students typed.
   private let aliases: Roster?
   private let assignment: AssignmentFile?
-  private let spool: GradeSpool = GradeSpool()
+  private let spool = GradeSpool()
   private var groups: [Key: Group] = [:]
-  private var nearCopies: NearCopyIndex = NearCopyIndex()
+  private var nearCopies = NearCopyIndex()
   private var submitters: Set<String> = []
   /// A skipped file for each student who has one.
   private var skipped: [String: String] = [:]

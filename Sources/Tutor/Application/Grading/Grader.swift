@@ -7,7 +7,7 @@ import Tree
 /// Grades one transcript: checks that it is intact, replays it, and holds it against an assignment.
 package struct Grader {
   let factory: SessionFactory
-  let published: PublishedSamples = PublishedSamples()
+  let published = PublishedSamples()
   var assignment: AssignmentFile?
   var passMark: PassMark?
   var comparesScreens: Bool = false

@@ -11,9 +11,9 @@ final class FrameHistory: Sendable {
     /// journal, at about 16 bytes an event, so this bounds their memory.
     let events: Int
 
-    static let whileServing: Limit = Limit(frames: 500, events: 8_000_000)
+    static let whileServing = Limit(frames: 500, events: 8_000_000)
     /// What is kept in case the learner starts the view later.
-    static let whileOff: Limit = Limit(frames: 50, events: 500_000)
+    static let whileOff = Limit(frames: 50, events: 500_000)
   }
 
   /// A frame with its number in the history, which continues across lessons.

@@ -10,7 +10,7 @@ import Web
 enum LiveView {
   static var address: ListenAddress = .loopback
   private static var server: HTTPServer?
-  private static let history: FrameHistory = FrameHistory()
+  private static let history = FrameHistory()
   /// The frame that a page shows now.
   private(set) static weak var latest: FrameHistory.Entry?
 

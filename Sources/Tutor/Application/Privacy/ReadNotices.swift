@@ -31,7 +31,7 @@ struct ReadNotices {
   mutating func add(
     _ reason: Reason, _ path: String, allowing grant: String = "", isRepeated: Bool = false
   ) {
-    let entry: Entry = Entry(reason: reason, path: path, grant: grant)
+    let entry = Entry(reason: reason, path: path, grant: grant)
     if told.insert(entry).inserted || isRepeated && !pending.contains(entry) {
       pending.append(entry)
     }

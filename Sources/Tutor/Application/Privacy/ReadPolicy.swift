@@ -26,8 +26,8 @@ struct ReadPolicy {
 
   /// True in assignments and exams, which read only the start folder and the allowed paths.
   var isConfined: Bool = false
-  var walks: FolderWalks = FolderWalks()
-  var notices: ReadNotices = ReadNotices()
+  var walks = FolderWalks()
+  var notices = ReadNotices()
 
   private let allowed: [String]
   private let start: String = Disk.realPath(".") ?? "/"

@@ -24,7 +24,7 @@ struct RecordedFiles {
       return Text(
         "The transcript contains no files from your computer.\n", "会话记录中没有来自你电脑的文件。\n")[language]
     }
-    let heading: Text = Text(
+    let heading = Text(
       "The transcript contains these files from your computer:\n", "会话记录中含有以下来自你电脑的文件：\n")
     let listing: String = Text(" (file names only)", "（仅文件名）")[language]
     return heading[language]

@@ -77,7 +77,7 @@ package enum CourseFiles {
   }
 
   /// Read on first use, because parsing it would take a quarter of the time to open a lesson.
-  static let builtInGlossary: Glossary = Glossary { builtInTerms }
+  static let builtInGlossary = Glossary { builtInTerms }
 
   private static let builtInTerms: [Glossary.Term] = {
     guard let path = CourseFolder.builtInPath, let files = try? find(path) else { return [] }

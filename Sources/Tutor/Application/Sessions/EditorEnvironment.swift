@@ -24,10 +24,10 @@ enum EditorEnvironment {
     clusters: [{name: none, cluster: {server: "http://close-the-editor.kubestep.invalid"}}]
 
     """
-  private static let refusal: Text = Text(
+  private static let refusal = Text(
     "kubestep: commands are disabled in the editor, because they would run on your real computer. Save the file, close the editor, and run the command at the kubestep prompt.",
     "kubestep: 编辑器中不能执行命令，因为命令会在你的真实计算机上运行。请保存文件并退出编辑器，再到 kubestep 提示符下执行。")
-  private static let pause: Text = Text("Press Enter to return to the editor.", "按回车键返回编辑器。")
+  private static let pause = Text("Press Enter to return to the editor.", "按回车键返回编辑器。")
 
   /// Writes the stand-ins into an empty folder and returns the variables.
   static func make(

@@ -39,7 +39,7 @@ enum FinishedLesson {
     }
   }
 
-  static let reviewAdvice: Text = Text(
+  static let reviewAdvice = Text(
     "(Type progress to list the steps, and visit with a number to revisit one.)",
     "（输入 progress 列出各步；输入 visit 加编号可回看某一步。）")
 

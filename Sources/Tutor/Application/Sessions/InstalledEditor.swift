@@ -13,7 +13,7 @@ struct InstalledEditor {
     let paths: [String] = program.contains("/") ? [program] : folders.map { "\($0)/\(program)" }
     guard let path = paths.first(where: FileSystem.isExecutable), let real = Disk.realPath(path)
     else { return nil }
-    let file: String = String(real.split(separator: "/").last ?? "")
+    let file = String(real.split(separator: "/").last ?? "")
     // Debian names its builds vim.basic and vim.tiny, and BusyBox is one file for many programs.
     name = file == "busybox" ? program : String(file.prefix { $0 != "." })
   }

@@ -57,7 +57,7 @@ struct InterviewChoice {
       questions.contains { $0.lesson == id }
     }
     guard lessons.count > 1 else { return (questions, nil) }
-    let progress: ProgressFiles = ProgressFiles(learner: learner, course: course)
+    let progress = ProgressFiles(learner: learner, course: course)
     let overview: ProgressFiles.Overview = progress.overview(lessons, language)
     let sources: [(lessons: [String], note: Text)] = [
       (
@@ -80,7 +80,7 @@ struct InterviewChoice {
     guard let source = sources.first(where: { !$0.lessons.isEmpty }) else {
       return (questions, nil)
     }
-    let note: Text = Text(
+    let note = Text(
       source.note.english + " Add a lesson ID to choose another, or --all for every question.",
       source.note.chinese + "加上课程 ID 可以指定课程，加上 --all 可以练习全部题目。")
     return (questions.filter { $0.lesson.map(source.lessons.contains) ?? true }, note)

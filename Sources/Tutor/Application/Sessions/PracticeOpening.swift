@@ -44,7 +44,7 @@ struct PracticeOpening {
     throws -> TerminalDriver
   {
     let (session, recording) = try resumption.open(file, record: record, surroundings)
-    let driver: TerminalDriver = TerminalDriver(session, profile: profile, recording: recording)
+    let driver = TerminalDriver(session, profile: profile, recording: recording)
     driver.courseOptions = courseOptions
     return driver
   }

@@ -25,7 +25,7 @@ extension ProgressFiles {
 
 extension ProgressFiles.Attempt {
   init(path: String, number: Int, text: String) throws(TranscriptError) {
-    let transcript: Transcript = try Transcript(parsing: text)
+    let transcript = try Transcript(parsing: text)
     _ = try transcript.replayable()
     self.init(
       path: path, number: number, text: text, transcript: transcript,
@@ -34,7 +34,7 @@ extension ProgressFiles.Attempt {
 
   /// The transcript up to its last complete input.
   var wholeText: String {
-    let text: String = String(decoding: text.utf8.prefix(transcript.wholeBytes), as: UTF8.self)
+    let text = String(decoding: text.utf8.prefix(transcript.wholeBytes), as: UTF8.self)
     return text.utf8.last == 10 ? text : text + "\n"
   }
 

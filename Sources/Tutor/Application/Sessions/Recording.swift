@@ -15,8 +15,8 @@ final class Recording {
   /// The file that holds the session as far as `stop`.
   private(set) var stoppedPath: String?
 
-  private(set) var diskFiles: RecordedFiles = RecordedFiles()
-  var requests: RequestLog = RequestLog()
+  private(set) var diskFiles = RecordedFiles()
+  var requests = RequestLog()
   private(set) var inputCount: Int = 0
 
   /// The files that hold all of it.

@@ -99,7 +99,7 @@ extension SessionDriver {
   /// Whether an incomplete line continues on the next one. If so, tells a person how to cancel it.
   private func continues(_ line: String) -> Bool {
     guard !isScript, !line.hasSuffix("\\") else { return true }
-    let plain: SentenceDetector = SentenceDetector(line, at: session.promptConsole)
+    let plain = SentenceDetector(line, at: session.promptConsole)
     if plain.hasStrayQuote { return false }
     guard frontEnd.isInteractive else { return true }
     if plain.hasOpenQuote {

@@ -133,7 +133,7 @@ final class SessionDriver<Front: FrontEnd> {
   private func run(isNew: Bool) -> Int32 {
     guard let (line, before) = running else { return session.exit }
     var unsubmitted: String? = isNew ? line : nil
-    var stride: Stride = Stride()
+    var stride = Stride()
     while proceed(from: stride.measure { advance(unsubmitted.take(), events: $0, before) }) {
       let count: Int = session.eventCount
       frontEnd.report(progress: Text("\(count) events", "\(count) 个事件")[session.language])
@@ -210,7 +210,7 @@ final class SessionDriver<Front: FrontEnd> {
     recording.abandoned()
     let text: String = "\n" + reason[session.language] + "\n"
     recording.output(text)
-    var span: Span = Span(.error, text)
+    var span = Span(.error, text)
     // As a passage, it is shown even where a page has cut the output short.
     span.source = .endOfPassage(.paragraph(marker: "", [.text(reason[session.language])], .error))
     frontEnd.show(span)

@@ -14,7 +14,7 @@ struct SessionPlanner {
   let learner: String?
 
   func start(_ kind: String, _ setup: Value, seed: UInt64) -> SessionStart {
-    var start: SessionStart = SessionStart(
+    var start = SessionStart(
       kind: kind, setup: setup, surroundings: .ofLesson(profile, language, completed: []),
       seed: seed)
     start.learner = learner ?? ""

@@ -11,7 +11,7 @@ struct SpanPrinter {
   /// True while `why` prints: the command that began it all is coloured.
   var isTellingCauses: Bool = false
   /// Programs know nothing of the window; their tables are fitted where they are shown.
-  var folding: RowFolding = RowFolding()
+  var folding = RowFolding()
 
   mutating func print(_ span: Span) {
     switch span.style {

@@ -11,10 +11,10 @@ final class TerminalFrontEnd: FrontEnd {
   var printer: SpanPrinter
   /// Takes what is printed, where it does not go to the terminal.
   var sink: ((Span) -> Void)?
-  var viewFeed: ViewFeed = ViewFeed()
+  var viewFeed = ViewFeed()
   var isInteractive: Bool = false
-  private var captured: CapturedFiles = CapturedFiles()
-  private var policy: ReadPolicy = ReadPolicy(allowing: AllowReadOptions.allowed)
+  private var captured = CapturedFiles()
+  private var policy = ReadPolicy(allowing: AllowReadOptions.allowed)
   /// The progress indicator of a slow line; it is erased before anything else is shown.
   private var progress: Progress?
 
@@ -74,7 +74,7 @@ final class TerminalFrontEnd: FrontEnd {
 
   func setView(isOn: Bool, showing session: any Session) -> Int32 {
     let language: Language = session.language
-    var outcome: Outcome = Outcome(err: Text("The live view is off.\n", "实时视图已关闭。\n")[language])
+    var outcome = Outcome(err: Text("The live view is off.\n", "实时视图已关闭。\n")[language])
     do {
       if isOn { outcome.err = try LiveView.start(language) } else { LiveView.stop() }
     } catch {

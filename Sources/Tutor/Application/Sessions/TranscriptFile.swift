@@ -26,7 +26,7 @@ final class TranscriptFile {
 
   /// A stand-in for a progress file that cannot be opened. It keeps the recording in memory.
   static func unavailable(_ path: String, _ reason: Text) -> TranscriptFile {
-    let file: TranscriptFile = TranscriptFile(path, nil, isNamed: false)
+    let file = TranscriptFile(path, nil, isNamed: false)
     file.writeProblem = reason
     return file
   }

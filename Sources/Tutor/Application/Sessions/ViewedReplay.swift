@@ -10,7 +10,7 @@ struct ViewedReplay {
   private let factory: SessionFactory
   private var parts: ArraySlice<Transcript.Part>
   private var replay: Replay?
-  private var feed: ViewFeed = ViewFeed()
+  private var feed = ViewFeed()
 
   init(_ transcript: Transcript, _ factory: SessionFactory) throws {
     (self.transcript, self.factory) = (transcript, factory)

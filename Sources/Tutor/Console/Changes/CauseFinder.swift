@@ -32,7 +32,7 @@ struct CauseFinder {
   ///   - change: one of the event's changes; by default its last.
   ///   - limit: the most changes to return.
   func causes(of id: EventID, change: VisibleChange? = nil, limit: Int = 30) -> Causes {
-    var causes: Causes = Causes(root: id)
+    var causes = Causes(root: id)
     guard var entry = world.journal[id] else { return causes }
     if change?.kind == .probeFailed, let revision = change?.revision,
       let event = world.api.store.change(revision)?.new as? Object<ClusterEvent>

@@ -136,8 +136,8 @@ package struct ChangeLog: Sendable {
 
   private func read(from start: TimelinePosition, to end: TimelinePosition) -> [VisibleChange] {
     let injections = future.wrappedValue.branch.injections
-    let reader: ChangeReader = ChangeReader(world)
-    var packets: PacketReader = PacketReader()
+    let reader = ChangeReader(world)
+    var packets = PacketReader()
     var found: [VisibleChange?] = []
     var place: TimelinePosition = start
     while true {

@@ -80,7 +80,7 @@ struct ChangePicture {
     case .component(let name, let host): return components(name, on: host)
     case .container(let name, let host):
       let rows: [Row] = (engine(host)?.containers ?? []).map {
-        var thing: Panorama.Thing = Panorama.Thing($0)
+        var thing = Panorama.Thing($0)
         if let health = $0.health { thing.state += " (\(health.status))" }
         return Row(
           cells: ["container " + $0.name, thing.state, thing.labels], isMarked: $0.name == name)
@@ -155,7 +155,7 @@ struct ChangePicture {
 
   /// Every instance of a component, with its state.
   private func components(_ name: String, on host: String) -> [Row] {
-    let status: ClusterStatus = ClusterStatus(world)
+    let status = ClusterStatus(world)
     func row(_ part: ComponentStatus, on node: String, isMarked: Bool) -> Row {
       // The new holder of a Lease has not seen the response yet.
       let holder: String? = world.api.store.get(Lease.self, ObjectKey("kube-system", part.name))?
@@ -189,7 +189,7 @@ struct ChangePicture {
         : machines(marking: host)
     }
     return plane.map {
-      let part: ComponentStatus = ComponentStatus(
+      let part = ComponentStatus(
         name: $0.name, component: $0, condition: status.condition(of: $0))
       return row(part, on: "", isMarked: $0.name.hasSuffix(name))
     }

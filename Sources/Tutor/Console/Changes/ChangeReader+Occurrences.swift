@@ -43,7 +43,7 @@ extension ChangeReader {
     case .service(let name, let host, let isRunning, let exitCode):
       let subject: VisibleChange.Subject = .component(name, host: host)
       if let exitCode {
-        let action: Text = Text("exits with code \(exitCode)", "退出，退出码为 \(exitCode)")
+        let action = Text("exits with code \(exitCode)", "退出，退出码为 \(exitCode)")
         return [VisibleChange(.exited, Text(name: "\(name)@\(host)"), action, subject)]
       }
       let action: Text =
@@ -52,7 +52,7 @@ extension ChangeReader {
         : Text("stops \(name) on \(host)", "在 \(host) 上停止 \(name)")
       return [VisibleChange(isRunning ? .started : .exited, Text(name: "systemd"), action, subject)]
     case .etcdLeaderElected(let member, let term):
-      let action: Text = Text(
+      let action = Text(
         "elects \(member) leader for term \(term)", "选出 \(member) 为第 \(term) 任期的领导者")
       return [VisibleChange(.leader, Text(name: "etcd"), action, .component("etcd", host: member))]
     case .etcdLeaderLost(let member, let hasQuorum):

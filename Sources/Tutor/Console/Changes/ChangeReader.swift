@@ -20,7 +20,7 @@ package struct ChangeReader {
     var found: [VisibleChange] = rejection(in: entry)
     for revision in entry.revisions {
       guard let write = world.api.store.change(revision) else { continue }
-      let objects: ObjectChanges = ObjectChanges(write, entry, self)
+      let objects = ObjectChanges(write, entry, self)
       for var change in objects.all {
         change.revision = revision
         found.append(change)

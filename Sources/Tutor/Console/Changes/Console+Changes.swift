@@ -44,7 +44,7 @@ extension Console {
       if cursor.place != here { (cursor.count, cursor.place) = (cursor.log.count(at: here), here) }
       return cursor
     }
-    let log: ChangeLog = ChangeLog(timeline, from: min(start, timeline.branch.tip))
+    let log = ChangeLog(timeline, from: min(start, timeline.branch.tip))
     return ChangeCursor(log: log, count: log.count(at: here), place: here, start: start)
   }
 
@@ -110,7 +110,7 @@ extension Console {
   /// Output that is not a terminal's keeps each sentence on one line.
   private func prose(_ text: String, behind head: String) -> String {
     guard isTerminal else { return head + text + "\n" }
-    let indent: String = String(repeating: " ", count: head.displayWidth)
+    let indent = String(repeating: " ", count: head.displayWidth)
     return text.wrapped(width: columns, indent: head, continuation: indent).map { $0 + "\n" }
       .joined()
   }
@@ -142,7 +142,7 @@ extension Console {
     guard let write = entry.revisions.lazy.compactMap(world.api.store.change).first else {
       return familiar(Narrator.sentence(entry, world, language))
     }
-    let objects: ObjectChanges = ObjectChanges(write, entry, ChangeReader(world))
+    let objects = ObjectChanges(write, entry, ChangeReader(world))
     let (english, chinese): (String, String) = (objects.name.english, objects.name.chinese)
     let action: Text =
       write.old == nil
@@ -205,7 +205,7 @@ extension Console {
         isMarked: isRewound && index == cursor.count - 1)
     }
     if shown.isEmpty {
-      let none: Text = Text(
+      let none = Text(
         "No visible changes. Type forward to wait for the next one.",
         "没有可见的变化。输入 forward 可等待下一个变化。")
       text += prose(none[language], behind: "")
@@ -217,7 +217,7 @@ extension Console {
   mutating func suggestChanges() {
     guard !hasSuggestedChanges else { return }
     hasSuggestedChanges = true
-    let text: Text = Text(
+    let text = Text(
       "(step and back move by internal events. forward and rewind move by visible changes, and changes lists them.)\n",
       "（step 和 back 按内部事件移动。forward 和 rewind 按可见的变化移动，changes 可列出这些变化。）\n")
     say(laidOut(Outcome(err: text[language])))

@@ -20,7 +20,7 @@ extension ObjectChanges {
     guard isWarning || isProbeKill || reason == "Pulling" || Self.notableEvents.contains(reason),
       let kind = reader.world.api.types.firstIndex(where: { $0.resource.kind == object.kind })
     else { return [] }
-    let key: ObjectKey = ObjectKey(object.namespace, object.name)
+    let key = ObjectKey(object.namespace, object.name)
     let name: Text = Self.name(object.kind, key)
     let message: String = event.message.oneLine
     let source: String = event.source.component

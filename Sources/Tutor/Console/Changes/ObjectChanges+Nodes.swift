@@ -54,7 +54,7 @@ extension ObjectChanges {
       !new.isEmpty, new != holder(write.old)
     else { return [] }
     // A holder's identity is its host name and a UUID.
-    let host: String = String(new.prefix { $0 != "_" })
+    let host = String(new.prefix { $0 != "_" })
     return [
       VisibleChange(
         .leader, Text(name: actor),

@@ -5,7 +5,7 @@ import Resources
 extension ObjectChanges {
   var endpoints: [VisibleChange] {
     guard let service = write.record.metadata.labels[EndpointSlice.serviceLabel] else { return [] }
-    let key: ObjectKey = ObjectKey(write.key.namespace, service)
+    let key = ObjectKey(write.key.namespace, service)
     let name: String = Self.name("Service", key).english
     var (added, removed): ([Endpoint], [Endpoint]) = difference(in: Self.ready)
     func change(_ kind: VisibleChange.Kind, by actor: String, _ text: Text) -> VisibleChange {

@@ -95,7 +95,7 @@ struct PacketReader {
         Text("receives \(title.english) from \(origin)", "收到来自 \(origin) 的\(title.chinese)"),
         .packet(flight.path), key: here + summary.category)
     }
-    var action: Text = Text(
+    var action = Text(
       "sends \(title.english) for \(summary.destination) to \(here)",
       "将目标为 \(summary.destination) 的\(title.chinese)发往 \(here)")
     if let before = earlier?.packet {

@@ -55,7 +55,7 @@ package struct VisibleChange: Sendable {
   /// The event that made the change; nil for a fault and its immediate effects.
   package internal(set) var event: EventID?
   /// The point in time just after the change. Several changes can share one.
-  package internal(set) var place: TimelinePosition = TimelinePosition(events: 0, injections: 0)
+  package internal(set) var place = TimelinePosition(events: 0, injections: 0)
   /// The number of earlier repetitions that this change also stands for.
   package internal(set) var repetitions: Int = 0
 

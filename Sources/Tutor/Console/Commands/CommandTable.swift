@@ -35,7 +35,7 @@ package struct CommandTable<Owner>: Sendable {
       _ names: String..., aliases: [String] = [], summary: Text,
       arguments: TutorCommand.Arguments = .none, action: @escaping @Sendable (inout Owner) -> Void
     ) {
-      let command: TutorCommand = TutorCommand(
+      let command = TutorCommand(
         names: names, aliases: aliases, summary: summary, usage: summary, arguments: arguments)
       self.init(command) { owner, _ in action(&owner) }
     }

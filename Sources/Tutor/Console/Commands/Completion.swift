@@ -142,7 +142,7 @@ extension Console {
   /// Commands and flags of helm, then releases and files.
   private func helmCandidates(_ words: [String], _ current: String) -> [Suggestion] {
     let flags: [FlagSpec] = Helm().flags(of: words)
-    let line: PartialCommandLine = PartialCommandLine(words, flags)
+    let line = PartialCommandLine(words, flags)
     switch line.flag?.name {
     case "namespace": return names(of: Catalog.namespaces, in: "").map { ($0, "") }
     case "output": return ["json", "table", "yaml"].map { ($0, "") }

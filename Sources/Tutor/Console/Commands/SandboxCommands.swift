@@ -1,7 +1,7 @@
 import Resources
 
 extension Console {
-  package static let table: CommandTable<Console> = CommandTable(rows)
+  package static let table = CommandTable<Console>(rows)
 
   private typealias Row = CommandTable<Console>.Row
   private static let rows: [Row] =
@@ -29,31 +29,31 @@ extension CommandTable.Row {
 
 /// The commands that several modes share.
 extension TutorCommand {
-  static let on: Self = Self(
+  static let on = Self(
     "on", summary: Text("run a command on a node or in a pod's network", "在节点上或 Pod 的网络中运行命令"),
     usage: Text(
       "on NODE|POD COMMAND\nRuns a Linux command on a node, or in a pod's network namespace with the node's tools, so it works even if the image lacks them. This is a tutor command; on a real cluster, use ssh for a node and kubectl debug or nsenter for a pod.",
       "on 节点|Pod 命令\n在节点上运行 Linux 命令，或借用节点的工具在 Pod 的网络命名空间中运行，因此镜像里没有该工具也能用。这是教学命令；在真实集群中，节点用 ssh，Pod 用 kubectl debug 或 nsenter。"
     ), arguments: .machines)
-  package static let ssh: Self = Self(SSHVerb())
-  package static let sleep: Self = Self(
+  package static let ssh = Self(SSHVerb())
+  package static let sleep = Self(
     "sleep", summary: Text("let simulated time pass", "让模拟时间流逝"),
     usage: Text(
       "sleep SECONDS\nAdvances the simulated clock. It returns at once in real time.",
       "sleep 秒数\n推进模拟时钟，不需要真的等待。"))
-  package static let view: Self = Self(
+  package static let view = Self(
     "view", aliases: ["视图"], summary: Text("show a live picture in your browser", "在浏览器中查看实时视图"),
     usage: Text(
       "view [off]\nPrints the URL of a page that draws the cluster and follows every command. The page is read-only, and view is not recorded. view off stops serving it. To read a file, use cat or vi.",
       "view [off]\n显示一个网页的地址，该页面会画出集群并跟随每条命令更新。页面是只读的，view 也不会写入记录。view off 关闭实时视图。也可以输入“视图”。查看文件请用 cat 或 vi。"
     ), arguments: .words(["off"]))
-  package static let lessons: Self = Self("lessons", summary: Text("list the lessons", "列出课程"))
-  package static let open: Self = Self(
+  package static let lessons = Self("lessons", summary: Text("list the lessons", "列出课程"))
+  package static let open = Self(
     "open", "learn", summary: Text("open LESSON: open a lesson", "open 课程：打开一课"),
     usage: Text(
       "open LESSON\nOpens a lesson by name or number, where you left off. lessons lists them.",
       "open 课程\n按名称或编号打开一课，从上次的位置继续。lessons 可列出所有课程。"), arguments: .lessons)
-  package static let progress: Self = Self(
+  package static let progress = Self(
     "progress", summary: Text("show your progress and score", "你的进度与得分"),
     usage: Text(
       "progress\nLists the steps of the open lesson with your points. Outside a lesson, lists the lessons with your results.",
@@ -65,22 +65,22 @@ extension TutorCommand {
     Self("interview", summary: Text("practice interview questions", "练习面试题")),
     Self("exam", summary: Text("take a practice exam", "参加模拟考试")),
   ]
-  package static let glossary: Self = Self(
+  package static let glossary = Self(
     "glossary", aliases: ["术语"], summary: Text("glossary TERM: look up a term", "glossary 术语：查询术语"),
     arguments: .terms)
-  package static let language: Self = Self(
+  package static let language = Self(
     "lang", summary: Text("lang en|zh-Hans: switch the language", "lang en|zh-Hans：切换语言"),
     arguments: .words(Language.allCases.map(\.rawValue)))
-  package static let transcript: Self = Self(
+  package static let transcript = Self(
     "transcript",
     summary: Text(
       "show the transcript's path; transcript off stops recording", "显示记录文件的路径；transcript off 停止记录"),
     arguments: .words(["off"]))
-  package static let exit: Self = Self(
+  package static let exit = Self(
     "exit", summary: Text("leave a node, a shell or the session", "退出节点、shell 或会话"),
     usage: Text(
       "exit\nLeaves the current node or shell, or else ends the session.",
       "exit\n退出当前节点或 shell；否则结束会话。"))
-  package static let quit: Self = Self(
+  package static let quit = Self(
     "quit", summary: Text("save your progress and exit", "保存进度并退出"))
 }

@@ -3,7 +3,7 @@ import Resources
 
 /// The notes about limitations. They belong to the session, so rewinding does not repeat them.
 struct Notes: Sendable {
-  fileprivate var shown: LimitationLog = LimitationLog()
+  fileprivate var shown = LimitationLog()
   /// The number of entries in the world's log that have been seen.
   fileprivate var position: Int = 0
   fileprivate var pending: [String] = []

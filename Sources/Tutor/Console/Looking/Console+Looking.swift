@@ -60,7 +60,7 @@ extension Console {
     guard !isAccessible else {
       return .init(sign: Text("(changed)", "（有变化）")[language], legend: "")
     }
-    let legend: Text = Text(
+    let legend = Text(
       "(◂ marks the lines that changed since you last ran this command.)\n",
       "（◂ 标出自上次运行这条命令以来有变化的行。）\n")
     return .init(sign: "◂", legend: legend[language])

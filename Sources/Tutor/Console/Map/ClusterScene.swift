@@ -14,7 +14,7 @@ struct ClusterScene {
   private let world: World
   private let language: Language
   private let status: ClusterStatus
-  private(set) var panorama: Panorama = Panorama()
+  private(set) var panorama = Panorama()
   /// The ids of the components that are shown.
   private(set) var ids: [Component: String] = [:]
   /// The components by id.

@@ -42,7 +42,7 @@ struct ClusterStatus {
   /// The number of nodes that are searched for flanneld.
   private static let sampledNodes: Int = 12
 
-  static let cutOff: Text = Text("cut off", "网络中断")
+  static let cutOff = Text("cut off", "网络中断")
 
   init(_ world: World) {
     self.world = world

@@ -4,8 +4,8 @@ import Resources
 struct ChangesVerb: ConsoleVerb {
   let names: [String] = ["changes"]
   let onlyLooks: Bool = true
-  let summary: Text = Text("list what the last command changed", "列出上一条命令带来的变化")
-  let usage: Text = Text(
+  let summary = Text("list what the last command changed", "列出上一条命令带来的变化")
+  let usage = Text(
     "changes\nLists the visible changes that followed the last command, with the time since that command. Read-only commands are skipped, heartbeats are left out, and repetitions are grouped.",
     "changes\n列出上一条命令之后的可见变化，以及每个变化距该命令的时间。只读命令会被跳过，心跳不会列出，重复的变化会合并显示。")
 
@@ -24,13 +24,13 @@ struct MoveByChangesVerb: ConsoleVerb {
   let usage: Text
   private let direction: Int
 
-  static let forward: MoveByChangesVerb = MoveByChangesVerb(
+  static let forward = MoveByChangesVerb(
     names: ["forward"], summary: Text("advance to the next visible change", "前进到下一个可见的变化"),
     usage: Text(
       "forward [N]\nAdvances by one visible change, or by N. In the present, time runs until the next change, for up to 15 simulated minutes. rewind undoes it.",
       "forward [N]\n前进一个可见的变化，或 N 个。如果已在最新时刻，时间会继续推进，直到出现下一个变化，最多推进 15 分钟（模拟时间）。rewind 可撤销这一步。"),
     direction: 1)
-  static let rewind: MoveByChangesVerb = MoveByChangesVerb(
+  static let rewind = MoveByChangesVerb(
     names: ["rewind"], summary: Text("go back by one visible change", "后退一个可见的变化"),
     usage: Text(
       "rewind [N]\nGoes back by one visible change, or by N. Commands then see the cluster as it was. forward undoes it, and exit returns to the present.",

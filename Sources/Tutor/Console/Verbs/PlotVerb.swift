@@ -8,8 +8,8 @@ import Tree
 struct PlotVerb: ConsoleVerb {
   let names: [String] = ["plot"]
   let onlyLooks: Bool = true
-  let summary: Text = Text("chart an HPA's metric and replicas over time", "画出 HPA 的指标和副本数随时间的变化")
-  let usage: Text = Text(
+  let summary = Text("chart an HPA's metric and replicas over time", "画出 HPA 的指标和副本数随时间的变化")
+  let usage = Text(
     "plot [hpa/NAME] [-n NAMESPACE] [--since DURATION]\nCharts the first metric and the desired replicas of a HorizontalPodAutoscaler, from the history of its status. The name is optional if there is only one. A real cluster keeps no such history; use kubectl get hpa --watch, or Prometheus and Grafana.",
     "plot [hpa/名称] [-n 命名空间] [--since 时长]\n根据 HPA 状态的历史，画出第一个指标和期望副本数的变化。只有一个 HPA 时可以省略名称。真实集群不保存这些历史，可以用 kubectl get hpa --watch，或者 Prometheus 和 Grafana。"
   )

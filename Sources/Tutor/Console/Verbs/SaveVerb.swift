@@ -49,7 +49,7 @@ struct Saving: Sendable {
     }
   }
 
-  static let keyWarning: Text = Text(
+  static let keyWarning = Text(
     "kubestep: warning: this file contains a private key. Keys made in kubestep are weak by design, and anyone can recover them. Never use one on a real system.\n",
     "kubestep: 警告：该文件含有私钥。kubestep 生成的密钥是刻意简化的弱密钥，任何人都能还原，切勿用于真实系统。\n")
 }

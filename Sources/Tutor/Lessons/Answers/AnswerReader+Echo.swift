@@ -2,7 +2,7 @@ import Resources
 
 /// Telling the learner how a line was read.
 extension AnswerReader {
-  static let notUnderstood: Text = Text(
+  static let notUnderstood = Text(
     "That isn't one clear answer, so it doesn't count as an attempt.", "没能读出明确的答案，这次不算作答。")
 
   /// True when the line is the answer and nothing else, so that an echo would only repeat it.

@@ -12,7 +12,7 @@ extension AnswerReader {
   ///
   /// - Parameter isStrict: true to require that the choice has all of the line's keywords.
   func suggestion(for line: String, isStrict: Bool) -> String? {
-    let phrase: Phrase = Phrase(line)
+    let phrase = Phrase(line)
     guard phrase.tokens.count <= 40, !Self.doubts.occurs(in: phrase.words),
       !Vocabulary.rejections.occurs(in: phrase.words)
     else { return nil }
@@ -86,17 +86,17 @@ extension AnswerReader {
         [pair.0, pair.1].allSatisfy { $0.hasHan && !"的了是会在它我吧不没".contains($0) }
       }.map { $0 + $1 }
       for word in content + pairs {
-        let keyword: Keyword = Keyword(text: word, isNegated: isNegated)
+        let keyword = Keyword(text: word, isNegated: isNegated)
         if !found.contains(keyword) { found.append(keyword) }
       }
     }
     return found
   }
 
-  private static let doubts: PhraseList = PhraseList(
+  private static let doubts = PhraseList(
     "or|either|unless|except|other than|anything but|more than|less than|或|还是说|除了|超过|不到")
 
-  private static let negations: PhraseList = PhraseList(
+  private static let negations = PhraseList(
     """
     not|no|never|none|nothing|nobody|neither|nor|without|cannot|can't|won't|don't|doesn't|isn't
     aren't|wasn't|wouldn't|shouldn't|didn't|isnt|dont|doesnt|cant|wont|unlikely|doubt|不|没|无|非|未

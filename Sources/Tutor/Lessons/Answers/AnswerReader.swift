@@ -109,13 +109,13 @@ package struct AnswerReader: Sendable {
 
   /// The plain answer in a text, or else its paraphrase.
   private func answer(in text: String, mayBeCommand: Bool, mayBeProse: Bool) -> [String]? {
-    let phrase: Phrase = Phrase(text)
+    let phrase = Phrase(text)
     let plain: [String]? = answer(in: phrase, mayBeCommand: mayBeCommand)
     guard let subject, phrase.tokens.count <= 2 * Self.maximumTokens, !Self.isShrug(text) else {
       return plain
     }
     if let plain, Self.isLiteral(text, plain), form != .word, form != .list { return plain }
-    let paraphrase: Paraphrase = Paraphrase(text, reader: self, subject: subject)
+    let paraphrase = Paraphrase(text, reader: self, subject: subject)
     if paraphrase.isAmbiguousPosition { return nil }
     // An unknown word may be a near miss, so it is not marked.
     let known: [String] = candidates.flatMap {

@@ -8,7 +8,7 @@ enum Vocabulary {
     """
 
   /// Words that can precede an answer without changing it.
-  static let leading: PhraseList = PhraseList(
+  static let leading = PhraseList(
     hedges + """
 
       so|just|still|simply|the|an|it|it's|its|is|are|was|be|that|that's|this|they|they're|there
@@ -21,7 +21,7 @@ enum Vocabulary {
       """)
 
   /// Words that can follow an answer without changing it.
-  static let trailing: PhraseList = PhraseList(
+  static let trailing = PhraseList(
     hedges + """
 
       right|correct|is right|is correct|is the answer|is my answer|is my guess|it is|isn't it|lol
@@ -30,23 +30,23 @@ enum Vocabulary {
       """)
 
   /// Words that withdraw what came before them.
-  static let corrections: PhraseList = PhraseList(
+  static let corrections = PhraseList(
     """
     no wait|wait no|wait|no sorry|sorry|oops|i mean|i meant|actually|no actually|actually no|no
     scratch that|make that|make it|or rather|on second thought|correction|不对|等等|等一下|哦不|啊不|错了
     说错了|打错了|改成|改为|改选|我是说|不|算了
     """)
 
-  static let reasons: PhraseList = PhraseList("because|since|因为|由于|毕竟")
-  static let rejections: PhraseList = PhraseList(
+  static let reasons = PhraseList("because|since|因为|由于|毕竟")
+  static let rejections = PhraseList(
     "is wrong|is incorrect|is false|is not right|isn't right|是错的|是错误的|不正确")
-  static let exclusions: PhraseList = PhraseList(
+  static let exclusions = PhraseList(
     "not|and not|but not|rather than|instead of|不是|而不是|不选|而非")
-  static let contrasts: PhraseList = PhraseList("but|it's|而是|是|选")
-  static let alternatives: PhraseList = PhraseList("or|but|unless|或|或者|但|不过|除非")
+  static let contrasts = PhraseList("but|it's|而是|是|选")
+  static let alternatives = PhraseList("or|but|unless|或|或者|但|不过|除非")
 
   /// Words that reverse or limit their neighbors, so they are never ignored.
-  static let qualifiers: PhraseList = PhraseList(
+  static let qualifiers = PhraseList(
     """
     not|no|never|none|nothing|nobody|nowhere|neither|nor|without|cannot|can't|won't|don't|doesn't
     isn't|aren't|wasn't|wouldn't|shouldn't|didn't|isnt|dont|doesnt|cant|wont|non|nope|except|but|or
@@ -55,29 +55,29 @@ enum Vocabulary {
     不|没|无|非|未|别|否|除|或|每|各|多|少|超过|以上|以下|以外|之外|错|半|加|减|如果|但
     """)
 
-  static let questions: PhraseList = PhraseList(
+  static let questions = PhraseList(
     "what|what's|whats|why|how|who|where|when|which|huh|什么|怎么|如何|为啥|哪|几|谁")
 
   /// Words that start the part of a choice that only explains or limits it.
-  static let subordinators: PhraseList = PhraseList(
+  static let subordinators = PhraseList(
     "because|since|until|unless|if|when|once|after|before|where|like|so|因为|所以|如果")
 
   /// Words that identify no choice on their own.
-  static let functionWords: PhraseList = PhraseList(
+  static let functionWords = PhraseList(
     "a|of|to|in|on|at|by|for|from|with|and|as|can|has|have|do|them|their|all|one|个|在|和|有|上|中|被|由|都")
 
   /// Words that sentences have and commands do not.
-  static let grammar: PhraseList = PhraseList(
+  static let grammar = PhraseList(
     "the|is|are|it|its|and|to|of|with|that|so|because|then|but|will|works|fails|still|should|isn't")
 
-  static let yes: PhraseList = PhraseList(
+  static let yes = PhraseList(
     """
     yes|y|yeah|yep|yup|sure|true|of course|i think so|it does|it can|it will|it is|they do|they can
     they will|they are|you can|you do|yes it does|yes it can|yes it will|yes it is|yes they do
     yes they can|yes they will|是|对|能|会|可以|行|有|要|需要|没错|当然|能够
     """)
 
-  static let no: PhraseList = PhraseList(
+  static let no = PhraseList(
     """
     no|nope|nah|false|no way|never|probably not|definitely not|of course not|i think not|not at all
     i don't think so|it doesn't|it does not|it can't|it cannot|it won't|it will not|it isn't
@@ -87,14 +87,14 @@ enum Vocabulary {
     """)
 
   /// Ways to answer "how many" with zero.
-  static let zero: PhraseList = PhraseList(
+  static let zero = PhraseList(
     """
     none|no|no one|nothing|nobody|never|not one|not any|not a single one|无|没有|没了|都没有|一个也没有
     一个都没有|一个都不剩|一个也不剩|一个不剩|一个没有|一次也没有|一次都没有|一次也不会|一次都不会
     """)
 
   /// Words that go with any count.
-  static let counting: PhraseList = PhraseList(
+  static let counting = PhraseList(
     """
     exactly|about|around|roughly|approximately|total|in total|altogether|all|of them|at all|left
     remain|remaining|number|count|has|have|a total of|a minute later|pod|pods|container|containers
@@ -110,12 +110,12 @@ enum Vocabulary {
   ].map { PhraseList($0) }
 
   /// Words between the items of a list.
-  static let conjunctions: PhraseList = PhraseList("and|both|also|as well as|&|+|和|跟|与|及|以及|还有|都")
+  static let conjunctions = PhraseList("and|both|also|as well as|&|+|和|跟|与|及|以及|还有|都")
 
   /// Words between the items of a sequence.
-  static let sequence: PhraseList = PhraseList(
+  static let sequence = PhraseList(
     "first|next|last|finally|before|followed by|order|先|首先|再|然后|接着|最后|顺序")
 
-  static let everything: PhraseList = PhraseList(
+  static let everything = PhraseList(
     "all|all of them|all of the above|everything|全部|全选|全都|都对|都选|以上都对")
 }

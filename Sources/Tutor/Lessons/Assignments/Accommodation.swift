@@ -27,7 +27,7 @@ struct Accommodation: Sendable {
       return minutes
     }
     due = try entry["due"].mapping { field throws(LessonProblem) in
-      let deadline: Deadline = try Deadline(field, localOffset: localOffset)
+      let deadline = try Deadline(field, localOffset: localOffset)
       guard let standardDue else { throw field.problem("the assignment has no due to extend") }
       guard deadline.unixSeconds >= standardDue.unixSeconds else {
         throw field.problem("is earlier than the assignment's due, \(standardDue.text)")

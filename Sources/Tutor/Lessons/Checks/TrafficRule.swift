@@ -33,7 +33,7 @@ struct TrafficRule: Sendable {
   let peers: Peers
   let ports: [Ports]
 
-  static let everything: TrafficRule = TrafficRule(peers: .all, ports: allPorts)
+  static let everything = TrafficRule(peers: .all, ports: allPorts)
 
   /// - Parameter isCertain: whether an `ipBlock` must contain every address, and not just some.
   func includes(_ peer: TrafficPeer, isCertain: Bool) -> Bool {

@@ -15,7 +15,7 @@ final class ProblemLog: Sendable {
     var damaged: Set<[String]> = []
   }
 
-  private let state: Mutex<State> = Mutex(State())
+  private let state = Mutex<State>(State())
 
   /// The problems by file and line.
   var problems: [LessonProblem] {

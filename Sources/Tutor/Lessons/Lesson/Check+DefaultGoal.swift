@@ -86,9 +86,9 @@ extension Check {
     }
   }
 
-  private static let generic: Text = Text(
+  private static let generic = Text(
     "The result is as the task describes.", "结果符合任务要求。")
-  private static let response: Text = Text(
+  private static let response = Text(
     "The request gets the expected response.", "请求得到预期的响应。")
 
   private static func existence(_ name: String, _ exists: Bool) -> Text {

@@ -6,7 +6,7 @@ extension Goal {
   /// The author's wording as Markdown; nil for a plain check.
   func block(in language: Language) -> Block? {
     guard let text else { return nil }
-    var reader: MarkdownReader = MarkdownReader(text[language])
+    var reader = MarkdownReader(text[language])
     guard case .block(let block)? = try? reader.next(), !block.inlines.isEmpty else { return nil }
     return block
   }

@@ -28,7 +28,7 @@ final class WorldCache: Sendable {
 
   private static let capacity: Int = 24
   /// The most recently used entry is last.
-  private let entries: Mutex<[(key: Key, built: Built)]> = Mutex([])
+  private let entries = Mutex<[(key: Key, built: Built)]>([])
 
   func world(for key: Key, build: () -> Built) -> Built {
     let built = entries.withLock { $0.last { $0.key == key }?.built } ?? build()

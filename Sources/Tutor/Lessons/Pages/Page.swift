@@ -141,7 +141,7 @@ struct Page: Sendable {
 
   /// Columns where there is room for them, and otherwise a list item for each row.
   private mutating func show(_ table: MarkdownTable) {
-    let layout: TableLayout = TableLayout(table, columns: columns) { [isStyled] parts, width in
+    let layout = TableLayout(table, columns: columns) { [isStyled] parts, width in
       var style: Span.Style = .text
       return Marks.text(of: parts, isStyled: isStyled).wrapped(width: width).map {
         Marks.spans(of: $0, .text, &style)

@@ -5,7 +5,7 @@ import Synchronization
 /// while its cluster is still starting.
 package final class DeferredConsole: Sendable {
   private let build: @Sendable () -> Console
-  private let built: Mutex<Console?> = Mutex(nil)
+  private let built = Mutex<Console?>(nil)
 
   init(_ build: @escaping @Sendable () -> Console) { self.build = build }
 

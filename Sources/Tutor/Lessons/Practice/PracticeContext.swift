@@ -30,7 +30,7 @@ package struct PracticeContext: Sendable {
   package init(language: Language) { self.init(SessionSettings(language: language)) }
 
   /// The world of a question that names none.
-  package static let emptyConsole: Console = Console(Worlds.named("single") ?? WorldSetup())
+  package static let emptyConsole = Console(Worlds.named("single") ?? WorldSetup())
 
   /// The world that commands run in. Using it builds a pending world.
   package internal(set) var console: Console {

@@ -35,7 +35,7 @@ package struct Controls: Sendable {
   package var tasks: [TaskRow] = []
   package var secondsLeft: Int?
 
-  package static let confirmation: Controls = Controls([
+  package static let confirmation = Controls([
     Action("Yes", "是", "yes"), Action("No", "否", "no"),
   ])
 
@@ -49,14 +49,14 @@ package struct Controls: Sendable {
 }
 
 extension Controls.Action {
-  fileprivate static let next: Self = Self("Continue", "继续", "", isPrimary: true)
-  fileprivate static let previous: Self = Self("Look back", "回看", "previous")
-  fileprivate static let comeBack: Self = Self("Return", "返回", "return")
-  fileprivate static let hint: Self = Self("Hint", "提示", "hint")
-  fileprivate static let check: Self = Self("Check", "检查", "done")
-  fileprivate static let undo: Self = Self("Undo", "撤销", "undo")
-  fileprivate static let skip: Self = Self("Skip", "跳过", "skip")
-  fileprivate static let exit: Self = Self("Exit the shell", "退出 Shell", "exit")
+  fileprivate static let next = Self("Continue", "继续", "", isPrimary: true)
+  fileprivate static let previous = Self("Look back", "回看", "previous")
+  fileprivate static let comeBack = Self("Return", "返回", "return")
+  fileprivate static let hint = Self("Hint", "提示", "hint")
+  fileprivate static let check = Self("Check", "检查", "done")
+  fileprivate static let undo = Self("Undo", "撤销", "undo")
+  fileprivate static let skip = Self("Skip", "跳过", "skip")
+  fileprivate static let exit = Self("Exit the shell", "退出 Shell", "exit")
   fileprivate static let travel: [Self] = [
     Self("Rewind", "后退", "rewind"), Self("Forward", "前进", "forward"),
   ]
@@ -82,7 +82,7 @@ extension Console {
 extension Walkthrough {
   package var controls: Controls {
     guard confirmation == nil else { return .confirmation }
-    var controls: Controls = Controls(actions, answering: openReader)
+    var controls = Controls(actions, answering: openReader)
     if let task = currentTask, phase == .working, !isFree {
       let (scene, values): (Check.Scene, LiveValues) = (scene, values)
       var cache: Check.OutputCache = [:]
@@ -110,7 +110,7 @@ extension Walkthrough {
         .undo, .hint, Controls.Action("Solution", "解答", "solution"), .forfeit, .check,
       ]
     case .complete:
-      let interview: Controls.Action = Controls.Action("Interview questions", "面试题", "interview")
+      let interview = Controls.Action("Interview questions", "面试题", "interview")
       let next: Controls.Action? = course?.next(after: lesson.id).map {
         Controls.Action("Next lesson", "下一课", "open " + $0.id, isPrimary: true)
       }
@@ -128,7 +128,7 @@ extension Quiz {
     guard case .task(let task) = question.content else {
       return Controls([.hint, .forfeit], answering: openReader)
     }
-    var controls: Controls = Controls([.hint, .forfeit, .check])
+    var controls = Controls([.hint, .forfeit, .check])
     controls.checklist = zip(task.marks, task.judged(in: stage.console)).map { mark, isEarned in
       (stage.values(for: mark.words).filled(mark.words.inlines(in: language)), isEarned)
     }
@@ -168,9 +168,9 @@ extension Exam {
   }
 
   private var actions: [Controls.Action] {
-    let submit: Controls.Action = Controls.Action("Submit the exam", "交卷", "submit")
+    let submit = Controls.Action("Submit the exam", "交卷", "submit")
     guard stage.foreground.shellPrompt == nil else { return [submit, .exit] }
-    let next: Controls.Action = Controls.Action("Next task", "下一题", "next", isPrimary: true)
+    let next = Controls.Action("Next task", "下一题", "next", isPrimary: true)
     return [
       Controls.Action("Show the task", "显示题目", "objective"),
       flagged[current]

@@ -12,7 +12,7 @@ extension GuidedSession {
   }
 
   package func completions(_ line: String, cursor: Int) -> [Suggestion] {
-    let before: String = String(decoding: line.utf8.prefix(cursor), as: UTF8.self)
+    let before = String(decoding: line.utf8.prefix(cursor), as: UTF8.self)
     var words: [String] = before.split(separator: " ").map(String.init)
     let current: String = before.last == " " ? "" : words.popLast() ?? ""
     let commands: [TutorCommand] = commands

@@ -53,7 +53,7 @@ extension GuidedSession {
 
   func spans(_ write: (inout Page) -> Void) -> [Span] {
     let around: SessionSettings = surroundings
-    var page: Page = Page(
+    var page = Page(
       columns: around.columns, isAccessible: around.isAccessible, isStyled: around.isStyled,
       language: around.language)
     write(&page)
@@ -102,7 +102,7 @@ extension Walkthrough: GuidedSession {
   func handles(_ line: String) -> Bool {
     if Self.asksForHelp(line) || line.lowercased().hasPrefix("answer") { return true }
     guard confirmation != nil else { return false }
-    let plain: SentenceDetector = SentenceDetector(line, at: console)
+    let plain = SentenceDetector(line, at: console)
     return !plain.isQuestion && !plain.isPlea && !plain.hasOpenQuote
   }
 

@@ -13,7 +13,7 @@ package enum PromptReply {
 
   /// Returns nil for a line that the session should get.
   init?(to text: String, in session: some GuidedSession, glossary: Glossary) {
-    let line: SentenceDetector = SentenceDetector(text, at: session.promptConsole)
+    let line = SentenceDetector(text, at: session.promptConsole)
     guard !line.text.isEmpty else { return nil }
     let isSentence: Bool = line.isSentence
     guard isSentence || !line.startsWithCommand else { return nil }

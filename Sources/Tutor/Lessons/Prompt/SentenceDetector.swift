@@ -113,53 +113,53 @@ package struct SentenceDetector {
   }
 
   /// Shell keywords, and the exam's short name for kubectl.
-  private static let keywords: PhraseList = PhraseList(
+  private static let keywords = PhraseList(
     "if|then|else|elif|for|while|until|do|case|function|select|time|k")
 
   /// Commands that also start sentences.
-  private static let commandsInSpeech: PhraseList = PhraseList(
+  private static let commandsInSpeech = PhraseList(
     """
     why|help|which|who|where|wait|man|yes|do|then|if|while|until|start|stop|continue|finish|back
     sort|more|undo|forward|rewind|watch|step|slow|time
     """)
 
   /// Programs that people talk about, and whose first argument is never a predicate.
-  private static let tools: PhraseList = PhraseList(
+  private static let tools = PhraseList(
     "kubectl|docker|docker-compose|kubeadm|kubelet|etcdctl|minikube|gcloud|crictl|curl|ssh|ping")
 
-  private static let predicates: PhraseList = PhraseList(
+  private static let predicates = PhraseList(
     "is|does|did|was|will|says|said|keeps|means|not|fails|failed|cannot|doesnt|isnt|wont|what")
 
-  private static let openers: PhraseList = PhraseList(
+  private static let openers = PhraseList(
     """
     i|im|what|whats|wat|how|why|who|where|when|which|is|are|am|does|did|can|could|should|would|will
     please|sorry|explain|define|tell|it|its|this|that|the|my|stuck|lost|confused|huh|hmm|um|ugh|help
     hi|hey|thanks|thank|ok|okay|so|but|idk|dunno|nothing|wait|hint|skip|solution
     """)
 
-  private static let grammar: PhraseList = PhraseList(
+  private static let grammar = PhraseList(
     """
     i|im|me|my|we|you|it|its|this|that|these|the|a|an|one|is|are|am|was|were|do|does|did|can|cannot
     should|would|will|has|have|not|no|what|how|why|of|to|with|but|please|pls|here|there|now|again
     over|so|all|stuck|broken|wrong|dont|doesnt|isnt|wont|cant
     """)
 
-  private static let interjections: PhraseList = PhraseList(
+  private static let interjections = PhraseList(
     "so|but|and|ok|okay|wait|sorry|hmm|um|hey|hi|please|then|now|yes")
 
-  private static let questions: PhraseList = PhraseList(
+  private static let questions = PhraseList(
     """
     what|what's|whats|why|how|how's|who|who's|where|where's|which|huh|explain|define|tell me|do i
     can i|should i|can you|could you|am i|help
     """)
 
-  private static let chineseQuestions: PhraseList = PhraseList(
+  private static let chineseQuestions = PhraseList(
     "什么|啥|怎么|怎样|咋|如何|为何|哪|干嘛|干吗|是谁|解释")
 
-  private static let complaints: PhraseList = PhraseList(
+  private static let complaints = PhraseList(
     "doesn't work|does not work|didn't work|isn't working|not working")
 
-  private static let pleas: PhraseList = PhraseList(
+  private static let pleas = PhraseList(
     """
     i'm stuck|im stuck|i am stuck|i'm still stuck|i'm so stuck|i got stuck|i'm lost|im lost
     i am lost|confused|confusing|don't understand|dont understand|do not understand|don't get it
@@ -168,7 +168,7 @@ package struct SentenceDetector {
     """)
 
   /// The words around the term in a request for a definition.
-  private static let definitionFrame: PhraseList = PhraseList(
+  private static let definitionFrame = PhraseList(
     """
     what|what's|whats|is|are|a|an|the|does|do|mean|means|meaning of|meant by|stand for|exactly|again
     explain|define|definition of|tell me about|tell me|can you|could you|please|so|but|ok|wait|sorry

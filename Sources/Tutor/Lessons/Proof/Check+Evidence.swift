@@ -111,8 +111,8 @@ extension Console {
   /// ` (only a, b)` for the objects of the same kind and namespace as `pod/web`.
   func neighbors(of name: String) -> String {
     let scope: [Substring] = name.prefix { $0 != "/" }.split(separator: ":")
-    let kind: String = String(scope.last ?? "")
-    let selection: ObjectSelection = ObjectSelection(
+    let kind = String(scope.last ?? "")
+    let selection = ObjectSelection(
       kind: kind, namespace: scope.count > 1 ? String(scope[0]) : "default", selector: "")
     guard let names = records(selection)?.map({ $0.name }) else {
       return " (unknown resource type \(kind))"
@@ -135,7 +135,7 @@ extension Question {
   func evidence(in console: Console) -> String {
     var copy: Console = console
     var parts: [String] = copy.failures(of: experiment)
-    let scene: Check.Scene = Check.Scene(copy)
+    let scene = Check.Scene(copy)
     switch truth {
     case .choices(let choices):
       for choice in choices {

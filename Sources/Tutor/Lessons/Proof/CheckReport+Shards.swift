@@ -2,7 +2,7 @@ import Tree
 
 /// One of several equal parts of a proof, which separate processes can work on.
 package struct Shard: Sendable {
-  package static let whole: Shard = Shard(index: 0, count: 1)
+  package static let whole = Shard(index: 0, count: 1)
 
   let index: Int
   let count: Int

@@ -24,7 +24,7 @@ struct WalkState: Sendable {
   }
 
   /// The last pause, or the last event before the walk.
-  var position: Position = Position(event: -1)
+  var position = Position(event: -1)
   var startedAt: Instant = .zero
   /// The lines of `then` that have not run yet.
   var remainingLines: [String] = []

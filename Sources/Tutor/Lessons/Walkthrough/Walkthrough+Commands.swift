@@ -5,7 +5,7 @@ import Resources
 extension Walkthrough {
   private typealias Row = CommandTable<Walkthrough>.Row
 
-  package static let table: CommandTable<Walkthrough> = CommandTable(stepRows + courseRows) {
+  package static let table = CommandTable<Walkthrough>(stepRows + courseRows) {
     line in
     let parts: [String] = line.split(separator: " ", maxSplits: 1).map(String.init)
     return (parts.first?.narrowed ?? "next", parts.count > 1 ? parts[1].trimmed : "")

@@ -61,7 +61,7 @@ extension Walkthrough {
 
   /// The hint that addresses what is wrong with this attempt.
   func diagnosis(of task: Task) -> Task.Hint? {
-    let scene: Check.Scene = Check.Scene(console, lastLine: lastLine, lastExit: console.exit)
+    let scene = Check.Scene(console, lastLine: lastLine, lastExit: console.exit)
     return task.hints.first { !$0.when.isEmpty && $0.when.allHold(in: scene) }
   }
 
@@ -76,8 +76,8 @@ extension Walkthrough {
     show(part: "hint " + hint.id)
   }
 
-  private static let free: Text = Text(" (free)", "（不扣分）")
-  private static let repeated: Text = Text(" (repeated, free)", "（重复显示，不扣分）")
+  private static let free = Text(" (free)", "（不扣分）")
+  private static let repeated = Text(" (repeated, free)", "（重复显示，不扣分）")
 
   /// Counts a hint and says what it costs. A task keeps its last point.
   private mutating func charge() -> Text {

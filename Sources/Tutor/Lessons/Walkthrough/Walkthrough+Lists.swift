@@ -92,7 +92,7 @@ extension Walkthrough {
         hasPassed ? .passed : isComplete ? .notPassed : .started,
         score: (keptScore.points, score.possible))
     }
-    let advice: Text = Text(
+    let advice = Text(
       "To start a lesson, type open and its name or number.", "输入 open 加课程名或编号即可开始一课。")
     return CourseList(course, progress: progress, current: lesson.id)
       .text(language, columns: console.columns)

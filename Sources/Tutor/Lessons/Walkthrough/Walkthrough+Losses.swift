@@ -9,7 +9,7 @@ extension Walkthrough {
     for (place, result) in score.steps.enumerated() where result.points < result.possible {
       let (lost, reason) = (result.possible - result.points, result.reasonForLoss)
       let title: String = text.step(result.id)?.title ?? result.id
-      let row: Text = Text(
+      let row = Text(
         "Step \(place + 1) (\(title)): \(lost) \(lost == 1 ? "point" : "points") for \(reason.english).",
         "第 \(place + 1) 步（\(title)）：\(reason.chinese)，扣 \(lost) 分。")
       lines += row[language].hanging(behind: "  ", width: columns)
@@ -31,7 +31,7 @@ extension StepResult {
     }
     if sawSolution { return Text("viewing the solution", "查看了解答") }
     let count: Int = hints - (sawSolutionAsHint ? 1 : 0)
-    let used: Text = Text(count == 1 ? "a hint" : "\(count) hints", "使用了 \(count) 条提示")
+    let used = Text(count == 1 ? "a hint" : "\(count) hints", "使用了 \(count) 条提示")
     guard sawSolutionAsHint else {
       return count > 0 ? used : Text("an earlier attempt", "沿用之前的成绩")
     }

@@ -85,7 +85,7 @@ extension Walkthrough {
         continue
       }
       for (index, change) in ChangeReader(world).changes(in: entry).enumerated() {
-        let position: WalkState.Position = WalkState.Position(event: number, change: index)
+        let position = WalkState.Position(event: number, change: index)
         if position > start, pattern.matches(change, world) { return position }
       }
     }

@@ -75,7 +75,7 @@ package struct Walkthrough: Sendable {
   var world: Console?
   /// The console's line that is under way.
   var running: String?
-  var walkState: WalkState = WalkState()
+  var walkState = WalkState()
   /// The lesson as it is where the learner left it to visit an earlier step; one at most.
   var home: [Walkthrough] = []
   /// Steps that are to be visited next.

@@ -67,9 +67,9 @@ package struct Grade: Hashable, Sendable {
   package var screen: Screen = .notCompared
   package var mark: PassMark = .lesson
   /// Digests that copies of this work share.
-  package var fingerprints: Fingerprints = Fingerprints()
+  package var fingerprints = Fingerprints()
   /// What the search for near copies compares. Reports leave it out.
-  package var inputs: InputProfile = InputProfile()
+  package var inputs = InputProfile()
 
   /// Only the HTML report has an outline and a replay page.
   package var outline: StepOutline?

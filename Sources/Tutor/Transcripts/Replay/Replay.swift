@@ -33,9 +33,9 @@ package struct Replay: Sendable {
   private let translatesNames: Bool
   private let provenance: Provenance?
   private let isFromThisEngine: Bool
-  private var names: GeneratedNames = GeneratedNames()
-  private var numbers: GeneratedNumbers = GeneratedNumbers()
-  private var tally: Tally = Tally()
+  private var names = GeneratedNames()
+  private var numbers = GeneratedNumbers()
+  private var tally = Tally()
 
   /// - Parameters:
   ///   - part: the transcript's last part by default.

@@ -5,7 +5,7 @@ import Messages
 package enum NetworkToolLimitations {
   package static let tables: [LimitationTable] = [commands, internet, swarm, kernel]
 
-  private static let commands: LimitationTable = LimitationTable(
+  private static let commands = LimitationTable(
     "Options and subcommands of network commands",
     [
       .init(
@@ -19,7 +19,7 @@ package enum NetworkToolLimitations {
           "常用选项可以使用；其他真实存在的选项会给出提示。"))
     ])
 
-  package static let swarm: LimitationTable = LimitationTable(
+  package static let swarm = LimitationTable(
     "Swarm service discovery",
     prefix: Text("the virtual IP of the Swarm service ", "Swarm 服务的虚拟 IP："),
     [
@@ -39,10 +39,10 @@ package enum NetworkToolLimitations {
     return note.subject[.english].split(separator: ".").last.map(String.init)
   }
 
-  private static let instead: Text = Text(
+  private static let instead = Text(
     "Leave it out, or try it on a real Linux machine.", "请去掉它，或在真实的 Linux 机器上尝试。")
 
-  static let internet: LimitationTable = LimitationTable(
+  static let internet = LimitationTable(
     "The internet", prefix: Text("the internet host ", "互联网主机 "),
     [
       .init(
@@ -54,7 +54,7 @@ package enum NetworkToolLimitations {
           "要测试外网连通性，请使用 example.com、google.com、baidu.com 或 8.8.8.8。"))
     ])
 
-  static let kernel: LimitationTable = LimitationTable(
+  static let kernel = LimitationTable(
     "Kernel parameters", prefix: Text("the kernel parameter ", "内核参数 "),
     [
       .init(
@@ -65,7 +65,7 @@ package enum NetworkToolLimitations {
     ],
     describe: { FlagTables.network["sysctl *"].description(of: $0) })
 
-  static let partialListing: Limitation = Limitation(
+  static let partialListing = Limitation(
     Text("the full list of sysctl -a", "sysctl -a 的完整列表"),
     real: Text("A real kernel has about a thousand parameters.", "真实的内核有上千个参数。"),
     instead: Text("The model has only those listed here.", "模型只有这里列出的参数。"))

@@ -5,16 +5,16 @@ import Messages
 package enum NginxLimitations {
   package static let tables: [LimitationTable] = [directives, controllerFlags]
 
-  private static let instead: Text = Text(
+  private static let instead = Text(
     "Here only its syntax is checked. Static files, rewrites, headers, access rules, TLS and HTTP proxying do work.",
     "这里只检查其语法。静态文件、重写、响应头、访问控制、TLS 和 HTTP 代理都会生效。")
-  private static let prefix: Text = Text("the nginx directive ", "nginx 指令 ")
+  private static let prefix = Text("the nginx directive ", "nginx 指令 ")
 
-  private static let directives: LimitationTable = LimitationTable(
+  private static let directives = LimitationTable(
     "nginx directives", prefix: prefix,
     NginxRule.names.filter(isIgnored).map { .init([$0], real: real($0), instead: instead) })
 
-  static let controllerFlags: LimitationTable = LimitationTable(
+  static let controllerFlags = LimitationTable(
     "ingress-nginx flags", prefix: Text("the ingress-nginx flag --", "ingress-nginx 的参数 --"),
     FlagTables.servers["ingress-nginx flags"].rows(
       instead: Text(

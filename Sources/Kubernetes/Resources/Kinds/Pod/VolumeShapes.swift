@@ -19,7 +19,7 @@ enum SourceShapes {
   }
 
   static let variable: Shape = .structure { variableSource }
-  private static let variableSource: Structure = Structure(
+  private static let variableSource = Structure(
     "EnvVarSource", .none,
     [
       FieldShape("fieldRef", field), FieldShape("resourceFieldRef", resource),

@@ -9,7 +9,7 @@ struct ComposeSources {
   struct Origin {
     var paths: [String] = []
     var directory: String = ""
-    var variables: StringMap = StringMap()
+    var variables = StringMap()
   }
 
   var origin: Origin {
@@ -18,7 +18,7 @@ struct ComposeSources {
 
   private(set) var files: [ComposeLoader.File] = []
   private(set) var directory: String = ""
-  private(set) var variables: StringMap = StringMap()
+  private(set) var variables = StringMap()
   private(set) var name: String = ""
   private(set) var profiles: [String] = []
 

@@ -18,7 +18,7 @@ struct Help {
 
   func text(of path: [String]) -> String {
     let verb: (any Verb)? = CommandTree.verb(path)
-    let page: HelpPage = HelpPage(path: verb?.path ?? path)
+    let page = HelpPage(path: verb?.path ?? path)
     let below: [String] = Kubectl.verbs.map(\.path).words(after: page.path)
     var sections: [[String]] = [page.summary, page.details].filter { $0 != .none }.map {
       $0[language].wrapped(width: Self.width)
@@ -44,10 +44,10 @@ struct Help {
     sections.append(
       [Text("Usage:", "用法：")[language]]
         + "\(page.title) \(usage)".wrapped(width: Self.width, indent: "  ", continuation: "    "))
-    let more: Text = Text(
+    let more = Text(
       "Use \"\(page.title) <command> --help\" for help on a command.",
       "使用 \"\(page.title) <命令> --help\" 查看某个命令的帮助。")
-    let global: Text = Text(
+    let global = Text(
       "Use \"kubectl options\" for the global options that every command accepts.",
       "使用 \"kubectl options\" 查看所有命令都支持的全局选项。")
     sections.append((below.isEmpty ? [] : [more[language]]) + [global[language]])
@@ -56,7 +56,7 @@ struct Help {
 
   /// Each flag as `-c, --container='':` with its default value, and its description below.
   func options(of verb: any Verb) -> [String] {
-    let page: HelpPage = HelpPage(path: verb.path)
+    let page = HelpPage(path: verb.path)
     let flags: [FlagSpec] = NewerFlags.applied(to: page.flags(of: verb), of: verb.path, in: release)
       .filter { NewerFeatures.commands["--" + $0.name] == nil }.sorted { $0.name.precedes($1.name) }
     let entries: [[String]] = flags.map { flag in

@@ -39,7 +39,7 @@ struct HelpPage {
   static func describedFlags(of verb: (any Verb)?) -> [FlagSpec] {
     var found: [FlagSpec] = []
     for owner in [verb, OptionsVerb()].compactMap({ $0 }) {
-      let page: HelpPage = HelpPage(path: owner.path)
+      let page = HelpPage(path: owner.path)
       for flag in page.flags(of: owner) where !found.contains(where: { $0.name == flag.name }) {
         found.append(
           FlagSpec(
@@ -53,7 +53,7 @@ struct HelpPage {
   private var entry: Value? { Self.entries[path.isEmpty ? "kubectl" : path.joined(separator: " ")] }
 
   /// The pages by command, parsed on first use.
-  static let entries: Fields = Fields(
+  static let entries = Fields(
     EmbeddedFiles.paths.filter { $0.hasPrefix("help/") }.flatMap { path -> [(String, Value)] in
       EmbeddedFiles.document(path).object?.map { ($0.key, $0.value) } ?? []
     })

@@ -71,7 +71,7 @@ struct DebugVerb: Verb {
   ) throws(Halt) {
     let target = Target(
       Catalog.pods, kubectl.resource(Catalog.pods), pod.text("metadata", "namespace"), pod.name)
-    var attachment: Attachment = Attachment(
+    var attachment = Attachment(
       pod: pod, container: container, stdin: debugOptions.hasInput, tty: debugOptions.hasTerminal,
       isQuiet: debugOptions.isQuiet)
     attachment.openPipe(&kubectl)

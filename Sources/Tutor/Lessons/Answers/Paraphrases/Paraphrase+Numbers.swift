@@ -131,6 +131,6 @@ extension Paraphrase {
     """.replacing(" ", with: ", ").replacing("\n", with: ", ")
   ).terms
 
-  private static let comparisons: PhraseList = PhraseList(
+  private static let comparisons = PhraseList(
     "than|over|under|above|below|by|at most|up to|overhead|超过|以上|以下|大于|小于|开销")
 }

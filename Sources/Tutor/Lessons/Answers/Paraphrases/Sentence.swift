@@ -28,7 +28,7 @@ struct Sentence {
   }
 
   private(set) var clauses: [Clause] = []
-  private var current: Clause = Clause()
+  private var current = Clause()
   /// Chinese characters in a row that no list knows.
   private var unknown: [String] = []
 
@@ -164,7 +164,7 @@ struct Sentence {
     (.except, PhraseList("except|all but|everything but|apart from|other than|除了|除")),
   ]
 
-  private static let negations: PhraseList = PhraseList(
+  private static let negations = PhraseList(
     """
     not|no|never|none|nothing|nobody|no one|nowhere|neither|nor|cannot|can't|won't|don't|doesn't
     isn't|aren't|wasn't|wouldn't|shouldn't|couldn't|didn't|hasn't|haven't|isnt|arent|dont|doesnt
@@ -172,7 +172,7 @@ struct Sentence {
     不|没|没有|无|无法|非|未|缺|缺少|忘了|而不是|而非|一个都不|一个也不|一个都没|一个也没|一个不|一次都不|一次也不
     """)
 
-  private static let fillers: PhraseList = PhraseList(
+  private static let fillers = PhraseList(
     """
     a|an|the|it|it's|its|itself|is|are|was|were|be|been|being|am|that|that's|this|these|those|they
     they're|them|their|there|there's|here|i|i'd|i'm|i'll|my|we|you|you'd|you'll|your|he|she|him|his

@@ -5,7 +5,7 @@ import Typography
 extension Exam {
   private typealias Row = CommandTable<Exam>.Row
 
-  package static let table: CommandTable<Exam> = CommandTable(rows + Row.common) { line in
+  package static let table = CommandTable<Exam>(rows + Row.common) { line in
     let words: [String] = line.narrowed.split(separator: " ", maxSplits: 1).map(String.init)
     return words.first.map { ($0.lowercased(), words.count > 1 ? words[1].trimmed : "") }
   }

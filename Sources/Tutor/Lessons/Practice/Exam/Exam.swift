@@ -21,7 +21,7 @@ package struct Exam: StagedSession {
   package let tasks: [ExamTask]
   package let seed: UInt64
   package let minutes: Int
-  package var passMark: PassMark = PassMark(percent: Exam.mark)
+  package var passMark = PassMark(percent: Exam.mark)
   /// The lessons' titles, and which of them are there: where to go on from the report.
   let course: Course?
   package var stage: PracticeContext

@@ -11,7 +11,7 @@ package struct FormattedText: Hashable, Sendable {
   package let source: String
   package let format: Format
 
-  package static let empty: FormattedText = FormattedText("")
+  package static let empty = FormattedText("")
 
   package init(_ source: String, _ format: Format = .plain) {
     self.source = source.withoutControlCharacters.trimmed

@@ -54,7 +54,7 @@ struct GIFTReader {
     return card
   }
 
-  private static let unmatchedBrace: Omission = Omission(
+  private static let unmatchedBrace = Omission(
     reason: Text(
       "unmatched brace; a blank line ends a question, and a literal brace is written \\{ or \\}",
       "花括号不配对；空行表示题目结束，文字中的花括号应写成 \\{ 或 \\}"))

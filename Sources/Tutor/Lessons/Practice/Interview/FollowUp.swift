@@ -29,7 +29,7 @@ struct FollowUp: Sendable {
   var rightLetter: String { AnswerReader.letter(at: order.firstIndex(of: 0) ?? 0) }
 
   func reader(in language: Language) -> AnswerReader {
-    var reader: AnswerReader = AnswerReader(
+    var reader = AnswerReader(
       .choice, letters: order.indices.map(AnswerReader.letter),
       wordings: choices.map { $0.inlines(in: language).map(\.words).joined() })
     reader.prompts = Language.allCases.map(ask.spoken)

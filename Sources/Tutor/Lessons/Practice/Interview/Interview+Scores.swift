@@ -31,7 +31,7 @@ extension Interview {
   func followUpItems(at place: Int) -> [ScoredItem] {
     let replies: [String?] = place < results.count ? results[place].replies : []
     return followUps[place].enumerated().map { index, followUp in
-      var item: ScoredItem = ScoredItem(
+      var item = ScoredItem(
         id: questions[place].followUpID(at: index), kind: "follow-up", maximum: 1_000)
       guard index < replies.count else { return item }
       item.answer = replies[index]
@@ -45,7 +45,7 @@ extension Interview {
 
   /// The item's answer lists the points that the learner claims, and its truth lists all of them.
   private func selfAssessment(at place: Int) -> ScoredItem {
-    var item: ScoredItem = ScoredItem(id: questions[place].id, kind: "self-assessment", maximum: 0)
+    var item = ScoredItem(id: questions[place].id, kind: "self-assessment", maximum: 0)
     guard place < results.count, let covered = results[place].covered else { return item }
     let count: Int = results[place].count
     item.attempts = 1
@@ -56,7 +56,7 @@ extension Interview {
   }
 
   private func scoredAnswer(at place: Int) -> ScoredItem {
-    var item: ScoredItem = ScoredItem(id: questions[place].id, kind: "interview", maximum: 1_000)
+    var item = ScoredItem(id: questions[place].id, kind: "interview", maximum: 1_000)
     guard place < results.count else { return item }
     guard results[place].isScored else {
       return ScoredItem(id: item.id, kind: item.kind, outcome: .skipped, maximum: 0)

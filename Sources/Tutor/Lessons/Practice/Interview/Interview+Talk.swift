@@ -5,7 +5,7 @@ extension Interview {
   private typealias Row = CommandTable<Interview>.Row
 
   /// Only control words are the interview's own commands; everything else is what the learner says.
-  package static let table: CommandTable<Interview> = CommandTable(rows + Row.course + Row.common)
+  package static let table = CommandTable<Interview>(rows + Row.course + Row.common)
 
   private static let rows: [Row] = [
     Row(

@@ -84,9 +84,9 @@ extension PracticeProof {
       proveStyle(of: followUp, question.followUpID(at: index), in: question.location)
     }
     for language in Language.allCases {
-      var stage: PracticeContext = PracticeContext(language: language)
+      var stage = PracticeContext(language: language)
       stage.isHeadless = true
-      var talk: Interview = Interview([question], nil, marking: .followUps, seed: 1, on: stage)
+      var talk = Interview([question], nil, marking: .followUps, seed: 1, on: stage)
       for line in ["", "none"] { talk.type(line) }
       while let (followUp, index) = talk.openFollowUp {
         for problem in Self.problems(of: followUp, in: talk) {

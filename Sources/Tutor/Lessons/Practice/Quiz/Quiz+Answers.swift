@@ -178,7 +178,7 @@ extension Quiz {
 extension PracticeContext {
   /// The marks of a task, each with whether it is earned.
   mutating func list(_ task: TaskSpec, _ earned: [Bool]) {
-    let page: Page = Page(
+    let page = Page(
       columns: foreground.columns, isAccessible: foreground.isAccessible, isStyled: isStyled,
       language: language)
     for (mark, isEarned) in zip(task.marks, earned) {

@@ -5,7 +5,7 @@ extension Quiz {
   private typealias Row = CommandTable<Quiz>.Row
 
   /// A colon may also separate the argument: `answer：b`.
-  package static let table: CommandTable<Quiz> = CommandTable(rows + Row.course + Row.common) {
+  package static let table = CommandTable<Quiz>(rows + Row.course + Row.common) {
     let line: String = $0.narrowed
     let word: Substring = line.prefix { $0 != " " && $0 != ":" }
     return (word.lowercased(), String(line.dropFirst(word.count).drop { $0 == " " || $0 == ":" }))

@@ -8,7 +8,8 @@ from support import ROOT, run, write
 
 REFERENCE = (ROOT / "docs/commands.md").read_text()
 LEAVES = re.findall(r"^### kubestep (.+)", REFERENCE, re.MULTILINE)
-COMMANDS = sorted({"", *LEAVES, *(name.split()[0] for name in LEAVES)})
+DEVELOPMENT = ["bench", "fuzz", "integrity", "oracle", "reference"]
+COMMANDS = sorted({"", *LEAVES, *DEVELOPMENT, *(name.split()[0] for name in LEAVES)})
 CHINESE = re.compile("[\u4e00-\u9fff]")
 
 
@@ -30,10 +31,12 @@ def test_reference_is_current():
     assert run("reference").stdout == REFERENCE, "run: kubestep reference --lang en > docs/commands.md"
 
 
+def test_reference_leaves_out_development_subcommands():
+    assert set(LEAVES) & set(DEVELOPMENT) == set()
+
+
 def test_man_page_covers_the_reference():
-    public = REFERENCE.split("## Development subcommands")[0]
-    names = re.findall(r"^### kubestep (.+)", public, re.MULTILINE)
-    names += re.findall(r"`([A-Z_]+|\d+)`", public.split("## Exit codes")[1])
+    names = LEAVES + re.findall(r"`([A-Z_]+|\d+)`", REFERENCE.split("## Exit codes")[1])
     page = (ROOT / "packaging/kubestep.1").read_text()
     assert {"learn", "NO_COLOR", "130"} <= set(names)
     assert [name for name in names if rf"\fB{name}\fR" not in page] == []

@@ -46,10 +46,6 @@ struct ReferenceCommand: ParsableCommand {
     page.addPromptCommands()
     page.addExitCodes()
     page.addEnvironment()
-    page.heading(2, localized("Development subcommands", "开发用子命令"))
-    page.paragraph(
-      localized("These are not listed in `kubestep --help`.", "这些子命令不会出现在 `kubestep --help` 中。"))
-    try page.addSubcommands(of: DevCommands.self)
     Output.write(page.markdown)
   }
 }

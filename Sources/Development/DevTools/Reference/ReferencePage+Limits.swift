@@ -78,7 +78,7 @@ extension ReferencePage {
       "Everything on this page gets a `kubestep: not simulated` note, which says what the real feature does and what to try instead. "
         + "[What the model simulates](simulation.md) gives an overview.")
     page.paragraph(
-      "Each item says what to expect or to use instead. `kubestep reference --limits TOPIC` lists every flag of a topic, with what the real one does. "
+      "`kubestep reference --limits TOPIC` lists every name and flag of a topic, with what the real one does, also where this page says \"Varies.\" "
         + "`kubestep reference --limits` generates this page; do not edit it.")
     page.paragraph(
       topics.map { topic in
@@ -89,7 +89,8 @@ extension ReferencePage {
       page.heading(2, topic.title)
       for table in topic.tables.joined() {
         page.heading(3, table.title)
-        page.paragraph(summary(of: table.rows).joined(separator: "\n"))
+        page.table(
+          columns: ["Not simulated", "On a real system", "In kubestep"], summary(of: table.rows))
       }
     }
     return page
@@ -108,20 +109,22 @@ extension ReferencePage {
     return page
   }
 
-  /// An item for each run of rows with the same advice.
-  private static func summary(of rows: [LimitationTable.Row]) -> [String] {
-    var runs: [(names: [String], instead: Text)] = []
+  /// The cells for each run of rows with the same advice.
+  private static func summary(of rows: [LimitationTable.Row]) -> [[String]] {
+    var runs: [(names: [String], real: String, instead: Text)] = []
     for row in rows {
-      if runs.last?.instead != row.instead { runs.append(([], row.instead)) }
-      runs[runs.count - 1].names += row.names
-    }
-    return runs.map { names, instead in
-      var shown: [String] = names
-      while shown.count > 1, code(shown).count > min(130, 270 - instead.english.count) {
-        shown.removeLast()
+      if runs.last?.instead != row.instead { runs.append(([], row.real.english, row.instead)) }
+      let last: Int = runs.count - 1
+      runs[last].names += row.names
+      if runs[last].real != row.real.english || row.real == Limitation.undescribed {
+        runs[last].real = "Varies."
       }
+    }
+    return runs.map { names, real, instead in
+      var shown: [String] = names
+      while shown.count > 1, code(shown).count > 130 { shown.removeLast() }
       let rest: String = shown.count < names.count ? " and \(names.count - shown.count) more" : ""
-      return item(code(shown) + rest, [instead])
+      return [code(shown) + rest, escaped(real), escaped(instead.english)]
     }
   }
 

@@ -14,13 +14,19 @@ struct ReferencePage {
 
   /// Adds a table of terms, in Markdown, and their descriptions, in plain text.
   mutating func table(_ title: String, _ rows: [(term: String, description: String)]) {
+    table(
+      columns: [title, localized("Description", "说明")],
+      rows.map { [$0.term, Self.escaped($0.description)] })
+  }
+
+  /// Adds a table whose cells are in Markdown.
+  mutating func table(columns: [String], _ rows: [[String]]) {
     guard !rows.isEmpty else { return }
-    let lines = rows.map { row in
-      let cells = [row.term, Self.escaped(row.description)]
-      return "| " + cells.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ") + " |"
+    var lines: [String] = ([columns] + rows).map { cells in
+      "| " + cells.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ") + " |"
     }
-    let header = ["| \(title) | \(localized("Description", "说明")) |", "|---|---|"]
-    blocks.append((header + lines).joined(separator: "\n"))
+    lines.insert(String(repeating: "|---", count: columns.count) + "|", at: 1)
+    blocks.append(lines.joined(separator: "\n"))
   }
 
   static func escaped(_ text: String) -> String {

@@ -32,7 +32,7 @@ package enum APILimitations {
       + NewerPodFields.limitations(of: record, in: release)
       + SimulatedFields.unsimulated(in: record.tree, of: type.structure).compactMap {
         name -> Limitation? in
-        if NewerPodFields.isSimulated(name, in: release) { return nil }
+        if let change = NewerPodFields.simulatedFrom[name], release.has(change) { return nil }
         let shared = name.replacing("EphemeralContainer.", with: "Container.")
         return fields[shared, shownAs: name] ?? NewerPodFields.table[name] ?? unexplained(name)
       }
@@ -97,8 +97,15 @@ package enum APILimitations {
     let rest = Catalog.builtIn
       .flatMap { SimulatedFields.unsimulated(of: $0.structure, visited: &visited) }
       .filter { fields[$0] == nil }
+    let rows: [LimitationTable.Row] = fields.rows.map { row in
+      guard let minor = NewerPodFields.simulatedFrom[row.names[0]]?.origin.minor else { return row }
+      let instead = Text(
+        "It is simulated from Kubernetes 1.\(minor). In earlier releases, it is stored but has no effect.",
+        "从 Kubernetes 1.\(minor) 起会模拟该字段。在更早的版本中只保存该设置，不会生效。")
+      return LimitationTable.Row(row.names, real: row.real, instead: instead)
+    }
     return LimitationTable(
-      fields.title, fields.rows + [LimitationTable.Row(rest, real: documented, instead: stored)])
+      fields.title, rows + [LimitationTable.Row(rest, real: documented, instead: stored)])
   }
 
   private static let documented = Text(

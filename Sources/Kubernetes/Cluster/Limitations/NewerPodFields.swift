@@ -29,11 +29,10 @@ enum NewerPodFields {
         instead: Text("Use hostname and subdomain.", "请使用 hostname 和 subdomain。")),
     ])
 
-  /// True for a field, as `Struct.field`, that has no effect in older releases but works in this one.
-  static func isSimulated(_ name: String, in release: Release) -> Bool {
-    name == "Container.resizePolicy" && release.has(.inPlaceResize)
-      || name == "PodSpec.resources" && release.has(.podLevelResources)
-  }
+  /// The fields, as `Struct.field`, that have no effect in older releases, and what makes each work.
+  static let simulatedFrom: [String: ReleaseChange] = [
+    "Container.resizePolicy": .inPlaceResize, "PodSpec.resources": .podLevelResources,
+  ]
 
   /// The notes for a pod's settings that `SimulatedFields` cannot tell from simulated ones.
   static func limitations(of record: any Record, in release: Release) -> [Limitation] {

@@ -95,9 +95,9 @@ package struct Console: Sendable {
   /// The packet capture in progress: its file, and whether it belongs to a single line.
   var capture: CaptureRun?
   /// The packet that is being followed, and how far the learner has got.
-  package var traceWalk: TraceWalk? { didSet { listedTrace = nil } }
+  @Shared package var traceWalk: TraceWalk? { didSet { listedTrace = nil } }
   /// The packet that the last line listed with `trace --list`, for the live view.
-  var listedTrace: TraceWalk?
+  @Shared var listedTrace: TraceWalk?
   /// The last output of each read-only line.
   var recollection = Recollection()
   /// The program whose output is remembered at its end; held back until then where it is to be marked.

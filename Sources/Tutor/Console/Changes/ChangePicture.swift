@@ -12,7 +12,7 @@ struct ChangePicture {
     var isMarked: Bool = false
   }
 
-  let world: World
+  @Shared var world: World
   let language: Language
 
   /// With its sentence and a lesson's text, a picture must fit 24 rows.

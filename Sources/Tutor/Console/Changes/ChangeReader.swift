@@ -5,7 +5,7 @@ import Simulation
 /// Derives visible changes from a world's journal. It reads only what the journal and the store's
 /// history have kept, so the world does no extra work for it.
 package struct ChangeReader {
-  let world: World
+  @Shared var world: World
 
   package init(_ world: World) { self.world = world }
 

@@ -1,4 +1,5 @@
 import Cluster
+import Resources
 import Simulation
 
 /// A line tried on a still copy of the world, where nothing happens but what the line itself does.
@@ -22,8 +23,8 @@ struct Look: Sendable {
 
   let line: String
   let context: ProcessContext
-  private let beginning: World
-  private(set) var world: World
+  @Shared private var beginning: World
+  @Shared private(set) var world: World
   private var pid: Int
   /// The instants at which reads of the line have timed out.
   private var timeouts: [Instant] = []

@@ -11,7 +11,7 @@ struct ClusterScene {
   static let clientID: String = "Client kubectl"
   static let controlPlaneID: String = "ControlPlane"
 
-  private let world: World
+  @Shared private var world: World
   private let language: Language
   private let status: ClusterStatus
   private(set) var panorama = Panorama()

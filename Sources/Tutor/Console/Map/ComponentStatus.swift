@@ -36,7 +36,7 @@ struct ComponentStatus {
 
 /// Reads the condition of a cluster's components from a world.
 struct ClusterStatus {
-  let world: World
+  @Shared var world: World
   /// Not every cluster runs flanneld: there are other pod networks.
   private let hasFlannel: Bool
   /// The number of nodes that are searched for flanneld.

@@ -10,7 +10,7 @@ struct RequestLog {
   private static let searched: Int = 5_000
 
   private let console: Console
-  private let world: World
+  @Shared private var world: World
   private let components: [Component: String]
   private let shown: Set<String>
 

@@ -4,7 +4,7 @@ import Tree
 
 /// Where requests for a Service, an Ingress or an HTTPRoute end, for whoever asks why they fail.
 struct ExposureText {
-  private let world: World
+  @Shared private var world: World
   private let language: Language
 
   init(_ world: World, _ language: Language) {

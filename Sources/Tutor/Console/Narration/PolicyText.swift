@@ -3,7 +3,7 @@ import Resources
 
 /// Whom a NetworkPolicy is about and who enforces it; of a pod, the policies that select it.
 struct PolicyText {
-  private let world: World
+  @Shared private var world: World
   private let language: Language
 
   init(_ world: World, _ language: Language) {

@@ -4,7 +4,7 @@ import Resources
 /// The faults that keep a Service's requests from its pods; empty when all is well.
 struct ServiceFaults {
   private let service: Object<Service>
-  private let world: World
+  @Shared private var world: World
 
   init(_ service: Object<Service>, _ world: World) { (self.service, self.world) = (service, world) }
 

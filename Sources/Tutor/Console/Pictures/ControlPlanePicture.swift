@@ -4,7 +4,7 @@ import Typography
 
 /// The programs of a cluster: which machine each runs on, which one asks which, and what is down.
 package struct ControlPlanePicture {
-  private let world: World
+  @Shared private var world: World
   private let language: Language
   private let columns: Int
   private let status: ClusterStatus

@@ -59,7 +59,7 @@ package struct Walkthrough: Sendable {
   var index = 0
   var phase = Phase.reading
   /// The world as it was when the step began.
-  var beginning: Console
+  @Shared var beginning: Console
   /// The last line that went to the console.
   var lastLine = ""
   var truth: [String] = []
@@ -72,7 +72,7 @@ package struct Walkthrough: Sendable {
   package internal(set) var lastHint: String?
   var confirmation: Confirmation?
   /// The world that `return` puts back.
-  var world: Console?
+  @Shared var world: Console?
   /// The console's line that is under way.
   var running: String?
   var walkState = WalkState()

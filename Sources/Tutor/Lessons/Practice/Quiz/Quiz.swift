@@ -45,7 +45,7 @@ package struct Quiz: StagedSession {
   /// The course whose lessons the results point to; nil for imported questions.
   package var course: Course?
   /// The stage as it was when the question was asked.
-  private var initialStage: PracticeContext
+  @Shared private var initialStage: PracticeContext
   /// The questions that earned less than a full point, as they were worded.
   private var missed: [(result: Result, words: [Inline])] = []
 

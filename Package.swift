@@ -1,11 +1,16 @@
 // swift-tools-version: 6.1
 import PackageDescription
 
-/// For modules that do little work, which would take four times as long to compile optimized.
-let unoptimized: [SwiftSetting] = [
+/// For modules where the optimizer gains nothing that a user would notice. It takes five times as long.
+let neverOptimized: [SwiftSetting] = [
   .unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"], .when(configuration: .release))
 ]
-/// The tests link the objects of the release build, so that nothing is compiled twice.
+/// For small modules where much of the time goes. The frontend's flag overrides the `-Onone` of
+/// `scripts/build everyday`.
+let alwaysOptimized: [SwiftSetting] = [
+  .unsafeFlags(["-Xfrontend", "-O"], .when(configuration: .release))
+]
+/// The tests link the same objects as the program, so that nothing is compiled twice.
 let testable: [SwiftSetting] = [.unsafeFlags(["-enable-testing"])]
 /// `scripts/build` links the Swift runtime statically where it can: the program starts sooner and
 /// needs no toolchain. `--static-swift-stdlib` would also apply to the tests, where it fails.
@@ -38,7 +43,7 @@ func layer(_ name: String, sources: [Target], tests: [Target]) -> [Target] {
   for target in sources { target.path = "Sources/\(name)/\(target.name)" }
   for target in tests {
     target.path = "Tests/\(name)/\(target.name)"
-    target.swiftSettings = unoptimized
+    target.swiftSettings = neverOptimized
   }
   return sources + tests
 }
@@ -49,17 +54,17 @@ func layer(_ name: String, sources: [Target], tests: [Target]) -> [Target] {
 let support: [Target] = layer(
   "Support",
   sources: [
-    library("BigNumbers"),
-    library("Hashing"),
-    library("Tree", ["BigNumbers"]),
+    library("BigNumbers", [], alwaysOptimized),
+    library("Hashing", [], alwaysOptimized),
+    library("Tree", ["BigNumbers"], alwaysOptimized),
     library("GoTemplates", ["Tree"]),
-    library("Patterns"),
+    library("Patterns", [], alwaysOptimized),
     library("Messages"),
     library("Getopt", ["Messages"], embedsData: true),
     library("Typography"),
     library("Markdown", ["Tree"]),
-    library("Simulation", [heap]),
-    library("Sprig", ["Hashing", "Patterns", "Simulation", "Tree"], unoptimized),
+    library("Simulation", [heap], alwaysOptimized),
+    library("Sprig", ["Hashing", "Patterns", "Simulation", "Tree"], neverOptimized),
     .systemLibrary(name: "CYaml", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
     library("Manifest", ["Tree", "CYaml"]),
     library("CHeap"),
@@ -78,8 +83,8 @@ let support: [Target] = layer(
 let host: [Target] = layer(
   "Host",
   sources: [
-    library("Wire", [], testable),
-    library("Files", ["Tree", "Simulation"], testable),
+    library("Wire", [], alwaysOptimized + testable),
+    library("Files", ["Tree", "Simulation"], alwaysOptimized + testable),
     library("TLS", ["BigNumbers", "Hashing", "Tree", "Wire"], testable),
     library("Servers", ["Files", "Getopt", "Messages", "Patterns", "TLS", "Wire"], testable),
     library("Machines", ["Getopt", "Messages", "Wire", "Simulation", "TLS"], testable),
@@ -99,7 +104,7 @@ let kubernetes: [Target] = layer(
   "Kubernetes",
   sources: [
     library("Resources", ["Messages", "Tree", "Simulation", "Wire"]),
-    library("Store", ["Resources"]),
+    library("Store", ["Resources"], alwaysOptimized),
     library("ClusterAPI", ["Store", "TLS", "Wire"]),
     library("APIServing", ["ClusterAPI"], testable),
     library("Scheduling", ["ClusterAPI", heap], testable),
@@ -158,17 +163,18 @@ let tools: [Target] = layer(
   "Tools",
   sources: [
     library("Flags", ["Getopt", "Resources"]),
-    library("ClientHelp", ["Flags", "Messages", "Typography"], unoptimized, embedsData: true),
+    library("ClientHelp", ["Flags", "Messages", "Typography"], neverOptimized, embedsData: true),
     library("Shell", ["ClientHelp", "Cluster", "Getopt", "GoTemplates", "Sites"]),
     library(
       "Kubectl", ["Cluster", "Flags", "GoTemplates", "Manifest", "Sites", "Typography"], testable,
       embedsData: true),
-    library("Charts", ["GoTemplates", "Manifest", "Sprig"], unoptimized),
-    library("Helm", ["Charts", "ClientHelp", "Kubectl"], unoptimized, embedsData: true),
-    library("Kubeadm", ["ClientHelp", "Flags", "Shell"], unoptimized),
-    library("DatabaseClients", ["ClientHelp", "Shell"], unoptimized),
-    library("Etcdctl", ["ClientHelp", "Cluster", "Flags"], unoptimized),
-    library("Docker", ["ClientHelp", "Cluster", "Flags", "GoTemplates", "Manifest"], unoptimized),
+    library("Charts", ["GoTemplates", "Manifest", "Sprig"], neverOptimized),
+    library("Helm", ["Charts", "ClientHelp", "Kubectl"], neverOptimized, embedsData: true),
+    library("Kubeadm", ["ClientHelp", "Flags", "Shell"], neverOptimized),
+    library("DatabaseClients", ["ClientHelp", "Shell"], neverOptimized),
+    library("Etcdctl", ["ClientHelp", "Cluster", "Flags"], neverOptimized),
+    library(
+      "Docker", ["ClientHelp", "Cluster", "Flags", "GoTemplates", "Manifest"], neverOptimized),
   ],
   tests: [
     tests("ChartsTests", ["Charts"]),
@@ -186,24 +192,24 @@ let tutor: [Target] = layer(
         "Shell", "Kubectl", "Docker", "Etcdctl", "Helm", "Kubeadm", "DatabaseClients", "Typography",
       ],
       embedsData: true),
-    library("Lessons", ["Console", "Markdown"], unoptimized),
+    library("Lessons", ["Console", "Markdown"], neverOptimized),
     .target(
-      name: "Transcripts", dependencies: ["Lessons"], swiftSettings: unoptimized + testable,
+      name: "Transcripts", dependencies: ["Lessons"], swiftSettings: neverOptimized + testable,
       plugins: ["GeneratedSourcesPlugin"]),
-    library("Web", ["Transcripts"], unoptimized + testable, embedsData: true),
+    library("Web", ["Transcripts"], neverOptimized + testable, embedsData: true),
     library("Platform", ["Messages"]),
     .systemLibrary(
       name: "CEvent", pkgConfig: "libevent_extra", providers: [.apt(["libevent-dev"])]),
-    library("HTTPServer", ["CEvent", "Platform"], unoptimized),
+    library("HTTPServer", ["CEvent", "Platform"], neverOptimized),
     .systemLibrary(
       name: "CMinizip", pkgConfig: "minizip", providers: [.apt(["libminizip-dev", "zlib1g-dev"])]),
-    library("Submissions", ["CMinizip", "Platform", "Resources"]),
+    library("Submissions", ["CMinizip", "Platform", "Resources"], neverOptimized),
     .systemLibrary(name: "CEditline", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
     library("CEditShim", ["CEditline"]),
     library("Terminal", ["CEditShim", "Platform", "Typography"], testable),
     library(
       "Application", ["Web", "Platform", "HTTPServer", "Submissions", "Terminal", "CHeap", parser],
-      unoptimized + testable, embedsData: true),
+      neverOptimized + testable, embedsData: true),
   ],
   tests: [
     library("Scenarios", ["Console"]),
@@ -223,7 +229,7 @@ let development: [Target] = layer(
   "Development",
   sources: [
     .plugin(name: "GeneratedSourcesPlugin", capability: .buildTool()),
-    library("Oracle", ["Cluster", "Platform"], unoptimized),
+    library("Oracle", ["Cluster", "Platform"], neverOptimized),
     // Optimized, because the benchmarks time their own loops.
     library("DevTools", ["Application", "Oracle", "Platform", parser]),
   ],

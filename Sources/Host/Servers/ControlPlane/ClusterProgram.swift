@@ -49,7 +49,7 @@ package struct ClusterProgram: HTTPHandler {
       throw .exit(isPlain ? 2 : 1)
     }
     let switches: [String] = given.filter { table["--" + $0]?.value == nil }
-    let options = WordOptions(host.arguments, flags: switches)
+    let options = LongOptions(host.arguments, flags: switches)
     if options["version"] != nil {
       host.print(name == "etcd" ? "etcd Version: \(host.release)" : "Kubernetes \(host.release)")
       throw .exit(0)
@@ -103,7 +103,7 @@ extension ClusterProgram {
   ]
 
   private static func startServer(
-    _ options: WordOptions, _ host: inout ServerHost
+    _ options: LongOptions, _ host: inout ServerHost
   ) throws(ServerHalt) {
     let address = options["advertise-address"] ?? host.address
     host.log("I", "options.go:238", "external host was not specified, using \(address)")
@@ -133,7 +133,7 @@ extension ClusterProgram {
 
   /// Tries each address of the store for twenty seconds; one that answers is enough.
   private static func reachStore(
-    _ options: WordOptions, _ host: inout ServerHost
+    _ options: LongOptions, _ host: inout ServerHost
   ) throws(ServerHalt) {
     var refused: [(place: String, reason: String)] = []
     for address in options.list("etcd-servers") {
@@ -180,7 +180,7 @@ extension ClusterProgram {
 extension ClusterProgram {
   /// Reads the flags and the configuration file, and returns the path of the kubeconfig to use.
   private mutating func readSettings(
-    _ options: WordOptions, _ file: ConfigurationFile?, _ host: inout ServerHost
+    _ options: LongOptions, _ file: ConfigurationFile?, _ host: inout ServerHost
   ) throws(ServerHalt) -> String? {
     var kubeconfig = options["kubeconfig"]
     if case .valid(let tree, let path, let given) = file {
@@ -207,7 +207,7 @@ extension ClusterProgram {
   }
 
   private mutating func startClient(
-    _ name: String, _ options: WordOptions, _ file: ConfigurationFile?, _ host: inout ServerHost
+    _ name: String, _ options: LongOptions, _ file: ConfigurationFile?, _ host: inout ServerHost
   ) throws(ServerHalt) {
     let isScheduler = name == "kube-scheduler"
     let kubeconfig = try readSettings(options, file, &host)
@@ -251,7 +251,7 @@ extension ClusterProgram {
 
 extension ClusterProgram {
   private static func startStore(
-    _ options: WordOptions, _ host: inout ServerHost
+    _ options: LongOptions, _ host: inout ServerHost
   ) throws(ServerHalt) -> [UInt16] {
     var clientPorts: [UInt16] = []
     for flag in [
@@ -323,7 +323,7 @@ extension ServerHost {
   }
 
   fileprivate mutating func integer<Number: FixedWidthInteger>(
-    _ flag: String, _ options: WordOptions, default standard: Number
+    _ flag: String, _ options: LongOptions, default standard: Number
   ) throws(ServerHalt) -> Number {
     guard let text = options[flag] else { return standard }
     guard let number = Number(text) else {
@@ -336,7 +336,7 @@ extension ServerHost {
   }
 
   fileprivate mutating func serve(
-    _ options: WordOptions, port standard: UInt16, address: String
+    _ options: LongOptions, port standard: UInt16, address: String
   ) throws(ServerHalt) {
     let port = try integer("secure-port", options, default: standard)
     guard listen(port) else {

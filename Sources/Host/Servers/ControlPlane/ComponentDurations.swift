@@ -1,3 +1,4 @@
+import Getopt
 import Tree
 
 /// The timing flags of the scheduler and the controller manager, with their v1.32 defaults.
@@ -27,7 +28,7 @@ package struct ComponentDurations: Sendable {
   }
 
   /// Applies the flags that are given, and exits on one that is not a duration.
-  mutating func read(_ options: WordOptions, _ host: inout ServerHost) throws(ServerHalt) {
+  mutating func read(_ options: LongOptions, _ host: inout ServerHost) throws(ServerHalt) {
     for (name, path) in Self.flags {
       guard let text = options[name] else { continue }
       do throws(GoDurationError) {

@@ -15,7 +15,7 @@ package enum ComponentLimitations {
   }
 
   /// - Parameter names: The flags of `options`, in the order given.
-  static func limitations(of program: String, _ names: [String], _ options: WordOptions)
+  static func limitations(of program: String, _ names: [String], _ options: LongOptions)
     -> [Limitation]
   {
     names.flatMap { name -> [Limitation] in

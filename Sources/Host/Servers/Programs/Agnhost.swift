@@ -1,3 +1,4 @@
+import Getopt
 import Messages
 import Tree
 
@@ -14,7 +15,7 @@ struct Agnhost: HTTPHandler {
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
     start = host.time.seconds
-    let options = WordOptions(host.arguments, flags: ["tcp", "udp", "http", "close"])
+    let options = LongOptions(host.arguments, flags: ["tcp", "udp", "http", "close"])
     let command = options.operands.first ?? "help"
     func port(_ name: String, _ usual: UInt16) -> UInt16 {
       options[name].flatMap { UInt16($0) } ?? usual

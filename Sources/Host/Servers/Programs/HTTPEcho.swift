@@ -1,3 +1,4 @@
+import Getopt
 import Tree
 
 /// hashicorp/http-echo: answers every request with the text that it was started with.
@@ -6,7 +7,7 @@ struct HTTPEcho: HTTPHandler {
   private let status: Int
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
-    let options = WordOptions(host.arguments)
+    let options = LongOptions(host.arguments)
     guard options.operands.isEmpty else {
       host.print("Too many arguments!", isError: true)
       throw .exit(127)

@@ -1,3 +1,4 @@
+import Getopt
 import Tree
 
 /// metrics-server: has what kubelets measure, and is ready once there is something to serve.
@@ -11,7 +12,7 @@ package struct MetricsServer: HTTPHandler {
   package static var memory: Int64 { 18 << 20 }
 
   package init(_ host: inout ServerHost) throws(ServerHalt) {
-    let options = WordOptions(host.arguments, flags: ["kubelet-insecure-tls"])
+    let options = LongOptions(host.arguments, flags: ["kubelet-insecure-tls"])
     trustsAnyKubelet = options["kubelet-insecure-tls"].map { $0 != "false" } ?? false
     let port = options["secure-port"].flatMap { UInt16($0) } ?? 443
     // Only root may open ports below 1024.

@@ -1,4 +1,5 @@
 import Files
+import Getopt
 import Tree
 import Wire
 
@@ -9,7 +10,7 @@ struct PythonFolder {
 
   init(_ words: [String], _ version: String, _ host: inout ServerHost) throws(ServerHalt) {
     self.version = version
-    let options = WordOptions(["http.server"] + words)
+    let options = LongOptions(["http.server"] + words)
     folder = FilePath.absolute(options["d"] ?? options["directory"] ?? ".", in: host.folder)
     let port = options.operands.first ?? "8000"
     let address = options["b"] ?? options["bind"] ?? "0.0.0.0"

@@ -1,4 +1,5 @@
 import Files
+import Getopt
 import Messages
 import Tree
 import Wire
@@ -73,7 +74,7 @@ struct PythonServer: HTTPHandler {
       host.print("/usr/local/bin/python3: No module named \(module)", isError: true)
       throw .exit(1)
     }
-    let options = WordOptions([module] + words, flags: ["debug", "reload", "no-debug"])
+    let options = LongOptions([module] + words, flags: ["debug", "reload", "no-debug"])
     let variables = host.variables
     func option(_ names: [String], _ variable: String, _ usual: String) -> String {
       names.compactMap { options[$0] }.first ?? variables[variable] ?? usual

@@ -1,3 +1,4 @@
+import Getopt
 import Tree
 
 /// traefik/whoami: tells who it is and what it was asked.
@@ -5,7 +6,7 @@ struct Whoami: HTTPHandler {
   private let name: String
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
-    let options = WordOptions(host.arguments)
+    let options = LongOptions(host.arguments)
     name = options["name"] ?? host.variables["WHOAMI_NAME"] ?? ""
     let port = options["port"] ?? host.variables["WHOAMI_PORT_NUMBER"] ?? "80"
     host.print("\(HTTPDate(host.time.seconds).slashed) Starting up on port \(port)", isError: true)

@@ -1,4 +1,5 @@
 import Files
+import Getopt
 import Machines
 import Resources
 import Servers
@@ -32,7 +33,7 @@ enum NetworkAgents {
   private static func flag(
     _ name: String, at place: ProcessContext.Place, _ env: some NetworkAgentEnvironment
   ) -> String? {
-    WordOptions(
+    LongOptions(
       env.runtimeContainer(at: place)?.words ?? [], flags: ["ip-masq", "kube-subnet-mgr"])[
         name]
   }

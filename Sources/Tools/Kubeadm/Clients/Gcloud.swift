@@ -206,7 +206,7 @@ package struct Gcloud: Command {
 
   /// Without input, gcloud takes the default answer, which is yes.
   func confirm(_ text: String, _ line: GcloudArguments, _ system: inout System) throws(Halt) {
-    if line.has("quiet") { return }
+    if line.isQuiet { return }
     system.printError(text + "\n")
     var answer: String = line.input
     if answer.isEmpty {

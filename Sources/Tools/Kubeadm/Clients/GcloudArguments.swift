@@ -1,4 +1,5 @@
 import Cluster
+import Getopt
 import Resources
 import Tree
 
@@ -6,45 +7,30 @@ import Tree
 struct GcloudArguments {
   /// Standard input, which can answer a confirmation prompt.
   let input: String
-  private(set) var words: [String] = []
-  private var flags: [(name: String, value: String?)] = []
-
-  private static let shortNames: [String: String] = [
-    "-z": "zone", "-q": "quiet", "-m": "machine-type",
-  ]
+  private let parsed: LongOptions
 
   init(_ arguments: [String], input: String) {
     self.input = input
-    var rest: ArraySlice<String> = arguments[...]
-    while let word = rest.popFirst() {
-      guard word.hasPrefix("-") else {
-        words.append(word)
-        continue
-      }
-      let flag = String(word.prefix { $0 != "=" })
-      let name: String = Self.shortNames[flag] ?? String(flag.drop { $0 == "-" })
+    let short: [String: String] = ["-z": "zone", "-q": "quiet", "-m": "machine-type"]
+    parsed = LongOptions(arguments[...], short: short, dashIsOperand: false) { name, rest in
       let isSwitch: Bool =
         ["quiet", "async", "spot", "preemptible", "internal-ip", "dns-endpoint"].contains(name)
         || name.hasPrefix("enable-") || name.hasPrefix("no-")
-      if flag != word {
-        flags.append((name, String(word.dropFirst(flag.count + 1))))
-      } else {
-        flags.append(
-          (name, isSwitch || rest.first?.hasPrefix("--") != false ? nil : rest.popFirst()))
-      }
+      return isSwitch || rest.first?.hasPrefix("--") != false ? nil : rest.popFirst()
     }
   }
 
-  func has(_ name: String) -> Bool { flags.contains { $0.name == name } }
+  var words: [String] { parsed.operands }
+  var isQuiet: Bool { parsed.has("quiet") }
 
-  subscript(name: String) -> String? { flags.last { $0.name == name }?.value }
+  subscript(name: String) -> String? { parsed[name] }
 
   /// `--location`, `--zone` or `--region`.
   var location: String? { self["location"] ?? self["zone"] ?? self["region"] }
 
   /// Reports the flags that are not simulated, and fails if a simulated one lacks its value.
   func check(simulated: [String], _ system: inout System) throws(Halt) {
-    for (name, value) in flags where name != "quiet" {
+    for (name, value) in parsed.options where name != "quiet" {
       guard (simulated + ["location", "project", "region", "zone"]).contains(name) else {
         let shown: String = words.prefix(3).joined(separator: " ") + " --" + name
         system.report(ClusterClientLimitations.gcloud["other flags", shownAs: shown])

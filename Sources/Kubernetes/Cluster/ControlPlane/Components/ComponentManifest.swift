@@ -1,4 +1,5 @@
 import Files
+import Getopt
 import Resources
 import Servers
 
@@ -6,7 +7,7 @@ import Servers
 struct ComponentManifest {
   let pod: Object<Pod>
   let container: Container
-  let flags: WordOptions
+  let flags: LongOptions
 
   /// Nil if the component is not a static pod.
   init?(of component: Component, in controlPlane: ControlPlane?, _ kubelets: Kubelets) {
@@ -15,7 +16,7 @@ struct ComponentManifest {
       let container = pod.spec.container(part.container)
     else { return nil }
     (self.pod, self.container) = (pod, container)
-    flags = WordOptions(container.command + container.args)
+    flags = LongOptions(container.command + container.args)
   }
 
   func configure(_ api: inout APIServer) {

@@ -1,4 +1,5 @@
 import Files
+import Getopt
 import Servers
 import Simulation
 import Tree
@@ -12,7 +13,7 @@ enum ComponentSettings {
     var file: ClusterProgram.ConfigurationFile?
     if FilePath.split(host.arguments.first ?? "").name == "kube-scheduler" {
       if !isControlPlane { host.report(ComponentLimitations.secondScheduler) }
-      file = WordOptions(host.arguments)["config"].flatMap {
+      file = LongOptions(host.arguments)["config"].flatMap {
         schedulerFile(at: $0, needsKubeconfig: isControlPlane, interpreter, &host)
       }
     }

@@ -10,12 +10,11 @@ package struct Docker: Command {
   package let isInContainers = false
 
   static let verbs = containerVerbs + imageVerbs + networkVerbs + swarmVerbs + otherVerbs
+  private static let commands = CommandTree(verbs) { [$0.path] + $0.aliases }
 
   package init() {}
 
-  package func words(after path: [String]) -> [String] {
-    Self.verbs.flatMap { [$0.path] + $0.aliases }.words(after: path)
-  }
+  package func words(after path: [String]) -> [String] { Self.commands.words(after: path) }
 
   /// The flags that the command of a line takes.
   package func flags(of line: [String]) -> [FlagSpec] { Self.find(line)?.verb.help.flags ?? [] }
@@ -96,12 +95,8 @@ package struct Docker: Command {
 
   /// The command that a line names, by any of its names, and the words behind it.
   static func find(_ words: [String]) -> (verb: any DockerVerb, rest: [String])? {
-    for length in [2, 1] where words.count >= length {
-      let path = Array(words.prefix(length))
-      if let verb = verbs.first(where: { $0.path == path || $0.aliases.contains(path) }) {
-        return (verb, Array(words.dropFirst(length)))
-      }
-    }
+    let found = commands.match(words)
+    if let verb = found.command { return (verb, found.arguments) }
     // `docker builder` is an alias of the Buildx plugin.
     return words.first == "builder" ? find(["buildx"] + words.dropFirst()) : nil
   }

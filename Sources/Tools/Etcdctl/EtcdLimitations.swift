@@ -1,3 +1,4 @@
+import Flags
 import Getopt
 import Resources
 
@@ -7,8 +8,7 @@ package enum EtcdLimitations {
 
   /// The limitation of the real command that the words begin with.
   static func command(_ words: [String], of program: String) -> Limitation? {
-    commands[([program] + words.prefix(2)).joined(separator: " ")]
-      ?? commands[([program] + words.prefix(1)).joined(separator: " ")]
+    commands.command([program] + words, depth: 3)
   }
 
   private static let available = Text(

@@ -10,7 +10,7 @@ package struct Etcdctl: Command {
 
   package init() {}
 
-  private static let commands: [any EtcdCommand] = [
+  private static let all: [any EtcdCommand] = [
     GetCommand(), PutCommand(), DelCommand(), WatchCommand(), TxnCommand(),
     LeaseGrantCommand(), LeaseListCommand(), LeaseRevokeCommand(), LeaseTimeToLiveCommand(),
     LeaseKeepAliveCommand(), MemberListCommand(), MemberAddCommand(), MemberRemoveCommand(),
@@ -19,6 +19,7 @@ package struct Etcdctl: Command {
     SnapshotStatusCommand(), SnapshotRestoreCommand(), CompactionCommand(path: ["compaction"]),
     CompactionCommand(path: ["compact"]), DefragCommand(), AlarmListCommand(), VersionCommand(),
   ]
+  private static let commands = CommandTree(all) { [$0.path] }
 
   package func run(
     _ arguments: [String], input: String, _ system: inout System
@@ -29,8 +30,7 @@ package struct Etcdctl: Command {
         system.report(limitation)
         return 1
       }
-      let isGroup: Bool = Self.commands.contains { $0.path.count > 1 && $0.path[0] == words.first }
-      if isGroup || (words.first ?? "help") == "help"
+      if Self.commands.hasSubcommands(Array(words.prefix(1))) || words.first == "help"
         || arguments.contains(where: ["--help", "-h"].contains)
       {
         let path: [String] = Array(words.drop { $0 == "help" })
@@ -81,11 +81,9 @@ package struct Etcdctl: Command {
 
   /// The command whose words begin the line; flags may stand before and between them.
   private static func command(in arguments: [String]) -> (any EtcdCommand)? {
-    let known = EtcdFlags.global + commands.flatMap(\.flags)
-    guard let words = try? FlagParser.parse(arguments, known).positional else {
-      return commands.first { arguments.starts(with: $0.path) }
-    }
-    return commands.first { words.starts(with: $0.path) }
+    let parsed: ParsedFlags? = try? FlagParser.parse(
+      arguments, EtcdFlags.global + all.flatMap(\.flags))
+    return commands.match(parsed?.positional ?? arguments).command
   }
 
   /// Times out unless a member responds at one of the endpoints.

@@ -1,5 +1,6 @@
 import ClientHelp
 import Cluster
+import Flags
 
 /// etcdutl 3.5: looks into snapshots and restores them, without a member to ask.
 package struct Etcdutl: Command {
@@ -15,7 +16,7 @@ package struct Etcdutl: Command {
       SnapshotStatusCommand(isDeprecated: false), SnapshotRestoreCommand(isDeprecated: false),
     ]
     let words = arguments.filter { !$0.hasPrefix("-") }
-    guard let command = commands.first(where: { words.starts(with: $0.path) }) else {
+    guard let command = CommandTree(commands, paths: { [$0.path] }).match(words).command else {
       if let limitation = EtcdLimitations.command(words, of: name) {
         system.report(limitation)
         return 1

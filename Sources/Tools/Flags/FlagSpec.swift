@@ -65,6 +65,15 @@ package struct FlagSpec: Sendable {
   }
 }
 
+extension [FlagSpec] {
+  /// The flag that a word consists of, such as `-n` or `--namespace`.
+  subscript(typed word: String) -> FlagSpec? {
+    first {
+      word.hasPrefix("--") ? word.dropFirst(2) == $0.name : word.count == 2 && $0.short == word.last
+    }
+  }
+}
+
 extension FlagTable {
   package var specs: [FlagSpec] { flags.map { FlagSpec($0) } }
 

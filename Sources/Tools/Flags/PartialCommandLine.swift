@@ -8,12 +8,7 @@ package struct PartialCommandLine: Sendable {
       if flag != nil {
         flag = nil
       } else if word.hasPrefix("-"), word.count > 1 {
-        guard !word.contains("=") else { continue }
-        let spec = specs.first { spec in
-          word.hasPrefix("--")
-            ? word.dropFirst(2) == spec.name : word.count == 2 && spec.short == word.last
-        }
-        if let spec, spec.noOptionDefault == nil { flag = spec }
+        if let spec = specs[typed: word], spec.noOptionDefault == nil { flag = spec }
       } else {
         words.append(word)
       }

@@ -10,8 +10,7 @@ package enum HelmLimitations {
 
   /// The limitation of the real command that the words begin with.
   static func command(_ words: [String]) -> Limitation? {
-    commands[(["helm"] + words.prefix(2)).joined(separator: " ")]
-      ?? commands[(["helm"] + words.prefix(1)).joined(separator: " ")]
+    commands.command(["helm"] + words, depth: 3)
   }
 
   /// Reports the flags of a line that are not simulated, and returns true if there are any.

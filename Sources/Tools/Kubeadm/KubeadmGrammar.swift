@@ -3,43 +3,31 @@ import Flags
 import Getopt
 import Resources
 
-/// A command of kubeadm 1.32 that is simulated, with all of its real flags.
-struct KubeadmGrammar {
-  let path: [String]
-
+/// The commands of kubeadm 1.32 that are simulated, with all of their real flags.
+enum KubeadmGrammar {
   /// Running without one of these would do something that the user did not ask for.
   fileprivate static let essential: [String] = [
     "config", "control-plane", "discovery-file", "dry-run", "skip-phases",
   ]
 
-  private static let all: [KubeadmGrammar] = FlagTables.clients.commands(of: "kubeadm").map {
-    KubeadmGrammar(path: $0.split(separator: " ").map(String.init))
-  }
-
-  private var table: FlagTable { FlagTables.clients["kubeadm " + path.joined(separator: " ")] }
+  private static let commands = CommandTree(FlagTables.clients, of: "kubeadm")
 
   /// The simulated flags of the command that the words begin with.
   static func flags(of words: [String]) -> [FlagSpec] {
-    all.first { words.starts(with: $0.path) }?.table.simulatedSpecs ?? []
+    commands.match(words).command?.simulatedSpecs ?? []
   }
 
   /// Checks a command line and reports what is not simulated. Returns it with only the simulated flags.
   static func parse(_ arguments: [String], _ system: inout System) throws(Halt) -> ParsedFlags {
     let words = Array(arguments.prefix { !$0.hasPrefix("-") })
-    for length in [3, 2, 1] where words.count >= length {
-      let name = "kubeadm " + words.prefix(length).joined(separator: " ")
-      guard let limitation = KubeadmLimitations.commands[name] else { continue }
+    if let limitation = KubeadmLimitations.commands.command(["kubeadm"] + words, depth: 4) {
       system.report(limitation)
       throw .exit(1, "")
     }
-    guard let grammar = all.first(where: { words.starts(with: $0.path) }) else {
-      let isGroup = all.contains { $0.path.count > 1 && $0.path.first == words.first }
-      throw Kubeadm.unknown(Array(words.prefix(isGroup ? 2 : 1)))
+    let found = commands.match(words)
+    guard let table = found.command else {
+      throw Kubeadm.unknown(Array(words.prefix(found.path.isEmpty ? 1 : 2)))
     }
-    return try grammar.parse(arguments, &system)
-  }
-
-  private func parse(_ arguments: [String], _ system: inout System) throws(Halt) -> ParsedFlags {
     let active = table.simulatedSpecs
     var flags: ParsedFlags
     do throws(FlagError) {
@@ -48,7 +36,7 @@ struct KubeadmGrammar {
       throw .exit(1, error.message + Kubeadm.stackTraceAdvice)
     }
     for name in flags.order where !active.contains(where: { $0.name == name }) {
-      let shown = "kubeadm \(path.joined(separator: " ")) --\(name)"
+      let shown = "\(table.command) --\(name)"
       let isEssential = Self.essential.contains(name)
       system.report(
         KubeadmLimitations.flags[isEssential ? "--" + name : "other flags", shownAs: shown])

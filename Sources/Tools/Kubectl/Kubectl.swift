@@ -9,17 +9,13 @@ package struct Kubectl: Command {
   package let name = "kubectl"
   package let isInContainers = false
 
-  static let verbs = readingVerbs + writingVerbs
-
   package init() {}
 
-  package func words(after path: [String]) -> [String] {
-    Self.verbs.map(\.path).words(after: path)
-  }
+  package func words(after path: [String]) -> [String] { Self.commands.words(after: path) }
 
   /// The flags that the command of a line takes, with their descriptions.
   package func flags(of line: [String]) -> [FlagSpec] {
-    HelpPage.describedFlags(of: (try? CommandTree.find(line))?.verb)
+    HelpPage.describedFlags(of: Self.find(line).command)
   }
 
   package func run(
@@ -31,25 +27,29 @@ package struct Kubectl: Command {
       system.report(NewerFeatures.commands["kuberc"])
       return 1
     }
-    let found = try CommandTree.find(arguments)
-    let specs: [FlagSpec] = NewerFlags.applied(
-      to: found.verb?.allFlags ?? FlagSpec.global, of: found.path, in: release)
-    let flags: ParsedFlags
-    do throws(FlagError) { flags = try FlagParser.parse(found.words, specs) } catch {
-      throw .failure("error: \(error.message)\nSee '\(found.title) --help' for usage.")
+    let found = Self.find(arguments)
+    if found.path.isEmpty, let word = found.firstArgument, word != "help" {
+      throw Self.unknown(word)
     }
-    if flags.bool("help") || found.words.first == "help" && found.path.isEmpty {
+    let title: String = ([name] + found.path).joined(separator: " ")
+    let specs: [FlagSpec] = NewerFlags.applied(
+      to: found.command?.allFlags ?? FlagSpec.global, of: found.path, in: release)
+    let flags: ParsedFlags
+    do throws(FlagError) { flags = try FlagParser.parse(found.arguments, specs) } catch {
+      throw .failure("error: \(error.message)\nSee '\(title) --help' for usage.")
+    }
+    if flags.bool("help") || found.arguments.first == "help" && found.path.isEmpty {
       let path = flags.bool("help") ? found.path : Array(flags.positional.dropFirst())
       Help.print(path, &system)
       return 0
     }
-    guard let verb = found.verb else {
+    guard let verb = found.command else {
       if let word = flags.positional.first {
         let words = flags.positional.joined(separator: " ")
         throw found.path.isEmpty
-          ? CommandTree.unknown(word)
+          ? Self.unknown(word)
           : .failure(
-            "error: unknown command \"\(words)\"\nSee '\(found.title) -h' for help and examples")
+            "error: unknown command \"\(words)\"\nSee '\(title) -h' for help and examples")
       }
       Help.print(found.path, &system)
       // A group alone is half a command; kubectl alone asks for help.

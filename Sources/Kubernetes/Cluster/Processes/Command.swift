@@ -17,17 +17,6 @@ extension Command {
   package func words(after path: [String]) -> [String] { [] }
 }
 
-extension Sequence<[String]> {
-  /// The words that come next in those paths that begin with the given one, each once and in byte order.
-  package func words(after path: [String]) -> [String] {
-    var words = compactMap { other in
-      other.count > path.count && other.starts(with: path) ? other[path.count] : nil
-    }
-    words.sort { $0.precedes($1) }
-    return words.reduce(into: []) { if $0.last != $1 { $0.append($1) } }
-  }
-}
-
 /// A program that knows how manifests are written.
 package protocol ManifestReader: Sendable {
   func manifest(_ text: String) -> (value: Value?, problem: String)

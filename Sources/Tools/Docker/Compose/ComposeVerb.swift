@@ -17,6 +17,9 @@ struct ComposeVerb: DockerVerb {
     ]
     + FlagTables.docker["compose"].specs
 
+  private static let commands = CommandTree(
+    ComposeCommand.all, paths: { [[$0.name]] }, aliases: { $0.name == "config" ? ["convert"] : [] })
+
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     if flags.bool("version") { return ComposeCommand.printVersion(flags, &docker) }
     var words = flags.positional
@@ -29,11 +32,7 @@ struct ComposeVerb: DockerVerb {
       docker.system.report(limitation)
       return 1
     }
-    guard
-      var command = ComposeCommand.all.first(where: {
-        $0.name == (name == "convert" ? "config" : name)
-      })
-    else {
+    guard var command = Self.commands[[name]] else {
       throw .failure("unknown docker command: \"compose \(name)\"")
     }
     if flags.bool("compatibility") { docker.report(flag: "compatibility") }

@@ -6,7 +6,7 @@ import Flags
 enum HelmHelp {
   /// - Parameter path: the words after `helm`, which may name a group or be empty.
   static func print(_ path: [String], _ system: inout System) {
-    let verb: (any HelmVerb)? = Helm.verbs.first { $0.path == path }
+    let verb: (any HelmVerb)? = Helm.commands[path]
     // A flag without a description is accepted only for compatibility, or gets a note.
     let described: [String] = HelpPage(["helm"] + path, flags: verb?.flags ?? []).flags
       .filter { $0.help != .none }.map(\.name)

@@ -4,11 +4,6 @@ import Tree
 
 // `gcloud container node-pools`.
 extension Gcloud {
-  static let poolCommands: [(name: String, flags: [String])] = [
-    ("create", ["cluster", "num-nodes", "machine-type"]), ("delete", ["cluster"]),
-    ("list", ["cluster"]),
-  ]
-
   func runPoolCommand(
     _ line: GcloudArguments, _ installation: Installation, _ system: inout System
   ) throws(Halt) {

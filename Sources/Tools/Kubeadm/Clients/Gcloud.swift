@@ -1,5 +1,6 @@
 import ClientHelp
 import Cluster
+import Flags
 import Resources
 import Simulation
 import Tree
@@ -12,10 +13,14 @@ package struct Gcloud: Command {
   static let defaultZone: String = "europe-west1-b"
   /// The nodes' addresses must stay below those that other machines on the LAN get.
   static let machineLimit: Int = 60
-  private static let commands: [(name: String, flags: [String])] = [
-    ("create", ["num-nodes", "machine-type"]), ("delete", []), ("get-credentials", []),
-    ("list", []), ("resize", ["num-nodes", "size", "node-pool"]),
-  ]
+  /// The commands, with the flags that they act on.
+  private static let commands = CommandTree<(path: String, flags: [String])>([
+    ("clusters create", ["num-nodes", "machine-type"]), ("clusters delete", []),
+    ("clusters get-credentials", []), ("clusters list", []),
+    ("clusters resize", ["num-nodes", "size", "node-pool"]),
+    ("node-pools create", ["cluster", "num-nodes", "machine-type"]),
+    ("node-pools delete", ["cluster"]), ("node-pools list", ["cluster"]),
+  ]) { [["container"] + $0.path.split(separator: " ").map(String.init)] }
 
   package init() {}
 
@@ -30,39 +35,37 @@ package struct Gcloud: Command {
       system.print(page.text(system.context.language))
       return 0
     }
-    let isPool: Bool = line.words.starts(with: ["container", "node-pools"])
-    guard isPool || line.words.starts(with: ["container", "clusters"]), line.words.count > 2,
-      let command = (isPool ? Self.poolCommands : Self.commands).first(where: {
-        $0.name == line.words[2]
-      })
-    else { throw unknown(line, arguments, &system) }
+    guard let command = Self.commands.match(line.words).command else {
+      throw unknown(line, arguments, &system)
+    }
+    let (isPool, verb) = (line.words[1] == "node-pools", line.words[2])
     let installation: Installation = system.installation()
     guard installation.isGKE else {
       throw Self.unsimulated("in other worlds", shownAs: "in this world", &system)
     }
     try line.check(simulated: command.flags, &system)
-    if let extra = line.words.dropFirst(command.name == "list" ? 3 : 4).first {
+    if let extra = line.words.dropFirst(verb == "list" ? 3 : 4).first {
       throw line.failure("unrecognized arguments: " + extra, status: 2)
     }
-    if command.name == "list", !isPool {
+    if verb == "list", !isPool {
       if let cluster = installation.gke, line.location ?? cluster.location == cluster.location {
         list(cluster, &system)
       }
       return 0
     }
-    guard command.name == "list" || line.words.count == 4 else {
+    guard verb == "list" || line.words.count == 4 else {
       throw line.failure("argument NAME: Must be specified.", status: 2)
     }
     if isPool {
       try runPoolCommand(line, installation, &system)
       return 0
     }
-    if command.name == "create" {
+    if verb == "create" {
       try create(line, installation, &system)
       return 0
     }
     let cluster: GKECluster = try find(line.words[3], line, installation)
-    switch command.name {
+    switch verb {
     case "delete": try delete(cluster, line, &system)
     case "resize": try resize(cluster, line, &system)
     default:

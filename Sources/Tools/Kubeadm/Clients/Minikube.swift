@@ -12,6 +12,7 @@ package struct Minikube: Command {
   package let isInContainers: Bool = false
 
   private static let version: String = "v1.35.0"
+  private static let commands = CommandTree(FlagTables.clients, of: "minikube")
 
   package init() {}
 
@@ -59,19 +60,17 @@ package struct Minikube: Command {
       !arguments[index].hasPrefix("-")
         && (index == 0 || !["-p", "--profile"].contains(arguments[index - 1]))
     }.map { arguments[$0] }
-    for name in [words.prefix(2).joined(separator: " "), words.first ?? ""]
-    where ClusterClientLimitations.minikube[name] != nil {
-      throw Self.unsimulated(name, shownAs: name, &system)
+    if let limitation = ClusterClientLimitations.minikube.command(words, depth: 2) {
+      system.report(limitation)
+      throw .exit(1, "")
     }
-    guard let command = words.first, FlagTables.clients.commands(of: name).contains(command) else {
+    guard let command = words.first, let table = Self.commands[[command]] else {
       throw .exit(
         1,
         "Error: unknown command \(goQuoted(words.first ?? arguments[0])) for \"minikube\"\nRun 'minikube --help' for usage."
       )
     }
-    let tables: [FlagTable] = ["minikube " + command, "minikube"].map {
-      FlagTables.clients[$0]
-    }
+    let tables: [FlagTable] = [table, FlagTables.clients[name]]
     let active: [FlagSpec] = tables.flatMap(\.simulatedSpecs)
     let flags: ParsedFlags
     do throws(FlagError) { flags = try FlagParser.parse(arguments, tables.flatMap(\.specs)) } catch

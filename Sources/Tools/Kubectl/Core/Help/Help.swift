@@ -17,9 +17,9 @@ struct Help {
   }
 
   func text(of path: [String]) -> String {
-    let verb: (any Verb)? = CommandTree.verb(path)
+    let verb: (any Verb)? = Kubectl.commands[path]
     let page = HelpPage(path: verb?.path ?? path)
-    let below: [String] = Kubectl.verbs.map(\.path).words(after: page.path)
+    let below: [String] = Kubectl.commands.words(after: page.path)
     var sections: [[String]] = [page.summary, page.details].filter { $0 != .none }.map {
       $0[language].wrapped(width: Self.width)
     }

@@ -6,7 +6,7 @@ import pytest
 from support import ROOT, run
 
 READMES = {"README.md": "en", "README.zh-Hans.md": "zh-Hans"}
-MANUAL = sorted(str(path.relative_to(ROOT)) for path in ROOT.glob("docs/*.md"))
+MANUAL = ["SECURITY.md", *sorted(str(path.relative_to(ROOT)) for path in ROOT.glob("docs/*.md"))]
 
 
 def prose(path):

@@ -1,18 +1,20 @@
 import Console
 import Foundation
+import Resources
 import Scenarios
 import Testing
 
 @Suite struct PapersTests {
   /// The sandbox sessions in the learner's guide are what the program prints.
-  @Test func sessionsAreReal() throws {
-    let guide = TextFixture("docs/learning.md")
+  @Test(arguments: [("docs/learning.md", Language.english), ("docs/learning.zh-Hans.md", .chinese)])
+  func sessionsAreReal(path: String, language: Language) throws {
+    let guide = TextFixture(path)
     try #require(guide.text().contains("\n    kubestep> "))
-    try guide.check(Self.replayed)
+    try guide.check { Self.replayed($0, in: language) }
   }
 
   /// The text with the lines behind each prompt as they come out now.
-  private static func replayed(_ text: String) -> String {
+  private static func replayed(_ text: String, in language: Language) -> String {
     var result: [String] = []
     var world = ""
     var console: Console?
@@ -27,7 +29,7 @@ import Testing
         if console == nil { result.append(String(line)) }
         continue
       }
-      var session = console ?? sandbox(world)
+      var session = console ?? sandbox(world, in: language)
       result.append("    " + session.prompt + typed.1)
       let outcome = session.run(String(typed.1)) { _ in (nil, "no such file or directory") }
       for printed in (outcome.out + outcome.err).split(separator: "\n") {
@@ -39,8 +41,8 @@ import Testing
   }
 
   /// As `kubestep sandbox` begins on a terminal.
-  private static func sandbox(_ world: String) -> Console {
-    var console = Console(Worlds.named(world) ?? .standard)
+  private static func sandbox(_ world: String, in language: Language) -> Console {
+    var console = Console(Worlds.named(world) ?? .standard, language: language)
     console.typingTime = Console.sandboxTypingTime
     console.isLookingFree = true
     console.isTerminal = true

@@ -8,8 +8,8 @@ package struct SessionSettings: Hashable, Sendable {
   package var isTerminal = false
   /// True when a person types the input, so that a lesson can ask for confirmation.
   package var isInteractive: Bool = false
-  /// True for inputs recorded by 0.5.0 or earlier, where every `hint` cost a point.
-  package var hasLegacyScoring: Bool = false
+  /// The rules by which a lesson scores the next inputs.
+  package var rules: Rules = .current
   /// True when the output can show styles.
   package var isStyled = false
   /// Sentences in place of boxes.

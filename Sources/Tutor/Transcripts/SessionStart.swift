@@ -24,6 +24,11 @@ package struct SessionStart: Hashable, Sendable {
   package var chosen: [String] { (setup["chosen"]?.array ?? []).compactMap(\.string) }
   /// An exam's time limit.
   package var minutes: Int? { setup["minutes"]?.int.map { Int(min(max($0, 0), 1_000_000)) } }
+  /// The rules that the session began with.
+  package var rules: Rules {
+    ["lesson", "sandbox"].contains(kind)
+      ? surroundings.rules : surroundings.rules.limited(bySetup: setup)
+  }
 
   package init(
     kind: String, setup: Value = .emptyObject, surroundings: SessionSettings = SessionSettings(),
@@ -63,7 +68,7 @@ extension SessionSettings {
     var tree: Value = ["lang": .string(language.rawValue), "columns": .int(Int64(columns))]
     if isTerminal { tree["terminal"] = true }
     if isInteractive { tree["interactive"] = true }
-    if !hasLegacyScoring { tree["scoring"] = 2 }
+    rules.mark(settings: &tree)
     if mark != .lesson { tree["mark"] = .int(Int64(mark.percent)) }
     if isStyled { tree["styled"] = true }
     if isAccessible { tree["accessible"] = true }
@@ -78,7 +83,7 @@ extension SessionSettings {
     self.init(language: language, columns: Int(columns))
     isTerminal = tree["terminal"]?.bool ?? false
     isInteractive = tree["interactive"]?.bool ?? false
-    hasLegacyScoring = tree["scoring"] == nil
+    rules = Rules(settings: tree)
     if let percent = tree["mark"]?.int { mark = PassMark(percent: Int(clamping: percent)) }
     isStyled = tree["styled"]?.bool ?? false
     isAccessible = tree["accessible"]?.bool ?? false

@@ -170,7 +170,7 @@ struct WebOpening {
     surroundings.columns = SessionSettings.columns(request.columns, in: resumption.session.mode)
     (surroundings.isTerminal, surroundings.isInteractive) = (true, true)
     (surroundings.isStyled, surroundings.isAccessible) = (true, false)
-    surroundings.hasLegacyScoring = false
+    surroundings.rules = .current
     let (session, recording): (any Session, Recording) = try resumption.open(
       file, record: nil, surroundings)
     let driver: SessionDriver<WebFrontEnd> = driver(session, recording, work, for: request)

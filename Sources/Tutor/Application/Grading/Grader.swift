@@ -171,7 +171,7 @@ package struct Grader {
         .unverified,
         "\(scores): the course does not have the revision that was used (see kubestep archive --help)",
         "\(scores)：课程中没有作答时所用的版本（见 kubestep archive --help）")
-    } else if transcript.format == 1, grade.hasPassed == true {
+    } else if transcript.start?.rules.scoresPredictions == true, grade.hasPassed == true {
       // Otherwise, claiming release 0.2.0 would be a way to pass without doing the tasks.
       let current = Points(result.replay.session.items)
       guard !grade.mark.isReached(by: current.score, of: current.maximum) else { return }

@@ -84,7 +84,7 @@ struct Reproduction {
     self.edition = edition
     self.replay = replay
     let session = replay.session
-    if transcript.format == 1, let lesson = edition.lesson {
+    if part.start.rules.scoresPredictions, let lesson = edition.lesson {
       items = Format1.rescored(session.items, in: lesson)
       addedSteps = []
       let recorded = Format1.recordedScore(in: transcript)

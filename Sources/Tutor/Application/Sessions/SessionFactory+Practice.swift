@@ -11,8 +11,7 @@ extension SessionFactory {
     imported: String? = nil
   ) -> Value {
     var setup: Value = ["chosen": .array(chosen.map(Value.string)), "paced": .bool(isPaced)]
-    // Transcripts of 0.4.0 lack this field; see `PracticeContext.isLegacy`.
-    setup["rules"] = 2
+    Rules.current.mark(setup: &setup)
     if let curriculum { setup["curriculum"] = .string(curriculum.id) }
     if let minutes { setup["minutes"] = .int(Int64(minutes)) }
     if let imported { setup["questions"] = .string(imported) }
@@ -22,7 +21,7 @@ extension SessionFactory {
   func practice(_ start: SessionStart, on edition: Edition) throws -> any Session {
     let chosen = start.chosen
     var stage = PracticeContext(start.surroundings, isPaced: start.setup["paced"]?.bool ?? true)
-    stage.isLegacy = start.setup["rules"] == nil
+    stage.rules = start.rules
     guard let practice = edition.practice else {
       let text = start.setup["questions"]?.string ?? ""
       return try PracticeFiles.reading { () throws(LessonProblem) in

@@ -10,8 +10,8 @@ package struct PracticeContext: Sendable {
   package private(set) var foreground: Console
   /// The world of the current question or task, until it is first changed.
   package private(set) var pending: DeferredConsole?
-  /// True in a session that 0.4.0 began: worlds are built at once, and an exam's clock does not run them.
-  package var isLegacy: Bool = false
+  /// The rules that the session began with.
+  package var rules: Rules = .current
   var isStyled = false
   var isHeadless: Bool = false
   var isInteractive: Bool = false
@@ -68,7 +68,7 @@ package struct PracticeContext: Sendable {
 
   /// Replaces the world with one that is built when it is first needed.
   mutating func put(_ other: DeferredConsole) {
-    guard !isLegacy else { return put(other.value) }
+    guard rules.defersWorlds else { return put(other.value) }
     put(Self.emptyConsole)
     pending = other
   }

@@ -18,7 +18,7 @@ extension Walkthrough {
     }
     let general: [Task.Hint] = task.hints.filter(\.when.isEmpty)
     let relevant: [Task.Hint] = (diagnosis(of: task).map { [$0] } ?? []) + general
-    if hasLegacyScoring { return legacyHint(task, relevant) }
+    if rules.chargesEveryHint { return showChargedHint(task, relevant) }
     let unseen: [Task.Hint] = relevant.filter { !score.steps[index].seenHints.contains($0.id) }
     if let hint = unseen.first(where: \.isFree) ?? unseen.first {
       return show(hint: hint, cost: hint.isFree ? Self.free : charge())
@@ -37,7 +37,7 @@ extension Walkthrough {
   }
 
   /// Every request costs a point, and only `hint` and unasked hints count as shown.
-  private mutating func legacyHint(_ task: Task, _ relevant: [Task.Hint]) {
+  private mutating func showChargedHint(_ task: Task, _ relevant: [Task.Hint]) {
     score.steps[index].hints += 1
     if let hint = relevant.first(where: { !hintsShown.contains($0.id) }) {
       hintsShown.append(hint.id)

@@ -32,7 +32,7 @@ extension Walkthrough: Session {
       around.isStyled = isStyled
       around.isHeadless = isHeadless
       around.isInteractive = isInteractive
-      around.hasLegacyScoring = hasLegacyScoring
+      around.rules = rules
       around.completed = completed
       around.mark = mark
       return around
@@ -42,7 +42,7 @@ extension Walkthrough: Session {
       isStyled = newValue.isStyled
       isHeadless = newValue.isHeadless
       isInteractive = newValue.isInteractive
-      hasLegacyScoring = newValue.hasLegacyScoring
+      rules = newValue.rules
       completed = newValue.completed
       mark = newValue.mark
     }

@@ -22,7 +22,7 @@ extension Walkthrough {
   }
 
   /// True in a task that is solved already, whose points no longer change.
-  var isPracticing: Bool { !hasLegacyScoring && score.steps[index].state == .right }
+  var isPracticing: Bool { rules.freezesSolvedTasks && score.steps[index].state == .right }
 
   private mutating func solved() {
     score.steps[index].attempts += 1

@@ -62,14 +62,14 @@ extension Walkthrough {
   }
 
   /// The score that counts. A visit can only improve a finished step.
-  var keptScore: Score { hasLegacyScoring ? score : scoreAfterVisit }
+  var keptScore: Score { rules.keepsScoreDuringVisit ? scoreAfterVisit : score }
 
   private var scoreAfterVisit: Score {
     guard let here = home.first else { return score }
     var kept: Score = here.score
     for (place, result) in score.steps.enumerated() {
       // What a visit reveals about a step that is still open is charged, too.
-      let isOpen: Bool = !hasLegacyScoring && kept.steps[place].state == .open
+      let isOpen: Bool = rules.chargesVisitsToOpenSteps && kept.steps[place].state == .open
       if isOpen || result.isBetter(than: kept.steps[place]) { kept.steps[place] = result }
     }
     if kept.steps[here.index].state == .open, score.steps[here.index].sawSolution {

@@ -48,7 +48,7 @@ package struct Walkthrough: Sendable {
 
   var isHeadless: Bool
   var isInteractive: Bool
-  var hasLegacyScoring: Bool
+  var rules: Rules
   /// The indices of the steps to take, in order.
   var route: [Int]
   /// True when the route is a transcript's rather than the lesson's.
@@ -98,7 +98,7 @@ package struct Walkthrough: Sendable {
     mark = surroundings.mark
     isHeadless = surroundings.isHeadless
     isInteractive = surroundings.isInteractive
-    hasLegacyScoring = surroundings.hasLegacyScoring
+    rules = surroundings.rules
     route = Array(lesson.steps.indices)
     console = lesson.beginning(seed: seed, surroundings.language)
     namedWorlds = ["fresh": ConsoleSnapshot(console)]

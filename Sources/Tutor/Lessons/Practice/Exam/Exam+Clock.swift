@@ -39,7 +39,9 @@ extension Exam {
 
   /// The seconds by which all clusters have caught up. It grows with each command that reaches a
   /// cluster, and with no other input; nil if the clusters do not follow the clock.
-  package var clusterSeconds: Int? { stage.isLegacy ? nil : clocks.reduce(0) { $0 + $1.waited } }
+  package var clusterSeconds: Int? {
+    stage.rules.clustersFollowClock ? clocks.reduce(0) { $0 + $1.waited } : nil
+  }
 
   /// The results of the clusters as they are, as when the exam is resumed after its time limit.
   package var itemsAtTimeLimit: [ScoredItem] {
@@ -101,9 +103,8 @@ extension Exam {
   /// The marks that a task's cluster earns.
   func marks(ofTask place: Int, in console: Console) -> [Bool] {
     let assignment = tasks[place].assignment
-    guard !stage.isLegacy else { return assignment.judged(in: console, atRest: true) }
     var console = console
-    console.closeShells()
+    if stage.rules.closesShellsBeforeGrading { console.closeShells() }
     let earned = assignment.judged(in: console, atRest: true)
     // Back-offs grow while the candidate thinks, and can then delay a correct repair by minutes.
     let clock = clocks[place]

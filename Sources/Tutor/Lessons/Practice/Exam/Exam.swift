@@ -120,7 +120,7 @@ package struct Exam: StagedSession {
         "\(count) \(count == 1 ? "task" : "tasks") in \(minutes) minutes, in any order. Each task has its own cluster and is graded on the state that you leave it in. You can use kubectl explain and --help, and k is an alias for kubectl.",
         "共 \(count) 题，\(minutes) 分钟，顺序不限。每题各有自己的集群，按你离开时的状态评分。能查的资料只有 kubectl explain 和 --help；k 是 kubectl 的别名。"
       ))
-    if !stage.isLegacy {
+    if stage.rules.clustersFollowClock {
       stage.say(
         .note,
         Text(
@@ -153,9 +153,9 @@ package struct Exam: StagedSession {
   }
 
   private func newCluster(for task: ExamTask) -> DeferredConsole {
-    DeferredConsole { [seed, language, isLegacy = stage.isLegacy] in
+    DeferredConsole { [seed, language, rules = stage.rules] in
       var console = task.beginning(seed: seed, language)
-      guard !isLegacy else { return console }
+      guard rules.hasKubectlAliasEverywhere else { return console }
       var world = console.world
       // The alias serves only the login shell; the program also serves sudo, xargs and scripts.
       world.install(script: "#!/bin/sh\nexec kubectl \"$@\"\n", at: "/usr/local/bin/k")
@@ -211,14 +211,18 @@ package struct Exam: StagedSession {
 
   /// True when the exam handles the verb here: a shell in a container has its own commands, but none that ends an exam.
   private func takes(_ verb: String) -> Bool {
-    if stage.foreground.shellPrompt == nil || verb == "submit" && !stage.isLegacy { return true }
+    if stage.foreground.shellPrompt == nil || verb == "submit" && stage.rules.submitsFromAnyPrompt {
+      return true
+    }
     return isInNestedShell && ["task", "tasks", "flag", "submit", "objective"].contains(verb)
   }
 
   /// True in a shell that a command started, such as `sudo -i`. Without a terminal it has no prompt.
   private var isInNestedShell: Bool {
     guard let prompt = stage.foreground.shellPrompt else { return false }
-    if prompt.isEmpty { return !stage.isLegacy && !stage.foreground.isTerminal }
+    if prompt.isEmpty {
+      return stage.rules.detectsShellsWithoutPrompt && !stage.foreground.isTerminal
+    }
     return prompt.hasSuffix("# ") || prompt.hasSuffix("$ ")
   }
 

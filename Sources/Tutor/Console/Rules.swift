@@ -1,0 +1,60 @@
+import Tree
+
+/// The rules that affect a score, by the release that introduced them. A transcript replays under
+/// the rules that it was recorded with, so it keeps its grade.
+///
+/// To change a rule, add a case, a property that names the difference, and a marker in the transcript.
+package enum Rules: Comparable, Hashable, Sendable {
+  /// 0.2.0, whose transcripts have format 1.
+  case v020
+  /// 0.4.0. Its lessons have the same rules as those of 0.5.0.
+  case v040
+  /// 0.5.0, which added `rules` to the setup of a quiz, an interview and an exam.
+  case v050
+  /// 0.6.0, which added `scoring` to the recorded settings.
+  case v060
+
+  package static let current: Rules = .v060
+
+  // MARK: Lessons, which switch to the current rules when they are resumed
+
+  /// A correct prediction earns points.
+  package var scoresPredictions: Bool { self < .v040 }
+  /// Every `hint` costs a point, even a free or a repeated one.
+  package var chargesEveryHint: Bool { self < .v060 }
+  /// The points of a solved task no longer change.
+  package var freezesSolvedTasks: Bool { self >= .v060 }
+  /// During a visit, a finished step counts with its better result instead of the visit's.
+  package var keepsScoreDuringVisit: Bool { self >= .v060 }
+  /// Hints and solutions that a visit shows for an unfinished step are charged.
+  package var chargesVisitsToOpenSteps: Bool { self >= .v060 }
+
+  // MARK: Quizzes, interviews and exams, which keep the rules that they began with
+
+  /// The world of a question or a task is built when it is first needed.
+  package var defersWorlds: Bool { self >= .v050 }
+  /// An exam's clusters run while its clock does.
+  package var clustersFollowClock: Bool { self >= .v050 }
+  /// In an exam, `k` runs kubectl on every machine and in scripts.
+  package var hasKubectlAliasEverywhere: Bool { self >= .v050 }
+  /// `submit` ends an exam from inside any program that reads the input.
+  package var submitsFromAnyPrompt: Bool { self >= .v050 }
+  /// With piped input, an exam's commands work in a nested shell, which has no prompt there.
+  package var detectsShellsWithoutPrompt: Bool { self >= .v050 }
+  /// Open shells are closed before a task is graded.
+  package var closesShellsBeforeGrading: Bool { self >= .v050 }
+}
+
+// MARK: Markers in a transcript
+
+extension Rules {
+  /// The rules of the inputs that follow a record's `around` field.
+  package init(settings: Value) { self = settings["scoring"] == nil ? .v050 : .v060 }
+
+  package func mark(settings: inout Value) { if self >= .v060 { settings["scoring"] = 2 } }
+
+  /// The rules of a quiz, an interview or an exam that starts with this setup.
+  package func limited(bySetup setup: Value) -> Rules { setup["rules"] == nil ? .v040 : self }
+
+  package func mark(setup: inout Value) { if self >= .v050 { setup["rules"] = 2 } }
+}

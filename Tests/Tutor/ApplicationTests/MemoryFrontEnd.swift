@@ -27,6 +27,7 @@ final class MemoryFrontEnd: FrontEnd {
   }
 
   func show(_ span: Lessons.Span) { screen += span.text }
+  func error(for refusal: OpeningRefusal) -> any Error { ExitError(status: 2) }
   func willRun(_ line: String, in session: any Session, isConfined: Bool) {}
   func report(progress: String) { onProgress() }
   func didRun(_ line: String, in session: any Session) {}

@@ -8,14 +8,14 @@ import Tree
 /// The data of the course page: `CourseData` in `Web/Data/js/types-tutor.d.ts`.
 @MainActor
 struct CourseOverview {
-  let opening: WebOpening
+  let workspace: WebWorkspace
   let language: Language
   /// While this is set, the page lists nothing else.
   let examInProgress: SessionKey?
 
   func tree() throws -> Value {
-    let classroom: LoadedCourse = try opening.factory.classroom()
-    let (valid, broken): ([AssignmentFolder.Assignment], [String]) = opening.assignments.current()
+    let classroom: LoadedCourse = try workspace.factory.classroom()
+    let (valid, broken): ([AssignmentFolder.Assignment], [String]) = workspace.assignments.current()
     let assignments: [AssignmentFolder.Assignment] = valid.filter {
       examInProgress == nil || examInProgress == .assignment($0.file.id)
     }
@@ -31,7 +31,7 @@ struct CourseOverview {
     let kinds: [SessionKey.Practice] =
       Practice.exists(in: classroom.files) ? SessionKey.Practice.allCases : [.sandbox]
     tree["practice"] = .array(kinds.map { row(for: $0, classroom) })
-    let memory: ReviewSchedule = MemoryFile(opening.settings.learner, isKept: true).memory
+    let memory: ReviewSchedule = MemoryFile(workspace.settings.learner, isKept: true).memory
     guard kinds.contains(.quiz), !memory.due(on: MemoryFile.today).isEmpty else { return tree }
     let due: [String]? = try classroom.practice(for: "quiz").choose(
       topics: [], count: .max, seed: 1, memory: memory, today: MemoryFile.today, onlyDue: true)
@@ -41,7 +41,7 @@ struct CourseOverview {
 
   private func lessons(of course: Course) -> Value {
     let overview: ProgressFiles.Overview = ProgressFiles(
-      learner: opening.settings.learner, course: course
+      learner: workspace.settings.learner, course: course
     ).overview(course.present.map(\.id), language)
     let next: String? =
       overview.last ?? course.recommended.first { !overview.completed.contains($0.id) }?.id
@@ -63,8 +63,8 @@ struct CourseOverview {
 
   private func row(_ assignment: AssignmentFolder.Assignment) -> Value {
     let file: AssignmentFile = assignment.file
-    let learner: String = opening.settings.learner ?? ""
-    let last: ProgressFiles.Attempt? = opening.progress(of: assignment).latestAttempt(file.mode)
+    let learner: String = workspace.settings.learner ?? ""
+    let last: ProgressFiles.Attempt? = workspace.progress(of: assignment).latestAttempt(file.mode)
     let isFinished: Bool = last?.transcript.lines.last?.record.isFinished ?? false
     let points = Points(last?.transcript.items ?? [])
     let hasPassed: Bool = file.passMark.isReached(by: points.score, of: points.maximum)
@@ -79,7 +79,7 @@ struct CourseOverview {
       "score": .string(isFinished ? points.text : ""), "isTimed": .bool(file.mode == "exam"),
       "pass": .int(Int64(file.passMark.percent)), "attempt": .int(Int64(last?.number ?? 0)),
       "canRestart": .bool(
-        last.map { !$0.transcript.lines.isEmpty && $0.number < file.attempts ?? .max } ?? false),
+        last.map { !$0.isUntouched && file.allowsAttempt(after: $0) } ?? false),
     ]
     row["attempts"] = file.attempts.map { .int(Int64($0)) }
     row["due"] = file.due(for: learner).map { .int($0.unixSeconds) }
@@ -94,7 +94,7 @@ struct CourseOverview {
       return Text("Lesson: \(title.english)", "课程：\(title.chinese)")
     case .quiz(_, let count): return Text("Quiz: up to \(count) questions", "测验：最多 \(count) 题")
     case .exam(_, let tasks, _):
-      let learner: String = opening.settings.learner ?? ""
+      let learner: String = workspace.settings.learner ?? ""
       let minutes: Int = assignment.file.minutes(forTasks: tasks, learner: learner)?.upperBound ?? 0
       return Text(
         "Exam: up to \(tasks) tasks in \(minutes) minutes", "考试：最多 \(tasks) 题，限时 \(minutes) 分钟")
@@ -102,7 +102,7 @@ struct CourseOverview {
   }
 
   private func row(for kind: SessionKey.Practice, _ classroom: LoadedCourse) -> Value {
-    let last: ProgressFiles.Attempt? = ProgressFiles(learner: opening.settings.learner)
+    let last: ProgressFiles.Attempt? = ProgressFiles(learner: workspace.settings.learner)
       .latestAttempt(kind.rawValue)
     let lessons: [(id: String, name: Text)] = classroom.course.present.map { ($0.id, $0.title) }
     let topics: [(id: String, name: Text)] =
@@ -120,7 +120,7 @@ struct CourseOverview {
     let counts: [Int64] = kind == .exam ? [16, 8, 4] : kind == .quiz ? [10, 5, 20] : []
     return [
       "session": .string(kind.rawValue), "title": .string(kind.title[language]),
-      "canResume": .bool(last.map { !$0.isComplete && !$0.transcript.lines.isEmpty } ?? false),
+      "canResume": .bool(last.map { !$0.isComplete && !$0.isUntouched } ?? false),
       "topics": .array(topics.map { ["id": .string($0.id), "name": .string($0.name[language])] }),
       "counts": .array(counts.map(Value.int)),
     ]

@@ -16,10 +16,7 @@ extension SessionPlanner {
         throw ExitError(unknown: Text("world", "环境"), name, choices: Worlds.all.map(\.name))
       }
       setup.use(.newest)
-      var start: SessionStart = start(
-        "sandbox", ["world": setup.tree, "manual": false], seed: setup.seed)
-      start.surroundings = SessionSettings(profile, language)
-      return start
+      return start("sandbox", ["world": setup.tree, "manual": false], seed: setup.seed)
     case .exam:
       return try exam(
         topics: choice.topics, tasks: choice.count ?? 16, minutes: nil, seed: seed, isPaced: true)

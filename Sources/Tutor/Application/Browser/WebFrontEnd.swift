@@ -10,6 +10,7 @@ import struct Cluster.Edit
 @MainActor
 final class WebFrontEnd: FrontEnd {
   let isInteractive: Bool = true
+  let isStateless: Bool = true
   var columns: Int = 80
   var log = SessionLog()
   var hasInterrupt: Bool = false
@@ -51,6 +52,17 @@ final class WebFrontEnd: FrontEnd {
   func show(_ span: Span) {
     limits?.printed += span.text.utf8.count
     log.add(span)
+  }
+
+  func error(for refusal: OpeningRefusal) -> any Error {
+    switch refusal {
+    case .openElsewhere: WebError.openElsewhere
+    case .notSaved(let reason): WebError.notSaved(reason)
+    case .missingQuestions:
+      WebError(
+        409, "This attempt needs questions that the course no longer has. It can still be graded.",
+        "课程中已没有这次作答所用的题目，但仍可评分。")
+    }
   }
 
   /// Shows a sentence that is not part of the transcript.

@@ -13,18 +13,18 @@ final class WebSessions {
   /// A practice exam's clock stops when its page has been silent for this long.
   private static let idleExamMilliseconds: Int64 = 3 * 60_000
 
-  let opening: WebOpening
+  let workspace: WebWorkspace
   private var sessions: [WebSession] = []
   /// The assigned exam that a student on a class server is taking, and its end in Unix seconds.
   private var exam: (key: SessionKey, end: Int64)?
 
-  init(_ opening: WebOpening) { self.opening = opening }
+  init(_ workspace: WebWorkspace) { self.workspace = workspace }
 
   /// Finds the exam that was running when the last process ended.
   func restoreExam() {
-    guard opening.settings.isHosted else { return }
-    for assignment in opening.assignments.current().valid where assignment.file.mode == "exam" {
-      guard let attempt = opening.progress(of: assignment).latestAttempt("exam"),
+    guard workspace.settings.isHosted else { return }
+    for assignment in workspace.assignments.current().valid where assignment.file.mode == "exam" {
+      guard let attempt = workspace.progress(of: assignment).latestAttempt("exam"),
         !attempt.isComplete, let end = attempt.transcript.examEnd, end > SystemClock.unixTime
       else { continue }
       exam = (.assignment(assignment.file.id), end)
@@ -46,8 +46,8 @@ final class WebSessions {
   /// The latest attempt, which begins now if there is none.
   func open(_ key: SessionKey, for request: WebRequest) throws -> WebSession {
     try checkAccess(to: key)
-    if let known = find(key), !known.isEditing, !opening.isCurrent(known) { close(key) }
-    let session: WebSession = try find(key) ?? add(opening.open(key, for: request))
+    if let known = find(key), !known.isEditing, !workspace.isCurrent(known) { close(key) }
+    let session: WebSession = try find(key) ?? add(workspace.open(key, for: request))
     session.lastUsed = SystemClock.monotonic.milliseconds
     session.driver.frontEnd.columns = request.columns
     try update(session) { () throws(WebError) in try session.endIfOutOfTime() }
@@ -57,7 +57,7 @@ final class WebSessions {
   /// Begins another attempt, or the first one of an assignment.
   func start(_ key: SessionKey, _ choice: PracticeChoice, for request: WebRequest) throws {
     try checkAccess(to: key)
-    guard let session = try opening.start(key, choice, for: request) else { return }
+    guard let session = try workspace.start(key, choice, for: request) else { return }
     close(key)
     _ = try add(session)
   }
@@ -102,7 +102,8 @@ final class WebSessions {
       close(oldest.key)
     }
     sessions.append(session)
-    if opening.settings.isHosted, case .assignment = session.key, let deadline = session.deadline {
+    if workspace.settings.isHosted, case .assignment = session.key, let deadline = session.deadline
+    {
       exam = (
         session.key, SystemClock.unixTime + (deadline - SystemClock.boot.milliseconds) / 1_000
       )

@@ -4,10 +4,10 @@ import Tree
 /// Uploads and downloads. File contents travel as Base64 in JSON.
 extension WebTutor {
   func fileResult(of request: WebRequest) throws -> Value {
-    let store: FileStore = sessions.opening.files
+    let store: FileStore = sessions.workspace.files
     switch request.action {
     case .transcript:
-      let text: String = try sessions.opening.transcript(of: request.key())
+      let text: String = try sessions.workspace.transcript(of: request.key())
       return ["data": .string(Base64.encoded(text.utf8))]
     case .download:
       guard let bytes = store.files[try request.string("name")] else { throw WebError.notFound }

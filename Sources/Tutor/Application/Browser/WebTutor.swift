@@ -18,7 +18,7 @@ final class WebTutor {
   init(_ settings: WebSettings) throws {
     queue = try Disk.at("socketpair") { try RequestQueue() }
     if settings.isHosted { try HostedWork.markStateFolder() }
-    sessions = WebSessions(try WebOpening(settings))
+    sessions = WebSessions(try WebWorkspace(settings))
   }
 
   func serve(notifying server: HTTPServer) -> Never {
@@ -42,7 +42,7 @@ final class WebTutor {
     switch request.action {
     case .course:
       return try CourseOverview(
-        opening: sessions.opening, language: request.language,
+        workspace: sessions.workspace, language: request.language,
         examInProgress: sessions.examInProgress
       ).tree()
     case .start:
@@ -78,7 +78,7 @@ final class WebTutor {
   private func input(_ request: WebRequest) throws -> Value {
     let input = try WebInput(request)
     let session: WebSession = try sessions.open(request.key(), for: request)
-    if sessions.opening.settings.isHosted, !session.isEditing, !session.has(input) {
+    if sessions.workspace.settings.isHosted, !session.isEditing, !session.has(input) {
       try HostedLimits.check(transcriptAt: session.path)
     }
     session.driver.frontEnd.whileRunning = { [unowned self, unowned session] in
@@ -161,7 +161,8 @@ final class WebTutor {
     guard subcommand == "learn", let name = arguments.first else { return nil }
     let current: any Session = session.driver.session
     guard name == current.lessonPosition?.lesson.id else {
-      return .lesson(try CourseFiles.item(name, in: sessions.opening.factory.classroom().course).id)
+      return .lesson(
+        try CourseFiles.item(name, in: sessions.workspace.factory.classroom().course).id)
     }
     // The ending of a failed lesson offers `open` as the way to start over.
     if current.isComplete, !current.hasPassed {

@@ -62,10 +62,10 @@ struct ExamCommand: ParsableCommand {
       factory: factory, profile: profile, language: language, learner: learner
     ).exam(topics: topic, tasks: tasks ?? 16, minutes: minutes, seed: seed, isPaced: isPaced)
     if solve { start.setup["solve"] = true }
-    let opening = PracticeOpening(
-      factory: factory, profile: profile, start: start, record: record)
-    let progress = isPaced ? ProgressFiles(learner: learner) : nil
-    let driver = try open(opening, progress, language)
+    let opener = TerminalOpener(
+      start, factory, profile, progress: isPaced ? ProgressFiles(learner: learner) : nil,
+      record: record)
+    let driver = try fresh ? opener.restart().driver : open(opener, profile, language)
     if json { driver.frontEnd.sink = { _ in } }
     if solve {
       for line in driver.session.referenceInputs ?? [] { driver.take(line) }
@@ -79,7 +79,7 @@ struct ExamCommand: ParsableCommand {
         throw ExitError(Text("the exam ended without being submitted", "考试未交卷就结束了"), status: 1)
       }
       guard driver.recording.isSaved else { return }
-      var words: [String] = ["kubestep", "exam"] + opening.courseOptions
+      var words: [String] = ["kubestep", "exam"] + driver.courseOptions
       words += reading.paths.flatMap { ["--allow-read", $0] }
       if let path = driver.recording.namedPath { words += ["--record", path] }
       say(Text("The exam is paused. To continue, run:", "考试尚未结束，计时已暂停。继续考试请运行："), profile, language)
@@ -91,9 +91,9 @@ struct ExamCommand: ParsableCommand {
 
   /// The exam that was broken off, with its clock where it stood, or a new one.
   @MainActor private func open(
-    _ opening: PracticeOpening, _ progress: ProgressFiles?, _ language: Language
+    _ opener: TerminalOpener, _ profile: TerminalProfile, _ language: Language
   ) throws -> TerminalDriver {
-    let practice = try opening.factory.classroom().practice(for: "exam")
+    let practice = try opener.factory.classroom().practice(for: "exam")
     // Options that describe another exam start that exam.
     let isRequested = { (saved: SessionStart) -> Bool in
       guard saved.seed == seed ?? saved.seed, saved.minutes == minutes ?? saved.minutes else {
@@ -103,13 +103,13 @@ struct ExamCommand: ParsableCommand {
       return topic.isEmpty && count == saved.chosen.count
         || practice.setTasks(topics: topic, count: count, seed: saved.seed) == saved.chosen
     }
-    guard let progress, !fresh, let driver = try opening.goOn(progress, accepts: isRequested) else {
-      return try opening.begin(keeping: progress, restart: fresh ? .requested : .available)
+    guard let driver = try opener.resume(accepts: isRequested)?.driver else {
+      return try opener.begin().driver
     }
     say(
       Text(
         "Resuming your exam; the clock was paused. Add --fresh to start a new one.\n",
-        "继续尚未交卷的考试，离开期间不计时。加 --fresh 可开始新的考试。\n"), opening.profile, language)
+        "继续尚未交卷的考试，离开期间不计时。加 --fresh 可开始新的考试。\n"), profile, language)
     driver.greet()
     return driver
   }

@@ -103,9 +103,7 @@ struct InterviewCommand: ParsableCommand {
     ).interview(
       questions, marking: followUps || isPaced ? .followUps : .selfAssessed, isPaced: isPaced,
       seed: sessionSeed)
-    let driver = try PracticeOpening(
-      factory: factory, profile: profile, start: start, record: record
-    ).begin()
+    let driver = try TerminalOpener(start, factory, profile, record: record).begin().driver
     let report: InterviewReport? = json ? InterviewReport() : nil
     if let report {
       driver.frontEnd.sink = { _ in }

@@ -65,30 +65,32 @@ struct LearnCommand: ParsableCommand {
     try view.start(language)
     while let id = name {
       let found = try factory.classroom().lesson(id)
-      var opening = LessonOpening(
-        factory: factory, lesson: found,
-        header: CastHeader(
-          profile, command: "kubestep learn \(found.id)", title: found.title.english),
-        seed: seed, learner: learner ?? "", progress: progress, record: record,
-        isLanguageChosen: lang != nil)
-      var around = SessionSettings.ofLesson(profile, language, completed: overview.completed)
-      around.mark = pass ?? .lesson
-      let opened: LessonOpening.Opened
-      do { opened = try open(opening, around, isInteractive, isReturning, isRetrying) } catch let
+      var start: SessionStart = SessionPlanner(
+        factory: factory, profile: profile, language: language, learner: learner
+      ).start("lesson", LoadedCourse.setup(found), seed: seed)
+      start.surroundings.completed = overview.completed
+      start.surroundings.mark = pass ?? .lesson
+      var opener = TerminalOpener(
+        start, factory, profile, command: "learn \(found.id)", progress: progress, record: record)
+      opener.keepsLanguage = lang == nil
+      let isFresh: Bool = isRetrying || fresh && !isReturning
+      let opened: Opened
+      do { opened = try open(found, opener, isFresh: isFresh, isReturning: isReturning) } catch let
         leave as ExitError
         where record != self.record && !leave.message.isEmpty
       {
         // Only the first lesson's recording was requested; a later lesson opens even if it cannot be recorded.
         CLIMessages.message(leave.message + "\n")
-        opening.record = nil
-        opened = try open(opening, around, isInteractive, isReturning, isRetrying)
+        opener.record = nil
+        opened = try open(found, opener, isFresh: isFresh, isReturning: isReturning)
       }
       if greets {
         let isFirstTime =
           overview.completed.isEmpty && overview.notPassed.isEmpty && overview.last == nil
         Output.write(
           Greeting.text(
-            for: opened.session, in: course, isFirstTime: isFirstTime, columns: profile.columns)
+            for: opened.lesson.driver.session, in: course, isFirstTime: isFirstTime,
+            columns: profile.columns)
         )
         greets = false
       }
@@ -112,76 +114,66 @@ struct LearnCommand: ParsableCommand {
     throw ExitError(status: isInteractive ? 0 : status)
   }
 
-  /// On a terminal the learner goes on where the last recording ends.
+  /// `isReview` is true if the learner chose to review a finished lesson.
+  private typealias Opened = (lesson: TerminalOpener.Opened, isReview: Bool)
+
+  /// Only a person at a terminal resumes a lesson, and is asked first if it is finished.
   @MainActor private func open(
-    _ opening: LessonOpening, _ around: SessionSettings, _ isInteractive: Bool, _ isReturning: Bool,
-    _ isRetrying: Bool
-  ) throws -> LessonOpening.Opened {
-    guard isInteractive, !isRetrying, !fresh || isReturning, let progress = opening.progress else {
-      return try opening.begin(around, restart: fresh || isRetrying ? .requested : .available)
-    }
+    _ lesson: Lesson, _ opener: TerminalOpener, isFresh: Bool, isReturning: Bool
+  ) throws -> Opened {
+    let settings: SessionSettings = opener.start.surroundings
+    if isFresh { return (try opener.restart(), false) }
+    guard settings.isInteractive else { return (try opener.begin(), false) }
     Interrupts.install()
-    let id = opening.lesson.id
-    if let last = opening.latestAttempt(around) {
-      let isFinished: Bool = (last.isComplete || last.hasPassed) && !isReturning
-      if isFinished {
-        switch FinishedLesson.ask(opening.lesson, last.progress, around.language) {
-        case .review: break
-        case .restart: return try opening.begin(around, restart: .requested)
-        case .quit: throw ExitError(status: 0)
-        }
-      }
-      var opened: LessonOpening.Opened = try opening.goOn(last, progress, around)
-      opened.isReview = isFinished
-      return opened
+    guard !isReturning, let last = opener.attempts.first, last.isComplete || last.hasPassed else {
+      return (try opener.open(), false)
     }
-    if let before = progress.before(id), !before.isComplete {
-      return try opening.begin(around, after: before.items)
+    switch FinishedLesson.ask(lesson, last.progress, settings.language) {
+    case .review: return (try opener.open(), true)
+    case .restart: return (try opener.restart(), false)
+    case .quit: throw ExitError(status: 0)
     }
-    // The first attempt, unless another window has just begun it.
-    return try opening.begin(around, attempt: 1)
   }
 
   @MainActor private func run(
-    _ opened: LessonOpening.Opened, _ profile: TerminalProfile,
+    _ opened: Opened, _ profile: TerminalProfile,
     savedProgress: @escaping () -> [String: CourseList.Progress]
   ) -> any Session {
-    let driver = TerminalDriver(opened.session, profile: profile, recording: opened.recording)
+    let driver: TerminalDriver = opened.lesson.driver
     if profile.isInputTerminal { driver.savedProgress = savedProgress }
-    if let note = opened.note {
-      Output.write(CLIMessages.fitted(note[opened.session.language] + "\n\n"))
+    if let note = opened.lesson.note {
+      Output.write(CLIMessages.fitted(note[driver.session.language] + "\n\n"))
     }
-    if opened.isBack {
+    if opened.lesson.isResumed {
       driver.greet()
       if opened.isReview { driver.say(FinishedLesson.reviewAdvice) }
-    } else if let advice = opened.session.lessonPosition?.lesson.prerequisiteAdvice(
-      completed: opened.session.surroundings.completed)
+    } else if let advice = driver.session.lessonPosition?.lesson.prerequisiteAdvice(
+      completed: driver.session.surroundings.completed)
     {
       if profile.isInputTerminal {
         driver.say(advice)
       } else {
-        CLIMessages.message(advice[opened.session.language] + "\n")
+        CLIMessages.message(advice[driver.session.language] + "\n")
       }
     }
-    if profile.isInputTerminal, !opened.recording.paths.isEmpty {
+    if profile.isInputTerminal, !driver.recording.paths.isEmpty {
       // Below the first page, which may be longer than the window.
       driver.say(Greeting.recorded)
     }
-    var wasComplete = opened.session.isComplete
-    driver.afterLine = { [recording = opened.recording] session in
+    var wasComplete = driver.session.isComplete
+    driver.afterLine = { [recording = driver.recording] session in
       guard profile.isInputTerminal, !wasComplete, session.isComplete else { return }
       wasComplete = true
       if let path = recording.paths.last { Output.write(Greeting.handIn(path, session.language)) }
     }
     _ = driver.run(historyName: "learn.history")
-    if opened.recording.isEmpty { opened.newFile?.remove() }
     let last = driver.session
     if let lesson = last.lessonPosition?.lesson, profile.isInputTerminal,
       last.handover == nil || last.handover == .quit
     {
       Output.write(
         Greeting.farewell(
-          to: last, opened.recording, command: resumeCommand(lesson, opened.recording)))
+          to: last, driver.recording, command: resumeCommand(lesson, driver.recording)))
     }
     return last
   }

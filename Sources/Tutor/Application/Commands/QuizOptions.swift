@@ -62,9 +62,7 @@ struct QuizOptions: ParsableArguments {
     let start: SessionStart = planner.start(
       "quiz", SessionFactory.setup(chosen: chosen, isPaced: isPaced, imported: imported?.text),
       seed: seed)
-    let driver = try PracticeOpening(
-      factory: factory, profile: profile, start: start, record: record
-    ).begin()
+    let driver = try TerminalOpener(start, factory, profile, record: record).begin().driver
     let report = json ? QuizReport(seed: seed) : nil
     if let report {
       driver.frontEnd.sink = { _ in }

@@ -71,11 +71,10 @@ struct SandboxCommand: ParsableCommand {
     let start = SessionStart(
       kind: "sandbox", setup: ["world": setup.tree, "manual": .bool(manual)],
       surroundings: surroundings, seed: setup.seed)
-    let opening = PracticeOpening(
-      factory: SessionFactory(lessons: nil), profile: profile, start: start, record: record)
-    let driver =
-      try resume
-      ? goOn(opening, progress, language) : opening.begin(keeping: isKept ? progress : nil)
+    let opener = TerminalOpener(
+      start, SessionFactory(lessons: nil), profile, progress: isKept || resume ? progress : nil,
+      record: record)
+    let driver = try resume ? goOn(opener, language) : opener.begin().driver
     driver.frontEnd.viewFeed.show(driver.session)
     if json { throw ExitError(status: JSONLines.run(lines, driver)) }
     if lines.isEmpty {
@@ -92,9 +91,9 @@ struct SandboxCommand: ParsableCommand {
     throw ExitError(status: status)
   }
 
-  @MainActor private func goOn(
-    _ opening: PracticeOpening, _ progress: ProgressFiles, _ language: Language
-  ) throws -> TerminalDriver {
+  @MainActor private func goOn(_ opener: TerminalOpener, _ language: Language) throws
+    -> TerminalDriver
+  {
     if world != nil || nodes != nil || seed != nil || manual {
       CLIMessages.message(
         localized(
@@ -107,7 +106,7 @@ struct SandboxCommand: ParsableCommand {
           "kubestep: --kubernetes has no effect with --resume\n",
           "kubestep：使用 --resume 时，--kubernetes 不起作用\n"))
     }
-    guard let driver = try opening.goOn(progress) else {
+    guard let driver = try opener.resume()?.driver else {
       throw ExitError(
         Text(
           "there is no sandbox to resume; only interactive sessions are saved",
@@ -118,7 +117,7 @@ struct SandboxCommand: ParsableCommand {
     let text = Text(
       "Your last sandbox, as you left it: \(count) events have happened. undo and back go into its past.\n",
       "这是你上次离开时的沙箱，已发生 \(count) 个事件。可用 undo 和 back 回到过去。\n")
-    Output.write(CLIMessages.laidOut(text[language], columns: opening.profile.columns))
+    Output.write(CLIMessages.laidOut(text[language], columns: driver.frontEnd.columns))
     return driver
   }
 

@@ -48,59 +48,52 @@ struct StartCommand: ParsableCommand {
     let start: SessionStart = try SessionPlanner(
       factory: factory, profile: profile, language: try Languages.chosen(lang), learner: learner
     ).assignment(file, path: assignment)
-    let opening = PracticeOpening(factory: factory, profile: profile, start: start, record: record)
     try view.start(start.surroundings.language)
-    var driver: TerminalDriver = try run(file, opening, isFresh: fresh)
+    var driver: TerminalDriver = try run(file, start, factory, profile, isFresh: fresh)
     // A lesson's ending offers `open` and `interview`.
     while profile.isInputTerminal, let handover = driver.session.handover {
       let session: any Session = driver.session
       if case .practise(let kind, let words) = handover {
-        NestedCommand.run([kind] + words + opening.courseOptions, session.language)
+        NestedCommand.run([kind] + words + driver.courseOptions, session.language)
       } else if handover != .open(start.lesson) {
         break
       }
       let isRetry: Bool =
         handover == .open(start.lesson) && session.isComplete && !session.hasPassed
       guard driver.recording.isSaved else { break }
-      driver = try run(file, opening, isFresh: isRetry)
+      driver = try run(file, start, factory, profile, isFresh: isRetry)
     }
     let hasPassed: Bool = conclude(file, driver)
     if profile.isInputTerminal, case .open(let next)? = driver.session.handover,
       next != start.lesson
     {
-      NestedCommand.run(["learn", next] + opening.courseOptions, driver.session.language)
+      NestedCommand.run(["learn", next] + driver.courseOptions, driver.session.language)
     }
     if !hasPassed { throw ExitError(status: 1) }
   }
 
-  @MainActor private func run(_ file: AssignmentFile, _ opening: PracticeOpening, isFresh: Bool)
-    throws -> TerminalDriver
-  {
-    let progress = ProgressFiles(learner: learner, assignment: file)
-    if isFresh, let last = progress.latestAttempt(file.mode) { try file.checkRestart(after: last) }
-    let resumed = isFresh ? nil : try resume(opening, progress)
-    let driver =
-      try resumed ?? opening.begin(keeping: progress, restart: isFresh ? .requested : .unavailable)
-    guard !driver.recording.paths.isEmpty else {
-      throw ExitError(
-        Text(
-          "your work cannot be saved anywhere; free some space, or pass --record with a file on a writable disk",
-          "作答无处保存；请释放磁盘空间，或用 --record 指定可写磁盘上的文件"))
-    }
-    // The clock starts now, so the transcript is kept even if nothing is typed.
-    driver.ownFile = nil
-    driver.isAssignment = true
+  @MainActor private func run(
+    _ file: AssignmentFile, _ start: SessionStart, _ factory: SessionFactory,
+    _ profile: TerminalProfile, isFresh: Bool
+  ) throws -> TerminalDriver {
+    var opener = TerminalOpener(
+      start, factory, profile, progress: ProgressFiles(learner: learner, assignment: file),
+      record: record)
+    (opener.assignment, opener.keepsLanguage) = (file, lang == nil && !isFresh)
+    let opened: TerminalOpener.Opened = try isFresh ? opener.restart() : opener.open()
+    let driver: TerminalDriver = opened.driver
+    if let note = opened.note { say(note, driver.session) }
     introduce(file, driver.session)
     guard !driver.session.isOver else {
       _ = driver.end()
       return driver
     }
-    if resumed != nil { driver.greet() }
+    if opened.isResumed { driver.greet() }
     if file.mode == "quiz" { keepForReview(driver) }
     if driver.isOutOfTime { driver.take("submit") }
     driver.run(
       historyName: "assignment.history",
-      endsWith: file.mode == "exam" && !opening.profile.isInputTerminal ? "submit" : nil)
+      endsWith: file.mode == "exam" && !profile.isInputTerminal ? "submit" : nil)
     return driver
   }
 
@@ -109,29 +102,5 @@ struct StartCommand: ParsableCommand {
     let memory = MemoryFile(learner, isKept: true)
     let earlier: Int = driver.session.reviewResults.count
     driver.afterLine = { memory.take(Array($0.reviewResults.dropFirst(earlier))) }
-  }
-
-  @MainActor private func resume(
-    _ opening: PracticeOpening, _ progress: ProgressFiles
-  ) throws -> TerminalDriver? {
-    var surroundings = opening.start.surroundings
-    guard
-      let attempt = progress.attempts(like: opening.start, record: record, evenEmpty: true)
-        .first
-    else { return nil }
-    guard let resumption = Resumption(attempt, opening.factory, surroundings.language) else {
-      throw ExitError(
-        path: attempt.path,
-        Text(
-          "this attempt needs questions that the course no longer has; hand it in as it is, or use --lessons with the course that you started it on",
-          "课程中已没有这次作答所用的题目；请直接提交此文件，或用 --lessons 指定开始作答时的课程"))
-    }
-    guard let file = resumption.reopen(in: progress) else {
-      throw ExitError(Text("this assignment is open in another window", "这份作业已在另一个窗口中打开"))
-    }
-    if lang == nil { surroundings.language = resumption.session.surroundings.language }
-    let driver: TerminalDriver = try opening.driver(continuing: resumption, in: file, surroundings)
-    if let note = resumption.note { say(note, driver.session) }
-    return driver
   }
 }

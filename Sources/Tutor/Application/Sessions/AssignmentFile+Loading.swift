@@ -90,15 +90,3 @@ extension ExitError {
     self.init(path: path, line: problem.line, Text(problem.message, problem.message))
   }
 }
-
-extension AssignmentFile {
-  /// Throws if the last attempt was the last one allowed.
-  func checkRestart(after last: ProgressFiles.Attempt) throws {
-    guard let attempts, last.number >= attempts else { return }
-    throw ExitError(
-      Text(
-        attempts == 1
-          ? "this assignment has only one attempt" : "you have used all \(attempts) attempts",
-        "这份作业只有 \(attempts) 次作答机会"))
-  }
-}

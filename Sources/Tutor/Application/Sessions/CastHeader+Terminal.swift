@@ -4,13 +4,12 @@ import Transcripts
 
 extension CastHeader {
   /// The header of a recording that begins now, on this terminal.
-  init(_ profile: TerminalProfile, command: String, title: String = "") {
+  init(_ profile: TerminalProfile, command: String) {
     self.init()
     columns = profile.columns
     rows = profile.rows
     terminal = CurrentProcess.environment["TERM"] ?? ""
     timestamp = SystemClock.unixTime
     self.command = command
-    self.title = title
   }
 }

@@ -11,6 +11,8 @@ protocol FrontEnd {
 
   /// True when a person is typing, who can answer a question, edit a file and interrupt a line.
   var isInteractive: Bool { get }
+  /// True if a session can be dropped between inputs, so that only its transcript keeps it.
+  var isStateless: Bool { get }
   var columns: Int { get }
   /// True while the session's work should yield the CPU to other processes.
   var isLowPriority: Bool { get }
@@ -18,6 +20,7 @@ protocol FrontEnd {
   var isInterrupted: Bool { get }
   func takeInterrupt() -> Bool
   func show(_ span: Span)
+  func error(for refusal: OpeningRefusal) -> any Error
 
   /// - Parameter isConfined: true if the line may read only the start folder and the allowed paths.
   func willRun(_ line: String, in session: any Session, isConfined: Bool)
@@ -40,6 +43,7 @@ protocol FrontEnd {
 }
 
 extension FrontEnd {
+  var isStateless: Bool { false }
   var isLowPriority: Bool { false }
   func exceededLimit(_ session: any Session, isRunning: Bool) -> Text? { nil }
 }

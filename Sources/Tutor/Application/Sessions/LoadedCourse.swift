@@ -50,10 +50,8 @@ package final class LoadedCourse {
   }
 
   /// The setup that a recording stores for the start of a lesson.
-  package static func setup(_ lesson: Lesson, after earlier: [ScoredItem] = []) -> Value {
-    var setup: Value = ["lesson": .string(lesson.id), "version": .string(String(lesson.version))]
-    if !earlier.isEmpty { setup["earlier"] = .array(earlier.map(\.tree)) }
-    return setup
+  package static func setup(_ lesson: Lesson) -> Value {
+    ["lesson": .string(lesson.id), "version": .string(String(lesson.version))]
   }
 
   static func earlier(in setup: Value) -> [ScoredItem] {

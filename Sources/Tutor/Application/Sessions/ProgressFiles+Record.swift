@@ -5,9 +5,9 @@ import Transcripts
 extension ProgressFiles {
   /// The attempts to resume, best first. The `--record` file leads if it is ahead of the saved
   /// progress, as after work on another machine or with an unusable state folder.
-  func attempts(like start: SessionStart, record: String?, evenEmpty: Bool = false) -> [Attempt] {
-    let saved: [Attempt] = attempts(
-      start.progressName, start.surroundings.language, evenEmpty: evenEmpty)
+  static func attempts(_ saved: [Attempt], with record: String?, like start: SessionStart)
+    -> [Attempt]
+  {
     guard let record, let text = Disk.read(record).text,
       var recorded = try? Attempt(path: record, number: 0, text: text),
       recorded.transcript.start?.isSameWork(as: start) == true

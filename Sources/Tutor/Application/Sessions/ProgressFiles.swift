@@ -23,6 +23,7 @@ struct ProgressFiles {
     /// False for a `--record` file that the state folder has no copy of.
     var isSaved: Bool = true
 
+    var isUntouched: Bool { transcript.lines.isEmpty }
     var isComplete: Bool { transcript.lines.last?.record.isComplete ?? false }
     var hasPassed: Bool { progress.state == .passed }
 
@@ -131,9 +132,9 @@ struct ProgressFiles {
   // MARK: Reading
 
   /// The recordings of a lesson in which something was done, the one to go on with first.
-  func attempts(_ lesson: String, _ language: Language, evenEmpty: Bool = false) -> [Attempt] {
+  func attempts(_ lesson: String, _ language: Language) -> [Attempt] {
     names(lesson).compactMap { name, number in read(folder + "/" + name, number, language) }
-      .filter { evenEmpty || !$0.transcript.lines.isEmpty }
+      .filter { !$0.isUntouched }
       .sorted { $0.extent == $1.extent ? $0.changed > $1.changed : $0.extent > $1.extent }
   }
 

@@ -35,14 +35,21 @@ enum RecordFile {
   }
 
   /// Opens the file for a resumed session, and adds what it lacks of the attempt.
-  static func resume(_ path: String, _ attempt: ProgressFiles.Attempt) throws -> TranscriptFile {
+  static func resume(_ path: String, _ attempt: ProgressFiles.Attempt, restart: Restart) throws
+    -> TranscriptFile
+  {
     guard hasContents(path), let start = attempt.transcript.start else {
       let file: TranscriptFile = try TranscriptFile.named(path)
       file.write(attempt.wholeText)
       return file
     }
     let recorded: ProgressFiles.Attempt = try earlierAttempt(at: path, start)
-    guard attempt.contains(recorded) else { throw conflict(recorded, attempt) }
+    guard attempt.contains(recorded) else {
+      guard restart == .requested else { throw conflict(recorded, attempt) }
+      let file: TranscriptFile = try create(path, for: start, restart: restart)
+      file.write(attempt.wholeText)
+      return file
+    }
     let length: Int = recorded.transcript.wholeBytes
     guard let file = try Disk.at(path, { try TranscriptFile.goOn(path, after: length) }) else {
       throw TranscriptFile.inUse(path)

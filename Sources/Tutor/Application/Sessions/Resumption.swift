@@ -10,6 +10,8 @@ import Transcripts
 /// content took over, and whether the lesson had to restart with its results carried over.
 @MainActor
 struct Resumption {
+  typealias Turn = (prompt: String, input: String?, spans: [Span])
+
   let attempt: ProgressFiles.Attempt
   private(set) var session: any Session
   /// True if the lesson continues in a new cluster, because its inputs no longer replay.
@@ -17,7 +19,7 @@ struct Resumption {
   /// True if Ctrl-C stopped the replay.
   let wasInterrupted: Bool
   /// The last inputs with their output, for a front end that shows what came before.
-  private(set) var recentTurns: [(prompt: String, input: String?, spans: [Span])] = []
+  private(set) var recentTurns: [Turn] = []
   private let start: SessionStart
   /// The opening page, if no input has sealed it into the transcript yet.
   private let unrecordedScreen: String
@@ -84,11 +86,12 @@ struct Resumption {
   ///
   /// - Parameter record: the file that `--record` names.
   func open(
-    _ file: TranscriptFile, record: String?, _ surroundings: SessionSettings
+    _ file: TranscriptFile, record: String?, restart: RecordFile.Restart,
+    _ surroundings: SessionSettings
   ) throws -> (session: any Session, recording: Recording) {
     var files = [file]
     if let record, Disk.realPath(record) ?? record != Disk.realPath(file.path) {
-      do { files.append(try RecordFile.resume(record, attempt)) } catch {
+      do { files.append(try RecordFile.resume(record, attempt, restart: restart)) } catch {
         // Reopening removed the end record.
         file.write(
           String(

@@ -14,9 +14,9 @@ struct SessionPlanner {
   let learner: String?
 
   func start(_ kind: String, _ setup: Value, seed: UInt64) -> SessionStart {
-    var start = SessionStart(
-      kind: kind, setup: setup, surroundings: .ofLesson(profile, language, completed: []),
-      seed: seed)
+    let settings: SessionSettings =
+      kind == "sandbox" ? SessionSettings(profile, language) : .ofLesson(profile, language)
+    var start = SessionStart(kind: kind, setup: setup, surroundings: settings, seed: seed)
     start.learner = learner ?? ""
     return start
   }
@@ -92,14 +92,19 @@ struct SessionPlanner {
       choices: exams + practice.topics.map(\.id))
   }
 
+  /// An assignment's start without its setup, which is enough to resume it.
+  func start(_ file: AssignmentFile) -> SessionStart {
+    var start: SessionStart = start(file.mode, .emptyObject, seed: file.seed(for: learner ?? ""))
+    start.assignment = file.id
+    if file.mode == "lesson" { start.surroundings.mark = file.passMark }
+    return start
+  }
+
   /// - Parameter path: names the file in errors.
   func assignment(_ file: AssignmentFile, path: String) throws -> SessionStart {
-    let learner: String = learner ?? ""
-    var start: SessionStart = start(file.mode, .emptyObject, seed: file.seed(for: learner))
-    start.assignment = file.id
+    var start: SessionStart = start(file)
     if case .lesson(let id) = file.work {
       start.setup = LoadedCourse.setup(try factory.classroom().lesson(id))
-      start.surroundings.mark = file.passMark
       return start
     }
     do {
@@ -111,7 +116,7 @@ struct SessionPlanner {
       }
       start.setup = SessionFactory.setup(
         chosen: chosen, isPaced: profile.isInputTerminal,
-        minutes: file.minutes(forTasks: chosen.count, learner: learner)?.upperBound,
+        minutes: file.minutes(forTasks: chosen.count, learner: start.learner)?.upperBound,
         curriculum: curriculum)
     } catch let problem as LessonProblem {
       throw ExitError(path: path, problem)

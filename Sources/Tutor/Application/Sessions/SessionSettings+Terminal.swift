@@ -18,14 +18,11 @@ extension SessionSettings {
   }
 
   /// The same for a lesson.
-  static func ofLesson(
-    _ profile: TerminalProfile, _ language: Language, completed: [String]
-  ) -> SessionSettings {
+  static func ofLesson(_ profile: TerminalProfile, _ language: Language) -> SessionSettings {
     var around = SessionSettings(profile, language)
     around.columns = min(widestLesson, profile.columns)
     around.isStyled = profile.hasColor
     around.isInteractive = profile.isInputTerminal
-    around.completed = completed
     return around
   }
 }

@@ -2,6 +2,7 @@ import Console
 import Lessons
 import Resources
 import Terminal
+import Transcripts
 
 import struct Cluster.Edit
 
@@ -29,6 +30,24 @@ final class TerminalFrontEnd: FrontEnd {
     if let sink { return sink(span) }
     progress?.finish()
     printer.print(span)
+  }
+
+  func error(for refusal: OpeningRefusal) -> any Error {
+    switch refusal {
+    case .openElsewhere:
+      ExitError(Text("this assignment is open in another window", "这份作业已在另一个窗口中打开"))
+    case .missingQuestions(let path):
+      ExitError(
+        path: path,
+        Text(
+          "this attempt needs questions that the course no longer has; hand it in as it is, or use --lessons with the course that you started it on",
+          "课程中已没有这次作答所用的题目；请直接提交此文件，或用 --lessons 指定开始作答时的课程"))
+    case .notSaved:
+      ExitError(
+        Text(
+          "your work cannot be saved anywhere; free some space, or pass --record with a file on a writable disk",
+          "作答无处保存；请释放磁盘空间，或用 --record 指定可写磁盘上的文件"))
+    }
   }
 
   func willRun(_ line: String, in session: any Session, isConfined: Bool) {
@@ -92,14 +111,22 @@ final class TerminalFrontEnd: FrontEnd {
 }
 
 typealias TerminalDriver = SessionDriver<TerminalFrontEnd>
+typealias TerminalOpener = SessionOpener<TerminalFrontEnd>
+
+extension TerminalOpener {
+  /// - Parameter command: the subcommand for the transcript's header, if it is not the session's kind.
+  init(
+    _ start: SessionStart, _ factory: SessionFactory, _ profile: TerminalProfile,
+    command: String? = nil, progress: ProgressFiles? = nil, record: String?
+  ) {
+    self.init(
+      frontEnd: TerminalFrontEnd(profile), factory: factory,
+      header: CastHeader(profile, command: "kubestep \(command ?? start.kind)"), start: start,
+      progress: progress, record: record)
+  }
+}
 
 extension TerminalDriver {
-  convenience init(_ session: any Session, profile: TerminalProfile, recording: Recording) {
-    self.init(session, recording: recording, frontEnd: TerminalFrontEnd(profile))
-    // Freeing a large world is slow.
-    Main.keep(self)
-  }
-
   /// Reads and runs lines until the input ends or the session is over; gives back the last line's status.
   ///
   /// - Parameter last: a line that is typed where the input ends before the session is over.

@@ -1,0 +1,200 @@
+import Cluster
+import Console
+import Lessons
+import Resources
+import Terminal
+import Transcripts
+import Tree
+
+/// What a new quiz, interview, exam or sandbox is about. A page can choose nothing else.
+struct PracticeChoice {
+  /// For a sandbox, the name of a built-in world.
+  var topics: [String] = []
+  var count: Int?
+  var isReview: Bool = false
+}
+
+/// A learner's lessons, assignments and practice in `kubestep web`, by session key. They are kept in
+/// the files that the terminal uses too.
+@MainActor
+struct WebWorkspace {
+  private typealias Opener = SessionOpener<WebFrontEnd>
+
+  /// Where a key's attempts are kept.
+  private struct Work {
+    let factory: SessionFactory
+    let progress: ProgressFiles
+    /// The first part of the file names.
+    let name: String
+    let title: Text
+    var assignment: AssignmentFile?
+  }
+
+  let settings: WebSettings
+  let factory: SessionFactory
+  let assignments: AssignmentFolder
+  let files: FileStore
+
+  init(_ settings: WebSettings) throws {
+    self.settings = settings
+    factory = SessionFactory(lessons: settings.lessons)
+    _ = try factory.classroom()
+    assignments = AssignmentFolder(settings)
+    files = FileStore(folder: ProgressFiles(learner: settings.learner).folder + "/files")
+  }
+
+  func progress(of assignment: AssignmentFolder.Assignment) -> ProgressFiles {
+    ProgressFiles(learner: settings.learner ?? "", assignment: assignment.file)
+  }
+
+  private func work(_ key: SessionKey) throws -> Work {
+    switch key {
+    case .lesson(let id):
+      let course: Course = try factory.classroom().course
+      guard let item = course.present.first(where: { $0.id == id }) else { throw WebError.notFound }
+      return Work(
+        factory: factory, progress: ProgressFiles(learner: settings.learner, course: course),
+        name: id, title: item.title)
+    case .practice(let kind):
+      return Work(
+        factory: factory, progress: ProgressFiles(learner: settings.learner), name: kind.rawValue,
+        title: kind.title)
+    case .assignment(let id):
+      let assignment: AssignmentFolder.Assignment = try assignments.find(id)
+      return Work(
+        factory: assignment.factory, progress: progress(of: assignment), name: assignment.file.mode,
+        title: Text(id, id), assignment: assignment.file)
+    }
+  }
+
+  /// False if a terminal has continued the session or begun another attempt.
+  func isCurrent(_ session: WebSession) -> Bool {
+    session.driver.recording.isUnchanged && session.siblings == Self.siblings(of: session.path)
+  }
+
+  /// The file names of all attempts at the same work.
+  private static func siblings(of path: String) -> [String] {
+    let name: String = (path.split(separator: "/").last ?? "").prefix { $0 != "." } + "."
+    return (Disk.list(Disk.folder(of: path)) ?? []).filter { $0.hasPrefix(name) }
+  }
+
+  /// The text of a key's latest transcript.
+  func transcript(of key: SessionKey) throws -> String {
+    let work: Work = try work(key)
+    guard let attempt = work.progress.latestAttempt(work.name) else { throw WebError.notFound }
+    return attempt.text
+  }
+
+  func open(_ key: SessionKey, for request: WebRequest) throws -> WebSession {
+    let work: Work = try work(key)
+    var opener: Opener = try opener(key, work, PracticeChoice(), for: request)
+    if work.assignment != nil {
+      // A link must not start an exam's clock.
+      opener.plan = {
+        throw WebError(409, "Start this assignment on the course page.", "请在课程页面开始这份作业。")
+      }
+    }
+    return session(key, work, try opener.open())
+  }
+
+  /// A new attempt; nil if an assignment's present attempt has to do.
+  func start(_ key: SessionKey, _ choice: PracticeChoice, for request: WebRequest) throws
+    -> WebSession?
+  {
+    let work: Work = try work(key)
+    return try opener(key, work, choice, for: request).beginAnother().map { session(key, work, $0) }
+  }
+
+  private func opener(
+    _ key: SessionKey, _ work: Work, _ choice: PracticeChoice, for request: WebRequest
+  ) throws -> Opener {
+    let planner = SessionPlanner(
+      factory: work.factory, profile: Self.profile(request), language: request.language,
+      learner: settings.learner)
+    var start: SessionStart =
+      work.assignment.map(planner.start) ?? planner.start(work.name, .emptyObject, seed: 1)
+    if case .lesson(let id) = key {
+      let classroom: LoadedCourse = try work.factory.classroom()
+      start = planner.start("lesson", LoadedCourse.setup(try classroom.lesson(id)), seed: 1)
+      start.surroundings.completed =
+        work.progress.overview(classroom.course.present.map(\.id), request.language).completed
+    }
+    let isProctored: Bool = settings.isHosted && work.assignment?.mode == "exam"
+    let frontEnd = WebFrontEnd(settings, files: isProctored ? nil : files)
+    frontEnd.columns = request.columns
+    var header = CastHeader(planner.profile, command: "kubestep web")
+    header.terminal = ""
+    var opener = Opener(
+      frontEnd: frontEnd, factory: work.factory, header: header, start: start,
+      progress: work.progress, assignment: work.assignment)
+    opener.plan = { [start] in
+      // A full folder must not keep a student from assigned work.
+      if settings.isHosted,
+        work.assignment == nil || Disk.list(work.progress.folder)?.isEmpty == false
+      {
+        try HostedLimits.check(folder: ProgressFiles(learner: settings.learner).folder)
+      }
+      if case .practice(let kind) = key { return try planner.practice(kind, choice) }
+      return try work.assignment.map { try planner.assignment($0, path: $0.id) } ?? start
+    }
+    return opener
+  }
+
+  private func session(_ key: SessionKey, _ work: Work, _ opened: Opener.Opened) -> WebSession {
+    let driver: SessionDriver<WebFrontEnd> = opened.driver
+    let (frontEnd, language): (WebFrontEnd, Language) = (driver.frontEnd, driver.session.language)
+    let path: String = driver.recording.paths.first ?? ""
+    connect(driver, to: work)
+    if opened.isResumed {
+      for turn in opened.recentTurns {
+        frontEnd.log.beginTurn(prompt: turn.prompt, input: turn.input)
+        turn.spans.forEach(frontEnd.show)
+      }
+      frontEnd.log.beginTurn()
+      if let note = opened.note { frontEnd.say(note[language]) }
+      driver.greet()
+    } else if driver.session.mode == .sandbox {
+      frontEnd.say(
+        Text(
+          "This cluster is yours to experiment with. Type a kubectl or docker command, or help.",
+          "这个集群可以随意尝试。请输入 kubectl 或 docker 命令，或输入 help。")[language])
+    } else if work.assignment == nil,
+      let advice = driver.session.lessonPosition?.lesson.prerequisiteAdvice(
+        completed: driver.session.surroundings.completed)
+    {
+      frontEnd.say(advice[language])
+    }
+    let session = WebSession(key, title: work.title, driver, path: path)
+    session.siblings = Self.siblings(of: session.path)
+    return session
+  }
+
+  /// Gives a session the learner's saved progress and review schedule.
+  private func connect(_ driver: SessionDriver<WebFrontEnd>, to work: Work) {
+    let (session, recording): (any Session, Recording) = (driver.session, driver.recording)
+    driver.transcriptNotice = Text(
+      "In the browser, every session is recorded. You can download the transcript under Files.",
+      "浏览器中的每个会话都会记录。可以在“文件”中下载记录。")
+    if case .lesson = session.mode, let course = try? work.factory.classroom().course {
+      let progress = ProgressFiles(learner: settings.learner, course: course)
+      driver.savedProgress = { progress.overview(course.present.map(\.id), .english).progress }
+    }
+    guard [.quiz, .interview].contains(session.mode) else { return }
+    var earlier: Int = session.reviewResults.count
+    driver.afterLine = { [learner = settings.learner] session in
+      let results: [(id: String, score: Int)] = session.reviewResults
+      guard results.count > earlier, recording.isSaved else { return }
+      // Another session may have written the file since the last answer.
+      MemoryFile(learner, isKept: true).take(Array(results[earlier...]))
+      earlier = results.count
+    }
+  }
+
+  /// The page, described as the terminal that its transcript is recorded for.
+  private static func profile(_ request: WebRequest) -> TerminalProfile {
+    TerminalProfile(
+      isInputTerminal: true, isOutputTerminal: true, isErrorTerminal: false,
+      fixedColumns: request.columns
+    ) { ["TERM": "xterm", "LANG": "C.UTF-8"][$0] }
+  }
+}

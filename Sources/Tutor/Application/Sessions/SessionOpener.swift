@@ -1,0 +1,187 @@
+import Console
+import Lessons
+import Platform
+import Resources
+import Transcripts
+
+/// Begins and resumes sessions for every front end. All rules about attempts are here.
+///
+/// | | Strict: an assignment, or a stateless front end | Lesson | Other practice |
+/// |---|---|---|---|
+/// | An attempt without input | Is kept and resumed | Is removed | Is removed |
+/// | A finished attempt | Is resumed | Is resumed | Is not resumed |
+/// | Open in another window | Refused | Continues in a copy | Is not resumed |
+/// | Cannot be saved | Refused | Warning | Warning |
+@MainActor
+struct SessionOpener<Front: FrontEnd> {
+  struct Opened {
+    let driver: SessionDriver<Front>
+    var isResumed: Bool = false
+    /// What the learner should know about how the session was resumed.
+    var note: Text?
+    var recentTurns: [Resumption.Turn] = []
+  }
+
+  let frontEnd: Front
+  let factory: SessionFactory
+  let header: CastHeader
+  /// The work and the learner. A resumed session takes only the settings from it.
+  let start: SessionStart
+  /// Nil if attempts are not saved.
+  var progress: ProgressFiles?
+  var assignment: AssignmentFile?
+  /// The file that `--record` names.
+  var record: String?
+  /// True if a resumed session stays in the language that it was left in.
+  var keepsLanguage: Bool = false
+  /// Supplies the start of a new attempt in place of `start`, or refuses to begin one.
+  var plan: (() throws -> SessionStart)?
+
+  private var isStrict: Bool { assignment != nil || frontEnd.isStateless }
+  private var isLesson: Bool { start.kind == "lesson" }
+
+  /// The attempts that may be resumed, best first.
+  var attempts: [ProgressFiles.Attempt] {
+    guard let progress else { return [] }
+    let saved: [ProgressFiles.Attempt] =
+      isStrict
+      ? lastSaved.map { [$0] } ?? []
+      : progress.attempts(start.progressName, start.surroundings.language)
+    // A course may have a lesson with the name of a kind of practice.
+    return ProgressFiles.attempts(saved, with: record, like: start)
+      .filter { $0.transcript.start?.kind == start.kind }
+  }
+
+  private var lastSaved: ProgressFiles.Attempt? { progress?.latestAttempt(start.progressName) }
+
+  /// Resumes the current attempt, or begins one if there is none.
+  func open() throws -> Opened {
+    if let resumed = try resume() { return resumed }
+    guard isLesson else { return try begin() }
+    // Another window may have just begun this attempt. With one number, the one further along wins.
+    let number: Int? = lastSaved.map { $0.isUntouched ? $0.number : nil } ?? 1
+    let old: (isComplete: Bool, items: [ScoredItem])? = progress?.before(start.progressName)
+    return try begin(number: number, after: old?.isComplete == false ? old?.items ?? [] : [])
+  }
+
+  /// Starts over, as with `--fresh`.
+  func restart() throws -> Opened {
+    try beginAnother() ?? resume(restart: .requested) ?? open()
+  }
+
+  /// Begins another attempt. Returns nil if an assignment stays with its current one, because
+  /// that has no input yet or is a quiz or an exam.
+  func beginAnother() throws -> Opened? {
+    let last: ProgressFiles.Attempt? = isStrict ? lastSaved : nil
+    if let assignment {
+      if let current = attempts.first, current.isUntouched || !isLesson { return nil }
+      if let last, let limit = assignment.attempts, !assignment.allowsAttempt(after: last) {
+        throw ExitError(
+          Text(
+            limit == 1
+              ? "this assignment has only one attempt" : "you have used all \(limit) attempts",
+            "这份作业只有 \(limit) 次作答机会"))
+      }
+    }
+    let opened: Opened = try begin(restart: .requested)
+    if let last, last.isUntouched, let file = try? FileDescriptor.open(last.path), file.lock() {
+      FileSystem.removeFile(last.path)
+    }
+    return opened
+  }
+
+  /// Begins a session without looking at earlier attempts, as a script does.
+  ///
+  /// - Parameter earlier: results from the progress file of 0.2.0.
+  func begin(
+    number: Int? = nil, after earlier: [ScoredItem] = [], restart: RecordFile.Restart? = nil
+  ) throws -> Opened {
+    var start: SessionStart = try plan?() ?? start
+    if !earlier.isEmpty { start.setup["earlier"] = .array(earlier.map(\.tree)) }
+    start = try factory.identified(start)
+    let session: any Session = try factory.session(start, "")
+    let hasFreshFlag: Bool = assignment == nil && (isLesson || start.kind == "exam")
+    let named: TranscriptFile? = try record.map {
+      try RecordFile.create(
+        $0, for: start, restart: restart ?? (hasFreshFlag ? .available : .unavailable))
+    }
+    let own: TranscriptFile? = progress?.newFile(
+      start.progressName, attempt: number, start.surroundings.language)
+    var header: CastHeader = header
+    // An exam's clock starts here, after its first cluster is built.
+    header.timestamp = SystemClock.unixTime
+    header.title = session.lessonPosition?.lesson.title.english ?? ""
+    let recording = Recording(header, start, [own, named].compactMap { $0 })
+    if isStrict, recording.paths.isEmpty { own?.remove() }
+    let driver: SessionDriver<Front> = try driver(session, recording)
+    if !isStrict { driver.ownFile = own }
+    return Opened(driver: driver)
+  }
+
+  /// Resumes the current attempt, if there is one whose start record is accepted.
+  func resume(
+    restart: RecordFile.Restart = .unavailable, accepts: (SessionStart) -> Bool = { _ in true }
+  ) throws -> Opened? {
+    guard let progress, let resumption = try resumption(accepts) else { return nil }
+    let reopened: TranscriptFile? = resumption.reopen(in: progress)
+    if reopened == nil, isStrict { throw frontEnd.error(for: .openElsewhere) }
+    if reopened == nil, !isLesson { return nil }
+    var settings: SessionSettings = start.surroundings
+    if keepsLanguage { settings.language = resumption.session.language }
+    let (session, recording): (any Session, Recording) = try resumption.open(
+      reopened ?? resumption.copy(to: progress, number: resumption.attempt.number),
+      record: record, restart: restart, settings)
+    let copied = Text(
+      "This lesson is also open in another window. Both sessions are saved, and next time you resume the one that is further along.",
+      "这一课也在另一个窗口中打开。两边都会保存；下次从进度更远的那个继续。")
+    return Opened(
+      driver: try driver(session, recording), isResumed: true,
+      note: reopened == nil ? copied : resumption.note, recentTurns: resumption.recentTurns)
+  }
+
+  private func resumption(_ accepts: (SessionStart) -> Bool) throws -> Resumption? {
+    let takesAny: Bool = isStrict || isLesson
+    // Practice that was only looked at gives way to an earlier attempt.
+    var lookedAt: Resumption?
+    for attempt in attempts where attempt.transcript.start.map(accepts) == true {
+      guard takesAny || !attempt.isComplete,
+        let resumption = Resumption(attempt, factory, start.surroundings.language)
+      else {
+        guard assignment != nil else { break }
+        throw frontEnd.error(for: .missingQuestions(path: attempt.path))
+      }
+      if takesAny || resumption.session.hasActed { return resumption }
+      lookedAt = lookedAt ?? resumption
+    }
+    return lookedAt
+  }
+
+  private func driver(_ session: any Session, _ recording: Recording) throws -> SessionDriver<Front>
+  {
+    if isStrict, recording.paths.isEmpty, let problem = recording.problem {
+      recording.release()
+      throw frontEnd.error(for: .notSaved(problem))
+    }
+    let driver = SessionDriver(session, recording: recording, frontEnd: frontEnd)
+    driver.isAssignment = assignment != nil
+    driver.courseOptions =
+      (start.learner.isEmpty ? [] : ["--learner", start.learner])
+      + (factory.folder.map { ["--lessons", $0] } ?? [])
+    // Freeing a large world is slow.
+    if !frontEnd.isStateless { Main.keep(driver) }
+    return driver
+  }
+}
+
+/// Why a session cannot be opened. Each front end words it for its own users.
+enum OpeningRefusal {
+  case openElsewhere
+  /// The course no longer has the questions of an assignment's attempt.
+  case missingQuestions(path: String)
+  case notSaved(Text)
+}
+
+extension AssignmentFile {
+  /// False if `last` is the last attempt allowed.
+  func allowsAttempt(after last: ProgressFiles.Attempt) -> Bool { last.number < attempts ?? .max }
+}

@@ -15,34 +15,26 @@ struct ValuePool {
   private(set) var entries: [Value] = []
   /// The size of the entries as JSON.
   private(set) var bytes: Int = 0
-  private var scalars: [Value: Int] = [:]
-  private var containers: [[Int]: Int] = [:]
+  /// Whole values are looked up first, so a scene or a thing that has not changed costs one hash.
+  private var indices: [Value: Int] = [:]
 
   /// Returns the index of the value's entry.
   mutating func add(_ value: Value) -> Int {
-    switch value {
-    case .array(let items):
-      return add(.array, items.map { add($0) })
-    case .object(let fields):
-      return add(.object, fields.flatMap { [add(.string($0.key)), add($0.value)] })
-    case .string(let text) where text.utf8.contains(10):
-      if let index = scalars[value] { return index }
-      let lines = text.utf8Lines.map { add(.string(String(decoding: $0, as: UTF8.self))) }
-      let index = add(.lines, lines)
-      scalars[value] = index
-      return index
-    default:
-      if let index = scalars[value] { return index }
-      scalars[value] = entries.count
-      return append(value)
-    }
+    if let index = indices[value] { return index }
+    let index: Int =
+      switch value {
+      case .array(let items): append(.array, items)
+      case .object(let fields): append(.object, fields.flatMap { [.string($0.key), $0.value] })
+      case .string(let text) where text.utf8.contains(10):
+        append(.lines, text.utf8Lines.map { .string(String(decoding: $0, as: UTF8.self)) })
+      default: append(value)
+      }
+    indices[value] = index
+    return index
   }
 
-  private mutating func add(_ tag: Tag, _ members: [Int]) -> Int {
-    let key = [tag.rawValue] + members
-    if let index = containers[key] { return index }
-    containers[key] = entries.count
-    return append(Value(numbers: key))
+  private mutating func append(_ tag: Tag, _ members: [Value]) -> Int {
+    append(Value(numbers: [tag.rawValue] + members.map { add($0) }))
   }
 
   private mutating func append(_ entry: Value) -> Int {

@@ -5,9 +5,11 @@ import Simulation
 /// Derives visible changes from a world's journal. It reads only what the journal and the store's
 /// history have kept, so the world does no extra work for it.
 package struct ChangeReader {
-  @Shared var world: World
+  /// Boxed, because the reader is copied for each write. `@Shared`'s getter would copy the world.
+  private let sharedWorld: Shared<World>
+  var world: World { _read { yield sharedWorld.wrappedValue } }
 
-  package init(_ world: World) { self.world = world }
+  package init(_ world: World) { sharedWorld = Shared(wrappedValue: world) }
 
   /// The changes that one event made, in order. Packets need the events before them: see `PacketReader`.
   package func changes(in entry: JournalEntry) -> [VisibleChange] {
@@ -26,7 +28,9 @@ package struct ChangeReader {
         found.append(change)
       }
     }
-    found += occurrences(after: number, duringEvent: true).flatMap(Self.changes)
+    let occurrences: [Occurrence] = occurrences(after: number, duringEvent: true)
+    if found.isEmpty, occurrences.isEmpty { return found }
+    found += occurrences.flatMap(Self.changes)
     for index in found.indices { (found[index].at, found[index].event) = (entry.at, entry.id) }
     return found
   }

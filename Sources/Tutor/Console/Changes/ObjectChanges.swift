@@ -30,12 +30,13 @@ struct ObjectChanges {
     }
     guard let new = write.new else { return [deletion(of: old)] }
     if let old = old as? Object<Pod>, let new = new as? Object<Pod> {
-      return metadata(old, new) + pod(old, new) + (isByCommand ? spec(old, new) : [])
+      return metadata(old, new) + pod(old, new) + (isByCommand ? spec(old.tree, new.tree) : [])
     }
     if let old = old as? Object<Node>, let new = new as? Object<Node> {
       return metadata(old, new) + node(old, new)
     }
-    return metadata(old, new) + spec(old, new) + status(old.tree, new.tree)
+    let (oldTree, newTree): (Value, Value) = (old.tree, new.tree)
+    return metadata(old, new) + spec(oldTree, newTree) + status(oldTree, newTree)
   }
 
   var actor: String {
@@ -131,8 +132,8 @@ struct ObjectChanges {
     return (set + removed).joined(separator: " ").oneLine
   }
 
-  private func spec(_ oldRecord: any Record, _ newRecord: any Record) -> [VisibleChange] {
-    var (old, new): (Value, Value) = (oldRecord.tree, newRecord.tree)
+  private func spec(_ oldTree: Value, _ newTree: Value) -> [VisibleChange] {
+    var (old, new): (Value, Value) = (oldTree, newTree)
     for key in ["metadata", "status"] { (old[key], new[key]) = (nil, nil) }
     var lines: [String] = TreeDifference.lines(old, new)
     var found: [VisibleChange] = []

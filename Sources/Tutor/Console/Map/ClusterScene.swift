@@ -1,6 +1,7 @@
 import Cluster
 import Machines
 import Resources
+import Simulation
 
 /// The cluster scene of the web view: machines, with the components, pods and containers on them.
 struct ClusterScene {
@@ -11,7 +12,8 @@ struct ClusterScene {
   static let clientID: String = "Client kubectl"
   static let controlPlaneID: String = "ControlPlane"
 
-  @Shared private var world: World
+  private let sharedWorld: Shared<World>
+  private var world: World { _read { yield sharedWorld.wrappedValue } }
   private let language: Language
   private let status: ClusterStatus
   private(set) var panorama = Panorama()
@@ -24,7 +26,7 @@ struct ClusterScene {
   ///
   /// - Parameter isAboutDocker: shows the workstation even if it is idle, and leaves out Kubernetes.
   init(_ world: World, _ language: Language, isAboutDocker: Bool) {
-    self.world = world
+    sharedWorld = Shared(wrappedValue: world)
     self.language = language
     status = ClusterStatus(world)
     if world.isLaboratory {

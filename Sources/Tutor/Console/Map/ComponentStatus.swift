@@ -1,5 +1,6 @@
 import Cluster
 import Resources
+import Simulation
 
 /// A cluster component and its condition, as `map cluster` and the web view show it.
 struct ComponentStatus {
@@ -36,7 +37,8 @@ struct ComponentStatus {
 
 /// Reads the condition of a cluster's components from a world.
 struct ClusterStatus {
-  @Shared var world: World
+  private let sharedWorld: Shared<World>
+  var world: World { _read { yield sharedWorld.wrappedValue } }
   /// Not every cluster runs flanneld: there are other pod networks.
   private let hasFlannel: Bool
   /// The number of nodes that are searched for flanneld.
@@ -45,9 +47,11 @@ struct ClusterStatus {
   static let cutOff = Text("cut off", "网络中断")
 
   init(_ world: World) {
-    self.world = world
-    hasFlannel = world.kubelets.names.prefix(Self.sampledNodes).contains {
-      !world.components(named: "flanneld", on: $0).isEmpty
+    sharedWorld = Shared(wrappedValue: world)
+    hasFlannel = world.kubelets.names.prefix(Self.sampledNodes).contains { node in
+      // The services are quicker to list than all programs.
+      world.units(of: node).contains { $0.name == "flanneld" }
+        || !world.components(named: "flanneld", on: node).isEmpty
     }
   }
 

@@ -94,7 +94,6 @@ extension Panorama {
 
   /// The ids of the ConfigMaps, Secrets, claims and the ServiceAccount that a pod requires.
   private static func references(of pod: Object<Pod>) -> [String] {
-    let spec = pod.spec.tree
     var ids: [String] = []
     func add(_ kind: String, _ source: Value?, _ field: String = "name") {
       guard let name = source?[field]?.string, !name.isEmpty, name != "kube-root-ca.crt",
@@ -103,7 +102,7 @@ extension Panorama {
       let id = kind + " " + pod.namespace + "/" + name
       if !ids.contains(id) { ids.append(id) }
     }
-    for volume in spec["volumes"]?.array ?? [] {
+    for volume in pod.spec.volumes.map(\.tree) {
       add("ConfigMap", volume["configMap"])
       add("Secret", volume["secret"], "secretName")
       add("PersistentVolumeClaim", volume["persistentVolumeClaim"], "claimName")
@@ -112,17 +111,18 @@ extension Panorama {
         add("Secret", source["secret"])
       }
     }
-    for container in (spec["initContainers"]?.array ?? []) + (spec["containers"]?.array ?? []) {
-      for source in container["envFrom"]?.array ?? [] {
+    for container in pod.spec.initContainers + pod.spec.containers {
+      for source in container.rest["envFrom"]?.array ?? [] {
         add("ConfigMap", source["configMapRef"])
         add("Secret", source["secretRef"])
       }
-      for variable in container["env"]?.array ?? [] {
+      for variable in container.env.map(\.tree) {
         add("ConfigMap", variable["valueFrom"]?["configMapKeyRef"])
         add("Secret", variable["valueFrom"]?["secretKeyRef"])
       }
     }
-    if spec["serviceAccountName"] != "default" { add("ServiceAccount", spec, "serviceAccountName") }
+    let account: String = pod.spec.serviceAccountName
+    if account != "default" { add("ServiceAccount", ["name": .string(account)]) }
     return ids
   }
 }

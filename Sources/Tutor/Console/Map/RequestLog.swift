@@ -1,5 +1,6 @@
 import Cluster
 import Resources
+import Simulation
 import Tree
 
 /// Turns journal entries into arrows between the things of a cluster scene.
@@ -10,14 +11,15 @@ struct RequestLog {
   private static let searched: Int = 5_000
 
   private let console: Console
-  @Shared private var world: World
+  private let sharedWorld: Shared<World>
+  private var world: World { _read { yield sharedWorld.wrappedValue } }
   private let components: [Component: String]
   private let shown: Set<String>
 
   /// - Parameter world: the world whose journal is read.
   init(_ console: Console, in world: World, _ scene: ClusterScene) {
     self.console = console
-    self.world = world
+    sharedWorld = Shared(wrappedValue: world)
     components = scene.ids
     shown = Set(scene.panorama.things.map(\.id))
   }

@@ -45,6 +45,9 @@ struct FrameChanges {
       .map { ($0 + 1, changes[$0]) }
   }
 
+  /// The changes that the previous frame did not have yet.
+  var new: [VisibleChange] { steps.map(\.change) + (isShownNew ? shown.map { [$0] } ?? [] : []) }
+
   /// Adds the fields that `Data/js/types-frame.d.ts` describes.
   func add(to frame: inout Value, _ language: Language) {
     guard count > 0 else { return }

@@ -19,8 +19,12 @@ struct PageChangeScenes {
   var tree: Value { ["pool": .array(pool.entries), "entries": Value(numbers: entries)] }
 
   /// - Parameter things: the number of things in the frame's scenes.
-  mutating func add(_ changes: FrameChanges, of frame: ViewFrame, number: Int, things: Int) {
-    var console: Console = frame.console
+  mutating func add(
+    _ changes: FrameChanges, of frame: ViewFrame, number: Int, things: Int,
+    _ cache: inout SceneCache
+  ) {
+    let end: Console = frame.console
+    var previous: Console?
     var (scenes, count): (Int?, Int) = (nil, 0)
     for (index, step) in changes.steps.enumerated() {
       // Changes of one event have the same scenes.
@@ -28,8 +32,9 @@ struct PageChangeScenes {
         guard count < Self.inputLimit, cost + max(1, things / 50) <= Self.pageLimit else { return }
         count += 1
         cost += max(1, things / 50)
-        console = console.moved(to: step.change)
-        scenes = pool.add(frame.scenes(at: step.change, in: console))
+        let console: Console = end.moved(to: step.change, after: previous)
+        previous = console
+        scenes = pool.add(frame.scenes(at: step.change, in: console, &cache))
       }
       if let scenes { entries += [number, index, scenes] }
     }

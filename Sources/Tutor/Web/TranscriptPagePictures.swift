@@ -12,24 +12,18 @@ struct PagePictures {
     let field: String
     let title: Text
     var pool = ValuePool()
-    /// Triples of a frame's number, a thing's ID and its new text; the last two index the pool.
+    /// Groups of four: a frame's number, the pool indices of a thing's ID and of its new text, and 1
+    /// if the text is dated, which means that it may have changed by the next frame that moves.
     var updates: [Int] = []
     var latest: [String: Int] = [:]
     var updateBytes: Int = 0
 
-    mutating func record(_ text: Value, of id: String, frame: Int) {
+    mutating func record(_ text: Value, of id: String, frame: Int, isDated: Bool) {
       let index = pool.add(text)
-      guard latest.updateValue(index, forKey: id) != index else { return }
-      let update = [frame, pool.add(.string(id)), index]
+      guard latest.updateValue(index, forKey: id) != index || isDated else { return }
+      let update = [frame, pool.add(.string(id)), index, isDated ? 1 : 0]
       updates += update
       updateBytes += update.reduce(0) { $0 + String($1).utf8.count + 1 }
-    }
-
-    /// Empties the text of the things that have details.
-    mutating func clear(_ ids: [String], frame: Int) {
-      for id in ids where latest[id].map({ pool.entries[$0].isNull }) == false {
-        record("", of: id, frame: frame)
-      }
     }
   }
 
@@ -51,10 +45,14 @@ struct PagePictures {
   private var changeScenes: PageChangeScenes? = PageChangeScenes()
   private var hasDroppedChangeScenes: Bool = false
   private var listsChanges: Bool = true
-  private var detailCount: Int = 0
-  private var cache = DetailsCache()
-  /// The scenes, time and language of the last frame that has details.
-  private var lastState: [Value?] = []
+  /// The details that have been computed, counted as for `detailLimit`.
+  private(set) var detailCount: Int = 0
+  private var tracker = DetailsTracker()
+  private var sceneCache = SceneCache()
+  /// The things that have a text in `changes`, which holds for one frame.
+  private var changed: [String] = []
+  /// The frames in which time passed or the world changed.
+  private var moves: [Int] = []
   /// The number of leading frames that have details.
   private var detailedFrames: Int = 0
   /// The number of pool entries that the frames use, if the last frame was taken back.
@@ -68,22 +66,24 @@ struct PagePictures {
   var isFull: Bool { keptEntries != nil }
 
   var bytes: Int {
-    let pictures: Int = pool.bytes + frames.count * 8 + (changeScenes?.bytes ?? 0)
+    let pictures: Int = pool.bytes + (frames.count + moves.count) * 8 + (changeScenes?.bytes ?? 0)
     return layers.reduce(pictures) { $0 + $1.pool.bytes + $1.updateBytes }
   }
 
   mutating func add(_ frame: ViewFrame) {
     guard !isFull else { return }
     let changes: FrameChanges? = listsChanges ? frame.changes : nil
-    let tree = frame.tree(with: changes)
+    let (console, earlier): (Console, Console?) = (frame.console, frame.previousConsoleOfWorld)
+    if earlier.map({ $0.timeline.start == console.timeline.start }) != true {
+      sceneCache = SceneCache()
+    }
+    let scenes: Scenes = frame.scenes
     let entryCount = pool.entries.count
-    frames.append(pool.add(tree))
-    addDetails(of: frame, tree)
+    frames.append(pool.add(frame.tree(with: changes, scenes, &sceneCache)))
+    addDetails(of: frame, scenes, changes: changes?.new ?? [])
     if let changes {
-      let things: Int = ["cluster", "objects"].reduce(0) {
-        $0 + (tree[$1]?["things"]?.array?.count ?? 0)
-      }
-      changeScenes?.add(changes, of: frame, number: frames.count - 1, things: things)
+      changeScenes?.add(
+        changes, of: frame, number: frames.count - 1, things: scenes.thingCount, &sceneCache)
     }
     if bytes > budget, let scenes = changeScenes {
       (changeScenes, hasDroppedChangeScenes) = (nil, !scenes.isEmpty)
@@ -97,34 +97,33 @@ struct PagePictures {
   /// Leaves out all details and visible changes, which often take longer than the replay.
   mutating func omitDetails() { (layers, listsChanges) = ([], false) }
 
-  private mutating func addDetails(of frame: ViewFrame, _ tree: Value) {
-    guard !layers.isEmpty, detailedFrames == frames.count - 1 else { return }
-    var seen: Set<String> = []
-    let scenes = [tree["cluster"], tree["objects"], tree["packet"]?["network"]]
-    let ids = scenes.flatMap { $0?["things"]?.array ?? [] }
-      .compactMap { $0["id"]?.string }.filter { seen.insert($0).inserted }
+  private mutating func addDetails(of frame: ViewFrame, _ scenes: Scenes, changes: [VisibleChange])
+  {
+    let number: Int = frames.count - 1
+    guard !layers.isEmpty, detailedFrames == number else { return }
     let (console, earlier): (Console, Console?) = (frame.console, frame.previousConsole)
-    let state: [Value?] = scenes + [tree["time"], tree["language"]]
-    if state == lastState, earlier.map(console.isUnchanged) == true {
-      // About half of a lesson's inputs leave the world alone, and details are most of the work.
-      for index in layers.indices where layers[index].field == "changes" {
-        layers[index].clear(ids, frame: detailedFrames)
-      }
-    } else {
-      let cost = ids.count * max(1, ids.count / 50)
-      guard detailCount + cost <= Self.detailLimit else { return }
-      detailCount += cost
-      cache.move(from: earlier, to: console)
-      for id in ids {
-        let details: Value? = console.details(of: id, since: earlier, &cache)?.tree
-        for index in layers.indices {
-          let text = details?[layers[index].field] ?? .null
-          layers[index].record(text, of: id, frame: detailedFrames)
-        }
-      }
-    }
-    lastState = state
+    let origin: Console? = frame.previousConsoleOfWorld
+    let ids: [String] = tracker.advance(to: console, from: origin, scenes: scenes, changes: changes)
+    let cost: Int = ids.count * max(1, scenes.thingCount / 50)
+    guard detailCount + cost <= Self.detailLimit else { return }
+    detailCount += cost
     detailedFrames += 1
+    if origin.map(console.isUnchanged) != true { moves.append(number) }
+    for id in changed { record("", as: "changes", of: id, isDated: false) }
+    changed = []
+    for id in ids {
+      let details: ThingDetails? = tracker.details(of: id, in: console, since: earlier)
+      record(details?.yaml, as: "yaml", of: id, isDated: details?.isManifest != true)
+      record(details?.changes, as: "changes", of: id, isDated: false)
+      record(details?.why, as: "why", of: id, isDated: true)
+      if details?.changes.isEmpty == false { changed.append(id) }
+    }
+  }
+
+  private mutating func record(_ text: String?, as field: String, of id: String, isDated: Bool) {
+    guard let index = layers.firstIndex(where: { $0.field == field }) else { return }
+    layers[index].record(
+      text.map(Value.string) ?? .null, of: id, frame: frames.count - 1, isDated: isDated)
   }
 
   /// What the page says about the parts that were left out.
@@ -169,7 +168,7 @@ struct PagePictures {
     return [
       "pool": .array(Array(pool.entries.prefix(keptEntries ?? .max))),
       "frames": Value(numbers: frames), "details": .array(details),
-      "detailedFrames": .int(Int64(detailedFrames)),
+      "detailedFrames": .int(Int64(detailedFrames)), "moves": Value(numbers: moves),
       "changeScenes": (changeScenes ?? PageChangeScenes()).tree,
     ]
   }

@@ -46,12 +46,17 @@ package struct ViewFrame: Sendable {
   }
 
   /// The whole frame; `Data/js/types-frame.d.ts` describes it.
-  package var tree: Value { tree(with: changes) }
+  package var tree: Value {
+    var cache = SceneCache()
+    return tree(with: changes, scenes, &cache)
+  }
 
-  func tree(with changes: FrameChanges?) -> Value {
+  var scenes: Scenes {
+    console.scenes(since: hasHiddenSetup ? nil : previousConsole, isAboutDocker: isAboutDocker)
+  }
+
+  func tree(with changes: FrameChanges?, _ scenes: Scenes, _ cache: inout SceneCache) -> Value {
     let console = console
-    let scenes = console.scenes(
-      since: hasHiddenSetup ? nil : previousConsole, isAboutDocker: isAboutDocker)
     var tree = summary
     tree["prompt"] = .string(session.prompt)
     tree["command"] = .string(command)
@@ -61,7 +66,7 @@ package struct ViewFrame: Sendable {
     tree["cluster"] = scenes.cluster.tree
     tree["objects"] = scenes.objects.tree
     tree["requests"] = .array(scenes.requests)
-    tree["packet"] = console.packetScene
+    tree["packet"] = console.packetScene(&cache)
     changes?.add(to: &tree, language)
     return tree
   }
@@ -75,14 +80,16 @@ package struct ViewFrame: Sendable {
   package func scenes(atChange index: Int) -> Value? {
     let steps = changes.steps
     guard steps.indices.contains(index) else { return nil }
-    return scenes(at: steps[index].change, in: console.moved(to: steps[index].change))
+    var cache = SceneCache()
+    return scenes(at: steps[index].change, in: console.moved(to: steps[index].change), &cache)
   }
 
   /// - Parameter console: the console just after the change.
-  func scenes(at change: VisibleChange, in console: Console) -> Value {
+  func scenes(at change: VisibleChange, in console: Console, _ cache: inout SceneCache) -> Value {
     let scenes = console.scenes(since: nil, isAboutDocker: isAboutDocker)
     return [
-      "cluster": scenes.cluster.tree, "objects": scenes.objects.tree, "packet": console.packetScene,
+      "cluster": scenes.cluster.tree, "objects": scenes.objects.tree,
+      "packet": console.packetScene(&cache),
       // A fault is not an event, so the last event has nothing to do with it.
       "requests": .array(change.event == nil ? [] : scenes.requests),
     ]
@@ -122,6 +129,13 @@ package struct ViewFrame: Sendable {
     guard !hasHiddenSetup, let previousConsole else { return "" }
     let isWalk = session.lessonPosition.map { $0.lesson.steps[$0.step].kind } == .walk
     return console.lastCommand(since: previousConsole, mayBeOlder: isWalk) ?? ""
+  }
+
+  /// The console of the previous frame, unless the input began a step or a question with its own world.
+  var previousConsoleOfWorld: Console? {
+    guard let earlier, earlier.itemIndex != session.itemIndex else { return previousConsole }
+    let step = session.lessonPosition?.lesson.steps[session.itemIndex]
+    return step == nil || step?.world != nil ? nil : previousConsole
   }
 
   /// True when the input began a step or a question that prepares its world out of sight.

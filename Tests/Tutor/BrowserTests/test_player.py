@@ -82,6 +82,26 @@ def test_links_list_and_layout(page, lesson):
     assert terminal.bounding_box()["y"] == picture.bounding_box()["y"]
 
 
+def test_inspector_dates_details_that_are_older_than_the_picture(page, kubestep, tmp_path):
+    lines = ["kubectl run web --image=nginx", "sleep 20", "kubectl label pod web tier=front", "kubectl delete pod web"]
+    page.goto(convert(kubestep, record(kubestep, tmp_path, ["sandbox"], lines)) + "#line=1")
+    expect_position(page, 1)
+    page.locator('[data-id="Pod default/web"]:visible').click()
+    inspector = page.locator(".viewer-inspector")
+    headings = inspector.locator("h3")
+    expect(headings).to_have_text(["What just changed", "Why", "YAML"])
+    page.evaluate("location.hash = 'line=2'")
+    expect(headings).to_have_text(["What just changed", "Why (as of input 1)", "YAML"])
+    expect(inspector).to_contain_text("Nothing changed.")
+    page.evaluate("setLanguage('zh-Hans')")
+    expect(headings).to_have_text(["刚才的变化", "原因（截至第 1 条输入）", "YAML"])
+    page.evaluate("location.hash = 'line=3'")
+    expect(headings).to_have_text(["刚才的变化", "原因", "YAML"])
+    expect(inspector.locator(".inspector-yaml")).to_contain_text("tier: front")
+    page.evaluate("location.hash = 'line=4'")
+    expect(inspector).to_contain_text("此对象在这一时刻不存在。")
+
+
 def test_text_stays_text_and_lines_up(page, kubestep, tmp_path):
     lines = [
         "kubectl run web --image=nginx",

@@ -1,3 +1,4 @@
+import Console
 import Testing
 import Tree
 
@@ -13,6 +14,94 @@ struct TranscriptPageTests {
     _ = pool.add("kind: Pod\nname: db")
     #expect(pool.entries.count == count + 2)
     #expect(pool.bytes == Value.array(pool.entries).json().utf8.count - 1)
+  }
+
+  /// A page's pictures, with the details that each input made it compute.
+  private struct Page {
+    private(set) var recording: FrameRecording
+    private(set) var pictures = PagePictures(budget: .max)
+
+    init(_ lines: String...) throws {
+      recording = try FrameRecording(world: "single")
+      pictures.add(recording.frame)
+      for line in lines { type(line) }
+    }
+
+    /// Returns the new text of one field for each thing that has an update.
+    @discardableResult
+    mutating func type(_ line: String, field: String = "why") -> [String: Value] {
+      recording.type(line)
+      pictures.add(recording.frame)
+      let layer = pictures.tree["details"]?.array?.first { $0["field"]?.string == field }
+      let pool = layer?["pool"]?.array ?? []
+      let numbers = { (list: Value?) in (list?.array ?? []).compactMap(\.int).map { Int($0) } }
+      let updates = numbers(layer?["updates"])
+      var texts: [String: Value] = [:]
+      for start in stride(from: 0, to: updates.count, by: 4)
+      where updates[start] == pictures.count - 1 {
+        let entry = pool[updates[start + 2]]
+        let lines = numbers(entry).dropFirst().compactMap { pool[$0].string }
+        texts[pool[updates[start + 1]].string ?? ""] =
+          lines.isEmpty ? entry : .string(lines.joined(separator: "\n"))
+      }
+      return texts
+    }
+
+    func liveText(_ field: String, of id: String) -> Value {
+      .string(recording.detail(field, of: id))
+    }
+  }
+
+  @Test func unchangedThingsAreNotComputedAgain() throws {
+    var page = try Page("kubectl run web --image=nginx", "docker run -d --name db redis")
+    let count = page.pictures.detailCount
+    for line in ["kubectl get pods", "sleep 20", "docker ps"] { page.type(line) }
+    #expect(page.pictures.detailCount == count)
+
+    let updated = page.type("kubectl run other --image=nginx")
+    #expect(updated["Pod default/other"] != nil)
+    #expect(updated["Pod default/web"] == nil)
+    #expect(!updated.keys.contains { $0.hasPrefix("Container ") })
+    #expect(page.pictures.detailCount == count + updated.count)
+  }
+
+  @Test func detailsFollowTheThingAndWhatItDependsOn() throws {
+    var page = try Page("kubectl run web --image=nginx", "kubectl expose pod web --port=80")
+    let (pod, service) = ("Pod default/web", "Service default/web")
+    let yaml = page.type("kubectl annotate pod web note=one", field: "yaml")
+    #expect(yaml[pod]?.string?.contains("note: one") == true)
+    #expect(yaml[pod] == page.liveText("yaml", of: pod))
+    #expect(page.type("true", field: "changes")[pod] == "")
+
+    let why = page.type("kubectl label pod web run-")
+    #expect(why[service]?.string?.contains("kubectl label pod web run-") == true)
+    #expect(why[service] == page.liveText("why", of: service))
+
+    let undone = page.type("undo")
+    #expect(undone[service]?.string?.contains("kubectl label") == false)
+    #expect(undone[service] == page.liveText("why", of: service))
+    #expect(page.type("kubectl delete pod web")[pod] == .null)
+  }
+
+  @Test func faultUpdatesWhatAnObjectWaitsFor() throws {
+    var page = try Page("stop kube-scheduler", "kubectl run web --image=nginx")
+    let why = page.type("start kube-scheduler")["Pod default/web"]
+    #expect(why?.string?.contains("It is waiting for") == false)
+    #expect(why == page.liveText("why", of: "Pod default/web"))
+  }
+
+  @Test func cachedNetworkIsTheOneThatWouldBeBuilt() throws {
+    var recording = try FrameRecording(world: "single")
+    var cache = SceneCache()
+    let lines = [
+      "kubectl run web --image=nginx", "kubectl label pod web a=b", "kubectl run db --image=redis",
+      "kubectl delete pod web", "undo",
+    ]
+    for line in lines {
+      recording.type(line)
+      let console = recording.frame.console
+      #expect(console.packetScene(&cache) == console.packetScene, "\(line)")
+    }
   }
 
   @Test func budgetDropsDetailsInOrderAndThenFrames() throws {

@@ -49,6 +49,17 @@ extension World {
     }
   }
 
+  /// What decides the machines, devices and addresses that `materialiseNetwork` builds.
+  package var topology: [String] {
+    kubelets.names.flatMap { name -> [String] in
+      guard let kubelet = kubelets[name] else { return [] }
+      let hasFlanneld: Bool = controlPlane?.flannels.contains(name) ?? true
+      let hasBridge: Bool = calico[name]?.since != .zero
+      return ["\(name) \(kubelet.address) \(kubelet.podNetwork) \(hasFlanneld) \(hasBridge)"]
+        + wiredPods(of: kubelet).map { "\($0.uid) \($0.name) \($0.address) \($0.device ?? "")" }
+    }
+  }
+
   /// Connects the newest node of a managed cluster, if the network is already built.
   mutating func wireNewNode(cause: EventID) {
     let machines = kubelets.names.compactMap { kubelets[$0] }

@@ -21,7 +21,7 @@ struct CauseFinder {
   }
 
   private let reader: ChangeReader
-  private var world: World { reader.world }
+  private var world: World { _read { yield reader.world } }
 
   private static let mostEvents: Int = 100_000
   private static let periodicWakes: [TimerReason] = [.monitorNodes, .elect, .heartbeat, .measure]
@@ -31,7 +31,9 @@ struct CauseFinder {
   /// - Parameters:
   ///   - change: one of the event's changes; by default its last.
   ///   - limit: the most changes to return.
-  func causes(of id: EventID, change: VisibleChange? = nil, limit: Int = 30) -> Causes {
+  func causes(
+    of id: EventID, change: VisibleChange? = nil, limit: Int = 30, _ index: inout CauseIndex
+  ) -> Causes {
     var causes = Causes(root: id)
     guard var entry = world.journal[id] else { return causes }
     if change?.kind == .probeFailed, let revision = change?.revision,
@@ -39,10 +41,13 @@ struct CauseFinder {
     {
       causes.reason = Text(name: event.body.message.oneLine)
     }
-    var steps: [VisibleChange] = (change ?? mainChange(in: entry)).map { [$0] } ?? []
-    if let rule = change, rule.isRule, let endpoint = mainChange(in: entry) {
+    var steps: [VisibleChange] =
+      (change ?? index.changes(in: entry, reader).main).map { [$0] } ?? []
+    if let rule = change, rule.isRule, let endpoint = index.changes(in: entry, reader).main {
       steps.append(endpoint)
     }
+    // A chain of timers asks about the same step again and again.
+    var shortcut: (stepCount: Int, change: VisibleChange?) = (0, nil)
     for _ in 0..<Self.mostEvents {
       causes.root = entry.id
       causes.silentNode = entry.notes.lazy.compactMap(\.silentNode).first
@@ -55,7 +60,7 @@ struct CauseFinder {
         steps.last?.event != entry.id || !entry.isCommandRequest,
         let next = entry.cause.flatMap({ world.journal[$0] })
       else { break }
-      let earlier: VisibleChange? = mainChange(in: next)
+      let earlier: VisibleChange? = index.changes(in: next, reader).main
       guard let later = steps.last else {
         steps += earlier.map { [$0] } ?? []
         entry = next
@@ -68,7 +73,10 @@ struct CauseFinder {
       if case .wake(_, .runtime(_, _, .probe)) = entry.signal.body { isDetour = true }
       // A controller acts on its whole cache, which can be newer than the change that woke it.
       let mayBeStale: Bool = earlier != nil && isControlledCreation(later)
-      if isDetour || mayBeStale, let other = latestChange(leadingTo: later),
+      if isDetour || mayBeStale, shortcut.stepCount != steps.count {
+        shortcut = (steps.count, latestChange(leadingTo: later, &index))
+      }
+      if isDetour || mayBeStale, let other = shortcut.change,
         let event = other.event.flatMap({ world.journal[$0] }), isDetour || event.at >= next.at
       {
         steps.append(other)
@@ -83,9 +91,13 @@ struct CauseFinder {
   }
 
   /// The newest visible change of an object, or of a pod or ReplicaSet that it controls.
-  func latestChange(of kind: Int, _ key: ObjectKey) -> VisibleChange? {
+  func latestChange(of kind: Int, _ key: ObjectKey, _ index: inout CauseIndex) -> VisibleChange? {
     let isWorkload: Bool = Self.isWorkload(kind) && kind != Catalog.pods
-    for write in world.api.store.history.reversed() where write.key.namespace == key.namespace {
+    for write in world.api.store.history.reversed() {
+      let mayConcern: Bool =
+        write.kind == kind || isWorkload && Self.isWorkload(write.kind)
+        || write.kind == Catalog.endpointSlices
+      guard mayConcern, write.key.namespace == key.namespace else { continue }
       let isOwn: Bool = write.kind == kind && write.key == key
       let isDependent: Bool =
         isWorkload && Self.isWorkload(write.kind)
@@ -94,38 +106,29 @@ struct CauseFinder {
         kind == Catalog.services && write.kind == Catalog.endpointSlices
         && write.record.metadata.labels[EndpointSlice.serviceLabel] == key.name
       guard isOwn || isDependent || isSlice, let entry = write.cause.flatMap({ world.journal[$0] }),
-        let change = reader.changes(in: entry).last(where: { $0.revision == write.revision })
+        let change = index.changes(in: entry, reader).last(where: { $0.revision == write.revision })
       else { continue }
       return change
     }
     return nil
   }
 
-  private func mainChange(in entry: JournalEntry) -> VisibleChange? {
-    reader.changes(in: entry).last { !$0.isRule }
-  }
-
-  private func latestChange(leadingTo later: VisibleChange) -> VisibleChange? {
-    guard let end = later.event.flatMap(world.journal.number) else { return nil }
+  private func latestChange(leadingTo later: VisibleChange, _ index: inout CauseIndex)
+    -> VisibleChange?
+  {
+    guard let event = later.event, let end = world.journal.number(of: event) else { return nil }
     let node: String? = (record(of: later) as? Object<Pod>)?.spec.nodeName
-    for number in (max(0, end - Self.mostEvents)..<end).reversed() {
-      guard let entry = world.journal[number], let earlier = mainChange(in: entry) else { continue }
+    let workload: String? = Self.isWorkload(later.subject.objectKind) ? root(of: later) : nil
+    return index.lastChange(in: max(0, end - Self.mostEvents)..<end, reader) { earlier in
       let kind: Int? = earlier.subject.objectKind
-      if later.kind == .evicted, kind == Catalog.nodes, earlier.subject.name == node {
-        return earlier
-      }
-      if later.kind == .evicted, later.actor == ControllerName.taintEviction.name { continue }
+      if later.kind == .evicted, kind == Catalog.nodes, earlier.subject.name == node { return true }
+      if later.kind == .evicted, later.actor == ControllerName.taintEviction.name { return false }
       if kind == later.subject.objectKind, earlier.subject.name == later.subject.name {
-        return earlier
+        return true
       }
-      if Self.isWorkload(kind), Self.isWorkload(later.subject.objectKind),
-        earlier.kind != later.kind,
-        root(of: earlier) == root(of: later), isRelated(earlier, later)
-      {
-        return earlier
-      }
+      return workload != nil && Self.isWorkload(kind) && earlier.kind != later.kind
+        && root(of: earlier) == workload && isRelated(earlier, later)
     }
-    return nil
   }
 
   /// False if an earlier change concerns something else, and so can only have preceded the later one.
@@ -169,7 +172,7 @@ struct CauseFinder {
   /// The object that a change concerns. An Event's is looked up, because the write is the Event itself.
   private func record(of change: VisibleChange) -> (any Record)? {
     guard case .object(let kind, let key) = change.subject else { return nil }
-    let write: Change? = change.revision.flatMap(world.api.store.change)
+    let write: Change? = change.revision.flatMap { world.api.store.change($0) }
     return write?.kind == kind ? write?.record : world.api.store.get(kind, key)
   }
 
@@ -196,6 +199,11 @@ struct CauseFinder {
 extension VisibleChange {
   /// A proxy rule follows from the endpoint change in the same event.
   fileprivate var isRule: Bool { kind == .ruleAdded || kind == .ruleRemoved }
+}
+
+extension [VisibleChange] {
+  /// The change that stands for all changes of one event.
+  var main: VisibleChange? { last { !$0.isRule } }
 }
 
 extension JournalEntry {

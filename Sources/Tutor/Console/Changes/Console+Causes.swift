@@ -10,8 +10,19 @@ extension Console {
   /// The typed line that began it, then one line for each change on the way to an event.
   ///
   /// - Parameter listsLast: false if the caller has already shown the change itself.
-  func story(of id: EventID, change: VisibleChange? = nil, listsLast: Bool = true) -> String {
-    let causes: CauseFinder.Causes = CauseFinder(world).causes(of: id, change: change)
+  func story(
+    of id: EventID, change: VisibleChange? = nil, listsLast: Bool = true, _ index: inout CauseIndex
+  ) -> String {
+    let number: Int = world.journal.number(of: id) ?? .max
+    let key: String = "\(id.number) \(listsLast) \(change?.sentence.english ?? "")"
+    if let known = index.stories[number]?[key] { return known }
+    let causes: CauseFinder.Causes = CauseFinder(world).causes(of: id, change: change, &index)
+    let text: String = story(of: id, causes, listsLast: listsLast)
+    index.stories[number, default: [:]][key] = text
+    return text
+  }
+
+  private func story(of id: EventID, _ causes: CauseFinder.Causes, listsLast: Bool) -> String {
     var changes: [VisibleChange] = causes.changes
     if changes.count > Self.mostCauses {
       changes = changes.dropLast().filter { !$0.isMinor } + changes.suffix(1)
@@ -43,19 +54,21 @@ extension Console {
   /// The nearest cause of a change: a controller's reason, an earlier change, or the typed line.
   package func cause(of change: VisibleChange, in world: World) -> String? {
     guard let id = change.event, change.kind != .packet, change.kind != .dropped else { return nil }
-    let causes: CauseFinder.Causes = CauseFinder(world).causes(of: id, change: change, limit: 2)
+    var index = CauseIndex()
+    let causes: CauseFinder.Causes = CauseFinder(world).causes(
+      of: id, change: change, limit: 2, &index)
     if let reason = causes.reason { return reason[language] }
     if causes.changes.count > 1 { return causes.changes[0].sentence[language] }
     return timeline.injection(behind: root(of: causes.root).id)?.line.map { "$ " + $0.firstLine }
   }
 
   /// What bare `why` explains: the change at a stop or a pause, else the last command's most significant one.
-  var changeInQuestion: VisibleChange? {
+  ///
+  /// - Parameter known: the changes to choose from, if the caller has read them already.
+  func changeInQuestion(among known: [VisibleChange]?) -> VisibleChange? {
     if let shownChange { return shownChange }
     guard !isAtEvent else { return nil }
-    let (log, count): (ChangeLog, Int) = changes
-    let range: Range<Int> = lastCommand(in: log, count: count)?.changes ?? 0..<0
-    let found: ArraySlice<VisibleChange> = log.changes[range.clamped(to: 0..<count)]
+    let found: [VisibleChange] = known ?? changesOfLastCommand
     if isPaused { return found.last }
     // A wait that ended is not the result of the command.
     let recovered: [String: Int] = Dictionary(
@@ -65,6 +78,12 @@ extension Console {
       !found[$0].isObstacle || recovered[found[$0].subject.name, default: 0] <= $0
     }
     .max { (found[$0].significance, $0) < (found[$1].significance, $1) }.map { found[$0] }
+  }
+
+  private var changesOfLastCommand: [VisibleChange] {
+    let (log, count): (ChangeLog, Int) = changes
+    let range: Range<Int> = lastCommand(in: log, count: count)?.changes ?? 0..<0
+    return Array(log.changes[range.clamped(to: 0..<count)])
   }
 }
 

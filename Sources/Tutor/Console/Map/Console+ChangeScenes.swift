@@ -39,9 +39,18 @@ extension Console {
   }
 
   /// A copy of the console just after a change.
-  package func moved(to change: VisibleChange) -> Console {
+  ///
+  /// - Parameter previous: the result for an earlier change. The replay starts there, unless a
+  ///   checkpoint is closer.
+  package func moved(to change: VisibleChange, after previous: Console? = nil) -> Console {
     var copy: Console = self
     copy.traceWalk = nil
+    copy.timeline.turn(to: change.place)
+    if let previous, previous.timeline.place > copy.timeline.place,
+      previous.timeline.place <= change.place
+    {
+      copy = previous
+    }
     copy.timeline.reduceCheckpoints()
     copy.timeline.go(to: change.place)
     return copy

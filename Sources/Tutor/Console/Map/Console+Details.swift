@@ -10,6 +10,8 @@ package struct ThingDetails: Sendable {
   /// Empty when nothing has changed.
   package var changes: String = ""
   package var why: String = ""
+  /// True if `yaml` is a stored object, which changes only with a write to it.
+  package var isManifest: Bool = false
 
   package var tree: Value {
     ["yaml": .string(yaml), "changes": .string(changes), "why": .string(why)]
@@ -24,16 +26,46 @@ package struct DetailsCache {
   fileprivate var machinery: [Bool: Machinery] = [:]
   fileprivate var earlierMachinery: [Bool: Machinery] = [:]
   fileprivate var manifests: [String: (record: any Record, yaml: String)] = [:]
-  fileprivate var stories: StoryCache = [:]
+  /// The indices of kinds, by the names that IDs have for them.
+  private var kinds: [String: Int?] = [:]
+  /// The changes of the latest input that had any, for the client's `why`; nil if unknown.
+  fileprivate var changes: [VisibleChange]?
+  var causes = CauseIndex()
 
   package init() {}
 
   /// Prepares for the next frame.
-  package mutating func move(from earlier: Console?, to console: Console) {
-    guard let earlier, console.continues(earlier), console.language == earlier.language else {
-      return self = DetailsCache()
+  mutating func move(from earlier: Console?, to console: Console, changes new: [VisibleChange]) {
+    guard let earlier else { return self = DetailsCache() }
+    if console.world.api.types.count != earlier.world.api.types.count { kinds = [:] }
+    if console.continues(earlier) {
+      (earlierMachinery, machinery) = (machinery, [:])
+      if console.earliestChange != earlier.earliestChange { changes = [] }
+      if !new.isEmpty { changes = new }
+    } else if earlier.continues(console) {
+      (earlierMachinery, machinery, changes) = (machinery, [:], nil)
+      causes.truncate(to: console.eventCount)
+    } else {
+      self = DetailsCache()
     }
-    (earlierMachinery, machinery) = (machinery, [:])
+    // A compacted write is no longer a visible change.
+    if console.world.api.store.compactedRevision != earlier.world.api.store.compactedRevision {
+      causes = CauseIndex()
+    }
+  }
+
+  /// The stored object with an ID; nil for a machine's things.
+  mutating func record(of id: String, in console: Console) -> (any Record)? {
+    let (name, key) = Panorama.parts(of: id)
+    guard !console.isMachinery(kind: name), let kind = kind(name, in: console) else { return nil }
+    return console.world.api.store.get(kind, key)
+  }
+
+  fileprivate mutating func kind(_ name: String, in console: Console) -> Int? {
+    if let known = kinds[name] { return known }
+    let kind: Int? = console.kind(name)
+    kinds[name] = kind
+    return kind
   }
 }
 
@@ -43,14 +75,13 @@ extension Console {
     -> ThingDetails?
   {
     let (kind, key) = Panorama.parts(of: id)
-    let machineKinds = ["Client", "ControlPlane", "Host", "Component", "Container", "Network"]
-    if machineKinds.contains(kind) || world.isLaboratory {
-      return machineDetails(of: id, since: earlier, &cache)
-    }
-    guard let index = self.kind(kind.lowercased()) else { return nil }
+    if isMachinery(kind: kind) { return machineDetails(of: id, since: earlier, &cache) }
+    guard let index = cache.kind(kind, in: self) else { return nil }
     let new = world.api.store.get(index, key)
     let old = earlier.flatMap { console in
-      console.kind(kind.lowercased()).flatMap { console.world.api.store.get($0, key) }
+      // Only a custom resource's index depends on the world.
+      (index < Catalog.builtIn.count ? index : console.kind(kind))
+        .flatMap { console.world.api.store.get($0, key) }
     }
     var details: ThingDetails =
       (kind == "Node" ? machineDetails(of: id, since: earlier, &cache) : nil) ?? ThingDetails()
@@ -66,12 +97,18 @@ extension Console {
       cache.manifests[id] = (new, tree.yaml())
     }
     details.yaml = new == nil ? "" : cache.manifests[id]?.yaml ?? ""
+    details.isManifest = true
     if earlier != nil { details.changes += changes(from: old, to: new) }
     let scope = ["", "default"].contains(key.namespace) ? "" : key.namespace + ":"
     let name: String = scope + kind.lowercased() + "/" + key.name
-    let why: Outcome = WhyVerb().explain([name], in: self, &cache.stories)
+    let why: Outcome = WhyVerb().explain([name], in: self, &cache.causes)
     details.why += why.out + why.err
     return details
+  }
+
+  func isMachinery(kind: String) -> Bool {
+    ["Client", "ControlPlane", "Host", "Component", "Container", "Network"].contains(kind)
+      || world.isLaboratory
   }
 
   private func changes(from old: (any Record)?, to new: (any Record)?) -> String {
@@ -125,13 +162,15 @@ extension Console {
     let host = String(id.split(separator: "@").last ?? "")
     switch thing.kind {
     case "Component":
-      details.yaml = inspection(of: component, named: String(id.dropFirst("Component ".count)))
-      details.why = component.map(explanation) ?? ""
+      details.yaml = inspection(
+        of: component, named: String(id.dropFirst("Component ".count)), &cache.causes)
+      details.why = component.map { explanation(of: $0, &cache.causes) } ?? ""
     case "Container":
       let name = String(id.dropFirst("Container ".count))
       let engine = world.dockers.first { $0.container(name) != nil }
       details.yaml = output(of: "docker inspect " + name, on: engine?.host ?? "")
-      details.why = containerStory(thing.name, withEvents: false, on: engine?.host) ?? ""
+      details.why =
+        containerStory(thing.name, withEvents: false, on: engine?.host, &cache.causes) ?? ""
     case "Network":
       let engine = world.dockers.first { $0.host == host }
       let network = engine?.networks.first { $0.name == thing.name }
@@ -141,7 +180,8 @@ extension Console {
       details.why = outage ?? ""
     case "Client":
       details.yaml = output(of: "kubectl config view", on: Place.workstationName)
-      details.why = output(of: WhyVerb(), [])
+      let why: Outcome = WhyVerb().explain([], in: self, changes: cache.changes, &cache.causes)
+      details.why = why.out + why.err
     case "Node":
       // A registered node shows its manifest instead.
       guard world.api.store.get(Catalog.nodes, ObjectKey("", thing.name)) == nil else { break }
@@ -165,21 +205,22 @@ extension Console {
       .map { "\($0.isEmpty ? normal : $0) -> \($1.isEmpty ? normal : $1)\n" }.joined()
   }
 
-  private func inspection(of component: Component?, named name: String) -> String {
-    var copy = self
-    let outcome = InspectVerb().run([name], &copy)
+  private func inspection(of component: Component?, named name: String, _ index: inout CauseIndex)
+    -> String
+  {
+    let outcome: Outcome = InspectVerb().inspect([name], in: self, &index)
     if outcome.exit == 0 { return outcome.out }
     // A provider's control plane cannot be inspected, and the refusal says so.
-    if let component, !world.isManaged { return page(of: component, name) }
+    if let component, !world.isManaged { return page(of: component, name, &index) }
     return outcome.err.prefix { $0 != "\n" } + "\n"
   }
 
   /// The fault that impairs a component, or else the causes of its last write.
-  private func explanation(of component: Component) -> String {
+  private func explanation(of component: Component, _ index: inout CauseIndex) -> String {
     guard world.state(of: component) == .running else {
       return head(component, name: component.shortName) + faultLine(of: component)
     }
-    return lastWrite(by: component == .apiServer ? nil : component)
+    return lastWrite(by: component == .apiServer ? nil : component, &index)
   }
 
   /// The `unplug` or `partition` line that cuts a machine off; empty if there is none.

@@ -9,20 +9,31 @@ package enum SceneKind: String, Sendable, CaseIterable {
   case docker
 }
 
+/// The cluster scene, the objects scene, and the requests that are drawn on the first.
+package struct Scenes {
+  package let cluster: Panorama
+  package let objects: Panorama
+  package let requests: [Value]
+  /// The cluster scene's components, by ID.
+  let components: [String: Component]
+
+  package var thingCount: Int { cluster.things.count + objects.things.count }
+}
+
 // The scenes of the web view. Nothing here changes the console.
 extension Console {
-  /// The cluster scene, the objects scene, and the requests since an earlier state of the session.
+  /// The scenes, with the requests since an earlier state of the session.
   ///
   /// - Parameter earlier: nil at the start, or when what led here is hidden from the learner.
-  package func scenes(since earlier: Console?, isAboutDocker: Bool) -> (
-    cluster: Panorama, objects: Panorama, requests: [Value]
-  ) {
+  package func scenes(since earlier: Console?, isAboutDocker: Bool) -> Scenes {
     let census = PodCensus(world)
     let objects = Panorama(objectsOf: world, census, language)
     let isIdle = census.listed.count == census.total && objects.things.allSatisfy(\.isSystem)
     var cluster = ClusterScene(world, language, isAboutDocker: isAboutDocker && isIdle)
     cluster.addPods(of: objects, census)
-    return (cluster.panorama, objects, requests(since: earlier, in: cluster))
+    return Scenes(
+      cluster: cluster.panorama, objects: objects, requests: requests(since: earlier, in: cluster),
+      components: cluster.components)
   }
 
   private func requests(since earlier: Console?, in scene: ClusterScene) -> [Value] {
@@ -55,7 +66,7 @@ extension Console {
   }
 
   /// True when an earlier console's state is in this one's past, or is its present.
-  func continues(_ earlier: Console) -> Bool {
+  package func continues(_ earlier: Console) -> Bool {
     let (old, new) = (earlier.timeline, timeline)
     guard old.start == new.start, old.place.events <= new.place.events,
       old.place.injections <= new.place.injections

@@ -16,8 +16,8 @@ extension Console {
   }
 
   /// The causes of an event, as a short story or event by event.
-  func chain(to id: EventID, withEvents: Bool) -> String {
-    guard withEvents else { return story(of: id) }
+  func chain(to id: EventID, withEvents: Bool, _ index: inout CauseIndex) -> String {
+    guard withEvents else { return story(of: id, &index) }
     var entries = causes(of: id)
     let root = root(of: entries.first?.id ?? id)
     let forgotten = root.distance + (entries.isEmpty ? 1 : 0)

@@ -10,6 +10,11 @@ extension Console {
 
   /// `PacketSceneData` in `types-packet.d.ts`; null where there is no network, or building it would take too long.
   package var packetScene: Value {
+    var cache = SceneCache()
+    return packetScene(&cache)
+  }
+
+  package func packetScene(_ cache: inout SceneCache) -> Value {
     if let walk = listedTrace ?? traceWalk {
       return [
         "network": NetworkExcerpt(walk.fabric, path: walk.namespaces).tree(in: world),
@@ -17,15 +22,11 @@ extension Console {
         "position": .int(Int64(walk.position)),
       ]
     }
-    var copy = world
-    let tables = copy.api.store.tables
+    let tables = world.api.store.tables
     let size = tables[Catalog.pods].count + tables[Catalog.nodes].count
-    guard copy.network != nil || size <= Self.drawnNetworkLimit else { return .null }
-    copy.materialiseNetwork()
-    guard let fabric = copy.network?.fabric else { return .null }
-    return [
-      "network": NetworkExcerpt(fabric).tree(in: copy), "trace": .null,
-      "position": .int(0),
-    ]
+    guard world.network != nil || size <= Self.drawnNetworkLimit,
+      let network = cache.network(of: world)
+    else { return .null }
+    return ["network": network.tree(in: world), "trace": .null, "position": .int(0)]
   }
 }

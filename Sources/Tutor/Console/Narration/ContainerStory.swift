@@ -4,7 +4,9 @@ import Simulation
 
 extension Console {
   /// `why` for one of Docker's containers (`web`, `container/web`): the causes of its last start or end. Nil for other names.
-  func containerStory(_ word: String, withEvents: Bool, on host: String? = nil) -> String? {
+  func containerStory(
+    _ word: String, withEvents: Bool, on host: String? = nil, _ index: inout CauseIndex
+  ) -> String? {
     let name = word.hasPrefix("container/") ? String(word.dropFirst(10)) : word
     for engine in world.dockers where engine.host == host ?? engine.host {
       guard let container = engine.containers.first(where: { $0.name == name }) else { continue }
@@ -21,7 +23,7 @@ extension Console {
           "Container \(name) exited with code \(container.exitCode) at \(clock(moment))\n",
           "容器 \(name) 于 \(clock(moment)) 退出，退出码 \(container.exitCode)\n")
       let story = lastStartOrExit(of: name, on: engine.host).map {
-        chain(to: $0, withEvents: withEvents)
+        chain(to: $0, withEvents: withEvents, &index)
       }
       return headline[language] + (story ?? "") + diagnosisText(of: container, on: engine)
     }

@@ -15,15 +15,20 @@ struct InspectVerb: ConsoleVerb {
   )
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
+    var index = CauseIndex()
+    return inspect(arguments, in: console, &index)
+  }
+
+  func inspect(_ arguments: [String], in console: Console, _ index: inout CauseIndex) -> Outcome {
     if let object = console.object(in: arguments), arguments.count == 2, object.rest.isEmpty {
-      return run([object.name], &console)
+      return inspect([object.name], in: console, &index)
     }
     guard let thing = arguments.first, arguments.count == 1 else {
       return console.misused(self, Text("inspect takes one thing.", "inspect 需要指明查看什么。"))
     }
     switch thing {
-    case "store": return run(["etcd"], &console)
-    case "controllers": return run(["kube-controller-manager"], &console)
+    case "store": return inspect(["etcd"], in: console, &index)
+    case "controllers": return inspect(["kube-controller-manager"], in: console, &index)
     case "queue": return Outcome(out: console.queueText())
     default: break
     }
@@ -33,7 +38,7 @@ struct InspectVerb: ConsoleVerb {
       thing.hasPrefix("kubelet@")
       ? String(thing.dropFirst(8)) : thing.hasPrefix("node/") ? String(thing.dropFirst(5)) : thing
     if let kubelet = console.world.kubelets[node] {
-      return Outcome(out: console.kubeletText(kubelet))
+      return Outcome(out: console.kubeletText(kubelet, &index))
     }
     if let object = console.object(thing) {
       let text = console.versionsText(object.kind, object.key)
@@ -43,7 +48,7 @@ struct InspectVerb: ConsoleVerb {
     do throws(ProgramName.Problem) {
       let name = ProgramName(thing)
       let components = try name.components(in: console.world)
-      return Outcome(out: components.map { console.page(of: $0, name.text) }.joined())
+      return Outcome(out: components.map { console.page(of: $0, name.text, &index) }.joined())
     } catch {
       return console.misused(self, error.text)
     }
@@ -63,7 +68,7 @@ extension Console {
     }.joined()
   }
 
-  func kubeletText(_ kubelet: Kubelet) -> String {
+  func kubeletText(_ kubelet: Kubelet, _ index: inout CauseIndex) -> String {
     let component = Component.kubelet(kubelet.node)
     var text = head(component) + watches(of: component)
     let pods = world.api.store.tables[Catalog.pods].sorted().filter {
@@ -78,7 +83,7 @@ extension Console {
           .withoutTrailingSpaces + "\n"
       }
     }
-    return text + lastWrite(by: component)
+    return text + lastWrite(by: component, &index)
   }
 
   func versionsText(_ kind: Int, _ key: ObjectKey) -> String {

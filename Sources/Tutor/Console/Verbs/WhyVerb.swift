@@ -4,9 +4,6 @@ import Simulation
 import Store
 import Tree
 
-/// The causes of objects' latest changes, which stay the same while time moves forward on one branch.
-typealias StoryCache = [String: String]
-
 /// `why [OBJECT [PATH]]`: the chain of causes, back to a line typed or the world's start.
 struct WhyVerb: ConsoleVerb {
   let names = ["why"]
@@ -19,21 +16,26 @@ struct WhyVerb: ConsoleVerb {
   )
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
-    var stories: StoryCache = [:]
-    return explain(arguments, in: console, &stories)
+    var index = CauseIndex()
+    return explain(arguments, in: console, &index)
   }
 
-  func explain(_ arguments: [String], in console: Console, _ stories: inout StoryCache) -> Outcome {
+  /// - Parameter changes: what a bare `why` chooses from; by default the last command's changes.
+  func explain(
+    _ arguments: [String], in console: Console, changes: [VisibleChange]? = nil,
+    _ index: inout CauseIndex
+  ) -> Outcome {
     let withEvents = arguments.contains("--events")
     guard let arguments = console.qualified(arguments.filter { $0 != "--events" }) else {
       return console.misused(self, Text("-n needs a namespace.", "-n 后面需要命名空间。"))
     }
     if arguments.isEmpty {
       if let outage = console.outage { return Outcome(out: outage) }
-      if !withEvents, let change = console.changeInQuestion {
-        return Outcome(out: console.explanation(of: change))
+      let change: VisibleChange? = console.changeInQuestion(among: changes)
+      if !withEvents, let change {
+        return Outcome(out: console.explanation(of: change, &index))
       }
-      let event = console.changeInQuestion?.event.flatMap { console.world.journal[$0] }
+      let event = change?.event.flatMap { console.world.journal[$0] }
       guard let entry = event ?? console.eventInQuestion else {
         return Outcome(
           out: Text(
@@ -42,9 +44,10 @@ struct WhyVerb: ConsoleVerb {
       }
       return Outcome(
         out: (withEvents ? console.line(for: entry) : console.headline(of: entry))
-          + console.chain(to: entry.id, withEvents: withEvents))
+          + console.chain(to: entry.id, withEvents: withEvents, &index))
     }
-    if arguments.count == 1, let text = console.containerStory(arguments[0], withEvents: withEvents)
+    if arguments.count == 1,
+      let text = console.containerStory(arguments[0], withEvents: withEvents, &index)
     {
       return Outcome(out: text)
     }
@@ -60,19 +63,15 @@ struct WhyVerb: ConsoleVerb {
     }
     let latest: VisibleChange? =
       path == nil && !withEvents
-      ? CauseFinder(console.world).latestChange(of: object.kind, object.key) : nil
-    let key: String = "\(arguments) \(withEvents) \(change.revision) \(latest?.revision ?? 0)"
+      ? CauseFinder(console.world).latestChange(of: object.kind, object.key, &index) : nil
     var text: String
-    if let known = stories[key] {
-      text = known
-    } else if let latest, let event = latest.event {
+    if let latest, let event = latest.event {
       text =
         Narrator.subject(change.record) + Text(":\n", "：\n")[console.language]
-        + console.story(of: event, change: latest)
+        + console.story(of: event, change: latest, &index)
     } else {
-      text = console.explanation(of: change, path, withEvents: withEvents)
+      text = console.explanation(of: change, path, withEvents: withEvents, &index)
     }
-    stories[key] = text
     if object.kind == Catalog.pods, path == nil,
       let verdict = console.world.scheduler.verdict(of: object.key)
     {
@@ -98,14 +97,14 @@ extension Console {
   }
 
   /// A visible change with its causes, and what holds its object up.
-  fileprivate func explanation(of change: VisibleChange) -> String {
+  fileprivate func explanation(of change: VisibleChange, _ index: inout CauseIndex) -> String {
     var text: String = change.sentence[language] + Text(".\n", "。\n")[language]
     guard let event = change.event else {
       return text
         + Text("Type forward to see what follows from that.\n", "输入 forward 可查看随后发生的变化。\n")[
           language]
     }
-    text += story(of: event, change: change, listsLast: change.kind != .rejected)
+    text += story(of: event, change: change, listsLast: change.kind != .rejected, &index)
     switch change.subject {
     case .object(let kind, let key):
       return text + (world.api.store.get(kind, key).map(presentCauses) ?? "")
@@ -188,7 +187,9 @@ extension Console {
       "，\(clock(change.at))，资源版本 \(change.revision)\n")[language]
   }
 
-  func explanation(of change: Change, _ path: String?, withEvents: Bool) -> String {
+  func explanation(of change: Change, _ path: String?, withEvents: Bool, _ index: inout CauseIndex)
+    -> String
+  {
     var text = Narrator.subject(change.record)
     var details = ""
     if let path {
@@ -210,7 +211,7 @@ extension Console {
     guard let cause = change.cause else {
       return text + "  " + Text("because it was part of the initial state\n", "因为一开始就有\n")[language]
     }
-    return text + chain(to: cause, withEvents: withEvents)
+    return text + chain(to: cause, withEvents: withEvents, &index)
   }
 
   /// A value of several lines that came or went, marked as in a unified diff.

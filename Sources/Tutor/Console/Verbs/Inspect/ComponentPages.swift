@@ -42,19 +42,19 @@ extension Console {
   }
 
   /// The page of any program, under the name that was typed for it.
-  func page(of component: Component, _ name: String) -> String {
+  func page(of component: Component, _ name: String, _ index: inout CauseIndex) -> String {
     switch component {
     case .etcd: return storeText()
-    case .apiServer: return serverText() + lastWrite(by: nil)
-    case .controllerManager: return controllersText()
+    case .apiServer: return serverText() + lastWrite(by: nil, &index)
+    case .controllerManager: return controllersText(&index)
     case .cloudControllerManager: return cloudText()
     case .scheduler: return schedulerText()
-    case .kubelet(let node): return world.kubelets[node].map(kubeletText) ?? ""
+    case .kubelet(let node): return world.kubelets[node].map { kubeletText($0, &index) } ?? ""
     case .container(let place):
       let table = world.processTable(at: place).map { "  \($0.number) \($0.state) \($0.command)\n" }
       let work = world.roles(ofContainer: place).filter { !world.api.watches.kinds(of: $0).isEmpty }
       return head(component, name: name) + table.joined()
-        + work.map { watches(of: $0) + lastWrite(by: $0) }.joined()
+        + work.map { watches(of: $0) + lastWrite(by: $0, &index) }.joined()
     case .unit(let unit, let host):
       let command = world.units(of: host).first { $0.name == unit }?.command
       return head(component, name: name) + (command.map { "  \($0)\n" } ?? "")
@@ -63,25 +63,17 @@ extension Console {
   }
 
   /// The last object that a client (nil for any) has written, with its causes. Leases and events do not count.
-  func lastWrite(by client: Component?) -> String {
-    let journal = world.journal
-    for number in (max(journal.firstKept, journal.count - 20_000)..<journal.count).reversed() {
-      guard let entry = journal[number], !entry.revisions.isEmpty,
-        case .request(let request, _) = entry.signal.body,
-        request.client == client ?? request.client,
-        request.kind != Catalog.leases, request.kind != Catalog.events
-      else { continue }
-      return say(
-        "last write, at \(clock(entry.at)), and why:\n", "最近一次写入（\(clock(entry.at))）及其原因：\n")
-        + chain(to: entry.id, withEvents: false)
-    }
-    return ""
+  func lastWrite(by client: Component?, _ index: inout CauseIndex) -> String {
+    guard let entry = index.lastWrite(by: client, in: world.journal) else { return "" }
+    return say(
+      "last write, at \(clock(entry.at)), and why:\n", "最近一次写入（\(clock(entry.at))）及其原因：\n")
+      + story(of: entry.id, &index)
   }
 
-  func controllersText() -> String {
+  func controllersText(_ index: inout CauseIndex) -> String {
     var text =
       head(.controllerManager, world.controllers.elector) + watches(of: .controllerManager)
-    let last = lastActions()
+    let last: [Int: JournalEntry] = index.lastActions(in: world.journal)
     for name in ControllerName.allCases where name.manager == .controllerManager {
       if world.controllers.disabled.contains(name) {
         text += name.name + say(": switched off by --controllers\n", "：已被 --controllers 关闭\n")
@@ -91,22 +83,11 @@ extension Console {
       let list = keys.prefix(5).map(\.text).joined(separator: " ")
       text += name.name + say(": \(keys.count) waiting", "：等待 \(keys.count) 项")
       text += (list.isEmpty ? "" : "  " + list) + "\n"
-      if let action = last[name.rawValue] { text += "  \(action)\n" }
+      if let action = last[name.rawValue], let note = action.notes.first {
+        text += "  \(clock(action.at))  \(note.text[language])\n"
+      }
     }
     return text
-  }
-
-  /// Each controller's last action that came with a reason, as far as the newest events tell.
-  private func lastActions() -> [Int: String] {
-    var found: [Int: String] = [:]
-    let journal = world.journal
-    for number in (max(journal.firstKept, journal.count - 20_000)..<journal.count).reversed() {
-      guard let entry = journal[number], case .wake(_, .work(let name)) = entry.signal.body,
-        found[name.rawValue] == nil, let note = entry.notes.first
-      else { continue }
-      found[name.rawValue] = clock(entry.at) + "  " + note.text[language]
-    }
-    return found
   }
 
   func schedulerText() -> String {

@@ -72,16 +72,22 @@ class RecordedSource {
    */
   async details(n, id, change) {
     const omitted = tr("(Not included in this page.)", "（此页面未包含这项内容。）");
+    /** @type {Details} */
     const details = { yaml: omitted, changes: omitted, why: omitted };
     if (n >= this.pictures.detailedFrames || change !== undefined) return details;
     for (const { field, pool, updates } of this.pictures.details) {
-      let index = -1;
-      for (let i = 0; i < updates.length && updates[i] <= n; i += 3) {
-        if (readPooled(pool, updates[i + 1]) === id) index = updates[i + 2];
+      let last = -1;
+      for (let i = 0; i < updates.length && updates[i] <= n; i += 4) {
+        if (readPooled(pool, updates[i + 1]) === id) last = i;
       }
-      const text = index < 0 ? null : readPooled(pool, index);
+      if (last < 0) return null;
+      const [position, , index, isDated] = updates.slice(last, last + 4);
+      const text = readPooled(pool, index);
       if (text === null) return null;
       details[field] = text;
+      if (isDated && this.pictures.moves.some((move) => move > position && move <= n)) {
+        details.asOf = { ...details.asOf, [field]: position };
+      }
     }
     return details;
   }

@@ -63,6 +63,8 @@ interface Details {
   yaml: string;
   changes: string;
   why: string;
+  /** For a text that was computed in an earlier frame and may have changed since, that frame. */
+  asOf?: { yaml?: number; why?: number };
 }
 
 type SourceStatus = "live" | "ended" | "disconnected";

@@ -47,8 +47,13 @@ interface RecordedPictures {
   pool: ValuePool;
   /** The pool index of each position's frame. Later positions may have none. */
   frames: number[];
-  /** `updates` holds triples: a position, and the pool indices of an ID and of its new text. */
+  /**
+   * `updates` holds groups of four: a position, the pool indices of an ID and of its new text, and 1
+   * if the text is dated, which means that it may have changed by the next of the `moves`.
+   */
   details: { field: "yaml" | "changes" | "why"; pool: ValuePool; updates: number[] }[];
+  /** The positions at which time passed or the world changed. */
+  moves: number[];
   /** The number of leading frames that have details. */
   detailedFrames: number;
   /** `entries` holds triples: a position, a change's index, and the pool index of its scenes. */

@@ -17,10 +17,14 @@ class InspectorSection {
    * @param {string} title
    * @param {string} text
    * @param {string} fallback What to say if there is no text.
+   * @param {number} [asOf] The earlier input after which the text was computed.
    */
-  update(title, text, fallback) {
+  update(title, text, fallback, asOf) {
     const content = text.trimEnd() || fallback;
-    setText(this.heading, title);
+    const date = asOf
+      ? tr(` (as of input ${asOf})`, `（截至第 ${asOf} 条输入）`)
+      : tr(" (as of the start)", "（截至会话开始时）");
+    setText(this.heading, asOf === undefined ? title : title + date);
     this.text.classList.toggle("empty", content === fallback);
     if (this.text.textContent === content) return;
     this.text.replaceChildren();
@@ -139,7 +143,9 @@ class ViewerInspector {
       details.changes,
       tr("Nothing changed.", "没有变化。")
     );
-    this.why.update(tr("Why", "原因"), details.why, tr("No cause is recorded.", "没有记录原因。"));
-    this.yaml.update("YAML", details.yaml, tr("This object has no YAML.", "此对象没有 YAML。"));
+    const asOf = details.asOf || {};
+    const noCause = tr("No cause is recorded.", "没有记录原因。");
+    this.why.update(tr("Why", "原因"), details.why, noCause, asOf.why);
+    this.yaml.update("YAML", details.yaml, tr("This object has no YAML.", "此对象没有 YAML。"), asOf.yaml);
   }
 }

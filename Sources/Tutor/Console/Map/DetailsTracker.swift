@@ -1,0 +1,164 @@
+import Cluster
+import Resources
+import Store
+
+/// Follows a session from frame to frame, and says whose details have to be computed again.
+///
+/// Details also mention things that change all the time, such as ages and etcd's revision. The
+/// tracker ignores those, so a caller that keeps details must say when they were computed.
+package struct DetailsTracker {
+  /// What a thing's details mostly depend on.
+  private struct Version: Equatable {
+    /// As each scene shows it.
+    var things: [Panorama.Thing] = []
+    var record: (any Record)?
+    var state: [AnyHashable] = []
+
+    static func == (left: Version, right: Version) -> Bool {
+      left.record === right.record && left.things == right.things && left.state == right.state
+    }
+  }
+
+  private var cache = DetailsCache()
+  private var language: Language?
+  /// The IDs of the frame's things.
+  private var ids: [String] = []
+  private var versions: [String: Version] = [:]
+  /// Pairs of IDs: the details of `dependent` describe `source` too.
+  private var links: [(source: String, dependent: String)] = []
+  private var faults: [String] = []
+
+  package init() {}
+
+  /// The details of a thing in the frame that the tracker has advanced to.
+  package mutating func details(of id: String, in console: Console, since earlier: Console?)
+    -> ThingDetails?
+  {
+    if versions[id] != nil { return console.details(of: id, since: earlier, &cache) }
+    // The thing has left the picture. It may still exist, as the nodes do in Docker's scene.
+    let isObject: Bool = !console.isMachinery(kind: Panorama.parts(of: id).kind)
+    if isObject, cache.record(of: id, in: console) == nil { return nil }
+    var details: ThingDetails? = console.details(of: id, since: earlier, &cache)
+    details?.isManifest = false
+    return details
+  }
+
+  /// Moves to the next frame, and returns the IDs of the things that changed, came or went.
+  ///
+  /// - Parameters:
+  ///   - earlier: the previous frame's console; nil if that had another world.
+  ///   - changes: the visible changes since then.
+  package mutating func advance(
+    to console: Console, from earlier: Console?, scenes: Scenes, changes: [VisibleChange]
+  ) -> [String] {
+    let isTranslated: Bool = language != console.language
+    language = console.language
+    let earlier: Console? = isTranslated ? nil : earlier
+    let continues: Bool = earlier.map(console.continues) ?? false
+    cache.move(from: earlier, to: console, changes: changes)
+    let (old, oldLinks, oldFaults) = (isTranslated ? [:] : versions, links, faults)
+    let oldIDs: [String] = ids
+    readVersions(of: scenes, in: console)
+    let gone: [String] = oldIDs.filter { versions[$0] == nil }
+    links = Self.links(in: scenes)
+    faults = console.timeline.injections(before: .max).compactMap(\.faultLine)
+
+    var outdated = Set(ids.filter { versions[$0] != old[$0] } + gone)
+    for change in changes where change.subject.objectKind != nil {
+      outdated.formUnion(console.sceneNames(of: change.subject))
+    }
+    // An Ingress leads to a Service, which selects a pod; a Deployment owns pods through a ReplicaSet.
+    for _ in 0..<2 {
+      outdated.formUnion(
+        (oldLinks + links).filter { outdated.contains($0.source) }.map(\.dependent))
+    }
+    if !changes.isEmpty {
+      outdated.formUnion([ClusterScene.clientID, ClusterScene.controlPlaneID])
+    }
+    if let earlier, console.isAtEvent || console.hasEditedKubeconfig(since: earlier) {
+      outdated.insert(ClusterScene.clientID)
+    }
+    return gone
+      + ids.filter { id in
+        // An object is the same in any world that shares its record, but may wait for a broken component.
+        outdated.contains(id) || (versions[id]?.record == nil ? !continues : faults != oldFaults)
+      }
+  }
+
+  private mutating func readVersions(of scenes: Scenes, in console: Console) {
+    (ids, versions) = ([], [:])
+    for var thing in scenes.cluster.things + scenes.objects.things {
+      if versions[thing.id] == nil {
+        ids.append(thing.id)
+        versions[thing.id] = Version(
+          record: cache.record(of: thing.id, in: console),
+          state: state(of: thing, scenes.components[thing.id], in: console))
+      }
+      // A node's details do not count its pods.
+      thing.pods = nil
+      versions[thing.id]?.things.append(thing)
+    }
+  }
+
+  /// What a thing's details depend on, apart from its record and its picture.
+  private mutating func state(
+    of thing: Panorama.Thing, _ component: Component?, in console: Console
+  )
+    -> [AnyHashable]
+  {
+    if let component { return state(of: component, in: console) }
+    switch thing.kind {
+    case "Container":
+      let id = String(thing.id.dropFirst("Container ".count))
+      return [console.world.dockers.lazy.compactMap { $0.container(id) }.first]
+    case "Host" where console.world.isLaboratory, "Pod" where console.world.isLaboratory:
+      guard let fabric = console.world.network?.fabric else { return [] }
+      let spaces = fabric.spaces.filter { $0.name == thing.name }
+      return [Panorama(of: spaces, in: fabric, containers: [:])]
+    default:
+      // What holds an object up can be anywhere in the cluster.
+      return thing.health == .ok ? [] : [console.world.api.store.revision]
+    }
+  }
+
+  private mutating func state(of component: Component, in console: Console) -> [AnyHashable] {
+    var clients: [Component?] = [component]
+    var state: [AnyHashable] = []
+    switch component {
+    case .apiServer, .etcd: clients = [nil]
+    case .container(let place): clients += console.world.roles(ofContainer: place)
+    case .scheduler: state = [console.world.scheduler.queue.count]
+    case .controllerManager: state = console.world.controllers.queues.map(\.keys.count)
+    default: break
+    }
+    return state + clients.map { cache.causes.lastWrite(by: $0, in: console.world.journal)?.id }
+  }
+
+  private static func links(in scenes: Scenes) -> [(source: String, dependent: String)] {
+    let docker = scenes.cluster.things.filter { ["Container", "Network"].contains($0.kind) }
+    let children = (scenes.objects.things + docker).compactMap { thing in
+      thing.parent.map { (thing.id, $0) }
+    }
+    let ties = scenes.objects.ties + scenes.cluster.ties
+    // A pod lists its network policies, and a Docker network its containers.
+    let mutual = ties.filter { $0.kind == .cable || $0.from.hasPrefix("NetworkPolicy ") }
+    return children + ties.filter { $0.kind != .cable }.map { ($0.to, $0.from) }
+      + mutual.map { ($0.from, $0.to) }
+  }
+}
+
+extension Injection {
+  fileprivate var faultLine: String? {
+    switch self {
+    case .fault, .machineFault, .placeholders: line
+    default: nil
+    }
+  }
+}
+
+extension Console {
+  /// True after a command that may have changed what `kubectl config view` prints.
+  fileprivate func hasEditedKubeconfig(since earlier: Console) -> Bool {
+    lastCommand(since: earlier, mayBeOlder: false)?.lowercased().contains("config") == true
+  }
+}

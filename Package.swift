@@ -71,7 +71,7 @@ let support: [Target] = layer(
   ],
   tests: [
     library("Mutations", ["Tree", "Simulation"]),
-    tests("TreeTests", ["Tree", "GoTemplates", "Mutations"], data: ["Fixtures"]),
+    tests("TreeTests", ["Tree", "GoTemplates", "Mutations", "Patterns"], data: ["Fixtures"]),
     tests("GetoptTests", ["Getopt", "Messages"]),
     tests("HashingTests", ["Hashing"]),
     tests("TypographyTests", ["Typography"]),

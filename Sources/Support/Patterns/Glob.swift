@@ -13,6 +13,17 @@ package struct Glob: Sendable {
 
   package init(_ text: String) { self.init(Array(text.unicodeScalars)) }
 
+  /// A pattern in which a backslash quotes the next character.
+  package init(escaped text: some StringProtocol) {
+    var (scalars, quoted): ([Unicode.Scalar], [Bool]) = ([], [])
+    var rest: ArraySlice<Unicode.Scalar> = Array(text.unicodeScalars)[...]
+    while let scalar: Unicode.Scalar = rest.popFirst() {
+      scalars.append(scalar == "\\" ? rest.popFirst() ?? scalar : scalar)
+      quoted.append(scalar == "\\")
+    }
+    self.init(scalars, quoted: quoted)
+  }
+
   /// - Parameter quoted: whether each scalar means itself; none does where it is nil.
   package init(_ scalars: [Unicode.Scalar], quoted: [Bool]? = nil) {
     var place = 0

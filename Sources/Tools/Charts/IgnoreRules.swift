@@ -1,3 +1,4 @@
+import Patterns
 import Tree
 
 /// The rules of a `.helmignore` file.
@@ -20,7 +21,7 @@ struct IgnoreRules {
       if rule.contains("**") { throw .helm("double-star (**) syntax is not supported") }
       let (isNegated, needsFolder): (Bool, Bool) = (rule.hasPrefix("!"), rule.hasSuffix("/"))
       rule = rule.dropFirst(isNegated ? 1 : 0).dropLast(needsFolder ? 1 : 0)
-      guard let pattern = PathPattern(String(rule.trimmingPrefix("/")), isExtended: false) else {
+      guard let pattern = PathPattern(filepath: String(rule.trimmingPrefix("/"))) else {
         throw .helm("syntax error in pattern")
       }
       guard rules.count <= Self.maximumCount else {

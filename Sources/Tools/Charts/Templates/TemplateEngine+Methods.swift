@@ -1,3 +1,4 @@
+import Patterns
 import Tree
 
 /// The methods of `.Files`, `.Capabilities`, `.Values` and versions.
@@ -74,7 +75,7 @@ extension TemplateEngine {
       if lines.last == "" { lines.removeLast() }
       return TemplateValue(items: lines.map(TemplateValue.string), type: TemplateList.strings)
     case "Glob":
-      guard let pattern = PathPattern(try call.onlyString(), isExtended: true) else {
+      guard let pattern = PathPattern(extended: try call.onlyString()) else {
         throw .notSimulated("the file pattern \(goQuoted(try call.onlyString()))")
       }
       for path in files.keys { try spend(pattern.size * path.utf8.count) }

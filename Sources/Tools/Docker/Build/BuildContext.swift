@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Patterns
 import Resources
 import Simulation
 
@@ -55,7 +56,7 @@ struct BuildContext {
 
   /// The progress through a folder. A build resumes from it after each read of the disk.
   private struct Reading: Sendable {
-    var sources: [FilePattern]
+    var sources: [PathPattern]
     var files = FileTree()
     var size: Int = 0
     var count: Int = 0
@@ -73,10 +74,10 @@ struct BuildContext {
   }
 
   /// A variable can stand for any path, so the pattern ends before it.
-  private static func pattern(_ source: String) -> FilePattern {
+  private static func pattern(_ source: String) -> PathPattern {
     let names = FilePath.absolute(source.filter { $0 != "\"" && $0 != "'" }, in: "/")
       .split(separator: "/").prefix { !$0.contains("$") }
-    return FilePattern(names.isEmpty ? "**" : names.joined(separator: "/"))
+    return PathPattern(docker: names.isEmpty ? "**" : names.joined(separator: "/"))
   }
 
   private func read(

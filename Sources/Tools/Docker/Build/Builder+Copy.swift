@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Patterns
 import Resources
 import Tree
 
@@ -90,13 +91,13 @@ extension Builder {
     let pivot = path.firstRange(of: "/./")
     let pattern =
       step.isOn("parents")
-      ? FilePattern(
-        FilePath.absolute(String(path[(pivot?.upperBound ?? path.startIndex)...]), in: "/"))
+      ? PathPattern(
+        docker: FilePath.absolute(String(path[(pivot?.upperBound ?? path.startIndex)...]), in: "/"))
       : nil
     let root = pattern == nil ? path : String(path[..<(pivot?.lowerBound ?? path.startIndex)])
     // A wildcard may match nothing, but the folder before it has to exist.
     let names = FilePath.absolute(root, in: "/").split(separator: "/")
-    if let wildcard = names.firstIndex(where: { FilePattern.glob($0).isPattern }) {
+    if let wildcard = names.firstIndex(where: { Glob(escaped: $0).isPattern }) {
       let folder = "/" + names[..<wildcard].joined(separator: "/")
       if (try? view.find(folder, Disks())) == nil {
         reportMissing(folder, in: image, &docker)
@@ -138,7 +139,7 @@ extension Builder {
   ) throws(Halt) -> [String] {
     var (matches, hasWildcard) = ([""], false)
     for name in path.split(separator: "/") {
-      let glob = FilePattern.glob(name)
+      let glob = Glob(escaped: name)
       hasWildcard = hasWildcard || glob.isPattern
       guard hasWildcard else {
         matches[0] += "/" + name

@@ -1,16 +1,17 @@
 import Files
+import Patterns
 import Tree
 
 /// The patterns of `.dockerignore` or `COPY --exclude` (moby/patternmatcher). The last one that matches decides.
 struct IgnoreRules {
-  private let rules: [(pattern: FilePattern, isException: Bool)]
+  private let rules: [(pattern: PathPattern, isException: Bool)]
 
   init(_ patterns: [String]) {
-    rules = patterns.map { text in
+    rules = patterns.compactMap { text in
       let isException = text.hasPrefix("!")
       let path = FilePath.absolute(text.dropFirst(isException ? 1 : 0).trimmed, in: "/")
-      return (FilePattern(path), isException)
-    }.filter { !$0.0.segments.isEmpty }
+      return path == "/" ? nil : (PathPattern(docker: path), isException)
+    }
   }
 
   /// Docker drops a UTF-8 byte order mark and accepts CRLF. It does not decode UTF-16.

@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Patterns
 import Resources
 import Tree
 
@@ -25,7 +26,7 @@ struct ComposeWatch {
     let rest = String(file.dropFirst(path.count + 1))
     let isIgnored = ignored.contains { pattern in
       let pattern = pattern.hasSuffix("/") ? String(pattern.dropLast()) : pattern
-      return FilePattern.matches(pattern, rest) || FilePattern.matches(pattern + "/**", rest)
+      return [pattern, pattern + "/**"].contains { PathPattern(docker: $0).matches(rest) }
     }
     return isIgnored ? nil : rest
   }

@@ -1,4 +1,5 @@
 import Cluster
+import Patterns
 import Resources
 import Tree
 
@@ -47,7 +48,7 @@ struct ImageFilter {
   func includes(tag: String) -> Bool {
     let repository = FamiliarName.repository(ImageName(tag))
     return references.isEmpty
-      || references.contains { FilePattern.matches($0, tag) || FilePattern.matches($0, repository) }
+      || references.contains { [tag, repository].contains(where: PathPattern(docker: $0).matches) }
   }
 
   var namesReferences: Bool { !references.isEmpty }

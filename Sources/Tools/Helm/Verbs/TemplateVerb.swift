@@ -110,10 +110,9 @@ struct TemplateVerb: HelmVerb {
   private func selected(_ files: [ChartFile], _ patterns: [String]) throws(Halt) -> String {
     var text: String = ""
     for pattern in patterns {
-      let globs: [Glob] = pattern.split(separator: "/").map { Glob(String($0)) }
+      let glob: PathPattern? = PathPattern(filepath: pattern)
       let matches: [ChartFile] = files.filter { file in
-        let parts: [String] = file.path.split(separator: "/").dropFirst().map(String.init)
-        return parts.count == globs.count && zip(globs, parts).allSatisfy { $0.matches($1) }
+        glob?.matches(String(file.path.drop { $0 != "/" }.dropFirst())) == true
       }
       if matches.isEmpty { throw .helm("could not find template \(pattern) in chart") }
       text += matches.map { Self.text([$0]).trimmed + "\n" }.joined()

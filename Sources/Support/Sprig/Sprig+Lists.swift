@@ -3,8 +3,9 @@ import Tree
 extension Sprig {
   static let lists: [Function] =
     listsWithMustForms.flatMap(\.withMustForm) + [
-      Function("list", [], rest: .any) { call, _ in .array(call.values) }.constantCost,
-      Function("tuple", [], rest: .any) { call, _ in .array(call.values) }.constantCost,
+      Function("deepEqual", [.any, .any]) { call, _ in
+        .bool(call[0].normalized == call[1].normalized)
+      },
       Function("concat", [], rest: .any, body: concatenate),
     ]
 

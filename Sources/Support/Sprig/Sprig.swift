@@ -38,7 +38,8 @@ package enum Sprig {
   /// The functions that `call` implements.
   package static let names: [String] = all.map(\.name)
 
-  /// The other functions of Sprig. Helm removes `env` and `expandenv`, so they are not listed.
+  /// The other functions of Sprig, including those that need Go's types or references, which `Charts` implements.
+  /// Helm removes `env` and `expandenv`, so they are not listed.
   package static let otherNames: [String] = [
     "dict", "set", "unset", "merge", "mergeOverwrite", "mustMerge", "mustMergeOverwrite",
     "deepCopy", "mustDeepCopy", "toJson", "toPrettyJson", "toRawJson", "fromJson", "mustToJson",
@@ -46,6 +47,8 @@ package enum Sprig {
     "bcrypt", "htpasswd", "derivePassword", "genPrivateKey", "buildCustomCert", "genCA",
     "genCAWithKey", "genSelfSignedCert", "genSelfSignedCertWithKey", "genSignedCert",
     "genSignedCertWithKey", "encryptAES", "decryptAES", "durationRound", "toDate", "mustToDate",
+    "default", "empty", "coalesce", "all", "any", "ternary", "kindOf", "kindIs", "typeOf", "typeIs",
+    "typeIsLike", "list", "tuple", "get", "hasKey", "dig",
   ]
 
   /// Calls a function. A piped value is the last argument.
@@ -59,7 +62,7 @@ package enum Sprig {
   }
 
   private static let all: [Function] = [
-    strings, words, numbers, defaults, lists, dictionaries, encodings, patterns, paths, urls,
+    strings, words, numbers, lists, dictionaries, encodings, patterns, paths, urls,
     randomValues, dates, versions,
   ].flatMap { $0 }
 

@@ -25,6 +25,7 @@ private func call(_ rest: inout Substring, _ context: inout Sprig.Context) throw
         literal == "nil" ? .null : isFloat ? .decimal(literal) : try Value(json: literal))
     }
   }
+  if name == "list" { return .array(arguments) }
   guard name == "dict" else { return try Sprig.call(name, arguments: arguments, &context) }
   let keys = stride(from: 0, to: arguments.count, by: 2)
   return .object(Fields(keys.map { (arguments[$0].goPrinted, arguments[$0 + 1]) }))

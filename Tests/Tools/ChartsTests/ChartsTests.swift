@@ -31,6 +31,18 @@ private func comment(_ template: String, values: Fields = Fields()) throws -> St
   }
 }
 
+@Test func callsMatchHelm() {
+  for line in Recorded.calls.split(separator: "\n") {
+    let sides = line.split(separator: " => ").map(String.init)
+    let actual = outcome { try comment("{{ \(sides[0]) | toJson }}") }
+    if sides[1].hasPrefix("error: ") {
+      #expect(actual.hasPrefix("Error: ") && actual.hasSuffix(sides[1].dropFirst(7)), "\(line)")
+    } else {
+      #expect(actual == sides[1], "\(line)")
+    }
+  }
+}
+
 @Test func assignmentsMatchHelm() throws {
   for (name, argument, expected) in Recorded.assignments {
     let flag = try #require(ChartValues.Flag(rawValue: name))

@@ -243,6 +243,39 @@ enum Recorded {
     (#"{{ printf "%[2]s %[1]s" "a" "b" }}"#, "b a"),
   ]
 
+  /// Function calls and their results, as JSON or as the end of an error message.
+  static let calls = #"""
+    default "d" "" => "d"
+    default "d" 0.0 => "d"
+    default "d" false => "d"
+    default "d" (list) => "d"
+    default "d" "0" => "0"
+    default "d" => "d"
+    empty (dict) => true
+    coalesce 0 "" 2 => 2
+    coalesce 0 => null
+    ternary 1 2 false => 2
+    all 1 "" => false
+    any 0 1 => true
+    kindOf nil => "invalid"
+    kindOf 1 => "int"
+    kindOf 1.5 => "float64"
+    kindIs "map" (dict) => true
+    kindIs "slice" (list) => true
+    typeOf (list) => "[]interface {}"
+    typeOf (dict) => "map[string]interface {}"
+    typeIs "string" "a" => true
+    get (dict "a" 1) "b" => ""
+    hasKey (dict "a" nil) "a" => true
+    dig "a" "b" 0 (dict "a" (dict "b" 5)) => 5
+    dig "x" "b" 0 (dict) => 0
+    ternary 1 2 (trim "x") => error: wrong type for value; expected bool; got string
+    hasKey (list) "a" => error: wrong type for value; expected map[string]interface {}; got []interface {}
+    dig "a" 1 => error: dig needs at least three arguments
+    dig "a" "b" 1 (dict "a" "x") => error: interface conversion: interface {} is string, not map[string]interface {}
+    hasKey (first (list)) "a" => false
+    """#
+
   /// A flag, its argument, and the resulting `.Values` of the base chart.
   static let assignments: [(String, String, String)] = [
     (

@@ -1,26 +1,15 @@
 import Tree
 
-/// Go's `fmt.Sprint`, `Sprintln` and `Sprintf` for values of a tree.
+/// Go's `fmt.Sprintf` for values of a tree.
 enum GoPrintf {
-  typealias Datum = GoTemplateExecution.Datum
-
-  /// With spaces where neither neighbour is text.
-  static func print(_ values: [Value?]) -> String {
-    var text = ""
-    for (index, value) in values.enumerated() {
-      if index > 0, value?.string == nil, values[index - 1]?.string == nil { text += " " }
-      text += printed(value)
-    }
-    return text
+  struct Argument {
+    var value: Value
+    var type: String
+    /// The text for `%v`.
+    var text: String
   }
 
-  static func printLine(_ values: [Value?]) -> String {
-    values.map(printed).joined(separator: " ") + "\n"
-  }
-
-  private static func printed(_ value: Value?) -> String { value?.goPrinted ?? "<nil>" }
-
-  static func format(_ format: String, _ values: [Datum]) -> String {
+  static func format(_ format: String, _ values: [Argument]) -> String {
     var text = ""
     var rest = Array(format.unicodeScalars)[...]
     var next = 0
@@ -47,8 +36,8 @@ enum GoPrintf {
       next += 1
     }
     if next < values.count {
-      let extra = values[next...].map { datum in
-        datum.value.map { _ in "\(datum.innerType)=\(datum.printed)" } ?? "<nil>"
+      let extra = values[next...].map { argument in
+        argument.value.isNull ? "<nil>" : "\(argument.type)=\(argument.text)"
       }
       text += "%!(EXTRA \(extra.joined(separator: ", ")))"
     }
@@ -69,7 +58,7 @@ enum GoPrintf {
     /// The maximum field width; anything wider is taken to be unintended.
     static let maximumWidth = 1_000
 
-    init(_ rest: inout ArraySlice<Unicode.Scalar>, _ values: [Datum], _ next: inout Int) {
+    init(_ rest: inout ArraySlice<Unicode.Scalar>, _ values: [Argument], _ next: inout Int) {
       loop: while let scalar = rest.first {
         switch scalar {
         case "-": minus = true
@@ -93,13 +82,13 @@ enum GoPrintf {
     }
 
     private static func number(
-      _ rest: inout ArraySlice<Unicode.Scalar>, _ values: [Datum], _ next: inout Int
+      _ rest: inout ArraySlice<Unicode.Scalar>, _ values: [Argument], _ next: inout Int
     ) -> Int? {
       if rest.first == "*" {
         rest.removeFirst()
         guard next < values.count else { return nil }
         defer { next += 1 }
-        guard case .int(let number)? = values[next].value else { return nil }
+        guard case .int(let number) = values[next].value else { return nil }
         return min(max(Int(number), -maximumWidth), maximumWidth)
       }
       let digits = rest.prefix { $0.isASCII && $0.isGoDigit }
@@ -108,29 +97,33 @@ enum GoPrintf {
       return digits.reduce(0) { min($0 * 10 + Int($1.value) - 48, maximumWidth) }
     }
 
-    func formatted(_ datum: Datum) -> String {
-      switch (verb, datum.value) {
-      case ("T", _): return padded(datum.innerType)
-      case ("v", nil), ("v", .null?): return padded("<nil>")
-      case ("v", let value?): return padded(sharp ? value.goSyntax : datum.printed)
-      case (_, nil), (_, .null?): return "%!\(verb)(<nil>)"
-      case (_, .array(let items)?):
-        return "[" + items.map { formatted(Datum(value: $0)) }.joined(separator: " ") + "]"
-      case (_, .object(let fields)?):
+    func formatted(_ argument: Argument) -> String {
+      switch (verb, argument.value) {
+      case ("T", _): return padded(argument.type)
+      case ("v", .null): return padded("<nil>")
+      case ("v", let value): return padded(sharp ? value.goSyntax : argument.text)
+      case (_, .null): return "%!\(verb)(<nil>)"
+      case (_, .array(let items)):
+        return "[" + items.map { formatted(element: $0) }.joined(separator: " ") + "]"
+      case (_, .object(let fields)):
         let members = fields.map { key, value in
-          formatted(Datum(value: .string(key))) + ":" + formatted(Datum(value: value))
+          formatted(element: .string(key)) + ":" + formatted(element: value)
         }
         return "map[" + members.joined(separator: " ") + "]"
-      case ("t", .bool(let flag)?): return padded(flag ? "true" : "false")
-      case (_, .string(let text)?): return string(text) ?? bad(datum)
-      case (_, .int(let number)?): return integer(number) ?? bad(datum)
-      case (_, .decimal(let text)?): return decimal(text) ?? bad(datum)
-      default: return bad(datum)
+      case ("t", .bool(let flag)): return padded(flag ? "true" : "false")
+      case (_, .string(let text)): return string(text) ?? bad(argument)
+      case (_, .int(let number)): return integer(number) ?? bad(argument)
+      case (_, .decimal(let text)): return decimal(text) ?? bad(argument)
+      default: return bad(argument)
       }
     }
 
-    private func bad(_ datum: Datum) -> String {
-      "%!\(verb)(\(datum.innerType)=\(datum.printed))"
+    private func formatted(element: Value) -> String {
+      formatted(Argument(value: element, type: element.goType, text: element.goPrinted))
+    }
+
+    private func bad(_ argument: Argument) -> String {
+      "%!\(verb)(\(argument.type)=\(argument.text))"
     }
 
     private func string(_ text: String) -> String? {

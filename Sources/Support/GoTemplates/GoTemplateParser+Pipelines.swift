@@ -36,11 +36,11 @@ extension GoTemplateParser {
       case .assign, .declare:
         takeNonSpace()
         pipe.isAssignment = following.kind == .assign
-        try declare(variable.text, &pipe)
+        declare(variable.text, &pipe)
         return
       case .other where following.text == ",":
         takeNonSpace()
-        try declare(variable.text, &pipe)
+        declare(variable.text, &pipe)
         guard context == "range", pipe.variables.count < 2 else {
           throw error("too many declarations in \(context)")
         }
@@ -55,12 +55,7 @@ extension GoTemplateParser {
     }
   }
 
-  mutating func declare(
-    _ variable: String, _ pipe: inout GoTemplatePipe
-  ) throws(GoTemplateError) {
-    if checksAssignments, pipe.isAssignment, !variables.contains(variable) {
-      throw error("undefined variable \(goQuoted(variable))")
-    }
+  mutating func declare(_ variable: String, _ pipe: inout GoTemplatePipe) {
     pipe.variables.append(variable)
     variables.append(variable)
   }
@@ -118,7 +113,8 @@ extension GoTemplateParser {
     }
     switch token.kind {
     case .identifier:
-      guard functions.contains(token.text) else {
+      guard functions.contains(token.text) || TemplateEngine.builtinNames.contains(token.text)
+      else {
         throw error("function \(goQuoted(token.text)) not defined")
       }
       return operand(.function(token.text))

@@ -10,18 +10,18 @@ struct GoTemplateParser {
   var actionLine = 0
   var depth = 0
   var definitions: [GoTemplateDefinition] = []
-  var functions: Set<String> = Set(GoTemplateFunctions.names)
-  /// Whether assigning to an undeclared variable fails now, and not only when it is executed.
-  var checksAssignments: Bool = true
+  /// The functions besides the builtins.
+  let functions: Set<String>
 
   static let maximumDepth = 100
 
   /// How a list of nodes ended.
   enum Ending { case end, otherwise }
 
-  init(_ text: String, name: String) {
+  init(_ text: String, name: String, functions: Set<String>) {
     tokens = GoTemplateLexer.tokens(of: text)
     self.name = name
+    self.functions = functions
   }
 
   mutating func template() throws(GoTemplateError) -> [GoTemplateNode] {

@@ -7,15 +7,15 @@ struct Function: Sendable {
   enum Parameter: String {
     case string
     case int
-    case bool
     case float = "float64"
     case map = "map[string]interface {}"
+    case time = "time.Time"
     case any = "interface {}"
 
     func accepts(_ value: Value) -> Bool {
       switch (self, value) {
-      case (.any, _), (.string, .string), (.int, .int), (.bool, .bool), (.float, .decimal),
-        (.float, .int), (.map, .object), (.map, .null):
+      case (.any, _), (.string, .string), (.int, .int), (.float, .decimal),
+        (.float, .int), (.map, .object), (.map, .null), (.time, .int):
         true
       default: false
       }

@@ -1,9 +1,14 @@
 import Tree
 
-/// Dates in UTC. A time is the string that Go prints for it: `2026-11-23 14:36:42 +0000 UTC`.
+/// Dates in UTC. `Value` has no times, so these take and return a time as Unix seconds.
 extension Sprig {
+  package static let timeNames: Set<String> = Set(dates.map(\.name))
+  /// The functions whose last argument must be a time and not an integer, which the caller checks.
+  package static let strictTimeNames: Set<String> = Set(
+    dates.filter { $0.parameters.last == .time }.map(\.name))
+
   static let dates: [Function] = [
-    Function("now", []) { _, context in time(context.now.seconds) },
+    Function("now", []) { _, context in .int(context.now.seconds) },
     Function("date", [.string, .any]) { call, context in
       formatted(seconds(call[1], context), call.string(0))
     },
@@ -15,20 +20,18 @@ extension Sprig {
       try checkZone(call.string(1))
       return formatted(seconds(call[0], context), "2006-01-02")
     },
-    Function("unixEpoch", [.any]) { (call, _) throws(Failure) in
-      .string(String(try timeArgument(call, 0)))
-    },
+    Function("unixEpoch", [.time]) { call, _ in .string(call[0].text) },
     Function("ago", [.any]) { call, context in
       .string(GoDuration(seconds: context.now.seconds - seconds(call[0], context)).text)
-    },
-    Function("duration", [.any]) { call, _ in
-      .string(GoDuration(seconds: call[0].int ?? Int64(call.string(0)) ?? 0).text)
     },
     modify("dateModify"), modify("date_modify"), modify("mustDateModify"),
     modify("must_date_modify"),
   ]
 
-  private static let utcSuffix: String = " +0000 UTC"
+  static let duration = Function("duration", [.any]) { call, _ in
+    .string(GoDuration(seconds: call[0].int ?? Int64(call.string(0)) ?? 0).text)
+  }
+
   /// The years 1 to 9999.
   private static let supportedSeconds: ClosedRange<Int64> = -62_135_596_800...253_402_300_799
 
@@ -39,10 +42,9 @@ extension Sprig {
   }
 
   private static func modify(_ name: String) -> Function {
-    Function(name, [.string, .any]) { (call, _) throws(Failure) in
-      let start: Int64 = try timeArgument(call, 1)
+    Function(name, [.string, .time]) { (call, context) throws(Failure) in
       do throws(GoDurationError) {
-        return time(start + (try GoDuration(parsing: call.string(0)).seconds))
+        return .int(seconds(call[1], context) + (try GoDuration(parsing: call.string(0)).seconds))
       } catch {
         if name.hasPrefix("must") { throw .failed(error.description) }
         return call[1]
@@ -54,25 +56,9 @@ extension Sprig {
     guard ["", "UTC", "Local"].contains(zone) else { throw .notSimulated("the time zone \(zone)") }
   }
 
-  private static func time(_ seconds: Int64) -> Value {
-    .string(formatted(seconds, "2006-01-02 15:04:05").text + utcSuffix)
-  }
-
-  private static func parsedTime(_ value: Value) -> Int64? {
-    guard let text: String = value.string, text.hasSuffix(utcSuffix) else { return nil }
-    let pieces: [Substring] = text.dropLast(utcSuffix.count).split(separator: " ")
-    return (try? Timestamp(parsing: pieces.joined(separator: "T") + "Z"))?.seconds
-  }
-
-  private static func timeArgument(_ call: Arguments, _ index: Int) throws(Failure) -> Int64 {
-    if let seconds: Int64 = parsedTime(call[index]) { return seconds }
-    throw .argumentType(
-      index: index, "wrong type for value; expected time.Time; got \(call[index].typeInGo)")
-  }
-
   /// Sprig reads an integer as Unix time, and any other value that is not a time as now.
   private static func seconds(_ value: Value, _ context: Context) -> Int64 {
-    let seconds: Int64 = value.int ?? parsedTime(value) ?? context.now.seconds
+    let seconds: Int64 = value.int ?? context.now.seconds
     return min(max(seconds, supportedSeconds.lowerBound), supportedSeconds.upperBound)
   }
 

@@ -63,7 +63,7 @@ package enum Sprig {
 
   private static let all: [Function] = [
     strings, words, numbers, lists, dictionaries, encodings, patterns, paths, urls,
-    randomValues, dates, versions,
+    randomValues, dates, [duration], versions,
   ].flatMap { $0 }
 
   private static let table: [String: Function] = Dictionary(

@@ -1,3 +1,4 @@
+import GoTemplates
 import Tree
 
 /// Parses the argument of `--set` and its variants, such as `a.b[0]=1,c={x,y}`.
@@ -66,7 +67,7 @@ struct AssignmentParser {
     }
     if stop == "." {
       guard var inner: Fields = (old ?? .emptyObject).object else {
-        throw mismatch(TemplateMap.GoType.plain.rawValue)
+        throw mismatch(TemplateMap.GoType.plain.name)
       }
       try member(of: &inner, level: level + 1)
       return .object(inner)

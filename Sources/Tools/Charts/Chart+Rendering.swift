@@ -1,3 +1,4 @@
+import GoTemplates
 import Sprig
 import Tree
 
@@ -53,8 +54,9 @@ extension Chart {
         "chart requires kubeVersion: \(range) which is incompatible with Kubernetes \(options.kubeVersion)"
       )
     }
-    let engine = TemplateEngine(options: options)
-    defer { rendering.warnings = coalescing.warnings + engine.warnings }
+    let functions = ChartFunctions(options: options)
+    let engine = TemplateEngine(functions: functions, missingKey: .zero, isRecentGo: true)
+    defer { rendering.warnings = coalescing.warnings + functions.warnings }
     var sources: [Source] = []
     _ = chart.collect(
       into: &sources, path: name, values: TemplateValue(.object(rendering.values)),
@@ -110,7 +112,8 @@ extension Chart {
     }
     for source in ordered {
       do throws(TemplateFailure) {
-        _ = try engine.add(source.file.content, name: source.file.path)
+        engine.definitions[source.file.path] = try engine.parse(
+          source.file.content, name: source.file.path)
       } catch {
         guard case .function(let text) = error else { throw error }
         let parts: [Substring] = text.split(separator: ": ")
@@ -151,15 +154,23 @@ extension RenderOptions {
       ("GitTreeState", .string("clean")),
       ("GoVersion", .string("go1.26.3")), ("KubeClientVersion", .string("v1.36")),
     ]
+    func printed(_ members: [(String, TemplateValue)]) -> String {
+      members.compactMap(\.1.string).joined(separator: " ")
+    }
+    let apis: String = apiVersions.joined(separator: " ")
     return TemplateValue(
       members: [
-        ("KubeVersion", TemplateValue(members: kubernetes, type: .kubeVersion)),
-        ("HelmVersion", TemplateValue(members: helm, type: .helmVersion)),
+        ("KubeVersion", TemplateValue(members: kubernetes, type: .kubeVersion, text: kubeVersion)),
+        (
+          "HelmVersion",
+          TemplateValue(members: helm, type: .helmVersion, text: "{\(printed(helm))}")
+        ),
         (
           "APIVersions",
           TemplateValue(
             items: apiVersions.map(TemplateValue.string), type: TemplateList.apiVersions)
         ),
-      ], type: .capabilities)
+      ], type: .capabilities,
+      text: "&{{\(kubeVersion) \(printed(kubernetes))} [\(apis)] {\(printed(helm))}}")
   }
 }

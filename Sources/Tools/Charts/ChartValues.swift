@@ -1,3 +1,4 @@
+import GoTemplates
 import Tree
 
 /// Reads and merges the values that users supply.
@@ -20,7 +21,7 @@ package enum ChartValues {
     for document in documents {
       do throws(ChartFailure) {
         let tree: Value = try Decoding.yaml(document).withFloats
-        values = merged(values, with: try Decoding.object(tree, TemplateMap.GoType.plain.rawValue))
+        values = merged(values, with: try Decoding.object(tree, TemplateMap.GoType.plain.name))
       } catch {
         throw error.prefixed("cannot unmarshal yaml document: ")
       }

@@ -1,3 +1,4 @@
+import GoTemplates
 import Simulation
 import Sprig
 import Tree

@@ -20,7 +20,7 @@ import Tree
       let text = one["template"]?.string ?? ""
       let parsed: GoTemplate
       do throws(GoTemplateError) {
-        parsed = try GoTemplate(parsing: text)
+        parsed = try GoTemplate(parsing: text, functions: KubectlFunctions())
       } catch {
         let message = "error: error parsing template \(text), \(error.description)"
         #expect(message == one["error"]?.string, "\(text)")
@@ -69,7 +69,9 @@ import Tree
     }
     for bytes in mutations(of: seeds, count: 20_000, &random) {
       let text = String(decoding: bytes, as: UTF8.self)
-      guard let parsed = try? GoTemplate(parsing: text) else { continue }
+      guard let parsed = try? GoTemplate(parsing: text, functions: KubectlFunctions()) else {
+        continue
+      }
       _ = try? parsed.output(for: document)
       _ = try? parsed.output(for: document, allowingMissingKeys: false)
     }

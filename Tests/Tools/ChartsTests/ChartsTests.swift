@@ -43,6 +43,19 @@ private func comment(_ template: String, values: Fields = Fields()) throws -> St
   }
 }
 
+@Test(arguments: [
+  (#"{{ typeOf now }} {{ now | dateModify "1h" | kindOf }}"#, "time.Time struct"),
+  (#"{{ sub (now | dateModify "2h" | unixEpoch) (unixEpoch now) }}"#, "7200"),
+  (#"{{ eq (toString now) (date "2006-01-02 15:04:05 -0700 MST" now) }}"#, "true"),
+  (#"{{ eq (toJson now) (date "2006-01-02T15:04:05Z07:00" now | quote) }}"#, "true"),
+  ("{{ (toString now).Year }}", "can't evaluate field Year in type string"),
+  ("{{ unixEpoch (toString now) }}", "expected time.Time; got string"),
+  ("{{ unixEpoch (add 1 1) }}", "expected time.Time; got int64"),
+])
+func aTimeIsNotAStringOrANumber(template: String, ending: String) {
+  #expect(outcome { try comment(template) }.hasSuffix(ending))
+}
+
 @Test func assignmentsMatchHelm() throws {
   for (name, argument, expected) in Recorded.assignments {
     let flag = try #require(ChartValues.Flag(rawValue: name))

@@ -81,7 +81,9 @@ struct DockerTable {
   }
 
   static func template(_ text: String) throws(Halt) -> GoTemplate {
-    do throws(GoTemplateError) { return try GoTemplate(parsing: text, isDocker: true) } catch {
+    do throws(GoTemplateError) {
+      return try GoTemplate(parsing: text, functions: DockerFunctions())
+    } catch {
       throw .exit(64, "template parsing error: \(error.description)")
     }
   }

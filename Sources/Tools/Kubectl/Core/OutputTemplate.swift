@@ -11,7 +11,9 @@ package struct OutputTemplate: Sendable {
 
   init(_ text: String, allowsMissingKeys: Bool) throws(TemplateProblem) {
     self.allowsMissingKeys = allowsMissingKeys
-    do throws(GoTemplateError) { template = try GoTemplate(parsing: text) } catch {
+    do throws(GoTemplateError) {
+      template = try GoTemplate(parsing: text, functions: KubectlFunctions())
+    } catch {
       throw TemplateProblem(message: error.description)
     }
   }

@@ -1,16 +1,28 @@
-import GoTemplates
 import Tree
 
-/// One execution of a file or named template, as in text/template with `missingkey=zero`.
+/// One execution of a file or named template.
 final class TemplateRun {
+  /// The value of an operand.
+  struct Datum {
+    var value: TemplateValue
+    /// True while Go sees an `interface {}` rather than the value inside it.
+    var isInterface: Bool
+    /// The path from the root. Nil if the template computed the value, or if the engine has no printer.
+    var path: [String]?
+
+    init(_ value: TemplateValue, isInterface: Bool = false, path: [String]? = nil) {
+      (self.value, self.isInterface, self.path) = (value, isInterface, path)
+    }
+  }
+
   private enum Exit { case loop, iteration }
 
   let engine: TemplateEngine
   private let definition: TemplateEngine.Definition
-  private var variables: [(name: String, value: TemplateValue)]
+  private var variables: [(name: String, value: Datum)]
   private var output: String = ""
 
-  init(_ definition: TemplateEngine.Definition, _ engine: TemplateEngine, _ dot: TemplateValue) {
+  init(_ definition: TemplateEngine.Definition, _ engine: TemplateEngine, _ dot: Datum) {
     self.definition = definition
     self.engine = engine
     variables = [("$", dot)]
@@ -27,7 +39,15 @@ final class TemplateRun {
     try engine.check(size: output)
   }
 
-  private func walk(_ nodes: [GoTemplateNode], _ dot: TemplateValue) throws(TemplateFailure)
+  /// The text that the engine's printer gives a value, or else the value.
+  func customized(_ datum: Datum) throws(TemplateFailure) -> TemplateValue {
+    guard let path: [String] = datum.path,
+      let text: String = engine.printer?(try engine.tree(datum.value), path)
+    else { return datum.value }
+    return .string(text)
+  }
+
+  private func walk(_ nodes: [GoTemplateNode], _ dot: Datum) throws(TemplateFailure)
     -> Exit?
   {
     try engine.enter()
@@ -41,12 +61,15 @@ final class TemplateRun {
       switch node {
       case .text(let text): try write(text)
       case .action(let pipe):
-        let value: TemplateValue = try evaluate(pipe, dot)
-        if pipe.variables.isEmpty { try write(value.isNil ? "<no value>" : engine.printed(value)) }
+        let datum: Datum = try evaluate(pipe, dot)
+        guard pipe.variables.isEmpty else { continue }
+        let value: TemplateValue = try customized(datum)
+        try write(value.isNil ? "<no value>" : engine.printed(value))
       case .condition(let pipe, let isWith, let then, let otherwise):
         let outer: Int = variables.count
-        let value: TemplateValue = try evaluate(pipe, dot)
-        let exit: Exit? = try value.isTrue ? walk(then, isWith ? value : dot) : walk(otherwise, dot)
+        let datum: Datum = try evaluate(pipe, dot)
+        let exit: Exit? =
+          try datum.value.isTrue ? walk(then, isWith ? datum : dot) : walk(otherwise, dot)
         if exit != nil { return exit }
         if variables.count > outer { variables.removeSubrange(outer...) }
       case .range(let pipe, let body, let otherwise):
@@ -60,51 +83,55 @@ final class TemplateRun {
   }
 
   private func invoke(
-    _ name: String, _ pipe: GoTemplatePipe?, _ position: Int, _ dot: TemplateValue
+    _ name: String, _ pipe: GoTemplatePipe?, _ position: Int, _ dot: Datum
   ) throws(TemplateFailure) {
-    guard let callee: TemplateEngine.Definition = engine.definition(name) else {
+    guard let callee: TemplateEngine.Definition = engine.definitions[name] else {
       let source: String = "{{template \(goQuoted(name))\(pipe.map { " " + $0.source } ?? "")}}"
       throw failure("template \(goQuoted(name)) not defined", at: position, source)
     }
-    var argument: TemplateValue = .missing
+    var argument = Datum(.missing)
     if let pipe { argument = try evaluate(pipe, dot) }
-    try write(engine.run(callee, argument))
+    try write(TemplateRun(callee, engine, argument).text())
   }
 
   private func iterate(
     _ pipe: GoTemplatePipe, _ body: [GoTemplateNode], _ otherwise: [GoTemplateNode],
-    _ dot: TemplateValue
+    _ dot: Datum
   ) throws(TemplateFailure) -> Exit? {
     let mark: Int = variables.count
     defer { variables.removeSubrange(mark...) }
-    let subject: TemplateValue = try evaluate(pipe, dot)
+    let subject: Datum = try evaluate(pipe, dot)
     let count: Int
     let element: (Int) -> (key: TemplateValue, value: TemplateValue)
-    switch subject {
+    var isInterface: Bool = false
+    switch subject.value {
     case .missing, .null: return try walk(otherwise, dot)
     case .list(let list):
       (count, element) = (list.items.count, { (.int(Int64($0)), list.items[$0]) })
+      isInterface = list.type == TemplateList.plain
     case .map(let map) where !map.type.isStruct:
       let entries: [(String, TemplateValue)] = map.entries
       try engine.spend(elements: entries.count)
       (count, element) = (entries.count, { (.string(entries[$0].0), entries[$0].1) })
-    case .int(let number) where pipe.variables.count < 2:
+      isInterface = map.type.element == .interface
+    case .int(let number) where engine.isRecentGo && pipe.variables.count < 2:
       (count, element) = (max(0, Int(number)), { (.missing, .int(Int64($0))) })
-    case .int64(let number) where pipe.variables.count < 2:
+    case .int64(let number) where engine.isRecentGo && pipe.variables.count < 2:
       (count, element) = (max(0, Int(number)), { (.missing, .int64(Int64($0))) })
     case .bytes: throw .notSimulated("range over the bytes of a file")
     default:
       let last: GoTemplateOperand? = pipe.commands.last?.arguments.last
       throw failure(
-        "range can't iterate over \(try engine.printed(subject))",
+        "range can't iterate over \(try engine.printed(subject.value))",
         at: last?.position ?? pipe.position, last?.source ?? pipe.source)
     }
     for index in 0..<count {
       try engine.step()
       let (key, value): (TemplateValue, TemplateValue) = element(index)
-      if let last: String = pipe.variables.last { try assign(value, to: last, pipe) }
-      if pipe.variables.count > 1 { try assign(key, to: pipe.variables[0], pipe) }
-      if try walk(body, value) == .loop { break }
+      let item = Datum(value, isInterface: isInterface, path: subject.path.map { $0 + ["*"] })
+      if let last: String = pipe.variables.last { try assign(item, to: last, pipe) }
+      if pipe.variables.count > 1 { try assign(Datum(key), to: pipe.variables[0], pipe) }
+      if try walk(body, item) == .loop { break }
     }
     return count == 0 ? try walk(otherwise, dot) : nil
   }
@@ -117,7 +144,7 @@ final class TemplateRun {
   }
 
   private func assign(
-    _ value: TemplateValue, to name: String, _ pipe: GoTemplatePipe
+    _ value: Datum, to name: String, _ pipe: GoTemplatePipe
   ) throws(TemplateFailure) {
     guard let index: Int = try slot(of: name) else {
       throw failure("undefined variable: \(name)", at: pipe.position, pipe.source)
@@ -126,16 +153,16 @@ final class TemplateRun {
   }
 
   private func evaluate(
-    _ pipe: GoTemplatePipe, _ dot: TemplateValue
-  ) throws(TemplateFailure) -> TemplateValue {
+    _ pipe: GoTemplatePipe, _ dot: Datum
+  ) throws(TemplateFailure) -> Datum {
     try engine.enter()
     defer { engine.leave() }
-    var piped: TemplateValue?
+    var piped: Datum?
     for command in pipe.commands {
-      let value: TemplateValue = try evaluate(command.arguments[0], dot, command, piped)
-      piped = value.isNil ? .missing : value
+      let datum: Datum = try evaluate(command.arguments[0], dot, command, piped)
+      piped = Datum(datum.value.isNil ? .missing : datum.value, path: datum.path)
     }
-    let result: TemplateValue = piped ?? .missing
+    let result: Datum = piped ?? Datum(.missing)
     for name in pipe.variables {
       if pipe.isAssignment {
         try assign(result, to: name, pipe)
@@ -148,12 +175,12 @@ final class TemplateRun {
 
   /// - Parameter command: the command that `operand` starts; nil if it is an argument.
   func evaluate(
-    _ operand: GoTemplateOperand, _ dot: TemplateValue, _ command: GoTemplateCommand? = nil,
-    _ piped: TemplateValue? = nil
-  ) throws(TemplateFailure) -> TemplateValue {
+    _ operand: GoTemplateOperand, _ dot: Datum, _ command: GoTemplateCommand? = nil,
+    _ piped: Datum? = nil
+  ) throws(TemplateFailure) -> Datum {
     try engine.step()
     let site = CallSite(operand: operand, command: command, piped: piped, dot: dot)
-    let value: TemplateValue
+    let value: Datum
     switch operand.kind {
     case .function(let name): return try call(name, site)
     case .field(let names): return try fields(names[...], of: dot, site)
@@ -168,10 +195,11 @@ final class TemplateRun {
     case .dot: value = dot
     case .null:
       guard command == nil else { throw failure("nil is not a command", at: operand) }
-      value = .missing
-    case .bool(let flag): value = .bool(flag)
-    case .number(let number): value = number.int.map(TemplateValue.int) ?? TemplateValue(number)
-    case .string(let text, _): value = .string(text)
+      value = Datum(.missing)
+    case .bool(let flag): value = Datum(.bool(flag))
+    case .number(let number):
+      value = Datum(number.int.map(TemplateValue.int) ?? TemplateValue(number))
+    case .string(let text, _): value = Datum(.string(text))
     }
     guard !site.hasArguments else {
       throw failure("can't give argument to non-function \(operand.source)", at: operand)

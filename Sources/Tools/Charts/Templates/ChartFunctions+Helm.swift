@@ -1,7 +1,8 @@
+import GoTemplates
 import Tree
 
 /// The functions that Helm adds, and Sprig's JSON functions.
-extension TemplateEngine {
+extension ChartFunctions {
   static let helmFunctionNames: [String] = [
     "include", "tpl", "required", "fail", "lookup", "getHostByName", "toYaml", "mustToYaml",
     "fromYaml", "fromYamlArray", "toJson", "mustToJson", "toRawJson", "mustToRawJson",
@@ -12,10 +13,10 @@ extension TemplateEngine {
     switch call.name {
     case "include":
       try call.expect(2)
-      return .string(try include(call.string(0), call[1]))
+      return .string(try call.engine.include(call.string(0), call[1]))
     case "tpl":
       try call.expect(2)
-      return .string(try runInline(call.string(0), call[1]))
+      return .string(try call.engine.runInline(call.string(0), call[1]))
     case "required":
       try call.expect(2)
       let message: String = try call.string(0)
@@ -43,7 +44,7 @@ extension TemplateEngine {
     try call.expect(4)
     let (version, kind): (String, String) = (try call.string(0), try call.string(1))
     let (namespace, name): (String, String) = (try call.string(2), try call.string(3))
-    try spend(elements: 2_000)
+    try call.engine.spend(elements: 2_000)
     do throws(ChartFailure) {
       return TemplateValue(try options.lookup(version, kind, namespace, name) ?? .emptyObject)
     } catch {
@@ -55,7 +56,7 @@ extension TemplateEngine {
   }
 
   private func encoded(_ call: TemplateArguments) throws(TemplateFailure) -> String {
-    let value: Value = try tree(call.only(), isForJSON: true)
+    let value: Value = try call.engine.tree(call.only(), isForJSON: true)
     switch call.name {
     case "toYaml", "mustToYaml": return value.yaml().withoutFinalNewline
     case "toRawJson", "mustToRawJson": return value.json(escapingHTML: false)
@@ -67,7 +68,7 @@ extension TemplateEngine {
   /// Helm's functions return an error as the member `Error` or as the only element.
   private func decoded(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
     let text: String = try call.onlyString()
-    try spend(text.utf8.count * 10)
+    try call.engine.spend(text.utf8.count * 10)
     let (isYAML, isList): (Bool, Bool) = (
       call.name.hasPrefix("fromYaml"), call.name.hasSuffix("Array")
     )
@@ -78,7 +79,7 @@ extension TemplateEngine {
         return TemplateValue(value)
       }
       if value.isNull { return TemplateValue(isList ? .array([]) : .emptyObject) }
-      let type: String = isList ? TemplateList.plain : TemplateMap.GoType.plain.rawValue
+      let type: String = isList ? TemplateList.plain : TemplateMap.GoType.plain.name
       problem = (isYAML ? Decoding.yamlPrefix : "") + Decoding.mismatch(value, type)
     } catch {
       guard case .helm(let text) = error else { throw .notSimulated("this input to \(call.name)") }
@@ -86,44 +87,5 @@ extension TemplateEngine {
       problem = text
     }
     return TemplateValue(isList ? .array([.string(problem)]) : .object(["Error": .string(problem)]))
-  }
-
-  /// A copy without references.
-  func tree(
-    _ value: TemplateValue, isForJSON: Bool = false, depth: Int = 0
-  ) throws(TemplateFailure) -> Value {
-    switch value {
-    case .missing, .null: return .null
-    case .bool(let flag): return .bool(flag)
-    case .int(let number), .int64(let number): return .int(number)
-    case .float(let text):
-      return isForJSON ? Value(yamlDecimal: DecimalText(text.utf8)?.json ?? text) : .decimal(text)
-    case .string(let text):
-      try spend(text.utf8.count)
-      return .string(text)
-    case .bytes(let text):
-      try spend(text.utf8.count)
-      return .string(isForJSON ? Base64.encoded(text.fileBytes) : text)
-    case .list(let list):
-      try check(depth: depth)
-      try spend(elements: list.items.count)
-      var items: [Value] = []
-      for item in list.items {
-        items.append(try tree(item, isForJSON: isForJSON, depth: depth + 1))
-      }
-      return .array(items)
-    case .map(let map):
-      try check(depth: depth)
-      try spend(elements: map.count)
-      if isForJSON, map.type.isStruct {
-        throw .notSimulated("\(map.type.rawValue) as YAML or JSON")
-      }
-      var fields = Fields()
-      for (key, item) in map.entries {
-        try spend(key.utf8.count)
-        fields[key] = try tree(item, isForJSON: isForJSON, depth: depth + 1)
-      }
-      return .object(fields)
-    }
   }
 }

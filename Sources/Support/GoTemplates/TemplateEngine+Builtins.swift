@@ -1,11 +1,10 @@
-import GoTemplates
 import Tree
 
 /// The functions of text/template.
 extension TemplateEngine {
-  static let builtinNames: [String] = [
+  static let builtinNames: Set<String> = [
     "and", "or", "not", "eq", "ne", "lt", "le", "gt", "ge", "len", "index", "print", "println",
-    "printf", "html", "js", "urlquery",
+    "printf", "html", "js", "urlquery", "slice", "call",
   ]
 
   func callBuiltin(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
@@ -33,11 +32,19 @@ extension TemplateEngine {
       var value: TemplateValue = call[0]
       for key in call.values.dropFirst() { value = try element(key, of: value) }
       return value
+    case "slice": return try slice(call)
     case "print": return .string(try joined(call.values, isLine: false))
     case "println": return .string(try joined(call.values, isLine: true) + "\n")
     case "printf": return .string(try formatted(call))
-    case "html", "js", "urlquery":
-      return .string(GoBuiltins.escaped(try joined(call.values, isLine: false), by: call.name))
+    case "html": return .string(GoEscaping.html(try joined(call.values, isLine: false)))
+    case "js": return .string(GoEscaping.script(try joined(call.values, isLine: false)))
+    case "urlquery": return .string(GoEscaping.query(try joined(call.values, isLine: false)))
+    case "call":
+      try call.expect(atLeast: 1)
+      throw .function(
+        call[0].isNil
+          ? "call of nil"
+          : "non-function \(call.firstOperand?.source ?? "") of type \(call[0].goType)")
     default: throw .count("wrong number of args for \(call.name): want at least 1 got 0")
     }
   }
@@ -46,16 +53,12 @@ extension TemplateEngine {
     try call.expect(atLeast: 1)
     let format: String = try call.string(0)
     try spend(format.utf8.count * 10)
-    var arguments: [(value: Value, type: String, text: String)] = []
-    for value in call.values.dropFirst() {
-      let text: String = try printed(value)
-      let isText: Bool = value.map?.type.isStruct == true
-      arguments.append((isText ? .string(text) : try tree(value), value.goType, text))
-    }
-    guard format.contains("%[") else { return GoBuiltins.printf(format, arguments) }
+    var arguments: [GoPrintf.Argument] = []
+    for value in call.values.dropFirst() { arguments.append(try printfArgument(value)) }
+    guard format.contains("%[") else { return GoPrintf.format(format, arguments) }
     // Rewrites `%[2]s` as `%s` and repeats the arguments in the order of their use.
     var (rest, plain, next): (Substring, String, Int) = (format[...], "", 0)
-    var used: [(value: Value, type: String, text: String)] = []
+    var used: [GoPrintf.Argument] = []
     while let character: Character = rest.popFirst() {
       plain.append(character)
       guard character == "%" else { continue }
@@ -74,7 +77,14 @@ extension TemplateEngine {
       used.append(arguments[next])
       next += 1
     }
-    return GoBuiltins.printf(plain, used)
+    return GoPrintf.format(plain, used)
+  }
+
+  private func printfArgument(_ value: TemplateValue) throws(TemplateFailure) -> GoPrintf.Argument {
+    let text: String = try printed(value)
+    let isText: Bool = value.map?.type.isStruct == true
+    return GoPrintf.Argument(
+      value: isText ? .string(text) : try tree(value), type: value.goType, text: text)
   }
 
   private func joined(_ values: [TemplateValue], isLine: Bool) throws(TemplateFailure) -> String {
@@ -84,35 +94,6 @@ extension TemplateEngine {
       text += try printed(value)
     }
     return text
-  }
-
-  /// The verb `%v`.
-  func printed(_ value: TemplateValue, depth: Int = 0) throws(TemplateFailure) -> String {
-    try check(depth: depth)
-    var parts: [String] = []
-    switch value {
-    case .missing, .null: return "<nil>"
-    case .bool(let flag): return flag ? "true" : "false"
-    case .int(let number), .int64(let number): return String(number)
-    case .float(let text): return DecimalText(text.utf8)?.general ?? text
-    case .string(let text):
-      try spend(text.utf8.count)
-      return text
-    case .bytes(let text):
-      try spend(elements: text.utf8.count)
-      return "[" + text.fileBytes.map { String($0) }.joined(separator: " ") + "]"
-    case .list(let list):
-      try spend(elements: list.items.count)
-      for item in list.items { parts.append(try printed(item, depth: depth + 1)) }
-      return "[" + parts.joined(separator: " ") + "]"
-    case .map(let map) where map.type.isStruct: return try printed(struct: map)
-    case .map(let map):
-      try spend(elements: map.count)
-      for (key, item) in map.entries {
-        parts.append(try key + ":" + printed(item, depth: depth + 1))
-      }
-      return "map[" + parts.joined(separator: " ") + "]"
-    }
   }
 
   private func equal(_ left: TemplateValue, _ right: TemplateValue) throws(TemplateFailure) -> Bool
@@ -125,8 +106,10 @@ extension TemplateEngine {
       return a.utf8.count == b.utf8.count && a == b
     case (.bool(let a), .bool(let b)): return a == b
     case (.float(let a), .float(let b)): return Double(a) == Double(b)
+    case (.time(let a), .time(let b)): return a == b
     case (.map, .map), (.list, .list):
-      throw .function("non-comparable type \(try printed(right)): \(right.goType)")
+      let text: String = GoPrintf.format("%s", [try printfArgument(right)])
+      throw .function("non-comparable type \(text): \(right.goType)")
     default: throw incompatible(left, right)
     }
   }
@@ -139,14 +122,16 @@ extension TemplateEngine {
       return a.precedes(b)
     case (.float(let a), .float(let b)): return Double(a) ?? 0 < Double(b) ?? 0
     case (.missing, _), (_, .missing), (.null, _), (_, .null), (.map, _), (_, .map), (.list, _),
-      (_, .list), (.bool, .bool):
+      (_, .list), (.time, _), (_, .time), (.bool, .bool):
       throw .function("invalid type for comparison")
     default: throw incompatible(left, right)
     }
   }
 
   private func incompatible(_ left: TemplateValue, _ right: TemplateValue) -> TemplateFailure {
-    .function("incompatible types for comparison: \(left.goType) and \(right.goType)")
+    .function(
+      "incompatible types for comparison"
+        + (isRecentGo ? ": \(left.goType) and \(right.goType)" : ""))
   }
 
   private func length(_ value: TemplateValue) throws(TemplateFailure) -> Int {
@@ -174,17 +159,49 @@ extension TemplateEngine {
           ? "value is nil; should be of type string"
           : "value has type \(key.goType); should be string")
     case .list(let list):
-      guard let index: Int64 = key.integer else {
-        throw .function(
-          "cannot index slice/array with " + (key.isNil ? "nil" : "type \(key.goType)"))
-      }
-      guard index != list.items.count else { throw .function("reflect: slice index out of range") }
-      guard index >= 0, index < list.items.count else {
-        throw .function("index out of range: \(index)")
-      }
-      return list.items[Int(index)]
-    case .string, .bytes: throw .notSimulated("index on a string")
+      let index: Int = try position(key, upTo: list.items.count)
+      guard index < list.items.count else { throw .function("reflect: slice index out of range") }
+      return list.items[index]
+    case .string(let text), .bytes(let text):
+      try spend(text.utf8.count)
+      let bytes: [UInt8] = text.fileBytes
+      let index: Int = try position(key, upTo: bytes.count)
+      guard index < bytes.count else { throw .function("reflect: string index out of range") }
+      return .int64(Int64(bytes[index]))
     default: throw .function("can't index item of type \(value.goType)")
+    }
+  }
+
+  private func position(_ key: TemplateValue, upTo limit: Int) throws(TemplateFailure) -> Int {
+    guard let index: Int64 = key.integer else {
+      throw .function("cannot index slice/array with " + (key.isNil ? "nil" : "type \(key.goType)"))
+    }
+    guard index >= 0, index <= limit else { throw .function("index out of range: \(index)") }
+    return Int(index)
+  }
+
+  private func slice(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
+    try call.expect(atLeast: 1)
+    guard !call[0].isNil else { throw .function("slice of untyped nil") }
+    let keys: ArraySlice<TemplateValue> = call.values.dropFirst()
+    guard keys.count <= 3 else { throw .function("too many slice indexes: \(keys.count)") }
+    func range(_ count: Int) throws(TemplateFailure) -> Range<Int> {
+      try spend(count)
+      var bounds: [Int] = [0, count, count]
+      for (index, key) in keys.enumerated() { bounds[index] = try position(key, upTo: count) }
+      guard bounds[0] <= bounds[1] else {
+        throw .function("invalid slice index: \(bounds[0]) > \(bounds[1])")
+      }
+      return bounds[0]..<bounds[1]
+    }
+    switch call[0] {
+    case .string(let text):
+      guard keys.count < 3 else { throw .function("cannot 3-index slice a string") }
+      let bytes: [UInt8] = Array(text.utf8)
+      return .string(String(decoding: bytes[try range(bytes.count)], as: UTF8.self))
+    case .list(let list):
+      return TemplateValue(items: Array(list.items[try range(list.items.count)]), type: list.type)
+    default: throw .function("can't slice item of type \(call[0].goType)")
     }
   }
 }

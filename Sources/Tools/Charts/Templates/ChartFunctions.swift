@@ -1,9 +1,11 @@
+import GoTemplates
+import Simulation
 import Sprig
 import Tree
 
-/// Finds a function by its name, and converts values for Sprig.
-extension TemplateEngine {
-  private enum Group { case builtin, map, helm, inspecting, container, sprig, unsupported }
+/// The template functions of one rendering. It finds a function by its name, and converts values for Sprig.
+final class ChartFunctions: TemplateFunctions {
+  private enum Group { case map, helm, inspecting, container, sprig, unsupported }
 
   /// These look only at a value's type or emptiness, and may return it.
   private static let inspectingNames: [String] = [
@@ -21,6 +23,11 @@ extension TemplateEngine {
   private static let filterNames: [String] = [
     "uniq", "mustUniq", "without", "mustWithout", "compact", "mustCompact",
   ]
+  /// These return a `[]string`.
+  private static let stringListNames: [String] = [
+    "splitList", "toStrings", "sortAlpha", "regexSplit", "mustRegexSplit", "regexFindAll",
+    "mustRegexFindAll",
+  ]
   private static let unsupportedNames: [String] = [
     "call", "toToml", "mustToToml", "fromToml", "toYamlPretty",
   ]
@@ -29,27 +36,38 @@ extension TemplateEngine {
     let lists: [([String], Group)] = [
       (Sprig.otherNames + unsupportedNames, .unsupported), (Sprig.names, .sprig),
       (containerNames, .container), (inspectingNames, .inspecting), (helmFunctionNames, .helm),
-      (mapFunctionNames, .map), (builtinNames, .builtin),
+      (mapFunctionNames, .map),
     ]
     return Dictionary(lists.flatMap { names, group in names.map { ($0, group) } }) { $1 }
   }()
 
-  static let functionNames: Set<String> = Set(groups.keys)
+  static let allNames: Set<String> = Set(groups.keys)
+
+  let names: Set<String> = allNames
+  let options: RenderOptions
+  var warnings: [String] = []
+  private var context: Sprig.Context
+  private var changedMaps: [TemplateMap] = []
+
+  init(options: RenderOptions) {
+    self.options = options
+    context = Sprig.Context(now: options.now, random: Random(seed: options.seed), budget: 0)
+  }
+
+  /// Templates can make maps that contain themselves or are nested too deeply to free recursively.
+  deinit { for map in changedMaps { map.removeAll() } }
+
+  func track(_ map: TemplateMap) { changedMaps.append(map) }
 
   func call(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
-    let result: TemplateValue
     switch Self.groups[call.name] ?? .unsupported {
-    case .builtin: result = try callBuiltin(call)
-    case .map: result = try callMapFunction(call)
-    case .helm: result = try callHelmFunction(call)
-    case .inspecting: result = try inspect(call)
-    case .container: result = try rearrange(call)
-    case .sprig: result = try callSprig(call)
+    case .map: try callMapFunction(call)
+    case .helm: try callHelmFunction(call)
+    case .inspecting: try inspect(call)
+    case .container: try rearrange(call)
+    case .sprig: try callSprig(call)
     case .unsupported: throw .notSimulated("the template function \(call.name)")
     }
-    if case .list(let list) = result { try check(depth: list.depth) }
-    if case .string(let text) = result { try check(size: text) }
-    return result
   }
 
   private func inspect(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
@@ -101,10 +119,10 @@ extension TemplateEngine {
       case .list(let list): arguments.append(.array(list.items.map(handle)))
       case .map(let map):
         arguments.append(.object(Fields(map.entries.map { ($0.0, handle($0.1)) })))
-      default: arguments.append(try tree(value))
+      default: arguments.append(try call.engine.tree(value))
       }
     }
-    try spend(elements: elements.count)
+    try call.engine.spend(elements: elements.count)
     let result: TemplateValue = restored(try sprig(call, arguments))
     return call.name == "keys"
       ? TemplateValue(items: result.items ?? [], type: TemplateList.strings) : result
@@ -113,18 +131,26 @@ extension TemplateEngine {
   func callSprig(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
     var arguments: [Value] = []
     for value in call.values {
-      let isText: Bool = value.map?.type.isStruct == true
-      arguments.append(try isText ? .string(printed(value)) : tree(value))
+      switch value {
+      case .time(let time) where Sprig.timeNames.contains(call.name):
+        arguments.append(.int(time.seconds))
+      case .map(let map) where map.type.isStruct: arguments.append(.string(map.text))
+      default: arguments.append(try call.engine.tree(value))
+      }
     }
     let result: Value = try sprig(call, arguments)
-    try spend(elements: result.array?.count ?? 0)
+    if Sprig.strictTimeNames.contains(call.name), call.values.last?.integer != nil {
+      throw call.mismatch(call.values.count - 1, "time.Time")
+    }
+    try call.engine.spend(elements: result.array?.count ?? 0)
     switch (call.name, result) {
     case ("int", .int(let number)), ("atoi", .int(let number)), ("randInt", .int(let number)):
       return .int(number)
+    case (let name, .int(let seconds)) where Sprig.timeNames.contains(name):
+      return .time(Timestamp(seconds: seconds))
     case ("until", .array(let items)), ("untilStep", .array(let items)):
       return TemplateValue(items: items.map { .int($0.int ?? 0) }, type: "[]int")
-    case ("splitList", .array(let items)), ("toStrings", .array(let items)),
-      ("sortAlpha", .array(let items)):
+    case (let name, .array(let items)) where Self.stringListNames.contains(name):
       return TemplateValue(items: items.map(TemplateValue.init), type: TemplateList.strings)
     case (let name, .array(let kept)) where Self.filterNames.contains(name):
       var rest: ArraySlice<Value> = kept[...]
@@ -142,7 +168,9 @@ extension TemplateEngine {
         case "semver": .semanticVersion
         default: .plain
         }
-      return TemplateValue(members: fields.map { ($0.key, TemplateValue($0.value)) }, type: type)
+      return TemplateValue(
+        members: fields.map { ($0.key, TemplateValue($0.value)) }, type: type,
+        text: type.isStruct ? fields["String"]?.string ?? "" : "")
     default: return TemplateValue(result)
     }
   }
@@ -150,8 +178,10 @@ extension TemplateEngine {
   private func sprig(_ call: TemplateArguments, _ arguments: [Value]) throws(TemplateFailure)
     -> Value
   {
+    let result: Value
+    context.budget = call.engine.budget
     do throws(Sprig.Failure) {
-      return try Sprig.call(call.name, arguments: arguments, &context)
+      result = try Sprig.call(call.name, arguments: arguments, &context)
     } catch {
       switch error {
       case .argumentCount(let text): throw .count(text)
@@ -161,8 +191,10 @@ extension TemplateEngine {
         throw call.mismatch(index, String(text.dropFirst(prefix.count)))
       case .failed(let text): throw .function(text)
       case .notSimulated(let feature): throw .notSimulated(feature)
-      case .budgetExceeded: throw Self.overBudget
+      case .budgetExceeded: throw TemplateEngine.overBudget
       }
     }
+    try call.engine.spend(call.engine.budget - context.budget)
+    return result
   }
 }

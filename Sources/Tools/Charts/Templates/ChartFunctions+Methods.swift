@@ -1,61 +1,55 @@
+import GoTemplates
 import Patterns
 import Tree
 
+extension TemplateMap.GoType {
+  static let values = Self("common.Values", of: .interface)
+  static let files = Self("engine.files", of: .bytes)
+  static let capabilities = Self("*common.Capabilities", of: nil)
+  static let kubeVersion = Self("common.KubeVersion", of: nil)
+  static let helmVersion = Self("version.BuildInfo", of: nil)
+  static let semanticVersion = Self("*semver.Version", of: nil)
+}
+
+extension TemplateList {
+  static let apiVersions: String = "common.VersionSet"
+}
+
 /// The methods of `.Files`, `.Capabilities`, `.Values` and versions.
-extension TemplateEngine {
-  static func hasMethod(_ name: String, _ value: TemplateValue) -> Bool {
+extension ChartFunctions {
+  func hasMethod(_ name: String, _ value: TemplateValue) -> Bool {
     if case .list(let list) = value {
       return list.type == TemplateList.apiVersions && name == "Has"
     }
     guard case .map(let map) = value else { return false }
     switch map.type {
-    case .plain, .strings, .capabilities, .helmVersion: return false
     case .values:
       return name == "AsMap" || name == "YAML" || name == "Table" || name == "PathValue"
     case .files:
       return ["Get", "GetBytes", "Glob", "Lines", "AsConfig", "AsSecrets"].contains(name)
     case .kubeVersion: return name == "GitVersion" || name == "String"
     case .semanticVersion: return map[name] == nil
+    default: return false
     }
   }
 
   func callMethod(
-    _ name: String, of receiver: TemplateValue, _ call: TemplateArguments
+    _ call: TemplateArguments, of receiver: TemplateValue
   ) throws(TemplateFailure) -> TemplateValue {
     guard let map: TemplateMap = receiver.map else {
-      try spend(options.apiVersions.count)
+      try call.engine.spend(options.apiVersions.count)
       return .bool(options.apiVersions.contains(try call.onlyString()))
     }
-    switch (map.type, name) {
+    switch (map.type, call.name) {
     case (.files, _): return try callFileMethod(map, call)
     case (.values, "AsMap"):
       try call.expect(0)
-      try spend(elements: map.count)
+      try call.engine.spend(elements: map.count)
       return TemplateValue(members: map.entries)
     case (.kubeVersion, _):
       try call.expect(0)
-      return .string(try printed(struct: map))
-    default: throw .notSimulated("the method \(name) of \(map.type.rawValue)")
-    }
-  }
-
-  func printed(struct map: TemplateMap) throws(TemplateFailure) -> String {
-    switch map.type {
-    case .kubeVersion: return options.kubeVersion
-    case .semanticVersion: return map["String"]?.string ?? ""
-    case .helmVersion:
-      let names: [String] = [
-        "Version", "GitCommit", "GitTreeState", "GoVersion", "KubeClientVersion",
-      ]
-      return "{" + names.compactMap { map[$0]?.string }.joined(separator: " ") + "}"
-    default:
-      let version: [String] = ["Version", "Version", "Major", "Minor"].compactMap {
-        map["KubeVersion"]?.map?[$0]?.string
-      }
-      let (apis, helm): (TemplateValue, TemplateValue) = (
-        map["APIVersions"] ?? .null, map["HelmVersion"] ?? .null
-      )
-      return "&{{\(version.joined(separator: " "))} \(try printed(apis)) \(try printed(helm))}"
+      return .string(map.text)
+    default: throw .notSimulated("the method \(call.name) of \(map.type.name)")
     }
   }
 
@@ -70,7 +64,7 @@ extension TemplateEngine {
     case "GetBytes": return .bytes(content(try call.onlyString()))
     case "Lines":
       let text: String = content(try call.onlyString())
-      try spend(text.utf8.count * 10)
+      try call.engine.spend(text.utf8.count * 10)
       var lines: [String] = text.components("\n")
       if lines.last == "" { lines.removeLast() }
       return TemplateValue(items: lines.map(TemplateValue.string), type: TemplateList.strings)
@@ -78,14 +72,14 @@ extension TemplateEngine {
       guard let pattern = PathPattern(extended: try call.onlyString()) else {
         throw .notSimulated("the file pattern \(goQuoted(try call.onlyString()))")
       }
-      for path in files.keys { try spend(pattern.size * path.utf8.count) }
+      for path in files.keys { try call.engine.spend(pattern.size * path.utf8.count) }
       return TemplateValue(members: files.entries.filter { pattern.matches($0.0) }, type: .files)
     default:
       try call.expect(0)
       var fields = Fields()
       for path in files.keys {
         let text: String = content(path)
-        try spend(text.utf8.count * 10)
+        try call.engine.spend(text.utf8.count * 10)
         fields[path.baseName] = .string(
           call.name == "AsConfig" ? text : Base64.encoded(text.fileBytes))
       }

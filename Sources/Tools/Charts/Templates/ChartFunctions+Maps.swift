@@ -1,7 +1,8 @@
+import GoTemplates
 import Tree
 
 /// The Sprig functions that change maps, or whose result must be the same map as their argument.
-extension TemplateEngine {
+extension ChartFunctions {
   static let mapFunctionNames: [String] = [
     "dict", "set", "unset", "get", "hasKey", "dig", "merge", "mustMerge", "mergeOverwrite",
     "mustMergeOverwrite", "deepCopy", "mustDeepCopy",
@@ -12,7 +13,7 @@ extension TemplateEngine {
     case "dict":
       let map = TemplateMap([])
       for index in stride(from: 0, to: call.values.count, by: 2) {
-        map[try printed(call[index])] =
+        map[try call.engine.printed(call[index])] =
           index + 1 < call.values.count ? call[index + 1] : .string("")
       }
       track(map)
@@ -28,7 +29,7 @@ extension TemplateEngine {
     case "unset":
       try call.expect(2)
       let map: TemplateMap = try call.map(0) ?? TemplateMap([])
-      try spend(map.count)
+      try call.engine.spend(map.count)
       map[try call.string(1)] = nil
       return .map(map)
     case "get", "hasKey":
@@ -40,13 +41,14 @@ extension TemplateEngine {
       guard try !call.only().isNil else {
         throw .function("reflect: call of reflect.Value.Type on zero Value")
       }
-      return try copy(call[0], depth: 0)
+      return try copy(call[0], call.engine, depth: 0)
     default:
       try call.expect(atLeast: 1)
       let target: TemplateMap = try call.map(0) ?? TemplateMap([])
       for index in call.values.indices.dropFirst() {
         guard let source: TemplateMap = try call.map(index) else { continue }
-        try merge(source, into: target, overwrites: call.name.hasSuffix("Overwrite"), depth: 0)
+        try merge(
+          source, into: target, overwrites: call.name.hasSuffix("Overwrite"), call.engine, depth: 0)
       }
       return .map(target)
     }
@@ -61,7 +63,7 @@ extension TemplateEngine {
     var value: TemplateValue = values[values.count - 1]
     for key in values.dropLast(2) {
       guard let map: TemplateMap = value.map, map.type == .plain else {
-        throw mismatch(value, TemplateMap.GoType.plain.rawValue)
+        throw mismatch(value, TemplateMap.GoType.plain.name)
       }
       guard let name: String = key.string else { throw mismatch(key, "string") }
       guard let next: TemplateValue = map[name] else { return values[values.count - 2] }
@@ -70,17 +72,19 @@ extension TemplateEngine {
     return value
   }
 
-  private func copy(_ value: TemplateValue, depth: Int) throws(TemplateFailure) -> TemplateValue {
-    try check(depth: depth)
-    try spend(elements: 1)
+  private func copy(_ value: TemplateValue, _ engine: TemplateEngine, depth: Int)
+    throws(TemplateFailure) -> TemplateValue
+  {
+    try engine.check(depth: depth)
+    try engine.spend(elements: 1)
     switch value {
     case .list(let list):
       var items: [TemplateValue] = []
-      for item in list.items { items.append(try copy(item, depth: depth + 1)) }
+      for item in list.items { items.append(try copy(item, engine, depth: depth + 1)) }
       return TemplateValue(items: items, type: list.type)
     case .map(let map) where !map.type.isStruct && map.type != .files:
       let result = TemplateMap([], type: map.type)
-      for (key, item) in map.entries { result[key] = try copy(item, depth: depth + 1) }
+      for (key, item) in map.entries { result[key] = try copy(item, engine, depth: depth + 1) }
       return .map(result)
     default: return value
     }
@@ -88,11 +92,12 @@ extension TemplateEngine {
 
   /// Merges as the mergo library does. The target ends up sharing nested maps with the source.
   private func merge(
-    _ source: TemplateMap, into target: TemplateMap, overwrites: Bool, depth: Int
+    _ source: TemplateMap, into target: TemplateMap, overwrites: Bool, _ engine: TemplateEngine,
+    depth: Int
   ) throws(TemplateFailure) {
     guard source !== target else { return }
-    try check(depth: depth)
-    try spend(elements: source.count + 1)
+    try engine.check(depth: depth)
+    try engine.spend(elements: source.count + 1)
     track(target)
     for (key, new) in source.entries {
       let old: TemplateValue = target[key] ?? .missing
@@ -103,7 +108,7 @@ extension TemplateEngine {
       if let inner: TemplateMap = new.map, let existing: TemplateMap = old.map,
         !inner.type.isStruct, !existing.type.isStruct
       {
-        try merge(inner, into: existing, overwrites: overwrites, depth: depth + 1)
+        try merge(inner, into: existing, overwrites: overwrites, engine, depth: depth + 1)
         if existing.count > 0 { continue }
       }
       if overwrites || !old.isTrue { target[key] = new }

@@ -208,8 +208,9 @@ struct AccountTool: Command {
     var fields = Self.fields(old)
     let accounts = try system.readAccounts()
     let group = options["g"].flatMap { accounts.group(named: $0)?.number ?? Int64($0) }
-    let changes = [
-      (2, options["u"].flatMap { Int64($0) }.map(String.init)), (3, group.map(String.init)),
+    let id: Int64? = options["u"].flatMap { Int64($0) }
+    let changes: [(Int, String?)] = [
+      (2, id?.description), (3, group?.description),
       (4, options["c"]), (5, options["d"]), (6, options["s"]),
     ]
     for (place, value) in changes where fields.indices.contains(place) {

@@ -41,8 +41,10 @@ struct ChangePicture {
       [$0.branch + cell($0.cells[0])] + $0.cells.dropFirst().map(cell)
     }
     // A row's last cell is not padded, so it does not widen its column.
-    let widths: [Int] = (0..<(table.map(\.count).max() ?? 0)).map { column in
-      table.filter { $0.count > column + 1 }.map { $0[column].displayWidth }.max() ?? 0
+    let columns: Int = table.map(\.count).max() ?? 0
+    let widths: [Int] = (0..<columns).map { (column: Int) -> Int in
+      let padded: [[String]] = table.filter { $0.count > column + 1 }
+      return padded.map { $0[column].displayWidth }.max() ?? 0
     }
     return table.map {
       zip($0, widths).map { $0.padded(to: $1) }.joined(separator: "  ").withoutTrailingSpaces

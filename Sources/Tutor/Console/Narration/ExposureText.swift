@@ -89,8 +89,8 @@ struct ExposureText {
 
   /// True where a Gateway sends requests by it.
   private func isAccepted(_ route: CustomObject) -> Bool {
-    (route.content[path: ["status", "parents"]]?.array ?? [])
-      .flatMap { $0["conditions"]?.array ?? [] }
+    let parents: [Value] = route.content[path: ["status", "parents"]]?.array ?? []
+    return parents.flatMap { $0.list("conditions") }
       .contains { $0["type"]?.string == "Accepted" && $0["status"]?.string == "True" }
   }
 

@@ -37,9 +37,10 @@ extension [[String]] {
   /// The first element of each list, then the second of each, and so on, without duplicates.
   func interleaved() -> [String] {
     var seen: Set<String> = []
-    return (0..<(map(\.count).max() ?? 0)).flatMap { index in
-      filter { index < $0.count }.map { $0[index] }
+    let longest: Int = map(\.count).max() ?? 0
+    let all: [String] = (0..<longest).flatMap { (index: Int) -> [String] in
+      compactMap { index < $0.count ? $0[index] : nil }
     }
-    .filter { seen.insert($0).inserted }
+    return all.filter { seen.insert($0).inserted }
   }
 }

@@ -69,7 +69,6 @@ package struct Content: Sendable {
     let worlds =
       ([definition] + items).compactMap { $0["world"] ?? $0["show"]?["world"] }
       + (definition["worlds"]?.object?.values ?? [])
-    return worlds.flatMap { ($0["files"]?.array ?? []) + ($0["objects"]?.array ?? []) }
-      .compactMap(\.string)
+    return worlds.flatMap { $0.list("files") + $0.list("objects") }.compactMap(\.string)
   }
 }

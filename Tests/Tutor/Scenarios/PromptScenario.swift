@@ -10,15 +10,17 @@ import Testing
 /// and `# accessible` set the console up, and `# masked` hides the numbers and times of events.
 package enum PromptScenario {
   /// - Parameter folder: the folder of the repository that stands for the disk.
-  package static func play(_ text: String, files folder: String = "Tests/Fixtures") throws -> String
-  {
+  package static func play(
+    _ text: String, files folder: String = "Tests/Fixtures", looksAhead: Bool = true
+  ) throws -> String {
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
     let headers = lines.prefix { $0.hasPrefix("#") }
     func has(_ name: String) -> Bool { headers.contains { $0.hasPrefix("# " + name) } }
     let world = headers.first { $0.hasPrefix("# world ") }?.dropFirst(8) ?? "default"
+    var setup = try #require(Worlds.named(String(world)))
+    setup.looksAhead = looksAhead
     var console = Console(
-      try #require(Worlds.named(String(world))), language: has("zh-Hans") ? .chinese : .english,
-      isManual: has("manual"))
+      setup, language: has("zh-Hans") ? .chinese : .english, isManual: has("manual"))
     console.isAccessible = has("accessible")
     var result = ""
     var isOutput = false

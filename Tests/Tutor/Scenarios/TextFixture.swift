@@ -3,7 +3,7 @@ import Testing
 
 /// A text file that holds both the input of a test and its expected output.
 ///
-/// `REWRITE=1 make quick-test` writes the output anew; review the difference before it is committed.
+/// `REWRITE=1 make test-swift` writes the output anew; review the difference before it is committed.
 package struct TextFixture: Sendable, CustomTestStringConvertible {
   /// The root of the repository.
   package static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()

@@ -43,6 +43,8 @@ struct Forecast: Sendable {
 /// A world's role in looking ahead. One program looks ahead at a time, so that many do not each simulate the same events.
 enum Speculation: Sendable {
   case idle
+  /// No program looks ahead: each replays its tape whenever it resumes.
+  case disabled
   /// The real world, with results that it has yet to reach.
   indirect case following(Forecast)
   /// A program's private copy, which records when that program is due instead of running it.
@@ -80,7 +82,7 @@ extension World {
       if isLogged(processes[pid]) { postponeLookahead(of: pid) }
       if let result = follow(forecast, cause: cause) { return result }
     case .idle: looksAhead = endsEvent && isReadyToLookAhead(pid)
-    case .awaiting, .following, .preempted: break
+    case .awaiting, .following, .preempted, .disabled: break
     }
     if looksAhead { postponeLookahead(of: pid) }
     let process = processes[pid]

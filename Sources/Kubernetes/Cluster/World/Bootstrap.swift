@@ -23,6 +23,7 @@ extension World {
     self.interpreter = interpreter
     self.registry = registry
     self.registry.hasShellProgram = { interpreter.hasContainerProgram($0) }
+    if !setup.looksAhead { speculation = .disabled }
     setNetwork(seed: setup.seed, podRange: setup.podRange)
     if let laboratory = setup.laboratory {
       // Machines alone: nothing of a cluster runs, so nothing listens at the API server's port.

@@ -47,6 +47,8 @@ package struct WorldSetup: Sendable {
   package var objects: [Value] = []
   /// Seconds that the cluster has been running when the learner comes.
   package var age: Int64 = 10
+  /// False turns `Lookahead` off, so that tests can compare it with plain replay.
+  package var looksAhead: Bool = true
 
   package init() {}
 

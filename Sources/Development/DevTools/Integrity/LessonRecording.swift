@@ -1,6 +1,7 @@
 import Application
 import Console
 import Lessons
+import Resources
 import Transcripts
 
 /// A lesson as a learner goes through it who knows most of it: a recording to try things on.
@@ -11,41 +12,41 @@ struct LessonRecording {
   init(_ lesson: Lesson, _ factory: SessionFactory) throws {
     let classroom = try factory.classroom()
     let around = SessionSettings()
-    let answers = LessonRecording.answers(
-      to: lesson, classroom.begin(lesson, seed: 1, around))
     var start = SessionStart(
       kind: "lesson", setup: LoadedCourse.setup(lesson), surroundings: around)
-    start.learner = "anna"
+    start.learner = "s01"
     var session: any Session = classroom.begin(lesson, seed: 1, around)
     var (recorder, rows) = Recorder.begin(CastHeader(), try factory.identified(start), at: 0)
     var now: Int64 = 0
+    func play(_ line: String) {
+      now += 1_000
+      rows += recorder.play(line, &session, at: now)
+    }
     for (place, step) in lesson.steps.enumerated() {
-      for line in LessonRecording.lines(step, place, answers[place]) {
-        now += 1_000
-        rows += recorder.play(line, &session, at: now)
+      Self.lines(step, place, Self.answer(at: place, in: session)).forEach(play)
+      // Each pause of a walk takes up to two lines: one to skip its question, and one to continue.
+      for _ in 0..<2 * step.walkPauses.count + 4 where session.isAt(place, lesson) {
+        play((session as? Walkthrough)?.lineToMoveOn ?? "")
       }
-      // On to the next step, past every pause of a walk.
-      while !session.isComplete,
-        session.items[place].outcome == .open || session.isAt(place, lesson)
-      {
-        now += 1_000
-        rows += recorder.play("", &session, at: now)
+      guard !session.isAt(place, lesson) else {
+        throw ExitError(
+          Text(
+            "\(lesson.id): cannot get past step \(step.id)", "\(lesson.id)：无法通过步骤 \(step.id)"),
+          status: 1)
       }
     }
     rows += recorder.end(status: session.exit, at: now)
     text = rows.map { $0 + "\n" }.joined()
   }
 
-  /// The right answers, as the lesson gives them away to those who skip.
-  private static func answers(to lesson: Lesson, _ walkthrough: Walkthrough) -> [String] {
-    var session: any Session = walkthrough
-    for place in lesson.steps.indices {
-      while !session.isComplete, session.isAt(place, lesson) {
-        session.submit(session.items[place].outcome == .open ? "skip" : "")
-        while case .running = session.advance(events: 2_000) {}
-      }
-    }
-    return session.items.map { $0.truth ?? "" }
+  /// The right answer to the current step, as the lesson gives it away to those who skip.
+  private static func answer(at place: Int, in session: any Session) -> String {
+    guard var walkthrough = session as? Walkthrough, walkthrough.lineToMoveOn == "skip",
+      walkthrough.lesson.steps[place].kind != .task
+    else { return "" }
+    walkthrough.submit("skip")
+    while case .running = walkthrough.advance(events: 2_000) {}
+    return walkthrough.items[place].truth ?? ""
   }
 
   /// The lines typed in a step: every fifth answer is wrong, and every task takes a hint.
@@ -60,8 +61,8 @@ struct LessonRecording {
 }
 
 extension Session {
-  /// True when the prompt names the step with this index, counted from 0.
+  /// True when the lesson is open at the step with this index, counted from 0.
   fileprivate func isAt(_ place: Int, _ lesson: Lesson) -> Bool {
-    prompt.hasPrefix("\(lesson.id) \(place + 1)/")
+    !isComplete && prompt.hasPrefix("\(lesson.id) \(place + 1)/")
   }
 }

@@ -85,7 +85,9 @@ package struct Step: Sendable {
   let isStandIn: Bool
 
   /// Empty unless the step is a walk.
-  var walkPauses: [Walk.Pause] { if case .walk(let walk) = content { walk.pauses } else { [] } }
+  package var walkPauses: [Walk.Pause] {
+    if case .walk(let walk) = content { walk.pauses } else { [] }
+  }
 
   /// The lines that bring the world from the step's beginning to its end as the lesson means it.
   package var lines: [String] {

@@ -54,9 +54,8 @@ extension LessonProof {
   /// Leaves a step without answering.
   func leave(_ walkthrough: inout Walkthrough) {
     let place = walkthrough.index
-    if walkthrough.phase == .asking || walkthrough.phase == .working { walkthrough.type("skip") }
     for _ in 0..<60 where walkthrough.index == place && !walkthrough.isComplete {
-      walkthrough.type(walkthrough.waitingPause == nil ? "" : "skip")
+      walkthrough.type(walkthrough.lineToMoveOn)
     }
   }
 

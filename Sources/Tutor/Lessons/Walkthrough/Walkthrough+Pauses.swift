@@ -11,6 +11,11 @@ extension Walkthrough {
   /// The pause that waits for a prediction or an inspection.
   var waitingPause: Walk.Pause? { walkState.isWaiting ? currentPause : nil }
 
+  /// The line that moves on without doing what the lesson asks. Enter only repeats a request.
+  package var lineToMoveOn: String {
+    phase == .asking || phase == .working || waitingPause != nil ? "skip" : ""
+  }
+
   /// True while a line can be an answer.
   var isAsking: Bool { phase == .asking || waitingPause?.prediction != nil }
 

@@ -33,11 +33,12 @@ extension LessonStart {
       console: console, problems: refused.map { "cannot create \($0): the API server rejected it" })
   }
 
-  private func cachedWorld(
-    _ seed: UInt64, _ lines: [String], _ language: Language, build: () -> WorldCache.Built
+  fileprivate func cachedWorld(
+    _ seed: UInt64, _ lines: [String], _ language: Language, stepsTaken: Int = 0,
+    build: () -> WorldCache.Built
   ) -> WorldCache.Built {
     guard case (let cache, var key)? = cached else { return build() }
-    (key.seed, key.lines, key.language) = (seed, lines, language)
+    (key.seed, key.lines, key.language, key.stepsTaken) = (seed, lines, language, stepsTaken)
     return cache.world(for: key, build: build)
   }
 }
@@ -76,11 +77,15 @@ extension Lesson {
   /// The world before a step is set up, had every step gone as the lesson means it.
   package func console(at place: Int, like console: Console) -> Console {
     // Steps before the last fresh world leave no trace, so they are skipped.
-    let fresh = steps.prefix(place).lastIndex { $0.world != nil } ?? 0
-    var other = beginning(seed: console.seed, console.language)
-    for step in steps[fresh..<max(fresh, place)] {
-      other = step.setUp(other)
-      other.type(step.lines)
+    let fresh: Int? = steps.prefix(place).lastIndex { $0.world != nil }
+    var other: Console = fresh == nil ? beginning(seed: console.seed, console.language) : console
+    for index in (fresh ?? 0)..<place {
+      other =
+        start.cachedWorld(console.seed, start.lines, console.language, stepsTaken: index + 1) {
+          var next: Console = steps[index].setUp(other)
+          next.type(steps[index].lines)
+          return WorldCache.Built(console: next, problems: [])
+        }.console
     }
     return other
   }

@@ -18,6 +18,8 @@ final class WorldCache: Sendable {
     var seed: UInt64 = 0
     var lines: [String] = []
     var language: Language = .english
+    /// The number of the lesson's steps that have run as the lesson means them.
+    var stepsTaken: Int = 0
   }
 
   /// A world, with the objects that were refused and the lines that failed while it was built.
@@ -26,7 +28,7 @@ final class WorldCache: Sendable {
     var problems: [String]
   }
 
-  private static let capacity: Int = 24
+  private static let capacity: Int = 48
   /// The most recently used entry is last.
   private let entries = Mutex<[(key: Key, built: Built)]>([])
 

@@ -13,7 +13,7 @@ each_release = pytest.mark.parametrize("version", VERSIONS)
 
 
 def test_fixtures_are_never_recorded_again():
-    assert VERSIONS[:3] == ["0.2.0", "0.4.0", "0.5.0"]
+    assert VERSIONS[:4] == ["0.2.0", "0.4.0", "0.5.0", "0.6.0"]
     for row in (RELEASES / "SHA256SUMS").read_text().splitlines():
         digest, name = row.split()
         assert hashlib.sha256((RELEASES / name).read_bytes()).hexdigest() == digest, name
@@ -36,7 +36,7 @@ def test_fuzz_traces_its_inputs():
 
 
 @each_release
-@pytest.mark.parametrize("course", ["installed", "archive only"])
+@pytest.mark.parametrize("course", ["installed", pytest.param("archive only", marks=pytest.mark.full)])
 def test_grades(version, course):
     lessons = copy_course()
     if course == "archive only":
@@ -47,6 +47,13 @@ def test_grades(version, course):
     assert {row["file"].split("/")[-1]: verdict(row) for row in rows} == {
         name: ("verified", then["score"], then["maximum"], then["passed"]) for name, then in expected.items()
     }
+
+
+@pytest.mark.parametrize("path", sorted(RELEASES.glob("*/class/grades.json")), ids=lambda path: path.parts[-3])
+def test_class_folder(path):
+    for name, expected in json.loads(path.read_text()).items():
+        rows = grade(path.parent / "data", "--assignment", path.parent / "assignments" / name)
+        assert {row["learner"]: [row["score"], row["maximum"], row["status"]] for row in rows} == expected
 
 
 @each_release

@@ -11,9 +11,11 @@ from support import MINE, ROOT, SOLUTION, author, copy_course, edit_yaml, grade,
 LESSONS = [lesson["id"] for lesson in yaml.safe_load((ROOT / "lessons/course.yaml").read_text())["lessons"]]
 
 
-def test_every_lesson_has_a_passing_sample():
-    rows = grade(*(ROOT / f"transcripts/{lesson}.en.cast" for lesson in LESSONS))
-    assert {row["lesson"]: (row["status"], row["passed"]) for row in rows} == dict.fromkeys(LESSONS, ("verified", True))
+@pytest.mark.parametrize("lesson", LESSONS)
+def test_every_lesson_has_a_passing_sample(lesson):
+    [row] = grade("--detail", ROOT / f"transcripts/{lesson}.en.cast")
+    assert (row["lesson"], row["status"], row["passed"]) == (lesson, "verified", True)
+    assert (row["screen"], row["divergence"]) == ("same", None), "run: scripts/rerecord"
 
 
 def test_list_shows_tracks_and_prerequisites():

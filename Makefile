@@ -1,35 +1,42 @@
-# Two commands do everything on a fresh Debian or Ubuntu machine with a Swift toolchain:
-#   make run    installs what is missing, builds, opens the course
-#   make test   the same from nothing, then the whole test suite
+# On a fresh Debian or Ubuntu machine with a Swift toolchain, each target installs and builds what it needs.
+#   make run     opens the course
+#   make test    runs the everyday tests on the same build
+#   make build   writes the optimized program
 
 BINARY := .build/release/kubestep
+# The build that run, web, classroom and the tests use: everyday, optimized or auto. See scripts/build.
+CONFIGURATION ?= auto
+FIND_PROGRAM = bin=$$(scripts/build $(CONFIGURATION)) && export KUBESTEP="$$PWD/$$bin/kubestep"
 SEEDS ?= 50
 PREFIX ?= /usr/local
 # Some shells pass PREFIX=~/.local without expanding it.
 DESTINATION = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))
 # A job in the background can ignore SIGHUP, SIGINT and SIGQUIT, which the terminal's tests send.
-TESTS_IN = env --default-signal=HUP,INT,QUIT SWIFT_BACKTRACE=enable=no $(1)/release/kubestepPackageTests.xctest --testing-library swift-testing
-TESTS = $(call TESTS_IN,.build)
+SIGNALS := env --default-signal=HUP,INT,QUIT
+SWIFT_TESTS = $(SIGNALS) SWIFT_BACKTRACE=enable=no "$$bin/kubestepPackageTests.xctest" --testing-library swift-testing
 TESTED = $(sort $(patsubst %Tests,%,$(shell ls Tests/*/*Tests/*.swift | cut -d/ -f3)))
-PACKAGES := pytest==8.4.2 distributed==2025.9.1 pexpect==4.9.0 pyyaml==6.0.2 playwright==1.66.1
+PACKAGES := pytest==8.4.2 pytest-xdist==3.8.0 distributed==2025.9.1 pexpect==4.9.0 pyyaml==6.0.2 playwright==1.66.1
 VENV = $$(scripts/venv $(PACKAGES))
 HUB ?= $$(scripts/venv $$(cat packaging/classroom/requirements.txt))
-PYTEST = $(VENV)/pytest
+PYTEST = $(SIGNALS) $(VENV)/pytest
+# FULL=1 includes the tests that are marked `full`. ONLY selects tests by name.
+export KUBESTEP_TEST_FULL = $(FULL)
+PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=10 $(if $(FULL),,-m 'not full')
 
-.PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-build test-tools test-swift test-cli test-browser test-web test-course quick-test test-target questions lint oracle differential bench fuzz integrity safety profile needs needs-test needs-browser clean
+.PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-full test-build test-compile test-tools test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety questions lint oracle differential bench fuzz integrity safety profile needs-test needs-browser clean
 
-run: needs
-	@scripts/run
+run:
+	@$(FIND_PROGRAM) && exec "$$KUBESTEP"
 
-web: build
-	@$(BINARY) web
+web:
+	@$(FIND_PROGRAM) && exec "$$KUBESTEP" web
 
-# A class on JupyterHub, on loopback. CLASS names its folder, and PORT the first of three ports.
-classroom: build
-	@PATH="$(HUB):$$PATH" KUBESTEP=$(BINARY) packaging/classroom/start "$(or $(CLASS),classroom)"
+# A trial class on JupyterHub, on loopback. CLASS names its folder, and PORT the first of three ports.
+classroom:
+	@$(FIND_PROGRAM) && PATH="$(HUB):$$PATH" packaging/classroom/start "$(or $(CLASS),classroom)"
 
-build: needs
-	@scripts/build release --product=kubestep $$(scripts/release-flags)
+build:
+	@scripts/build optimized >/dev/null
 
 # Under sudo, an existing build is installed as it is: root rarely has the toolchain on its PATH.
 install: $(if $(and $(SUDO_USER),$(wildcard $(BINARY))),,build)
@@ -38,9 +45,9 @@ install: $(if $(and $(SUDO_USER),$(wildcard $(BINARY))),,build)
 uninstall:
 	@scripts/install "$(DESTINATION)" --remove
 
-reference: build
-	$(BINARY) reference --lang en > docs/commands.md
-	$(BINARY) reference --limits --lang en > docs/limits.md
+reference:
+	@$(FIND_PROGRAM) && "$$KUBESTEP" reference --lang en > docs/commands.md \
+	  && "$$KUBESTEP" reference --limits --lang en > docs/limits.md
 
 # A static gallery of the sample transcripts and a sample class report.
 site: build
@@ -60,11 +67,7 @@ test-dist:
 	@scripts/needs git skopeo umoci binutils vim-tiny
 	$(PYTEST) Tests/Development/PackageTests --cases="$(CASES)" $(if $(CLONE),--clone="$(CLONE)")
 
-# The line editor, the YAML and zip readers and the HTTP server are system libraries; everything else comes with the packages.
-needs:
-	@scripts/needs libedit-dev libyaml-dev libminizip-dev zlib1g-dev libevent-dev python3
-
-needs-test: needs
+needs-test:
 	@scripts/needs python3 python3-pexpect asciinema strace tzdata
 
 needs-browser:
@@ -74,28 +77,41 @@ lint:
 	@swift format lint --strict -r Sources Tests Package.swift
 	@scripts/lint
 
-# Each stage runs two jobs at once, because the compiler and most suites use only one core at a time.
-test: needs
-	@$(MAKE) --no-print-directory --jobs=2 test-build test-tools
-	@$(MAKE) --no-print-directory --jobs=2 --output-sync --keep-going test-course test-swift test-cli test-browser
+test:
+	@scripts/suites test-build lint test-swift test-cli test-browser
 
+test-full:
+	@CONFIGURATION=optimized FULL=1 scripts/suites test-build lint test-swift test-hashing test-cli test-browser test-course test-safety
+
+# The compiler often leaves a core idle, which installs the tools meanwhile.
 test-build:
-	scripts/build release --build-tests $$(scripts/release-flags)
+	@$(MAKE) --no-print-directory --jobs=2 test-compile test-tools
+
+test-compile:
+	@scripts/build $(CONFIGURATION) --build-tests >/dev/null
 
 test-tools: needs-test
-	@$(MAKE) --no-print-directory lint needs-browser
+	@$(MAKE) --no-print-directory needs-browser
 	@echo "$(HUB)" >/dev/null
 
-# Output is tested with random and with deterministic hashing: equal results prove that no hash order leaks.
-test-swift:
-	$(TESTS)
-	SWIFT_DETERMINISTIC_HASHING=1 $(TESTS) --filter Scenario
+test-swift: needs-test
+	@bin=$$(scripts/build $(CONFIGURATION) --build-tests) && $(SWIFT_TESTS) $(if $(ONLY),--filter '$(ONLY)')
 
-test-cli:
-	KUBESTEP=$(abspath $(BINARY)) $(PYTEST) Tests/Tutor/CommandLineTests
+# The same for one target, such as TARGET=Controllers. Nothing above it is built.
+test-target:
+	@test -n "$(filter $(TARGET),$(TESTED))" || { echo "TARGET must be one of: $(TESTED)" >&2; exit 2; }
+	@KUBESTEP_TEST_TARGET=$(TARGET)Tests $(MAKE) --no-print-directory test-swift CONFIGURATION=everyday
+
+# The other suites use random hashing. Equal results with deterministic hashing prove that no hash order leaks.
+test-hashing:
+	@SWIFT_DETERMINISTIC_HASHING=1 $(MAKE) --no-print-directory test-swift ONLY=ScenarioTests
+	@$(FIND_PROGRAM) && SWIFT_DETERMINISTIC_HASHING=1 "$$KUBESTEP" check architecture services practice
+
+test-cli: needs-test
+	@$(FIND_PROGRAM) && $(PYTEST_SUITE) Tests/Tutor/CommandLineTests $(if $(ONLY),-k '$(ONLY)')
 
 test-browser: needs-browser
-	KUBESTEP=$(abspath $(BINARY)) $(PYTEST) Tests/Tutor/BrowserTests -k 'not playthrough'
+	@$(FIND_PROGRAM) && $(PYTEST_SUITE) Tests/Tutor/BrowserTests -k 'not playthrough $(if $(ONLY),and ($(ONLY)))'
 
 # Plays whole lessons in Chromium and Firefox ESR, and one through JupyterHub. Screenshots go to .build/screenshots.
 # FIREFOX names a Firefox to use instead of Debian's.
@@ -104,19 +120,10 @@ test-web: build needs-browser
 	KUBESTEP=$(abspath $(BINARY)) $$(scripts/venv $(PACKAGES) marionette_driver==3.8.0)/pytest Tests/Tutor/BrowserTests -k playthrough
 
 test-course:
-	$(BINARY) check
-	SWIFT_DETERMINISTIC_HASHING=1 $(BINARY) check architecture services practice
-	$(BINARY) fuzz --seconds 4
+	@$(FIND_PROGRAM) && "$$KUBESTEP" check && "$$KUBESTEP" fuzz --seconds 4
 
-# The Swift tests without optimization. ONLY is a regular expression that selects tests by name.
-quick-test: needs-test
-	@scripts/build quick --build-tests
-	@$(call TESTS_IN,.build/quick) $(if $(ONLY),--filter '$(ONLY)')
-
-# The same for one target, such as TARGET=Controllers. Nothing above it is built.
-test-target:
-	@test -n "$(filter $(TARGET),$(TESTED))" || { echo "TARGET must be one of: $(TESTED)" >&2; exit 2; }
-	@KUBESTEP_TEST_TARGET=$(TARGET)Tests $(MAKE) --no-print-directory quick-test
+test-safety:
+	@BRIEF=1 $(MAKE) --no-print-directory safety
 
 # Proves every question and exam task as so many learners get them.
 questions: build
@@ -134,7 +141,7 @@ bench: build needs-browser
 	@PYTHON=$(VENV)/python scripts/bench $(BINARY) $(BASELINE)
 
 # Records anew what release builds know of the engine's branches; worth it when the engine has changed much.
-profile: needs
+profile:
 	@scripts/profile
 
 fuzz: build
@@ -144,10 +151,10 @@ fuzz: build
 integrity: build
 	@$(BINARY) integrity --runs $(or $(RUNS),10000)
 
-# Attacks the program and prints a row for each of its promises.
+# Attacks the program and prints a row for each of its promises. BRIEF=1 tries a tenth of the random inputs.
 safety: build
 	@scripts/safety $(BINARY)
 
 clean:
 	@swift package clean
-	@rm -rf .build/quick .build/built
+	@rm -rf .build/everyday .build/inputs

@@ -90,7 +90,7 @@ struct ExposureText {
   /// True where a Gateway sends requests by it.
   private func isAccepted(_ route: CustomObject) -> Bool {
     let parents: [Value] = route.content[path: ["status", "parents"]]?.array ?? []
-    return parents.flatMap { $0.list("conditions") }
+    return parents.flatMap { (parent: Value) -> [Value] in parent["conditions"]?.array ?? [] }
       .contains { $0["type"]?.string == "Accepted" && $0["status"]?.string == "True" }
   }
 

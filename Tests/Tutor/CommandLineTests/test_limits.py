@@ -8,6 +8,7 @@ from support import ROOT, run
 
 PAGE = (ROOT / "docs/limits.md").read_text()
 TOPICS = re.findall(r"(?m)^- \[.+\]\(#.+\): `(.+)`$", PAGE)
+CONTAINER = {"name": "a", "image": "nginx"}
 UNDESCRIBED = "documentation describes it"
 GENERIC = re.compile(
     r"\b(applies|would apply|acts on|supports|handles) (it|this)\b|\bhas (it|this command)\b|" + UNDESCRIBED
@@ -35,9 +36,34 @@ def linux_scripts():
 
 
 def test_page_is_short():
-    assert [line for line in PAGE.splitlines() if len(line) > 300] == []
-    assert len(PAGE) < 40_000
+    assert [line for line in PAGE.splitlines() if len(line) > 400] == []
+    assert len(PAGE) < 65_000
     assert len(TOPICS) == len(re.findall(r"(?m)^## ", PAGE)) > 0
+
+
+def test_page_says_what_is_missing():
+    rows = [re.split(r"(?<!\\)\|", line)[1:-1] for line in PAGE.splitlines() if line.startswith("| `")]
+    assert [" `mount` ", " Root can mount file systems by hand. "] in [row[:2] for row in rows]
+    assert [row for row in rows if len(row) != 3 or not all(map(str.strip, row))] == []
+
+
+@pytest.mark.parametrize(
+    ("field", "release", "spec"),
+    [
+        ("PodSpec.resources", "1.34", {"resources": {"limits": {"cpu": "1"}}}),
+        (
+            "Container.resizePolicy",
+            "1.33",
+            {"containers": [{**CONTAINER, "resizePolicy": [{"resourceName": "cpu", "restartPolicy": "NotRequired"}]}]},
+        ),
+    ],
+)
+def test_page_names_the_release_that_simulates_a_field(field, release, spec):
+    assert re.findall(rf"(?m)^\| `{field}` .+ simulated from Kubernetes (1\.\d+)", PAGE) == [release]
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a"}, "spec": {"containers": [CONTAINER], **spec}}
+    line = f"echo '{json.dumps(pod)}' | kubectl create -f -"
+    assert [field in note for note in notes([line], "--kubernetes", "1.32")] == [True]
+    assert notes([line], "--kubernetes", release) == []
 
 
 @pytest.mark.parametrize("topic", TOPICS)

@@ -100,8 +100,8 @@ package enum APILimitations {
     let rows: [LimitationTable.Row] = fields.rows.map { row in
       guard let minor = NewerPodFields.simulatedFrom[row.names[0]]?.origin.minor else { return row }
       let instead = Text(
-        "It is simulated from Kubernetes 1.\(minor). In earlier releases, it is stored but has no effect.",
-        "从 Kubernetes 1.\(minor) 起会模拟该字段。在更早的版本中只保存该设置，不会生效。")
+        "It is simulated from Kubernetes 1.\(minor). In earlier releases, it has no effect.",
+        "从 Kubernetes 1.\(minor) 起会模拟该字段。在更早的版本中不会生效。")
       return LimitationTable.Row(row.names, real: row.real, instead: instead)
     }
     return LimitationTable(

@@ -62,6 +62,14 @@ def test_largest_transcripts_keep_their_details_under_2_mb(lesson):
     assert [mark["id"] for mark in page["marks"] if mark["kind"] == "task"] == read(path).start["steps"]
 
 
+def test_load_report_comes_from_the_recording_without_a_notice():
+    path = ROOT / "transcripts/load-balancers.en.cast"
+    page = data(convert(path))
+    assert_whole(page, path)
+    assert "500 requests from" in screen(page)
+    assert page["notices"] == []
+
+
 @pytest.mark.parametrize(
     ("name", "tasks"), [("0.2.0/pod-network.zh-Hans", 14), ("0.4.0/exam", 6), ("0.4.0/interview", 2)]
 )

@@ -53,6 +53,8 @@ enum TranscriptPages {
         : try Reproduction.best(transcript, part, factory, willPlay: willPlay).edition
       willPlay(0, "")
       var replay = try factory.replay(transcript, part, on: edition, isHeadless: false)
+      // The page shows the recorded terminal.
+      replay.omitLoads()
       page.begin(replay, isSameContent: edition.isExact && edition.revision == nil)
       for index in part.range {
         guard index + 1 < end, page.acceptsFrames else { return }

@@ -196,6 +196,9 @@ extension Walkthrough {
   mutating func show(_ line: String) {
     leaveMachines()
     if isHeadless, line.isReportCommand { return }
+    if let count = omittedLoads, line.isReportCommand, line.hasPrefix("load ") {
+      return omittedLoads = count + 1
+    }
     page { $0.commandLine(line) }
     console.columns -= Page.outputIndent
     console.perform(line)

@@ -47,6 +47,8 @@ package struct Walkthrough: Sendable {
   package var mark: PassMark
 
   var isHeadless: Bool
+  /// Unless it is nil, the lesson's own `load` commands are counted here instead of run.
+  package var omittedLoads: Int?
   var isInteractive: Bool
   var rules: Rules
   /// The indices of the steps to take, in order.

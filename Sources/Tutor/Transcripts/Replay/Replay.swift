@@ -67,6 +67,16 @@ package struct Replay: Sendable {
 
   package var isAtEnd: Bool { played == lines.endIndex }
 
+  /// Leaves out a lesson's own `load` commands, which are slow and change nothing but the screen.
+  /// The screen of such an input is not compared.
+  package mutating func omitLoads() {
+    guard var lesson = session as? Walkthrough else { return }
+    lesson.omittedLoads = 0
+    session = lesson
+  }
+
+  private var omittedLoads: Int? { isHeadless ? nil : (session as? Walkthrough)?.omittedLoads }
+
   /// Plays the next input and returns its output; nil at the end, or when `isStopped` says so.
   package mutating func next(unless isStopped: () -> Bool = { false }) -> String? {
     guard !isAtEnd else { return nil }
@@ -80,6 +90,7 @@ package struct Replay: Sendable {
     let isWanted = stepIDs[played - lines.startIndex].map { session.skipAhead(to: $0) } ?? true
     let (viewed, wasFinished, step) = (session.viewedSolutions, session.isFinished, session.stepID)
     let clusterSeconds: Int? = (session as? Exam)?.clusterSeconds
+    let loads: Int? = omittedLoads
     session.pass(to: record.asked)
     if !isHeadless { screen += session.prompt + record.line + "\n" }
     session.pass(to: record.time)
@@ -96,8 +107,9 @@ package struct Replay: Sendable {
     }
     if session.stepID != step { numbers = GeneratedNumbers() }
     let before = tally.score
-    compare(line)
-    if translatesNames { learn(recorded: line.splitScreen.output, replayed: text) }
+    let hasScreen: Bool = !isHeadless && omittedLoads == loads
+    compare(line, hasScreen: hasScreen)
+    if translatesNames, hasScreen { learn(recorded: line.splitScreen.output, replayed: text) }
     if let clusterSeconds {
       let isCommand: Bool = (session as? Exam)?.clusterSeconds != clusterSeconds
       if isCommand, !record.line.allSatisfy(\.isWhitespace) { lastScoringInput = played }
@@ -183,18 +195,18 @@ package struct Replay: Sendable {
       ?? record.interruptedAtEvent.map { $0 - session.eventCount } ?? .max
   }
 
-  private mutating func compare(_ line: Transcript.Line) {
+  private mutating func compare(_ line: Transcript.Line, hasScreen: Bool) {
     var replayed = line.record
     replayed.take(session, &tally)
     changedItems = replayed.items
     if replayed.items.contains(where: { $0.outcome != .open }) { numbers = GeneratedNumbers() }
-    // A headless lesson leaves out the commands that only print a report.
-    if isHeadless { replayed.exit = line.record.exit }
+    // Without a screen, a lesson leaves out the commands that only print a report.
+    if !hasScreen { replayed.exit = line.record.exit }
     if resultDivergence == nil, hasRecordedResults {
       resultDivergence = Divergence(number: played, recorded: line.record, replayed: replayed)
     }
     divergence = divergence ?? resultDivergence
-    if divergence == nil, !isHeadless {
+    if divergence == nil, hasScreen {
       divergence = Divergence(number: played, recorded: line, screen: screen)
     }
   }

@@ -124,6 +124,14 @@ public struct Store: Sendable {
     return history[firstPlace(after: revision)...]
   }
 
+  /// A copy whose tables are as they were at a revision, only for reading those; nil if it is compacted.
+  public func reverted(to revision: Int64) -> Store? {
+    guard let later = try? changes(since: revision) else { return nil }
+    var copy: Store = self
+    for change in later.reversed() { _ = copy.tables[change.kind].place(change.key, change.old) }
+    return copy
+  }
+
   private func firstPlace(after revision: Int64) -> Int {
     var low = history.startIndex
     var high = history.endIndex

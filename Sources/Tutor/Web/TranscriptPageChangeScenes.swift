@@ -13,28 +13,49 @@ struct PageChangeScenes {
   /// Triples of a frame's number, a change's index in the frame, and its scenes' index in the pool.
   private var entries: [Int] = []
   private var cost: Int = 0
+  /// The previous frame's.
+  private var lastScenes: Scenes?
+  /// The number of scenes for which the console was moved, which is the slow way to get one.
+  private(set) var replayCount: Int = 0
 
   var isEmpty: Bool { entries.isEmpty }
   var bytes: Int { pool.bytes + entries.count * 6 }
   var tree: Value { ["pool": .array(pool.entries), "entries": Value(numbers: entries)] }
 
-  /// - Parameter things: the number of things in the frame's scenes.
+  /// - Parameter present: the frame's own scenes.
   mutating func add(
-    _ changes: FrameChanges, of frame: ViewFrame, number: Int, things: Int,
+    _ changes: FrameChanges, of frame: ViewFrame, number: Int, present: Scenes,
     _ cache: inout SceneCache
   ) {
-    let end: Console = frame.console
+    defer { lastScenes = present }
+    guard !changes.steps.isEmpty else { return }
+    let (end, isAboutDocker): (Console, Bool) = (frame.console, frame.isAboutDocker)
+    let hasPacket: Bool = frame.scene == .packet
+    let needsReplay: Bool =
+      hasPacket || lastScenes.map { present.keepsMachines(of: $0, through: changes.new) } != true
+    let size: Int = max(1, present.thingCount / 50)
     var previous: Console?
     var (scenes, count): (Int?, Int) = (nil, 0)
-    for (index, step) in changes.steps.enumerated() {
+    for (index, change) in changes.steps.map(\.change).enumerated() {
       // Changes of one event have the same scenes.
-      if scenes == nil || step.change.place != changes.steps[index - 1].change.place {
-        guard count < Self.inputLimit, cost + max(1, things / 50) <= Self.pageLimit else { return }
+      if scenes == nil || change.place != changes.steps[index - 1].change.place {
+        guard count < Self.inputLimit, cost + size <= Self.pageLimit else { return }
         count += 1
-        cost += max(1, things / 50)
-        let console: Console = end.moved(to: step.change, after: previous)
-        previous = console
-        scenes = pool.add(frame.scenes(at: step.change, in: console, &cache))
+        cost += size
+        var tree: Value
+        if !needsReplay,
+          let found = end.scenes(at: change, like: present, isAboutDocker: isAboutDocker)
+        {
+          tree = ViewFrame.tree(of: found, at: change)
+        } else {
+          let console: Console = end.moved(to: change, after: previous)
+          previous = console
+          replayCount += 1
+          tree = ViewFrame.tree(
+            of: console.scenes(since: nil, isAboutDocker: isAboutDocker), at: change)
+          if hasPacket { tree["packet"] = console.packetScene(&cache) }
+        }
+        scenes = pool.add(tree)
       }
       if let scenes { entries += [number, index, scenes] }
     }

@@ -42,7 +42,7 @@ struct PagePictures {
   ]
   private var dropped: [Text] = []
   /// Nil once they are left out.
-  private var changeScenes: PageChangeScenes? = PageChangeScenes()
+  private(set) var changeScenes: PageChangeScenes? = PageChangeScenes()
   private var hasDroppedChangeScenes: Bool = false
   private var listsChanges: Bool = true
   /// The details that have been computed, counted as for `detailLimit`.
@@ -83,7 +83,7 @@ struct PagePictures {
     addDetails(of: frame, scenes, changes: changes?.new ?? [])
     if let changes {
       changeScenes?.add(
-        changes, of: frame, number: frames.count - 1, things: scenes.thingCount, &sceneCache)
+        changes, of: frame, number: frames.count - 1, present: scenes, &sceneCache)
     }
     if bytes > budget, let scenes = changeScenes {
       (changeScenes, hasDroppedChangeScenes) = (nil, !scenes.isEmpty)

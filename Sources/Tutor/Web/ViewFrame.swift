@@ -80,16 +80,17 @@ package struct ViewFrame: Sendable {
   package func scenes(atChange index: Int) -> Value? {
     let steps = changes.steps
     guard steps.indices.contains(index) else { return nil }
-    var cache = SceneCache()
-    return scenes(at: steps[index].change, in: console.moved(to: steps[index].change), &cache)
+    let change: VisibleChange = steps[index].change
+    let console: Console = console.moved(to: change)
+    var tree: Value = Self.tree(
+      of: console.scenes(since: nil, isAboutDocker: isAboutDocker), at: change)
+    tree["packet"] = console.packetScene
+    return tree
   }
 
-  /// - Parameter console: the console just after the change.
-  func scenes(at change: VisibleChange, in console: Console, _ cache: inout SceneCache) -> Value {
-    let scenes = console.scenes(since: nil, isAboutDocker: isAboutDocker)
-    return [
+  static func tree(of scenes: Scenes, at change: VisibleChange) -> Value {
+    [
       "cluster": scenes.cluster.tree, "objects": scenes.objects.tree,
-      "packet": console.packetScene(&cache),
       // A fault is not an event, so the last event has nothing to do with it.
       "requests": .array(change.event == nil ? [] : scenes.requests),
     ]
@@ -106,7 +107,7 @@ package struct ViewFrame: Sendable {
     return console.moved(to: change).details(of: id, since: before ?? previousConsole, &cache)?.tree
   }
 
-  private var isAboutDocker: Bool { (choice ?? console.suitableScene) == .docker }
+  var isAboutDocker: Bool { (choice ?? console.suitableScene) == .docker }
 
   /// The YAML, the changes since the previous frame and the `why` of a thing; nil for an unknown id.
   package func details(of id: String) -> Value? {

@@ -104,6 +104,22 @@ struct TranscriptPageTests {
     }
   }
 
+  @Test func scenesOfChangesComeFromHistoryWhileMachinesStayTheSame() throws {
+    var page = try Page("kubectl create deployment web --image=nginx --replicas=2")
+    #expect(page.pictures.changeScenes?.isEmpty == false)
+    #expect(page.pictures.changeScenes?.replayCount == 0)
+    let frame = page.recording.frame
+    for (index, step) in frame.changes.steps.enumerated() {
+      let scenes = try #require(
+        frame.console.scenes(at: step.change, like: frame.scenes, isAboutDocker: false))
+      let replayed = frame.scenes(atChange: index)
+      #expect(scenes.cluster.tree == replayed?["cluster"])
+      #expect(scenes.objects.tree == replayed?["objects"])
+    }
+    page.type("docker run --rm busybox true")
+    #expect(page.pictures.changeScenes?.replayCount != 0)
+  }
+
   @Test func budgetDropsDetailsInOrderAndThenFrames() throws {
     var recording = try FrameRecording(world: "single")
     var frames = [recording.frame]

@@ -16,6 +16,7 @@ struct ClusterScene {
   private var world: World { _read { yield sharedWorld.wrappedValue } }
   private let language: Language
   private let status: ClusterStatus
+  let isAboutDocker: Bool
   private(set) var panorama = Panorama()
   /// The ids of the components that are shown.
   private(set) var ids: [Component: String] = [:]
@@ -28,6 +29,7 @@ struct ClusterScene {
   init(_ world: World, _ language: Language, isAboutDocker: Bool) {
     sharedWorld = Shared(wrappedValue: world)
     self.language = language
+    self.isAboutDocker = isAboutDocker
     status = ClusterStatus(world)
     if world.isLaboratory {
       addLaboratory()

@@ -56,6 +56,31 @@ extension Console {
     return copy
   }
 
+  /// The scenes just after a change, from the store's history instead of a replay; nil if that is not possible.
+  ///
+  /// - Parameter present: this console's scenes, whose machines must be the same as at the change.
+  package func scenes(at change: VisibleChange, like present: Scenes, isAboutDocker: Bool)
+    -> Scenes?
+  {
+    let number: Int = change.place.events - 1
+    guard let entry = world.journal[number], entry.id == change.event,
+      let store = world.api.store.reverted(to: entry.revisions.upperBound - 1)
+    else { return nil }
+    var api: APIServer = world.api
+    api.store = store
+    let census = PodCensus(api)
+    let objects = Panorama(objectsOf: api, census, language)
+    guard present.machines.isAboutDocker == (isAboutDocker && objects.isIdle(census)) else {
+      return nil
+    }
+    var cluster: ClusterScene = present.machines
+    cluster.addPods(of: objects, census)
+    return Scenes(
+      cluster: cluster.panorama, objects: objects,
+      requests: RequestLog(self, in: world, cluster).arrows(ofEvent: number),
+      machines: present.machines)
+  }
+
   /// The names that a subject may have in a scene, the best first. See `SceneSubject` in the scripts.
   package func sceneNames(of subject: VisibleChange.Subject) -> [String] {
     let machine = { (name: String) in ["Node " + name, "Host " + name] }

@@ -28,22 +28,24 @@ package struct DetailsCache {
   fileprivate var manifests: [String: (record: any Record, yaml: String)] = [:]
   /// The indices of kinds, by the names that IDs have for them.
   private var kinds: [String: Int?] = [:]
-  /// The changes of the latest input that had any, for the client's `why`; nil if unknown.
+  /// The changes of the latest input that had any, for the client's `why`. Nil has it read the branch.
   fileprivate var changes: [VisibleChange]?
+  /// What `kubectl config view` prints.
+  var kubeconfig: String?
   var causes = CauseIndex()
 
   package init() {}
 
   /// Prepares for the next frame.
   mutating func move(from earlier: Console?, to console: Console, changes new: [VisibleChange]) {
+    defer { if !new.isEmpty || changes == nil { changes = new } }
     guard let earlier else { return self = DetailsCache() }
     if console.world.api.types.count != earlier.world.api.types.count { kinds = [:] }
     if console.continues(earlier) {
       (earlierMachinery, machinery) = (machinery, [:])
-      if console.earliestChange != earlier.earliestChange { changes = [] }
-      if !new.isEmpty { changes = new }
+      if console.earliestChange != earlier.earliestChange { changes = nil }
     } else if earlier.continues(console) {
-      (earlierMachinery, machinery, changes) = (machinery, [:], nil)
+      (earlierMachinery, machinery, changes, kubeconfig) = (machinery, [:], nil, nil)
       causes.truncate(to: console.eventCount)
     } else {
       self = DetailsCache()
@@ -88,7 +90,7 @@ extension Console {
     if new == nil, old == nil {
       // A node may run before it registers, and an object may be referred to without existing.
       if !details.yaml.isEmpty { return details }
-      let objects = Panorama(objectsOf: world, PodCensus(world), language)
+      let objects = Panorama(objectsOf: world.api, PodCensus(world.api), language)
       guard objects.things.contains(where: { $0.id == id }) else { return nil }
     }
     if let new, cache.manifests[id]?.record !== new {
@@ -179,7 +181,9 @@ extension Console {
       details.yaml = output(of: MapVerb(), ["cluster"])
       details.why = outage ?? ""
     case "Client":
-      details.yaml = output(of: "kubectl config view", on: Place.workstationName)
+      details.yaml =
+        cache.kubeconfig ?? output(of: "kubectl config view", on: Place.workstationName)
+      cache.kubeconfig = details.yaml
       let why: Outcome = WhyVerb().explain([], in: self, changes: cache.changes, &cache.causes)
       details.why = why.out + why.err
     case "Node":

@@ -14,10 +14,22 @@ package struct Scenes {
   package let cluster: Panorama
   package let objects: Panorama
   package let requests: [Value]
-  /// The cluster scene's components, by ID.
-  let components: [String: Component]
+  /// The cluster scene without the cluster's pods.
+  let machines: ClusterScene
 
   package var thingCount: Int { cluster.things.count + objects.things.count }
+
+  /// True if the machines, components and containers stayed the same all the way from earlier scenes.
+  package func keepsMachines(of earlier: Scenes, through changes: [VisibleChange]) -> Bool {
+    machines.panorama == earlier.machines.panorama
+      && changes.allSatisfy { change in
+        switch change.subject {
+        case .object(_, let key): !key.namespace.isEmpty && !Panorama.isSystem(key.namespace)
+        case .packet, .image, .layer, .volume: true
+        case .container, .dockerNetwork, .component, .machine: false
+        }
+      }
+  }
 }
 
 // The scenes of the web view. Nothing here changes the console.
@@ -26,14 +38,15 @@ extension Console {
   ///
   /// - Parameter earlier: nil at the start, or when what led here is hidden from the learner.
   package func scenes(since earlier: Console?, isAboutDocker: Bool) -> Scenes {
-    let census = PodCensus(world)
-    let objects = Panorama(objectsOf: world, census, language)
-    let isIdle = census.listed.count == census.total && objects.things.allSatisfy(\.isSystem)
-    var cluster = ClusterScene(world, language, isAboutDocker: isAboutDocker && isIdle)
+    let census = PodCensus(world.api)
+    let objects = Panorama(objectsOf: world.api, census, language)
+    let machines = ClusterScene(
+      world, language, isAboutDocker: isAboutDocker && objects.isIdle(census))
+    var cluster: ClusterScene = machines
     cluster.addPods(of: objects, census)
     return Scenes(
       cluster: cluster.panorama, objects: objects, requests: requests(since: earlier, in: cluster),
-      components: cluster.components)
+      machines: machines)
   }
 
   private func requests(since earlier: Console?, in scene: ClusterScene) -> [Value] {
@@ -101,6 +114,13 @@ extension Console {
     }
     if hasWorkloads { return .objects }
     return world.dockers.contains { !$0.containers.isEmpty } ? .docker : .cluster
+  }
+}
+
+extension Panorama {
+  /// True for an objects scene that has nothing of the learner's.
+  func isIdle(_ census: PodCensus) -> Bool {
+    census.listed.count == census.total && things.allSatisfy(\.isSystem)
   }
 }
 

@@ -72,17 +72,14 @@ package struct DetailsTracker {
       outdated.formUnion(
         (oldLinks + links).filter { outdated.contains($0.source) }.map(\.dependent))
     }
-    if !changes.isEmpty {
+    if !changes.isEmpty || !continues {
       outdated.formUnion([ClusterScene.clientID, ClusterScene.controlPlaneID])
     }
-    if let earlier, console.isAtEvent || console.hasEditedKubeconfig(since: earlier) {
-      outdated.insert(ClusterScene.clientID)
-    }
+    if earlier.map(console.mayHaveEditedKubeconfig) == true { cache.kubeconfig = nil }
+    if console.isAtEvent || cache.kubeconfig == nil { outdated.insert(ClusterScene.clientID) }
+    // An object may wait for a broken component.
     return gone
-      + ids.filter { id in
-        // An object is the same in any world that shares its record, but may wait for a broken component.
-        outdated.contains(id) || (versions[id]?.record == nil ? !continues : faults != oldFaults)
-      }
+      + ids.filter { outdated.contains($0) || versions[$0]?.record != nil && faults != oldFaults }
   }
 
   private mutating func readVersions(of scenes: Scenes, in console: Console) {
@@ -92,7 +89,7 @@ package struct DetailsTracker {
         ids.append(thing.id)
         versions[thing.id] = Version(
           record: cache.record(of: thing.id, in: console),
-          state: state(of: thing, scenes.components[thing.id], in: console))
+          state: state(of: thing, scenes.machines.components[thing.id], in: console))
       }
       // A node's details do not count its pods.
       thing.pods = nil
@@ -123,15 +120,25 @@ package struct DetailsTracker {
 
   private mutating func state(of component: Component, in console: Console) -> [AnyHashable] {
     var clients: [Component?] = [component]
-    var state: [AnyHashable] = []
+    var state: [AnyHashable] = [console.world.kubelets.names.count]
     switch component {
     case .apiServer, .etcd: clients = [nil]
     case .container(let place): clients += console.world.roles(ofContainer: place)
-    case .scheduler: state = [console.world.scheduler.queue.count]
-    case .controllerManager: state = console.world.controllers.queues.map(\.keys.count)
+    case .scheduler:
+      state += [
+        console.world.scheduler.queue.count, console.world.api.store.tables[Catalog.pods].count,
+      ]
+    case .controllerManager: state += console.world.controllers.queues.map(\.keys.count)
     default: break
     }
-    return state + clients.map { cache.causes.lastWrite(by: $0, in: console.world.journal)?.id }
+    for client in clients {
+      guard let write = cache.causes.lastWrite(by: client, in: console.world.journal) else {
+        continue
+      }
+      // Another branch uses the same IDs for other events.
+      state += [write.id, write.at, write.revisions]
+    }
+    return state
   }
 
   private static func links(in scenes: Scenes) -> [(source: String, dependent: String)] {
@@ -158,7 +165,10 @@ extension Injection {
 
 extension Console {
   /// True after a command that may have changed what `kubectl config view` prints.
-  fileprivate func hasEditedKubeconfig(since earlier: Console) -> Bool {
-    lastCommand(since: earlier, mayBeOlder: false)?.lowercased().contains("config") == true
+  fileprivate func mayHaveEditedKubeconfig(since earlier: Console) -> Bool {
+    let count: Int = max(0, timeline.place.injections - earlier.timeline.place.injections)
+    return timeline.injections(before: .max).prefix(count).compactMap(\.line).contains { line in
+      ["config", "CONFIG", "minikube", "gcloud"].contains { line.contains($0) }
+    }
   }
 }

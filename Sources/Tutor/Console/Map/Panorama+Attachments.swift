@@ -11,9 +11,9 @@ extension Panorama {
   ]
 
   /// The users' own objects of these kinds, kind by kind.
-  static func attachments(of world: World) -> [[any Record]] {
+  static func attachments(of api: APIServer) -> [[any Record]] {
     attachedResources.map { resource in
-      world.api.records(of: resource).filter { record in
+      api.records(of: resource).filter { record in
         hasAttachments(record.namespace) && record.name != "kube-root-ca.crt"
           && (resource != "serviceaccounts" || record.name != "default")
       }

@@ -8,7 +8,7 @@ extension Panorama {
       world.api.store.tables[kind].sorted(namespace: namespace)
     }
     self.init(workloads: records)
-    addRoutes(Self.routes(of: world).filter { $0.namespace == namespace })
+    addRoutes(Self.routes(of: world.api).filter { $0.namespace == namespace })
   }
 
   /// Workloads, pods and Services, with their owners and selections.

@@ -7,7 +7,7 @@ extension Panorama {
   /// More objects of one kind than this are counted and not listed. Pods have their own limit.
   static let objectLimit: Int = 500
 
-  init(objectsOf world: World, _ census: PodCensus, _ language: Language) {
+  init(objectsOf api: APIServer, _ census: PodCensus, _ language: Language) {
     var omitted: [String: Int] = [:]
     if census.listed.count < census.total { omitted["Pod"] = census.total }
     func limited(_ records: [any Record]) -> [any Record] {
@@ -16,14 +16,14 @@ extension Panorama {
       }
       return Array(records.prefix(Self.objectLimit))
     }
-    let tables = world.api.store.tables
+    let tables = api.store.tables
     var records = Self.kinds.flatMap {
       $0 == Catalog.pods ? census.listed : limited(tables[$0].sorted())
     }
     self.init(workloads: records)
-    let routes = limited(Self.routes(of: world))
+    let routes = limited(Self.routes(of: api))
     addRoutes(routes)
-    let attachments = Self.attachments(of: world).flatMap(limited)
+    let attachments = Self.attachments(of: api).flatMap(limited)
     addAttachments(attachments, pods: census.listed)
     records += routes + attachments
     self.omitted = omitted

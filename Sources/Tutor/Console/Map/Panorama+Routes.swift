@@ -8,10 +8,10 @@ extension Panorama {
   static let entrances = ["Ingress", "Gateway", "HTTPRoute"]
 
   /// The Ingresses, Gateways and HTTPRoutes of all namespaces.
-  static func routes(of world: World) -> [any Record] {
+  static func routes(of api: APIServer) -> [any Record] {
     let group = ".gateway.networking.k8s.io"
-    return world.api.store.tables[Catalog.index(of: Ingress.self)].sorted()
-      + world.api.records(of: "gateways" + group) + world.api.records(of: "httproutes" + group)
+    return api.store.tables[Catalog.index(of: Ingress.self)].sorted()
+      + api.records(of: "gateways" + group) + api.records(of: "httproutes" + group)
   }
 
   mutating func addRoutes(_ records: [any Record]) {

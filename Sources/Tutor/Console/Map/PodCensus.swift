@@ -14,8 +14,8 @@ struct PodCensus {
   /// By the UID of the controller.
   private(set) var ofController: [String: Int] = [:]
 
-  init(_ world: World, limit: Int = Self.limit) {
-    let table = world.api.store.tables[Catalog.pods]
+  init(_ api: APIServer, limit: Int = Self.limit) {
+    let table = api.store.tables[Catalog.pods]
     total = table.count
     listed = total > limit ? [] : table.sorted()
     for case let pod as Object<Pod> in table.records {

@@ -25,7 +25,11 @@ struct RequestLog {
   }
 
   /// The latest event, whatever it is; empty if it involves nothing in the scene.
-  var current: [Value] { world.journal.last.flatMap(arrow).map { [$0] } ?? [] }
+  var current: [Value] { arrows(ofEvent: world.journal.count - 1) }
+
+  func arrows(ofEvent number: Int) -> [Value] {
+    world.journal[number].flatMap(arrow).map { [$0] } ?? []
+  }
 
   /// The requests from an event number on, without the routine ones.
   func requests(since start: Int) -> [Value] {

@@ -50,7 +50,8 @@ interface VisibleChange {
   subject: string[];
 }
 
-type ChangeScenes = Pick<Frame, "cluster" | "objects" | "packet" | "requests">;
+/** A transcript page has the packet scene only if it is the frame's `scene`. */
+type ChangeScenes = Pick<Frame, "cluster" | "objects" | "requests"> & Partial<Pick<Frame, "packet">>;
 
 interface Frame {
   /** The input's changes, without the one that the terminal stopped at. */
@@ -65,4 +66,6 @@ interface Frame {
   changeIndex?: number;
   /** True in such a copy if the source has no scenes for the change. */
   lacksScenes?: boolean;
+  /** The same for the packet scene alone. */
+  lacksPacket?: boolean;
 }

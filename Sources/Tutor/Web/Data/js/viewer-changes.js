@@ -28,8 +28,9 @@ class ViewerChanges {
   /**
    * @param {Frame | null} frame
    * @param {FrameSummary[]} summaries
+   * @param {SceneName} scene The one on display.
    */
-  update(frame, summaries) {
+  update(frame, summaries, scene) {
     this.element.setAttribute("aria-label", tr("Visible changes", "可见的变化"));
     nameControl(this.first, tr("First change of this input", "这条输入的第一个变化"));
     nameControl(this.previous, tr("Previous change (,)", "上一个变化（,）"));
@@ -54,7 +55,7 @@ class ViewerChanges {
           `共 ${count} 个可见的变化，可用左侧的按钮逐个查看。`
         )
       : tr("No visible changes to step through.", "没有可逐个查看的变化。");
-    const note = frame.lacksScenes
+    const note = (scene === "packet" ? frame.lacksPacket : frame.lacksScenes)
       ? tr("(The picture shows the end of this input.)", "（图示为这条输入结束时的状态。）")
       : "";
     this.text.replaceChildren(

@@ -38,6 +38,7 @@ class Viewer {
     this.tabs = new SceneTabs(() => {
       this.isTabChosen = true;
       this.drawScene();
+      this.drawPosition();
     });
     this.changes = new ViewerChanges(
       (direction) => this.step(direction),
@@ -129,7 +130,12 @@ class Viewer {
     const frame = await this.source.frame(n).catch(() => null);
     if (!frame || index === undefined) return frame;
     const scenes = await this.source.changeScenes(n, index).catch(() => null);
-    const fields = { change: (frame.changes || [])[index], changeIndex: index, lacksScenes: !scenes };
+    const fields = {
+      change: (frame.changes || [])[index],
+      changeIndex: index,
+      lacksScenes: !scenes,
+      lacksPacket: !scenes || !("packet" in scenes),
+    };
     // Inheriting keeps a source's getters.
     return Object.assign(Object.create(frame), scenes, fields);
   }
@@ -243,7 +249,7 @@ class Viewer {
       const isInside = this.wantedChange !== undefined;
       this.timeline.update(summaries, Math.max(0, this.wanted), status === "live", isInside);
     }
-    this.changes.update(this.frame, summaries);
+    this.changes.update(this.frame, summaries, this.tabs.current);
     const texts = {
       live: tr("Live", "实时"),
       past: tr("Viewing the past", "正在回看"),

@@ -173,8 +173,7 @@ let tools: [Target] = layer(
     library("Kubeadm", ["ClientHelp", "Flags", "Shell"], neverOptimized),
     library("DatabaseClients", ["ClientHelp", "Shell"], neverOptimized),
     library("Etcdctl", ["ClientHelp", "Cluster", "Flags"], neverOptimized),
-    library(
-      "Docker", ["ClientHelp", "Cluster", "Flags", "GoTemplates", "Manifest"], neverOptimized),
+    library("Docker", ["ClientHelp", "Cluster", "Flags", "GoTemplates", "Manifest"]),
   ],
   tests: [
     tests("ChartsTests", ["Charts"]),
@@ -192,11 +191,11 @@ let tutor: [Target] = layer(
         "Shell", "Kubectl", "Docker", "Etcdctl", "Helm", "Kubeadm", "DatabaseClients", "Typography",
       ],
       embedsData: true),
-    library("Lessons", ["Console", "Markdown"], neverOptimized),
+    library("Lessons", ["Console", "Markdown"]),
     .target(
       name: "Transcripts", dependencies: ["Lessons"], swiftSettings: neverOptimized + testable,
       plugins: ["GeneratedSourcesPlugin"]),
-    library("Web", ["Transcripts"], neverOptimized + testable, embedsData: true),
+    library("Web", ["Transcripts"], testable, embedsData: true),
     library("Platform", ["Messages"]),
     .systemLibrary(
       name: "CEvent", pkgConfig: "libevent_extra", providers: [.apt(["libevent-dev"])]),

@@ -1,5 +1,6 @@
 import BigNumbers
 import Hashing
+import Synchronization
 import Tree
 
 /// A private key of RSA (RFC 8017).
@@ -87,14 +88,29 @@ package struct RSAKey: Hashable, Sendable {
   package func signature(of text: [UInt8]) -> [UInt8] {
     let length = (modulus.bitCount + 7) / 8
     let message = Natural(Self.padded(text, length))
-    guard let first = Modulus(primes.0), let second = Modulus(primes.1) else { return [] }
+    let inputs: [Natural] = [message, primes.0, primes.1, exponents.0, exponents.1, coefficient]
+    if let known = Self.signatures.withLock({ $0[inputs] }) { return known }
+    let signature: [UInt8] = signed(message)?.bytes(length) ?? []
+    Self.signatures.withLock {
+      if $0.count >= 256 { $0.removeAll() }
+      $0[inputs] = signature
+    }
+    return signature
+  }
+
+  /// Recent signatures, by everything that they depend on. Certificate files are generated on each lookup, and a
+  /// signature takes milliseconds.
+  private static let signatures = Mutex<[[Natural]: [UInt8]]>([:])
+
+  private func signed(_ message: Natural) -> Natural? {
+    guard let first = Modulus(primes.0), let second = Modulus(primes.1) else { return nil }
     // By each prime alone, and put together after Garner.
     let (one, other) = (
       first.power(message, exponents.0), second.power(message, exponents.1)
     )
     let lifted = one + primes.0
     let difference = (lifted - other % primes.0) % primes.0
-    return (other + primes.1 * (difference * coefficient % primes.0)).bytes(length)
+    return other + primes.1 * (difference * coefficient % primes.0)
   }
 
   /// The hash with its name, filled up to the key's length.

@@ -2,6 +2,7 @@
 package enum FilePath {
   /// An absolute path without `.`, `..` and doubled slashes.
   package static func absolute(_ path: String, in folder: String) -> String {
+    if isClean(path) { return path }
     var parts: [Substring] = []
     for part in (path.hasPrefix("/") ? path : folder + "/" + path).split(separator: "/") {
       switch part {
@@ -13,6 +14,17 @@ package enum FilePath {
     return "/" + parts.joined(separator: "/")
   }
 
+  /// True for an absolute path with no empty name and no name that starts with a dot.
+  private static func isClean(_ path: String) -> Bool {
+    let (slash, dot): (UInt8, UInt8) = (UInt8(ascii: "/"), UInt8(ascii: "."))
+    var previous: UInt8 = 0
+    for byte in path.utf8 {
+      if previous == slash, byte == slash || byte == dot { return false }
+      previous = byte
+    }
+    return path.utf8.first == slash && previous != slash
+  }
+
   /// Folder and last name of a path; the folder of a plain name, and of one right below the root, is empty.
   package static func split(_ path: String) -> (folder: String, name: String) {
     guard let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) else { return ("", path) }
@@ -21,6 +33,10 @@ package enum FilePath {
 
   /// True when `path` is `folder` or lies below it; both are absolute.
   package static func isWithin(_ path: String, _ folder: String) -> Bool {
-    folder == "/" || path == folder || path.hasPrefix(folder + "/")
+    let length: Int = folder.utf8.count
+    guard path.utf8.count > length else { return folder == "/" || path == folder }
+    return folder == "/"
+      || path.utf8.dropFirst(length).first == UInt8(ascii: "/")
+        && path.utf8.starts(with: folder.utf8)
   }
 }

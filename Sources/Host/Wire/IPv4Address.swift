@@ -31,7 +31,9 @@ public struct IPv4Address: Hashable, Comparable, Sendable {
   }
 
   public init?(parsing text: some StringProtocol, as syntax: Syntax = .lenient) {
-    let groups = text.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+    // An array keeps the loop below from running as unspecialized generic code.
+    let bytes = [UInt8](String(text).utf8)
+    let groups = bytes.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
     guard groups.count == 4 || syntax == .inetAton && groups.count < 4 else { return nil }
     var bits: UInt64 = 0
     for (index, group) in groups.enumerated() {

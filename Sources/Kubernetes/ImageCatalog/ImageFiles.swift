@@ -4,6 +4,12 @@ import Tree
 /// The programs and release files of a catalog image, which follow from its tag and are computed on demand.
 package struct ImageFiles: FileLayer {
   private let image: Image
+  private let programPaths: [String]
+
+  private init(image: Image) {
+    self.image = image
+    programPaths = image.ownProgramPaths
+  }
 
   /// The layers below an image's own files, the uppermost first.
   package static func layers(below image: Image?) -> [any FileLayer] {
@@ -21,7 +27,7 @@ package struct ImageFiles: FileLayer {
     if let text = SystemRelease.text(at: path, of: image) { return .node(FileNode(.text(text))) }
     let (folder, name) = FilePath.split(path)
     if folder == "/usr/bin", image.addsSystemProgram(name) { return .node(BaseFiles.program) }
-    guard image.ownProgramPaths.contains(path) else { return nil }
+    guard programPaths.contains(path) else { return nil }
     let isScript: Bool = name == image.recipe.stockScript
     return .node(isScript ? FileNode(.text(Self.stockScript), mode: 0o755) : BaseFiles.program)
   }
@@ -31,7 +37,7 @@ package struct ImageFiles: FileLayer {
     let release: [String] = SystemRelease.paths.filter {
       $0.hasPrefix(prefix) && SystemRelease.text(at: $0, of: image) != nil
     }
-    let names: [String] = (release + image.ownProgramPaths.filter { $0.hasPrefix(prefix) })
+    let names: [String] = (release + programPaths.filter { $0.hasPrefix(prefix) })
       .map { String($0.dropFirst(prefix.count).prefix { $0 != "/" }) }
     return folder == "/usr/bin"
       ? names + Image.systemPrograms.filter(image.addsSystemProgram) : names

@@ -16,6 +16,11 @@ public struct Fields: Hashable, Sendable {
   public var names: [String] { keys }
   public var values: [Value] { items }
 
+  public mutating func reserveCapacity(_ count: Int) {
+    keys.reserveCapacity(count)
+    items.reserveCapacity(count)
+  }
+
   /// Where a name stands, or where it would go. O(log n).
   private func position(of key: String) -> (index: Int, found: Bool) {
     if let last = keys.last, last.precedes(key) { return (keys.count, false) }

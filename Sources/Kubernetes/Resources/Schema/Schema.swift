@@ -15,12 +15,16 @@ public final class Schema<Root: Modeled>: Sendable {
   public let structure: Structure
   /// Same order as `structure.fields`.
   let fields: [Field<Root>]
+  /// The indices of `fields` in the byte order of their names, which is the order of a tree's members.
+  let sortedIndices: [Int]
 
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   public init(_ name: String, _ text: Text = .none, _ fill: (inout SchemaBuilder<Root>) -> Void) {
     var builder = SchemaBuilder<Root>()
     fill(&builder)
     fields = builder.fields + builder.newer.map { $0.field }
+    let names: [String] = fields.map { $0.shape.name }
+    sortedIndices = names.indices.sorted { names[$0].precedes(names[$1]) }
     structure = Structure(
       name, text, builder.fields.map { $0.shape },
       newer: builder.newer.map { ($0.field.shape, $0.minor) })
@@ -122,11 +126,14 @@ extension Modeled {
   }
 
   public var tree: Value {
-    var members: [(String, Value)] = []
-    for field in Self.schema.fields {
-      if let value = field.read(self) { members.append((field.shape.name, value)) }
+    let schema: Schema<Self> = Self.schema
+    var members = Fields()
+    for index in schema.sortedIndices {
+      guard let value = schema.fields[index].read(self) else { continue }
+      if members.isEmpty { members.reserveCapacity(min(schema.fields.count, 8)) }
+      members[schema.fields[index].shape.name] = value
     }
-    return .object(Fields(members))
+    return .object(members)
   }
 
   public var isEmpty: Bool { false }

@@ -48,7 +48,8 @@ struct Dd: Command {
       try system.sleep(Milliseconds(Int64(min(bytes / 2_000_000, 1_000_000_000))))
     } else {
       guard count != nil, bytes <= Self.largest else { throw Self.tooLarge(name, &system) }
-      try put(String(repeating: "\0", count: bytes), into: target, &system)
+      let zeros = [UInt8](repeating: 0, count: bytes)
+      try put(String(decoding: zeros, as: UTF8.self), into: target, &system)
     }
     guard !arguments.contains("status=none") else { return 0 }
     let whole = bytes / max(1, block)

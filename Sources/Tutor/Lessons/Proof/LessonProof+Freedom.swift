@@ -19,7 +19,8 @@ extension LessonProof {
   mutating func wander() {
     var walkthrough = Walkthrough(lesson)
     for (place, step) in lesson.steps.enumerated() {
-      let next = place + 1 < lesson.steps.count ? truth(at: place + 1, after: walkthrough) : []
+      var next: Walkthrough = walkthrough
+      leave(&next)
       for lines in LessonProof.vandals {
         var copy = walkthrough
         for line in lines { copy.type(line) }
@@ -34,21 +35,15 @@ extension LessonProof {
         if copy.index != place + 1 {
           fail(
             step.line, "\(step.id): cannot leave this step after: \(lines.joined(separator: "; "))")
-        } else if copy.truth != next {
+        } else if copy.truth != next.truth {
           fail(
             as: .warning, lesson.steps[place + 1].line,
             "\(copy.step.id): the correct answer changes if the learner runs \(lines.joined(separator: "; ")) at \(step.id); list the state that it depends on in needs"
           )
         }
       }
-      leave(&walkthrough)
+      walkthrough = next
     }
-  }
-
-  private func truth(at place: Int, after walkthrough: Walkthrough) -> [String] {
-    var copy = walkthrough
-    leave(&copy)
-    return copy.truth
   }
 
   /// Leaves a step without answering.

@@ -2,8 +2,11 @@ import Scenarios
 import Testing
 
 @Suite struct KubectlScenarioTests {
-  @Test(arguments: TextFixture.all(in: "Tests/Tools/KubectlTests/Scenarios"))
-  func scenario(_ fixture: TextFixture) throws {
-    try fixture.check { try PromptScenario.play($0, files: "Tests/Tools/KubectlTests/Manifests") }
+  @Test(arguments: TextFixture.all(in: "Tests/Tools/KubectlTests/Scenarios"), [true, false])
+  func scenario(_ fixture: TextFixture, looksAhead: Bool) throws {
+    try fixture.check {
+      try PromptScenario.play(
+        $0, files: "Tests/Tools/KubectlTests/Manifests", looksAhead: looksAhead)
+    }
   }
 }

@@ -3,28 +3,12 @@ import Console
 import Scenarios
 import Testing
 
-/// Looking ahead saves work and changes nothing else.
+/// Looking ahead saves work and changes nothing else. The scenarios also run with it on and off.
 @Suite struct LookaheadTests {
-  private static let scenarios = [
-    ("Tests/Tutor/ConsoleTests/Scenarios", "Tests/Fixtures"),
-    ("Tests/Host/NetworkTests/Scenarios", "Tests/Fixtures"),
-    ("Tests/Tools/KubectlTests/Scenarios", "Tests/Tools/KubectlTests/Manifests"),
-  ].flatMap { folder, files in TextFixture.all(in: folder).map { ($0, files) } }
-
-  @Test(arguments: scenarios)
-  func everyScenarioPrintsTheSameWithLookaheadOnAndOff(_ fixture: TextFixture, files: String) throws
-  {
-    let text = try fixture.text()
-    let on = try PromptScenario.play(text, files: files)
-    let off = try PromptScenario.play(text, files: files, looksAhead: false)
-    let difference = zip(on.split(separator: "\n"), off.split(separator: "\n")).first { $0 != $1 }
-    #expect(on.elementsEqual(off), "\(String(describing: difference))")
-  }
-
   @Test(arguments: [
-    "for i in $(seq 40); do kubectl create configmap c$i --from-literal=n=$i; done",
+    "for i in $(seq 40); do kubectl create configmap c$i --from-literal=n=$i; done | cat",
     "for i in $(seq 20); do kubectl run p$i --image=nginx; sleep 1; kubectl get pod p1; done | tail",
-    "for i in $(seq 40); do kubectl get pod none || echo $i >> log; done; cat log",
+    "for i in $(seq 40); do kubectl get pod none || echo $i >> log; done | cat; cat log",
   ])
   func aLoopReachesTheSameWorldWithLessWork(_ line: String) throws {
     let runs = try [true, false].map { looksAhead in

@@ -2,8 +2,8 @@ import Scenarios
 import Testing
 
 @Suite struct ScenarioTests {
-  @Test(arguments: TextFixture.all(in: "Tests/Tutor/ConsoleTests/Scenarios"))
-  func scenario(_ fixture: TextFixture) throws {
-    try fixture.check { try PromptScenario.play($0) }
+  @Test(arguments: TextFixture.all(in: "Tests/Tutor/ConsoleTests/Scenarios"), [true, false])
+  func scenario(_ fixture: TextFixture, looksAhead: Bool) throws {
+    try fixture.check { try PromptScenario.play($0, looksAhead: looksAhead) }
   }
 }

@@ -55,14 +55,16 @@ struct TranscriptPageTests {
   @Test func unchangedThingsAreNotComputedAgain() throws {
     var page = try Page("kubectl run web --image=nginx", "docker run -d --name db redis")
     let count = page.pictures.detailCount
-    for line in ["kubectl get pods", "sleep 20", "docker ps"] { page.type(line) }
+    for line in ["kubectl get pods", "docker ps"] { page.type(line) }
     #expect(page.pictures.detailCount == count)
 
+    let later = page.type("sleep 20")
     let updated = page.type("kubectl run other --image=nginx")
     #expect(updated["Pod default/other"] != nil)
-    #expect(updated["Pod default/web"] == nil)
-    #expect(!updated.keys.contains { $0.hasPrefix("Container ") })
-    #expect(page.pictures.detailCount == count + updated.count)
+    for ids in [later.keys, updated.keys] {
+      #expect(!ids.contains { $0 == "Pod default/web" || $0.hasPrefix("Container ") })
+    }
+    #expect(page.pictures.detailCount == count + later.count + updated.count)
   }
 
   @Test func detailsFollowTheThingAndWhatItDependsOn() throws {

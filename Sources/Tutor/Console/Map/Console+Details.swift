@@ -22,9 +22,9 @@ package struct ThingDetails: Sendable {
 package struct DetailsCache {
   fileprivate typealias Machinery = [String: (thing: Panorama.Thing, component: Component?)]
 
-  /// The machines' things by ID, without and with the workstation's Docker.
-  fileprivate var machinery: [Bool: Machinery] = [:]
-  fileprivate var earlierMachinery: [Bool: Machinery] = [:]
+  /// The machines' things by ID: without and with the workstation's Docker, and under nil as a frame shows them.
+  fileprivate var machinery: [Bool?: Machinery] = [:]
+  fileprivate var earlierMachinery: [Bool?: Machinery] = [:]
   fileprivate var manifests: [String: (record: any Record, yaml: String)] = [:]
   /// The indices of kinds, by the names that IDs have for them.
   private var kinds: [String: Int?] = [:]
@@ -37,7 +37,11 @@ package struct DetailsCache {
   package init() {}
 
   /// Prepares for the next frame.
-  mutating func move(from earlier: Console?, to console: Console, changes new: [VisibleChange]) {
+  mutating func move(
+    from earlier: Console?, to console: Console, machines: ClusterScene,
+    changes new: [VisibleChange]
+  ) {
+    defer { machinery[nil] = machines.machinery }
     defer { if !new.isEmpty || changes == nil { changes = new } }
     guard let earlier else { return self = DetailsCache() }
     if console.world.api.types.count != earlier.world.api.types.count { kinds = [:] }
@@ -68,6 +72,12 @@ package struct DetailsCache {
     let kind: Int? = console.kind(name)
     kinds[name] = kind
     return kind
+  }
+}
+
+extension ClusterScene {
+  fileprivate var machinery: DetailsCache.Machinery {
+    Dictionary(panorama.things.map { ($0.id, ($0, components[$0.id])) }) { first, _ in first }
   }
 }
 
@@ -136,17 +146,15 @@ extension Console {
 
   // MARK: Machines, components and containers
 
-  private func machinery(_ id: String, _ known: inout [Bool: DetailsCache.Machinery]) -> (
+  private func machinery(_ id: String, _ known: inout [Bool?: DetailsCache.Machinery]) -> (
     thing: Panorama.Thing, component: Component?
   )? {
+    if let shown = known[nil]?[id] { return shown }
     let isWorkstation =
       id.hasSuffix(" " + Place.workstationName)
       || id.hasSuffix("@" + Place.workstationName)
     if known[isWorkstation] == nil {
-      let scene = ClusterScene(world, language, isAboutDocker: isWorkstation)
-      known[isWorkstation] = Dictionary(
-        scene.panorama.things.map { ($0.id, ($0, scene.components[$0.id])) },
-        uniquingKeysWith: { first, _ in first })
+      known[isWorkstation] = ClusterScene(world, language, isAboutDocker: isWorkstation).machinery
     }
     return known[isWorkstation]?[id]
   }

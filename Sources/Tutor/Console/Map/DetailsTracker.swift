@@ -55,7 +55,7 @@ package struct DetailsTracker {
     language = console.language
     let earlier: Console? = isTranslated ? nil : earlier
     let continues: Bool = earlier.map(console.continues) ?? false
-    cache.move(from: earlier, to: console, changes: changes)
+    cache.move(from: earlier, to: console, machines: scenes.machines, changes: changes)
     let (old, oldLinks, oldFaults) = (isTranslated ? [:] : versions, links, faults)
     let oldIDs: [String] = ids
     readVersions(of: scenes, in: console)

@@ -4,18 +4,18 @@ import Tree
 
 // The objects around workloads: configuration, storage, autoscalers, network policies and role bindings.
 extension Panorama {
-  private static let attachedResources: [String] = [
+  private static let attachedKinds: [Int] = [
     "horizontalpodautoscalers.autoscaling", "networkpolicies.networking.k8s.io", "configmaps",
     "secrets", "persistentvolumeclaims", "persistentvolumes", "serviceaccounts",
     "rolebindings.rbac.authorization.k8s.io", "roles.rbac.authorization.k8s.io",
-  ]
+  ].compactMap { name in Catalog.builtIn.lastIndex { $0.resource.groupResource == name } }
 
   /// The users' own objects of these kinds, kind by kind.
   static func attachments(of api: APIServer) -> [[any Record]] {
-    attachedResources.map { resource in
-      api.records(of: resource).filter { record in
+    attachedKinds.map { kind in
+      api.store.tables[kind].sorted { record in
         hasAttachments(record.namespace) && record.name != "kube-root-ca.crt"
-          && (resource != "serviceaccounts" || record.name != "default")
+          && (record.name != "default" || record.resource.kind != "ServiceAccount")
       }
     }
   }

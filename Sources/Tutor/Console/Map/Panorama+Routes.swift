@@ -10,8 +10,10 @@ extension Panorama {
   /// The Ingresses, Gateways and HTTPRoutes of all namespaces.
   static func routes(of api: APIServer) -> [any Record] {
     let group = ".gateway.networking.k8s.io"
-    return api.store.tables[Catalog.index(of: Ingress.self)].sorted()
-      + api.records(of: "gateways" + group) + api.records(of: "httproutes" + group)
+    let ingresses: [any Record] = api.store.tables[Catalog.index(of: Ingress.self)].sorted()
+    // The Gateway API's kinds are custom resources.
+    guard api.types.count > Catalog.builtIn.count else { return ingresses }
+    return ingresses + api.records(of: "gateways" + group) + api.records(of: "httproutes" + group)
   }
 
   mutating func addRoutes(_ records: [any Record]) {

@@ -89,6 +89,7 @@ struct PagePictures {
       (changeScenes, hasDroppedChangeScenes) = (nil, !scenes.isEmpty)
     }
     while bytes > budget, let layer = layers.popLast() { dropped.append(layer.title) }
+    if layers.isEmpty { moves = [] }
     guard bytes > budget else { return }
     frames.removeLast()
     keptEntries = entryCount

@@ -21,7 +21,7 @@ extension OracleRunner {
       }
       do throws(JSONPathError) {
         let text = try path.text(
-          in: withFloats(table["document"] ?? .null),
+          in: table["document"]?.withFloats ?? .null,
           allowingMissingKeys: oneCase["allowMissingKeys"]?.bool ?? false)
         differences.expect("error", nil, is: oneCase["execError"])
         differences.expect("output", .string(text), is: oneCase["output"])
@@ -31,14 +31,4 @@ extension OracleRunner {
       return differences.summary(of: oneCase)
     }
   ]
-
-  /// The table's document was read with Go's `encoding/json`, to which every number is a fraction.
-  private static func withFloats(_ value: Value) -> Value {
-    switch value {
-    case .int(let number): .decimal(String(number))
-    case .array(let items): .array(items.map(withFloats))
-    case .object(let fields): .object(Fields(fields.map { ($0.key, withFloats($0.value)) }))
-    default: value
-    }
-  }
 }

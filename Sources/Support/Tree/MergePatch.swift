@@ -2,15 +2,15 @@
 public enum MergePatch {
   /// The document after the patch: objects are merged, nulls delete, everything else replaces.
   public static func applied(_ patch: Value, to document: Value?) -> Value {
-    guard case .object(let changes) = patch else { return withoutNulls(patch) }
-    guard case .object(var fields)? = document else { return withoutNulls(patch) }
+    guard case .object(let changes) = patch else { return patch.withoutNulls }
+    guard case .object(var fields)? = document else { return patch.withoutNulls }
     for (name, change) in changes {
       if change == .null {
         fields[name] = nil
       } else if let current = fields[name], current != .null {
         fields[name] = applied(change, to: current)
       } else {
-        fields[name] = withoutNulls(change)
+        fields[name] = change.withoutNulls
       }
     }
     return .object(fields)
@@ -52,16 +52,6 @@ public enum MergePatch {
           + "\(deletions.yaml())\n")
     }
     return applied(changes, to: deletions)
-  }
-
-  private static func withoutNulls(_ value: Value) -> Value {
-    switch value {
-    case .object(let fields):
-      .object(
-        Fields(fields.filter { $0.value != .null }.map { ($0.key, withoutNulls($0.value)) }))
-    case .array(let items): .array(items.map(withoutNulls))
-    default: value
-    }
   }
 
   /// Only the deletions of a patch, or all but these.

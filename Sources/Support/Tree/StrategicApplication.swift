@@ -51,7 +51,7 @@ struct StrategicApplication {
       // There is nothing of this kind yet: the patch's value is taken, without what it says
       // about merging.
       guard !isDeletionList else { return }
-      original[name] = withoutDirectives(ignoresUnmatchedNulls ? withoutNulls(value) : value)
+      original[name] = withoutDirectives(ignoresUnmatchedNulls ? value.withoutNulls : value)
     }
   }
 
@@ -81,16 +81,6 @@ struct StrategicApplication {
       return .object(kept)
     case .array(let items): return .array(items.compactMap(withoutDirectives))
     default: return value
-    }
-  }
-
-  private func withoutNulls(_ value: Value) -> Value {
-    switch value {
-    case .object(let fields):
-      .object(
-        Fields(fields.filter { $0.value != .null }.map { ($0.key, withoutNulls($0.value)) }))
-    case .array(let items): .array(items.map(withoutNulls))
-    default: value
     }
   }
 

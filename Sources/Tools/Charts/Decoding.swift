@@ -53,16 +53,3 @@ enum Decoding {
     return items
   }
 }
-
-extension Value {
-  /// Every number as a float64, as Go decodes into `interface {}`.
-  var withFloats: Value {
-    switch self {
-    case .int(let number):
-      .decimal(number.magnitude < 1 << 53 ? String(number) : String(Double(number)))
-    case .array(let items): .array(items.map(\.withFloats))
-    case .object(let fields): .object(Fields(fields.map { ($0.key, $0.value.withFloats) }))
-    default: self
-    }
-  }
-}

@@ -15,16 +15,6 @@ extension Value {
   static func time(_ time: Timestamp?) -> Value {
     time.map { .string($0.formatted("%Y-%m-%dT%H:%M:%S") + $0.shortFraction + "Z") } ?? .null
   }
-
-  /// Go decodes every JSON number as a float64.
-  var withFloats: Value {
-    switch self {
-    case .int(let number): .decimal(String(number))
-    case .array(let items): .array(items.map(\.withFloats))
-    case .object(let fields): .object(Fields(fields.map { ($0.key, $0.value.withFloats) }))
-    default: self
-    }
-  }
 }
 
 extension Timestamp {

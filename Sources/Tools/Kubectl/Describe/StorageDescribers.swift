@@ -1,4 +1,5 @@
 import Cluster
+import Resources
 import Tree
 
 /// PersistentVolumes.
@@ -74,16 +75,6 @@ struct ClaimDescriber: KindDescriber {
     }
     page.lines("Used By", users.map(\.name).sortedByBytes())
     page.conditions(of: tree, checked: "Probe")
-  }
-}
-
-/// Access modes in short: `RWO,ROX`.
-enum AccessModes {
-  static func text(_ modes: [String]) -> String {
-    [
-      ("ReadWriteOnce", "RWO"), ("ReadOnlyMany", "ROX"), ("ReadWriteMany", "RWX"),
-      ("ReadWriteOncePod", "RWOP"),
-    ].filter { modes.contains($0.0) }.map(\.1).joined(separator: ",")
   }
 }
 

@@ -24,7 +24,12 @@ struct Look: Sendable {
   let line: String
   let context: ProcessContext
   @Shared private var beginning: World
-  @Shared private(set) var world: World
+  private var sharedWorld: Shared<World>
+  /// `@Shared`'s getter would copy the world at each event.
+  private(set) var world: World {
+    _read { yield sharedWorld.wrappedValue }
+    _modify { yield &sharedWorld.wrappedValue }
+  }
   private var pid: Int
   /// The instants at which reads of the line have timed out.
   private var timeouts: [Instant] = []
@@ -40,7 +45,7 @@ struct Look: Sendable {
     copy.standStill()
     marks = copy.marks
     pid = copy.start(Process(line: line, context: context))
-    self.world = copy
+    sharedWorld = Shared(wrappedValue: copy)
   }
 
   /// Runs the line until it is clear whether it is read-only.

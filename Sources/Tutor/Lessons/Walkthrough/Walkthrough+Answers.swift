@@ -118,7 +118,7 @@ extension Walkthrough {
   /// Runs the experiment ahead of the answer, keeps its result and returns the right answer.
   mutating func rehearse(_ question: Question) -> [String] {
     for line in question.experiment { show(line) }
-    rehearsal = ConsoleSnapshot(console)
+    rehearsal = console
     defer { console = beginning }
     return question.right(after: console, firstEvent: beginning.world.journal.count)
   }
@@ -126,8 +126,8 @@ extension Walkthrough {
   /// The experiment starts from the step's beginning, whatever was tried before.
   private mutating func experiment() {
     guard let question = currentQuestion else { return }
-    if let rehearsal, lastLine.isEmpty, rehearsal.console.surroundings == console.surroundings {
-      console = rehearsal.console
+    if let rehearsal, lastLine.isEmpty, rehearsal.surroundings == console.surroundings {
+      console = rehearsal
       return
     }
     if console.differs(from: beginning) {

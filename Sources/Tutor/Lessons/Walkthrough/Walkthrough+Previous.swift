@@ -7,7 +7,7 @@ extension Walkthrough {
   struct PastPause: Sendable {
     let index: Int
     let phase: Phase
-    let snapshot: ConsoleSnapshot
+    let console: Console
     /// What was printed on arrival; empty after a replay without output.
     let spans: [Span]
   }
@@ -22,7 +22,7 @@ extension Walkthrough {
     }
     pastPauses.append(
       PastPause(
-        index: index, phase: phase, snapshot: ConsoleSnapshot(console),
+        index: index, phase: phase, console: console,
         spans: Array(pieces.dropFirst(start))))
   }
 
@@ -54,7 +54,7 @@ extension Walkthrough {
 
   private mutating func show(pastPause number: Int) {
     shownPause = number
-    putBack(to: pastPauses[number].snapshot.console)
+    putBack(to: pastPauses[number].console)
     console.isManual = false
     console.pause = nil
     reprint(pastPauses[number], isPast: true)
@@ -68,7 +68,7 @@ extension Walkthrough {
   private mutating func reprint(_ pause: PastPause, isPast: Bool = false) {
     guard !isHeadless else { return }
     var spans = pause.spans
-    if spans.isEmpty || pause.snapshot.console.language != language {
+    if spans.isEmpty || pause.console.language != language {
       var copy = self
       (copy.index, copy.phase, copy.pieces) = (pause.index, pause.phase, [])
       copy.showOpening()

@@ -96,12 +96,10 @@ extension Walkthrough {
   /// Puts the step's own world in place, and does what comes before it.
   private mutating func setUp() {
     guard step.world != nil || !step.before.isEmpty else { return }
-    if let name = step.worldName, let world = step.world,
-      namedWorlds[name]?.console.language != language
-    {
-      namedWorlds[name] = ConsoleSnapshot(world.console(seed: console.seed, language))
+    if let name = step.worldName, let world = step.world, namedWorlds[name]?.language != language {
+      namedWorlds[name] = world.console(seed: console.seed, language)
     }
-    putBack(to: step.setUp(console, world: step.worldName.flatMap { namedWorlds[$0]?.console }))
+    putBack(to: step.setUp(console, world: step.worldName.flatMap { namedWorlds[$0] }))
   }
 
   private mutating func beginStep() {

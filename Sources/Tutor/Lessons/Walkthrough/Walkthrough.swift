@@ -66,9 +66,9 @@ package struct Walkthrough: Sendable {
   var lastLine = ""
   var truth: [String] = []
   /// The world after the step's experiment, so that a headless replay runs it only once.
-  var rehearsal: ConsoleSnapshot?
+  @Shared var rehearsal: Console?
   /// The worlds that have been built, by the name that steps give them.
-  var namedWorlds: [String: ConsoleSnapshot]
+  var namedWorlds: [String: Console]
   var hintsShown: [String] = []
   /// The hint that was shown last.
   package internal(set) var lastHint: String?
@@ -103,7 +103,7 @@ package struct Walkthrough: Sendable {
     rules = surroundings.rules
     route = Array(lesson.steps.indices)
     console = lesson.beginning(seed: seed, surroundings.language)
-    namedWorlds = ["fresh": ConsoleSnapshot(console)]
+    namedWorlds = ["fresh": console]
     console.surroundings = surroundings
     beginning = console
     score = Score(lesson)

@@ -124,15 +124,3 @@ extension KindType {
   /// True when the kind is built into Kubernetes; custom kinds have no strategic merge.
   var isBuiltIn: Bool { Catalog.index(resource.groupResource) != nil }
 }
-
-extension Value {
-  /// Null members mean nothing in a new object, so `apply` drops them.
-  fileprivate var withoutNulls: Value {
-    switch self {
-    case .object(let members):
-      .object(Fields(members.filter { !$0.value.isNull }.map { ($0.key, $0.value.withoutNulls) }))
-    case .array(let items): .array(items.map(\.withoutNulls))
-    default: self
-    }
-  }
-}

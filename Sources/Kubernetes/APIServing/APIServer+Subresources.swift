@@ -148,8 +148,7 @@ extension APIServer {
     var body = pod.body
     body.sharedSpec = sharedSpecs.bound(pod.body.sharedSpec, to: node)
     body.status.set(PodCondition(type: "PodScheduled", status: "True"), at: Time(moment.now))
-    var response = Response(
-      .record(commit(Object(pod.metadata, body), request.kind, moment)))
+    var response = Response(.record(commit(Object(pod.metadata, body), request.kind, moment)))
     response.isCreated = true
     return response
   }

@@ -8,8 +8,7 @@ package struct ContainerRuntime: Sendable {
   /// The ID of each container's main process, unless that is a server.
   package var mainProcesses = PagedDictionary<ProcessContext.Place, Int>()
   /// The containers that belong to no pod, by ID.
-  package private(set) var standalone =
-    PagedDictionary<String, StandaloneContainer>()
+  package private(set) var standalone = PagedDictionary<String, StandaloneContainer>()
   /// The servers of containers that differ from the others of their image.
   package var servers = PagedDictionary<ProcessContext.Place, [RunningServer]>()
   /// By image: the cached server start for containers that set only the image name.

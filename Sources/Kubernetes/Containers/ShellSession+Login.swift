@@ -1,6 +1,4 @@
 import Resources
-import Simulation
-import Tree
 
 // The sessions that login shells start with.
 extension ShellSession {

@@ -1,6 +1,5 @@
 import ClusterAPI
 import Resources
-import Simulation
 import Tree
 
 /// Sees to it that every namespace has a ServiceAccount named default.

@@ -1,5 +1,4 @@
 import Resources
-import Simulation
 import Tree
 
 // Placeholders, which stand in for images outside the catalogue.

@@ -10,8 +10,7 @@ package struct ListenAddress: Sendable {
   /// server by another IP address and port.
   let allowsForwarding: Bool
 
-  package static let loopback = ListenAddress(
-    host: "127.0.0.1", port: 0, allowsForwarding: false)
+  package static let loopback = ListenAddress(host: "127.0.0.1", port: 0, allowsForwarding: false)
 
   package var isLoopback: Bool { host.hasPrefix("127.") || host == "[::1]" }
 

@@ -1,5 +1,3 @@
-import Wire
-
 /// A network namespace's permanent index in the fabric.
 package struct NamespaceID: Hashable, Comparable, Sendable {
   package let index: Int

@@ -1,5 +1,4 @@
 import Files
-import Messages
 import Tree
 
 /// A user's script that waits for connections: its memory, and how it is run.

@@ -36,8 +36,7 @@ package struct CalicoNode: Sendable {
   }
 
   private static func patch(_ pod: Object<Pod>, address: String, on node: String) -> Request {
-    var request = Request(
-      .patch, Catalog.pods, namespace: pod.namespace, name: pod.name)
+    var request = Request(.patch, Catalog.pods, namespace: pod.namespace, name: pod.name)
     request.subresource = "status"
     request.manager = "calico"
     request.client = .controller("calico-cni/" + node)

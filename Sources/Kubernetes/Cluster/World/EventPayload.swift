@@ -1,5 +1,4 @@
 import Resources
-import Simulation
 import Store
 import TLS
 

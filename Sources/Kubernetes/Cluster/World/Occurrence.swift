@@ -1,5 +1,4 @@
 import Machines
-import Simulation
 
 /// Something that happened outside the API server's store, so that no revision records it.
 package enum Occurrence: Sendable {

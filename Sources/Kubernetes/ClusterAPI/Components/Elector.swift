@@ -142,8 +142,7 @@ public struct Elector: Sendable {
   }
 
   private mutating func read(_ effects: inout Effects) {
-    var request = Request(
-      .get, Catalog.leases, namespace: "kube-system", name: component.name)
+    var request = Request(.get, Catalog.leases, namespace: "kube-system", name: component.name)
     request.user = user
     send(request, .read, &effects)
   }

@@ -1,5 +1,4 @@
 import Resources
-import Simulation
 
 /// A kubelet's instruction to the runtime about a container's files and log.
 package enum ContainerChange: Sendable {

@@ -1,7 +1,6 @@
 import Charts
 import Cluster
 import Flags
-import Messages
 import Sprig
 import Tree
 

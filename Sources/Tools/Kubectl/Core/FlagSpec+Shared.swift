@@ -47,7 +47,6 @@ extension FlagSpec {
   static let stdin = FlagSpec("stdin", "i", .bool)
   static let tty = FlagSpec("tty", "t", .bool)
   static let quiet = FlagSpec("quiet", "q", .bool)
-  static let podRunningTimeout = FlagSpec(
-    "pod-running-timeout", nil, .duration, default: "1m0s")
+  static let podRunningTimeout = FlagSpec("pod-running-timeout", nil, .duration, default: "1m0s")
   static let windowsLineEndings = FlagSpec("windows-line-endings", nil, .bool)
 }

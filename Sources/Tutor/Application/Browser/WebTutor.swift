@@ -153,8 +153,7 @@ final class WebTutor {
         "在浏览器中，此命令不接受 \(extra)。更多选项见课程页面。")
     }
     if let kind {
-      let choice = PracticeChoice(
-        topics: arguments, isReview: subcommand == "review")
+      let choice = PracticeChoice(topics: arguments, isReview: subcommand == "review")
       try sessions.start(.practice(kind), choice, for: request)
       return .practice(kind)
     }

@@ -191,8 +191,7 @@ struct ChangePicture {
         : machines(marking: host)
     }
     return plane.map {
-      let part = ComponentStatus(
-        name: $0.name, component: $0, condition: status.condition(of: $0))
+      let part = ComponentStatus(name: $0.name, component: $0, condition: status.condition(of: $0))
       return row(part, on: "", isMarked: $0.name.hasSuffix(name))
     }
   }

@@ -1,4 +1,3 @@
-import Simulation
 import Tree
 
 /// The action that an access review checks: a verb on a resource, or on a path.

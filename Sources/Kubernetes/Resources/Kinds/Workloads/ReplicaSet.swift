@@ -1,4 +1,3 @@
-import Simulation
 import Tree
 
 /// Keeps a number of copies of a pod running; chooses them by a set-based selector.

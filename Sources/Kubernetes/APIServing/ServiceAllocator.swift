@@ -26,8 +26,6 @@ package struct ServiceAllocator: Sendable {
     size = 1 << (32 - known.length)
   }
 
-  package mutating func seed(_ random: Random) { self.random = random }
-
   /// The address of the API server's own Service: the first of the range.
   package var serverAddress: String { IPv4Address(base &+ 1).description }
   /// The address at which pods ask for names: kubeadm keeps the tenth for CoreDNS (`GetDNSIP`).

@@ -48,8 +48,6 @@ struct Nominations: Sendable {
 
   mutating func remove(_ key: ObjectKey) { entries.removeAll { $0.placed.pod.key == key } }
 
-  func node(of key: ObjectKey) -> String? { entries.first { $0.placed.pod.key == key }?.node }
-
   func pods(on slot: Int, _ snapshot: NodeSnapshot) -> [NodeRecord.Placed] {
     if entries.isEmpty { return [] }
     let name = snapshot[slot].node.name

@@ -32,7 +32,6 @@ package struct Chart: Sendable {
 
   package var name: String { metadata["name"]?.string ?? "" }
   package var version: String { metadata["version"]?.string ?? "" }
-  package var appVersion: String { metadata["appVersion"]?.string ?? "" }
   package var isLibrary: Bool { metadata["type"]?.string == "library" }
   /// The entries of `dependencies` in Chart.yaml.
   package var dependencies: [Value] { metadata["dependencies"]?.array ?? [] }

@@ -2,15 +2,6 @@ import Cluster
 import Getopt
 
 extension Arguments {
-  /// Parses the arguments of the program `name`, which exits with `status` on an invalid option.
-  package init(
-    _ arguments: [String], of name: String, flags: String, values: String = "",
-    long: [String: Character] = [:], status: Int32 = 1
-  ) throws(Halt) {
-    self.init(arguments, flags: flags, values: values, long: long)
-    if let problem { throw .exit(status, "\(name): \(problem)") }
-  }
-
   /// Parses the arguments of a Linux command, with the real program's long names for the letters that it knows.
   init(
     _ arguments: [String], for name: String, flags: String, values: String = "",

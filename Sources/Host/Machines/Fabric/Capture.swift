@@ -19,8 +19,4 @@ package struct Capture: Sendable {
       microseconds: Instant.epochUnixSeconds * 1_000_000 + frame.at.microseconds,
       comment: comment ?? frame.comment)
   }
-
-  package mutating func add(_ frames: some Sequence<FrameObservation>) {
-    for frame in frames { add(frame) }
-  }
 }

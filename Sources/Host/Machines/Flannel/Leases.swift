@@ -19,13 +19,6 @@ package enum FlannelBackend: String, Hashable, Sendable {
     case .hostGateway: 0
     }
   }
-  package var deviceName: String? {
-    switch self {
-    case .udp: "flannel0"
-    case .vxlan: "flannel.1"
-    case .hostGateway: nil
-    }
-  }
 }
 
 /// A subnet that a node has: from its podCIDR and the annotations of its flanneld.

@@ -8,7 +8,6 @@ package struct OrderedTable<Key: Hashable & Sendable, Element: Sendable>: Sendab
   package init() {}
 
   package var count: Int { keys.count }
-  package var isEmpty: Bool { keys.isEmpty }
   package var elements: ContiguousArray<Element> { items }
 
   package func position(of key: Key) -> Int? {

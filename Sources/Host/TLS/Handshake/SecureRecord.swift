@@ -49,8 +49,6 @@ struct ByteReader {
 
   init(_ bytes: some Collection<UInt8>) { rest = Array(bytes)[...] }
 
-  var isEmpty: Bool { rest.isEmpty }
-
   mutating func bytes(_ count: Int) -> [UInt8]? {
     guard count <= rest.count else { return nil }
     defer { rest = rest.dropFirst(count) }

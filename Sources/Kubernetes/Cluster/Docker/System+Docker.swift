@@ -74,33 +74,6 @@ extension System {
     return 0
   }
 
-  /// A file of an image, as its uppermost layer has it; empty where there is none.
-  package func text(of path: String, in image: DockerImage) -> String {
-    for layer in image.layers.reversed() {
-      if case .node(let node)? = layer.files[path] { return node.text ?? "" }
-    }
-    let base = world.registry.find(image.base)
-    let below: [any FileLayer] = [base?.layer ?? FileTree()] + ImageFiles.layers(below: base)
-    for layer in below {
-      if case .node(let node)? = layer[path] { return node.text ?? "" }
-    }
-    return ""
-  }
-
-  /// All files of an image, its upper layers over the lower ones, in byte order.
-  package func files(of image: DockerImage) -> [(path: String, node: FileNode)] {
-    var whole = FileTree()
-    for (path, entry) in world.registry.find(image.base)?.layer.all(below: "") ?? [] {
-      whole[path] = entry
-    }
-    for layer in image.layers {
-      for (path, entry) in layer.files.all(below: "") { whole[path] = entry }
-    }
-    return whole.all(below: "").compactMap { path, entry in
-      if case .node(let node) = entry { (path, node) } else { nil }
-    }
-  }
-
   /// The bytes that a container has received and sent, apart from loopback.
   package mutating func traffic(of container: DockerContainer) -> (received: Int64, sent: Int64) {
     let world = world

@@ -47,13 +47,6 @@ extension World: LifecycleEnvironment, ServerEnvironment {
       index, at: place, status, isOutOfMemory: isOutOfMemory, cause: cause, &self)
   }
 
-  mutating func ask(
-    _ place: ProcessContext.Place, _ request: ServerRequest, answers: [UpstreamResponse] = [],
-    cause: EventID?
-  ) -> ServerOutcome {
-    ServerRunner.ask(place, request, answers: answers, cause: cause, &self)
-  }
-
   package func log(at place: ProcessContext.Place) -> ContainerLog? {
     ContainerLogging.log(at: place, self)
   }

@@ -8,7 +8,6 @@ package struct PodWorkers: Sendable {
   /// Places whose pods are gone.
   private var free: [Int] = []
 
-  package var isEmpty: Bool { places.isEmpty }
   /// In the order of their places, the same in every process.
   package var values: [PodWorker] { rows.compactMap { $0 } }
 

@@ -145,22 +145,6 @@ public enum NameRules {
     }
     return problems
   }
-
-  public static func portNumber(_ port: Int) -> [String] {
-    (1...65_535).contains(port) ? [] : ["must be between 1 and 65535, inclusive"]
-  }
-
-  public static func percent(_ text: String) -> [String] {
-    let digits = text.utf8.dropLast()
-    if text.utf8.last == UInt8(ascii: "%"), !digits.isEmpty, digits.allSatisfy(isDigit) {
-      return []
-    }
-    return [
-      regexProblem(
-        "a valid percent string must be a numeric string followed by an ending '%'", "[0-9]+%",
-        "1%", "93%")
-    ]
-  }
 }
 
 extension NameRules {

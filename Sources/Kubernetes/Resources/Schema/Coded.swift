@@ -261,14 +261,3 @@ public func quoted(_ text: String) -> String {
   }
   return "\"" + text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"") + "\""
 }
-
-extension String {
-  /// Every occurrence replaced, without Foundation.
-  public func replacing(_ part: Character, with other: String) -> String {
-    var text = ""
-    for character in self {
-      if character == part { text += other } else { text.append(character) }
-    }
-    return text
-  }
-}

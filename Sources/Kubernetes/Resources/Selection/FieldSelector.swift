@@ -36,8 +36,6 @@ public struct FieldSelector: Hashable, Sendable {
     }
   }
 
-  public var isEmpty: Bool { terms.allSatisfy { $0.field.isEmpty && $0.value.isEmpty } }
-
   /// A field that is not there has no text.
   public func matches(_ value: (_ field: String) -> String) -> Bool {
     terms.allSatisfy { (value($0.field) == $0.value) != $0.isNegated }

@@ -5,10 +5,4 @@ enum SchedulingGates {
   static let name = "SchedulingGates"
 
   static func isHeld(_ pod: Object<Pod>) -> Bool { !pod.body.spec.schedulingGates.isEmpty }
-
-  /// The reason that `why` gives for a gated pod.
-  static func reason(_ pod: Object<Pod>) -> String {
-    let names = pod.body.spec.schedulingGates.map(\.name).joined(separator: " ")
-    return "waiting for scheduling gates: [\(names)]"
-  }
 }

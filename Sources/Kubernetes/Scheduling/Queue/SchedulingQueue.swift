@@ -59,8 +59,6 @@ package struct SchedulingQueue: Sendable {
 
   mutating func set(_ key: ObjectKey, to entry: Entry) { entries[key] = entry }
 
-  mutating func update(_ key: ObjectKey, _ pod: Object<Pod>) { entries[key]?.pod = pod }
-
   mutating func remove(_ key: ObjectKey) { entries[key] = nil }
 
   mutating func activate(_ key: ObjectKey, at now: Instant) {

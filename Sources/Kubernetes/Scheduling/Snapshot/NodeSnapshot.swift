@@ -123,8 +123,6 @@ package struct NodeSnapshot: Sendable {
 
   // MARK: Pods
 
-  package func isCounted(_ key: ObjectKey) -> Bool { placed[key] != nil }
-
   /// Counts a pod on a node, or takes note of its newer version.
   mutating func add(_ pod: Object<Pod>, _ demand: PodDemand, to node: String) {
     let entry = NodeRecord.Placed(pod: pod, demand: demand)

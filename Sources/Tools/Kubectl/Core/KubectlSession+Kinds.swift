@@ -72,9 +72,4 @@ extension KubectlSession {
         $0.resource.apiVersion == apiVersion && $0.resource.kind.lowercased() == kind
       }
   }
-
-  /// `pod/web`, `deployment.apps/web`.
-  package func qualifiedName(_ record: any Record) -> String {
-    record.resource.qualifiedKind + "/" + record.name
-  }
 }

@@ -22,11 +22,6 @@ package struct ObjectWait: Sendable {
     self.time = time
   }
 
-  /// A wait for an object's end, as `kubectl delete` makes it.
-  package static func deletion(of target: Target, time: GoDuration) -> ObjectWait {
-    ObjectWait(target: target, condition: .delete, time: time)
-  }
-
   package func run(_ kubectl: inout KubectlSession) throws(Halt) -> End {
     let end = kubectl.system.now() + time.waitingTime
     var list = Request(.list, target.kind, namespace: target.namespace)

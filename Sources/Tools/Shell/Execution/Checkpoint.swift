@@ -64,7 +64,6 @@ struct Input: Sendable {
   }
 
   var rest: String { String(Substring(text)) }
-  var isEmpty: Bool { text.isEmpty }
 
   /// The next line without its newline; nil at the end. The flag tells whether there was a newline.
   mutating func line() -> (text: String, isWhole: Bool)? {

@@ -6,11 +6,6 @@ enum Numeral {
     return leading(tokens[...]).flatMap { $0.length == tokens.count ? Int($0.number) : nil }
   }
 
-  /// The whole number that a text consists of, with nothing around it.
-  static func only(in text: String) -> (value: Int, isFirst: Bool)? {
-    integer(text).map { ($0, true) }
-  }
-
   /// The number at the start of the tokens, in digits without leading or trailing zeros.
   static func leading(_ tokens: ArraySlice<String>) -> (number: String, length: Int)? {
     guard let first = tokens.first else { return nil }

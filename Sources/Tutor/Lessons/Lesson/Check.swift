@@ -92,8 +92,6 @@ extension Check {
   /// The output of each command that checks have run in one scene.
   typealias OutputCache = [String: (text: String, out: String, exit: Int32)]
 
-  package func holds(in scene: Scene) -> Bool { [self].allHold(in: scene) }
-
   fileprivate func holds(in scene: Scene, _ cache: inout OutputCache) -> Bool {
     func output(of line: String) -> OutputCache.Value { scene.output(of: line, &cache) }
     switch self {

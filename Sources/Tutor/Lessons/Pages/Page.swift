@@ -84,14 +84,6 @@ struct Page: Sendable {
     needsBlank = false
   }
 
-  /// Prints a note on an event in the model, indented under the command that caused it.
-  mutating func note(_ text: String) {
-    separate()
-    for line in text.wrapped(width: columns, indent: "  ", continuation: "      ") {
-      spans.append(Span(.note, line + "\n"))
-    }
-  }
-
   /// A line of a list behind a mark of its own, ended.
   mutating func item(_ mark: String, _ parts: [Inline], _ values: LiveValues, _ style: Span.Style) {
     let rest = String(repeating: " ", count: mark.displayWidth)

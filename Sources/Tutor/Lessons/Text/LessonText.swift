@@ -27,10 +27,6 @@ package struct LessonText: Sendable {
     try self.init(path, text: files.text(path), location: files.location(of: path), log: files.log)
   }
 
-  package init(_ path: String, text: String, location: String? = nil) throws(LessonProblem) {
-    try self.init(path, text: text, location: location ?? path, log: nil)
-  }
-
   private init(_ path: String, text: String, location: String, log: ProblemLog?)
     throws(LessonProblem)
   {

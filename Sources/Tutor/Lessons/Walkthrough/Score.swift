@@ -58,7 +58,6 @@ package struct Score: Hashable, Sendable {
 
   package var points: Int { steps.reduce(0) { $0 + $1.points } }
   package var possible: Int { steps.reduce(0) { $0 + $1.possible } }
-  package var isComplete: Bool { steps.allSatisfy { $0.state != .open } }
 }
 
 extension StepResult {

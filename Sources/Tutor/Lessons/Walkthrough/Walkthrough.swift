@@ -124,7 +124,6 @@ package struct Walkthrough: Sendable {
   package var isFree: Bool { world != nil }
   /// True when the learner traces a packet of their own choice, not the lesson's.
   var isFollowingOwnPacket: Bool { console.traceWalk.map { !$0.isOfLesson } ?? false }
-  package var isIdle: Bool { running == nil }
   package var exit: Int32 { console.exit }
 
   /// `selectors 4/15 > `, or what is wanted.

@@ -15,7 +15,7 @@ extension World {
       var metadata = Metadata(name: name)
       metadata.generation = 1
       body.setDefaults(&metadata)
-      put(metadata, body, &random)
+      put(metadata, body, uid: random.uuid())
     }
     for entry in BootstrapRoles.roles {
       var role = ClusterRole()
@@ -25,13 +25,13 @@ extension World {
         rule.clusterRoleSelectors = [LabelSelector(matchLabels: [label: "true"])]
         role.aggregationRule = rule
       }
-      put(policyMetadata(entry.name, entry.labels), role, &random)
+      put(policyMetadata(entry.name, entry.labels), role, uid: random.uuid())
     }
     for (role, subjects) in BootstrapRoles.bindings {
       var binding = ClusterRoleBinding()
       binding.roleRef = RoleReference("ClusterRole", role)
       binding.subjects = subjects
-      put(policyMetadata(role, [:]), binding, &random)
+      put(policyMetadata(role, [:]), binding, uid: random.uuid())
     }
     createServerSlice(&random)
   }
@@ -66,13 +66,6 @@ extension World {
     var metadata = Metadata(
       name: "kubernetes", namespace: "default", labels: [EndpointSlice.serviceLabel: "kubernetes"])
     metadata.generation = 1
-    put(metadata, slice, &random)
-  }
-
-  private mutating func put<K: Kind>(_ metadata: Metadata, _ body: K, _ random: inout Random) {
-    var metadata = metadata
-    metadata.uid = random.uuid()
-    metadata.creationTimestamp = Time(now)
-    api.store.put(Object(metadata, body), kind: Catalog.index(of: K.self), at: now, cause: nil)
+    put(metadata, slice, uid: random.uuid())
   }
 }

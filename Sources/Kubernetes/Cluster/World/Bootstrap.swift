@@ -74,9 +74,9 @@ extension World {
     run(until: Instant(microseconds: setup.age * 1_000_000))
   }
 
-  private mutating func put<K: Kind>(_ metadata: Metadata, _ body: K) {
+  mutating func put<K: Kind>(_ metadata: Metadata, _ body: K, uid: String? = nil) {
     var metadata = metadata
-    metadata.uid = api.random.uuid()
+    metadata.uid = uid ?? api.random.uuid()
     metadata.creationTimestamp = Time(now)
     api.store.put(Object(metadata, body), kind: Catalog.index(of: K.self), at: now, cause: nil)
   }

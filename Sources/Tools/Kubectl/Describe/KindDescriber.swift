@@ -19,7 +19,7 @@ extension KindDescriber {
 enum KindDescribers {
   static let all: [any KindDescriber] = [
     PodDescriber(), DeploymentDescriber(), ReplicaSetDescriber(),
-    ReplicationControllerDescriber(), DaemonSetDescriber(), StatefulSetDescriber(),
+    DaemonSetDescriber(), StatefulSetDescriber(),
     JobDescriber(), CronJobDescriber(), ServiceDescriber(), EndpointsDescriber(),
     EndpointSliceDescriber(), IngressDescriber(), IngressClassDescriber(),
     NetworkPolicyDescriber(), NodeDescriber(), NamespaceDescriber(), ConfigMapDescriber(),

@@ -54,33 +54,20 @@ struct DeploymentDescriber: KindDescriber {
 }
 
 struct ReplicaSetDescriber: KindDescriber {
-  let kinds = ["ReplicaSet.apps"]
+  let kinds = ["ReplicaSet.apps", "ReplicationController"]
 
   func describe(
     _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
   ) throws(Halt) {
+    let isSet: Bool = tree.text("kind") == "ReplicaSet"
     page.nameAndNamespace(tree)
-    page.field("Selector", SelectorText.text(tree.at("spec", "selector") ?? .emptyObject))
-    page.labelsAndAnnotations(tree)
-    page.controller(tree)
     page.field(
-      "Replicas",
-      "\(tree.int("status", "replicas")) current / \(tree.int("spec", "replicas")) desired")
-    page.field("Pods Status", try PodCounts.text(of: tree, &kubectl))
-    page.podTemplate(tree.at("spec", "template"))
-    page.conditions(tree.items("status", "conditions"))
-  }
-}
-
-struct ReplicationControllerDescriber: KindDescriber {
-  let kinds = ["ReplicationController"]
-
-  func describe(
-    _ tree: Value, _ page: inout Description, _ kubectl: inout KubectlSession
-  ) throws(Halt) {
-    page.nameAndNamespace(tree)
-    page.field("Selector", tree.members("spec", "selector").labelText)
+      "Selector",
+      isSet
+        ? SelectorText.text(tree.at("spec", "selector") ?? .emptyObject)
+        : tree.members("spec", "selector").labelText)
     page.labelsAndAnnotations(tree)
+    if isSet { page.controller(tree) }
     page.field(
       "Replicas",
       "\(tree.int("status", "replicas")) current / \(tree.int("spec", "replicas")) desired")

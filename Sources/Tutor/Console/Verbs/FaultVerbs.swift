@@ -2,63 +2,41 @@ import Cluster
 import Resources
 import Simulation
 
-/// `stop PROCESS[@HOST]`: down until start.
-struct StopVerb: ConsoleVerb {
-  let names = ["stop"]
+/// `stop`, `start`, `crash` and `hang`, each with a `PROCESS[@HOST]`.
+struct FaultVerb: ConsoleVerb {
+  static let stop = FaultVerb(
+    names: ["stop"], fault: .stop,
+    summary: Text("stop a process with SIGTERM", "停止一个组件，直到 start"),
+    usage: .ofFault(
+      "stop PROCESS[@HOST]\nSends SIGTERM. The process stays down until you run start.",
+      "stop PROCESS[@HOST]\n通知组件退出（SIGTERM），在 start 之前一直停止。"))
+  static let start = FaultVerb(
+    names: ["start"], fault: .start,
+    summary: Text("restore a stopped, hung or slow process", "重新启动停止的组件"),
+    usage: .ofFault(
+      "start PROCESS[@HOST]\nStarts a stopped process, resumes a hung one, or removes the delay from a slow one.",
+      "start PROCESS[@HOST]\n重新启动组件；hang 之后继续运行，slow 之后恢复正常速度。"))
+  static let crash = FaultVerb(
+    names: ["crash"], fault: .crash,
+    summary: Text("kill a process with SIGKILL", "用 SIGKILL 杀死进程"),
+    usage: .ofFault(
+      "crash PROCESS[@HOST]\nSends SIGKILL. The process's supervisor (systemd or the kubelet), if it has one, decides whether to restart it.",
+      "crash PROCESS[@HOST]\nSIGKILL：之后如何由监管它的程序（systemd、kubelet，或没有）决定。"))
+  static let hang = FaultVerb(
+    names: ["hang"], fault: .hang,
+    summary: Text("suspend a process with SIGSTOP", "用 SIGSTOP 挂起进程，直到 start"),
+    usage: .ofFault(
+      "hang PROCESS[@HOST]\nSends SIGSTOP. The process is suspended until you run start.",
+      "hang PROCESS[@HOST]\nSIGSTOP：进程保持原状，直到 start 之前什么也不做。"))
+
+  let names: [String]
+  let fault: ComponentFault
+  let summary: Text
+  let usage: Text
   let arguments: TutorCommand.Arguments = .programs
-  let summary = Text("stop a process with SIGTERM", "停止一个组件，直到 start")
-  let usage = Text.ofFault(
-    "stop PROCESS[@HOST]\nSends SIGTERM. The process stays down until you run start.",
-    "stop PROCESS[@HOST]\n通知组件退出（SIGTERM），在 start 之前一直停止。"
-  )
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
-    console.inflict(.stop, arguments, self)
-  }
-}
-
-/// `start PROCESS[@HOST]`: up again, awake again, quick again.
-struct StartVerb: ConsoleVerb {
-  let names = ["start"]
-  let arguments: TutorCommand.Arguments = .programs
-  let summary = Text("restore a stopped, hung or slow process", "重新启动停止的组件")
-  let usage = Text.ofFault(
-    "start PROCESS[@HOST]\nStarts a stopped process, resumes a hung one, or removes the delay from a slow one.",
-    "start PROCESS[@HOST]\n重新启动组件；hang 之后继续运行，slow 之后恢复正常速度。"
-  )
-
-  func run(_ arguments: [String], _ console: inout Console) -> Outcome {
-    console.inflict(.start, arguments, self)
-  }
-}
-
-/// `crash PROCESS[@HOST]`: SIGKILL; what supervises it decides what follows.
-struct CrashVerb: ConsoleVerb {
-  let names = ["crash"]
-  let arguments: TutorCommand.Arguments = .programs
-  let summary = Text("kill a process with SIGKILL", "用 SIGKILL 杀死进程")
-  let usage = Text.ofFault(
-    "crash PROCESS[@HOST]\nSends SIGKILL. The process's supervisor (systemd or the kubelet), if it has one, decides whether to restart it.",
-    "crash PROCESS[@HOST]\nSIGKILL：之后如何由监管它的程序（systemd、kubelet，或没有）决定。"
-  )
-
-  func run(_ arguments: [String], _ console: inout Console) -> Outcome {
-    console.inflict(.crash, arguments, self)
-  }
-}
-
-/// `hang PROCESS[@HOST]`: SIGSTOP, until start.
-struct HangVerb: ConsoleVerb {
-  let names = ["hang"]
-  let arguments: TutorCommand.Arguments = .programs
-  let summary = Text("suspend a process with SIGSTOP", "用 SIGSTOP 挂起进程，直到 start")
-  let usage = Text.ofFault(
-    "hang PROCESS[@HOST]\nSends SIGSTOP. The process is suspended until you run start.",
-    "hang PROCESS[@HOST]\nSIGSTOP：进程保持原状，直到 start 之前什么也不做。"
-  )
-
-  func run(_ arguments: [String], _ console: inout Console) -> Outcome {
-    console.inflict(.hang, arguments, self)
+    console.inflict(fault, arguments, self)
   }
 }
 

@@ -29,11 +29,10 @@ package enum Verbs {
     ChangesVerb(), MoveByChangesVerb.forward, MoveByChangesVerb.rewind,
     StepVerb(), BackVerb(), FinishVerb(), ContinueVerb(), GotoVerb(), MarkVerb(), BranchesVerb(),
     BranchVerb(), UndoVerb(), RedoVerb(), BreakVerb(), WatchVerb(), UnbreakVerb(), WhyVerb(),
-    DiffVerb(), WhereVerb(), InspectVerb(), MapVerb(), StopVerb(), StartVerb(), CrashVerb(),
-    HangVerb(), SlowVerb(), UnplugVerb(), PlugVerb(), PartitionVerb(), HealVerb(), SSHVerb(),
-    CaptureVerb(), TraceVerb(), LoadVerb(), PlotVerb(), PlaceholderVerb(), SaveVerb(),
-    HistoryVerb(),
-    BasicsVerb(), HelpVerb(),
+    DiffVerb(), WhereVerb(), InspectVerb(), MapVerb(), FaultVerb.stop, FaultVerb.start,
+    FaultVerb.crash, FaultVerb.hang, SlowVerb(), UnplugVerb(), PlugVerb(), PartitionVerb(),
+    HealVerb(), SSHVerb(), CaptureVerb(), TraceVerb(), LoadVerb(), PlotVerb(), PlaceholderVerb(),
+    SaveVerb(), HistoryVerb(), BasicsVerb(), HelpVerb(),
   ]
 
   /// The verb that a line begins with; words that are also programs are told apart by what follows.

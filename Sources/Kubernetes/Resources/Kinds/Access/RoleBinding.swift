@@ -1,8 +1,39 @@
 import Simulation
 import Tree
 
+/// What RoleBindings and ClusterRoleBindings share.
+public protocol RoleGrant: Kind {
+  var subjects: [Subject] { get set }
+  var roleRef: RoleReference { get set }
+}
+
+extension RoleGrant {
+  public static var columns: [Column<Self>] {
+    let subjects: [Column<Self>] = ["User", "Group", "ServiceAccount"].map { kind in
+      Column(kind + "s", wide: true) { binding, _ in binding.body.subjects.names(of: kind) }
+    }
+    return [.name, Column("Role") { binding, _ in binding.body.roleRef.text }, .age] + subjects
+  }
+  public static var nameRule: NameRule { .pathSegment }
+
+  public mutating func setDefaults(_ metadata: inout Metadata) {
+    if roleRef.apiGroup.isEmpty { roleRef.apiGroup = Role.resource.group }
+    for index in subjects.indices { subjects[index].setDefaults() }
+  }
+  public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
+    let isNamespaced: Bool = Self.resource.isNamespaced
+    roleRef.validate(kinds: isNamespaced ? ["Role", "ClusterRole"] : ["ClusterRole"], &errors)
+    for (index, subject) in subjects.enumerated() {
+      subject.validate(at: "subjects[\(index)]", needsNamespace: !isNamespaced, &errors)
+    }
+  }
+  public func validateUpdate(from old: Self, _ metadata: Metadata, _ errors: inout FieldErrors) {
+    if roleRef != old.roleRef { errors.invalid("roleRef", roleRef.goText, "cannot change roleRef") }
+  }
+}
+
 /// Grants a role to subjects in one namespace.
-public struct RoleBinding: Kind {
+public struct RoleBinding: RoleGrant {
   public var subjects: [Subject] = []
   public var roleRef = RoleReference()
   public var rest = Fields()
@@ -19,37 +50,10 @@ public struct RoleBinding: Kind {
     $0.field("subjects", \.subjects)
     $0.field("roleRef", \.roleRef, always: true, required: true)
   }
-  public static let columns: [Column<RoleBinding>] = [
-    .name, Column("Role") { binding, _ in binding.roleRef.text }, .age,
-    Column("Users", wide: true) { binding, _ in binding.subjects.names(of: "User") },
-    Column("Groups", wide: true) { binding, _ in binding.subjects.names(of: "Group") },
-    Column("ServiceAccounts", wide: true) { binding, _ in
-      binding.subjects.names(of: "ServiceAccount")
-    },
-  ]
-  public static let nameRule = NameRule.pathSegment
-
-  public mutating func setDefaults(_ metadata: inout Metadata) {
-    if roleRef.apiGroup.isEmpty { roleRef.apiGroup = Role.resource.group }
-    for index in subjects.indices { subjects[index].setDefaults() }
-  }
-  public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
-    roleRef.validate(kinds: ["Role", "ClusterRole"], &errors)
-    for (index, subject) in subjects.enumerated() {
-      subject.validate(at: "subjects[\(index)]", needsNamespace: false, &errors)
-    }
-  }
-  public func validateUpdate(
-    from old: RoleBinding, _ metadata: Metadata, _ errors: inout FieldErrors
-  ) {
-    if roleRef != old.roleRef {
-      errors.invalid("roleRef", roleRef.goText, "cannot change roleRef")
-    }
-  }
 }
 
 /// Grants a role to subjects in the whole cluster.
-public struct ClusterRoleBinding: Kind {
+public struct ClusterRoleBinding: RoleGrant {
   public var subjects: [Subject] = []
   public var roleRef = RoleReference()
   public var rest = Fields()
@@ -66,33 +70,6 @@ public struct ClusterRoleBinding: Kind {
   ) {
     $0.field("subjects", \.subjects)
     $0.field("roleRef", \.roleRef, always: true, required: true)
-  }
-  public static let columns: [Column<ClusterRoleBinding>] = [
-    .name, Column("Role") { binding, _ in binding.roleRef.text }, .age,
-    Column("Users", wide: true) { binding, _ in binding.subjects.names(of: "User") },
-    Column("Groups", wide: true) { binding, _ in binding.subjects.names(of: "Group") },
-    Column("ServiceAccounts", wide: true) { binding, _ in
-      binding.subjects.names(of: "ServiceAccount")
-    },
-  ]
-  public static let nameRule = NameRule.pathSegment
-
-  public mutating func setDefaults(_ metadata: inout Metadata) {
-    if roleRef.apiGroup.isEmpty { roleRef.apiGroup = Role.resource.group }
-    for index in subjects.indices { subjects[index].setDefaults() }
-  }
-  public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
-    roleRef.validate(kinds: ["ClusterRole"], &errors)
-    for (index, subject) in subjects.enumerated() {
-      subject.validate(at: "subjects[\(index)]", needsNamespace: true, &errors)
-    }
-  }
-  public func validateUpdate(
-    from old: ClusterRoleBinding, _ metadata: Metadata, _ errors: inout FieldErrors
-  ) {
-    if roleRef != old.roleRef {
-      errors.invalid("roleRef", roleRef.goText, "cannot change roleRef")
-    }
   }
 }
 

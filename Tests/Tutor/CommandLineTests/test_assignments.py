@@ -39,6 +39,7 @@ def check(*words):
     return grade("a.cast", "--assignment", "a.yaml", *words)[0]
 
 
+@pytest.mark.full
 def test_the_sample_class_before_and_after_a_lesson_edit():
     folder = ROOT / "transcripts"
     words = [folder / "generated-class.zip", "--assignment", folder / "assignment.yaml"]

@@ -52,6 +52,7 @@ def test_a_node_failure():
     assert len(found) < 20 and not [sentence for sentence in found if "Lease" in sentence]
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("world", ["default", "kubeadm", "ha", "gke", "netlab-vxlan"])
 def test_heartbeats_are_not_changes(world):
     *_, listed, moved, before, after = sandbox(

@@ -51,10 +51,12 @@ def assert_matches_local_grading(scheduler: str, *options: str | Path) -> None:
     ]
 
 
+@pytest.mark.full
 def test_matches_local_grading(scheduler: str) -> None:
     assert_matches_local_grading(scheduler)
 
 
+@pytest.mark.full
 def test_sends_the_assignment_to_workers(scheduler: str, tmp_path: Path) -> None:
     assignment = tmp_path / "assignment.yaml"
     assignment.write_text("format: 1\nid: week-1\nlesson: selectors\n")

@@ -41,6 +41,7 @@ def unescaped(text):
     return text.replace("\\", "").replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("language", ["en", "zh-Hans"])
 def test_the_whole_bank_imports_again_with_the_same_answers(language):
     originals = {question["id"]: question for question in questions("--lang", language)}

@@ -92,7 +92,7 @@ test-compile:
 
 test-tools: needs-test
 	@$(MAKE) --no-print-directory needs-browser
-	@echo "$(HUB)" >/dev/null
+	@echo "$(if $(FULL),$(HUB))" >/dev/null
 
 test-swift: needs-test
 	@bin=$$(scripts/build $(CONFIGURATION) --build-tests) && $(SWIFT_TESTS) $(if $(ONLY),--filter '$(ONLY)')

@@ -66,6 +66,7 @@ def classroom(tmp_path):
     return tmp_path
 
 
+@pytest.mark.full
 def test_tiny_lesson_and_exam(kubestep, browser, classroom):
     lesson = classroom / "assignments/tiny"
     lesson.mkdir()

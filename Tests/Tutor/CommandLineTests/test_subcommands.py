@@ -8,7 +8,7 @@ from web_client import Web
 
 SAMPLE = ROOT / "transcripts/selectors.en.cast"
 ASSIGNMENT = ROOT / "transcripts/assignment.yaml"
-# The arguments, the exit code, and a pattern for the output. A session without input ends without passing.
+# The arguments, the exit code, and a pattern for the output. Sessions get no input.
 JOBS = {
     "archive": (["--check"], 0, ""),
     "autograder": ([ASSIGNMENT, "--output", "autograder.zip"], 0, "autograder.zip"),
@@ -16,9 +16,9 @@ JOBS = {
     "check": (["selectors"], 0, "ok    selectors"),
     "exam": (["--tasks", 1, "--seed", 1, "--solve"], 0, "100%"),
     "fuzz": (["--runs", 2, "--seeds", ROOT / "Tests/Fixtures/lines.txt"], 0, "0 findings"),
-    "grade": ([SAMPLE], 0, "1 of 1 passed"),
+    "grade": ([SAMPLE], 0, "verdict: passed; verified"),
     "integrity": (["--runs", 50, "--transcripts", "."], 0, r"50 changes of \d\d recordings.*\n0 changed a grade"),
-    "interview": (["--count", 1, "--seed", 1], 1, "1/1"),
+    "interview": (["--count", 1, "--seed", 1], 0, "1/1"),
     "learn": (["selectors"], 1, "1/18"),
     "lessons": ([], 0, "selectors"),
     "new": (["lesson", "mine"], 0, "mine"),

@@ -48,6 +48,19 @@ def replay_times(programs: list[str]) -> None:
         print(f"{label} a sample transcript: {new * 1000:.0f} ms of CPU, median of {ROUNDS}{comparison}", flush=True)
 
 
+def page_ratios(program: str) -> None:
+    """Prints how many times its grading each sample's page costs."""
+    ratios: dict[str, float] = {}
+    for file in sorted(Path(samples(program)[0]).parent.glob("*.cast")):
+        commands = [program, "transcript", "convert", "--to", "html"], [program, "grade", "--jobs", "1"]
+        rounds = [[cpu_seconds([*command, str(file)]) for command in commands] for _ in range(ROUNDS)]
+        page, grade = (statistics.median(column) for column in zip(*rounds, strict=True))
+        ratios[file.name] = page / grade
+    worst = max(ratios, key=lambda name: ratios[name])
+    median = statistics.median(ratios.values())
+    print(f"replay page divided by grading: median {median:.1f}, worst {ratios[worst]:.1f} ({worst})", flush=True)
+
+
 def peak_mebibytes(command: list[str]) -> tuple[float, float]:
     """The peak resident memory of a command, and of its largest worker."""
     peaks: dict[str, float] = {}
@@ -81,4 +94,5 @@ def memory(kubestep: str) -> None:
 
 if __name__ == "__main__":
     replay_times(sys.argv[1:3])
+    page_ratios(sys.argv[1])
     memory(sys.argv[1])

@@ -17,7 +17,11 @@ package struct CommandTree<Command: Sendable>: Sendable {
     package var firstArgument: String?
   }
 
-  private let entries: [(path: [String], aliases: [String], command: Command)]
+  private let entries: [(path: [String], command: Command)]
+  /// The first entry with each path, including the paths that end with an alias.
+  private var indices: [[String]: Int] = [:]
+  /// The paths that have subcommands.
+  private var parents: Set<[String]> = []
   private let groupAliases: [String: String]
 
   /// - Parameters:
@@ -28,11 +32,16 @@ package struct CommandTree<Command: Sendable>: Sendable {
     _ commands: [Command], paths: (Command) -> [[String]],
     aliases: (Command) -> [String] = { _ in [] }, groupAliases: [String: String] = [:]
   ) {
-    entries = commands.flatMap { command in paths(command).map { ($0, aliases(command), command) } }
+    entries = commands.flatMap { command in paths(command).map { ($0, command) } }
     self.groupAliases = groupAliases
+    for (index, (path, command)) in entries.enumerated().reversed() {
+      indices[path] = index
+      for alias in aliases(command) { indices[Array(path.dropLast()) + [alias]] = index }
+      for length in path.indices { parents.insert(Array(path.prefix(length))) }
+    }
   }
 
-  package subscript(path: [String]) -> Command? { index(of: path).map { entries[$0].command } }
+  package subscript(path: [String]) -> Command? { indices[path].map { entries[$0].command } }
 
   /// The words that can follow a path, each once and in byte order.
   package func words(after path: [String]) -> [String] {
@@ -41,7 +50,7 @@ package struct CommandTree<Command: Sendable>: Sendable {
       .reduce(into: []) { if $0.last != $1 { $0.append($1) } }
   }
 
-  package func hasSubcommands(_ path: [String]) -> Bool { !words(after: path).isEmpty }
+  package func hasSubcommands(_ path: [String]) -> Bool { parents.contains(path) }
 
   /// Follows the first words of a line, up to one that is not a subcommand.
   package func match(_ words: [String]) -> Match {
@@ -76,20 +85,13 @@ package struct CommandTree<Command: Sendable>: Sendable {
     return lines.isEmpty ? "" : "\n\nDid you mean this?\n" + lines.joined()
   }
 
-  private func index(of path: [String]) -> Int? {
-    entries.firstIndex {
-      $0.path == path
-        || $0.aliases.contains(path.last ?? "") && $0.path.dropLast() == path.dropLast()
-    }
-  }
-
   /// - Parameter next: returns the index of the argument that can be the next subcommand.
   private func walk(_ line: [String], next: (Match) -> Int?) -> Match {
     var match = Match(arguments: line)
     while let position = next(match) {
       let word: String = match.arguments[position]
       let path: [String] = match.path + [groupAliases[word] ?? word]
-      let entry = index(of: path).map { entries[$0] }
+      let entry = indices[path].map { entries[$0] }
       guard entry != nil || hasSubcommands(path) else {
         match.firstArgument = word
         break

@@ -193,7 +193,7 @@ let tutor: [Target] = layer(
       embedsData: true),
     library("Lessons", ["Console", "Markdown"]),
     .target(
-      name: "Transcripts", dependencies: ["Lessons"], swiftSettings: neverOptimized + testable,
+      name: "Transcripts", dependencies: ["Lessons"], swiftSettings: testable,
       plugins: ["GeneratedSourcesPlugin"]),
     library("Web", ["Transcripts"], testable, embedsData: true),
     library("Platform", ["Messages"]),

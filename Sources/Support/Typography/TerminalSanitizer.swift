@@ -5,7 +5,7 @@ package enum TerminalSanitizer {
   ///
   /// Newlines and tabs stay. With `keepingColors` sequences that only colour or emphasise stay as well.
   package static func text(_ text: String, keepingColors: Bool = false) -> String {
-    guard text.utf8.contains(where: isSuspicious) else { return text }
+    guard text.unicodeScalars.contains(where: isControl) else { return text }
     var result = String.UnicodeScalarView()
     var rest = text.unicodeScalars[...]
     while let scalar = rest.popFirst() {
@@ -46,10 +46,8 @@ package enum TerminalSanitizer {
       .replacing("\t", with: " ")
   }
 
-  /// True when a byte may belong to a control or bidi character: most text has none and is passed on unchanged.
-  private static func isSuspicious(_ byte: UInt8) -> Bool {
-    byte < 0x20 && byte != 10 && byte != 9 || byte == 0x7F || byte == 0xC2 || byte == 0xD8
-      || byte == 0xE2
+  private static func isControl(_ scalar: Unicode.Scalar) -> Bool {
+    scalar.value < 0x20 ? scalar != "\n" && scalar != "\t" : isHidden(scalar)
   }
 
   /// DEL, C1, and what turns the direction of writing round (Unicode's Bidi_Control).

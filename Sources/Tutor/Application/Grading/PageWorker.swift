@@ -6,7 +6,7 @@ import Tree
 /// The child process of `transcript convert --to html`, which replays within the limits of `grade`.
 ///
 /// It reads one JSON line, `{"transcript", "stop", "reason"}`, and writes `{"at"}` before each
-/// input and `{"page"}` at the end.
+/// input. At the end it writes `{"pageLines"}`, followed by that many lines of HTML.
 enum PageWorker {
   private enum Outcome {
     case page(String)
@@ -24,7 +24,8 @@ enum PageWorker {
     let page = TranscriptPages.replayed(transcript, factory, stop: stop) { number, _ in
       ChildProcess.reply(["at": .int(Int64(number))])
     }
-    ChildProcess.reply(["page": .string(page)])
+    ChildProcess.reply(["pageLines": .int(Int64(page.utf8.count { $0 == 10 } + 1))])
+    try FileDescriptor.standardOutput.write(page + "\n")
   }
 
   /// The parent's side. If the child exceeds a limit, a second one replays the inputs before that.
@@ -55,6 +56,7 @@ enum PageWorker {
     process.send(job.json(escapingHTML: false))
     var input = 0
     var isLate = false
+    var page: (lines: [String], count: Int?) = ([], nil)
     while !isLate {
       guard process.output.poll(milliseconds: 1_000) else {
         isLate = .now > deadline
@@ -62,11 +64,15 @@ enum PageWorker {
       }
       guard process.receive() else { break }
       while let line = process.nextLine() {
-        guard let message = try? Value(json: line) else { continue }
-        if let number = message["at"]?.int { input = Int(number) }
-        if let html = message["page"]?.string {
+        if page.count != nil {
+          page.lines.append(line)
+        } else if let message = try? Value(json: line) {
+          if let number = message["at"]?.int { input = Int(number) }
+          page.count = message["pageLines"]?.int.map { Int($0) }
+        }
+        if page.lines.count == page.count {
           process.end(isKilled: false)
-          return .page(html)
+          return .page(page.lines.joined(separator: "\n"))
         }
       }
     }

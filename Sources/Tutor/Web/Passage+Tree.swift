@@ -18,6 +18,7 @@ extension Passage {
       ["kind": "choice", "marker": .harmless(letter), "parts": parts.tree]
     case .change(let time, let sentence):
       ["kind": "change", "marker": .harmless(time), "text": .harmless(sentence)]
+    case .picture(let sentences): ["kind": "picture", "text": .harmless(sentences)]
     case .table(let table):
       [
         "kind": "table", "rows": .array(table.rows.map { .array($0.map(\.tree)) }),

@@ -47,12 +47,14 @@ struct PageChangeScenes {
           let found = end.scenes(at: change, like: present, isAboutDocker: isAboutDocker)
         {
           tree = ViewFrame.tree(of: found, at: change)
+          tree["picture"] = frame.picture(in: end, at: change, isReverted: true)
         } else {
           let console: Console = end.moved(to: change, after: previous)
           previous = console
           replayCount += 1
           tree = ViewFrame.tree(
             of: console.scenes(since: nil, isAboutDocker: isAboutDocker), at: change)
+          tree["picture"] = frame.picture(in: console, at: change)
           if hasPacket { tree["packet"] = console.packetScene(&cache) }
         }
         scenes = pool.add(tree)

@@ -15,6 +15,10 @@ package struct ViewFrame: Sendable {
   private let earlier: (any Session)?
   /// Nil leaves the choice to the world, which a quiz or an exam may not have built yet.
   private let choice: SceneKind?
+  /// True if the picture is shown instead of that scene.
+  private let isFocused: Bool
+  /// The picture that a typed line asked for or suggests, in place of the lesson's.
+  private let requested: Framing?
 
   package init(_ session: any Session, input: String, previous: ViewFrame?) {
     number = previous.map { $0.number + 1 } ?? 0
@@ -22,6 +26,7 @@ package struct ViewFrame: Sendable {
     self.session = session
     earlier = previous?.session
     choice = Self.choose(for: session, input: input, previous: previous)
+    (isFocused, requested) = Self.chooseFocus(for: session, input: input, previous: previous)
   }
 
   /// The console whose world is shown.
@@ -32,6 +37,7 @@ package struct ViewFrame: Sendable {
 
   /// The scene to show: never `docker`, which is a variant of `cluster`.
   package var scene: SceneKind {
+    if isFocused { return .focus }
     if Self.builtConsole(of: session)?.traceWalk != nil { return .packet }
     let kind = choice ?? console.suitableScene
     return kind == .docker ? .cluster : kind
@@ -67,8 +73,19 @@ package struct ViewFrame: Sendable {
     tree["objects"] = scenes.objects.tree
     tree["requests"] = .array(scenes.requests)
     tree["packet"] = console.packetScene(&cache)
+    tree["picture"] = picture(in: console, at: console.steppedChange)
+    tree["isFramed"] = .bool(focus.framing?.subjects.isEmpty == false)
+    tree["pause"] = session.shownWalkPause.map { .string($0.id) }
     changes?.add(to: &tree, language)
     return tree
+  }
+
+  private var focus: Focus { requested.map(Focus.init) ?? session.focus }
+
+  /// - Parameter isReverted: takes the objects at the change from the history of the console's store.
+  func picture(in console: Console, at change: VisibleChange?, isReverted: Bool = false) -> Value {
+    let illustrator = Illustrator(console, focus.at(change), revertedTo: isReverted ? change : nil)
+    return .array(illustrator.cards.map(\.tree))
   }
 
   var changes: FrameChanges {
@@ -85,6 +102,7 @@ package struct ViewFrame: Sendable {
     var tree: Value = Self.tree(
       of: console.scenes(since: nil, isAboutDocker: isAboutDocker), at: change)
     tree["packet"] = console.packetScene
+    tree["picture"] = picture(in: console, at: change)
     return tree
   }
 
@@ -159,7 +177,8 @@ package struct ViewFrame: Sendable {
     -> SceneKind?
   {
     let lesson = session.lessonPosition?.lesson
-    guard let previous, previous.session.itemIndex == session.itemIndex else {
+    guard let previous, previous.isAtScreen(of: session) else {
+      if let named = session.namedScene, named != .focus { return named }
       if let lesson { return lesson.scene(ofStep: session.itemIndex) }
       return session.mode == .sandbox ? session.console.suitableScene : nil
     }
@@ -175,5 +194,35 @@ package struct ViewFrame: Sendable {
     guard line == "map" else { return asked }
     let suitable = console.suitableScene
     return suitable == .docker && previous.choice != .docker ? .cluster : suitable
+  }
+
+  private func isAtScreen(of other: any Session) -> Bool {
+    session.itemIndex == other.itemIndex && session.shownWalkPause?.id == other.shownWalkPause?.id
+  }
+
+  /// A step or a pause shows its picture when it begins. `picture` and a `why` that finds a cause
+  /// replace it, `map` and `trace` leave it, and other lines suggest one where the lesson has none.
+  private static func chooseFocus(for session: any Session, input: String, previous: ViewFrame?)
+    -> (isFocused: Bool, requested: Framing?)
+  {
+    let isNamed: Bool = session.namedScene == .focus
+    guard let previous, previous.isAtScreen(of: session) else { return (isNamed, nil) }
+    let line: String = input.trimmed
+    guard let console = builtConsole(of: session), let earlier = builtConsole(of: previous.session)
+    else { return (isNamed, nil) }
+    let verb: Substring = line.prefix { $0 != " " }
+    if ["map", "trace"].contains(verb), session.exit == 0 { return (false, nil) }
+    if line == "picture" { return (true, nil) }
+    if let framing = Framing(suggestedBy: line, in: console),
+      session.focus.framing == nil || ["picture", "why"].contains(verb)
+    {
+      return (true, framing)
+    }
+    return console.isUnchanged(since: earlier)
+      ? (previous.isFocused, previous.requested)
+      : (
+        isNamed || previous.isFocused && previous.requested != nil && console.isLookingBack,
+        console.isLookingBack ? previous.requested : nil
+      )
   }
 }

@@ -137,3 +137,12 @@ extension World {
     }
   }
 }
+
+extension World {
+  /// A copy with the objects of another moment. It can be read but not stepped.
+  package func showing(_ store: Store) -> World {
+    var world: World = self
+    world.api.store = store
+    return world
+  }
+}

@@ -84,13 +84,13 @@ extension Console {
     if count > 0, let command = log.command(ofChange: count - 1) {
       let change: VisibleChange = log.changes[count - 1]
       text += row(change, number: count - command.changes.lowerBound, since: command.at)
-      text += picture(of: change.subject)
+      text += picture(at: change)
       if let cause = cause(of: change, in: log.world) {
         text += labeled(cause.label, cause.text)
       }
     } else {
       text += Text("Nothing has changed yet.\n", "还没有任何变化。\n")[language]
-      text += picture(of: log.changes[0].subject)
+      text += picture(at: log.changes[0])
     }
     // A change that has not happened yet is not given away.
     guard count < log.changes.count, log.changes[count].place <= timeline.branch.tip,
@@ -159,9 +159,9 @@ extension Console {
     }
   }
 
-  package func picture(of subject: VisibleChange.Subject) -> String {
-    ChangePicture(world: world, language: language)
-      .text(of: subject, columns: columns, isAccessible: isAccessible)
+  /// With its sentence, its cause and the next change, a picture must fit 24 rows.
+  private func picture(at change: VisibleChange) -> String {
+    CardText(Illustrator(self, focus.at(change)).cards, for: self).text(rows: 10)
   }
 
   // MARK: The list

@@ -224,7 +224,7 @@ extension Object where K == Node {
 }
 
 extension DockerContainer {
-  fileprivate var condition: Panorama.Health {
+  var condition: Panorama.Health {
     switch state {
     case .running:
       health?.status == .unhealthy ? .down : health?.status == .starting ? .pending : .ok

@@ -1,6 +1,7 @@
 import Cluster
 import Resources
 import Simulation
+import Store
 import Tree
 
 // Visible changes for the web view. Nothing here changes the console.
@@ -63,9 +64,7 @@ extension Console {
     -> Scenes?
   {
     let number: Int = change.place.events - 1
-    guard let entry = world.journal[number], entry.id == change.event,
-      let store = world.api.store.reverted(to: entry.revisions.upperBound - 1)
-    else { return nil }
+    guard let store = store(at: change) else { return nil }
     var api: APIServer = world.api
     api.store = store
     let census = PodCensus(api)
@@ -79,6 +78,28 @@ extension Console {
       cluster: cluster.panorama, objects: objects,
       requests: RequestLog(self, in: world, cluster).arrows(ofEvent: number),
       machines: present.machines)
+  }
+
+  /// The store just after a change; nil if its history does not go back that far.
+  func store(at change: VisibleChange) -> Store? {
+    guard let entry = world.journal[change.place.events - 1], entry.id == change.event
+    else { return nil }
+    return world.api.store.reverted(to: entry.revisions.upperBound - 1)
+  }
+
+  /// False if an overview scene has no place for this kind of subject.
+  package func draws(_ subject: VisibleChange.Subject, in scene: SceneKind) -> Bool {
+    guard scene != .focus, scene != .packet else { return true }
+    switch subject {
+    case .layer, .image, .volume: return false
+    case .object(let kind, let key) where world.api.store.get(kind, key) != nil:
+      let scenes: Scenes = scenes(since: nil, isAboutDocker: false)
+      // The page switches to the overview that has the subject.
+      return (scenes.cluster.things + scenes.objects.things).contains {
+        sceneNames(of: subject).contains($0.id)
+      }
+    default: return true
+    }
   }
 
   /// The names that a subject may have in a scene, the best first. See `SceneSubject` in the scripts.

@@ -7,6 +7,10 @@ package enum SceneKind: String, Sendable, CaseIterable {
   case cluster, objects, packet
   /// The cluster scene without Kubernetes, as long as the learner runs no pods.
   case docker
+  /// The cards of a `Framing`, which a lesson chooses with `picture` and not with `scene`.
+  case focus
+
+  package static let allCases: [SceneKind] = [.cluster, .objects, .packet, .docker]
 }
 
 /// The cluster scene, the objects scene, and the requests that are drawn on the first.

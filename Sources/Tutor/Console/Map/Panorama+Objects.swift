@@ -64,7 +64,7 @@ extension Panorama {
     }
   }
 
-  private static func health(of record: any Record, state: String) -> Health {
+  static func health(of record: any Record, state: String) -> Health {
     if record.isBeingDeleted { return .pending }
     switch record {
     case let pod as Object<Pod>:

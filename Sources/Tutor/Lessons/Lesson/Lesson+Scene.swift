@@ -11,17 +11,14 @@ extension Lesson {
     return suggested == .cluster && scene == .docker ? .docker : suggested
   }
 
-  /// A definition without its `scene` fields, which change neither the terminal's output nor a grade.
-  static func withoutScenes(_ definition: Value) -> Value {
-    var definition = definition
-    definition["scene"] = nil
-    definition["steps"] = definition["steps"]?.array.map { steps in
-      .array(
-        steps.map { step in
-          var step = step
-          step["scene"] = nil
-          return step
-        })
+  /// A definition without one field of the lesson, its steps and their pauses.
+  static func removing(_ field: String, from definition: Value) -> Value {
+    guard definition.object != nil else { return definition }
+    var definition: Value = definition
+    definition[field] = nil
+    for list in ["steps", "pauses"] {
+      guard let items = definition[list]?.array else { continue }
+      definition[list] = .array(items.map { removing(field, from: $0) })
     }
     return definition
   }
@@ -45,4 +42,35 @@ extension Step {
 extension Walkthrough {
   /// The index of the step on the screen: an earlier one after `previous`.
   package var itemIndex: Int { shownPause.map { pastPauses[$0].index } ?? index }
+}
+
+// The picture of the step or the pause on the screen.
+extension Walkthrough {
+  /// The pause on the screen: an earlier one after `previous`.
+  package var shownWalkPause: Walk.Pause? {
+    guard case .paused(let number) = shownPause.map({ pastPauses[$0].phase }) ?? phase
+    else { return nil }
+    return lesson.steps[itemIndex].walkPauses[number]
+  }
+
+  package var focus: Focus {
+    guard !isFree || shownPause != nil else { return Focus() }
+    let step: Step = lesson.steps[itemIndex]
+    let last: Framing? = phase == .over && shownPause == nil ? step.walkPauses.last?.framing : nil
+    var focus = Focus(shownWalkPause?.framing ?? step.framing ?? last)
+    guard shownPause == nil, isAtPause else { return focus }
+    focus.subject = console.world.journal[walkState.position.event].flatMap(console.subject(of:))
+    return focus.at(pausedChange?.change)
+  }
+
+  /// The scene that the pause or the step names, or `focus` for its picture. Nil leaves the choice
+  /// to `Lesson.scene(ofStep:)`.
+  package var namedScene: SceneKind? {
+    let (step, pause): (Step, Walk.Pause?) = (lesson.steps[itemIndex], shownWalkPause)
+    if let scene = pause?.scene { return scene }
+    if pause?.framing != nil { return .focus }
+    if let scene = step.scene { return scene }
+    let isAfterEvent: Bool = (pause ?? (phase == .over ? step.walkPauses.last : nil))?.event != nil
+    return focus.framing != nil || isAfterEvent ? .focus : nil
+  }
 }

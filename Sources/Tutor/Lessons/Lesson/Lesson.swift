@@ -79,6 +79,8 @@ package struct Step: Sendable {
   let marks: [String]
   /// The web view's scene, if the step names one.
   let scene: SceneKind?
+  /// What the picture shows, except at pauses that have their own.
+  let framing: Framing?
   /// Where the step stands in `lesson.yaml`.
   package let line: Int?
   /// True if it only holds the place of a step that `check` cannot run, because of a problem in the log.

@@ -23,25 +23,21 @@ extension Step {
     before = try entry["before"]?.lines() ?? []
     marks = try entry["mark"]?.lines() ?? []
     scene = try entry["scene"]?.scene()
+    framing = try entry["picture"]?.framing()
     isDiagnosis = try entry["diagnosis"]?.flag() ?? false
     let kind = try entry.required("kind").choice(Kind.self)
     self.kind = kind
     points = kind == .predict ? 0 : statedPoints ?? kind.points
     switch kind {
     case .text:
-      try entry.only("id", "kind", "world", "before", "needs", "claims", "proves", "mark", "scene")
+      try entry.only(Self.fields)
       content = .text
     case .walk:
-      try entry.only(
-        "id", "kind", "world", "before", "needs", "claims", "proves", "mark", "scene", "run",
-        "then", "pauses")
+      try entry.only(Self.fields + ["run", "then", "pauses"])
       content = .walk(try Walk(entry))
     case .predict, .question:
       try entry.only(
-        "id", "kind", "world", "before", "needs", "claims", "proves", "mark", "scene", "points",
-        "form",
-        "experiment", "answer", "wrong", "diagnosis"
-      )
+        Self.fields + ["points", "form", "experiment", "answer", "wrong", "diagnosis"])
       let question = try Question(entry)
       if kind == .predict, question.experiment.isEmpty {
         throw entry.problem("a prediction needs an experiment: the commands that reveal the answer")
@@ -49,13 +45,15 @@ extension Step {
       content = kind == .predict ? .predict(question) : .question(question)
     case .task:
       try entry.only(
-        "id", "kind", "world", "before", "needs", "claims", "proves", "mark", "scene", "points",
-        "checks",
-        "hints",
-        "solution", "others", "attempts", "diagnosis")
+        Self.fields + ["points", "checks", "hints", "solution", "others", "attempts", "diagnosis"])
       content = .task(try Task(entry))
     }
   }
+
+  /// The fields of every kind of step.
+  private static let fields: [String] = [
+    "id", "kind", "world", "before", "needs", "claims", "proves", "mark", "scene", "picture",
+  ]
 
   /// The fields that decide the state in which the next step starts.
   static let setupFields: [String] = ["world", "before", "run", "then", "experiment", "solution"]
@@ -65,7 +63,7 @@ extension Step {
     id = entry["id"]?.value.brief ?? entry.path
     (kind, content, points, legacyPredictionPoints) = (.text, .text, 0, 0)
     (needs, claims, proves, marks) = ([], [], [], [])
-    (world, worldName, scene) = (step?.world, nil, nil)
+    (world, worldName, scene, framing) = (step?.world, nil, nil, nil)
     before = step.map { $0.before + $0.lines } ?? []
     line = entry.line
     (isStandIn, isDiagnosis) = (true, false)
@@ -75,6 +73,11 @@ extension Step {
 extension Entry {
   func scene() throws(LessonProblem) -> SceneKind? {
     try recovering { () throws(LessonProblem) in try choice(SceneKind.self) }
+  }
+
+  /// The words of a `picture` field, as one string or as a list.
+  func framing() throws(LessonProblem) -> Framing {
+    Framing(words: try lines().flatMap { $0.split(separator: " ").map(String.init) })
   }
 }
 

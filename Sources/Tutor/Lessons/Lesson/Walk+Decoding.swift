@@ -24,7 +24,9 @@ extension Walk {
 
 extension Walk.Pause {
   fileprivate init(_ entry: Entry) throws(LessonProblem) {
-    try entry.only("id", "event", "hop", "claims", "predict", "inspect")
+    try entry.only("id", "event", "hop", "claims", "predict", "inspect", "scene", "picture")
+    scene = try entry["scene"]?.scene()
+    framing = try entry["picture"]?.framing()
     id = try entry.required("id").identifier()
     if let words = try entry["hop"]?.string() {
       stop = .hop(words.split(separator: " ").map(String.init))

@@ -8,6 +8,8 @@ package struct Walk: Sendable {
     package let claims: [Check]
     package let prediction: Prediction?
     package let inspection: Inspection?
+    let scene: SceneKind?
+    let framing: Framing?
 
     /// The event that time stops at; nil at a hop.
     var event: EventPattern? { if case .event(let event) = stop { event } else { nil } }

@@ -9,6 +9,8 @@ package indirect enum Passage: Hashable, Sendable {
   case choice(letter: String, [Inline])
   /// A visible change, with the simulated time since the walk began.
   case change(time: String, sentence: String)
+  /// The sentences of a picture, for a page that draws the picture itself.
+  case picture(String)
   case table(MarkdownTable)
   case code([String])
   case command(String)

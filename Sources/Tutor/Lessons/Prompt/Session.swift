@@ -98,6 +98,9 @@ package protocol Session: Sendable {
   var viewedSolutions: [String] { get }
   var isPredictingAtPause: Bool { get }
   var pausedChange: (change: VisibleChange, unseen: [VisibleChange])? { get }
+  var shownWalkPause: Walk.Pause? { get }
+  var focus: Focus { get }
+  var namedScene: SceneKind? { get }
 
   // MARK: Quizzes and exams
 
@@ -136,6 +139,9 @@ extension Session {
   package var viewedSolutions: [String] { [] }
   package var isPredictingAtPause: Bool { false }
   package var pausedChange: (change: VisibleChange, unseen: [VisibleChange])? { nil }
+  package var shownWalkPause: Walk.Pause? { nil }
+  package var focus: Focus { Focus() }
+  package var namedScene: SceneKind? { nil }
   package var quizQuestion: QuizQuestion? { nil }
   package var tasks: [ExamTask] { [] }
   package var referenceInputs: [String]? { nil }

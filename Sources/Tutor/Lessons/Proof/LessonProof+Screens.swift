@@ -26,6 +26,7 @@ extension LessonProof {
     }
     let place = "\(step.id) (\(walkthrough.language.rawValue), \(Self.name(of: walkthrough)))"
     count("screens")
+    checkPicture(walkthrough)
     let limit = Self.rows - (walkthrough.pastPauses.count == 1 ? Self.remarkRows : 0)
     if rows > limit {
       fail(

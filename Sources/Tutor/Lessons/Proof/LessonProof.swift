@@ -10,6 +10,8 @@ struct LessonProof {
   private(set) var proof: CheckReport
   /// The marks that have matched a line of output.
   var shownMarks: [(step: String, mark: String)] = []
+  /// The step, the pause and the word of each subject that a picture has shown.
+  var drawnSubjects: Set<[String]> = []
 
   private init(_ lesson: Lesson, id: String, isStrict: Bool, isBuiltIn: Bool) {
     self.isBuiltIn = isBuiltIn
@@ -33,6 +35,7 @@ struct LessonProof {
     }
     for language in lesson.languages { work.play(in: language) }
     if work.isSound { work.checkMarks() }
+    if work.isSound { work.checkPictureSubjects() }
     if work.isSound { work.wander() }
     return work.proof
   }

@@ -17,7 +17,9 @@ package struct Content: Sendable {
   package init(_ lesson: Lesson, in files: LessonFiles) {
     subject = Self.subject(ofLesson: lesson.id)
     folder = lesson.folder
-    let definition: Value = files.withCourseDefaults(Lesson.withoutScenes(lesson.definition.value))
+    // Scenes change neither the terminal's output nor a grade.
+    let definition: Value = files.withCourseDefaults(
+      Lesson.removing("scene", from: lesson.definition.value))
     definitions = [(lesson.folder + "/lesson.yaml", definition)]
     texts = lesson.texts
     self.files = files

@@ -14,7 +14,9 @@ package struct Revision: Hashable, Sendable {
   package init(_ content: Content) throws(LessonProblem) {
     folder = content.folder
     var entries = Fields()
-    for (path, value) in content.definitions { entries[path] = Self.withoutProse(value) }
+    for (path, value) in content.definitions {
+      entries[path] = Self.withoutProse(Lesson.removing("picture", from: value))
+    }
     for text in content.texts { entries[text.path] = .string(Self.withoutProse(text)) }
     for path in content.attachments { entries[path] = .string(try content.files.text(path)) }
     self.entries = entries

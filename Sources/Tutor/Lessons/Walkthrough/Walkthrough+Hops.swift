@@ -15,13 +15,7 @@ extension Walkthrough {
     phase = .paused(pause)
     console.traceWalk = trace
     beginPause(walk.pauses[pause])
-    showStop(at: pause, walk)
-  }
-
-  private mutating func showStop(at pause: Int, _ walk: Walk) {
-    showHop(walk)
-    show(part: "pause " + walk.pauses[pause].id)
-    sayWhatIsWanted()
+    showStop()
   }
 
   /// The page of the hop where the walk is.
@@ -38,7 +32,7 @@ extension Walkthrough {
     guard let trace = console.traceWalk, trace.position < walkState.hop else { return false }
     console.traceWalk = nil
     takeUpTrace()
-    showStop(at: pause, walk)
+    showStop()
     return true
   }
 

@@ -2,13 +2,16 @@ import Cluster
 import Console
 
 extension Walkthrough {
+  /// True while time stands at the event of a walk's pause.
+  var isAtPause: Bool {
+    guard currentPause?.event != nil, let stop = walkState.stop else { return false }
+    return stop.branch == console.timeline.current && stop.place.events == console.eventCount
+  }
+
   /// While time stands at a walk's pause: its change, and the later ones of the same event, which
   /// the learner has not seen yet.
   package var pausedChange: (change: VisibleChange, unseen: [VisibleChange])? {
-    guard case .paused(let number) = phase, let pattern = currentWalk?.pauses[number].event,
-      let stop = walkState.stop, stop.branch == console.timeline.current,
-      stop.place.events == console.eventCount
-    else { return nil }
+    guard isAtPause, let pattern = currentPause?.event else { return nil }
     let changes: [VisibleChange] = console.visibleChanges(ofEvent: walkState.position.event)
     guard let index = pausedIndex(in: changes, pattern) else { return nil }
     return (changes[index], Array(changes[(index + 1)...]))

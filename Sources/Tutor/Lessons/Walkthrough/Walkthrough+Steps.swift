@@ -164,13 +164,7 @@ extension Walkthrough {
 
   /// The current pause of a walk, if there is one, and what to type.
   mutating func showPause() {
-    if case .paused(let pause) = phase, let walk = currentWalk {
-      page { $0.blank() }
-      if case .hop = walk.pauses[pause].stop { showHop(walk) }
-      showChange(at: walk.pauses[pause])
-      show(part: "pause " + walk.pauses[pause].id)
-    }
-    sayWhatIsWanted()
+    if currentPause == nil { sayWhatIsWanted() } else { showStop() }
   }
 
   mutating func sayWhatIsWanted() {

@@ -1,7 +1,6 @@
 import Cluster
 import Console
 import Resources
-import Typography
 
 /// Walks: something happens, and time stops at the changes that have names.
 extension Walkthrough {
@@ -102,49 +101,7 @@ extension Walkthrough {
     walkState.position = position
     console.stand()
     beginPause(walk.pauses[pause])
-    showStop(pause, walk)
-  }
-
-  /// Shows the change at the last stop, and the lesson's text about it.
-  private mutating func showStop(_ pause: Int, _ walk: Walk) {
-    guard !isHeadless else { return }
-    showChange(at: walk.pauses[pause])
-    show(part: "pause " + walk.pauses[pause].id)
-    sayWhatIsWanted()
-  }
-
-  /// The sentence and the picture of the last stop.
-  mutating func showChange(at pause: Walk.Pause) {
-    guard !isHeadless, let pattern = pause.event,
-      let entry = console.world.journal[walkState.position.event]
-    else { return }
-    let changes: [VisibleChange] = ChangeReader(console.world).changes(in: entry)
-    let change: VisibleChange? = pausedIndex(in: changes, pattern).map { changes[$0] }
-    let head: String = "  " + Console.elapsed(from: walkState.startedAt, to: entry.at) + "  "
-    let sentence: String = change?.sentence[language] ?? console.plainSentence(for: entry)
-    let lines: [String] = sentence.wrapped(
-      width: console.columns, indent: head, continuation: String(repeating: " ", count: head.count))
-    let subject: VisibleChange.Subject? = change?.subject ?? console.subject(of: entry)
-    let picture: String = subject.map(console.picture) ?? ""
-    let field: String = pattern.path.map { difference(at: $0, in: entry) } ?? ""
-    page { page in
-      page.add(.change(time: head.trimmed, sentence: sentence)) {
-        $0.verbatim(.emphasis, lines.map { $0 + "\n" }.joined())
-      }
-      page.verbatim(.note, field)
-      page.verbatim(.text, picture + "\n")
-    }
-  }
-
-  /// The old and new value of the field that a pause waits for.
-  private func difference(at path: String, in entry: JournalEntry) -> String {
-    for change in entry.revisions.compactMap({ console.world.api.store.change($0) }) {
-      let values: [String] = [change.old, change.new].map { $0?.tree.value(at: path)?.brief ?? "-" }
-      guard values[0] != values[1] else { continue }
-      return console.aloud("\(path): \(values[0]) -> \(values[1])").truncated(to: 160)
-        .hanging(behind: "    ", width: console.columns)
-    }
-    return ""
+    showStop()
   }
 
   /// Enter after `back` or `rewind`: returns to the stop that the learner left; false when already there or beyond.
@@ -157,7 +114,7 @@ extension Walkthrough {
       console.timeline.go(to: stop.place)
       // After an inspection that rewinds, the learner has asked to continue.
       guard walkState.isWaiting || walk.pauses[pause].inspection == nil else { return false }
-      showStop(pause, walk)
+      showStop()
       return true
     }
     guard !timeline.includes(stop.place, of: stop.branch) else { return false }

@@ -181,6 +181,7 @@ package struct Walkthrough: Sendable {
     running = line
     lastLine = line
     console.hidesCauses = isDiagnosing
+    if !isHeadless { console.focus = focus }
     console.submit(line)
   }
 

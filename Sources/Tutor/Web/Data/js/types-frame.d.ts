@@ -51,7 +51,7 @@ interface VisibleChange {
 }
 
 /** A transcript page has the packet scene only if it is the frame's `scene`. */
-type ChangeScenes = Pick<Frame, "cluster" | "objects" | "requests"> & Partial<Pick<Frame, "packet">>;
+type ChangeScenes = Pick<Frame, "cluster" | "objects" | "requests" | "picture"> & Partial<Pick<Frame, "packet">>;
 
 interface Frame {
   /** The input's changes, without the one that the terminal stopped at. */
@@ -68,4 +68,43 @@ interface Frame {
   lacksScenes?: boolean;
   /** The same for the packet scene alone. */
   lacksPacket?: boolean;
+}
+
+/** One thing in the Focus scene. Card.swift produces it and leaves out empty fields. */
+interface Card {
+  /** As in the other scenes, if they have the thing. A thing can have several cards. */
+  id: string;
+  kind?: string;
+  name?: string;
+  state?: string;
+  health?: Thing["health"];
+  facts?: CardFact[];
+  /** What is inside it, in order: a pod's containers, a node's pods, an image's layers. */
+  parts?: Card[];
+  /** What it owns or leads to. */
+  children?: Card[];
+  /** The label of the arrow from its parent, which may be empty. Absent if the parent owns it. */
+  arrow?: string;
+  /** True for the subject of the current change. */
+  isMarked?: boolean;
+  /** The root cause that `why` found. */
+  cause?: string;
+}
+
+interface CardFact {
+  label?: string;
+  text?: string;
+  tone?: "match" | "mismatch";
+  /** A short token, such as a label or an image. */
+  isTag?: boolean;
+  /** Percent of a capacity: the used share, and perhaps the share that is asked for on top of it. */
+  meter?: number[];
+}
+
+interface Frame {
+  picture: Card[];
+  /** True if a lesson or a command names the picture's subjects. */
+  isFramed: boolean;
+  /** The ID of the walk's pause. */
+  pause?: string;
 }

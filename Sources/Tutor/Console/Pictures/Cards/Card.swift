@@ -1,0 +1,75 @@
+import Resources
+import Tree
+
+/// One thing in a picture. The terminal draws it as a row (`CardText`), and the page as a box.
+package struct Card: Hashable, Sendable {
+  package struct Fact: Hashable, Sendable {
+    package enum Tone: String, Sendable { case match, mismatch }
+
+    /// What the text is, such as `cpu`; empty if the text speaks for itself.
+    var label: String = ""
+    var text: String
+    var tone: Tone?
+    /// True for a short token, such as a label or an image, which the page draws as a chip.
+    var isTag: Bool = false
+    /// The used share of a capacity and the share that is asked for on top of it, in percent.
+    var meter: [Int] = []
+  }
+
+  /// The same as the thing's ID in the scenes. A thing can have several cards in one picture.
+  var id: String
+  /// Empty for a note, such as the count of what is left out.
+  var kind: String
+  var name: String
+  var state: String = ""
+  var health: Panorama.Health?
+  var facts: [Fact] = []
+  /// What is inside it, in order: a pod's containers, a node's pods, an image's layers.
+  var parts: [Card] = []
+  /// What it owns or leads to.
+  var children: [Card] = []
+  /// The label of the arrow from its parent, which may be empty; nil if the parent owns it.
+  var arrow: String?
+  /// True for the subject of the current change.
+  var isMarked: Bool = false
+  /// The root cause that `why` found, if this thing has it.
+  var cause: String = ""
+
+  init(_ kind: String, _ name: String, id: String? = nil, state: String = "") {
+    (self.id, self.kind, self.name, self.state) = (id ?? kind + " " + name, kind, name, state)
+  }
+
+  /// The card and all below it.
+  var all: [Card] { [self] + (parts + children).flatMap(\.all) }
+
+  mutating func update(_ change: (inout Card) -> Void) {
+    change(&self)
+    for index in parts.indices { parts[index].update(change) }
+    for index in children.indices { children[index].update(change) }
+  }
+
+  /// A `Card` of `Web/Data/js/types-frame.d.ts`.
+  package var tree: Value {
+    let facts: [Value] = facts.map {
+      Self.object([
+        ("label", .string($0.label)), ("text", .string($0.text)), ("isTag", .bool($0.isTag)),
+        ("tone", .string($0.tone?.rawValue ?? "")),
+        ("meter", .array($0.meter.map { .int(Int64($0)) })),
+      ])
+    }
+    var tree: Value = Self.object([
+      ("id", .string(id)), ("kind", .string(kind)), ("name", .string(name)),
+      ("state", .string(state)), ("health", .string(health?.rawValue ?? "")),
+      ("facts", .array(facts)), ("parts", .array(parts.map(\.tree))),
+      ("children", .array(children.map(\.tree))), ("isMarked", .bool(isMarked)),
+      ("cause", .string(cause)),
+    ])
+    tree["arrow"] = arrow.map(Value.string)
+    return tree
+  }
+
+  /// An object without its empty fields.
+  private static func object(_ fields: [(String, Value)]) -> Value {
+    .object(Fields(fields.filter { ![.string(""), .array([]), .bool(false)].contains($0.1) }))
+  }
+}

@@ -1,0 +1,147 @@
+import Resources
+import Typography
+
+/// Draws cards as rows of text.
+package struct CardText {
+  private struct Row {
+    /// The branch of a tree, before the first cell.
+    var branch: String = ""
+    var cells: [String]
+    var isMarked: Bool = false
+    /// The index of the row that this one is drawn under.
+    var parent: Int?
+  }
+
+  private let language: Language
+  private let columns: Int
+  private let isAccessible: Bool
+  private var rows: [Row] = []
+
+  package init(_ cards: [Card], for console: Console) {
+    (language, columns, isAccessible) = (console.language, console.columns, console.isAccessible)
+    for card in cards { add(card, branch: "", indent: "", parent: nil) }
+  }
+
+  /// The picture in at most this many rows, or as sentences.
+  package func text(rows limit: Int) -> String {
+    let rows: [Row] = trimmed(to: limit)
+    guard !isAccessible else { return sentences(rows) }
+    var lines: [String] = Self.lines(rows) { $0 }
+    if lines.contains(where: { $0.displayWidth > columns - 4 }) {
+      lines = Self.lines(rows, cell: Self.short)
+    }
+    return zip(rows, lines).map { row, line in
+      // A row that the columns make too wide gives up its alignment before its facts.
+      let fitted: String =
+        line.displayWidth > columns - 4 ? Self.lines([row], cell: Self.short)[0] : line
+      return (row.isMarked ? "  » " : "    ") + fitted.truncated(to: columns - 4) + "\n"
+    }.joined()
+  }
+
+  /// The whole picture for a screen reader.
+  package var sentences: String { sentences(rows) }
+
+  private func sentences(_ rows: [Row]) -> String {
+    rows.map { row in
+      (row.isMarked ? Text("Changed: ", "有变化：")[language] : "")
+        + row.cells.filter { !$0.isEmpty }.joined(separator: ", ") + "\n"
+    }.joined()
+  }
+
+  private mutating func add(_ card: Card, branch: String, indent: String, parent: Int?) {
+    let title: String = [
+      card.arrow.map { $0.isEmpty ? "" : $0 + " →" } ?? "", card.kind, card.name,
+    ]
+    .filter { !$0.isEmpty }.joined(separator: " ")
+    let index: Int = rows.count
+    var row = Row(
+      branch: branch, cells: [title, card.state], isMarked: card.isMarked, parent: parent)
+    var overflow: [String] = []
+    for fact in card.facts.map(text(of:)) {
+      let width: Int = Self.lines([row], cell: Self.short)[0].displayWidth + 2 + fact.displayWidth
+      if width <= columns - 4, overflow.isEmpty {
+        row.cells.append(fact)
+      } else if let last = overflow.last,
+        (indent + last + fact).displayWidth + 6 <= columns - 4
+      {
+        overflow[overflow.count - 1] += "  " + fact
+      } else {
+        overflow.append(fact)
+      }
+    }
+    if !card.cause.isEmpty {
+      overflow += (Text("Cause: ", "原因：")[language] + card.cause)
+        .wrapped(width: max(20, columns - 8 - indent.count))
+    }
+    rows.append(row)
+    let rail: String = indent + (card.children.count > 1 ? "│ " : "  ")
+    rows += overflow.map { Row(branch: rail + "  ", cells: [$0], parent: index) }
+    for part in card.parts { add(part, branch: rail + "· ", indent: rail + "  ", parent: index) }
+    for (place, child) in card.children.enumerated() {
+      let isLast: Bool = place == card.children.count - 1
+      // A path without forks stays in one column.
+      let isPath: Bool = child.arrow != nil && card.children.count == 1
+      let joint: String = child.arrow != nil ? "→ " : isLast ? "└ " : "├ "
+      let deeper: String = isPath ? "" : isLast || child.arrow != nil ? "  " : "│ "
+      add(child, branch: indent + joint, indent: indent + deeper, parent: index)
+    }
+  }
+
+  private func text(of fact: Card.Fact) -> String {
+    var text: String = fact.label.isEmpty ? fact.text : fact.label + " " + fact.text
+    if !fact.meter.isEmpty, !isAccessible {
+      let used: Int = min(10, max(0, (fact.meter[0] + 5) / 10))
+      let asked: Int = min(10 - used, max(0, (fact.meter.dropFirst().reduce(0, +) + 9) / 10))
+      let cells: [(String, Int)] = [("#", used), ("+", asked), (".", 10 - used - asked)]
+      text += " [" + cells.map { String(repeating: $0, count: $1) }.joined() + "]"
+    }
+    guard let tone = fact.tone else { return text }
+    guard isAccessible else { return (tone == .match ? "✓ " : "✗ ") + text }
+    return text + (tone == .match ? Text(" (yes)", "（是）") : Text(" (no)", "（否）"))[language]
+  }
+
+  private static func lines(_ rows: [Row], cell: (String) -> String) -> [String] {
+    let table: [[String]] = rows.map { row in
+      var cells: [String] = [row.branch + cell(row.cells[0])] + row.cells.dropFirst().map(cell)
+      while cells.count > 1, cells.last == "" { cells.removeLast() }
+      return cells
+    }
+    // A row's last cell is not padded, so it does not widen its column.
+    let widths: [Int] = (0..<(table.map(\.count).max() ?? 0)).map { (column: Int) -> Int in
+      table.filter { $0.count > column + 1 }.map { $0[column].displayWidth }.max() ?? 0
+    }
+    return table.map {
+      zip($0, widths).map { $0.padded(to: $1) }.filter { !$0.isEmpty }.joined(separator: "  ")
+        .withoutTrailingSpaces
+    }
+  }
+
+  /// Generated names differ at their end, so a long one loses its middle.
+  private static func short(_ cell: String) -> String {
+    cell.split(separator: " ", omittingEmptySubsequences: false).map { word in
+      word.count > 24 && !word.contains { "/=".contains($0) }
+        ? word.prefix(13) + "…" + word.suffix(6) : String(word)
+    }.joined(separator: " ")
+  }
+
+  /// Keeps the marked row with those above and directly under it, then those that have rows under
+  /// them, then those near the mark.
+  private func trimmed(to limit: Int) -> [Row] {
+    guard rows.count > limit else { return rows }
+    let marked: Int = rows.firstIndex(where: \.isMarked) ?? 0
+    let ancestors = Set(sequence(first: marked) { rows[$0].parent })
+    let parents = Set(rows.compactMap(\.parent))
+    var ranks: [Int] = []
+    for (index, row) in rows.enumerated() {
+      let own: Int =
+        ancestors.contains(index)
+        ? 0 : row.parent == marked ? 1 : parents.contains(index) ? 2 : 2 + abs(index - marked)
+      ranks.append(max(own, row.parent.map { ranks[$0] } ?? 0))
+    }
+    let kept: [Int] = rows.indices.sorted { (ranks[$0], $0) < (ranks[$1], $1) }
+      .prefix(max(limit - 1, ancestors.count)).sorted()
+    let more: Int = rows.count - kept.count
+    let note = Text("… and \(more) more (type picture)", "……另有 \(more) 项（输入 picture 查看）")
+    return kept.map { rows[$0] } + (more > 0 ? [Row(cells: [note[language]])] : [])
+  }
+}

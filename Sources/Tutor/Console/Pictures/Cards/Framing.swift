@@ -1,0 +1,68 @@
+import Resources
+
+/// What a picture shows: the words of the `picture` command, or of a lesson's `picture` field.
+package struct Framing: Hashable, Sendable {
+  /// Lesson files name these, so a raw value never changes.
+  package enum Fact: String, Sendable, CaseIterable {
+    case containers, mounts, labels, images, addresses, requests, scores, layers
+    /// Turns off the facts that are shown when none is named.
+    case plain
+  }
+
+  /// `KIND`, `KIND/NAME` or `NAMESPACE:KIND/NAME`. NAME may contain `*`.
+  package struct Subject: Hashable, Sendable {
+    package let word: String
+    let namespace: String?
+    let kind: String
+    let name: String?
+
+    init(_ word: String) {
+      self.word = word
+      let head: Substring = word.prefix { $0 != "/" }
+      let parts: [Substring] = head.split(separator: ":", maxSplits: 1)
+      namespace = parts.count == 2 ? String(parts[0]) : nil
+      kind = String(parts.last ?? "").lowercased()
+      name = head.count < word.count ? String(word.dropFirst(head.count + 1)) : nil
+    }
+
+    func matches(_ text: String) -> Bool { name.map(text.isLike) ?? true }
+  }
+
+  /// Without any, the picture has the subject of the current change, or what changed last.
+  package var subjects: [Subject] = []
+  var facts: Set<Fact> = []
+  /// Paths, such as `.metadata.finalizers`, whose values are shown on each object that has them.
+  var fields: [String] = []
+  /// The arguments of the `why` whose answer the subject `cause` draws.
+  var question: [String] = []
+
+  package init(words: [String] = []) {
+    for word in words {
+      if let fact = Fact(rawValue: word) {
+        facts.insert(fact)
+      } else if word.hasPrefix(".") {
+        fields.append(word)
+      } else {
+        subjects.append(Subject(word))
+      }
+    }
+  }
+}
+
+/// A framing, and the change that its picture marks.
+package struct Focus: Sendable {
+  package var framing: Framing?
+  package var subject: VisibleChange.Subject?
+  /// The kind of the change, which suggests facts.
+  var change: VisibleChange.Kind?
+
+  package init(_ framing: Framing? = nil) { self.framing = framing }
+
+  /// The same framing at a change; unchanged if there is none.
+  package func at(_ change: VisibleChange?) -> Focus {
+    guard let change else { return self }
+    var focus: Focus = self
+    (focus.subject, focus.change) = (change.subject, change.kind)
+    return focus
+  }
+}

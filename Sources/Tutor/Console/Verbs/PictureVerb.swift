@@ -1,0 +1,25 @@
+import Resources
+
+/// `picture [SUBJECT…] [FACT…]`: draws a few things with the facts that matter.
+struct PictureVerb: ConsoleVerb {
+  let names: [String] = ["picture"]
+  let onlyLooks: Bool = true
+  let summary = Text("draw some things with their details", "画出指定对象及其细节")
+  let usage = Text(
+    "picture [SUBJECT…] [FACT…]\nDraws subjects such as deploy/web, pod/web-*, nodes, container/db, image/shop:1, etcd, release/blog, request or cause. Facts are containers, mounts, labels, images, addresses, requests, scores, layers, or a field such as .spec.replicas. Without arguments, draws the lesson's picture or what changed last.",
+    "picture [对象…] [细节…]\n画出指定的对象，例如 deploy/web、pod/web-*、nodes、container/db、image/shop:1、etcd、release/blog、request 或 cause。细节可以是 containers、mounts、labels、images、addresses、requests、scores、layers，或 .spec.replicas 这样的字段。不带参数时，画出课程当前的图示或最近变化的对象。"
+  )
+
+  func run(_ arguments: [String], _ console: inout Console) -> Outcome {
+    let framing = Framing(words: arguments)
+    let illustrator = Illustrator(
+      console, arguments.isEmpty ? console.focus.at(console.steppedChange) : Focus(framing))
+    if let word = framing.subjects.first(where: { !illustrator.finds($0) })?.word {
+      return console.misused(self, Text("Nothing matches \(word).", "没有与 \(word) 匹配的对象。"))
+    }
+    let text: String = CardText(illustrator.cards, for: console).text(rows: .max)
+    return Outcome(
+      out: text.isEmpty
+        ? Text("There is nothing to draw yet.\n", "还没有可以画的对象。\n")[console.language] : text)
+  }
+}

@@ -1,0 +1,60 @@
+import Cluster
+import Console
+import Resources
+import Typography
+
+// The screen at a walk's pause.
+extension Walkthrough {
+  /// A screen has 24 rows, and one is the prompt.
+  private static let screenRows: Int = 23
+
+  /// Shows the change or the hop, its picture, the lesson's text about it, and what to type. The
+  /// picture gets the rows that the rest leaves.
+  mutating func showStop() {
+    guard !isHeadless, let pause = currentPause, let walk = currentWalk else { return }
+    let focus: Focus = focus
+    let hasCards: Bool = pause.event != nil || focus.framing != nil
+    if hasCards { showChange(at: pause) } else { showHop(walk) }
+    let picture = CardText(hasCards ? Illustrator(console, focus).cards : [], for: console)
+    let place: Int = pieces.count
+    show(part: "pause " + pause.id)
+    sayWhatIsWanted()
+    guard hasCards else { return }
+    let used: Int = pieces.map(\.text).joined().drop { $0 == "\n" }.count { $0 == "\n" }
+    let text: String = picture.text(rows: max(4, Self.screenRows - used - 1))
+    let later: [Span] = Array(pieces.dropFirst(place))
+    pieces.removeLast(later.count)
+    page { $0.add(.picture(picture.sentences)) { $0.verbatim(.text, text + "\n") } }
+    pieces += later
+  }
+
+  /// The sentence of the last stop.
+  private mutating func showChange(at pause: Walk.Pause) {
+    guard let pattern = pause.event, let entry = console.world.journal[walkState.position.event]
+    else { return }
+    let changes: [VisibleChange] = ChangeReader(console.world).changes(in: entry)
+    let change: VisibleChange? = pausedIndex(in: changes, pattern).map { changes[$0] }
+    let head: String = "  " + Console.elapsed(from: walkState.startedAt, to: entry.at) + "  "
+    let sentence: String = change?.sentence[language] ?? console.plainSentence(for: entry)
+    let lines: [String] = sentence.wrapped(
+      width: console.columns, indent: head, continuation: String(repeating: " ", count: head.count))
+    let field: String = pattern.path.map { difference(at: $0, in: entry) } ?? ""
+    page { page in
+      page.add(.change(time: head.trimmed, sentence: sentence)) {
+        $0.verbatim(.emphasis, lines.map { $0 + "\n" }.joined())
+      }
+      page.verbatim(.note, field)
+    }
+  }
+
+  /// The old and new value of the field that a pause waits for.
+  private func difference(at path: String, in entry: JournalEntry) -> String {
+    for change in entry.revisions.compactMap({ console.world.api.store.change($0) }) {
+      let values: [String] = [change.old, change.new].map { $0?.tree.value(at: path)?.brief ?? "-" }
+      guard values[0] != values[1] else { continue }
+      return console.aloud("\(path): \(values[0]) -> \(values[1])").truncated(to: 160)
+        .hanging(behind: "    ", width: console.columns)
+    }
+    return ""
+  }
+}

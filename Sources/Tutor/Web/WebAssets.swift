@@ -1,7 +1,9 @@
 /// The front end's files, which are embedded from `Data`.
 package enum WebAssets {
   /// The parts that a page with a `Viewer` needs.
-  package static let viewer: [String] = ["scene", "cluster", "objects", "packet", "viewer"]
+  package static let viewer: [String] = [
+    "scene", "focus", "cluster", "objects", "packet", "viewer",
+  ]
 
   package static func text(_ path: String) -> String? { EmbeddedFiles.text(path) }
 

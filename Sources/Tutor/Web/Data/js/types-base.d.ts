@@ -1,7 +1,7 @@
 type Attributes = Record<string, string | number | boolean | null | undefined | ((event: any) => void)>;
 type Child = Node | string | number | false | null | undefined | Child[];
 type PageLanguage = "en" | "zh-Hans";
-type SceneName = "cluster" | "objects" | "packet";
+type SceneName = "focus" | "cluster" | "objects" | "packet";
 
 interface FrameSummary {
   /** The frame's number. Frame 0 is the opening, and each input line adds one. */

@@ -1,13 +1,13 @@
 "use strict";
 
-/** The tabs of the three scenes, and their panels. */
+/** The tabs of the scenes, and their panels. */
 class SceneTabs {
   /** @param {() => void} onChoice Runs when the user chooses a tab. */
   constructor(onChoice) {
     /** @type {SceneName} */
     this.current = "cluster";
     /** @type {SceneName[]} */
-    const names = ["cluster", "objects", "packet"];
+    const names = ["focus", "cluster", "objects", "packet"];
     this.entries = names.map((name, index) => {
       const panel = el("div", {
         id: `scene-${name}`,
@@ -85,6 +85,7 @@ class SceneTabs {
 /** @param {SceneName} name */
 function sceneTitle(name) {
   const titles = {
+    focus: tr("Focus", "焦点"),
     cluster: tr("Cluster", "集群"),
     objects: tr("Objects", "对象"),
     packet: tr("Packet", "数据包"),

@@ -1,6 +1,6 @@
 "use strict";
 
-/** Shows the frames of a source: three scenes, a selector box, an inspector and a timeline. */
+/** Shows the frames of a source: four scenes, a selector box, an inspector and a timeline. */
 class Viewer {
   /**
    * @param {HTMLElement} container Needs a definite height.
@@ -202,12 +202,13 @@ class Viewer {
    * @returns {SceneName}
    */
   sceneOfChange(frame) {
-    if (!frame.change || (frame.packet && frame.packet.trace)) return frame.scene;
+    if (!frame.change || frame.scene === "focus" || (frame.packet && frame.packet.trace)) return frame.scene;
     /** @type {SceneName[]} */
     const names = [this.tabs.current, frame.scene, "cluster", "objects"];
     const hasSubject = (/** @type {SceneName} */ name) => {
       const things = [frame, this.previous].flatMap((it) => {
         if (!it) return [];
+        if (name === "focus") return it.cluster.things.concat(it.objects.things);
         if (name !== "packet") return it[name].things;
         // The packet scene draws machines and what has an address on them.
         return it.packet ? it.cluster.things.filter(({ kind }) => kind !== "Component") : [];
@@ -272,7 +273,7 @@ class Viewer {
     const scene = this.scenes.get(name) || this.createScene(name);
     this.scenes.set(name, scene);
     scene.update(this.frame, this.previous);
-    const omitted = (name !== "packet" && this.frame[name].omitted) || {};
+    const omitted = (name !== "packet" && name !== "focus" && this.frame[name].omitted) || {};
     this.selectorBox.count(this.things(name), Object.keys(omitted).length > 0);
   }
 
@@ -287,6 +288,7 @@ class Viewer {
       selected: () => this.selection,
       matches: (thing) => this.selectorBox.matches(thing),
     };
+    if (name === "focus") return new FocusScene(this.tabs.panel);
     if (name === "cluster") return new ClusterScene(this.tabs.panel, context);
     if (name === "objects") return new ObjectsScene(this.tabs.panel, context);
     return new PacketScene(this.tabs.panel, context);
@@ -297,7 +299,7 @@ class Viewer {
    * @returns {Thing[]}
    */
   things(name) {
-    if (!this.frame) return [];
+    if (!this.frame || name === "focus") return [];
     if (name !== "packet") return this.frame[name].things;
     return this.frame.packet ? this.frame.packet.network.things : [];
   }

@@ -51,6 +51,8 @@ function proseBlock(block, choiceTag = "div") {
       );
       return el("table", { class: "prose prose-table" }, el("thead", null, rows[0]), el("tbody", null, rows.slice(1)));
     }
+    case "picture":
+      return el("pre", { class: "prose prose-screen prose-wrapped prose-picture" }, block.text.trimEnd());
     case "code":
     case "command":
       return el("pre", { class: `prose prose-${block.kind}` }, block.text);

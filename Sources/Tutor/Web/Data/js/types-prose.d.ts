@@ -6,6 +6,6 @@ type ProseBlock =
   | { kind: "paragraph"; marker: string; style: string; parts: ProsePart[] }
   | { kind: "choice"; marker: string; parts: ProsePart[] }
   | { kind: "table"; rows: ProsePart[][][]; alignments: string[] }
-  | { kind: "code" | "command"; text: string }
+  | { kind: "code" | "command" | "picture"; text: string }
   /** `wide` has the characters that take two columns. */
   | { kind: "output"; runs: [style: string, text: string][]; wide: string };

@@ -9,6 +9,8 @@ from pathlib import Path
 from release import output
 
 COMMON_LICENSES = Path("/usr/share/common-licenses")
+# scripts/generate-sources embeds these in the program.
+EMBEDDED = [Path("/usr/share/javascript/codemirror/lib/codemirror.js")]
 INTRODUCTION = """Third-party notices
 
 This package links or bundles the software below. Each notice applies to that software only.
@@ -47,11 +49,11 @@ def license_text(folder: Path) -> str:
 
 
 def collect(files: list[Path], checkouts: Path) -> bytes:
-    """The notices for these files and all Swift packages. Exits if the origin of a file is unknown."""
+    """The notices for these files, the embedded ones and all Swift packages. Exits if the origin of a file is unknown."""
     sections = {folder.name: license_text(folder) for folder in sorted(checkouts.iterdir())}
     sections["Add-on manifests"] = ADD_ONS
     system_files: list[Path] = []
-    for file in files:
+    for file in files + EMBEDDED:
         if toolchain := re.match(r"(.*)/lib/(swift|swift_static|clang)/", str(file)):
             sections["Swift runtime and core libraries"] = license_text(Path(toolchain[1], "share/swift"))
         else:

@@ -140,6 +140,7 @@ def test_notices(kubestep: Installation) -> None:
     for name in ("Swift runtime", "swift-argument-parser", "swift-collections", "libedit", "libyaml", "zlib", "gcc"):
         assert name in headings
     assert "libevent" in headings and "minizip" in text
+    assert "codemirror" in headings and "Marijn Haverbeke" in text
 
 
 @pytest.mark.cases("image")

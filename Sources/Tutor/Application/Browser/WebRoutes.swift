@@ -15,7 +15,7 @@ struct WebRoutes: Sendable {
     self.queue = queue
     page = WebPage(
       title: "kubestep", language: settings.language ?? CLIMessages.language,
-      parts: WebAssets.viewer + ["prose", "tutor"], entry: "startTutor",
+      parts: WebAssets.viewer + ["codemirror", "prose", "tutor"], entry: "startTutor",
       data: [
         "learner": .string(settings.learner ?? ""), "isHosted": .bool(settings.isHosted),
         "isLanguageChosen": .bool(settings.language != nil || CLIMessages.language != .english),

@@ -1,6 +1,7 @@
 import Console
 import Lessons
 import Resources
+import Simulation
 import Tree
 
 /// The visible changes of one input, which the web view steps through.
@@ -15,10 +16,12 @@ struct FrameChanges {
   private let isShownNew: Bool
   private let count: Int
   private let console: Console
+  private let start: Instant
 
   /// - Parameter earlier: nil at the start, or when what led here is hidden from the learner.
   init(_ session: any Session, _ console: Console, since earlier: (any Session, Console)?) {
     self.console = console
+    start = session.walkStart ?? earlier?.0.walkStart ?? (earlier?.1 ?? console).world.now
     let pause = session.pausedChange
     let earlierPause = earlier?.0.pausedChange
     let shown: VisibleChange? = console.steppedChange ?? pause?.change
@@ -59,10 +62,13 @@ struct FrameChanges {
   }
 
   private func tree(of change: VisibleChange, number: Int, _ language: Language) -> Value {
-    [
+    // As in the text, `forward` and `rewind` count from the command that caused the change.
+    let stepped = console.steppedChange.map { _ in console.changes }
+    let command = stepped.flatMap { $0.log.command(ofChange: $0.count - 1 - count + number) }
+    return [
       "number": .int(Int64(number)), "kind": .string(change.kind.rawValue),
       "text": .string(change.text[language]), "language": .string(language.rawValue),
-      "time": .string(console.clock(change.at)),
+      "time": .string(Console.elapsed(from: command?.at ?? start, to: change.at)),
       "subject": .array(console.sceneNames(of: change.subject).map(Value.string)),
     ]
   }

@@ -16,6 +16,7 @@ package struct SessionLog {
     var bytes: Int = 0
     var isTruncated: Bool = false
     var clearsScreen: Bool = false
+    var picture: String = ""
   }
 
   private static let turnLimit: Int = 100
@@ -64,6 +65,9 @@ package struct SessionLog {
     }
   }
 
+  /// Names the part of the last turn's output that the page draws itself.
+  package mutating func markPicture(_ text: String) { update { $0.picture = text } }
+
   /// The turns that changed after a revision.
   package func turns(after revision: Int) -> Value {
     .array(
@@ -73,6 +77,7 @@ package struct SessionLog {
           "input": turn.input.map(Value.harmless) ?? .null,
           "blocks": .array(turn.blocks + Self.preformatted(turn.runs)),
           "isTruncated": .bool(turn.isTruncated), "clearsScreen": .bool(turn.clearsScreen),
+          "picture": .harmless(turn.picture),
         ]
       })
   }

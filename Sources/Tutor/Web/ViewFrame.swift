@@ -19,6 +19,8 @@ package struct ViewFrame: Sendable {
   private let isFocused: Bool
   /// The picture that a typed line asked for or suggests, in place of the lesson's.
   private let requested: Framing?
+  /// True at a quiz question without a world, until a command runs in the one that was left over.
+  private let isBlank: Bool
 
   package init(_ session: any Session, input: String, previous: ViewFrame?) {
     number = previous.map { $0.number + 1 } ?? 0
@@ -27,6 +29,10 @@ package struct ViewFrame: Sendable {
     earlier = previous?.session
     choice = Self.choose(for: session, input: input, previous: previous)
     (isFocused, requested) = Self.chooseFocus(for: session, input: input, previous: previous)
+    isBlank =
+      previous?.isAtScreen(of: session) == true
+      ? previous?.isBlank == true && Self.builtConsole(of: session)?.typed.last != input
+      : session.quizQuestion.map { $0.world == nil } ?? false
   }
 
   /// The console whose world is shown.
@@ -75,9 +81,17 @@ package struct ViewFrame: Sendable {
     tree["packet"] = console.packetScene(&cache)
     tree["picture"] = picture(in: console, at: console.steppedChange)
     tree["isFramed"] = .bool(focus.framing?.subjects.isEmpty == false)
+    tree["isBlank"] = isBlank ? true : nil
     tree["pause"] = session.shownWalkPause.map { .string($0.id) }
     changes?.add(to: &tree, language)
     return tree
+  }
+
+  /// The picture that a step through time or along a trace prints.
+  package var printedPicture: String? {
+    Self.builtConsole(of: session).flatMap {
+      $0.traceWalk.map($0.page) ?? $0.steppedChange.map($0.picture)
+    }
   }
 
   private var focus: Focus { requested.map(Focus.init) ?? session.focus }

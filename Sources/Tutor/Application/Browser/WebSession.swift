@@ -200,6 +200,7 @@ final class WebSession {
     let session: any Session = driver.session
     guard !session.mode.isRestricted else { return }
     let frame = ViewFrame(session, input: input, previous: frames.entries.last?.frame)
+    if let text = frame.printedPicture { frontEnd.log.markPicture(text) }
     _ = frames.append(frame, events: session.eventCount, limit: .whileOff)
   }
 

@@ -160,7 +160,7 @@ extension Console {
   }
 
   /// With its sentence, its cause and the next change, a picture must fit 24 rows.
-  private func picture(at change: VisibleChange) -> String {
+  package func picture(at change: VisibleChange) -> String {
     CardText(Illustrator(self, focus.at(change)).cards, for: self).text(rows: 10)
   }
 

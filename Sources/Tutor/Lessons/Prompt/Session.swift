@@ -1,5 +1,6 @@
 import Console
 import Resources
+import Simulation
 import Tree
 
 /// A conversation at a prompt, line by line: the sandbox, a lesson, an exam.
@@ -98,6 +99,7 @@ package protocol Session: Sendable {
   var viewedSolutions: [String] { get }
   var isPredictingAtPause: Bool { get }
   var pausedChange: (change: VisibleChange, unseen: [VisibleChange])? { get }
+  var walkStart: Instant? { get }
   var shownWalkPause: Walk.Pause? { get }
   var focus: Focus { get }
   var namedScene: SceneKind? { get }
@@ -139,6 +141,7 @@ extension Session {
   package var viewedSolutions: [String] { [] }
   package var isPredictingAtPause: Bool { false }
   package var pausedChange: (change: VisibleChange, unseen: [VisibleChange])? { nil }
+  package var walkStart: Instant? { nil }
   package var shownWalkPause: Walk.Pause? { nil }
   package var focus: Focus { Focus() }
   package var namedScene: SceneKind? { nil }

@@ -24,7 +24,7 @@ extension Walkthrough {
       return
     }
     let text = console.page(of: trace)
-    page { $0.verbatim(.output, text + "\n") }
+    page { $0.add(.picture(text)) { $0.verbatim(.output, text + "\n") } }
   }
 
   /// Enter after `back`: returns to the lesson's hop; false when the learner is already there or beyond.

@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import Simulation
 
 extension Walkthrough {
   /// True while time stands at the event of a walk's pause.
@@ -7,6 +8,9 @@ extension Walkthrough {
     guard currentPause?.event != nil, let stop = walkState.stop else { return false }
     return stop.branch == console.timeline.current && stop.place.events == console.eventCount
   }
+
+  /// The time from which the pauses of the current walk count.
+  package var walkStart: Instant? { currentPause == nil ? nil : walkState.startedAt }
 
   /// While time stands at a walk's pause: its change, and the later ones of the same event, which
   /// the learner has not seen yet.

@@ -5,6 +5,8 @@ package struct RowFolding: Sendable {
   private var table: Table?
   /// True within a table that is drawn with `+` and `|` and is too wide to keep its frame.
   private var isUnframing: Bool = false
+  /// The widths of the padded cells in a table that is separated by tabs, as Helm's are, and is too wide.
+  private var tabbedWidths: [Int] = []
   /// True when the last output did not end in a newline, so that the terminal continues that line.
   private var isWithinLine: Bool = false
 
@@ -17,7 +19,7 @@ package struct RowFolding: Sendable {
     var lines: [Substring] = text.split(separator: "\n", omittingEmptySubsequences: false)
     var result: [String] = isWithinLine ? [String(lines.removeFirst())] : []
     if !text.isEmpty { isWithinLine = text.last != "\n" }
-    lines = unframed(lines, width)
+    lines = unframed(lines.map { untabbed($0, width) }, width)
     for (number, line) in lines.enumerated() {
       // A frame that was kept belongs to a table that fits, so the last header no longer applies.
       if line.drop(while: { $0 == " " }).hasPrefix("+-") { table = nil }
@@ -45,6 +47,16 @@ package struct RowFolding: Sendable {
     let text: Substring = line.drop { $0 == " " }
     return text.hasPrefix("kubestep: ") || text.hasPrefix("kubestep：") || text.hasPrefix("（")
       || text.hasPrefix("(") && text.hasSuffix(".)")
+  }
+
+  private mutating func untabbed(_ line: Substring, _ width: Int) -> Substring {
+    guard line.utf8.contains(9) else { return line }
+    let cells: [Substring] = line.split(separator: "\t", omittingEmptySubsequences: false)
+    let widths: [Int] = cells.dropLast().map(\.count)
+    if line.contains(where: \.isUppercase), !line.contains(where: \.isLowercase) {
+      tabbedWidths = line.count + widths.reduce(0) { $0 + 7 - $1 % 8 } > width ? widths : []
+    }
+    return widths == tabbedWidths ? cells.joined(separator: "  ")[...] : line
   }
 
   /// Turns a framed table that is too wide into plain columns.
@@ -81,6 +93,8 @@ private struct Table: Sendable {
   private static let hanging: Int = 4
   /// The least width at which a wrapped last column is easy to read.
   private static let leastWords: Int = 28
+  /// Nearly every pod has these, so they are not worth a second row.
+  private static let unremarkable: [String] = ["NOMINATED NODE: <none>", "READINESS GATES: <none>"]
 
   private let names: [String]
   private let starts: [Int]
@@ -127,6 +141,7 @@ private struct Table: Sendable {
     let indent = String(repeating: " ", count: starts[0] + Self.hanging)
     for (name, cell) in zip(names, cells).dropFirst(count) where !cell.isEmpty {
       let pair: String = "\(name): \(cell)"
+      if Self.unremarkable.contains(pair) { continue }
       if lines.count > 1, let last = lines.last, last.displayWidth + 3 + pair.displayWidth <= width
       {
         lines[lines.count - 1] += "   " + pair

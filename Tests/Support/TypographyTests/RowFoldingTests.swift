@@ -47,6 +47,28 @@ import Typography
         """)
   }
 
+  @Test func dropsOverflowThatSaysNothing() {
+    let table = """
+      NAME   NODE     NOMINATED NODE   READINESS GATES
+      web    node-1   <none>           <none>
+      db     <none>   node-2           <none>
+
+      """
+    var folding = RowFolding()
+    #expect(
+      folding.text(table, width: 28)
+        == "NAME   NODE\nweb    node-1\ndb     <none>\n    NOMINATED NODE: node-2\n")
+  }
+
+  @Test func foldsATableWithTabs() {
+    let table = "REVISION\tSTATUS  \tDESCRIPTION     \n1       \tdeployed\tInstall complete\n"
+    var folding = RowFolding()
+    #expect(
+      folding.text(table, width: 34)
+        == "REVISION  STATUS\n1         deployed\n    DESCRIPTION: Install complete\n")
+    #expect(folding.text(table, width: 80) == table)
+  }
+
   @Test func leavesOtherLinesToTheTerminal() {
     var folding = RowFolding()
     let join =

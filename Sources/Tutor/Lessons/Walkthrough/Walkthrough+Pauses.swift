@@ -102,15 +102,31 @@ extension Walkthrough {
       inspection.isDone(by: line, printing: walkState.output),
       inspection.shows != nil || console.exit == 0
     else { return }
-    finishInspection()
+    finishInspection(after: walkState.output)
   }
 
-  private mutating func finishInspection() {
+  /// If the output and the text about it do not fit on one screen, its key lines come between them.
+  private mutating func finishInspection(after output: String) {
     guard let pause = waitingPause else { return }
     walkState.isWaiting = false
     page { $0.verbatim(.text, "\n") }
+    let place: Int = pieces.count
     show(part: "seen " + pause.id)
     sayWhatIsWanted()
+    let later: [Span] = Array(pieces.dropFirst(place))
+    let room: Int = Self.screenRows - 2 - later.map(\.text).joined().count { $0 == "\n" }
+    let rows: Int = output.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
+      .reduce(0) { $0 + 1 + $1.count / max(1, console.columns) }
+    let texts: [String] = [pause.inspection?.shows].compactMap(\.self) + step.marks
+    let excerpt: String = KeyLines(output).excerpt(containing: texts, limit: min(max(room, 4), 10))
+    guard rows > max(room, 8), !excerpt.isEmpty else { return }
+    pieces.removeLast(later.count)
+    say(.note, Text("The key lines again:", "再看一下关键的几行："))
+    page { page in
+      page.keyLines = texts
+      page.output(excerpt + "\n")
+    }
+    pieces += later
   }
 
   /// `hint`, `skip`, `solution` and `done` at a waiting pause; false for anything else.
@@ -124,9 +140,7 @@ extension Walkthrough {
         Text(
           "A guess is free. You can look around first: changes lists what has happened so far.",
           "猜错不扣分。也可以先查看一下：changes 会列出到目前为止的变化。"))
-    case ("skip", let inspection?):
-      show(inspection.command)
-      finishInspection()
+    case ("skip", let inspection?): finishInspection(after: show(inspection.command))
     case ("hint", let inspection?), ("solution", let inspection?):
       say(.hint, Text("Try this, or type skip to have it run for you:", "试试这条命令，或输入 skip 代为执行："))
       page { $0.commandLine(inspection.command) }

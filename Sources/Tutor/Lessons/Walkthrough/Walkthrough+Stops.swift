@@ -6,7 +6,7 @@ import Typography
 // The screen at a walk's pause.
 extension Walkthrough {
   /// A screen has 24 rows, and one is the prompt.
-  private static let screenRows: Int = 23
+  static let screenRows: Int = 23
 
   /// Shows the change or the hop, its picture, the lesson's text about it, and what to type. The
   /// picture gets the rows that the rest leaves.

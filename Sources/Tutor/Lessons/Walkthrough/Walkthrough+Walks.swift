@@ -149,22 +149,25 @@ extension Walkthrough {
     }
   }
 
-  /// Runs a line of the lesson's on the learner's world, and shows it.
-  mutating func show(_ line: String) {
+  /// Runs a line of the lesson's on the learner's world, and shows it. Returns its output.
+  @discardableResult
+  mutating func show(_ line: String) -> String {
     leaveMachines()
-    if isHeadless, line.isReportCommand { return }
+    if isHeadless, line.isReportCommand { return "" }
     if let count = omittedLoads, line.isReportCommand, line.hasPrefix("load ") {
-      return omittedLoads = count + 1
+      omittedLoads = count + 1
+      return ""
     }
     page { $0.commandLine(line) }
     console.columns -= Page.outputIndent
     console.perform(line)
     console.columns += Page.outputIndent
     finishConsole()
-    collectIndented()
+    return collectIndented()
   }
 
-  mutating func collectIndented() {
+  @discardableResult
+  mutating func collectIndented() -> String {
     // A program may print a line in several pieces.
     var whole: [(isError: Bool, text: String)] = []
     for piece in console.drain() {
@@ -175,5 +178,6 @@ extension Walkthrough {
       }
     }
     for piece in whole { page { $0.output(piece.text, isError: piece.isError) } }
+    return whole.map(\.text).joined()
   }
 }

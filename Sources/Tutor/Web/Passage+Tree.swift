@@ -25,6 +25,8 @@ extension Passage {
         "alignments": .array(
           table.alignments.map { $0 == .left ? "left" : $0 == .right ? "right" : "center" }),
       ]
+    case .scorecard(let kind, let card):
+      ["kind": "scorecard", "of": .string(kind.rawValue), "card": card.tree]
     case .code(let lines): ["kind": "code", "text": .harmless(lines.joined(separator: "\n"))]
     case .command(let line): ["kind": "command", "text": .harmless(line)]
     }

@@ -3,11 +3,22 @@ import Console
 import Lessons
 import Resources
 import Transcripts
+import Tree
 
 extension SessionPlanner {
   /// A practice session with the defaults that its command has on a terminal.
   func practice(_ kind: SessionKey.Practice, _ choice: PracticeChoice) throws -> SessionStart {
     let seed: UInt64 = PracticeFiles.chance
+    if let earlier = choice.earlier {
+      let chosen: [String] = earlier.chosen.filter(choice.topics.contains)
+      guard earlier.kind == kind.rawValue, !chosen.isEmpty else { throw WebError.notFound }
+      var setup: Value = SessionFactory.setup(
+        chosen: chosen, isPaced: true,
+        minutes: earlier.minutes.map { max(1, $0 * chosen.count / earlier.chosen.count) })
+      for key in ["curriculum", "marking", "pass"] { setup[key] = earlier.setup[key] }
+      // An exam keeps its names and faults. Questions get their choices in a new order.
+      return start(earlier.kind, setup, seed: kind == .exam ? earlier.seed : seed)
+    }
     let memory: ReviewSchedule = MemoryFile(learner, isKept: true).memory
     switch kind {
     case .sandbox:

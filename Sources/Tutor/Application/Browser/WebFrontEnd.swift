@@ -89,15 +89,6 @@ final class WebFrontEnd: FrontEnd {
   func didRun(_ line: String, in session: any Session) {
     progress = ""
     for notice in policy.notices.drain() { say(notice[session.language]) }
-    // A closing report names terminal commands, and is the same in every front end.
-    if session.isOver, session.mode != .lesson,
-      !session.items.allSatisfy({ $0.score == $0.maximum })
-    {
-      say(
-        Text(
-          "In the browser, open lessons, reviews and more practice from the course page.",
-          "在浏览器中，请从课程页面打开课程、复习和其他练习。")[session.language])
-    }
   }
 
   func read(_ path: String, for session: any Session) -> File {

@@ -48,7 +48,9 @@ final class WebTutor {
     case .start:
       let choice = PracticeChoice(
         topics: request.strings("topics"), count: request.integer("count"),
-        isReview: request.fields["review"] == true)
+        isReview: request.fields["review"] == true,
+        earlier: try request.fields["retry"]?.string.flatMap(SessionKey.init)
+          .map(sessions.workspace.finishedStart))
       try sessions.start(request.key(), choice, for: request)
       return .emptyObject
     case .open, .state:

@@ -12,6 +12,8 @@ struct PracticeChoice {
   var topics: [String] = []
   var count: Int?
   var isReview: Bool = false
+  /// A finished session to repeat. The topics are then the IDs of its tasks or questions.
+  var earlier: SessionStart?
 }
 
 /// A learner's lessons, assignments and practice in `kubestep web`, by session key. They are kept in
@@ -83,6 +85,15 @@ struct WebWorkspace {
     let work: Work = try work(key)
     guard let attempt = work.progress.latestAttempt(work.name) else { throw WebError.notFound }
     return attempt.text
+  }
+
+  /// How a key's latest attempt began. It must be over, so that an exam cannot be rehearsed.
+  func finishedStart(of key: SessionKey) throws -> SessionStart {
+    let work: Work = try work(key)
+    guard let attempt = work.progress.latestAttempt(work.name), attempt.isComplete,
+      let start = attempt.transcript.start
+    else { throw WebError.notFound }
+    return start
   }
 
   func open(_ key: SessionKey, for request: WebRequest) throws -> WebSession {

@@ -29,11 +29,12 @@ extension SessionFactory {
       }
     }
     let classroom = try classroom()
+    let passMark: PassMark? = start.setup["pass"]?.int.map { PassMark(percent: Int(clamping: $0)) }
     return try PracticeFiles.reading { () throws(LessonProblem) -> any Session in
       switch start.kind {
       case "quiz":
         var quiz = try Quiz(practice, asking: chosen, seed: start.seed, on: stage)
-        quiz.course = classroom.course
+        (quiz.course, quiz.passMark) = (classroom.course, passMark)
         return quiz
       case "exam":
         var exam = try Exam(
@@ -41,9 +42,7 @@ extension SessionFactory {
           minutes: start.minutes ?? 120, course: classroom.course,
           curriculum: practice.curriculum(among: [start.setup["curriculum"]?.string ?? ""]),
           on: stage)
-        if let percent = start.setup["pass"]?.int {
-          exam.passMark = PassMark(percent: Int(clamping: percent))
-        }
+        if let passMark { exam.passMark = passMark }
         return exam
       default:
         let questions = try practice.interviewQuestions().filter { chosen.contains($0.id) }

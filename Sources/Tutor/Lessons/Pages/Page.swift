@@ -43,9 +43,7 @@ struct Page: Sendable {
     separate()
     let start: Int = spans.count
     write(&self)
-    for index in start..<spans.count {
-      spans[index].source = index + 1 < spans.count ? .partOfPassage : .endOfPassage(passage)
-    }
+    spans.mark(from: start, as: passage)
   }
 
   /// Text as it is, with its newlines.

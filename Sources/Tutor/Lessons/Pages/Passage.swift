@@ -13,5 +13,6 @@ package indirect enum Passage: Hashable, Sendable {
   case picture(String)
   case table(MarkdownTable)
   case code([String])
+  case scorecard(Scorecard.Kind, Scorecard)
   case command(String)
 }

@@ -116,6 +116,9 @@ package struct PracticeContext: Sendable {
     page { $0.item(mark, parts, values, style) }
   }
 
+  /// A text's first paragraph, with its live values filled in.
+  func parts(of prose: Prose) -> [Inline] { values(for: prose).filled(prose.inlines(in: language)) }
+
   /// Names a lesson to study and the command that opens it.
   mutating func recommend(lesson id: String, in course: Course?, indent: Int) {
     let item = course?.items.first { $0.id == id }

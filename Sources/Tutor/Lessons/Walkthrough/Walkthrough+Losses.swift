@@ -1,3 +1,4 @@
+import Console
 import Resources
 import Typography
 
@@ -17,6 +18,21 @@ extension Walkthrough {
     guard !lines.isEmpty else { return }
     say(.note, Text("Where you lost points:", "失分情况："))
     page { $0.verbatim(.note, lines) }
+  }
+
+  /// The result with a row for each scored step and each wrong prediction.
+  var scorecard: Scorecard {
+    let rows: [Scorecard] = score.steps.enumerated().compactMap { place, result in
+      guard result.possible > 0 || result.isSurprise else { return nil }
+      return Scorecard(
+        id: String(place + 1),
+        title: [.text(lesson.text(in: language).step(result.id)?.title ?? result.id)],
+        score: result.points * 1_000, maximum: result.possible * 1_000,
+        note: result.points < result.possible ? result.reasonForLoss[language] : "")
+    }
+    return Scorecard(
+      id: lesson.id, title: [.text(lesson.title[language])], score: score.points * 1_000,
+      maximum: score.possible * 1_000, passMark: mark.percent, hasPassed: hasPassed, rows: rows)
   }
 }
 

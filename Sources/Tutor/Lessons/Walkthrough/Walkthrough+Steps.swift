@@ -237,6 +237,12 @@ extension Walkthrough {
   }
 
   mutating func sayComplete() {
+    let start: Int = pieces.count
+    sayResult()
+    if !isHeadless { pieces.mark(from: start, as: .scorecard(.lesson, scorecard)) }
+  }
+
+  private mutating func sayResult() {
     if hasPassed {
       say(.right, Text("Lesson complete.", "本课完成。"))
     } else {

@@ -6,7 +6,9 @@ import Tree
 extension Exam {
   mutating func report() {
     guard let results else { return }
-    for (place, result) in results.enumerated() { report(result, place + 1) }
+    stage.blank()
+    let start: Int = stage.pieces.count
+    let rows: [Scorecard] = results.enumerated().map { report($1, $0 + 1) }
     recommend(results)
     // The verdict comes last: a long report scrolls away.
     let percent = share / 10
@@ -20,11 +22,20 @@ extension Exam {
         : Text(
           "Not passed: \(percent)% (pass mark: \(passMark.percent)%).",
           "未通过：\(percent)%（需要 \(passMark.percent)%）。"))
+    let domains: [Scorecard] = resultsByArea.map {
+      Scorecard(
+        title: [.text($0.name[language])], score: $0.score, maximum: $0.maximum * 1_000,
+        lesson: $0.lesson)
+    }
+    let card = Scorecard(
+      score: rows.reduce(0) { $0 + $1.score }, maximum: rows.reduce(0) { $0 + $1.maximum },
+      passMark: passMark.percent, hasPassed: hasPassed, domains: domains, rows: rows)
+    stage.pieces.mark(from: start, as: .scorecard(.exam, card))
   }
 
-  private mutating func report(_ result: Result, _ number: Int) {
+  private mutating func report(_ result: Result, _ number: Int) -> Scorecard {
     let task = result.task
-    stage.blank()
+    if number > 1 { stage.blank() }
     let sum = points(result.share * task.weight)
     let unseen = clusters[number - 1] == nil ? Text(", not opened", "，未打开") : Text("", "")
     stage.say(
@@ -32,7 +43,18 @@ extension Exam {
       Text(
         "\(number). \(task.title.english): \(sum) of \(task.weight)\(unseen.english)",
         "\(number). \(task.title.chinese)：\(sum)/\(task.weight)\(unseen.chinese)"))
-    stage.list(task.assignment, result.earned, wasOpened: clusters[number - 1] != nil)
+    let start: Int = stage.pieces.count
+    explain(result, wasOpened: clusters[number - 1] != nil)
+    return Scorecard(
+      id: task.id, title: [.text(task.title[language])], score: result.share * task.weight,
+      maximum: task.weight * 1_000,
+      note: unseen == .none ? "" : Text("Not opened", "未打开")[language], lesson: task.lesson,
+      details: Array(stage.pieces[start...]))
+  }
+
+  private mutating func explain(_ result: Result, wasOpened: Bool) {
+    let task: ExamTask = result.task
+    stage.list(task.assignment, result.earned, wasOpened: wasOpened)
     if let fault = task.fault { report(fault) }
     guard result.share < 1_000 else { return }
     stage.say(.note, Text("Sample solution:", "一种做法："))

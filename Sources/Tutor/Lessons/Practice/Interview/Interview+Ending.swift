@@ -9,6 +9,7 @@ extension Interview {
   mutating func finish() {
     phase = .complete
     stage.blank()
+    let start: Int = stage.pieces.count
     if marking == .followUps { reportSeparately() } else { reportSelfAssessment() }
     let weak: [Int] = results.indices.filter { place in
       results[place].isScored && results[place].score < Self.weakBelow
@@ -19,6 +20,41 @@ extension Interview {
     }
     list(weak, under: Text("Weak questions to practice again:", "需要再练的薄弱题目："))
     list(results.indices.filter { !results[$0].isScored }, under: Text("Not scored:", "未计分的题目："))
+    guard !stage.isHeadless else { return }
+    let rows: [Scorecard] = results.indices.map { row(at: $0, isWeak: weak.contains($0)) }
+    let card = Scorecard(
+      score: items.reduce(0) { $0 + $1.score }, maximum: items.reduce(0) { $0 + $1.maximum },
+      note: Self.note(covering: coverage)[language], rows: rows)
+    stage.pieces.mark(from: start, as: .scorecard(.interview, card))
+  }
+
+  private static func note(covering points: (covered: Int, count: Int)) -> Text {
+    Text(
+      "Self-assessment: \(points.covered) of \(points.count) key points",
+      "自评：说到了 \(points.covered)/\(points.count) 个要点")
+  }
+
+  /// A question with its key points and missed follow-ups.
+  private func row(at place: Int, isWeak: Bool) -> Scorecard {
+    let (question, result): (InterviewQuestion, Result) = (questions[place], results[place])
+    let marked: [ScoredItem] =
+      marking == .followUps ? followUpItems(at: place) : [items[place]]
+    var details: PracticeContext = stage
+    details.pieces = []
+    for (index, point) in question.points.enumerated() {
+      details.item(result.covered?.contains(index + 1) == true ? "[x] " : "[ ] ", point.text)
+    }
+    for (followUp, item) in zip(followUps[place], marked) where item.outcome != .passed {
+      details.item("? ", followUp.ask, .question)
+      details.item("[x] ", followUp.right, .right)
+      details.show(followUp.explanation)
+    }
+    return Scorecard(
+      id: question.id, title: stage.parts(of: question.ask),
+      score: marked.reduce(0) { $0 + $1.score }, maximum: marked.reduce(0) { $0 + $1.maximum },
+      hasPassed: result.isScored && !isWeak,
+      note: Self.note(covering: (result.covered?.count ?? 0, result.count))[language],
+      lesson: question.lesson, details: details.pieces)
   }
 
   private mutating func reportSelfAssessment() {

@@ -43,6 +43,7 @@ extension Interview {
           "By a keyword match, you seem to mention \(numbers(proposed)). Is that right?",
           "根据关键词匹配，你似乎说到了第 \(numbers(proposed)) 点，对吗？")
       }
+    let start: Int = stage.pieces.count
     stage.say(.question, heading)
     for (place, point) in question.points.enumerated() {
       let isFound = proposed.contains(place + 1)
@@ -50,6 +51,14 @@ extension Interview {
       stage.item("  \(box)\(place + 1)  ", point.text, isFound ? .right : .text)
     }
     explainMarking()
+    let rows: [Scorecard] = question.points.enumerated().map {
+      Scorecard(
+        title: stage.parts(of: $1.text), score: proposed.contains($0 + 1) ? 1 : 0, maximum: 1)
+    }
+    let card = Scorecard(
+      id: prompt, title: [.text(heading[language])], score: proposed.count, maximum: rows.count,
+      rows: rows)
+    stage.pieces.mark(from: start, as: .scorecard(.keyPoints, card))
   }
 
   private mutating func explainMarking() {

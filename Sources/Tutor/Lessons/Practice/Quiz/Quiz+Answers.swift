@@ -14,8 +14,10 @@ extension Quiz {
     let title = question.isPrediction ? Text("What will happen?", "会发生什么？") : Text("Question", "题目")
     let heading = isTask ? Text("Your turn", "动手") : title
     stage.page { $0.rule(lesson: lesson, step: number, of: count, title: heading[$0.language]) }
+    let start: Int = stage.pieces.count
     stage.show(question.ask)
     showOptions()
+    if phase == .asking { recap = Array(stage.pieces[start...]) }
     remind()
   }
 
@@ -82,6 +84,7 @@ extension Quiz {
   /// Marks an answer, nil for none, and explains.
   mutating func take(_ answer: [String]?) {
     guard case .question(let question) = question.content else { return }
+    let start: Int = stage.pieces.count
     let right = question.right(in: beginning)
     let share = answer.map { question.share(of: $0, right: right) } ?? 0
     let score = share * max(0, 4 - hints) / 4
@@ -108,6 +111,7 @@ extension Quiz {
       correct(answer, right)
     }
     explain(question.experiment)
+    end(printedFrom: start)
   }
 
   private func cost(_ sum: String) -> Text {
@@ -135,7 +139,6 @@ extension Quiz {
     }
     stage.blank()
     stage.show(question.explanation)
-    end()
   }
 
   private mutating func record(_ answer: String, _ right: String, _ score: Int, _ skipped: Bool) {
@@ -145,7 +148,8 @@ extension Quiz {
         hints: hints, wasSkipped: skipped, score: score))
   }
 
-  private mutating func end() {
+  private mutating func end(printedFrom start: Int) {
+    recap += stage.pieces[start...]
     phase = .over
     guard stage.isPaced else { return goOn() }
     stage.say(.note, Text("(Press Enter to continue, or try a command.)", "（按回车继续，也可以自己试试）"))
@@ -155,6 +159,7 @@ extension Quiz {
 
   /// Ends a task with what has been reached.
   mutating func settle(_ task: TaskSpec) {
+    let start: Int = stage.pieces.count
     let earned = task.judged(in: stage.console)
     let share = task.share(of: earned)
     let score = share * max(0, 4 - hints) / 4
@@ -171,7 +176,7 @@ extension Quiz {
     }
     stage.blank()
     stage.show(question.explanation)
-    end()
+    end(printedFrom: start)
   }
 }
 

@@ -46,8 +46,11 @@ package struct Quiz: StagedSession {
   package var course: Course?
   /// The stage as it was when the question was asked.
   @Shared private var initialStage: PracticeContext
-  /// The questions that earned less than a full point, as they were worded.
-  private var missed: [(result: Result, words: [Inline])] = []
+  /// In an assignment, the pass mark that the scorecard shows.
+  package var passMark: PassMark?
+  /// What the current question has printed, for its row of the scorecard.
+  var recap: [Span] = []
+  private var rows: [Scorecard] = []
 
   /// The world as it was when the question was asked.
   var beginning: Console { initialStage.console }
@@ -128,7 +131,10 @@ package struct Quiz: StagedSession {
 
   /// On to the next question, or to the sum of them all.
   mutating func goOn() {
-    if let result = results.last, result.score < 1_000 { missed.append((result, wording)) }
+    rows.append(
+      Scorecard(
+        id: question.id, title: wording, score: results.last?.score ?? 0, maximum: 1_000,
+        lesson: question.lesson, step: question.step, details: recap))
     guard results.count < chosen.count else { return finish() }
     let id = chosen[results.count]
     do throws(LessonProblem) {
@@ -147,17 +153,23 @@ package struct Quiz: StagedSession {
   private mutating func finish() {
     phase = .complete
     let right = results.count { $0.score == 1_000 }
+    let missed: [Scorecard] = rows.filter { $0.score < 1_000 }
+    let card = Scorecard(
+      score: score, maximum: possible, passMark: passMark?.percent,
+      hasPassed: passMark?.isReached(by: score, of: possible), rows: rows)
     stage.blank()
+    let start: Int = stage.pieces.count
+    defer { stage.pieces.mark(from: start, as: .scorecard(.quiz, card)) }
     stage.say(
       .emphasis,
       Text(
         "\(right) of \(results.count) fully correct; \(points(score)) of \(results.count) points.",
         "完全答对 \(right)/\(results.count) 题，得分 \(points(score))/\(results.count)。"))
-    for (result, words) in missed {
+    for row in missed {
       stage.blank()
       let values = stage.values(for: .empty)
-      stage.page { $0.item("  " + points(result.score).padded(to: 6), words, values, .text) }
-      if course != nil { stage.recommend(lesson: result.lesson, in: course, indent: 8) }
+      stage.page { $0.item("  " + points(row.score).padded(to: 6), row.title, values, .text) }
+      if course != nil, let id = row.lesson { stage.recommend(lesson: id, in: course, indent: 8) }
     }
     guard !missed.isEmpty, course != nil else { return }
     stage.blank()

@@ -1,0 +1,32 @@
+import Markdown
+
+/// A session's result, or one of its domains, tasks, questions or key points, for a page to draw.
+package struct Scorecard: Hashable, Sendable {
+  package enum Kind: String, Sendable { case lesson, quiz, interview, exam, keyPoints }
+
+  /// The ID of a lesson, task or question, a step's number, or the prompt that takes key points.
+  package var id: String = ""
+  package var title: [Inline] = []
+  /// In thousandths of a point.
+  package var score: Int
+  package var maximum: Int
+  /// In percent.
+  package var passMark: Int?
+  package var hasPassed: Bool?
+  package var note: String = ""
+  /// The IDs of the lesson and the step to study.
+  package var lesson: String?
+  package var step: String?
+  package var details: [Span] = []
+  package var domains: [Scorecard] = []
+  package var rows: [Scorecard] = []
+}
+
+extension [Span] {
+  /// Marks the spans from an index on as the terminal's form of a passage.
+  mutating func mark(from start: Int, as passage: Passage) {
+    for index in start..<count {
+      self[index].source = index + 1 < count ? .partOfPassage : .endOfPassage(passage)
+    }
+  }
+}

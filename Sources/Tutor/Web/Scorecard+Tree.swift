@@ -1,0 +1,20 @@
+import Lessons
+import Tree
+
+extension Scorecard {
+  /// `Scorecard` in `Data/js/types-results.d.ts`.
+  var tree: Value {
+    var log = SessionLog()
+    for span in details { log.add(span) }
+    var tree: Value = [
+      "id": .string(id), "title": title.tree, "note": .harmless(note),
+      "score": .int(Int64(score)), "maximum": .int(Int64(maximum)),
+      "details": log.turns(after: 0).array?.first?["blocks"] ?? [],
+      "domains": .array(domains.map(\.tree)), "rows": .array(rows.map(\.tree)),
+    ]
+    (tree["lesson"], tree["step"]) = (lesson.map(Value.string), step.map(Value.string))
+    tree["passMark"] = passMark.map { .int(Int64($0)) }
+    tree["hasPassed"] = hasPassed.map(Value.bool)
+    return tree
+  }
+}

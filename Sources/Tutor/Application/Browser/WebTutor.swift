@@ -45,6 +45,9 @@ final class WebTutor {
         workspace: sessions.workspace, language: request.language,
         examInProgress: sessions.examInProgress
       ).tree()
+    case .replay:
+      try sessions.checkAccess(to: nil)
+      return NodeFailureReplay.tree(in: request.language)
     case .start:
       let choice = PracticeChoice(
         topics: request.strings("topics"), count: request.integer("count"),

@@ -43,20 +43,24 @@ struct CourseOverview {
     let overview: ProgressFiles.Overview = ProgressFiles(
       learner: workspace.settings.learner, course: course
     ).overview(course.present.map(\.id), language)
-    let next: String? =
-      overview.last ?? course.recommended.first { !overview.completed.contains($0.id) }?.id
+    let next: String? = course.next(passed: overview.completed)?.id
     return .array(
       course.present.map { item in
         let progress: CourseList.Progress? = overview.progress[item.id]
         let score: (points: Int, possible: Int)? = progress?.score
+        let (needs, minutes, summary): ([Course.Item], Int?, Text?) = course.outline(of: item)
         return [
           "session": .string(SessionKey.lesson(item.id).text), "id": .string(item.id),
-          "number": .string(item.number.trimmed), "title": .string(item.title[language]),
+          "title": .string(item.title[language]), "summary": .string(summary?[language] ?? ""),
+          "group": .string(item.group?[language] ?? ""), "minutes": .int(Int64(minutes ?? 0)),
+          "isCurrent": .bool(item.id == overview.last),
           "isCore": .bool(item.isCore), "isNext": .bool(item.id == next),
           "state": .string(progress?.state.rawValue ?? "new"),
           "score": .string(
             score.flatMap { $0.possible > 0 ? "\($0.points)/\($0.possible)" : nil } ?? ""),
-          "needs": .array(course.prerequisites(of: item).map { .string($0.number.trimmed) }),
+          "needs": .array(
+            needs.filter { !overview.completed.contains($0.id) }.map { .string($0.title[language]) }
+          ),
         ]
       })
   }
@@ -102,8 +106,15 @@ struct CourseOverview {
   }
 
   private func row(for kind: SessionKey.Practice, _ classroom: LoadedCourse) -> Value {
-    let last: ProgressFiles.Attempt? = ProgressFiles(learner: workspace.settings.learner)
-      .latestAttempt(kind.rawValue)
+    let progress = ProgressFiles(learner: workspace.settings.learner)
+    let last: ProgressFiles.Attempt? = progress.latestAttempt(kind.rawValue)
+    // An exam that is under way does not hide the score of the one before it.
+    let scored: ProgressFiles.Attempt? =
+      kind != .exam
+      ? nil
+      : last?.isComplete == true
+        ? last : progress.attempts("exam", language).first(where: \.isComplete)
+    let percent: Int? = Points(scored?.transcript.items ?? []).percent
     let lessons: [(id: String, name: Text)] = classroom.course.present.map { ($0.id, $0.title) }
     let topics: [(id: String, name: Text)] =
       switch kind {
@@ -125,6 +136,7 @@ struct CourseOverview {
       "session": .string(kind.rawValue), "title": .string(kind.title[language]),
       "canResume": .bool(last.map { !$0.isComplete && !$0.isUntouched } ?? false),
       "topics": .array(topics.map { ["id": .string($0.id), "name": .string($0.name[language])] }),
+      "lastPercent": percent.map { .int(Int64($0 / 1_000)) } ?? .null,
       "counts": .array(counts.map(Value.int)),
     ]
   }

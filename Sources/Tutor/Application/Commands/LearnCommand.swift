@@ -52,8 +52,7 @@ struct LearnCommand: ParsableCommand {
     let lessonNames = course.present.map(\.id)
     var overview = progress?.overview(lessonNames, language) ?? ProgressFiles.Overview()
     var name =
-      lesson ?? overview.last ?? course.recommended.first { !overview.completed.contains($0.id) }?
-      .id
+      lesson ?? overview.last ?? course.next(passed: overview.completed)?.id
       ?? course.present.first?.id
     // The course is introduced to whoever opens it without asking for a lesson.
     var greets = lesson == nil && isInteractive

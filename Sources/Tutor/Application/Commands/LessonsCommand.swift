@@ -24,7 +24,7 @@ struct LessonsCommand: ParsableCommand {
       return Output.write(CourseList(course, progress: progress).text(language, columns: columns))
     }
     let summaries: [Value] = try course.present.map { item in
-      var summary: Value = try CourseFiles.lesson(item.id, course, files).summary
+      var summary: Value = try CourseFiles.lesson(item.id, course, files).listEntry
       guard let saved = progress[item.id] else { return summary }
       var result: Value = ["state": .string(saved.state.rawValue)]
       result["score"] = saved.score.map { .int(Int64($0.points)) }

@@ -10,6 +10,8 @@ package struct Course: Sendable {
     package let isPresent: Bool
     /// True for a lesson of the short track that everyone should take first.
     package var isCore: Bool = false
+    /// The heading that the course page lists it under, if it is not on the core track.
+    package var group: Text?
     /// False if `check` could not read the lesson's ID and made one up.
     var hasID: Bool = true
 
@@ -89,16 +91,24 @@ package struct Course: Sendable {
   /// The available lessons in the recommended order: the core track first.
   package var recommended: [Item] { present.filter(\.isCore) + present.filter { !$0.isCore } }
 
-  /// The recommended lesson after another one.
-  package func next(after id: String) -> Item? {
-    guard items.contains(where: { $0.id == id }) else { return recommended.first }
-    return recommended.drop { $0.id != id }.dropFirst().first
+  /// The lesson to take next: one that is not passed, from the core track while it has any.
+  /// Lessons before the furthest passed one were skipped on purpose, so they come last.
+  package func next(passed: [String], excluding current: String? = nil) -> Item? {
+    let isOpen = { (item: Item) in !passed.contains(item.id) && item.id != current }
+    let isCore: Bool = present.contains { $0.isCore && isOpen($0) }
+    let track: [Item] = present.filter { $0.isCore == isCore }
+    let furthest: Int = track.lastIndex { passed.contains($0.id) } ?? 0
+    return track[furthest...].first(where: isOpen) ?? track.first(where: isOpen)
   }
 
-  /// The lessons that an item's `lesson.yaml` lists under `needs`; none if that file is broken.
-  package func prerequisites(of item: Item) -> [Item] {
-    let ids = try? DataFile(item.folder + "/lesson.yaml", in: files).root["needs"]?.lines()
-    return present.filter { ids?.contains($0.id) == true }
+  /// What lists show from an item's `lesson.yaml`, without loading its steps; nothing if that file is broken.
+  package func outline(of item: Item) -> (needs: [Item], minutes: Int?, summary: Text?) {
+    let root: Entry? = try? DataFile(item.folder + "/lesson.yaml", in: files).root
+    let ids: [String]? = try? root?["needs"]?.lines()
+    return (
+      present.filter { ids?.contains($0.id) == true }, try? root?["minutes"]?.integer(in: 1...240),
+      try? root?["summary"]?.bothLanguages()
+    )
   }
 
   package func lesson(_ item: Item, _ files: LessonFiles) throws(LessonProblem) -> Lesson {
@@ -113,21 +123,24 @@ package struct Course: Sendable {
 
 extension Course.Item {
   fileprivate init(_ entry: Entry) throws(LessonProblem) {
-    try entry.only("id", "folder", "title", "present", "core")
+    try entry.only("id", "folder", "title", "present", "core", "group")
     id = try entry.required("id").identifier()
     folder = try entry.required("folder").identifier()
     title = try entry.required("title").bothLanguages()
     isPresent = try entry["present"]?.flag() ?? false
     isCore = try entry["core"]?.flag() ?? false
+    group = try entry["group"]?.bothLanguages()
   }
 }
 
 extension Lesson {
   /// The lesson's entry in `lessons --json`.
-  package var summary: Value {
+  package var listEntry: Value {
     [
       "id": .string(id),
       "title": ["en": .string(title.english), "zh-Hans": .string(title.chinese)],
+      "summary": summary.map { ["en": .string($0.english), "zh-Hans": .string($0.chinese)] }
+        ?? .null,
       "steps": .int(Int64(steps.count)),
       "tasks": .int(Int64(steps.count { $0.kind == .task })),
       "questions": .int(Int64(steps.count { $0.kind == .predict || $0.kind == .question })),

@@ -64,7 +64,7 @@ package struct CourseList: Sendable {
 
   private func row(_ item: Course.Item, _ language: Language, columns: Int) -> String {
     let width = course.present.map(\.id.displayWidth).max() ?? 0
-    let needs = course.prerequisites(of: item).map { need in
+    let needs = course.outline(of: item).needs.map { need in
       need.number.trimmed.isEmpty ? need.id : need.number.trimmed
     }
     var remarks: [Text] = item.id == current ? [Text("current", "当前")] : []

@@ -11,6 +11,8 @@ package struct Lesson: Sendable {
   /// Raised when steps change, so that saved progress can tell.
   package let version: Int
   package let title: Text
+  /// One sentence for the course page.
+  let summary: Text?
   package let minutes: Int
   /// Ids of the lessons that this one leans on.
   package let needs: [String]

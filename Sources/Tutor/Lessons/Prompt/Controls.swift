@@ -111,7 +111,7 @@ extension Walkthrough {
       ]
     case .complete:
       let interview = Controls.Action("Interview questions", "面试题", "interview")
-      let next: Controls.Action? = course?.next(after: lesson.id).map {
+      let next: Controls.Action? = nextLesson.map {
         Controls.Action("Next lesson", "下一课", "open " + $0.id, isPrimary: true)
       }
       return [.previous] + (course?.isStandalone == true ? [] : [interview])

@@ -17,9 +17,9 @@ package struct Content: Sendable {
   package init(_ lesson: Lesson, in files: LessonFiles) {
     subject = Self.subject(ofLesson: lesson.id)
     folder = lesson.folder
-    // Scenes change neither the terminal's output nor a grade.
+    // Scenes and the summary change neither the terminal's output nor a grade.
     let definition: Value = files.withCourseDefaults(
-      Lesson.removing("scene", from: lesson.definition.value))
+      Lesson.removing("summary", from: Lesson.removing("scene", from: lesson.definition.value)))
     definitions = [(lesson.folder + "/lesson.yaml", definition)]
     texts = lesson.texts
     self.files = files

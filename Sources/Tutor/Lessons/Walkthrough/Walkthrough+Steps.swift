@@ -236,6 +236,11 @@ extension Walkthrough {
         "（猜错不扣分，也可以先运行命令看看。）"))
   }
 
+  /// The lesson that the ending offers.
+  var nextLesson: Course.Item? {
+    course?.next(passed: completed + (hasPassed ? [lesson.id] : []), excluding: lesson.id)
+  }
+
   mutating func sayComplete() {
     let start: Int = pieces.count
     sayResult()
@@ -272,7 +277,7 @@ extension Walkthrough {
           "Type interview to practice this lesson's interview questions.",
           "interview 针对本课模拟面试：先自己说出答案，再对照。"))
     }
-    if let next = course?.next(after: lesson.id) {
+    if let next = nextLesson {
       say(
         .note,
         Text(

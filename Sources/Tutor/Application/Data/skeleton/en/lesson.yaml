@@ -3,6 +3,7 @@ format: 1
 id: "my-lesson"
 version: 1
 title: Scale a Deployment
+summary: Change the number of replicas and watch the pods follow.
 minutes: 5
 hostedDNS: true
 

@@ -3,6 +3,7 @@ format: 1
 id: "my-lesson"
 version: 1
 title: 为 Deployment 扩容
+summary: 修改副本数，观察 Pod 如何随之变化。
 minutes: 5
 hostedDNS: true
 

@@ -10,8 +10,8 @@ package enum NodeFailureReplay {
     let noFiles = { (_: String) -> (text: String?, problem: String) in (nil, "") }
     _ = console.run(
       "kubectl create deployment web --image=nginx:1.27 --replicas=3", readFile: noFiles)
-    // Unplugging just after a heartbeat makes the elapsed time match the node's grace period.
-    _ = console.run("sleep 5", readFile: noFiles)
+    // After a heartbeat, so that the time until NotReady is close to the grace period.
+    _ = console.run("sleep 6", readFile: noFiles)
     var stops: [Console] = [console]
     console.beginChanges()
     _ = console.run("unplug node-2", readFile: noFiles)

@@ -24,7 +24,7 @@ class TutorLog {
     new ResizeObserver(() => this.fit()).observe(this.element);
     this.element.addEventListener("click", (event) => {
       const button = event.target instanceof Element && event.target.closest("button");
-      if (button && event.detail < 2) choose(button.dataset.letter || "");
+      if (button && button.dataset.letter && event.detail < 2) choose(button.dataset.letter);
     });
   }
 
@@ -85,7 +85,7 @@ class TutorLog {
    * @returns {HTMLButtonElement[]}
    */
   offer(letters) {
-    const all = [...this.list.querySelectorAll("button")].reverse();
+    const all = [...this.list.querySelectorAll("button")].filter(({ dataset }) => dataset.letter).reverse();
     const offered = letters.flatMap((letter) => all.find(({ dataset }) => dataset.letter === letter) || []);
     for (const button of all) button.disabled = !offered.includes(button);
     return offered;
@@ -98,12 +98,10 @@ class TutorLog {
   /**
    * Scrolls to the end, but keeps the beginning of a long text in view.
    * @param {boolean} isRunning
-   * @param {boolean} isOver A report that ends with its verdict shows that first.
    */
-  reveal(isRunning, isOver) {
+  reveal(isRunning) {
     const turn = this.latest();
-    const hasVerdict = isOver && turn && turn.querySelector(":is(.prose-right, .prose-wrong):nth-last-child(-n+2)");
-    this.reading = turn && !isRunning && !hasVerdict && turn.querySelector(".prose:not(pre)") ? turn : undefined;
+    this.reading = turn && !isRunning && turn.querySelector(".prose:not(pre)") ? turn : undefined;
     this.isFollowing = true;
     this.fit();
   }

@@ -43,6 +43,8 @@ class SessionPage {
     });
     /** @type {TutorButtons} */
     this.buttons = new TutorButtons(this.log, this.prompt, (line) => this.queue.inputs.length || this.enter(line));
+    this.results = new TutorResults(this);
+    this.recipes = new TutorRecipes(this, storage);
 
     this.back = el("a", { href: "./" });
     this.title = el("h1");
@@ -81,7 +83,7 @@ class SessionPage {
     const dock = el(
       "div",
       { class: "tutor-dock" },
-      [buttons.checklist, buttons.letters, buttons.actions],
+      [this.recipes.element, buttons.checklist, buttons.letters, buttons.actions],
       [this.status, this.unsent, prompt.completions, prompt.element]
     );
     this.panes.append(
@@ -253,9 +255,11 @@ class SessionPage {
       const leave = el("a", { class: "button primary", href: "./" }, tr("Back to the course", "返回课程"));
       this.buttons.update(state.controls, state.isOver && leave);
     }
+    this.results.update(state);
+    this.recipes.update(state);
     this.showEditor(state);
     this.showStatus();
-    if (state.turns.length > 0) this.log.reveal(state.outcome === "running", state.isOver);
+    if (state.turns.length > 0) this.log.reveal(state.outcome === "running");
     if (state.isOver && !(before && before.isOver)) this.log.element.focus();
     this.panes.dataset.position = state.position;
     this.showUnsent();

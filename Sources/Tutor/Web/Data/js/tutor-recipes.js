@@ -1,0 +1,83 @@
+"use strict";
+
+/** The sandbox's suggestions. A click on a command inserts it at the prompt. */
+class TutorRecipes {
+  /**
+   * @param {SessionPage} page
+   * @param {TutorStorage} storage
+   */
+  constructor(page, storage) {
+    this.page = page;
+    this.storage = storage;
+    /** @type {Set<string>} The inputs of this sandbox. */
+    this.entered = new Set();
+    /** @type {string[] | null} */
+    this.machines = null;
+    this.summary = el("summary");
+    this.names = el("div", { class: "recipe-names", role: "group" });
+    this.about = el("p");
+    this.commands = el("ol");
+    this.element = el(
+      "details",
+      { class: "tutor-recipes", open: !storage.get("hidesRecipes"), hidden: true },
+      this.summary,
+      this.names,
+      this.about,
+      this.commands
+    );
+    this.element.addEventListener("toggle", () => storage.set("hidesRecipes", !this.element.open));
+    onLanguage(() => this.draw());
+  }
+
+  /** @param {TutorState} state */
+  async update({ turns }) {
+    if (this.page.key !== "sandbox") return;
+    for (const { input } of turns) this.entered.add((input || "").trim());
+    if (this.machines) return this.markEntered();
+    this.machines = [];
+    const words = await this.page.prompt.owner.complete("ssh ");
+    this.machines = words.map(({ text }) => text);
+    this.element.hidden = false;
+    this.draw();
+  }
+
+  draw() {
+    const recipes = SANDBOX_RECIPES.filter(({ needs }) => !needs || (this.machines || []).includes(needs));
+    const chosen = recipes[this.storage.get("recipe")] || recipes[0];
+    setText(this.summary, tr("Things to try", "可以试试"));
+    this.names.setAttribute("aria-label", tr("Things to try", "可以试试"));
+    const buttons = recipes.map((recipe, index) =>
+      tutorButton(tr(...recipe.name), () => {
+        this.storage.set("recipe", index);
+        this.show(recipe, buttons, index);
+      })
+    );
+    this.names.replaceChildren(...buttons);
+    this.show(chosen, buttons, recipes.indexOf(chosen));
+  }
+
+  /**
+   * @param {SandboxRecipe} recipe
+   * @param {HTMLElement[]} buttons
+   * @param {number} place
+   */
+  show({ about, commands }, buttons, place) {
+    const { prompt } = this.page;
+    buttons.forEach((button, index) => button.setAttribute("aria-pressed", String(index === place)));
+    setText(this.about, tr(...about));
+    const rows = commands.map((line) => {
+      const insert = () => {
+        prompt.setValue(line);
+        prompt.field.focus();
+      };
+      const title = tr("Insert at the prompt", "插入到提示符");
+      return el("li", null, tutorButton(el("code", null, line), insert, { title }));
+    });
+    this.commands.replaceChildren(...rows);
+    this.markEntered();
+  }
+
+  markEntered() {
+    for (const row of this.commands.children) row.classList.toggle("is-entered", this.entered.has(row.textContent || ""));
+  }
+}

@@ -1,8 +1,17 @@
+import Console
 import Lessons
 import Resources
 import Tree
 
 extension Controls {
+  /// `CommandNames` in `Data/js/types-prose.d.ts`.
+  package static var commandNames: Value {
+    let own: [TutorCommand] = Walkthrough.table.commands + Exam.table.commands
+    let names: [String] = (own + Interview.table.commands + Console.table.commands).map(\.name)
+    let programs: [Value] = Console.shell.names.sorted().map(Value.string)
+    return ["tutor": .array(names.map(Value.string)), "programs": .array(programs)]
+  }
+
   /// `TutorControls` in `Data/js/types-tutor.d.ts`.
   package func tree(_ language: Language) -> Value {
     var tree: Value = [
@@ -15,6 +24,15 @@ extension Controls {
           ]
         }),
       "checklist": .array(checklist.map { ["parts": $0.parts.tree, "isMet": .bool($0.isMet)] }),
+      "hintCost": .int(Int64(hintCost)),
+      "steps": .array(
+        steps.map { title, result, isCurrent, line in
+          [
+            "title": .harmless(title), "outcome": .string(result.outcome.rawValue),
+            "score": .int(Int64(result.score)), "maximum": .int(Int64(result.maximum)),
+            "isCurrent": .bool(isCurrent), "line": .string(line),
+          ]
+        }),
       "tasks": .array(
         tasks.map { task in
           [

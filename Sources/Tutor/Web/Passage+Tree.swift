@@ -14,8 +14,15 @@ extension Passage {
         "kind": "paragraph", "marker": .harmless(marker), "style": .string(style.rawValue),
         "parts": parts.tree,
       ]
-    case .choice(let letter, let parts):
-      ["kind": "choice", "marker": .harmless(letter), "parts": parts.tree]
+    case .choice(let letter, let parts, let question):
+      ["kind": "choice", "marker": .harmless(letter), "parts": parts.tree, "of": .string(question)]
+    case .verdict(let verdict, let remark, let truth, let question):
+      [
+        "kind": "verdict", "style": .string(verdict.style.rawValue), "remark": .harmless(remark),
+        "truth": .harmless(truth), "form": .string(verdict.form.rawValue), "of": .string(question),
+        "given": .array((verdict.given ?? []).map(Value.harmless)),
+        "right": .array(verdict.right.map(Value.harmless)),
+      ]
     case .change(let time, let sentence):
       ["kind": "change", "marker": .harmless(time), "text": .harmless(sentence)]
     case .picture(let sentences): ["kind": "picture", "text": .harmless(sentences)]

@@ -1,4 +1,5 @@
 import HTTPServer
+import Lessons
 import Resources
 import Tree
 import Web
@@ -18,6 +19,7 @@ struct WebRoutes: Sendable {
       parts: WebAssets.viewer + ["codemirror", "prose", "tutor"], entry: "startTutor",
       data: [
         "learner": .string(settings.learner ?? ""), "isHosted": .bool(settings.isHosted),
+        "commands": Controls.commandNames,
         "isLanguageChosen": .bool(settings.language != nil || CLIMessages.language != .english),
       ], connects: true)
   }

@@ -184,6 +184,7 @@ final class WebSession {
     prompt = driver.nextPrompt()?.text ?? ""
     let session: any Session = driver.session
     var controls: Controls = session.controls
+    controls.steps = session.outline
     if driver.question != nil { controls.actions = Controls.confirmation.actions }
     deadline = controls.secondsLeft.map { SystemClock.boot.milliseconds + Int64($0) * 1_000 }
     panel = [

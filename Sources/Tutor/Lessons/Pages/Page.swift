@@ -19,6 +19,8 @@ struct Page: Sendable {
   let language: Language
   /// Lines of output that contain one of these are marked.
   var keyLines: [String] = []
+  /// Pairs a verdict with its options, where earlier questions can be shown again.
+  var question: String = ""
   private(set) var spans: [Span] = []
   private var needsBlank = false
 
@@ -237,7 +239,8 @@ struct Page: Sendable {
     var here = style
     let marker: String = first.filter { $0 != " " }
     let isChoice: Bool = style == .question && marker.count == 1 && marker.allSatisfy(\.isLetter)
-    add(isChoice ? .choice(letter: marker, parts) : .paragraph(marker: marker, parts, style)) {
+    let choice: Passage = .choice(letter: marker, parts, question: question)
+    add(isChoice ? choice : .paragraph(marker: marker, parts, style)) {
       for line in marked.wrapped(width: $0.columns, indent: first, continuation: rest) {
         $0.spans += Marks.spans(of: line, style, &here)
       }

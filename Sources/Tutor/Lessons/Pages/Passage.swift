@@ -6,7 +6,8 @@ package indirect enum Passage: Hashable, Sendable {
   case heading(position: String, title: String)
   /// A paragraph, or with a marker such as `1.` a list item.
   case paragraph(marker: String, [Inline], Span.Style)
-  case choice(letter: String, [Inline])
+  case choice(letter: String, [Inline], question: String)
+  case verdict(Verdict, remark: String, truth: String, question: String)
   /// A visible change, with the simulated time since the walk began.
   case change(time: String, sentence: String)
   /// The sentences of a picture, for a page that draws the picture itself.

@@ -33,6 +33,9 @@ package struct Controls: Sendable {
   /// What `done` would list.
   package var checklist: [(parts: [Inline], isMet: Bool)] = []
   package var tasks: [TaskRow] = []
+  package var steps: [StepRow] = []
+  /// What `hint` would take from the points, in thousandths.
+  package var hintCost: Int = 0
   package var secondsLeft: Int?
 
   package static let confirmation = Controls([
@@ -89,6 +92,10 @@ extension Walkthrough {
       let results: [Bool] = task.goals.map { $0.checks.allHold(in: scene, &cache) }
       controls.checklist = task.goals.checklist(results, in: scene, language)
         .map { (values.filled($0.parts), $0.isMet) }
+      var trial: Walkthrough = self
+      trial.isHeadless = true
+      trial.hint()
+      controls.hintCost = (score.steps[index].worth - trial.score.steps[index].worth) * 1_000
     }
     return controls
   }
@@ -125,10 +132,12 @@ extension Quiz {
     guard phase != .complete else { return Controls() }
     guard stage.foreground.shellPrompt == nil else { return Controls([.exit]) }
     guard phase == .asking else { return Controls([.next]) }
-    guard case .task(let task) = question.content else {
-      return Controls([.hint, .forfeit], answering: openReader)
-    }
-    var controls = Controls([.hint, .forfeit, .check])
+    var controls = Controls([.hint, .forfeit] + (isTask ? [.check] : []), answering: openReader)
+    var trial: Quiz = self
+    trial.stage.isHeadless = true
+    trial.hint()
+    controls.hintCost = worth - trial.worth
+    guard case .task(let task) = question.content else { return controls }
     controls.checklist = zip(task.marks, task.judged(in: stage.console)).map { mark, isEarned in
       (stage.values(for: mark.words).filled(mark.words.inlines(in: language)), isEarned)
     }

@@ -24,6 +24,7 @@ package protocol Session: Sendable {
   var prompt: String { get }
   /// The buttons, checklist and clock that go with the prompt.
   var controls: Controls { get }
+  var outline: [StepRow] { get }
   /// True when `exit` leaves a machine rather than the session.
   var isElsewhere: Bool { get }
   /// True when the learner has gone back in time; `exit` returns to the present.
@@ -131,6 +132,7 @@ extension Session {
   package var hasPassed: Bool { isComplete && items.allSatisfy { $0.score == $0.maximum } }
   package var items: [ScoredItem] { [] }
   package var itemIndex: Int { 0 }
+  package var outline: [StepRow] { [] }
   package func wouldRejectAnswer(_ line: String) -> Bool { false }
   package func answer(in line: String) -> [String]? { nil }
   package var lessonPosition: (lesson: Lesson, step: Int)? { nil }

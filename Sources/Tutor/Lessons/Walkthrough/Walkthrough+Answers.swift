@@ -78,18 +78,18 @@ extension Walkthrough {
     score.steps[index].attempts += 1
     score.steps[index].answer = words.joined(separator: ", ")
     if step.kind == .question, !isRight, score.steps[index].attempts < 3 {
-      say(.wrong, Text("Not quite.", "不对。"))
+      let verdict = Verdict(form: question.form, given: words, right: [], isRight: false)
+      page { $0.show(verdict, Text("Not quite.", "不对。")) }
       if !show(part: "wrong " + words.joined(separator: " ")) { show(part: "wrong") }
       return
     }
     score.steps[index].settle(isRight ? .right : .wrong)
-    say(
-      isRight ? .right : .wrong,
-      isRight
-        ? Text("Correct.", "正确。")
-        : question.experiment.isEmpty
-          ? Text("The answer is \(truthText)", "答案是 \(truthText)")
-          : Text("The result is \(truthText)", "实际结果是 \(truthText)"))
+    let verdict = Verdict(form: question.form, given: words, right: truth, isRight: isRight)
+    let sentence: Text =
+      question.experiment.isEmpty
+      ? Text("The answer is \(truthText)", "答案是 \(truthText)")
+      : Text("The result is \(truthText)", "实际结果是 \(truthText)")
+    page { $0.show(verdict, truth: sentence) }
     explain(isRight ? "right" : "wrong " + words.joined(separator: " "))
   }
 
@@ -147,7 +147,10 @@ extension Walkthrough {
   mutating func skipQuestion() {
     score.steps[index].sawSolution = true
     score.steps[index].settle(.skipped)
-    say(.note, Text("The answer is \(truthText)", "答案是 \(truthText)"))
+    let sentence = Text("The answer is \(truthText)", "答案是 \(truthText)")
+    let verdict = Verdict(
+      form: currentQuestion?.form ?? .word, given: nil, right: truth, isRight: false)
+    page { $0.show(verdict, truth: sentence) }
     explain("skipped")
   }
 }

@@ -12,12 +12,13 @@ extension Walkthrough {
   var values: LiveValues { LiveValues(scene: scene, score: score, step: step.id) }
 
   /// Adds what a page holds to what is to be printed.
-  mutating func page(_ write: (inout Page) -> Void) {
+  mutating func page(about pause: Walk.Pause? = nil, _ write: (inout Page) -> Void) {
     guard !isHeadless else { return }
     var page = Page(
       columns: console.columns, isAccessible: console.isAccessible, isStyled: isStyled,
       language: language)
     page.keyLines = step.marks
+    page.question = step.id + "/" + ((pause ?? currentPause)?.id ?? "")
     write(&page)
     pieces += page.spans
   }

@@ -85,12 +85,12 @@ extension Walkthrough {
     if score.steps[index].guesses[guess.pause] == nil {
       score.steps[index].guesses[guess.pause] = isRight
     }
-    guard isRight == true else {
-      let result: String = truthText(in: questionBlocks(in: language, at: pause))
-      return say(
-        guess.words == nil ? .note : .wrong, Text("The result is \(result)", "实际结果是 \(result)"))
+    let result: String = truthText(in: questionBlocks(in: language, at: pause))
+    let verdict = Verdict(
+      form: prediction.question.form, given: guess.words, right: truth, isRight: isRight == true)
+    page(about: pause) {
+      $0.show(verdict, truth: Text("The result is \(result)", "实际结果是 \(result)"))
     }
-    say(.right, Text("Correct.", "正确。"))
   }
 
   // MARK: Inspections

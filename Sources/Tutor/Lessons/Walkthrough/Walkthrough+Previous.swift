@@ -62,7 +62,7 @@ extension Walkthrough {
     say(
       .note,
       Text(
-        "(Earlier pause. Enter moves forward; return goes back to where you were.)",
+        "(Earlier pause. Press Enter to move forward, or type return to resume.)",
         "（正在回看。按回车向前；输入 return 回到原来的位置。）"))
   }
 

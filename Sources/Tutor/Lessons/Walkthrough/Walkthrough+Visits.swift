@@ -6,7 +6,7 @@ extension Walkthrough {
   var isVisiting: Bool { !home.isEmpty }
 
   /// The steps that the learner has been at.
-  private var reached: Int {
+  var reached: Int {
     isComplete ? score.steps.count - 1 : home.first?.index ?? index
   }
 

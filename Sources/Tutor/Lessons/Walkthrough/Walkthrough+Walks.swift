@@ -1,6 +1,7 @@
 import Cluster
 import Console
 import Resources
+import Typography
 
 /// Walks: something happens, and time stops at the changes that have names.
 extension Walkthrough {
@@ -176,6 +177,14 @@ extension Walkthrough {
       } else {
         whole.append(piece)
       }
+    }
+    // A pause can come between a command and its output.
+    if !whole.isEmpty, currentPause != nil, !pieces.contains(where: { $0.style == .command }),
+      let walk = currentWalk,
+      let line = (walk.run + walk.then).dropLast(walkState.remainingLines.count).last
+    {
+      let name: String = line.prefix { $0 != "\n" }.truncated(to: 68)
+      say(.note, Text("Output of \(name):", "\(name) 的输出："))
     }
     for piece in whole { page { $0.output(piece.text, isError: piece.isError) } }
     return whole.map(\.text).joined()

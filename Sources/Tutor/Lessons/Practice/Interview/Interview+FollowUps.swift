@@ -69,13 +69,10 @@ extension Interview {
     results[results.count - 1].replies.append(letter)
     let right: String = followUp.rightLetter
     if let letter { stage.say(.note, followUp.reader(in: language).echo([letter])) }
-    if letter == right {
-      stage.say(.right, Text("Correct.", "正确。"))
-    } else if letter == nil {
-      stage.say(.note, Text("The answer is \(right).", "答案是 \(right)。"))
-    } else {
-      stage.say(.wrong, Text("Incorrect. The answer is \(right).", "不对。答案是 \(right)。"))
-    }
+    let verdict = Verdict(
+      form: .choice, given: letter.map { [$0] }, right: [right], isRight: letter == right)
+    let remark: Text = verdict.isRight ? .none : Text("Incorrect. ", "不对。")
+    stage.page { $0.show(verdict, remark, truth: Text("The answer is \(right).", "答案是 \(right)。")) }
     stage.show(followUp.explanation)
     askFollowUp()
   }

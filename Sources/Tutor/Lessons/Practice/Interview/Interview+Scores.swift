@@ -5,11 +5,11 @@ import Tree
 /// The results, for grades, the review history and `--json`.
 extension Interview {
   /// With follow-ups, each earns a point, and the self-assessment is listed without points.
-  package var items: [ScoredItem] {
-    questions.indices.flatMap { place in
-      marking == .followUps
-        ? [selfAssessment(at: place)] + followUpItems(at: place) : [scoredAnswer(at: place)]
-    }
+  package var items: [ScoredItem] { questions.indices.flatMap(items(at:)) }
+
+  func items(at place: Int) -> [ScoredItem] {
+    marking == .followUps
+      ? [selfAssessment(at: place)] + followUpItems(at: place) : [scoredAnswer(at: place)]
   }
 
   /// The scores for the review history, in thousandths. New ones are only ever appended.

@@ -87,24 +87,18 @@ extension Quiz {
     let start: Int = stage.pieces.count
     let right = question.right(in: beginning)
     let share = answer.map { question.share(of: $0, right: right) } ?? 0
-    let score = share * max(0, 4 - hints) / 4
+    let score = share * worth / 1_000
     record(answer?.joined(separator: " ") ?? "", right.joined(separator: " "), score, answer == nil)
     if let answer {
       stage.say(.note, self.question.reader(for: question, in: language).echo(answer))
     }
     let truth = question.form.written(right)
     let sum = points(score)
-    if answer == nil {
-      stage.say(.note, Text("The answer is \(truth).", "答案是 \(truth)。"))
-    } else if share == 1_000 {
-      stage.say(.right, Text("Correct." + cost(sum).english, "正确。" + cost(sum).chinese))
-    } else if share > 0 {
-      stage.say(
-        .wrong,
-        Text("Partly correct (\(sum)). The answer is \(truth).", "部分正确（\(sum) 分）。答案是 \(truth)。"))
-    } else {
-      stage.say(.wrong, Text("Incorrect. The answer is \(truth).", "不对。答案是 \(truth)。"))
-    }
+    let verdict = Verdict(form: question.form, given: answer, right: right, isRight: share == 1_000)
+    let miss: Text =
+      share > 0 ? Text("Partly correct (\(sum)). ", "部分正确（\(sum) 分）。") : Text("Incorrect. ", "不对。")
+    let remark: Text = verdict.isRight ? cost(sum) : miss
+    stage.page { $0.show(verdict, remark, truth: Text("The answer is \(truth).", "答案是 \(truth)。")) }
     if let answer, question.key != nil {
       showImportedFeedback(answer)
     } else if let answer, share < 1_000 {
@@ -113,6 +107,9 @@ extension Quiz {
     explain(question.experiment)
     end(printedFrom: start)
   }
+
+  /// What a right answer earns, in thousandths.
+  var worth: Int { max(0, 4 - hints) * 250 }
 
   private func cost(_ sum: String) -> Text {
     hints == 0 ? Text("", "") : Text(" With hints: \(sum) points.", "用了提示，得 \(sum) 分。")
@@ -162,7 +159,7 @@ extension Quiz {
     let start: Int = stage.pieces.count
     let earned = task.judged(in: stage.console)
     let share = task.share(of: earned)
-    let score = share * max(0, 4 - hints) / 4
+    let score = share * worth / 1_000
     record("", task.solution.joined(separator: "; "), score, share < 1_000)
     stage.blank()
     if share == 1_000 {

@@ -13,7 +13,7 @@ extension Quiz {
   private var content: QuizQuestion.Content { question.content }
 
   private func clue(_ number: Int, _ question: Question) -> Text? {
-    let right = question.right(in: beginning)
+    lazy var right: [String] = question.right(in: beginning)
     switch question.form {
     case .choice, .choices:
       // One wrong choice is never ruled out, so that there is still something to decide.

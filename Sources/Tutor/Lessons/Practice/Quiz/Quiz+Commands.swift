@@ -84,7 +84,7 @@ extension Quiz {
         "已答 \(results.count)/\(chosen.count) 题，得 \(points(score)) 分。"))
   }
 
-  private mutating func hint() {
+  mutating func hint() {
     guard phase == .asking else {
       return stage.say(.note, Text("Press Enter to continue.", "按回车继续。"))
     }

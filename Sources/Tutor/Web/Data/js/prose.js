@@ -39,10 +39,12 @@ function proseBlock(block, choiceTag = "div") {
     case "choice":
       return el(
         choiceTag,
-        { class: "prose prose-choice", "data-letter": block.marker },
+        { class: "prose prose-choice", "data-letter": block.marker, "data-of": block.of },
         marker(block.marker),
         el("span", null, proseParts(block.parts))
       );
+    case "verdict":
+      return proseVerdict(block);
     case "table": {
       const rows = block.rows.map((cells, row) =>
         el("tr", null, cells.map((cell, column) =>

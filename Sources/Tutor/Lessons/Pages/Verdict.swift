@@ -1,0 +1,28 @@
+import Resources
+import Typography
+
+/// How an answer was marked. Web pages also show it on the question's options.
+package struct Verdict: Hashable, Sendable {
+  package let form: Question.Form
+  /// Nil if the question was skipped.
+  package let given: [String]?
+  /// Empty while the learner has another try.
+  package let right: [String]
+  let isRight: Bool
+
+  package var style: Span.Style { isRight ? .right : given == nil ? .note : .wrong }
+}
+
+extension Page {
+  /// Prints a remark in the verdict's color, and after a miss the right answer, which is not red.
+  mutating func show(_ verdict: Verdict, _ remark: Text = .none, truth: Text = .none) {
+    let praise: String = verdict.isRight ? Text("Correct.", "正确。")[language] : ""
+    let remark: String = verdict.given == nil ? "" : praise + remark[language]
+    let truth: String = verdict.isRight ? "" : truth[language]
+    let text: String = (remark + truth).wrapped(width: columns).joined(separator: "\n")
+    add(.verdict(verdict, remark: remark, truth: truth, question: question)) {
+      $0.verbatim(verdict.style, String(text.prefix(remark.count)))
+      $0.verbatim(.emphasis, text.dropFirst(remark.count) + "\n")
+    }
+  }
+}

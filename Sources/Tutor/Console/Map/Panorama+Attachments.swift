@@ -72,8 +72,6 @@ extension Panorama {
     case "PersistentVolumeClaim", "PersistentVolume":
       let tree = record.tree
       thing.state = tree["status"]?["phase"]?.string ?? ""
-      if ["Pending", "Released"].contains(thing.state) { thing.health = .pending }
-      if ["Lost", "Failed"].contains(thing.state) { thing.health = .down }
       if let volume = tree["spec"]?["volumeName"]?.string, !volume.isEmpty {
         ties.append(Tie(kind: .uses, from: thing.id, to: "PersistentVolume " + volume))
       }

@@ -27,7 +27,7 @@ extension Panorama {
         thing.carried = pod.metadata.labels
         thing.labels = shown(thing.carried)
       } else {
-        thing.labels = record.selectionText
+        thing.labels = record.selection?.text ?? ""
       }
       things.append(thing)
     }
@@ -57,8 +57,10 @@ extension Panorama {
 
 extension Record {
   /// The object's pod selector; nil when it has none.
-  fileprivate var selection: Selector? {
+  var selection: Selector? {
     switch self {
+    case let policy as Object<NetworkPolicy>: policy.spec.podSelector.requirements
+    case let budget as Object<PodDisruptionBudget>: budget.spec.selector?.requirements
     case let set as Object<Deployment>: set.spec.selector?.requirements
     case let set as Object<StatefulSet>: set.spec.selector?.requirements
     case let set as Object<DaemonSet>: set.spec.selector?.requirements
@@ -67,19 +69,6 @@ extension Record {
     case let service as Object<Service>:
       service.spec.selector.isEmpty ? nil : Selector(labels: service.spec.selector)
     default: nil
-    }
-  }
-
-  fileprivate var selectionText: String {
-    switch self {
-    case let set as Object<Deployment>: set.spec.selector?.text ?? ""
-    case let set as Object<StatefulSet>: set.spec.selector?.text ?? ""
-    case let set as Object<DaemonSet>: set.spec.selector?.text ?? ""
-    case let set as Object<ReplicaSet>: set.spec.selector?.text ?? ""
-    case let set as Object<ReplicationController>: set.spec.selector.selectorText
-    case let service as Object<Service>:
-      service.spec.selector.isEmpty ? "" : service.spec.selector.selectorText
-    default: ""
     }
   }
 

@@ -27,7 +27,7 @@ extension Panorama {
     addAttachments(attachments, pods: census.listed)
     records += routes + attachments
     self.omitted = omitted
-    annotate(with: records, census)
+    annotate(with: records, census, api)
     addMissingTargets(language)
   }
 
@@ -37,7 +37,8 @@ extension Panorama {
       || namespace == "local-path-storage"
   }
 
-  private mutating func annotate(with records: [any Record], _ census: PodCensus) {
+  private mutating func annotate(with records: [any Record], _ census: PodCensus, _ api: APIServer)
+  {
     let byID = Dictionary(records.map { (Self.id(of: $0), $0) }) { first, _ in first }
     let parents = Dictionary(things.map { ($0.id, $0.parent) }) { first, _ in first }
     let selected = Dictionary(grouping: ties.filter { $0.kind == .selects }, by: \.from)
@@ -49,11 +50,15 @@ extension Panorama {
       thing.carried = record.metadata.labels
       thing.created = record.metadata.creationTimestamp.map { $0.unixSeconds * 1000 }
       thing.pods = census.ofController[record.uid]
-      thing.health = thing.health ?? Self.health(of: record, state: thing.state)
+      thing.health = thing.health ?? Self.health(of: record, state: thing.state, in: api)
       if let pod = record as? Object<Pod> {
         // A ReplicaSet has a Deployment above it, and a Job may have a CronJob.
         thing.owner = thing.parent.map { parents[$0].flatMap { $0 } ?? $0 }
-        if thing.state == "Running", !pod.status.isReady { thing.state = "Running, not ready" }
+        if thing.state == "Running", thing.health != .ok {
+          thing.state += pod.status.isReady ? ", node lost" : ", not ready"
+        }
+      } else if record.isBeingDeleted {
+        thing.state = "Terminating"
       } else if thing.kind == "Service", !thing.labels.isEmpty, omitted["Pod"] == nil {
         let hasEndpoint = (selected[thing.id] ?? []).contains {
           (byID[$0.to] as? Object<Pod>)?.status.isReady == true
@@ -64,16 +69,26 @@ extension Panorama {
     }
   }
 
-  static func health(of record: any Record, state: String) -> Health {
+  /// True if the pod's node has stopped reporting, so the pod's status may be out of date.
+  static func isLost(_ pod: Object<Pod>, in api: APIServer) -> Bool {
+    api.store.get(Node.self, ObjectKey("", pod.spec.nodeName))?.status.conditions
+      .contains { $0.type == "Ready" && $0.status == "Unknown" } == true
+  }
+
+  static func isFailure(_ state: String) -> Bool {
+    ["Err", "BackOff", "Invalid", "Signal", "ExitCode", "OOMKilled", "Unknown"]
+      .contains { state.contains($0) }
+  }
+
+  static func health(of record: any Record, state: String, in api: APIServer) -> Health {
     if record.isBeingDeleted { return .pending }
     switch record {
     case let pod as Object<Pod>:
-      if pod.status.isReady || state == "Completed" { return .ok }
-      let isFailing = ["Err", "BackOff", "Invalid", "Signal", "ExitCode"].contains {
-        state.contains($0)
-      }
-      return isFailing || pod.body.isTerminal || ["OOMKilled", "Unknown"].contains(state)
-        ? .down : .pending
+      if pod.status.phase == "Succeeded" { return .ok }
+      if state == "Running", pod.status.isReady, !isLost(pod, in: api) { return .ok }
+      // A container that exits with code 0 is still down if it is meant to keep running.
+      let hasQuit: Bool = state == "Completed" && pod.spec.restartPolicy == "Always"
+      return isFailure(state) || hasQuit || pod.body.isTerminal ? .down : .pending
     case let job as Object<Job>:
       let conditions = job.tree[path: ["status", "conditions"]]?.array ?? []
       let types = conditions.filter { $0["status"] == "True" }.compactMap { $0["type"]?.string }
@@ -83,8 +98,10 @@ extension Panorama {
     if ["Ingress", "Gateway"].contains(record.resource.kind) {
       return state.isEmpty ? .pending : .ok
     }
+    if ["Lost", "Failed"].contains(state) { return .down }
+    if ["Pending", "Released", "<pending>"].contains(state) { return .pending }
     let counts = state.split(separator: "/").compactMap { Int($0) }
-    return state == "<pending>" || counts.count == 2 && counts[0] < counts[1] ? .pending : .ok
+    return counts.count == 2 && counts[0] < counts[1] ? .pending : .ok
   }
 
   /// Adds a placeholder for each object that another one refers to and that does not exist.

@@ -78,7 +78,7 @@ extension Object where K == Service {
 
 extension Value {
   /// The addresses or names in a `status.loadBalancer`.
-  fileprivate var balancerAddresses: [String] {
+  var balancerAddresses: [String] {
     (self["ingress"]?.array ?? []).compactMap { $0["ip"]?.string ?? $0["hostname"]?.string }
   }
 }

@@ -57,16 +57,23 @@ package struct CardText {
     var row = Row(
       branch: branch, cells: [title, card.state], isMarked: card.isMarked, parent: parent)
     var overflow: [String] = []
+    // Running pods without details share a row.
+    let plain: [Card] = card.parts.filter {
+      $0.kind == "Pod" && $0.health == .ok && $0.state.hasSuffix("Running") && $0.facts.isEmpty
+        && $0.parts.isEmpty && !$0.isMarked && $0.cause.isEmpty
+    }
+    let names: [String] = plain.isEmpty ? [] : [plain.map(\.name).joined(separator: " ")]
+    if card.facts.isEmpty { row.cells += names }
     for fact in card.facts.map(text(of:)) {
       let width: Int = Self.lines([row], cell: Self.short)[0].displayWidth + 2 + fact.displayWidth
-      if width <= columns - 4, overflow.isEmpty {
+      if isAccessible || width <= columns - 4 && overflow.isEmpty {
         row.cells.append(fact)
       } else if let last = overflow.last,
         (indent + last + fact).displayWidth + 6 <= columns - 4
       {
         overflow[overflow.count - 1] += "  " + fact
       } else {
-        overflow.append(fact)
+        overflow += fact.wrapped(width: max(20, columns - 8 - indent.count))
       }
     }
     if !card.cause.isEmpty {
@@ -74,15 +81,21 @@ package struct CardText {
         .wrapped(width: max(20, columns - 8 - indent.count))
     }
     rows.append(row)
-    let rail: String = indent + (card.children.count > 1 ? "│ " : "  ")
+    let rail: String = indent + (card.children.isEmpty || card.isPath ? "  " : "│ ")
     rows += overflow.map { Row(branch: rail + "  ", cells: [$0], parent: index) }
-    for part in card.parts { add(part, branch: rail + "· ", indent: rail + "  ", parent: index) }
+    if !card.facts.isEmpty {
+      rows += names.map { Row(branch: rail + "· ", cells: [$0], parent: index) }
+    }
+    for part in card.parts where !plain.contains(part) {
+      add(part, branch: rail + "· ", indent: rail + "  ", parent: index)
+    }
     for (place, child) in card.children.enumerated() {
       let isLast: Bool = place == card.children.count - 1
+      let joint: String =
+        (card.isPath ? "" : isLast ? "└" : "├") + (child.arrow == nil ? " " : "→ ")
       // A path without forks stays in one column.
-      let isPath: Bool = child.arrow != nil && card.children.count == 1
-      let joint: String = child.arrow != nil ? "→ " : isLast ? "└ " : "├ "
-      let deeper: String = isPath ? "" : isLast || child.arrow != nil ? "  " : "│ "
+      let deeper: String =
+        card.isPath && child.isPath ? "" : (isLast ? " " : "│").padded(to: joint.count)
       add(child, branch: indent + joint, indent: indent + deeper, parent: index)
     }
   }
@@ -124,8 +137,8 @@ package struct CardText {
     }.joined(separator: " ")
   }
 
-  /// Keeps the marked row with those above and directly under it, then those that have rows under
-  /// them, then those near the mark.
+  /// Keeps the marked row with those above and directly under it, then the outline and its facts,
+  /// then those near the mark.
   private func trimmed(to limit: Int) -> [Row] {
     guard rows.count > limit else { return rows }
     let marked: Int = rows.firstIndex(where: \.isMarked) ?? 0
@@ -133,9 +146,10 @@ package struct CardText {
     let parents = Set(rows.compactMap(\.parent))
     var ranks: [Int] = []
     for (index, row) in rows.enumerated() {
+      let isMain: Bool = parents.contains(index) || row.parent == nil || row.cells.count == 1
       let own: Int =
         ancestors.contains(index)
-        ? 0 : row.parent == marked ? 1 : parents.contains(index) ? 2 : 2 + abs(index - marked)
+        ? 0 : row.parent == marked ? 1 : isMain ? 2 : 2 + abs(index - marked)
       ranks.append(max(own, row.parent.map { ranks[$0] } ?? 0))
     }
     let kept: [Int] = rows.indices.sorted { (ranks[$0], $0) < (ranks[$1], $1) }
@@ -144,4 +158,9 @@ package struct CardText {
     let note = Text("… and \(more) more (type picture)", "……另有 \(more) 项（输入 picture 查看）")
     return kept.map { rows[$0] } + (more > 0 ? [Row(cells: [note[language]])] : [])
   }
+}
+
+extension Card {
+  /// True if it leads to exactly one card.
+  fileprivate var isPath: Bool { children.count == 1 && children[0].arrow != nil }
 }

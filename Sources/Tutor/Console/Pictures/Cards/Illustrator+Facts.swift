@@ -1,64 +1,145 @@
 import Cluster
 import Resources
 import Tree
+import Typography
 
 // The card of one API object: its state, and the facts that the framing asks for.
 extension Illustrator {
-  /// - Parameter isOnNode: true if a pod is drawn inside its node.
-  func card(of record: any Record, isOnNode: Bool = false) -> Card {
+  /// True if the framing names the fact, or names none and the situation suggests it.
+  func wants(_ fact: Framing.Fact, or isSuggested: Bool = false) -> Bool {
+    framing.facts.isEmpty ? isSuggested : framing.facts.contains(fact)
+  }
+
+  func isSubject(_ record: any Record) -> Bool { record.uid == current?.uid }
+
+  /// - Parameter isRolling: true during a rollout, which suggests images.
+  func card(of record: any Record, isOnNode: Bool = false, isRolling: Bool = false) -> Card {
     var card = Card(record.resource.kind, record.name, id: Panorama.id(of: record))
-    card.health = Panorama.health(of: record, state: record.progress)
-    if let pod = record as? Object<Pod> {
-      let summary: Pod.Summary = pod.body.summary(pod.metadata)
-      // A lost node's containers keep their last status, although the pod is marked not ready.
-      card.state =
-        summary.reason == "Running" && summary.ready == summary.total && !pod.isMarkedReady
-        ? say("not ready", "未就绪") : "\(summary.ready)/\(summary.total) \(summary.reason)"
-      let (node, restarts): (String, Int32) = (pod.spec.nodeName, summary.restarts)
-      if !isOnNode {
-        card.facts.append(Card.Fact(text: node.isEmpty ? say("no node", "未调度") : node))
-      }
-      if restarts > 0 {
-        card.facts.append(Card.Fact(text: say("restarts: \(restarts)", "重启 \(restarts) 次")))
-      }
-    } else if let service = record as? Object<Service> {
-      card.state = service.spec.clusterIP
-      if !service.exposure.isEmpty { card.facts.append(Card.Fact(text: service.exposure)) }
-    } else if record.metadata.isBeingDeleted {
-      card.state = "Terminating"
-    } else if !(record is Object<Job>), let desired = record.progress.split(separator: "/").last {
-      // The ready count lags behind the pods that are drawn below it, until a controller reports.
-      card.state = say("wants \(desired)", "期望 \(desired) 个")
-    } else {
-      card.state = record.progress.isEmpty ? state(of: record.tree) : record.progress
+    let (tree, pod): (Value, Object<Pod>?) = (record.tree, record as? Object<Pod>)
+    if let pod { describe(pod, on: &card, isOnNode: isOnNode) } else { describe(record, on: &card) }
+    if record.isBeingDeleted { card.note("finalizers:", tree.words(".metadata.finalizers")) }
+    if wants(.images, or: isRolling), card.parts.isEmpty {
+      card.facts += (tree.list(".spec.containers") + tree.list(".spec.template.spec.containers"))
+        .map { Card.Fact(image: $0.text(".image")) }
     }
-    for path in framing.fields {
-      guard let value = record.tree.value(at: path) else { continue }
-      let label = String(path.split(separator: ".").last ?? "")
-      card.facts.append(Card.Fact(label: label + ":", text: value.brief))
+    let isAboutLabels: Bool = ["NetworkPolicy", "Namespace"].contains(card.kind)
+    if wants(.labels, or: isAboutLabels || [.labeled, .adopted, .released].contains(change)) {
+      card.facts += labels(of: record)
+    }
+    for path in framing.fields
+      + (Self.fields[card.kind] ?? []).filter({ !framing.fields.contains($0) })
+    {
+      // An annotation of a Secret can hold a copy of its data.
+      let text: String = card.kind == "Secret" && path != ".type" ? "" : tree.text(path)
+      card.note((path.split(separator: ".").last ?? "") + ":", text)
     }
     return card
   }
 
-  private func state(of tree: Value) -> String {
-    if let target = tree.value(at: ".spec.metrics[0].resource.target.averageUtilization") {
-      let now: Value? = tree.value(
-        at: ".status.currentMetrics[0].resource.current.averageUtilization")
-      return "\(now?.brief ?? "?")%/\(target.brief)%"
+  /// The fields that every card of a kind shows.
+  private static let fields: [String: [String]] = [
+    "Job": [".status.failed"], "CronJob": [".spec.schedule"], "PriorityClass": [".value"],
+    "PodDisruptionBudget": [
+      ".spec.minAvailable", ".spec.maxUnavailable", ".status.disruptionsAllowed",
+    ],
+    "PersistentVolume": [".spec.persistentVolumeReclaimPolicy"],
+    "StorageClass": [".volumeBindingMode"],
+  ]
+
+  /// An object's selector, or its labels compared with the picture's selector.
+  private func labels(of record: any Record) -> [Card.Fact] {
+    let rules: [LabelRequirement] = selecting?.selection?.requirements ?? []
+    let hash: String = "pod-template-hash"
+    let hidden: [String] = rules.contains { $0.key == hash } ? [] : [hash]
+    if let own = record.selection, change != .labeled || !isSubject(record) {
+      let text: String = own.isEmpty ? say("all pods", "所有 Pod") : own.text
+      return own.requirements.contains { hidden.contains($0.key) }
+        ? [] : [Card.Fact(label: say("selector", "选择器"), text: text, isTag: true)]
     }
-    func words(_ list: Value?) -> String {
-      (list?.array ?? []).compactMap { ($0["name"] ?? $0).string }.joined(separator: ",")
+    let labels: StringMap = record.metadata.labels
+    let tests: [LabelRequirement] = record is Object<Pod> ? rules : []
+    let keys: [String] = Set(labels.keys + tests.map(\.key)).sorted { $0.precedes($1) }
+    return keys.compactMap { key in
+      let test = Selector(tests.filter { $0.key == key })
+      let isNoise: Bool = (hidden + ["kubernetes.io/", "beta."]).contains(where: key.hasPrefix)
+      guard !test.isEmpty || !isNoise else { return nil }
+      return Card.Fact(
+        text: labels[key].map { key + "=" + $0 } ?? say("no \(key)", "没有 \(key)"),
+        tone: test.isEmpty ? nil : test.matches(labels) ? .match : .mismatch, isTag: true)
     }
-    if let role = tree["roleRef"]?["name"]?.string { return words(tree["subjects"]) + " → " + role }
-    if let rules = tree["rules"]?.array {
-      return rules.map { words($0["verbs"]) + " " + words($0["resources"]) }.joined(separator: "; ")
-    }
-    let hosts: [String] = (tree["spec"]?["rules"]?.array ?? []).compactMap { $0["host"]?.string }
-    let paths: [String] = [
-      ".status.phase", ".spec.volumeName",
-      ".status.loadBalancer.ingress[0].ip",
-      ".status.addresses[0].value",
-    ]
-    return (hosts + paths.compactMap { tree.value(at: $0)?.string }).joined(separator: " ")
   }
+
+  /// The first subject that has a selector, or else the owner that the change's pod has or had.
+  private var selecting: (any Record)? {
+    let named = framing.subjects.filter { console.kind($0.kind) != Catalog.pods }
+    let own: [(any Record)?] = [current, current.flatMap(owner), previous.flatMap(owner)]
+    return (named.flatMap(records(named:)) + own.compactMap { $0 }).first { $0.selection != nil }
+  }
+
+  private func describe(_ record: any Record, on card: inout Card) {
+    let (tree, progress): (Value, String) = (record.tree, record.progress)
+    card.state = [".phase", ".loadBalancer.ingress[0].ip", ".addresses[0].value"]
+      .map { tree.text(".status" + $0) }.joined()
+    card.health = Panorama.health(
+      of: record, state: progress.isEmpty ? card.state : progress, in: world.api)
+    switch card.kind {
+    case "Job": card.state = say("\(progress) complete", "已完成 \(progress)")
+    case "Service":
+      card.state = tree.text(".spec.clusterIP") + tree.text(".spec.externalName")
+      card.note("", progress)
+      for port in tree.list(".spec.ports") where wants(.addresses) {
+        card.note(say("port", "端口"), port.text(".port") + " → " + port.text(".targetPort"))
+      }
+    case "Role", "ClusterRole":
+      for rule in tree.list(".rules").prefix(Self.siblingLimit) {
+        let targets: [String] = [".resources", ".nonResourceURLs", ".resourceNames"].map(rule.words)
+        card.note(rule.words(".verbs") + ":", targets.filter { !$0.isEmpty }.joined(separator: " "))
+      }
+    case "ConfigMap", "Secret":
+      for (key, value) in (tree["data"]?.object ?? Fields()).prefix(Self.siblingLimit) {
+        let text: String = card.kind == "Secret" ? "" : "=" + value.brief.oneLine.truncated(to: 24)
+        card.facts.append(Card.Fact(text: key + text, isTag: true))
+      }
+    case "HorizontalPodAutoscaler":
+      card.state =
+        tree.text(".spec.minReplicas") + "–" + tree.text(".spec.maxReplicas")
+        + say(" replicas", " 个副本")
+      let metric: Value = tree.value(at: ".spec.metrics[0].resource") ?? .null
+      guard let target = metric.value(at: ".target.averageUtilization")?.int, target > 0 else {
+        break
+      }
+      let now = tree.value(at: ".status.currentMetrics[0].resource.current.averageUtilization")?.int
+      let (text, share) = ("\(now?.description ?? "?")%/\(target)%", Int((now ?? 0) * 100 / target))
+      card.facts.append(Card.Fact(label: metric.text(".name"), text: text, meter: [share]))
+    case "NetworkPolicy": card.state = tree.words(".spec.policyTypes")
+    case _ where record is CustomObject:
+      for (key, value) in (tree["spec"]?.object ?? Fields()).prefix(4)
+      where value.array == nil && value.object == nil { card.note(key + ":", value.brief) }
+    default:
+      // The ready count lags behind the pods that are drawn below it, until a controller reports.
+      guard let desired = progress.split(separator: "/").last else { break }
+      card.state = say("wants \(desired)", "期望 \(desired) 个")
+    }
+    if record.isBeingDeleted { card.state = "Terminating" }
+  }
+}
+
+extension Card {
+  /// Adds a fact, unless its text is empty.
+  mutating func note(_ label: String, _ text: String, tone: Fact.Tone? = nil) {
+    if !text.isEmpty { facts.append(Fact(label: label, text: text.oneLine, tone: tone)) }
+  }
+}
+
+extension Card.Fact {
+  /// A tag without the image's registry and path.
+  init(image: String) {
+    self.init(text: String(image.split(separator: "/").last ?? "").truncated(to: 40), isTag: true)
+  }
+}
+
+extension Value {
+  func text(_ path: String) -> String { value(at: path)?.brief ?? "" }
+  func list(_ path: String) -> [Value] { value(at: path)?.array ?? [] }
+  func words(_ path: String) -> String { list(path).map(\.brief).joined(separator: ",") }
 }

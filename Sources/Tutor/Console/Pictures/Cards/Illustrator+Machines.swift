@@ -14,29 +14,83 @@ extension Illustrator {
     return Self.has(id, hosts) ? hosts : [Card("", name, id: id)]
   }
 
+  /// The pods that wait for a node, then the nodes with their pods.
   func nodeCards(_ records: [any Record]) -> [Card] {
-    let marked: String? = subject.map(id(of:))
-    let pods: [String: [any Record]] = Dictionary(
-      grouping: world.api.store.tables[Catalog.pods].sorted {
-        !Panorama.isSystem($0.namespace) || Panorama.id(of: $0) == marked
+    let all = world.api.store.tables[Catalog.pods].sorted().compactMap { $0 as? Object<Pod> }
+    let named = Set(framing.subjects.filter { $0.name != nil }.flatMap(records(named:)).map(\.uid))
+    let (own, live) = (all.first(where: isSubject), all.filter { !$0.body.isTerminal })
+    let shown = all.filter {
+      !Panorama.isSystem($0.namespace) || $0 === own || named.contains($0.uid)
+    }
+    let pods: [String: [Object<Pod>]] = Dictionary(grouping: shown, by: \.spec.nodeName)
+    // The pod that the scores and the asked shares are about.
+    let pod: Object<Pod>? =
+      (change == .bound || own?.spec.nodeName == "" ? own : nil)
+      ?? shown.first { named.contains($0.uid) } ?? pods[""]?.first ?? own
+    let isStuck: Bool = change == .unschedulable || subject == nil && pods[""] != nil
+    let verdict = pod.flatMap { wants(.scores, or: isStuck) ? self.verdict(of: $0, live) : nil }
+    let asked = Amounts(pod.flatMap { $0.spec.nodeName.isEmpty ? $0.requests : nil } ?? .init())
+    let nodes: [Object<Node>?] =
+      (pods[""] == nil ? [] : [nil]) + records.map { $0 as? Object<Node> }
+    return limited(nodes, keeping: { $0?.name == own?.spec.nodeName ?? subject?.name }) { node in
+      var card: Card = node.map(card(ofNode:)) ?? Card("", say("no node", "未调度"), id: "Unscheduled")
+      card.parts = cards(of: pods[node?.name ?? ""] ?? []) { self.card(of: $0, isOnNode: true) }
+      guard let node else { return card }
+      if wants(.requests, or: isStuck && asked != Amounts()) {
+        let used = live.filter { $0.spec.nodeName == node.name }.map { Amounts($0.requests) }
+        let hasMemory: Bool = shown.contains { $0.requests["memory"] != nil }
+        card.facts += meters(used, asked, of: Amounts(node.status.allocatable)).prefix(
+          hasMemory ? 2 : 1)
       }
-    ) { ($0 as? Object<Pod>)?.spec.nodeName ?? "" }
-    let nodes: [Object<Node>] = records.compactMap { $0 as? Object<Node> }
-    return limited(nodes, keeping: { Panorama.id(of: $0) == marked }) { node in
-      var card: Card = card(of: node)
-      card.kind = ""
-      card.state =
-        (node.isMarkedReady ? "Ready" : "NotReady")
-        + (node.spec.unschedulable ? ",SchedulingDisabled" : "")
-      card.health = !node.isMarkedReady ? .down : node.spec.unschedulable ? .pending : .ok
-      if world.faults.cutOff.contains(node.name) {
-        card.facts.append(Card.Fact(text: ClusterStatus.cutOff[language], tone: .mismatch))
-        card.health = .down
+      if let verdict, verdict.feasible.contains(node.name) {
+        let score: String? = verdict.scores.first { $0.node == node.name }?.total.description
+        card.note("", score.map { say("score ", "得分 ") + $0 } ?? say("fits", "可容纳"), tone: .match)
+      } else if let verdict {
+        let reasons: [String] = verdict.rejection(of: node.name)?.reasons ?? [verdict.obstacle]
+        card.note("", reasons.joined(separator: ", "), tone: .mismatch)
       }
-      card.facts += node.taintTexts.map { Card.Fact(label: say("taint", "污点"), text: $0) }
-      card.parts = cards(of: pods[node.name] ?? []) { self.card(of: $0, isOnNode: true) }
       return card
     }
+  }
+
+  private func card(ofNode node: Object<Node>) -> Card {
+    var card: Card = card(of: node)
+    card.kind = ""
+    card.state =
+      (node.isMarkedReady ? "Ready" : "NotReady")
+      + (node.spec.unschedulable ? ",SchedulingDisabled" : "")
+    card.health = !node.isMarkedReady ? .down : node.spec.unschedulable ? .pending : .ok
+    if world.faults.cutOff.contains(node.name) {
+      card.note("", ClusterStatus.cutOff[language], tone: .mismatch)
+      card.health = .down
+    }
+    // The state already tells what the taints of a node's conditions do.
+    for taint in node.taintTexts where isSubject(node) || !taint.hasPrefix("node.kubernetes.io/") {
+      card.note(say("taint", "污点"), taint)
+    }
+    return card
+  }
+
+  /// CPU, then memory.
+  private func meters(_ used: [Amounts], _ asked: Amounts, of total: Amounts) -> [Card.Fact] {
+    [("cpu", "m"), ("memory", "Mi")].map { name, unit in
+      let part: (Amounts) -> Int64 = { name == "cpu" ? $0.cpu : $0.memory >> 20 }
+      let shares: [Int64] = [used.map(part).reduce(0, +)] + [part(asked)].filter { $0 > 0 }
+      let text: String = shares.map { "\($0)" }.joined(separator: "+") + "/\(part(total))\(unit)"
+      return Card.Fact(
+        label: name, text: text, meter: shares.map { Int($0 * 100 / max(1, part(total))) })
+    }
+  }
+
+  /// The scheduler's decision for a bound pod, or what it would find now for a pending one.
+  private func verdict(of pod: Object<Pod>, _ pods: [Object<Pod>]) -> Verdict? {
+    let last: Verdict? = world.scheduler.verdict(of: pod.key)
+    guard pod.spec.nodeName.isEmpty else { return last?.chosen == pod.spec.nodeName ? last : nil }
+    // Only the running scheduler knows about volumes and its own profiles.
+    guard pod.claimNames.isEmpty else { return last }
+    let nodes = world.api.store.tables[Catalog.nodes].sorted().compactMap { $0 as? Object<Node> }
+    let now: Verdict = Scheduler.verdict(of: pod, nodes: nodes, pods: pods)
+    return !now.feasible.isEmpty && Set(last?.feasible ?? []) == Set(now.feasible) ? last : now
   }
 
   func componentID(_ name: String, on host: String) -> String {

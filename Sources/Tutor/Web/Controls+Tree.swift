@@ -28,7 +28,8 @@ extension Controls {
       "steps": .array(
         steps.map { title, result, isCurrent, line in
           [
-            "title": .harmless(title), "outcome": .string(result.outcome.rawValue),
+            "id": .string(result.id), "title": .harmless(title),
+            "outcome": .string(result.outcome.rawValue),
             "score": .int(Int64(result.score)), "maximum": .int(Int64(result.maximum)),
             "isCurrent": .bool(isCurrent), "line": .string(line),
           ]

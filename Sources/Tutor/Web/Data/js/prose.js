@@ -45,6 +45,8 @@ function proseBlock(block, choiceTag = "div") {
       );
     case "verdict":
       return proseVerdict(block);
+    case "scorecard":
+      return proseScorecard(block);
     case "table": {
       const rows = block.rows.map((cells, row) =>
         el("tr", null, cells.map((cell, column) =>

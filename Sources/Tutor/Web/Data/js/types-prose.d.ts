@@ -7,6 +7,7 @@ type ProseBlock =
   /** `of` pairs a question's options with its verdict. */
   | { kind: "choice"; marker: string; parts: ProsePart[]; of: string }
   | ProseVerdict
+  | ProseScorecard
   | { kind: "table"; rows: ProsePart[][][]; alignments: string[] }
   | { kind: "code" | "command" | "picture"; text: string }
   /** `wide` has the characters that take two columns. */

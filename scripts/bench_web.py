@@ -68,6 +68,9 @@ def measure_learner(binary: str, state: Path) -> None:
             page.goto(f"{url}?open=lesson/{lesson}")
             page.wait_for_selector(".viewer[data-frame]")
             for number, line in enumerate(sample_inputs(lesson), 1):
+                # Enter would show unread text instead of sending the line.
+                while page.get_attribute("main", "data-unread") == "true":
+                    page.press("#prompt", "PageDown")
                 page.fill("#prompt", line)
                 page.evaluate(WATCH)
                 time.sleep(0.3)

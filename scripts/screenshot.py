@@ -21,6 +21,9 @@ def seek_encapsulation(page: Page, url: str) -> None:
     page.goto(url + "?open=lesson/flannel")
     page.wait_for_selector('main[data-busy="false"]')
     for record in Cast(TRANSCRIPT.read_text(encoding="utf-8")).lines:
+        # Enter would show unread text instead of sending the line.
+        while page.get_attribute("main", "data-unread") == "true":
+            page.press("#prompt", "PageDown")
         page.fill("#prompt", record["line"])
         page.keyboard.press("Enter")
         page.wait_for_selector('main[data-busy="false"]')

@@ -42,8 +42,15 @@ class Driver:
     def wait_past(self, position):
         self.wait_for(f'main[data-busy="false"]:not([data-position={json.dumps(position)}])')
 
+    def read_on(self):
+        """Pages through unread text, which Enter would otherwise show instead of moving on."""
+        while self.has('main[data-unread="true"]'):
+            self.click(".tutor-more")
+
     def enter(self, line):
         """Gives one input and waits for its result. Returns True if it had a button."""
+        if not line:
+            self.read_on()
         position, value = self.position(), json.dumps(line, ensure_ascii=False)
         button = f".tutor-work button:enabled:is([data-line={value}], [data-letter={value}])"
         has_button = self.has(button)

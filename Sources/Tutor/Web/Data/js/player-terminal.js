@@ -58,7 +58,7 @@ class PlayerTerminal {
     return el(
       "div",
       { class: "turn" },
-      turn.before && el("pre", null, this.styled(turn.before)),
+      turn.before && el("pre", null, wrappedLines(styledRuns(turn.before), this.wide)),
       turn.input !== undefined &&
         el(
           "pre",
@@ -81,7 +81,7 @@ class PlayerTerminal {
     /** @param {number} end */
     const screen = (end) => {
       const rest = lines.slice(next, end).join("\n").replace(/^\n+/, "");
-      return rest && el("pre", null, this.styled(rest));
+      return rest && el("pre", null, wrappedLines(styledRuns(rest), this.wide));
     };
     const parts = passages.map(([start, count, block]) => {
       const before = screen(start);
@@ -91,21 +91,25 @@ class PlayerTerminal {
     return [parts, screen(lines.length)];
   }
 
-  /**
-   * Applies SGR sequences. The page's own colors replace the terminal's, and text is never hidden.
-   * @param {string} text
-   * @returns {Child[]}
-   */
+  /** @param {string} text */
   styled(text) {
-    /** @type {Map<string, string>} */
-    const style = new Map();
-    return text.split("\u001b").map((piece, index) => {
-      const end = index === 0 ? -1 : piece.indexOf("m");
-      if (end > 0) applySGR(style, piece.slice(1, end));
-      const content = alignedText(piece.slice(end + 1), this.wide);
-      return style.size ? el("span", { class: [...style.values()].join(" ") }, content) : content;
-    });
+    return styledRuns(text).map(([name, run]) => el("span", { class: name }, alignedText(run, this.wide)));
   }
+}
+
+/**
+ * Applies SGR sequences. The page's own colors replace the terminal's, and text is never hidden.
+ * @param {string} text
+ * @returns {[className: string, text: string][]}
+ */
+function styledRuns(text) {
+  /** @type {Map<string, string>} */
+  const style = new Map();
+  return text.split("\u001b").map((piece, index) => {
+    const end = index === 0 ? -1 : piece.indexOf("m");
+    if (end > 0) applySGR(style, piece.slice(1, end));
+    return [[...style.values()].join(" "), piece.slice(end + 1)];
+  });
 }
 
 /**

@@ -56,19 +56,16 @@ function proseBlock(block, choiceTag = "div") {
       return el("table", { class: "prose prose-table" }, el("thead", null, rows[0]), el("tbody", null, rows.slice(1)));
     }
     case "picture":
-      return el("pre", { class: "prose prose-screen prose-wrapped prose-picture" }, block.text.trimEnd());
+      return el("pre", { class: "prose prose-screen prose-picture" }, block.text.trimEnd());
     case "code":
+      return el("pre", { class: "prose prose-code" }, codeLines(block.text));
     case "command":
-      return el("pre", { class: `prose prose-${block.kind}` }, block.text);
+      return el("pre", { class: "prose prose-command" }, block.text);
     case "output": {
-      const wide = new Set(block.wide);
       const last = block.runs.length - 1;
-      const runs = block.runs.map(([style, text], index) =>
-        el("span", { class: `prose-${style}` }, alignedText(index === last ? text.trimEnd() : text, wide))
-      );
-      // Wrapping would break up columns and diagrams.
-      const hasColumns = block.runs.some(([, text]) => /\S {2,}\S|\t/.test(text));
-      return el("pre", { class: hasColumns ? "prose prose-screen" : "prose prose-screen prose-wrapped" }, runs);
+      /** @type {[string, string][]} */
+      const runs = block.runs.map(([style, text], index) => [`prose-${style}`, index === last ? text.trimEnd() : text]);
+      return el("pre", { class: "prose prose-screen" }, wrappedLines(runs, new Set(block.wide)));
     }
   }
 }

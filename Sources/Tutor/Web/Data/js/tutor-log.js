@@ -2,8 +2,14 @@
 
 /** The session's prose, inputs and output. */
 class TutorLog {
-  /** @param {(letter: string) => void} choose */
-  constructor(choose) {
+  /**
+   * @param {(letter: string) => void} choose
+   * @param {(isUnread: boolean) => void} onRead
+   */
+  constructor(choose, onRead) {
+    this.onRead = onRead;
+    /** True until the end of the latest turn has been in view. */
+    this.isUnread = false;
     /** @type {Map<number, HTMLElement>} */
     this.turns = new Map();
     this.ruler = el("span", { class: "tutor-ruler", "aria-hidden": true }, "0".repeat(50));
@@ -13,7 +19,7 @@ class TutorLog {
     this.more = el("button", { type: "button", class: "tutor-more", tabindex: -1, hidden: true });
     this.more.addEventListener("mousedown", (event) => event.preventDefault());
     this.more.addEventListener("click", () => this.turnPage(1));
-    /** @type {HTMLElement | undefined} The turn to read from its beginning. Without one, the end is in view. */
+    /** @type {HTMLElement | undefined} The turn or the passage to read from. Without one, the end is in view. */
     this.reading = undefined;
     /** False while the learner has scrolled elsewhere. */
     this.isFollowing = true;
@@ -31,7 +37,7 @@ class TutorLog {
   /** The characters that fit on a line of output. */
   columns() {
     const width = this.ruler.getBoundingClientRect().width / 50;
-    return Math.max(60, Math.floor(this.list.clientWidth / width) || 80);
+    return Math.floor(this.list.clientWidth / width) || 80;
   }
 
   clear() {
@@ -96,12 +102,16 @@ class TutorLog {
   }
 
   /**
-   * Scrolls to the end, but keeps the beginning of a long text in view.
+   * Scrolls to the end, but keeps the beginning of a long text in view. What follows a command's output
+   * comes before the beginning of that output.
    * @param {boolean} isRunning
    */
   reveal(isRunning) {
     const turn = this.latest();
-    this.reading = turn && !isRunning && turn.querySelector(".prose:not(pre)") ? turn : undefined;
+    const text = turn && !isRunning ? turn.querySelector(":scope > :not(pre)") : null;
+    const followsOutput = text instanceof HTMLElement && text.matches(".tutor-echo ~ .prose-screen + *");
+    this.reading = !text ? undefined : followsOutput ? text : turn;
+    this.isUnread = Boolean(text);
     this.isFollowing = true;
     this.fit();
   }
@@ -126,11 +136,20 @@ class TutorLog {
   markMore() {
     const turn = this.latest();
     const { scrollTop, clientHeight } = this.element;
-    this.more.hidden = !turn || turn.offsetTop + turn.offsetHeight - scrollTop - clientHeight < 16;
+    const below = turn ? turn.offsetTop + turn.offsetHeight - scrollTop - clientHeight : 0;
+    this.more.hidden = below < 16;
+    // A closing note only says what to type.
+    const note = turn && turn.querySelector(":scope > .prose-note:last-child");
+    if (below < 16 + (note ? note.clientHeight : 0)) this.isUnread = false;
+    setText(this.more, this.isUnread ? tr("↓ More (Enter)", "↓ 更多（回车）") : tr("↓ More", "↓ 更多"));
+    this.more.classList.toggle("primary", this.isUnread);
+    this.onRead(this.isUnread);
   }
 
   /** @param {1 | -1} direction */
   turnPage(direction) {
     this.element.scrollBy({ top: direction * 0.85 * this.element.clientHeight });
+    this.isFollowing = false;
+    this.markMore();
   }
 }

@@ -29,7 +29,11 @@ class SessionPage {
     this.source = new TutorSource(client, key, () => this.refresh("state"));
     this.editor = new TutorEditor(storage, (edit, text) => this.queue.answer(edit, text));
     /** @type {TutorLog} */
-    this.log = new TutorLog((letter) => this.buttons.choose(letter));
+    this.log = new TutorLog(
+      (letter) => this.buttons.choose(letter),
+      (isUnread) => (this.panes.dataset.unread = String(isUnread))
+    );
+    this.task = new PinnedTask(this.log, storage);
     /** @type {TutorPrompt} */
     this.prompt = new TutorPrompt(storage, {
       enter: (text, kind) => this.enter(text, kind),
@@ -46,16 +50,19 @@ class SessionPage {
     this.results = new TutorResults(this);
     this.recipes = new TutorRecipes(this, storage);
 
-    this.back = el("a", { href: "./" });
+    this.back = el("a", { class: "tutor-back", href: "./" });
     this.title = el("h1");
     this.clock = el("span", { class: "tutor-clock", role: "timer", hidden: true });
     this.status = el("p", { class: "tutor-status" });
     this.unsent = el("pre", { class: "tutor-unsent" });
     this.picture = el("section", { hidden: true });
-    this.pictureButton = tutorButton("", () => this.togglePicture(), { class: "quiet", hidden: true });
+    this.pictureButton = tutorButton("", () => this.togglePicture(), { class: "quiet tutor-wide-only", hidden: true });
     this.enlargeButton = tutorButton("", () => this.toggleSize(), { class: "quiet tutor-enlarge", hidden: true });
     this.restartButton = tutorButton("", () => this.restart(), { class: "quiet", hidden: !key.startsWith("lesson/") });
     this.panes = el("main", { class: "tutor-panes" });
+    this.divider = new PaneDivider(this.panes);
+    this.views = new ViewSwitch(this.panes, () => this.showSide());
+    this.divider.stacked.addEventListener("change", () => this.showSide());
     this.layOut();
 
     this.otherTabs = new BroadcastChannel(`kubestep:${location.pathname}:${key}`);
@@ -88,12 +95,15 @@ class SessionPage {
     );
     this.panes.append(
       el("div", { class: "tutor-work" }, this.log.element, this.log.more, dock),
+      this.divider.element,
       el("div", { class: "tutor-side" }, this.picture, buttons.tasks, this.editor.element)
     );
-    const tools = [this.clock, this.restartButton, this.enlargeButton, this.pictureButton, files.button];
+    const tools = [this.restartButton, this.enlargeButton, this.pictureButton, files.button];
+    const menu = tutorMenu(tools, headerEnd(client.settings));
     document.body.classList.add("tutor-session");
     document.body.append(
-      tutorHeader(client.settings, this.back, this.title, tools),
+      skipLink(() => (prompt.element.hidden ? this.log.element : prompt.field).focus()),
+      el("header", { class: "tutor-header" }, this.back, this.title, this.clock, this.views.element, menu),
       client.banner,
       this.panes,
       files.dialog
@@ -102,7 +112,8 @@ class SessionPage {
     this.focusInput();
     // After a click, Enter must not press the same button again.
     document.addEventListener("click", ({ detail, target }) => {
-      const isButton = target instanceof Element && target.closest(":is(.tutor-header, .tutor-work) button");
+      const buttons = ":is(.tutor-header, .tutor-work) button:not(.tutor-menu-button), .tutor-task summary";
+      const isButton = target instanceof Element && target.closest(buttons);
       if (detail > 0 && isButton && !files.dialog.open) this.focusInput();
     });
     files.dialog.addEventListener("close", () => this.focusInput());
@@ -121,14 +132,13 @@ class SessionPage {
   }
 
   label() {
-    setText(this.back, tr("← Course", "← 课程"));
+    this.back.replaceChildren("← ", el("span", null, tr("Course", "课程")));
     setText(this.restartButton, tr("Start over", "从头开始"));
     setText(this.pictureButton, this.wantsPicture ? tr("Hide the picture", "隐藏图示") : tr("Show the picture", "显示图示"));
     const isLarge = this.panes.classList.contains("is-enlarged");
     setText(this.enlargeButton, isLarge ? tr("Shrink", "缩小") : tr("Enlarge", "放大"));
     this.picture.setAttribute("aria-label", tr("Picture", "图示"));
     this.log.element.setAttribute("aria-label", tr("Text and output", "正文和输出"));
-    setText(this.log.more, tr("↓ More", "↓ 更多"));
     this.showStatus();
   }
 
@@ -170,10 +180,21 @@ class SessionPage {
    * @param {TutorInput["kind"]} [kind]
    */
   enter(text, kind = "text") {
+    if (kind === "text" && !text.trim() && this.showUnread()) return;
+    // Rewind and Forward are for watching the picture. Anything else is answered in the text.
+    if (!/^(rewind|forward)\b/.test(text)) this.views.choose("text");
     if (!this.queue.isBlocked) this.client.clear();
     this.lastInput = Date.now();
     this.queue.add(text, kind);
     this.markBusy();
+  }
+
+  /** Shows the next page of unread text, if there is any. An Enter that is typed ahead is always an input. */
+  showUnread() {
+    if (!this.log.isUnread || this.queue.inputs.length > 0) return false;
+    if (this.views.hidesText()) this.views.choose("text");
+    else this.log.turnPage(1);
+    return true;
   }
 
   /** Ctrl-C also drops what was typed ahead. Returns false if nothing is running. */
@@ -259,6 +280,7 @@ class SessionPage {
     this.recipes.update(state);
     this.showEditor(state);
     this.showStatus();
+    this.task.update(state, isReplayed);
     if (state.turns.length > 0) this.log.reveal(state.outcome === "running");
     if (state.isOver && !(before && before.isOver)) this.log.element.focus();
     this.panes.dataset.position = state.position;
@@ -298,10 +320,13 @@ class SessionPage {
   showSide() {
     if (!this.state) return;
     const { hasPicture, controls } = this.state;
-    let side = hasPicture && this.wantsPicture ? "picture" : "none";
+    let side = hasPicture && (this.wantsPicture || this.views.compact.matches) ? "picture" : "none";
     if (controls.tasks.length > 0) side = "tasks";
     if (this.editor.edit) side = "editor";
     this.panes.dataset.side = side;
+    this.views.offer(side);
+    const isBeside = side === "tasks" && !this.divider.stacked.matches;
+    this.task.place((task) => (isBeside ? this.buttons.tasks : this.buttons.checklist).before(task), isBeside);
     this.editor.element.hidden = side !== "editor";
     this.buttons.tasks.hidden = side !== "tasks";
     this.picture.hidden = side !== "picture";
@@ -316,6 +341,7 @@ class SessionPage {
     if (this.picture.dataset.latest === String(latest) || isOvertaken) return;
     this.picture.dataset.latest = String(latest);
     this.viewer.show(latest);
+    this.views.pictureDidChange();
   }
 
   /** Runs an exam's clock. The server's clock decides, and the requests keep a practice exam open. */

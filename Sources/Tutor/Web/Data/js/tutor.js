@@ -30,8 +30,12 @@ function tutorAddress(key) {
  * @param {...Child} children
  */
 function tutorHeader(settings, ...children) {
-  const learner = settings.learner && el("span", { class: "tutor-learner" }, settings.learner);
-  return el("header", { class: "tutor-header" }, children, learner, pageSwitches());
+  return el("header", { class: "tutor-header" }, children, headerEnd(settings));
+}
+
+/** @param {TutorSettings} settings */
+function headerEnd(settings) {
+  return [settings.learner && el("span", { class: "tutor-learner" }, settings.learner), pageSwitches()];
 }
 
 /** @param {number} milliseconds */

@@ -1,0 +1,110 @@
+"use strict";
+
+/** A copy of the open task or question, which is shown once its text has scrolled out of the log. */
+class PinnedTask {
+  /**
+   * @param {TutorLog} log
+   * @param {TutorStorage} storage
+   */
+  constructor(log, storage) {
+    this.log = log;
+    this.storage = storage;
+    /** @type {TutorTask | null} */
+    this.task = null;
+    this.isOpen = false;
+    /** True if the open question has choices. */
+    this.hasChoices = false;
+    /** True while it has a place of its own, where it is always shown. */
+    this.isBeside = false;
+    this.title = el("span");
+    this.body = el("div", { class: "task-text", role: "group", tabindex: 0 });
+    const summary = el("summary", null, this.title);
+    this.element = el("details", { class: "tutor-task", open: !storage.get("isTaskFolded"), hidden: true });
+    this.element.append(summary, this.body);
+    this.element.addEventListener("toggle", () => storage.set("isTaskFolded", !this.element.open));
+    log.element.addEventListener("scroll", () => this.follow());
+  }
+
+  /**
+   * @param {TutorState} state
+   * @param {boolean} isReplayed True if the turns are the whole log.
+   */
+  update({ controls, turns, position, isOver }, isReplayed) {
+    const lines = controls.actions.map(({ line }) => line);
+    // A shell and a confirmation replace the buttons, but leave the task open.
+    const isSuspended = (this.isOpen || isReplayed) && (lines.includes("exit") || lines.includes("yes"));
+    const wasAnswered = this.hasChoices && !controls.choices && !isSuspended;
+    this.isOpen = !isOver && (isSuspended || lines.includes("skip") || controls.tasks.length > 0);
+    if (!isSuspended) this.hasChoices = controls.choices !== undefined;
+    const before = this.task;
+    // After a reload, the log may no longer reach back to the task.
+    const kept = isReplayed && this.storage.get("task");
+    if (isReplayed) this.task = kept && kept.position === position ? { ...kept.task, turn: -1 } : null;
+    for (const turn of turns) this.read(turn, turn.input === "" || (wasAnswered && !isReplayed));
+    this.storage.set("task", this.isOpen && this.task && { position, task: this.task });
+    if (this.task && this.task !== before) this.render(this.task);
+    this.follow();
+  }
+
+  /**
+   * Takes the text after the turn's last heading or change, since a new task begins there.
+   * @param {TutorTurn} turn
+   * @param {boolean} movesOn True if the turn may begin a task without either, as a packet's hop does.
+   */
+  read({ n, blocks }, movesOn) {
+    const start = blocks.map(({ kind }) => ["heading", "change", "picture"].includes(kind)).lastIndexOf(true);
+    const isText = (/** @type {ProseBlock} */ block) =>
+      block.kind === "paragraph" && ["text", "question", "quote"].includes(block.style);
+    const rest = blocks.slice(start + 1);
+    const isAsking = rest.some(({ kind }) => kind === "choice");
+    if ((start < 0 && !movesOn && !isAsking) || !rest.some(isText)) return;
+    const headings = blocks.flatMap((block) => (block.kind === "heading" ? [block.text] : []));
+    const title = headings.pop() || (this.task ? this.task.title : "");
+    const kinds = ["choice", "code", "command", "table"];
+    this.task = { turn: n, title, blocks: rest.filter((block) => isText(block) || kinds.includes(block.kind)) };
+  }
+
+  /** @param {TutorTask} task */
+  render({ title, blocks }) {
+    setText(this.title, title || tr("Task", "题目"));
+    this.body.setAttribute("aria-label", tr("The open task", "当前题目"));
+    this.body.replaceChildren(...blocks.map((block) => proseBlock(block)));
+    // Only the log's own choices take an answer.
+    for (const choice of this.body.querySelectorAll(".prose-choice")) choice.className = "prose prose-paragraph";
+    this.element.hidden = true;
+  }
+
+  /**
+   * @param {(element: HTMLElement) => void} insert
+   * @param {boolean} isBeside
+   */
+  place(insert, isBeside) {
+    if (this.element.isConnected && this.isBeside === isBeside) return;
+    this.isBeside = isBeside;
+    insert(this.element);
+    this.follow();
+  }
+
+  follow() {
+    const wasHidden = this.element.hidden;
+    this.element.hidden = !(this.isOpen && this.task && (this.isBeside || this.isAway(this.task)));
+    if (!wasHidden || this.element.hidden) return;
+    // The request usually follows its background.
+    const question = this.body.querySelector(".prose-question");
+    const top = question instanceof HTMLElement ? question.offsetTop : this.body.scrollHeight;
+    this.body.scrollTop = this.isBeside ? 0 : top;
+  }
+
+  /**
+   * True once later turns have pushed out the task's last paragraph, or half of its text.
+   * @param {TutorTask} task
+   */
+  isAway(task) {
+    const turn = this.log.turns.get(task.turn);
+    if (!turn) return true;
+    const paragraphs = [...turn.querySelectorAll(".prose-paragraph:is(.prose-text, .prose-question)")];
+    const last = paragraphs.pop();
+    if (turn === this.log.latest() || !(last instanceof HTMLElement)) return false;
+    return Math.min(last.offsetTop, turn.offsetTop + turn.offsetHeight / 2) < this.log.element.scrollTop - 4;
+  }
+}

@@ -1,0 +1,9 @@
+/** A table in a program's output. Positions and widths are in characters. */
+interface TextTable {
+  starts: number[];
+  /** The number of lines, with the header. */
+  rows: number;
+  width: number;
+  /** What each cell needs beyond its characters, which is room for a tab. */
+  padding: number;
+}

@@ -36,7 +36,8 @@ function wrappedLines(runs, wide) {
       element.classList.add("is-rule");
     } else if (table && table.width > NARROW_TABLE) {
       element.classList.add(tables[index - 1] === table ? "is-row" : "is-header");
-      element.style.setProperty("--table", String(table.width));
+      element.classList.toggle("is-underline", /^[ -]+$/.test(text));
+      element.style.setProperty("--table", String(table.width + table.padding * table.starts.length));
       return fillElement(element, null, [tableCells(table, text, slice), slice(text.length, Infinity)]);
     } else if (text.length > NARROW_TABLE / 2) {
       element.style.setProperty("--hang", String(hangingIndent(text)));

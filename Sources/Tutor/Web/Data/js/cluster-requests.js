@@ -23,9 +23,10 @@ class ClusterRequests {
    */
   update(frame, layout) {
     this.layout = layout;
-    this.requests = (frame.requests || []).filter(
-      (request) => layout.anchor(request.from) && layout.anchor(request.to)
-    );
+    // Calls to Docker's API say less than the command that made them.
+    const isDrawn = (/** @type {string} */ id) =>
+      layout.anchor(id) && (layout.model.byID.get(id) || { name: "" }).name !== "dockerd";
+    this.requests = (frame.requests || []).filter(({ from, to }) => isDrawn(from) && isDrawn(to));
     const last = this.requests.length - 1;
     if (sceneFrameKey(frame) !== this.frameKey) {
       this.frameKey = sceneFrameKey(frame);
@@ -104,6 +105,8 @@ class ClusterRequests {
     const isDownward = from.y <= to.y;
     const local = ClusterRequests.localRoute(layout.rects.get(request.to) || to);
     const [upper, lower] = isDownward ? [from, to] : [to, from];
+    // On a machine, the label straddles the bottom edge, where it covers no name.
+    if (from.y >= layout.machinesTop) local.y = from.y + from.h - 0.2;
     const { points, x, y } = from === to ? local : ClusterRequests.route(layout, upper, lower);
     if (!isDownward) points.reverse();
     // A component that is at work sends nothing, so it has a ring and a label but no arrow.
@@ -132,7 +135,7 @@ class ClusterRequests {
     const [left, right] = from === to && from.w > 24 ? [from.x, from.x + from.w] : layout.labelRange(y);
     const isRight = right - x > Math.min(6 + request.label.length * 0.65, x - left);
     const { style } = this.label;
-    style.top = `${y - 0.8}em`;
+    style.top = `${Math.max(y - 0.8, -0.5)}em`;
     style.left = isRight ? `${x + 0.7}em` : "";
     style.right = isRight ? "" : `${width - x + 0.7}em`;
     style.maxWidth = `${(isRight ? right - x : x - left) - 0.7}em`;

@@ -5,9 +5,11 @@ class PacketScene {
   /**
    * @param {HTMLElement} container
    * @param {SceneContext} context
+   * @param {() => void} onHop Runs when the picture has moved to a hop.
    */
-  constructor(container, context) {
+  constructor(container, context, onHop) {
     this.context = context;
+    this.onHop = onHop;
     this.bar = el("div", { class: "packet-bar" });
     this.picture = el("div", { class: "packet-picture" });
     this.headers = new PacketHeaders();
@@ -52,7 +54,6 @@ class PacketScene {
     const isNewTrace = drawn.trace !== traceKey;
     const isNewDiagram = drawn.diagram !== this.drawn.diagram;
     if (isNewTrace) {
-      if (this.controls) this.controls.stop();
       this.controls = trace && new PacketControls(trace, (index) => this.showHop(index));
       this.bar.replaceChildren(...(this.controls ? [this.controls.element] : []));
     }
@@ -105,6 +106,7 @@ class PacketScene {
     if (!this.diagram || !trace) return;
     const hop = trace.hops[index];
     this.diagram.show(index);
+    this.onHop();
     this.headers.show(hop, this.owners);
     this.body.dataset.role = hop.role;
     this.size.textContent = tr(`The packet now: ${hop.bytes} bytes`, `当前数据包：${hop.bytes} 字节`);

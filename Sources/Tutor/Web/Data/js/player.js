@@ -3,8 +3,8 @@
 const PLAYER_ICONS = {
   play: "M5 3l8 5-8 5z",
   pause: "M5 3v10M11 3v10",
-  back: "M10 3L5 8l5 5",
-  forward: "M6 3l5 5-5 5",
+  back: "M3.5 3.5v9M12.5 3.5 6 8l6.5 4.5z",
+  forward: "M12.5 3.5v9M3.5 3.5 10 8l-6.5 4.5z",
   list: "M2 4h12M2 8h12M2 12h12",
 };
 
@@ -64,6 +64,14 @@ class Player {
           switches: false,
           seek: (position, change) => this.seek(position, change),
         });
+
+    if (this.viewer) {
+      const { first, previous, next } = this.viewer.changes;
+      first.remove();
+      previous.className = next.className = "";
+      this.playButton.before(previous);
+      this.playButton.after(next);
+    }
 
     document.addEventListener("keydown", (event) => this.handleKey(event));
     window.addEventListener("hashchange", () => this.openFragment());
@@ -233,7 +241,7 @@ class Player {
     this.status.textContent = [place, ...news].filter(Boolean).join(tr(". ", "。"));
     if (this.viewer && !this.stage.hidden) {
       await this.viewer.show(position, this.change);
-      if (scene === "cluster" || scene === "objects" || scene === "packet") {
+      if (scene === "focus" || scene === "cluster" || scene === "objects" || scene === "packet") {
         this.viewer.isTabChosen = true;
         this.viewer.tabs.choose(scene);
         this.viewer.drawScene();

@@ -81,6 +81,7 @@ function scenePlace({ style }, rect) {
 function sceneFill(element, face) {
   const flags = [face.health, face.mark, face.match && "match", face.match === false && "dimmed"];
   if (face.isSubject) flags.push("subject");
+  if (face.isCause) flags.push("cause");
   const states = flags.filter(Boolean).map((flag) => `is-${flag}`);
   element.className = [`sc-${face.role}`, face.classes, ...states].join(" ");
   if (face.role === "frame" || face.role === "note") {
@@ -108,7 +109,7 @@ function sceneFill(element, face) {
     name,
     part("state", face.state),
     part("detail", face.detail),
-    part("mark", face.mark && sceneMarkName(face.mark)),
+    part("mark", face.isCause ? tr("cause", "原因") : face.mark && sceneMarkName(face.mark)),
   ]);
 }
 
@@ -165,6 +166,8 @@ class SceneCanvas {
     this.openGroup = null;
     this.groupLimit = 0;
     this.showsSystem = false;
+    this.showsAll = false;
+    this.folding = new SceneFolding(name);
     this.isAnimated = false;
     /** The key of the frame whose changes were last scrolled to. */
     this.revealed = "";
@@ -187,6 +190,11 @@ class SceneCanvas {
     this.footer = el("div", { class: "sc-footer" });
     this.toggle = button("sc-toggle", () => {
       this.showsSystem = !this.showsSystem;
+      this.render();
+    });
+    this.unfold = button("sc-toggle", () => {
+      this.showsAll = !this.showsAll;
+      this.revealed = "";
       this.render();
     });
     this.elements = new SceneElements(el("div", { class: "sc-items" }), activate);
@@ -214,7 +222,7 @@ class SceneCanvas {
     this.root = el(
       "div",
       { class: `sc-scene sc-${name}`, onkeydown },
-      el("div", { class: "sc-bar" }, this.summary, this.toggle),
+      el("div", { class: "sc-bar" }, this.summary, this.unfold, this.toggle),
       this.scroller,
       this.footer,
       this.panel
@@ -248,6 +256,7 @@ class SceneCanvas {
     const shown = this.frame;
     const isNew = !shown || sceneFrameKey(shown) !== sceneFrameKey(frame);
     if (isNew) this.hasJumped = !shown || Math.abs(shown.n - frame.n) > 1;
+    if (shown && isNewScreen(shown, frame)) this.showsAll = false;
     if (previous) this.previous = previous;
     else if (isNew) this.previous = shown && shown.n === frame.n - 1 ? shown : null;
     this.frame = frame;
@@ -263,12 +272,23 @@ class SceneCanvas {
     this.toggle.hidden = system.length === 0;
     this.toggle.setAttribute("aria-pressed", String(this.showsSystem));
     this.toggle.textContent = `${tr("System namespaces", "系统命名空间")} (${system.length})`;
+    const aside = this.folding.choose(this.frame);
+    const count = panorama.things.filter((thing) => aside.has(thing.id) && !thing.system).length;
+    this.unfold.hidden = count === 0;
+    this.unfold.setAttribute("aria-pressed", String(this.showsAll));
+    this.unfold.textContent = `${tr("Show all", "显示全部")} (+${count})`;
+    const hasSelector = panorama.things.some((thing) => this.context.matches(thing) !== null);
+    const isAside = (/** @type {Thing} */ thing) =>
+      !this.showsAll && !hasSelector && aside.has(thing.id) && !(thing.system && this.showsSystem);
+    const framed = new Set(this.frame.isFramed ? sceneCards(this.frame.picture).map(({ id }) => id) : []);
     // What matches the selector is never folded, nor is a pod that is down in the cluster scene.
-    const isFolded = (/** @type {Thing} */ thing) =>
+    const isSystem = (/** @type {Thing} */ thing) =>
       !this.showsSystem &&
+      !framed.has(thing.id) &&
       Boolean(thing.system) &&
       !this.context.matches(thing) &&
       (this.name === "objects" || (thing.kind === "Pod" && thing.health !== "down"));
+    const isFolded = (/** @type {Thing} */ thing) => isAside(thing) || isSystem(thing);
     // Unless it continues a walk, any difference after an empty line comes from a step's setup.
     const isSetup = this.frame.input === "" && !this.frame.changeCount;
     const before = this.previous && this.previous[this.name];
@@ -286,7 +306,12 @@ class SceneCanvas {
    */
   show(model, items, lines) {
     const unlisted = Array.from(model.omitted, ([kind, count]) => sceneCount(count, kind)).join(", ");
-    this.footer.textContent = unlisted && tr(`Not shown: ${unlisted}`, `未显示：${unlisted}`);
+    this.footer.replaceChildren(
+      ...[...new Set(model.causes.values())].map((cause) =>
+        el("p", { class: "sc-cause" }, el("strong", null, tr("Cause: ", "原因：")), cause)
+      ),
+      unlisted && tr(`Not shown: ${unlisted}`, `未显示：${unlisted}`)
+    );
     const group = items.find((item) => item.key === this.openGroup);
     if (group) group.face.pressed = true;
     else this.openGroup = null;

@@ -24,6 +24,7 @@ class SceneModel {
     const finder = new SceneSubject([...panorama.things, ...gone]);
     /** What the current visible change is about. */
     this.subjects = new Set(finder.find(frame.change));
+    this.causes = new Map(sceneCauses(frame.picture, this.byID));
     const changes = frame.changeIndex === undefined ? frame.changes || [] : [];
     /** The objects that the input changed, in order. The change may not show in their text. */
     this.touched = new Set(
@@ -35,7 +36,7 @@ class SceneModel {
     for (const thing of this.removed) this.byID.set(thing.id, thing);
     /** Oldest first, so that a new thing comes last. */
     this.things = Array.from(this.byID.values()).filter(
-      (thing) => this.subjects.has(thing.id) || !isFolded(thing)
+      (thing) => this.subjects.has(thing.id) || this.causes.has(thing.id) || !isFolded(thing)
     );
     this.things.sort((a, b) => {
       const [first, second] = [a.created || 0, b.created || 0];
@@ -95,7 +96,8 @@ class SceneModel {
    * @param {Thing} thing
    */
   standsAlone(thing) {
-    return this.subjects.has(thing.id) || (!this.isRemoved(thing) && this.mark(thing) !== undefined);
+    if (this.subjects.has(thing.id) || this.causes.has(thing.id)) return true;
+    return !this.isRemoved(thing) && this.mark(thing) !== undefined;
   }
 
   /** The IDs of what is down or not ready, the newest first. */
@@ -106,7 +108,7 @@ class SceneModel {
   /** The IDs of what has changed and of the routes to it, the most important first. */
   changedIDs() {
     const marked = this.isReplaced ? [] : this.things.filter((thing) => this.mark(thing));
-    const ids = new Set([...this.subjects, ...this.touched, ...marked.map(({ id }) => id)]);
+    const ids = new Set([...this.causes.keys(), ...this.subjects, ...this.touched, ...marked.map(({ id }) => id)]);
     const routes = this.ties.filter(({ kind, to }) => kind === "leads" && ids.has(to));
     const [first, ...rest] = ids;
     return first === undefined ? [] : [first, ...routes.map(({ from }) => from), ...rest];
@@ -132,6 +134,7 @@ class SceneModel {
       thing.labels,
       mark && sceneMarkName(mark),
       this.subjects.has(thing.id) && tr("subject of this change", "此变化涉及的对象"),
+      this.causes.has(thing.id) && tr("has the cause", "原因所在"),
       match && tr("matches the selector", "与选择算符匹配"),
     ];
     /** @type {SceneFace} */
@@ -145,6 +148,7 @@ class SceneModel {
       match,
       pressed: thing.id === this.selected,
       isSubject: this.subjects.has(thing.id),
+      isCause: this.causes.has(thing.id),
       label: words.filter(Boolean).join(tr(", ", "，")),
     };
     return Object.assign(face, overrides);

@@ -55,3 +55,12 @@ function sceneReveal(scroller, rects, isSmooth) {
   const target = Math.min(top * size, Math.max(scroller.scrollTop, (bottom - height) * size));
   scroller.scrollTo({ top: Math.max(0, target), behavior: isSmooth ? "smooth" : "auto" });
 }
+
+/**
+ * Whether a frame is at another step or pause than the one before.
+ * @param {Frame} before
+ * @param {Frame} frame
+ */
+function isNewScreen(before, frame) {
+  return before.pause !== frame.pause || (before.step && before.step.id) !== (frame.step && frame.step.id);
+}

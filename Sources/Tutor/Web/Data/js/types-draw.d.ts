@@ -31,6 +31,8 @@ interface SceneFace {
   pressed?: boolean;
   /** True for what the current visible change is about. */
   isSubject?: boolean;
+  /** True for what has the root cause that `why` found. */
+  isCause?: boolean;
   /** The accessible name. */
   label?: string;
 }

@@ -45,6 +45,7 @@ interface VisibleChange {
   /** Plain text, in the session's language. */
   text: string;
   language: PageLanguage;
+  /** Since its command or its walk began, such as "+5m55s". */
   time: string;
   /** The names that its subject may have in a scene, the best first. */
   subject: string[];
@@ -105,6 +106,8 @@ interface Frame {
   picture: Card[];
   /** True if a lesson or a command names the picture's subjects. */
   isFramed: boolean;
+  /** True if the world is only left over from an earlier question. */
+  isBlank?: boolean;
   /** The ID of the walk's pause. */
   pause?: string;
 }

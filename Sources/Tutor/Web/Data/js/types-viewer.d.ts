@@ -8,6 +8,8 @@ interface ViewerOptions {
   header?: boolean;
   /** Moves the owner of the viewer to a stop. It must call `show`. */
   seek?: (n: number, index?: number) => void;
+  /** While the session offers it, the change buttons move the session instead of only the picture. */
+  travel?: { isOffered(): boolean; move(distance: number): void };
 }
 
 /** A frame, or with an index one of its `changes`. */
@@ -25,4 +27,9 @@ interface LabelRequirement {
 interface Frame {
   /** The last simulated command, whether the learner or the lesson typed it. */
   command?: string;
+}
+
+interface TutorTurn {
+  /** The part of the output that the page draws itself, or the empty string. */
+  picture?: string;
 }

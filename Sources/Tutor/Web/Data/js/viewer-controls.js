@@ -60,3 +60,22 @@ function selectableElements(panel) {
     ...panel.querySelectorAll("[data-id][tabindex], button[data-id]"),
   ]);
 }
+
+/**
+ * Leaves one of a scene's things in the tab order: the one that had the focus last, or else the
+ * subject of the change. Arrow keys reach the others.
+ * @param {HTMLElement} panel
+ */
+function keepOneTabStop(panel) {
+  const all = selectableElements(panel);
+  const stop =
+    all.find((element) => element === document.activeElement) ||
+    all.find(({ dataset }) => dataset.id === panel.dataset.stop) ||
+    all.find(({ classList }) => classList.contains("is-subject")) ||
+    all[0];
+  if (stop && stop === document.activeElement) panel.dataset.stop = stop.dataset.id;
+  for (const element of all) {
+    const index = element === stop ? 0 : -1;
+    if (element.tabIndex !== index) element.tabIndex = index;
+  }
+}

@@ -16,6 +16,8 @@ class SceneTabs {
         "aria-labelledby": `tab-${name}`,
       });
       panel.addEventListener("keydown", (event) => moveFocusByArrow(panel, event));
+      panel.addEventListener("focusin", () => keepOneTabStop(panel));
+      new MutationObserver(() => keepOneTabStop(panel)).observe(panel, { childList: true, subtree: true });
       const tab = el("button", {
         type: "button",
         id: `tab-${name}`,

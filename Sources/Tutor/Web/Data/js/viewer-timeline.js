@@ -1,9 +1,12 @@
 "use strict";
 
-/** The slider and buttons that move through a session's frames. */
+/** The slider that moves through a session's frames. */
 class ViewerTimeline {
-  /** @param {(n: number) => void} go */
-  constructor(go) {
+  /**
+   * @param {(n: number) => void} go
+   * @param {HTMLElement[]} buttons They step through changes, and come before the slider.
+   */
+  constructor(go, buttons) {
     /** @type {FrameSummary[]} */
     this.summaries = [];
     this.index = 0;
@@ -13,8 +16,6 @@ class ViewerTimeline {
     const move = (index) => {
       if ((index !== this.index || this.isInside) && this.summaries[index]) go(this.summaries[index].n);
     };
-    this.previous = viewerButton("M10 3 5 8l5 5", () => move(this.index - 1));
-    this.next = viewerButton("m6 3 5 5-5 5", () => move(this.index + 1));
     this.slider = el("input", { type: "range", min: 0, max: 0 });
     this.slider.addEventListener("input", () => move(this.slider.valueAsNumber));
     this.marks = svg("svg", { class: "timeline-marks", "aria-hidden": true });
@@ -27,8 +28,7 @@ class ViewerTimeline {
     this.element = el(
       "div",
       { class: "viewer-timeline", role: "group" },
-      this.previous,
-      this.next,
+      buttons,
       el("div", { class: "timeline-track" }, this.slider, this.marks),
       this.position,
       this.latest
@@ -59,12 +59,8 @@ class ViewerTimeline {
       tr(`${n} of ${newest}. ${input}`, `第 ${n} 帧，共 ${newest} 帧。${input}`).trim()
     );
     setText(this.position, `${n} / ${newest}`);
-    nameControl(this.previous, tr("Previous frame", "上一帧"));
-    nameControl(this.next, tr("Next frame", "下一帧"));
     setText(this.latest, isLive ? tr("Back to live", "回到实时") : tr("Go to end", "跳到末尾"));
     // Unlike `disabled`, this keeps the focus on a button that has reached its end.
-    this.previous.setAttribute("aria-disabled", String(this.index === 0));
-    this.next.setAttribute("aria-disabled", String(this.index === last));
     this.latest.setAttribute("aria-disabled", String(this.index === last && !isInside));
     if (this.markedRange !== `${last} ${newest}`) this.markSteps();
     this.markedRange = `${last} ${newest}`;

@@ -20,6 +20,7 @@ class Viewer {
     /** @type {number | undefined} The index of the change that was asked for in it. */
     this.wantedChange = undefined;
     this.seek = options.seek || this.show.bind(this);
+    this.travel = options.travel;
     /** Steps wait for each other, so that no key press is lost while a frame loads. */
     this.steps = Promise.resolve();
     /** True while the tab is the user's choice, which a change's subject does not override. */
@@ -46,7 +47,9 @@ class Viewer {
     );
     this.selectorBox = new SelectorBox(() => this.drawScene());
     this.inspector = new ViewerInspector(source, () => this.closeInspector());
-    this.timeline = options.timeline === false ? null : new ViewerTimeline((n) => this.show(n));
+    const buttons = [this.changes.first, this.changes.previous, this.changes.next];
+    this.timeline = options.timeline === false ? null : new ViewerTimeline((n) => this.show(n), buttons);
+    this.blank = el("p", { class: "viewer-blank", hidden: true });
     this.stepNumber = el("span", { class: "viewer-step-number" });
     this.stepTitle = el("span");
     this.status = el("span", { class: "viewer-status", role: "status" });
@@ -58,6 +61,7 @@ class Viewer {
       "div",
       { class: "viewer-stage" },
       el("div", { class: "viewer-scenes" }, this.tabs.entries.map(({ panel }) => panel)),
+      this.blank,
       this.inspector.element
     );
     this.element = el(
@@ -83,6 +87,9 @@ class Viewer {
       this.announcer
     );
     container.append(this.element);
+    new ResizeObserver(() => {
+      document.documentElement.classList.toggle("draws-picture", this.element.clientWidth > 0);
+    }).observe(this.element);
 
     document.addEventListener("keydown", (event) => this.handleKey(event));
     onLanguage(() => this.translate());
@@ -140,8 +147,21 @@ class Viewer {
     return Object.assign(Object.create(frame), scenes, fields);
   }
 
-  /** @param {1 | -1} direction Moves to the next or the previous visible change. */
+  /** The trace on display. */
+  hops() {
+    const scene = this.scenes.get(this.tabs.current);
+    return scene instanceof PacketScene ? scene.controls : null;
+  }
+
+  /** @param {1 | -1} direction Moves to the next or the previous visible change, or hop of a trace. */
   step(direction) {
+    const hops = this.hops();
+    const hop = hops && hops.neighbor(direction) !== hops.index ? hops.neighbor(direction) : null;
+    if (this.travel && this.travel.isOffered()) {
+      const distance = hops && hop !== null ? hop - hops.terminalIndex : direction;
+      if (distance !== 0) return this.travel.move(distance);
+    }
+    if (hops && hop !== null) return hops.move(hop);
     this.steps = this.steps.then(async () => {
       const [from, request] = [{ n: this.wanted, index: this.wantedChange }, this.lastRequest];
       const stop = await neighboringStop(this.source, from, direction).catch(() => from);
@@ -171,7 +191,7 @@ class Viewer {
     this.previous = frame.opening ? null : previous;
     if (frame.opening && before && before.n < frame.n) this.resetScenes();
     // The user's choice of scene and language holds until the session's changes.
-    if (!before || before.scene !== frame.scene) {
+    if (!before || before.scene !== frame.scene || (frame.scene === "focus" && isNewScreen(before, frame))) {
       this.isTabChosen = false;
       this.tabs.choose(frame.scene);
     }
@@ -204,11 +224,11 @@ class Viewer {
   sceneOfChange(frame) {
     if (!frame.change || frame.scene === "focus" || (frame.packet && frame.packet.trace)) return frame.scene;
     /** @type {SceneName[]} */
-    const names = [this.tabs.current, frame.scene, "cluster", "objects"];
+    const names = [this.tabs.current, frame.scene, "cluster", "objects", "focus"];
     const hasSubject = (/** @type {SceneName} */ name) => {
+      if (name === "focus") return sceneCards(frame.picture).some(({ isMarked }) => isMarked);
       const things = [frame, this.previous].flatMap((it) => {
         if (!it) return [];
-        if (name === "focus") return it.cluster.things.concat(it.objects.things);
         if (name !== "packet") return it[name].things;
         // The packet scene draws machines and what has an address on them.
         return it.packet ? it.cluster.things.filter(({ kind }) => kind !== "Component") : [];
@@ -250,7 +270,8 @@ class Viewer {
       const isInside = this.wantedChange !== undefined;
       this.timeline.update(summaries, Math.max(0, this.wanted), status === "live", isInside);
     }
-    this.changes.update(this.frame, summaries, this.tabs.current);
+    const movesSession = this.travel !== undefined && this.travel.isOffered();
+    this.changes.update(this.frame, summaries, this.tabs.current, this.hops(), movesSession);
     const texts = {
       live: tr("Live", "实时"),
       past: tr("Viewing the past", "正在回看"),
@@ -269,10 +290,14 @@ class Viewer {
 
   drawScene() {
     if (!this.frame) return;
+    this.blank.hidden = !this.frame.isBlank;
+    this.stage.classList.toggle("is-blank", !this.blank.hidden);
+    setText(this.blank, tr("This question has no picture.", "这道题没有图示。"));
     const name = this.tabs.current;
     const scene = this.scenes.get(name) || this.createScene(name);
     this.scenes.set(name, scene);
     scene.update(this.frame, this.previous);
+    keepOneTabStop(this.tabs.panel);
     const omitted = (name !== "packet" && name !== "focus" && this.frame[name].omitted) || {};
     this.selectorBox.count(this.things(name), Object.keys(omitted).length > 0);
   }
@@ -288,10 +313,10 @@ class Viewer {
       selected: () => this.selection,
       matches: (thing) => this.selectorBox.matches(thing),
     };
-    if (name === "focus") return new FocusScene(this.tabs.panel);
+    if (name === "focus") return new FocusScene(this.tabs.panel, context);
     if (name === "cluster") return new ClusterScene(this.tabs.panel, context);
     if (name === "objects") return new ObjectsScene(this.tabs.panel, context);
-    return new PacketScene(this.tabs.panel, context);
+    return new PacketScene(this.tabs.panel, context, () => this.drawPosition());
   }
 
   /**
@@ -299,7 +324,11 @@ class Viewer {
    * @returns {Thing[]}
    */
   things(name) {
-    if (!this.frame || name === "focus") return [];
+    if (!this.frame) return [];
+    if (name === "focus") {
+      const ids = new Set(sceneCards(this.frame.picture).map(({ id }) => id));
+      return [...sceneThings(this.frame).values()].filter(({ id }) => ids.has(id));
+    }
     if (name !== "packet") return this.frame[name].things;
     return this.frame.packet ? this.frame.packet.network.things : [];
   }

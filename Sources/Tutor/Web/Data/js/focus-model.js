@@ -1,0 +1,147 @@
+"use strict";
+
+/** The cards of a frame as a tree, compared with those of the frame before. */
+class FocusModel {
+  /**
+   * @param {Frame} frame
+   * @param {Frame | null} previous
+   */
+  constructor(frame, previous) {
+    this.things = sceneThings(frame);
+    this.roots = FocusModel.nodes(frame.picture || [], null, new Map());
+    // Any difference after an empty line that continues no walk comes from a step's setup.
+    const isSetup = frame.input === "" && !frame.changeCount && !frame.pause;
+    if (previous && !isSetup) this.compare(previous);
+  }
+
+  /**
+   * @param {Card[]} cards
+   * @param {FocusNode | null} parent
+   * @param {Map<string, number>} counts How often each ID has occurred.
+   * @returns {FocusNode[]}
+   */
+  static nodes(cards, parent, counts) {
+    return cards.map((card) => {
+      // What the other scenes lack, such as a container, may be unique only in its parent.
+      const name = card.id || `${parent ? parent.key : ""}/${card.name}`;
+      counts.set(name, (counts.get(name) || 0) + 1);
+      /** @type {FocusNode} */
+      const node = { key: `${name}\n${counts.get(name)}`, card, parent, parts: [], children: [] };
+      node.parts = FocusModel.nodes(card.parts || [], node, counts);
+      node.children = FocusModel.nodes(card.children || [], node, counts);
+      return node;
+    });
+  }
+
+  /**
+   * A card that only another framing has added or dropped is neither new nor removed.
+   * @param {Frame} previous
+   */
+  compare(previous) {
+    const existed = sceneThings(previous);
+    const oldNodes = focusAll(FocusModel.nodes(previous.picture || [], null, new Map()));
+    const before = new Map(oldNodes.map((node) => [node.key, node]));
+    const now = new Map(focusAll(this.roots).map((node) => [node.key, node]));
+    const isGone = (/** @type {Card} */ { id }) => existed.has(id) && !this.things.has(id);
+    for (const node of now.values()) {
+      const { card, parent } = node;
+      const old = before.get(node.key);
+      if (isGone(card)) node.mark = "removed";
+      else if (this.things.has(card.id) && !existed.has(card.id)) node.mark = "new";
+      else if (old) FocusModel.markChanges(node, old.card);
+      else if (parent && !this.things.has(card.id) && card.id !== "More") {
+        const { parts = [], children = [] } = before.get(parent.key) || {};
+        if ([...parts, ...children].some((it) => focusType(it.card) === focusType(card))) node.mark = "new";
+      }
+    }
+    const ids = new Set([...now.values()].map(({ card }) => card.id));
+    for (const old of oldNodes) {
+      const parent = old.parent && now.get(old.parent.key);
+      if (!old.parent || !parent || !isGone(old.card) || ids.has(old.card.id)) continue;
+      const { id, kind, name, arrow } = old.card;
+      const list = old.parent.parts.includes(old) ? "parts" : "children";
+      const card = { id, kind, name, arrow };
+      parent[list].splice(old.parent[list].indexOf(old), 0, {
+        key: old.key, card, parent, parts: [], children: [], mark: "removed",
+      });
+    }
+  }
+
+  /**
+   * @param {FocusNode} node
+   * @param {Card} old
+   */
+  static markChanges(node, old) {
+    node.isStateChanged = node.card.state !== old.state || node.card.health !== old.health;
+    node.changedFacts = (node.card.facts || []).filter((fact) => {
+      const peers = (old.facts || []).filter(({ label, isTag }) => label === fact.label && isTag === fact.isTag);
+      return peers.length > 0 && !peers.some(({ text, tone }) => text === fact.text && tone === fact.tone);
+    });
+    if (node.isStateChanged || node.changedFacts.length > 0) node.mark = "changed";
+  }
+
+  /**
+   * All cards, those nearest to the mark first. A card never comes before its parent.
+   * @returns {{order: FocusNode[], essential: number}} The essential ones lead to a mark or a cause.
+   */
+  ranking() {
+    const all = focusAll(this.roots);
+    const path = new Set();
+    for (const node of all.filter(({ card }) => card.isMarked || card.cause)) {
+      for (let it = /** @type {FocusNode | null} */ (node); it; it = it.parent) path.add(it);
+    }
+    /** @type {Map<FocusNode, number>} */
+    const ranks = new Map();
+    /** @type {(siblings: FocusNode[], base: number) => void} */
+    const rank = (siblings, base) => {
+      const center = Math.max(0, siblings.findIndex((node) => path.has(node)));
+      siblings.forEach((node, index) => {
+        const isNotable = node.mark || node.card.health === "down";
+        const own = path.has(node) ? 0 : base + (isNotable ? 0.5 : 1 + 0.3 * Math.abs(index - center));
+        ranks.set(node, own);
+        rank(node.parts, own);
+        rank(node.children, own);
+      });
+    };
+    rank(this.roots, 0);
+    const order = [...ranks].sort((a, b) => a[1] - b[1]).map(([node]) => node);
+    return { order, essential: Math.max(1, path.size) };
+  }
+
+  /**
+   * A copy of a list in which one note stands for the cards that are not kept.
+   * @param {FocusNode[]} nodes
+   * @param {Set<FocusNode>} kept
+   * @returns {FocusNode[]}
+   */
+  static folded(nodes, kept) {
+    const shown = nodes.filter((node) => kept.has(node)).map((node) => ({
+      ...node,
+      parts: FocusModel.folded(node.parts, kept),
+      children: FocusModel.folded(node.children, kept),
+    }));
+    const rest = nodes.filter((node) => !kept.has(node));
+    if (rest.length === 0) return shown;
+    const [{ key, parent, card }, folded] = [rest[0], rest.length];
+    const name = tr(`+ ${folded} more`, `另有 ${folded} 项`);
+    const note = { id: "More", name, arrow: card.arrow === undefined ? undefined : "" };
+    return [...shown, { key: `more\n${key}`, card: note, parent, parts: [], children: [], folded }];
+  }
+}
+
+/**
+ * The nodes and all below them, each before its parts and children.
+ * @param {FocusNode[]} nodes
+ * @returns {FocusNode[]}
+ */
+function focusAll(nodes) {
+  return nodes.flatMap((node) => [node, ...focusAll(node.parts), ...focusAll(node.children)]);
+}
+
+/**
+ * What sort of thing a card is, even if it shows no kind.
+ * @param {Card} card
+ */
+function focusType(card) {
+  return (card.id || "").split(" ")[0] || card.kind || "";
+}

@@ -1,0 +1,81 @@
+"use strict";
+
+/**
+ * The things of a frame's cluster and objects scenes, by ID.
+ * @param {Frame} frame
+ */
+function sceneThings({ cluster, objects }) {
+  return new Map([...cluster.things, ...objects.things].map((thing) => [thing.id, thing]));
+}
+
+/**
+ * Cards and all below them.
+ * @param {Card[]} [cards]
+ * @returns {Card[]}
+ */
+function sceneCards(cards = []) {
+  return cards.flatMap((card) => [card, ...sceneCards(card.parts), ...sceneCards(card.children)]);
+}
+
+/**
+ * The causes that a picture marks, each on the nearest card that a scene has.
+ * @param {Card[] | undefined} cards
+ * @param {Map<string, Thing>} things
+ * @param {string} [holder]
+ * @returns {[string, string][]} Pairs of an ID and a cause.
+ */
+function sceneCauses(cards, things, holder = "") {
+  return (cards || []).flatMap(({ id, cause, parts, children }) => {
+    const own = things.has(id) ? id : holder;
+    const below = [...sceneCauses(parts, things, own), ...sceneCauses(children, things)];
+    return cause && own ? [[own, cause], ...below] : below;
+  });
+}
+
+/** Chooses what an overview scene leaves out, because the frame is not about it. */
+class SceneFolding {
+  /** @param {"cluster" | "objects"} name */
+  constructor(name) {
+    this.name = name;
+    /** Whether the last changes were Docker's. It holds through frames without changes. */
+    this.isAboutDocker = false;
+  }
+
+  /**
+   * @param {Frame} frame
+   * @returns {Set<string>} The IDs to fold.
+   */
+  choose(frame) {
+    const { things, ties = [] } = frame[this.name];
+    const byID = new Map(things.map((thing) => [thing.id, thing]));
+    const lineage = (/** @type {string} */ id) => {
+      const ids = [];
+      for (let it = byID.get(id); it && ids.length < 8; it = byID.get(it.parent || "")) ids.push(it.id);
+      return ids;
+    };
+    const finder = new SceneSubject(things);
+    const isAtChange = frame.change !== undefined;
+    const changed = (isAtChange ? [frame.change] : frame.changes || []).flatMap((change) => finder.find(change));
+    const isCrowded = this.name === "objects" && isAtChange && things.filter(({ system }) => !system).length > 16;
+    const framed = new Set(frame.isFramed || isCrowded ? sceneCards(frame.picture).map(({ id }) => id) : []);
+    const named = [...framed].filter((id) => byID.has(id));
+    const selected = ties.filter(({ kind, from }) => kind === "selects" && framed.has(from)).map(({ to }) => to);
+    const kept = new Set([...named, ...selected, ...changed].flatMap(lineage));
+
+    const hosts = new Set(things.filter(({ name }) => name === "dockerd").map(({ parent }) => parent));
+    const isDocker = (/** @type {string} */ id) => lineage(id).some((it) => hosts.has(it));
+    const sides = new Set([...kept].map(isDocker));
+    if (sides.size === 1) this.isAboutDocker = sides.has(true);
+    const hasBoth = hosts.size > 0 && things.some(({ kind }) => kind === "Node");
+    const isOtherSide = (/** @type {Thing} */ { id, kind }) =>
+      hasBoth && sides.size < 2 && kind !== "Client" && isDocker(id) !== this.isAboutDocker;
+    // The control plane, the nodes and the components are the background of what is framed.
+    const isOutside = (/** @type {Thing} */ { id, kind, parent = "" }) =>
+      named.length > 0 &&
+      (kind === "Component"
+        ? isDocker(id) && !kept.has(parent)
+        : !["Client", "ControlPlane", "Node"].includes(kind));
+    const folded = things.filter((thing) => !kept.has(thing.id) && (isOtherSide(thing) || isOutside(thing)));
+    return new Set(folded.map(({ id }) => id));
+  }
+}

@@ -62,8 +62,7 @@ struct FrameChanges {
   }
 
   private func tree(of change: VisibleChange, number: Int, _ language: Language) -> Value {
-    // As in the text, `forward` and `rewind` count from the command that caused the change.
-    let stepped = console.steppedChange.map { _ in console.changes }
+    let stepped = console.steppedChange.map { _ in console.changes }  // These count from a command.
     let command = stepped.flatMap { $0.log.command(ofChange: $0.count - 1 - count + number) }
     return [
       "number": .int(Int64(number)), "kind": .string(change.kind.rawValue),

@@ -16,7 +16,7 @@ package struct SessionLog {
     var bytes: Int = 0
     var isTruncated: Bool = false
     var clearsScreen: Bool = false
-    var picture: String = ""
+    var picture: String = ""  // The part of the output that the page draws itself.
   }
 
   private static let turnLimit: Int = 100
@@ -65,7 +65,6 @@ package struct SessionLog {
     }
   }
 
-  /// Names the part of the last turn's output that the page draws itself.
   package mutating func markPicture(_ text: String) { update { $0.picture = text } }
 
   /// The turns that changed after a revision.

@@ -89,9 +89,8 @@ package struct ViewFrame: Sendable {
 
   /// The picture that a step through time or along a trace prints.
   package var printedPicture: String? {
-    Self.builtConsole(of: session).flatMap {
-      $0.traceWalk.map($0.page) ?? $0.steppedChange.map($0.picture)
-    }
+    guard session.pendingWorld == nil else { return nil }
+    return console.traceWalk.map(console.page) ?? console.steppedChange.map(console.picture)
   }
 
   private var focus: Focus { requested.map(Focus.init) ?? session.focus }

@@ -9,7 +9,6 @@ extension Walkthrough {
     return stop.branch == console.timeline.current && stop.place.events == console.eventCount
   }
 
-  /// The time from which the pauses of the current walk count.
   package var walkStart: Instant? { currentPause == nil ? nil : walkState.startedAt }
 
   /// While time stands at a walk's pause: its change, and the later ones of the same event, which

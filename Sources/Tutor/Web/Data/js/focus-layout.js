@@ -28,6 +28,7 @@ class FocusLayout {
     this.weight = plan.weight * measures.shape.weight;
     const rows = focusRows(this.blocks(roots, limit), limit, em, Infinity);
     this.w = Math.max(...rows.map((row) => focusWidth(row, em)));
+    /** @type {number} */
     this.h = -1.3 * em;
     /** @type {{block: FocusBlock, x: number, y: number}[]} */
     this.trees = [];

@@ -50,8 +50,9 @@ class FocusModel {
       else if (this.things.has(card.id) && !existed.has(card.id)) node.mark = "new";
       else if (old) FocusModel.markChanges(node, old.card);
       else if (parent && !this.things.has(card.id) && card.id !== "More") {
-        const { parts = [], children = [] } = before.get(parent.key) || {};
-        if ([...parts, ...children].some((it) => focusType(it.card) === focusType(card))) node.mark = "new";
+        const holder = before.get(parent.key);
+        const siblings = holder ? [...holder.parts, ...holder.children] : [];
+        if (siblings.some((it) => focusType(it.card) === focusType(card))) node.mark = "new";
       }
     }
     const ids = new Set([...now.values()].map(({ card }) => card.id));

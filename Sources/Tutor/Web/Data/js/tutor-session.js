@@ -266,7 +266,7 @@ class SessionPage {
     if (!before && this.prompt.history.length === 0) {
       for (const { input } of state.turns) this.prompt.remember(input || "");
     }
-    this.log.update(state.turns);
+    this.log.update(state.turns.map(tutorSeparatePicture));
     this.source.merge(state);
     if (!before || before.language !== state.language) setLanguage(state.language);
     setText(this.title, state.title);
@@ -333,8 +333,7 @@ class SessionPage {
     this.pictureButton.hidden = !hasPicture;
     this.enlargeButton.hidden = side !== "picture";
     if (side !== "picture") return;
-    const options = { timeline: false, header: false, switches: false };
-    this.viewer = this.viewer || new Viewer(this.picture, this.source, options);
+    this.viewer = this.viewer || tutorViewer(this);
     // The picture of an input that is followed by others would not be seen.
     const latest = this.source.latest();
     const isOvertaken = this.queue.inputs.length > 0 && this.state.outcome === "done";

@@ -31,6 +31,9 @@ class FocusCards {
     const images = [...new Set(facts.filter(focusIsImage).map(({ text }) => text || ""))];
     const slots = colors.assign("images", images.map((key) => ({ key, members: [] })), FOCUS_VERSION_COLORS);
     this.colors = new Map(images.map((image, index) => [image, slots[index] % FOCUS_VERSION_COLORS]));
+    const totals = facts.map(({ meter = [] }) => meter.reduce((sum, share) => sum + share, 0));
+    /** The percentage at the end of every meter, so that their tracks are equally long. */
+    this.meterEnd = Math.min(140, Math.max(100, ...totals));
     for (const root of roots) this.addBox(root);
   }
 
@@ -131,7 +134,7 @@ class FocusCards {
       !isTag && tone && focusIcon(tone),
       label && [el("span", { class: "focus-fact-label" }, label), " "],
       el("span", { class: isTag ? `focus-chip ${color || ""}` : "focus-value" }, isTag && tone && focusIcon(tone), text),
-      meter && focusMeter(meter)
+      meter && focusMeter(meter, this.meterEnd)
     );
   }
 }
@@ -175,9 +178,9 @@ function focusIcon(name) {
 /**
  * A bar whose track is the capacity. What does not fit sticks out past the track's end.
  * @param {number[]} shares
+ * @param {number} total
  */
-function focusMeter([used, asked = 0]) {
-  const total = sceneClamp(used + asked, 100, 150);
+function focusMeter([used, asked = 0], total) {
   const segment = (/** @type {string} */ name, /** @type {number} */ from, /** @type {number} */ to) => {
     if (to <= from) return null;
     const element = el("span", { class: `focus-meter-${name}` });

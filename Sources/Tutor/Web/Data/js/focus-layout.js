@@ -9,7 +9,7 @@ const FOCUS_PLANS = [
   { direction: "outline", leaves: 1, weight: 0.92 },
 ];
 /** Text is not readable below the least scale, and no easier to read above the ample one. */
-const FOCUS_SCALES = { least: 0.78, ample: 1.15, most: 1.4 };
+const FOCUS_SCALES = { least: 0.78, ample: 1.05, most: 1.35 };
 
 /** Positions measured cards as trees, and the trees in rows. It does not touch the document. */
 class FocusLayout {
@@ -24,9 +24,10 @@ class FocusLayout {
     this.measures = measures;
     this.plan = plan;
     this.em = em;
-    /** Falls when children wrap, because their lines are then harder to follow. */
+    /** Falls when cards wrap, because they are then harder to compare and their lines to follow. */
     this.weight = plan.weight * measures.shape.weight;
     const rows = focusRows(this.blocks(roots, limit), limit, em, Infinity);
+    if (rows.some((row) => row.length !== rows[0].length)) this.weight *= 0.82;
     this.w = Math.max(...rows.map((row) => focusWidth(row, em)));
     /** @type {number} */
     this.h = -1.3 * em;
@@ -58,17 +59,20 @@ class FocusLayout {
     const { least, ample, most } = FOCUS_SCALES;
     const plans = roots.some(({ children }) => children.length) ? FOCUS_PLANS : FOCUS_PLANS.slice(0, 1);
     const fits = choices.flatMap((measures) =>
-      plans.flatMap((plan, index) =>
-        [most, ample, 1, 0.88, least].map((target) => {
+      plans.flatMap((plan, index) => {
+        let width = Infinity;
+        return [least, 0.9, ample, most].flatMap((target) => {
+          if (width <= pane.w / target) return [];
           const layout = new FocusLayout(roots, measures, plan, pane.w / target, em);
+          width = layout.w;
           const scale = Math.min(most, pane.w / layout.w, pane.h / layout.h);
-          const name = `${measures.shape.width} ${index}`;
-          const merit = (Math.min(scale, ample) + scale / 20) * layout.weight * (name === previous ? 1.07 : 1);
+          const name = `${measures.shape.width} ${measures.shape.isFlat} ${index}`;
+          const merit = (Math.min(scale, ample) + scale / 40) * layout.weight * (name === previous ? 1.07 : 1);
           // What must scroll should scroll in one direction.
           const tier = scale >= least ? 2 : Number(layout.w * least <= pane.w + 1);
-          return { layout, scale, name, score: tier * 10 + merit };
-        })
-      )
+          return [{ layout, scale, name, score: tier * 10 + merit }];
+        });
+      })
     );
     return fits.reduce((best, fit) => (fit.score > best.score ? fit : best));
   }

@@ -2,15 +2,16 @@
 
 /** @type {FocusShape[]} */
 const FOCUS_SHAPES = [
-  { width: 11.5, columns: 1, weight: 0.84 },
-  { width: 15.5, columns: 1, weight: 0.97 },
+  { width: 38, columns: 1, weight: 1 },
   { width: 23, columns: 1, weight: 1 },
-  { width: 38, columns: 1, weight: 0.99 },
+  { width: 15.5, columns: 1, weight: 0.98 },
+  { width: 11.5, columns: 1, weight: 0.92 },
+  { width: 44, columns: 1, weight: 0.93, isFlat: true },
   { width: 32, columns: 2, weight: 0.97 },
   { width: 48, columns: 3, weight: 0.95 },
 ];
 /** More cards than this never fit, so they are folded without trying. */
-const FOCUS_MOST_CARDS = 70;
+const FOCUS_MOST_CARDS = 48;
 
 /** The Focus scene: a frame's cards, arranged and scaled to fit the pane. */
 class FocusScene {
@@ -92,7 +93,7 @@ class FocusScene {
       const roots = FocusModel.folded(model.roots, new Set(order.slice(0, count)));
       this.cards = new FocusCards(roots, model.things, this.colors);
       this.surface.replaceChildren(...this.cards.boxes.values(), ...this.cards.labels.values());
-      fit = FocusLayout.fit(roots, this.measure(pane.w / em), pane, em, this.fitName);
+      fit = FocusLayout.fit(roots, this.measure(pane, em), pane, em, this.fitName);
       const shortfall = fit.scale / FOCUS_SCALES.least;
       if (shortfall >= 1 || this.showsAll || count <= essential) break;
       count = Math.max(essential, Math.floor(count * sceneClamp(shortfall, 0.5, 0.88)));
@@ -124,24 +125,34 @@ class FocusScene {
 
   /**
    * The cards' sizes in each shape that makes a difference.
-   * @param {number} room The pane's width in em.
+   * @param {FocusSize} pane
+   * @param {number} em
    * @returns {FocusMeasures[]}
    */
-  measure(room) {
+  measure(pane, em) {
     /** @type {(elements: Map<FocusNode, HTMLElement>) => Map<FocusNode, FocusSize>} */
     const sizes = (elements) =>
       new Map([...elements].map(([node, it]) => [node, { w: it.offsetWidth + 1, h: it.offsetHeight }]));
-    const widest = room / FOCUS_SCALES.least;
-    return FOCUS_SHAPES.filter(({ columns }) => columns === 1 || this.cards.grids.length > 0).map((wanted) => {
-      const shape = { ...wanted, width: Math.min(wanted.width, widest - 0.2) };
-      shape.columns = Math.min(shape.columns, Math.max(1, Math.floor(shape.width / 13)));
+    const names = [...this.surface.querySelectorAll(".focus-name")];
+    /** @type {FocusMeasures[]} */
+    const choices = [];
+    let widest = Infinity;
+    for (const wanted of FOCUS_SHAPES) {
+      const shape = { ...wanted, width: Math.min(wanted.width, pane.w / em / FOCUS_SCALES.least - 0.2) };
+      const hasColumns = this.cards.grids.length > 0 && shape.width >= 13 * shape.columns;
+      if (shape.columns > 1 ? !hasColumns : !shape.isFlat && widest <= shape.width * em + 1) continue;
       this.reshape(shape);
-      return { shape, boxes: sizes(this.cards.boxes), labels: sizes(this.cards.labels) };
-    });
+      const [boxes, labels] = [sizes(this.cards.boxes), sizes(this.cards.labels)];
+      widest = Math.max(...[...boxes.values(), ...labels.values()].map(({ w }) => w));
+      if (names.some((name) => name.clientHeight > 1.8 * em)) shape.weight *= 0.86;
+      choices.push({ shape, boxes, labels });
+    }
+    return choices;
   }
 
   /** @param {FocusShape} shape */
-  reshape({ width, columns }) {
+  reshape({ width, columns, isFlat = false }) {
+    this.surface.classList.toggle("is-flat", isFlat);
     for (const box of this.cards.boxes.values()) box.style.maxWidth = `${width}em`;
     for (const label of this.cards.labels.values()) label.style.maxWidth = `${width}em`;
     for (const grid of this.cards.grids) grid.style.gridTemplateColumns = `repeat(${columns}, minmax(0, 1fr))`;

@@ -23,6 +23,8 @@ interface FocusSize {
 interface FocusShape {
   width: number;
   columns: number;
+  /** Puts the kind, the name and the state on one line. */
+  isFlat?: boolean;
   /** Multiplies the score of a layout. */
   weight: number;
 }

@@ -1,0 +1,144 @@
+"""The Focus scene and the folding of the overview scenes, given frames that the tests make up."""
+
+from itertools import combinations
+
+import pytest
+from playwright.sync_api import expect
+from test_scenes import DATA, find, frame, pod, show, start, thing
+
+START = """() => {
+  const container = document.body.appendChild(document.createElement("div"));
+  container.style.cssText = "position: relative; height: 100vh";
+  window.state = { selected: null, app: null };
+  window.scene = new FocusScene(container, {
+    select: (id) => (state.selected = id),
+    selected: () => state.selected,
+    matches: (thing) => state.app && (thing.carried || {}).app === state.app,
+  });
+}"""
+BOXES = """() => [...document.querySelectorAll(".focus-box, .focus-label")].map((element) => {
+  const { left, top, right, bottom } = element.getBoundingClientRect();
+  return [left, top, right, bottom];
+})"""
+
+
+def card(kind, name, state="", **fields):
+    return {"id": f"{kind} {name}", "kind": kind, "name": name, "state": state, **fields}
+
+
+def running(name, *facts, **fields):
+    return card("Pod", name, "1/1 Running", **{"health": "ok", "facts": list(facts), **fields})
+
+
+def tag(text, **fields):
+    return {"text": text, "isTag": True, **fields}
+
+
+def node(index, used, pods):
+    meter = {"label": "cpu", "text": f"{used * 20}m + 600m of 2", "meter": [used, 30]}
+    return card("Node", f"node-{index}", "Ready", health="ok", facts=[meter], parts=pods)
+
+
+def replica_set(name, image, count):
+    pods = [running(f"{name}-x7k2{index}", {"text": f"node-{index}"}, tag(image)) for index in range(count)]
+    return card("ReplicaSet", name, f"wants {count}", health="ok", facts=[tag(image)], children=pods)
+
+
+def service(name, arrow):
+    pods = [running(f"{name}-64b6646fff-22c6{index}", arrow="") for index in range(2)]
+    return card("Service", name, "10.96.0.17", arrow=arrow, children=pods)
+
+
+SETS = [replica_set("web-64b6646fff", "web:1", 3), replica_set("web-7d9c5b8f4d", "web:2", 2)]
+ROUTES = [service("web", "shop.example.com/"), service("api", "shop.example.com/api")]
+BALANCER = card("Load balancer", "203.0.113.10", arrow="GET /api", children=[
+    card("Ingress", "shop", arrow=":30080", isMarked=True, children=ROUTES)
+])
+CAUSE = "The image busybox:9 does not exist, so the kubelet cannot pull it."
+PICTURES = {
+    "nodes": [node(n, 45 + 15 * n, [running(f"web-64b6646fff-{n}2c6{it}") for it in range(n)]) for n in (1, 2, 3)],
+    "rollout": [card("Deployment", "web", "wants 4", health="ok", children=SETS)],
+    "path": [card("Client", "curl", children=[BALANCER])],
+    "pod": [card("Pod", "report", "Init:1/2", health="pending", parts=[
+        card("init container", "fetch", "Completed", health="ok", facts=[{"label": "/data", "text": "← shared"}]),
+        card("sidecar", "logs", "ErrImagePull", health="down", facts=[tag("busybox:9")], cause=CAUSE),
+        card("container", "app", "Waiting", health="pending", facts=[tag("tier=db", tone="mismatch")]),
+    ])],
+    "rows": [
+        card("Image", "shop/web:1", parts=[card("layer", text, "cached") for text in ["COPY . /app", "FROM nginx"]]),
+        card("etcd", "keys", parts=[card("key", f"/registry/pods/default/web-{n}", f"rev {n}") for n in range(4)]),
+    ],
+}
+
+
+@pytest.fixture
+def draw(page):
+    page.emulate_media(reduced_motion="reduce")
+    parts = ["base", "scene", "focus"]
+    page.add_style_tag(content="".join((DATA / f"css/{part}.css").read_text() for part in parts))
+    scripts = [path for part in parts for path in DATA.glob(f"js/{part}*.js")]
+    page.add_script_tag(content="\n".join(path.read_text() for path in scripts))
+    page.evaluate(START)
+
+    def draw(picture, pods=(), before=None):
+        data = {**frame(1, list(pods)), "input": "x", "picture": picture}
+        page.evaluate("([frame, previous]) => scene.update(frame, previous)", [data, before])
+        return data
+
+    return draw
+
+
+def test_pictures_fit_without_overlapping_or_folding(page, draw):
+    for width, height in [(680, 560), (390, 620), (1200, 900)]:
+        page.set_viewport_size({"width": width, "height": height})
+        for name, picture in PICTURES.items():
+            draw(picture)
+            boxes = page.evaluate(BOXES)
+            assert all(a >= 0 and b >= 0 and c <= width and d <= height for a, b, c, d in boxes), (name, width)
+            for a, b in combinations(boxes, 2):
+                assert not all(a[i] < b[i + 2] and b[i] < a[i + 2] for i in (0, 1)), (name, width)
+            assert page.locator(".focus-note").count() == 0, (name, width)
+
+
+def test_a_large_picture_folds_around_its_mark(page, draw):
+    pods = [[running(f"web-{n}-{it}", isMarked=n == it == 9) for it in range(11)] for n in range(11)]
+    draw([node(n, 50, pods[n]) for n in range(11)])
+    expect(find(page, "Pod web-9-9")).to_be_in_viewport(ratio=1)
+    assert page.locator(".overflows").count() == 0
+    page.locator(".focus-note button").first.click()
+    assert page.locator(".focus-pod").count() == 121
+    expect(find(page, "Pod web-9-9")).to_be_in_viewport(ratio=1)
+
+
+def test_changes_are_marked_but_a_new_framing_is_not(page, draw):
+    def picture(*pods):
+        return [card("ReplicaSet", "web", children=list(pods))]
+
+    old = picture(running("a", tag("web:1")), running("gone"), running("unframed"))
+    before = draw(old, map(pod, ["a", "gone", "unframed", "framed"]))
+    markup = "<img src=x onerror=alert(1)>"
+    new = picture(running("a", tag("web:2")), running("added", tag("web:1")), running("framed", cause=markup))
+    draw(new, map(pod, ["a", "added", "unframed", "framed"]), before)
+    badges = page.locator(".focus-badge").evaluate_all("(all) => all.map((it) => [it.parentNode.dataset.id, it.innerText])")
+    assert dict(badges) == {"Pod a": "changed", "Pod added": "new", "Pod gone": "removed"}
+    expect(page.locator(".is-fresh")).to_have_text("web:2")
+    colors = page.locator(".focus-chip").evaluate_all("(all) => all.map((it) => getComputedStyle(it).backgroundColor)")
+    assert len(set(colors)) == 2
+    page.locator(".focus-cause", has_text=markup).click()
+    assert page.evaluate("state.selected") == "Pod framed"
+
+
+def test_the_cluster_scene_folds_what_the_frame_is_not_about(page):
+    start(page, "Cluster")
+    data = frame(0, [pod("web"), pod("db", app="db")])
+    data["cluster"]["things"] += [thing("Host", "old"), thing("Component", "dockerd", parent="Host old")]
+    positions = show(page, data)
+    assert "Pod db" in positions and "Host old" not in positions
+    positions = show(page, {**data, "n": 1, "change": {"subject": ["Component dockerd@old"]}})
+    assert "Host old" in positions and "Pod db" not in positions
+    positions = show(page, {**data, "n": 2, "isFramed": True, "picture": [running("web", cause=CAUSE)]})
+    assert "Pod web" in positions and not {"Pod db", "Host old"} & set(positions)
+    expect(page.locator(".is-cause")).to_have_attribute("data-id", "Pod web")
+    expect(page.locator(".sc-cause")).to_contain_text(CAUSE)
+    page.get_by_role("button", name="Show all").click()
+    expect(find(page, "Pod db")).to_be_attached()

@@ -234,7 +234,7 @@ package struct ViewFrame: Sendable {
     return console.isUnchanged(since: earlier)
       ? (previous.isFocused, previous.requested)
       : (
-        isNamed || previous.isFocused && previous.requested != nil && console.isLookingBack,
+        isNamed || previous.isFocused && (console.isLookingBack || console.steppedChange != nil),
         console.isLookingBack ? previous.requested : nil
       )
   }

@@ -54,9 +54,9 @@ class SceneFolding {
       return ids;
     };
     const finder = new SceneSubject(things);
-    const isAtChange = frame.change !== undefined;
-    const changed = (isAtChange ? [frame.change] : frame.changes || []).flatMap((change) => finder.find(change));
-    const isCrowded = this.name === "objects" && isAtChange && things.filter(({ system }) => !system).length > 16;
+    const changes = frame.change ? [frame.change] : frame.changes || [];
+    const changed = changes.flatMap((change) => finder.find(change));
+    const isCrowded = this.name === "objects" && frame.change && things.filter(({ system }) => !system).length > 16;
     const framed = new Set(frame.isFramed || isCrowded ? sceneCards(frame.picture).map(({ id }) => id) : []);
     const named = [...framed].filter((id) => byID.has(id));
     const selected = ties.filter(({ kind, from }) => kind === "selects" && framed.has(from)).map(({ to }) => to);
@@ -65,10 +65,12 @@ class SceneFolding {
     const hosts = new Set(things.filter(({ name }) => name === "dockerd").map(({ parent }) => parent));
     const isDocker = (/** @type {string} */ id) => lineage(id).some((it) => hosts.has(it));
     const sides = new Set([...kept].map(isDocker));
+    // Docker's subjects fall back to dockerd, so one that the scene lacks is a Kubernetes object.
+    if (changes.some((change) => finder.find(change).length === 0)) sides.add(false);
     if (sides.size === 1) this.isAboutDocker = sides.has(true);
     const hasBoth = hosts.size > 0 && things.some(({ kind }) => kind === "Node");
-    const isOtherSide = (/** @type {Thing} */ { id, kind }) =>
-      hasBoth && sides.size < 2 && kind !== "Client" && isDocker(id) !== this.isAboutDocker;
+    const isOtherSide = (/** @type {Thing} */ { id }) =>
+      hasBoth && sides.size < 2 && isDocker(id) !== this.isAboutDocker;
     // The control plane, the nodes and the components are the background of what is framed.
     const isOutside = (/** @type {Thing} */ { id, kind, parent = "" }) =>
       named.length > 0 &&

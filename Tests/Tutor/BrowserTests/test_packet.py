@@ -75,10 +75,11 @@ def test_the_controls_move_only_the_picture(page, type_lines):
     assert page.evaluate("document.getAnimations().length") == 0
     page.get_by_role("slider", name="Hop", exact=True).press("ArrowRight")
     expect(counter).to_have_text("Hop 20 of 44")
-    page.get_by_role("button", name="Play the hops").click()
+    page.keyboard.press(".")
     expect(counter).to_have_text("Hop 21 of 44")
-    page.get_by_role("button", name="Go to the terminal's hop").click()
-    expect(counter).to_have_text("Hop 10 of 44")
+    page.get_by_role("button", name="Previous hop").click()
+    expect(counter).to_have_text("Hop 20 of 44")
+    expect(page.locator(".packet-scene button")).to_have_count(0)
 
     type_lines("")
     page.locator(".language-switch").click()

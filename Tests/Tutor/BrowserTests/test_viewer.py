@@ -67,6 +67,7 @@ def test_choices_of_scene_language_and_theme_outlast_new_frames(page, session):
     expect(page.locator("[aria-live=polite].viewer-announcer")).to_contain_text(WEB)
     chosen.press("Home")
     chosen.press("ArrowRight")
+    chosen.press("ArrowRight")
     page.get_by_role("button", name="中文").press("Enter")
     session.type(DB)
     expect(chosen).to_have_text("对象")

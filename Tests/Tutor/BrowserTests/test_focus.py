@@ -60,7 +60,7 @@ PICTURES = {
     "rollout": [card("Deployment", "web", "wants 4", health="ok", children=SETS)],
     "path": [card("Client", "curl", children=[BALANCER])],
     "pod": [card("Pod", "report", "Init:1/2", health="pending", parts=[
-        card("init container", "fetch", "Completed", health="ok", facts=[{"label": "/data", "text": "← shared"}]),
+        card("init", "fetch", "Completed", health="ok", facts=[{"label": "/data", "text": "← shared"}]),
         card("sidecar", "logs", "ErrImagePull", health="down", facts=[tag("busybox:9")], cause=CAUSE),
         card("container", "app", "Waiting", health="pending", facts=[tag("tier=db", tone="mismatch")]),
     ])],

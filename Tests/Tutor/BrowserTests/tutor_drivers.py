@@ -53,8 +53,9 @@ class Driver:
             self.read_on()
         position, value = self.position(), json.dumps(line, ensure_ascii=False)
         button = f".tutor-work button:enabled:is([data-line={value}], [data-letter={value}])"
-        if self.has(f".draws-picture .viewer-changes [data-line={value}]"):
-            button = f".viewer-changes [data-line={value}]"
+        in_bar = f".viewer-changes [data-line={value}]"
+        if self.evaluate(f"document.querySelector({json.dumps(in_bar)})?.checkVisibility({{visibilityProperty: true}})"):
+            button = in_bar
         has_button = self.has(button)
         if has_button:
             self.click(button)

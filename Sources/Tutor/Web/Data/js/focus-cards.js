@@ -88,7 +88,8 @@ class FocusCards {
    */
   face(node, form, number) {
     const { card, mark } = node;
-    const isButton = this.things.has(card.id) || node.folded !== undefined;
+    const thing = this.things.get(card.id);
+    const isButton = thing !== undefined || node.folded !== undefined;
     const kind = card.kind || (form === "machine" ? focusMachineKind(card) : "");
     const facts = (card.facts || []).map((fact) => this.fact(fact, (node.changedFacts || []).includes(fact)));
     const state = el(
@@ -104,7 +105,7 @@ class FocusCards {
         type: isButton && "button",
         role: !isButton && "img",
         tabindex: 0,
-        "data-id": card.id || node.key,
+        "data-id": (thing || card).id,
         "aria-label": focusDescription(node, number),
       },
       el(
@@ -150,7 +151,7 @@ function focusForm(card) {
   if (kind === "key" || kind === "revision") return "row";
   if (type === "Node" || type === "Host") return "machine";
   if (type === "Unscheduled") return "queue";
-  if (type === "Container" || /container|sidecar|init/.test(kind)) return "container";
+  if (type === "Container" || ["container", "sidecar", "init"].includes(kind)) return "container";
   return kind === "Pod" ? "pod" : "plain";
 }
 

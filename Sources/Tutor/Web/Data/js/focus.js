@@ -61,8 +61,9 @@ class FocusScene {
     const around = [...this.cards.elements].filter(([, element]) => element.contains(/** @type {Node} */ (target)));
     // A part is built before the card that holds it.
     const found = around.find(([{ card, folded }]) => folded || this.cards.things.has(card.id));
-    if (found && found[0].folded) this.toggleFolding();
-    else if (found) this.context.select(found[0].card.id);
+    const thing = found && this.cards.things.get(found[0].card.id);
+    if (thing) this.context.select(thing.id);
+    else if (found) this.toggleFolding();
   }
 
   toggleFolding() {
@@ -238,7 +239,7 @@ class FocusScene {
       const match = this.context.matches(thing);
       element.classList.toggle("is-matched", match === true);
       element.classList.toggle("is-dimmed", match === false && thing.kind === "Pod");
-      /** @type {Element} */ (element.firstChild).setAttribute("aria-pressed", `${card.id === this.context.selected()}`);
+      /** @type {Element} */ (element.firstChild).setAttribute("aria-pressed", `${thing.id === this.context.selected()}`);
     }
   }
 }

@@ -1,11 +1,21 @@
 "use strict";
 
 /**
- * The things of a frame's cluster and objects scenes, by ID.
+ * Things by the IDs of their cards. A Docker container's card has its name and its host.
+ * @param {Thing[]} things
+ */
+function sceneByCard(things) {
+  const idOf = (/** @type {Thing} */ { id, kind, name, parent = "" }) =>
+    kind === "Container" ? `Container ${name}@${parent.replace(/^.*[ @]/, "")}` : id;
+  return new Map(things.map((thing) => [idOf(thing), thing]));
+}
+
+/**
+ * The things of a frame's cluster and objects scenes, by the IDs of their cards.
  * @param {Frame} frame
  */
 function sceneThings({ cluster, objects }) {
-  return new Map([...cluster.things, ...objects.things].map((thing) => [thing.id, thing]));
+  return sceneByCard([...cluster.things, ...objects.things]);
 }
 
 /**
@@ -26,7 +36,7 @@ function sceneCards(cards = []) {
  */
 function sceneCauses(cards, things, holder = "") {
   return (cards || []).flatMap(({ id, cause, parts, children }) => {
-    const own = things.has(id) ? id : holder;
+    const own = (things.get(id) || { id: holder }).id;
     const below = [...sceneCauses(parts, things, own), ...sceneCauses(children, things)];
     return cause && own ? [[own, cause], ...below] : below;
   });
@@ -58,7 +68,7 @@ class SceneFolding {
     const changed = changes.flatMap((change) => finder.find(change));
     const isCrowded = this.name === "objects" && frame.change && things.filter(({ system }) => !system).length > 16;
     const framed = new Set(frame.isFramed || isCrowded ? sceneCards(frame.picture).map(({ id }) => id) : []);
-    const named = [...framed].filter((id) => byID.has(id));
+    const named = [...sceneByCard(things)].filter(([id]) => framed.has(id)).map(([, { id }]) => id);
     const selected = ties.filter(({ kind, from }) => kind === "selects" && framed.has(from)).map(({ to }) => to);
     const kept = new Set([...named, ...selected, ...changed].flatMap(lineage));
 

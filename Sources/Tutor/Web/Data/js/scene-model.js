@@ -24,7 +24,7 @@ class SceneModel {
     const finder = new SceneSubject([...panorama.things, ...gone]);
     /** What the current visible change is about. */
     this.subjects = new Set(finder.find(frame.change));
-    this.causes = new Map(sceneCauses(frame.picture, this.byID));
+    this.causes = new Map(sceneCauses(frame.picture, sceneByCard(panorama.things)));
     const changes = frame.changeIndex === undefined ? frame.changes || [] : [];
     /** The objects that the input changed, in order. The change may not show in their text. */
     this.touched = new Set(

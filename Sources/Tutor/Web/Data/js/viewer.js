@@ -327,7 +327,7 @@ class Viewer {
     if (!this.frame) return [];
     if (name === "focus") {
       const ids = new Set(sceneCards(this.frame.picture).map(({ id }) => id));
-      return [...sceneThings(this.frame).values()].filter(({ id }) => ids.has(id));
+      return [...sceneThings(this.frame)].filter(([id]) => ids.has(id)).map(([, thing]) => thing);
     }
     if (name !== "packet") return this.frame[name].things;
     return this.frame.packet ? this.frame.packet.network.things : [];

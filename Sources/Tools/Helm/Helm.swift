@@ -30,6 +30,9 @@ package struct Helm: Command {
     return found.arguments.isEmpty && found.command?.usage.contains("RELEASE") == true
   }
 
+  /// The release record that a Secret holds.
+  package static func record(in secret: Value) -> Value? { ClusterClient.decode(secret)?.tree }
+
   /// The releases that Secrets with these sorted names belong to.
   package static func releases(amongSecrets names: [String]) -> [String] {
     names.filter { $0.hasPrefix(HelmRelease.secretPrefix) }.reduce(into: []) { found, secret in

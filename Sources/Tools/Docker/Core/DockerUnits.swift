@@ -1,7 +1,7 @@
 import Simulation
 
 /// Numbers as Docker shows them to people (go-units).
-enum DockerUnits {
+package enum DockerUnits {
   /// A span of time, roughly: `About a minute`, `3 weeks`.
   static func span(seconds: Int64) -> String {
     let minutes = seconds / 60
@@ -20,7 +20,7 @@ enum DockerUnits {
   }
 
   /// Bytes in powers of 1,000 with three or four digits: `192MB`, `4.27MB`.
-  static func size(_ bytes: Int64, digits: Int = 3) -> String {
+  package static func size(_ bytes: Int64, digits: Int = 3) -> String {
     scaled(bytes, by: 1000, ["B", "kB", "MB", "GB", "TB", "PB"], digits)
   }
 

@@ -74,18 +74,7 @@ struct ClusterScene {
   /// A machine, marked down if it is unplugged or cannot reach the others.
   private func machine(_ name: String, kind: String) -> Thing {
     var thing = Thing(id: kind + " " + name, kind: kind, name: name)
-    let fabric = world.network?.fabric
-    let machine = fabric?.machine(named: name).flatMap { fabric?.machines[$0.index] }
-    let fault: Text? =
-      if machine?.isPlugged == false {
-        Text("unplugged", "网线已拔出")
-      } else if machine?.group ?? 0 != 0 {
-        Text("partitioned", "网络分区")
-      } else if world.faults.cutOff.contains(name) {
-        ClusterStatus.cutOff
-      } else {
-        nil
-      }
+    let fault: Text? = world.networkFault(of: name)
     thing.state = fault?[language] ?? ""
     thing.health = fault == nil ? .ok : .down
     return thing

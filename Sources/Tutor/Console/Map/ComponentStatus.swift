@@ -125,3 +125,14 @@ struct ClusterStatus {
     }
   }
 }
+
+extension World {
+  /// Why a machine cannot reach the others; nil if it can.
+  func networkFault(of name: String) -> Text? {
+    let fabric = network?.fabric
+    let machine = fabric?.machine(named: name).flatMap { fabric?.machines[$0.index] }
+    if machine?.isPlugged == false { return Text("unplugged", "网线已拔出") }
+    if machine?.group ?? 0 != 0 { return Text("partitioned", "网络分区") }
+    return faults.cutOff.contains(name) ? ClusterStatus.cutOff : nil
+  }
+}

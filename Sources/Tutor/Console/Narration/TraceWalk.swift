@@ -21,6 +21,8 @@ package struct TraceWalk: Sendable {
   package var isOfLesson = false
   /// What `why` answers about the request, if it failed.
   var answer: Answer?
+  /// The address that the client was given, before any load balancer.
+  var address: IPv4Address?
 
   init(_ trace: Trace, _ fabric: Fabric, title: String, destination: NamespaceID?) {
     self.destination = destination

@@ -15,7 +15,8 @@ struct PictureVerb: ConsoleVerb {
     let illustrator = Illustrator(
       console, arguments.isEmpty ? console.focus.at(console.steppedChange) : Focus(framing))
     if let word = framing.subjects.first(where: { !illustrator.finds($0) })?.word {
-      return console.misused(self, Text("Nothing matches \(word).", "没有与 \(word) 匹配的对象。"))
+      let problem = Text("Nothing to draw for \(word).\n", "没有与 \(word) 对应的内容可画。\n")
+      return .refused(problem[console.language] + usage[console.language])
     }
     let text: String = CardText(illustrator.cards, for: console).text(rows: .max)
     return Outcome(

@@ -68,6 +68,7 @@ struct TraceVerb: ConsoleVerb {
     var walk = TraceWalk(
       isRequest ? trace.withoutResolutions : trace, fabric,
       title: console.aloud("\(arguments[0]) -> \(arguments[1])"), destination: destination)
+    walk.address = request?.stages.address ?? target?.address
     if let request, !console.hidesCauses, arguments.count == 2 {
       var investigation = Investigation(console)
       walk.answer = investigation.answers(from: investigation.reasons(of: request)).first

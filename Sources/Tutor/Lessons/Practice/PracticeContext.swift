@@ -60,6 +60,9 @@ package struct PracticeContext: Sendable {
     }
   }
 
+  /// Keeps `why` and pictures from naming a cause, in this world and the next ones.
+  mutating func hideCauses(_ isHidden: Bool) { foreground.hidesCauses = isHidden }
+
   /// Replaces the world and keeps the learner's display settings.
   mutating func put(_ other: Console) {
     foreground = adopting(other)
@@ -78,7 +81,7 @@ package struct PracticeContext: Sendable {
   private func adopting(_ other: Console) -> Console {
     var other = other
     other.surroundings = foreground.surroundings
-    other.traceWalk = nil
+    (other.traceWalk, other.hidesCauses) = (nil, foreground.hidesCauses)
     return other
   }
 

@@ -1,4 +1,5 @@
 import Cluster
+import Docker
 import Resources
 
 // Docker's hosts, containers, images, networks and volumes.
@@ -7,7 +8,8 @@ extension Illustrator {
     guard !subject.kind.hasPrefix("host") else {
       return world.dockers.filter { subject.matches($0.host) }.map(card(ofHost:))
     }
-    return world.dockers.flatMap { cards(subject.kind, in: $0) }.filter { subject.matches($0.name) }
+    let isWanted = { subject.matches($0) || $0 == (subject.name ?? "") + ":latest" }
+    return world.dockers.flatMap { cards(subject.kind, in: $0, where: isWanted) }
   }
 
   func dockerCards(of subject: VisibleChange.Subject) -> [Card] {
@@ -18,45 +20,104 @@ extension Illustrator {
     case .dockerNetwork(_, let name): (kind, host) = ("network", name)
     case .volume(_, let name): (kind, host) = ("volume", name)
     case .layer(let steps):
-      return steps.map {
-        Card(
-          "", $0.instruction, id: "Layer " + $0.instruction,
-          state: $0.isCached ? say("cached", "缓存") : say("built", "新建"))
-      }
+      var card = Card("", "docker build", id: "Build")
+      card.parts = steps.reversed().map { layer($0.instruction, step: $0) } + [layer("FROM …")]
+      return [card]
     default: return []
     }
-    let all: [Card] = world.dockers.filter { $0.host == host }.flatMap { cards(kind, in: $0) }
+    let all: [Card] = world.dockers.filter { $0.host == host }
+      .flatMap { cards(kind, in: $0) { kind == "container" || $0 == subject.name } }
     let id: String = id(of: subject)
     return Self.has(id, all) ? all : all + [gone(kind, subject.name, id: id)]
   }
 
   func card(ofHost engine: DockerEngine) -> Card {
     var card = Card("", engine.host, id: "Host " + engine.host)
-    card.parts = cards("container", in: engine)
+    let daemon = ClusterStatus(world).processes(["dockerd"], on: engine.host)[0].condition
+    let fault: Text? = world.networkFault(of: engine.host)
+    card.state = fault?[language] ?? (daemon == .running ? "" : "dockerd " + daemon.text[language])
+    card.health = fault == nil ? daemon.health : .down
+    card.parts = cards("container", in: engine) { _ in true }
     return card
   }
 
-  private func cards(_ kind: String, in engine: DockerEngine) -> [Card] {
-    func card(_ prefix: String, _ name: String, _ state: String) -> Card {
-      Card(kind, name, id: "\(prefix) \(name)@\(engine.host)", state: state)
+  private func cards(_ kind: String, in engine: DockerEngine, where isWanted: (String) -> Bool)
+    -> [Card]
+  {
+    func card(_ prefix: String, _ name: String, _ state: String, _ parts: [Card]) -> Card {
+      var card = Card(kind, name, id: "\(prefix) \(name)@\(engine.host)", state: state)
+      card.parts = parts
+      return card
+    }
+    func users(_ isUser: (DockerContainer) -> Bool) -> [Card] {
+      engine.containers.filter(isUser).map { self.card(of: $0, in: engine) }
     }
     switch kind {
-    case "container":
-      return engine.containers.map {
-        let thing = Panorama.Thing($0)
-        var card: Card = card(
-          "Container", $0.name, thing.state + ($0.health.map { " (\($0.status))" } ?? ""))
-        card.health = $0.condition
-        card.facts = [Card.Fact(text: thing.labels)]
-        return card
-      }
+    case "container": return users { isWanted($0.name) }
     case "image":
-      return engine.images.flatMap { image in image.tags.map { card("Image", $0, image.shortID) } }
-    case "network":
-      return engine.networks.filter { !$0.subnet.isEmpty }.map {
-        card("Network", $0.name, $0.subnet)
+      return engine.images.flatMap { image in
+        image.tags.filter(isWanted).map {
+          card("Image", $0, DockerUnits.size(image.size), layers(of: image, steps: lastBuild($0)))
+        }
       }
-    default: return engine.volumes.map { card("Volume", $0.name, "") }
+    case "network":
+      return engine.networks.filter { !$0.subnet.isEmpty && isWanted($0.name) }.map { net in
+        let isUser = { (one: DockerContainer) in one.endpoints.contains { $0.network == net.name } }
+        return card("Network", net.name, net.subnet, users(isUser))
+      }
+    default: return engine.volumes.map(\.name).filter(isWanted).map { card("Volume", $0, "", []) }
     }
+  }
+
+  private func card(of container: DockerContainer, in engine: DockerEngine) -> Card {
+    let (thing, policy) = (Panorama.Thing(container), container.limits.restart.policy)
+    var card = Card("container", thing.name, id: "Container \(thing.name)@\(engine.host)")
+    let check: String? = container.isRunning ? container.health.map { " (\($0.status))" } : nil
+    (card.state, card.health) = (thing.state + (check ?? ""), container.condition)
+    card.tag(thing.labels.split(separator: " ").map(String.init))
+    if policy != .no { card.note("restart:", policy.rawValue) }
+    if container.restarts > 0 { card.note(say("restarts:", "重启次数"), "\(container.restarts)") }
+    for mount in container.mounts where framing.facts.contains(.mounts) {
+      card.note("\(mount.kind)", "\(mount.source.truncated(to: 28)) → \(mount.target)")
+    }
+    guard framing.facts.contains(.layers) else { return card }
+    let place = Place(container: container.id, on: engine.host)
+    let size: Int64 = world.files[DiskName.layer(place)].map(DockerLayer.size) ?? 0
+    var top: Card = layer(say("writable layer", "可写层"), id: container.id, size: size)
+    top.tag(DockerDaemon.changes(at: place, world))
+    card.parts = [top] + (engine.image(named: container.imageID).map { layers(of: $0) } ?? [])
+    return card
+  }
+
+  /// The top layer first. Below the layers of a build, those of the base image are one card.
+  private func layers(of image: DockerImage, steps: [BuildStep] = []) -> [Card] {
+    var (all, steps) = (image.layers.filter { !$0.isEmpty }, steps)
+    let base = all.prefix(all.firstIndex { !$0.origin.isEmpty } ?? 0)
+    let (from, size) = ("FROM " + FamiliarName.text(image.base), base.map(\.size).reduce(0, +))
+    all.removeFirst(base.count)
+    return all.reversed().map {
+      let name = $0.origin.isEmpty ? $0.createdBy : $0.origin.dropFirst(2).joined(separator: " ")
+      return layer(name, id: $0.digest, size: $0.size, step: steps.popLast())
+    } + base.suffix(1).map { layer(from, id: $0.digest, size: size) }
+  }
+
+  private func layer(_ name: String, id: String? = nil, size: Int64? = nil, step: BuildStep? = nil)
+    -> Card
+  {
+    var card = Card("layer", name.firstLine.truncated(to: 44), id: "Layer " + (id ?? name))
+    card.state = size.map { DockerUnits.size($0) } ?? ""
+    if step?.isCached == true { card.note("", say("cached", "命中缓存"), tone: .match) }
+    if step?.isCached == false { card.note("", say("built", "新构建")) }
+    return card
+  }
+
+  /// The steps of the last stage of a recent build with this tag.
+  private func lastBuild(_ tag: String) -> [BuildStep] {
+    var isFound: Bool = false
+    for item in world.journal.occurrences.suffix(2_000).reversed() {
+      if case .docker(.imageTagged(tag, true), _) = item.occurrence { isFound = true }
+      if isFound, case .docker(.stageBuilt(let steps), _) = item.occurrence { return steps }
+    }
+    return []
   }
 }

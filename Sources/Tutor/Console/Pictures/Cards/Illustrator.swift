@@ -10,10 +10,12 @@ package struct Illustrator {
   let console: Console
   @Shared var world: World
   var language: Language { console.language }
-  let framing: Framing
+  var framing: Framing
   /// The subject of the current change, which is marked.
   let subject: VisibleChange.Subject?
   let change: VisibleChange.Kind?
+  /// The store's revision at this moment.
+  let revision: Int64
 
   /// - Parameter past: a change whose objects come from the store's history instead of a replay.
   package init(_ console: Console, _ focus: Focus, revertedTo past: VisibleChange? = nil) {
@@ -21,6 +23,7 @@ package struct Illustrator {
     _world = Shared(wrappedValue: world)
     (self.console, framing) = (console, focus.framing ?? Framing())
     (subject, change) = (focus.subject, focus.change)
+    revision = past?.revision ?? world.api.store.revision
   }
 
   /// The named subjects, and the subject of the change if they lack it.
@@ -28,9 +31,13 @@ package struct Illustrator {
     var cards: [Card] = namedCards
     if let subject, !Self.has(id(of: subject), cards) { add(self.cards(of: subject), to: &cards) }
     if cards.isEmpty, framing.subjects.isEmpty { cards = recentCards }
-    let marked: String? = subject.map(id(of:))
+    let parts = Dictionary(grouping: cards.flatMap(\.parts), by: \.id)
+    let (marked, shared): (String?, String) = (subject.map(id(of:)), say("shared", "共享"))
     for index in cards.indices {
       cards[index].update { $0.isMarked = $0.isMarked || $0.id == marked }
+      cards[index].update {
+        if $0.kind == "layer", parts[$0.id]?.count ?? 0 > 1 { $0.tag([shared]) }
+      }
     }
     return limited(cards)
   }
@@ -57,22 +64,23 @@ package struct Illustrator {
     case "component", "components": return componentCards(named: subject)
     case "host", "hosts", "container", "image", "network", "volume":
       return dockerCards(named: subject)
+    case "etcd": return etcdCards(under: subject.name)
+    case "release", "releases": return releaseCards(in: subject.namespace, where: subject.matches)
+    case "request": return requestCards(named: subject)
+    case "cause": return causeCards(to: subject.name.map { [$0] } ?? framing.question)
     default: return objectCards(named: subject)
     }
   }
 
   func cards(of subject: VisibleChange.Subject) -> [Card] {
     switch subject {
-    case .object(let kind, let key): return cards(ofKind: kind, key)
+    case .object(let kind, let key):
+      let name: String? = world.api.store.get(kind, key)?.releaseName
+      return name == nil ? cards(ofKind: kind, key) : releaseCards(in: key.namespace) { $0 == name }
     case .machine(let name): return machineCards(around: name)
     case .component(let name, let host): return componentCards(name, on: host)
     case .container, .image, .dockerNetwork, .volume, .layer: return dockerCards(of: subject)
-    case .packet(let path):
-      return path.reversed().reduce([]) { rest, name in
-        var card = Card("", name, id: "Hop " + name)
-        card.children = rest.map { $0.reached(by: "") }
-        return [card]
-      }
+    case .packet(let path): return Self.chain(path.map { Card("", $0, id: "Hop " + $0) })
     }
   }
 
@@ -88,6 +96,13 @@ package struct Illustrator {
     case .component(let name, let host): componentID(name, on: host)
     case .object, .container, .dockerNetwork: console.sceneNames(of: subject)[0]
     }
+  }
+
+  /// Cards of which each leads to the next.
+  static func chain(_ cards: [Card]) -> [Card] {
+    guard var first = cards.first else { return [] }
+    first.children += chain(Array(cards.dropFirst())).map { $0.reached(by: $0.arrow ?? "") }
+    return [first]
   }
 
   /// Appends the cards that are not in the picture yet.
@@ -127,6 +142,10 @@ package struct Illustrator {
 }
 
 extension Card {
+  mutating func tag(_ texts: [String]) {
+    facts += (texts.prefix(6) + (texts.count > 6 ? ["…"] : [])).map { Fact(text: $0, isTag: true) }
+  }
+
   /// The card at the end of an arrow.
   func reached(by label: String) -> Card {
     var card: Card = self

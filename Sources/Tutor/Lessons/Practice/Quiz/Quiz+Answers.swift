@@ -139,6 +139,8 @@ extension Quiz {
   }
 
   private mutating func record(_ answer: String, _ right: String, _ score: Int, _ skipped: Bool) {
+    // The explanation that follows may run why.
+    stage.hideCauses(false)
     results.append(
       Result(
         id: question.id, lesson: question.lesson, form: question.form, answer: answer, right: right,

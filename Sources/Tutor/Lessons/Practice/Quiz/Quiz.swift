@@ -40,7 +40,7 @@ package struct Quiz: StagedSession {
   package var stage: PracticeContext
   package internal(set) var results: [Result] = []
   package internal(set) var question: QuizQuestion
-  var phase = Phase.asking
+  var phase = Phase.asking { didSet { stage.hideCauses(phase == .asking) } }
   var hints = 0
   /// The course whose lessons the results point to; nil for imported questions.
   package var course: Course?
@@ -213,9 +213,6 @@ package struct Quiz: StagedSession {
       return stage.say(.note, word.unavailable(in: mode))
     }
     if phase == .asking, !isTask, isProse(line) { return askAgain(after: line) }
-    if line.hasPrefix("why") || line.hasPrefix("trace") {
-      stage.console.hidesCauses = phase == .asking
-    }
     stage.begin(line)
   }
 

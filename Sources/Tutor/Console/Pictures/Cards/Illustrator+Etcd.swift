@@ -1,0 +1,48 @@
+import Cluster
+import Resources
+
+extension Illustrator {
+  /// etcd's members, its keys with the latest write first, and their watchers.
+  ///
+  /// - Parameter word: a key prefix or a kind; nil for the keys that were written last.
+  func etcdCards(under word: String?) -> [Card] {
+    let state: String = say("revision \(revision)", "修订版本 \(revision)")
+    var store = Card("", "etcd", id: "Component etcd", state: state)
+    store.health = !world.etcd.hasQuorum ? .down : world.etcd.leader == nil ? .pending : .ok
+    if !world.etcd.hasQuorum { store.note("", say("no quorum", "不足法定人数"), tone: .mismatch) }
+    let prefix: String = word.map { console.kind($0).map(folder) ?? $0 } ?? ""
+    let folders: [String] = world.api.types.indices.map(folder)
+    var keys: [String: (id: String, first: Int64, last: Int64, count: Int)] = [:]
+    for change in world.api.store.history where change.revision <= revision {
+      let name: String = folders[change.kind] + change.key.text
+      let isNoise: Bool = word == nil && [Catalog.leases, Catalog.events].contains(change.kind)
+      guard !isNoise, name.hasPrefix(prefix) else { continue }
+      let old = keys[name] ?? (Panorama.id(of: change.record), change.revision, 0, 0)
+      keys[name] = change.new == nil ? nil : (old.id, old.first, change.revision, old.count + 1)
+    }
+    let all = keys.sorted { ($0.value.last, $0.key) > ($1.value.last, $1.key) }
+    store.parts = limited(word == nil ? Array(all.prefix(4)) : all, keeping: { _ in false }) {
+      var (card, key) = (Card("", $0.key, id: $0.value.id), $0.value)
+      card.note("create_revision", "\(key.first), mod_revision \(key.last), version \(key.count)")
+      return card
+    }
+    if let kind = folders.firstIndex(where: { (prefix + "/").hasPrefix($0) }) {
+      var server = Card("", "kube-apiserver", id: "Component kube-apiserver").reached(by: "watch")
+      let kubelet: [Component] = world.kubelets.names.suffix(1).map { .kubelet($0) }
+      server.children = ([.controllerManager, .scheduler] + kubelet)
+        .filter { world.api.watches.kinds(of: $0).contains(kind) }
+        .map { Card("", String($0.shortName.prefix { $0 != "@" })).reached(by: "watch") }
+      store.children = [server]
+    } else if word != nil, all.isEmpty {
+      return []
+    }
+    return (world.etcd.members.count > 1 ? componentCards("etcd", on: "") : []) + [store]
+  }
+
+  private func folder(of kind: Int) -> String {
+    let resource = world.api.type(kind).resource
+    let special = ["nodes": "minions", "services": "services/specs", "ingresses": "ingress"]
+    let group: String = Catalog.index(resource.groupResource) == nil ? resource.group + "/" : ""
+    return "/registry/\(group)\(special[resource.plural] ?? resource.plural)/"
+  }
+}

@@ -1,0 +1,116 @@
+import Cluster
+import Machines
+import Resources
+import Servers
+import Wire
+
+// A request's path: client, load balancer or node port, proxy, Service and server.
+extension Illustrator {
+  /// The trace so far, or else the last request. A URL is requested in a copy of the world, from
+  /// the place that the subject has as its namespace.
+  func requestCards(named subject: Framing.Subject) -> [Card] {
+    if subject.name == nil, let walk = console.traceWalk { return cards(of: walk) }
+    var sent: SentRequest? = world.lastRequest { $0.program != Dialer.tool.name }
+    if let url = subject.name {
+      var copy: World = world
+      let sender: Place? = copy.place(named: subject.namespace ?? "lan").place
+      sent = sender.flatMap { copy.trace(["curl", "-sk", "-m", "2", url], from: $0)?.request }
+    }
+    guard let sent else { return [] }
+    var client: Card = sent.pod.map { card(of: $0) } ?? card(at: sent.place)
+    let code: Int = sent.stages.status ?? 0
+    client.note("HTTP", code == 0 ? "" : "\(code)", tone: code < 400 ? .match : .mismatch)
+    return Self.chain([client] + sequence(first: sent, next: \.upstream.first).flatMap(stations))
+  }
+
+  /// What one connection passes after its client, and the Service that a proxy's rule names.
+  private func stations(of request: SentRequest) -> [Card] {
+    let (stages, decision): (RequestStages, ProxyDecision?) = (request.stages, request.decision)
+    let upstream: String? = decision?.variables["proxy_upstream_name"] ?? decision?.backend
+    let rules: [ProxyRule] = Panorama.routes(of: world.api).flatMap(Investigation(console).rules)
+      .filter { $0.upstream == upstream }
+    let rule = decision.flatMap { ProxyRule.nearest(to: $0, among: rules) }
+    let target: String = (stages.address?.description ?? "") + (stages.port.map { ":\($0)" } ?? "")
+    var path: [Card] = balancerCards(stages.address)
+    if rule == nil, let service = world.balancer(of: stages.address) ?? service(at: target) {
+      path.append(request.server == nil ? endpoints(of: service) : card(of: service))
+    }
+    if let (place, port) = request.server { path.append(card(at: place).reached(by: ":\(port)")) }
+    if path.isEmpty { path = [Card("", stages.name)] }
+    path[0].arrow = decision.map { "\($0.host):\(stages.port ?? 80)\($0.path)" } ?? target
+    let end: String? = stages.failure?.text[language] ?? decision?.ownStatus.map { "HTTP \($0)" }
+    path[path.count - 1].note("", end ?? "", tone: .mismatch)
+    guard let rule else { return path }
+    path[path.count - 1].note("", rule.owner.title)
+    var service = link("svc", rule.service.name, in: rule.service.namespace)[0]
+    if !request.upstream.isEmpty { service.children = [] }
+    return path + [service.reached(by: rule.host + rule.path)]
+  }
+
+  /// The places that the packet has reached, without the machines that only forwarded it.
+  private func cards(of walk: TraceWalk) -> [Card] {
+    var (path, ends, host): ([Card], [String], String) = ([], [], walk.steps[0].frame.host)
+    var (target, isTransit): (String, Bool) = ("", false)
+    for step in walk.steps[...walk.position] {
+      let layers = Array(step.dissection.layers.drop { $0.name != "IPv4" })
+      // ARP, tunnels and DNS are below this picture's level.
+      guard layers.count > 1, layers[1].name != "UDP" else { continue }
+      host = step.frame.host
+      ends = ["source", "destination"].map {
+        (layers[0].value($0) ?? "") + (layers[1].value($0 + " port").map { ":" + $0 } ?? "")
+      }
+      guard layers[1].value("flags") ?? "SYN" == "SYN" else { continue }
+      if target != ends[1], host == path.last?.name, let service = service(at: target) {
+        (path, isTransit) = (path + [card(of: service)], false)
+      }
+      target = ends[1]
+      let place: Card = card(ofHop: host)
+      if Self.has(place.id, path) { continue }
+      if isTransit { path.removeLast() }
+      if path.count == 1 { path += balancerCards(walk.address) }
+      isTransit = !path.isEmpty && place.kind.isEmpty
+      path.append(path.isEmpty ? place : place.reached(by: target))
+    }
+    let here: Card = card(ofHop: host)
+    var cards: [Card] = Self.chain(path) + (Self.has(here.id, path) ? [] : [here])
+    cards[cards.count - 1].update {
+      guard $0.id == here.id else { return }
+      $0.isMarked = true
+      for (label, end) in zip([say("from", "源"), say("to", "目标")], ends) { $0.note(label, end) }
+    }
+    return cards
+  }
+
+  /// The Service that has `ADDRESS:PORT` as its cluster IP or node port.
+  private func service(at target: String) -> Object<Service>? {
+    Investigation(console).all(Service.self).first { service in
+      target.hasPrefix(service.spec.clusterIP + ":") && !target.hasPrefix(":")
+        || service.spec.ports.contains { target.hasSuffix(":\($0.nodePort)") }
+    }
+  }
+
+  private func balancerCards(_ address: IPv4Address?) -> [Card] {
+    world.balancer(of: address).map { [Card(say("load balancer", "负载均衡器"), $0.exposure)] } ?? []
+  }
+
+  func card(at place: Place) -> Card {
+    let container: String? = world.dockerContainer(at: place)?.name
+    return card(ofHop: world.container(at: place)?.pod.key.text ?? container ?? place.machineName)
+  }
+
+  /// A machine or a container by its name, or a pod by its namespace and name.
+  private func card(ofHop name: String) -> Card {
+    let parts: [String] = name.split(separator: "/").map(String.init)
+    let pod = parts.count == 2 ? world.api.store.get(Pod.self, ObjectKey(parts[0], parts[1])) : nil
+    return pod.map { card(of: $0) } ?? dockerCards(named: .init("container/" + name)).first
+      ?? Card("", name, id: id(of: .machine(name)))
+  }
+}
+
+extension World {
+  /// The Service whose load balancer has an address.
+  func balancer(of address: IPv4Address?) -> Object<Service>? {
+    api.store.tables[Catalog.services].sorted().lazy.compactMap { $0 as? Object<Service> }
+      .first { $0.exposure == address?.description }
+  }
+}

@@ -191,7 +191,7 @@ final class WebSession {
       "title": .string(title[session.language]), "language": .string(session.language.rawValue),
       "prompt": .string(prompt), "controls": controls.tree(session.language),
       "isOver": .bool(session.isOver), "hasPicture": .bool(!session.mode.isRestricted),
-      "position": .string(position),
+      "position": .string(position), "isLesson": .bool(session.mode == .lesson),
     ]
     driver.recording.suspend(status: session.exit)
     WarmUp.start(for: session)

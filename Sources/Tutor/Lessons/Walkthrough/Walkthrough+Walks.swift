@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import Markdown
 import Resources
 import Typography
 
@@ -183,8 +184,9 @@ extension Walkthrough {
       let walk = currentWalk,
       let line = (walk.run + walk.then).dropLast(walkState.remainingLines.count).last
     {
-      let name: String = line.prefix { $0 != "\n" }.truncated(to: 68)
-      say(.note, Text("Output of \(name):", "\(name) 的输出："))
+      let name: String = line.prefix { $0 != "\n" }.truncated(to: 66)
+      let label: String = Text("Output of ", "以下输出来自 ")[language]
+      page { [values] in $0.item("", [.text(label), .code(name)], values, .note) }
     }
     for piece in whole { page { $0.output(piece.text, isError: piece.isError) } }
     return whole.map(\.text).joined()

@@ -44,6 +44,7 @@ class PlayerTerminal {
       turn.classList.toggle("current", index === position);
       next = turn;
     }
+    markAnswers(this.screen);
     this.earlier.hidden = first === 0;
     this.earlier.textContent = tr("Go back to see earlier output.", "后退可查看更早的输出。");
     this.element.setAttribute("aria-label", tr("Terminal", "终端"));

@@ -28,6 +28,7 @@ class Player {
     this.change = undefined;
     /** @type {number | null} The timer of the next turn, while playing. */
     this.timer = null;
+    Object.assign(COMMAND_NAMES, recording.commands);
     this.terminal = new PlayerTerminal(recording.terminal, recording.prose);
     this.marks = new PlayerMarks(recording.marks, this.last, (position) => this.seek(position));
 

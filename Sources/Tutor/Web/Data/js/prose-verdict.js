@@ -11,9 +11,8 @@ function verdictIcon(isRight) {
 
 /** @param {ProseVerdict} verdict */
 function proseVerdict(verdict) {
-  const { style, truth, given } = verdict;
-  const answer = given.join(", ");
-  const remark = verdict.remark || (style === "wrong" && tr(`You answered ${answer}.`, `你的回答是 ${answer}。`));
+  const { style, truth } = verdict;
+  const remark = verdict.remark || (style === "wrong" && tr("Not quite.", "不对。"));
   const element = el(
     "p",
     { class: "prose prose-paragraph prose-verdict" },

@@ -33,7 +33,7 @@ function proseBlock(block, choiceTag = "div") {
         "p",
         { class: `prose prose-paragraph prose-${block.style}` },
         marker(symbol === undefined ? block.marker : symbol),
-        el("span", null, proseParts(block.parts))
+        el("span", null, paragraphParts(block))
       );
     }
     case "choice":

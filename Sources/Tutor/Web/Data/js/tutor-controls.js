@@ -19,7 +19,7 @@ class TutorButtons {
     this.built = "";
     /** @type {{button: HTMLButtonElement, label: string} | null} The action that is the Enter key. */
     this.enter = null;
-    this.checklist = el("ul", { class: "tutor-checklist" });
+    this.checklist = el("ul", { class: "tutor-checklist", "aria-live": "polite" });
     this.letters = el("div", { class: "tutor-letters", role: "group" });
     this.actions = el("div", { class: "tutor-actions" });
     this.tasks = el("ol", { class: "tutor-tasks", hidden: true });
@@ -29,7 +29,7 @@ class TutorButtons {
    * @param {TutorControls} controls
    * @param {Child} extra The page's own buttons.
    */
-  update({ actions, choices, checklist, tasks }, extra) {
+  update({ actions, choices, checklist, tasks, hintCost }, extra) {
     const focused = document.activeElement;
     // Only the keyboard makes a button's focus visible.
     const line = focused instanceof HTMLElement && focused.matches(":focus-visible") && focused.dataset.line;
@@ -52,7 +52,7 @@ class TutorButtons {
     this.enter = null;
     this.actions.replaceChildren();
     fillElement(this.actions, null, [
-      actions.map((action) => this.action(action)),
+      actions.map((action) => this.action(action, hintCost)),
       isBuilding && [
         tutorButton(tr("Clear", "清除"), () => prompt.setValue("")),
         tutorButton(tr("Answer", "提交答案"), () => prompt.field.value && prompt.submit(), { class: "primary" }),
@@ -63,16 +63,8 @@ class TutorButtons {
     if (!isSameQuestion) this.built = "";
     this.followPrompt();
 
-    this.checklist.setAttribute("aria-label", tr("Checklist", "检查清单"));
-    this.checklist.replaceChildren(
-      ...checklist.map(({ parts, isMet }) =>
-        el(
-          "li",
-          { "data-met": String(isMet) },
-          proseBlock({ kind: "paragraph", marker: isMet ? "[x]" : "[]", style: isMet ? "right" : "text", parts })
-        )
-      )
-    );
+    // A confirmation leaves the task open.
+    if (!actions.some((action) => action.line === "yes")) this.showChecklist(checklist);
     this.tasks.setAttribute("aria-label", tr("Tasks", "题目"));
     this.tasks.replaceChildren(...tasks.map((task, index) => el("li", null, this.task(task, index + 1))));
     const current = this.tasks.querySelector('[aria-current="true"]');
@@ -86,14 +78,34 @@ class TutorButtons {
     (again || this.prompt.field).focus();
   }
 
-  /** @param {TutorControls["actions"][0]} action */
-  action({ label, line, isPrimary, warning }) {
+  /**
+   * Replaces only the items that have changed, so that a screen reader announces each change once.
+   * @param {TutorControls["checklist"]} checklist
+   */
+  showChecklist(checklist) {
+    this.checklist.setAttribute("aria-label", tr("Checklist", "检查清单"));
+    const old = [...this.checklist.children];
+    checklist.forEach(({ parts, isMet }, index) => {
+      const text = proseBlock({ kind: "paragraph", marker: isMet ? "[x]" : "[]", style: isMet ? "right" : "text", parts });
+      fillElement(text.children[0], { role: "img", "aria-label": isMet ? tr("Done:", "已完成：") : tr("To do:", "未完成：") }, []);
+      const item = el("li", { "data-met": String(isMet) }, text);
+      if (!old[index]) this.checklist.append(item);
+      else if (old[index].textContent !== item.textContent) old[index].replaceWith(item);
+    });
+    for (const item of old.slice(checklist.length)) item.remove();
+  }
+
+  /**
+   * @param {TutorControls["actions"][0]} action
+   * @param {number} hintCost
+   */
+  action({ label, line, isPrimary, warning }, hintCost) {
     const press = () => {
       if (line === "" && this.prompt.field.value.trim()) this.prompt.submit();
       else if (!warning || confirm(warning)) this.press(line);
     };
     const attributes = { class: isPrimary && "primary", "data-line": line, title: line || "Enter" };
-    const button = tutorButton(label, press, attributes);
+    const button = tutorButton([label, line === "hint" && costLabel(hintCost)], press, attributes);
     if (line === "") this.enter = { button, label };
     return button;
   }
@@ -148,4 +160,12 @@ class TutorButtons {
       else button.dataset.places = this.choices.form === "choices" ? "✓" : places.join(", ");
     }
   }
+}
+
+/** @param {number} thousandths */
+function costLabel(thousandths) {
+  const points = scorePoints(thousandths);
+  const cost = tr(`−${points} ${points === "1" ? "point" : "points"}`, `扣 ${points} 分`);
+  const text = thousandths > 0 ? cost : tr("free", "不扣分");
+  return [" ", el("span", { class: thousandths > 0 ? "action-cost is-charged" : "action-cost" }, text)];
 }

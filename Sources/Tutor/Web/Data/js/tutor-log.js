@@ -70,6 +70,7 @@ class TutorLog {
       /** @type {HTMLElement} */ (this.turns.get(n)).remove();
       this.turns.delete(n);
     }
+    markAnswers(this.list);
   }
 
   /**
@@ -79,7 +80,9 @@ class TutorLog {
   mergeNotes(turn) {
     const [latest, notes] = [this.latest(), [...turn.children]];
     const above = latest ? [...latest.children].slice(-notes.length) : [];
-    if (!notes.every((note, index) => note.matches("p.prose-note") && note.isEqualNode(above[index] || null))) return;
+    const isRepeated = (/** @type {Element} */ note, /** @type {number} */ index) =>
+      note.matches("p.prose-note") && above[index] && note.textContent === above[index].textContent;
+    if (!notes.every(isRepeated)) return;
     turn.replaceChildren();
     if (notes.length === 0 || reducedMotion()) return;
     for (const note of above) note.animate({ opacity: [0.2, 1] }, 600);

@@ -47,6 +47,7 @@ class SessionPage {
     });
     /** @type {TutorButtons} */
     this.buttons = new TutorButtons(this.log, this.prompt, (line) => this.queue.inputs.length || this.enter(line));
+    this.steps = new TutorSteps(this.buttons.press);
     this.results = new TutorResults(this);
     this.recipes = new TutorRecipes(this, storage);
 
@@ -63,6 +64,7 @@ class SessionPage {
     this.divider = new PaneDivider(this.panes);
     this.views = new ViewSwitch(this.panes, () => this.showSide());
     this.divider.stacked.addEventListener("change", () => this.showSide());
+    this.commands = new TutorCommands(this.panes, this.prompt);
     this.layOut();
 
     this.otherTabs = new BroadcastChannel(`kubestep:${location.pathname}:${key}`);
@@ -94,7 +96,7 @@ class SessionPage {
       [this.status, this.unsent, prompt.completions, prompt.element]
     );
     this.panes.append(
-      el("div", { class: "tutor-work" }, this.log.element, this.log.more, dock),
+      el("div", { class: "tutor-work" }, this.steps.element, this.log.element, this.log.more, dock),
       this.divider.element,
       el("div", { class: "tutor-side" }, this.picture, buttons.tasks, this.editor.element)
     );
@@ -275,12 +277,14 @@ class SessionPage {
     if (state.turns.length > 0 || !before || JSON.stringify(before.controls) !== JSON.stringify(state.controls)) {
       const leave = el("a", { class: "button primary", href: "./" }, tr("Back to the course", "返回课程"));
       this.buttons.update(state.controls, state.isOver && leave);
+      this.steps.update(state.controls.steps, state.isLesson);
     }
     this.results.update(state);
     this.recipes.update(state);
     this.showEditor(state);
     this.showStatus();
     this.task.update(state, isReplayed);
+    this.commands.update();
     if (state.turns.length > 0) this.log.reveal(state.outcome === "running");
     if (state.isOver && !(before && before.isOver)) this.log.element.focus();
     this.panes.dataset.position = state.position;

@@ -5,6 +5,7 @@ function startTutor() {
   const root = document.documentElement;
   /** @type {TutorSettings} */
   const settings = pageData();
+  Object.assign(COMMAND_NAMES, settings.commands);
   const [tab, browser] = [new TutorStorage("sessionStorage", ""), new TutorStorage("localStorage", "")];
   const preferred = navigator.language.startsWith("zh") ? "zh-Hans" : "en";
   setLanguage(

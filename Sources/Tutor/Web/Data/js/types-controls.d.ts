@@ -1,0 +1,28 @@
+/** A step or a question in the step bar. Points are in thousandths. */
+interface TutorStep {
+  id: string;
+  title: string;
+  outcome: "open" | "passed" | "failed" | "skipped" | "earlier";
+  score: number;
+  maximum: number;
+  isCurrent: boolean;
+  /** Empty if the step cannot be visited. */
+  line: string;
+}
+
+interface TutorControls {
+  steps: TutorStep[];
+  hintCost: number;
+}
+
+interface TutorState {
+  isLesson: boolean;
+}
+
+interface TutorSettings {
+  commands: CommandNames;
+}
+
+interface Recording {
+  commands: CommandNames;
+}

@@ -13,13 +13,18 @@ extension SessionDriver {
   }
 
   /// Acts on the input that answers `nextPrompt`.
-  func enter(_ input: Input) {
+  func enter(_ input: Input, isPasted: Bool = false) {
     wasCutShort = false
+    let wasInManifest: Bool = isInManifest
+    isInManifest = false
     switch (question.take(), input) {
     case (.continuation(let text)?, .line(let line)): takeIfWhole(text + "\n" + line)
     case (.continuation(let text)?, .end): take(text)
     case (let asked?, .line(let line)): answer(asked, with: line)
-    case (nil, .line(let line)): dispatch(line)
+    case (nil, .line(let line)):
+      // An empty line that is typed means Enter.
+      isInManifest = wasInManifest && (line.isEmpty ? isPasted : Self.looksLikeYAML(line))
+      if !isInManifest { dispatch(line) }
     case (nil, .interrupt(isLineEmpty: true)): if let line = session.lineForInterrupt { take(line) }
     case (_, .interrupt): break
     case (_?, .end) where !hasInnerPlace: ending = .endOfInput
@@ -40,7 +45,26 @@ extension SessionDriver {
   /// True for piped input to the sandbox, which keeps the shell's behavior.
   private var isScript: Bool { session.mode == .sandbox && !frontEnd.isInteractive }
 
-  private func dispatch(_ line: String) {
+  private static func looksLikeYAML(_ line: String) -> Bool {
+    line.first.map { $0.isWhitespace || "#-".contains($0) } == true
+      || line.prefix { $0 != " " }.last == ":"
+  }
+
+  private func dispatch(_ typed: String) {
+    var line: String = typed
+    if frontEnd.isInteractive, session.isAtShell {
+      // Documentation shows commands after the shell's prompt.
+      if typed.trimmed.hasPrefix("$ ") { line = String(typed.trimmed.dropFirst(2)).trimmed }
+      let first = String(line.trimmed.prefix { $0 != " " })
+      isInManifest =
+        ["---", "apiVersion:", "kind:"].contains(first) && session.answer(in: line) == nil
+      guard !isInManifest else {
+        return say(
+          Text(
+            "This looks like a manifest, so its lines were not run. Type vi app.yaml, paste it there and save it. Then run kubectl apply -f app.yaml.",
+            "这看起来是一份清单，因此没有执行其中的各行。请输入 vi app.yaml，在编辑器中粘贴并保存，再运行 kubectl apply -f app.yaml。"))
+      }
+    }
     if let (command, arguments) = session.driverCommand(in: line), arguments.isEmpty {
       if command == .quit { return ending = .quit }
       if command == .exit, !hasInnerPlace { return leave(.quit) }

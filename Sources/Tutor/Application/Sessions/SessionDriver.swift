@@ -41,6 +41,8 @@ final class SessionDriver<Front: FrontEnd> {
   private(set) var openEdit: Edit?
   /// True if the last line was interrupted or rolled back.
   var wasCutShort: Bool = false
+  /// True while the lines of a manifest arrive at the prompt.
+  var isInManifest: Bool = false
   /// The current line, and the session before it if the line can be rolled back.
   private var running: (line: String, before: (any Session)?)?
   /// True when a file produced by the last line could not be written.

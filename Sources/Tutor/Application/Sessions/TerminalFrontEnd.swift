@@ -150,7 +150,7 @@ extension TerminalDriver {
       if source.isInteractive { WarmUp.start(for: session) }
       frontEnd.viewFeed.show(session)
       switch source.readLine(prompt: frontEnd.printer.styled(prompt)) {
-      case .line(let line): enter(.line(line))
+      case .line(let line): enter(.line(line), isPasted: source.lastLineWasPasted)
       case .interrupted: enter(.interrupt(isLineEmpty: source.lastLineWasEmpty))
       case .endOfInput: enter(.end)
       }

@@ -51,6 +51,10 @@ extension GuidedSession {
       && !["=# ", "-# ", "'# ", "(# ", "*# ", "!# "].contains(where: prompt.hasSuffix)
   }
 
+  package var isAtShell: Bool {
+    isListening && (promptConsole.world.reader == nil || promptConsole.shellPrompt != nil)
+  }
+
   func spans(_ write: (inout Page) -> Void) -> [Span] {
     let around: SessionSettings = surroundings
     var page = Page(

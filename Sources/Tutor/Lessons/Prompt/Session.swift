@@ -27,6 +27,8 @@ package protocol Session: Sendable {
   var outline: [StepRow] { get }
   /// True when `exit` leaves a machine rather than the session.
   var isElsewhere: Bool { get }
+  /// True when a shell reads the next line, and not a program such as `cat` or a database client.
+  var isAtShell: Bool { get }
   /// True when the learner has gone back in time; `exit` returns to the present.
   var isLookingBack: Bool { get }
   /// The line that Ctrl-C at an empty prompt stands for: it ends what would have kept the prompt on a real machine.

@@ -6,7 +6,7 @@ import Tree
 // Request handling that depends on the API server's release.
 extension APIServer {
   /// An empty list of validation errors in this release's format.
-  func newErrors() -> FieldErrors {
+  package func newErrors() -> FieldErrors {
     var errors = FieldErrors(showsJSON: release.has(.invalidValuesAsJSON))
     errors.isHistoryLimitMutable = release.has(.mutableHistoryLimit)
     errors.allowsZeroSleep = release.has(.zeroSleep)

@@ -2,8 +2,8 @@ import Resources
 import Tree
 
 /// The rules for metadata, after `ValidateObjectMeta` of k8s.io/apimachinery.
-enum MetadataRules {
-  static func validate(
+package enum MetadataRules {
+  package static func validate(
     _ metadata: Metadata, _ resource: Resource, _ rule: NameRule, _ errors: inout FieldErrors
   ) {
     if metadata.name.isEmpty {

@@ -35,6 +35,12 @@ extension Console {
     shellPrompt ?? visited.last.map { "root@\($0):\(folder(on: $0))# " }
   }
 
+  /// The machine or nested shell that lines go to, and the machine's working directory.
+  package var location: (place: String, folder: String) {
+    let machine = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
+    return ((visited.last ?? "") + (shellPrompt ?? ""), world.memory(at: machine).folder)
+  }
+
   /// The working directory of an SSH session, as bash's prompt shows it.
   private func folder(on host: String) -> String {
     let folder: String = world.memory(at: .host(host)).folder

@@ -3,7 +3,10 @@ import Resources
 import Tree
 
 /// Says what must change in a manifest that could not be decoded or did not pass validation.
-struct ManifestCheck {
+package struct ManifestCheck {
+  /// A field's path, as in API errors, with a reason that is worked out only on demand.
+  package typealias Fault = (field: String, reason: () -> Reason)
+
   let type: any KindType
   let manifest: Value
   /// The object that the manifest would replace.
@@ -12,17 +15,26 @@ struct ManifestCheck {
   private var kind: String { type.resource.kind }
   private var root: Shape { .structure { [type] in type.structure } }
 
+  package init(type: any KindType, manifest: Value, old: (any Record)? = nil, minor: Int) {
+    (self.type, self.manifest, self.old, self.minor) = (type, manifest, old, minor)
+  }
+
   func reasons(for status: Status) -> [Reason] {
     if let first = status.causes.first, first.field != "patch" {
       return status.causes.prefix(3).map { reason(for: $0, in: kind + " " + status.name) }
     }
-    guard var body = manifest.object, !OlderVersion.isOlder(manifest) else { return [] }
-    (body["apiVersion"], body["kind"]) = (nil, nil)
-    return misfits(body.take("metadata") ?? .null, Metadata.shape, ["metadata"])
-      + misfits(.object(body), root, [])
+    return misfits().map { $0.reason() }
   }
 
-  private func reason(for cause: Status.Cause, in title: String) -> Reason {
+  /// The unknown fields, and the values of the wrong type.
+  package func misfits() -> [Fault] {
+    guard var body = manifest.object, !OlderVersion.isOlder(manifest) else { return [] }
+    (body["apiVersion"], body["kind"]) = (nil, nil)
+    return misfits(body.take("metadata") ?? .null, Metadata.shape, ["metadata"], "metadata")
+      + misfits(.object(body), root, [], "")
+  }
+
+  package func reason(for cause: Status.Cause, in title: String) -> Reason {
     let (field, detail) = (cause.field, String(cause.message.split(separator: " (e.g.")[0]))
     let path: [String] = field.split(separator: ".").map { String($0.prefix { $0 != "[" }) }
     var fix = cause.reason == "FieldValueRequired" ? ("Add it", "添加该字段") : ("Correct it", "改正该字段")
@@ -80,17 +92,20 @@ struct ManifestCheck {
       ? nil : "\(at) \(texts[0].prefix(40)) -> \(texts[1].prefix(40))"
   }
 
-  private func misfits(_ value: Value, _ shape: Shape, _ path: [String]) -> [Reason] {
+  private func misfits(_ value: Value, _ shape: Shape, _ path: [String], _ at: String) -> [Fault] {
     var fix: (String, String) = ("Write a value of that type", "改为该类型的值")
     let isEncoded: Bool = path.count == 2 && path[0] == (kind == "Secret" ? "data" : "binaryData")
     switch (shape, value) {
-    case (.list(let inner), .array(let items)): return items.flatMap { misfits($0, inner, path) }
-    case (.map(let inner), .object(let map)): return map.flatMap { misfits($1, inner, path + [$0]) }
+    case (.list(let inner), .array(let items)):
+      return items.enumerated().flatMap { misfits($1, inner, path, "\(at)[\($0)]") }
+    case (.map(let inner), .object(let map)):
+      return map.flatMap { misfits($1, inner, path + [$0], at + "." + $0) }
     case (.structure(let make), .object(let members)):
       // A patch's directives begin with a dollar sign.
-      return members.filter { !$0.key.hasPrefix("$") }.flatMap { name, member in
-        make().field(name, in: minor).map { misfits(member, $0.shape, path + [name]) }
-          ?? [unknown(name, member, among: make().fields.map(\.name), path)]
+      return members.filter { !$0.key.hasPrefix("$") }.flatMap { name, member -> [Fault] in
+        let field: String = at + "." + name
+        return make().field(name, in: minor).map { misfits(member, $0.shape, path + [name], field) }
+          ?? [(field, { unknown(name, member, among: make().fields.map(\.name), path) })]
       }
     case (_, .string(let text)) where isEncoded && Base64.decoded(text) == nil:
       fix = ("Encode it with base64 -w0, or use stringData", "用 base64 -w0 编码，或改用 stringData")
@@ -111,7 +126,7 @@ struct ManifestCheck {
     let reason = Reason(
       "\(dotted(path)) must be \(wanted), but the manifest has the \(found)",
       "\(dotted(path)) 必须是 \(wanted)，但清单中是 \(found)", fix: fix, explain(path.dropLast(), ""))
-    return [reason]
+    return [(at, { reason })]
   }
 
   private func unknown(_ name: String, _ value: Value, among names: [String], _ path: [String])
@@ -136,7 +151,9 @@ struct ManifestCheck {
     return Reason(
       "\(dotted(path)) has no field \(name); its fields include \(list)",
       "\(dotted(path)) 没有字段 \(name)；它的字段包括 \(list)",
-      fix: ("Replace or remove \(name)", "替换或删除 \(name)"), explain(path, near.first ?? ""))
+      fix: near.count == 1
+        ? ("Replace \(name) with \(list)", "把 \(name) 改为 \(list)")
+        : ("Replace or remove \(name)", "替换或删除 \(name)"), explain(path, near.first ?? ""))
   }
 
   /// The paths of the structures that have a field of this name, into which the value fits.

@@ -1,10 +1,10 @@
 import Tree
 
 /// A mistake in a Dockerfile, in BuildKit's words.
-struct DockerfileError: Error, Hashable {
-  let message: String
+package struct DockerfileError: Error, Hashable {
+  package let message: String
   /// The lines to show, counted from 1; nil if the caller knows the place.
-  var lines: ClosedRange<Int>?
+  package var lines: ClosedRange<Int>?
 
   init(_ message: String, lines: ClosedRange<Int>? = nil) {
     self.message = message
@@ -13,7 +13,7 @@ struct DockerfileError: Error, Hashable {
 }
 
 /// A parsed Dockerfile (`frontend/dockerfile/parser` of moby/buildkit).
-struct Dockerfile: Hashable {
+package struct Dockerfile: Hashable {
   private(set) var instructions: [DockerfileInstruction] = []
   /// The parser directives `syntax`, `escape` and `check`.
   private(set) var directives: [String: String] = [:]
@@ -24,7 +24,7 @@ struct Dockerfile: Hashable {
   var escape: Unicode.Scalar { directives["escape"] == "`" ? "`" : "\\" }
 
   /// BuildKit drops a UTF-8 byte order mark and accepts CRLF. It does not decode UTF-16.
-  init(parsing text: String) throws(DockerfileError) {
+  package init(parsing text: String) throws(DockerfileError) {
     source = text
     guard !text.isEmpty else { throw DockerfileError("the Dockerfile cannot be empty") }
     let lines = text.withoutByteOrderMark.utf8Lines.map { String(decoding: $0, as: UTF8.self) }

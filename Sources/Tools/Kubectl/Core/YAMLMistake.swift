@@ -5,24 +5,44 @@ import Tree
 
 /// Finds the mistake behind a syntax error: the change to a nearby line that makes the YAML valid.
 package enum YAMLMistake {
-  package static func reason(in text: String, named file: String) -> Reason? {
+  /// The line, counted from 1, and its change in English and in Chinese.
+  package static func find(in text: String) -> (line: Int, fix: (String, String))? {
     guard text.utf8.count < 50_000, let failed = Manifest.reading(text).error?.line else {
       return nil
     }
     let lines: [String] = text.scannedLines
-    var best = (misfits: Int.max, line: failed, fix: ("Check it and the lines above", "检查该行及其上方"))
-    for index in [1, 2, 3, 0].map({ failed - $0 }) where lines.indices.contains(index) {
+    let above: [Int] = lines.indices.prefix(failed).reversed().filter {
+      !"#".contains(lines[$0].trimmed.first ?? "#")
+    }
+    // The parser notices an open quote or a shifted block many lines later.
+    let distant = above.dropFirst(3).filter { isSuspect(lines[$0]) }.prefix(3)
+    var best = (
+      cost: Int.max, line: min(failed, lines.count),
+      fix: ("Check it and the lines above", "检查该行及其上方")
+    )
+    for index in Array(above.prefix(3)) + distant + [failed] where lines.indices.contains(index) {
       for (line, english, chinese) in repairs(of: lines[index]) {
         let changed: ArraySlice<String> = lines[..<index] + [line] + lines[(index + 1)...]
         let (documents, error) = Manifest.reading(changed.joined(separator: "\n"))
-        // Tabs tend to recur, so for them a later error is progress.
-        guard error?.line ?? .max > (lines[index].contains("\t") ? failed : .max - 1) else {
-          continue
-        }
+        // Mistakes tend to recur, so a later error is progress.
+        guard error == nil || error?.line ?? 0 > failed else { continue }
         let misfits: Int = documents.reduce(0) { $0 + Self.misfits(in: $1.value) }
-        if misfits < best.misfits { best = (misfits, index + 1, (english, chinese)) }
+        let cost: Int =
+          2 * (error?.line.map { 100_000 - $0 } ?? misfits) + (isSuspect(line) ? 1 : 0)
+        if cost < best.cost { best = (cost, index + 1, (english, chinese)) }
       }
     }
+    return (best.line, best.fix)
+  }
+
+  /// True for an odd indentation, and for a quote or a bracket that the line does not close.
+  private static func isSuspect(_ line: String) -> Bool {
+    ["\"", "'", "[]", "{}"].contains { marks in line.count(where: marks.contains) % 2 == 1 }
+      || line.prefix { $0 == " " }.count % 2 == 1
+  }
+
+  package static func reason(in text: String, named file: String) -> Reason? {
+    guard let best = find(in: text) else { return nil }
     var reason = Reason(
       "Line \(best.line) of \(file) is not valid YAML", "\(file) 第 \(best.line) 行不是有效的 YAML",
       fix: best.fix)
@@ -58,7 +78,7 @@ package enum YAMLMistake {
   /// Tells apart the repairs that all give valid YAML.
   private static func misfits(in tree: Value) -> Int {
     guard let type = Catalog.builtIn.first(where: { $0.resource.kind == tree.text("kind") }) else {
-      return 0
+      return tree["kind"] == nil ? 100 : 0
     }
     return Shape.structure { type.structure }.unknownFields(in: tree).count
       + Metadata.shape.unknownFields(in: tree["metadata"] ?? .null).count

@@ -7,7 +7,7 @@ import Tree
 /// A page's request, which the server's thread receives and the main thread answers.
 final class WebRequest: Sendable {
   enum Action: String {
-    case course, replay, start, open, state, input, interrupt, complete, view, close
+    case course, replay, start, open, state, input, interrupt, complete, check, view, close
     case transcript, files, upload, download, delete
   }
 

@@ -148,7 +148,7 @@ final class WebSession {
       frontEnd.log.beginTurn(prompt: prompt, input: input.kind == .interrupt ? "^C" : text)
     }
     switch input.kind {
-    case .text: driver.enter(.line(text))
+    case .text: driver.enter(.line(text), isPasted: input.lines.count > 1)
     case .interrupt: driver.enter(.interrupt(isLineEmpty: true))
     case .end: driver.enter(.end)
     }
@@ -187,7 +187,11 @@ final class WebSession {
     controls.steps = session.outline
     if driver.question != nil { controls.actions = Controls.confirmation.actions }
     deadline = controls.secondsLeft.map { SystemClock.boot.milliseconds + Int64($0) * 1_000 }
+    let (place, folder): (String, String) = session.promptConsole.location
+    let task: Int = session.mode == .exam ? session.itemIndex : 0
     panel = [
+      "place": .string("\(task):\(place)"), "folder": .string(folder),
+      "isAtShell": .bool(session.isAtShell), "exit": .int(Int64(session.exit)),
       "title": .string(title[session.language]), "language": .string(session.language.rawValue),
       "prompt": .string(prompt), "controls": controls.tree(session.language),
       "isOver": .bool(session.isOver), "hasPicture": .bool(!session.mode.isRestricted),

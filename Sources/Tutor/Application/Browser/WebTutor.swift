@@ -62,6 +62,7 @@ final class WebTutor {
       return session.state(for: request, session.isEditing ? .editing : .done())
     case .input: return try input(request)
     case .complete: return try completions(request)
+    case .check: return try problems(request)
     case .view:
       try sessions.checkAccess(to: request.key())
       guard let frames = sessions.find(try request.key())?.frames,
@@ -173,6 +174,21 @@ final class WebTutor {
       try sessions.start(session.key, PracticeChoice(), for: request)
     }
     return session.key
+  }
+
+  /// The mistakes in an editor's text. An exam gets only those of syntax.
+  private func problems(_ request: WebRequest) throws -> Value {
+    try sessions.checkAccess(to: request.key())
+    guard let session = sessions.find(try request.key())?.driver.session else { return [] }
+    let (check, path) = (DraftCheck(try request.string("text")), try request.string("path"))
+    let console: Console? = session.mode.isRestricted ? nil : session.promptConsole
+    let isYAML: Bool = request.fields["format"] != "dockerfile"
+    let found = isYAML ? check.yamlProblems(at: path, in: console) : check.dockerfileProblems()
+    return .array(
+      found.map { line, reason in
+        let texts = [reason.sentence, reason.fix].map { Value.string($0?[request.language] ?? "") }
+        return ["line": .int(Int64(line)), "message": texts[0], "fix": texts[1]]
+      })
   }
 
   private func completions(_ request: WebRequest) throws -> Value {

@@ -69,7 +69,7 @@ extension Console {
   }
 
   /// Files of the session, as far as the learner has typed their folders.
-  private func fileCandidates(_ current: String) -> [Suggestion] {
+  func fileCandidates(_ current: String) -> [Suggestion] {
     let folder = current.lastIndex(of: "/").map { String(current[...$0]) } ?? ""
     let path = folder.isEmpty ? "." : folder
     let names = visited.isEmpty ? world.writtenNames(in: path) : remoteNames(in: path)

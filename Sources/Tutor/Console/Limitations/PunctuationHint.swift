@@ -5,6 +5,15 @@ import Tree
 enum PunctuationHint {
   /// The hint for a line that has failed, or nil if it has no such characters.
   static func hint(for line: String) -> Text? {
+    guard let fix = fix(for: line) else { return nil }
+    return Text(
+      "kubestep: hint: this line contains full-width punctuation or curly quotes, which the shell treats as ordinary text. "
+        + fix.english,
+      "kubestep: 提示：这一行含有全角标点或弯引号，shell 会把它们当作普通字符。" + fix.chinese)
+  }
+
+  /// Which characters to replace with which, or nil if there are none.
+  static func fix(for line: String) -> Text? {
     if line.utf8.allSatisfy({ $0 < 0x80 }) { return nil }
     let characters = Array(line)
     var found: [(typed: Character, meant: String)] = []
@@ -30,10 +39,8 @@ enum PunctuationHint {
         : Text("\(typed) with \(meant)", "\(typed) 改为 \(meant)")
     }
     return Text(
-      "kubestep: hint: this line contains full-width punctuation or curly quotes, which the shell treats as ordinary text. Replace "
-        + pairs.map(\.english).joined(separator: " and "),
-      "kubestep: 提示：这一行含有全角标点或弯引号，shell 会把它们当作普通字符。请切换到英文输入法，把 "
-        + pairs.map(\.chinese).joined(separator: "，"))
+      "Replace " + pairs.map(\.english).joined(separator: " and "),
+      "请切换到英文输入法，把 " + pairs.map(\.chinese).joined(separator: "，"))
   }
 
   private static func isHan(_ character: Character) -> Bool {

@@ -1,0 +1,49 @@
+import APIServing
+import ClusterAPI
+import Resources
+import Tree
+
+extension APIServer {
+  /// What decoding and validation find in a manifest that is not sent. A patch may be incomplete.
+  func faults(in manifest: Value, isPatch: Bool) -> [ManifestCheck.Fault] {
+    let (kind, version) = (manifest["kind"]?.string ?? "", manifest["apiVersion"]?.string ?? "")
+    let scored = types.map { ($0, Spelling.distance($0.resource.kind, String(kind.prefix(80)))) }
+    guard let (type, distance) = scored.min(by: { $0.1 < $1.1 }), distance < 3 else {
+      return kind.isEmpty && !version.isEmpty && manifest["metadata"] != nil
+        ? [missing("kind")] : []
+    }
+    let (meant, wanted): (String, String) = (type.resource.kind, type.resource.apiVersion)
+    guard kind == meant, version == wanted else {
+      // Another API group may well have a kind with a built-in name.
+      let isForeign: Bool = version.contains(".") && !version.hasPrefix(type.resource.group + "/")
+      if isForeign || OlderVersion.isOlder(manifest) || manifest["metadata"] == nil { return [] }
+      let right: String = "apiVersion: \(wanted), kind: \(meant)"
+      let reason = Reason(
+        "This cluster has no such kind in this apiVersion", "本集群的这个 apiVersion 中没有该类型",
+        fix: ("Write " + right, "改为 " + right))
+      return [
+        version.isEmpty
+          ? missing("apiVersion") : (kind == meant ? "apiVersion" : "kind", { reason })
+      ]
+    }
+    let check = ManifestCheck(type: type, manifest: manifest, minor: release.minor)
+    let misfits: [ManifestCheck.Fault] = check.misfits()
+    guard misfits.isEmpty, !isPatch, var record = try? type.decode(manifest) else { return misfits }
+    var (metadata, errors) = (record.metadata, newErrors())
+    if (metadata.name + metadata.generateName).isEmpty { return [missing("metadata.name")] }
+    // The server fills these in.
+    if metadata.name.isEmpty { metadata.name = "generated" }
+    if metadata.uid.isEmpty { metadata.uid = "0" }
+    record = type.preparedForCreate(type.withDefaults(record.replacingMetadata(metadata)))
+    MetadataRules.validate(record.metadata, type.resource, type.nameRule, &errors)
+    type.validate(record, &errors)
+    return Status.invalid(type.resource, metadata.name, errors).causes.map { cause in
+      let explained: ManifestCheck.Fault = (cause.field, { check.reason(for: cause, in: kind) })
+      return cause.message == "Required value" ? missing(cause.field) : explained
+    }
+  }
+
+  private func missing(_ field: String) -> ManifestCheck.Fault {
+    (field, { Reason("\(field) is required", "缺少必填字段 \(field)", fix: ("Add it", "添加该字段")) })
+  }
+}

@@ -1,0 +1,94 @@
+import APIServing
+import ClusterAPI
+import Docker
+import Kubectl
+import Manifest
+import Resources
+import Tree
+
+/// Finds the lines of an editor's text that kubectl or Docker would refuse or misread.
+package struct DraftCheck {
+  /// Lines are counted from 1.
+  package typealias Problem = (line: Int, reason: Reason)
+
+  private static let (byteLimit, limit): (Int, Int) = (50_000, 20)
+  private let text: String
+  private let lines: [String]
+
+  /// A text beyond the limit is not checked.
+  package init(_ text: String) {
+    self.text = text.utf8.count < Self.byteLimit ? text : ""
+    lines = self.text.scannedLines
+  }
+
+  package func dockerfileProblems() -> [Problem] {
+    if case let found = lookalikes(), !found.isEmpty { return found }
+    do throws(DockerfileError) { _ = try Dockerfile(parsing: text) } catch {
+      guard let line = error.lines?.lowerBound else { return [] }
+      let said: String = error.message.replacing(
+        "dockerfile parse error on line \(line): ", with: "")
+      var fix: (String, String) = ("Correct the instruction's arguments", "改正该指令的参数")
+      if said.hasPrefix("no build stage") { fix = ("Put FROM first", "把 FROM 写在最前面") }
+      if said.hasPrefix("unknown instruction") {
+        fix = ("Begin with an instruction, or end the line above with \\", "以有效的指令开头，或在上一行末尾加 \\")
+      }
+      return [(line, Reason("Docker reports: " + said, "Docker 无法解析这一行：" + said, fix: fix))]
+    }
+    return []
+  }
+
+  /// - Parameter console: nil to check only the syntax.
+  package func yamlProblems(at path: String, in console: Console?) -> [Problem] {
+    // A Helm template is YAML only after it has been rendered.
+    guard !text.contains("{{") else { return [] }
+    if case let found = lookalikes(), !found.isEmpty { return found }
+    let (documents, error) = Manifest.reading(text)
+    let twice = Reason(
+      "This key appears twice, so its earlier value is lost", "这个键出现了两次，前一个值会丢失",
+      fix: ("Remove one, or put a line of --- between two objects", "删除其中一个，或用一行 --- 分隔两个对象"))
+    var found: [Problem] = ((try? StrictYAML.parse(text))?.ambiguities ?? [])
+      .filter { $0.problem.hasPrefix("duplicate key") }.map { ($0.line ?? 1, twice) }
+    if let error {
+      let (line, fix) = YAMLMistake.find(in: text) ?? (1, (error.message, error.message))
+      var reason = Reason("This line is not valid YAML", "这一行不是有效的 YAML", fix: fix)
+      reason.fix = lines.dropFirst(line - 1).first.flatMap(PunctuationHint.fix) ?? reason.fix
+      found.append((line, reason))
+    }
+    let folder = String(path.reversed().drop { $0 != "/" }.reversed())
+    let isKustomized: Bool = console?.fileCandidates(folder + "kustomization.y").isEmpty == false
+    for document in documents where found.count < Self.limit {
+      let isPatch: Bool = isKustomized || path.contains("patch")
+      found += (console?.world.api.faults(in: document.value, isPatch: isPatch) ?? [])
+        .prefix(Self.limit).map { (line(of: $0.field, in: document), $0.reason()) }
+    }
+    return Array(found.sorted { $0.line < $1.line }.prefix(Self.limit))
+  }
+
+  private func line(of field: String, in document: ManifestDocument) -> Int {
+    let line: Int = document.place(of: field)?.line ?? 1
+    // Without its space, `key:value` is the value of the key on the line above.
+    guard line < lines.count, lines[line - 1].trimmed.hasSuffix(":") else { return line }
+    let next: Substring = lines[line].trimmed.prefix { $0 != " " }
+    return next.contains(":") && next.last != ":" ? line + 1 : line
+  }
+
+  /// Full-width characters and curly quotes where syntax belongs. They often leave the text valid.
+  private func lookalikes() -> [Problem] {
+    let sentence = Text("A character here looks like syntax but is ordinary text", "这一行含有全角字符或弯引号")
+    // Quoted text, prose and block scalars have their own punctuation.
+    let isText = { (c: Character) in c == "\"" || c == "'" || c.isLetter && !c.isASCII }
+    var (found, blockIndent): ([Problem], Int) = ([], .max)
+    for (index, line) in lines.enumerated() where found.count < Self.limit {
+      let indent: Int = line.prefix { $0 == " " }.count
+      if indent > blockIndent || indent == line.count { continue }
+      let words = line.split(separator: " ").drop { $0 == "-" }.prefix { $0.first != "#" }
+      blockIndent = ["|", ">"].contains(words.last?.first) ? indent : .max
+      let (key, value) = (words.first?.prefix { !isText($0) } ?? "", words.dropFirst().joined())
+      let isCode: Bool = words.count == 2 || value.first == "[" || value.first?.isASCII == false
+      let code: String = key + (isCode && !value.contains(where: isText) ? String(value) : "")
+      guard let fix = PunctuationHint.fix(for: code) else { continue }
+      found.append((index + 1, Reason(.command, rule: "", sentence, fix: fix)))
+    }
+    return found
+  }
+}

@@ -1,12 +1,15 @@
 "use strict";
 
-/** The course page: assignments, due reviews, lessons and practice. */
+/** The course page: an introduction or the lesson to continue, assignments, practice and the course map. */
 class CoursePage {
   /** @param {TutorClient} client */
   constructor(client) {
     this.client = client;
     this.title = el("h1", null, "kubestep");
     this.main = el("main", { class: "course" });
+    this.replay = new CourseReplay(client);
+    /** True if a returning learner has opened the replay. */
+    this.wantsReplay = false;
     /** The data on display, so that a refresh without news keeps the focus and the choices. */
     this.shown = "";
     const files = new TutorFiles(client, null);
@@ -53,8 +56,6 @@ class CoursePage {
     this.shown = text;
     setText(this.title, course.title);
     document.title = `${course.title} · kubestep`;
-    const core = course.lessons.filter((lesson) => lesson.isCore);
-    const others = course.lessons.filter((lesson) => !lesson.isCore);
     /** @param {string} title @param {string} name @param {Child[]} rows */
     const section = (title, name, rows) =>
       rows.length > 0 && el("section", null, el("h2", null, title), el("ul", { class: name }, rows));
@@ -65,48 +66,94 @@ class CoursePage {
         tr(`${name} has an error. Tell your teacher.`, `${name} 有错误，请告知老师。`)
       )
     );
-    this.main.replaceChildren();
-    fillElement(this.main, null, [
-      course.isExamInProgress
-        ? el(
-            "p",
-            { class: "course-card course-next" },
-            tr("Your exam is running. Everything else opens when you submit it.", "考试正在进行，交卷后才能使用其他内容。")
-          )
-        : this.progress(course.lessons),
-      course.dueReviews > 0 && this.review(course.dueReviews),
-      section(tr("Assignments", "作业"), "", [...course.assignments.map((row) => this.assignment(row)), ...broken]),
-      section(tr("Core track", "核心课程"), "course-lessons", core.map(courseLesson)),
-      section(
-        core.length > 0 ? tr("Deeper lessons", "进阶课程") : tr("Lessons", "课程"),
-        "course-lessons",
-        others.map(courseLesson)
-      ),
-      section(tr("Practice", "练习"), "course-practice", course.practice.map((row) => this.practice(row))),
+    const isNew =
+      course.assignments.length + broken.length + course.dueReviews === 0 &&
+      course.lessons.every((lesson) => lesson.state === "new") &&
+      course.practice.every((row) => !row.canResume && row.lastPercent === null);
+    const assignments = section(tr("Assignments", "作业"), "", [
+      ...course.assignments.map((row) => this.assignment(row)),
+      ...broken,
     ]);
+    const hasWorkDue = course.assignments.some((work) => ["new", "in-progress"].includes(work.state));
+    const notice = tr("Your exam is running. Everything else opens when you submit it.", "考试正在进行，交卷后才能使用其他内容。");
+    this.main.replaceChildren();
+    this.replay.element.hidden = !isNew && !this.wantsReplay;
+    fillElement(this.main, null, [
+      course.isExamInProgress && el("p", { class: "course-card course-next" }, notice),
+      hasWorkDue && assignments,
+      !course.isExamInProgress && (isNew ? this.introduction(course.lessons) : this.progress(course.lessons)),
+      course.dueReviews > 0 && this.review(course.dueReviews),
+      !hasWorkDue && assignments,
+      section(tr("Practice", "练习"), "course-practice", course.practice.map((row) => this.practice(row))),
+      courseMap(course.lessons),
+    ]);
+    this.replay.refresh();
   }
 
-  /** @param {CourseLesson[]} lessons */
-  progress(lessons) {
-    const next = lessons.find((lesson) => lesson.isNext);
-    const done = lessons.filter((lesson) => lesson.state === "passed").length;
-    const count = tr(`${done} of ${lessons.length} lessons done`, `已完成 ${done}/${lessons.length} 课`);
+  /**
+   * What a first visit begins with.
+   * @param {CourseLesson[]} lessons
+   */
+  introduction(lessons) {
+    const first = lessons.find((lesson) => lesson.isNext);
+    const text = tr(
+      "Type real kubectl and docker commands, and watch each change as it happens. The cluster is simulated, so you can't break anything.",
+      "输入真实的 kubectl 和 docker 命令，看清每一个变化。集群是模拟的，可以放心尝试。"
+    );
+    const action = first ? tr("Start the first lesson", "开始第一课") : tr("Open the sandbox", "打开沙箱");
     return el(
       "section",
-      { class: "course-card course-next" },
+      { class: "course-hero" },
       el(
         "div",
         null,
-        next && el("h3", null, tr(`Next: ${next.title}`, `下一课：${next.title}`)),
-        el("p", { class: "muted" }, count),
-        el("progress", { value: done, max: lessons.length, "aria-label": count })
+        el("h2", null, tr("Pause, step and rewind a Kubernetes cluster. Then ask it why.", "暂停、单步、回退 Kubernetes 集群，再问一句为什么。")),
+        el("p", { class: "course-lead" }, text),
+        el("a", { class: "button primary", href: tutorAddress(first ? first.session : "sandbox") }, action),
+        first && el("p", { class: "muted" }, [first.title, first.minutes && courseDuration(first.minutes)].filter(Boolean).join(" · "))
       ),
-      next &&
+      this.replay.element
+    );
+  }
+
+  /**
+   * What later visits begin with: the unfinished lesson, or else the next one.
+   * @param {CourseLesson[]} lessons
+   */
+  progress(lessons) {
+    const lesson = lessons.find(({ isCurrent }) => isCurrent) || lessons.find(({ isNext }) => isNext);
+    const done = lessons.filter(({ state }) => state === "passed").length;
+    const count = tr(`${done} of ${lessons.length} lessons done`, `已完成 ${done}/${lessons.length} 课`);
+    const toggle = () => {
+      this.wantsReplay = !this.wantsReplay;
+      this.replay.element.hidden = !this.wantsReplay;
+      watch.setAttribute("aria-expanded", String(this.wantsReplay));
+      this.replay.refresh();
+    };
+    const watch = tutorButton(tr("Watch a node fail", "观看节点故障回放"), toggle, {
+      "aria-expanded": this.wantsReplay,
+      "aria-controls": this.replay.element.id,
+    });
+    const finished = done > 0 ? tr("You have passed every lesson", "你已通过全部课程") : tr("This course has no lessons", "本课程暂无内容");
+    const [heading, action] = lesson ? courseInvitation(lesson) : [finished, ""];
+    return el(
+      "section",
+      { class: "course-return" },
+      el(
+        "div",
+        { class: "course-card course-next" },
         el(
-          "a",
-          { class: "button primary", href: tutorAddress(next.session) },
-          next.state === "new" ? tr("Start this lesson", "开始这一课") : tr("Continue this lesson", "继续这一课")
-        )
+          "div",
+          null,
+          el("h2", null, heading),
+          lesson && lesson.summary && el("p", null, lesson.summary),
+          lessons.length > 0 &&
+            el("p", { class: "course-progress muted" }, el("progress", { value: done, max: lessons.length, "aria-label": count }), count)
+        ),
+        lesson && el("a", { class: "button primary", href: tutorAddress(lesson.session) }, action),
+        watch
+      ),
+      this.replay.element
     );
   }
 
@@ -115,8 +162,8 @@ class CoursePage {
     const text = tr(`${count} ${count === 1 ? "question is" : "questions are"} due for review`, `有 ${count} 道题需要复习`);
     return el(
       "section",
-      { class: "course-card course-next" },
-      el("div", null, el("h3", null, text)),
+      { class: "course-card course-review" },
+      el("div", null, el("h2", null, text)),
       tutorButton(tr("Review", "复习"), () => this.start("quiz", { review: true }))
     );
   }
@@ -146,7 +193,7 @@ class CoursePage {
       "li",
       { class: "course-card course-assignment", "data-session": work.session },
       el("div", null, el("h3", null, work.title), el("p", { class: "muted" }, facts.filter(Boolean).join(" · "))),
-      courseState(work, ""),
+      courseState(work),
       work.canRestart && tutorButton(tr("Start over", "从头开始"), restart),
       work.state === "new"
         ? tutorButton(tr("Start", "开始"), start, { class: "primary" })
@@ -159,7 +206,7 @@ class CoursePage {
   }
 
   /** @param {CoursePractice} practice */
-  practice({ session, title, canResume, topics, counts }) {
+  practice({ session, title, canResume, topics, counts, lastPercent }) {
     const topic = el(
       "select",
       { "aria-label": session === "sandbox" ? tr("Cluster", "集群") : tr("Topic", "主题") },
@@ -170,6 +217,13 @@ class CoursePage {
       { "aria-label": tr("Length", "题数"), hidden: counts.length === 0 },
       counts.map((n) => el("option", { value: n }, tr(`${n} ${session === "exam" ? "tasks" : "questions"}`, `${n} 题`)))
     );
+    /** @type {Record<string, string>} */
+    const purposes = {
+      quiz: tr("Check what you remember.", "检验自己记住了多少。"),
+      interview: tr("Answer in your own words.", "用自己的话回答面试题。"),
+      exam: tr("Solve tasks against the clock.", "限时完成实操任务。"),
+      sandbox: tr("Try anything on a cluster.", "在集群里随意尝试。"),
+    };
     const warning = tr("Start a new one? You cannot return to the unfinished one.", "要重新开始吗？之后无法回到未完成的这一次。");
     const start = () =>
       (!canResume || confirm(warning)) &&
@@ -177,7 +231,13 @@ class CoursePage {
     return el(
       "li",
       { class: "course-card", "data-session": session },
-      el("h3", null, title),
+      el(
+        "header",
+        null,
+        el("h3", null, title),
+        lastPercent !== null && el("span", { class: "course-state" }, tr(`Last score: ${lastPercent}%`, `上次得分：${lastPercent}%`))
+      ),
+      el("p", { class: "muted" }, purposes[session]),
       el(
         "div",
         null,
@@ -194,33 +254,12 @@ function restartWarning() {
   return tr("Start this lesson over? Your earlier attempt is kept.", "要从头再学这一课吗？之前的作答会保留。");
 }
 
-/** @param {CourseLesson} lesson */
-function courseLesson(lesson) {
-  const needs = lesson.needs.filter(Boolean);
-  return el(
-    "li",
-    null,
-    el(
-      "a",
-      { href: tutorAddress(lesson.session) },
-      el("span", { class: "course-number" }, lesson.number),
-      el("span", { class: "course-title" }, lesson.title),
-      courseState(lesson, needs.length > 0 ? tr(`After ${needs.join(", ")}`, `先学 ${needs.join("、")}`) : "")
-    )
-  );
-}
-
 /**
- * @param {CourseWork} work
- * @param {string} untouched What to show before the work has begun.
+ * The heading and the button that lead to a lesson.
+ * @param {CourseLesson} lesson
  */
-function courseState({ state, score }, untouched) {
-  const names = {
-    new: untouched,
-    "in-progress": tr("In progress", "进行中"),
-    expired: tr("Time is up", "时间已到"),
-    passed: tr("Passed", "已通过"),
-    "not-passed": tr("Not passed", "未通过"),
-  };
-  return el("span", { class: "course-state", "data-state": state }, [names[state], score].filter(Boolean).join(" · "));
+function courseInvitation({ title, state, isCurrent }) {
+  if (isCurrent || state === "in-progress") return [tr(`Continue: ${title}`, `继续：${title}`), tr("Continue this lesson", "继续这一课")];
+  if (state === "not-passed") return [tr(`Try again: ${title}`, `再试一次：${title}`), tr("Open this lesson", "打开这一课")];
+  return [tr(`Next: ${title}`, `下一课：${title}`), tr("Start this lesson", "开始这一课")];
 }

@@ -78,9 +78,15 @@ interface CourseWork {
 }
 
 interface CourseLesson extends CourseWork {
-  number: string;
+  summary: string;
+  group: string;
+  /** 0 if the lesson's file is broken. */
+  minutes: number;
   isCore: boolean;
+  /** True for the unfinished lesson that was used last. */
+  isCurrent: boolean;
   isNext: boolean;
+  /** The titles of the prerequisites that are not passed. */
   needs: string[];
 }
 
@@ -102,6 +108,8 @@ interface CoursePractice {
   canResume: boolean;
   topics: { id: string; name: string }[];
   counts: number[];
+  /** The score of the last finished exam. */
+  lastPercent: number | null;
 }
 
 interface CourseData {

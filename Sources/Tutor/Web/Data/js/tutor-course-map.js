@@ -1,0 +1,99 @@
+"use strict";
+
+/**
+ * The course map: the core track as a path, and the other lessons by group.
+ * @param {CourseLesson[]} lessons
+ * @returns {Child}
+ */
+function courseMap(lessons) {
+  const core = lessons.filter((lesson) => lesson.isCore);
+  const others = lessons.filter((lesson) => !lesson.isCore);
+  const groups = [...new Set(others.map((lesson) => lesson.group))];
+  /** @param {CourseLesson[]} members */
+  const path = (members) =>
+    el("ol", { class: "course-lessons course-path" }, members.map((lesson, index) => courseLesson(lesson, index + 1)));
+  /** @param {string} name */
+  const group = (name) =>
+    el(
+      "div",
+      null,
+      groups.some(Boolean) && el("h3", null, name || tr("More lessons", "其他课程")),
+      el("ul", { class: "course-lessons" }, others.filter((lesson) => lesson.group === name).map((lesson) => courseLesson(lesson)))
+    );
+  /** @param {string} title @param {CourseLesson[]} members @param {Child} content */
+  const section = (title, members, content) =>
+    members.length > 0 &&
+    el("section", null, el("header", null, el("h2", null, title), el("p", { class: "muted" }, courseTotals(members))), content);
+  return [
+    section(tr("Core track", "核心课程"), core, path(core)),
+    section(
+      core.length > 0 ? tr("Deeper lessons", "进阶课程") : tr("Lessons", "课程"),
+      others,
+      core.length > 0 || groups.some(Boolean) ? el("div", { class: "course-groups" }, groups.map(group)) : path(others)
+    ),
+  ];
+}
+
+/**
+ * @param {CourseLesson} lesson
+ * @param {number} [place] Its position on a path, from 1.
+ */
+function courseLesson(lesson, place) {
+  const { needs, state } = lesson;
+  return el(
+    "li",
+    { "data-state": state, "data-next": lesson.isNext },
+    el(
+      "a",
+      { href: tutorAddress(lesson.session) },
+      place && el("span", { class: "course-marker", "aria-hidden": true }, state === "passed" ? "✓" : place),
+      el(
+        "span",
+        { class: "course-lesson-head" },
+        el("span", { class: "course-title" }, lesson.title),
+        lesson.isNext && state === "new" && el("span", { class: "course-state", "data-state": "next" }, tr("Next", "下一课")),
+        courseState(lesson),
+        lesson.minutes > 0 && el("span", { class: "course-duration" }, courseDuration(lesson.minutes))
+      ),
+      el(
+        "span",
+        { class: "course-lesson-text" },
+        lesson.summary && el("span", { class: "course-summary" }, lesson.summary),
+        needs.length > 0 &&
+          state !== "passed" &&
+          el("span", { class: "course-needs" }, tr(`After: ${needs.join(" · ")}`, `先学：${needs.join(" · ")}`))
+      )
+    )
+  );
+}
+
+/** @param {CourseLesson[]} lessons */
+function courseTotals(lessons) {
+  const [count, passed] = [lessons.length, lessons.filter((lesson) => lesson.state === "passed").length];
+  const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0);
+  return [
+    tr(`${count} ${count === 1 ? "lesson" : "lessons"}`, `共 ${count} 课`),
+    minutes > 0 && courseDuration(minutes),
+    passed > 0 && tr(`${passed} passed`, `已通过 ${passed} 课`),
+  ]
+    .filter(Boolean)
+    .join(" · ");
+}
+
+/** @param {number} minutes */
+function courseDuration(minutes) {
+  const hours = Math.round(minutes / 30) / 2;
+  return minutes < 120 ? tr(`${minutes} min`, `${minutes} 分钟`) : tr(`about ${hours} hours`, `约 ${hours} 小时`);
+}
+
+/** @param {CourseWork} work */
+function courseState({ state, score }) {
+  if (state === "new") return null;
+  const names = {
+    "in-progress": tr("In progress", "进行中"),
+    expired: tr("Time is up", "时间已到"),
+    passed: tr("Passed", "已通过"),
+    "not-passed": tr("Not passed", "未通过"),
+  };
+  return el("span", { class: "course-state", "data-state": state }, [names[state], score].filter(Boolean).join(" · "));
+}

@@ -68,7 +68,9 @@ function splitRuns(runs) {
  */
 function hangingIndent(text) {
   const padded = /^.{0,30}\S {2,}(?=\S)/.exec(text);
-  return padded ? padded[0].length : text.search(/[^ »]|$/) + 2;
+  const indent = text.search(/[^ »]|$/);
+  // A deep indent is that of a further value below such a key.
+  return padded ? padded[0].length : indent + (indent < 16 ? 2 : 0);
 }
 
 /**

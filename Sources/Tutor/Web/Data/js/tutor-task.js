@@ -18,11 +18,19 @@ class PinnedTask {
     this.isBeside = false;
     this.title = el("span");
     this.body = el("div", { class: "task-text", role: "group", tabindex: 0 });
-    const summary = el("summary", null, this.title);
-    this.element = el("details", { class: "tutor-task", open: !storage.get("isTaskFolded"), hidden: true });
-    this.element.append(summary, this.body);
-    this.element.addEventListener("toggle", () => storage.set("isTaskFolded", !this.element.open));
+    /** The size of the page for which the text was last cropped. */
+    this.croppedFor = "";
+    /** @type {"open" | "folded" | null} The learner's choice. Without one, a short window folds the text. */
+    this.fold = storage.get("taskFold");
+    const onclick = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      this.fold = this.element.open ? "folded" : "open";
+      storage.set("taskFold", this.fold);
+      this.follow();
+    };
+    this.element = el("details", { class: "tutor-task", hidden: true }, el("summary", { onclick }, this.title), this.body);
     log.element.addEventListener("scroll", () => this.follow());
+    new ResizeObserver(() => requestAnimationFrame(() => this.follow())).observe(log.element);
   }
 
   /**
@@ -71,7 +79,7 @@ class PinnedTask {
     this.body.replaceChildren(...blocks.map((block) => proseBlock(block)));
     // Only the log's own choices take an answer.
     for (const choice of this.body.querySelectorAll(".prose-choice")) choice.className = "prose prose-paragraph";
-    this.element.hidden = true;
+    this.croppedFor = "";
   }
 
   /**
@@ -86,13 +94,25 @@ class PinnedTask {
   }
 
   follow() {
-    const wasHidden = this.element.hidden;
-    this.element.hidden = !(this.isOpen && this.task && (this.isBeside || this.isAway(this.task)));
-    if (!wasHidden || this.element.hidden) return;
-    // The request usually follows its background.
-    const question = this.body.querySelector(".prose-question");
-    const top = question instanceof HTMLElement ? question.offsetTop : this.body.scrollHeight;
-    this.body.scrollTop = this.isBeside ? 0 : top;
+    const isShown = this.isOpen && this.task !== null && (this.isBeside || this.isAway(this.task));
+    this.element.hidden = !isShown;
+    this.element.open = this.fold ? this.fold === "open" : this.isBeside || innerHeight > 540;
+    const size = isShown && this.element.open ? `${this.element.clientWidth} ${innerHeight}` : "";
+    if (size && size !== this.croppedFor) this.crop();
+    this.croppedFor = size;
+  }
+
+  /** Shows the question, or else the last paragraphs that fit, because a request follows its background. */
+  crop() {
+    const { body } = this;
+    body.style.height = "";
+    const [room, height] = [body.clientHeight, body.scrollHeight];
+    const tops = [...body.children].map((child) => /** @type {HTMLElement} */ (child).offsetTop);
+    const question = [...body.children].findIndex((child) => child.matches(".prose-question"));
+    const fitting = tops.find((top) => height - top <= room && height - top > room / 2) || height - room;
+    const top = this.isBeside || height <= room ? 0 : question < 0 ? fitting : Math.min(tops[question], fitting);
+    if (top > 0) body.style.height = `${height - top}px`;
+    body.scrollTop = top;
   }
 
   /**

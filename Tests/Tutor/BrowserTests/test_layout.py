@@ -149,7 +149,7 @@ def test_the_skip_link(page, url):
 @pytest.mark.full
 def test_a_transcript_page_wraps_output(page, kubestep, tmp_path):
     cast, html = tmp_path / "a.cast", tmp_path / "a.html"
-    lines = b"kubectl get pods -A -o wide\n"
+    lines = b"kubectl run web --image=nginx; kubectl get pods -o wide\n"
     subprocess.run([kubestep, "sandbox", "--record", cast], input=lines, capture_output=True, check=True)
     subprocess.run([kubestep, "transcript", "convert", cast, "--to", "html", "--output", html], check=True)
     page.goto(html.as_uri())

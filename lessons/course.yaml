@@ -5,23 +5,27 @@ hostedDNS: true
 title: {en: "Docker and Kubernetes, step by step", zh-Hans: 一步一步学 Docker 与 Kubernetes}
 lessons:
   - {id: docker-and-kubernetes, folder: 01-docker-and-kubernetes, title: {en: Docker and Kubernetes, zh-Hans: Docker 与 Kubernetes}, present: true, core: true}
-  - {id: images-and-containers, folder: 02-images-and-containers, title: {en: Images and containers, zh-Hans: 镜像与容器}, present: true}
+  - {id: images-and-containers, folder: 02-images-and-containers, title: {en: Images and containers, zh-Hans: 镜像与容器}, present: true,
+     group: &apps {en: Building and shipping apps, zh-Hans: 构建与交付应用}}
   - {id: architecture, folder: 03-architecture, title: {en: Cluster architecture, zh-Hans: 集群架构}, present: true, core: true}
   - {id: workloads, folder: 04-workloads, title: {en: Workloads and rollouts, zh-Hans: 工作负载与滚动更新}, present: true, core: true}
   - {id: manifests, folder: 20-manifests, title: {en: Writing manifests, zh-Hans: 编写清单}, present: true, core: true}
   - {id: selectors, folder: 05-selectors, title: {en: Labels and selectors, zh-Hans: 标签与选择器}, present: true, core: true}
-  - {id: pod-network, folder: 06-pod-network, title: {en: Pod networking, zh-Hans: Pod 网络}, present: true}
-  - {id: flannel, folder: 07-flannel, title: {en: Cross-node traffic with flannel, zh-Hans: flannel 跨节点通信}, present: true}
+  - {id: pod-network, folder: 06-pod-network, title: {en: Pod networking, zh-Hans: Pod 网络}, present: true,
+     group: &network {en: Networking, zh-Hans: 网络}}
+  - {id: flannel, folder: 07-flannel, title: {en: Cross-node traffic with flannel, zh-Hans: flannel 跨节点通信}, present: true, group: *network}
   - {id: services, folder: 08-services, title: {en: Services, zh-Hans: Service}, present: true, core: true}
-  - {id: load-balancers, folder: 09-load-balancers, title: {en: Load balancers, zh-Hans: 负载均衡器}, present: true}
+  - {id: load-balancers, folder: 09-load-balancers, title: {en: Load balancers, zh-Hans: 负载均衡器}, present: true, group: *network}
   - {id: ingress, folder: 10-ingress, title: {en: Ingress and Gateway API, zh-Hans: Ingress 与 Gateway API}, present: true, core: true}
-  - {id: scheduler, folder: 11-scheduler, title: {en: The scheduler, zh-Hans: 调度器}, present: true}
-  - {id: controller-manager, folder: 12-controller-manager, title: {en: The controller manager, zh-Hans: 控制器管理器}, present: true}
-  - {id: etcd, folder: 13-etcd, title: {en: etcd, zh-Hans: etcd}, present: true}
-  - {id: kubelet, folder: 14-kubelet, title: {en: The kubelet, zh-Hans: kubelet}, present: true}
-  - {id: monitoring, folder: 15-monitoring, title: {en: Monitoring and autoscaling, zh-Hans: 监控与自动扩缩容}, present: true}
-  - {id: clusters, folder: 16-clusters, title: {en: "Minikube, kubeadm and GKE", zh-Hans: Minikube、kubeadm 与 GKE}, present: true}
-  - {id: configuration-and-storage, folder: 17-configuration-and-storage, title: {en: Configuration and storage, zh-Hans: 配置与存储}, present: true}
-  - {id: access-control, folder: 18-access-control, title: {en: Access control, zh-Hans: 访问控制}, present: true}
-  - {id: troubleshooting, folder: 19-troubleshooting, title: {en: Troubleshooting, zh-Hans: 故障排查}, present: true}
-  - {id: helm-and-kustomize, folder: 21-helm-and-kustomize, title: {en: "Helm, Kustomize and operators", zh-Hans: Helm、Kustomize 与 Operator}, present: true}
+  - {id: scheduler, folder: 11-scheduler, title: {en: The scheduler, zh-Hans: 调度器}, present: true,
+     group: &internals {en: Inside the cluster, zh-Hans: 集群内部原理}}
+  - {id: controller-manager, folder: 12-controller-manager, title: {en: The controller manager, zh-Hans: 控制器管理器}, present: true, group: *internals}
+  - {id: etcd, folder: 13-etcd, title: {en: etcd, zh-Hans: etcd}, present: true, group: *internals}
+  - {id: kubelet, folder: 14-kubelet, title: {en: The kubelet, zh-Hans: kubelet}, present: true, group: *internals}
+  - {id: monitoring, folder: 15-monitoring, title: {en: Monitoring and autoscaling, zh-Hans: 监控与自动扩缩容}, present: true,
+     group: &operations {en: Running a cluster, zh-Hans: 集群运维}}
+  - {id: clusters, folder: 16-clusters, title: {en: "Minikube, kubeadm and GKE", zh-Hans: Minikube、kubeadm 与 GKE}, present: true, group: *operations}
+  - {id: configuration-and-storage, folder: 17-configuration-and-storage, title: {en: Configuration and storage, zh-Hans: 配置与存储}, present: true, group: *apps}
+  - {id: access-control, folder: 18-access-control, title: {en: Access control, zh-Hans: 访问控制}, present: true, group: *operations}
+  - {id: troubleshooting, folder: 19-troubleshooting, title: {en: Troubleshooting, zh-Hans: 故障排查}, present: true, group: *operations}
+  - {id: helm-and-kustomize, folder: 21-helm-and-kustomize, title: {en: "Helm, Kustomize and operators", zh-Hans: Helm、Kustomize 与 Operator}, present: true, group: *apps}

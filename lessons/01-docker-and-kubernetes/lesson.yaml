@@ -4,6 +4,9 @@ format: 1
 id: docker-and-kubernetes
 version: 4
 title: {en: Docker and Kubernetes, zh-Hans: Docker 与 Kubernetes}
+summary:
+  en: Keep a shop running through a crash and a lost server, first with Docker alone and then with Kubernetes.
+  zh-Hans: 让一家网店扛过进程崩溃和服务器掉线：先只用 Docker，再换成 Kubernetes。
 minutes: 25
 scene: docker
 world:

@@ -3,6 +3,9 @@ format: 1
 id: images-and-containers
 version: 2
 title: {en: Images and containers, zh-Hans: 镜像与容器}
+summary:
+  en: See what containers and images are made of, then make builds fast and images small.
+  zh-Hans: 看清容器和镜像由什么组成，再让构建更快、镜像更小。
 minutes: 25
 scene: docker
 needs: [docker-and-kubernetes]

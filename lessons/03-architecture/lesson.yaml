@@ -5,6 +5,9 @@ format: 1
 id: architecture
 version: 4
 title: {en: Cluster architecture, zh-Hans: 集群架构}
+summary:
+  en: Follow one command through the cluster, then stop each component to see what breaks.
+  zh-Hans: 跟踪一条命令在集群中的全过程，再逐个停掉组件，看看哪里会出问题。
 minutes: 25
 scene: cluster
 needs: [docker-and-kubernetes]

@@ -9,6 +9,9 @@ format: 1
 id: workloads
 version: 2
 title: {en: Workloads and rollouts, zh-Hans: 工作负载与滚动更新}
+summary:
+  en: Add probes, roll out a good release, roll back a bad one, and pick the right kind of workload.
+  zh-Hans: 配置探针，滚动发布新版本，回滚有问题的版本，并为应用选对工作负载类型。
 minutes: 25
 scene: objects
 needs: [architecture]

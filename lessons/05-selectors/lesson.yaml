@@ -6,6 +6,9 @@ format: 1
 id: selectors
 version: 3
 title: {en: Labels and selectors, zh-Hans: 标签与选择器}
+summary:
+  en: Use labels to decide which pods belong together, and take a faulty pod out of service.
+  zh-Hans: 用标签决定哪些 Pod 属于一组，并把故障 Pod 从流量中摘除。
 minutes: 25
 scene: objects
 needs: [architecture, workloads]

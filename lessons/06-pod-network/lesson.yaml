@@ -5,6 +5,9 @@ format: 1
 id: pod-network
 version: 3
 title: {en: Pod networking, zh-Hans: Pod 网络}
+summary:
+  en: Follow a ping between two pods on one node, through network namespaces, veth pairs and a bridge.
+  zh-Hans: 跟踪同一节点上两个 Pod 之间的 ping，认识网络命名空间、veth pair 和网桥。
 minutes: 25
 scene: packet
 needs: [architecture]

@@ -6,6 +6,9 @@ format: 1
 id: flannel
 version: 3
 title: {en: Cross-node traffic with flannel, zh-Hans: flannel 跨节点通信}
+summary:
+  en: Follow a packet from node to node, and compare the udp, vxlan and host-gw backends.
+  zh-Hans: 跟踪数据包如何跨节点传输，比较 udp、vxlan 和 host-gw 三种后端。
 minutes: 25
 scene: packet
 needs: [pod-network]

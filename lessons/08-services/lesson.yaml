@@ -7,6 +7,9 @@ format: 1
 id: services
 version: 3
 title: {en: Services, zh-Hans: Service}
+summary:
+  en: Give changing pods one stable address, and follow a request from a DNS name to a pod.
+  zh-Hans: 为不断变化的 Pod 提供固定地址，跟踪请求从域名到达 Pod 的全过程。
 minutes: 25
 scene: objects
 needs: [selectors]

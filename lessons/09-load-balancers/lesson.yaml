@@ -9,6 +9,9 @@ format: 1
 id: load-balancers
 version: 2
 title: {en: Load balancers, zh-Hans: 负载均衡器}
+summary:
+  en: Put a cloud load balancer in front of a Service, preserve client IPs and restrict access.
+  zh-Hans: 为 Service 接入云负载均衡器，保留客户端源 IP，并限制访问来源。
 minutes: 25
 scene: objects
 needs: [architecture, services]

@@ -7,6 +7,9 @@ format: 1
 id: ingress
 version: 4
 title: {en: Ingress and Gateway API, zh-Hans: Ingress 与 Gateway API}
+summary:
+  en: Route HTTP by host and path, terminate TLS, fix 404s and 503s, and release a canary.
+  zh-Hans: 按域名和路径转发 HTTP 请求，终止 TLS，排查 404 和 503，再做一次灰度发布。
 minutes: 25
 scene: objects
 needs: [services]

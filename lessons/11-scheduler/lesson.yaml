@@ -4,6 +4,9 @@ format: 1
 id: scheduler
 version: 2
 title: {en: The scheduler, zh-Hans: 调度器}
+summary:
+  en: See how nodes are filtered and scored, and place pods with affinity, taints and priorities.
+  zh-Hans: 观察调度器如何过滤节点并打分，用亲和性、污点和优先级控制 Pod 的位置。
 minutes: 25
 scene: cluster
 needs: [architecture, workloads, selectors]

@@ -3,6 +3,9 @@ format: 1
 id: controller-manager
 version: 2
 title: {en: The controller manager, zh-Hans: 控制器管理器}
+summary:
+  en: Watch controllers reconcile, collect garbage and elect a leader, and unblock a stuck deletion.
+  zh-Hans: 观察控制器如何调谐、回收垃圾和选主，并处理卡住的删除操作。
 minutes: 25
 scene: objects
 needs: [architecture, workloads, services]

@@ -5,6 +5,9 @@ format: 1
 id: etcd
 version: 3
 title: {en: etcd, zh-Hans: etcd}
+summary:
+  en: Read the cluster's keys and revisions, lose and regain quorum, and restore a backup.
+  zh-Hans: 查看集群的键和修订版本，经历多数派的丢失与恢复，再从备份还原数据。
 minutes: 25
 scene: cluster
 needs: [architecture]

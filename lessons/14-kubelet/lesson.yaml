@@ -4,6 +4,9 @@ format: 1
 id: kubelet
 version: 3
 title: {en: The kubelet, zh-Hans: kubelet}
+summary:
+  en: See how a node starts pods, enforces their limits, evicts them and shuts them down.
+  zh-Hans: 了解节点如何启动 Pod、执行资源限制、驱逐 Pod 和优雅终止 Pod。
 minutes: 25
 scene: cluster
 needs: [architecture, workloads]

@@ -6,6 +6,9 @@ format: 1
 id: monitoring
 version: 3
 title: {en: Monitoring and autoscaling, zh-Hans: 监控与自动扩缩容}
+summary:
+  en: Follow CPU metrics from the kubelet to an autoscaler, and scale an app under load.
+  zh-Hans: 跟踪 CPU 指标从 kubelet 到 HPA 的路径，让应用随负载自动扩缩容。
 minutes: 25
 scene: cluster
 needs: [workloads, services, kubelet]

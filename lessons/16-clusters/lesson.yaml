@@ -6,6 +6,9 @@ format: 1
 id: clusters
 version: 3
 title: {en: "Minikube, kubeadm and GKE", zh-Hans: Minikube、kubeadm 与 GKE}
+summary:
+  en: Run one manifest on a laptop, on your own servers and in the cloud, and see what's portable.
+  zh-Hans: 把同一份清单部署到笔记本、自建服务器和云上，看看哪些内容可以移植。
 minutes: 25
 needs: [architecture, services]
 scene: cluster

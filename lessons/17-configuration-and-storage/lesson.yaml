@@ -4,6 +4,9 @@ format: 1
 id: configuration-and-storage
 version: 2
 title: {en: Configuration and storage, zh-Hans: 配置与存储}
+summary:
+  en: Configure an app with ConfigMaps and Secrets, and keep its data in persistent volumes.
+  zh-Hans: 用 ConfigMap 和 Secret 配置应用，用持久卷保存数据。
 minutes: 25
 scene: objects
 needs: [workloads]

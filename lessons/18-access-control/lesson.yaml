@@ -6,6 +6,9 @@ format: 1
 id: access-control
 version: 2
 title: {en: Access control, zh-Hans: 访问控制}
+summary:
+  en: Grant least privilege with RBAC, harden containers and restrict traffic between pods.
+  zh-Hans: 用 RBAC 授予最小权限，加固容器，并限制 Pod 之间的流量。
 minutes: 25
 scene: objects
 needs: [services, configuration-and-storage]

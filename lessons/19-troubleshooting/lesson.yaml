@@ -9,6 +9,9 @@ format: 1
 id: troubleshooting
 version: 3
 title: {en: Troubleshooting, zh-Hans: 故障排查}
+summary:
+  en: Use one method to diagnose pending pods, crash loops, unreachable Services and failed nodes.
+  zh-Hans: 用同一套方法排查 Pod Pending、反复崩溃、Service 不通和节点故障。
 minutes: 25
 scene: objects
 needs: [workloads, services]

@@ -10,6 +10,9 @@ format: 1
 id: manifests
 version: 1
 title: {en: Writing manifests, zh-Hans: 编写清单}
+summary:
+  en: Write and validate YAML from an empty file, then add init containers and sidecars.
+  zh-Hans: 从空文件开始编写并校验 YAML，再添加 Init 容器和 Sidecar。
 minutes: 25
 scene: objects
 needs: [workloads]

@@ -6,6 +6,9 @@ format: 1
 id: helm-and-kustomize
 version: 1
 title: {en: "Helm, Kustomize and operators", zh-Hans: Helm、Kustomize 与 Operator}
+summary:
+  en: Install, upgrade and roll back a chart, layer overlays on a base, and watch an operator work.
+  zh-Hans: 安装、升级和回滚 chart，用 overlay 定制清单，并观察 Operator 如何调谐。
 minutes: 25
 scene: objects
 needs: [manifests, services]

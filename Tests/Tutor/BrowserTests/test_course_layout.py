@@ -1,0 +1,53 @@
+"""The course page: its replay, and what is in view on a first and a later visit."""
+
+from itertools import pairwise
+
+import pytest
+from playwright.sync_api import expect
+from test_tutor import enter, url, visit  # noqa: F401
+
+CURRENT = '.course-replay-track [aria-current="step"]'
+
+
+def test_a_first_visit_plays_the_replay_above_the_practice(page, url):  # noqa: F811
+    page.clock.install()
+    page.goto(url)
+    expect(page.locator(".course-replay-track button")).to_have_count(6)
+    page.clock.run_for(2_000)
+    expect(page.locator(CURRENT)).not_to_have_text("Healthy")
+    page.get_by_role("button", name="Evicted").click()
+    page.clock.run_for(10_000)
+    expect(page.locator(".course-replay-caption")).to_contain_text("evicts pod")
+    page.get_by_role("button", name="Previous change").click()
+    expect(page.locator(CURRENT)).to_have_text("NotReady")
+    expect(page.locator('[data-session="sandbox"]')).to_be_in_viewport(ratio=1)
+    levels = page.locator(":is(h1, h2, h3, h4):visible").evaluate_all("all => all.map((h) => Number(h.tagName[1]))")
+    assert levels[0] == 1 and all(after <= before + 1 for before, after in pairwise(levels))
+    page.set_viewport_size({"width": 390, "height": 844})
+    assert page.evaluate("document.documentElement.scrollWidth") <= 390
+
+
+@pytest.mark.full
+def test_the_replay_waits_under_reduced_motion(page, url):  # noqa: F811
+    page.emulate_media(reduced_motion="reduce")
+    page.clock.install()
+    page.goto(url)
+    expect(page.locator(CURRENT)).to_have_text("Healthy")
+    page.clock.run_for(10_000)
+    expect(page.locator(CURRENT)).to_have_text("Healthy")
+    page.get_by_role("button", name="Play", exact=True).click()
+    page.clock.run_for(2_000)
+    expect(page.locator(CURRENT)).not_to_have_text("Healthy")
+
+
+@pytest.mark.full
+def test_a_later_visit_starts_with_continue_and_loads_the_replay_on_request(page, url):  # noqa: F811
+    visit(page, url, "lesson/selectors")
+    enter(page, "kubectl get pods")
+    requests = []
+    page.on("request", lambda request: requests.append(request.url.split("/")[-1]))
+    page.goto(url)
+    expect(page.locator("main a").first).to_have_text("Continue this lesson")
+    assert "replay" not in requests
+    page.get_by_role("button", name="Watch a node fail").click()
+    expect(page.locator(CURRENT)).to_be_visible()

@@ -36,6 +36,7 @@ function wrappedLines(runs, wide) {
       element.classList.add("is-rule");
     } else if (table && table.width > NARROW_TABLE) {
       element.classList.add(tables[index - 1] === table ? "is-row" : "is-header");
+      element.style.setProperty("--hang", String(table.indent + 3));
       element.classList.toggle("is-underline", /^[ -]+$/.test(text));
       element.style.setProperty("--table", String(table.width + table.padding * table.starts.length));
       return fillElement(element, null, [tableCells(table, text, slice), slice(text.length, Infinity)]);
@@ -94,7 +95,8 @@ function findTable(texts, first) {
   for (; first + rows < texts.length && isRow(texts[first + rows]); rows++) {
     width = Math.max(width, texts[first + rows].trimEnd().length);
   }
-  return rows > 0 ? { starts, rows, width, padding: header.includes("\t") ? 1 : 0 } : null;
+  const [indent, padding] = [header.search(/[^ »]/), header.includes("\t") ? 1 : 0];
+  return rows > 0 ? { starts, rows, width, indent, padding } : null;
 }
 
 /**

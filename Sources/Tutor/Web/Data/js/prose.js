@@ -56,7 +56,7 @@ function proseBlock(block, choiceTag = "div") {
       return el("table", { class: "prose prose-table" }, el("thead", null, rows[0]), el("tbody", null, rows.slice(1)));
     }
     case "picture":
-      return el("pre", { class: "prose prose-screen prose-picture" }, block.text.trimEnd());
+      return el("pre", { class: "prose prose-screen prose-picture" }, wrappedLines([["", block.text.trimEnd()]], new Set()));
     case "code":
       return el("pre", { class: "prose prose-code" }, codeLines(block.text));
     case "command":

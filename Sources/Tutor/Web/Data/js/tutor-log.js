@@ -21,6 +21,8 @@ class TutorLog {
     this.more.addEventListener("click", () => this.turnPage(1));
     /** @type {HTMLElement | undefined} The turn or the passage to read from. Without one, the end is in view. */
     this.reading = undefined;
+    /** @type {HTMLElement | undefined} */
+    this.revealed = undefined;
     /** False while the learner has scrolled elsewhere. */
     this.isFollowing = true;
     this.element.addEventListener("scroll", () => {
@@ -111,7 +113,10 @@ class TutorLog {
    */
   reveal(isRunning) {
     const turn = this.latest();
-    const text = turn && !isRunning ? turn.querySelector(":scope > :not(pre)") : null;
+    // An input that only repeated a note leaves the same turn, which has been read.
+    const isNew = turn !== this.revealed || this.isUnread;
+    this.revealed = turn;
+    const text = turn && isNew && !isRunning ? turn.querySelector(":scope > :not(pre)") : null;
     const followsOutput = text instanceof HTMLElement && text.matches(".tutor-echo ~ .prose-screen + *");
     this.reading = !text ? undefined : followsOutput ? text : turn;
     this.isUnread = Boolean(text);

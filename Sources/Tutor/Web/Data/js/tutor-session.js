@@ -330,7 +330,8 @@ class SessionPage {
     this.panes.dataset.side = side;
     this.views.offer(side);
     const isBeside = side === "tasks" && !this.divider.stacked.matches;
-    this.task.place((task) => (isBeside ? this.buttons.tasks : this.buttons.checklist).before(task), isBeside);
+    const next = isBeside ? this.buttons.tasks : this.buttons.checklist;
+    this.task.place((task) => next.before(task), isBeside, side === "editor" && this.views.hidesText());
     this.editor.element.hidden = side !== "editor";
     this.buttons.tasks.hidden = side !== "tasks";
     this.picture.hidden = side !== "picture";

@@ -16,6 +16,8 @@ class PinnedTask {
     this.hasChoices = false;
     /** True while it has a place of its own, where it is always shown. */
     this.isBeside = false;
+    /** True while an editor covers the log. */
+    this.isCovered = false;
     this.title = el("span");
     this.body = el("div", { class: "task-text", role: "group", tabindex: 0 });
     /** The size of the page for which the text was last cropped. */
@@ -85,16 +87,17 @@ class PinnedTask {
   /**
    * @param {(element: HTMLElement) => void} insert
    * @param {boolean} isBeside
+   * @param {boolean} isCovered
    */
-  place(insert, isBeside) {
-    if (this.element.isConnected && this.isBeside === isBeside) return;
-    this.isBeside = isBeside;
-    insert(this.element);
+  place(insert, isBeside, isCovered) {
+    if (!this.element.isConnected || this.isBeside !== isBeside) insert(this.element);
+    else if (this.isCovered === isCovered) return;
+    [this.isBeside, this.isCovered] = [isBeside, isCovered];
     this.follow();
   }
 
   follow() {
-    const isShown = this.isOpen && this.task !== null && (this.isBeside || this.isAway(this.task));
+    const isShown = this.isOpen && this.task !== null && (this.isBeside || this.isCovered || this.isAway(this.task));
     this.element.hidden = !isShown;
     this.element.open = this.fold ? this.fold === "open" : this.isBeside || innerHeight > 540;
     const size = isShown && this.element.open ? `${this.element.clientWidth} ${innerHeight}` : "";

@@ -4,6 +4,7 @@ interface TextTable {
   /** The number of lines, with the header. */
   rows: number;
   width: number;
+  indent: number;
   /** What each cell needs beyond its characters, which is room for a tab. */
   padding: number;
 }

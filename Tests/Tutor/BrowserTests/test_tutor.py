@@ -292,8 +292,8 @@ def test_an_exam(page, url):
     expect(tasks.first.get_by_label("Flagged")).to_be_visible()
     press(page, "Submit the exam")
     press(page, "Yes")
-    expect(page.locator(".prose-wrong").last).to_contain_text("Not passed")
-    expect(page.locator(".prose-wrong").last).to_be_in_viewport()
+    expect(page.locator(".scorecard h2")).to_contain_text("Not passed")
+    expect(page.locator(".scorecard h2")).to_be_in_viewport()
     expect(page.get_by_role("timer")).to_be_hidden()
 
 

@@ -151,7 +151,8 @@ def test_practice_modes_are_saved_and_feed_the_review():
         assert 0 < state["millisecondsLeft"] <= 14 * 60_000
         assert not state["frames"] and not state["controls"]["checklist"]
         assert buttons(web.type("exam", "submit")) == ["yes", "no"]
-        assert "Not passed" in web.output("exam", "yes")
+        (result,) = web.type("exam", "yes")["turns"][-1]["blocks"]
+        assert result["card"]["hasPassed"] is False and len(result["card"]["rows"]) == 2
     assert {row["status"] for row in grade(*Path("state").rglob("*.cast"), "--detail")} == {"verified"}
 
 

@@ -15,8 +15,8 @@ const SANDBOX_RECIPES = [
   {
     name: ["Break a node", "让节点故障"],
     about: [
-      "Disconnect a node and wait until its pod is replaced. Then rewind, and go back to before the failure.",
-      "断开一个节点，等待它上面的 Pod 被替换。然后后退一步，再回到故障之前。",
+      "Disconnect a node, wait until its pod is replaced, and rewind.",
+      "断开一个节点，等待它上面的 Pod 被替换，再回到故障之前。",
     ],
     commands: [
       "kubectl create deployment api --image=nginx --replicas=3",

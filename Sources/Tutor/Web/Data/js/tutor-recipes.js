@@ -13,19 +13,19 @@ class TutorRecipes {
     this.entered = new Set();
     /** @type {string[] | null} */
     this.machines = null;
+    this.hasFolded = false;
     this.summary = el("summary");
     this.names = el("div", { class: "recipe-names", role: "group" });
     this.about = el("p");
     this.commands = el("ol");
     this.element = el(
       "details",
-      { class: "tutor-recipes", open: !storage.get("hidesRecipes"), hidden: true },
+      { class: "tutor-recipes", open: true, hidden: true },
       this.summary,
       this.names,
       this.about,
       this.commands
     );
-    this.element.addEventListener("toggle", () => storage.set("hidesRecipes", !this.element.open));
     onLanguage(() => this.draw());
   }
 
@@ -33,6 +33,13 @@ class TutorRecipes {
   async update({ turns }) {
     if (this.page.key !== "sandbox") return;
     for (const { input } of turns) this.entered.add((input || "").trim());
+    // The panel makes room once for a learner who has ideas of their own.
+    const isOwn = (/** @type {TutorTurn} */ { input }) =>
+      input && !SANDBOX_RECIPES.some(({ commands }) => commands.includes(input.trim()));
+    if (!this.hasFolded && turns.some(isOwn)) {
+      this.hasFolded = true;
+      if (!SANDBOX_RECIPES.some(({ commands }) => this.entered.has(commands[0]))) this.element.open = false;
+    }
     if (this.machines) return this.markEntered();
     this.machines = [];
     const words = await this.page.prompt.owner.complete("ssh ");

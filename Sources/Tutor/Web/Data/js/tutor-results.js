@@ -31,6 +31,11 @@ class TutorResults {
     [this.active, this.language, this.boxes] = [active, pageLanguage(), []];
     if (!active || !block) return;
     if (block.of === "keyPoints") return this.addCheckboxes(active, block.card);
+    if (state.isOver) {
+      // The picture belongs to the last question.
+      this.page.wantsPicture = false;
+      this.page.label();
+    }
     this.page.client.request("course").then(
       (course) => this.addButtons(active, block, course),
       (error) => this.page.client.show(errorText(error))

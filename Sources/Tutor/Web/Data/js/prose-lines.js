@@ -1,7 +1,9 @@
 "use strict";
 
-/** A table that is no wider than this many columns fits every screen. */
-const NARROW_TABLE = 36;
+/** A line of no more than this many characters fits every screen. */
+const SHORT_LINE = 36;
+/** A line with more cells is not taken for a header. */
+const MOST_COLUMNS = 24;
 
 /**
  * Lays out preformatted text so that it wraps with a hanging indent, and the rows of a table wrap at
@@ -19,8 +21,12 @@ function wrappedLines(runs, wide) {
     const table = findTable(texts, tables.length);
     for (let row = table ? table.rows : 1; row > 0; row--) tables.push(table);
   }
-  return lines.map((line, index) => {
-    const [text, table] = [texts[index], tables[index]];
+  /** @type {HTMLElement | null} Short lines share an element, which keeps a long output cheap. */
+  let group = null;
+  return lines.flatMap((line, index) => {
+    const text = texts[index];
+    const found = tables[index];
+    const table = found && found.width > SHORT_LINE ? found : null;
     const shared = line.every(([name]) => name === line[0][0]) ? line[0][0] : "";
     /** @param {number} start @param {number} end */
     const slice = (start, end) => {
@@ -31,16 +37,24 @@ function wrappedLines(runs, wide) {
         return part && name !== shared ? el("span", { class: name }, alignedText(part, wide)) : alignedText(part, wide);
       });
     };
-    const element = el("span", { class: `line ${shared}` });
+    const isShort = !table && text.length <= SHORT_LINE && !/[^ -~]/.test(text);
+    const className = `line ${isShort ? "is-short " : ""}${shared}`;
+    if (group && group.className === className) {
+      fillElement(group, null, slice(0, Infinity));
+      return [];
+    }
+    const element = el("span", { class: className });
+    group = isShort ? element : null;
+    if (isShort) return fillElement(element, null, slice(0, Infinity));
     if (/^[\s+=─━┌┐└┘┬┴├┤┼-]{20,}$/.test(text) && !/- +-/.test(text)) {
       element.classList.add("is-rule");
-    } else if (table && table.width > NARROW_TABLE) {
+    } else if (table) {
       element.classList.add(tables[index - 1] === table ? "is-row" : "is-header");
       element.style.setProperty("--hang", String(table.indent + 3));
       element.classList.toggle("is-underline", /^[ -]+$/.test(text));
       element.style.setProperty("--table", String(table.width + table.padding * table.starts.length));
       return fillElement(element, null, [tableCells(table, text, slice), slice(text.length, Infinity)]);
-    } else if (text.length > NARROW_TABLE / 2) {
+    } else {
       element.style.setProperty("--hang", String(hangingIndent(text)));
     }
     return fillElement(element, null, slice(0, Infinity));
@@ -86,7 +100,7 @@ function findTable(texts, first) {
   if (!isNamed && !/^ *-+ +-[ -]*$/.test(texts[first + 1] || "")) return null;
   const gap = header.includes("\t") ? /\t/g : /^[ »]*\|/.test(header) ? /[^|]\|(?= )/g : /[^ »] {2,}(?=\S)/g;
   const starts = [0, ...[...header.matchAll(gap)].map((match) => Number(match.index) + match[0].length)];
-  if (starts.length < 2) return null;
+  if (starts.length < 2 || starts.length > MOST_COLUMNS) return null;
   /** @param {string} text */
   const isRow = (text) =>
     /^ *\+-/.test(text) ||

@@ -110,6 +110,9 @@ class SessionPage {
       this.panes,
       files.dialog
     );
+    // A checklist that has to scroll is a tab stop.
+    const { checklist } = buttons;
+    new ResizeObserver(() => (checklist.tabIndex = checklist.scrollHeight > checklist.clientHeight ? 0 : -1)).observe(checklist);
     prompt.resize();
     this.focusInput();
     // After a click, Enter must not press the same button again.

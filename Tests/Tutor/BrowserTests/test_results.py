@@ -107,6 +107,7 @@ def test_an_exam_is_retried_with_the_same_tasks(page, serve):
         expect(page.get_by_role("timer")).to_have_text(re.compile(r"0:1[34]:"))
 
 
+@pytest.mark.full
 def test_key_points_are_checkboxes(page, serve):
     with serve() as url:
         start(page, url, "interview", topics=["selectors"], count=1)

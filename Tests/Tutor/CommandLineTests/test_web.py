@@ -153,6 +153,16 @@ def test_practice_modes_are_saved_and_feed_the_review():
         assert buttons(web.type("exam", "submit")) == ["yes", "no"]
         (result,) = web.type("exam", "yes")["turns"][-1]["blocks"]
         assert result["card"]["hasPassed"] is False and len(result["card"]["rows"]) == 2
+        retry = {"session": "exam", "retry": "exam", "topics": [result["card"]["rows"][1]["id"]]}
+        for wrong in ({"topics": ["cka"]}, {"session": "quiz"}):
+            with pytest.raises(Refused, match="404"):
+                web.post("start", **{**retry, **wrong})
+        web.post("start", **retry)
+        assert len(web.type("exam", "flag")["controls"]["tasks"]) == 1
+        # An exam that is under way cannot be rehearsed.
+        with pytest.raises(Refused, match="404"):
+            web.post("start", **retry)
+        web.type("exam", "submit", "yes")
     assert {row["status"] for row in grade(*Path("state").rglob("*.cast"), "--detail")} == {"verified"}
 
 

@@ -1,10 +1,11 @@
-"""The Focus scene and the folding of the overview scenes, given frames that the tests make up."""
+"""The Focus scene, the folding of the overview scenes, and the tutor's bar under them."""
 
 from itertools import combinations
 
 import pytest
 from playwright.sync_api import expect
 from test_scenes import DATA, find, frame, pod, show, start, thing
+from test_tutor import send, settle, url, visit  # noqa: F401
 
 START = """() => {
   const container = document.body.appendChild(document.createElement("div"));
@@ -119,8 +120,9 @@ def test_changes_are_marked_but_a_new_framing_is_not(page, draw):
     markup = "<img src=x onerror=alert(1)>"
     new = picture(running("a", tag("web:2")), running("added", tag("web:1")), running("framed", cause=markup))
     draw(new, map(pod, ["a", "added", "unframed", "framed"]), before)
-    badges = page.locator(".focus-badge").evaluate_all("(all) => all.map((it) => [it.parentNode.dataset.id, it.innerText])")
-    assert dict(badges) == {"Pod a": "changed", "Pod added": "new", "Pod gone": "removed"}
+    badges = "(all) => all.map((it) => [it.parentNode.dataset.id, it.innerText])"
+    marks = dict(page.locator(".focus-badge").evaluate_all(badges))
+    assert marks == {"Pod a": "changed", "Pod added": "new", "Pod gone": "removed"}
     expect(page.locator(".is-fresh")).to_have_text("web:2")
     colors = page.locator(".focus-chip").evaluate_all("(all) => all.map((it) => getComputedStyle(it).backgroundColor)")
     assert len(set(colors)) == 2
@@ -142,3 +144,32 @@ def test_the_cluster_scene_folds_what_the_frame_is_not_about(page):
     expect(page.locator(".sc-cause")).to_contain_text(CAUSE)
     page.get_by_role("button", name="Show all").click()
     expect(find(page, "Pod db")).to_be_attached()
+
+
+@pytest.mark.full
+def test_the_tutor_has_one_clock_one_picture_and_one_tab_stop(page, url):  # noqa: F811
+    visit(page, url, "sandbox")
+    for line in ["kubectl create deployment web --image=nginx --replicas=2", "picture"]:
+        send(page, line)
+        settle(page)
+    rewind = page.get_by_role("button", name="Rewind")
+    expect(rewind).to_have_count(1)
+    rewind.click()
+    expect(page.locator(".tutor-echo kbd").last).to_have_text("rewind")
+    expect(page.locator(".change-position")).to_contain_text("+")
+    expect(page.locator(".tutor-turn").last).to_contain_text(page.locator(".change-position").inner_text())
+    copy = page.locator(".prose-picture").last
+    expect(copy).to_contain_text("Deployment web")
+    assert copy.bounding_box()["height"] < 30
+
+    expect(page.locator('#scene-focus [tabindex="0"]')).to_have_count(1)
+    page.locator('#scene-focus [data-id="Deployment default/web"]').click()
+    expect(page.get_by_role("group", name="YAML")).to_contain_text("kind: Deployment")
+    page.keyboard.press("ArrowDown")
+    expect(page.locator('#scene-focus [tabindex="0"]:focus')).to_contain_text("ReplicaSet")
+    page.keyboard.type("why")
+    expect(page.locator("#prompt")).to_have_value("why")
+
+    page.get_by_role("button", name="Hide the picture").click()
+    expect(page.locator(".tutor-actions").get_by_role("button", name="Rewind")).to_be_visible()
+    assert copy.bounding_box()["height"] > 30

@@ -27,7 +27,7 @@ class FocusLayout {
     /** Falls when cards wrap, because they are then harder to compare and their lines to follow. */
     this.weight = plan.weight * measures.shape.weight;
     const rows = focusRows(this.blocks(roots, limit), limit, em, Infinity);
-    if (rows.some((row) => row.length !== rows[0].length)) this.weight *= 0.82;
+    if (rows.length > 1) this.weight *= rows.every((row) => row.length === rows[0].length) ? 0.84 : 0.74;
     this.w = Math.max(...rows.map((row) => focusWidth(row, em)));
     /** @type {number} */
     this.h = -1.3 * em;

@@ -43,12 +43,15 @@ class FocusModel {
     const before = new Map(oldNodes.map((node) => [node.key, node]));
     const now = new Map(focusAll(this.roots).map((node) => [node.key, node]));
     const isGone = (/** @type {Card} */ { id }) => existed.has(id) && !this.things.has(id);
+    /** @type {(things: Map<string, Thing>, card: Card) => string | undefined} */
+    const stateOf = (things, { id }) => (things.get(id) || { state: "" }).state;
     for (const node of now.values()) {
       const { card, parent } = node;
       const old = before.get(node.key);
       if (isGone(card)) node.mark = "removed";
       else if (this.things.has(card.id) && !existed.has(card.id)) node.mark = "new";
       else if (old) FocusModel.markChanges(node, old.card);
+      else if (stateOf(existed, card) !== stateOf(this.things, card)) node.mark = "changed";
       else if (parent && !this.things.has(card.id) && card.id !== "More") {
         const holder = before.get(parent.key);
         const siblings = holder ? [...holder.parts, ...holder.children] : [];

@@ -318,7 +318,13 @@ class SceneCanvas {
     this.elements.update(items, this.isAnimated);
     this.lines.replaceChildren(...lines.map(sceneLine));
     const bottom = items.reduce((low, { rect }) => Math.max(low, rect.y + rect.h), 0);
-    this.surface.style.width = `${this.width}em`;
+    const right = items.reduce((far, { rect }) => Math.max(far, rect.x + rect.w), 0);
+    const fitting = Math.min(1.3, this.width / (right + 1), this.height / (bottom + 0.6));
+    // What is left after folding is scaled to fit, unless that makes it too small to read.
+    const isFitted = !this.unfold.hidden && !this.showsAll && fitting >= 0.85;
+    this.surface.classList.toggle("is-fitted", isFitted);
+    this.surface.style.fontSize = isFitted ? `${fitting}em` : "";
+    this.surface.style.width = `${isFitted ? right : this.width}em`;
     this.surface.style.height = `${bottom + 0.6}em`;
     this.showGroup(model, group);
     this.reveal(items);

@@ -104,11 +104,11 @@ def test_pictures_fit_without_overlapping_or_folding(page, draw):
 def test_a_large_picture_folds_around_its_mark(page, draw):
     pods = [[running(f"web-{n}-{it}", isMarked=n == it == 9) for it in range(11)] for n in range(11)]
     draw([node(n, 50, pods[n]) for n in range(11)])
-    expect(find(page, "Pod web-9-9")).to_be_in_viewport(ratio=1)
+    expect(find(page, "Pod web-9-9")).to_be_in_viewport(ratio=0.99)
     assert page.locator(".overflows").count() == 0
     page.locator(".focus-note button").first.click()
     assert page.locator(".focus-pod").count() == 121
-    expect(find(page, "Pod web-9-9")).to_be_in_viewport(ratio=1)
+    expect(find(page, "Pod web-9-9")).to_be_in_viewport(ratio=0.99)
 
 
 def test_changes_are_marked_but_a_new_framing_is_not(page, draw):

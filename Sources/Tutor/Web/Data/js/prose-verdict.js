@@ -74,14 +74,15 @@ function markOption(option, { style, form, given, right }) {
   if (!chosen && !correct) return false;
   const hasPlaces = form === "order" || form === "match";
   const isRight = hasPlaces ? chosen === correct : correct !== "";
-  /** @param {boolean} isGood @param {string} words @param {string} place */
-  const tag = (isGood, words, place) =>
-    el("span", { "data-right": String(isGood) }, verdictIcon(isGood), words + (hasPlaces ? tr(": ", "：") + place : ""));
-  const mine = isRight ? tr("Your answer, correct", "你的回答，正确") : tr("Your answer, incorrect", "你的回答，不对");
-  const tags = [
-    chosen && tag(isRight, mine, chosen),
-    correct && !(chosen && isRight) && tag(true, tr("Correct answer", "正确答案"), correct),
-  ];
+  let mine = isRight ? tr("Your answer, correct", "你的回答，正确") : tr("Your answer, incorrect", "你的回答，不对");
+  let key = tr("Correct answer", "正确答案");
+  if (hasPlaces) {
+    key = tr(`Correct: ${correct}`, `正确：${correct}`);
+    mine = isRight ? key : tr(`Not ${chosen}`, `不是 ${chosen}`);
+  }
+  /** @param {boolean} isGood @param {string} words */
+  const tag = (isGood, words) => el("span", { "data-right": String(isGood) }, verdictIcon(isGood), words);
+  const tags = [chosen && tag(isRight, mine), " ", correct && !(chosen && isRight) && tag(true, key)];
   option.dataset.verdict = chosen && !isRight ? "wrong" : "right";
   option.append(el("span", { class: "prose-marks" }, " ", tags));
   return true;

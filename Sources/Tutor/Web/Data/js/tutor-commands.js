@@ -7,13 +7,13 @@ const LITERAL_WORDS =
   /^(ACCEPT|DROP|REJECT|INPUT|OUTPUT|FORWARD|(PRE|POST)ROUTING|MASQUERADE|[DS]NAT|NODEPORTS|KUBE-.*|GET|PUT|POST|DELETE|TCP|UDP|EOF)$/;
 
 /**
- * Finds the first placeholder of a template at or after a position, such as NAME, <name> or ….
+ * Finds the first placeholder of a template at or after a position, such as NAME, <name> or 名称.
  * @param {string} template
  * @param {number} from
  * @returns {[start: number, end: number] | null}
  */
 function findPlaceholder(template, from) {
-  const pattern = /(^|[^\w$-])([A-Z]+(?:-[A-Z]+)*(?!\w)|<[a-z-]+>|…)/g;
+  const pattern = /(^|[^\w$-])([A-Za-z]*[\u4e00-\u9fff]+|[A-Z]+(?:-[A-Z]+)*(?!-?\w)|<[a-z-]+>|…)/g;
   for (let match; (match = pattern.exec(template)); ) {
     const start = match.index + match[1].length;
     if (start >= from && !LITERAL_WORDS.test(match[2])) return [start, start + match[2].length];

@@ -102,7 +102,7 @@ extension Console {
     guard let scene, verb.onlyLooks else { return verb.run(arguments, &self) }
     var copy = self
     copy.timeline = Timeline(scene)
-    copy.traceWalk = nil
+    if !(verb is PictureVerb) { copy.traceWalk = nil }
     return verb.run(arguments, &copy)
   }
 

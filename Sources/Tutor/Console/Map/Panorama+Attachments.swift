@@ -40,9 +40,8 @@ extension Panorama {
 
   private mutating func add(attachment record: any Record, _ pods: PodIndex) {
     var thing = Thing(id: Self.id(of: record), kind: record.resource.kind, name: record.name)
-    if let release = record.releaseName {
-      thing.name = release + " " + (record.name.split(separator: ".").last ?? "")
-    }
+    let version: Substring = record.name.split(separator: ".").last ?? ""
+    if let release = record.releaseName { thing.name = release + " " + version }
     func tie(_ kind: Tie.Kind, to reference: Value?) {
       guard let target = reference?["kind"]?.string, let name = reference?["name"]?.string
       else { return }

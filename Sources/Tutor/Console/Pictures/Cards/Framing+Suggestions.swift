@@ -15,10 +15,9 @@ extension Framing {
     } else if words.first == "why", words.count > 1 || !isAtChange && console.traceWalk == nil {
       self.init(words: ["cause"])
       question = Array(words.dropFirst())
-    } else if let ended = console.endedLines.last, ended.text.trimmed == line {
-      self.init(words: Self.words(for: words, ended, console.world))
     } else {
-      return nil
+      guard let ended = console.endedLines.last, ended.text.trimmed == line else { return nil }
+      self.init(words: Self.words(for: words, ended, console.world))
     }
     let illustrator = Illustrator(console, Focus(self))
     guard subjects.first.map(illustrator.finds) ?? (words.first == "picture") else { return nil }
@@ -32,7 +31,8 @@ extension Framing {
       return isDirect ? [] : ["request"]
     }
     guard !line.hasFailed, let last = words.last else { return [] }
-    if has("etcdctl") { return [words.first { $0.hasPrefix("/") }.map { "etcd/" + $0 } ?? "etcd"] }
+    let key: String? = words.first { $0.hasPrefix("/registry") }.map { "etcd/" + $0 }
+    if has("etcdctl"), key != nil || has("member", "endpoint") { return [key ?? "etcd"] }
     if has("docker"), has("diff") { return ["container/" + last, "layers"] }
     if has("docker"), has("build", "pull", "history") { return ["image/" + (after("-t") ?? last)] }
     let scope: String = after("-n", "--namespace").map { $0 + ":" } ?? ""

@@ -15,8 +15,8 @@ extension Illustrator {
     illustrator.framing.facts.formUnion(facts.filter { sentence.contains($0.word) }.map(\.fact))
     var path: [Card] = []
     add(answer.chain.map { illustrator.card(on: $0.subject) }, to: &path)
-    let root: Card = illustrator.card(on: answer.root.subject)
-    path[path.firstIndex { $0.id == root.id } ?? 0].cause = answer.root.sentence[language]
+    let root: String = illustrator.card(on: answer.root.subject).id
+    path[path.firstIndex { $0.id == root } ?? 0].cause = answer.root.sentence[language]
     // What the cause is compared with: the nodes' capacity, or the labels of other pods.
     let record: (any Record)? = Investigation(console).record(of: answer.root.subject)
     let others = record.map { illustrator.cards(around: $0, kind: Catalog.services) } ?? []

@@ -8,8 +8,8 @@ extension Illustrator {
     guard !subject.kind.hasPrefix("host") else {
       return world.dockers.filter { subject.matches($0.host) }.map(card(ofHost:))
     }
-    let isWanted = { subject.matches($0) || $0 == (subject.name ?? "") + ":latest" }
-    return world.dockers.flatMap { cards(subject.kind, in: $0, where: isWanted) }
+    let keeps = { subject.matches($0) || $0 == (subject.name ?? "") + ":latest" }
+    return world.dockers.flatMap { cards(subject.kind, in: $0, keeps) }
   }
 
   func dockerCards(of subject: VisibleChange.Subject) -> [Card] {
@@ -41,31 +41,30 @@ extension Illustrator {
     return card
   }
 
-  private func cards(_ kind: String, in engine: DockerEngine, where isWanted: (String) -> Bool)
-    -> [Card]
-  {
+  private func cards(_ kind: String, in engine: DockerEngine, _ keeps: (String) -> Bool) -> [Card] {
     func card(_ prefix: String, _ name: String, _ state: String, _ parts: [Card]) -> Card {
       var card = Card(kind, name, id: "\(prefix) \(name)@\(engine.host)", state: state)
       card.parts = parts
+      if engine.host != Place.workstationName { card.note("", engine.host) }
       return card
     }
     func users(_ isUser: (DockerContainer) -> Bool) -> [Card] {
       engine.containers.filter(isUser).map { self.card(of: $0, in: engine) }
     }
     switch kind {
-    case "container": return users { isWanted($0.name) }
+    case "container": return users { keeps($0.name) }
     case "image":
       return engine.images.flatMap { image in
-        image.tags.filter(isWanted).map {
+        image.tags.filter(keeps).map {
           card("Image", $0, DockerUnits.size(image.size), layers(of: image, steps: lastBuild($0)))
         }
       }
     case "network":
-      return engine.networks.filter { !$0.subnet.isEmpty && isWanted($0.name) }.map { net in
+      return engine.networks.filter { !$0.subnet.isEmpty && keeps($0.name) }.map { net in
         let isUser = { (one: DockerContainer) in one.endpoints.contains { $0.network == net.name } }
         return card("Network", net.name, net.subnet, users(isUser))
       }
-    default: return engine.volumes.map(\.name).filter(isWanted).map { card("Volume", $0, "", []) }
+    default: return engine.volumes.map(\.name).filter(keeps).map { card("Volume", $0, "", []) }
     }
   }
 
@@ -83,7 +82,7 @@ extension Illustrator {
     guard framing.facts.contains(.layers) else { return card }
     let place = Place(container: container.id, on: engine.host)
     let size: Int64 = world.files[DiskName.layer(place)].map(DockerLayer.size) ?? 0
-    var top: Card = layer(say("writable layer", "可写层"), id: container.id, size: size)
+    var top: Card = layer(say("(writable)", "（可写）"), id: container.id, size: size)
     top.tag(DockerDaemon.changes(at: place, world))
     card.parts = [top] + (engine.image(named: container.imageID).map { layers(of: $0) } ?? [])
     return card
@@ -94,8 +93,7 @@ extension Illustrator {
     var (all, steps) = (image.layers.filter { !$0.isEmpty }, steps)
     let base = all.prefix(all.firstIndex { !$0.origin.isEmpty } ?? 0)
     let (from, size) = ("FROM " + FamiliarName.text(image.base), base.map(\.size).reduce(0, +))
-    all.removeFirst(base.count)
-    return all.reversed().map {
+    return all.dropFirst(base.count).reversed().map {
       let name = $0.origin.isEmpty ? $0.createdBy : $0.origin.dropFirst(2).joined(separator: " ")
       return layer(name, id: $0.digest, size: $0.size, step: steps.popLast())
     } + base.suffix(1).map { layer(from, id: $0.digest, size: size) }

@@ -2,12 +2,11 @@ import Cluster
 import Resources
 
 extension Illustrator {
-  /// etcd's members, its keys with the latest write first, and their watchers.
-  ///
-  /// - Parameter word: a key prefix or a kind; nil for the keys that were written last.
+  /// etcd's members, its keys with the latest write first, and their watchers. The word is a key
+  /// prefix or a kind. Without one, the keys are the last ones written outside system namespaces.
   func etcdCards(under word: String?) -> [Card] {
-    let state: String = say("revision \(revision)", "修订版本 \(revision)")
-    var store = Card("", "etcd", id: "Component etcd", state: state)
+    var store = Card("", "etcd", id: "Component etcd")
+    store.state = say("revision \(revision)", "修订版本 \(revision)")
     store.health = !world.etcd.hasQuorum ? .down : world.etcd.leader == nil ? .pending : .ok
     if !world.etcd.hasQuorum { store.note("", say("no quorum", "不足法定人数"), tone: .mismatch) }
     let prefix: String = word.map { console.kind($0).map(folder) ?? $0 } ?? ""
@@ -15,13 +14,16 @@ extension Illustrator {
     var keys: [String: (id: String, first: Int64, last: Int64, count: Int)] = [:]
     for change in world.api.store.history where change.revision <= revision {
       let name: String = folders[change.kind] + change.key.text
-      let isNoise: Bool = word == nil && [Catalog.leases, Catalog.events].contains(change.kind)
-      guard !isNoise, name.hasPrefix(prefix) else { continue }
+      let isNoise: Bool = [Catalog.events, Catalog.leases].contains(change.kind)
+      if word == nil, isNoise || Panorama.isSystem(change.key.namespace) { continue }
+      guard name.hasPrefix(prefix) else { continue }
       let old = keys[name] ?? (Panorama.id(of: change.record), change.revision, 0, 0)
       keys[name] = change.new == nil ? nil : (old.id, old.first, change.revision, old.count + 1)
     }
     let all = keys.sorted { ($0.value.last, $0.key) > ($1.value.last, $1.key) }
-    store.parts = limited(word == nil ? Array(all.prefix(4)) : all, keeping: { _ in false }) {
+    let count: Int = framing.facts.contains(.plain) ? 0 : word == nil ? 3 : .max
+    store.parts = world.etcd.members.count > 1 ? componentCards("etcd", on: "") : []
+    store.parts += limited(Array(all.prefix(count)), keeping: { _ in false }) {
       var (card, key) = (Card("", $0.key, id: $0.value.id), $0.value)
       card.note("create_revision", "\(key.first), mod_revision \(key.last), version \(key.count)")
       return card
@@ -33,10 +35,8 @@ extension Illustrator {
         .filter { world.api.watches.kinds(of: $0).contains(kind) }
         .map { Card("", String($0.shortName.prefix { $0 != "@" })).reached(by: "watch") }
       store.children = [server]
-    } else if word != nil, all.isEmpty {
-      return []
     }
-    return (world.etcd.members.count > 1 ? componentCards("etcd", on: "") : []) + [store]
+    return word != nil && all.isEmpty && store.children.isEmpty ? [] : [store]
   }
 
   private func folder(of kind: Int) -> String {

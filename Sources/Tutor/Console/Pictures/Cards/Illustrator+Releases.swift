@@ -8,9 +8,9 @@ extension Illustrator {
     let secrets = world.api.store.tables[Catalog.secrets]
       .sorted(namespace: namespace) { $0.releaseName.map(isWanted) ?? false }
     var (cards, earlier): ([Card], Set<String>) = ([], [])
-    for secret in secrets.sorted(by: { $0.releaseOrder < $1.releaseOrder }) {
+    for secret in secrets.sorted(by: { $0.order < $1.order }) {
       guard let record = Helm.record(in: secret.tree) else { continue }
-      let release = Card("release", record.text(".name"), id: "Release " + secret.releaseOrder.0)
+      let release = Card("release", record.text(".name"), id: "Release " + secret.order.0)
       if cards.last?.id != release.id { (cards, earlier) = (cards + [release], []) }
       let (name, state) = (say("revision ", "修订版本 "), record.text(".info.status"))
       var card = Card("", name + record.text(".version"), id: Panorama.id(of: secret), state: state)
@@ -37,7 +37,6 @@ extension Illustrator {
 extension Record {
   /// The Helm release that a Secret records; nil for any other object.
   var releaseName: String? { Helm.releases(amongSecrets: [name]).first }
-  fileprivate var releaseOrder: (String, Int, String) {
-    (namespace + "/" + (releaseName ?? ""), name.count, name)
-  }
+  /// Among names of one length, a stable sort keeps the order of the revisions.
+  fileprivate var order: (String, Int) { (namespace + "/" + (releaseName ?? ""), name.count) }
 }

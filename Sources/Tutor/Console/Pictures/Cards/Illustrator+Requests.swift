@@ -1,7 +1,5 @@
 import Cluster
-import Machines
 import Resources
-import Servers
 import Wire
 
 // A request's path: client, load balancer or node port, proxy, Service and server.
@@ -10,47 +8,51 @@ extension Illustrator {
   /// the place that the subject has as its namespace.
   func requestCards(named subject: Framing.Subject) -> [Card] {
     if subject.name == nil, let walk = console.traceWalk { return cards(of: walk) }
-    var sent: SentRequest? = world.lastRequest { $0.program != Dialer.tool.name }
+    var sent: SentRequest? = world.lastRequest { ["curl", "wget"].contains($0.program) }
     if let url = subject.name {
       var copy: World = world
-      let sender: Place? = copy.place(named: subject.namespace ?? "lan").place
-      sent = sender.flatMap { copy.trace(["curl", "-sk", "-m", "2", url], from: $0)?.request }
+      guard let place = copy.place(named: subject.namespace ?? "lan").place else { return [] }
+      sent = copy.trace(["curl", "-sk", "-m", "2", url], from: place)?.request
     }
     guard let sent else { return [] }
     var client: Card = sent.pod.map { card(of: $0) } ?? card(at: sent.place)
     let code: Int = sent.stages.status ?? 0
-    client.note("HTTP", code == 0 ? "" : "\(code)", tone: code < 400 ? .match : .mismatch)
+    if code > 0 { client.note("HTTP", "\(code)", tone: code < 400 ? .match : .mismatch) }
     return Self.chain([client] + sequence(first: sent, next: \.upstream.first).flatMap(stations))
   }
 
   /// What one connection passes after its client, and the Service that a proxy's rule names.
   private func stations(of request: SentRequest) -> [Card] {
-    let (stages, decision): (RequestStages, ProxyDecision?) = (request.stages, request.decision)
+    let (stages, decision) = (request.stages, request.decision)
     let upstream: String? = decision?.variables["proxy_upstream_name"] ?? decision?.backend
-    let rules: [ProxyRule] = Panorama.routes(of: world.api).flatMap(Investigation(console).rules)
-      .filter { $0.upstream == upstream }
-    let rule = decision.flatMap { ProxyRule.nearest(to: $0, among: rules) }
-    let target: String = (stages.address?.description ?? "") + (stages.port.map { ":\($0)" } ?? "")
-    var path: [Card] = balancerCards(stages.address)
-    if rule == nil, let service = world.balancer(of: stages.address) ?? service(at: target) {
-      path.append(request.server == nil ? endpoints(of: service) : card(of: service))
+    // A proxy records its decision only for an error. Otherwise its choice of pod shows the rule.
+    let (finder, address) = (Investigation(console), request.upstream.first?.stages.address)
+    let pod: Object<Pod>? = finder.all(Pod.self).first { $0.status.podIP == address?.description }
+    let rules: [ProxyRule] = Panorama.routes(of: world.api).flatMap(finder.rules).filter {
+      let selector: Selector? = world.api.store.get(Service.self, $0.service)?.selection
+      return $0.upstream == upstream || pod.map { selector?.matches($0.metadata.labels) } == true
     }
+    let port: String = stages.port.map { ":\($0)" } ?? ""
+    let target: String = (stages.address?.description ?? "") + port
+    let entry = rules.isEmpty ? world.balancer(of: stages.address) ?? service(at: target) : nil
+    var path: [Card] = balancer(stages.address)
+    if let entry { path.append(request.server == nil ? endpoints(of: entry) : card(of: entry)) }
     if let (place, port) = request.server { path.append(card(at: place).reached(by: ":\(port)")) }
     if path.isEmpty { path = [Card("", stages.name)] }
-    path[0].arrow = decision.map { "\($0.host):\(stages.port ?? 80)\($0.path)" } ?? target
+    path[0].arrow = (decision?.host ?? stages.name) + port + (decision?.path ?? "")
     let end: String? = stages.failure?.text[language] ?? decision?.ownStatus.map { "HTTP \($0)" }
     path[path.count - 1].note("", end ?? "", tone: .mismatch)
-    guard let rule else { return path }
+    guard let rule = rules.first else { return path }
     path[path.count - 1].note("", rule.owner.title)
-    var service = link("svc", rule.service.name, in: rule.service.namespace)[0]
-    if !request.upstream.isEmpty { service.children = [] }
-    return path + [service.reached(by: rule.host + rule.path)]
+    var backend = link("svc", rule.service.name, in: rule.service.namespace)[0]
+    if !request.upstream.isEmpty { backend.children = [] }
+    return path + [backend.reached(by: rules.map { $0.host + $0.path }.joined(separator: ", "))]
   }
 
   /// The places that the packet has reached, without the machines that only forwarded it.
   private func cards(of walk: TraceWalk) -> [Card] {
-    var (path, ends, host): ([Card], [String], String) = ([], [], walk.steps[0].frame.host)
-    var (target, isTransit): (String, Bool) = ("", false)
+    var (path, ends, target, isTransit): ([Card], [String], String, Bool) = ([], [], "", false)
+    var host: String = walk.steps[0].frame.host
     for step in walk.steps[...walk.position] {
       let layers = Array(step.dissection.layers.drop { $0.name != "IPv4" })
       // ARP, tunnels and DNS are below this picture's level.
@@ -67,16 +69,18 @@ extension Illustrator {
       let place: Card = card(ofHop: host)
       if Self.has(place.id, path) { continue }
       if isTransit { path.removeLast() }
-      if path.count == 1 { path += balancerCards(walk.address) }
+      if path.count == 1 { path += balancer(walk.address) }
       isTransit = !path.isEmpty && place.kind.isEmpty
       path.append(path.isEmpty ? place : place.reached(by: target))
     }
     let here: Card = card(ofHop: host)
     var cards: [Card] = Self.chain(path) + (Self.has(here.id, path) ? [] : [here])
+    let isLost: Bool = walk.position == walk.count - 1 && !walk.trace.isAnswered
     cards[cards.count - 1].update {
       guard $0.id == here.id else { return }
       $0.isMarked = true
       for (label, end) in zip([say("from", "源"), say("to", "目标")], ends) { $0.note(label, end) }
+      if isLost { $0.note("", walk.result[language], tone: .mismatch) }
     }
     return cards
   }
@@ -89,7 +93,7 @@ extension Illustrator {
     }
   }
 
-  private func balancerCards(_ address: IPv4Address?) -> [Card] {
+  private func balancer(_ address: IPv4Address?) -> [Card] {
     world.balancer(of: address).map { [Card(say("load balancer", "负载均衡器"), $0.exposure)] } ?? []
   }
 

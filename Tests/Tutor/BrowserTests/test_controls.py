@@ -81,6 +81,7 @@ def test_a_task(page, url):
     assert states(page)[:4] == ["done", "skipped", "current", "ahead"]
 
 
+@pytest.mark.full
 def test_answers_are_marked_on_their_own_options(page, url):
     visit(page, url, "lesson/architecture")
     for line in ["next", "next", "skip", "next"]:

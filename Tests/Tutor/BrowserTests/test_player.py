@@ -124,7 +124,8 @@ def test_text_stays_text_and_lines_up(page, kubestep, tmp_path):
     assert page.locator("img").count() == 0
     assert page.evaluate("Object.keys(readPooled(['__proto__', 'x', [1, 0, 1]], 2))") == ["__proto__"]
 
-    bars = page.locator(".turn.current > pre:last-child").evaluate("""(pre) => [...pre.childNodes]
+    bars = page.locator(".turn.current > pre:last-child").evaluate("""(pre) => [...pre.children]
+      .flatMap((line) => [...line.childNodes])
       .filter((node) => node instanceof Text)
       .flatMap((node) => [...node.data.matchAll(/\\|/g)].map(({index}) => {
         const range = new Range();

@@ -27,15 +27,19 @@ package struct CardText {
     let rows: [Row] = trimmed(to: limit)
     guard !isAccessible else { return sentences(rows) }
     var lines: [String] = Self.lines(rows) { $0 }
-    if lines.contains(where: { $0.displayWidth > columns - 4 }) {
-      lines = Self.lines(rows, cell: Self.short)
+    let isWide: (String) -> Bool = { $0.displayWidth > columns - 4 }
+    // If common columns do not fit, siblings align among themselves, or else not at all.
+    let groups: [Int?: [Int]] = Dictionary(grouping: rows.indices) { rows[$0].parent }
+    for group in lines.contains(where: isWide) ? Array(groups.values) : [] {
+      let siblings: [Row] = group.map { rows[$0] }
+      let aligned = [Self.lines(siblings) { $0 }, Self.lines(siblings, cell: Self.short)]
+        .first { !$0.contains(where: isWide) }
+      for (place, index) in group.enumerated() {
+        lines[index] = aligned?[place] ?? Self.lines([rows[index]], cell: Self.short)[0]
+      }
     }
-    return zip(rows, lines).map { row, line in
-      // A row that the columns make too wide gives up its alignment before its facts.
-      let fitted: String =
-        line.displayWidth > columns - 4 ? Self.lines([row], cell: Self.short)[0] : line
-      return (row.isMarked ? "  » " : "    ") + fitted.truncated(to: columns - 4) + "\n"
-    }.joined()
+    return zip(rows, lines)
+      .map { ($0.isMarked ? "  » " : "    ") + $1.truncated(to: columns - 4) + "\n" }.joined()
   }
 
   /// The whole picture for a screen reader.
@@ -63,7 +67,8 @@ package struct CardText {
         && $0.parts.isEmpty && !$0.isMarked && $0.cause.isEmpty
     }
     let names: [String] = plain.isEmpty ? [] : [plain.map(\.name).joined(separator: " ")]
-    if card.facts.isEmpty { row.cells += names }
+    let isInline: Bool = card.facts.isEmpty && (row.cells + names).joined().count + 12 < columns
+    if isInline { row.cells += names }
     for fact in card.facts.map(text(of:)) {
       let width: Int = Self.lines([row], cell: Self.short)[0].displayWidth + 2 + fact.displayWidth
       if isAccessible || width <= columns - 4 && overflow.isEmpty {
@@ -83,9 +88,7 @@ package struct CardText {
     rows.append(row)
     let rail: String = indent + (card.children.isEmpty || card.isPath ? "  " : "│ ")
     rows += overflow.map { Row(branch: rail + "  ", cells: [$0], parent: index) }
-    if !card.facts.isEmpty {
-      rows += names.map { Row(branch: rail + "· ", cells: [$0], parent: index) }
-    }
+    rows += (isInline ? [] : names).map { Row(branch: rail + "· ", cells: [$0], parent: index) }
     for part in card.parts where !plain.contains(part) {
       add(part, branch: rail + "· ", indent: rail + "  ", parent: index)
     }
@@ -131,9 +134,9 @@ package struct CardText {
 
   /// Generated names differ at their end, so a long one loses its middle.
   private static func short(_ cell: String) -> String {
-    cell.split(separator: " ", omittingEmptySubsequences: false).map { word in
-      word.count > 24 && !word.contains { "/=".contains($0) }
-        ? word.prefix(13) + "…" + word.suffix(6) : String(word)
+    cell.split(separator: " ", omittingEmptySubsequences: false).map { (word: Substring) in
+      word.count > 24 && word.firstIndex(of: "-") != nil && !word.contains { "/=:".contains($0) }
+        ? "\(word.prefix(13))…\(word.suffix(6))" : String(word)
     }.joined(separator: " ")
   }
 

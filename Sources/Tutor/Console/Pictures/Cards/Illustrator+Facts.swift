@@ -18,7 +18,7 @@ extension Illustrator {
     let (tree, pod): (Value, Object<Pod>?) = (record.tree, record as? Object<Pod>)
     if let pod { describe(pod, on: &card, isOnNode: isOnNode) } else { describe(record, on: &card) }
     if record.isBeingDeleted { card.note("finalizers:", tree.words(".metadata.finalizers")) }
-    if wants(.images, or: isRolling), card.parts.isEmpty {
+    if wants(.images, or: isRolling || [.pulling, .waiting].contains(change)), card.parts.isEmpty {
       card.facts += (tree.list(".spec.containers") + tree.list(".spec.template.spec.containers"))
         .map { Card.Fact(image: $0.text(".image")) }
     }
@@ -42,7 +42,6 @@ extension Illustrator {
     "PodDisruptionBudget": [
       ".spec.minAvailable", ".spec.maxUnavailable", ".status.disruptionsAllowed",
     ],
-    "PersistentVolume": [".spec.persistentVolumeReclaimPolicy"],
     "StorageClass": [".volumeBindingMode"],
   ]
 
@@ -61,7 +60,8 @@ extension Illustrator {
     let keys: [String] = Set(labels.keys + tests.map(\.key)).sorted { $0.precedes($1) }
     return keys.compactMap { key in
       let test = Selector(tests.filter { $0.key == key })
-      let isNoise: Bool = (hidden + ["kubernetes.io/", "beta."]).contains(where: key.hasPrefix)
+      let isNoise = (hidden + ["kubernetes.io/", "beta.", "batch.", "controller-"]).contains(
+        where: key.hasPrefix)
       guard !test.isEmpty || !isNoise else { return nil }
       return Card.Fact(
         text: labels[key].map { key + "=" + $0 } ?? say("no \(key)", "没有 \(key)"),
@@ -86,17 +86,17 @@ extension Illustrator {
     case "Job": card.state = say("\(progress) complete", "已完成 \(progress)")
     case "Service":
       card.state = tree.text(".spec.clusterIP") + tree.text(".spec.externalName")
-      card.note("", progress)
+      card.note(progress.hasPrefix("NodePort") ? "" : "LoadBalancer", progress)
       for port in tree.list(".spec.ports") where wants(.addresses) {
         card.note(say("port", "端口"), port.text(".port") + " → " + port.text(".targetPort"))
       }
     case "Role", "ClusterRole":
-      for rule in tree.list(".rules").prefix(Self.siblingLimit) {
+      for rule in tree.list(".rules") {
         let targets: [String] = [".resources", ".nonResourceURLs", ".resourceNames"].map(rule.words)
         card.note(rule.words(".verbs") + ":", targets.filter { !$0.isEmpty }.joined(separator: " "))
       }
     case "ConfigMap", "Secret":
-      for (key, value) in (tree["data"]?.object ?? Fields()).prefix(Self.siblingLimit) {
+      for (key, value) in tree["data"]?.object ?? Fields() {
         let text: String = card.kind == "Secret" ? "" : "=" + value.brief.oneLine.truncated(to: 24)
         card.facts.append(Card.Fact(text: key + text, isTag: true))
       }
@@ -111,6 +111,7 @@ extension Illustrator {
       let now = tree.value(at: ".status.currentMetrics[0].resource.current.averageUtilization")?.int
       let (text, share) = ("\(now?.description ?? "?")%/\(target)%", Int((now ?? 0) * 100 / target))
       card.facts.append(Card.Fact(label: metric.text(".name"), text: text, meter: [share]))
+    case "PersistentVolume": card.note("reclaim", tree.text(".spec.persistentVolumeReclaimPolicy"))
     case "NetworkPolicy": card.state = tree.words(".spec.policyTypes")
     case _ where record is CustomObject:
       for (key, value) in (tree["spec"]?.object ?? Fields()).prefix(4)
@@ -120,6 +121,8 @@ extension Illustrator {
       guard let desired = progress.split(separator: "/").last else { break }
       card.state = say("wants \(desired)", "期望 \(desired) 个")
     }
+    let more = Card.Fact(text: "+\(card.facts.count - 6)")
+    if card.facts.count > 7 { card.facts = card.facts.prefix(6) + [more] }
     if record.isBeingDeleted { card.state = "Terminating" }
   }
 }
@@ -141,5 +144,5 @@ extension Card.Fact {
 extension Value {
   func text(_ path: String) -> String { value(at: path)?.brief ?? "" }
   func list(_ path: String) -> [Value] { value(at: path)?.array ?? [] }
-  func words(_ path: String) -> String { list(path).map(\.brief).joined(separator: ",") }
+  func words(_ path: String) -> String { list(path).map(\.brief).joined(separator: ", ") }
 }

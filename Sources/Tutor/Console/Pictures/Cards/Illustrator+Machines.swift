@@ -20,7 +20,8 @@ extension Illustrator {
     let named = Set(framing.subjects.filter { $0.name != nil }.flatMap(records(named:)).map(\.uid))
     let (own, live) = (all.first(where: isSubject), all.filter { !$0.body.isTerminal })
     let shown = all.filter {
-      !Panorama.isSystem($0.namespace) || $0 === own || named.contains($0.uid)
+      !Panorama.isSystem($0.namespace) && $0.status.phase != "Succeeded" || $0 === own
+        || named.contains($0.uid)
     }
     let pods: [String: [Object<Pod>]] = Dictionary(grouping: shown, by: \.spec.nodeName)
     // The pod that the scores and the asked shares are about.
@@ -30,6 +31,7 @@ extension Illustrator {
     let isStuck: Bool = change == .unschedulable || subject == nil && pods[""] != nil
     let verdict = pod.flatMap { wants(.scores, or: isStuck) ? self.verdict(of: $0, live) : nil }
     let asked = Amounts(pod.flatMap { $0.spec.nodeName.isEmpty ? $0.requests : nil } ?? .init())
+    let label: String = pod === own || pods[""]?.last === pod ? "" : (pod?.name ?? "") + ":"
     let nodes: [Object<Node>?] =
       (pods[""] == nil ? [] : [nil]) + records.map { $0 as? Object<Node> }
     return limited(nodes, keeping: { $0?.name == own?.spec.nodeName ?? subject?.name }) { node in
@@ -44,10 +46,11 @@ extension Illustrator {
       }
       if let verdict, verdict.feasible.contains(node.name) {
         let score: String? = verdict.scores.first { $0.node == node.name }?.total.description
-        card.note("", score.map { say("score ", "得分 ") + $0 } ?? say("fits", "可容纳"), tone: .match)
+        card.note(
+          label, score.map { say("score ", "得分 ") + $0 } ?? say("fits", "可容纳"), tone: .match)
       } else if let verdict {
         let reasons: [String] = verdict.rejection(of: node.name)?.reasons ?? [verdict.obstacle]
-        card.note("", reasons.joined(separator: ", "), tone: .mismatch)
+        card.note(label, reasons.joined(separator: ", "), tone: .mismatch)
       }
       return card
     }

@@ -26,8 +26,8 @@ extension Illustrator {
   }
 
   private static func isLearners(_ record: any Record) -> Bool {
-    !Panorama.isSystem(record.namespace) && record.key != ObjectKey("default", "kubernetes")
-      && record.name != "kube-root-ca.crt"
+    !Panorama.isSystem(record is Object<Namespace> ? record.name : record.namespace)
+      && record.key != ObjectKey("default", "kubernetes") && record.name != "kube-root-ca.crt"
   }
 
   /// The learner's workloads and Services, the last changed first, and Docker's containers.

@@ -16,13 +16,17 @@ extension Illustrator {
     if !isOnNode { card.note("", node.isEmpty ? say("no node", "未调度") : node) }
     if node.isEmpty { card.note(say("nominated", "已提名"), pod.status.nominatedNodeName) }
     if wants(.addresses) { card.note("", pod.status.podIP) }
-    if wants(.requests, or: change == .unschedulable) {
+    if wants(.requests, or: change == .unschedulable || isOnNode && node.isEmpty) {
       for name in ["cpu", "memory"] { card.note(name, pod.requests[name]?.text ?? "") }
+    }
+    if change == .probeFailed, isSubject(pod) {
+      card.note("", say("probe failed", "探针失败"), tone: .mismatch)
     }
     let all: [Container] = pod.spec.initContainers + pod.spec.containers
     let isCrash: Bool = [.exited, .restarted, .backOff, .probeFailed, .killing].contains(change)
     let isCentral: Bool = isSubject(pod) || framing.subjects.contains { $0.name == pod.name }
-    let hasMounts: Bool = wants(.mounts, or: isCentral && change == .warning)
+    let hasMounts: Bool = wants(
+      .mounts, or: isCentral && !isOnNode && (change == .warning || !pod.claimNames.isEmpty))
     guard hasMounts || wants(.containers, or: isCentral && !isOnNode && (isCrash || all.count > 1))
     else { return card.note("", restarts(summary.restarts)) }
     card.parts = all.map { self.card(of: $0, in: pod, hasMounts: hasMounts) }
@@ -49,7 +53,8 @@ extension Illustrator {
     } else if now.state.running != nil {
       let isReady: Bool = now.ready || kind == "init"
       card.state = isReady ? "Running" : say("Running, not ready", "Running，未就绪")
-      card.health = now.ready && !Panorama.isLost(pod, in: world.api) ? .ok : .pending
+      card.health =
+        now.ready && !pod.body.isTerminal && !Panorama.isLost(pod, in: world.api) ? .ok : .pending
     } else {
       let reason: String = now.state.waiting?.reason ?? ""
       card.state = ["", "PodInitializing"].contains(reason) ? "Waiting" : reason

@@ -116,7 +116,8 @@ def test_editor_upload_and_download_in_firefox(kubestep, launch, tmp_path):
         ]:  # fmt: skip
             editor.send_keys(keys)
         edited = "kind: ConfigMap\nmetadata:\n  name: demo\ndata:\n  color: blue\napiVersion: v1"
-        assert editor.get_property("value") == edited
+        script = "return document.querySelector('.CodeMirror').CodeMirror.getValue()"
+        assert eventually(lambda: driver.marionette.execute_script(script, sandbox=None) == edited)
         SCREENSHOTS.mkdir(parents=True, exist_ok=True)
         driver.screenshot(SCREENSHOTS / "firefox-editor.png")
         editor.send_keys(Keys.CONTROL + "s")

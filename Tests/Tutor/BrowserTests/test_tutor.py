@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-EDITOR = ".editor-body textarea"
 OPEN_SESSION = """(session) => fetch("api/open", {
   method: "POST",
   headers: { "Content-Type": "application/json", "X-Requested-With": "kubestep" },
@@ -59,6 +58,10 @@ def press(page, name):
 
 def last_turn(page):
     return page.locator(".tutor-turn:not(:empty)").last
+
+
+def editor_text(page):
+    return page.locator(".CodeMirror").evaluate("element => element.CodeMirror.getValue()")
 
 
 def expect_inputs(page, inputs):
@@ -185,7 +188,7 @@ def test_the_prompt(page, url):
 
 def test_the_editor_and_files(page, url):
     visit(page, url, "sandbox")
-    editor, keys = page.locator(EDITOR), page.keyboard
+    keys = page.keyboard
     enter(page, "vi pod.yaml")
     keys.type("metadata:\nname: a\n")
     keys.press("Shift+Tab")
@@ -193,8 +196,8 @@ def test_the_editor_and_files(page, url):
     text = "metadata:\n  name: a\nspec:\n  containers:\n    - name: a\n      image: nginx"
     page.reload()
     settle(page)
-    expect(editor).to_have_value(text)
-    expect(page.locator(".editor-lines")).to_have_text("1 2 3 4 5 6")
+    assert editor_text(page) == text
+    expect(page.locator(".CodeMirror-code .CodeMirror-linenumber")).to_have_text(list("123456"))
     keys.press("Control+s")
     settle(page)
     enter(page, "cat pod.yaml")
@@ -210,10 +213,11 @@ def test_the_editor_and_files(page, url):
     expect(last_turn(page)).to_contain_text("pod/a created")
 
     enter(page, "kubectl edit pod a")
-    editor.fill(editor.input_value() + "[")
+    keys.press("Control+End")
+    keys.type("[")
     press(page, "Save and close")
-    expect(editor).to_have_value(re.compile("was not valid"))
-    assert editor.evaluate("field => field.scrollTop") == 0
+    assert "was not valid" in editor_text(page)
+    assert page.locator(".CodeMirror-scroll").evaluate("field => field.scrollTop") == 0
     press(page, "Cancel")
     expect(last_turn(page)).to_contain_text("Edit cancelled")
 

@@ -82,7 +82,7 @@ def test_exam_closes_everything_else_until_it_ends():
         assert "crib" not in web.output(EXAM, "cat notes")
         assert "go" not in web.type(EXAM, "quiz") and "not available" in web.output(EXAM, "why")
         for _ in range(2):
-            for action in ("open", "start", "complete", "view", "transcript", "files", "download"):
+            for action in ("open", "start", "complete", "check", "view", "transcript", "files", "download"):
                 with pytest.raises(Refused, match="403.*until you submit"):
                     web.post(action, session="lesson/selectors", text="", path=["frames", str(frame)], name="notes")
             course = web.post("course")

@@ -3,6 +3,10 @@
 /** The milliseconds between the requests that follow a running command. */
 const RUNNING_PAUSE = 100;
 
+function randomID() {
+  return Array.from(crypto.getRandomValues(new Uint32Array(3)), (n) => n.toString(16)).join("");
+}
+
 /**
  * Sends inputs in order, and keeps each until the server has acknowledged it. The server recognizes
  * a retry by its ID, so neither a reload nor a lost response repeats an input.
@@ -27,24 +31,20 @@ class TutorQueue {
   /**
    * @param {string} text
    * @param {TutorInput["kind"]} kind
+   * @param {DraftAction} [action]
    */
-  add(text, kind) {
-    const id = Array.from(crypto.getRandomValues(new Uint32Array(3)), (n) => n.toString(16)).join("");
+  add(text, kind, action) {
     const { state } = this.page;
     const position = this.inputs.length === 0 && state ? state.position : undefined;
-    this.store([...this.inputs, { id, kind, text, position }]);
+    this.store([...this.inputs, { id: randomID(), kind, text, position, action }]);
     this.send();
   }
 
-  /**
-   * Answers an editor, which another tab may have opened.
-   * @param {TutorEdit} edit
-   * @param {string} edited
-   */
-  answer(edit, edited) {
-    const others = this.inputs.filter(({ id }) => id !== edit.input.id);
-    this.store([{ ...edit.input, editor: edit.id, edited }, ...others]);
+  /** @param {TutorInput} answer Ends an editor, which another tab may have opened. */
+  putFirst(answer) {
+    this.store([answer, ...this.inputs.filter(({ id }) => id !== answer.id)]);
     this.isBlocked = false;
+    this.page.client.clear();
     this.send();
   }
 
@@ -54,10 +54,11 @@ class TutorQueue {
     this.storage.set("queue", inputs);
   }
 
-  /** Puts the unsent inputs back at the prompt. */
+  /** Puts the unsent inputs back at the prompt, apart from the editor's own. */
   giveBack() {
     const { prompt } = this.page;
-    prompt.setValue([...this.inputs.map(({ text }) => text), prompt.field.value].filter(Boolean).join("\n"));
+    const typed = this.inputs.filter(({ action }) => !action).map(({ text }) => text);
+    prompt.setValue([...typed, prompt.field.value].filter(Boolean).join("\n"));
     this.store([]);
     this.isBlocked = false;
   }
@@ -77,18 +78,23 @@ class TutorQueue {
   /** Returns false if the queue has to wait. */
   async sendFirst() {
     const { page } = this;
+    const { editor } = page;
+    if (!this.inputs[0].editor && !this.endEditor()) return false;
     const input = this.inputs[0];
     input.position = input.position || /** @type {TutorState} */ (page.state).position;
     this.store(this.inputs);
-    const epoch = page.state && page.state.epoch;
     const state = await this.deliver(input);
-    const { editor } = page;
-    if (state.outcome === "done" && editor.edit) editor.close(true);
-    else if (state.editor && input.editor && input.editor !== state.editor.id && epoch === state.epoch) {
-      if (editor.edit && editor.edit.id === input.editor) editor.close(true);
+    const rest = this.inputs.filter(({ id }) => id !== input.id);
+    if (state.outcome === "editing" && state.editor && input.action && !isLaterEditor(state.editor.id, input.editor)) {
+      this.store([editor.drafts.answer(state.editor, input.action), ...rest]);
+    } else if (state.outcome !== "running") {
+      const next = editor.drafts.didSend(input, state);
+      if (next) rest.unshift({ id: randomID(), kind: "text", text: next });
+      if (next) page.views.choose("text");
+      // The draft holds an input that waits for its editor.
+      if (state.outcome === "editing") this.store(rest);
     }
     if (state.outcome === "stale") {
-      editor.close(false);
       this.giveBack();
       page.client.show(
         tr(
@@ -97,7 +103,6 @@ class TutorQueue {
         )
       );
     } else if (state.outcome === "done") {
-      const rest = this.inputs.filter(({ id }) => id !== input.id);
       if (state.draft === `${input.text}\n`) page.prompt.forget(input.text);
       if (state.draft && rest.length > 0) rest[0].text = state.draft + rest[0].text;
       else if (state.draft) page.prompt.setValue(state.draft + page.prompt.field.value);
@@ -106,10 +111,22 @@ class TutorQueue {
     }
     page.show(state);
     if (state.outcome === "running") await tutorPause(RUNNING_PAUSE);
-    if (state.go === undefined) return state.outcome !== "editing" || this.inputs[0] !== input;
+    if (state.go === undefined) return true;
     this.giveBack();
     location.assign(tutorAddress(state.go));
     return false;
+  }
+
+  /** Ends a waiting editor before the next input. Returns false if only the learner can end it. */
+  endEditor() {
+    const answer = this.page.editor.drafts.makeWay();
+    if (answer === "refused") {
+      this.giveBack();
+      this.page.client.show(
+        tr("Not run, because other commands wait for the editor. Save or cancel first.", "没有执行，因为还有命令在等待编辑器。请先保存或取消。")
+      );
+    } else if (answer) this.store([answer, ...this.inputs.map((input) => ({ ...input, position: undefined }))]);
+    return answer !== "refused";
   }
 
   /**
@@ -120,7 +137,7 @@ class TutorQueue {
     const { page } = this;
     for (let restarts = 0, failures = 0; restarts < 3; failures++) {
       try {
-        const state = await page.client.send("input", { ...page.requestFields(), ...input });
+        const state = await page.client.send("input", { ...page.requestFields(), ...input, action: undefined });
         page.client.didReconnect();
         return state;
       } catch (error) {
@@ -138,7 +155,7 @@ class TutorQueue {
   /** @param {string} reason */
   block(reason) {
     this.isBlocked = true;
-    const { client, editor } = this.page;
+    const { client } = this.page;
     const retry = () => {
       client.clear();
       this.isBlocked = false;
@@ -148,7 +165,6 @@ class TutorQueue {
     };
     const cancel = () => {
       client.clear();
-      editor.close(false);
       this.giveBack();
       this.page.refresh("state");
       this.page.focusInput();

@@ -27,7 +27,8 @@ class SessionPage {
     const storage = new TutorStorage("sessionStorage", `${location.pathname}:${key}`);
     this.queue = new TutorQueue(this, storage);
     this.source = new TutorSource(client, key, () => this.refresh("state"));
-    this.editor = new TutorEditor(storage, (edit, text) => this.queue.answer(edit, text));
+    /** @type {TutorEditor} */
+    this.editor = new TutorEditor(this, storage);
     /** @type {TutorLog} */
     this.log = new TutorLog(
       (letter) => this.buttons.choose(letter),
@@ -126,7 +127,7 @@ class SessionPage {
   }
 
   focusInput() {
-    if (!isTouchScreen()) (this.editor.edit ? this.editor.field : this.prompt.field).focus();
+    if (!isTouchScreen()) this.prompt.field.focus();
   }
 
   followLanguage() {
@@ -186,6 +187,7 @@ class SessionPage {
    */
   enter(text, kind = "text") {
     if (kind === "text" && !text.trim() && this.showUnread()) return;
+    if (kind === "text" && this.editor.intercept(text)) return;
     // Rewind and Forward are for watching the picture. Anything else is answered in the text.
     if (!/^(rewind|forward)\b/.test(text)) this.views.choose("text");
     if (!this.queue.isBlocked) this.client.clear();
@@ -220,7 +222,6 @@ class SessionPage {
 
   markBusy() {
     this.panes.dataset.busy = String(this.queue.isSending);
-    this.editor.field.readOnly = this.queue.isSending && this.queue.inputs.some(({ editor }) => editor !== undefined);
     this.showUnsent();
   }
 
@@ -302,8 +303,6 @@ class SessionPage {
     if (outcome === "running") {
       const detail = progress ? progress + tr(". ", "。") : "";
       text = tr(`Running. ${detail}Ctrl-C interrupts.`, `正在运行。${detail}按 Ctrl-C 中断。`);
-    } else if (this.editor.edit) {
-      text = tr("To continue, save or cancel in the editor.", "请先在编辑器中保存或取消。");
     } else if (draft && this.prompt.field.value.startsWith(draft)) {
       text = tr("The command is not complete. Finish it, or press Ctrl-C.", "命令还不完整。请继续输入，或按 Ctrl-C 取消。");
     }
@@ -312,16 +311,10 @@ class SessionPage {
 
   /** @param {TutorState} state */
   showEditor(state) {
-    const { editor, prompt, queue } = this;
-    const wasOpen = !editor.element.hidden;
-    const isNew = state.editor !== undefined && editor.open(state.editor);
-    // After a restart, the queue opens the editor again.
-    if (!state.editor && (state.isOver || queue.inputs.length === 0)) editor.close(false);
-    prompt.element.hidden = state.isOver || editor.edit !== null;
-    this.buttons.actions.hidden = editor.edit !== null;
+    const isOpened = this.editor.drafts.update(state);
+    this.prompt.element.hidden = state.isOver;
     this.showSide();
-    if (isNew) editor.focus();
-    else if (wasOpen && !editor.edit) prompt.field.focus();
+    this.editor.draw(isOpened);
   }
 
   showSide() {
@@ -329,7 +322,7 @@ class SessionPage {
     const { hasPicture, controls } = this.state;
     let side = hasPicture && (this.wantsPicture || this.views.compact.matches) ? "picture" : "none";
     if (controls.tasks.length > 0) side = "tasks";
-    if (this.editor.edit) side = "editor";
+    if (this.editor.isOpen()) side = "editor";
     this.panes.dataset.side = side;
     this.views.offer(side);
     const isBeside = side === "tasks" && !this.divider.stacked.matches;

@@ -33,6 +33,7 @@ interface TutorInput {
   /** The ID of the editor that `edited` answers. */
   editor?: string;
   edited?: string;
+  action?: DraftAction;
 }
 
 interface TutorEdit {
@@ -50,6 +51,12 @@ interface TutorState {
   title: string;
   language: PageLanguage;
   prompt: string;
+  /** Names the exam task and the machine or shell that lines go to. */
+  place: string;
+  folder: string;
+  isAtShell: boolean;
+  /** The exit code of the last line. */
+  exit: number;
   /** Only the turns and frames that the request lacked. */
   turns: TutorTurn[];
   frames: FrameSummary[];

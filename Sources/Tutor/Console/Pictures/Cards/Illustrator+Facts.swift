@@ -47,7 +47,8 @@ extension Illustrator {
 
   /// An object's selector, or its labels compared with the picture's selector.
   private func labels(of record: any Record) -> [Card.Fact] {
-    let rules: [LabelRequirement] = selecting?.selection?.requirements ?? []
+    let rules: [LabelRequirement] =
+      (typedSelector ?? selecting(record)?.selection)?.requirements ?? []
     let hash: String = "pod-template-hash"
     let hidden: [String] = rules.contains { $0.key == hash } ? [] : [hash]
     if let own = record.selection, change != .labeled || !isSubject(record) {
@@ -69,11 +70,14 @@ extension Illustrator {
     }
   }
 
-  /// The first subject that has a selector, or else the owner that the change's pod has or had.
-  private var selecting: (any Record)? {
+  /// The subject that owns a record, else the first one that has a selector, or else the
+  /// owner that the change's pod has or had.
+  private func selecting(_ record: any Record) -> (any Record)? {
     let named = framing.subjects.filter { console.kind($0.kind) != Catalog.pods }
+      .flatMap(records(named:))
+    let nearest = named.filter { $0.uid == record.metadata.controller?.uid }
     let own: [(any Record)?] = [current, current.flatMap(owner), previous.flatMap(owner)]
-    return (named.flatMap(records(named:)) + own.compactMap { $0 }).first { $0.selection != nil }
+    return (nearest + named + own.compactMap { $0 }).first { $0.selection != nil }
   }
 
   private func describe(_ record: any Record, on card: inout Card) {

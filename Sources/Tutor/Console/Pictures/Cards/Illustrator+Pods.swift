@@ -64,6 +64,17 @@ extension Illustrator {
     if let end = now.lastState.terminated, now.state.terminated == nil {
       card.note(say("last exit", "上次退出"), "\(end.exitCode) \(end.reason)")
     }
+    // The store's history has no past states of the kubelet.
+    let worker = world.kubelets[pod.spec.nodeName]?.worker(pod.runtimeUID)?[container: name]
+    let probes: [(ProbeKind, Probe?)] = [
+      (.startup, container.startupProbe), (.liveness, container.livenessProbe),
+      (.readiness, container.readinessProbe),
+    ]
+    for case (let kind, let probe?) in probes where revision == console.world.api.store.revision {
+      guard let count = worker?.probes[kind].failures, count > 0 else { continue }
+      let text = "\(min(count, probe.failureThreshold))/\(probe.failureThreshold)"
+      card.note("\(kind)Probe", say("failures: ", "失败 ") + text, tone: .mismatch)
+    }
     if wants(.images) { card.facts.append(Card.Fact(image: container.image)) }
     if hasMounts { container.volumeMounts.forEach { add($0, of: pod, to: &card) } }
     // One status update can report one container's exit and the next one's start.

@@ -66,6 +66,7 @@ package struct Illustrator {
       return dockerCards(named: subject)
     case "etcd": return etcdCards(under: subject.name)
     case "release", "releases": return releaseCards(in: subject.namespace, where: subject.matches)
+    case "selector": return selectorCards(in: subject.namespace)
     case "request": return requestCards(named: subject)
     case "cause": return causeCards(to: subject.name.map { [$0] } ?? framing.question)
     default: return objectCards(named: subject)

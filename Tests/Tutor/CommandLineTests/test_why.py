@@ -70,3 +70,16 @@ def test_a_diagnosis_task_withholds_the_cause_until_it_is_over(monkeypatch):
     assert during.count("Finding the cause is up to you") == 3
     assert "POSTGRES_PASSWORD" not in during
     assert "POSTGRES_PASSWORD" in after
+
+
+def test_a_quiz_draws_a_cause_only_after_the_answer():
+    lines = [BROKEN, "sleep 30", "picture cause", "skip", BROKEN, "sleep 30", "picture cause/deploy/store"]
+    child = terminal("quiz", "cpu-without-a-suffix", "--seed", 1)
+    for line in [*lines, "echo $((6 * 7))nd"]:
+        child.sendline(line)
+    child.expect("42nd")
+    child.close(force=True)
+    during, _, after = child.before.partition("The answer is")
+    assert "Nothing to draw for cause" in during
+    assert "Cause:" not in during
+    assert "Cause:" in after

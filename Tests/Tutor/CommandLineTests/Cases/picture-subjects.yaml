@@ -30,7 +30,7 @@
     - run: etcdctl get /registry/configmaps/default/color -w json | jq -c '.kvs[0] | [.create_revision, .mod_revision, .version]'
       out: '\[60,64,2\]'
     - run: picture etcd/configmaps
-      out: ['default/color\s+create_revision 60, mod_revision 64, version 2\n.*default/size', 'watch → kube-apiserver']
+      out: ['default/color\s+create_revision 60\s+mod_revision 64\s+version 2\n.*default/size', 'watch → kube-apiserver']
     - {run: picture etcd, out: default/color, lacks: [leases, events, kube-system]}
     - kubectl delete configmap size
     - {run: picture etcd//registry/configmaps/default/, out: default/color, lacks: [size, kube-system]}

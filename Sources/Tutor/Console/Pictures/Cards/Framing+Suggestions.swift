@@ -57,6 +57,6 @@ extension Framing {
       if pod.nodeName.isEmpty { return [word, "nodes", "requests"] }
       if pod.containers.count + pod.initContainers.count > 1 { return [word, "containers"] }
     }
-    return []
+    return after("status", "history").map { [scope + $0, "images"] } ?? []
   }
 }

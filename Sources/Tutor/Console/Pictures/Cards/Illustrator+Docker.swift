@@ -109,7 +109,7 @@ extension Illustrator {
     var card = Card("layer", name.firstLine.truncated(to: 44), id: "Layer " + (id ?? name))
     card.state = size.map { DockerUnits.size($0) } ?? ""
     if step?.isCached == true { card.note("", say("cached", "命中缓存"), tone: .match) }
-    if step?.isCached == false { card.note("", say("built", "新构建")) }
+    if step?.isCached == false { card.tag([say("built", "新构建")]) }
     return card
   }
 

@@ -25,7 +25,7 @@ extension Illustrator {
     store.parts = world.etcd.members.count > 1 ? componentCards("etcd", on: "") : []
     store.parts += limited(Array(all.prefix(count)), keeping: { _ in false }) {
       var (card, key) = (Card("", $0.key, id: $0.value.id), $0.value)
-      card.note("create_revision", "\(key.first), mod_revision \(key.last), version \(key.count)")
+      card.tag(["create_revision \(key.first)", "mod_revision \(key.last)", "version \(key.count)"])
       return card
     }
     if let kind = folders.firstIndex(where: { (prefix + "/").hasPrefix($0) }) {

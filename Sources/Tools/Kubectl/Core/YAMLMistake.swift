@@ -11,21 +11,27 @@ package enum YAMLMistake {
       return nil
     }
     let lines: [String] = text.scannedLines
-    let above: [Int] = lines.indices.prefix(failed).reversed().filter {
+    // Only the document with the error is read again.
+    let start: Int = lines.prefix(failed - 1).lastIndex { $0.hasPrefix("---") } ?? 0
+    let end: Int = lines.dropFirst(failed).firstIndex { $0.hasPrefix("---") } ?? lines.count
+    let above: [Int] = (start..<min(failed, end)).reversed().filter {
       !"#".contains(lines[$0].trimmed.first ?? "#")
     }
     // The parser notices an open quote or a shifted block many lines later.
-    let distant = above.dropFirst(3).filter { isSuspect(lines[$0]) }.prefix(3)
+    let depths: [Int] = [0] + lines.map { $0.prefix { $0 == " " }.count }
+    let distant = above.dropFirst(3).filter {
+      isSuspect(lines[$0]) || max(depths[$0 + 1] - depths[$0], depths[$0 + 2] - depths[$0 + 1]) > 2
+    }
     var best = (
       cost: Int.max, line: min(failed, lines.count),
       fix: ("Check it and the lines above", "检查该行及其上方")
     )
-    for index in Array(above.prefix(3)) + distant + [failed] where lines.indices.contains(index) {
+    for index in Array(above.prefix(3)) + distant.prefix(4) + [failed] where index < end {
       for (line, english, chinese) in repairs(of: lines[index]) {
-        let changed: ArraySlice<String> = lines[..<index] + [line] + lines[(index + 1)...]
+        let changed: ArraySlice<String> = lines[start..<index] + [line] + lines[(index + 1)..<end]
         let (documents, error) = Manifest.reading(changed.joined(separator: "\n"))
         // Mistakes tend to recur, so a later error is progress.
-        guard error == nil || error?.line ?? 0 > failed else { continue }
+        guard error == nil || error?.line ?? 0 > failed - start else { continue }
         let misfits: Int = documents.reduce(0) { $0 + Self.misfits(in: $1.value) }
         let cost: Int =
           2 * (error?.line.map { 100_000 - $0 } ?? misfits) + (isSuspect(line) ? 1 : 0)
@@ -77,9 +83,8 @@ package enum YAMLMistake {
 
   /// Tells apart the repairs that all give valid YAML.
   private static func misfits(in tree: Value) -> Int {
-    guard let type = Catalog.builtIn.first(where: { $0.resource.kind == tree.text("kind") }) else {
-      return tree["kind"] == nil ? 100 : 0
-    }
+    let found = Catalog.builtIn.first { $0.resource.kind == tree.text("kind") }
+    guard let type = found, tree["metadata"] != nil else { return 100 }
     return Shape.structure { type.structure }.unknownFields(in: tree).count
       + Metadata.shape.unknownFields(in: tree["metadata"] ?? .null).count
       + ((try? type.decode(tree)) == nil ? 1 : 0)

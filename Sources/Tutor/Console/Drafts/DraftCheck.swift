@@ -57,6 +57,12 @@ package struct DraftCheck {
     let folder = String(path.reversed().drop { $0 != "/" }.reversed())
     let isKustomized: Bool = console?.fileCandidates(folder + "kustomization.y").isEmpty == false
     for document in documents where found.count < Self.limit {
+      if let start = document.place(of: ""), start.column > 1, document.value.object?.count == 1,
+        document.value["apiVersion"] != nil
+      {
+        let fix: (String, String) = ("Remove its indentation", "去掉它的缩进")
+        found.append((start.line, Reason("YAML ends after this line", "YAML 在这一行之后就结束了", fix: fix)))
+      }
       let isPatch: Bool = isKustomized || path.contains("patch")
       found += (console?.world.api.faults(in: document.value, isPatch: isPatch) ?? [])
         .prefix(Self.limit).map { (line(of: $0.field, in: document), $0.reason()) }
@@ -66,10 +72,10 @@ package struct DraftCheck {
 
   private func line(of field: String, in document: ManifestDocument) -> Int {
     let line: Int = document.place(of: field)?.line ?? 1
-    // Without its space, `key:value` is the value of the key on the line above.
+    // Without its colon and space, `key:value` is the value of the key on the line above.
     guard line < lines.count, lines[line - 1].trimmed.hasSuffix(":") else { return line }
-    let next: Substring = lines[line].trimmed.prefix { $0 != " " }
-    return next.contains(":") && next.last != ":" ? line + 1 : line
+    let next: String = lines[line].trimmed + " "
+    return next.contains(": ") || "#- ".contains(next.prefix(1)) ? line : line + 1
   }
 
   /// Full-width characters and curly quotes where syntax belongs. They often leave the text valid.

@@ -120,7 +120,7 @@ def test_docker_changes_and_packets_highlight_their_subjects(page, kubestep):
         page.wait_for_selector('.viewer[data-change="0"]')
         seen = {}
         for index, text in enumerate(sentences(page, 2)):
-            seen[text] = subject(page).locator(".sc-name").all_text_contents()
+            seen[text] = subject(page).locator(".sc-name, .focus-name").all_text_contents()
             press(page, ".", 2, index + 1 if index + 1 < len(sentences(page, 2)) else "")
         assert seen["dockerd pulls image busybox:latest"] == ["dockerd"]
         assert seen["dockerd starts container client"] == seen["dockerd removes container client"] == ["client"]

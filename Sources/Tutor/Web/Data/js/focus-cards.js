@@ -148,7 +148,7 @@ function focusForm(card) {
   const [type, kind = ""] = [focusType(card), card.kind];
   if (type === "More") return "note";
   if (kind === "layer" || type === "Layer") return "layer";
-  if (kind === "key" || kind === "revision") return "row";
+  if (kind === "key" || kind === "revision" || (card.name || "").startsWith("/")) return "row";
   if (type === "Node" || type === "Host") return "machine";
   if (type === "Unscheduled") return "queue";
   if (type === "Container" || ["container", "sidecar", "init"].includes(kind)) return "container";

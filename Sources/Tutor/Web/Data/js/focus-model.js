@@ -11,7 +11,7 @@ class FocusModel {
     this.roots = FocusModel.nodes(frame.picture || [], null, new Map());
     // Any difference after an empty line that continues no walk comes from a step's setup.
     const isSetup = frame.input === "" && !frame.changeCount && !frame.pause;
-    if (previous && !isSetup) this.compare(previous);
+    if (previous && !isSetup && !asksForPicture(frame)) this.compare(previous);
   }
 
   /**
@@ -22,8 +22,8 @@ class FocusModel {
    */
   static nodes(cards, parent, counts) {
     return cards.map((card) => {
-      // What the other scenes lack, such as a container, may be unique only in its parent.
-      const name = card.id || `${parent ? parent.key : ""}/${card.name}`;
+      // An object and its key in etcd have the same ID.
+      const name = `${card.id}\n${card.kind}`;
       counts.set(name, (counts.get(name) || 0) + 1);
       /** @type {FocusNode} */
       const node = { key: `${name}\n${counts.get(name)}`, card, parent, parts: [], children: [] };

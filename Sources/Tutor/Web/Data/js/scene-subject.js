@@ -64,3 +64,11 @@ function sceneReveal(scroller, rects, isSmooth) {
 function isNewScreen(before, frame) {
   return before.pause !== frame.pause || (before.step && before.step.id) !== (frame.step && frame.step.id);
 }
+
+/**
+ * Whether a frame's input only chooses another picture.
+ * @param {Frame} frame
+ */
+function asksForPicture({ input, scene }) {
+  return scene === "focus" && /^\s*(picture|why)\b/.test(input);
+}

@@ -191,7 +191,9 @@ class Viewer {
     this.previous = frame.opening ? null : previous;
     if (frame.opening && before && before.n < frame.n) this.resetScenes();
     // The user's choice of scene and language holds until the session's changes.
-    if (!before || before.scene !== frame.scene || (frame.scene === "focus" && isNewScreen(before, frame))) {
+    const hasNewPicture =
+      before !== null && before.n !== frame.n && (isNewScreen(before, frame) || asksForPicture(frame));
+    if (!before || before.scene !== frame.scene || (frame.scene === "focus" && hasNewPicture)) {
       this.isTabChosen = false;
       this.tabs.choose(frame.scene);
     }

@@ -20,13 +20,13 @@ struct FrameChanges {
 
   /// - Parameter earlier: nil at the start, or when what led here is hidden from the learner.
   init(_ session: any Session, _ console: Console, since earlier: (any Session, Console)?) {
-    self.console = console
-    start = session.walkStart ?? earlier?.0.walkStart ?? (earlier?.1 ?? console).world.now
+    let typed = earlier.map { $1.world.now + ($1.timeline.isInPast ? .zero : $1.typingTime) }
+    start = session.walkStart ?? earlier?.0.walkStart ?? typed ?? console.world.now
     let pause = session.pausedChange
     let earlierPause = earlier?.0.pausedChange
     let shown: VisibleChange? = console.steppedChange ?? pause?.change
     let before: VisibleChange? = earlier?.1.steppedChange ?? earlierPause?.change
-    self.shown = shown
+    (self.console, self.shown) = (console, shown)
     isShownNew = shown.map { before?.isSame(as: $0) != true } ?? false
 
     var changes: [VisibleChange] = earlier.map { console.visibleChanges(since: $0.1) } ?? []

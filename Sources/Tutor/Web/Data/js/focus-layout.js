@@ -183,7 +183,7 @@ class FocusLayout {
     const { box } = block;
     const children = this.blocks(block.node.children, Infinity);
     const labelWidth = Math.max(...children.map((child) => this.label(child).w));
-    const fork = box.w + (children.length > 1 ? 0.9 : 0.3) * em;
+    const fork = box.w + (children.length > 1 || !labelWidth ? 0.9 : 0.3) * em;
     const x = fork + labelWidth + (labelWidth ? 1.6 : 1.3) * em;
     let bottom = -0.8 * em;
     const cells = children.map((child) => {

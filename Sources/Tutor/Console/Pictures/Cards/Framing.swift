@@ -33,6 +33,8 @@ package struct Framing: Hashable, Sendable {
   var facts: Set<Fact> = []
   /// Paths, such as `.metadata.finalizers`, whose values are shown on each object that has them.
   var fields: [String] = []
+  /// Absolute paths and `$VARIABLE`s, which are looked up in each running container.
+  var lookups: [String] = []
   /// The arguments of the `why` whose answer the subject `cause` draws.
   var question: [String] = []
 
@@ -42,6 +44,9 @@ package struct Framing: Hashable, Sendable {
         facts.insert(fact)
       } else if word.hasPrefix(".") {
         fields.append(word)
+      } else if word.hasPrefix("/") || word.hasPrefix("$") {
+        lookups.append(word)
+        facts.insert(.containers)
       } else {
         subjects.append(Subject(word))
       }

@@ -18,6 +18,9 @@ extension Illustrator {
     let (tree, pod): (Value, Object<Pod>?) = (record.tree, record as? Object<Pod>)
     if let pod { describe(pod, on: &card, isOnNode: isOnNode) } else { describe(record, on: &card) }
     if record.isBeingDeleted { card.note("finalizers:", tree.words(".metadata.finalizers")) }
+    if change == .rejected, isSubject(record) {
+      card.note("", say("request refused", "请求被拒绝"), tone: .mismatch)
+    }
     if wants(.images, or: isRolling || [.pulling, .waiting].contains(change)), card.parts.isEmpty {
       card.facts += (tree.list(".spec.containers") + tree.list(".spec.template.spec.containers"))
         .map { Card.Fact(image: $0.text(".image")) }
@@ -31,7 +34,9 @@ extension Illustrator {
     {
       // An annotation of a Secret can hold a copy of its data.
       let text: String = card.kind == "Secret" && path != ".type" ? "" : tree.text(path)
-      card.note((path.split(separator: ".").last ?? "") + ":", text)
+      let keys: [Substring] = path.split(separator: ".")
+      let isVague: Bool = ["name", "cpu", "memory"].contains(keys.last)
+      card.note(keys.suffix(isVague ? 2 : 1).joined(separator: ".") + ":", text)
     }
     return card
   }
@@ -115,7 +120,10 @@ extension Illustrator {
       let now = tree.value(at: ".status.currentMetrics[0].resource.current.averageUtilization")?.int
       let (text, share) = ("\(now?.description ?? "?")%/\(target)%", Int((now ?? 0) * 100 / target))
       card.facts.append(Card.Fact(label: metric.text(".name"), text: text, meter: [share]))
-    case "PersistentVolume": card.note("reclaim", tree.text(".spec.persistentVolumeReclaimPolicy"))
+    case "PersistentVolume":
+      card.note("reclaim", tree.text(".spec.persistentVolumeReclaimPolicy"))
+      let terms: String = ".spec.nodeAffinity.required.nodeSelectorTerms"
+      card.note(say("only on", "仅限"), tree.words(terms + "[0].matchExpressions[0].values"))
     case "NetworkPolicy": card.state = tree.words(".spec.policyTypes")
     case _ where record is CustomObject:
       for (key, value) in (tree["spec"]?.object ?? Fields()).prefix(4)

@@ -41,6 +41,13 @@ extension Illustrator {
       where route.tree.list(".spec.parentRefs").contains(where: {
         ObjectKey($0["namespace"]?.string ?? route.namespace, $0.text(".name")) == record.key
       }) { card.children += link("httproute", route.name, in: route.namespace) }
+    case _ where record is CustomObject:
+      let owned: [any Record] = Panorama.kinds.flatMap {
+        world.api.store.tables[$0].sorted(namespace: namespace) {
+          $0.metadata.controller?.uid == record.uid
+        }
+      }
+      card.children = cards(of: owned, card: family)
     default: break
     }
     return [card]

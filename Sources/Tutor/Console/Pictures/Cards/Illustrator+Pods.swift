@@ -1,4 +1,5 @@
 import Cluster
+import Files
 import Resources
 import Tree
 
@@ -77,6 +78,9 @@ extension Illustrator {
     }
     if wants(.images) { card.facts.append(Card.Fact(image: container.image)) }
     if hasMounts { container.volumeMounts.forEach { add($0, of: pod, to: &card) } }
+    if now.state.running != nil, revision == console.world.api.store.revision {
+      framing.lookups.forEach { lookUp($0, in: container, of: pod, on: &card) }
+    }
     // One status update can report one container's exit and the next one's start.
     let changes: [VisibleChange.Kind?] =
       now.state.running == nil ? [.exited, .backOff] : [.started, .restarted]
@@ -84,6 +88,32 @@ extension Illustrator {
       isSubject(pod) && changes.contains(change)
       && (previous as? Object<Pod>).map(status)?.state != now.state
     return card
+  }
+
+  /// Shows a variable or a file. Only a value that cannot come from a Secret is shown.
+  private func lookUp(_ word: String, in spec: Container, of pod: Object<Pod>, on card: inout Card)
+  {
+    let place = Place.container(node: pod.spec.nodeName, pod: pod.runtimeUID, name: spec.name)
+    guard word.hasPrefix("/") else {
+      let sources =
+        spec.tree.list(".envFrom") + spec.tree.list(".env").compactMap { $0["valueFrom"] }
+      let isSecret: Bool = sources.contains { $0["secretRef"] ?? $0["secretKeyRef"] != nil }
+      let value: String? = world.variables(at: place)[String(word.dropFirst())]
+      return card.note(
+        word, value.map { isSecret ? "…" : $0.truncated(to: 24) } ?? say("not set", "未设置"))
+    }
+    let view: FileView = world.fileView(at: place)
+    guard let file = try? view.find(word, world.files) else {
+      return card.note(word, say("missing", "不存在"), tone: .mismatch)
+    }
+    let mount = spec.volumeMounts.first { $0.mountPath == view.mount(of: file.path)?.point }
+    let isPublic: Bool = pod.spec.volumes.contains {
+      $0.name == mount?.name && !$0.configMap.isNull
+    }
+    if isPublic, case .text(let text) = file.node.content {
+      return card.note(word, text.truncated(to: 24))
+    }
+    card.note(word, say("exists", "存在"), tone: .match)
   }
 
   /// Leaves out the token that every container gets.

@@ -8,7 +8,7 @@
       spec:
         volumes: [{name: work, emptyDir: {}}]
         initContainers:
-        - {name: setup, image: "busybox:1.36", command: [sleep, "10"]}
+        - {name: setup, image: "busybox:1.36", command: [sleep, "120"]}
         - {name: proxy, image: "nginx:1.27", restartPolicy: Always}
         containers:
         - {name: app, image: "nginx:1.27", command: [sleep, "600"], volumeMounts: [{name: work, mountPath: /work}]}
@@ -17,7 +17,7 @@
     - sleep 5
     - run: picture pod/report
       out: 'init setup +Running\n.*sidecar proxy +Waiting\n.*container app +Waiting'
-    - sleep 20
+    - sleep 130
     - run: picture pod/report mounts
       out: ['init setup +Completed +exit code 0', 'container app +Running\s+/work ← work \(emptyDir\)']
       lacks: kube-api-access

@@ -127,7 +127,7 @@ class TutorDrafts {
     const action = { draft: draft.id, then, text: isChanged ? text.replace(/([^\n])$/, "$1\n") : draft.base };
     if (draft.edit && !queue.inputs.some(({ editor }) => editor)) return queue.putFirst(this.answer(draft.edit, action));
     if (!state.isAtShell || (draft.location && draft.location.place !== state.place)) {
-      return this.say(() => tr("Not saved. First return to the shell in which you opened it.", "未保存。请先回到打开它时所在的 Shell。"));
+      return this.say(() => tr("Not saved. First return to the task or shell in which you opened it.", "未保存。请先回到打开它时所在的任务或 Shell。"));
     }
     const line = draft.isObject && draft.opener ? draft.opener : `${draft.opener || "vi"} ${shellWord(this.pathOf(draft))}`;
     queue.add(line, "text", { ...action, isReopened: true });

@@ -224,8 +224,8 @@ class TutorEditor {
       drafts.add(manifest);
       this.notice = () => tr("You entered a manifest, so none of its lines ran. You can apply it from here.", "你输入的是一份清单，因此没有执行其中的各行。可以在这里应用它。");
       this.draw(true);
-    } else if (["", "next"].includes(input.trim()) && draft && draft.opener && !drafts.isChanged(draft)) {
-      // The next step may need the picture.
+    } else if (/^(next|(rewind|forward)\b.*)?$/.test(input.trim()) && draft && draft.opener && !drafts.isChanged(draft)) {
+      // These need the picture, which the editor covers.
       this.close(draft);
     }
     return Boolean(manifest);

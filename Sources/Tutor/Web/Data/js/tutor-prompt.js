@@ -99,8 +99,8 @@ class TutorPrompt {
     const text = this.field.value;
     this.remember(text);
     this.depth = 0;
-    this.owner.enter(text);
     this.setValue("");
+    this.owner.enter(text);
   }
 
   interrupt() {

@@ -27,7 +27,9 @@ class FocusLayout {
     /** Falls when cards wrap, because they are then harder to compare and their lines to follow. */
     this.weight = plan.weight * measures.shape.weight;
     const rows = focusRows(this.blocks(roots, limit), limit, em, Infinity);
-    if (rows.length > 1) this.weight *= rows.every((row) => row.length === rows[0].length) ? 0.84 : 0.74;
+    const isEven = rows.every((row) => row.length === rows[0].length);
+    const large = roots.filter(({ card, parts, children }) => parts.length + children.length || focusForm(card) === "machine");
+    if (rows.length > 1) this.weight *= large.length < 2 ? 0.95 : isEven ? 0.84 : 0.74;
     this.w = Math.max(...rows.map((row) => focusWidth(row, em)));
     /** @type {number} */
     this.h = -1.3 * em;

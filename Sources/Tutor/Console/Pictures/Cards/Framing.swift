@@ -5,6 +5,7 @@ package struct Framing: Hashable, Sendable {
   /// Lesson files name these, so a raw value never changes.
   package enum Fact: String, Sendable, CaseIterable {
     case containers, mounts, labels, images, addresses, requests, scores, layers
+    case metrics, memory, tolerations
     /// Turns off the facts that are shown when none is named.
     case plain
   }

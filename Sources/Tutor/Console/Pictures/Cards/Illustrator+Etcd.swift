@@ -17,14 +17,17 @@ extension Illustrator {
       let isNoise: Bool = [Catalog.events, Catalog.leases].contains(change.kind)
       if word == nil, isNoise || Panorama.isSystem(change.key.namespace) { continue }
       guard name.hasPrefix(prefix) else { continue }
+      if change.old == nil { keys[name] = nil }
       let old = keys[name] ?? (Panorama.id(of: change.record), change.revision, 0, 0)
-      keys[name] = change.new == nil ? nil : (old.id, old.first, change.revision, old.count + 1)
+      keys[name] = (old.id, old.first, change.revision, change.new == nil ? 0 : old.count + 1)
     }
-    let all = keys.sorted { ($0.value.last, $0.key) > ($1.value.last, $1.key) }
+    let all = keys.filter { $0.value.count > 0 || $0.value.id == subject.map(id(of:)) }
+      .sorted { ($0.value.last, $0.key) > ($1.value.last, $1.key) }
     let count: Int = framing.facts.contains(.plain) ? 0 : word == nil ? 3 : .max
     store.parts = world.etcd.members.count > 1 ? componentCards("etcd", on: "") : []
     store.parts += limited(Array(all.prefix(count)), keeping: { _ in false }) {
       var (card, key) = (Card("", $0.key, id: $0.value.id), $0.value)
+      if key.count == 0 { return gone("", card.name, id: key.id) }
       card.tag(["create_revision \(key.first)", "mod_revision \(key.last)", "version \(key.count)"])
       return card
     }

@@ -113,17 +113,24 @@ extension Illustrator {
       card.state =
         tree.text(".spec.minReplicas") + "–" + tree.text(".spec.maxReplicas")
         + say(" replicas", " 个副本")
-      let metric: Value = tree.value(at: ".spec.metrics[0].resource") ?? .null
+      let source =
+        tree.text(".spec.metrics[0].type") == "Resource" ? "resource" : "containerResource"
+      let metric: Value = tree.value(at: ".spec.metrics[0].\(source)") ?? .null
       guard let target = metric.value(at: ".target.averageUtilization")?.int, target > 0 else {
         break
       }
-      let now = tree.value(at: ".status.currentMetrics[0].resource.current.averageUtilization")?.int
+      let now = tree.value(at: ".status.currentMetrics[0].\(source).current.averageUtilization")?
+        .int
       let (text, share) = ("\(now?.description ?? "?")%/\(target)%", Int((now ?? 0) * 100 / target))
       card.facts.append(Card.Fact(label: metric.text(".name"), text: text, meter: [share]))
     case "PersistentVolume":
       card.note("reclaim", tree.text(".spec.persistentVolumeReclaimPolicy"))
       let terms: String = ".spec.nodeAffinity.required.nodeSelectorTerms"
       card.note(say("only on", "仅限"), tree.words(terms + "[0].matchExpressions[0].values"))
+    case "APIService":
+      let isAvailable: Bool = tree.text(".status.conditions[0].status") == "True"
+      card.state = isAvailable ? "Available" : tree.text(".status.conditions[0].reason")
+      card.health = isAvailable ? .ok : .down
     case "NetworkPolicy": card.state = tree.words(".spec.policyTypes")
     case _ where record is CustomObject:
       for (key, value) in (tree["spec"]?.object ?? Fields()).prefix(4)

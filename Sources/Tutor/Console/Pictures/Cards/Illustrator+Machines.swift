@@ -67,8 +67,9 @@ extension Illustrator {
       card.note("", ClusterStatus.cutOff[language], tone: .mismatch)
       card.health = .down
     }
-    // The state already tells what the taints of a node's conditions do.
-    for taint in node.taintTexts where isSubject(node) || !taint.hasPrefix("node.kubernetes.io/") {
+    // The state already tells what the taints of readiness and cordoning do.
+    for taint in node.taintTexts
+    where isSubject(node) || !taint.hasPrefix("node.kubernetes.io/") || taint.contains("pressure") {
       card.note(say("taint", "污点"), taint)
     }
     return card
@@ -139,7 +140,8 @@ extension Illustrator {
       return card
     }
     if name.hasPrefix("etcd") {
-      return status.etcdMembers.enumerated().map { index, member in
+      return status.etcdMembers.enumerated().compactMap { index, member in
+        guard !world.etcd.members[index].isRemoved else { return nil }
         var shown: Card = card(member, on: "")
         if world.etcd.leader == index { shown.state = say("leader", "领导者") }
         return shown

@@ -20,6 +20,11 @@ extension Illustrator {
     if wants(.requests, or: change == .unschedulable || isOnNode && node.isEmpty) {
       for name in ["cpu", "memory"] { card.note(name, pod.requests[name]?.text ?? "") }
     }
+    for it in pod.spec.tolerations where wants(.tolerations) && it.tolerationSeconds == nil {
+      let text: String = it.key + (it.value.isEmpty ? "" : "=" + it.value) + ":" + it.effect
+      card.note(say("tolerates", "容忍"), text)
+    }
+    if !wants(.containers) { card.facts += usage(of: pod.spec.containers, in: pod) }
     if change == .probeFailed, isSubject(pod) {
       card.note("", say("probe failed", "探针失败"), tone: .mismatch)
     }
@@ -76,6 +81,7 @@ extension Illustrator {
       let text = "\(min(count, probe.failureThreshold))/\(probe.failureThreshold)"
       card.note("\(kind)Probe", say("failures: ", "失败 ") + text, tone: .mismatch)
     }
+    card.facts += usage(of: [container], in: pod)
     if wants(.images) { card.facts.append(Card.Fact(image: container.image)) }
     if hasMounts { container.volumeMounts.forEach { add($0, of: pod, to: &card) } }
     if now.state.running != nil, revision == console.world.api.store.revision {

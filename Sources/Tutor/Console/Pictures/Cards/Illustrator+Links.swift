@@ -37,6 +37,9 @@ extension Illustrator {
       if !names.isEmpty { return [holders] }
     case "Ingress", "HTTPRoute": card.children = backends(of: record)
     case "Gateway":
+      for it in tree.list(".status.conditions") where it.text(".status") == "True" {
+        card.note("", it.text(".type"), tone: .match)
+      }
       for route in Panorama.routes(of: world.api)
       where route.tree.list(".spec.parentRefs").contains(where: {
         ObjectKey($0["namespace"]?.string ?? route.namespace, $0.text(".name")) == record.key
@@ -72,8 +75,10 @@ extension Illustrator {
         (rule.text(".host") + $0.text(".path"), $0.text(".backend.service.name"))
       }
       let hosts: String = spec.list(".hostnames").map(\.brief).joined(separator: ",")
-      let paths: String = rule.list(".matches").map { $0.text(".path.value") }.joined(
-        separator: ",")
+      let paths: String = rule.list(".matches").map { match in
+        match.text(".path.value")
+          + match.list(".headers").map { " \($0.text(".name")): \($0.text(".value"))" }.joined()
+      }.joined(separator: ",")
       let targets: [Value] = rule.list(".backendRefs")
       links += targets.map {
         let weight: String = say(" weight ", " 权重 ") + ($0["weight"]?.brief ?? "1")
@@ -82,7 +87,9 @@ extension Illustrator {
     }
     links.append((say("default", "默认"), spec.text(".defaultBackend.service.name")))
     return limited(links.filter { !$0.service.isEmpty }, keeping: { _ in false }) {
-      link("service", $0.service, in: route.namespace, label: $0.label)[0]
+      var card: Card = link("service", $0.service, in: route.namespace, label: $0.label)[0]
+      if wants(.plain) { card.children = [] }
+      return card
     }
   }
 }

@@ -5,14 +5,16 @@ import Wire
 // A request's path: client, load balancer or node port, proxy, Service and server.
 extension Illustrator {
   /// The trace so far, or else the last request. A URL is requested in a copy of the world, from
-  /// the place that the subject has as its namespace.
+  /// the place that the subject has as its namespace. `HOST@ADDRESS` needs no DNS record.
   func requestCards(named subject: Framing.Subject) -> [Card] {
     if subject.name == nil, let walk = console.traceWalk { return cards(of: walk) }
     var sent: SentRequest? = world.lastRequest { ["curl", "wget"].contains($0.program) }
     if let url = subject.name {
       var copy: World = world
       guard let place = copy.place(named: subject.namespace ?? "lan").place else { return [] }
-      sent = copy.trace(["curl", "-sk", "-m", "2", url], from: place)?.request
+      let ends: [String] = url.contains("/") ? [] : url.split(separator: "@").map(String.init)
+      let target: [String] = ends.count == 2 ? ["-H", "Host: " + ends[0], ends[1]] : [url]
+      sent = copy.trace(["curl", "-sk", "-m", "2"] + target, from: place)?.request
     }
     guard let sent else { return [] }
     var client: Card = sent.pod.map { card(of: $0) } ?? card(at: sent.place)

@@ -67,6 +67,8 @@ package struct Illustrator {
     case "etcd": return etcdCards(under: subject.name)
     case "release", "releases": return releaseCards(in: subject.namespace, where: subject.matches)
     case "selector": return selectorCards(in: subject.namespace)
+    case "rules": return ruleCards(named: subject)
+    case "balancer": return balancerCards(named: subject)
     case "request": return requestCards(named: subject)
     case "cause": return causeCards(to: subject.name.map { [$0] } ?? framing.question)
     default: return objectCards(named: subject)

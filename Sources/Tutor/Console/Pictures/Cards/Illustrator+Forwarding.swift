@@ -1,0 +1,38 @@
+import Cluster
+import Resources
+
+extension Illustrator {
+  /// The targets of each node's iptables rules for a Service, read in a copy of the world.
+  func ruleCards(named subject: Framing.Subject) -> [Card] {
+    let name: String = subject.name ?? ""
+    var (copy, key): (World, String) = (world, (subject.namespace ?? "default") + "/" + name)
+    return limited(Array(world.kubelets.names), keeping: { _ in false }) { node in
+      // Rules are written when a program first asks for them.
+      _ = copy.trace(["iptables-save"], from: .host(node))
+      let space = copy.networkNamespace(at: .host(node)).flatMap { copy.network?.fabric.space($0) }
+      let chains = ["nat", "filter"].flatMap { space?.netfilter?.table($0)?.listed ?? [] }
+      var card = Card(say("rules for \(name)", "\(name) 的规则"), node, id: "Rules \(key)@\(node)")
+      for case .comment(let text) in chains.flatMap(\.rules).flatMap(\.matches)
+      where text.prefix(while: { !" :".contains($0) }) == key {
+        if text.hasSuffix("no endpoints") { card.facts = [.init(text: "REJECT", tone: .mismatch)] }
+        if text.contains(" -> ") { card.note("→", String(text.split(separator: " ").last ?? "")) }
+      }
+      if card.facts.count > 7 { card.facts[6...] = [.init(text: "+\(card.facts.count - 6)")] }
+      return card
+    }.filter { !$0.facts.isEmpty || $0.kind.isEmpty }
+  }
+
+  /// The cloud's load balancers, with the nodes that are their backends.
+  func balancerCards(named subject: Framing.Subject) -> [Card] {
+    let all = world.cloudManager?.cloud?.loadBalancers.filter { subject.matches($0.service.name) }
+    return (all ?? []).map { balancer in
+      let (kind, id) = (say("load balancer", "负载均衡器"), "Balancer " + balancer.service.text)
+      var card = Card(kind, balancer.address ?? say("provisioning", "创建中"), id: id)
+      card.note("Service", balancer.service.name)
+      guard balancer.address != nil, !wants(.plain) else { return card }
+      let nodes = balancer.nodes.compactMap { world.api.store.get(Node.self, ObjectKey("", $0)) }
+      card.children = nodeCards(nodes).filter { $0.id != "Unscheduled" }.map { $0.reached(by: "") }
+      return card
+    }
+  }
+}

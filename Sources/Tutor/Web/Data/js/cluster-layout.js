@@ -22,7 +22,7 @@ class ClusterLayout {
     this.slots = slots;
     this.width = width;
     this.height = height;
-    this.queueWidth = sceneClamp(width * 0.25, 11.5, 17);
+    this.queueWidth = sceneClamp(width * 0.25, width < 40 ? 8 : 11.5, 17);
     /** @type {SceneItem[]} */
     this.items = [];
     /** @type {Map<string, SceneRect>} Where each thing, or its group, is. */

@@ -3,6 +3,7 @@
 /** @type {FocusShape[]} */
 const FOCUS_SHAPES = [
   { width: 38, columns: 1, weight: 1 },
+  { width: 29, columns: 1, weight: 1 },
   { width: 23, columns: 1, weight: 1 },
   { width: 15.5, columns: 1, weight: 0.98 },
   { width: 11.5, columns: 1, weight: 0.92 },
@@ -145,7 +146,7 @@ class FocusScene {
       this.reshape(shape);
       const [boxes, labels] = [sizes(this.cards.boxes), sizes(this.cards.labels)];
       widest = Math.max(...[...boxes.values(), ...labels.values()].map(({ w }) => w));
-      if (names.some((name) => name.clientHeight > 1.8 * em)) shape.weight *= 0.86;
+      if (names.some((name) => name.clientHeight > 1.8 * em)) shape.weight *= 0.78;
       choices.push({ shape, boxes, labels });
     }
     return choices;

@@ -242,7 +242,7 @@ class SceneCanvas {
     const size = Math.floor(sceneClamp(Math.min(width / 52, height / 38), rem * 0.8, rem * 1.3));
     this.root.style.fontSize = `${size}px`;
     // The margins leave room for a scroll bar, so that nothing moves when one appears.
-    this.width = Math.max(44, (width - 16) / size - 1.2);
+    this.width = Math.max(26, (width - 16) / size - 1.2);
     this.height = height / size - 3.6;
     return true;
   }

@@ -1,11 +1,10 @@
 """The Focus scene, the folding of the overview scenes, and the tutor's bar under them."""
 
-import subprocess
 from itertools import combinations
 
 import pytest
 from playwright.sync_api import expect
-from test_player import convert, expect_position
+from test_player import convert, expect_position, record
 from test_scenes import DATA, find, frame, pod, show, start, thing
 from test_tutor import send, settle, url, visit  # noqa: F401
 
@@ -179,10 +178,8 @@ def test_the_tutor_has_one_clock_one_picture_and_one_tab_stop(page, url):  # noq
 
 @pytest.mark.full
 def test_only_a_quiz_question_with_a_world_has_a_picture(page, kubestep, tmp_path):
-    cast = tmp_path / "quiz.cast"
-    command = [kubestep, "quiz", "published-port", "etcd-shrink-file", "--seed", "1", "--record", cast]
-    subprocess.run(command, input="skip\n", text=True, capture_output=True, check=False)
-    page.goto(convert(kubestep, cast))
+    words = ["quiz", "published-port", "etcd-shrink-file", "--seed", "1"]
+    page.goto(convert(kubestep, record(kubestep, tmp_path, words, ["skip"])))
     blank = {}
     for position in (0, 1):
         expect_position(page, position)

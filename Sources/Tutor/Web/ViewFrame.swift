@@ -19,8 +19,7 @@ package struct ViewFrame: Sendable {
   private let isFocused: Bool
   /// The picture that a typed line asked for or suggests, in place of the lesson's.
   private let requested: Framing?
-  /// True at a quiz question without a world, until a command runs in the one that was left over.
-  private let isBlank: Bool
+  private let isBlank: Bool  // True at a quiz question without a world, until a command runs.
 
   package init(_ session: any Session, input: String, previous: ViewFrame?) {
     number = previous.map { $0.number + 1 } ?? 0

@@ -44,9 +44,7 @@ extension Framing {
     }
     guard has("kubectl", "k") else { return [] }
     if after("top", "describe")?.hasPrefix("no") == true { return ["nodes", "requests"] }
-    if has("get"), has("-l"), has("pods", "pod", "po"), !has("-A", "--all-namespaces") {
-      return [scope + "selector", scope + "pods", "labels"]
-    }
+    if after("get") == "pods", has("-l") { return [scope + "selector", scope + "pods", "labels"] }
     if let kind = after("get"), has("-l", "--show-labels") { return [scope + kind, "labels"] }
     for change in writes where change.kind != Catalog.leases {
       guard let record = world.api.store.get(change.kind, change.key) else { continue }

@@ -76,9 +76,8 @@ extension Illustrator {
     card.tag(thing.labels.split(separator: " ").map(String.init))
     if policy != .no { card.note("restart:", policy.rawValue) }
     if container.restarts > 0 { card.note(say("restarts:", "重启次数"), "\(container.restarts)") }
-    if container.limits.memory > 0 {
-      card.note(say("memory limit", "内存限制"), "\(container.limits.memory >> 20) MiB")
-    }
+    let memory: Int64 = container.limits.memory >> 20
+    if memory > 0 { card.note(say("memory limit", "内存限制"), "\(memory) MiB") }
     if container.isOutOfMemory, !container.isRunning { card.note("", "OOMKilled", tone: .mismatch) }
     for mount in container.mounts where framing.facts.contains(.mounts) {
       card.note("\(mount.kind)", "\(mount.source.truncated(to: 28)) → \(mount.target)")

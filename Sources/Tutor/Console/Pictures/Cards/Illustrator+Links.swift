@@ -27,7 +27,7 @@ extension Illustrator {
     case "PersistentVolumeClaim":
       let users = pods.filter { ($0 as? Object<Pod>)?.claimNames.contains(record.name) == true }
       card.note(say("used by", "使用者"), users.map(\.name).joined(separator: " "))
-      card.children = link("pv", tree.text(".spec.volumeName"), in: "")
+      if !wants(.plain) { card.children = link("pv", tree.text(".spec.volumeName"), in: "") }
     case "RoleBinding", "ClusterRoleBinding":
       let role: String = tree.text(".roleRef.kind")
       card.children = link(role, tree.text(".roleRef.name"), in: role == "Role" ? namespace : "")

@@ -17,10 +17,11 @@ extension Illustrator {
     let records: [any Record] = records(named: subject)
     if kind == Catalog.nodes { return records.isEmpty ? [] : nodeCards(records) }
     if kind == Catalog.pods { return cards(of: records) { card(of: $0) } }
+    let namesPods: Bool = framing.subjects.contains { console.kind($0.kind) == Catalog.pods }
     var cards: [Card] = []
     for record in records where cards.count <= Self.siblingLimit {
       if Self.has(Panorama.id(of: record), cards) { continue }
-      add(self.cards(around: record, kind: kind), to: &cards)
+      add(Array(self.cards(around: record, kind: kind).prefix(namesPods ? 1 : .max)), to: &cards)
     }
     return cards
   }
@@ -46,16 +47,16 @@ extension Illustrator {
   func cards(ofKind kind: Int, _ key: ObjectKey) -> [Card] {
     let name: String = world.api.type(kind).resource.kind
     let missing: Card = gone(name, key.name, id: name + " " + key.text)
-    let record: (any Record)? = world.api.store.get(kind, key)
+    let (record, isFramed) = (world.api.store.get(kind, key), !framing.subjects.isEmpty)
     if kind == Catalog.nodes { return machineCards(around: "") + (record == nil ? [missing] : []) }
     let isPlaced: Bool = wants(.scores, or: change == .unschedulable) || wants(.requests)
-    if record is Object<Pod>, isPlaced, framing.subjects.isEmpty { return machineCards(around: "") }
+    if record is Object<Pod>, isPlaced, !isFramed { return machineCards(around: "") }
     if let record {
       let former: (any Record)? = change == .released ? previous.flatMap(owner) : nil
       return (former.map { [family(of: $0)] } ?? []) + cards(around: record, kind: kind)
     }
     guard let last = previous, Panorama.kinds.contains(kind) else { return [missing] }
-    if let owner = owner(of: last) { return [family(of: owner), missing] }
+    if let owner = owner(of: last) { return (isFramed ? [] : [family(of: owner)]) + [missing] }
     // What a deleted owner leaves behind is for the garbage collector.
     var card: Card = missing
     card.children = family(of: last).children
@@ -105,6 +106,11 @@ extension Illustrator {
       var card: Card = card(of: owner, isRolling: isRolling)
       let isRolling: Bool = isRolling || owner is Object<Deployment> && owned.count > 1
       card.children += cards(of: owned) { tree($0, depth: depth + 1, isRolling: isRolling) }
+      // A controller's status lags behind the pods that are drawn below it.
+      guard let wanted = owner.tree.value(at: ".spec.replicas")?.int else { return card }
+      let pods = (owned + owned.flatMap { dependents[$0.uid] ?? [] }).filter { !$0.isBeingDeleted }
+      let ready: Int = pods.count { ($0 as? Object<Pod>)?.status.isReady == true }
+      card.health = ready < wanted || owner.isBeingDeleted ? .pending : .ok
       return card
     }
     return tree(root, depth: 0, isRolling: false)

@@ -224,6 +224,8 @@ class Viewer {
    * @returns {SceneName}
    */
   sceneOfChange(frame) {
+    // A step may frame what its commands have yet to create.
+    if (frame.scene === "focus" && frame.isFramed && sceneCards(frame.picture).length === 0) return "cluster";
     if (!frame.change || frame.scene === "focus" || (frame.packet && frame.packet.trace)) return frame.scene;
     /** @type {SceneName[]} */
     const names = [this.tabs.current, frame.scene, "cluster", "objects", "focus"];

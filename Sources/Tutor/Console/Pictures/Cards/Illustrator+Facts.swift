@@ -102,7 +102,8 @@ extension Illustrator {
     case "Role", "ClusterRole":
       for rule in tree.list(".rules") {
         let targets: [String] = [".resources", ".nonResourceURLs", ".resourceNames"].map(rule.words)
-        card.note(rule.words(".verbs") + ":", targets.filter { !$0.isEmpty }.joined(separator: " "))
+        let text: String = targets.filter { !$0.isEmpty }.joined(separator: " ")
+        card.note(rule.words(".verbs") + ":", text.truncated(to: 48))
       }
     case "ConfigMap", "Secret":
       for (key, value) in tree["data"]?.object ?? Fields() {

@@ -78,6 +78,17 @@ import Tree
     #expect(requests.allSatisfy { $0["flow"] == 0 })
   }
 
+  @Test func aRequestByNameIsAnotherPacketThanItsLookup() throws {
+    let recording = try FrameRecording(
+      world: "default", "kubectl run web --image=nginx", "kubectl run client --image=nginx",
+      "kubectl expose pod web --port=80 --cluster-ip=10.96.7.7", "trace client http://web/")
+    let requests = hops(recording).filter { $0["role"] == "request" }
+    let translated = try #require(
+      requests.first { changes($0).contains("destination was 10.96.7.7") })
+    #expect(translated["flow"] == requests.last?["flow"])
+    #expect(translated["flow"] != requests.first?["flow"])
+  }
+
   @Test func aLargeNetworkIsCutAndKeepsItsDockerHost() throws {
     var recording = FrameRecording(Console(.numbered(20)))
     #expect(scene(recording)["network"]?["omittedMachines"] == 14)

@@ -161,7 +161,8 @@ extension Console {
 
   /// With its sentence, its cause and the next change, a picture must fit 24 rows.
   package func picture(at change: VisibleChange) -> String {
-    CardText(Illustrator(self, focus.at(change)).cards, for: self).text(rows: 10)
+    CardText(Illustrator(self, focus.at(change)).cards, for: self)
+      .text(rows: focus.framing == nil ? 7 : 12)
   }
 
   // MARK: The list

@@ -36,9 +36,9 @@ package struct KeyPrefix: Sendable {
     ("apiservices.apiregistration.k8s.io", "apiregistration.k8s.io/apiservices"),
   ]
 
-  let text: String
+  package let text: String
 
-  init(_ type: any KindType) {
+  package init(_ type: any KindType) {
     let resource = type.resource
     let folder =
       Self.special.first { $0.resource == resource.groupResource }?.folder

@@ -9,8 +9,8 @@ extension Illustrator {
     store.state = say("revision \(revision)", "修订版本 \(revision)")
     store.health = !world.etcd.hasQuorum ? .down : world.etcd.leader == nil ? .pending : .ok
     if !world.etcd.hasQuorum { store.note("", say("no quorum", "不足法定人数"), tone: .mismatch) }
-    let prefix: String = word.map { console.kind($0).map(folder) ?? $0 } ?? ""
-    let folders: [String] = world.api.types.indices.map(folder)
+    let folders: [String] = world.api.types.map { KeyPrefix($0).text }
+    let prefix: String = word.map { console.kind($0).map { folders[$0] } ?? $0 } ?? ""
     var keys: [String: (id: String, first: Int64, last: Int64, count: Int)] = [:]
     for change in world.api.store.history where change.revision <= revision {
       let name: String = folders[change.kind] + change.key.text
@@ -40,12 +40,5 @@ extension Illustrator {
       store.children = [server]
     }
     return word != nil && all.isEmpty && store.children.isEmpty ? [] : [store]
-  }
-
-  private func folder(of kind: Int) -> String {
-    let resource = world.api.type(kind).resource
-    let special = ["nodes": "minions", "services": "services/specs", "ingresses": "ingress"]
-    let group: String = Catalog.index(resource.groupResource) == nil ? resource.group + "/" : ""
-    return "/registry/\(group)\(special[resource.plural] ?? resource.plural)/"
   }
 }

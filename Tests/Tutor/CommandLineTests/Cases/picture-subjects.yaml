@@ -52,7 +52,7 @@
     - helm install blog tutor/webapp --version 1.0.0 --set replicaCount=2 --set db.password=swordfish
     - helm upgrade blog tutor/webapp --version 1.1.0 --reuse-values --set replicaCount=3
     - run: picture release/blog
-      out: 'revision 2 +deployed +webapp 1.1.0 +Upgrade complete +replicaCount=3\n.*revision 1 +superseded'
+      out: 'revision 2 +deployed +webapp 1.1.0 +Upgrade complete +replicaCount=3\s+db.password=…\n.*revision 1 +superseded'
       lacks: swordfish
 
 - id: request-follows-an-ingress-rule

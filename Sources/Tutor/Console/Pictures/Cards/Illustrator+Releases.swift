@@ -3,7 +3,7 @@ import Resources
 import Tree
 
 extension Illustrator {
-  /// Helm's releases with their revisions, the latest first, and the values that each one changed.
+  /// Helm's releases with their revisions, the latest first, and their values, changed ones first.
   func releaseCards(in namespace: String?, where isWanted: (String) -> Bool) -> [Card] {
     let secrets = world.api.store.tables[Catalog.secrets]
       .sorted(namespace: namespace) { $0.releaseName.map(isWanted) ?? false }
@@ -18,7 +18,7 @@ extension Illustrator {
       card.note(record.text(".chart.metadata.name"), record.text(".chart.metadata.version"))
       card.note("", record.text(".info.description").truncated(to: 60))
       let values: [String] = Self.settings(record["config"] ?? [:], at: "")
-      card.tag(values.filter { !earlier.contains($0) })
+      card.tag(values.filter { !earlier.contains($0) } + values.filter(earlier.contains))
       cards[cards.count - 1].parts.insert(card, at: 0)
       earlier = Set(values)
     }

@@ -92,6 +92,7 @@ class FocusCards {
     const isButton = thing !== undefined || node.folded !== undefined;
     const kind = card.kind || (form === "machine" ? focusMachineKind(card) : "");
     const facts = (card.facts || []).map((fact) => this.fact(fact, (node.changedFacts || []).includes(fact)));
+    const hasPaths = (card.facts || []).some(({ label = "" }) => label.startsWith("/"));
     const state = el(
       "span",
       { class: `focus-state${node.isStateChanged ? " is-fresh" : ""}` },
@@ -116,7 +117,7 @@ class FocusCards {
         el("span", { class: "focus-name" }, card.name),
         (card.health || card.state) && state
       ),
-      facts.length > 0 && el("span", { class: "focus-facts" }, facts),
+      facts.length > 0 && el("span", { class: `focus-facts${hasPaths ? " is-list" : ""}` }, facts),
       mark && el("span", { class: "focus-badge" }, sceneMarkName(mark))
     );
   }

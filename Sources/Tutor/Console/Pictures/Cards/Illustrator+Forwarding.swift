@@ -4,14 +4,13 @@ import Resources
 extension Illustrator {
   /// The targets of each node's iptables rules for a Service, read in a copy of the world.
   func ruleCards(named subject: Framing.Subject) -> [Card] {
-    let name: String = subject.name ?? ""
-    var (copy, key): (World, String) = (world, (subject.namespace ?? "default") + "/" + name)
+    var (copy, key) = (world, "\(subject.namespace ?? "default")/\(subject.name ?? "")")
     return limited(Array(world.kubelets.names), keeping: { _ in false }) { node in
       // Rules are written when a program first asks for them.
       _ = copy.trace(["iptables-save"], from: .host(node))
       let space = copy.networkNamespace(at: .host(node)).flatMap { copy.network?.fabric.space($0) }
       let chains = ["nat", "filter"].flatMap { space?.netfilter?.table($0)?.listed ?? [] }
-      var card = Card(say("rules for \(name)", "\(name) 的规则"), node, id: "Rules \(key)@\(node)")
+      var card = Card(say("iptables rules", "iptables 规则"), node, id: "Rules \(key)@\(node)")
       for case .comment(let text) in chains.flatMap(\.rules).flatMap(\.matches)
       where text.prefix(while: { !" :".contains($0) }) == key {
         if text.hasSuffix("no endpoints") { card.facts = [.init(text: "REJECT", tone: .mismatch)] }

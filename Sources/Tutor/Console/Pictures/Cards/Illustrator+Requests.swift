@@ -30,10 +30,11 @@ extension Illustrator {
     // A proxy records its decision only for an error. Otherwise its choice of pod shows the rule.
     let (finder, address) = (Investigation(console), request.upstream.first?.stages.address)
     let pod: Object<Pod>? = finder.all(Pod.self).first { $0.status.podIP == address?.description }
-    let rules: [ProxyRule] = Panorama.routes(of: world.api).flatMap(finder.rules).filter {
+    var rules: [ProxyRule] = Panorama.routes(of: world.api).flatMap(finder.rules).filter {
       let selector: Selector? = world.api.store.get(Service.self, $0.service)?.selection
       return $0.upstream == upstream || pod.map { selector?.matches($0.metadata.labels) } == true
     }
+    if rules.map(\.host).contains(stages.name) { rules.removeAll { $0.host != stages.name } }
     let port: String = stages.port.map { ":\($0)" } ?? ""
     let target: String = (stages.address?.description ?? "") + port
     let entry = rules.isEmpty ? world.balancer(of: stages.address) ?? service(at: target) : nil

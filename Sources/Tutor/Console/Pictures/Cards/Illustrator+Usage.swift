@@ -12,8 +12,8 @@ extension Illustrator {
       let cpu: Quantity? = pods.first { $0.key == pod.key }?.containers
         .filter { containers.map(\.name).contains($0.name) }
         .reduce(.zero) { $0 + ($1.usage["cpu"] ?? .zero) }
-      let text: String = cpu.map { "\($0.milliValue)m" } ?? say("no metrics", "没有指标")
-      facts.append(Card.Fact(label: say("cpu used", "cpu 用量"), text: text))
+      let text: String = cpu.map { "\($0.milliValue)m" } ?? say("unknown", "未知")
+      facts.append(Card.Fact(label: say("cpu usage", "cpu 用量"), text: text))
     }
     guard wants(.memory) else { return facts }
     let used: Int64 = containers.map {

@@ -82,8 +82,8 @@ steps:
 
   # https://minikube.sigs.k8s.io/docs/handbook/accessing/: the external IP stays pending without `minikube tunnel`.
   - id: pending
-    scene: objects
     kind: predict
+    picture: svc/shop pvc/data .spec.storageClassName
     form: choice
     claims:
       - {output: minikube status, contains: "apiserver: Running"}
@@ -105,8 +105,8 @@ steps:
   # With the Docker driver on macOS, Windows and WSL, "the Node IP is not reachable directly":
   # https://minikube.sigs.k8s.io/docs/handbook/accessing/
   - id: node-port
-    scene: objects
     kind: task
+    picture: request svc/shop .spec.ports[0].nodePort
     points: 2
     claims:
       - {object: deploy/shop, path: .status.readyReplicas, equals: 1}
@@ -135,6 +135,7 @@ steps:
   # https://kubernetes.io/docs/concepts/architecture/cgroups/#deprecation-of-cgroup-v1
   - id: prepare
     kind: task
+    picture: component/kubelet
     points: 2
     world: kubeadm
     before:
@@ -159,6 +160,7 @@ steps:
   # create: kubeadm installs no pod network, and CoreDNS does not start before there is one.
   - id: init
     kind: predict
+    picture: component/kube-apiserver component/kube-scheduler component/kube-controller-manager component/etcd
     form: choice
     claims:
       - {output: ssh control-plane sysctl -n net.ipv4.ip_forward, equals: "1"}
@@ -178,6 +180,7 @@ steps:
   # The same README says that flannel needs br_netfilter, which kubeadm no longer checks for.
   - id: network
     kind: walk
+    picture: nodes kube-flannel:pod/* kube-system:pod/coredns-* plain .spec.hostNetwork
     before:
       - curl -sLo kube-flannel.yml https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml
     claims:
@@ -189,17 +192,20 @@ steps:
         event: {change: created, kind: pod, name: "*kube-flannel-*"}
         predict: {next: [{change: ready, kind: node}, {change: started, kind: pod, name: "*kube-flannel-*"}]}
       - id: running
+        picture: node/control-plane kube-flannel:pod/* containers .spec.hostNetwork
         event: {change: ready, kind: pod, name: "*kube-flannel-*"}
         inspect: {command: ssh control-plane ls /etc/cni/net.d, shows: flannel}
       - id: ready
         event: {change: ready, kind: node}
         inspect: {command: kubectl get pods -n kube-system, shows: Pending}
       - id: dns
+        picture: kube-system:deploy/coredns addresses
         event: {change: available, name: "*coredns"}
 
   # create, "Joining your nodes"; https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-token/ (24 hours).
   - id: join
     kind: task
+    picture: nodes plain
     points: 3
     claims:
       - {object: "kube-flannel:daemonset/kube-flannel-ds"}
@@ -229,6 +235,7 @@ steps:
   # create, "Joining your nodes". The setup removes node-2 in case the learner has already joined it.
   - id: second-worker
     kind: walk
+    picture: nodes plain
     before:
       - ssh node-2 'kubeadm reset -f; rm -f /etc/cni/net.d/*'
       - kubectl delete node node-2 --ignore-not-found
@@ -244,16 +251,18 @@ steps:
           form: number
           answer: {count: "kubectl get pods -A -o name --field-selector spec.nodeName=node-2"}
       - id: flannel
+        picture: nodes kube-flannel:pod/* kube-system:pod/coredns-* kube-system:pod/kube-proxy-* plain
         event: {change: ready, kind: pod, name: "*kube-flannel-*"}
         claims: [{lines: "kubectl get pods -A -o name --field-selector spec.nodeName=node-2", equals: 2}]
         inspect: {command: kubectl get daemonsets -A, shows: kube-proxy}
       - id: ready
+        picture: nodes kube-flannel:pod/* kube-system:pod/coredns-* kube-system:pod/kube-proxy-* plain
         event: {change: ready, kind: node, name: node-2}
 
   # https://kubernetes.io/docs/concepts/storage/dynamic-provisioning/: a provisioner and a StorageClass are add-ons.
   - id: storage
-    scene: objects
     kind: predict
+    picture: pod/shop-* svc/shop mounts
     form: choice
     needs:
       - {lines: "kubectl create deployment probe --image=nginx:1.27 > /dev/null; sleep 5; kubectl get pods -l app=probe -o name", equals: 1}
@@ -278,6 +287,7 @@ steps:
   # overview; https://cloud.google.com/sdk/gcloud/reference/container/clusters/create (--num-nodes is per zone).
   - id: create
     kind: task
+    picture: node/gke-shop-*
     points: 2
     world: gke
     before:
@@ -311,6 +321,7 @@ steps:
   # https://cloud.google.com/kubernetes-engine/docs/concepts/shared-responsibility.
   - id: managed
     kind: predict
+    picture: component/kube-apiserver
     form: choice
     claims:
       - {count: nodes, equals: 2}
@@ -326,8 +337,8 @@ steps:
   # https://kubernetes.io/docs/concepts/architecture/cloud-controller/: node, route and service controllers.
   # https://kubernetes.io/blog/2024/05/20/completing-cloud-provider-migration/: no in-tree providers since 1.31.
   - id: cloud
-    scene: objects
     kind: walk
+    picture: pvc/data .spec.csi.driver
     claims:
       - {count: nodes, equals: 2}
       - {object: service/shop, exists: false}
@@ -338,6 +349,7 @@ steps:
         event: {change: bound, kind: persistentvolumeclaim}
         inspect: {command: kubectl get pvc, shows: standard-rwo}
       - id: address
+        picture: svc/shop pvc/data .spec.storageClassName
         event: {change: address, kind: service}
         inspect: {command: kubectl events --for service/shop, shows: Ensuring load balancer}
     proves:
@@ -347,8 +359,8 @@ steps:
   # Balancer for an Ingress that names no class.
   # Minikube's ingress add-on is ingress-nginx: https://github.com/kubernetes/minikube/issues/23229
   - id: ingress
-    scene: objects
     kind: task
+    picture: ingress/shop svc/shop
     points: 2
     claims:
       - {object: service/shop}
@@ -383,6 +395,7 @@ steps:
   # https://cloud.google.com/kubernetes-engine/docs/how-to/resizing-a-cluster
   - id: shrink-pool
     kind: walk
+    picture: nodes plain
     before: [kubectl create deployment catalog --image=nginx:1.27 --replicas=2, sleep 10]
     claims:
       - {count: nodes, equals: 2}
@@ -408,8 +421,8 @@ steps:
 
   # https://kubernetes.io/docs/concepts/storage/persistent-volumes/#writing-portable-configuration
   - id: migrate
-    scene: objects
     kind: task
+    picture: pod/reports-* pvc/reports plain
     diagnosis: true
     before:
       - |-
@@ -479,6 +492,7 @@ steps:
   # It doesn't prevent involuntary disruptions or limit rollouts.
   - id: budget
     kind: walk
+    picture: nodes plain
     world:
       nodes: 2
       age: 20
@@ -497,6 +511,7 @@ steps:
         event: {change: rejected}
         inspect: {command: kubectl get pdb, shows: ALLOWED DISRUPTIONS}
       - id: retried
+        picture: pdb/catalog plain
         event: {change: rejected}
     proves:
       - {object: pdb/catalog, path: .status.disruptionsAllowed, equals: 0}
@@ -505,6 +520,7 @@ steps:
 
   - id: finish-drain
     kind: task
+    picture: pdb/catalog plain
     points: 3
     needs:
       - {object: pdb/catalog, matches: {spec: {minAvailable: 2}, status: {disruptionsAllowed: 0}}}

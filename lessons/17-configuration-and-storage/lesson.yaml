@@ -19,6 +19,7 @@ steps:
   # configmap, "Motivation" and "ConfigMaps and Pods": the pod and the ConfigMap must be in the same namespace.
   - id: scene
     kind: walk
+    picture: pod/shop-* cm/settings mounts
     needs:
       - {object: configmap/settings, exists: false}
       - {object: deploy/shop, exists: false}
@@ -47,6 +48,7 @@ steps:
   # volumes, "configMap" and "Using subPath".
   - id: consume
     kind: text
+    picture: pod/shop-* cm/settings $LOG_LEVEL /config/LOG_LEVEL /etc/level
     mark: ["configMapRef", "mountPath"]
     needs:
       - &environment-info {output: kubectl exec deploy/shop -- printenv LOG_LEVEL, equals: info}
@@ -57,6 +59,7 @@ steps:
   # plus its cache's delay; environment variables need a restart, and subPath mounts get no updates.
   - id: updates
     kind: predict
+    picture: pod/shop-* cm/settings $LOG_LEVEL /config/LOG_LEVEL /etc/level
     form: choice
     needs: [*environment-info]
     mark: ["/config/LOG_LEVEL:"]
@@ -83,6 +86,7 @@ steps:
   # https://kubernetes.io/docs/tutorials/configuration/updating-configuration-via-a-configmap/
   - id: restart
     kind: task
+    picture: pod/shop-* cm/settings $LOG_LEVEL /config/LOG_LEVEL /etc/level
     points: 2
     needs: [*environment-info, {object: configmap/settings, path: .data.LOG_LEVEL, equals: debug}]
     checks:
@@ -114,6 +118,7 @@ steps:
   # secret, "Using Secrets as environment variables".
   - id: secret
     kind: task
+    picture: pod/shop-* secret/db $DB_PASSWORD
     points: 3
     needs: [*environment-debug, {object: secret/db, exists: false}]
     checks:
@@ -149,6 +154,7 @@ steps:
   # namespace can read its Secrets. https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/
   - id: base64
     kind: predict
+    picture: secret/db
     form: choice
     needs: [*first-password, *first-password-used]
     experiment:
@@ -166,6 +172,7 @@ steps:
   # https://kubernetes.io/docs/tasks/configmap-secret/managing-secret-using-config-file/: stringData, and echo -n.
   - id: rotate
     kind: task
+    picture: pod/shop-* secret/db $DB_PASSWORD
     points: 3
     before: sleep 60
     needs: [*first-password, *first-password-used]
@@ -205,6 +212,7 @@ steps:
   # volumes, "emptyDir": the data survives container crashes, and is deleted when the pod is removed from its node.
   - id: empty-dir
     kind: walk
+    picture: pod/orders-* mounts /data/order-1 /tmp/order-1
     world:
       nodes: 1
       age: 10
@@ -237,6 +245,7 @@ steps:
   # The scheduler waits for the volume in PreBind: pkg/scheduler/framework/plugins/volumebinding/volume_binding.go.
   - id: claims
     kind: walk
+    picture: pod/demo pvc/demo pv mounts
     world:
       nodes: 2
       age: 10
@@ -248,9 +257,11 @@ steps:
     then: kubectl apply -f demo-pod.yaml
     pauses:
       - id: pending
+        picture: pvc/demo .spec.storageClassName .spec.resources.requests.storage
         event: {change: created, kind: pvc, name: demo}
         inspect: {command: kubectl get storageclass, shows: WaitForFirstConsumer}
       - id: consumer
+        picture: pod/demo storageclass mounts
         event: {change: created, kind: pod, name: demo}
         claims:
           - {count: persistentvolumes, equals: 0}
@@ -267,6 +278,7 @@ steps:
   # persistent-volumes, "Claims As Volumes" and "Binding".
   - id: mount
     kind: task
+    picture: pod/orders-* pvc/orders-data mounts
     points: 3
     world:
       nodes: 2
@@ -321,7 +333,7 @@ steps:
   # affinity: https://github.com/rancher/local-path-provisioner
   - id: access-modes
     kind: predict
-    scene: cluster
+    picture: nodes pvc/orders-data plain
     form: choice
     needs: [*bound, *one-pod, {object: deploy/orders, path: .status.readyReplicas, equals: 1}]
     experiment:
@@ -342,6 +354,7 @@ steps:
   # persistent-volumes, "Reclaiming" and "Storage Object in Use Protection"; storage-classes, "Reclaim policy".
   - id: reclaim
     kind: walk
+    picture: pvc/orders-data pv plain
     needs: [*bound, {count: pods, selector: app=orders, equals: 2}]
     claims:
       - {output: "kubectl get pv -o jsonpath={.items[*].spec.persistentVolumeReclaimPolicy}", equals: Delete}
@@ -371,6 +384,7 @@ steps:
   # https://kubernetes.io/docs/tasks/administer-cluster/change-pv-reclaim-policy/
   - id: retain
     kind: task
+    picture: pod/orders-* mounts /data/orders.txt
     points: 2
     world:
       nodes: 2
@@ -415,6 +429,7 @@ steps:
   # pkg/controller/volume/persistentvolume/pv_controller.go, syncVolume.
   - id: released
     kind: predict
+    picture: pod/orders-* pv mounts /data/orders.txt
     form: choice
     needs: [*retained, *has-orders, *bound]
     mark: [Released]
@@ -435,6 +450,7 @@ steps:
   # persistent-volumes, "Reserving a PersistentVolume": volumeName and claimRef.
   - id: recover
     kind: task
+    picture: pvc/orders-data pv .spec.claimRef.name
     points: 6
     before:
       - kubectl scale deployment orders --replicas=0
@@ -490,3 +506,4 @@ steps:
 
   - id: summary
     kind: text
+    picture: pvc/orders-data

@@ -20,6 +20,7 @@ world: {nodes: 2, age: 30, objects: [shop.yaml]}
 steps:
   - id: scene
     kind: text
+    picture: pods plain
     claims:
       - {output: kubectl get pods -l app=search, contains: Pending}
       - {output: kubectl get pods -l app=web, contains: Image}
@@ -30,7 +31,7 @@ steps:
   # Events of several objects: pkg/cmd/describe/describe.go in https://github.com/kubernetes/kubectl, v0.36.
   - id: events
     kind: question
-    scene: cluster
+    picture: nodes plain
     form: word
     points: 1
     needs: &pending
@@ -43,8 +44,8 @@ steps:
   # resources, "CPU resource units". debug-pods and https://kubernetes.io/docs/concepts/scheduling-eviction/ for the other causes.
   - id: pending
     kind: task
+    picture: nodes requests
     diagnosis: true
-    scene: cluster
     points: 3
     needs: *pending
     checks:
@@ -80,7 +81,7 @@ steps:
   # images, "ImagePullBackOff": the kubelet keeps trying, with a delay of up to five minutes.
   - id: delete-it
     kind: walk
-    scene: cluster
+    picture: deploy/web images
     needs: &unpulled
       - {object: deploy/web, path: ".spec.template.spec.containers[0].image", equals: "nginx:v1.27"}
       - {output: kubectl get pods -l app=web, contains: Image}
@@ -102,6 +103,7 @@ steps:
   # images, "Specifying imagePullSecrets on a Pod".
   - id: image
     kind: task
+    picture: deploy/web plain
     diagnosis: true
     points: 3
     needs: *unpulled
@@ -138,7 +140,7 @@ steps:
   # lifecycle, "Container restart policy": the delay doubles from 10 seconds up to five minutes.
   - id: previous
     kind: walk
-    scene: cluster
+    picture: pod/db-* containers
     world: {nodes: 2, age: 30}
     run: kubectl create deployment db --image=postgres:16
     then: sleep 5
@@ -156,6 +158,7 @@ steps:
   # https://hub.docker.com/_/postgres, "POSTGRES_PASSWORD" and "POSTGRES_HOST_AUTH_METHOD".
   - id: crash
     kind: task
+    picture: pod/db-* containers
     points: 3
     needs:
       - {output: kubectl logs deployment/db --previous, contains: POSTGRES_PASSWORD}
@@ -192,6 +195,7 @@ steps:
   # https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/ shows OOMKilled with exit code 137.
   - id: killed
     kind: predict
+    picture: deploy/worker plain
     form: choice
     world: &worker {nodes: 2, age: 30, objects: [worker.yaml]}
     mark: [OOMKilled]
@@ -206,6 +210,7 @@ steps:
   # lifecycle, "Termination of Pods": SIGTERM first, then SIGKILL after the grace period. nginx exits with 0 when told to stop.
   - id: memory
     kind: task
+    picture: pod/worker-* containers
     diagnosis: true
     points: 3
     world: *worker
@@ -248,6 +253,7 @@ steps:
   # curl's exit codes: https://curl.se/libcurl/c/libcurl-errors.html
   - id: unreachable
     kind: walk
+    picture: client:request/http://cart svc/cart plain
     world: {nodes: 2, age: 30, objects: [client.yaml, cart.yaml]}
     claims:
       - {output: kubectl exec client -- curl -sS -m 2 cart, contains: Welcome to nginx}
@@ -255,6 +261,7 @@ steps:
     then: sleep 20
     pauses:
       - id: probe
+        picture: svc/cart containers
         event: {change: probe-failed, name: cart-*}
         predict:
           next: [{change: restarted, name: cart-*}, {change: created, kind: pod}, {change: endpoint-removed, name: cart}]
@@ -267,6 +274,7 @@ steps:
   # https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
   - id: not-ready
     kind: task
+    picture: svc/api plain
     diagnosis: true
     points: 3
     world: &api
@@ -309,6 +317,7 @@ steps:
   # debug-service, "Are the Pods working?" and "Is the Service defined correctly?".
   - id: bypass
     kind: task
+    picture: svc/api addresses
     diagnosis: true
     points: 3
     world: *api
@@ -348,7 +357,7 @@ steps:
   # describe node, then the kubelet's log: https://github.com/feiskyer/kubernetes-handbook/blob/master/en/troubleshooting/index.md
   - id: node-down
     kind: walk
-    scene: cluster
+    picture: nodes plain
     world:
       nodes: 2
       age: 30
@@ -361,6 +370,7 @@ steps:
         predict:
           next: [{change: exited, name: web-*}, {change: endpoint-removed, name: web}, {change: created, kind: pod}]
       - id: endpoint
+        picture: svc/web node/node-2 plain .status.phase
         event: {change: endpoint-removed, name: web}
         claims:
           - {lines: kubectl get pods | grep Running, equals: 2}
@@ -368,6 +378,7 @@ steps:
 
   - id: incident
     kind: task
+    picture: billing:deploy/pay billing:svc/pay plain
     diagnosis: true
     points: 8
     world: {nodes: 2, age: 30, objects: [client.yaml, pay.yaml]}

@@ -35,6 +35,7 @@ steps:
 
   - id: deployment
     kind: task
+    picture: deploy/web labels images
     checks:
       - goal: {en: "`web.yaml` is a valid manifest for the Deployment `web`.", zh-Hans: "`web.yaml` 是 Deployment `web` 的有效清单。"}
         when: [&valid {output: kubectl apply -f web.yaml --dry-run=server -o name, contains: deployment.apps/web}]
@@ -82,6 +83,7 @@ steps:
   # types, ServicePort.TargetPort: it defaults to port. Container.Ports: a port is reachable without being listed.
   - id: service
     kind: task
+    picture: svc/web pods labels addresses
     needs:
       - {rolledOut: deploy/web, replicas: 2}
       - {object: deploy/web, path: .spec.template.metadata.labels.app, equals: web}
@@ -185,6 +187,7 @@ steps:
   # declarative, "How to update objects" and "Merge patch calculation".
   - id: apply
     kind: walk
+    picture: deploy/shop .metadata.labels.team
     world: &drifted
       nodes: 1
       age: 10
@@ -209,6 +212,7 @@ steps:
   # help: the exit codes of diff. declarative, "How to create objects": diff uses a server-side dry run.
   - id: diff
     kind: task
+    picture: deploy/shop images
     points: 3
     world: *drifted
     checks:
@@ -232,6 +236,7 @@ steps:
   # init, "Understanding init containers" and "Detailed behavior".
   - id: init
     kind: walk
+    picture: pod/docs containers
     world: {nodes: 1, age: 10, files: [docs.yaml, news.yaml], lines: [kubectl apply -f news.yaml]}
     run: kubectl apply -f docs.yaml
     then: sleep 15
@@ -250,12 +255,14 @@ steps:
         event: {change: started, name: docs}
         inspect: {command: "kubectl get pod docs -o custom-columns=PHASE:.status.phase", shows: Pending}
       - id: nginx
+        picture: pod/docs containers .status.phase
         event: {change: started, name: docs}
         claims: [{object: pod/docs, path: .status.phase, equals: Running}]
 
   # sidecar, "Differences from init containers": an init container passes data through an emptyDir volume.
   - id: add-init
     kind: task
+    picture: pod/news-* mounts /usr/share/nginx/html/index.html
     mark: [emptyDir]
     checks:
       - goal: {en: "news has an init container, defined in `news.yaml`.", zh-Hans: "news 有一个 Init 容器，并且写在 `news.yaml` 中。"}
@@ -291,6 +298,7 @@ steps:
   # printPod in kubernetes/pkg/printers/internalversion/printers.go: READY counts sidecars, but not regular init containers.
   - id: sidecar
     kind: walk
+    picture: pod/report containers .spec.restartPolicy
     world: {nodes: 1, age: 10, files: [report.yaml, orders.yaml]}
     run: kubectl apply -f report.yaml
     then: sleep 25
@@ -318,6 +326,7 @@ steps:
   # tail --help: -F retries.
   - id: add-sidecar
     kind: task
+    picture: pod/orders-* mounts
     checks:
       - goal: {en: "orders has a native sidecar named `logs`.", zh-Hans: "orders 有一个名为 `logs` 的原生 Sidecar。"}
         when: [&native {container: deploy/orders, init: true, name: logs, matches: {restartPolicy: Always}}]
@@ -352,6 +361,7 @@ steps:
   # sidecar, "Jobs with sidecar containers".
   - id: stuck-job
     kind: task
+    picture: job/export plain
     diagnosis: true
     world: {nodes: 1, age: 10, files: [export.yaml], lines: [kubectl apply -f export.yaml, sleep 10]}
     claims: [{output: kubectl logs job/export -c app, contains: exported}]

@@ -27,6 +27,7 @@ steps:
   # using_helm, "Customizing the Chart Before Installing".
   - id: install
     kind: task
+    picture: release/blog deploy/blog
     points: 3
     checks:
       - goal: {en: "The release `blog` uses version 1.0.0 of the chart.", zh-Hans: "Release `blog` 使用 1.0.0 版的 Chart。"}
@@ -59,6 +60,7 @@ steps:
   # advanced, "Storage backends".
   - id: stored
     kind: predict
+    picture: release/blog
     form: choice
     needs: [*first, &once {count: secrets, selector: owner=helm, equals: 1}]
     experiment: kubectl get secrets -l owner=helm
@@ -72,6 +74,7 @@ steps:
   # `helm upgrade --help` for --reuse-values; pkg/action/upgrade.go stores the revision before it applies anything.
   - id: upgrade
     kind: walk
+    picture: release/blog deploy/blog images
     needs: [*first, *two, *once]
     run: helm upgrade blog tutor/webapp --version 1.1.0 --reuse-values
     mark: ["STATUS: deployed"]
@@ -88,6 +91,7 @@ steps:
   # `helm upgrade --help`: --reuse-values and --reset-then-reuse-values.
   - id: lost-values
     kind: predict
+    picture: release/blog deploy/blog plain
     form: number
     needs: [*two, &second {output: helm list -o json, matches: [{name: blog, chart: webapp-1.1.0, revision: "2"}]}]
     experiment:
@@ -101,6 +105,7 @@ steps:
   # using_helm, "'helm upgrade' and 'helm rollback'".
   - id: rollback
     kind: task
+    picture: release/blog deploy/blog plain
     points: 3
     needs: [{output: helm get values blog -o json, matches: {message: Sale}}]
     checks:
@@ -186,6 +191,7 @@ steps:
   # kustomization, "Bases and Overlays".
   - id: overlay
     kind: task
+    picture: deploy/prod-web cm
     points: 4
     world:
       nodes: 1
@@ -254,6 +260,7 @@ steps:
   # kustomization, "configMapGenerator".
   - id: generator
     kind: walk
+    picture: cm deploy/prod-web .spec.template.spec.containers[0].envFrom[0].configMapRef.name plain
     needs:
       - {rolledOut: deploy/prod-web, replicas: 2}
       - *prefixed
@@ -280,6 +287,7 @@ steps:
   # operator; crds, "Method 1: Let helm Do It For You".
   - id: operator
     kind: task
+    picture: operators:release/sites crd operators:pods
     points: 2
     world:
       nodes: 1
@@ -323,6 +331,7 @@ steps:
 
   - id: reconcile
     kind: walk
+    picture: website/docs operators:pods
     needs: [*definition, *running, {count: websites, equals: 0}, {output: cat docs.yaml, contains: "replicas: 1"}]
     run: kubectl apply -f docs.yaml
     then:
@@ -343,6 +352,7 @@ steps:
 
   - id: desired-state
     kind: task
+    picture: website/docs
     points: 4
     needs: [*running, {object: website/docs, path: .spec.replicas, equals: 1}]
     checks:
@@ -373,6 +383,7 @@ steps:
   # crds, "Some caveats (and explanations)".
   - id: uninstall
     kind: predict
+    picture: website/docs crd operators:pods
     form: choice
     needs: [*installed, {object: website/docs}, {object: deploy/docs}]
     experiment:

@@ -21,6 +21,7 @@ steps:
   # kube-scheduler/: the scheduler watches for Pods without a node, and binds each one.
   - id: pending
     kind: question
+    picture: nodes plain
     form: choice
     claims:
       - {object: pod/report, path: .status.phase, equals: Pending}
@@ -35,6 +36,7 @@ steps:
   # https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#how-pods-with-resource-requests-are-scheduled
   - id: full
     kind: predict
+    picture: nodes requests
     form: number
     needs:
       - {object: pod/report, path: .status.phase, equals: Pending}
@@ -50,6 +52,7 @@ steps:
   # kubernetes/kubernetes, pkg/scheduler/scheduler.go, newPodInformer: the scheduler counts every pod that has not terminated.
   - id: retry
     kind: walk
+    picture: nodes requests
     world: fresh
     run: kubectl scale deployment api --replicas=2
     then: sleep 20
@@ -64,11 +67,13 @@ steps:
         claims: [{lines: "kubectl get pods --field-selector spec.nodeName=node-3 -o name", equals: 0}]
         inspect: {command: kubectl describe node node-3 | grep cpu, shows: "0 (0%)"}
       - id: bound
+        picture: nodes requests scores
         event: {change: bound, kind: pod, name: report}
     proves: [{object: pod/report, path: .status.phase, equals: Running}]
 
   - id: requests
     kind: task
+    picture: nodes requests
     points: 2
     world: fresh
     checks:
@@ -104,6 +109,7 @@ steps:
   # kubernetes/kubernetes, pkg/scheduler/schedule_one.go: prioritizeNodes logs the scores at level 10.
   - id: filter-and-score
     kind: predict
+    picture: nodes pod/cache requests scores
     form: choice
     world: {nodes: 3, age: 20, objects: [load.yaml], files: [cache.yaml, db.yaml, web.yaml]}
     claims:
@@ -120,6 +126,7 @@ steps:
   # assign-pod-node/, "nodeSelector" and "Node affinity".
   - id: node-affinity
     kind: task
+    picture: nodes scores .metadata.labels.disk
     points: 2
     world: {nodes: 3, age: 20, objects: [db.yaml], files: [db.yaml, web.yaml]}
     claims: [{object: pod/db, path: .status.phase, equals: Pending}]
@@ -150,6 +157,7 @@ steps:
   # assign-pod-node/, "Node affinity": the meaning of IgnoredDuringExecution.
   - id: scheduled-once
     kind: predict
+    picture: nodes plain .metadata.labels.disk
     form: choice
     before: sleep 10
     needs:
@@ -170,6 +178,7 @@ steps:
   # assign-pod-node/, "Inter-pod affinity and anti-affinity"; topology-spread-constraints/.
   - id: anti-affinity
     kind: predict
+    picture: nodes scores
     form: number
     world: {nodes: 3, age: 20, objects: [web.yaml], files: [web.yaml, trainer.yaml]}
     mark: [topologyKey, Pending]
@@ -181,6 +190,7 @@ steps:
   # taint-and-toleration/, "Concepts".
   - id: taint
     kind: task
+    picture: nodes
     points: 2
     world: {nodes: 3, age: 20, objects: [web.yaml], files: [trainer.yaml]}
     checks:
@@ -208,6 +218,7 @@ steps:
   # taint-and-toleration/: tolerations allow scheduling and do not guarantee it; "Dedicated Nodes".
   - id: toleration
     kind: predict
+    picture: nodes tolerations
     form: number
     needs:
       - {output: *taints, equals: "gpu=true:NoSchedule"}
@@ -225,6 +236,7 @@ steps:
   # kubernetes/kubernetes, pkg/controller/tainteviction; the default tolerations: taint-and-toleration/, "Taint based Evictions".
   - id: no-execute
     kind: walk
+    picture: nodes plain
     world:
       nodes: 3
       age: 20
@@ -236,6 +248,7 @@ steps:
     then: sleep 5
     pauses:
       - id: tainted
+        picture: node/node-3 tolerations
         event: {change: tainted, kind: node, name: node-3}
         predict:
           form: choice
@@ -245,6 +258,7 @@ steps:
               - {id: b, when: [{lines: *leaving, equals: 1}]}
               - {id: c, when: [{lines: *leaving, equals: 2}]}
       - id: evicted
+        picture: node/node-3 tolerations
         event: {change: evicted, kind: pod, name: trainer-*}
         inspect: {command: kubectl describe pods -l app=trainer | grep -A2 Tolerations | tail -3, shows: node.kubernetes.io/not-ready}
       - id: replacement
@@ -252,6 +266,7 @@ steps:
         predict:
           next: [{change: unschedulable, name: web-*}, {change: bound, name: web-*}]
       - id: no-node
+        picture: nodes scores
         event: {change: unschedulable, kind: pod, name: web-*}
     proves:
       - {lines: "kubectl get pods --field-selector spec.nodeName=node-3 -o name", equals: 0}
@@ -261,6 +276,7 @@ steps:
   # pod-priority-preemption/, "PriorityClass": a Pod without a class has priority 0 unless a class is the global default.
   - id: priority
     kind: task
+    picture: nodes priorityclass/critical requests .spec.priority
     points: 2
     world: {nodes: 1, age: 20, objects: [batch.yaml], files: [checkout.yaml]}
     claims: [{output: kubectl describe node node-1, contains: "4 (100%)"}]
@@ -284,6 +300,7 @@ steps:
   # pod-priority-preemption/, "Preemption", "User exposed information" and "Limitations of preemption".
   - id: preemption
     kind: walk
+    picture: nodes requests .spec.priority
     world:
       nodes: 1
       age: 20
@@ -318,6 +335,7 @@ steps:
   # https://kubernetes.io/docs/reference/scheduling/config/#multiple-profiles; resource-bin-packing/.
   - id: profiles
     kind: predict
+    picture: node/node-* requests
     form: choice
     world: kubeadm
     before:
@@ -374,6 +392,7 @@ steps:
   # taint-and-toleration/, "Example Use Cases": dedicated nodes need a taint and a label.
   - id: dedicated
     kind: task
+    picture: nodes .metadata.labels.pci
     points: 6
     world:
       nodes: 4
@@ -469,3 +488,4 @@ steps:
 
   - id: summary
     kind: text
+    picture: nodes .metadata.labels.pci

@@ -28,6 +28,7 @@ steps:
   # observedGeneration: reference/kubernetes-api/workload-resources/replica-set-v1/#ReplicaSetStatus.
   - id: list-watch
     kind: walk
+    picture: deploy/shop
     needs:
       - {object: deployment/shop, path: .spec.replicas, equals: 2}
       - {count: pods, equals: 2}
@@ -47,6 +48,7 @@ steps:
 
   - id: stop
     kind: task
+    picture: component/kube-controller-manager deploy/shop
     points: 2
     needs:
       - {object: deployment/shop, path: .spec.replicas, equals: 3}
@@ -73,7 +75,7 @@ steps:
   # kubernetes/community, contributors/devel/sig-api-machinery/controllers.md: level driven, not edge driven.
   - id: level-triggered
     kind: walk
-    scene: objects
+    picture: component/kube-controller-manager deploy/shop
     needs:
       - {object: deployment/shop, path: .spec.replicas, equals: 10}
       - {count: pods, equals: 3}
@@ -97,6 +99,7 @@ steps:
   # concepts/services-networking/endpoint-slices/; https://kubernetes.io/blog/2025/04/24/endpoints-deprecation/
   - id: endpoints
     kind: predict
+    picture: svc/shop endpointslice/shop-* addresses
     form: choice
     world: fresh
     experiment:
@@ -111,6 +114,7 @@ steps:
 
   - id: fix-the-input
     kind: task
+    picture: svc/shop labels
     points: 2
     world: fresh
     before: kubectl set selector service shop app=store
@@ -137,7 +141,7 @@ steps:
   # concepts/architecture/garbage-collection/#cascading-deletion
   - id: garbage-collection
     kind: walk
-    scene: objects
+    picture: deploy/shop svc/shop
     world: fresh
     run: kubectl delete deployment shop
     then: sleep 5
@@ -148,16 +152,19 @@ steps:
         predict:
           next: [{change: terminating, kind: pod}, {change: deleted, kind: service}, {change: deleted, kind: rs}]
       - id: dependent
+        picture: plain
         event: {change: deleted, kind: rs, name: shop-*}
         claims: [{count: pods, equals: 2}]
         inspect: {command: kubectl describe pods | grep Controlled, shows: ReplicaSet}
       - id: pods
+        picture: pods .metadata.ownerReferences[0].name
         event: {change: terminating, kind: pod, name: shop-*}
     proves: [{count: pods, equals: 0}, {object: service/shop}]
 
   # tasks/administer-cluster/use-cascading-deletion/#set-orphan-deletion-policy
   - id: orphan
     kind: task
+    picture: deploy/shop rs/shop-*
     points: 2
     world: fresh
     checks:
@@ -182,6 +189,7 @@ steps:
   # concepts/overview/working-with-objects/finalizers/; concepts/storage/persistent-volumes/#storage-object-in-use-protection
   - id: finalizers
     kind: predict
+    picture: cm/ledger .metadata.deletionTimestamp
     form: choice
     world:
       nodes: 1
@@ -202,6 +210,7 @@ steps:
 
   - id: remove-finalizer
     kind: task
+    picture: cm/ledger
     points: 2
     needs: [{object: configmap/ledger, path: .metadata.deletionTimestamp}]
     checks:
@@ -224,6 +233,7 @@ steps:
   # kubernetes/kubernetes, pkg/controller/namespace (deletion) and pkg/controller/serviceaccount.
   - id: namespaces
     kind: predict
+    picture: component/kube-controller-manager ns/old ns/new
     form: choice
     world: {nodes: 1, age: 20, lines: [kubectl create namespace old]}
     mark: [Terminating]
@@ -242,6 +252,7 @@ steps:
   # concepts/architecture/leases/#leader-election; the --leader-elect-* flags of kube-controller-manager.
   - id: leader-election
     kind: task
+    picture: kube-system:pod/kube-controller-manager-* kube-system:lease/kube-controller-manager
     points: 2
     world: ha
     claims:
@@ -269,7 +280,7 @@ steps:
 
   - id: failover
     kind: walk
-    scene: cluster
+    picture: component/kube-controller-manager deploy/shop
     world: ha
     before:
       - kubectl create deployment shop --image=nginx:1.27 --replicas=2
@@ -279,11 +290,13 @@ steps:
     then: sleep 30
     pauses:
       - id: waiting
+        picture: kube-system:lease/kube-controller-manager deploy/shop .spec.holderIdentity
         event: {change: scaled, kind: deployment, name: shop}
         claims: [{object: *lease, path: .spec.holderIdentity, contains: cp-1_}]
         predict:
           next: [{change: scaled, kind: rs}, {change: leader, by: kube-controller-manager}]
       - id: elected
+        picture: component/kube-controller-manager kube-system:lease/kube-controller-manager .spec.holderIdentity
         event: {change: leader, by: kube-controller-manager}
         inspect: {command: kubectl -n kube-system describe lease kube-controller-manager | grep -A5 Spec, shows: cp-2_}
       - id: working
@@ -293,6 +306,7 @@ steps:
   # kubernetes/client-go, tools/leaderelection; OnStoppedLeading in cmd/kube-controller-manager/app/controllermanager.go.
   - id: lost-lease
     kind: predict
+    picture: component/kube-apiserver kube-system:pod/kube-controller-manager-* containers
     form: choice
     world: kubeadm
     mark: [leaderelection lost]
@@ -311,7 +325,7 @@ steps:
   # reference/command-line-tools-reference/kube-controller-manager/; tasks/configure-pod-container/static-pod/
   - id: flags
     kind: task
-    scene: cluster
+    picture: component/kube-controller-manager kube-system:lease/kube-controller-manager .spec.leaseDurationSeconds
     points: 3
     world: kubeadm
     checks:
@@ -356,6 +370,7 @@ steps:
   # kubernetes/kubernetes, pkg/controller/namespace/deletion/status_condition_utils.go.
   - id: stuck-namespace
     kind: task
+    picture: ns plain
     diagnosis: true
     points: 6
     world:
@@ -396,3 +411,4 @@ steps:
 
   - id: summary
     kind: text
+    scene: cluster

@@ -22,6 +22,7 @@ steps:
   # https://kubernetes.io/docs/concepts/architecture/#etcd; operating, "Securing etcd clusters".
   - id: keys
     kind: text
+    picture: etcd
     mark: [db-login]
     claims:
       - {output: etcdctl get /registry/configmaps/default/settings --keys-only, contains: settings}
@@ -30,6 +31,7 @@ steps:
   # unencrypted by default. kube-apiserver --storage-media-type defaults to protobuf.
   - id: secret
     kind: question
+    picture: component/kube-apiserver etcd
     form: word
     points: 2
     before: [stop kube-apiserver]
@@ -42,6 +44,7 @@ steps:
   # pkg/storage/etcd3/store.go; clients treat it as opaque (API concepts, "Resource versions").
   - id: revision
     kind: walk
+    picture: etcd
     world: fresh
     run: kubectl create configmap color
     then:
@@ -68,7 +71,7 @@ steps:
   # etcd/learning/api_guarantees/, "Watch APIs": ordered, reliable and resumable.
   - id: watch
     kind: walk
-    scene: objects
+    picture: etcd//registry/pods/default/ deploy/web
     world:
       nodes: 1
       age: 13
@@ -103,6 +106,7 @@ steps:
   # etcd/dev-guide/interacting_v3/, "Read past version of keys".
   - id: history
     kind: task
+    picture: cm/release etcd//registry/configmaps/default/release
     points: 3
     before:
       - kubectl create configmap release --from-literal=tag=v41-7f3a
@@ -139,6 +143,7 @@ steps:
   # https://kubernetes.io/docs/reference/using-api/api-concepts/#410-gone-responses
   - id: compaction
     kind: predict
+    picture: etcd plain
     form: choice
     before:
       - etcdctl put /demo/color red
@@ -160,6 +165,7 @@ steps:
   # etcd/learning/api/, "Transaction". GuaranteedUpdate in k8s.io/apiserver compares ModRevision.
   - id: transaction
     kind: predict
+    picture: etcd plain
     form: choice
     needs:
       - {output: etcdctl get /demo/color --print-value-only, equals: green}
@@ -182,6 +188,7 @@ steps:
   # pkg/storage/etcd3/lease_manager.go. https://kubernetes.io/docs/concepts/architecture/leases/
   - id: lease
     kind: task
+    picture: etcd plain
     points: 2
     checks:
       - goal: {en: "`/demo/worker` is attached to a 60-second lease.", zh-Hans: "`/demo/worker` 已绑定 60 秒的租约。"}
@@ -215,6 +222,7 @@ steps:
   # the etcd leader?"; https://raft.github.io/raft.pdf, section 5.
   - id: members
     kind: text
+    picture: etcd plain
     world: ha
     before:
       - export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
@@ -231,6 +239,7 @@ steps:
   # etcdctl/README.md, MOVE-LEADER.
   - id: election
     kind: walk
+    picture: etcd plain
     needs:
       - {lines: etcdctl endpoint health | grep 'is healthy', equals: 3}
       - {output: "etcdctl endpoint status | grep 56.13 | cut -d, -f9", contains: "true"}
@@ -251,12 +260,14 @@ steps:
         event: {change: leader, by: etcd}
         inspect: {command: kubectl logs -n kube-system etcd-cp-1 --tail=5 | jq -r .msg, shows: became candidate}
       - id: written
+        picture: etcd
         event: {change: created, kind: configmap, name: first}
 
   # etcd/op-guide/failures/, "Majority failure"; operating, "Prerequisites": pods that are already
   # scheduled may keep running, and no new ones can be scheduled.
   - id: quorum
     kind: walk
+    picture: etcd svc/web plain
     needs:
       - {lines: etcdctl endpoint health 2>/dev/null | grep 'is healthy', equals: 2}
       - &serving {output: on node-1 curl -sI 10.96.0.80, contains: 200 OK}
@@ -269,6 +280,7 @@ steps:
       - kubectl create configmap third
     pauses:
       - id: lost
+        picture: etcd plain
         event: {change: leader-lost, by: etcd}
         claims:
           - {output: etcdctl put probe 1, contains: deadline exceeded}
@@ -284,12 +296,14 @@ steps:
         event: {change: leader, by: etcd}
         inspect: {command: etcdctl endpoint health, shows: is healthy}
       - id: written
+        picture: etcd
         event: {change: created, kind: configmap, name: third}
 
   # etcd/op-guide/runtime-configuration/; etcd/faq/, "Should I add a member before removing an
   # unhealthy member?"; operating, "Replacing a failed etcd member".
   - id: recover
     kind: task
+    picture: etcd plain
     before: [stop etcd@cp-2]
     needs:
       - {lines: etcdctl member list, equals: 3}
@@ -328,6 +342,7 @@ steps:
   # etcd/faq/, "What is failure tolerance?" and "What is maximum cluster size?".
   - id: four-members
     kind: question
+    picture: etcd plain
     form: number
     answer: {known: 1}
     wrong: [2, 3]
@@ -335,6 +350,7 @@ steps:
   # operating, "Backing up an etcd cluster".
   - id: backup
     kind: task
+    picture: etcd
     points: 3
     world: kubeadm
     before:
@@ -374,6 +390,7 @@ steps:
   # and "Restoring with revision bump" recommend --bump-revision and --mark-compacted for Kubernetes.
   - id: restore
     kind: task
+    picture: etcd ns shop:secret/payment shop:deploy/shop plain
     points: 5
     before: [kubectl delete namespace shop, sleep 15]
     needs:
@@ -427,3 +444,4 @@ steps:
 
   - id: summary
     kind: text
+    picture: etcd

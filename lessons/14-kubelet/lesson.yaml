@@ -20,6 +20,7 @@ steps:
   # /concepts/containers/cri/ and /tasks/debug/debug-cluster/crictl/
   - id: scene
     kind: text
+    picture: component/kubelet component/containerd pod/web containers images
     mark: [nginx]
     claims:
       - {object: pod/web, path: .spec.nodeName, equals: node-1}
@@ -28,6 +29,7 @@ steps:
   # /concepts/workloads/pods/pod-lifecycle/#restart-policy: 10 s, 20 s, 40 s and so on, up to five minutes.
   - id: restart
     kind: task
+    picture: pod/web containers addresses
     points: 2
     mark: [web]
     checks:
@@ -60,6 +62,7 @@ steps:
   # The same page, #condition: Ready is Unknown when the node controller has not heard from the node.
   - id: kubelet-down
     kind: walk
+    picture: component/kubelet component/containerd nodes containers
     world: fresh
     mark: [nginx]
     run: on node-1 systemctl stop kubelet
@@ -84,6 +87,7 @@ steps:
   # /tasks/configure-pod-container/static-pod/; the feature gate PreventStaticPodAPIReferences is on by default as of 1.34.
   - id: static-pod
     kind: task
+    picture: nodes
     points: 2
     world: fresh
     before: on node-1 mkdir -p /etc/kubernetes/manifests
@@ -113,6 +117,7 @@ steps:
 
   - id: mirror-pod
     kind: predict
+    picture: pod/status-page-node-1 containers
     form: choice
     before: kubectl delete pod status-page --ignore-not-found
     mark: [status-page-node-1]
@@ -140,6 +145,7 @@ steps:
   # pod-qos, "Criteria", covers pod-level resources, which are on by default as of 1.34.
   - id: qos
     kind: predict
+    picture: pods .spec.containers[0].resources.requests.cpu .spec.containers[0].resources.limits.cpu .spec.containers[0].resources.requests.memory .spec.containers[0].resources.limits.memory .status.qosClass
     form: choice
     world: fresh
     mark: [Burstable]
@@ -159,6 +165,7 @@ steps:
   # /concepts/scheduling-eviction/node-pressure-eviction/#node-out-of-memory-behavior
   - id: guaranteed
     kind: task
+    picture: pod/api-* .spec.containers[0].resources.requests.cpu .spec.containers[0].resources.limits.cpu .spec.containers[0].resources.requests.memory .spec.containers[0].resources.limits.memory .status.qosClass
     points: 2
     mark: [Guaranteed]
     needs:
@@ -198,6 +205,7 @@ steps:
   # /concepts/configuration/manage-resources-containers/#requests-and-limits
   - id: limits
     kind: walk
+    picture: pod/report-* containers .spec.containers[0].resources.limits.memory
     run: kubectl apply -f report.yaml
     then: sleep 20
     pauses:
@@ -217,6 +225,7 @@ steps:
             - {change: restarted, name: report-*}
             - {change: created, kind: pod}
       - id: restarted
+        picture: pod/report-* plain .spec.containers[0].resources.limits.memory
         event: {change: restarted, name: report-*}
         inspect: {command: kubectl describe pod -l app=report | grep -A2 'Last State', shows: OOMKilled}
       - id: back-off
@@ -224,6 +233,7 @@ steps:
 
   - id: fix-oom
     kind: task
+    picture: pod/report-* containers memory
     points: 3
     mark: [report-]
     needs:
@@ -267,6 +277,7 @@ steps:
   # /tasks/configure-pod-container/quality-service-pod/: a resize that would change the QoS class is rejected.
   - id: resize
     kind: task
+    picture: pod/search .spec.containers[0].resources.requests.cpu .spec.containers[0].resources.limits.cpu .status.qosClass
     points: 2
     world: {nodes: 1, age: 20, objects: [search.yaml], files: [search.yaml]}
     mark: ["50000"]
@@ -312,6 +323,7 @@ steps:
   # pkg/kubelet/eviction/defaults_linux.go; `kubelet --help` gives 110 for --max-pods.
   - id: allocatable
     kind: task
+    picture: nodes .status.capacity.memory .status.allocatable.memory
     points: 3
     world: &reserved
       nodes: 1
@@ -359,6 +371,7 @@ steps:
   # See rankMemoryPressure in pkg/kubelet/eviction/helpers.go.
   - id: eviction
     kind: walk
+    picture: nodes memory
     world:
       <<: *reserved
       objects: [tenants.yaml]
@@ -366,6 +379,7 @@ steps:
     then: sleep 20
     pauses:
       - id: started
+        picture: nodes requests
         event: {change: started, name: batch}
         predict:
           next:
@@ -392,6 +406,7 @@ steps:
   # /concepts/workloads/pods/pod-lifecycle/#pod-garbage-collection
   - id: pressure
     kind: task
+    picture: nodes .status.phase
     points: 1
     mark: [memory-pressure]
     needs:
@@ -431,6 +446,7 @@ steps:
   # #pod-termination-flow: the endpoints of a terminating pod are marked not ready while it shuts down.
   - id: termination
     kind: walk
+    picture: svc/shop containers
     world:
       nodes: 1
       age: 20
@@ -446,6 +462,7 @@ steps:
             - {change: exited, name: stubborn}
             - {change: endpoint-removed, name: shop}
       - id: removed
+        picture: svc/shop plain
         event: {change: endpoint-removed, name: shop}
         inspect: {command: on node-1 crictl ps, shows: main}
       - id: no-traffic
@@ -465,6 +482,7 @@ steps:
   # /concepts/containers/container-lifecycle-hooks/#hook-handler-execution: the grace period covers the hook and the shutdown.
   - id: graceful
     kind: task
+    picture: deploy/worker
     points: 6
     world: fresh
     before: kubectl apply -f worker.yaml

@@ -76,6 +76,7 @@ steps:
   # APIService: https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/apiserver-aggregation/
   - id: metrics-server
     kind: walk
+    picture: apiservice/v1beta1.metrics.k8s.io kube-system:svc/metrics-server kube-system:pod/metrics-server-*
     mark: [node-1]
     needs:
       - {object: "kube-system:deploy/metrics-server", exists: false}
@@ -96,6 +97,7 @@ steps:
 
   - id: containers
     kind: question
+    picture: pod/search-* metrics
     form: word
     points: 1
     mark: [indexer]
@@ -108,6 +110,7 @@ steps:
   # pipeline: the Metrics API has nodes and pods.
   - id: levels
     kind: question
+    picture: svc/search labels
     form: number
     points: 2
     mark: [600m]
@@ -118,6 +121,7 @@ steps:
   # pipeline: metrics-server gets the nodes from the API server and queries each kubelet.
   - id: polling
     kind: walk
+    picture: component/kubelet nodes kube-system:pod/metrics-server-* metrics
     needs:
       - {output: "kubectl get pods -n kube-system -o wide | grep metrics-server", contains: node-2}
     run: on node-1 systemctl stop kubelet
@@ -144,6 +148,7 @@ steps:
   # https://prometheus.io/docs/guides/node-exporter/
   - id: beyond
     kind: question
+    picture: deploy/search
     form: choice
     answer: {known: c}
     wrong: [a, b]
@@ -152,7 +157,7 @@ steps:
   # --cpu: pkg/cmd/autoscale/autoscale.go in https://github.com/kubernetes/kubectl, v0.34. A bare number means millicores.
   - id: autoscale
     kind: task
-    scene: objects
+    picture: hpa/shop deploy/shop
     points: 2
     before: [kubectl delete deployment search, kubectl apply -f shop.yaml]
     checks:
@@ -191,7 +196,7 @@ steps:
   # hpa: utilization is undefined if a container has no request for the resource.
   - id: requests
     kind: task
-    scene: objects
+    picture: hpa/shop requests
     points: 2
     before: sleep 30
     mark: [missing request, 0%/50%]
@@ -224,14 +229,14 @@ steps:
   # hpa: #algorithm-details, with a default tolerance of 0.1.
   - id: formula
     kind: question
-    scene: objects
+    picture: hpa/shop requests
     form: number
     answer: {known: 3}
     wrong: [2]
 
   - id: load
     kind: walk
-    scene: objects
+    picture: hpa/shop requests metrics
     mark: [" 50% |"]
     needs:
       - {object: hpa/shop, path: ".status.currentMetrics[0].resource.current.averageUtilization"}
@@ -240,10 +245,12 @@ steps:
     then: sleep 75
     pauses:
       - id: visitors
+        picture: pod/visitors svc/shop metrics
         event: {change: ready, name: visitors}
         predict:
           next: [{change: created, kind: pod, name: shop-*}, {change: updated, kind: deployment}, {change: scaled, kind: deployment}]
       - id: scaled
+        picture: deploy/shop requests
         event: {change: scaled, kind: deployment}
         inspect: {command: kubectl top pods, shows: CPU(cores)}
       - id: ready
@@ -263,7 +270,7 @@ steps:
   # hpa: #default-behavior, a scale-down stabilization window of 300 seconds.
   - id: scale-down
     kind: walk
-    scene: objects
+    picture: hpa/shop metrics
     mark: ["3 |"]
     needs:
       - {object: pod/visitors}
@@ -293,7 +300,7 @@ steps:
   # hpa: #container-resource-metrics, stable since 1.30.
   - id: sidecar
     kind: task
-    scene: objects
+    picture: hpa/search metrics
     points: 6
     world:
       nodes: 2

@@ -287,7 +287,7 @@ steps:
   # overview; https://cloud.google.com/sdk/gcloud/reference/container/clusters/create (--num-nodes is per zone).
   - id: create
     kind: task
-    picture: node/gke-shop-*
+    picture: component/kube-apiserver node/gke-shop-*
     points: 2
     world: gke
     before:

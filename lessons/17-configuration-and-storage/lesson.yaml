@@ -354,7 +354,7 @@ steps:
   # persistent-volumes, "Reclaiming" and "Storage Object in Use Protection"; storage-classes, "Reclaim policy".
   - id: reclaim
     kind: walk
-    picture: pvc/orders-data pv plain
+    picture: pvc/orders-data pv
     needs: [*bound, {count: pods, selector: app=orders, equals: 2}]
     claims:
       - {output: "kubectl get pv -o jsonpath={.items[*].spec.persistentVolumeReclaimPolicy}", equals: Delete}

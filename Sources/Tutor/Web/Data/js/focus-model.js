@@ -79,7 +79,9 @@ class FocusModel {
     node.isStateChanged = node.card.state !== old.state || node.card.health !== old.health;
     node.changedFacts = (node.card.facts || []).filter((fact) => {
       const peers = (old.facts || []).filter(({ label, isTag }) => label === fact.label && isTag === fact.isTag);
-      return peers.length > 0 && !peers.some(({ text, tone }) => text === fact.text && tone === fact.tone);
+      // A label that is compared with another selector has not changed.
+      const isSame = peers.some(({ text, tone }) => text === fact.text && (fact.isTag || tone === fact.tone));
+      return peers.length > 0 && !isSame;
     });
     if (node.isStateChanged || node.changedFacts.length > 0) node.mark = "changed";
   }

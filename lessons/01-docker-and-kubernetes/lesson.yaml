@@ -32,6 +32,7 @@ steps:
   # https://docs.docker.com/get-started/docker-overview/#images. The default tag: https://docs.docker.com/reference/cli/docker/image/tag/
   - id: image-and-container
     kind: predict
+    picture: image/shop/web:1 host/workstation
     form: number
     needs:
       - {lines: "docker ps -aq", equals: 0}
@@ -43,6 +44,7 @@ steps:
   # https://docs.docker.com/engine/network/port-publishing/
   - id: run
     kind: task
+    picture: image/shop/web:1 host/workstation
     needs:
       - {lines: "docker images -q shop/web:1", equals: 1}
       - {lines: "docker ps -aq", equals: 0}
@@ -115,6 +117,7 @@ steps:
   # The setup replaces the learner's containers with one named web.
   - id: own-layer
     kind: predict
+    picture: container/web layers
     form: choice
     before: [docker rm -f $(docker ps -aq), docker run -d --name web -p 8080:80 shop/web:1]
     claims:
@@ -141,6 +144,8 @@ steps:
   # https://docs.docker.com/engine/network/drivers/bridge/#differences-between-user-defined-bridges-and-the-default-bridge
   - id: talking-without
     kind: predict
+    scene: docker
+    picture: network/shop
     form: choice
     before: [docker pull -q hashicorp/http-echo:1.0, docker pull -q busybox:1.36, docker pull -q redis:7]
     needs:
@@ -163,6 +168,7 @@ steps:
   # https://docs.docker.com/compose/intro/features-uses/
   - id: compose
     kind: task
+    picture: container/shop-*
     needs:
       - {lines: "docker images -q shop/web:1", equals: 1}
       - {lines: "docker compose ps -aq", equals: 0}
@@ -196,6 +202,7 @@ steps:
   # https://docs.docker.com/engine/containers/start-containers-automatically/
   - id: crash
     kind: walk
+    picture: host/workstation
     # The earlier containers would crowd the picture.
     before: [docker rm -f web catalog client, docker update --restart always shop-db-1]
     needs:
@@ -226,6 +233,7 @@ steps:
   # https://docs.docker.com/engine/swarm/key-concepts/
   - id: many-machines
     kind: predict
+    picture: host/server-*
     form: choice
     before: docker -H ssh://server-1 run -d --name catalog --restart always hashicorp/http-echo:1.0 -text=hats
     claims:
@@ -244,6 +252,7 @@ steps:
   - id: cluster
     kind: task
     scene: cluster
+    picture: nodes
     points: 2
     claims:
       - {count: nodes, equals: 3}
@@ -277,7 +286,8 @@ steps:
   # A port on every node: https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport
   - id: wished-state
     kind: task
-    scene: objects
+    scene: cluster
+    picture: nodes
     before:
       - kubectl delete pods --all
       - docker build -q -t registry.example.com/shop/web:1 .
@@ -331,6 +341,7 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy
   - id: same-crash
     kind: walk
+    picture: deploy/web containers
     needs:
       - {object: deployment/web, path: .status.readyReplicas, equals: 2}
       - {output: "kubectl get pods -l app=web -o jsonpath={.items[*].status.containerStatuses[0].restartCount}", equals: 0 0}
@@ -350,6 +361,7 @@ steps:
   # The label tells the original pod from its replacement.
   - id: delete-pod
     kind: task
+    picture: deploy/cart
     points: 2
     before: kubectl label pods -l app=cart original=true --overwrite
     needs:
@@ -386,6 +398,7 @@ steps:
   # https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions
   - id: same-plug
     kind: walk
+    picture: nodes
     needs:
       - {count: deployments, equals: 6}
       - {object: deployment/web, path: .status.readyReplicas, equals: 2}
@@ -422,6 +435,7 @@ steps:
   # https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/
   - id: what-it-does
     kind: task
+    picture: svc/catalog addresses
     before: [plug node-2, sleep 60]
     needs:
       - {object: deployment/catalog, path: .spec.replicas, equals: 1}
@@ -457,6 +471,7 @@ steps:
   # produced from docker build will work with all CRI implementations": https://kubernetes.io/blog/2022/02/17/dockershim-faq/
   - id: who-runs-it
     kind: predict
+    picture: image/registry.example.com/shop/web:1 deploy/web images
     form: choice
     experiment: kubectl describe nodes | grep 'Runtime Version'
     answer:
@@ -471,6 +486,7 @@ steps:
   # (donated in July 2015, formally accepted on 2016-03-10).
   - id: when-not
     kind: question
+    picture: nodes
     form: choice
     answer: {known: a}
     wrong: [b, c]
@@ -478,7 +494,7 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment
   - id: rolling-update
     kind: walk
-    scene: objects
+    picture: deploy/web images
     before:
       - "echo '<h1>Hat shop: SALE</h1>' > index.html"
       - docker build -q -t registry.example.com/shop/web:2 .
@@ -508,8 +524,8 @@ steps:
   # Since 1.36, kubectl warns when it rolls back an object that was applied: kubectl pkg/cmd/rollout/rollout_undo.go.
   - id: repair
     kind: task
+    picture: deploy/web plain
     diagnosis: true
-    scene: objects
     before: [kubectl set image deployment/web web=registry.example.com/shop/web:3, sleep 60]
     needs:
       - {count: deployments, equals: 6}
@@ -569,9 +585,11 @@ steps:
   # "Will my existing container images still work?": https://kubernetes.io/blog/2022/02/17/dockershim-faq/
   - id: interview
     kind: question
+    picture: nodes
     form: choice
     answer: {known: b}
     wrong: [a, c]
 
   - id: summary
     kind: text
+    picture: nodes

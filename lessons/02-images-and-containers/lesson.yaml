@@ -85,6 +85,7 @@ steps:
   # https://docs.docker.com/engine/containers/run/#commands-and-arguments
   - id: start
     kind: task
+    picture: host/workstation
     points: 2
     before: docker pull -q alpine:3.20
     checks:
@@ -115,6 +116,7 @@ steps:
   # Docker Desktop runs a Linux VM: https://docs.docker.com/desktop/features/vmm/
   - id: kernel
     kind: predict
+    picture: host/workstation
     form: choice
     before: [docker rm -f box, docker run -d --name box alpine:3.20 sleep 86400]
     claims:
@@ -131,6 +133,7 @@ steps:
   # https://man7.org/linux/man-pages/man7/namespaces.7.html and https://docs.docker.com/engine/security/#kernel-namespaces
   - id: namespaces
     kind: predict
+    picture: host/workstation
     form: choice
     needs:
       - {output: docker exec box ps, contains: sleep 86400}
@@ -148,6 +151,7 @@ steps:
   # https://docs.docker.com/engine/containers/resource_constraints/ and https://docs.kernel.org/admin-guide/cgroup-v2.html#memory
   - id: cgroups
     kind: task
+    picture: host/workstation
     points: 2
     before: docker pull -q redis:7
     checks:
@@ -184,6 +188,7 @@ steps:
   # https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#requests-and-limits
   - id: out-of-memory
     kind: predict
+    picture: host/workstation
     form: choice
     before: docker rm -f leak
     experiment:
@@ -202,6 +207,7 @@ steps:
   # https://docs.docker.com/engine/storage/drivers/#images-and-layers and https://docs.docker.com/build/concepts/context/
   - id: layers
     kind: task
+    picture: image/orders:1
     points: 2
     before: [cd ~, docker rm -f leak, docker pull -q python:3.12-slim]
     mark: [pip install]
@@ -232,11 +238,13 @@ steps:
   # A deletion is a whiteout entry in a later layer: https://github.com/opencontainers/image-spec/blob/main/layer.md#whiteouts
   - id: deleted-file
     kind: walk
+    picture: image/cleanup
     before: cd ~
     run: docker build -q -t cleanup cleanup
     pauses:
       - id: download
         event: {change: layer-built, name: RUN dd*}
+        picture: layers
         predict:
           form: choice
           answer:
@@ -245,6 +253,7 @@ steps:
               - {id: b, when: [{output: *size, atLeast: 15}]}
       - id: delete
         event: {change: layer-built, name: RUN rm*}
+        picture: layers
         predict:
           form: choice
           answer:
@@ -258,6 +267,7 @@ steps:
   # https://docs.docker.com/build/cache/invalidation/
   - id: cache
     kind: walk
+    picture: image/orders:1 image/orders:2
     before: cd ~
     needs:
       - {output: "sed -n 3p orders/Dockerfile", equals: COPY . .}
@@ -266,16 +276,20 @@ steps:
     pauses:
       - id: workdir
         event: {change: layer-cached, name: WORKDIR*}
+        picture: layers
         predict: {next: [{change: layer-built, name: COPY*}, {change: layer-cached, name: COPY*}]}
       - id: copy
         event: {change: layer-built, name: COPY*}
+        picture: layers
         predict: {next: [{change: layer-cached, name: RUN*}, {change: layer-built, name: RUN*}]}
       - id: install
         event: {change: layer-built, name: RUN*}
+        picture: layers
 
   # https://docs.docker.com/build/cache/optimize/#order-your-layers
   - id: cache-order
     kind: task
+    picture: image/orders:*
     before: cd ~
     checks:
       - goal: {en: "A change to app.py reaches the image without rerunning `pip install`.", zh-Hans: "app.py 的改动能进入镜像，且不会重新执行 `pip install`。"}
@@ -312,6 +326,7 @@ steps:
   # https://docs.docker.com/reference/dockerfile/#add and https://docs.docker.com/build/building/best-practices/#add-or-copy
   - id: copy-or-add
     kind: predict
+    picture: image/theme
     form: choice
     before: [cd ~, tar czf theme/theme.tar.gz -C theme style.css]
     experiment:
@@ -329,6 +344,7 @@ steps:
   # https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/
   - id: cmd
     kind: predict
+    picture: image/greet
     form: choice
     before: [cd ~, docker build -q -t greet greet]
     experiment: [docker run --rm greet, docker run --rm greet ls]
@@ -345,6 +361,7 @@ steps:
   # https://docs.docker.com/reference/dockerfile/#shell-and-exec-form and https://docs.docker.com/reference/build-checks/json-args-recommended/
   - id: entrypoint
     kind: task
+    picture: image/price
     before: [cd ~, docker build -q -t price price]
     claims:
       - {output: docker run --rm price scarf, contains: not found}
@@ -388,6 +405,7 @@ steps:
   # https://docs.docker.com/reference/cli/docker/container/run/
   - id: writable-layer
     kind: walk
+    picture: container/box layers
     before: docker rm -f box cache
     run: docker create --name box alpine:3.20 sleep 86400
     then:
@@ -410,6 +428,7 @@ steps:
               - {id: c, when: [{output: *code, equals: "137"}]}
       - id: exited
         event: {change: exited, name: box}
+        picture: container/box
         predict:
           form: choice
           answer:
@@ -424,6 +443,7 @@ steps:
   # Restart policies react to an exit: https://docs.docker.com/engine/containers/start-containers-automatically/
   - id: health
     kind: walk
+    picture: container/worker
     before: docker rm -f box worker
     run: docker run -d --name worker --restart always --health-cmd false --health-retries 1 alpine:3.20 sleep 75
     then: sleep 80
@@ -440,6 +460,7 @@ steps:
   # https://docs.docker.com/engine/storage/volumes/ and https://docs.docker.com/engine/storage/bind-mounts/
   - id: volumes
     kind: task
+    picture: volume/shop-data
     before: docker rm -f box worker
     checks:
       - goal: {en: "A volume named shop-data exists.", zh-Hans: "数据卷 shop-data 已创建。"}
@@ -475,6 +496,7 @@ steps:
   # https://docs.docker.com/build/building/multi-stage/
   - id: multi-stage
     kind: predict
+    picture: image/report image/node:22
     form: choice
     before: [cd ~, docker pull -q node:22]
     experiment:
@@ -493,6 +515,7 @@ steps:
   # https://docs.docker.com/build/building/best-practices/#use-multi-stage-builds and https://hub.docker.com/_/nginx
   - id: shrink
     kind: task
+    picture: image/site:*
     points: 6
     before: [cd ~, docker pull -q python:3.12, docker pull -q nginx:1.27-alpine, docker build -q -t site:1 site]
     claims:
@@ -558,3 +581,4 @@ steps:
 
   - id: summary
     kind: text
+    picture: image/site:*

@@ -29,6 +29,7 @@ steps:
   # Defaults: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy.
   - id: journey
     kind: walk
+    picture: deploy/web
     needs:
       - {object: deployment/web, exists: false}
       - {not: [{output: map cluster, contains: ✗}]}
@@ -36,18 +37,21 @@ steps:
     pauses:
       - id: stored
         event: {change: created, kind: deployment, name: web}
+        picture: etcd/deployments
         claims:
           - {count: rs, equals: 0}
           - {count: pods, equals: 0}
         inspect: {command: kubectl get deployment web -o yaml | grep -A4 strategy, shows: RollingUpdate}
       - id: replicaset
         event: {change: created, kind: rs, name: web-*}
+        picture: deploy/web etcd/deployments
         claims:
           - {count: pods, equals: 0}
         predict:
           next: [{change: started, kind: pod}, {change: bound}, {change: created, kind: pod}]
       - id: pod
         event: {change: created, kind: pod, name: web-*}
+        scene: cluster
         claims:
           - {count: pods, owner: none, equals: 0}
           - {lines: "kubectl get pods --field-selector spec.nodeName= -o name", equals: 1}
@@ -55,21 +59,25 @@ steps:
           next: [{change: bound, by: kube-scheduler}, {change: bound, by: kubelet}, {change: bound, by: replicaset-controller}]
       - id: bound
         event: {change: bound, kind: pod, name: web-*}
+        scene: cluster
         claims:
           - {lines: "kubectl get pods --field-selector spec.nodeName= -o name", equals: 0}
           - {lines: "kubectl get pods --field-selector status.phase=Running -o name", equals: 0}
         inspect: {command: kubectl get events, shows: Created pod}
       - id: running
         event: {change: started, kind: pod, name: web-*}
+        scene: cluster
         inspect: {command: kubectl get pods -o wide, shows: "10.244."}
       - id: counted
         event: {change: available, kind: deployment, name: web}
+        picture: deploy/web .status.readyReplicas
     proves:
       - {lines: "kubectl get pods -l app=web --field-selector status.phase=Running -o name", equals: 1}
 
   # https://kubernetes.io/docs/concepts/overview/working-with-objects/#object-spec-and-status.
   - id: reconcile
     kind: task
+    picture: deploy/web .status.readyReplicas
     points: 2
     needs:
       - {object: deployment/web, path: .spec.replicas, equals: 1}
@@ -118,6 +126,7 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/pods/#pod-networking. A dual-stack pod has one address per IP family.
   - id: pod
     kind: predict
+    picture: pod/pair containers addresses
     form: number
     mark: ["- name:"]
     needs:
@@ -136,6 +145,7 @@ steps:
   # https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes.
   - id: list-watch
     kind: task
+    picture: pod/brief etcd//registry/pods/default/brief
     points: 1
     world: fresh
     before:
@@ -224,6 +234,7 @@ steps:
   # Quorum: https://etcd.io/docs/v3.5/faq/#what-is-failure-tolerance.
   - id: etcd
     kind: task
+    picture: deploy/web
     points: 2
     world: fresh
     before: [kubectl apply -f web.yaml, stop etcd]
@@ -255,6 +266,7 @@ steps:
   # components, kube-controller-manager.
   - id: controllers
     kind: predict
+    picture: component/kube-controller-manager deploy/web
     form: number
     world: fresh
     mark: [Running]
@@ -274,6 +286,7 @@ steps:
   # https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/: --leader-elect-lease-duration, 15s.
   - id: late
     kind: walk
+    picture: component/kube-controller-manager deploy/web deploy/late
     needs:
       - {count: pods, selector: app=web, equals: 2}
       - {object: deployment/web, path: .spec.replicas, equals: 3}
@@ -305,6 +318,7 @@ steps:
   # https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/: filtering, scoring and binding.
   - id: scheduler
     kind: task
+    picture: component/kube-scheduler nodes plain
     points: 2
     world: fresh
     mark: [<none>]
@@ -346,6 +360,7 @@ steps:
   # with OutOfcpu or OutOfmemory if the node lacks the resources.
   - id: who-decides
     kind: predict
+    picture: component/kube-scheduler nodes plain
     form: choice
     mark: [nodeName, Running]
     needs:
@@ -372,6 +387,7 @@ steps:
   # https://github.com/kubernetes/kubernetes/pull/126287.
   - id: kubelet
     kind: task
+    picture: component/kubelet@node-2 nodes
     points: 2
     world: fresh
     mark: [NotReady]
@@ -415,6 +431,7 @@ steps:
   # https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions: 300 seconds by default.
   - id: silence
     kind: walk
+    picture: component/kubelet@node-2 nodes
     needs:
       - {output: kubectl get node node-2 --no-headers, contains: NotReady}
       - {output: on node-2 systemctl is-active kubelet, equals: inactive}
@@ -444,6 +461,7 @@ steps:
   # https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/: deleting the mirror pod does not stop the static pod.
   - id: static
     kind: predict
+    picture: kube-system:pod/*-control-plane pod/new
     form: choice
     world: kubeadm
     mark: [Running]
@@ -462,6 +480,7 @@ steps:
   # The same page, "Dynamic addition and removal of static pods".
   - id: repair
     kind: task
+    picture: deploy/web
     diagnosis: true
     world: kubeadm
     mark: [Pending]
@@ -508,6 +527,7 @@ steps:
   # https://kubernetes.io/docs/concepts/architecture/; the steps kubectl, api-server and controllers show each part of the answer.
   - id: interview
     kind: question
+    picture: node/node-*
     form: choice
     answer: {known: b}
     wrong: [a, c]
@@ -515,6 +535,7 @@ steps:
   # https://kubernetes.io/docs/concepts/architecture/leases/.
   - id: second-repair
     kind: task
+    picture: deploy/web images
     diagnosis: true
     points: 6
     world: fresh

@@ -21,12 +21,14 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/
   - id: scene
     kind: text
+    picture: deploy/web
     claims:
       - {object: deploy/web, path: .status.readyReplicas, equals: 4}
 
   # lifecycle, "Pod phase": the five phases, and the difference between the phase and kubectl's STATUS column.
   - id: phases
     kind: task
+    picture: pod/once containers .status.phase
     points: 2
     checks:
       - goal:
@@ -64,6 +66,7 @@ steps:
   # lifecycle, "Individual container restart policy and rules": enabled by default since 1.35.
   - id: restart-policy
     kind: walk
+    picture: pod/again containers .spec.restartPolicy
     world: {nodes: 1, age: 10}
     run: kubectl run again --image=busybox:1.36 -- echo hello
     then: sleep 60
@@ -86,6 +89,7 @@ steps:
   # successThreshold defaults to 1 (Probe in k8s.io/api/core/v1).
   - id: readiness
     kind: walk
+    picture: svc/shop containers
     world:
       nodes: 1
       age: 10
@@ -125,6 +129,7 @@ steps:
   # warns that a badly chosen liveness probe causes cascading failures.
   - id: liveness
     kind: task
+    picture: pod/cart /usr/share/nginx/html/index.html
     points: 2
     world: {nodes: 1, age: 10, objects: [cart.yaml], files: [cart.yaml]}
     mark: [will be restarted]
@@ -159,6 +164,7 @@ steps:
 
   - id: slow-start
     kind: walk
+    picture: pod/slow-* containers
     world: {nodes: 1, age: 10, files: [slow-liveness.yaml]}
     run: kubectl apply -f slow-liveness.yaml
     then: sleep 120
@@ -184,6 +190,7 @@ steps:
   # probes, "Startup probe": the other probes wait until it succeeds; if it fails, the kubelet kills the container.
   - id: startup
     kind: task
+    picture: deploy/slow containers
     points: 3
     world: {nodes: 1, age: 10, files: [slow.yaml], lines: [kubectl apply -f slow.yaml, sleep 30]}
     mark: [failureThreshold]
@@ -234,7 +241,7 @@ steps:
   # lifecycle, "Termination of Pods": the grace period is 30 seconds by default.
   - id: rolling-update
     kind: walk
-    scene: objects
+    picture: deploy/web images .spec.strategy.rollingUpdate.maxSurge .spec.strategy.rollingUpdate.maxUnavailable
     world: fresh
     run: kubectl set image deployment/web nginx=nginx:1.27
     pauses:
@@ -269,6 +276,7 @@ steps:
   # deployment, "Failed Deployment": after progressDeadlineSeconds (600) Kubernetes only reports a condition.
   - id: bad-release
     kind: predict
+    picture: deploy/web images
     form: number
     world:
       nodes: 3
@@ -287,6 +295,7 @@ steps:
   # deployment, "Rolling Back a Deployment": only the Pod template is rolled back. "Clean up Policy": 10 old ReplicaSets by default.
   - id: rollback
     kind: task
+    picture: deploy/web images
     points: 2
     needs:
       - {object: deploy/web, path: ".spec.template.spec.containers[0].image", equals: "nginx:1.72"}
@@ -325,6 +334,7 @@ steps:
   # statefulset, "Pod Identity" and "Stable Storage". "Components": a headless Service provides the DNS names.
   - id: statefulset
     kind: predict
+    picture: sts/db pvc plain
     form: choice
     world:
       nodes: 3
@@ -347,6 +357,7 @@ steps:
   # statefulset, "Deployment and Scaling Guarantees" (OrderedReady is the default) and "PersistentVolumeClaim retention" (Retain is).
   - id: scale-down
     kind: task
+    picture: sts/db pvc plain
     points: 2
     needs:
       - {object: statefulset/db, path: .status.readyReplicas, equals: 3}
@@ -385,6 +396,7 @@ steps:
   # daemonset: Pods are added as nodes join, and garbage collected as nodes are removed.
   - id: daemonset
     kind: predict
+    picture: nodes
     form: number
     world: {nodes: 3, age: 30, objects: [agent.yaml], files: [agent.yaml]}
     mark: ["   node-3", '"node-3" deleted']
@@ -399,6 +411,7 @@ steps:
   # job: a Job retries until enough Pods succeed. "Job termination and cleanup": finished Pods are kept.
   - id: job
     kind: task
+    picture: job/report
     points: 2
     world: {nodes: 2, age: 10, files: [import.yaml]}
     checks:
@@ -435,6 +448,7 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
   - id: retries
     kind: predict
+    picture: job/import .spec.backoffLimit
     form: number
     world: {nodes: 2, age: 10, files: [import.yaml]}
     mark: [Error]
@@ -450,6 +464,7 @@ steps:
   # deployment, "Checking Rollout History of a Deployment" and "Max Unavailable". The strategy is not part of the Pod template.
   - id: incident
     kind: task
+    picture: deploy/web plain
     diagnosis: true
     points: 6
     world:
@@ -514,3 +529,4 @@ steps:
 
   - id: summary
     kind: text
+    picture: deploy/web images

@@ -30,6 +30,7 @@ world:
 steps:
   - id: scene
     kind: text
+    picture: pods labels
     mark: [plain]
     claims:
       - {count: pods, equals: 5}
@@ -39,6 +40,7 @@ steps:
   # labels, "Equality-based requirement": != also selects objects without the key.
   - id: not-equal
     kind: predict
+    picture: selector/env!=prod pods labels
     mark: [plain]
     form: number
     claims:
@@ -51,6 +53,7 @@ steps:
   # labels, "Label selectors": a comma is a logical AND, and there is no OR operator.
   - id: comma
     kind: task
+    picture: selector pods labels
     # Unscored, so that learners who passed this step in version 1 are not sent back to it.
     points: 0
     needs:
@@ -91,6 +94,7 @@ steps:
   # labels, "Set-based requirement": notin also selects objects without the key.
   - id: not-in
     kind: predict
+    picture: selector/*notin* pods labels
     form: number
     claims:
       - {count: pods, selector: "env in (prod,qa)", equals: 4}
@@ -102,6 +106,7 @@ steps:
   # https://kubernetes.io/docs/reference/kubectl/generated/kubectl_label/
   - id: gold
     kind: task
+    picture: selector pods labels
     needs:
       - {count: pods, equals: 5}
       - {count: pods, selector: tier, equals: 0}
@@ -162,6 +167,7 @@ steps:
   # labels, "Syntax and character set": a value can be empty. "Set-based requirement": a bare key ignores the value.
   - id: empty-value
     kind: predict
+    picture: selector/env pods labels
     mark: ["plain  "]
     form: choice
     needs:
@@ -189,7 +195,7 @@ steps:
   # replicaset, "Non-Template Pod acquisitions": a ReplicaSet acquires matching pods that have no controller.
   - id: adoption
     kind: walk
-    scene: objects
+    picture: rs/web pod/plain labels images
     mark: ["operator: In", "plain  "]
     needs:
       - {count: pods, equals: 5}
@@ -222,6 +228,7 @@ steps:
   # replicaset, "Isolating Pods from a ReplicaSet".
   - id: release
     kind: task
+    picture: rs/web pod/plain labels
     # Unscored, so that learners who passed this step in version 1 are not sent back to it.
     points: 0
     mark: [plain]
@@ -273,6 +280,7 @@ steps:
   # kubernetes pkg/controller/controller_ref_manager.go, ClaimObject.
   - id: rival
     kind: predict
+    picture: rs/web rs/rival labels
     mark: ["rival  "]
     form: choice
     needs:
@@ -301,7 +309,7 @@ steps:
   # https://kubernetes.io/docs/tasks/administer-cluster/use-cascading-deletion/#set-orphan-deletion-policy
   - id: orphans
     kind: walk
-    scene: objects
+    picture: rs/web rs/rival pod/rival-* labels
     needs:
       - {count: pods, owner: rs/rival, equals: 2}
       - {count: pods, owner: rs/web, equals: 3}
@@ -334,6 +342,7 @@ steps:
   # https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service; labels, "Service and ReplicationController".
   - id: service
     kind: task
+    picture: svc/prod pod/a* plain
     diagnosis: true
     points: 3
     mark: [Selector]
@@ -383,6 +392,7 @@ steps:
   # LabelSelector (k8s.io/api/apps/v1). labels, "Set references in API objects".
   - id: controller
     kind: predict
+    picture: rs/web labels
     form: choice
     needs:
       - {object: rc/old, exists: false}
@@ -404,6 +414,7 @@ steps:
   # objects." (apimachinery meta/v1 types.go); apps/v1 validation: pkg/apis/apps/validation.
   - id: empty
     kind: predict
+    picture: svc/prod svc/external pod/a* labels
     form: number
     claims:
       - {count: pods, equals: 8}
@@ -423,6 +434,7 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#label-selector-updates.
   - id: immutable
     kind: task
+    picture: rs/web pod/web-* pod/rival-* labels
     # The annotation distinguishes the original pods from replacements.
     before: [kubectl annotate pods -l app=web example.com/cache=warm --overwrite]
     needs:
@@ -469,7 +481,7 @@ steps:
   # replicaset, "Deleting just a ReplicaSet": a ReplicaSet does not update existing pods to match its template.
   - id: template
     kind: walk
-    scene: objects
+    picture: rs/web pod/web-* pod/rival-* images labels
     needs:
       - {count: pods, owner: rs/web, equals: 3}
       - {object: rs/web, path: ".spec.template.spec.containers[0].image", equals: "nginx:1.27"}
@@ -503,7 +515,7 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#pod-template-hash-label
   - id: rollout
     kind: walk
-    scene: objects
+    picture: rs/shop-* labels
     needs:
       - {object: deploy/shop, exists: false}
     run:
@@ -526,6 +538,7 @@ steps:
               - {id: c, when: [{lines: *endpoints, equals: 4}]}
       - id: endpoint
         event: {change: endpoint-added, name: shop}
+        picture: svc/shop pod/shop-* labels images
     proves:
       - {count: pods, selector: "app=shop,pod-template-hash", equals: 3}
       - {count: rs, selector: "app=shop,pod-template-hash", equals: 2}
@@ -534,6 +547,7 @@ steps:
   # replicaset, "Isolating Pods from a ReplicaSet". Here the pod must still match the Service.
   - id: set-free
     kind: task
+    picture: svc/shop deploy/shop
     points: 6
     needs:
       - {object: deploy/shop, path: .status.readyReplicas, equals: 3}
@@ -604,3 +618,4 @@ steps:
 
   - id: summary
     kind: text
+    picture: svc/shop deploy/shop

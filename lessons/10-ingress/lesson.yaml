@@ -25,6 +25,7 @@ steps:
   # https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer.
   - id: scene
     kind: text
+    picture: svc/tea svc/books
     claims:
       - {object: service/tea, path: ".status.loadBalancer.ingress[0].ip", equals: 203.0.113.10}
       - {object: service/books, path: ".status.loadBalancer.ingress[0].ip", equals: 203.0.113.11}
@@ -33,6 +34,7 @@ steps:
   # https://kubernetes.io/docs/reference/kubectl/generated/kubectl_create/kubectl_create_ingress/
   - id: first
     kind: task
+    picture: ingress svc/tea svc/books
     points: 2
     checks:
       - goal: {en: "The Ingress shops has the class nginx.", zh-Hans: "Ingress shops 的 class 是 nginx。"}
@@ -69,6 +71,7 @@ steps:
   # has no effect."
   - id: rules
     kind: predict
+    picture: ingress/shops
     mark: [shops]
     form: choice
     needs:
@@ -97,6 +100,7 @@ steps:
   # It copies the address of its own Service to each Ingress every 60 seconds: internal/ingress/status/status.go.
   - id: controller
     kind: walk
+    picture: ingress-nginx:svc/ingress-nginx-controller ingress/shops plain
     needs:
       - {object: ingress/shops}
       - {object: ingressclass/nginx, exists: false}
@@ -105,6 +109,7 @@ steps:
     pauses:
       - id: scheduled
         event: {change: bound, name: ingress-nginx-controller-*}
+        picture: ingress-nginx:pod/ingress-nginx-controller-* ingress/shops plain
         predict:
           form: choice
           answer:
@@ -113,6 +118,7 @@ steps:
               - {id: b, when: [{not: [*found]}]}
       - id: ready
         event: {change: ready, name: ingress-nginx-controller-*}
+        picture: ingress-nginx:pod/ingress-nginx-controller-* ingress/shops plain
         inspect: {command: kubectl get services -n ingress-nginx, shows: <pending>}
       - id: load-balancer
         event: {change: address, kind: service}
@@ -134,6 +140,7 @@ steps:
   # https://kubernetes.io/docs/concepts/services-networking/service/#publishing-services-service-types
   - id: release
     kind: task
+    picture: request/tea.example@203.0.113.12
     points: 2
     needs:
       - {output: "on lan curl -s -m 2 -H 'Host: tea.example' http://203.0.113.12", contains: "Hostname: tea-"}
@@ -176,6 +183,7 @@ steps:
   # enabling the origin server to distinguish among resources while servicing requests for multiple host names."
   - id: host
     kind: predict
+    picture: request ingress/shops plain
     mark: ["Hostname:"]
     form: choice
     needs:
@@ -204,6 +212,7 @@ steps:
   # route traffic to the pods. Instead it uses the Endpoints API in order to bypass kube-proxy".
   - id: packet
     kind: walk
+    picture: balancer plain ingress/shops
     mark: [RemoteAddr, Forwarded-For]
     needs:
       - {output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}
@@ -211,9 +220,11 @@ steps:
     pauses:
       - id: node
         hop: node-*/eth0 in TCP SYN
+        picture: request
         inspect: {command: kubectl get services -n ingress-nginx, shows: ingress-nginx-controller}
       - id: nginx
         hop: ingress-nginx/*/eth0 in TCP SYN
+        picture: request
         predict:
           form: choice
           answer:
@@ -222,6 +233,7 @@ steps:
               - {id: b, when: [{lines: "trace --list --no-headers lan http://tea.example/ GET | grep '> 10.96.7.7'", atLeast: 1}]}
       - id: pod
         hop: default/tea-*/eth0 in TCP SYN
+        picture: request
         inspect: {command: kubectl describe ingress shops, shows: 10.244.0.}
     proves:
       - {output: on lan curl -s http://tea.example, contains: "X-Forwarded-For: 192.168.56.1"}
@@ -232,6 +244,7 @@ steps:
   # internal/ingress/controller/store/store.go, "Ignoring ingress because of error while validating ingress class".
   - id: lost
     kind: task
+    picture: request/http://toys.example
     diagnosis: true
     mark: ["404"]
     before:
@@ -287,6 +300,7 @@ steps:
   # getBackendServers and serviceEndpoints.
   - id: behind
     kind: walk
+    picture: ingress/shops pod/tea-*
     needs:
       - {output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}
       - {object: service/tea}
@@ -304,17 +318,20 @@ steps:
               - {id: c, when: [{output: on lan curl -s -m 2 http://tea.example, contains: 503 Service}]}
       - id: no-endpoints
         event: {change: endpoint-removed, name: tea}
+        picture: request/http://tea.example
         claims:
           - {count: pods, selector: app=tea, equals: 2}
         inspect: {command: kubectl describe ingress shops, shows: not found}
       - id: restored
         event: {change: endpoint-added, name: tea}
+        picture: request/http://tea.example
     proves:
       - {output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}
 
   # `kubectl describe ingress` lists the addresses behind each rule: kubectl pkg/describe, describeBackendV1.
   - id: empty
     kind: task
+    picture: request/http://music.example
     points: 6
     before:
       - kubectl apply -f media.yaml
@@ -367,6 +384,7 @@ steps:
   # "Exact: Matches the URL path exactly and with case sensitivity"; its table has /foo and /foo/: no.
   - id: prefix
     kind: predict
+    picture: ingress/shops ingress/more plain
     mark: ["Hostname: tea-"]
     form: choice
     needs:
@@ -397,6 +415,7 @@ steps:
   # without a star a path is Exact.
   - id: open
     kind: task
+    picture: request/http://books.example/cart
     points: 6
     needs:
       - {output: on lan curl -s -m 2 http://books.example, contains: "Hostname: books-"}
@@ -445,6 +464,7 @@ steps:
   # a Secret of type kubernetes.io/tls; the default certificate if none matches. RFC 8446: the request follows encrypted.
   - id: tls
     kind: predict
+    picture: ingress/shops secret/*-cert plain
     mark: [CN=books.example]
     form: choice
     before:
@@ -479,6 +499,7 @@ steps:
   # own certificate where there is none.
   - id: stranger
     kind: task
+    picture: ingress/shops default:secret/*-cert plain
     diagnosis: true
     mark: [Fake]
     before:
@@ -535,6 +556,7 @@ steps:
   # Its release 2.4.2 supports Gateway API 1.4.1: https://docs.nginx.com/nginx-gateway-fabric/overview/technical-specifications/.
   - id: gateway
     kind: walk
+    picture: gatewayclass/nginx gateway/public
     world:
       nodes: 2
       cloud: true
@@ -556,9 +578,11 @@ steps:
     pauses:
       - id: proxy
         event: {change: created, kind: deployment, name: public-nginx}
+        picture: gateway/public deploy/public-nginx
         inspect: {command: kubectl get services, shows: <pending>}
       - id: programmed
         event: {change: condition, kind: gateway}
+        picture: gateway/public deploy/public-nginx
         predict:
           form: choice
           answer:
@@ -568,12 +592,14 @@ steps:
               - {id: c, when: [{output: on lan curl -s -m 2 http://203.0.113.12, contains: 503 Service}]}
       - id: address
         event: {change: address, kind: gateway}
+        picture: gateway/public request/http://203.0.113.12
     proves:
       - {output: kubectl get service public-nginx, contains: LoadBalancer}
 
   # https://gateway-api.sigs.k8s.io/guides/user-guides/traffic-splitting/: a weight is a share of the sum of weights.
   - id: weights
     kind: predict
+    picture: httproute/tea svc/tea svc/tea-new
     mark: ["weight:", tea-new-]
     form: number
     needs:
@@ -595,6 +621,7 @@ steps:
   # the one with the most header matches has precedence. A rule without matches has the prefix /.
   - id: canary
     kind: task
+    picture: httproute/tea
     points: 2
     needs:
       - {output: kubectl get gateway public, contains: 203.0.113.12}
@@ -639,6 +666,7 @@ steps:
   # extended support, which means that it is optional for an implementation.
   - id: rewrite
     kind: predict
+    picture: gateway/public plain .spec.rules[0].filters[0].urlRewrite.path.replacePrefixMatch
     mark: [GET]
     form: choice
     needs:
@@ -661,6 +689,7 @@ steps:
   # 500 for a rule without a backend: https://gateway-api.sigs.k8s.io/reference/api-types/httproute/, "BackendRefs".
   - id: route
     kind: task
+    picture: request/http://books.example
     points: 6
     before: kubectl apply -f bookshop.yaml
     needs:
@@ -697,3 +726,4 @@ steps:
 
   - id: summary
     kind: text
+    picture: gateway/public plain

@@ -31,6 +31,7 @@ steps:
   # network_namespaces(7): a namespace has its own devices, addresses, routes, firewall rules and ports.
   - id: namespace
     kind: predict
+    picture: nodes addresses
     mark: [eth0@]
     form: number
     claims:
@@ -92,6 +93,7 @@ steps:
   # Defaults to \"cni0\"".
   - id: bridge
     kind: predict
+    picture: nodes addresses
     mark: ["cni0 "]
     form: number
     world: fresh
@@ -229,6 +231,7 @@ steps:
   # ip-link(8): "master DEVICE" attaches an interface to a bridge.
   - id: unplugged
     kind: task
+    picture: pod1:request/http://10.244.0.3 pod/pod2 addresses
     diagnosis: true
     points: 2
     world: fresh
@@ -324,6 +327,7 @@ steps:
   # pods, "Pod networking": the containers of a pod share its IP address and ports, and reach each other on localhost.
   - id: localhost
     kind: task
+    picture: pod/duo containers addresses
     points: 2
     world: {nodes: [node1], age: 30, objects: [duo.yaml]}
     checks:
@@ -355,6 +359,7 @@ steps:
   # its namespaces: https://github.com/kubernetes/kubernetes/tree/master/build/pause.
   - id: pause
     kind: walk
+    picture: pod/clock containers addresses
     before: on clock ip -o link show eth0 > veth-before
     world: {nodes: [node1], age: 5, objects: [pods.yaml, clock.yaml]}
     claims:
@@ -390,6 +395,7 @@ steps:
   # that it reserved: plugins/ipam/host-local/backend/allocator in https://github.com/containernetworking/plugins.
   - id: replaced
     kind: walk
+    picture: nodes addresses
     world: fresh
     claims:
       - {object: pod/pod2, path: .status.podIP, equals: 10.244.0.3}
@@ -419,6 +425,7 @@ steps:
   # Deleting the last address of an interface also removes its routes: Linux net/ipv4/fib_frontend.c, fib_inetaddr_event (measured).
   - id: nobody-answers
     kind: task
+    picture: pod1:request/http://10.244.0.3 pod/pod2 addresses
     diagnosis: true
     mark: [Unreachable]
     points: 6

@@ -312,7 +312,7 @@ steps:
   # (--allocate-node-cidrs): https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/.
   - id: subnets
     kind: predict
-    scene: cluster
+    picture: nodes addresses .spec.podCIDR
     mark: [10.244.1.0/24]
     form: number
     world: {nodes: 3, objects: [pods.yaml]}
@@ -333,6 +333,7 @@ steps:
   # A watch delivers changes as they happen: https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes.
   - id: nobody-asked
     kind: predict
+    picture: component/kube-apiserver pod/pod1 pod/pod4 addresses
     mark: [packet loss]
     form: choice
     needs:

@@ -22,6 +22,7 @@ world:
 steps:
   - id: scene
     kind: text
+    picture: svc/web addresses
     mark: [10.96.7.7]
     claims:
       - {count: pods, selector: app=web, equals: 3}
@@ -31,6 +32,7 @@ steps:
   # service, "Defining a Service": targetPort defaults to the value of port.
   - id: expose
     kind: task
+    picture: svc/blog pod/blog-* addresses
     points: 2
     before: kubectl create deployment blog --image=nginx:1.27
     checks:
@@ -64,7 +66,7 @@ steps:
   # In IPVS mode, the dummy interface kube-ipvs0 holds these addresses.
   - id: address
     kind: predict
-    scene: cluster
+    picture: nodes addresses
     form: choice
     mark: [Welcome]
     experiment:
@@ -85,10 +87,12 @@ steps:
   # https://www.netfilter.org/documentation/HOWTO/NAT-HOWTO-6.html
   - id: packet
     kind: walk
+    picture: pod/client svc/web addresses
     run: trace client svc/web
     pauses:
       - id: sent
         hop: "*/client/eth0 out SYN"
+        picture: request pod/web-*
         predict:
           form: choice
           answer:
@@ -99,9 +103,11 @@ steps:
                 when: [{output: "trace --list client svc/web node-2/flannel.1 in TCP", contains: "> 10.96.7.7"}]
       - id: translated
         hop: node-1/flannel.1 out SYN
+        picture: request
         inspect: {command: on node-1 conntrack -L -p tcp, shows: SYN_SENT}
       - id: reply
         hop: "*/web-*/eth0 out ACK"
+        picture: request
         predict:
           form: choice
           answer:
@@ -114,12 +120,14 @@ steps:
                 when: [{output: "trace --list client svc/web */client/eth0 in TCP", contains: "ACK 192.168."}]
       - id: restored
         hop: "*/client/eth0 in ACK"
+        picture: request
     proves:
       - {lines: trace --list --no-headers client svc/web node-2/* TCP 10.96.7.7, equals: 0}
 
   # https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/; service, "Endpoints (deprecated)".
   - id: endpoints
     kind: task
+    picture: svc/web addresses
     points: 2
     needs:
       - {count: pods, selector: app=web, equals: 3}
@@ -151,6 +159,7 @@ steps:
   # pkg/proxy/iptables, writeServiceToEndpointRules: a rule matches with probability 1/(endpoints left).
   - id: shares
     kind: predict
+    picture: rules/web
     form: choice
     mark: ["0.333"]
     claims:
@@ -172,6 +181,7 @@ steps:
   # IPVS mode is deprecated as of 1.35: https://kubernetes.dev/resources/keps/5495.
   - id: kube-proxy
     kind: predict
+    picture: component/kube-proxy rules/web
     form: choice
     experiment:
       - stop kube-proxy@node-1
@@ -186,6 +196,7 @@ steps:
 
   - id: stale
     kind: task
+    picture: rules/web svc/web addresses
     diagnosis: true
     points: 2
     before: [kubectl delete pods -l app=web, sleep 5]
@@ -221,6 +232,7 @@ steps:
   # https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/#conditions
   - id: ready
     kind: walk
+    picture: svc/web pod/slow addresses
     world: fresh
     run: kubectl apply -f slow.yaml
     then: [kubectl exec slow -- touch /usr/share/nginx/html/ready, sleep 5]
@@ -246,6 +258,7 @@ steps:
                 when: [{lines: "on node-1 iptables-save -t nat | grep 'default/web ->'", equals: 1}]
       - id: routed
         event: {change: rule-added, name: web}
+        picture: rules/web svc/web addresses
         inspect: {command: on node-2 iptables-save | grep -o 'web -> .*:80', shows: "10.244.0.4:80"}
     proves:
       - {object: pod/slow, path: .status.podIP, equals: 10.244.0.4}
@@ -256,6 +269,7 @@ steps:
   # https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/.
   - id: nobody
     kind: walk
+    picture: svc/web rules/web containers
     before: [kubectl scale deployment web --replicas=0, sleep 2]
     needs:
       - {object: pod/slow, path: ".status.containerStatuses[0].ready", equals: true}
@@ -289,6 +303,7 @@ steps:
   # https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
   - id: repair
     kind: task
+    picture: client:request/http://api
     diagnosis: true
     points: 6
     world: fresh
@@ -344,6 +359,7 @@ steps:
   # https://kubernetes.io/docs/reference/networking/service-protocols/: TCP, UDP and SCTP, but not ICMP.
   - id: ping
     kind: predict
+    picture: svc/web addresses
     form: choice
     needs:
       - {output: kubectl exec client -- curl -s -m 2 http://10.96.7.7, contains: Welcome}
@@ -361,6 +377,7 @@ steps:
   # dns, "Namespaces of Services".
   - id: names
     kind: predict
+    picture: pod/client shop:svc/cart .metadata.namespace
     form: word
     world: fresh
     experiment:
@@ -376,6 +393,7 @@ steps:
   # service, "Headless Services". The clusterIP field is immutable.
   - id: headless
     kind: task
+    picture: svc/web-pods pod/web-* addresses
     points: 2
     needs:
       - {count: pods, selector: app=web, equals: 3}
@@ -409,6 +427,7 @@ steps:
   # service, "Environment variables"; pkg/kubelet/envvars.
   - id: environment
     kind: predict
+    picture: pod/client $WEB_SERVICE_HOST $LATE_SERVICE_HOST
     form: choice
     claims:
       - {output: kubectl exec client -- env, contains: WEB_SERVICE_HOST}
@@ -429,6 +448,7 @@ steps:
   # service, "type: NodePort"; https://kubernetes.io/docs/tutorials/services/source-ip/
   - id: door
     kind: walk
+    picture: nodes
     needs:
       - {count: pods, selector: app=web, equals: 3}
       - {object: service/web-public, exists: false}
@@ -438,6 +458,7 @@ steps:
     pauses:
       - id: arrived
         hop: lan/port1 out SYN
+        picture: request nodes
         predict:
           form: choice
           answer:
@@ -448,17 +469,20 @@ steps:
                 when: [{output: "on lan curl -s -m 2 http://192.168.56.11:30080", contains: Welcome}]
       - id: delivered
         hop: "*/web-*/eth0 in SYN"
+        picture: request
         claims:
           - {output: "trace --list lan 192.168.56.11:30080 */web-*/eth0 in SYN", contains: "SYN 10.244.0.0 >"}
         inspect: {command: on node-1 ip -br addr, shows: 10.244.0.0/32}
       - id: returned
         hop: lan/port1 in ACK
+        picture: request
     proves:
       - not: [{output: "kubectl patch service web-public -p '{\"spec\":{\"externalTrafficPolicy\":\"Local\"}}' && on lan curl -s -m 2 http://192.168.56.11:30080", contains: Welcome}]
 
   # `kubectl create service` sets the selector app=NAME: kubectl pkg/cmd/create/create_service.go.
   - id: open
     kind: task
+    picture: shop:services addresses
     points: 6
     world: fresh
     checks:
@@ -503,3 +527,4 @@ steps:
 
   - id: summary
     kind: text
+    picture: client:request/http://web

@@ -26,6 +26,7 @@ steps:
   # service.
   - id: scene
     kind: text
+    picture: nodes
     claims:
       - {count: pods, selector: app=shop, equals: 3}
       - {lines: kubectl get pods --field-selector spec.nodeName=node-1 -o name, equals: 0}
@@ -33,6 +34,7 @@ steps:
   # service: the load balancer is created asynchronously, and node ports are allocated by default.
   - id: expose
     kind: task
+    picture: svc/shop pod/shop-* .spec.ports[0].nodePort
     points: 2
     checks:
       - goal: {en: "The Service `shop` has the type LoadBalancer.", zh-Hans: "Service `shop` 是 LoadBalancer 类型。"}
@@ -69,6 +71,7 @@ steps:
   # controllers/service/controller.go.
   - id: address
     kind: task
+    picture: balancer/shop svc/shop plain
     points: 1
     needs:
       - {output: kubectl get service shop, contains: <pending>}
@@ -96,6 +99,7 @@ steps:
   # ccm: the node, route and service controllers.
   - id: manager
     kind: walk
+    picture: balancer/shop svc/shop nodes
     mark: [default/shop]
     world: fresh
     claims:
@@ -106,11 +110,13 @@ steps:
     pauses:
       - id: rules
         event: {change: rule-added, name: shop}
+        picture: svc/shop node/node-1 .spec.ports[0].nodePort
         inspect:
           command: on node-1 iptables-save | grep 'NODEPORTS.*shop'
           shows: KUBE-NODEPORTS
       - id: ensuring
         event: {change: event, kind: service}
+        picture: balancer/shop svc/shop
         predict:
           form: choice
           answer:
@@ -124,6 +130,7 @@ steps:
   # source IP: traffic to a LoadBalancer Service is source-NATed by default.
   - id: source-ip
     kind: walk
+    picture: balancer/shop
     # Earlier requests affect which node and pod are picked, so start from a known state.
     world: fresh
     before: [kubectl expose deployment shop --port=80 --type=LoadBalancer, sleep 20]
@@ -134,6 +141,7 @@ steps:
     pauses:
       - id: node-port
         hop: node-*/eth0 in TCP SYN
+        picture: request
         predict:
           form: choice
           answer:
@@ -143,14 +151,16 @@ steps:
               - {id: c, when: [{output: *client, contains: "RemoteAddr: 203.0.113.10"}]}
       - id: pod
         hop: default/shop-*/eth0 in TCP SYN
+        picture: request
         inspect: {command: on node-2 ip -4 -br address, shows: 10.244.1.1/}
       - id: reply
         hop: lan/br0 in TCP SYN ACK
+        picture: request
 
   # external, "Preserving the client source IP". source IP, on proxies and packet forwarders.
   - id: local
     kind: task
-    scene: cluster
+    picture: svc/shop .spec.externalTrafficPolicy
     points: 2
     needs:
       - {output: curl -s -m 2 203.0.113.10, contains: "Hostname: shop-"}
@@ -186,7 +196,7 @@ steps:
   # virtual IPs, "External traffic policy": healthCheckNodePort with Local; port 10256 of kube-proxy with Cluster. GKE.
   - id: health-checks
     kind: predict
-    scene: cluster
+    picture: balancer/shop
     form: choice
     mark: ["503"]
     needs:
@@ -208,7 +218,7 @@ steps:
   # external, "Caveats and limitations when preserving source IPs". GKE offers weighted load balancing as an option.
   - id: imbalance
     kind: predict
-    scene: cluster
+    picture: balancer/shop
     form: choice
     needs:
       - {object: service/shop, path: .spec.externalTrafficPolicy, equals: Local}
@@ -240,6 +250,7 @@ steps:
   # finalizer before it creates the load balancer.
   - id: finalizer
     kind: walk
+    picture: balancer/promo svc/promo plain
     before: [kubectl expose deployment shop --name=promo --port=80 --type=LoadBalancer, sleep 20]
     needs:
       - {object: service/promo, path: ".metadata.finalizers[0]", exists: true}
@@ -265,6 +276,7 @@ steps:
   # On GKE the control plane is not accessible: https://cloud.google.com/kubernetes-engine/docs/concepts/cluster-architecture.
   - id: stop-manager
     kind: task
+    picture: component/cloud-controller-manager balancer/shop
     points: 1
     mark: [cloud-controller-manager]
     needs:
@@ -298,6 +310,7 @@ steps:
   # external: the data path is provided by a load balancer outside of the cluster.
   - id: outage
     kind: predict
+    picture: component/cloud-controller-manager balancer svc/sale plain
     form: choice
     mark: [<pending>, "Hostname: shop-"]
     needs:
@@ -322,6 +335,7 @@ steps:
   # The Lease lasts 15 seconds by default (--leader-elect-lease-duration).
   - id: recover
     kind: task
+    picture: svc/shop svc/sale
     points: 2
     before: kubectl delete service shop --wait=false
     needs:
@@ -358,10 +372,12 @@ steps:
   # Events expire after an hour (kube-apiserver --event-ttl), so their absence only says something about a new Service.
   - id: pending
     kind: text
+    picture: component/cloud-controller-manager balancer
 
   # service, "Internal load balancer". GKE.
   - id: internal
     kind: task
+    picture: balancer/admin svc/admin plain
     points: 3
     world:
       nodes: 3
@@ -405,6 +421,7 @@ steps:
   # into firewall rules. kube-proxy applies it to the load balancer's address only (pkg/proxy/iptables, KUBE-FW chains).
   - id: source-ranges
     kind: predict
+    picture: svc/shop .spec.loadBalancerSourceRanges
     form: choice
     world: fresh
     before: [kubectl expose deployment shop --port=80 --type=LoadBalancer, sleep 20]
@@ -422,6 +439,7 @@ steps:
 
   - id: orders
     kind: task
+    picture: svc/orders .spec.externalTrafficPolicy .spec.loadBalancerSourceRanges
     diagnosis: true
     points: 6
     world:
@@ -488,3 +506,4 @@ steps:
 
   - id: summary
     kind: text
+    picture: balancer

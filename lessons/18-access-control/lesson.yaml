@@ -25,6 +25,7 @@ steps:
   # controlling-access: authentication, authorization, admission. Admission does not see reads.
   - id: scene
     kind: text
+    picture: clusterrolebinding/*cluster-admin*
     claims:
       - {output: kubectl auth whoami, contains: kubernetes-admin}
       - {output: "kubectl auth can-i '*' '*'", equals: "yes"}
@@ -32,6 +33,7 @@ steps:
   # authentication, "Users in Kubernetes" and "User impersonation"; controlling-access for 401 and 403.
   - id: two-errors
     kind: predict
+    picture: clusterrolebinding/*cluster-admin*
     form: choice
     mark: [Forbidden]
     experiment:
@@ -54,6 +56,7 @@ steps:
   # https://github.com/kubernetes/kubernetes/pull/95667
   - id: service-account
     kind: task
+    picture: sa/reporter deploy/reporter .spec.serviceAccountName
     points: 2
     needs:
       - {output: "kubectl get pods -l app=reporter -o jsonpath={.items[*].spec.serviceAccountName}", equals: default}
@@ -92,6 +95,7 @@ steps:
   # rbac, "Role and ClusterRole" and "Referring to subjects".
   - id: rbac
     kind: walk
+    picture: sa/audit
     before: kubectl create serviceaccount audit
     needs:
       - {object: serviceaccount/audit}
@@ -106,9 +110,11 @@ steps:
     pauses:
       - id: denied
         event: {change: exited, name: audit-*}
+        picture: job/audit .spec.serviceAccountName
         inspect: {command: kubectl logs job/audit, shows: Forbidden}
       - id: role
         event: {change: created, kind: role}
+        picture: job/audit role/list-services
         predict:
           form: choice
           answer:
@@ -117,9 +123,11 @@ steps:
               - {id: b, when: [{lines: kubectl get pods -l job-name=audit | grep Error, equals: 2}]}
       - id: binding
         event: {change: created, kind: rolebinding}
+        picture: job/audit rolebinding/audit
         inspect: {command: "kubectl auth can-i list services --as=system:serviceaccount:default:audit", shows: "yes"}
       - id: allowed
         event: {change: exited, name: audit-*}
+        picture: job/audit rolebinding/audit
         claims:
           - {output: kubectl get pods -l job-name=audit, contains: Completed}
           - {lines: kubectl get pods -l job-name=audit | grep Error, equals: 2}
@@ -128,6 +136,7 @@ steps:
   # need not either, for a user who may bind any role: rbac, "Restrictions on role binding creation or update".
   - id: grant
     kind: task
+    picture: rolebindings roles sa/reporter
     points: 3
     needs:
       - *account
@@ -174,6 +183,7 @@ steps:
   # rbac, "RoleBinding and ClusterRoleBinding" and "User-facing roles": view does not include Secrets.
   - id: cluster-role
     kind: predict
+    picture: shop:rolebinding/jane clusterrole/view .metadata.namespace
     form: choice
     needs: [{object: namespace/shop}]
     mark: ["no"]
@@ -198,6 +208,7 @@ steps:
   # rbac, "Role and ClusterRole": permissions are purely additive.
   - id: revoke
     kind: task
+    picture: shop:rolebinding/jane
     points: 3
     before:
       - kubectl create rolebinding dashboards --clusterrole=view --user=omar -n shop
@@ -238,6 +249,7 @@ steps:
   # security-context; pkg/kubelet/kuberuntime/security_context_others.go, verifyRunAsNonRoot.
   - id: non-root
     kind: predict
+    picture: nodes containers
     form: choice
     world: {nodes: 1, age: 10, files: [worker.yaml]}
     mark: [CreateContainerConfigError]
@@ -258,6 +270,7 @@ steps:
   # security-context, "Set the security context for a Container".
   - id: run-as-user
     kind: task
+    picture: pod/worker-* .spec.containers[0].securityContext.runAsNonRoot .spec.containers[0].securityContext.runAsUser .spec.containers[0].securityContext.readOnlyRootFilesystem
     points: 3
     needs: [{output: kubectl get pods, contains: CreateContainerConfigError}]
     checks:
@@ -296,6 +309,7 @@ steps:
   # pod-security-standards; pod-security-admission, "Pod Security Admission labels for namespaces".
   - id: pod-security
     kind: walk
+    picture: ns/default deploy/worker
     needs:
       - *user
       - {not: [{output: "kubectl get deployment worker -o jsonpath={.spec}", contains: seccompProfile}]}
@@ -321,6 +335,7 @@ steps:
   # pod-security-standards, "Restricted"; pod-security-admission, "Workload resources and Pod templates".
   - id: restricted
     kind: task
+    picture: ns/default deploy/worker
     points: 4
     mark: [securityContext]
     needs:
@@ -367,6 +382,7 @@ steps:
   # other projects: https://github.com/flannel-io/flannel
   - id: unenforced
     kind: predict
+    picture: netpol/default-deny pod/web pod/api
     form: choice
     world: kubeadm
     before:
@@ -400,6 +416,7 @@ steps:
   # Its introduction: traffic to and from a pod's own node is always allowed.
   - id: enforced
     kind: walk
+    picture: netpol/default-deny
     world: canal
     before:
       - *api
@@ -429,6 +446,7 @@ steps:
     pauses:
       - id: sent
         hop: default/web/eth0 out TCP SYN
+        picture: request netpol/default-deny
         predict:
           form: choice
           answer:
@@ -438,11 +456,13 @@ steps:
               - {id: c, when: [{output: kubectl exec web -- nc -zv -w 2 api 80, contains: timed out}]}
       - id: dropped
         hop: node-2/flannel.1 in TCP SYN
+        picture: request netpol/default-deny
         inspect: {command: kubectl describe networkpolicy default-deny, shows: isolated for ingress}
 
   # network-policies, "Behavior of to and from selectors", the NetworkPolicy reference (no ports means all ports) and "Default deny all egress traffic" (DNS).
   - id: allow
     kind: task
+    picture: netpol .spec.ingress[0].from .spec.ingress[0].ports[0].port
     points: 4
     needs:
       - {count: pods, selector: "app in (web,api,batch,db)", equals: 4}
@@ -506,6 +526,7 @@ steps:
   # rbac-good-practices, "Least privilege" and "Workload creation".
   - id: least-privilege
     kind: task
+    picture: shop:rolebindings shop:roles ci:sa/deployer
     points: 6
     world:
       nodes: 1
@@ -568,3 +589,4 @@ steps:
 
   - id: summary
     kind: text
+    picture: shop:rolebindings

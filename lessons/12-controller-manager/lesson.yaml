@@ -280,7 +280,7 @@ steps:
 
   - id: failover
     kind: walk
-    picture: component/kube-controller-manager deploy/shop
+    picture: kube-system:pod/kube-controller-manager-* deploy/shop
     world: ha
     before:
       - kubectl create deployment shop --image=nginx:1.27 --replicas=2
@@ -290,7 +290,6 @@ steps:
     then: sleep 30
     pauses:
       - id: waiting
-        picture: kube-system:lease/kube-controller-manager deploy/shop .spec.holderIdentity
         event: {change: scaled, kind: deployment, name: shop}
         claims: [{object: *lease, path: .spec.holderIdentity, contains: cp-1_}]
         predict:
@@ -300,6 +299,7 @@ steps:
         event: {change: leader, by: kube-controller-manager}
         inspect: {command: kubectl -n kube-system describe lease kube-controller-manager | grep -A5 Spec, shows: cp-2_}
       - id: working
+        picture: component/kube-controller-manager deploy/shop
         event: {change: created, kind: pod, name: shop-*}
     proves: [{object: deployment/shop, path: .status.readyReplicas, equals: 3}]
 

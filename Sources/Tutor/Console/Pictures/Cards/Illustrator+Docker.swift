@@ -93,7 +93,8 @@ extension Illustrator {
 
   /// The top layer first. Below the layers of a build, those of the base image are one card.
   private func layers(of image: DockerImage, steps: [BuildStep] = []) -> [Card] {
-    var (all, steps) = (image.layers.filter { !$0.isEmpty }, steps)
+    let all = image.layers.filter { !$0.isEmpty }
+    var steps: [BuildStep] = all.allSatisfy(\.origin.isEmpty) ? [] : steps
     let base = all.prefix(all.firstIndex { !$0.origin.isEmpty } ?? 0)
     let (from, size) = ("FROM " + FamiliarName.text(image.base), base.map(\.size).reduce(0, +))
     return all.dropFirst(base.count).reversed().map {

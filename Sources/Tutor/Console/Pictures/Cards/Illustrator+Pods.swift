@@ -72,10 +72,8 @@ extension Illustrator {
     }
     // The store's history has no past states of the kubelet.
     let worker = world.kubelets[pod.spec.nodeName]?.worker(pod.runtimeUID)?[container: name]
-    let probes: [(ProbeKind, Probe?)] = [
-      (.startup, container.startupProbe), (.liveness, container.livenessProbe),
-      (.readiness, container.readinessProbe),
-    ]
+    let specs = [container.startupProbe, container.livenessProbe, container.readinessProbe]
+    let probes = zip([ProbeKind.startup, .liveness, .readiness], specs)
     for case (let kind, let probe?) in probes where revision == console.world.api.store.revision {
       guard let count = worker?.probes[kind].failures, count > 0 else { continue }
       let text = "\(min(count, probe.failureThreshold))/\(probe.failureThreshold)"

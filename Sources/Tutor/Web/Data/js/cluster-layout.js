@@ -303,10 +303,7 @@ class ClusterLayout {
     let y = area.y;
     if (containers.length) y = this.addGrid(host.id, containers, area, 6, 4.1) + 0.3;
     else if (!networks.length && children.some((thing) => thing.name === "dockerd")) {
-      const text = tr(
-        "No containers yet. They appear here after docker run.",
-        "还没有容器。执行 docker run 后，容器会显示在这里。"
-      );
+      const text = tr("No containers yet.", "还没有容器。");
       this.items.push(sceneNote(host.id, { x: area.x, y, w: area.w, h: 4.4 }, text));
       y += 4.9;
     }

@@ -119,7 +119,7 @@ extension Walkthrough {
       .reduce(0) { $0 + 1 + $1.count / max(1, console.columns) }
     let texts: [String] = [pause.inspection?.shows].compactMap(\.self) + step.marks
     let excerpt: String = KeyLines(output).excerpt(containing: texts, limit: min(max(room, 4), 10))
-    guard rows > max(room, 8), !excerpt.isEmpty else { return }
+    guard rows > max(room + 1, 8), !excerpt.isEmpty else { return }
     pieces.removeLast(later.count)
     say(.note, Text("The key lines again:", "再看一下关键的几行："))
     page { page in

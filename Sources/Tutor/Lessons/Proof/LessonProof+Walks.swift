@@ -82,6 +82,9 @@ extension LessonProof {
     {
       fail(as: .warning, step.line, "\(place): \(inspection.command) is not read-only")
     }
+    // A longer way to look repeats the marked lines.
+    let output: String = spans.map(\.text).joined()
+    shownMarks += step.marks.filter { output.contains($0) }.map { (step.id, $0) }
     checkScreen(spans, walkthrough, needsMark: false)
   }
 }

@@ -87,7 +87,7 @@ steps:
   # https://www.netfilter.org/documentation/HOWTO/NAT-HOWTO-6.html
   - id: packet
     kind: walk
-    picture: pod/client svc/web addresses
+    picture: pod/client pod/web-*
     run: trace client svc/web
     pauses:
       - id: sent

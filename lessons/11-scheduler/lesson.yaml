@@ -418,6 +418,7 @@ steps:
           - {lines: "kubectl get pods -l app=payments -o custom-columns=:.spec.nodeName | grep 'node-[34]' | sort -u", equals: 2}
       - goal: {en: "A rule guarantees that they're on different nodes.", zh-Hans: "有规则保证两个副本不在同一个节点上。"}
         when:
+          - {object: deployment/payments}
           - &separates
             any:
               - {output: &anti-affinity "kubectl get deployment payments -o jsonpath='{.spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution}'", contains: payments}

@@ -462,7 +462,7 @@ steps:
   # network-policies, "Behavior of to and from selectors", the NetworkPolicy reference (no ports means all ports) and "Default deny all egress traffic" (DNS).
   - id: allow
     kind: task
-    picture: netpol .spec.ingress[0].from .spec.ingress[0].ports[0].port
+    picture: netpol
     points: 4
     needs:
       - {count: pods, selector: "app in (web,api,batch,db)", equals: 4}

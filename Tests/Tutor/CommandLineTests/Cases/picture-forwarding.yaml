@@ -13,3 +13,24 @@
     - kubectl scale deployment web --replicas=0
     - sleep 5
     - {run: picture rules/web, out: '(?s)node-1 +→ 10.244.*node-2 .*REJECT'}
+
+- id: a-policy-lists-its-rules
+  source: https://kubernetes.io/docs/concepts/services-networking/network-policies/
+  world: single
+  steps:
+    - |-
+      kubectl apply -f - <<EOF
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: api}
+      spec:
+        podSelector: {}
+        ingress:
+          - from:
+              - {podSelector: {matchLabels: {app: web}}, namespaceSelector: {}}
+              - podSelector: {matchLabels: {app: db}}
+        egress:
+          - ports: [{port: 53, protocol: UDP}]
+      EOF
+    - run: picture netpol
+      out: ['from Pod app=web \+ Namespace \* or Pod app=db', to anywhere on 53/UDP]

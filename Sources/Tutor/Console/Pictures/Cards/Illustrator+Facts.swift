@@ -85,6 +85,25 @@ extension Illustrator {
     return (nearest + named + own.compactMap { $0 }).first { $0.selection != nil }
   }
 
+  /// A policy's rule. Both selectors of one peer must match, and any peer may.
+  private func text(of peers: [NetworkPolicyPeer], _ ports: [NetworkPolicyPort]) -> String {
+    let names: [String] = peers.map { peer in
+      let selectors = [("Pod", peer.podSelector), ("Namespace", peer.namespaceSelector)]
+      let parts: [String] = selectors.compactMap { kind, selector in
+        selector.map { kind + " " + ($0.requirements?.isEmpty == true ? "*" : $0.text) }
+      }
+      let except: String = peer.tree.words(".ipBlock.except")
+      return parts.joined(separator: " + ") + peer.tree.text(".ipBlock.cidr")
+        + (except.isEmpty ? "" : say(" except ", " 除 ") + except)
+    }
+    let numbers: [String] = ports.map(\.tree).map { port in
+      [port.text(".port"), port.text(".endPort")].filter { !$0.isEmpty }.joined(separator: "-")
+        + "/" + port.text(".protocol")
+    }
+    return (names.isEmpty ? say("anywhere", "任意位置") : names.joined(separator: say(" or ", " 或 ")))
+      + (numbers.isEmpty ? "" : say(" on ", "，端口 ") + numbers.joined(separator: ", "))
+  }
+
   private func describe(_ record: any Record, on card: inout Card) {
     let (tree, progress): (Value, String) = (record.tree, record.progress)
     card.state = [".phase", ".loadBalancer.ingress[0].ip", ".addresses[0].value"]
@@ -132,7 +151,11 @@ extension Illustrator {
       let isAvailable: Bool = tree.text(".status.conditions[0].status") == "True"
       card.state = isAvailable ? "Available" : tree.text(".status.conditions[0].reason")
       card.health = isAvailable ? .ok : .down
-    case "NetworkPolicy": card.state = tree.words(".spec.policyTypes")
+    case "NetworkPolicy":
+      guard let spec = (record as? Object<NetworkPolicy>)?.body.spec else { break }
+      card.state = spec.policyTypes.joined(separator: ", ")
+      for rule in spec.ingress { card.note(say("from", "来自"), text(of: rule.from, rule.ports)) }
+      for rule in spec.egress { card.note(say("to", "发往"), text(of: rule.to, rule.ports)) }
     case _ where record is CustomObject:
       for (key, value) in (tree["spec"]?.object ?? Fields()).prefix(4)
       where value.array == nil && value.object == nil { card.note(key + ":", value.brief) }

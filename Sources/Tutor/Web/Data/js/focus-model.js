@@ -45,12 +45,14 @@ class FocusModel {
     const isGone = (/** @type {Card} */ { id }) => existed.has(id) && !this.things.has(id);
     /** @type {(things: Map<string, Thing>, card: Card) => string | undefined} */
     const stateOf = (things, { id }) => (things.get(id) || { state: "" }).state;
+    /** @type {(things: Map<string, Thing>, card: Card) => string} */
+    const labelsOf = (things, { id }) => JSON.stringify((things.get(id) || { carried: {} }).carried);
     for (const node of now.values()) {
       const { card, parent } = node;
       const old = before.get(node.key);
       if (isGone(card)) node.mark = "removed";
       else if (this.things.has(card.id) && !existed.has(card.id)) node.mark = "new";
-      else if (old) FocusModel.markChanges(node, old.card);
+      else if (old) FocusModel.markChanges(node, old.card, labelsOf(existed, card) !== labelsOf(this.things, card));
       else if (stateOf(existed, card) !== stateOf(this.things, card)) node.mark = "changed";
       else if (parent && !this.things.has(card.id) && card.id !== "More") {
         const holder = before.get(parent.key);
@@ -74,14 +76,19 @@ class FocusModel {
   /**
    * @param {FocusNode} node
    * @param {Card} old
+   * @param {boolean} isRelabeled
    */
-  static markChanges(node, old) {
+  static markChanges(node, old, isRelabeled) {
+    // A further chip comes from another framing, unless it replaces one or is a new label.
+    const texts = new Set((node.card.facts || []).map(({ text }) => text));
+    const hasNewTags =
+      isRelabeled || (old.facts || []).some(({ isTag, text, tone }) => isTag && !tone && !texts.has(text));
     node.isStateChanged = node.card.state !== old.state || node.card.health !== old.health;
     node.changedFacts = (node.card.facts || []).filter((fact) => {
       const peers = (old.facts || []).filter(({ label, isTag }) => label === fact.label && isTag === fact.isTag);
       // A label that is compared with another selector has not changed.
       const isSame = peers.some(({ text, tone }) => text === fact.text && (fact.isTag || tone === fact.tone));
-      return peers.length > 0 && !isSame;
+      return peers.length > 0 && !isSame && (!fact.isTag || hasNewTags);
     });
     if (node.isStateChanged || node.changedFacts.length > 0) node.mark = "changed";
   }

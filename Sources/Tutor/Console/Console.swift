@@ -97,7 +97,7 @@ package struct Console: Sendable {
   /// True during a scored task whose point is to find a cause: `why` then keeps it back.
   package var hidesCauses: Bool = false
   /// What a lesson draws at this point.
-  package var focus = Focus()
+  @Shared package var focus = Focus()
   /// The machines that the learner has gone to with ssh, the last one last.
   package var visited: [String] = []
   /// The packet capture in progress: its file, and whether it belongs to a single line.

@@ -86,7 +86,7 @@ revisions:
   - {subject: exam, number: 4, releases: [], contents: ["2bc05f525482d900697889c837e102e6"]}
   - {subject: interview, number: 5, releases: [], contents: ["e5a2776013a9ac4b54c3dc9f98eaa202"]}
   - {subject: lesson-docker-and-kubernetes, number: 5, releases: [], contents: ["d98f26c5e9e49918f4f737cd1401c033"]}
-  - {subject: lesson-images-and-containers, number: 4, releases: [], contents: ["e5133ac421df3cadb9e0c5fd50869400"]}
+  - {subject: lesson-images-and-containers, number: 4, releases: [], contents: ["e5133ac421df3cadb9e0c5fd50869400","0e46ea132794ce428c26dc130bc84665"]}
   - {subject: lesson-architecture, number: 5, releases: [], contents: ["f96dec552f5567fc964e9a17fbea12bb"]}
   - {subject: lesson-workloads, number: 4, releases: [], contents: ["80b328fc8eac4f1e55b6998c121d9040"]}
   - {subject: lesson-manifests, number: 2, releases: [], contents: ["2d49b64651abd362379da215634ebd2b"]}
@@ -98,30 +98,31 @@ revisions:
   - {subject: lesson-ingress, number: 5, releases: [], contents: ["4dbc1d176778642687c482de032ed2c9"]}
   - {subject: lesson-scheduler, number: 4, releases: [], contents: ["36f27ce6dd102d8d9a94dc5ba3bb60fd"]}
   - {subject: lesson-controller-manager, number: 4, releases: [], contents: ["4db49e1c2a3e16d407a85cca5e7c8681"]}
-  - {subject: lesson-etcd, number: 4, releases: [], contents: ["f1ccc77cb541a28339aa93138e00a3d8"]}
-  - {subject: lesson-kubelet, number: 4, releases: [], contents: ["b0da66f3f19e4a02d475953ca1d4af48"]}
-  - {subject: lesson-monitoring, number: 4, releases: [], contents: ["d2246cc8281da11c4c9ce24f83523f47"]}
+  - {subject: lesson-etcd, number: 4, releases: [], contents: ["f1ccc77cb541a28339aa93138e00a3d8","b97d5c53cf82488da34f8b9dbb991d1a"]}
+  - {subject: lesson-kubelet, number: 4, releases: [], contents: ["b0da66f3f19e4a02d475953ca1d4af48","c0178270040581a529ecac9b2153123a"]}
+  - {subject: lesson-monitoring, number: 4, releases: [], contents: ["d2246cc8281da11c4c9ce24f83523f47","4857be4bc8020adbedad8e3733630971"]}
   - {subject: lesson-clusters, number: 5, releases: [], contents: ["9425ff3144ff367b264ecdf6b814e5b1"]}
-  - {subject: lesson-configuration-and-storage, number: 4, releases: [], contents: ["6aa92e6b89b6b1bc5d434a16ff339d08"]}
-  - {subject: lesson-access-control, number: 4, releases: [], contents: ["db763f7307edc1e1b8619c53907c19ff"]}
+  - {subject: lesson-configuration-and-storage, number: 4, releases: [], contents: ["6aa92e6b89b6b1bc5d434a16ff339d08","7200bc7192db5f9b9129ebe9cf1b206c"]}
+  - {subject: lesson-access-control, number: 4, releases: [], contents: ["db763f7307edc1e1b8619c53907c19ff","b122843c621b0cc4650b3c331c471c26"]}
   - {subject: lesson-troubleshooting, number: 4, releases: [], contents: ["3b5c7ae73b799176ae11e62f98b44f24"]}
-  - {subject: lesson-helm-and-kustomize, number: 2, releases: [], contents: ["c2072a3286aeeda8027e6909fbf948ba"]}
+  - {subject: lesson-helm-and-kustomize, number: 2, releases: [], contents: ["c2072a3286aeeda8027e6909fbf948ba","0ce7674c9dca3cd88c914aa3d7a6b3dd"]}
   - {subject: quiz, number: 6, releases: [], contents: ["c4e46aa5451f1811326255eb7b492a97"]}
   - {subject: exam, number: 5, releases: [], contents: ["f62f47a093278c67a16c224ded276bae"]}
   - {subject: interview, number: 6, releases: [], contents: ["c567b7d00a489b62cabc42748e360aa6"]}
-  - {subject: lesson-docker-and-kubernetes, number: 6, releases: [], contents: ["d720d06c8771700338199a1fadbd11f0"]}
-  - {subject: lesson-architecture, number: 6, releases: [], contents: ["d9ce17aadab7aa5946a9fc08bb6044f0"]}
-  - {subject: lesson-workloads, number: 5, releases: [], contents: ["5aeaa5139e38b584c5aa7ab184d5f782"]}
-  - {subject: lesson-manifests, number: 3, releases: [], contents: ["83d824f77e68f6539ea175d6befc887e"]}
-  - {subject: lesson-selectors, number: 7, releases: [], contents: ["23a495db0d93a3789c32401f19624855"]}
-  - {subject: lesson-pod-network, number: 7, releases: [], contents: ["a49dfc4129682b61972aeb37383f59ca"]}
-  - {subject: lesson-flannel, number: 7, releases: [], contents: ["2b4468cb0fe5ccba01e37d61c507071d"]}
-  - {subject: lesson-services, number: 6, releases: [], contents: ["69fe50dd9844f870442044785deee225"]}
-  - {subject: lesson-load-balancers, number: 5, releases: [], contents: ["25d75a7f04c528ac1605feb11b20a179"]}
-  - {subject: lesson-ingress, number: 6, releases: [], contents: ["70b5d7cde831d80d9070f40ac280a7c5"]}
-  - {subject: lesson-controller-manager, number: 5, releases: [], contents: ["9e4c8637bbcffab3d829240f9ef97f82"]}
-  - {subject: lesson-clusters, number: 6, releases: [], contents: ["7ae784ba340b038de096ad246324822f"]}
-  - {subject: lesson-troubleshooting, number: 5, releases: [], contents: ["b9f46ea91c65a3062402f006e32ac107"]}
+  - {subject: lesson-docker-and-kubernetes, number: 6, releases: [], contents: ["d720d06c8771700338199a1fadbd11f0","6192d4d92397275f3918ee99345406fb"]}
+  - {subject: lesson-architecture, number: 6, releases: [], contents: ["d9ce17aadab7aa5946a9fc08bb6044f0","bc17d13f1ab9b73d5d1358706a537d41"]}
+  - {subject: lesson-workloads, number: 5, releases: [], contents: ["5aeaa5139e38b584c5aa7ab184d5f782","28f1ed03ff5425e7d1b1bf6cc48a43a8"]}
+  - {subject: lesson-manifests, number: 3, releases: [], contents: ["83d824f77e68f6539ea175d6befc887e","c12c767164cbf43e6f2bfddb7c956cf8"]}
+  - {subject: lesson-selectors, number: 7, releases: [], contents: ["23a495db0d93a3789c32401f19624855","7206695a1f09b00d69be003f5e477900"]}
+  - {subject: lesson-pod-network, number: 7, releases: [], contents: ["a49dfc4129682b61972aeb37383f59ca","84b658f7b3855dfa9c78d145af93de51"]}
+  - {subject: lesson-flannel, number: 7, releases: [], contents: ["2b4468cb0fe5ccba01e37d61c507071d","7f485ce056404e9bd6fcfd98bdf7f0dd"]}
+  - {subject: lesson-services, number: 6, releases: [], contents: ["69fe50dd9844f870442044785deee225","0fef34e1720394b17f16d5bb501d2bc5"]}
+  - {subject: lesson-load-balancers, number: 5, releases: [], contents: ["25d75a7f04c528ac1605feb11b20a179","40ee17be3b604404690d5cc5f13b9a21"]}
+  - {subject: lesson-ingress, number: 6, releases: [], contents: ["70b5d7cde831d80d9070f40ac280a7c5","10fbcedb32f050502a28336cc0b14e50"]}
+  - {subject: lesson-controller-manager, number: 5, releases: [], contents: ["9e4c8637bbcffab3d829240f9ef97f82","f28a9f835267a4dca1a0ccc99317a788"]}
+  - {subject: lesson-clusters, number: 6, releases: [], contents: ["7ae784ba340b038de096ad246324822f","d2fcda137a8ffb41fa7a57f2c83da279"]}
+  - {subject: lesson-troubleshooting, number: 5, releases: [], contents: ["b9f46ea91c65a3062402f006e32ac107","78dfe9f1b87a2a9836ae059c8d88b3bb"]}
   - {subject: quiz, number: 7, releases: [], contents: ["b5a0d565e0995ddb615a77554687f722"]}
   - {subject: exam, number: 6, releases: [], contents: ["058e561223ac2fddfed351be97d20ff5"]}
   - {subject: interview, number: 7, releases: [], contents: ["631f5089aa51dba4549e3b09e2502439"]}
+  - {subject: lesson-scheduler, number: 5, releases: [], contents: ["56c6b52e10874d1e3ea783622f3ea507"]}

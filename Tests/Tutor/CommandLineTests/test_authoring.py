@@ -93,6 +93,7 @@ def test_progress_is_apart_from_the_built_in_course():
         child.expect(pexpect.EOF)
 
 
+@pytest.mark.full
 def test_the_manuals_questions_need_no_other_file():
     succeed("new", "lesson", "scaling")
     write("scaling/questions.yaml", re.search(r"```yaml\n(format: 1\n.*?)```", MANUAL, re.DOTALL)[1])

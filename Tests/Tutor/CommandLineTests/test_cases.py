@@ -1,6 +1,7 @@
 """Sandbox sessions whose expected results come from the real system's documentation or source.
 
 Each file in Cases/ is a list of cases with `id`, `source`, `steps` and optionally `world`, `kubernetes` and `files`.
+A slow one has `full: true`, which leaves it to `make test-full`.
 A step is a line, or a mapping with `run` and any of these keys:
 
 - `out` and `err`: patterns that stdout and stderr must match.
@@ -22,7 +23,7 @@ import yaml
 from support import run
 
 CASES = [
-    pytest.param(case, id=f"{path.stem}/{case['id']}")
+    pytest.param(case, id=f"{path.stem}/{case['id']}", marks=pytest.mark.full if case.get("full") else [])
     for path in sorted(Path(__file__).with_name("Cases").glob("*.yaml"))
     for case in yaml.safe_load(path.read_text())
 ]

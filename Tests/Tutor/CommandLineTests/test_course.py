@@ -9,9 +9,12 @@ import yaml
 from support import MINE, ROOT, SOLUTION, author, copy_course, edit_yaml, grade, learn, run, terminal, verdict, write
 
 LESSONS = [lesson["id"] for lesson in yaml.safe_load((ROOT / "lessons/course.yaml").read_text())["lessons"]]
+EVERYDAY_SAMPLES = ["docker-and-kubernetes", "architecture", "selectors", "flannel", "manifests"]
 
 
-@pytest.mark.parametrize("lesson", LESSONS)
+@pytest.mark.parametrize(
+    "lesson", [pytest.param(name, marks=[] if name in EVERYDAY_SAMPLES else pytest.mark.full) for name in LESSONS]
+)
 def test_every_lesson_has_a_passing_sample(lesson):
     [row] = grade("--detail", ROOT / f"transcripts/{lesson}.en.cast")
     assert (row["lesson"], row["status"], row["passed"]) == (lesson, "verified", True)
@@ -66,6 +69,7 @@ def selectors_with(block):
     return run("check", "--strict", "--lessons", "lessons", "selectors")
 
 
+@pytest.mark.full
 def test_check_measures_screens():
     result = selectors_with("```\n" + "text\n" * 20 + "```\n")
     assert result.returncode == 1

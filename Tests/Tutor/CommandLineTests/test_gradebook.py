@@ -59,6 +59,7 @@ def fill(content, *words):
     return result.stdout, result.stderr.decode()
 
 
+@pytest.mark.full
 def test_the_readme_fills_in_the_sample_worksheet():
     [line] = [line for line in (ROOT / "README.md").read_text().splitlines() if "--gradebook" in line]
     words = [ROOT / word if word.startswith("transcripts/") else word for word in line.split()[1:]]

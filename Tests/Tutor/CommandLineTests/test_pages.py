@@ -50,6 +50,7 @@ def assert_whole(page, path):
     assert not any(notice["isWarning"] for notice in page["notices"])
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("lesson", ["architecture", "flannel"])
 def test_largest_transcripts_keep_their_details_under_2_mb(lesson):
     path = ROOT / f"transcripts/{lesson}.en.cast"
@@ -62,6 +63,7 @@ def test_largest_transcripts_keep_their_details_under_2_mb(lesson):
     assert [mark["id"] for mark in page["marks"] if mark["kind"] == "task"] == read(path).start["steps"]
 
 
+@pytest.mark.full
 def test_load_report_comes_from_the_recording_without_a_notice():
     path = ROOT / "transcripts/load-balancers.en.cast"
     page = data(convert(path))

@@ -36,7 +36,18 @@ def test_fuzz_traces_its_inputs():
 
 
 @each_release
-@pytest.mark.parametrize("course", ["installed", pytest.param("archive only", marks=pytest.mark.full)])
+def test_grades_of_each_kind_of_work(version):
+    expected = json.loads((RELEASES / version / "grades.json").read_text())
+    names = [name for name in expected if name.split(".")[0] in ("selectors", "flannel", "quiz", "exam", "interview")]
+    assert names
+    for name in names:
+        [row] = grade(RELEASES / version / "hand-ins" / name)
+        assert verdict(row) == ("verified", *(expected[name][key] for key in ("score", "maximum", "passed")))
+
+
+@each_release
+@pytest.mark.full
+@pytest.mark.parametrize("course", ["installed", "archive only"])
 def test_grades(version, course):
     lessons = copy_course()
     if course == "archive only":
@@ -91,6 +102,7 @@ def test_sandbox_resumes_with_any_source_of_lines():
     assert json.loads(run("sandbox", "--resume", "--json", "-c", "cat notes.txt").stdout)["out"] == "my notes\nmore\n"
 
 
+@pytest.mark.full
 def test_edits_to_format_1():
     path = RELEASES / "0.2.0/hand-ins/selectors.en.cast"
     cast = read(path)

@@ -1,4 +1,5 @@
 - id: metrics-server-down
+  full: true
   source: kube-aggregator's available controller; client-go discovery/aggregated_discovery.go; kubectl api-resources
   world: kubeadm
   steps:
@@ -47,6 +48,7 @@
   - {run: kubectl get apiservice v1.shop.example.com, out: 'False \(FailedDiscoveryCheck\)'}
 
 - id: add-ons-without-permissions
+  full: true
   source: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/
   world: canal
   steps:

@@ -1,4 +1,5 @@
 - id: stopped-manager
+  full: true
   source: kubernetes/cloud-provider, controllers/service/controller.go
   world: cloud
   steps:

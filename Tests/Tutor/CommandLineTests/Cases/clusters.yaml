@@ -1,4 +1,5 @@
 - id: minikube-stop-and-start
+  full: true
   source: https://github.com/kubernetes/minikube/blob/v1.35.0/cmd/minikube/cmd/status.go
   world: minikube
   steps:
@@ -29,6 +30,7 @@
     - {run: minikube service web -n kube-system, err: SVC_NOT_FOUND, exit: 115}
 
 - id: minikube-addons
+  full: true
   source: https://kubernetes.io/docs/tasks/access-application-cluster/ingress-minikube/
   world: minikube
   steps:
@@ -101,6 +103,7 @@
     - {run: gcloud compute instances list, notes: compute instances list, exit: 1}
 
 - id: kubeadm-init
+  full: true
   source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/
   world: kubeadm
   steps:
@@ -122,6 +125,7 @@
     - {run: ssh node-2 'kubeadm reset -f; kubeadm init', notes: kubeadm init on node-2, exit: 1}
 
 - id: kubeadm-phases-and-tokens
+  full: true
   source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init-phase/
   world: kubeadm
   steps:

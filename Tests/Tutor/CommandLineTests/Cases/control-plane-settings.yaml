@@ -44,6 +44,7 @@
     - {run: kubectl describe pod bold, out: 'anywhere +Successfully assigned default/bold to control-plane'}
 
 - id: scheduler-config-errors
+  full: true
   source: kubernetes/kubernetes, cmd/kube-scheduler/app/options and pkg/scheduler/framework/runtime/framework.go
   world: kubeadm
   files:
@@ -88,6 +89,7 @@
     - {run: kubectl -n kube-system logs --previous kube-controller-manager-control-plane, out: leaderelection lost}
 
 - id: controller-manager-durations
+  full: true
   source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
   world: kubeadm
   steps:

@@ -69,6 +69,7 @@
   - {run: kubectl exec cli -- kubectl auth whoami, out: 'system:serviceaccount:default:default', exit: 0}
 
 - id: egress-policy-blocks-kubectl
+  full: true
   source: https://kubernetes.io/docs/concepts/services-networking/network-policies/#default-deny-all-egress-traffic
   world: canal
   files:

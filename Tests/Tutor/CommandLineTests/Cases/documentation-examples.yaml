@@ -17,6 +17,7 @@
     - {run: kubectl logs deployment/configmap-volume, out: UTC 2026 My preferred sport is football$}
 
 - id: workload-pages
+  full: true
   source: kubernetes.io, the task pages on Jobs, hooks, logs, namespaces, DaemonSets and custom resources
   world: kubeadm
   steps:

@@ -60,6 +60,7 @@
     - {run: "etcdctl member remove $(etcdctl member list | grep default | cut -d, -f1)", err: not enough started members, exit: 1}
 
 - id: replace-a-member
+  full: true
   source: etcd v3.5.16, server/etcdserver/server.go (mayAddMember, mayRemoveMember)
   world: ha
   steps:
@@ -78,6 +79,7 @@
     - {run: etcdctl put a b, out: OK}
 
 - id: removed-member-exits
+  full: true
   source: https://etcd.io/docs/v3.5/op-guide/runtime-configuration/#remove-a-member
   world: ha
   steps:
@@ -91,6 +93,7 @@
     - {run: etcdctl put a b, err: context deadline exceeded, exit: 1}
 
 - id: move-leader
+  full: true
   source: etcd v3.5.16, etcdctl/ctlv3/command/move_leader_command.go and raft/raft.go
   world: ha
   steps:

@@ -1,4 +1,5 @@
 - id: placeholder-in-a-pod
+  full: true
   source: docs/simulation.md; the pull error is containerd's (core/remotes/docker/resolver.go)
   world: kubeadm
   files:

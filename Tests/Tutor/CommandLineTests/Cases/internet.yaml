@@ -15,6 +15,7 @@
   - {run: ls stable.txt, err: No such file, exit: 2}
 
 - id: egress-policy-applies-to-every-client
+  full: true
   source: https://kubernetes.io/docs/concepts/services-networking/network-policies/
   world: canal
   files:

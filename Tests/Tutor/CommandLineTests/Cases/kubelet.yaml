@@ -184,6 +184,7 @@
   - {run: kubectl describe node node-1, out: [DiskPressure +False, "Taints: +<none>"]}
 
 - id: namespace-waits-for-discovery
+  full: true
   source: kubernetes/pkg/controller/namespace/deletion/status_condition_utils.go
   world: kubeadm
   steps:

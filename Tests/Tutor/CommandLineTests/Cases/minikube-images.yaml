@@ -1,4 +1,5 @@
 - id: load-and-reload
+  full: true
   source: https://minikube.sigs.k8s.io/docs/handbook/pushing/
   world: minikube
   files:
@@ -22,6 +23,7 @@
   - {run: minikube image push menu, notes: image push, exit: 1}
 
 - id: docker-env
+  full: true
   source: https://github.com/kubernetes/minikube/blob/v1.35.0/cmd/minikube/cmd/docker-env.go
   world: minikube
   files:

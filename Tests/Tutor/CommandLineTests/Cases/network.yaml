@@ -13,6 +13,7 @@
   - {run: on node-1 dig example.com MX, exit: 1, notes: MX}
 
 - id: corefile-plugins
+  full: true
   source: coredns/coredns, the README of each plugin
   world: kubeadm
   files:
@@ -52,6 +53,7 @@
     out: [Reloading complete, '"A IN printer\.corp\. udp', '10\.150\.0\.1:53: i/o timeout']
 
 - id: corefile-errors
+  full: true
   source: coredns/caddy, caddyfile/parse.go; coredns/coredns, plugin/loop
   world: kubeadm
   steps:
@@ -67,6 +69,7 @@
     notes: autopath
 
 - id: flannel-and-kube-proxy
+  full: true
   source: flannel-io/flannel, pkg/subnet/kube/kube.go (AcquireLease)
   world: kubeadm
   steps:
@@ -124,6 +127,7 @@
   - {run: "docker run -d -v $PWD/site.conf:/etc/nginx/conf.d/default.conf nginx:1.27", notes: nginx directive gzip}
 
 - id: ingress-annotations
+  full: true
   source: kubernetes/ingress-nginx, docs/user-guide/nginx-configuration/annotations.md
   world: kubeadm
   steps:

@@ -36,6 +36,7 @@
     - {run: picture etcd//registry/configmaps/default/, out: default/color, lacks: [size, kube-system]}
 
 - id: etcd-shows-members-and-lost-quorum
+  full: true
   source: https://etcd.io/docs/v3.5/faq/#what-is-failure-tolerance
   world: ha
   steps:
@@ -56,6 +57,7 @@
       lacks: swordfish
 
 - id: request-follows-an-ingress-rule
+  full: true
   source: https://kubernetes.github.io/ingress-nginx/how-it-works/
   world: cloud
   steps:

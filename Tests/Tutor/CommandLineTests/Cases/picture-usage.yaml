@@ -31,6 +31,7 @@
     - {run: picture pods tolerations, out: 'tolerates gpu=true:NoSchedule', lacks: unreachable}
 
 - id: a-removed-etcd-member-is-not-drawn
+  full: true
   source: https://etcd.io/docs/v3.5/op-guide/runtime-configuration/
   world: ha
   steps:

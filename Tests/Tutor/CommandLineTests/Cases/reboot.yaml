@@ -20,6 +20,7 @@
   - {run: ssh node-1 'iptables -A INPUT -p udp -j DROP; shutdown -r now'; ssh node-1 true, err: Connection refused, exit: 255, notes: firewall rules}
 
 - id: a-disabled-runtime-stays-down
+  full: true
   source: https://kubernetes.io/docs/tasks/debug/debug-cluster/
   world: kubeadm
   steps:

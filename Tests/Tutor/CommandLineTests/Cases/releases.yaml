@@ -67,6 +67,7 @@
   - {run: kubectl get pod s-node-1, err: NotFound, exit: 1}
 
 - id: upgrade-changes-behavior
+  full: true
   source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
   world: kubeadm
   kubernetes: "1.35"

@@ -7,6 +7,7 @@
   - {run: kubectl get nodes --watch, err: no change is coming}
   - {run: 'echo $(( $(date +%s) - start < 10 ))', out: ^1$}
 - id: load-balancer-address
+  full: true
   source: Kubernetes documentation, Create an External Load Balancer
   world: cloud
   steps:
@@ -20,6 +21,7 @@
   - {run: kubectl get nodes --watch-only, out: node-2 +NotReady}
   - {run: kubectl get pods -w | grep web, out: [Terminating, ContainerCreating], err: no change is coming}
 - id: endless-changes-reach-the-limit
+  full: true
   source: Kubernetes documentation, CronJob
   steps:
   - kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true

@@ -66,6 +66,7 @@
   - {run: why daemonset/probe, out: '^Cause: .*disk=sdd, but Node node-2 has disk=ssd'}
 
 - id: jobs
+  full: true
   source: https://kubernetes.io/docs/concepts/workloads/controllers/job/
   world: minikube
   files:
@@ -137,6 +138,7 @@
   - {run: why cronjob/sweep, out: '^Cause: CronJob sweep is suspended'}
 
 - id: autoscalers-and-budgets
+  full: true
   source: https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
   world: kubeadm
   steps:

@@ -1,4 +1,5 @@
 - id: names-in-the-cluster
+  full: true
   source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
   world: kubeadm
   files:

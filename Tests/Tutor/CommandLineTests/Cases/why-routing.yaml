@@ -30,6 +30,7 @@
     - {run: why service/cart, out: ['^Cause: .*nginx.*none', No pod behind Service cart is ready]}
 
 - id: ingresses
+  full: true
   source: https://kubernetes.github.io/ingress-nginx/user-guide/nginx-configuration/annotations/
   world: minikube
   steps:
@@ -68,6 +69,7 @@
     - {run: why, out: ['^Cause: .*targetPort 9000, .* listens on 80', '502']}
 
 - id: gateways
+  full: true
   source: https://gateway-api.sigs.k8s.io/concepts/api-overview/#attaching-routes-to-gateways
   world: cloud
   files:
@@ -102,6 +104,7 @@
     - {run: why httproute/wiki -n team, out: '^Cause: HTTPRoute wiki.*not allowed.*allowedRoutes.*Same'}
 
 - id: network-policies
+  full: true
   source: https://kubernetes.io/docs/concepts/services-networking/network-policies/
   world: canal
   files:

@@ -28,11 +28,16 @@ package struct CardText {
     guard !isAccessible else { return sentences(rows) }
     var lines: [String] = Self.lines(rows) { $0 }
     let isWide: (String) -> Bool = { $0.displayWidth > columns - 4 }
-    // If common columns do not fit, siblings align among themselves, or else not at all.
+    // If common columns do not fit, siblings align among themselves, as far as they can.
     let groups: [Int?: [Int]] = Dictionary(grouping: rows.indices) { rows[$0].parent }
     for group in lines.contains(where: isWide) ? Array(groups.values) : [] {
       let siblings: [Row] = group.map { rows[$0] }
-      let aligned = [Self.lines(siblings) { $0 }, Self.lines(siblings, cell: Self.short)]
+      let pairs: [Row] = siblings.map { row in
+        let rest: String = row.cells.dropFirst().filter { !$0.isEmpty }.joined(separator: "  ")
+        return Row(branch: row.branch, cells: [row.cells[0], rest])
+      }
+      let shortened: [[String]] = [siblings, pairs].map { Self.lines($0, cell: Self.short) }
+      let aligned = ([Self.lines(siblings) { $0 }] + shortened)
         .first { !$0.contains(where: isWide) }
       for (place, index) in group.enumerated() {
         lines[index] = aligned?[place] ?? Self.lines([rows[index]], cell: Self.short)[0]

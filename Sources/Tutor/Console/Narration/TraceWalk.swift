@@ -23,6 +23,8 @@ package struct TraceWalk: Sendable {
   var answer: Answer?
   /// The address that the client was given, before any load balancer.
   var address: IPv4Address?
+  /// The host and the path of a traced URL.
+  var location: String = ""
 
   init(_ trace: Trace, _ fabric: Fabric, title: String, destination: NamespaceID?) {
     self.destination = destination

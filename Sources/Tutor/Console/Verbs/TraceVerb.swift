@@ -69,6 +69,9 @@ struct TraceVerb: ConsoleVerb {
       isRequest ? trace.withoutResolutions : trace, fabric,
       title: console.aloud("\(arguments[0]) -> \(arguments[1])"), destination: destination)
     walk.address = request?.stages.address ?? target?.address
+    walk.location =
+      arguments.lazy.compactMap { $0.split(separator: "://").dropFirst().first }.first.map(
+        String.init) ?? ""
     if let request, !console.hidesCauses, arguments.count == 2 {
       var investigation = Investigation(console)
       walk.answer = investigation.answers(from: investigation.reasons(of: request)).first

@@ -72,7 +72,7 @@
       out: '(?s)HTTP 200.*tea.example:80 → load balancer.*Pod ingress-nginx.*Ingress shops.*tea.example/ → Service tea.*Pod tea-'
     - trace lan http://tea.example/
     - next 2
-    - {run: picture request, out: '(?s)load balancer.*» .*node-\d +from 192.168.56.1:', lacks: [Service, Pod]}
+    - {run: picture request, out: '(?s)tea.example/ → load balancer.*» .*node-\d +from 192.168.56.1:', lacks: [Service, Pod]}
     - exit
     - kubectl delete service tea
     - {run: picture request/http://tea.example/, out: [HTTP 503, "Service tea +\\(doesn't exist\\)"]}

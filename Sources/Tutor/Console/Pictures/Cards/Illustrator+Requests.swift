@@ -76,6 +76,7 @@ extension Illustrator {
       isTransit = !path.isEmpty && place.kind.isEmpty
       path.append(path.isEmpty ? place : place.reached(by: target))
     }
+    if path.count > 1, !walk.location.isEmpty { path[1].arrow = walk.location }
     let here: Card = card(ofHop: host)
     var cards: [Card] = Self.chain(path) + (Self.has(here.id, path) ? [] : [here])
     let isLost: Bool = walk.position == walk.count - 1 && !walk.trace.isAnswered

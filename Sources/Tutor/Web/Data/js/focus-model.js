@@ -83,7 +83,9 @@ class FocusModel {
     const texts = new Set((node.card.facts || []).map(({ text }) => text));
     const hasNewTags =
       isRelabeled || (old.facts || []).some(({ isTag, text, tone }) => isTag && !tone && !texts.has(text));
-    node.isStateChanged = node.card.state !== old.state || node.card.health !== old.health;
+    // On a request's path, a machine has neither a state nor a health.
+    const isComparable = Boolean(node.card.health) === Boolean(old.health) || Boolean(node.card.state && old.state);
+    node.isStateChanged = isComparable && (node.card.state !== old.state || node.card.health !== old.health);
     node.changedFacts = (node.card.facts || []).filter((fact) => {
       const peers = (old.facts || []).filter(({ label, isTag }) => label === fact.label && isTag === fact.isTag);
       // A label that is compared with another selector has not changed.

@@ -221,7 +221,7 @@ class TutorEditor {
     const { draft, drafts, page } = this;
     const manifest = page.state && page.state.isAtShell && pastedManifest(input);
     if (manifest) {
-      drafts.add(manifest);
+      drafts.add({ ...manifest, path: this.requestedPath(manifest.text) || manifest.path });
       this.notice = () => tr("You entered a manifest, so none of its lines ran. You can apply it from here.", "你输入的是一份清单，因此没有执行其中的各行。可以在这里应用它。");
       this.draw(true);
     } else if (/^(next|(rewind|forward)\b.*)?$/.test(input.trim()) && draft && draft.opener && !drafts.isChanged(draft)) {
@@ -229,6 +229,24 @@ class TutorEditor {
       this.close(draft);
     }
     return Boolean(manifest);
+  }
+
+  /**
+   * The manifest file that the task's checklist names, if it names exactly one.
+   * @param {string} text
+   */
+  requestedPath(text) {
+    const { state } = this.page;
+    const words = state ? state.controls.checklist.map(({ parts }) => plainWords(parts)).join(" ") : "";
+    const [path, other] = new Set(words.match(/[\w~/][\w./-]*\.ya?ml\b/g));
+    const draft = { id: "", path, text, base: "", edit: null, opener: "vi", isObject: false, location: null };
+    return path && !other && isManifestFile(draft) ? path : "";
+  }
+
+  /** Uncovers the picture, unless the text has unsaved changes or a command waits for it. */
+  closeIfSaved() {
+    const { draft } = this;
+    if (draft && !draft.edit && !this.drafts.isChanged(draft)) this.close(draft);
   }
 
   /**

@@ -42,6 +42,13 @@ class TutorLog {
     return Math.floor(this.list.clientWidth / width) || 80;
   }
 
+  /** Takes the focus without a ring around the page, which appears once the keyboard returns here. */
+  focusQuietly() {
+    this.element.classList.add("is-quiet");
+    this.element.addEventListener("blur", () => this.element.classList.remove("is-quiet"), { once: true });
+    this.element.focus();
+  }
+
   clear() {
     this.turns.clear();
     this.list.replaceChildren();

@@ -287,10 +287,12 @@ class SessionPage {
     this.recipes.update(state);
     this.showEditor(state);
     this.showStatus();
+    const hadTask = this.task.isOpen;
     this.task.update(state, isReplayed);
+    if (hadTask && !this.task.isOpen) this.editor.closeIfSaved();
     this.commands.update();
     if (state.turns.length > 0) this.log.reveal(state.outcome === "running");
-    if (state.isOver && !(before && before.isOver)) this.log.element.focus();
+    if (state.isOver && !(before && before.isOver)) this.log.focusQuietly();
     this.panes.dataset.position = state.position;
     this.showUnsent();
     this.tick();

@@ -71,7 +71,9 @@ class PinnedTask {
     const headings = blocks.flatMap((block) => (block.kind === "heading" ? [block.text] : []));
     const title = headings.pop() || (this.task ? this.task.title : "");
     const kinds = ["choice", "code", "command", "table"];
-    this.task = { turn: n, title, blocks: rest.filter((block) => isText(block) || kinds.includes(block.kind)) };
+    // Output is not pinned, and neither is the command that printed it.
+    const shown = rest.filter(({ kind }, index) => kind !== "command" || !rest[index + 1] || rest[index + 1].kind !== "output");
+    this.task = { turn: n, title, blocks: shown.filter((block) => isText(block) || kinds.includes(block.kind)) };
   }
 
   /** @param {TutorTask} task */
@@ -112,7 +114,10 @@ class PinnedTask {
     const [room, height] = [body.clientHeight, body.scrollHeight];
     const tops = [...body.children].map((child) => /** @type {HTMLElement} */ (child).offsetTop);
     const question = [...body.children].findIndex((child) => child.matches(".prose-question"));
-    const fitting = tops.find((top) => height - top <= room && height - top > room / 2) || height - room;
+    // The end of a long template says nothing without the paragraph that introduces it.
+    const cut = body.children[tops.filter((top) => top <= height - room).length - 1];
+    const fallback = cut && !cut.matches(".prose-paragraph") && question < 0 ? 0 : height - room;
+    const fitting = tops.find((top) => height - top <= room && height - top > room / 2) || fallback;
     const top = this.isBeside || height <= room ? 0 : question < 0 ? fitting : Math.min(tops[question], fitting);
     if (top > 0) body.style.height = `${height - top}px`;
     body.scrollTop = top;

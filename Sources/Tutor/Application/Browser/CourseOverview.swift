@@ -5,6 +5,12 @@ import Resources
 import Transcripts
 import Tree
 
+/// The lessons' outlines, kept because parsing every `lesson.yaml` takes most of a request's time.
+final class OutlineCache {
+  typealias Outline = (needs: [Course.Item], minutes: Int?, summary: Text?)
+  var byID: [String: Outline] = [:]
+}
+
 /// The data of the course page: `CourseData` in `Web/Data/js/types-tutor.d.ts`.
 @MainActor
 struct CourseOverview {
@@ -48,7 +54,10 @@ struct CourseOverview {
       course.present.map { item in
         let progress: CourseList.Progress? = overview.progress[item.id]
         let score: (points: Int, possible: Int)? = progress?.score
-        let (needs, minutes, summary): ([Course.Item], Int?, Text?) = course.outline(of: item)
+        let outline: OutlineCache.Outline =
+          workspace.outlines.byID[item.id] ?? course.outline(of: item)
+        workspace.outlines.byID[item.id] = outline
+        let (needs, minutes, summary): OutlineCache.Outline = outline
         return [
           "session": .string(SessionKey.lesson(item.id).text), "id": .string(item.id),
           "title": .string(item.title[language]), "summary": .string(summary?[language] ?? ""),

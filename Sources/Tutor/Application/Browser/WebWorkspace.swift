@@ -36,6 +36,7 @@ struct WebWorkspace {
   let factory: SessionFactory
   let assignments: AssignmentFolder
   let files: FileStore
+  let outlines = OutlineCache()
 
   init(_ settings: WebSettings) throws {
     self.settings = settings

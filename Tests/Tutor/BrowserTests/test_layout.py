@@ -156,3 +156,18 @@ def test_a_transcript_page_wraps_output(page, kubestep, tmp_path):
     page.keyboard.press("End")
     expect(page.locator(".terminal .cell", has_text="READINESS GATES")).to_be_in_viewport(ratio=1)
     assert page.evaluate(OVERFLOW, ".terminal") == []
+
+
+@pytest.mark.full
+def test_a_phone_has_a_button_in_place_of_a_pictures_text(page, url):
+    visit(page, url, "sandbox")
+    for line in ["kubectl create deployment web --image=nginx", "rewind", "rewind"]:
+        send(page, line)
+        settle(page)
+    button = page.get_by_role("button", name="See the picture")
+    expect(button).to_have_count(0)
+    page.set_viewport_size({"width": 390, "height": 844})
+    assert page.locator(".prose-picture").last.bounding_box()["height"] < 30
+    button.press("Enter")
+    expect(page.locator(".viewer")).to_be_visible()
+    expect(page.get_by_role("button", name="Picture", exact=True)).to_be_focused()

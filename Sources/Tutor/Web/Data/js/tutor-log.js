@@ -5,9 +5,16 @@ class TutorLog {
   /**
    * @param {(letter: string) => void} choose
    * @param {(isUnread: boolean) => void} onRead
+   * @param {() => void} showPicture
    */
-  constructor(choose, onRead) {
+  constructor(choose, onRead, showPicture) {
     this.onRead = onRead;
+    /** On a small screen, it stands in for the latest picture. */
+    this.pictureButton = el("button", { type: "button", class: "tutor-show-picture" });
+    this.pictureButton.addEventListener("click", showPicture);
+    const label = () => setText(this.pictureButton, tr("See the picture →", "查看图示 →"));
+    onLanguage(label);
+    label();
     /** True until the end of the latest turn has been in view. */
     this.isUnread = false;
     /** @type {Map<number, HTMLElement>} */
@@ -74,6 +81,10 @@ class TutorLog {
       if (old) old.replaceWith(element);
       else this.list.append(element);
       this.turns.set(turn.n, element);
+      for (const part of element.querySelectorAll(".prose-heading, .prose-picture")) {
+        if (part.matches(".prose-picture")) part.after(this.pictureButton);
+        else this.pictureButton.remove();
+      }
     }
     for (const n of [...this.turns.keys()].slice(0, -200)) {
       /** @type {HTMLElement} */ (this.turns.get(n)).remove();

@@ -32,7 +32,11 @@ class SessionPage {
     /** @type {TutorLog} */
     this.log = new TutorLog(
       (letter) => this.buttons.choose(letter),
-      (isUnread) => (this.panes.dataset.unread = String(isUnread))
+      (isUnread) => (this.panes.dataset.unread = String(isUnread)),
+      () => {
+        this.views.choose("side");
+        this.views.sideButton.focus();
+      }
     );
     this.task = new PinnedTask(this.log, storage);
     /** @type {TutorPrompt} */

@@ -7,8 +7,8 @@ function clusterHasFinished(thing) {
 
 /**
  * Positions the cluster scene: the client, the control plane and unscheduled pods on top, then
- * the nodes, then Docker hosts. No position depends on the number of pods: only the last row of
- * boxes grows, and a full box groups its pods. Only pods that have just changed can stretch it.
+ * the nodes, then Docker hosts. Except on a phone, no position depends on the number of pods: only the last
+ * row of boxes grows, and a full box groups its pods. Only pods that have just changed can stretch it.
  */
 class ClusterLayout {
   /**
@@ -277,7 +277,9 @@ class ClusterLayout {
         area.y = this.addComponents(parts, area, false) + 0.4;
         const fitting = Math.floor((this.height - area.y) / 3.4);
         const rows = grows ? Math.max(6, fitting) : 3;
-        const reserved = area.y + 3.4 * (grows ? sceneClamp(fitting, 2, 4) : rows);
+        // On a phone, empty slots would push the control plane out of view.
+        const slots = grows ? sceneClamp(fitting, 2, 4) : this.width < 32 ? 1 : rows;
+        const reserved = area.y + 3.4 * slots;
         bottom = Math.max(bottom, reserved, this.addGrid(node.id, pods, area, rows, 2.9));
       });
       for (const rect of rects) rect.h = bottom - y;

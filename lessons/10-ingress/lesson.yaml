@@ -556,7 +556,7 @@ steps:
   # Its release 2.4.2 supports Gateway API 1.4.1: https://docs.nginx.com/nginx-gateway-fabric/overview/technical-specifications/.
   - id: gateway
     kind: walk
-    picture: gatewayclass/nginx gateway/public
+    picture: gatewayclass/nginx
     world:
       nodes: 2
       cloud: true

@@ -30,7 +30,7 @@ class TutorRecipes {
   }
 
   /** @param {TutorState} state */
-  async update({ turns }) {
+  async update({ turns, outcome }) {
     if (this.page.key !== "sandbox") return;
     for (const { input } of turns) this.entered.add((input || "").trim());
     // The panel makes room once for a learner who has ideas of their own.
@@ -41,6 +41,8 @@ class TutorRecipes {
       if (!SANDBOX_RECIPES.some(({ commands }) => this.entered.has(commands[0]))) this.element.open = false;
     }
     if (this.machines) return this.markEntered();
+    // The server completes nothing while a command runs.
+    if (outcome === "running") return;
     this.machines = [];
     const words = await this.page.prompt.owner.complete("ssh ");
     this.machines = words.map(({ text }) => text);

@@ -123,3 +123,20 @@ def test_an_input_method_and_leaving_by_keyboard(page, url):
     page.keyboard.press("Escape")
     page.keyboard.press("Tab")
     expect(page.get_by_label("Vim keys")).to_be_focused()
+
+
+@pytest.mark.full
+def test_a_pasted_manifest_solves_a_task(page, url):
+    visit(page, url, "lesson/manifests")
+    for line in ["", "kubectl explain deployment.spec | grep required", "selector and template", ""]:
+        enter(page, line)
+    enter(page, "kubectl explain deployment.spec")
+    expect(page.locator(".task-text .prose-paragraph").first).to_be_in_viewport()
+    template = "{metadata: {labels: {app: web}}, spec: {containers: [{name: nginx, image: 'nginx:1.27'}]}}"
+    spec = f"spec:\n  replicas: 2\n  selector: {{matchLabels: {{app: web}}}}\n  template: {template}\n"
+    enter(page, "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n" + spec)
+    expect(page.get_by_label("File name")).to_have_value("web.yaml")
+    press(page, "Save and apply")
+    expect(last_turn(page)).to_contain_text("Solved")
+    expect(page.locator(".tutor-editor")).to_be_hidden()
+    expect(page.locator("#prompt")).to_be_focused()

@@ -49,7 +49,7 @@ def license_text(folder: Path) -> str:
 
 
 def collect(files: list[Path], checkouts: Path) -> bytes:
-    """The notices for these files, the embedded ones and all Swift packages. Exits if the origin of a file is unknown."""
+    """The notices for these files, the embedded ones and all Swift packages. Exits if a file's origin is unknown."""
     sections = {folder.name: license_text(folder) for folder in sorted(checkouts.iterdir())}
     sections["Add-on manifests"] = ADD_ONS
     system_files: list[Path] = []

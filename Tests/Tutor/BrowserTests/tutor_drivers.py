@@ -54,7 +54,8 @@ class Driver:
         position, value = self.position(), json.dumps(line, ensure_ascii=False)
         button = f".tutor-work button:enabled:is([data-line={value}], [data-letter={value}])"
         in_bar = f".viewer-changes [data-line={value}]"
-        if self.evaluate(f"document.querySelector({json.dumps(in_bar)})?.checkVisibility({{visibilityProperty: true}})"):
+        found = f"document.querySelector({json.dumps(in_bar)})"
+        if self.evaluate(found + "?.checkVisibility({visibilityProperty: true})"):
             button = in_bar
         has_button = self.has(button)
         if has_button:

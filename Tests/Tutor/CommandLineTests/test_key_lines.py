@@ -10,7 +10,8 @@ def inspect(line):
     pause = {"id": "made", "event": {"change": "created", "kind": "pod"}}
     pause["inspect"] = {"command": LOOK, "shows": "image: nginx"}
     step = {"id": "intro", "kind": "walk", "run": ["kubectl run one --image=nginx"], "pauses": [pause]}
-    author("intro", prose="Watch.\n### pause made\nFind the image.\n### seen made\nThat is the image.\n### after\nDone.")
+    prose = "Watch.\n### pause made\nFind the image.\n### seen made\nThat is the image.\n### after\nDone."
+    author("intro", prose=prose)
     edit_yaml("mine/demo/lesson.yaml", lambda lesson: lesson.update(steps=[step]))
     result = run("learn", "demo", *MINE, lines=["", line])
     assert "That is the image." in result.stdout, result.stderr

@@ -41,8 +41,8 @@ class TutorRecipes {
       if (!SANDBOX_RECIPES.some(({ commands }) => this.entered.has(commands[0]))) this.element.open = false;
     }
     if (this.machines) return this.markEntered();
-    // The server completes nothing while a command runs.
-    if (outcome === "running") return;
+    // The server completes nothing while a command runs, and a queued input is about to.
+    if (outcome === "running" || this.page.queue.inputs.length > 0) return;
     this.machines = [];
     const words = await this.page.prompt.owner.complete("ssh ");
     this.machines = words.map(({ text }) => text);

@@ -109,7 +109,7 @@ revisions:
   - {subject: quiz, number: 6, releases: [], contents: ["c4e46aa5451f1811326255eb7b492a97"]}
   - {subject: exam, number: 5, releases: [], contents: ["f62f47a093278c67a16c224ded276bae"]}
   - {subject: interview, number: 6, releases: [], contents: ["c567b7d00a489b62cabc42748e360aa6"]}
-  - {subject: lesson-docker-and-kubernetes, number: 6, releases: [], contents: ["d720d06c8771700338199a1fadbd11f0","6192d4d92397275f3918ee99345406fb"]}
+  - {subject: lesson-docker-and-kubernetes, number: 6, releases: [], contents: ["d720d06c8771700338199a1fadbd11f0","6192d4d92397275f3918ee99345406fb","2d20c94faa9f887fbbb8020d32d37527"]}
   - {subject: lesson-architecture, number: 6, releases: [], contents: ["d9ce17aadab7aa5946a9fc08bb6044f0","bc17d13f1ab9b73d5d1358706a537d41"]}
   - {subject: lesson-workloads, number: 5, releases: [], contents: ["5aeaa5139e38b584c5aa7ab184d5f782","28f1ed03ff5425e7d1b1bf6cc48a43a8"]}
   - {subject: lesson-manifests, number: 3, releases: [], contents: ["83d824f77e68f6539ea175d6befc887e","c12c767164cbf43e6f2bfddb7c956cf8"]}
@@ -118,7 +118,7 @@ revisions:
   - {subject: lesson-flannel, number: 7, releases: [], contents: ["2b4468cb0fe5ccba01e37d61c507071d","7f485ce056404e9bd6fcfd98bdf7f0dd"]}
   - {subject: lesson-services, number: 6, releases: [], contents: ["69fe50dd9844f870442044785deee225","0fef34e1720394b17f16d5bb501d2bc5"]}
   - {subject: lesson-load-balancers, number: 5, releases: [], contents: ["25d75a7f04c528ac1605feb11b20a179","40ee17be3b604404690d5cc5f13b9a21"]}
-  - {subject: lesson-ingress, number: 6, releases: [], contents: ["70b5d7cde831d80d9070f40ac280a7c5","10fbcedb32f050502a28336cc0b14e50"]}
+  - {subject: lesson-ingress, number: 6, releases: [], contents: ["70b5d7cde831d80d9070f40ac280a7c5","10fbcedb32f050502a28336cc0b14e50","e8b37ab061a890e7cc1bc266702fb4a2"]}
   - {subject: lesson-controller-manager, number: 5, releases: [], contents: ["9e4c8637bbcffab3d829240f9ef97f82","f28a9f835267a4dca1a0ccc99317a788"]}
   - {subject: lesson-clusters, number: 6, releases: [], contents: ["7ae784ba340b038de096ad246324822f","d2fcda137a8ffb41fa7a57f2c83da279"]}
   - {subject: lesson-troubleshooting, number: 5, releases: [], contents: ["b9f46ea91c65a3062402f006e32ac107","78dfe9f1b87a2a9836ae059c8d88b3bb"]}

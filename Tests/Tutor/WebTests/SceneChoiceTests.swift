@@ -20,8 +20,10 @@ import Web
   @Test func stepsNameOrSuggestTheirScene() throws {
     let expected: [(String, String, SceneKind)] = [
       ("08-services", "expose", .objects), ("08-services", "packet", .packet),
-      ("08-services", "kube-proxy", .cluster), ("08-services", "address", .cluster),
-      ("04-workloads", "rolling-update", .objects), ("02-images-and-containers", "start", .docker),
+      ("08-services", "kube-proxy", .cluster),
+      ("01-docker-and-kubernetes", "talking-without", .docker),
+      ("01-docker-and-kubernetes", "cluster", .cluster),
+      ("02-images-and-containers", "start", .docker),
     ]
     for (folder, id, scene) in expected {
       let lesson = try Lesson(folder: folder, in: FrameRecording.course)

@@ -300,4 +300,4 @@ def test_an_unsubmitted_exam_can_be_the_best_attempt(unsubmitted):
             let_pass(web, 30 // number)
     (row,) = graded()
     assert verdict(row) == ("verified", 4, 4, True) and f"attempt {unsubmitted} of 2" in remarks(row)["attempt"]
-    assert row["file"].endswith(f"exam.{unsubmitted}.cast")
+    assert row["file"].startswith("data/") and row["file"].endswith(f"exam.{unsubmitted}.cast")

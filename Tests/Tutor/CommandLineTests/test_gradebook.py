@@ -269,12 +269,16 @@ def test_every_format_has_percent_and_credit():
 
 
 def test_the_only_canvas_column_is_filled_in_unless_the_work_is_of_another_assignment():
+    accepted = ["--accept=fast", "--accept=submitter-not-checked"]
+
     def filled(path, title):
         sheet = write("one.csv", f"Student,ID,SIS User ID,{title} (9)\nPoints Possible,,,5\nAnn,1,30001,\n")
-        return run("grade", path, "--gradebook", sheet, "--accept=fast", "--accept=submitter-not-checked", *MINE)
+        return run("grade", path, "--gradebook", sheet, *accepted, *MINE)
 
     hand_in("work.cast", 30001)
     assert "Ann,1,30001,4" in filled("in", "Week 3").stdout
+    lines = Path("one.csv").read_text().splitlines()
+    assert "Ann,1,30001,4" in run("grade", "in", "--gradebook=/dev/stdin", *accepted, *MINE, lines=lines).stdout
     refused = filled("in", "Lab")
     assert not refused.stdout and 'no assignment is named "week-3"' in refused.stderr
     run("learn", "demo", *MINE, "--learner", 30001, "--record", "practice.cast", lines=SOLUTION)

@@ -111,7 +111,7 @@ struct GradeCommand: ParsableCommand {
       path: format == .html ? nil : output,
       inputs: paths + [assignment, roster, gradebook].compactMap { $0 })
     let names: [String?] = [file?.id, file?.title?.english, file?.title?.chinese]
-    let sheet: GradeSheet? = try readSheet(for: names)
+    let sheet: GradeSheet? = try readSheet(for: names, in: nil)
     let grades = Gradebook(roster: try roster.map(readRoster), sheet: sheet, assignment: file)
     let folder = format == .html ? try output.map(ReportFolder.init) : nil
     try collect(
@@ -130,7 +130,7 @@ struct GradeCommand: ParsableCommand {
       let filled = try FilledSheet(sheet, with: grades, accepted: accept, assignment: file)
       // Without an assignment file, only the transcripts tell whether the column is theirs.
       if file == nil, !filled.usualAssignment.isEmpty {
-        _ = try readSheet(for: [filled.usualAssignment])
+        _ = try readSheet(for: [filled.usualAssignment], in: sheet.roster)
       }
       let bytes = try Roster.reading(gradebook) { try filled.sheet.bytes() }
       try destination.write(bytes, showing: filled.sheet.text)
@@ -143,12 +143,12 @@ struct GradeCommand: ParsableCommand {
     throw ExitError(status: try report(grades, to: destination))
   }
 
-  private mutating func readSheet(for names: [String?]) throws -> GradeSheet? {
+  private mutating func readSheet(for names: [String?], in rows: Roster?) throws -> GradeSheet? {
     guard let gradebook else { return nil }
     return try Roster.reading(gradebook) {
       do {
         return try GradeSheet(
-          readRoster(gradebook), column: column, names: names.compactMap(\.self),
+          rows ?? readRoster(gradebook), column: column, names: names.compactMap(\.self),
           phrases: EmbeddedFiles["moodle-phrases.txt"])
       } catch let error as RosterError {
         columns = error.columns
@@ -236,20 +236,17 @@ struct GradeCommand: ParsableCommand {
   }
 
   private func collect(
-    into gradebook: Gradebook, _ pool: WorkerPool, _ hosted: HostedWork,
-    pagesIn folder: ReportFolder?,
-    sparing destination: ReportDestination
+    into gradebook: Gradebook, _ pool: WorkerPool, _ hosted: consuming HostedWork,
+    pagesIn folder: ReportFolder?, sparing destination: ReportDestination
   ) throws {
     var progress = Progress(profile: .current())
     defer { progress.finish() }
     let reader = SubmissionReader(paths: paths)
-    var hosted: HostedWork = hosted
     let arguments: Set<String> = Set(paths)
     while let submission = reader.next() {
       if folder?.contains(submission) == true { continue }
-      var path: String = submission.path
+      var (path, others): (String, [Grade]) = (submission.path, [])
       var (content, choice): (Submission.Content, HostedChoice?) = (submission.content, nil)
-      var others: [Grade] = []
       switch arguments.contains(path) ? .unrelated : hosted.verdict(on: path) {
       case .unrelated: break
       case .ignored: continue
@@ -259,7 +256,9 @@ struct GradeCommand: ParsableCommand {
       case .chosen(let recorded):
         let chosen: HostedChoice = try recorded.rescored(on: pool)
         (content, choice) = (.transcript(Array(chosen.text.utf8)), chosen)
-        if chosen.path != recorded.path { path = chosen.path }
+        if chosen.path != recorded.path {
+          path = chosen.path.replacing(Disk.folder(of: recorded.path), with: Disk.folder(of: path))
+        }
         for rival in chosen.rivals {
           try pool.submit(rival.text, file: rival.path) { others.append($0) }
         }

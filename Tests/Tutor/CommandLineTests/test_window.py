@@ -1,6 +1,7 @@
 """An assignment's `opens`, `closes` and `solutions`, and the links to an assigned lesson."""
 
 import json
+import re
 import time
 from datetime import datetime, timezone
 from pathlib import Path
@@ -89,6 +90,16 @@ def test_lesson_from_opens_to_solutions():
         assert web.post("transcript", session=WORK)["data"]
         assert "does not count" in page(web, "lesson/demo")
     assert_replays(*MINE)
+
+
+def test_a_withheld_solution_without_points_is_not_reported_as_viewed():
+    assign(lesson="selectors", closes=at(HOUR))
+    with hosted() as web:
+        web.post("start", session=WORK)
+        web.type(WORK, "", "answer 2", "", "skip")
+    run("grade", "data", "--format=html", "--output=out")
+    (row,) = json.loads(re.search(r'id="page-data">(.*?)</script>', Path("out/index.html").read_text())[1])["rows"]
+    assert [(cell[4], cell[6]) for cell in row["cells"] if cell[1] == "skipped"] == [(False, 0)]
 
 
 def test_unfinished_work_keeps_its_score_and_an_extension_reopens_it():

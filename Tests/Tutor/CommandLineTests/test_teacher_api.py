@@ -157,10 +157,12 @@ def test_an_exam_is_extended_closed_replayed_and_graded():
         web.type("assignment/midterm", "task 2")
         before = teacher.students("midterm")["s01"]
         assert (before["stepNumber"], before["score"]) == (2, None)
-        assert "extend each student" in teacher.edit(minutes="25")["message"]
+        for change in ({"minutes": "19"}, {"minutes": ""}, {"minutes": "25", "count": "3"}):
+            assert "would discard their work" in teacher.edit(**change)["message"]
+        assert teacher.edit(minutes="25") is None
         for _ in range(2):
             teacher.change("extend", id="midterm", learner="s01", minutes=5)
-        assert teacher.students("midterm")["s01"]["ends"] == before["ends"] + 600
+        assert teacher.students("midterm")["s01"]["ends"] == before["ends"] + 900
         teacher.change("close", id="midterm")
         assert web.post("state", session="assignment/midterm")
         assert teacher.students("midterm")["s01"]["state"] in ["finished", "expired"]

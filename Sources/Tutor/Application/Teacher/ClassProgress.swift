@@ -31,14 +31,12 @@ final class ClassProgress {
 
   /// Everyone who has signed in, by ID.
   func students(of file: AssignmentFile) -> [Student] {
-    let key: Substring =
-      ProgressFiles(learner: "", assignment: file).folder.split(separator: "/").last ?? ""
-    return (Disk.list(data) ?? []).compactMap { name in
+    (Disk.list(data) ?? []).compactMap { name in
       let state: String = "\(data)/\(name)/kubestep"
       guard Disk.isFolder(state) else { return nil }
       let files: [(path: String, rank: (Int, Int))] = (Disk.list(state + "/progress") ?? [])
         .flatMap { learner in
-          let progress = ProgressFiles(folder: "\(state)/progress/\(learner)/\(key)")
+          let progress = ProgressFiles(in: "\(state)/progress/\(learner)", assignment: file)
           return progress.names(file.mode).map {
             let path: String = progress.folder + "/" + $0.name
             return (path, ($0.number, (try? FileStatus(of: path).size) ?? 0))

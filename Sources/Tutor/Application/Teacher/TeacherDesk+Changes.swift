@@ -114,16 +114,22 @@ extension TeacherDesk {
     }
     change.summary =
       stored == nil ? Text("created: \(list)", "创建：\(list)") : Text("changed \(list)", "修改：\(list)")
-    guard let assignment = stored?.assignment, assignment.file.mode == "exam",
-      try validated(change).work != assignment.file.work
+    guard let assignment = stored?.assignment,
+      case .exam(let topics, let tasks, let minutes) = assignment.file.work
     else { return change }
+    // Running exams follow a higher time limit.
+    if case .exam(topics, tasks, let new) = try validated(change).work,
+      new == minutes || new ?? 0 >= minutes ?? tasks * Exam.minutesPerTask
+    {
+      return change
+    }
     let overview: ClassOverview = overview(of: assignment, request)
     let ends: [Int64] = overview.progress.students(of: assignment.file).compactMap(overview.end)
     guard ends.contains(where: { $0 > SystemClock.unixTime }) else { return change }
     throw Refusal(
       nil,
-      "Students are taking this exam, and changing its topics, tasks or minutes would discard their work. To add time, extend each student.",
-      "有学生正在考试，更改主题、题数或时限会使他们的作答作废。如需加时，请为学生逐一延时。")
+      "Students are taking this exam, and changing its topics or tasks, or lowering its minutes, would discard their work.",
+      "有学生正在考试，更改主题、题数或缩短时限会使他们的作答作废。")
   }
 
   /// A free file name. Of the ID, it keeps only ASCII letters and digits.

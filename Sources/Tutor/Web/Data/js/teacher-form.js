@@ -189,12 +189,14 @@ class AssignmentForm extends TeacherView {
     else fields.lesson = "";
     if (fields.mode !== "exam") fields.minutes = "";
     /** @type {(fields: TeacherFields) => string} */
-    const work = ({ mode, lesson, topics, count, minutes }) => JSON.stringify([mode, lesson, topics, count, minutes]);
+    const work = ({ mode, lesson, topics, count }) => JSON.stringify([mode, lesson, topics, count]);
+    /** @type {(fields: TeacherFields) => number} Work continues if an exam's time limit is raised. */
+    const limit = ({ count, minutes }) => Number(minutes) || 7 * (Number(count) || 16);
     const warning = tr(
       "This changes the work itself. Students who have started must start again, and their earlier work no longer counts. Save anyway?",
       "这会改变作业内容。已开始作答的学生需要重新作答，之前的作答不再计分。仍要保存吗？"
     );
-    const restarts = stored && stored.phase !== "upcoming" && work(stored.fields) !== work(fields);
+    const restarts = stored && stored.phase !== "upcoming" && (work(stored.fields) !== work(fields) || limit(fields) < limit(stored.fields));
     if (this.isSending || (restarts && !confirm(warning))) return;
     Object.assign(this, { isSending: true, refusal: null });
     this.draw();

@@ -16,6 +16,8 @@ from web_servers import ROOT, class_hub
 TITLE = "Midterm <b>1</b>: 期中"
 # These tasks weigh 4 and 3.
 TOPICS = "container-with-limits, errors-of-a-log"
+# Replays and worksheets run at the lowest priority, so other tests can delay them.
+JOB_TIMEOUT = 120_000
 ACTIONS = ["assignments", "overview", "save", "close", "extend", "grant", "decide", "replay", "worksheet"]
 
 
@@ -106,6 +108,12 @@ def run_exam(page, students):
     expect(second.page.get_by_role("timer")).to_have_text(extended)
     expect(first.page.get_by_role("timer")).to_have_text(re.compile(r"0:(2\d|30):\d\d"))
 
+    # Raising the limit for everyone discards no work, so it needs no confirmation.
+    page.get_by_role("link", name=f"Edit: {TITLE}").click()
+    page.get_by_role("textbox", name="Minutes", exact=True).fill("50")
+    press(page, "Save")
+    expect(row(page, "s01").get_by_role("timer")).to_have_text(re.compile(r"0:(4\d|50):\d\d"))
+
     # An exam that is still running gets no grade.
     first.submit()
     press(page, "Grades")
@@ -117,17 +125,20 @@ def run_exam(page, students):
     press(page, "Grade again")
     assert download(page, "Download the grades") == {"s01": "57.14", "s02": "42.86"}
 
+    first.goto(first.home)
+    expect(first.page.locator(".course-results")).to_contain_text(TITLE)
+
     press(page, "Students")
     expect(row(page, "s02")).to_contain_text(re.compile("Finished.*3/7"))
     with page.context.expect_page() as event:
         page.get_by_role("link", name="Replay: s02").click()
     replay = event.value
-    replay.wait_for_url(lambda url: "?" not in url)
+    replay.wait_for_url(lambda url: "?" not in url, timeout=JOB_TIMEOUT)
     replay.goto(replay.url + "#line=end")
     expect(replay.locator(".terminal")).to_contain_text("grep error > errors.txt")
 
     press(page, "Change log")
-    expect(page.locator("#changes tbody tr")).to_contain_text([re.compile("teacher.*s02"), "teacher"])
+    expect(page.locator("#changes tbody tr")).to_contain_text(["minutes", re.compile("teacher.*s02"), "teacher"])
     assert first.errors() + second.errors() == []
     address = replay.url.partition("#")[0]
     # An open page would report the server's end as an error.
@@ -160,7 +171,8 @@ def row(page, name):
 
 def download(page, button):
     """The grades in the downloaded worksheet, by student."""
-    with page.expect_download() as event:
+    expect(page.get_by_role("button", name=button, exact=True)).to_be_enabled(timeout=JOB_TIMEOUT)
+    with page.expect_download(timeout=JOB_TIMEOUT) as event:
         press(page, button)
     text = Path(event.value.path()).read_text(encoding="utf-8-sig")
     return {line["ID number"]: line["Grade"] for line in csv.DictReader(io.StringIO(text)) if line["Grade"]}

@@ -85,6 +85,7 @@ struct ProgressReport {
     return [
       "title": .string(names.filter { !$0.isEmpty }.joined(separator: " · ")),
       "date": day(exam.date), "percent": .int(exam.items.percent), "passed": .bool(exam.hasPassed),
+      "assignment": .string(exam.start.assignment),
       "tasks": .array(exam.items.map { ["id": .string($0.id), "percent": .int([$0].percent)] }),
     ]
   }

@@ -3,10 +3,11 @@
 /**
  * Exam results: the score by domain, the exams, and the tasks that were missed.
  * @param {CourseProgress} progress
+ * @param {CourseAssignment[]} assignments
  * @param {(topic: string) => void} startExam
  * @returns {Child}
  */
-function courseResults({ exams, domains, missed }, startExam) {
+function courseResults({ exams, domains, missed }, assignments, startExam) {
   if (exams.length + domains.length === 0) return null;
   const names = [...new Set(domains.map((domain) => domain.exam))];
   /** @param {string} name */
@@ -26,7 +27,7 @@ function courseResults({ exams, domains, missed }, startExam) {
       "div",
       { class: "course-results" },
       names.length > 0 && el("div", null, names.map(card)),
-      exams.length > 0 && el("div", null, courseExams(exams), missed.length > 0 && courseMissed(missed, startExam))
+      exams.length > 0 && el("div", null, courseExams(exams, assignments), missed.length > 0 && courseMissed(missed, startExam))
     )
   );
 }
@@ -48,13 +49,17 @@ function courseDomain({ name, percent, tried, tasks, history }) {
   );
 }
 
-/** @param {CourseExam[]} exams Oldest first. */
-function courseExams(exams) {
-  const rows = exams.map(({ date, title, percent, passed }) =>
+/**
+ * @param {CourseExam[]} exams Oldest first.
+ * @param {CourseAssignment[]} assignments
+ */
+function courseExams(exams, assignments) {
+  const titles = new Map(assignments.map(({ session, title }) => [session, title]));
+  const rows = exams.map(({ date, title, assignment, percent, passed }) =>
     el(
       "li",
       null,
-      el("span", null, title, el("time", { class: "muted", datetime: date }, courseDate(date))),
+      el("span", null, titles.get(`assignment/${assignment}`) ?? title, el("time", { class: "muted", datetime: date }, courseDate(date))),
       courseState({ state: passed ? "passed" : "not-passed", score: `${percent}%` })
     )
   );

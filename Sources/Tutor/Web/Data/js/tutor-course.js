@@ -113,7 +113,7 @@ class CoursePage {
       course.isExamInProgress && el("p", { class: "course-card course-next" }, notice),
       assignments,
       progress && (isNew ? this.introduction(course.lessons, progress) : this.overview(course.lessons, progress)),
-      progress && courseResults(progress, (topic) => this.startPractice("exam", { topics: [topic] })),
+      progress && courseResults(progress, course.assignments, (topic) => this.startPractice("exam", { topics: [topic] })),
       section(tr("Practice", "练习"), "course-practice", course.practice.map((row) => this.practice(row))),
       progress && courseMap(course.lessons, progress, this.assigned),
     ]);

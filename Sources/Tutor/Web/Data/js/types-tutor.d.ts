@@ -143,6 +143,8 @@ interface CourseAdvice {
 interface CourseExam {
   date: string;
   title: string;
+  /** An ID; empty for practice. */
+  assignment: string;
   percent: number;
   passed: boolean;
 }

@@ -16,7 +16,7 @@ from web_servers import ROOT, class_hub
 TITLE = "Midterm <b>1</b>: 期中"
 # These tasks weigh 4 and 3.
 TOPICS = "container-with-limits, errors-of-a-log"
-# Replays and worksheets run at the lowest priority, so other tests can delay them.
+# Replays and worksheets run at low priority, so other tests can delay them.
 JOB_TIMEOUT = 120_000
 ACTIONS = ["assignments", "overview", "save", "close", "extend", "grant", "decide", "replay", "worksheet"]
 

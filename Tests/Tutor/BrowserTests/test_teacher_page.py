@@ -144,11 +144,18 @@ def test_held_grades_are_decided_and_undone(kubestep, page, url, file, tmp_path)
 
 
 @pytest.mark.full
-def test_the_teacher_chooses_a_canvas_column(page, url):
+def test_the_teacher_chooses_a_canvas_column(kubestep, tmp_path, page, url, file):
+    file.write_text(LESSON + "decisions: [{learner: s01, percent: 70}]\n")
+    with server(kubestep, tmp_path / "data/s01", "s01", "--assignments", file.parent) as home:
+        for action in ("start", "open"):
+            fields, headers = {"session": "assignment/homework"}, {"X-Requested-With": "kubestep"}
+            assert page.request.post(f"{home}api/{action}", data=fields, headers=headers).ok
     sheet = "Student,ID,SIS Login ID,Lab (8),Essay (9)\nPoints Possible,,,5,10\nOne,101,s01,,\n"
     page.goto(url + "?assignment=homework")
     press(page, "Grades")
     page.set_input_files("[type=file]", {"name": "a.csv", "mimeType": "text/csv", "buffer": sheet.encode()})
     expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("homework")
     press(page, "Essay (9)")
-    expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("no transcripts")
+    with page.expect_download() as event:
+        press(page, "Download the grades")
+    assert event.value.path().read_text().endswith("One,101,s01,,7.00\n")

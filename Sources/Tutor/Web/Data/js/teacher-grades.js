@@ -48,7 +48,11 @@ class WorksheetGrades {
       [this.result, this.problem, this.isOutdated] = [result, result.problem || "", false];
       for (const [learner, { text }] of this.decided) if (!text) this.decided.delete(learner);
     } catch (error) {
-      this.problem = error instanceof TutorRefusal ? error.message : tr("The server did not answer. Grade again.", "服务器没有响应，请重新评分。");
+      const advice = tr(
+        "The server did not answer. Grade again. If grading takes over five minutes, which is the hub's limit, run kubestep grade instead.",
+        "服务器没有响应，请重新评分。如果评分超过 JupyterHub 的五分钟上限，请改用 kubestep grade。"
+      );
+      this.problem = error instanceof TutorRefusal ? error.message : advice;
     }
     this.isGrading = false;
     this.view.draw();

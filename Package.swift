@@ -5,6 +5,8 @@ import PackageDescription
 let neverOptimized: [SwiftSetting] = [
   .unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"], .when(configuration: .release))
 ]
+/// For large modules that take little of the time. It keeps the program under the size that `make test-dist` allows.
+let optimizedForSize: [SwiftSetting] = [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 /// For small modules where much of the time goes. The frontend's flag overrides the `-Onone` of
 /// `scripts/build everyday`.
 let alwaysOptimized: [SwiftSetting] = [
@@ -57,7 +59,7 @@ let support: [Target] = layer(
     library("BigNumbers", [], alwaysOptimized),
     library("Hashing", [], alwaysOptimized),
     library("Tree", ["BigNumbers"], alwaysOptimized),
-    library("GoTemplates", ["Tree"]),
+    library("GoTemplates", ["Tree"], optimizedForSize),
     library("Patterns", [], alwaysOptimized),
     library("Messages", [], alwaysOptimized, embedsData: true),
     library("Getopt", ["Messages"], embedsData: true),
@@ -87,7 +89,8 @@ let host: [Target] = layer(
     library("Files", ["Tree", "Simulation"], alwaysOptimized + testable),
     library("TLS", ["BigNumbers", "Hashing", "Tree", "Wire"], testable),
     library(
-      "Servers", ["Files", "Getopt", "Messages", "Patterns", "TLS", "Wire"], testable,
+      "Servers", ["Files", "Getopt", "Messages", "Patterns", "TLS", "Wire"],
+      optimizedForSize + testable,
       embedsData: true),
     library(
       "Machines", ["Getopt", "Messages", "Wire", "Simulation", "TLS"], testable, embedsData: true),
@@ -114,7 +117,8 @@ let kubernetes: [Target] = layer(
     library("Controllers", ["ClusterAPI", deque], testable),
     library(
       "ImageCatalog",
-      ["ClusterAPI", "Files", "Hashing", "Resources", "Servers", "Simulation", "Tree"], testable,
+      ["ClusterAPI", "Files", "Hashing", "Resources", "Servers", "Simulation", "Tree"],
+      optimizedForSize + testable,
       embedsData: true),
     library(
       "Containers",
@@ -134,7 +138,7 @@ let kubernetes: [Target] = layer(
       [
         "Containers", "Files", "Hashing", "Machines", "Resources", "Simulation", "Store", "Tree",
         "Wire",
-      ], testable),
+      ], optimizedForSize + testable),
     library(
       "Addons",
       [
@@ -181,7 +185,7 @@ let tools: [Target] = layer(
     library("Etcdctl", ["ClientHelp", "Cluster", "Flags"], neverOptimized),
     library(
       "Docker", ["ClientHelp", "Cluster", "Flags", "GoTemplates", "Machines", "Manifest"],
-      embedsData: true),
+      optimizedForSize, embedsData: true),
   ],
   tests: [
     tests("ChartsTests", ["Charts"]),
@@ -216,7 +220,7 @@ let tutor: [Target] = layer(
     library("Terminal", ["CEditShim", "Platform", "Typography"], testable),
     library(
       "Application", ["Web", "Platform", "HTTPServer", "Submissions", "Terminal", "CHeap", parser],
-      neverOptimized + testable, embedsData: true),
+      optimizedForSize + testable, embedsData: true),
   ],
   tests: [
     library("Scenarios", ["Console"]),

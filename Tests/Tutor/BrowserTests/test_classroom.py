@@ -78,7 +78,10 @@ def test_tiny_lesson_and_exam(kubestep, browser, classroom):
 
 
 def test_playthrough_of_a_whole_lesson_and_exam(kubestep, browser, classroom):
-    inputs = sample_inputs("docker-and-kubernetes")
+    # Pod names depend on the student's seed.
+    by_label = "kubectl delete pod -l app=cart"
+    sample = sample_inputs("docker-and-kubernetes")
+    inputs = [by_label if line.startswith("kubectl delete pod cart-") else line for line in sample]
     pause = inputs.index("docker compose up -d") + 1
     repair = inputs.index("kubectl set image deployment/web web=registry.example.com/shop/web:2")
     weaker = [*inputs[:repair], "skip", *inputs[repair + 1 :]]

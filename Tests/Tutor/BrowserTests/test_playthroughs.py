@@ -96,7 +96,7 @@ def test_editor_upload_and_download_in_firefox(kubestep, launch, tmp_path):
     with local_tutor(kubestep, tmp_path / "state") as url, launch("firefox", SIZES["laptop"], "en", "light") as driver:
         driver.goto(url + "?open=sandbox")
         driver.wait_for_session()
-        driver.click(".tutor-header > button:last-of-type")
+        driver.click(".tutor-tools > button:nth-of-type(4)")
         driver.find("input[type=file]").send_keys(str(upload))
         driver.wait_for(".tutor-files li")
         driver.click(".tutor-files li button")

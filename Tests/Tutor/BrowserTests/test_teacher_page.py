@@ -60,6 +60,24 @@ def test_the_form_keeps_a_draft_and_another_teachers_change(page, url, file):
     expect(page.locator("#broken")).to_contain_text(re.compile("homework.yaml.*minute"))
 
 
+@pytest.mark.full
+def test_lowering_an_exams_minutes_needs_a_confirmation(page, url, file):
+    exam = "format: 1\nid: homework\nexam: {topics: [cka], tasks: 2, minutes: 30}\n"
+    file.write_text(exam)
+    page.goto(url + "?assignment=homework&edit")
+    page.get_by_role("textbox", name="Minutes", exact=True).fill("20")
+    warnings = []
+    page.once("dialog", lambda dialog: (warnings.append(dialog.message), dialog.dismiss()))
+    press(page, "Save")
+    assert len(warnings) == 1 and "must start again" in warnings[0]
+    assert file.read_text() == exam
+
+    page.once("dialog", lambda dialog: dialog.accept())
+    press(page, "Save")
+    expect(page.get_by_role("heading", level=1)).not_to_contain_text("Edit")
+    assert "minutes: 20" in file.read_text()
+
+
 def test_updates_keep_the_focus_the_scroll_position_and_a_dialog(page, url, file, problems):
     file.write_text(LESSON + "due: 2001-03-01\n")
     step = {"state": "in-progress", "step": MARKUP, "stepNumber": 1, "stepCount": 9, "stuck": None, "remark": ""}

@@ -117,7 +117,7 @@ extension TeacherDesk {
     guard let assignment = stored?.assignment,
       case .exam(let topics, let tasks, let minutes) = assignment.file.work
     else { return change }
-    // Running exams follow a higher time limit.
+    // Running exams follow a higher limit. The default may be lower, if few tasks match the topics.
     if case .exam(topics, tasks, let new) = try validated(change).work,
       new == minutes || new ?? 0 >= minutes ?? tasks * Exam.minutesPerTask
     {

@@ -32,6 +32,11 @@ class FirefoxDriver(Driver):
     def click(self, selector):
         self.find(selector).click()
 
+    def press(self, label):
+        buttons = self.marionette.find_elements("xpath", f"//button[.='{label}']")
+        [button] = [button for button in buttons if button.is_displayed()]
+        button.click()
+
     def type_line(self, line):
         self.find("#prompt").send_keys(line + Keys.RETURN)
 

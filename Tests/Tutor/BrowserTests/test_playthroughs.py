@@ -96,14 +96,14 @@ def test_editor_upload_and_download_in_firefox(kubestep, launch, tmp_path):
     with local_tutor(kubestep, tmp_path / "state") as url, launch("firefox", SIZES["laptop"], "en", "light") as driver:
         driver.goto(url + "?open=sandbox")
         driver.wait_for_session()
-        driver.click(".tutor-tools > button:nth-of-type(4)")
+        driver.press("Files")
         driver.find("input[type=file]").send_keys(str(upload))
         driver.wait_for(".tutor-files li")
         driver.click(".tutor-files li button")
         download = tmp_path / "downloads" / upload.name
         assert eventually(lambda: download.exists() and download.stat().st_size)
         assert download.read_bytes() == upload.read_bytes()
-        driver.click(".tutor-files footer button:last-of-type")
+        driver.press("Close")
 
         position = driver.position()
         driver.type_line(f"vi {upload.name}")

@@ -15,8 +15,10 @@ package enum Rules: Comparable, Hashable, Sendable {
   case v060
   /// 0.7.0, whose `scoring` is 3.
   case v070
+  /// 0.8.0, whose `scoring` is 4.
+  case v080
 
-  package static let current: Rules = .v070
+  package static let current: Rules = .v080
 
   // MARK: Commands, in every kind of session
 
@@ -33,6 +35,10 @@ package enum Rules: Comparable, Hashable, Sendable {
   package var readsQualifiers: Bool { self >= .v070 }
   /// An answer may use synonyms, or only the words that set a choice apart.
   package var readsOwnWords: Bool { self >= .v070 }
+  /// Only a certain reading of an answer is scored. Earlier rules use the frozen reader.
+  package var scoresOnlyCertainAnswers: Bool { self >= .v080 }
+  /// A repair that only waits for a back-off is judged with that in mind.
+  package var allowsForBackOffs: Bool { self >= .v080 }
   /// Checks leave warnings out of a command's output.
   package var checksSkipWarnings: Bool { self >= .v070 }
 
@@ -67,6 +73,8 @@ package enum Rules: Comparable, Hashable, Sendable {
   package var detectsShellsWithoutPrompt: Bool { self >= .v050 }
   /// The seed picks a task's fault. An older exam that is resumed keeps the first, which its tasks had.
   package var variesFaults: Bool { self >= .v070 }
+  /// An interview asks its scored follow-ups before it shows the model answer.
+  package var asksFollowUpsFirst: Bool { self >= .v080 }
   /// Open shells are closed before a task is graded.
   package var closesShellsBeforeGrading: Bool { self >= .v050 }
 }
@@ -76,11 +84,15 @@ package enum Rules: Comparable, Hashable, Sendable {
 extension Rules {
   /// The rules of the inputs that follow a record's `around` field.
   package init(settings: Value) {
-    self = settings["scoring"] == nil ? .v050 : settings["scoring"] == 2 ? .v060 : .v070
+    guard let scoring = settings["scoring"] else {
+      self = .v050
+      return
+    }
+    self = scoring == 2 ? .v060 : scoring == 3 ? .v070 : .v080
   }
 
   package func mark(settings: inout Value) {
-    if self >= .v060 { settings["scoring"] = self == .v060 ? 2 : 3 }
+    if self >= .v060 { settings["scoring"] = self == .v060 ? 2 : self == .v070 ? 3 : 4 }
   }
 
   /// The rules of a quiz, an interview or an exam that starts with this setup.

@@ -22,6 +22,7 @@ public enum ReleaseChange: CaseIterable, Sendable {
   case describeOptional, describeDaemonSetNamespace, describeEventFieldPath
   case describeNoAccountSecrets, describeTimeZone, describeAppProtocol, describeNoProxyVersion
   case describeEventsOfOneObject
+  case yamlFallback, datedKubeletBackup
 
   /// The first minor version with the change, and its source.
   ///
@@ -38,6 +39,7 @@ public enum ReleaseChange: CaseIterable, Sendable {
     case .autoscalerToleranceField: (33, "api: autoscaling/v2/types.go, HPAScalingRules")
     case .warningOnAmbiguousCIDR: (33, "KEP-4858")
     case .zeroSleep: (33, "feature gate PodLifecycleSleepActionAllowZero")
+    case .yamlFallback: (33, "apimachinery/pkg/util/yaml/decoder.go, YAMLOrJSONDecoder")
     case .autoscaleV2: (33, "kubectl: pkg/cmd/autoscale/autoscale.go")
     case .describeOptional: (33, "kubectl: pkg/describe/describe.go, printProjectedVolumeSource")
     case .describeDaemonSetNamespace: (33, "kubectl: pkg/describe/describe.go, describeDaemonSet")
@@ -73,6 +75,7 @@ public enum ReleaseChange: CaseIterable, Sendable {
     case .containerEventsWithoutName: (35, "release notes")
     case .imageAccessCheck: (35, "pkg/features: KubeletEnsureSecretPulledImages")
     case .noAccountSecretsColumn: (35, "release notes")
+    case .datedKubeletBackup: (35, "the output of kubeadm 1.35.4")
     case .kyaml: (35, "release notes; the format is kubectl 1.34's with KUBECTL_KYAML=true")
     case .describeEventFieldPath: (35, "kubectl: pkg/describe/describe.go, DescribeEvents")
     case .describeNoAccountSecrets:

@@ -21,6 +21,8 @@ package struct ProcessContext: Hashable, Sendable {
   package var hasOwnKubeconfig: Bool = false
   /// False to skip a client's start-up time and the namespace controller's grace period.
   package var hasRealisticDelays: Bool = true
+  /// False in older transcripts, whose kubectl never read invalid JSON as YAML.
+  package var allowsYAMLFallback: Bool = true
   /// The lines that were typed at the prompt. Only a line that runs `history` gets them.
   package var history: [String] = []
 

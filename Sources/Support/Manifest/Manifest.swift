@@ -25,15 +25,17 @@ package struct Manifest: Sendable {
 
   /// The documents up to the first that cannot be read, and why it cannot: kubectl acts on those
   /// before it complains.
+  ///
+  /// - Parameter fallsBackToYAML: whether invalid JSON is read as YAML, unless it follows two JSON documents.
   package static func reading(
-    _ text: String
+    _ text: String, fallsBackToYAML: Bool = false
   ) -> (documents: [ManifestDocument], error: ManifestError?) {
     // kubectl decodes every file with `unicode.BOMOverride` over a UTF-8 decoder.
     let decoded = text.decodingByteOrderMark
     let bytes = Array(
       (decoded.isValidUTF8 ? decoded : String(decoding: decoded.fileBytes, as: UTF8.self)).utf8)
     let first = bytes.first { ![0x20, 0x09, 0x0A, 0x0D].contains($0) }
-    return first == UInt8(ascii: "{") ? readingJSON(bytes) : readingYAML(bytes)
+    return first == UInt8(ascii: "{") ? readingJSON(bytes, fallsBackToYAML) : readingYAML(bytes)
   }
 
   private static func readingYAML(
@@ -53,11 +55,12 @@ package struct Manifest: Sendable {
   }
 
   private static func readingJSON(
-    _ bytes: [UInt8]
+    _ bytes: [UInt8], _ fallsBackToYAML: Bool
   ) -> (documents: [ManifestDocument], error: ManifestError?) {
     var reader = JSONReader(bytes)
     var documents: [ManifestDocument] = []
     while true {
+      let start: Int = reader.offset
       do throws(JSONError) {
         guard let value = try reader.next() else { return (documents, nil) }
         if value == .null { continue }
@@ -67,6 +70,14 @@ package struct Manifest: Sendable {
           return (documents, error)
         }
       } catch {
+        if fallsBackToYAML, documents.count < 2 {
+          let blankLines: [UInt8] = bytes[..<start].filter { $0 == UInt8(ascii: "\n") }
+          let rest = readingYAML(blankLines + bytes[start...])
+          // A document that is neither gets the JSON error.
+          if rest.error == nil || !rest.documents.isEmpty {
+            return (documents + rest.documents, rest.error)
+          }
+        }
         let isCut = error.message == "unexpected end of JSON input"
         let message = isCut ? "unexpected EOF" : "json: offset \(error.offset): \(error.message)"
         return (documents, ManifestError(message: message, line: nil))

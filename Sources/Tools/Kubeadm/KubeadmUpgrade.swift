@@ -75,12 +75,16 @@ struct KubeadmUpgrade {
     "/etc/kubernetes/manifests/\(component).yaml"
   }
 
+  private func backupTime(_ system: inout System) -> String {
+    Timestamp(seconds: system.now().unixSeconds).text.prefix(19)
+      .map { $0 == "T" || $0 == ":" ? "-" : String($0) }.joined()
+  }
+
   private func replaceAll(with target: Release, _ system: inout System) throws(Halt) {
     system.print(
       "[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version \"\(target.text)\" (timeout: 5m0s)..."
     )
-    let time = Timestamp(seconds: system.now().unixSeconds).text.prefix(19)
-      .map { $0 == "T" || $0 == ":" ? "-" : String($0) }.joined()
+    let time: String = backupTime(&system)
     let backup = "/etc/kubernetes/tmp/kubeadm-backup-manifests-\(time)"
     system.makeFolders(backup)
     try replace("etcd", tag: target.etcd, backup, &system)
@@ -198,17 +202,44 @@ struct KubeadmUpgrade {
     let target = try system.clusterRelease()
     if case .text? = system.known(manifest(of: "kube-apiserver")) {
       try replaceAll(with: target, &system)
+      try upgradeKubeletConfiguration(&system)
     } else {
       system.print(
         """
         [upgrade/preflight] Skipping prepull. Not a control plane node.
         [upgrade/control-plane] Skipping phase. Not a control plane node.
         [upgrade/kubeconfig] Skipping phase. Not a control plane node.
+        """)
+      try upgradeKubeletConfiguration(&system)
+      system.print(
+        """
         [upgrade/addon] Skipping the addon/coredns phase. Not a control plane node.
         [upgrade/addon] Skipping the addon/kube-proxy phase. Not a control plane node.
         """)
     }
     return 0
+  }
+
+  /// Backs up the kubelet's configuration file, and replaces it with the cluster's.
+  private func upgradeKubeletConfiguration(_ system: inout System) throws(Halt) {
+    let path: String = NodePaths.kubeletConfig
+    let suffix: String =
+      own.has(.datedKubeletBackup)
+      ? "-" + backupTime(&system)
+      : String(UInt32(truncatingIfNeeded: system.now().unixMicroseconds))
+    let backup: String = "/etc/kubernetes/tmp/kubeadm-kubelet-config" + suffix
+    system.makeFolders(backup)
+    system.print("[upgrade] Backing up kubelet config file to \(backup)/config.yaml")
+    guard case .text(let old)? = system.known(path) else {
+      throw Kubeadm.failure(
+        "kubelet-config",
+        "error backing up the kubelet config file: open \(path): no such file or directory")
+    }
+    system.writeFile(backup + "/config.yaml", old)
+    system.print("[kubelet-start] Writing kubelet configuration to file \"\(path)\"")
+    system.writeFile(path, system.joinedFile(path))
+    system.print(
+      "[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!")
   }
 }
 

@@ -263,6 +263,7 @@ package struct Console: Sendable {
     context.isInteractive = true
     context.hasOwnKubeconfig = isChecking
     context.hasRealisticDelays = rules.hasRealisticDelays && !isChecking
+    context.allowsYAMLFallback = rules.allowsYAMLFallback
     context.columns = columns
     if HistoryVerb.isCalled(in: typed.last ?? "") { context.history = typed }
     return context

@@ -26,6 +26,8 @@ package enum Rules: Comparable, Hashable, Sendable {
   package var hasRealisticDelays: Bool { self >= .v070 }
   /// A command that ends by itself is waited for, and a line continues after a watch is stopped.
   package var finishesWaits: Bool { self >= .v070 }
+  /// kubectl reads a manifest that starts with `{` as YAML if it is not JSON.
+  var allowsYAMLFallback: Bool { self >= .v080 }
   /// A command with more changes than this also groups those of different objects. `rewind` counts them.
   var longestChangeList: Int { self >= .v070 ? 30 : 100 }
 

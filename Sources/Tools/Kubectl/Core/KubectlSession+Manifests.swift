@@ -57,7 +57,8 @@ extension KubectlSession {
     var objects: [ManifestObject] = []
     var problems: [Problem] = []
     for (source, text) in texts {
-      let read = Manifest.reading(text)
+      let read = Manifest.reading(
+        text, fallsBackToYAML: release.has(.yamlFallback) && system.context.allowsYAMLFallback)
       for document in read.documents {
         try open(document.value, document, source, flags, &objects, &problems)
       }

@@ -42,7 +42,8 @@ package struct DraftCheck {
     // A Helm template is YAML only after it has been rendered.
     guard !text.contains("{{") else { return [] }
     if case let found = lookalikes(), !found.isEmpty { return found }
-    let (documents, error) = Manifest.reading(text)
+    let release: Release = console?.world.api.release ?? .usual
+    let (documents, error) = Manifest.reading(text, fallsBackToYAML: release.has(.yamlFallback))
     let twice = Reason(
       "This key appears twice, so its earlier value is lost", "这个键出现了两次，前一个值会丢失",
       fix: ("Remove one, or put a line of --- between two objects", "删除其中一个，或用一行 --- 分隔两个对象"))

@@ -122,20 +122,20 @@ struct DrainChoice {
     if owner?.kind == "DaemonSet", !isOver {
       return flags.bool("ignore-daemonsets")
         ? .skip("ignoring DaemonSet-managed Pods")
-        : .refuse("cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)")
+        : .refuse("DaemonSet-managed Pods (use --ignore-daemonsets to ignore)")
     }
     if isOver { return .take(nil) }
     var warning: String?
     let keepsData = pod.tree["spec"]?["volumes"]?.array?.contains { $0["emptyDir"] != nil } ?? false
     if keepsData {
       guard flags.bool("delete-emptydir-data") else {
-        return .refuse(
-          "cannot delete Pods with local storage (use --delete-emptydir-data to override)")
+        return .refuse("Pods with local storage (use --delete-emptydir-data to override)")
       }
       warning = "deleting Pods with local storage"
     }
     if owner == nil {
       guard flags.bool("force") else {
+        // kubectl says "cannot delete" twice for this reason only (`unmanagedFatal` in pkg/drain/filters.go).
         return .refuse(
           "cannot delete Pods that declare no controller (use --force to override)")
       }

@@ -64,6 +64,9 @@ package struct Answer: Hashable, Sendable {
     }
   }
 
+  /// Only the cause and the fix, one on each line.
+  package func summary(_ language: Language) -> String { text([], [], [], language) }
+
   /// Only the symptom and where to start, for a task whose point is to find the cause.
   func symptomText(_ language: Language) -> String {
     let lead = Text(

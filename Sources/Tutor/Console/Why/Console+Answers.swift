@@ -14,6 +14,13 @@ extension Console {
     return answerInContext(about: subject, &investigation).answer
   }
 
+  /// What `why` knows about the last command; nil unless it failed for a known cause.
+  package var answerToLastFailure: Answer? {
+    guard let line = endedLines.last, line.hasFailed else { return nil }
+    var investigation = Investigation(self)
+    return investigation.answers(from: investigation.reasons(of: line)).first(where: \.isCause)
+  }
+
   func answer(about subject: Reason.Subject, _ investigation: inout Investigation) -> Answer? {
     merged(investigation.answers(about: subject).map { ($0, nil) })
   }

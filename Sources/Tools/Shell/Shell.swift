@@ -36,6 +36,7 @@ package struct Shell: Interpreter {
   }
 
   package func run(_ line: String, _ system: inout System) throws(Halt) -> Int32 {
+    if system.depth == 0 { CommandLog.current?.resume(line, process: system.pid) }
     var interpretation = Interpretation(self)
     if let checkpoint = system.takeCheckpoint() as? ShellCheckpoint {
       interpretation.restore(checkpoint, &system)

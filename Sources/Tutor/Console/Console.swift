@@ -185,6 +185,7 @@ package struct Console: Sendable {
 
   /// A verb of the debugger is carried out, anything else is a program.
   package mutating func perform(_ line: String) {
+    CommandLog.current?.begin(line)
     exit = 0
     filesRead = []
     rounds = 0
@@ -201,16 +202,19 @@ package struct Console: Sendable {
       isAtEvent = false
       say(travel(to: timeline.branch.tip, .whereabouts))
     } else if first == "ssh", let host = expanded(word: words.dropFirst().joined(separator: " ")) {
-      say(laidOut(outcome(of: SSHVerb(), host)))
+      let result: Outcome = outcome(of: SSHVerb(), host)
+      log(line, result)
+      say(laidOut(result))
     } else if let verb = Verbs.find(first, words) {
       if verb.isFilterable(words), let end = line.firstIndex(where: { "|>".contains($0) }) {
-        return pass(verb, self.words(of: line[..<end]), on: String(line[end...]))
+        return pass(verb, in: line, upTo: end)
       }
       if !verb.onlyLooks, !["mark", "break", "unbreak"].contains(verb.names[0]) {
         isAtEvent = verb is MoveByChangesVerb || ["step", "back", "goto"].contains(verb.names[0])
       }
       let before: TimelinePosition = timeline.place
       var outcome = outcome(of: verb, Array(words.dropFirst()))
+      log(line, outcome)
       if timeline.place != before || !isIdle { endedLines = [] }
       outcome.out = aloud(outcome.out)
       if isTerminal, verb is WhyVerb, outcome.exit == 0 {
@@ -233,12 +237,18 @@ package struct Console: Sendable {
   }
 
   /// `map | grep web`, `why > notes`: the shell takes what the verb says.
-  private mutating func pass(_ verb: any ConsoleVerb, _ words: [String], on rest: String) {
+  private mutating func pass(_ verb: any ConsoleVerb, in line: String, upTo sign: String.Index) {
+    let words: [String] = self.words(of: line[..<sign])
     let outcome = outcome(of: verb, Array(words.dropFirst()))
-    guard outcome.exit == 0 else { return say(outcome) }
+    guard outcome.exit == 0 else {
+      log(line, outcome)
+      return say(outcome)
+    }
     say(Outcome(err: outcome.err))
     let end = "(end of \(words[0]))"
-    perform("cat <<'\(end)' \(rest)\n\(outcome.out)\(end)\n")
+    let script: String = "cat <<'\(end)' \(line[sign...])\n\(outcome.out)\(end)\n"
+    CommandLog.current?.begin(script, typed: line)
+    perform(script)
   }
 
   /// True when time stands still, so that a read-only line takes no model time.

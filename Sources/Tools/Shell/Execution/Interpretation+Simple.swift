@@ -34,6 +34,7 @@ extension Interpretation {
     guard try redirect(redirections, &system) else {
       leave(frame, &system)
       system.session.status = fields.isEmpty ? 1 : 2
+      logFailure(of: fields, &system)
       return .next
     }
     guard let name = fields.first else {
@@ -54,6 +55,7 @@ extension Interpretation {
       system.printError("\(name): write error: Invalid argument")
       system.session.status = 1
     }
+    logFailure(of: fields, &system)
     // `exec > FILE` keeps its redirections; everything else only borrowed them.
     if !(name == "exec" && fields.count == 1) {
       leave(frame, &system, restoringInput: hasInput)
@@ -63,6 +65,13 @@ extension Interpretation {
       if !before.exported.contains(name) { system.session.exported.removeAll { $0 == name } }
     }
     return flow
+  }
+
+  private func logFailure(of words: [String], _ system: inout System) {
+    guard system.session.status != 0 else { return }
+    CommandLog.current?.add(
+      CommandLog.Failure(words: words, exit: system.session.status, isTested: conditions > 0),
+      process: system.pid)
   }
 
   /// The words of `[[ … ]]`, each one field whatever it expands to. What is quoted stands for itself in a pattern.

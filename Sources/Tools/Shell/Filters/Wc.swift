@@ -8,6 +8,7 @@ struct Wc: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
+    CommandLog.current?.addCounted(input, process: system.pid)
     let options = try system.options(
       arguments, of: name, flags: "lwcmL",
       long: ["lines": "l", "words": "w", "bytes": "c", "chars": "m", "max-line-length": "L"])

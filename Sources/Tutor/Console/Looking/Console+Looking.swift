@@ -20,7 +20,7 @@ extension Console {
       pieces += isTerminal ? marked(look.pieces, of: look.line) : look.pieces
       exit = look.exitStatus
       collectNotes(from: look.world.limitations)
-      if let line = look.ended(at: timeline.place) { remember(line) }
+      if let line = look.ended(at: timeline.place) { remember(line, in: look.world) }
       keep(look)
       activity = .idle
     case .acts:

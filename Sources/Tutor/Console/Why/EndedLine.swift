@@ -34,7 +34,8 @@ struct EndedLine: Sendable {
 }
 
 extension Console {
-  mutating func remember(_ line: EndedLine) {
+  mutating func remember(_ line: EndedLine, in world: World) {
+    log(line, in: world)
     if endedLines.count == EndedLine.kept { endedLines.removeFirst() }
     endedLines.append(line)
   }
@@ -45,6 +46,8 @@ extension Console {
     else { return }
     lineStart.foreground = nil
     let events: Range<Int> = min(before.events, world.journal.count)..<world.journal.count
-    remember(EndedLine(process: process, exit: exit, before: before, events: events, trial: nil))
+    remember(
+      EndedLine(process: process, exit: exit, before: before, events: events, trial: nil), in: world
+    )
   }
 }

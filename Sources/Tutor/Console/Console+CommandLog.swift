@@ -1,0 +1,34 @@
+import Cluster
+import Resources
+import Shell
+
+extension Console {
+  /// Adds a tutor command to the `CommandLog`, if one is recording.
+  func log(_ text: String, _ outcome: Outcome) {
+    CommandLog.current?.end(text) { line in
+      line.exit = outcome.exit
+      line.output = outcome.out
+      line.errors = outcome.err
+      line.isCheck = isChecking
+    }
+  }
+
+  /// Adds a shell line to the `CommandLog`, if one is recording.
+  func log(_ ended: EndedLine, in world: World) {
+    CommandLog.current?.end(ended.text) { line in
+      line.exit = ended.exit
+      line.output = ended.process.text(.output)
+      line.errors = ended.errors
+      line.isCheck = isChecking
+      guard !line.failures.isEmpty else { return }
+      for number in ended.events {
+        guard let entry = world.journal[number],
+          case .response(let response, .process(ended.process.id), _) = entry.signal.body,
+          let failure = response.failure,
+          case .request(let request, _)? = entry.cause.flatMap({ world.journal[$0] })?.signal.body
+        else { continue }
+        line.rejections.append((Int(failure.code), request.name))
+      }
+    }
+  }
+}

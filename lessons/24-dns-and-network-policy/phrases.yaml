@@ -1,0 +1,76 @@
+# Other ways to give each answer, right or wrong. Model-labelled.
+format: 1
+
+steps:
+  lookup/sent:
+    The office's DNS server.: [the upstream one, the office one, the corporate DNS server, 上游, 办公网的, 公司的 DNS, 办公室的 DNS]
+    "The cluster's server, CoreDNS.":
+      [the cluster one, "10.96.0.10", coredns gets it, 集群里的, 集群的 DNS, 交给集群的 DNS, 先到 CoreDNS, 交给 coredns, 发给集群内部的 DNS]
+  dns-policy:
+    Both names.: [both resolve, both of them, 都能, 都可以解析]
+    "Only the outside name, example.com.":
+      [external example.com, the external name, the external one, the internet name, "example.com works, the cluster name doesn't", example.com,
+       example.com only, just example.com, only the outside one, just the external one, it falls back to the node's dns so external only, 外网域名,
+       外面的能，集群里的不能, example.com 可以，集群域名不行, 只有外网域名, 只能解析 example.com, 只能解析外网的 example.com]
+    Neither name.: [none, 都不行, 都解析不了]
+  edit:
+    Immediately.: [doesn't wait, 改完就生效]
+    In a minute or two.:
+      [a minute or two, after a minute, after a while, when it reloads, after a minute or two, after a couple of minutes,
+       in a couple of minutes when it reloads, 一两分钟, 热加载，要等一会, 几十秒, 两分钟左右, 要等配置同步过去，大概一分多钟]
+    Only after a restart of CoreDNS.:
+      [after a restart, you have to restart coredns, you need to restart coredns, you have to restart the pods, 重建 Pod 才行, 重启之后, 要重启才行]
+  hosts/started:
+    Both names.: [both will work, 都可以, 都能解析]
+    Only the nas name.:
+      ["nas works, api doesn't work", the office name, nas, "nas works, api breaks", cluster names break, only the nas one,
+       no fallthrough so i guess nas works and api breaks, nas 能，api 不能, nas 可以，api 挂了, 集群域名解析不了]
+    Only the api name.:
+      ["api works, nas doesn't work", the cluster name, the service name, api, "api works, nas breaks", api 能，nas 不能, nas 不行，api 可以]
+  typo/started:
+    Skip the bad line and become ready.:
+      [starts fine, it runs, becomes ready, it ignores the line, ignores the bad line, 照常启动, 忽略那行, 跳过那行, 忽略那一行]
+    "Fail to start, and exit with an error.":
+      [crashes, fails to start, never ready, dies on the bad config, errors out, CrashLoopBackOff, 报错, 起不来, 启动失败, 直接崩溃,
+       配置解析出错，直接崩了]
+  plugin:
+    The request is blocked and times out.: [it hangs, dropped, waits forever, it's blocked, 卡着没反应, 不通, 连不上, 超时, 会被拦住]
+    kubectl apply fails with an error.: [the policy is rejected, apply 不上去, 策略创建失败, 策略被拒绝]
+    The request succeeds.:
+      ["200", gets a reply, gets the page, nothing changes, not blocked, it connects, the policy does nothing, the policy is ignored,
+       flannel doesn't enforce it, still works, goes through, "it still works, flannel doesn't enforce policies", flannel 不支持策略, 策略不生效,
+       策略是摆设, 能通, 照样能通, 能访问，flannel 不支持策略, flannel 不支持策略，照样能访问]
+  ports/sent:
+    "It works, and gets the page.":
+      [it works, normal, "200", it connects, it's allowed, nothing changes, gets a response, it should load the page fine, 能正常访问]
+    The connection is refused.: [connection reset, rst, 拒绝连接]
+    It times out.:
+      [it hangs, dropped, waits forever, blocked by the policy, packets get dropped, 卡着没反应, 包被丢了一直卡着, 包被丢了, 被策略挡住, 卡住没响应]
+  peers:
+    Only web.: [web and nobody else, 只有 web 能, 只有 web 能访问]
+    web and batch.: [batch and web, batch as well as web]
+    web and preview.: [preview and web]
+    All three.: [everyone, all of them, 谁都能, 都能, 三个都行]
+  egress/applied:
+    Both.: [both work, they both go through, 都成功, 都能成功]
+    Only the one by IP address.:
+      ["the ip works, the name doesn't work", dns fails, "the ip works, the name fails", "the ip works, the name doesn't resolve", dns is blocked,
+       only by ip, the IP works but the name doesn't, IP 能通，域名不行, DNS 被挡了, 域名解析不了，IP 可以, IP 可以, IP 那个, 只有 IP 那个]
+    Only the one by name.: ["the name works, the ip doesn't work", "the name works, the ip fails", the name one, 域名的通，IP 不通]
+    Neither.: [none, 全被拦, 都失败, 都不通]
+
+questions:
+  port-in-a-policy:
+    "The target port, 80": [Pod 的端口]
+  dns-rule-without-protocol:
+    The connection is refused: [connection reset, rst]
+  policy-types-omitted:
+    Both directions: [ingress and egress]
+
+followUps:
+  dns-policy-of-a-pod/1:
+    Service names stop resolving: [it can't resolve services, 解析不了 Service]
+    Nothing changes: [it's ignored, stays the same, no address, nothing, 没区别]
+  isolate-a-namespace/1:
+    Those that match either selector: [either one, 满足任意一个]
+    Those that match both selectors: [must match both]

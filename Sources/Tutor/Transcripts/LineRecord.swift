@@ -17,6 +17,8 @@ package struct LineRecord: Hashable, Sendable {
   }
 
   package var line: String
+  /// The input that an answer in other words was taken for, such as `answer = b`. A replay submits it instead.
+  package var reading: String?
   /// When the prompt was there and when the line was, in milliseconds since the session began.
   package var asked: Int64
   package var time: Int64
@@ -58,6 +60,7 @@ package struct LineRecord: Hashable, Sendable {
       "what": "line", "line": .string(line), "asked": .int(asked), "time": .int(time),
       "exit": .int(Int64(exit)),
     ]
+    tree["reading"] = reading.map(Value.string)
     tree["date"] = date.map(Value.int)
     tree["step"] = step.map(Value.string)
     tree["request"] = request.map(Value.string)
@@ -114,6 +117,7 @@ package struct LineRecord: Hashable, Sendable {
     isAbandoned = tree["abandoned"]?.bool ?? false
     isComplete = tree["complete"]?.bool ?? false
     isFinished = isComplete || tree["finished"] == true
+    reading = tree["reading"]?.string
     date = tree["date"]?.int
     minutes = SessionStart.minutes(in: tree)
     step = tree["step"]?.string

@@ -79,13 +79,14 @@ package struct Recorder: Sendable {
   /// A line is typed, and will be submitted next.
   package mutating func typed(
     _ line: String, _ session: inout any Session, at now: Int64, date: Int64? = nil,
-    request: String? = nil
+    request: String? = nil, reading: String? = nil
   ) -> [String] {
     if prompt == nil { _ = asks(&session, at: now) }
     guard let (text, asked) = prompt else { return [] }
     prompt = nil
     var record = LineRecord(line: line, asked: asked, time: max(asked, now - beginning))
     if session.surroundings != surroundings { record.surroundings = session.surroundings }
+    record.reading = reading
     record.date = date
     record.minutes = extendedMinutes.take()
     record.request = request

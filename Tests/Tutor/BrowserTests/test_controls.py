@@ -128,3 +128,13 @@ def test_a_quiz_charges_what_its_hint_button_says(page, url):
     enter(page, "skip")
     enter(page, "next")
     assert states(page)[:3] == ["skipped", "current", "ahead"]
+
+
+def test_enter_confirms_an_offered_answer(page, url):
+    visit(page, url, "lesson/dns-and-network-policy@edit")
+    enter(page, "after roughly a minute has gone by")
+    expect(last_turn(page)).to_contain_text("Did you mean b")
+    assert marks(page) == []
+    page.locator("#prompt").press("Enter")
+    expect(page.locator(".prose-verdict").last).to_contain_text("Correct.")
+    assert marks(page) == ["b Your answer, correct"]

@@ -69,6 +69,8 @@ def test_a_plea_is_not_a_one_word_answer():
     [
         ("half, manually", "a"),
         ("the old hat shop on some node", "c"),
+        ("the old one, hat shop", "c"),
+        ("it won't delete anything", "d"),
         ("not half", None),
         ("it never restarts", None),
         ("they delete it", None),
@@ -81,13 +83,14 @@ def test_a_likely_choice_is_offered_but_not_taken(line, answer):
     ask_choice()
     output = lesson(line)
     assert (f"Did you mean {answer}, " in output) if answer else ("Did you mean" not in output)
+    assert "count as an attempt" in output or "didn't understand" in output
     assert "Correct." not in output
     assert "Not quite." not in output
 
 
 @pytest.mark.parametrize(
     ("line", "answer"),
-    [("50%", "a"), ("1/2", "a"), ("the old one, hat shop", "c"), ("it won't delete anything", "d")],
+    [("50%", "a"), ("1/2", "a"), ("I think the hat shop", "c"), ("it won't be removed", "d")],
 )
 def test_a_choice_in_other_words_is_taken(line, answer):
     ask_choice()
@@ -105,7 +108,9 @@ def test_only_commands_reach_the_shell_at_a_question():
 
 def test_a_number_with_another_unit_is_not_offered():
     ask("? How many seconds does it take?", form="number", answer={"known": 3})
-    assert "Did you mean" not in lesson("3 minutes")
+    assert "Your answer: 180" in lesson("3 minutes")
+    output = lesson("3 cores")
+    assert "Did you mean" not in output and "doesn't count as an attempt" in output
     ask("? By how much does it grow?", form="number", answer={"known": 3})
     assert "Did you mean 3?" in lesson("3 seconds")
 

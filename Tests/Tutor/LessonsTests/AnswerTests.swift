@@ -36,7 +36,7 @@ import Testing
       }
       let read =
         switch current.read(line: fields[1], isCommand: Self.commands.contains) {
-        case .answer(let words): words.joined(separator: " ")
+        case .answer(let words), .reworded(let words): words.joined(separator: " ")
         case .notOffered: "again"
         case .none: "command"
         }

@@ -1,6 +1,7 @@
 import Console
 import Foundation
 import Lessons
+import Resources
 import Scenarios
 import Testing
 
@@ -24,7 +25,7 @@ import Testing
     reader.read(line: line, isCommand: Self.commands.contains).words?.first
   }
 
-  @Test func fewAreAskedAgainAndNoneIsMisread() throws {
+  @Test func theFrozenReaderAsksFewAgainAndMisreadsNone() throws {
     let text = try TextFixture("Tests/Tutor/LessonsTests/Scenarios/own-words.tsv").text()
     var current = AnswerReader(.choice)
     var index = 0
@@ -35,6 +36,7 @@ import Testing
       if row.hasPrefix("@ ") {
         try #require(fields.count == 4)
         current = reader(String(fields[0].dropFirst(2)))
+        current.rules = .v070
         current.prompts = [fields[1], fields[2]]
         current.translations = fields[3].split(separator: " | ").map { [String($0)] }
         continue
@@ -55,8 +57,68 @@ import Testing
     }
   }
 
+  /// The single-choice questions of the lessons and the interview, in both languages.
+  private static let courseReaders = Result<[AnswerReader], any Error> {
+    let files = SmallLesson.course
+    let course = try Course(files)
+    var readers: [AnswerReader] = []
+    for item in course.present {
+      let lesson = try course.lesson(item, files)
+      for step in lesson.steps {
+        for id in [step.id] + step.walkPauses.map({ "\(step.id)/\($0.id)" }) {
+          readers += Language.allCases.compactMap { lesson.reader(ofQuestion: id, in: $0) }
+        }
+      }
+    }
+    for question in try Practice(files, for: "interview").interviewQuestions() {
+      for id in (1...4).map({ "\(question.id)/\($0)" }) {
+        readers += Language.allCases.compactMap { question.reader(ofFollowUp: id, in: $0) }
+      }
+    }
+    return readers.filter { $0.form == .choice }
+  }
+
+  @Test func theCourseKeepsItsReadingsAndAddsNoWrongOne() throws {
+    let readers = Dictionary(grouping: try Self.courseReaders.get()) { Set($0.wordings) }
+    let text = try TextFixture("Tests/Tutor/LessonsTests/Scenarios/own-words.tsv").text()
+    var written = AnswerReader(.choice)
+    var asked: AnswerReader?
+    var count = 0
+    for (index, row) in text.split(separator: "\n").enumerated() where !row.hasPrefix("#") {
+      let fields = row.split(separator: "\t").map(String.init)
+      if row.hasPrefix("@ ") {
+        written = reader(String(fields[0].dropFirst(2)))
+        asked = readers[Set(written.wordings)]?.first { $0.prompts.contains(fields[1]) }
+      } else if var asked, index.isMultiple(of: Self.stride) {
+        let expected = written.letters.firstIndex(of: fields[0])
+          .flatMap { asked.wordings.firstIndex(of: written.wordings[$0]) }.map(AnswerReader.letter)
+        let reading = read(fields[1], asked)
+        asked.rules = .v070
+        #expect(reading == expected || reading == nil && read(fields[1], asked) == nil, "\(row)")
+        count += 1
+      }
+    }
+    #expect(count * Self.stride > 2_000)
+  }
+
+  @Test func aListedPhraseIsScoredAtOnce() throws {
+    var count = 0
+    for (index, asked) in try Self.courseReaders.get().enumerated()
+    where index.isMultiple(of: Self.stride) {
+      for entry in asked.listed {
+        let answer = try #require(asked.answer(of: entry))
+        for phrase in entry.phrases { #expect(asked.read(phrase) == .answer(answer), "\(phrase)") }
+        count += entry.phrases.count
+      }
+    }
+    #expect(count > 100)
+  }
+
   @Test func olderRulesKeepTheirReading() {
     var asked = reader("Ignore it. | Delete it. | Take it over as a replica.")
+    #expect(read("adopt it", asked) == nil)
+    #expect(asked.offer(for: "adopt it") == ["c"])
+    asked.rules = .v070
     #expect(read("adopt it", asked) == "c")
     asked.rules = .v060
     #expect(read("adopt it", asked) == nil)

@@ -22,11 +22,15 @@ import Testing
     let expected: String
     /// Nil when the line is not taken as an answer.
     let reading: String?
+    /// True for a right answer that only 0.7.0 credited.
+    let hasLostCredit: Bool
   }
 
-  private func read(_ line: String, _ asked: QuizQuestion, _ language: Language) -> String? {
+  private func read(
+    _ line: String, _ asked: QuizQuestion, _ language: Language, _ rules: Rules = .current
+  ) -> String? {
     guard case .question(let question) = asked.content else { return nil }
-    return asked.reader(for: question, in: language)
+    return asked.reader(for: question, in: language, rules: rules)
       .read(line: line, on: Self.console) { _ in false }.words?.joined(separator: " ")
   }
 
@@ -38,34 +42,34 @@ import Testing
       try #require(fields.count == 5)
       let asked = try #require(try Self.bank.get().first { $0.id == fields[0] })
       let language = try #require(Language(rawValue: fields[1]))
-      var reading: String?
-      if ["word", "list"].contains(asked.form) {
+      func reading(_ rules: Rules) throws -> String? {
+        guard ["word", "list"].contains(asked.form) else {
+          return read(fields[4], asked, language, rules)
+        }
         // The right word comes from the model.
-        var quiz = try Quiz(
-          Self.practice.get(), asking: [asked.id], seed: 7, on: PracticeContext(language: language))
+        var stage = PracticeContext(language: language)
+        stage.rules = rules
+        var quiz = try Quiz(Self.practice.get(), asking: [asked.id], seed: 7, on: stage)
         quiz.submit(fields[4])
-        reading = quiz.results.first.map { $0.score == 1_000 ? "right" : "wrong" }
-      } else {
-        reading = read(fields[4], asked, language)
+        return quiz.results.first.map { $0.score == 1_000 ? "right" : "wrong" }
       }
-      return Row(id: asked.id, line: fields[4], expected: fields[3], reading: reading)
+      let current = try reading(.current)
+      return Row(
+        id: asked.id, line: fields[4], expected: fields[3], reading: current,
+        hasLostCredit: try fields[2] == "right" && current == nil && reading(.v070) != nil)
     }
   }
 
-  @Test func heldOutAnswers() throws { try expectReadings("held-out", mostAskedAgain: 29) }
-  @Test func tuningAnswers() throws { try expectReadings("tuning", mostAskedAgain: 29) }
-  @Test func requiredAnswers() throws { try expectReadings("required", mostAskedAgain: 0) }
-  @Test func traps() throws { try expectReadings("traps", mostAskedAgain: .max) }
-
-  private func expectReadings(_ name: String, mostAskedAgain: Int) throws {
+  @Test(arguments: ["held-out", "tuning", "required", "traps"])
+  func noneIsMisreadAndRightAnswersKeepTheirCredit(_ name: String) throws {
     let rows = try rows(name)
     #expect(rows.count >= 10)
     for row in rows {
       let reading: String = row.reading ?? row.expected
       #expect(reading == row.expected, "\(name) \(row.id): \(row.line) => \(row.reading ?? "")")
     }
-    let again = rows.filter { $0.reading == nil }.map { "\($0.id): \($0.line)" }
-    #expect(again.count <= mostAskedAgain, "\(name): \(again)")
+    #expect(rows.filter(\.hasLostCredit).map(\.line) == [])
+    if name == "required" { #expect(rows.filter { $0.reading == nil }.map(\.line) == []) }
   }
 
   @Test(arguments: Language.allCases) func aChoiceIsNamedByItsText(_ language: Language) throws {

@@ -80,7 +80,8 @@ struct Reproduction {
         onTime = replay
       }
       let (line, before): (String, any Session) = (
-        transcript.lines[index].record.line, replay.session
+        transcript.lines[index].record.reading ?? transcript.lines[index].record.line,
+        replay.session
       )
       willPlay(index + 1, line)
       _ = replay.next()

@@ -78,10 +78,11 @@ final class Recording {
     recorder.extend(&session, toMinutes: limit)
   }
 
-  func typed(_ line: String, _ session: inout any Session) {
+  func typed(_ line: String, as reading: String?, _ session: inout any Session) {
     write(
       recorder.typed(
-        line, &session, at: now, date: SystemClock.unixTime, request: requests.record()))
+        line, &session, at: now, date: SystemClock.unixTime, request: requests.record(),
+        reading: reading))
   }
 
   func read(_ path: String, _ text: String?, problem: String) {

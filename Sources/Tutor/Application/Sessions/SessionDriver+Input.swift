@@ -20,6 +20,9 @@ extension SessionDriver {
     switch (question.take(), input) {
     case (.continuation(let text)?, .line(let line)): takeIfWhole(text + "\n" + line)
     case (.continuation(let text)?, .end): take(text)
+    // A blank line in a paste confirms nothing, because the learner has not seen the offer.
+    case (.offer(let input, let reminder)?, .line(let line)) where line.trimmed.isEmpty:
+      if isPasted { question = .offer(input: input, reminder: reminder) } else { take(input) }
     case (let asked?, .line(let line)): answer(asked, with: line)
     case (nil, .line(let line)):
       // An empty line that is typed means Enter.
@@ -89,11 +92,15 @@ extension SessionDriver {
       if let note { say(note, .right) }
       if playbackPosition != nil, ["", "next"].contains(command) { return ending = .nextInput }
       take(command)
-    case .suggestion(let answer, let text, let reminder)?:
-      if !frontEnd.isInteractive { say(PromptReply.notAnAttempt) }
+    case .answer(let reading)?: take(line, as: reading)
+    case .offer(let input, let text, let reminder)? where frontEnd.isInteractive:
       say(text, .question)
-      guard frontEnd.isInteractive else { return reminder.forEach(frontEnd.show) }
-      question = .suggestion(answer: answer, reminder: reminder)
+      say(Text("(Press Enter to confirm, or type another answer.)", "（按回车确认，或输入别的答案。）"))
+      question = .offer(input: input, reminder: reminder)
+    case .offer(let input, let text, let reminder)?:
+      say(PromptReply.notAnAttempt)
+      say(Text("\(text.english) Type \(input).", "\(text.chinese)是的话请输入 \(input)。"), .question)
+      reminder.forEach(frontEnd.show)
     case nil:
       if !session.isWhole(line), continues(line) { return question = .continuation(line) }
       if take(line) == 127, line.hasPrefix("view "), !session.mode.isRestricted {
@@ -124,8 +131,8 @@ extension SessionDriver {
   private func answer(_ question: Question, with line: String) {
     switch (line.trimmed.isEmpty ? false : AnswerReader.confirmation(line), question) {
     case (nil, _): dispatch(line)
-    case (true?, .suggestion(let answer, _)): take(answer)
-    case (false?, .suggestion(_, let reminder)): reminder.forEach(frontEnd.show)
+    case (true?, .offer(let input, _)): take(input)
+    case (false?, .offer(_, let reminder)): reminder.forEach(frontEnd.show)
     case (true?, _): ending = .quit
     case (false?, _): say(Text("The exam continues.", "继续考试。"), .text)
     }

@@ -12,7 +12,7 @@ final class SessionDriver<Front: FrontEnd> {
   /// A question of the driver's own, which the next input answers. It is not recorded.
   enum Question {
     case leaveExam
-    case suggestion(answer: String, reminder: [Span])
+    case offer(input: String, reminder: [Span])
     /// The rest of a line with an open quote or a here-document.
     case continuation(String)
   }
@@ -82,7 +82,7 @@ final class SessionDriver<Front: FrontEnd> {
     let prompt: Text =
       switch question {
       case .leaveExam: Text("Quit kubestep? (yes or no) ", "退出 kubestep 吗？（yes 或 no）")
-      case .suggestion: Text("yes or no? ", "yes 还是 no？ ")
+      case .offer: Text("yes or no? ", "yes 还是 no？ ")
       case .continuation: Text("> ", "> ")
       }
     return Span(.text, prompt[session.language])
@@ -121,8 +121,10 @@ final class SessionDriver<Front: FrontEnd> {
   }
 
   /// Submits a line to the session, runs it to its end and returns its exit code.
+  ///
+  /// - Parameter reading: the input that an answer in other words stands for. The session gets it instead of the line.
   @discardableResult
-  func take(_ line: String) -> Int32 {
+  func take(_ line: String, as reading: String? = nil) -> Int32 {
     // The session's opening output is shown before the line.
     flush()
     if frontEnd.isInteractive {
@@ -132,10 +134,10 @@ final class SessionDriver<Front: FrontEnd> {
     }
     // The browser's session does this itself, because it also keeps a deadline.
     if !frontEnd.isStateless { followExtension() }
-    recording.typed(line, &session)
+    recording.typed(line, as: reading, &session)
     frontEnd.willRun(line, in: session, isConfined: isAssignment || session.mode.isRestricted)
     // Keeping a copy duplicates the history on each line, so it is done only where Ctrl-C needs it.
-    running = (line, frontEnd.isInteractive ? session : nil)
+    running = (reading ?? line, frontEnd.isInteractive ? session : nil)
     hasFileProblem = false
     return run(isNew: true)
   }

@@ -1,22 +1,48 @@
 import Console
 import Resources
 
-/// Reads answers in the learner's own words, for lessons, quizzes and interviews.
+/// Reads answers for lessons, quizzes and interviews.
 ///
-/// Every word of a line has to be accounted for: as the answer, a filler, a correction or a reason.
-/// A line with any other word is not an attempt, unless `Paraphrase` or `ChoiceMatch` can read it
-/// with the help of the question. Equal answers give equal readings.
+/// A line is an answer only if every meaningful word is accounted for. For any other line,
+/// `offer(for:)` finds a reading for the learner to confirm. Neither knows which choice is right.
 package struct AnswerReader: Sendable {
   package enum Reading: Hashable, Sendable {
     /// An answer, in the shape in which answers are compared.
     case answer([String])
+    /// An answer that only rewords a choice or a listed phrase. A person confirms it first.
+    case reworded([String])
     /// Meant as an answer, but not one that can be given here: it counts as no attempt.
     case notOffered
     /// A line that is something else, such as a command.
     case none
 
     /// The answer, if the line is one.
-    package var words: [String]? { if case .answer(let words) = self { words } else { nil } }
+    package var words: [String]? {
+      switch self {
+      case .answer(let words), .reworded(let words): words
+      case .notOffered, .none: nil
+      }
+    }
+  }
+
+  /// What a quiz question offers for comparison. Each text is given in every language.
+  struct Subject: Sendable {
+    var choices: [[String]] = []
+    /// Other wordings of each choice.
+    var synonyms: [[String]] = []
+    /// The items of a matching question.
+    var places: [[String]] = []
+    var explanation: [String] = []
+    /// The known words that are the same answer.
+    var equivalents: [String] = []
+  }
+
+  /// What a line can be, judging by its first word and its syntax. The default is an answer.
+  struct LineKind {
+    var mayBeCommand: Bool = false
+    var mayBeProse: Bool = true
+    /// True unless it starts with a program that it may call.
+    var isStatement: Bool = true
   }
 
   package let form: Question.Form
@@ -32,12 +58,15 @@ package struct AnswerReader: Sendable {
   package var candidates: [String] = []
   /// The texts of the choices in each language. An answer may use the words of any.
   package var translations: [[String]] = []
-  /// What a quiz question offers for reading ordinary prose.
-  var subject: Paraphrase.Subject?
+  var subject: Subject?
+  /// The question's entries in `phrases.yaml`.
+  package var listed: [ListedPhrases] = []
   package var rules: Rules = .current
 
+  var isFrozen: Bool { !rules.scoresOnlyCertainAnswers }
+
   /// The most tokens that are searched for an answer.
-  private static let maximumTokens: Int = 120
+  static let maximumTokens: Int = 120
 
   package init(
     _ form: Question.Form, letters: [String] = [], places: Int = 0, wordings: [String] = []
@@ -75,12 +104,11 @@ package struct AnswerReader: Sendable {
     }
     let isProse = Self.startsLikeProse(Phrase(text), isCommand: isKnown)
     let mayBeCommand = !isLetter && !isProse && (isKnown || hasShellSyntax)
-    let mayBeProse = isProse || Self.isSentence(text, startsWithCommand: isKnown)
-    if let answer = answer(in: text, mayBeCommand: mayBeCommand, mayBeProse: mayBeProse) {
-      return .answer(answer)
-    }
-    let isStatement: Bool = !isKnown || isProse || isMisspelled(first) || Lexicon.isStatement(text)
-    if isStatement, let answer = ownWords(in: text) { return .answer(answer) }
+    let kind = LineKind(
+      mayBeCommand: mayBeCommand,
+      mayBeProse: isProse || Self.isSentence(text, startsWithCommand: isKnown),
+      isStatement: !isKnown || isProse || isMisspelled(first) || Lexicon.isStatement(text))
+    if let reading = reading(of: text, as: kind) { return reading }
     // `b is wrong` and `yes or no` are neither answers nor commands, but `b 3` goes back.
     if words.count > 1, !hasShellSyntax, Int(words[1]) == nil,
       startsWithLetterOrReply(Phrase(text))
@@ -96,8 +124,20 @@ package struct AnswerReader: Sendable {
 
   /// Reads a text that is an answer, and nothing else.
   package func read(_ text: String) -> Reading {
-    (quotedAnswer(in: text) ?? answer(in: text, mayBeCommand: false, mayBeProse: true)
-      ?? ownWords(in: text)).map { .answer($0) } ?? .notOffered
+    quotedAnswer(in: text).map(Reading.answer) ?? reading(of: text, as: LineKind()) ?? .notOffered
+  }
+
+  private func reading(of text: String, as kind: LineKind) -> Reading? {
+    isFrozen
+      ? frozenAnswer(in: text, as: kind).map(Reading.answer) : certainReading(of: text, as: kind)
+  }
+
+  /// The line that gives an answer without any interpretation.
+  package func input(for answer: [String]) -> String {
+    // An item without a letter has no pair to write.
+    "answer = "
+      + form.written(answer).split(separator: " ").filter { form != .match || $0.last != "-" }
+      .joined(separator: " ")
   }
 
   /// Reads the text of `answer = TEXT`, in which no word is a filler.
@@ -117,63 +157,20 @@ package struct AnswerReader: Sendable {
     text.narrowed.lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ").bare
   }
 
-  private func answer(in text: String, mayBeCommand: Bool, mayBeProse: Bool) -> [String]? {
-    likelyAnswer(in: text, mayBeCommand: mayBeCommand, mayBeProse: mayBeProse)
-      .flatMap { isQualified($0, in: text) ? nil : $0 }
-  }
-
-  /// The answer in a line that neither the plain reading nor a quiz's paraphrase accounts for.
-  private func ownWords(in text: String) -> [String]? {
-    guard rules.readsOwnWords, !text.contains(where: "|&<>$`".contains) else { return nil }
-    let words: [String] = Phrase(text).words
-    guard words.count <= Self.maximumTokens, !Self.isShrug(text) else { return nil }
-    let offered = Paraphrase.Subject(choices: wordings.prefix(letters.count).map { [$0] })
-    let paraphrase = Paraphrase(text, reader: self, subject: subject ?? offered)
-    let isVague: Bool =
-      Lexicon.vague.occurs(in: words) || text.contains("=") && text.first?.isLetter == true
-    var answer: [String]?
-    if form == .choice, case let match = ChoiceMatch(text, reader: self), let index = match.choice {
-      let isOther: Bool = !match.restates(index) && paraphrase.isAboutOther(than: index)
-      answer = isOther ? nil : [letters[index]]
-    } else if subject == nil, !prompts.isEmpty, !isVague, ![.choice, .match, .list].contains(form) {
-      answer = paraphrase.answer
-    }
-    return answer.flatMap { isQualified($0, in: text) ? nil : $0 }
-  }
-
-  /// The plain answer in a text, or else its paraphrase.
-  private func likelyAnswer(in text: String, mayBeCommand: Bool, mayBeProse: Bool) -> [String]? {
-    let phrase = Phrase(text)
-    let plain: [String]? = answer(in: phrase, mayBeCommand: mayBeCommand)
-    guard let subject, phrase.tokens.count <= 2 * Self.maximumTokens, !Self.isShrug(text) else {
-      return plain
-    }
-    if let plain, Self.isLiteral(text, plain), form != .word, form != .list { return plain }
-    let paraphrase = Paraphrase(text, reader: self, subject: subject)
-    if paraphrase.isAmbiguousPosition { return nil }
-    // An unknown word may be a near miss, so it is not marked.
-    let known: [String] = candidates.flatMap {
-      form == .list ? Phrase($0).words : [Self.literal($0)]
-    }
-    if let plain, form != .word && form != .list || plain.allSatisfy(known.contains) {
-      return plain
-    }
-    if mayBeProse, let answer = paraphrase.answer { return answer }
-    return form == .word && plain?.allSatisfy(paraphrase.isOtherAnswer) == true ? plain : nil
-  }
-
   /// True unless the line looks like a command. `restart the Deployment` does not.
   private static func isSentence(_ text: String, startsWithCommand: Bool) -> Bool {
     guard !text.contains(where: "|$".contains), !text.contains("&&") else { return false }
     return !startsWithCommand || text.hasHan || Vocabulary.grammar.occurs(in: Phrase(text).words)
   }
 
-  private func answer(in phrase: Phrase, mayBeCommand: Bool) -> [String]? {
+  /// True for `helm uninstall web`, which is a command even where a choice says that Helm uninstalls web.
+  static func isCall(_ phrase: Phrase) -> Bool {
+    Lexicon.isAboutProgram(phrase.words.prefix(1) + phrase.words.dropFirst().map { $0 + "s" })
+  }
+
+  /// The letters, the number or the word in a line, with any hedge, correction or reason.
+  func plainAnswer(in phrase: Phrase, mayBeCommand: Bool) -> [String]? {
     guard !phrase.isEmpty else { return nil }
-    // `helm uninstall web` is a command, even where a choice says that Helm uninstalls web.
-    let inflected: [String] = phrase.words.prefix(1) + phrase.words.dropFirst().map { $0 + "s" }
-    let isCall: Bool = rules.readsOwnWords && mayBeCommand && Lexicon.isAboutProgram(inflected)
-    if form == .choice, !isCall, let letter = letter(quotedBy: phrase) { return [letter] }
     guard phrase.tokens.count <= Self.maximumTokens else { return nil }
     guard mayBeCommand else { return resolve(phrase) }
     switch form {
@@ -204,7 +201,7 @@ package struct AnswerReader: Sendable {
   }
 
   /// What follows a leading `answer`; nil when the line does not start with it.
-  private static func afterAnswerVerb(_ line: String) -> String? {
+  static func afterAnswerVerb(_ line: String) -> String? {
     guard line.lowercased().hasPrefix("answer") else { return nil }
     let rest = line.dropFirst("answer".count)
     if let next = rest.first, next.isLetter && next.isASCII { return nil }

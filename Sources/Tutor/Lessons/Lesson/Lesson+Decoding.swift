@@ -60,6 +60,7 @@ extension Lesson {
     }
     guard !steps.isEmpty else { throw root.problem("a lesson needs at least one step") }
     self.steps = steps
+    phrases = try PhraseFile(folder: folder, in: files)
     (languages, texts) = try Self.texts(in: folder, files)
     guard !texts.isEmpty else {
       throw LessonProblem(files.location(of: folder), nil, "a lesson needs en.md or zh-Hans.md")

@@ -23,6 +23,7 @@ package struct Lesson: Sendable {
   /// The languages of `texts`; at least one.
   let languages: [Language]
   package let texts: [LessonText]
+  let phrases: PhraseFile
   /// The parsed `lesson.yaml`.
   let definition: Entry
 

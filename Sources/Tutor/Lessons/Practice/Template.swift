@@ -114,6 +114,17 @@ package struct Template: Sendable {
     return (filled, start, fault)
   }
 
+  /// The question's listed phrases with the learner's variables in place.
+  func phrases(seed: UInt64) throws(LessonProblem) -> [ListedPhrases] {
+    var random: Random = random(seed: seed)
+    let variables = try Variables(entry["vars"], seed: random.next())
+    return try PhraseFile(folder: folder, in: files)[.questions, id].map { listed in
+      ListedPhrases(
+        answer: variables.filled(listed.answer),
+        phrases: listed.phrases.map { variables.filled($0) })
+    }
+  }
+
   /// True if it cannot be run, because it or its world has a problem in the log.
   var isDamaged: Bool {
     entry.isDamaged || entry["world"]?.value.string.flatMap { worlds?[$0] }?.isDamaged == true
@@ -137,7 +148,7 @@ package struct Template: Sendable {
   /// The number of the lesson's folder; nil for what belongs to none.
   var number: Int? { Int(folder.prefix { $0 != "-" }) }
 
-  private var folder: String {
+  var folder: String {
     entry.file.path.split(separator: "/").dropLast().joined(separator: "/")
   }
 }

@@ -42,6 +42,11 @@ package struct Controls: Sendable {
     Action("Yes", "是", "yes"), Action("No", "否", "no"),
   ])
 
+  /// The replies to an offered answer, which Enter confirms.
+  package static let offer = Controls([
+    Action("Yes", "是", "yes", isPrimary: true), Action("No", "否", "no"),
+  ])
+
   package init(_ actions: [Action] = []) { self.actions = actions }
 
   fileprivate init(_ actions: [Action], answering reader: AnswerReader?) {

@@ -18,7 +18,12 @@ protocol GuidedSession: Session {
   var canContinue: Bool { get }
   func freeAnswer(about topics: [String]) -> [Span]
   func reply(toStrayAnswer line: SentenceDetector) -> PromptReply?
-  func reading(_ line: String) -> AnswerReader.Reading
+  /// `openReader`, with whatever else it needs to read this line.
+  func reader(for line: String) -> AnswerReader?
+  /// Reads a line as a possible answer to the open question.
+  func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading
+  /// What follows a line that is not a clear answer.
+  func retryAdvice(after line: String) -> [Span]
   /// True for an input that the session expects, besides answers and the commands in its table.
   func handles(_ line: String) -> Bool
 }
@@ -31,20 +36,26 @@ extension GuidedSession {
   var canContinue: Bool { mode == .sandbox }
   func freeAnswer(about topics: [String]) -> [Span] { [] }
   func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? { nil }
-  func reading(_ line: String) -> AnswerReader.Reading { .none }
+  func reader(for line: String) -> AnswerReader? { openReader }
+  func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading { .none }
+  func retryAdvice(after line: String) -> [Span] {
+    spans { $0.say(.note, PromptReply.notAnAttempt[$0.language]) } + reminder
+  }
   func handles(_ line: String) -> Bool { false }
 
   package func reply(to line: String, builtIn: Glossary) -> PromptReply? {
     let (line, isControl) = (line.trimmed, mode != .sandbox && ControlWord.find(line) != nil)
-    guard !isControl, !handles(line) else { return nil }
-    if let command = command(meantBy: line) { return .command(command) }
-    guard isListening, !isTableCommand(line) else { return nil }
+    guard !isControl else { return nil }
+    let isExpected: Bool = handles(line)
+    if !isExpected, let command = command(meantBy: line) { return .command(command) }
+    if let reply = reply(toAnswer: line) { return reply }
+    guard !isExpected, isListening, !isTableCommand(line) else { return nil }
     return reply(toStrayAnswer: SentenceDetector(line, at: promptConsole))
       ?? PromptReply(to: line, in: self, glossary: glossary(builtIn: builtIn))
   }
 
   /// True for a command in the mode's table. `help me` is a sentence, but `help all` is not.
-  private func isTableCommand(_ line: String) -> Bool {
+  func isTableCommand(_ line: String) -> Bool {
     let words: [String] = line.split(separator: " ").map(String.init)
     guard words.first?.lowercased() == "help" else {
       return Self.table.find(line) != nil || driverCommand(in: line) != nil
@@ -180,6 +191,8 @@ extension Quiz: GuidedSession {
   }
 
   var reminder: [Span] { preview { $0.remind() } }
+
+  func retryAdvice(after line: String) -> [Span] { preview { $0.askAgain(after: line) } }
 
   var guidance: [Span] {
     let offer: [Span] = note(

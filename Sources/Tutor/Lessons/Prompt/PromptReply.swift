@@ -1,15 +1,17 @@
 import Console
 import Resources
 
-/// The tutor's reply to a line that is neither a command nor a clear answer.
+/// What the tutor makes of a line that is not a command.
 ///
-/// The line itself is not submitted to the session, so it costs nothing and is not recorded.
+/// Except for an answer, the line is not submitted to the session, so it costs nothing and is not recorded.
 package enum PromptReply {
   case help([Span])
   /// The command that the line means, which is submitted in its place after the note.
   case command(String, note: Text? = nil)
-  /// A likely answer, the question that confirms it, and the reminder to show if it is not meant.
-  case suggestion(answer: String, question: Text, reminder: [Span])
+  /// A certain answer, with the input that it stands for unless it is literal.
+  case answer(String?)
+  /// The input for a likely answer, the question that offers it, and the reminder to show if it is not meant.
+  case offer(input: String, question: Text, reminder: [Span])
 
   package static let notAnAttempt: Text = AnswerReader.notUnderstood
 
@@ -17,32 +19,9 @@ package enum PromptReply {
   init?(to text: String, in session: some GuidedSession, glossary: Glossary) {
     let line = SentenceDetector(text, at: session.promptConsole)
     guard !line.text.isEmpty else { return nil }
-    let isRemark: Bool = !line.hasShellSyntax && Lexicon.isAboutProgram(line.phrase.words)
-    let isSentence: Bool = line.isSentence || isRemark && session.openReader != nil
+    let isSentence: Bool = line.isSentence
     guard isSentence || !line.startsWithCommand else { return nil }
-    let isAsking: Bool = isSentence && (line.isQuestion || line.isPlea)
-    if let reader = session.openReader {
-      if AnswerReader.isShrug(line.text) { return nil }
-      // A choice may read like a question, but a free-text answer never does.
-      let overrides: Bool = isAsking && (line.isPlea || [.word, .list].contains(reader.form))
-      let reading: AnswerReader.Reading = session.reading(line.text)
-      if reading.words != nil, !overrides { return nil }
-      if !isAsking {
-        guard isSentence || !AnswerReader.isMistypedCommand(line.text) else { return nil }
-        if let answer = reader.suggestion(for: line.text) {
-          let question: Text = reader.confirmationQuestion(
-            for: answer, takesYes: session.surroundings.isInteractive)
-          self = .suggestion(answer: answer, question: question, reminder: session.reminder)
-          return
-        }
-        guard reading == .none else { return nil }
-        if !line.text.narrowed.hasSuffix("?") {
-          self = .help(
-            session.spans { $0.say(.note, Self.notAnAttempt[$0.language]) } + session.reminder)
-          return
-        }
-      }
-    }
+    if session.openReader != nil, AnswerReader.isShrug(line.text) { return nil }
     let isOneWord: Bool = !line.text.contains(" ") && session.promptConsole.shellPrompt == nil
     guard isSentence || isOneWord && !line.resemblesCommand else { return nil }
     let terms: [Glossary.Term?] = line.subjects.map { glossary.terms(named: $0).first }

@@ -96,6 +96,26 @@ package struct SentenceDetector {
       || !start.isEmpty && !Self.questions.lengths(in: start, at: 0).isEmpty
   }
 
+  /// `isQuestion` while the tutor waits for an answer, such as `it doesn't work` or `什么都不剩`.
+  var isQuestionAtQuestion: Bool {
+    let rest: Phrase = phrase.removing(Self.complaints, Self.indefinites)
+    let isSweeping: Bool = rest.clauses.contains { clause in
+      Self.chineseQuestions.firstRange(in: clause.words).map { range in
+        clause.words[range.upperBound...].contains { ["都", "也"].contains($0) }
+          && !clause.words.contains("为") && !clause.words.contains("怎")
+      } ?? false
+    }
+    // In `会超时，不知道为什么`, the first clause answers.
+    let asking: Phrase = hasQuestionMark || !text.hasHan ? rest : rest.clauses.first ?? rest
+    return !isSweeping && SentenceDetector(asking.text, at: console).isQuestion
+  }
+
+  /// True for a line that starts with a command but goes on like a sentence.
+  var mayBeStatement: Bool {
+    !hasShellSyntax && !text.contains("\n") && !Self.textCommands.contains([name])
+      && Lexicon.isStatement(text)
+  }
+
   /// What the line may ask to have defined: `pod` and `node` in `what are pods and nodes?`.
   var subjects: [String] {
     let kept: [String] = phrase.removing(Self.definitionFrame).words
@@ -164,6 +184,11 @@ package struct SentenceDetector {
 
   private static let chineseQuestions = PhraseList(
     "什么|啥|怎么|怎样|咋|如何|为何|哪|干嘛|干吗|是谁|解释")
+
+  private static let indefinites = PhraseList("没什么|没啥|没有什么|什么的|啥的|哪怕|不怎么")
+
+  /// Commands whose arguments can be any words.
+  private static let textCommands = PhraseList("echo|printf|grep|glossary|help|why|lang|mark")
 
   private static let complaints = PhraseList(
     "doesn't work|does not work|didn't work|isn't working|not working")

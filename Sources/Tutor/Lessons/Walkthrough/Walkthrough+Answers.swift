@@ -20,7 +20,7 @@ extension Walkthrough {
       return true
     }
     switch reading {
-    case .answer(let words):
+    case .answer(let words), .reworded(let words):
       if !AnswerReader.isLiteral(line, words) {
         say(.note, reader(of: question).echo(words))
       }
@@ -33,13 +33,14 @@ extension Walkthrough {
     return true
   }
 
-  /// Reads a line as a possible answer to the open question.
-  func reading(_ line: String) -> AnswerReader.Reading {
-    guard isAsking, !isFree, console.shellPrompt == nil, let question = currentQuestion,
-      !Self.asksForHelp(line), ControlWord.find(line) == nil
-    else { return .none }
+  func reader(for line: String) -> AnswerReader? {
+    isAsking && !isFree && console.shellPrompt == nil ? currentQuestion.map(reader(of:)) : nil
+  }
+
+  func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading {
+    guard !Self.asksForHelp(line), ControlWord.find(line) == nil else { return .none }
     if let verb = Self.table.find(line), verb.name != "answer" { return .none }
-    return reader(of: question).read(
+    return reader.read(
       line: line, isCommand: { isCommand($0, isAlone: !line.contains(" ")) },
       isMisspelled: { !isCommand($0, isAlone: true) })
   }
@@ -53,15 +54,8 @@ extension Walkthrough {
 
   /// The reader for the learner's answer: a letter that the text offers, or any number or word.
   func reader(of question: Question) -> AnswerReader {
-    var reader = AnswerReader(question.form, letters: choices, wordings: wordings)
+    var reader: AnswerReader = lesson.reader(question.form, at: step, currentPause, in: language)
     reader.rules = rules
-    let texts: [[Block]] = Language.allCases.map { questionBlocks(in: $0, at: currentPause) }
-    reader.prompts = texts.compactMap { blocks in
-      blocks.map { $0.inlines.map(\.words).joined() }.last { $0.narrowed.contains("?") }
-    }
-    reader.translations = choices.map { letter in
-      texts.flatMap(\.choices).filter { $0.letter == letter }.map(\.wording)
-    }
     if question.form == .word || question.form == .list {
       reader.candidates = truth + question.wrong + question.synonyms
     }
@@ -70,8 +64,6 @@ extension Walkthrough {
 
   /// The letters of the open question's choices.
   var choices: [String] { questionBlocks.choices.map(\.letter) }
-
-  private var wordings: [String] { questionBlocks.choices.map(\.wording) }
 
   /// True when a line that begins with this word is a command; it may be misspelt only if more words follow.
   private func isCommand(_ word: String, isAlone: Bool) -> Bool {
@@ -184,14 +176,5 @@ extension Console {
       return true
     }
     return changes.contains { $0.kind != Catalog.leases && $0.kind != Catalog.events }
-  }
-}
-
-extension [Block] {
-  fileprivate var choices: [(letter: String, wording: String)] {
-    compactMap { block in
-      guard case .choice(let letter, _) = block.content else { return nil }
-      return (letter, block.inlines.map(\.words).joined())
-    }
   }
 }

@@ -26,8 +26,7 @@ extension Walkthrough {
   var questionBlocks: [Block] { questionBlocks(in: language, at: currentPause) }
 
   func questionBlocks(in language: Language, at pause: Walk.Pause?) -> [Block] {
-    let text: LessonText.StepText? = lesson.text(in: language).step(step.id)
-    return (pause.map { text?.part("pause " + $0.id) } ?? text?.opening) ?? []
+    lesson.questionBlocks(at: step, pause, in: language)
   }
 
   /// On arrival at a pause.

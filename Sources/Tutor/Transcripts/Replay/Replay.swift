@@ -182,6 +182,9 @@ package struct Replay: Sendable {
   }
 
   private mutating func input(of record: LineRecord) -> String {
+    if let reading = record.reading, session.answer(in: reading) != nil {
+      return translatesNames ? names.translated(reading) : reading
+    }
     guard translatesNames else { return record.line }
     if hasRecordedResults, !isFromThisEngine,
       let line = EarlierReading.replacement(for: record, in: session, provenance: provenance)

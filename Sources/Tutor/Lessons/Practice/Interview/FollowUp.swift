@@ -10,6 +10,7 @@ struct FollowUp: Sendable {
   let line: Int?
   /// The choices in the order of their letters, as indexes into the right one and the wrong ones.
   private var order: [Int]
+  var listed: [ListedPhrases] = []
 
   init(_ entry: Entry) throws(LessonProblem) {
     try entry.only("ask", "right", "wrong", "explain")
@@ -34,6 +35,7 @@ struct FollowUp: Sendable {
       wordings: choices.map { $0.inlines(in: language).map(\.words).joined() })
     reader.prompts = Language.allCases.map(ask.spoken)
     reader.translations = choices.map { Language.allCases.map($0.spoken) }
+    reader.listed = listed
     return reader
   }
 
@@ -52,6 +54,11 @@ extension InterviewQuestion {
       shuffled.shuffle(using: &random)
       return shuffled
     }
+  }
+
+  /// The reader of a follow-up, with the right choice first; nil if this question does not have it.
+  package func reader(ofFollowUp id: String, in language: Language) -> AnswerReader? {
+    followUps.indices.first { followUpID(at: $0) == id }.map { followUps[$0].reader(in: language) }
   }
 
   /// The ID of a follow-up in reports and the review history, such as `three-probes/1`.

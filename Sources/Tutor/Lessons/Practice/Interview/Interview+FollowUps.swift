@@ -15,8 +15,8 @@ extension Interview {
     return reader
   }
 
-  func reading(_ line: String) -> AnswerReader.Reading {
-    guard let reader = openReader, controlWord(in: line) == nil else { return .none }
+  func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading {
+    guard controlWord(in: line) == nil else { return .none }
     return reader.read(
       line: line, isCommand: stage.foreground.knows,
       isMisspelled: { !stage.foreground.has(command: $0) && !$0.contains("/") })

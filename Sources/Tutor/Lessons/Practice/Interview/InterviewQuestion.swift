@@ -24,7 +24,7 @@ package struct InterviewQuestion: Sendable {
   /// The points that a good answer mentions.
   package let points: [KeyPoint]
   /// The multiple-choice follow-ups, with the right choice first.
-  let followUps: [FollowUp]
+  fileprivate(set) var followUps: [FollowUp]
   /// The open-ended follow-up and its answer.
   package let next: (ask: Prose, answer: Prose)
   /// nil where the model cannot show it yet.
@@ -119,9 +119,13 @@ extension Practice {
       let root = try DataFile(path, in: files).root.only("format", "worlds", "questions")
       try root.checkFormat()
       let folder = path.split(separator: "/").dropLast().joined(separator: "/")
+      let phrases = try PhraseFile(folder: folder, in: files)
       for entry in try root.required("questions").list() {
-        let question = try InterviewQuestion(
+        var question = try InterviewQuestion(
           entry, worlds: root["worlds"], folder: folder, files)
+        for index in question.followUps.indices {
+          question.followUps[index].listed = phrases[.followUps, question.followUpID(at: index)]
+        }
         guard !questions.contains(where: { $0.id == question.id }) else {
           throw entry.problem("duplicate question ID \(question.id)")
         }

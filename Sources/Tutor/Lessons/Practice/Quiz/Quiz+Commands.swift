@@ -42,28 +42,30 @@ extension Quiz {
     table.find(line) != nil || ControlWord.find(line) != nil
   }
 
-  /// Reads a line as a possible answer to the current question.
-  func reading(_ line: String) -> AnswerReader.Reading {
-    guard phase == .asking, case .question(let question) = question.content, !stage.isBusy else {
-      return .none
+  func reader(for line: String) -> AnswerReader? {
+    guard var reader = openReader, case .question(let question) = question.content else {
+      return nil
     }
+    // Computing the right answer runs the experiment, which a command with arguments can do without.
+    let words = line.split(separator: " ").map(String.init)
+    if question.form == .word || question.form == .list, ControlWord.find(line) == nil,
+      words.count == 1 || !stage.console.has(command: words.first ?? "")
+    {
+      let right: [String] = question.right(in: beginning)
+      reader.candidates += right
+      reader.subject?.equivalents += right
+    }
+    return reader
+  }
+
+  func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading {
     if let words = importedAnswer(line) { return .answer(words) }
-    var reader = self.question.reader(for: question, in: language, rules: stage.rules)
     if let (word, _) = ControlWord.find(line) {
       // `reset` and `flag` can be answers too, but asking for a hint or skipping always works.
       guard ![.hint, .skip, .help].contains(word) else { return .none }
       let phrase = Phrase(line)
       return (reader.candidate(equalTo: phrase) ?? reader.letter(quotedBy: phrase))
         .map { .answer([$0]) } ?? .none
-    }
-    // Computing the right answer runs the experiment, which a command with arguments can do without.
-    let words = line.split(separator: " ").map(String.init)
-    if question.form == .word || question.form == .list,
-      words.count == 1 || !stage.console.has(command: words.first ?? "")
-    {
-      let right: [String] = question.right(in: beginning)
-      reader.candidates += right
-      reader.subject?.equivalents += right
     }
     return reader.read(line: line, on: stage.console, verbs: Self.table.actionNames.contains)
   }

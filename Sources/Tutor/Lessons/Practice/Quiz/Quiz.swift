@@ -103,7 +103,7 @@ package struct Quiz: StagedSession {
   }
 
   package func wouldRejectAnswer(_ line: String) -> Bool {
-    if case .answer = reading(line.trimmed) { false } else { phase == .asking && !isTask }
+    phase == .asking && !isTask && answer(in: line) == nil
   }
 
   /// Shows a returning learner where they are.
@@ -208,7 +208,7 @@ package struct Quiz: StagedSession {
     case .over where line.isEmpty || ["next", "n"].contains(line.narrowed): return goOn()
     case .asking:
       switch reading(line) {
-      case .answer(let words): return take(words)
+      case .answer(let words), .reworded(let words): return take(words)
       case .notOffered: return askAgain(after: line)
       case .none: break
       }

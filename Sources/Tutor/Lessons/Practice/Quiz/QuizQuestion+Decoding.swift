@@ -50,6 +50,7 @@ extension QuizQuestion {
     (options, reasons, places) = (letters.options, letters.reasons, letters.places)
     stated = letters.stated
     synonyms = letters.synonyms
+    listed = try template.phrases(seed: seed)
     var question = Question(
       form: form, experiment: try entry["run"]?.lines() ?? [], truth: truth, wrong: wrong)
     question.options = options.count

@@ -18,7 +18,8 @@ extension QuizQuestion {
     }
     // Imported questions follow Moodle's rules.
     guard question.key == nil else { return reader }
-    reader.subject = Paraphrase.Subject(
+    reader.listed = listed
+    reader.subject = AnswerReader.Subject(
       choices: options.map(\.plainTexts), synonyms: synonyms, places: places.map(\.plainTexts),
       explanation: explanation.plainTexts, equivalents: right + question.synonyms)
     return reader

@@ -36,6 +36,7 @@ package struct QuizQuestion: Sendable {
   var release: Release = .usual
   /// Other wordings of each option, in the order of their letters.
   var synonyms: [[String]] = []
+  var listed: [ListedPhrases] = []
 
   /// True when the answer comes from running an experiment on the model.
   package var isPrediction: Bool {

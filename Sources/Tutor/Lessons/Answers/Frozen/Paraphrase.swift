@@ -6,18 +6,7 @@ import Resources
 /// reading does not explain. Which answer is right has no effect on the reading of a choice.
 struct Paraphrase {
   typealias Clause = Sentence.Clause
-
-  /// What a question offers for comparison. Each text is given in every language.
-  struct Subject: Sendable {
-    var choices: [[String]] = []
-    /// Other wordings of each choice.
-    var synonyms: [[String]] = []
-    /// The items of a matching question.
-    var places: [[String]] = []
-    var explanation: [String] = []
-    /// The known words that are the same answer.
-    var equivalents: [String] = []
-  }
+  typealias Subject = AnswerReader.Subject
 
   let reader: AnswerReader
   let subject: Subject

@@ -33,17 +33,6 @@ extension Paraphrase {
     return isRight.allSatisfy { $0 == isRight.first } && !isDenied ? found.first : nil
   }
 
-  /// True when an unknown word is clearly another answer: an address, a path or a domain name
-  /// that is not a variant of the right one.
-  func isOtherAnswer(_ word: String) -> Bool {
-    subject.equivalents.map(AnswerReader.literal).contains { Self.shape($0) == Self.shape(word) }
-      && Self.shape(word) != nil
-      && subject.equivalents.map(AnswerReader.literal).allSatisfy { right in
-        Self.shape(word) == .address
-          || !word.contains(right) && !right.contains(word) && EditDistance.between(word, right) > 2
-      }
-  }
-
   /// The known answers in a clause, with the terms that give each.
   private func candidates(in clause: Clause) -> [(word: String, terms: [String])] {
     let found: [(word: String, terms: [String])] = reader.candidates.compactMap { candidate in
@@ -52,7 +41,7 @@ extension Paraphrase {
       if !terms.isEmpty, terms.allSatisfy(clause.terms.contains) { return (word, terms) }
       for start in clause.tokens.indices {
         for end in start..<min(start + 3, clause.tokens.count)
-        where Self.isSpelling(clause.tokens[start...end].joined(), of: word) {
+        where AnswerReader.isSpelling(clause.tokens[start...end].joined(), of: word) {
           return (word, Sentence(clause.tokens[start...end].joined(separator: " ")).terms)
         }
       }
@@ -63,32 +52,7 @@ extension Paraphrase {
     }
   }
 
-  /// True for an address with a prefix length, other punctuation, and one wrong letter within a
-  /// long word.
-  private static func isSpelling(_ text: String, of word: String) -> Bool {
-    if shape(word) == .address { return text.prefix { $0 != "/" } == word }
-    guard shape(word) == nil, word.contains(where: \.isLetter) else { return false }
-    let (given, known) = (text.filter(\.isAlphanumeric), word.filter(\.isAlphanumeric))
-    return given == known
-      || known.count >= 8 && word.allSatisfy(\.isLetter) && given.first == known.first
-        && given.last == known.last && EditDistance.between(given, known) == 1
-  }
-
-  private enum Shape { case address, path, domain }
-
-  private static func shape(_ word: String) -> Shape? {
-    let parts: [Substring] = word.split(separator: ".")
-    if parts.count == 4, parts.allSatisfy({ UInt8($0) != nil }) { return .address }
-    if word.contains(" ") { return nil }
-    if word.hasPrefix("/") { return .path }
-    return parts.count > 2 && word.first?.isLetter == true && !word.contains("/") ? .domain : nil
-  }
-
   private static let harmless: [String] = Sentence(
     "value, name, field, status, phase, label, key, class, device, interface, default, back, 网卡, 接口"
   ).terms
-}
-
-extension Character {
-  fileprivate var isAlphanumeric: Bool { isLetter || isNumber }
 }

@@ -14,6 +14,16 @@ enum Lexicon {
 
   static func isThing(_ term: String) -> Bool { Thesaurus.isThing(term) || things.contains(term) }
 
+  static func isVerb(_ term: String) -> Bool {
+    isConcept(term) && !isNoun(term) && !ignored.contains(term)
+  }
+
+  /// True for a thing, or a name in Latin letters.
+  static func isNoun(_ term: String) -> Bool {
+    isThing(term)
+      || !isConcept(term) && !term.hasHan && term.first?.isLetter == true
+  }
+
   /// True when a line that starts with a program's name is about it: `helm deletes a pod`.
   static func isStatement(_ line: String) -> Bool {
     let words: [String] = Phrase(line).words
@@ -35,13 +45,7 @@ enum Lexicon {
   private static func isPredicate(_ word: String) -> Bool {
     let verb: String = Sentence(tokens: [word], isDetailed: true).terms.first ?? "pod"
     return predicates.contains(word) || word.hasHan
-      || word.hasSuffix("s") && ChoiceMatch.Option.isVerb(verb)
-  }
-
-  /// Other ways to say a choice, which is given in each language.
-  static func paraphrases(of texts: [String], in prompts: [String]) -> [String] {
-    paraphrases.filter { $0[0].contains(where: texts.map(\.bare).contains) }
-      .filter { $0.count < 3 || prompts.joined().contains($0[2][0]) }.flatMap { $0[1] }
+      || word.hasSuffix("s") && isVerb(verb)
   }
 
   /// The tokens of a text, with numbers apart from their units and tags apart from their images.
@@ -93,9 +97,6 @@ enum Lexicon {
   private static let table = WordTable("choices.txt")
   private static let actors: [String] = table.words("actors")
   private static let predicates: [String] = table.words("predicates")
-  private static let paraphrases: [[[String]]] = WordTable("paraphrases.txt")["choices"].map {
-    $0.split(separator: " = ").map { $0.split(separator: "|").map { String($0).bare } }
-  }
   private static let programs: [String] = table.words("programs")
   private static let longWords: [String] = table.words("spellings")
   private static let things = Set(rows("things").flatMap(\.terms))

@@ -4,9 +4,13 @@ import Resources
 extension AnswerReader {
   /// The answer in a line that has only texts of choices, their letters and separators.
   func quotedAnswer(in line: String) -> [String]? {
-    guard [.choice, .choices, .order].contains(form) else { return nil }
+    guard
+      [.choice, .choices, .order].contains(form) || form == .match && !isFrozen && subject != nil
+    else { return nil }
     let texts: [(letter: String, text: String)] = zip(
-      letters, subject?.choices ?? wordings.map { [$0] }
+      letters,
+      subject?.choices
+        ?? wordings.indices.map { isFrozen ? [wordings[$0]] : self.texts(ofChoice: $0) }
     )
     .flatMap { letter, texts in texts.map { (letter, Self.quotable($0)) } }
     .filter { !$0.text.isEmpty && !letters.contains($0.text) }
@@ -39,7 +43,7 @@ extension AnswerReader {
     let distinct: [String] = letters.filter(found.contains)
     return switch form {
     case .choice: distinct.count == 1 ? distinct : nil
-    case .order: found.count == letters.count && distinct == letters ? found : nil
+    case .order, .match: found.count == letters.count && distinct == letters ? found : nil
     default: distinct
     }
   }

@@ -35,20 +35,10 @@ extension ChoiceMatch {
       return (reply, Sentence(tokens: rest, letters: reader?.letters ?? [], isDetailed: true))
     }
 
-    static func isVerb(_ term: String) -> Bool {
-      Lexicon.isConcept(term) && !isNoun(term) && !Lexicon.ignored.contains(term)
-    }
-
-    /// True for a thing, or a name in Latin letters.
-    static func isNoun(_ term: String) -> Bool {
-      Lexicon.isThing(term)
-        || !Lexicon.isConcept(term) && !term.hasHan && term.first?.isLetter == true
-    }
-
     /// True for "api and worker".
     private static func isList(_ left: Clause, _ right: Clause) -> Bool {
-      [.and, .or].contains(right.link) && right.terms.count(where: isNoun) == 1
-        && (left.terms + right.terms).filter(isVerb).allSatisfy(Lexicon.wholes.contains)
+      [.and, .or].contains(right.link) && right.terms.count(where: Lexicon.isNoun) == 1
+        && (left.terms + right.terms).filter(Lexicon.isVerb).allSatisfy(Lexicon.wholes.contains)
     }
 
     /// True for a choice about both or neither.
@@ -88,10 +78,10 @@ extension ChoiceMatch {
       let isCount = { (term: Term) in term == given.first && Int(terms.first?.text ?? "") != nil }
       let content: [Term] = given.filter { !$0.isMinor || $0.text == "only" || isCount($0) }
       // In `the kubelet doesn't restart it`, only the verb is negated.
-      let hasVerb: Bool = content.contains { Self.isVerb($0.text) && support(for: $0) > 0 }
+      let hasVerb: Bool = content.contains { Lexicon.isVerb($0.text) && support(for: $0) > 0 }
       let isDenied: Bool = (content.isEmpty ? given : content).contains { term in
         guard support(for: term) == 0 else { return false }
-        if support(for: term.opposite) > 0 { return !hasVerb || !Self.isNoun(term.text) }
+        if support(for: term.opposite) > 0 { return !hasVerb || !Lexicon.isNoun(term.text) }
         return !term.isNegated
           && terms.contains { !$0.isNegated && Self.areRivals(term.text, $0.text) }
       }
@@ -105,8 +95,8 @@ extension ChoiceMatch {
       let (given, stated) = (clause.terms.filter { $0 != "only" }, parts.flatMap(\.terms))
       let order: [Int] = given.compactMap(stated.firstIndex)
       let mayCross: Bool = parts.count > 1 && (order.count < 4 || order != order.sorted())
-      let subjects: [String] = parts.filter { $0.terms.contains(where: Self.isVerb) }
-        .compactMap { $0.terms.first { $0 != "only" } }.filter(Self.isNoun)
+      let subjects: [String] = parts.filter { $0.terms.contains(where: Lexicon.isVerb) }
+        .compactMap { $0.terms.first { $0 != "only" } }.filter(Lexicon.isNoun)
       return parts.contains { part in
         // `New code on node-1`, where the choice has old code there and new code on node-2.
         let own = part.terms.filter { word in parts.count { $0.terms.contains(word) } == 1 }
@@ -124,12 +114,12 @@ extension ChoiceMatch {
         }
         // `Web fails`, where kubectl does.
         let isOther: Bool = [first, subject].allSatisfy {
-          Self.isNoun($0) && !Lexicon.isConcept($0)
+          Lexicon.isNoun($0) && !Lexicon.isConcept($0)
         }
         let isSwapped: Bool = isOther && !stated.contains(first) && !given.contains(subject)
         if isSwapped, subjects.contains(subject), given.last == part.terms.last { return true }
         // `The pod deletes the operator`.
-        return [subject, first].allSatisfy(Self.isNoun) && first != subject
+        return [subject, first].allSatisfy(Lexicon.isNoun) && first != subject
           && stated.contains(first)
           && (subjects.contains(subject) || parts.count > 1) && part.terms.count > 1
           && given.contains(subject)
@@ -147,7 +137,8 @@ extension ChoiceMatch {
       return turn > 0
         && versions.map { $0.flatMap(\.terms) }.contains { stated in
           let places: [Int?] = claims[turn - 1...turn].map { clause in
-            (clause.numbers + clause.terms.filter(Self.isVerb)).compactMap(stated.firstIndex).first
+            (clause.numbers + clause.terms.filter(Lexicon.isVerb)).compactMap(stated.firstIndex)
+              .first
           }
           return places[0] ?? 0 > places[1] ?? .max
         }

@@ -1,8 +1,8 @@
-/// One choice, named by its letter, its position (`2`, `第二个`), yes or no, or its own words.
+/// One choice, named by its letter, its position (`2`, `第二个`), yes or no, or its text.
 extension AnswerReader {
   /// The letter of the choice that a clause names.
   func letter(in phrase: Phrase) -> String? {
-    if let letter = letter(quotedBy: phrase) { return letter }
+    if isFrozen, let letter = letter(quotedBy: phrase) { return letter }
     let (first, rest) = (phrase.words.first ?? "", Phrase(tokens: phrase.words.dropFirst()))
     if letters.contains(first), letter(quotedBy: rest) == first { return first }
     guard phrase.clauses.count == 1 else { return nil }
@@ -13,7 +13,7 @@ extension AnswerReader {
       }
       if let letter = letter(replying: core, in: phrase) ?? letter(counted: core) { return letter }
     }
-    if let letter = cores.lazy.compactMap(letter(mentioning:)).first { return letter }
+    if isFrozen, let letter = cores.lazy.compactMap(letter(mentioning:)).first { return letter }
     // `b it runs`. The article in `a pod` is not a letter.
     return first != "a" && isQuotation(rest, of: first) ? first : nil
   }
@@ -68,15 +68,15 @@ extension AnswerReader {
 
   var hasYesOrNoChoices: Bool { choices.contains { Self.polarity(ofChoice: $0) != nil } }
 
-  private var choices: [Phrase] { wordings.prefix(letters.count).map { Phrase($0) } }
+  var choices: [Phrase] { wordings.prefix(letters.count).map { Phrase($0) } }
 
-  private func onlyLetter(where matches: (Int) -> Bool) -> String? {
+  func onlyLetter(where matches: (Int) -> Bool) -> String? {
     let found = (0..<min(wordings.count, letters.count)).filter(matches)
     return found.count == 1 ? letters[found[0]] : nil
   }
 
   /// Words without articles, URL schemes and plural endings, and with numbers in digits.
-  private static func comparable(_ phrase: Phrase) -> [String] {
+  static func comparable(_ phrase: Phrase) -> [String] {
     phrase.words.filter { !["a", "an", "the"].contains($0) }.flatMap { word -> [String] in
       if word == "it's" { return ["it", "is"] }
       if let number = Numeral.leading([word])?.number, word != "once" { return [number] }
@@ -90,7 +90,7 @@ extension AnswerReader {
     Vocabulary.yes.contains(words) ? true : Vocabulary.no.contains(words) ? false : nil
   }
 
-  private static func polarity(ofChoice choice: Phrase) -> Bool? {
+  static func polarity(ofChoice choice: Phrase) -> Bool? {
     guard let opening = choice.clauses.first else { return nil }
     if opening.words == ["不"] || opening.words == ["错"] || opening.words == ["错", "误"] {
       return false
@@ -110,10 +110,11 @@ extension AnswerReader {
 
   // MARK: Positions
 
-  private static let ordinals: [String] = ["first", "second", "third", "fourth", "fifth", "sixth"]
+  static let ordinals: [String] = ["first", "second", "third", "fourth", "fifth", "sixth"]
 
   /// The choice at a position. A bare number is a position only when no choice states a number.
   private func letter(counted core: Phrase) -> String? {
+    guard isFrozen || !mayDescribeChoice(core) else { return nil }
     var words = core.words
     if words.count > 1, ["one", "choice", "answer", "个", "条", "种"].contains(words.last) {
       guard words[0] == "第" || !words[0].hasHan && Int(words[0]) == nil || words[0] == "最" else {
@@ -136,6 +137,19 @@ extension AnswerReader {
     return letters[number - 1]
   }
 
+  /// True when `the last one` or `2` can mean something in the question instead of a position.
+  func mayDescribeChoice(_ core: Phrase) -> Bool {
+    let texts: [String] = (0..<wordings.count).flatMap(texts(ofChoice:))
+    if Numeral.integer(core.text) != nil {
+      return askedWords.contains(where: Gist.countQuestions.occurs)
+        || texts.contains { Gist($0).words.contains { Int($0) != nil } }
+    }
+    let ordinals: [String] = Gist(core.text).words.filter((Self.ordinals + ["last"]).contains)
+    return (texts + prompts + (subject?.synonyms ?? []).joined()).contains { text in
+      Gist(text).words.contains(where: ordinals.contains)
+    }
+  }
+
   /// True for `3 pods`, `two` and `两个`, which a typed number may mean rather than a position.
   private static func statesNumber(_ choice: Phrase) -> Bool {
     let words = choice.clauses.first?.words ?? []
@@ -143,48 +157,5 @@ extension AnswerReader {
     guard let (_, length) = Numeral.leading(words[...]) else { return false }
     return !words[0].hasHan || words.count == length
       || Vocabulary.counting.contains([words[length]])
-  }
-
-  // MARK: Parts of a choice
-
-  /// The one choice that has these words in its main clause: `the bridge`, `网桥`, `503`.
-  private func letter(mentioning core: Phrase) -> String? {
-    let given = Self.comparable(core)
-    let content = core.removing(Vocabulary.leading, Vocabulary.trailing, Vocabulary.functionWords)
-    let choices = choices
-    if let count = AnswerReader(.number).number(in: core), let value = Int(count) {
-      if let letter = onlyLetter(where: { index in
-        choices[index].clauses.first.flatMap(AnswerReader(.number).number(in:)) == count
-      }), value > 0 || Self.polarity(of: core.words) == nil {
-        return letter
-      }
-      // A small number could also be a position.
-      if given.count == 1, value > 0, value <= letters.count { return nil }
-    }
-    guard content.text.count >= 2, !Vocabulary.questions.contains(core.words),
-      !Vocabulary.qualifiers.contains(core.words)
-        || ["nothing", "nobody", "neither", "none", "half"].contains(core.text),
-      let letter = onlyLetter(where: { Self.comparable(choices[$0]).contains(given) }),
-      let index = letters.firstIndex(of: letter)
-    else { return nil }
-    let (whole, clauses) = (Self.comparable(choices[index]), choices[index].clauses)
-    // Half of `kubectl fails, but web responds` does not state that choice.
-    if Vocabulary.alternatives.occurs(in: whole), !Vocabulary.alternatives.occurs(in: given) {
-      return nil
-    }
-    // The clause after a yes or a no, and a name in parentheses, state the choice too.
-    let hasSecond =
-      Self.polarity(ofChoice: choices[index]) != nil || wordings[index].narrowed.contains("(")
-    let isStated = clauses.prefix(hasSecond ? 2 : 1).contains { clause in
-      var words = Self.comparable(clause)
-      let end = Vocabulary.subordinators.firstRange(in: words)?.lowerBound ?? words.count
-      guard let range = words.firstRange(of: given), range.lowerBound < end || end == 0 else {
-        return false
-      }
-      words = Array(
-        words[..<range.lowerBound] + words[range.upperBound..<max(end, range.upperBound)])
-      return !Vocabulary.qualifiers.occurs(in: words)
-    }
-    return isStated ? letter : nil
   }
 }

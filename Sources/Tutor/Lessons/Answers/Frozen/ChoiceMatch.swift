@@ -53,10 +53,10 @@ struct ChoiceMatch {
     let usual: [String] = asked.contains(where: Lexicon.successes.contains) ? Lexicon.successes : []
     let added = first.terms.filter { !(asked + Lexicon.ignored + usual + ["keep"]).contains($0) }
     let isOpposite: Bool = added == ["fail"] && !usual.isEmpty
-    let isReply: Bool = first.terms.contains { first.isNegated || Option.isVerb($0) }
+    let isReply: Bool = first.terms.contains { first.isNegated || Lexicon.isVerb($0) }
     if isPolar, isReply, added.isEmpty || isOpposite {
       claims[0] = Clause(terms: [first.isNegated != isOpposite ? "no" : "yes"])
-    } else if !isPolar, added.isEmpty, first.isNegated, !first.terms.contains(where: Option.isNoun)
+    } else if !isPolar, added.isEmpty, first.isNegated, !first.terms.contains(where: Lexicon.isNoun)
     {
       claims[0].terms.append("none")
     }
@@ -94,11 +94,11 @@ struct ChoiceMatch {
     let isReason: Bool = reason.claims.allSatisfy { clause in
       let others: [Term] = clause.signedTerms.filter { options[index].support(for: $0) == 0 }
       let isOutcome: Bool = others.contains { term in
-        !term.isNegated && Option.isVerb(term.text) && Lexicon.decisive.contains(term.text)
+        !term.isNegated && Lexicon.isVerb(term.text) && Lexicon.decisive.contains(term.text)
           || !term.isMinor && options.contains { $0.support(for: term) == 2 }
-            && (Option.isVerb(term.text) || !context.contains(term.text) || clause.terms.count < 3)
+            && (Lexicon.isVerb(term.text) || !context.contains(term.text) || clause.terms.count < 3)
       }
-      return !isOutcome && clause.terms.contains(where: Option.isNoun)
+      return !isOutcome && clause.terms.contains(where: Lexicon.isNoun)
         && clause.signedTerms.count { !$0.isMinor } > 1
     }
     return isReason && (reason.named ?? reason.nearest ?? index) == index ? index : nil
@@ -129,7 +129,7 @@ struct ChoiceMatch {
     let isWhole = { (term: Term) in !term.isNegated && ["all", "both"].contains(term.text) }
     let isTakenBack: Bool = claims.dropFirst().contains { clause in
       // `All three, not preview`, `web fails, but api is up` for "Both fail", `no, a pod replies`.
-      let isLeftOut: Bool = clause.isNegated && clause.terms.allSatisfy(Option.isNoun)
+      let isLeftOut: Bool = clause.isNegated && clause.terms.allSatisfy(Lexicon.isNoun)
       let isContrast: Bool = clause.link == .but && !terms.contains(where: isWhole)
       if option.terms.contains(where: isWhole) { return isLeftOut || isContrast }
       let isYes = !clause.isNegated && clause.terms.contains(where: Lexicon.successes.contains)
@@ -195,7 +195,7 @@ struct ChoiceMatch {
     let option: Option = options[index]
     let isList: Bool =
       claims.contains { $0.link == .and }
-      || claims.count > 1 && !terms.contains { Option.isVerb($0.text) }
+      || claims.count > 1 && !terms.contains { Lexicon.isVerb($0.text) }
     var extra: [Term] = []
     for (place, clause) in claims.enumerated() {
       // `No, the address is virtual` and `no route, so 404` give a reason without `because`.
@@ -211,10 +211,10 @@ struct ChoiceMatch {
       for term in clause.signedTerms where option.support(for: term) == 0 {
         let (text, isForeign) = (term.text, options.contains { $0.support(for: term) == 2 })
         // `Web and api` is not "Only api".
-        let adds = term.isNegated ? text != "none" || isForeign : isList && Option.isNoun(text)
+        let adds = term.isNegated ? text != "none" || isForeign : isList && Lexicon.isNoun(text)
         if adds, !isRelevant, !isReason || option.isCollective { return false }
         if Lexicon.ignored.contains(text) || option.asides.contains(text) { continue }
-        let isTopic: Bool = context.contains(text) && !Option.isVerb(text)
+        let isTopic: Bool = context.contains(text) && !Lexicon.isVerb(text)
         if asked.contains(text) ? isTopic || !isForeign : isTopic && !isForeign { continue }
         if Lexicon.decisive.contains(text) || text.contains(where: "0123456789".contains) {
           return false
@@ -226,7 +226,7 @@ struct ChoiceMatch {
     let shared: [Term] = terms.filter { option.support(for: $0) > 0 }
     // A verb alone allows no other noun: `the taint is deleted` is not "it is deleted".
     let isVerbOnly: Bool = shared.allSatisfy {
-      Option.isVerb($0.text) || $0.isMinor
+      Lexicon.isVerb($0.text) || $0.isMinor
     }
     let hasOtherNoun: Bool = extra.map(\.text).contains {
       Lexicon.isThing($0) || !Lexicon.isConcept($0) && !option.isCovered(by: terms)
@@ -240,7 +240,7 @@ struct ChoiceMatch {
     let (option, found) = (options[index], evidence(for: index))
     let isShared: Bool = options.indices.contains { other in
       other != index && options[other].isCollective
-        && terms.contains { Option.isVerb($0.text) && options[other].support(for: $0) > 0 }
+        && terms.contains { Lexicon.isVerb($0.text) && options[other].support(for: $0) > 0 }
     }
     guard option.hasEveryPart(in: terms, ofStatements: isShared) else { return false }
     // `It isn't deleted` leaves open what happens instead.
@@ -251,7 +251,8 @@ struct ChoiceMatch {
       return false
     }
     // `The pod` is an answer where the choices are things.
-    let isThing: Bool = !option.terms.contains { Option.isVerb($0.text) } || sentence.terms == ["1"]
+    let isThing: Bool =
+      !option.terms.contains { Lexicon.isVerb($0.text) } || sentence.terms == ["1"]
     let telling: [Term] = found.filter { $0.isMinor || asked.contains($0.text) ? isThing : true }
     return weight(telling) > 1 || weight(found) > 2 || option.isCovered(by: terms)
   }

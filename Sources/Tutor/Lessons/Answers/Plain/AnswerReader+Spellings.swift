@@ -1,0 +1,42 @@
+import Resources
+import Tree
+
+/// Tells another spelling of a word from another word.
+extension AnswerReader {
+  /// True when an unknown word is clearly another answer: an address, a path or a domain name
+  /// that is not a variant of the right one.
+  func isOtherAnswer(_ word: String) -> Bool {
+    let equivalents: [String] = (subject?.equivalents ?? []).map(Self.literal)
+    return equivalents.contains { Self.shape($0) == Self.shape(word) }
+      && Self.shape(word) != nil
+      && equivalents.allSatisfy { right in
+        Self.shape(word) == .address
+          || !word.contains(right) && !right.contains(word) && EditDistance.between(word, right) > 2
+      }
+  }
+
+  /// True for an address with a prefix length, other punctuation, and one wrong letter within a
+  /// long word.
+  static func isSpelling(_ text: String, of word: String) -> Bool {
+    if shape(word) == .address { return text.prefix { $0 != "/" } == word }
+    guard shape(word) == nil, word.contains(where: \.isLetter) else { return false }
+    let (given, known) = (text.filter(\.isAlphanumeric), word.filter(\.isAlphanumeric))
+    return given == known
+      || known.count >= 8 && word.allSatisfy(\.isLetter) && given.first == known.first
+        && given.last == known.last && EditDistance.between(given, known) == 1
+  }
+
+  private enum Shape { case address, path, domain }
+
+  private static func shape(_ word: String) -> Shape? {
+    let parts: [Substring] = word.split(separator: ".")
+    if parts.count == 4, parts.allSatisfy({ UInt8($0) != nil }) { return .address }
+    if word.contains(" ") { return nil }
+    if word.hasPrefix("/") { return .path }
+    return parts.count > 2 && word.first?.isLetter == true && !word.contains("/") ? .domain : nil
+  }
+}
+
+extension Character {
+  fileprivate var isAlphanumeric: Bool { isLetter || isNumber }
+}

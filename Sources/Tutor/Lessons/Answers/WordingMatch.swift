@@ -1,0 +1,115 @@
+/// Decides whether the known wordings of a question account for every meaningful word of a line.
+///
+/// The line has to consist of wordings, word for word as `Gist` compares them. A wording can be
+/// shortened only by words that do not change its meaning.
+struct WordingMatch {
+  private struct Form {
+    let words: [String]
+    let answer: [String]
+    /// True if it leaves out a subject that the question does not name, which `it` cannot stand for.
+    var isFragment: Bool = false
+  }
+
+  private var forms: [Form] = []
+
+  /// - Parameter asked: the sentence that asks, in each language.
+  init(_ wordings: [KnownWording], asked: [String]) {
+    let gists: [Gist] = wordings.map { Gist($0.text) }
+    let given = Set(asked.flatMap { Gist($0).words })
+    let whole: [Form] = zip(gists, wordings).map { Form(words: $0.words, answer: $1.answer) }
+    forms = whole.filter { !$0.words.isEmpty }
+    for (wording, gist) in zip(wordings, gists) {
+      let others: [[String]] = zip(wordings, whole)
+        .filter { $0.0.answer != wording.answer && $0.0.isChoiceText }.map(\.1.words)
+      var variants: [Form] = [
+        Form(words: Array(gist.words.drop(while: Gist.isOptional)), answer: wording.answer)
+      ]
+      if wording.isChoiceText, !gist.tokens.contains(where: { Gist.isEssential($0) || $0 == "," }) {
+        variants.append(Form(words: ["only"] + gist.words, answer: wording.answer))
+      }
+      for statement in wording.isChoiceText ? Self.statements(in: gist) : [] {
+        for start in statement.indices.prefix(while: {
+          $0 == 0 || !Gist.isEssential(statement[$0 - 1])
+        }) {
+          let isFragment: Bool = !statement[..<start].allSatisfy {
+            Gist.isOptional($0) || given.contains($0)
+          }
+          for end in Self.ends(of: statement, beside: others) where end > start {
+            let words = Array(statement[start..<end])
+            // A part has to say something that the question does not.
+            let news: [String] = words.filter {
+              !given.contains($0) && !Gist.isOptional($0) && !Gist.prepositions.contains($0)
+            }
+            guard !Gist.prepositions.contains(words[words.count - 1]),
+              words == statement || news.count > 1 || news.contains(where: { !$0.hasHan })
+            else { continue }
+            variants.append(Form(words: words, answer: wording.answer, isFragment: isFragment))
+          }
+        }
+      }
+      forms += variants.filter { form in
+        !form.words.isEmpty && !others.contains { $0.contains(form.words) }
+          && !whole.contains { $0.answer != form.answer && $0.words == form.words }
+      }
+    }
+  }
+
+  /// The answers that the parts of a line give, in their order; nil if any word is left over, or
+  /// if a part fits two answers.
+  ///
+  /// - Parameter links: the words that may come between two parts, besides a comma.
+  func answers(in line: String, links: Set<String>) -> [[String]]? {
+    let tokens: [String] = Gist(line).tokens
+    let hasPronoun: Bool = Self.pronouns.occurs(in: Phrase(line).words)
+    let isBreak = { (token: String) -> Bool in token == "," || links.contains(token) }
+    var found: [[String]] = []
+    var start: Int = 0
+    while start < tokens.count {
+      let ends: [Int] = (start + 1...tokens.count).filter {
+        $0 == tokens.count || isBreak(tokens[$0])
+      }
+      let parts: [(end: Int, answers: Set<[String]>)] = ends.map { end in
+        let words: [String] = tokens[start..<end].filter { $0 != "," }
+        return (
+          end,
+          Set(forms.filter { $0.words == words && !($0.isFragment && hasPronoun) }.map(\.answer))
+        )
+      }
+      if let part = parts.last(where: { !$0.answers.isEmpty }) {
+        guard part.answers.count == 1 else { return nil }
+        found += part.answers
+        start = part.end
+      } else if isBreak(tokens[start]) {
+        start += 1
+      } else {
+        return nil
+      }
+    }
+    return found.isEmpty ? nil : found
+  }
+
+  private static let pronouns: PhraseList = Gist.list("pronouns")
+
+  /// A choice with and without its reason, and on each side of an opening yes or no.
+  private static func statements(in gist: Gist) -> [[String]] {
+    let claim: [String] = Array(gist.tokens.prefix { $0 != "because".root })
+    var all: [[String]] = [claim]
+    if let comma = claim.firstIndex(of: ","),
+      AnswerReader.polarity(of: Array(claim[..<comma])) != nil
+    {
+      all += [Array(claim[..<comma]), Array(claim[comma...])]
+    }
+    return all.map { $0.filter { $0 != "," } }
+  }
+
+  /// Where a statement can end: before a detail such as `from the Service`, or before an ending
+  /// that another choice has too.
+  private static func ends(of statement: [String], beside others: [[String]]) -> [Int] {
+    statement.indices.filter { end in
+      let rest: ArraySlice<String> = statement[end...]
+      return !rest.contains(where: Gist.isEssential)
+        && (Gist.prepositions.contains(statement[end])
+          || others.contains { $0.suffix(rest.count) == rest })
+    } + [statement.count]
+  }
+}

@@ -1,0 +1,51 @@
+import Console
+import Resources
+
+extension GuidedSession {
+  /// Reads a line by the rules of this session.
+  func reading(_ line: String) -> AnswerReader.Reading {
+    reader(for: line).map { reading(line, by: $0) } ?? .none
+  }
+
+  /// Scores, offers or asks again. Returns nil for a command, a shrug or a question.
+  func reply(toAnswer text: String) -> PromptReply? {
+    guard !text.isEmpty, isListening, openReader != nil, var reader = reader(for: text) else {
+      return nil
+    }
+    // A quiz that began with an earlier release keeps its rules, but not its guesses.
+    let wasFrozen: Bool = reader.isFrozen
+    reader.rules = .current
+    let reading: AnswerReader.Reading = reading(text, by: reader)
+    let line = SentenceDetector(text, at: promptConsole)
+    let isMarked: Bool = AnswerReader.afterAnswerVerb(text.narrowed) != nil
+    let isAsking: Bool = !isMarked && line.isSentence && (line.isPlea || line.isQuestionAtQuestion)
+    // A choice may read like a question, but a free-text answer never does.
+    if let answer = reading.words,
+      !(isAsking && (line.isPlea || [.word, .list].contains(reader.form)))
+    {
+      if reading == .reworded(answer), surroundings.isInteractive { return offer(answer, reader) }
+      let isLiteral: Bool =
+        AnswerReader.isLiteral(text, answer) && !wasFrozen || text == reader.form.written(answer)
+      return .answer(isLiteral ? nil : reader.input(for: answer))
+    }
+    guard !isAsking, !AnswerReader.isShrug(text), isMarked || !handles(text) else { return nil }
+    // `skip the scheduler` and `ping still works` only start like commands.
+    let isCommand: Bool =
+      isTableCommand(text)
+      || !line.isSentence && (line.startsWithCommand || AnswerReader.isMistypedCommand(text))
+    let isRemark: Bool = !line.hasShellSyntax && Lexicon.isAboutProgram(line.phrase.words)
+    let isAttempt: Bool =
+      isMarked || isRemark || !isCommand || reading == .notOffered
+      || wasFrozen && self.reading(text).words != nil
+    guard isAttempt || line.mayBeStatement else { return nil }
+    if let answer = reader.offer(for: text) { return offer(answer, reader) }
+    let isQuestion: Bool = reading == .none && line.isSentence && text.narrowed.hasSuffix("?")
+    return isAttempt && !isQuestion ? .help(retryAdvice(after: text)) : nil
+  }
+
+  private func offer(_ answer: [String], _ reader: AnswerReader) -> PromptReply {
+    let input: String =
+      [.word, .list].contains(reader.form) ? reader.input(for: answer) : reader.form.written(answer)
+    return .offer(input: input, question: reader.question(offering: answer), reminder: reminder)
+  }
+}

@@ -72,6 +72,23 @@ package struct TaskSpec: Sendable {
     return marks.map { $0.checks.allHold(in: scene, &cache) }
   }
 
+  /// The marks after a minute, or those that last once back-offs have expired if they are worth more.
+  func lastingMarks(in console: Console) -> [Bool] {
+    let soon: Check.Scene = scene(of: console, atRest: true)
+    var earned: [Bool] = judged(in: soon)
+    let hasRestarts: Bool = soon.console.hasRestartedContainers(since: console)
+    guard hasRestarts || earned.contains(false) else { return earned }
+    let outlook = Outlook(scene(of: console))
+    var later: [Bool] = judged(in: outlook.end)
+    guard hasRestarts && share(of: earned) > 0 || share(of: later) > share(of: earned) else {
+      return earned
+    }
+    for scene in outlook.aftermath { later = zip(later, judged(in: scene)).map { $0 && $1 } }
+    // A container that has just restarted may be up only briefly.
+    if hasRestarts { earned = zip(earned, later).map { $0 && $1 } }
+    return share(of: later) > share(of: earned) ? later : earned
+  }
+
   /// The scene in which the marks are checked.
   func scene(of console: Console, atRest isAtRest: Bool = false) -> Check.Scene {
     var copy = console
@@ -104,6 +121,19 @@ extension Console {
     var restored: World = world
     restored.restoreKubeconfig()
     timeline = Timeline(restored)
+  }
+
+  /// True if a pod's container is running that has been restarted since an earlier state.
+  fileprivate func hasRestartedContainers(since earlier: Console) -> Bool {
+    !restartedContainers.isSubset(of: earlier.restartedContainers)
+  }
+
+  private var restartedContainers: Set<String> {
+    let all = ObjectSelection(kind: "pods", namespace: "*", selector: "")
+    let pods: [Object<Pod>] = (records(all) ?? []).compactMap { $0 as? Object<Pod> }
+    let statuses: [ContainerStatus] = pods.flatMap { $0.body.status.containerStatuses }
+    return Set(
+      statuses.filter { $0.restartCount > 0 && $0.state.running != nil }.map(\.containerID))
   }
 
   /// Lets time pass without a trial run or checkpoints, which a copy that is thrown away does not need.

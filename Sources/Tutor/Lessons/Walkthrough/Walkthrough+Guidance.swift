@@ -59,7 +59,10 @@ extension Walkthrough {
     let free = task?.hints.filter { $0.isFree && $0.when.isEmpty || $0.id == diagnosed }
     let hint: Task.Hint? = free?.max { fit("hint " + $0.id) < fit("hint " + $1.id) }
     if let hint, fit("hint " + hint.id) > 0 {
-      return preview { $0.show(hint: hint, cost: Self.free) }
+      return preview {
+        $0.explainFailure()
+        $0.show(hint: hint, cost: Self.free)
+      }
     }
     let steps: ArraySlice<Step> = lesson.steps[(flags.isEmpty ? index : 0)...index]
     let read: [Block] = steps.flatMap { lesson.text(in: language).step($0.id)?.opening ?? [] }

@@ -3,8 +3,24 @@ import Resources
 
 /// Hints, and what they cost.
 extension Walkthrough {
-  /// `hint`: the free hints, what is wrong with this attempt, the general hints, and then the solution.
+  /// `hint`. It is free while the task only needs time.
   mutating func hint() {
+    if phase == .working {
+      if let offer = offerToWait() { return say(.hint, offer) }
+      explainFailure()
+    }
+    showNextHint()
+  }
+
+  /// Shows why the learner's last command failed, unless finding causes is the task.
+  mutating func explainFailure() {
+    guard !isHeadless, !isDiagnosing, !lastLine.isEmpty, let cause = console.answerToLastFailure
+    else { return }
+    page { $0.show(cause: cause) }
+  }
+
+  /// The free hints, what is wrong with this attempt, the general hints, and then the solution.
+  mutating func showNextHint() {
     guard let task = currentTask, phase == .working else {
       guard phase == .asking else {
         return say(.note, Text("Press Enter to continue.", "按回车即可继续。"))

@@ -33,6 +33,7 @@ extension Walkthrough {
       if walkState.isWaiting { sayWhatIsWanted() } else { walk(to: pause + 1) }
     case .asking: remindOfAnswer()
     case .working:
+      if !isHeadless, let offer = offerToWait() { return say(.hint, offer) }
       say(
         .note,
         Text(
@@ -115,6 +116,7 @@ extension Walkthrough {
     lastLine = ""
     truth = []
     hintsShown = []
+    stoppedClock = StoppedClock()
     lastHint = nil
     walkState = WalkState()
     switch step.content {
@@ -153,6 +155,7 @@ extension Walkthrough {
     other.traceWalk = nil
     other.stand()
     console = other
+    stoppedClock = StoppedClock()
   }
 
   /// The step's heading and text, as `objective` shows it again.

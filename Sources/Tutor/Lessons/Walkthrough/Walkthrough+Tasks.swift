@@ -7,6 +7,7 @@ extension Walkthrough {
   mutating func judge(after line: String) {
     guard let task = currentTask, phase == .working, !isFree else { return }
     if task.checks.allHold(in: scene) { return solved() }
+    defer { mentionStoppedClock(after: line) }
     // A slip of the keyboard is no attempt.
     guard console.exit != Self.notFound else { return }
     let scene = Check.Scene(console, lastLine: line, lastExit: console.exit)
@@ -23,6 +24,7 @@ extension Walkthrough {
     guard let hint = found else { return }
     score.steps[index].attempts += 1
     hintsShown += [hint.id, "unasked " + hint.id]
+    explainFailure()
     show(hint: hint)
   }
 
@@ -48,14 +50,17 @@ extension Walkthrough {
     let results: [Bool] = task.goals.map { $0.checks.allHold(in: here, &cache) }
     guard results.contains(false) else { return solved() }
     score.steps[index].attempts += 1
-    say(.wrong, Text("Not yet.", "还没有完成。"))
+    let offer: Text? = isHeadless ? nil : offerToWait()
+    say(offer == nil ? .wrong : .note, Text("Not yet.", "还没有完成。"))
     let (language, values) = (language, values)
     page { page in
       for (parts, isMet) in task.goals.checklist(results, in: here, language) {
         page.item(page.checkbox(isMet), parts, values, isMet ? .right : .text)
       }
     }
+    if offer == nil { explainFailure() }
     if let hint = diagnosis(of: task) { show(hint: hint) }
+    if let offer { say(.hint, offer) }
   }
 
   mutating func showSolution(_ task: Task) {

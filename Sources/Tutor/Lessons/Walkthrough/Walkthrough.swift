@@ -71,6 +71,7 @@ package struct Walkthrough: Sendable {
   @Shared var rehearsal: Console?
   /// The worlds that have been built, by the name that steps give them.
   var namedWorlds: [String: Console]
+  var stoppedClock = StoppedClock()
   var hintsShown: [String] = []
   /// The hint that was shown last.
   package internal(set) var lastHint: String?

@@ -105,8 +105,11 @@ extension Exam {
     let assignment = tasks[place].assignment
     var console = console
     if stage.rules.closesShellsBeforeGrading { console.closeShells() }
+    if stage.rules.allowsForBackOffs, clocks[place].waited > 0 {
+      return assignment.lastingMarks(in: console)
+    }
     let earned = assignment.judged(in: console, atRest: true)
-    // Back-offs grow while the candidate thinks, and can then delay a correct repair by minutes.
+    // Earlier rules allowed for back-offs only after a minute on the exam's clock.
     let clock = clocks[place]
     guard earned.contains(false), clock.waited > 0, clock.waited + seconds(since: clock) >= 60
     else { return earned }

@@ -1,3 +1,4 @@
+import Cluster
 import Console
 import Resources
 
@@ -90,6 +91,21 @@ extension Quiz {
     guard phase == .asking else {
       return stage.say(.note, Text("Press Enter to continue.", "按回车继续。"))
     }
+    if let offer = offerToWait() { return stage.say(.hint, offer) }
+    explainFailure()
+    showNextHint()
+  }
+
+  /// Shows a mistake in the last command of a task. Faults in the world are for the learner to find.
+  private mutating func explainFailure() {
+    guard isTask, !stage.isHeadless, stage.pending == nil,
+      let cause = stage.console.answerToLastFailure,
+      cause.chain.allSatisfy({ $0.subject == .command })
+    else { return }
+    stage.page { $0.show(cause: cause) }
+  }
+
+  mutating func showNextHint() {
     if hints < question.hints.count {
       hints += 1
       return stage.show(question.hints[hints - 1])
@@ -110,8 +126,10 @@ extension Quiz {
 
   mutating func skip() {
     guard phase == .asking else { return goOn() }
-    if case .task(let task) = question.content { return settle(task) }
-    take(nil)
+    guard case .task(let task) = question.content else { return take(nil) }
+    // A skipped task earns what it has reached, which includes a repair that only needs time.
+    if let seconds = neededWait { stage.run("sleep \(seconds)") }
+    settle(task)
   }
 
   private mutating func done() {
@@ -120,6 +138,8 @@ extension Quiz {
     }
     let earned = task.judged(in: stage.console)
     stage.list(task, earned)
+    if !stage.isHeadless, let offer = offerToWait() { return stage.say(.hint, offer) }
+    explainFailure()
   }
 
   private mutating func help() {

@@ -44,6 +44,7 @@ package struct Quiz: StagedSession {
     didSet { stage.hideCauses(phase == .asking || stage.withholdsSolutions) }
   }
   var hints = 0
+  var stoppedClock = StoppedClock()
   /// The course whose lessons the results point to; nil for imported questions.
   package var course: Course?
   /// The stage as it was when the question was asked.
@@ -127,6 +128,7 @@ package struct Quiz: StagedSession {
     }
     initialStage = stage
     hints = 0
+    stoppedClock = StoppedClock()
     phase = .asking
     ask()
   }
@@ -233,7 +235,8 @@ package struct Quiz: StagedSession {
   /// Ends the task if the requested state has been reached.
   package mutating func judge(after line: String) {
     guard phase == .asking, case .task(let task) = question.content else { return }
-    if task.judged(in: stage.console).allSatisfy({ $0 }) { settle(task) }
+    if task.judged(in: stage.console).allSatisfy({ $0 }) { return settle(task) }
+    mentionStoppedClock(after: line)
   }
 }
 

@@ -1,0 +1,27 @@
+import Console
+import Resources
+
+/// Tasks that only need model time. The learner lets it pass, so the tutor never changes the world.
+extension Walkthrough {
+  /// Nil before the learner has done anything.
+  private var neededWait: Int? {
+    guard console.hasMoved(since: beginning), let task = currentTask else { return nil }
+    return Outlook(scene).seconds(until: task.checks)
+  }
+
+  /// The offer to let time pass, if that solves the task.
+  mutating func offerToWait() -> Text? {
+    guard rules.allowsForBackOffs else { return nil }
+    var clock: StoppedClock = stoppedClock
+    defer { stoppedClock = clock }
+    return clock.offer(in: console) { neededWait }
+  }
+
+  mutating func mentionStoppedClock(after line: String) {
+    guard rules.allowsForBackOffs, !isHeadless, isAtShell else { return }
+    var clock: StoppedClock = stoppedClock
+    let advice: Text? = clock.advice(after: line, in: console) { neededWait }
+    stoppedClock = clock
+    if let advice { say(.hint, advice) }
+  }
+}

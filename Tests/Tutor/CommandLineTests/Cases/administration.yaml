@@ -40,3 +40,13 @@
   - etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /tmp/day.db
   - {run: etcdutl snapshot status /tmp/day.db -w table, out: ['TOTAL SIZE \| VERSION \|$', '3\.6\.0 \|$']}
   - {run: etcdutl snapshot status /tmp/day.db -w json | jq -r .version, out: ^3\.6\.0$}
+
+- id: drain-and-upgrade-a-worker
+  source: kubectl's pkg/drain/filters.go; WriteKubeletConfigFiles in kubeadm's phases/upgrade/postupgrade.go
+  world: kubeadm
+  steps:
+    - {run: kubectl drain node-1, err: "error: cannot delete DaemonSet-managed Pods", exit: 1}
+    - "echo 'maxPods: 7' | ssh node-1 tee -a /var/lib/kubelet/config.yaml"
+    - {run: ssh node-1 kubeadm upgrade node, out: Backing up kubelet config file}
+    - {run: "ssh node-1 'cat /etc/kubernetes/tmp/kubeadm-kubelet-config*/config.yaml'", out: "maxPods: 7"}
+    - {run: ssh node-1 cat /var/lib/kubelet/config.yaml, out: KubeletConfiguration, lacks: "maxPods: 7"}

@@ -101,3 +101,24 @@
   - {run: ssh control-plane cat /etc/kubernetes/admin.conf, out: '^kind: Config\nusers:'}
   - kubectl proxy &
   - {run: curl -s localhost:8001/apis/apps/v1/deployments, out: '"template"', lacks: '"creationTimestamp": null'}
+
+- id: flow-style-manifest-is-bad-json
+  source: kubectl 1.32.3
+  kubernetes: "1.32"
+  steps:
+    - run: &flow-style "echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}' | kubectl apply -f -"
+      err: "json: offset 2: invalid character 'a'"
+      exit: 1
+
+- id: flow-style-manifest-falls-back-to-yaml
+  source: kubectl 1.33.4
+  kubernetes: "1.33"
+  steps:
+    - {run: *flow-style, out: configmap/a created}
+    - run: >-
+        (kubectl create cm b --dry-run=client -o json; echo ---; kubectl create cm c --dry-run=client -o yaml)
+        | kubectl apply -f -
+      out: 'configmap/b created\nconfigmap/c created'
+    - run: "echo '{apiVersion: v1, kind: [}' | kubectl apply -f -"
+      err: "json: offset 2: invalid character 'a'"
+      exit: 1

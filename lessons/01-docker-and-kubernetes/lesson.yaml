@@ -276,6 +276,7 @@ steps:
       - goal: {en: "A pod named hello is running.", zh-Hans: "名为 hello 的 Pod 正在运行。"}
         when:
           - {object: pod/hello, path: .status.phase, equals: Running}
+          - {rolledOut: pod/hello}
       - goal: {en: "It uses the nginx image.", zh-Hans: "这个 Pod 使用 nginx 镜像。"}
         when:
           - {object: pod/hello, path: ".spec.containers[0].image", contains: nginx}
@@ -286,6 +287,7 @@ steps:
       - id: no-image
         prompt: true
         when: [{typed: "kubectl run*"}, {failed: true}, {object: pod/hello, exists: false}]
+      - {id: exits, prompt: true, when: [{object: pod/hello, path: ".spec.containers[0].args"}]}
       - id: other-pod
         prompt: true
         when: [{typed: "kubectl run*"}, {count: pods, atLeast: 1}]
@@ -294,6 +296,7 @@ steps:
     others:
       - [kubectl run hello --image nginx]
     attempts:
+      - {lines: "kubectl run hello --image=nginx:1.27 -- echo hello", draws: exits}
       - {lines: "docker run -d --name hello nginx:1.27", draws: docker}
       - {lines: "kubectl run hello nginx:1.27", draws: no-image}
       - {lines: "kubectl run hello --image=ngnix:1.27", draws: other-pod}

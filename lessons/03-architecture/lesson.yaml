@@ -331,10 +331,14 @@ steps:
       - goal: {en: "Two of its pods have no node.", zh-Hans: "其中 2 个 Pod 没有节点。"}
         when:
           - {lines: "kubectl get pods -l app=web --field-selector spec.nodeName= -o name", equals: 2}
+      - goal: {en: "No pod is marked as unschedulable.", zh-Hans: "没有 Pod 被标记为无法调度。"}
+        when:
+          - not: [&refused {objects: pods, selector: app=web, matches: [{status: {conditions: [{type: PodScheduled, status: "False"}]}}]}]
     hints:
       - id: too-late
         prompt: true
         when: [{lines: "kubectl get pods -l app=web --field-selector spec.nodeName!= -o name", atLeast: 4}]
+      - {id: refused, prompt: true, when: [*refused]}
       - id: no-pods
         prompt: true
         when:
@@ -348,6 +352,7 @@ steps:
     others:
       - [kubectl scale deployment web --replicas=5, kubectl scale deployment web --replicas=3, stop kube-scheduler, kubectl scale deployment web --replicas=5]
     attempts:
+      - {lines: [kubectl cordon -l kubernetes.io/os, kubectl scale deployment web --replicas=5], draws: refused}
       - {lines: [kubectl scale deployment web --replicas=5, stop kube-scheduler], draws: too-late}
       - {lines: [stop kube-controller-manager, kubectl scale deployment web --replicas=5], draws: no-pods}
       - {lines: stop kubelet@node-1, draws: not-kubelet}

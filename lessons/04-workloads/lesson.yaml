@@ -218,7 +218,7 @@ steps:
           zh-Hans: 启动探针仍然保留，存活探针和启动命令保持不变。
         when:
           - {object: deploy/slow, path: ".spec.template.spec.containers[0].startupProbe"}
-          - {object: deploy/slow, path: ".spec.template.spec.containers[0].livenessProbe.failureThreshold", equals: 3}
+          - &same-liveness {object: deploy/slow, path: ".spec.template.spec.containers[0].livenessProbe", unchanged: true}
           - {object: deploy/slow, path: ".spec.template.spec.containers[0].command[2]", contains: sleep 40}
     hints:
       - id: template
@@ -230,7 +230,7 @@ steps:
         prompt: true
         when:
           - not:
-              - {object: deploy/slow, path: ".spec.template.spec.containers[0].livenessProbe.failureThreshold", equals: 3}
+              - *same-liveness
               - {object: deploy/slow, path: ".spec.template.spec.containers[0].startupProbe"}
       - id: too-short
         prompt: true
@@ -244,6 +244,7 @@ steps:
           kubectl patch deployment slow -p
           '{"spec":{"template":{"spec":{"containers":[{"name":"app","startupProbe":{"periodSeconds":10,"failureThreshold":30}}]}}}}'
     attempts:
+      - {lines: ["sed -i 's/periodSeconds: 5/periodSeconds: 60/' slow.yaml", kubectl apply -f slow.yaml], draws: liveness-changed}
       - {lines: ["sed -i 's/failureThreshold: 2/ failureThreshold: 12/' slow.yaml", kubectl apply -f slow.yaml], draws: syntax}
       - {lines: ["sed -i 's/failureThreshold: 3/failureThreshold: 30/' slow.yaml", kubectl apply -f slow.yaml], draws: liveness-changed}
       - {lines: ["sed -i 's/failureThreshold: 2/failureThreshold: 5/' slow.yaml", kubectl apply -f slow.yaml], draws: too-short}

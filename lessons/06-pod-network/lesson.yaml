@@ -339,7 +339,13 @@ steps:
     checks:
       - goal: {en: "nginx has served its home page to helper.", zh-Hans: "helper 已取得 nginx 的首页。"}
         # Only helper has wget.
-        when: [{lines: "kubectl logs duo -c web | grep ' 200 ' | grep Wget", atLeast: 1}]
+        when: [&served {lines: "kubectl logs duo -c web | grep ' 200 ' | grep Wget", atLeast: 1}]
+      - goal: {en: "The request didn't use the pod's IP address.", zh-Hans: "请求没有使用 Pod 的 IP 地址。"}
+        when:
+          - any:
+              - {lines: "kubectl logs duo -c web | grep ' 200 ' | grep Wget | grep -v ^10", atLeast: 1}
+              - {typed: "*wget*//duo*"}
+              - {typed: "*wget*- duo*"}
     hints:
       - {id: template, free: true}
       - id: container-name
@@ -351,12 +357,14 @@ steps:
       - id: wrong-container
         prompt: true
         when: [{typed: "kubectl exec*localhost*"}, {not: [{typed: "*helper*"}]}]
+      - {id: pod-address, prompt: true, when: [*served]}
       - id: loopback
     solution: kubectl exec duo -c helper -- wget -qO- http://localhost | grep title
     others:
       - ["kubectl exec duo -c helper -- sh -c 'wget -qO- 127.0.0.1:80 > /tmp/page'"]
       - [kubectl exec duo -c helper -- wget -O /tmp/page http://localhost]
     attempts:
+      - {lines: "kubectl exec duo -c helper -- wget -qO- $(kubectl get pod duo -o jsonpath={.status.podIP})", draws: pod-address}
       - {lines: "kubectl exec duo -c helper -- wget -qO- http://web", draws: container-name}
       - {lines: "on node1 curl http://localhost", draws: on-the-node}
       - {lines: "kubectl exec duo -- curl -so /dev/null http://localhost", draws: wrong-container}

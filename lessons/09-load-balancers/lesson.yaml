@@ -88,6 +88,7 @@ steps:
         prompt: true
         when: [{object: service/shop, exists: false}]
       - id: still-pending
+        free: true
         when: [{output: kubectl get service shop, contains: <pending>}]
       - id: general
     solution: kubectl get service shop -w

@@ -61,17 +61,19 @@ steps:
       - goal: {en: "`shop` asks for 10 replicas.", zh-Hans: "`shop` 期望 10 个副本。"}
         when:
           - {object: deployment/shop, path: .spec.replicas, equals: 10}
-      - goal: {en: "It still has only three pods.", zh-Hans: "实际仍然只有 3 个 Pod。"}
+      - goal: {en: "No controller has reacted, so it still has three pods.", zh-Hans: "没有控制器做出响应，实际仍然只有 3 个 Pod。"}
         when:
+          - not: [&reacted {objects: rs, matches: [{spec: {replicas: 10}}]}]
           - {count: pods, equals: 3}
     hints:
       - {id: scheduler, prompt: true, when: [{typed: "stop *scheduler*"}]}
-      - {id: too-early, prompt: true, when: [{count: pods, atLeast: 4}]}
+      - {id: too-early, prompt: true, when: [{any: [{count: pods, atLeast: 4}, *reacted]}]}
       - {id: both, free: true}
     solution: [stop kube-controller-manager, kubectl scale deployment shop --replicas=10]
     others:
       - [stop kube-controller-manager, "kubectl patch deployment shop -p '{\"spec\":{\"replicas\":10}}'"]
     attempts:
+      - {lines: [kubectl create quota few --hard=pods=3, kubectl scale deployment shop --replicas=10], draws: too-early}
       - {lines: stop kube-scheduler, draws: scheduler}
       - {lines: kubectl scale deployment shop --replicas=10, draws: too-early}
       - {lines: [kubectl scale deployment shop --replicas=10, stop kube-controller-manager], draws: too-early}

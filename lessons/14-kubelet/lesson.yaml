@@ -118,10 +118,12 @@ steps:
     mark: [web]
     checks:
       - goal:
-          en: web's container was stopped and has been restarted in the same pod.
-          zh-Hans: web 的容器已被停掉，并在同一个 Pod 里重启。
+          en: web's container was stopped with `crictl` and has been restarted in the same pod.
+          zh-Hans: web 的容器已用 `crictl` 停掉，并在同一个 Pod 里重启。
         when:
-          - {object: pod/web, path: ".status.containerStatuses[0].restartCount", atLeast: 1}
+          - &restarted {object: pod/web, path: ".status.containerStatuses[0].restartCount", atLeast: 1}
+          - any: [{typed: "*crictl*stop*"}, {typed: "*crictl* rm*"}]
+          - {failed: false}
     hints:
       - id: deleted
         prompt: true
@@ -132,11 +134,13 @@ steps:
       - id: needs-id
         prompt: true
         when: [{typed: "*crictl stop*"}, {failed: true}]
+      - {id: other-way, prompt: true, when: [*restarted]}
       - id: find-id
     solution: on node-1 crictl stop $(on node-1 crictl ps -q --name nginx)
     others:
       - ["ssh node-1 'crictl stop $(crictl ps -q --name nginx)'"]
     attempts:
+      - {lines: kubectl exec web -- nginx -s stop, draws: other-way}
       - {lines: kubectl delete pod web, draws: deleted}
       - {lines: crictl ps, draws: not-on-node}
       - {lines: on node-1 crictl stop web, draws: needs-id}

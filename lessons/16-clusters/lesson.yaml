@@ -120,16 +120,18 @@ steps:
         when:
           - any: [{typed: "*curl*192.168.49.2:3*"}, {typed: "*curl*$*"}, {typed: "*minikube*curl*"}, {typed: "*curl*minikube*"}]
           - {failed: false}
+          - {lines: "kubectl logs deploy/shop | grep ' 200 .*curl'", atLeast: 1}
     solution: curl -s $(minikube service shop --url) | grep title
     others:
       - curl $(minikube service shop --url)
       - "curl -s $(minikube ip):$(kubectl get service shop -o jsonpath='{.spec.ports[0].nodePort}')"
     hints:
       - {id: localhost, prompt: true, when: [{any: [{typed: "curl*localhost*"}, {typed: "curl*127.0.0.1*"}]}]}
-      - {id: wrong-url, prompt: true, when: [{typed: "curl*"}, {failed: true}]}
+      - {id: wrong-url, prompt: true, when: [{typed: "curl*"}, {any: [{failed: true}, {typed: "*|*"}]}]}
       - {id: url-only, when: [{typed: "minikube service*"}, {failed: false}]}
       - {id: general}
     attempts:
+      - {lines: curl -s -m 2 $(minikube ip) | head, draws: wrong-url}
       - {lines: minikube service shop --url, draws: url-only}
       - {lines: "curl localhost:31009", draws: localhost}
       - {lines: curl -s -m 2 $(minikube ip), draws: wrong-url}

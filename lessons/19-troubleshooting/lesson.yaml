@@ -298,9 +298,9 @@ steps:
       files: [api.yaml]
       lines: [kubectl apply -f api.yaml, sleep 20]
     checks:
-      - goal: {en: "`api` still has a readiness probe.", zh-Hans: "`api` 仍有就绪探针。"}
+      - goal: {en: "`api` still has a readiness probe that tests nginx.", zh-Hans: "`api` 仍有检查 nginx 的就绪探针。"}
         when:
-          - {object: deploy/api, path: ".spec.template.spec.containers[0].readinessProbe"}
+          - &tests-nginx {lines: "kubectl get deployment api -o jsonpath={..readinessProbe} | grep -E 'httpGet|tcpSocket|curl|nginx'", equals: 1}
       - goal: {en: "Its pod is ready.", zh-Hans: "api 的 Pod 已就绪。"}
         when:
           - {object: deploy/api, path: .metadata.generation, atLeast: 2}
@@ -310,6 +310,7 @@ steps:
       - id: no-probe
         prompt: true
         when: [{object: deploy/api, path: ".spec.template.spec.containers[0].readinessProbe", exists: false}]
+      - {id: empty-probe, prompt: true, when: [{not: [*tests-nginx]}]}
       - id: same-template
         prompt: true
         when: *recreated
@@ -323,6 +324,7 @@ steps:
           kubectl patch deployment api --type=json -p
           '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/path","value":"/index.html"}]'
     attempts:
+      - {lines: ['sed -i ''s/httpGet:.*/exec: {command: ["true"]}/'' api.yaml', kubectl apply -f api.yaml], draws: empty-probe}
       - {lines: ["sed -i 's/healthz/health/' api.yaml", kubectl apply -f api.yaml], draws: still-failing}
       - {lines: kubectl delete pod -l app=api, draws: same-template}
       - lines: kubectl patch deployment api --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'
@@ -571,7 +573,9 @@ steps:
       - id: no-events
         when: [{output: ssh control-plane sudo cat /etc/kubernetes/manifests/kube-scheduler.yaml, contains: schedular}]
       - id: node
-        when: [{not: [{object: node/node-2, matches: *usable}]}]
+        when:
+          - not: [{object: node/node-2, matches: *usable}]
+          - not: [{lines: ssh node-2 systemctl is-active containerd kubelet | grep -x active, equals: 2}]
       - id: general
     solution:
       - &scheduler ssh control-plane sudo sed -i s/schedular/scheduler/ /etc/kubernetes/manifests/kube-scheduler.yaml

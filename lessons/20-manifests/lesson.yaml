@@ -468,6 +468,14 @@ steps:
           - {output: sleep 10; kubectl logs job/export -c app, contains: exported}
       - goal: {en: Its pod still includes the proxy., zh-Hans: Pod 中仍然包含 proxy 容器。}
         when: [&proxy {container: job/export, init: any, name: proxy, matches: {image: "nginx:1.27"}}]
+      - goal: {en: "The next run would complete too, without help.", zh-Hans: "再次运行时，无需干预也能完成。"}
+        when:
+          - any:
+              - {container: job/export, init: true, name: proxy, matches: {restartPolicy: Always}}
+              - output: >-
+                  kubectl get job export -o json | jq '{apiVersion, kind, metadata: {name: "again"}, spec: {template: {spec: .spec.template.spec}}}'
+                  | kubectl create -f - && kubectl wait --for=condition=Complete job/again --timeout=60s
+                contains: condition met
     hints:
       - id: indentation
         prompt: true
@@ -484,6 +492,7 @@ steps:
       - {id: immutable, when: [*immutable]}
       - {id: no-proxy, prompt: true, when: [{object: job/export}, {not: [*proxy]}]}
       - {id: blocks, prompt: true, when: [{container: job/export, init: true, matches: {restartPolicy: null}}]}
+      - {id: by-hand, prompt: true, when: [{object: job/export, path: .status.succeeded, equals: 1}, *proxy]}
       - id: general
     solution:
       - &export |-
@@ -508,6 +517,7 @@ steps:
       - kubectl delete job export
       - kubectl apply -f export.yaml
     attempts:
+      - {lines: kubectl exec job/export -c proxy -- nginx -s stop, draws: by-hand}
       - {lines: [*export, "sed -i 's/ initC/initC/' export.yaml", kubectl apply -f export.yaml], draws: indentation}
       - {lines: ["echo '        restartPolicy: Always' >> export.yaml", kubectl apply -f export.yaml], draws: regular}
       - {lines: [*export, kubectl apply -f export.yaml], draws: refused}

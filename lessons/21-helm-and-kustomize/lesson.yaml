@@ -121,10 +121,14 @@ steps:
       - goal: {en: "The message `Sale` is gone.", zh-Hans: "消息 `Sale` 已撤销。"}
         when:
           - {not: [&sale {output: helm get values blog, contains: Sale}]}
+      - goal: {en: "The release keeps its history.", zh-Hans: "Release 的历史记录仍然保留。"}
+        when:
+          - &history {output: helm history blog, contains: superseded}
     hints:
       - id: behind-helm
         prompt: true
         when: [{any: [{typed: "kubectl scale*"}, {typed: "kubectl rollout undo*"}]}]
+      - {id: uninstalled, prompt: true, when: [{not: [*history]}]}
       - id: too-far
         prompt: true
         when: [*first]
@@ -134,6 +138,7 @@ steps:
       - [helm rollback blog 2]
       - [helm upgrade blog tutor/webapp --set replicaCount=2]
     attempts:
+      - {lines: [helm uninstall blog, helm install blog tutor/webapp --version 1.1.0 --set replicaCount=2], draws: uninstalled}
       - {lines: kubectl scale deployment blog --replicas=2, draws: behind-helm}
       - {lines: kubectl rollout undo deployment blog, draws: behind-helm}
       - {lines: helm rollback blog 1, draws: too-far}

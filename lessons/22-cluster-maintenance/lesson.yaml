@@ -561,7 +561,7 @@ steps:
         event: {change: untainted}
         claims: [{object: node/control-plane, path: .status.nodeInfo.kubeletVersion, equals: v1.36.3}]
 
-  # workers. In the model, `kubeadm upgrade node` changes nothing on a worker, so no goal can check it.
+  # workers. `kubeadm upgrade node` leaves a backup of the kubelet's configuration (phases/upgrade/postupgrade.go).
   - id: worker
     kind: task
     picture: *nodes
@@ -574,6 +574,9 @@ steps:
       - goal: {en: "kubeadm on node-1 is v1.36.3.", zh-Hans: "node-1 上的 kubeadm 是 v1.36.3。"}
         when:
           - &new-kubeadm {output: ssh node-1 kubeadm version -o short, equals: v1.36.3}
+      - goal: {en: "kubeadm has upgraded the kubelet's configuration on node-1.", zh-Hans: "kubeadm 已升级 node-1 上 kubelet 的配置。"}
+        when:
+          - &configured {output: ssh node-1 ls /etc/kubernetes/tmp, contains: kubeadm-kubelet-config}
       - goal: {en: "node-1 was drained, and then its kubelet started as v1.36.3.", zh-Hans: "先排空了 node-1，之后其 kubelet 以 v1.36.3 启动。"}
         when:
           - &upgraded {object: node/node-1, path: .status.nodeInfo.kubeletVersion, equals: v1.36.3}
@@ -607,6 +610,7 @@ steps:
         when: [{typed: "*install*"}, {failed: true}, {not: [{output: ssh node-1 apt-cache madison kubeadm, contains: "1.36"}]}]
       - {id: not-restarted, when: [{output: ssh node-1 kubelet --version, contains: v1.36.3}, {not: [*upgraded]}]}
       - {id: old-kubeadm, when: [*upgraded, {not: [*new-kubeadm]}]}
+      - {id: not-configured, prompt: true, when: [*upgraded, *new-kubeadm, {not: [*configured]}]}
       - {id: cordoned, when: [*upgraded, {object: node/node-1, matches: {spec: {unschedulable: true}}}]}
       - {id: general}
     attempts:
@@ -616,7 +620,8 @@ steps:
       - {lines: [ssh node-1, *tool], draws: repository}
       - {lines: [*drain, ssh node-1, *index, *tool, *agent], draws: not-restarted}
       - {lines: [*drain, ssh node-1, *index, *agent, *restart], draws: old-kubeadm}
-      - {lines: [*drain, ssh node-1, *index, *tool, *agent, *restart], draws: cordoned}
+      - {lines: [*drain, ssh node-1, *index, *tool, kubeadm upgrade node, *agent, *restart], draws: cordoned}
+      - {lines: [*drain, ssh node-1, *index, *tool, *agent, *restart, exit, kubectl uncordon node-1], draws: not-configured}
 
   - id: summary
     kind: text

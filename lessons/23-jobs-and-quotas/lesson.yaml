@@ -66,7 +66,12 @@ steps:
     hints:
       - id: misplaced
         prompt: true
-        when: [&misplaced {output: kubectl create -f thumbs.yaml --dry-run=server 2>&1, contains: unknown field}]
+        when:
+          - &misplaced
+            any:
+              - &unknown-field {output: &thumbs-try kubectl create -f thumbs.yaml --dry-run=server 2>&1, contains: unknown field}
+              - {output: *thumbs-try, contains: error parsing}
+          - any: [{failed: true}, *unknown-field]
       - id: immutable
         prompt: true
         when:
@@ -89,6 +94,7 @@ steps:
     others:
       - [*mode, kubectl replace --force -f thumbs.yaml, kubectl wait --for=condition=Complete job/thumbs]
     attempts:
+      - {lines: ["sed -i 's/parallelism: 3/&\\n    completionMode: Indexed/' thumbs.yaml", kubectl apply -f thumbs.yaml], draws: misplaced}
       - {lines: ["echo '      completionMode: Indexed' >> thumbs.yaml", kubectl apply -f thumbs.yaml], draws: misplaced}
       - {lines: [*mode, kubectl apply -f thumbs.yaml], draws: immutable}
       - {lines: [*mode, "sed -i 's/completions: 5/completions: 4/' thumbs.yaml", kubectl replace --force -f thumbs.yaml], draws: resized}

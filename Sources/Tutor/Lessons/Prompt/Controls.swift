@@ -105,7 +105,7 @@ extension Walkthrough {
         .map { (values.filled($0.parts), $0.isMet) }
       var trial: Walkthrough = self
       trial.isHeadless = true
-      trial.hint()
+      if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }
       controls.hintCost = (score.steps[index].worth - trial.score.steps[index].worth) * 1_000
     }
     return controls
@@ -149,7 +149,7 @@ extension Quiz {
     var controls = Controls([.hint, skip] + (isTask ? [.check] : []), answering: openReader)
     var trial: Quiz = self
     trial.stage.isHeadless = true
-    trial.hint()
+    if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }
     controls.hintCost = worth - trial.worth
     guard case .task(let task) = question.content else { return controls }
     controls.checklist = zip(task.marks, task.judged(in: stage.console)).map { mark, isEarned in

@@ -219,6 +219,7 @@ extension LessonProof {
     }
     for attempt in task.attempts {
       var copy = walkthrough
+      copy.isHeadless = true
       for line in attempt.lines { copy.type(line) }
       count("wrong attempts")
       if copy.phase == .over {

@@ -227,13 +227,21 @@ questions:
     marks:
       - words: {en: "A container responds on port <port>", zh-Hans: "有容器在 <port> 端口响应"}
         when: [{output: "curl -s -m 2 -o /dev/null -w '%{http_code}' localhost:<port>", equals: "200"}]
-      - words: {en: "It serves the page", zh-Hans: 显示的是该网页}
-        when: [{output: "curl -s -m 2 localhost:<port>", contains: "<h1><word></h1>"}]
+      - words: {en: "It serves the page, without a new image", zh-Hans: 显示的是该网页，且没有使用新镜像}
+        when:
+          - {output: "curl -s -m 2 localhost:<port>", contains: "<h1><word></h1>"}
+          - not:
+              - output: docker run --rm $(docker ps | awk '/:<port>-/ { print $2 }') cat /usr/share/nginx/html/index.html
+                contains: "<h1><word></h1>"
     solution: "docker run -d -p <port>:80 -v ./site:/usr/share/nginx/html nginx:1.27"
     others:
       - ["docker run -d --name web -p <port>:80 nginx:1.27", "docker cp site/index.html web:/usr/share/nginx/html/index.html"]
     attempts:
       - {lines: "docker run -d -p <port>:80 nginx:1.27", earns: 50}
+      - lines:
+          - printf 'FROM nginx:1.27\nCOPY index.html /usr/share/nginx/html/\n' > site/Dockerfile
+          - docker run -d -p <port>:80 $(docker build -q site)
+        earns: 50
       - {lines: "docker run -d -p 80:<port> -v ./site:/usr/share/nginx/html nginx:1.27", earns: 0}
     explain:
       en: With a bind mount, the container reads the host directory directly, so your edits show up without a rebuild.

@@ -30,7 +30,8 @@ package struct ExamTask: Sendable {
     let (entry, world, fault) = try template.filled(seed: seed)
     try entry.only(
       "id", "lesson", "vars", "world", "before", "title", "weight", "ask", "marks", "solution",
-      "others", "attempts", "explain", "full", "label", "faults", "symptom", "object", "step")
+      "others", "attempts", "explain", "full", "label", "faults", "symptom", "object", "step",
+      "fails", "countsHeader")
     guard let world else { throw template.problem("a task needs a world") }
     id = template.id
     topic = template.topic

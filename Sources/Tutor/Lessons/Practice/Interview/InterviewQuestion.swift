@@ -60,7 +60,7 @@ package struct InterviewQuestion: Sendable {
       demonstration = nil
       return
     }
-    try show.only("world", "words", "run")
+    try show.only("world", "words", "run", "fails", "countsHeader")
     let world = try show.required("world")
     demonstration = Demonstration(
       world: try LessonStart(

@@ -85,7 +85,9 @@ struct ArchiveCommand: ParsableCommand {
     let targets = names.map { Proving.Target(name: $0, folder: classroom.files.root).sharded }
     let status: Int32 = max(
       course.isBroken ? 3 : course.holds ? 0 : 1,
-      try Proving(targets: targets, options: []).run { report += $0 })
+      try Proving(targets: targets, options: ["--lang=" + CLIMessages.language.rawValue]).run {
+        report += $0
+      })
     guard status > 0 else { return }
     for line in report.split(separator: "\n")
     where !line.hasPrefix("ok  ") && !line.hasPrefix("warn  ") {

@@ -26,6 +26,13 @@ struct CheckCommand: ParsableCommand {
       "Apply the built-in course's style rules and treat warnings as errors.",
       "采用内置课程的风格规范，并把警告视为错误。"))
   var strict: Bool = false
+  @Flag(
+    help: .localized(
+      "Play solutions and claims once, in one language and without detours, and try only a sample of the questions and tasks.",
+      "只用一种语言把参考解答和断言运行一遍，不尝试其他操作路径，题目和任务只做抽查。"))
+  var quick: Bool = false
+  @Flag(help: .localized("List the computed answers.", "列出计算得到的答案。"))
+  var answers: Bool = false
   @Option(help: .language) var lang: String?
   @Option(help: .lessons) var lessons: String?
   /// For the processes that `Proving` starts: proves a part of `practice` and prints it as JSON.
@@ -52,13 +59,14 @@ struct CheckCommand: ParsableCommand {
         targets.append(Proving.Target(name: try id(of: name, proof), folder: files.root))
       }
     }
-    if shard == nil { targets = targets.map(\.sharded) }
+    if shard == nil, !quick { targets = targets.map(\.sharded) }
     if targets.count == 1, targets[0].shardCount == 1 {
       status = max(status, try check(targets[0]))
     } else if !targets.isEmpty {
-      let options =
-        ["--seeds=\(seeds)", "--lang=" + CLIMessages.language.rawValue]
-        + (strict ? ["--strict"] : [])
+      var options: [String] = ["--seeds=\(seeds)", "--lang=" + CLIMessages.language.rawValue]
+      if strict { options.append("--strict") }
+      if quick { options.append("--quick") }
+      if answers { options.append("--answers") }
       status = max(status, try Proving(targets: targets, options: options).run())
     }
     if status > 0 { throw ExitError(status: status) }
@@ -105,14 +113,23 @@ struct CheckCommand: ParsableCommand {
     }
     let result = PracticeProof.proof(
       proof.files, seeds: 1...UInt64(max(1, min(seeds, 100_000))),
-      only: isPractice ? [] : [target.name], shard: shard.flatMap(Shard.init(parsing:)) ?? .whole)
+      only: isPractice ? [] : [target.name], shard: shard.flatMap(Shard.init(parsing:)) ?? .whole,
+      options: proofOptions)
     return max(status, report(result))
+  }
+
+  private var proofOptions: ProofOptions {
+    var options = ProofOptions()
+    options.isQuick = quick
+    options.listsAnswers = answers
+    options.language = CLIMessages.language
+    return options
   }
 
   private func courseProof(_ files: LessonFiles) throws -> CourseChecker {
     var files = files
     if strict { files.isStrict = true }
-    do throws(LessonProblem) { return try CourseChecker(files) } catch {
+    do throws(LessonProblem) { return try CourseChecker(files, options: proofOptions) } catch {
       throw ExitError(broken: error)
     }
   }

@@ -90,7 +90,9 @@ struct CourseFolder {
   }
 
   private static func files(in folder: String) -> LessonFiles {
-    LessonFiles(root: folder, isStrict: isBuiltIn(folder)) { read($0, in: folder) }
+    var files = LessonFiles(root: folder, isStrict: isBuiltIn(folder)) { read($0, in: folder) }
+    files.list = { $0 == "." || Disk.isInside(folder, $0) ? Disk.list(folder + "/" + $0) : nil }
+    return files
   }
 
   /// The course's own files only: neither a path nor a symbolic link leads out of the folder.

@@ -35,9 +35,10 @@ package final class Course: Sendable {
       return
     }
     let root = try DataFile("course.yaml", in: files).root
-      .only("format", "title", "lessons", "tracks", "kubernetes", "hostedDNS")
+      .only("format", "title", "lessons", "tracks", "kubernetes", "hostedDNS", "unusedFiles")
     try root.checkFormat()
     _ = (try root.release(), try root["hostedDNS"]?.flag())
+    _ = try root["unusedFiles"]?.lines()
     title = try root.required("title").bothLanguages()
     var items: [Item] = []
     for entry in try root.required("lessons").list() {

@@ -9,6 +9,8 @@ package struct LessonFiles: Sendable {
   package let root: String
   /// The lesson folders of a course without `course.yaml`; `.` if the root is itself a lesson.
   package var standaloneFolders: [String] = []
+  /// The names in a folder; nil for a file, or if the course is not on a disk.
+  package var list: @Sendable (String) -> [String]? = { _ in nil }
   /// True if the built-in course's style rules apply, such as having both languages.
   package var isStrict: Bool
   /// True for the course that ships with kubestep, which is strict without being asked.

@@ -90,6 +90,7 @@ package struct Step: Sendable {
   let isStandIn: Bool
   /// True if the learner is to find a cause, which `why` then withholds until the step is over.
   let isDiagnosis: Bool
+  var expectations = Expectations()
 
   /// Empty unless the step is a walk.
   package var walkPauses: [Walk.Pause] {

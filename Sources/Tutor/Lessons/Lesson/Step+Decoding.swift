@@ -25,6 +25,7 @@ extension Step {
     scene = try entry["scene"]?.scene()
     framing = try entry["picture"]?.framing()
     isDiagnosis = try entry["diagnosis"]?.flag() ?? false
+    expectations = try Expectations(entry)
     let kind = try entry.required("kind").choice(Kind.self)
     self.kind = kind
     points = kind == .predict ? 0 : statedPoints ?? kind.points
@@ -53,6 +54,7 @@ extension Step {
   /// The fields of every kind of step.
   private static let fields: [String] = [
     "id", "kind", "world", "before", "needs", "claims", "proves", "mark", "scene", "picture",
+    "fails", "countsHeader",
   ]
 
   /// The fields that decide the state in which the next step starts.

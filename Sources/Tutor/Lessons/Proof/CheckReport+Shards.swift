@@ -37,7 +37,7 @@ extension CheckReport {
     let tree: Value = [
       "subject": .string(subject), "findings": trees(findings), "warnings": trees(warnings),
       "counts": .array(counts.map { [.string($0.name), .int(Int64($0.count))] }),
-      "isBroken": .bool(isBroken),
+      "isBroken": .bool(isBroken), "answers": trees(answers),
     ]
     return tree.json() + "\n"
   }
@@ -56,6 +56,7 @@ extension CheckReport {
       for item in tree.list("findings") { add(finding(item), .error, isStrict: false) }
       for item in tree.list("warnings") { add(finding(item), .warning, isStrict: false) }
       for item in tree.list("counts") { count(item[0]?.string ?? "", Int(item[1]?.int ?? 0)) }
+      answers += tree.list("answers").map(finding)
       isBroken = isBroken || tree["isBroken"] == true
     }
   }

@@ -6,9 +6,10 @@ package struct CourseChecker: Sendable {
   package let files: LessonFiles
   /// True if `course.yaml` has problems, which `proofOfCourse` reports.
   package let isListBroken: Bool
+  private let options: ProofOptions
 
   /// Throws only if the course cannot list its lessons. Any other problem is a finding of a proof.
-  package init(_ files: LessonFiles) throws(LessonProblem) {
+  package init(_ files: LessonFiles, options: ProofOptions = ProofOptions()) throws(LessonProblem) {
     let collecting: LessonFiles = files.collectingProblems
     do { course = try Course(collecting) } catch {
       // The error may only follow from an earlier one.
@@ -16,6 +17,7 @@ package struct CourseChecker: Sendable {
     }
     isListBroken = !course.isStandalone && collecting.log?.problems.isEmpty == false
     self.files = files
+    self.options = options
   }
 
   package func proof(of item: Course.Item) -> CheckReport {
@@ -25,8 +27,12 @@ package struct CourseChecker: Sendable {
     if let lesson = try? files.recovering({ () throws(LessonProblem) in
       try course.lesson(item, files)
     }) {
-      proof = LessonProof.proof(
-        of: lesson, id: item.id, isStrict: files.isStrict, isBuiltIn: files.isBuiltIn)
+      proof = LessonProof.proof(of: lesson, id: item.id, files, options)
+      if files.log?.problems.isEmpty == true {
+        for finding in UnusedFiles(self.files, options.language).findings(in: lesson) {
+          proof.add(finding, .advice, isStrict: files.isBuiltIn)
+        }
+      }
     }
     proof.isBroken = files.log?.problems.isEmpty == false
     proof.add(problemsIn: files)
@@ -63,6 +69,9 @@ package struct CourseChecker: Sendable {
       return try? files.recovering { () throws(LessonProblem) in try file(files) }
     }
     if !course.isStandalone { _ = read("course.yaml", Course.init) }
+    for finding in UnusedFiles(self.files, options.language).findings(in: course) {
+      proof.add(finding, .advice, isStrict: files.isBuiltIn)
+    }
     if let claims = read("claims.yaml", Claims.init) { check(claims, steps, &proof) }
     if let coverage = read(Coverage.path, Coverage.init) { check(coverage, steps, &proof) }
     if let glossary = read("glossary.yaml", Glossary.init(_:)) { check(glossary, &proof) }

@@ -4,6 +4,8 @@ package struct Finding: Hashable, Sendable, CustomStringConvertible {
     case error
     /// Probably an oversight. It is an error only in a strict check.
     case warning
+    /// A warning that a correct lesson can get, so it is an error only in the built-in course.
+    case advice
     /// A convention of the built-in course, which only a strict check reports.
     case style
     /// A rule for the built-in course alone. Other lessons keep passing a strict check without it.
@@ -27,6 +29,8 @@ package struct CheckReport: Sendable {
   package let subject: String
   package internal(set) var findings: [Finding] = []
   var warnings: [Finding] = []
+  /// The computed answers, if they were asked for.
+  var answers: [Finding] = []
   /// Counts of the things proved, such as `wrong answers`.
   package internal(set) var counts: [(name: String, count: Int)] = []
   /// True when the files cannot be read at all.
@@ -36,7 +40,9 @@ package struct CheckReport: Sendable {
 
   /// `ok    selectors: 15 steps, …`, or what falls short, a line each.
   package var text: String {
-    let notes = warnings.map { "warn  \(subject): \($0)\n" }.joined()
+    let notes =
+      answers.map { "key   \(subject): \($0)\n" }.joined()
+      + warnings.map { "warn  \(subject): \($0)\n" }.joined()
     guard findings.isEmpty else {
       return notes + findings.map { "FAIL  \(subject): \($0)\n" }.joined()
     }
@@ -48,7 +54,7 @@ package struct CheckReport: Sendable {
     guard !findings.contains(finding), !warnings.contains(finding) else { return }
     if isStrict || severity == .error {
       findings.append(finding)
-    } else if severity == .warning {
+    } else if severity == .warning || severity == .advice {
       warnings.append(finding)
     }
   }

@@ -1,12 +1,18 @@
 import Console
 import Markdown
 import Resources
+import Shell
 
 /// Plays a lesson: solutions, other roads, wrong attempts, right and wrong answers, walks to each pause.
 extension LessonProof {
   mutating func play(in language: Language) {
-    var walkthrough = Walkthrough(lesson, SessionSettings(language: language))
-    let isFirst = language == lesson.languages.first
+    var started: Walkthrough?
+    let log: [CommandLog.Line] = CommandLog.record {
+      started = Walkthrough(lesson, SessionSettings(language: language))
+    }
+    guard var walkthrough = started else { return }
+    auditStart(of: walkthrough, log)
+    let takesDetours: Bool = language == lesson.languages.first && !options.isQuick
     let opening: [Span] = walkthrough.takeSpans()
     checkScreen(opening, walkthrough)
     time(input: nil, output: opening, walkthrough)
@@ -19,24 +25,28 @@ extension LessonProof {
         leave(&walkthrough)
         continue
       }
-      if isFirst, isSound { checkReturn(to: step, walkthrough) }
+      if takesDetours, isSound { checkReturn(to: step, walkthrough) }
       let (source, start): (Entry, String) = (entry(of: step), "at the start of \(step.id)")
       var atStart: Walkthrough = walkthrough
       if walkthrough.currentWalk?.autostarts == true { atStart.console = atStart.beginning }
       checkClaims(step.needs, "needs", of: source, atStart, start)
       checkClaims(step.claims, "claims", of: source, atStart, start)
-      checkLive(of: step, atStart, language)
+      if !options.isQuick { checkLive(of: step, atStart, language) }
+      auditText(atStart) { $0.isEmpty || step.showsBeforeResult(part: $0) }
       switch step.content {
       case .text: break
       case .walk(let walk): play(walk, step, &walkthrough)
       case .predict(let question), .question(let question):
         let clean: [Double] = seconds
-        refute(question, step, walkthrough)
+        if !options.isQuick { refute(question, step, walkthrough) }
         seconds = clean
         play(question, step, &walkthrough)
       case .task(let task):
-        if isFirst { attempt(task, step, walkthrough) }
+        if takesDetours { attempt(task, step, walkthrough) }
         play(task, step, &walkthrough)
+      }
+      if walkthrough.index == place, walkthrough.phase == .over {
+        auditText(walkthrough, where: step.showsWithResult)
       }
       checkClaims(step.proves, "proves", of: source, walkthrough, "at the end of \(step.id)")
       type("", &walkthrough, step)
@@ -61,12 +71,19 @@ extension LessonProof {
   ) {
     guard !claims.isEmpty else { return }
     count("assertions", claims.count)
-    for (place, message) in claims.failures(in: walkthrough.scene) {
+    var failures: [(place: Int, message: String)] = []
+    let log: [CommandLog.Line] = CommandLog.record {
+      failures = claims.failures(in: walkthrough.scene)
+    }
+    if failures.isEmpty, walkthrough.language == lesson.languages.first {
+      audit(walkthrough.step, at: source[field]?.line) { $0.check(claims, in: log) }
+    }
+    for (place, message) in failures {
       fail(source.line(ofCheck: place, in: field), "assertion failed \(moment): \(message)")
     }
   }
 
-  /// Checks that the commands which a text runs and quotes work and change nothing.
+  /// Checks that an opening's live values exist and that its commands change nothing.
   private mutating func checkLive(of step: Step, _ walkthrough: Walkthrough, _ language: Language) {
     let text = lesson.text(in: language)
     guard let words = text.step(step.id) else { return }
@@ -88,10 +105,7 @@ extension LessonProof {
   ) {
     count("live commands")
     var copy = walkthrough.console
-    let outcome = copy.run(line) { (nil, "there is no file \($0)") }
-    if outcome.exit == 127 || outcome.exit == 2 {
-      fail(text, block.line, "$ \(line): \(outcome.err.trimmed)")
-    }
+    copy.type([line])
     if copy.differs(from: walkthrough.console) {
       fail(
         text, block.line,
@@ -100,9 +114,21 @@ extension LessonProof {
   }
 
   /// Types a line; everything that its text quotes must have a value.
-  mutating func type(_ line: String, _ walkthrough: inout Walkthrough, _ step: Step) {
+  @discardableResult
+  mutating func type(_ line: String, _ walkthrough: inout Walkthrough, _ step: Step) -> [CommandLog
+    .Line]
+  {
     let index: Int = walkthrough.index
-    let spans = walkthrough.run(line) { Console.noDisk($0) }
+    var spans: [Span] = []
+    let log: [CommandLog.Line] = CommandLog.record {
+      spans = walkthrough.run(line) { Console.noDisk($0) }
+    }
+    if walkthrough.language == lesson.languages.first,
+      walkthrough.index == index && step.kind != .task || step.kind == .walk
+    {
+      auditLines(of: step, log)
+    }
+    if walkthrough.index != index { auditStart(of: walkthrough, log) }
     time(input: (line, index), output: spans, walkthrough)
     let printed = spans.map(\.text).joined()
     // What the learner's own commands print is not part of a pause.
@@ -116,9 +142,10 @@ extension LessonProof {
     // Code may show a Go template.
     let prose: String = spans.filter { $0.style != .code && $0.style != .command }.map(\.text)
       .joined()
-    for part in ["{{", "command not found", "未找到命令"] where prose.contains(part) {
-      fail(step.line, "\(step.id): a live value or command failed; the output contains \"\(part)\"")
+    if prose.contains("{{") {
+      fail(step.line, "\(step.id): a live value failed; the output contains \"{{\"")
     }
+    return log
   }
 
   // MARK: Questions
@@ -132,7 +159,9 @@ extension LessonProof {
           .trimmed + question.evidence(in: walkthrough.console)
       )
     }
+    let start: Console = walkthrough.console
     type("answer " + walkthrough.truth.joined(separator: " "), &walkthrough, step)
+    auditAnswer(of: question, entry(of: step)["answer"], named: step.id, walkthrough, from: start)
     if walkthrough.score.steps[walkthrough.index].state != .right {
       fail(step.line, "\(step.id): the correct answer is rejected")
     }
@@ -173,13 +202,19 @@ extension LessonProof {
       return
     }
     let start: Console = walkthrough.console
-    for line in task.solution { type(line, &walkthrough, step) }
+    var log: [CommandLog.Line] = []
+    for line in task.solution { log += type(line, &walkthrough, step) }
     if walkthrough.phase != .over {
       if walkthrough.language == lesson.languages.first || isSound {
         explain(task, step, "the solution", task.solution, from: start, to: walkthrough)
       }
     } else if let hint = walkthrough.lastHint {
       fail(step.line, "\(step.id): the solution triggers the hint \(hint)")
+    } else if walkthrough.language == lesson.languages.first {
+      auditLines(of: step, log)
+      let checks: [Check] = task.checks.filter { !$0.commands.isEmpty }
+      log = CommandLog.record { _ = checks.allHold(in: walkthrough.scene) }
+      audit(step, at: entry(of: step)["checks"]?.line) { $0.check(checks, in: log) }
     }
   }
 
@@ -210,11 +245,13 @@ extension LessonProof {
     }
     for (number, road) in zip(1..., task.others) {
       var copy = walkthrough
-      for line in road { copy.type(line) }
+      let log: [CommandLog.Line] = CommandLog.record { for line in road { copy.type(line) } }
       count("alternative solutions")
       if copy.phase != .over {
         explain(
           task, step, "solution \(number) in others", road, from: walkthrough.console, to: copy)
+      } else {
+        audit(step, at: entry(of: step)["others"]?.line) { $0.check(road, in: log) }
       }
     }
     for attempt in task.attempts {
@@ -229,6 +266,9 @@ extension LessonProof {
         continue
       }
       if copy.lastHint == nil { copy.type("done") }
+      if !step.showsBeforeResult(part: "hint " + attempt.draws) {
+        auditText(copy) { $0 == "hint " + attempt.draws }
+      }
       if copy.lastHint != attempt.draws {
         fail(
           attempt.line,
@@ -236,6 +276,21 @@ extension LessonProof {
         )
       }
     }
+  }
+}
+
+extension Step {
+  /// True for the sections of text that a learner can see while the world is as the step began.
+  fileprivate func showsBeforeResult(part name: String) -> Bool {
+    guard case .task(let task) = content else {
+      return name == "hint" || kind == .question && name.hasPrefix("wrong")
+    }
+    return task.hints.contains { $0.when.isEmpty && name == "hint " + $0.id }
+  }
+
+  fileprivate func showsWithResult(part name: String) -> Bool {
+    ["explain", "solved", "right", "skipped"].contains(name)
+      || kind == .predict && name.hasPrefix("wrong")
   }
 }
 

@@ -1,3 +1,4 @@
+import Markdown
 import Resources
 import Typography
 
@@ -53,6 +54,13 @@ extension LessonProof {
 
   mutating func checkMarks() {
     for step in lesson.steps {
+      // A quick check does not see the output that follows a wrong answer.
+      let parts =
+        lesson.texts.first?.step(step.id)?.parts.filter { $0.name.hasPrefix("wrong") } ?? []
+      let hasUnseenOutput: Bool = parts.flatMap(\.blocks).contains {
+        if case .commands = $0.content { true } else { false }
+      }
+      if options.isQuick, hasUnseenOutput { continue }
       for mark in step.marks where !shownMarks.contains(where: { $0 == (step.id, mark) }) {
         fail(as: .warning, step.line, "\(step.id): no line of output contains the mark \(mark)")
       }

@@ -1,5 +1,6 @@
 import Console
 import Resources
+import Shell
 
 /// Plays a walk to each pause, with its predictions and inspections.
 extension LessonProof {
@@ -28,12 +29,16 @@ extension LessonProof {
       let source: Entry =
         entry(of: step)["pauses"]?.items.dropFirst(number).first ?? entry(of: step)
       checkClaims(pause.claims, "claims", of: source, walkthrough, "at pause \(pause.id)")
+      auditText(walkthrough) { $0 == "pause " + pause.id }
       let isLast: Bool = number == walk.pauses.count - 1
       if let prediction = pause.prediction {
         guard explains || !isLast else {
           return fail(step.line, "\(step.id) ends with a prediction, so it needs \"### explain\"")
         }
         play(prediction, at: pause, step, &walkthrough)
+        auditAnswer(
+          of: prediction.question, source["predict"], named: "\(step.id)/\(pause.id)", walkthrough,
+          from: walkthrough.beginning)
         continue
       }
       if let inspection = pause.inspection { play(inspection, at: pause, step, &walkthrough) }
@@ -69,7 +74,10 @@ extension LessonProof {
     _ walkthrough: inout Walkthrough
   ) {
     let before: Console = walkthrough.console
-    let spans: [Span] = walkthrough.run(inspection.command) { Console.noDisk($0) }
+    var spans: [Span] = []
+    let log: [CommandLog.Line] = CommandLog.record {
+      spans = walkthrough.run(inspection.command) { Console.noDisk($0) }
+    }
     count("inspections")
     time(input: (inspection.command, walkthrough.index), output: spans, walkthrough)
     let place: String = "\(step.id), pause \(pause.id)"
@@ -83,6 +91,10 @@ extension LessonProof {
     {
       fail(as: .warning, step.line, "\(place): \(inspection.command) is not read-only")
     }
+    if walkthrough.language == lesson.languages.first {
+      audit(step) { $0.check([inspection.command], in: log, seeking: inspection.shows) }
+    }
+    auditText(walkthrough) { $0 == "seen " + pause.id }
     // A longer way to look repeats the marked lines.
     let output: String = spans.map(\.text).joined()
     shownMarks += step.marks.filter { output.contains($0) }.map { (step.id, $0) }

@@ -1,10 +1,12 @@
 import Console
 import Resources
+import Shell
 
 /// Proves a lesson: reads it, compares its texts, and plays it in every way that it says can go.
 struct LessonProof {
   let lesson: Lesson
   let file: String
+  let options: ProofOptions
   private let isStrict: Bool
   private let isBuiltIn: Bool
   private(set) var proof: CheckReport
@@ -16,18 +18,22 @@ struct LessonProof {
   var seconds: [Double]
   /// True once a clean run has reached the end.
   var isTimed: Bool = false
+  private var hasError: Bool = false
 
-  private init(_ lesson: Lesson, id: String, isStrict: Bool, isBuiltIn: Bool) {
-    self.isBuiltIn = isBuiltIn
+  private init(_ lesson: Lesson, id: String, _ files: LessonFiles, _ options: ProofOptions) {
+    isBuiltIn = files.isBuiltIn
+    self.options = options
     self.lesson = lesson
     seconds = lesson.steps.map { _ in 0 }
     file = lesson.definition.file.location
-    self.isStrict = isStrict
+    isStrict = files.isStrict
     proof = CheckReport(subject: id)
   }
 
-  static func proof(of lesson: Lesson, id: String, isStrict: Bool, isBuiltIn: Bool) -> CheckReport {
-    var work = LessonProof(lesson, id: id, isStrict: isStrict, isBuiltIn: isBuiltIn)
+  static func proof(of lesson: Lesson, id: String, _ files: LessonFiles, _ options: ProofOptions)
+    -> CheckReport
+  {
+    var work = LessonProof(lesson, id: id, files, options)
     if !lesson.steps.contains(where: \.isStandIn) {
       work.checkShape()
       work.checkWalks()
@@ -38,16 +44,16 @@ struct LessonProof {
     guard lesson.definition["world"]?.isDamaged == false, work.checkBeginning() else {
       return work.proof
     }
-    for language in lesson.languages { work.play(in: language) }
+    for language in options.languages(of: lesson.languages) { work.play(in: language) }
     if work.isSound { work.checkMarks() }
     if work.isSound { work.checkPictureSubjects() }
-    if work.isSound { work.wander() }
+    if work.isSound, !options.isQuick { work.wander() }
     if work.isTimed { work.checkParts() }
     return work.proof
   }
 
-  /// True while no problem is known.
-  var isSound: Bool { proof.holds && lesson.definition.file.log?.problems.isEmpty != false }
+  /// True while no problem is known that could cause others.
+  var isSound: Bool { !hasError && lesson.definition.file.log?.problems.isEmpty != false }
 
   /// A step as `lesson.yaml` has it.
   func entry(of step: Step) -> Entry {
@@ -57,13 +63,23 @@ struct LessonProof {
 
   mutating func fail(as severity: Finding.Severity = .error, _ line: Int?, _ message: String) {
     guard severity != .course || isBuiltIn else { return }
-    proof.add(Finding(file, line, message), severity, isStrict: isStrict)
+    add(Finding(file, line, message), severity)
   }
 
   mutating func fail(
     as severity: Finding.Severity = .error, _ text: LessonText, _ line: Int?, _ message: String
   ) {
-    proof.add(Finding(text.location, line, message), severity, isStrict: isStrict)
+    add(Finding(text.location, line, message), severity)
+  }
+
+  mutating func add(_ finding: Finding, _ severity: Finding.Severity) {
+    proof.add(finding, severity, isStrict: severity == .advice ? isBuiltIn : isStrict)
+    if severity == .error || isStrict && severity != .advice { hasError = true }
+  }
+
+  mutating func list(answer: [String], of name: String, at line: Int?) {
+    guard options.listsAnswers else { return }
+    proof.answers.append(Finding(file, line, "\(name): \(answer.joined(separator: ", "))"))
   }
 
   mutating func count(_ name: String, _ number: Int = 1) { proof.count(name, number) }
@@ -104,13 +120,13 @@ struct LessonProof {
   /// - Returns: false if the lesson's own world cannot be set up.
   private mutating func checkBeginning() -> Bool {
     let line = lesson.definition["world"]?.line
-    let problems: [String] = lesson.start.setUpProblems(seed: 1)
-    for problem in problems { fail(line, problem) }
+    let isSetUp: Bool = checkSetup(of: lesson.start, for: lesson.steps[0], at: line)
     var console = lesson.beginning(seed: 1, .english)
     for (place, step) in lesson.steps.enumerated() {
-      if step.worldName != "fresh" {
-        for problem in step.world?.setUpProblems(seed: 1) ?? [] { fail(step.line, problem) }
+      if let world = step.world, step.worldName != "fresh" {
+        _ = checkSetup(of: world, for: step, at: step.line)
       }
+      if options.isQuick { continue }
       console = step.world?.console(seed: 1, .english) ?? console
       if !step.before.isEmpty {
         for problem in console.prepare(with: step.before) where !step.isStandIn {
@@ -122,6 +138,14 @@ struct LessonProof {
       let following = lesson.steps[(place + 1)...].prefix { $0.world == nil }
       if following.contains(where: { !$0.before.isEmpty }) { console.type(step.lines) }
     }
+    return isSetUp
+  }
+
+  private mutating func checkSetup(of world: LessonStart, for step: Step, at line: Int?) -> Bool {
+    var problems: [String] = []
+    let log: [CommandLog.Line] = CommandLog.record { problems = world.setUpProblems(seed: 1) }
+    for problem in problems { fail(line, problem) }
+    if problems.isEmpty { audit(step, at: line) { $0.check(world.lines, in: log) } }
     return problems.isEmpty
   }
 }

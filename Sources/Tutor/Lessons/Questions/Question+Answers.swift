@@ -6,11 +6,16 @@ extension Question {
   /// The right answer as its words, computed on a copy of a world.
   func right(in console: Console) -> [String] {
     if let key { return key.right }
+    return right(after: runExperiment(on: console), firstEvent: console.world.journal.count)
+  }
+
+  /// A copy of a world after the commands of the experiment that can change it.
+  func runExperiment(on console: Console) -> Console {
     var copy = console
     copy.isTerminal = false
     copy.timeline.reduceCheckpoints()
     copy.type(experiment.filter { !$0.isReportCommand })
-    return right(after: copy, firstEvent: console.world.journal.count)
+    return copy
   }
 
   /// The right answer in a world where the experiment has run.

@@ -1,6 +1,7 @@
 import Cluster
 import Console
 import Resources
+import Shell
 import Typography
 
 /// Proves a task's faults: each can be found with real commands, and `why` names it.
@@ -14,7 +15,11 @@ extension PracticeProof {
     let share: Int = task.assignment.share(of: task.assignment.judged(in: start, atRest: true))
     if share > 0 { fail(template, "waiting without a repair earns \(share / 10)%") }
     var console: Console = start
-    console.type([fault.symptom])
+    let log: [CommandLog.Line] = CommandLog.record { console.type([fault.symptom]) }
+    // A symptom is meant to fail, but its program must exist.
+    audit(template) {
+      $0.check([fault.symptom], in: log.filter { $0.exit == Walkthrough.notFound })
+    }
     let scene = Check.Scene(console)
     var cache: Check.OutputCache = [:]
     var clues: [Fault.Clue] = fault.clues
@@ -39,7 +44,10 @@ extension PracticeProof {
       explain(mark, at: place, template, scene, "without a fault, \"\(mark.words.text)\" fails")
     }
     let entry: Entry? = try? template.healthy.filled(seed: seed).entry
-    if let symptom = entry?.value["symptom"]?.string { console.type([symptom]) }
+    if let symptom = entry?.value["symptom"]?.string {
+      let log: [CommandLog.Line] = CommandLog.record { console.type([symptom]) }
+      audit(template) { $0.check([symptom], in: log) }
+    }
     for line in Self.questions(about: entry?.value["object"]?.string) {
       guard let answer = console.answer(line), answer.severity == .fault else { continue }
       fail(template, "without a fault, \(line) reports a cause: \(answer.root.sentence.english)")

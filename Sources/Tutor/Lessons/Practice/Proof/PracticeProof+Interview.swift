@@ -1,5 +1,6 @@
 import Console
 import Resources
+import Shell
 
 /// Proves the interview: every claim is asked about, every answer fits into half a minute, what is shown works.
 extension PracticeProof {
@@ -12,13 +13,14 @@ extension PracticeProof {
       return fail(error.file, error.line, error.message)
     }
     guard !questions.isEmpty else { return }
-    count("interview questions", questions.count)
+    let sample: [InterviewQuestion] = options.sample(4, of: questions)
+    count("interview questions", sample.count)
     for claim in claims.claims where !questions.contains(where: { $0.claims.contains(claim.id) }) {
       fail(
         as: .style, practice.files.location(of: "claims.yaml"), claim.line,
         "no interview question covers the claim \(claim.id)")
     }
-    for question in questions { prove(question) }
+    for question in sample { prove(question) }
   }
 
   private mutating func prove(_ question: InterviewQuestion) {
@@ -45,22 +47,27 @@ extension PracticeProof {
     }
     proveFollowUps(question)
     guard let show = question.demonstration else { return }
-    for problem in show.world.setUpProblems(seed: 1) {
-      fail(file, question.line, "\(question.id): \(problem)")
-    }
+    expectations = (try? Expectations(question.entry["show"])) ?? Expectations()
+    checkSetup(of: show.world, seed: 1, question.id, question.entry)
     check(show.words, file)
     // The commands are the same in both languages, so only live values need a second run.
     let isLive = show.words.spoken(in: .chinese).contains("{{")
-    for language in isLive ? Language.allCases : [.english] {
+    for language in isLive ? options.languages() : [.english] {
       var talk = Interview(
         [question], claims, marking: .selfAssessed, seed: 1, on: PracticeContext(language: language)
       )
       for line in ["", "all", ""] { talk.type(line) }
-      let printed = talk.type("show")
+      var printed: String = ""
+      let log: [CommandLog.Line] = CommandLog.record { printed = talk.type("show") }
       count("demonstrations")
-      for part in ["{{", "command not found", "未找到命令", "error:"]
-      where printed.contains(part) {
-        fail(file, question.line, "\(question.id): the output of show contains \"\(part)\"")
+      if language == .english {
+        audit(question.id, question.entry) { audit in
+          audit.check(show.lines, in: log, isShown: true)
+          audit.check([show.words], in: talk.stage.console)
+        }
+      }
+      if printed.contains("{{") {
+        fail(file, question.line, "\(question.id): the output of show contains \"{{\"")
       }
       if printed.contains("not simulated") {
         fail(as: .style, file, question.line, "\(question.id): show uses an unsimulated feature")

@@ -1,5 +1,6 @@
 import Console
 import Resources
+import Shell
 
 /// Asks a question as a quiz does, and answers it in every way that its file names.
 extension PracticeProof {
@@ -12,17 +13,19 @@ extension PracticeProof {
       fail(as: .style, template, "missing field explain")
     }
     if let world = question.world {
-      for problem in world.setUpProblems(seed: seed) { fail(template, problem) }
+      checkSetup(of: world, seed: seed, template.id, template.entry)
     }
     switch question.content {
     case .task(let task):
       let quiz = quiz(template, seed, .english)
-      guard let quiz, prove(task, template, quiz.stage.console) else { return }
-      for language in Language.allCases { play(task.solution, template, seed, language) }
+      guard let quiz, prove(task, template, quiz.stage.console, explanation: question.explanation)
+      else { return }
+      audit(template) { $0.check([question.ask] + question.hints, in: quiz.stage.console) }
+      for language in options.languages() { play(task.solution, template, seed, language) }
     case .question(let asked):
       let right = prove(asked, question, template, seed)
       guard !right.isEmpty else { return }
-      for language in Language.allCases {
+      for language in options.languages() {
         play([right.joined(separator: " ")], template, seed, language)
       }
     }
@@ -49,10 +52,8 @@ extension PracticeProof {
       fail(template, "the correct answer is rejected: \(lines.joined(separator: "; "))")
     }
     guard quiz.question.imported == nil else { return }
-    for part in ["{{", "command not found", "未找到命令"] where printed.contains(part) {
-      fail(
-        template,
-        "a live value or command failed; the \(language.rawValue) output contains \"\(part)\"")
+    if printed.contains("{{") {
+      fail(template, "a live value failed; the \(language.rawValue) output contains \"{{\"")
     }
   }
 
@@ -62,7 +63,26 @@ extension PracticeProof {
   ) -> [String] {
     let console =
       asked.world?.console(seed: seed, .english) ?? PracticeContext(language: .english).console
-    let right = question.right(in: console)
+    var end: Console = console
+    var right: [String] = []
+    let typed: [CommandLog.Line] = CommandLog.record { end = question.runExperiment(on: console) }
+    let computed: [CommandLog.Line] = CommandLog.record {
+      right = question.right(after: end, firstEvent: console.world.journal.count)
+    }
+    let reports: [CommandLog.Line] = CommandLog.record {
+      var copy: Console = console
+      if question.experiment.contains(where: \.isReportCommand) { copy.type(question.experiment) }
+    }
+    var before: [Prose] = [asked.ask] + asked.hints + asked.options + asked.places
+    before += asked.reasons.compactMap(\.self) + asked.corrections.map(\.words)
+    audit(template) { audit in
+      audit.check(before, in: console)
+      audit.check(question.experiment, in: reports + typed, isShown: true)
+      audit.checkAnswer(
+        of: question, right: right, stated: asked.stated, in: computed, from: console)
+      audit.check([asked.explanation], in: end)
+    }
+    if question.truth.isComputed { list(answer: texts(right, asked), of: template, seed: seed) }
     count("answers")
     guard !right.isEmpty, right != [""] else {
       fail(template, "the computed answer is empty" + question.evidence(in: console))

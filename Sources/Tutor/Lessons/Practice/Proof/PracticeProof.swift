@@ -1,30 +1,35 @@
 import Console
 import Resources
+import Shell
 
 /// Proves questions, tasks and the interview: each is asked of the model as learners with different seeds get it.
 package struct PracticeProof: Sendable {
   let practice: Practice
   let course: Course
   let claims: Claims
+  let options: ProofOptions
+  /// The declarations of the item that is being proved.
+  var expectations = Expectations()
   private(set) var proof = CheckReport(subject: "practice")
 
   /// - Parameter only: the questions or tasks that are proved; all, and the interview, where none is named.
   /// - Parameter shard: the part of them that is proved. The first also has everything that is proved only once.
   /// - Returns: the proof, or what is wrong with the files themselves.
   package static func proof(
-    _ files: LessonFiles, seeds: some Sequence<UInt64>, only: [String] = [], shard: Shard = .whole
+    _ files: LessonFiles, seeds: some Sequence<UInt64>, only: [String] = [], shard: Shard = .whole,
+    options: ProofOptions = ProofOptions()
   ) -> CheckReport {
     var files = files.collectingProblems
     files.worldCache = WorldCache()
     do throws(LessonProblem) {
       var work = try PracticeProof(
         practice: Practice(files), course: Course(files.collectingProblems),
-        claims: Claims(files))
+        claims: Claims(files), options: options)
       work.proof.isBroken = files.log?.problems.isEmpty == false
       if shard.index == 0 {
-        work.proof.count("questions", work.practice.questions.count)
-        work.proof.count("tasks", work.practice.tasks.count)
-        work.checkLinks(files, only: only)
+        work.proof.count("questions", work.questions(only).count)
+        work.proof.count("tasks", work.tasks(only).count)
+        if !options.isQuick { work.checkLinks(files, only: only) }
         if only.isEmpty { work.checkQuestionFiles() }
       }
       for seed in seeds { work.prove(seed: seed, only, shard) }
@@ -40,7 +45,8 @@ package struct PracticeProof: Sendable {
     }
   }
 
-  private init(practice: Practice, course: Course, claims: Claims) {
+  private init(practice: Practice, course: Course, claims: Claims, options: ProofOptions) {
+    self.options = options
     self.practice = practice
     self.course = course
     self.claims = claims
@@ -49,7 +55,8 @@ package struct PracticeProof: Sendable {
   mutating func fail(
     as severity: Finding.Severity = .error, _ file: String, _ line: Int?, _ message: String
   ) {
-    proof.add(Finding(file, line, message), severity, isStrict: practice.files.isStrict)
+    let isStrict: Bool = severity == .advice ? practice.files.isBuiltIn : practice.files.isStrict
+    proof.add(Finding(file, line, message), severity, isStrict: isStrict)
   }
 
   mutating func fail(
@@ -59,6 +66,26 @@ package struct PracticeProof: Sendable {
   }
 
   mutating func count(_ name: String, _ number: Int = 1) { proof.count(name, number) }
+
+  mutating func list(answer: String, of template: Template, seed: UInt64) {
+    guard options.listsAnswers else { return }
+    let label: String = Text("seed", "种子")[options.language]
+    proof.answers.append(
+      Finding(template.location, template.line, "\(template.id) (\(label) \(seed)): \(answer)"))
+  }
+
+  // MARK: Samples
+
+  private func questions(_ only: [String]) -> [Template] {
+    only.isEmpty ? options.sample(24, of: practice.questions) : practice.questions
+  }
+
+  /// The tasks to prove. In a sample, a fault stands for its task.
+  private func tasks(_ only: [String]) -> [Template] {
+    guard options.isQuick, only.isEmpty else { return practice.tasks }
+    return options.sample(10, of: practice.tasks.filter(\.faults.isEmpty))
+      + options.sample(6, of: practice.tasks.flatMap(\.faults))
+  }
 
   // MARK: Where they belong
 
@@ -75,37 +102,46 @@ package struct PracticeProof: Sendable {
 
   // MARK: One seed
 
-  private mutating func prove(seed: UInt64, _ only: [String], _ shard: Shard) {
-    func read<Item>(_ template: Template, _ item: (Template, UInt64) throws(LessonProblem) -> Item)
-      -> Item?
-    {
-      let found: Item? = try? template.entry.recovering { () throws(LessonProblem) in
-        try item(template, seed)
-      }
-      return template.isDamaged ? nil : found
+  /// Decodes the item to prove next; nil if it has problems.
+  private mutating func read<Item>(
+    _ template: Template, _ seed: UInt64, _ item: (Template, UInt64) throws(LessonProblem) -> Item
+  ) -> Item? {
+    let found: (Item, Expectations)? = try? template.entry.recovering {
+      () throws(LessonProblem) -> (Item, Expectations) in
+      let filled = try template.filled(seed: seed)
+      return (try item(template, seed), try Expectations(filled.entry, filled.fault))
     }
+    guard let (result, declared) = found, !template.isDamaged else { return nil }
+    expectations = declared
+    return result
+  }
+
+  private mutating func prove(seed: UInt64, _ only: [String], _ shard: Shard) {
     func isWanted(_ template: Template) -> Bool { only.isEmpty || only.contains(template.id) }
-    for template in shard.items(of: practice.questions, inRunsOf: 8) where isWanted(template) {
-      if let question = read(template, QuizQuestion.init(_:seed:)) {
+    for template in shard.items(of: questions(only), inRunsOf: 8) where isWanted(template) {
+      if let question = read(template, seed, QuizQuestion.init(_:seed:)) {
         prove(question, template, seed)
       }
     }
-    for owner in shard.items(of: practice.tasks, inRunsOf: 2) {
+    for owner in shard.items(of: tasks(only), inRunsOf: 2) {
       var specs: [TaskSpec] = []
-      for template in owner.faults.isEmpty ? [owner] : owner.faults
+      for template in owner.faults.isEmpty || owner.variant.fault != nil ? [owner] : owner.faults
       where isWanted(owner) || isWanted(template) {
-        guard let task = read(template, ExamTask.init(_:seed:)) else { continue }
+        guard let task = read(template, seed, ExamTask.init(_:seed:)) else { continue }
         check([task.ask, task.explanation] + task.assignment.marks.map(\.words), template)
-        for problem in task.world.setUpProblems(seed: seed) { fail(template, problem) }
+        checkSetup(
+          of: task.world, seed: seed, template.id, template.variant.fault ?? template.entry)
         specs.append(task.assignment)
         let console: Console = task.beginning(seed: seed, .english)
-        prove(task.assignment, template, console)
+        audit(template) { $0.check([task.ask], in: console) }
+        prove(task.assignment, template, console, explanation: task.explanation)
         if let fault = task.fault { prove(fault, of: task, template, console) }
       }
-      guard isWanted(owner), !specs.isEmpty else { continue }
+      guard isWanted(owner), !specs.isEmpty, !options.isQuick else { continue }
       checkVariety(of: specs, owner)
       // A task with a solution of its own has more to repair than its fault.
-      guard owner.entry["solution"] == nil, let task = read(owner.healthy, ExamTask.init(_:seed:))
+      guard owner.entry["solution"] == nil,
+        let task = read(owner.healthy, seed, ExamTask.init(_:seed:))
       else { continue }
       proveHealthy(task, owner, seed: seed)
     }
@@ -126,7 +162,9 @@ package struct PracticeProof: Sendable {
   ///
   /// - Returns: true if the first solution earns every mark.
   @discardableResult
-  mutating func prove(_ task: TaskSpec, _ template: Template, _ console: Console) -> Bool {
+  mutating func prove(
+    _ task: TaskSpec, _ template: Template, _ console: Console, explanation: Prose
+  ) -> Bool {
     // Exams are judged after a minute, questions as soon as the state is there.
     let isAtRest = !template.topic.isEmpty
     var console = console
@@ -145,13 +183,23 @@ package struct PracticeProof: Sendable {
       }
     }
     var isSolved: Bool = true
-    for (number, road) in ([task.solution] + task.others).enumerated() {
+    for (number, road) in ([task.solution] + (options.isQuick ? [] : task.others)).enumerated() {
       var copy = console
-      let errors: [String] = copy.failures(of: road)
+      var errors: [String] = []
+      let typed: [CommandLog.Line] = CommandLog.record { errors = copy.failures(of: road) }
       count("solutions")
       let scene: Check.Scene = task.scene(of: copy, atRest: isAtRest)
-      let earned: [Bool] = task.judged(in: scene)
-      guard earned.contains(false) else { continue }
+      var earned: [Bool] = []
+      let checked: [CommandLog.Line] = CommandLog.record { earned = task.judged(in: scene) }
+      guard earned.contains(false) else {
+        audit(template) { audit in
+          audit.check(road, in: typed, isShown: number == 0 && !isAtRest)
+          guard number == 0 else { return }
+          audit.check(task.marks.flatMap(\.checks), in: checked)
+          audit.check([explanation], in: copy)
+        }
+        continue
+      }
       if number == 0 { isSolved = false }
       let name: String = number == 0 ? "the solution" : "solution \(number) in others"
       for error in errors { fail(template, "in \(name), \(error)") }
@@ -159,7 +207,7 @@ package struct PracticeProof: Sendable {
         explain(mark, at: place, template, scene, "\(name) fails \"\(mark.words.text)\"")
       }
     }
-    for attempt in task.attempts {
+    for attempt in task.attempts where !options.isQuick {
       var copy = console
       copy.type(attempt.lines)
       count("wrong attempts")

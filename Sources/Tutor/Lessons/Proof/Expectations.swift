@@ -1,0 +1,23 @@
+import Console
+import Resources
+
+/// What a step, question or task declares as intended, so that `check` does not report it.
+struct Expectations: Sendable {
+  /// Command lines, with `*` as a wildcard.
+  private var failures: [String] = []
+  private(set) var countsHeader: Bool = false
+
+  init() {}
+
+  /// - Parameter entries: an item, and the fault that adds to it.
+  init(_ entries: Entry?...) throws(LessonProblem) {
+    for case let entry? in entries {
+      failures += try entry["fails"]?.lines() ?? []
+      if try entry["countsHeader"]?.flag() == true { countsHeader = true }
+    }
+  }
+
+  func allowsFailure(of line: String) -> Bool {
+    failures.contains { line.squeezed == $0.squeezed || line.squeezed.isLike($0.squeezed) }
+  }
+}

@@ -22,7 +22,7 @@ PYTEST = $(SIGNALS) $(VENV)/pytest
 # FULL=1 includes the tests that are marked `full`. ONLY selects tests by name.
 PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=10 $(if $(FULL),,-m 'not full')
 
-.PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-full test-build test-compile test-tools test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety questions lint oracle differential bench fuzz integrity safety profile needs-test needs-browser clean
+.PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-full test-build test-compile test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety questions lint oracle differential bench fuzz integrity safety profile needs-test needs-browser clean
 
 run:
 	@$(FIND_PROGRAM) && exec "$$KUBESTEP"
@@ -77,10 +77,10 @@ lint:
 	@scripts/lint
 
 test:
-	@scripts/suites test-build lint test-swift test-cli test-browser
+	@scripts/suites test-build test-debug lint test-swift test-cli test-browser test-course
 
 test-full:
-	@CONFIGURATION=optimized FULL=1 scripts/suites test-build lint test-swift test-hashing test-cli test-browser test-course test-safety
+	@CONFIGURATION=optimized FULL=1 scripts/suites test-build test-debug lint test-swift test-hashing test-cli test-browser test-course test-safety
 
 # The compiler often leaves a core idle, which installs the tools meanwhile.
 test-build:
@@ -92,6 +92,9 @@ test-compile:
 test-tools: needs-test
 	@$(MAKE) --no-print-directory needs-browser
 	@echo "$(if $(FULL),$(HUB))" >/dev/null
+
+test-debug:
+	@scripts/debug-build $(if $(FULL),all)
 
 test-swift: needs-test
 	@bin=$$(scripts/build $(CONFIGURATION) --build-tests) && $(SWIFT_TESTS) $(if $(ONLY),--filter '$(ONLY)')
@@ -119,7 +122,7 @@ test-web: build needs-browser
 	KUBESTEP=$(abspath $(BINARY)) $$(scripts/venv $(PACKAGES) marionette_driver==3.8.0)/pytest Tests/Tutor/BrowserTests -k playthrough
 
 test-course:
-	@$(FIND_PROGRAM) && "$$KUBESTEP" check && "$$KUBESTEP" fuzz --seconds 4
+	@$(FIND_PROGRAM) && "$$KUBESTEP" check $(if $(FULL),&& "$$KUBESTEP" fuzz --seconds 4,--quick)
 
 test-safety:
 	@BRIEF=1 $(MAKE) --no-print-directory safety
@@ -156,4 +159,4 @@ safety: build
 
 clean:
 	@swift package clean
-	@rm -rf .build/everyday .build/inputs
+	@rm -rf .build/everyday .build/plain .build/inputs

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 import test_tutor
 from playwright.sync_api import expect
 from test_player import convert, record
@@ -81,7 +80,6 @@ def test_a_task(page, url):
     assert states(page)[:4] == ["done", "skipped", "current", "ahead"]
 
 
-@pytest.mark.full
 def test_answers_are_marked_on_their_own_options(page, url):
     visit(page, url, "lesson/architecture")
     for line in ["next", "skip", "next"]:
@@ -116,7 +114,6 @@ def test_a_transcript_reveals_nothing_before_the_last_try(page, kubestep, tmp_pa
     assert marks(page)[-1] == "a Your answer, incorrect"
 
 
-@pytest.mark.full
 def test_a_quiz_charges_what_its_hint_button_says(page, url):
     visit(page, url, "quiz")
     expect(page.locator(".tutor-steps > button")).to_have_text(re.compile(r"^Question 1 of \d+$"))

@@ -2,7 +2,6 @@
 
 from itertools import pairwise
 
-import pytest
 from playwright.sync_api import expect
 from test_tutor import enter, url, visit  # noqa: F401
 
@@ -27,7 +26,6 @@ def test_a_first_visit_plays_the_replay_above_the_practice(page, url):  # noqa: 
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
 
 
-@pytest.mark.full
 def test_the_replay_waits_under_reduced_motion(page, url):  # noqa: F811
     page.emulate_media(reduced_motion="reduce")
     page.clock.install()
@@ -40,7 +38,6 @@ def test_the_replay_waits_under_reduced_motion(page, url):  # noqa: F811
     expect(page.locator(CURRENT)).not_to_have_text("Healthy")
 
 
-@pytest.mark.full
 def test_a_later_visit_starts_with_continue_and_loads_the_replay_on_request(page, url):  # noqa: F811
     visit(page, url, "lesson/selectors")
     enter(page, "kubectl get pods")
@@ -53,7 +50,6 @@ def test_a_later_visit_starts_with_continue_and_loads_the_replay_on_request(page
     expect(page.locator(CURRENT)).to_be_visible()
 
 
-@pytest.mark.full
 def test_a_failed_exam_leads_to_its_task_and_the_track_can_be_changed(page, url):  # noqa: F811
     page.goto(url)
     exam = page.locator('[data-session="exam"]')

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 import test_tutor
 from playwright.sync_api import expect
 from test_tutor import editor_text, enter, expect_inputs, last_turn, press, settle, visit
@@ -69,7 +68,6 @@ def test_a_pasted_manifest_and_vim_keys(page, url):
     expect(last_turn(page)).to_contain_text("kind: Pod")
 
 
-@pytest.mark.full
 def test_kubectl_edit_continues_after_other_commands(page, url):
     visit(page, url, "sandbox")
     enter(page, "kubectl create deployment web --image=nginx")
@@ -84,7 +82,6 @@ def test_kubectl_edit_continues_after_other_commands(page, url):
     expect(last_turn(page)).to_contain_text("2/2")
 
 
-@pytest.mark.full
 def test_no_text_is_lost(page, url):
     visit(page, url, "sandbox")
     enter(page, "touch missing; vi missing/a.txt")
@@ -109,7 +106,6 @@ def test_no_text_is_lost(page, url):
     expect(last_turn(page)).to_contain_text("first")
 
 
-@pytest.mark.full
 def test_an_input_method_and_leaving_by_keyboard(page, url):
     visit(page, url, "sandbox")
     enter(page, "vi a.yaml")
@@ -125,7 +121,6 @@ def test_an_input_method_and_leaving_by_keyboard(page, url):
     expect(page.get_by_label("Vim keys")).to_be_focused()
 
 
-@pytest.mark.full
 def test_a_pasted_manifest_solves_a_task(page, url):
     visit(page, url, "lesson/manifests")
     for line in ["", "kubectl explain deployment.spec | grep required", "selector and template", ""]:

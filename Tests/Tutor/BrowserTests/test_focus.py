@@ -166,7 +166,6 @@ def test_the_cluster_scene_folds_what_the_frame_is_not_about(page):
     expect(find(page, "Pod db")).to_be_attached()
 
 
-@pytest.mark.full
 def test_the_tutor_has_one_clock_one_picture_and_one_tab_stop(page, url):  # noqa: F811
     visit(page, url, "sandbox")
     for line in ["kubectl create deployment web --image=nginx --replicas=2", "picture"]:
@@ -195,7 +194,6 @@ def test_the_tutor_has_one_clock_one_picture_and_one_tab_stop(page, url):  # noq
     assert copy.bounding_box()["height"] > 30
 
 
-@pytest.mark.full
 def test_only_a_quiz_question_with_a_world_has_a_picture(page, kubestep, tmp_path):
     words = ["quiz", "published-port", "etcd-shrink-file", "--seed", "1"]
     page.goto(convert(kubestep, record(kubestep, tmp_path, words, ["skip"])))

@@ -78,7 +78,6 @@ def test_the_task_stays_in_view_and_enter_shows_unread_text(page, url):
     expect(task).to_be_hidden()
 
 
-@pytest.mark.full
 def test_an_exam_has_its_task_beside_the_text(page, url):
     visit(page, url, "exam")
     press(page, "Next task")
@@ -90,7 +89,6 @@ def test_an_exam_has_its_task_beside_the_text(page, url):
     assert scrolls_sideways(page) == []
 
 
-@pytest.mark.full
 def test_the_divider(page, url):
     visit(page, url, "sandbox")
     divider = page.get_by_role("separator")
@@ -112,8 +110,10 @@ def test_the_divider(page, url):
     assert share() == 50
 
 
-@pytest.mark.full
-@pytest.mark.parametrize(("width", "height"), [(390, 844), (390, 500), (683, 384)])
+@pytest.mark.parametrize(
+    ("width", "height"),
+    [(390, 844), *(pytest.param(*size, marks=pytest.mark.full) for size in [(390, 500), (683, 384)])],
+)
 def test_a_small_screen_switches_between_text_and_picture(page, url, width, height):
     page.set_viewport_size({"width": width, "height": height})
     visit(page, url, "lesson/services")
@@ -137,7 +137,6 @@ def test_a_small_screen_switches_between_text_and_picture(page, url, width, heig
     expect(page.get_by_role("dialog")).to_be_visible()
 
 
-@pytest.mark.full
 def test_the_skip_link(page, url):
     visit(page, url, "sandbox")
     page.locator(".tutor-back").press("Shift+Tab")
@@ -146,7 +145,6 @@ def test_the_skip_link(page, url):
     expect(page.locator("#prompt")).to_be_focused()
 
 
-@pytest.mark.full
 def test_a_transcript_page_wraps_output(page, kubestep, tmp_path):
     cast, html = tmp_path / "a.cast", tmp_path / "a.html"
     lines = b"kubectl run web --image=nginx; kubectl get pods -o wide\n"
@@ -158,7 +156,6 @@ def test_a_transcript_page_wraps_output(page, kubestep, tmp_path):
     assert page.evaluate(OVERFLOW, ".terminal") == []
 
 
-@pytest.mark.full
 def test_a_phone_has_a_button_in_place_of_a_pictures_text(page, url):
     visit(page, url, "sandbox")
     for line in ["kubectl create deployment web --image=nginx", "rewind", "rewind"]:

@@ -1,6 +1,5 @@
 """Where the log scrolls after an input."""
 
-import pytest
 import test_tutor
 from playwright.sync_api import expect
 from sample_inputs import sample_inputs
@@ -9,7 +8,6 @@ from test_tutor import enter, last_turn, visit
 url = test_tutor.url
 
 
-@pytest.mark.full
 def test_the_text_after_a_picture_is_in_view(page, url):
     visit(page, url, "lesson/docker-and-kubernetes")
     inputs = sample_inputs("docker-and-kubernetes")
@@ -20,7 +18,6 @@ def test_the_text_after_a_picture_is_in_view(page, url):
     expect(last_turn(page).locator(".prose-text").first).to_be_in_viewport()
 
 
-@pytest.mark.full
 def test_the_task_stays_in_view_when_an_editor_replaces_the_picture(page, url):
     visit(page, url, "lesson/workloads")
     inputs = sample_inputs("workloads")

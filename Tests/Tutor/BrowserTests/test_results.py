@@ -89,7 +89,6 @@ def task_text(page):
     return page.locator(".tutor-turn:has(.prose-heading)").last.locator(".prose-heading ~ p").all_text_contents()
 
 
-@pytest.mark.full
 def test_an_exam_is_retried_with_the_same_tasks(page, serve):
     with serve() as url:
         start(page, url, "exam", topics=["cka"], count=2)
@@ -108,7 +107,6 @@ def test_an_exam_is_retried_with_the_same_tasks(page, serve):
         expect(page.get_by_role("timer")).to_have_text(re.compile(r"0:1[34]:"))
 
 
-@pytest.mark.full
 def test_key_points_are_checkboxes(page, serve):
     with serve() as url:
         start(page, url, "interview", topics=["selectors"], count=1)
@@ -125,7 +123,6 @@ def test_key_points_are_checkboxes(page, serve):
         expect(page.get_by_role("link", name="Study: Labels and selectors")).to_be_visible()
 
 
-@pytest.mark.full
 def test_a_quiz_retries_what_was_missed_and_studies_its_step(page, serve):
     with serve() as url:
         visit(page, url, "lesson/architecture")
@@ -149,7 +146,6 @@ def test_a_quiz_retries_what_was_missed_and_studies_its_step(page, serve):
         expect(page.locator(".tutor-prompt label")).to_contain_text("1/1")
 
 
-@pytest.mark.full
 def test_retries_respect_an_assignment(page, serve, tmp_path):
     folder = tmp_path / "work"
     folder.mkdir()
@@ -179,7 +175,6 @@ def test_retries_respect_an_assignment(page, serve, tmp_path):
         expect(page.locator(".scorecard h2")).to_contain_text("Not passed")
 
 
-@pytest.mark.full
 def test_a_transcript_page_has_the_card_without_buttons(page, kubestep, tmp_path):
     cast, html = tmp_path / "a.cast", tmp_path / "a.html"
     command = [kubestep, "exam", "--tasks", "2", "--record", cast]
@@ -191,7 +186,6 @@ def test_a_transcript_page_has_the_card_without_buttons(page, kubestep, tmp_path
     expect(page.locator(".scorecard-actions > *, .scorecard-study > *")).to_have_count(0)
 
 
-@pytest.mark.full
 def test_every_recipe_works(page, serve):
     with serve() as url:
         visit(page, url, "sandbox")

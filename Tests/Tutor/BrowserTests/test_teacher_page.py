@@ -33,7 +33,6 @@ def url(kubestep, tmp_path, file, page):
         page.close()
 
 
-@pytest.mark.full
 def test_the_form_keeps_a_draft_and_another_teachers_change(page, url, file):
     page.goto(url + "?assignment=homework&edit")
     page.get_by_label("Title").fill(MARKUP)
@@ -60,7 +59,6 @@ def test_the_form_keeps_a_draft_and_another_teachers_change(page, url, file):
     expect(page.locator("#broken")).to_contain_text(re.compile("homework.yaml.*minute"))
 
 
-@pytest.mark.full
 def test_lowering_an_exams_minutes_needs_a_confirmation(page, url, file):
     exam = "format: 1\nid: homework\nexam: {topics: [cka], tasks: 2, minutes: 30}\n"
     file.write_text(exam)
@@ -131,7 +129,6 @@ def test_updates_keep_the_focus_the_scroll_position_and_a_dialog(page, url, file
     expect(names).to_have_count(11)
 
 
-@pytest.mark.full
 def test_held_grades_are_decided_and_undone(kubestep, page, url, file, tmp_path):
     file.write_text(LESSON + "due: 2001-03-01 18:00 +00:00\n")
     for name in ("s01", "s02"):
@@ -161,7 +158,6 @@ def test_held_grades_are_decided_and_undone(kubestep, page, url, file, tmp_path)
     assert download(page, "Apply the decisions and download") == {"s02": "47.00"}
 
 
-@pytest.mark.full
 def test_the_teacher_chooses_a_canvas_column(kubestep, tmp_path, page, url, file):
     file.write_text(LESSON + "decisions: [{learner: s01, percent: 70}]\n")
     with server(kubestep, tmp_path / "data/s01", "s01", "--assignments", file.parent) as home:

@@ -310,7 +310,6 @@ def test_a_transcript_page_has_typeset_prose(page, kubestep, tmp_path):
     expect(page.locator(".terminal")).not_to_contain_text("*")
 
 
-@pytest.mark.full
 def test_the_latest_step_is_in_view_after_a_reload(page, url):
     visit(page, url, "lesson/architecture")
     heading = page.locator(".prose-heading").last

@@ -8,6 +8,7 @@ import subprocess
 from pathlib import Path
 
 import pexpect
+import pytest
 import yaml
 from cast import Cast
 
@@ -20,6 +21,12 @@ def run(*words, lines=()):
     text = "".join(line + "\n" for line in lines)
     command = [KUBESTEP, *map(str, words)]
     return subprocess.run(command, input=text, capture_output=True, text=True, timeout=300, check=False)
+
+
+def repeats(first, *others):
+    """Parameters for a test of one behavior: only `make test-full` runs it with the others."""
+    rows = [row if isinstance(row, tuple) else (row,) for row in others]
+    return [first, *(pytest.param(*row, marks=pytest.mark.full) for row in rows)]
 
 
 def grade(*words):

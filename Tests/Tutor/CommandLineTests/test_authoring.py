@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pexpect
 import pytest
-from support import KUBESTEP, ROOT, author, grade, read, run, terminal, verdict, write
+from support import KUBESTEP, ROOT, author, grade, read, repeats, run, terminal, verdict, write
 
 MANUAL = (ROOT / "docs/authoring.md").read_text()
 SOLUTION = ["", "2", "", "kubectl scale deployment web --replicas=3", "", ""]
@@ -58,8 +58,7 @@ def test_grading_needs_the_folder(name, monkeypatch):
         assert verdict(grade("a.cast")[0]) == FULL
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("archived", ["all", "all/one"])
+@pytest.mark.parametrize("archived", repeats("all", "all/one"))
 def test_the_archive_moves_with_the_lesson(archived):
     succeed("new", "lesson", "all/one", "--lang", "zh-Hans")
     succeed("learn", "all/one", "--record", "a.cast", lines=SOLUTION)
@@ -94,7 +93,6 @@ def test_progress_is_apart_from_the_built_in_course():
         child.expect(pexpect.EOF)
 
 
-@pytest.mark.full
 def test_the_manuals_questions_need_no_other_file():
     succeed("new", "lesson", "scaling")
     write("scaling/questions.yaml", re.search(r"```yaml\n(format: 1\n.*?)```", MANUAL, re.DOTALL)[1])

@@ -1,7 +1,7 @@
 """Sandbox sessions whose expected results come from the real system's documentation or source.
 
 Each file in Cases/ is a list of cases with `id`, `source`, `steps` and optionally `world`, `kubernetes` and `files`.
-A slow one has `full: true`, which leaves it to `make test-full`.
+A slow one has `full: true`, which leaves it to `make test-full`. Every file keeps a case without it.
 A step is a line, or a mapping with `run` and any of these keys:
 
 - `out` and `err`: patterns that stdout and stderr must match.
@@ -9,7 +9,7 @@ A step is a line, or a mapping with `run` and any of these keys:
 - `exit`: the exit code (default: 0).
 - `notes`: one pattern for each note (default: no notes). Notices about disk reads do not count.
 
-In the full suite, each answer of `why` must fit a terminal, and each command that it suggests must print its excerpt.
+Each answer of `why` must fit a terminal, and each command that it suggests must print its excerpt.
 """
 
 import json
@@ -107,8 +107,13 @@ def lines_of(case):
     return [step["run"] if isinstance(step, dict) else step for step in case["steps"]]
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("case", [c for c in CASES if any(line.startswith("why") for line in lines_of(c.values[0]))])
+WHY_CASES = [case for case in CASES if any(line.startswith("why") for line in lines_of(case.values[0]))]
+WHY_SAMPLE = [case for case in WHY_CASES if not case.marks][::10]
+
+
+@pytest.mark.parametrize(
+    "case", [c if c in WHY_SAMPLE else pytest.param(*c.values, id=c.id, marks=pytest.mark.full) for c in WHY_CASES]
+)
 def test_answers_of_why(case):
     save_files(case)
     check_answers(case, play(case, lines_of(case)))

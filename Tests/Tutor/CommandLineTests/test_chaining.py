@@ -70,7 +70,6 @@ def state_after(lines):
     return [row["out"] for row in rows[-len(STATE) :]]
 
 
-@pytest.mark.full
 @pytest.mark.parametrize("seed", [1, 2, *(pytest.param(seed, marks=pytest.mark.full) for seed in range(3, 41))])
 def test_lines_chains_and_scripts_agree(seed):
     lines = commands(seed)

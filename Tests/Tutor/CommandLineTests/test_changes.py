@@ -4,7 +4,7 @@ import json
 import re
 
 import pytest
-from support import ROOT, grade, read, run, verdict, write
+from support import ROOT, grade, read, repeats, run, verdict, write
 
 WEB = "kubectl create deployment web --image=nginx:1.27 --replicas=3"
 OUTAGE = [WEB, "kubectl expose deployment web --port=80", "unplug node-2", "sleep 600"]
@@ -52,8 +52,7 @@ def test_a_node_failure():
     assert len(found) < 20 and not [sentence for sentence in found if "Lease" in sentence]
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("world", ["default", "kubeadm", "ha", "gke", "netlab-vxlan"])
+@pytest.mark.parametrize("world", repeats("default", "kubeadm", "ha", "gke", "netlab-vxlan"))
 def test_heartbeats_are_not_changes(world):
     *_, listed, moved, before, after = sandbox(
         "sleep 60", "sleep 400", "changes", "forward", "where", "where", options=["--world", world]
@@ -143,7 +142,9 @@ def test_the_past_is_the_world_as_it_was():
 @pytest.mark.parametrize("language", ["en", "zh-Hans"])
 def test_every_stop_has_a_sentence_and_a_small_picture(language):
     lines = ["kubectl create deployment web --image=nginx:1.27 --replicas=30", *OUTAGE[1:], "rewind 999"]
-    for stop in sandbox(*lines, *["forward"] * 25, options=["--lang", language])[len(lines) :]:
+    stops = sandbox(*lines, *["forward"] * 25, options=["--lang", language])[len(lines) :]
+    assert len(stops) == 25
+    for stop in stops:
         [sentence] = sentences(stop)
         assert bool(re.search("[\u4e00-\u9fff]", sentence)) == (language == "zh-Hans")
         assert "  » " in stop["out"] and stop["out"].count("\n") <= 10
@@ -229,7 +230,6 @@ def write_walk(walk=WALK, text=TEXT):
     write("walk/en.md", text)
 
 
-@pytest.mark.full
 def test_a_walk_waits_for_inspections_and_predictions():
     write_walk()
     assert run("check", "walk").returncode == 0

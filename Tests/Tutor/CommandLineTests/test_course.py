@@ -9,12 +9,9 @@ import yaml
 from support import MINE, ROOT, SOLUTION, author, copy_course, edit_yaml, grade, learn, run, terminal, verdict, write
 
 LESSONS = [lesson["id"] for lesson in yaml.safe_load((ROOT / "lessons/course.yaml").read_text())["lessons"]]
-EVERYDAY_SAMPLES = ["selectors", "flannel", "manifests"]
 
 
-@pytest.mark.parametrize(
-    "lesson", [pytest.param(name, marks=[] if name in EVERYDAY_SAMPLES else pytest.mark.full) for name in LESSONS]
-)
+@pytest.mark.parametrize("lesson", LESSONS)
 def test_every_lesson_has_a_passing_sample(lesson):
     [row] = grade("--detail", ROOT / f"transcripts/{lesson}.en.cast")
     assert (row["lesson"], row["status"], row["passed"]) == (lesson, "verified", True)
@@ -69,10 +66,9 @@ def test_help_explains_course_commands_in_the_sandbox(name):
 def selectors_with(block):
     page = copy_course() / "05-selectors/en.md"
     page.write_text(page.read_text().replace("\n## not-equal", f"\n{block}\n## not-equal", 1))
-    return run("check", "--strict", "--lessons", "lessons", "selectors")
+    return run("check", "--quick", "--strict", "--lessons", "lessons", "selectors")
 
 
-@pytest.mark.full
 def test_check_measures_screens():
     result = selectors_with("```\n" + "text\n" * 20 + "```\n")
     assert result.returncode == 1

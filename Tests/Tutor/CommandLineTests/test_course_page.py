@@ -4,7 +4,6 @@ import json
 import shutil
 from pathlib import Path
 
-import pytest
 import yaml
 from support import MINE, ROOT, author, edit_yaml, grade, learn, run
 from web_client import Web
@@ -66,7 +65,6 @@ def test_a_lessons_ending_and_the_course_page_name_the_same_next_lesson():
         assert not any(row["needs"] for row in web.post("course")["lessons"])
 
 
-@pytest.mark.full
 def test_the_last_exams_score_stays_during_the_next_exam():
     with Web() as web:
 

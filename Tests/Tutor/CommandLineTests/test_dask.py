@@ -77,7 +77,6 @@ def test_sends_the_lesson_folder_and_the_time_zone(scheduler: str, monkeypatch: 
     assert (row["passed"], [remark["code"] for remark in row["remarks"]]) == (True, ["fast", "late"])
 
 
-@pytest.mark.full
 def test_fails_when_the_grader_returns_no_rows(scheduler: str, tmp_path: Path) -> None:
     assignment = tmp_path / "assignment.yaml"
     assignment.write_text("not an assignment\n")

@@ -1,7 +1,6 @@
 """The problems that the page's editor marks, and manifests and `$` at the prompt."""
 
 import pexpect
-import pytest
 from support import run, terminal
 from web_client import Web
 
@@ -97,7 +96,6 @@ def test_mistakes_are_marked_on_their_lines():
         assert web.post("state", session="sandbox")["position"] == position
 
 
-@pytest.mark.full
 def test_live_objects_have_no_problems():
     with Web() as web:
         web.type("sandbox", "kubectl create deploy a --image=nginx; kubectl create job b --image=busybox -- true")

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from support import run
+from support import repeats, run
 
 ENCODINGS = {
     "crlf": lambda text: text.replace("\n", "\r\n").encode(),
@@ -17,8 +17,7 @@ GIFT = "::one:: 一加一? {=2 ~3}\n\n::two:: Pods have addresses. {T}\n"
 ASSIGNMENT = "format: 1\nid: week-1\nlesson: ./demo\n"
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("encoding", ENCODINGS)
+@pytest.mark.parametrize("encoding", repeats(*ENCODINGS))
 @pytest.mark.parametrize(
     ("words", "expected"),
     [

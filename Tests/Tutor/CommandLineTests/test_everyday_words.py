@@ -47,7 +47,6 @@ def test_a_word_is_an_answer_only_where_it_can_be(answer, lines):
     assert "Correct." in output and "Not quite." not in output
 
 
-@pytest.mark.full
 def test_practice_loses_nothing_to_everyday_words():
     quiz = run("quiz", "--seed", "1", "--count", "1", lines=["continue", "got it", "go back", "progress"]).stdout
     assert "0 of 1 answered" in quiz

@@ -4,11 +4,10 @@ import json
 
 import pytest
 import yaml
-from support import ROOT, read, run
+from support import ROOT, read, repeats, run
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("exam", ["cka", "ckad"])
+@pytest.mark.parametrize("exam", repeats("cka", "ckad"))
 def test_most_of_a_draw_is_exam_sized(exam):
     files = [*ROOT.glob("lessons/exam/*.yaml"), *ROOT.glob("lessons/*/tasks.yaml")]
     full = {task["id"] for file in files for task in yaml.safe_load(file.read_text())["tasks"] if task.get("full")}

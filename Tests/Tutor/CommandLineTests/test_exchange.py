@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
-from support import grade, run
+from support import grade, repeats, run
 
 BANK = """\
 $CATEGORY: $course$/top/Commands
@@ -41,12 +41,11 @@ def unescaped(text):
     return text.replace("\\", "").replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("language", ["en", "zh-Hans"])
-def test_the_whole_bank_imports_again_with_the_same_answers(language):
-    originals = {question["id"]: question for question in questions("--lang", language)}
+@pytest.mark.parametrize(("language", "topics"), repeats(("en", ["selectors"]), ("en", []), ("zh-Hans", [])))
+def test_the_bank_imports_again_with_the_same_answers(language, topics):
+    originals = {question["id"]: question for question in questions(*topics, "--lang", language)}
     exportable = [name for name, question in originals.items() if question["form"] not in ("task", "list")]
-    Path("bank.gift").write_text(run("quiz", "--seed", "1", "--lang", language, "--export", "gift").stdout)
+    Path("bank.gift").write_text(run("quiz", *topics, "--seed", "1", "--lang", language, "--export", "gift").stdout)
     for form in ("yaml", "aiken"):
         Path(f"bank.{form}").write_text(run("quiz", "--import", "bank.gift", "--export", form).stdout)
     assert run("quiz", "--import", "bank.yaml", "--export", "gift").stdout == Path("bank.gift").read_text()

@@ -1,12 +1,11 @@
 """The fault library: its proof, its exams, and faults in an author's own tasks."""
 
 import json
-import random
 import re
 
 import pytest
 import yaml
-from support import ROOT, edit_yaml, grade, read, run, verdict, write
+from support import ROOT, edit_yaml, grade, read, repeats, run, verdict, write
 
 TASKS = [
     task
@@ -15,12 +14,6 @@ TASKS = [
     if "faults" in task
 ]
 LIBRARY = [task for task in TASKS if "solution" not in task]
-# The built-in worlds have a whole control plane, which is slow to start.
-SAMPLE = [
-    random.Random(task["id"]).choice(task["faults"])["id"]
-    for task in random.Random(1).sample(LIBRARY, 4)
-    if isinstance(task["world"], dict)
-]
 
 
 def prove(*words):
@@ -33,10 +26,8 @@ def causes(report):
     return re.findall(r"Cause \(([\w-]+)\)", report)
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("fault", SAMPLE)
-def test_why_names_a_sample_of_the_faults(fault):
-    assert "1 faults" in prove(fault, "--strict")
+def test_a_fault_is_proved_by_its_id():
+    assert "1 faults" in prove("target-port-omitted", "--strict", "--quick")
 
 
 @pytest.mark.full
@@ -51,8 +42,7 @@ def test_the_list_has_the_whole_library():
     assert len({fault for task in listed for fault in task["faults"]}) >= 64
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("topic", ["break-fix", "cka/troubleshooting"])
+@pytest.mark.parametrize("topic", repeats("break-fix", "cka/troubleshooting"))
 def test_the_seed_picks_the_faults(topic):
     first, second = (run("exam", "--topic", topic, "--tasks", 30, "--seed", seed).stdout for seed in (1, 2))
     assert len(causes(first)) == len(causes(second)) >= 6

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pexpect
 import pytest
-from support import MINE, SOLUTION, author, edit_yaml, grade, learn, run, start_pod, terminal, verdict, write
+from support import MINE, SOLUTION, author, edit_yaml, grade, learn, repeats, run, start_pod, terminal, verdict, write
 
 LESSON = "mine/demo/lesson.yaml"
 FIXTURES = Path(__file__).with_name("Fixtures")
@@ -61,8 +61,7 @@ def test_plain_checks_get_goals_in_words():
     assert not any(part in out for part in ["jsonpath", "grep", ".spec", "[?("])
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("text", ["`.spec.replicas` is 3", "ls | grep a", "It matches ^a.*", "Use {.items[*]}"])
+@pytest.mark.parametrize("text", repeats("`.spec.replicas` is 3", "ls | grep a", "It matches ^a.*", "Use {.items[*]}"))
 def test_strict_check_wants_readable_goals(text):
     task(checks=[{"goal": {"en": text, "zh-Hans": "目标。"}, "when": [ONE]}])
     out = run("check", "mine/demo", "--strict").stdout
@@ -82,7 +81,6 @@ def test_incomplete_goals_are_errors(item):
     assert result.returncode == 3 and "steps[1].checks[0]" in result.stderr
 
 
-@pytest.mark.full
 def test_rewording_a_goal_keeps_the_revision():
     for checks in [[ONE], [{"goal": "First.", "when": [ONE]}], [{"goal": "Second.", "when": [ONE]}]]:
         task(checks=checks)

@@ -4,7 +4,7 @@ import re
 
 import pytest
 from sample_inputs import sample_inputs
-from support import run
+from support import repeats, run
 
 LATER_TERMS = r"quorum|admission|etcd|scheduler|kube-proxy|taint|NoSchedule|NoExecute"
 
@@ -15,7 +15,6 @@ def play(lesson):
     return " ".join((result.stdout + result.stderr).split())
 
 
-@pytest.mark.full
 def test_the_first_lesson_crashes_with_code_1_and_avoids_later_terms():
     screen = play("docker-and-kubernetes")
     assert set(re.findall(r"(dockerd|kubelet)\S* reports that .{1,60}? exited with code (\d+)", screen)) == {
@@ -25,7 +24,6 @@ def test_the_first_lesson_crashes_with_code_1_and_avoids_later_terms():
     assert re.findall(rf"(?i){LATER_TERMS}|toleration|API server|selector|annotation|Completed", screen) == []
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("lesson", ["workloads", "manifests"])
+@pytest.mark.parametrize("lesson", repeats("workloads", "manifests"))
 def test_lessons_before_architecture_avoid_its_terms(lesson):
     assert re.findall(rf"(?i){LATER_TERMS}", play(lesson)) == []

@@ -86,7 +86,6 @@ def test_extra_commands_do_not_hide_a_copy_of_a_classmate():
     assert "inputs" not in rows[0]
 
 
-@pytest.mark.full
 def test_an_extra_line_does_not_hide_the_reference_solutions():
     words = ["exam", "--topic", "workloads", "--tasks", 4, "--seed", 3]
     run(*words, "--solve", "--record", "solved.cast")

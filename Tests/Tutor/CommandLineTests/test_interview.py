@@ -34,7 +34,6 @@ def test_every_question_has_follow_ups():
     assert [question["id"] for question in questions if len(question["followUps"]) not in (2, 3, 4)] == []
 
 
-@pytest.mark.full
 @pytest.mark.parametrize(
     ("lines", "verdict"),
     [

@@ -79,7 +79,6 @@ def test_unknown_topic_lists_the_topics():
     assert ", ".join(TOPICS) in " ".join(result.stderr.split())
 
 
-@pytest.mark.full
 def test_every_linux_option_with_a_note_is_described():
     found = notes([f"on node-1 sh -c '{script}'" for script in linux_scripts()])
     assert len(found) > 900

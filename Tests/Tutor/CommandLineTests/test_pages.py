@@ -16,6 +16,7 @@ from support import (
     learn,
     pod_task,
     read,
+    repeats,
     run,
     start_pod,
     terminal,
@@ -50,8 +51,7 @@ def assert_whole(page, path):
     assert not any(notice["isWarning"] for notice in page["notices"])
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("lesson", ["architecture", "flannel"])
+@pytest.mark.parametrize("lesson", repeats("architecture", "flannel"))
 def test_largest_transcripts_keep_their_details_under_2_mb(lesson):
     path = ROOT / f"transcripts/{lesson}.en.cast"
     html = convert(path)
@@ -63,7 +63,6 @@ def test_largest_transcripts_keep_their_details_under_2_mb(lesson):
     assert [mark["id"] for mark in page["marks"] if mark["kind"] == "task"] == read(path).start["steps"]
 
 
-@pytest.mark.full
 def test_load_report_comes_from_the_recording_without_a_notice():
     path = ROOT / "transcripts/load-balancers.en.cast"
     page = data(convert(path))
@@ -72,9 +71,8 @@ def test_load_report_comes_from_the_recording_without_a_notice():
     assert page["notices"] == []
 
 
-@pytest.mark.full
 @pytest.mark.parametrize(
-    ("name", "tasks"), [("0.2.0/pod-network.zh-Hans", 14), ("0.4.0/exam", 6), ("0.4.0/interview", 2)]
+    ("name", "tasks"), repeats(("0.2.0/pod-network.zh-Hans", 14), ("0.4.0/exam", 6), ("0.4.0/interview", 2))
 )
 def test_earlier_releases(name, tasks):
     path = RELEASES / (name.replace("/", "/hand-ins/") + ".cast")

@@ -2,12 +2,10 @@
 
 import json
 
-import pytest
 import yaml
 from support import ROOT, copy_course, edit_yaml, grade, run, terminal
 
 
-@pytest.mark.full
 def test_cluster_time_follows_the_clock_and_replays():
     child = terminal("exam", "--topic", "labelled-pod", "--record", "a.cast")
     ages = []
@@ -31,7 +29,6 @@ def test_k_works_after_ssh():
     assert "node/node-1" in result.stdout
 
 
-@pytest.mark.full
 def test_draws_and_lists_follow_the_curriculum():
     for exam in yaml.safe_load((ROOT / "lessons/practice.yaml").read_text())["exams"]:
         listed = json.loads(run("exam", "--list", "--json", "--topic", exam["id"]).stdout)["tasks"]

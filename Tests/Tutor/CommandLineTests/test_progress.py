@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from support import MINE, RELEASES, ROOT, SOLUTION, author, edit_yaml, grade, run, start_pod, terminal, write
+from support import MINE, RELEASES, ROOT, SOLUTION, author, edit_yaml, grade, repeats, run, start_pod, terminal, write
 from web_client import Web
 
 ANN = [*MINE, "--learner", "ann"]
@@ -162,7 +162,6 @@ def test_an_unfinished_lesson_names_its_part():
     assert advice() == [("resume", "demo")]
 
 
-@pytest.mark.full
 @pytest.mark.parametrize(
     ("lessons", "message"), [(["demo", "fourth"], "unknown or repeated lesson fourth"), (["third"], "third needs demo")]
 )
@@ -188,8 +187,7 @@ def test_an_exams_track_has_every_lesson_that_its_tasks_need():
         assert set().union(*map(needs.get, tasks)) - set(tracks[curriculum["id"]]["lessons"]) == set()
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("release", ["0.4.0", "0.5.0", "0.6.0"])
+@pytest.mark.parametrize("release", repeats("0.4.0", "0.5.0", "0.6.0"))
 def test_work_of_earlier_releases_counts(release):
     shutil.copytree(RELEASES / release / "state", "state")
     # The samples of later releases are `--solve` runs.
@@ -201,14 +199,12 @@ def test_work_of_earlier_releases_counts(release):
     assert sum(row["tried"] for row in data["domains"]) >= 3
 
 
-@pytest.mark.full
 def test_assignments_count():
     shutil.copytree(RELEASES / "0.6.0/class/data/s01", "state")
     data = progress("--learner", "s01")
     assert len(data["exams"]) == 1 and [row["state"] for row in data["lessons"]] == ["passed"]
 
 
-@pytest.mark.full
 def test_plain_kubestep_in_a_terminal_opens_the_missed_step():
     course()
     exam("cert")
@@ -220,8 +216,7 @@ def test_plain_kubestep_in_a_terminal_opens_the_missed_step():
     child.close()
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("language", ["en", "zh-Hans"])
+@pytest.mark.parametrize("language", repeats("en", "zh-Hans"))
 def test_500_transcripts_give_a_short_report_quickly(language):
     for topic in ["cka", "ckad"]:
         run("exam", "--topic", topic, "--learner", "ann")

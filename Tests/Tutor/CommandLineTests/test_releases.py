@@ -35,10 +35,11 @@ def test_fuzz_traces_its_inputs():
     assert len(run("fuzz", "--only", "readers", "--runs", 3, "--trace").stderr.splitlines()) == 3
 
 
-@pytest.mark.parametrize("version", [VERSIONS[0], VERSIONS[-2]])
+@pytest.mark.parametrize("version", VERSIONS)
 def test_grades_of_each_kind_of_work(version):
     expected = json.loads((RELEASES / version / "grades.json").read_text())
-    names = [name for name in expected if name.split(".")[0] in ("selectors", "flannel", "quiz", "exam", "interview")]
+    lessons = ["selectors", "flannel"] if version in (VERSIONS[0], VERSIONS[-2]) else []
+    names = [name for name in expected if name.split(".")[0] in (*lessons, "quiz", "exam", "interview")]
     assert names
     for name in names:
         [row] = grade(RELEASES / version / "hand-ins" / name)
@@ -103,7 +104,6 @@ def test_sandbox_resumes_with_any_source_of_lines():
     assert json.loads(run("sandbox", "--resume", "--json", "-c", "cat notes.txt").stdout)["out"] == "my notes\nmore\n"
 
 
-@pytest.mark.full
 def test_edits_to_format_1():
     path = RELEASES / "0.2.0/hand-ins/selectors.en.cast"
     cast = read(path)

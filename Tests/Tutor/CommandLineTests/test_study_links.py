@@ -28,7 +28,6 @@ def test_a_report_lists_every_domain():
     assert len(re.findall(r": 0% \(0 of \d+ points\)", report)) == 5
 
 
-@pytest.mark.full
 @pytest.mark.parametrize(
     ("link", "message"),
     [

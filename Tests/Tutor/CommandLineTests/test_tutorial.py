@@ -5,13 +5,11 @@ import re
 import subprocess
 from pathlib import Path
 
-import pytest
 from support import KUBESTEP, ROOT, write
 
 BLOCK = re.compile(r"(?ms)(?:Save this as `([^`]+)`:\n\n)?^```(\w+)\n(.*?)^```$")
 
 
-@pytest.mark.full
 def test_the_tutorial(monkeypatch):
     monkeypatch.delenv("KUBESTEP_LESSONS")
     monkeypatch.setenv("PATH", f"{Path(KUBESTEP).parent}{os.pathsep}{os.environ['PATH']}")

@@ -111,7 +111,6 @@ def test_an_assigned_quiz_survives_a_new_question_bank():
     assert verdict(grade("a.cast", "--assignment", "a.yaml", "--lessons", "lessons")[0]) == ("verified", 0, 3, False)
 
 
-@pytest.mark.full
 @pytest.mark.parametrize(
     ("edit", "extra", "points"),
     [

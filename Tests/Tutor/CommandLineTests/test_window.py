@@ -117,7 +117,6 @@ def test_unfinished_work_keeps_its_score_and_an_extension_reopens_it():
         assert card(web)["state"] == "passed"
 
 
-@pytest.mark.full
 def test_quiz_answers_and_practice_wait_for_the_release():
     Path("work").mkdir()
     with hosted() as web:
@@ -148,7 +147,6 @@ def test_quiz_answers_and_practice_wait_for_the_release():
     assert_replays()
 
 
-@pytest.mark.full
 def test_exam_ends_when_it_closes_and_keeps_its_solutions():
     exam = {"topics": ["break-fix"], "tasks": 1, "minutes": 30}
     assign(exam=exam, closes=at(600))

@@ -1,5 +1,4 @@
 - id: flags-before-verbs
-  full: true
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/, and Cobra's Command.Find
   world: kubeadm
   steps:

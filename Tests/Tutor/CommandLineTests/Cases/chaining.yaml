@@ -42,7 +42,6 @@
     - {run: kubectl delete -f held.yaml && echo next, exit: 130, err: keeps waiting, lacks: '^next$'}
 
 - id: a-stopped-watch-ends-only-its-command
-  full: true
   source: POSIX shell, sequential and AND lists
   steps:
     - {run: 'kubectl get pods -w; echo "code $?"', out: '^code 130$', err: The watch ended}

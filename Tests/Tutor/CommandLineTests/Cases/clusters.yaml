@@ -64,7 +64,6 @@
     - {run: kubectl config current-context, out: kubernetes-admin@kubernetes}
 
 - id: gke-resize
-  full: true
   source: https://cloud.google.com/kubernetes-engine/docs/how-to/resizing-a-cluster
   world: gke
   steps:
@@ -106,7 +105,6 @@
     - {run: gcloud compute instances list, notes: compute instances list, exit: 1}
 
 - id: kubeadm-init
-  full: true
   source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/
   world: kubeadm
   steps:

@@ -60,7 +60,6 @@
     - {run: "etcdctl member remove $(etcdctl member list | grep default | cut -d, -f1)", err: not enough started members, exit: 1}
 
 - id: replace-a-member
-  full: true
   source: etcd v3.5.16, server/etcdserver/server.go (mayAddMember, mayRemoveMember)
   world: ha
   steps:

@@ -1,5 +1,4 @@
 - id: lookup-and-list
-  full: true
   source: kubectl 1.34.3
   files:
     bin/kubectl-team: &echo

@@ -1,5 +1,4 @@
 - id: load-and-reload
-  full: true
   source: https://minikube.sigs.k8s.io/docs/handbook/pushing/
   world: minikube
   files:

@@ -14,7 +14,6 @@
   - {run: on node-1 dig example.com MX, exit: 1, notes: MX}
 
 - id: corefile-plugins
-  full: true
   source: coredns/coredns, the README of each plugin
   world: kubeadm
   files:

@@ -5,7 +5,6 @@
   - {run: on node-1 'echo $PWD', out: ^/root$}
   - {run: "docker run --rm -w /tmp alpine:3.20 sh -c 'echo $PWD; printenv PWD'", out: ^/tmp\n/tmp$}
 - id: proc-links
-  full: true
   source: proc(5); symlink(7), Magic links
   steps:
   - docker run -d --name box busybox:1.36 sleep 999

@@ -122,7 +122,6 @@
   - {run: kubectl get pod web, out: 1/1 +Running}
 
 - id: claim-protection
-  full: true
   source: kubernetes/pkg/controller/volume/pvcprotection/pvc_protection_controller.go, podUsesPVC
   world: kubeadm
   files:

@@ -68,7 +68,6 @@
   - {run: why daemonset/probe, out: '^Cause: .*disk=sdd, but Node node-2 has disk=ssd'}
 
 - id: jobs
-  full: true
   source: https://kubernetes.io/docs/concepts/workloads/controllers/job/
   world: minikube
   files:

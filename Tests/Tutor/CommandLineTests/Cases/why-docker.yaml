@@ -40,7 +40,6 @@
     - {run: why, out: ACCOUNT/NAME}
 
 - id: builds
-  full: true
   source: https://docs.docker.com/build/cache/invalidation/
   files:
     Dockerfile: |

@@ -1,5 +1,4 @@
 - id: names-in-the-cluster
-  full: true
   source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
   world: kubeadm
   files:

@@ -1,5 +1,4 @@
 - id: services
-  full: true
   source: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
   world: minikube
   steps:

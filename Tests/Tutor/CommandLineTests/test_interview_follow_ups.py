@@ -209,14 +209,14 @@ def test_a_round_is_short_and_comes_from_completed_lessons():
         for number in range(7)
     ]
     write(BANK, json.dumps({"format": 1, "questions": questions}))
-    screen, lessons = chosen()
+    screen, lessons = chosen("--seed", 1)
     assert "questions are from the first one" in screen
     assert lessons == ["demo"] * 5
     run("learn", "opened", *MINE, "--learner", "learner", lines=["progress"])
-    assert chosen()[1] == ["opened"] * 5
+    assert "no questions yet" in terminal("interview", *MINE).read()
     run("learn", "passed", *MINE, "--learner", "learner", lines=["", "", ""])
     screen, lessons = chosen()
-    assert "lessons that you have completed" in screen
+    assert "steps that you have done" in screen
     assert lessons == ["passed"] * 5
     assert chosen("demo")[1] == ["demo"] * 5
     assert len(chosen("--all")[1]) == 21

@@ -50,13 +50,6 @@ def test_a_competency_must_name_real_tasks():
     assert "unknown task x" in run("exam", "--list", "--lessons", lessons).stderr
 
 
-def test_a_quiz_draws_from_opened_lessons():
-    run("learn", "flannel", "--learner", "a", lines=[""])
-    child = terminal("quiz", "--learner", "a")
-    child.expect("lessons that you have opened")
-    child.expect("flannel  1/")
-
-
 def test_a_missed_question_is_shown_by_its_text_and_reviewed():
     results = run("quiz", "not-equal", "--learner", "a", lines=["skip"]).stdout.split("fully correct")[1]
     assert "env=prod" in results

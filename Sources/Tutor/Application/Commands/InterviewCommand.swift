@@ -18,8 +18,8 @@ struct InterviewCommand: ParsableCommand {
 
   @Argument(
     help: .localized(
-      "Lessons (ID or number), question IDs or topics (default: the lessons that you have completed, or all without a terminal).",
-      "课程（ID 或编号）、题目 ID 或主题（默认为已完成的课程；没有终端时为全部）。", valueName: "subject"))
+      "Lessons (ID or number), question IDs or topics (default: the steps that you have done, or all without a terminal).",
+      "课程（ID 或编号）、题目 ID 或主题（默认为学过的步骤；没有终端时为全部）。", valueName: "subject"))
   var subjects: [String] = []
   @Option(
     name: .customLong("id"),
@@ -30,9 +30,14 @@ struct InterviewCommand: ParsableCommand {
   @Flag(help: .localized("List the questions and exit.", "列出题目后退出。")) var list: Bool = false
   @Flag(
     help: .localized(
-      "Ask every matching question, including those from lessons that you have not completed.",
-      "提问所有符合条件的题目，包括尚未完成的课程。"))
+      "Ask every matching question, including those about steps that you have not done.",
+      "提问所有符合条件的题目，包括尚未学到的步骤。"))
   var all: Bool = false
+  @Flag(
+    help: .localized(
+      "Ask only about the steps that you have done, even with a subject or piped input.",
+      "只问学过的步骤，指定了主题或通过管道输入时也是如此。"))
+  var reached: Bool = false
   @Flag(
     help: .localized(
       "Ask the marked follow-ups with piped input too.", "通过管道输入时也提出计分的追问。"))
@@ -86,7 +91,7 @@ struct InterviewCommand: ParsableCommand {
     let isPaced: Bool = profile.isInputTerminal && !json && !isReading
     let sessionSeed: UInt64 = seed ?? (isPaced ? PracticeFiles.chance : 1)
     let choice = InterviewChoice(
-      subjects: subjects, ids: ids, all: all, count: count, learner: learner)
+      subjects: subjects, ids: ids, all: all, count: count, learner: learner, onlyReached: reached)
     let (questions, note) = try choice.questions(
       in: classroom, memory.memory, seed: seed, pacedBy: isPaced ? sessionSeed : nil, language)
     if isReading {
@@ -94,7 +99,13 @@ struct InterviewCommand: ParsableCommand {
       if json { return Output.write(sheet.tree.json(escapingHTML: false) + "\n") }
       return Output.write(list ? sheet.list : sheet.markdown)
     }
-    if let note { Output.write(profile.styled(CLIMessages.fitted(note[language] + "\n\n"), .dim)) }
+    if let note, questions.isEmpty {
+      let text: String = note[language] + "\n"
+      return json ? Output.message(text) : Output.write(CLIMessages.fitted(text))
+    }
+    if let note, isPaced {
+      Output.write(profile.styled(CLIMessages.fitted(note[language] + "\n\n"), .dim))
+    }
     let start: SessionStart = SessionPlanner(
       factory: factory, profile: profile, language: language, learner: learner
     ).interview(

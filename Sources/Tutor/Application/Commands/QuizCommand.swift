@@ -12,10 +12,10 @@ struct QuizCommand: ParsableCommand {
 
   @Argument(
     help: .localized(
-      "Lessons (ID or number), steps or question IDs (default: the lessons that you have opened, or all without a terminal).",
-      "课程（ID 或编号）、步骤或题目 ID（默认为已打开过的课程；没有终端时为全部）。"))
+      "Lessons (ID or number), steps or question IDs (default: the steps that you have done, or all without a terminal).",
+      "课程（ID 或编号）、步骤或题目 ID（默认为学过的步骤；没有终端时为全部）。"))
   var topics: [String] = []
-  @Flag(help: .localized("Include lessons that you have not opened.", "也从尚未打开的课程中出题。"))
+  @Flag(help: .localized("Include steps that you have not done.", "也从尚未学到的步骤中出题。"))
   var all: Bool = false
   @Flag(help: .localized("Ask only questions that are due for review.", "只出到期需要复习的题。"))
   var review: Bool = false
@@ -32,7 +32,7 @@ struct QuizCommand: ParsableCommand {
     let factory = SessionFactory(lessons: options.lessons)
     if try exchange.export(topics: topics, seed: options.seed, from: factory, language) { return }
     try options.start(
-      topics: topics, scope: review ? .due : all ? .all : .opened,
+      topics: topics, scope: review ? .due : all ? .all : .reached,
       imported: try exchange.importedQuestions(language))
   }
 }

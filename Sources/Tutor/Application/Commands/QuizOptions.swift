@@ -9,7 +9,7 @@ import Tree
 /// The options that `quiz` and `review` share, and the session that both run.
 struct QuizOptions: ParsableArguments {
   /// The questions to draw from.
-  enum Scope { case all, opened, due }
+  enum Scope { case all, reached, due }
 
   @Option(help: .localized("Number of questions.", "题目数量。")) var count: Int = 10
   @Option(
@@ -40,18 +40,20 @@ struct QuizOptions: ParsableArguments {
     let memory = MemoryFile(
       learner,
       isKept: imported == nil && (profile.isInputTerminal || learner != nil || scope == .due))
-    var (topics, note) = (topics, Text?.none)
-    if topics.isEmpty, scope == .opened, isPaced, imported == nil {
-      (topics, note) = try planner.openedLessons(of: practice)
+    var source: QuestionSource = .everything
+    if topics.isEmpty, scope == .reached, isPaced, imported == nil {
+      source = try planner.source(for: practice, isSeeded: self.seed != nil)
     }
     let chosen: [String] = try planner.questions(
-      of: practice, topics: topics, count: count, seed: seed, memory.memory, onlyDue: scope == .due)
+      of: source.questions(of: practice), topics: topics, count: count, seed: seed, memory.memory,
+      onlyDue: scope == .due)
+    let note: Text? = source.note(isEmpty: chosen.isEmpty)
     guard !chosen.isEmpty else {
       let ids = practice.choose(topics: topics, count: .max, seed: seed) ?? []
       let reason: Text =
         practice.questions.isEmpty
         ? Text("This course has no quiz questions.", "此课程没有测验题。")
-        : nothingDue(next: memory.memory.nextDue(among: ids))
+        : note ?? nothingDue(next: memory.memory.nextDue(among: ids))
       let text = reason[language] + "\n"
       return json ? Output.message(text) : Output.write(CLIMessages.fitted(text))
     }

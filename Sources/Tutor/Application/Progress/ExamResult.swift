@@ -8,9 +8,19 @@ struct ExamResult {
   let start: SessionStart
   let date: Int64
   let items: [ScoredItem]
+  /// For each chosen task. Empty before 0.8.0, and if the solutions were withheld.
+  let missedMarks: [[Int]]
 
   var curriculum: String? { start.setup["curriculum"]?.string }
   var hasPassed: Bool { items.percent >= start.setup["pass"]?.int ?? Int64(Exam.mark) }
+
+  /// The steps that teach what a task missed, as far as the transcript tells.
+  func links(missedIn task: ExamTask, score: Int) -> [StudyLink] {
+    guard let place = start.chosen.firstIndex(of: task.id), place < missedMarks.count else {
+      return (score == 0 ? task.links.all : [task.links.main]).taught
+    }
+    return task.links.missing(missedMarks[place]).taught
+  }
 }
 
 extension ProgressFiles {
@@ -21,7 +31,10 @@ extension ProgressFiles {
         guard let start = attempt.transcript.start, start.kind == "exam", attempt.isComplete,
           start.setup["solve"] != true, (start.setup["standalone"] == true) == course.isStandalone
         else { return nil }
-        return ExamResult(start: start, date: attempt.date, items: attempt.transcript.items)
+        return ExamResult(
+          start: start, date: attempt.date, items: attempt.transcript.items,
+          missedMarks: attempt.transcript.lines.map(\.record.missedMarks).last { !$0.isEmpty } ?? []
+        )
       }
   }
 }

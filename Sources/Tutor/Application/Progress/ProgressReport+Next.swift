@@ -3,7 +3,7 @@ import Resources
 import Tree
 
 extension ProgressReport {
-  typealias Miss = (task: ExamTask, exam: ExamResult, loss: Int)
+  typealias Miss = (task: ExamTask, exam: ExamResult, loss: Int, links: [StudyLink])
 
   /// The tasks without full marks in their latest attempt, those of the latest exam first.
   var missed: [Miss] {
@@ -14,7 +14,9 @@ extension ProgressReport {
           let found = practice?.task(item.id),
           let task = try? ExamTask(found, seed: exam.start.seed)
         else { return nil }
-        return (task, exam, item.maximum - item.score)
+        return (
+          task, exam, item.maximum - item.score, exam.links(missedIn: task, score: item.score)
+        )
       }
     }
   }
@@ -23,7 +25,7 @@ extension ProgressReport {
   func next(_ missed: [Miss]) -> [Value] {
     let since: [String] = overview.latest.filter { $1.date > exams.last?.date ?? -1 }.map(\.key)
     let hasFailed: Bool = missed.contains { !$0.exam.hasPassed }
-    let isBehind: Bool = hasFailed && Set(since).isSubset(of: missed.map(\.task.lesson))
+    let isBehind: Bool = hasFailed && Set(since).isSubset(of: missed.flatMap(\.links).map(\.lesson))
     let isDone: Bool = track.lessons.allSatisfy { overview.completed.contains($0.id) }
     let unfinished: [Value] = course.present.filter { $0.id == overview.last }.map(advice)
     let remedies: [Value] = remedies(for: missed)
@@ -61,26 +63,37 @@ extension ProgressReport {
     return advice("lesson", command, tr("Next: ", "下一课：") + name, reason)
   }
 
-  /// Picks a task of the lesson that lost the most points in the latest exam with a miss. Its step
-  /// comes first, unless the learner has studied it since.
+  /// Picks a task of the lesson that lost the most points in the latest exam with a miss. The steps
+  /// for its missed marks come first, except those that the learner has studied since.
   private func remedies(for missed: [Miss]) -> [Value] {
     let newest: [Miss] = missed.filter { $0.exam.start == missed[0].exam.start }
-    let totals = Dictionary(newest.map { ($0.task.lesson, $0.loss) }, uniquingKeysWith: +)
-    let weight = { (miss: Miss) in (totals[miss.task.lesson] ?? 0, miss.loss) }
-    guard let (task, exam, _) = newest.max(by: { weight($0) < weight($1) }),
-      let lesson = try? classroom.lesson(task.lesson)
-    else { return [] }
-    let (name, again) = (task.title[language], "exam --topic " + task.id)
-    var reason: String = tr("You lost points on it last time.", "上次做这道题丢了分。")
-    let retry: Value = advice("retry", again, tr("Retry: ", "重做：") + name, reason)
-    let step: String? = lesson.text(in: language).step(task.step).map { " · " + $0.title }
-    let title: String = tr("Study: ", "学习：") + lesson.title[language] + (step ?? "")
-    let words: String = "learn " + lesson.id + (step == nil ? "" : " --step " + task.step)
-    reason = tr("It teaches a task that you missed: \(name).", "这里讲解了你丢分的题：\(name)。")
-    let study: Value = advice("study", words, title, reason)
+    let subject = { (miss: Miss) -> String in miss.links.first?.lesson ?? miss.task.lesson }
+    let totals = Dictionary(newest.map { (subject($0), $0.loss) }, uniquingKeysWith: +)
+    let weight = { (miss: Miss) in (totals[subject(miss)] ?? 0, miss.loss) }
+    guard let miss = newest.max(by: { weight($0) < weight($1) }) else { return [] }
+    let name: String = miss.task.title[language]
+    let retry: Value = advice(
+      "retry", "exam --topic " + miss.task.id, tr("Retry: ", "重做：") + name,
+      tr("You lost points on it last time.", "上次做这道题丢了分。"))
     let files = ProgressFiles(learner: learner, course: course)
-    let visits = [lesson.id, lesson.id + "@" + task.step].flatMap { files.attempts($0, language) }
-    return visits.contains { $0.date > exam.date } ? [retry, study] : [study, retry]
+    let studied: [StudyLink] = miss.links.filter { link in
+      let names: [String] = [link.lesson, link.lesson + "@" + link.step]
+      return names.flatMap { files.attempts($0, language, isBrief: true) }
+        .contains { $0.date > miss.exam.date }
+    }
+    let first: [Value] = miss.links.filter { !studied.contains($0) }
+      .compactMap { study($0, for: name) }
+    return first + [retry] + studied.compactMap { study($0, for: name) }
+  }
+
+  private func study(_ link: StudyLink, for task: String) -> Value? {
+    guard let lesson = try? classroom.lesson(link.lesson) else { return nil }
+    let step: String? = lesson.text(in: language).step(link.step).map { " · " + $0.title }
+    let title: String = tr("Study: ", "学习：") + lesson.title[language] + (step ?? "")
+    let words: String = "learn " + lesson.id + (step == nil ? "" : " --step " + link.step)
+    return advice(
+      "study", words, title,
+      tr("It teaches a task that you missed: \(task).", "这里讲解了你丢分的题：\(task)。"))
   }
 
   private var review: [Value] {

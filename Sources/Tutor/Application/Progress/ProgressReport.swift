@@ -51,9 +51,15 @@ struct ProgressReport {
     return [
       "lessons": .array(course.present.compactMap(row)), "exams": .array(exams.map(row)),
       "domains": .array(curricula.flatMap { exam in exam.domains.map { row($0, of: exam) } }),
-      "missed": .array(missed.map(\.task.summary)), "next": .array(next(missed)),
+      "missed": .array(missed.map(summary)), "next": .array(next(missed)),
       "tracks": .array(course.tracks.map(row)),
     ]
+  }
+
+  private func summary(of miss: Miss) -> Value {
+    var row: Value = miss.task.summary
+    row["study"] = miss.links.tree
+    return row
   }
 
   private func row(_ one: Track) -> Value {

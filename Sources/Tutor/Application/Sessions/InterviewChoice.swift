@@ -12,6 +12,8 @@ struct InterviewChoice {
   let all: Bool
   let count: Int?
   let learner: String?
+  /// True to limit even named subjects to the steps that the learner has done.
+  let onlyReached: Bool
 
   /// The questions, with a note if the learner's progress chose them.
   ///
@@ -27,8 +29,16 @@ struct InterviewChoice {
     var questions: [InterviewQuestion] = try selection(
       in: classroom, memory, shuffledBy: isOpenChoice ? sessionSeed : seed)
     var note: Text?
-    if isOpenChoice {
-      (questions, note) = studied(among: questions, in: classroom.course, language)
+    if isOpenChoice || onlyReached, !questions.isEmpty {
+      let reached = ReachedSteps(of: learner, in: classroom, language)
+      let lessons: [String] = classroom.course.present.map(\.id).filter { id in
+        questions.contains { $0.lesson == id }
+      }
+      let source: QuestionSource =
+        onlyReached
+        ? .reached(reached) : QuestionSource(reached, subjects: lessons, isSeeded: seed != nil)
+      questions = source.questions(among: questions)
+      note = source.note(isEmpty: questions.isEmpty)
     }
     if sessionSeed != nil { questions = round(of: questions, in: classroom.course, memory) }
     return (Array(questions.prefix(max(1, count ?? questions.count))), note)
@@ -46,44 +56,6 @@ struct InterviewChoice {
     }
     let isShort: Bool = count == nil && !all && ids.isEmpty && !namesQuestion
     return isShort ? Array(ordered.prefix(Self.roundSize)) : ordered
-  }
-
-  /// The questions from completed lessons, or else from opened ones, or else from the first one,
-  /// with a note that says which.
-  private func studied(
-    among questions: [InterviewQuestion], in course: Course, _ language: Language
-  ) -> ([InterviewQuestion], Text?) {
-    let lessons: [String] = course.present.map(\.id).filter { id in
-      questions.contains { $0.lesson == id }
-    }
-    guard lessons.count > 1 else { return (questions, nil) }
-    let progress = ProgressFiles(learner: learner, course: course)
-    let overview: ProgressFiles.Overview = progress.overview(lessons, language)
-    let sources: [(lessons: [String], note: Text)] = [
-      (
-        overview.completed + overview.notPassed,
-        Text("Questions are from the lessons that you have completed.", "题目来自你已完成的课程。")
-      ),
-      (
-        progress.opened(among: lessons),
-        Text(
-          "You have not completed a lesson yet, so questions are from those that you have opened.",
-          "你还没有完成课程，所以从打开过的课程中出题。")
-      ),
-      (
-        [lessons[0]],
-        Text(
-          "You have not completed a lesson yet, so questions are from the first one.",
-          "你还没有完成课程，所以从第一课出题。")
-      ),
-    ]
-    guard let source = sources.first(where: { !$0.lessons.isEmpty }) else {
-      return (questions, nil)
-    }
-    let note = Text(
-      source.note.english + " Add a lesson ID to choose another, or --all for every question.",
-      source.note.chinese + "加上课程 ID 可以指定课程，加上 --all 可以练习全部题目。")
-    return (questions.filter { $0.lesson.map(source.lessons.contains) ?? true }, note)
   }
 
   /// The questions that the arguments name, in the order in which they are asked.

@@ -189,13 +189,6 @@ struct ProgressFiles {
     return names.map { ProgressFiles(folder: folder + "/" + $0) }
   }
 
-  /// The lessons that the learner has opened, alone or as an assignment.
-  func opened(among lessons: [String]) -> [String] {
-    let files: [String] = ([self] + assignments).flatMap { Disk.list($0.folder) ?? [] }
-    let names = Set(files.filter { $0.contains(".") }.map { $0.prefix { $0 != "." } })
-    return lessons.filter { names.contains($0[...]) }
-  }
-
   func overview(_ lessons: [String], _ language: Language) -> Overview {
     var overview = Overview()
     var lastChange: Int = .min

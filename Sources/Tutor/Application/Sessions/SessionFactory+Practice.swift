@@ -45,7 +45,9 @@ extension SessionFactory {
         if let passMark { exam.passMark = passMark }
         return exam
       default:
+        let omitted: [String] = (start.setup["omitted"]?.array ?? []).compactMap(\.string)
         let questions = try practice.interviewQuestions().filter { chosen.contains($0.id) }
+          .map { $0.omitting(omitted) }
         // In the order in which they were chosen.
         let ordered = chosen.compactMap { id in questions.first { $0.id == id } }
         guard !ordered.isEmpty else {

@@ -40,22 +40,11 @@ struct SessionPlanner {
     return chosen
   }
 
-  /// The lessons that the learner has opened, or else the first one, with a note that says so.
-  func openedLessons(of practice: Practice) throws -> (lessons: [String], note: Text?) {
-    let course: Course = try factory.classroom().course
-    let subjects = practice.subjects
-    guard subjects.count > 1 else { return ([], nil) }
-    let opened = ProgressFiles(learner: learner, course: course).opened(among: subjects)
-    guard opened.count < subjects.count else { return ([], nil) }
-    let note =
-      opened.isEmpty
-      ? Text(
-        "You have not opened a lesson yet, so these questions are from the first one. Add --all for the whole course.",
-        "你还没有打开过课程，所以从第一课出题。加上 --all 可以从全部课程出题。")
-      : Text(
-        "Questions are from the lessons that you have opened. Add --all for the rest.",
-        "题目来自你打开过的课程。加上 --all 可以从全部课程出题。")
-    return (opened.isEmpty ? [subjects[0]] : opened, note)
+  /// What a quiz without topics draws from.
+  func source(for practice: Practice, isSeeded: Bool) throws -> QuestionSource {
+    QuestionSource(
+      ReachedSteps(of: learner, in: try factory.classroom(), language),
+      subjects: practice.subjects, isSeeded: isSeeded)
   }
 
   func interview(
@@ -63,6 +52,8 @@ struct SessionPlanner {
   ) -> SessionStart {
     var setup: Value = SessionFactory.setup(chosen: questions.map(\.id), isPaced: isPaced)
     setup["marking"] = .string(marking.rawValue)
+    let omitted: [String] = questions.flatMap(\.omitted)
+    if !omitted.isEmpty { setup["omitted"] = .array(omitted.map(Value.string)) }
     return start("interview", setup, seed: seed)
   }
 

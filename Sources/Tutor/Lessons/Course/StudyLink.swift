@@ -1,12 +1,39 @@
 import Resources
+import Tree
 
-/// The step that teaches a task or a question.
+/// The step that teaches a task, a question or one of their points.
 package struct StudyLink: Hashable, Sendable {
   package let lesson: String
   /// Empty for the lesson as a whole.
   package let step: String
+  /// False for a point that belongs with the lesson, but that no step teaches.
+  package let isTaught: Bool
 
-  package init(lesson: String, step: String?) { (self.lesson, self.step) = (lesson, step ?? "") }
+  package init(lesson: String, step: String?, isTaught: Bool = true) {
+    self.lesson = lesson
+    self.step = step ?? ""
+    self.isTaught = isTaught
+  }
+
+  /// The link in an entry's `study`, or else in its `lesson` and `step`; nil if it has none of them.
+  ///
+  /// - Parameter inherited: the lesson of the enclosing item or file.
+  static func named(in entry: Entry, lesson inherited: String?) throws(LessonProblem) -> Self? {
+    let own: String? = try entry["lesson"]?.identifier()
+    let step: String? = try entry["step"]?.identifier()
+    let lesson: String? = own ?? inherited
+    if let study = entry["study"] {
+      if study.value.bool == false {
+        return lesson.map { StudyLink(lesson: $0, step: nil, isTaught: false) }
+      }
+      if study["step"] != nil {
+        return try named(in: study.only("lesson", "step"), lesson: lesson)
+      }
+      try study.report("expected false, or a mapping with step and optionally lesson")
+    }
+    guard let lesson, own != nil || step != nil else { return nil }
+    return StudyLink(lesson: lesson, step: step)
+  }
 
   /// The titles of the lesson and the step, and the command that opens it there.
   package func advice(in course: Course?, _ language: Language) -> (title: String, command: String)
@@ -23,5 +50,18 @@ package struct StudyLink: Hashable, Sendable {
       return (title, "kubestep learn \(lesson)")
     }
     return ("\(title) › \(found.title)", "kubestep learn \(lesson) --step \(step)")
+  }
+}
+
+extension [StudyLink] {
+  /// Each step once, in order.
+  package var taught: [StudyLink] {
+    var seen: Set<StudyLink> = []
+    return filter { $0.isTaught && seen.insert($0).inserted }
+  }
+
+  /// The value of `study` in JSON.
+  package var tree: Value {
+    .array(taught.map { ["lesson": .string($0.lesson), "step": .string($0.step)] })
   }
 }

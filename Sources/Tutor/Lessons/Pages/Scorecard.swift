@@ -17,6 +17,8 @@ package struct Scorecard: Hashable, Sendable {
   /// The IDs of the lesson and the step to study.
   package var lesson: String?
   package var step: String?
+  /// Every step to study, with its title, if there are several.
+  package var links: [Scorecard] = []
   package var details: [Span] = []
   package var domains: [Scorecard] = []
   package var rows: [Scorecard] = []

@@ -13,7 +13,7 @@ package struct Practice: Sendable {
   /// The topics of exam tasks.
   package let topics: [Topic]
   package let exams: [Curriculum]
-  package let questions: [Template]
+  package private(set) var questions: [Template]
   package let tasks: [Template]
   /// Where the interview's questions are.
   let interview: [String]
@@ -130,6 +130,13 @@ package struct Practice: Sendable {
     return try root.required(member).list().mapping { entry throws(LessonProblem) in
       try Template(entry, lesson: lesson, topic: topic, worlds: root["worlds"], files)
     }
+  }
+
+  /// The same practice with only some of its quiz questions.
+  package func keepingQuestions(where isKept: (Template) -> Bool) -> Practice {
+    var practice: Practice = self
+    practice.questions = questions.filter(isKept)
+    return practice
   }
 
   package func question(_ id: String) -> Template? { questions.first { $0.id == id } }

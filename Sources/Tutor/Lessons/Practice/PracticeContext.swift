@@ -126,17 +126,42 @@ package struct PracticeContext: Sendable {
   /// A text's first paragraph, with its live values filled in.
   func parts(of prose: Prose) -> [Inline] { values(for: prose).filled(prose.inlines(in: language)) }
 
-  /// Names a step to study and the command that opens it.
-  mutating func recommend(_ link: StudyLink, in course: Course?, indent: Int) {
+  /// Names the steps to study and the commands that open them.
+  mutating func recommend(_ links: [StudyLink], in course: Course?, indent: Int) {
     guard !isHeadless else { return }
-    let (title, command): (String, String) = link.advice(in: course, language)
     let margin = String(repeating: " ", count: indent)
     let values = values(for: .empty)
-    page { page in
-      page.item(margin, [.text(Text("Study: ", "建议学习：")[page.language] + title)], values, .note)
-      page.verbatim(.note, "\(margin)  \(command)\n")
+    for link in links.taught {
+      let (title, command): (String, String) = link.advice(in: course, language)
+      page { page in
+        page.item(margin, [.text(Text("Study: ", "建议学习：")[page.language] + title)], values, .note)
+        page.verbatim(.note, "\(margin)  \(command)\n")
+      }
     }
+    guard !links.allSatisfy(\.isTaught) else { return }
+    page { $0.item(margin, [.text(Self.notTaught[$0.language])], values, .note) }
   }
+
+  /// A row of a scorecard with the steps to study.
+  func linking(_ row: Scorecard, to links: [StudyLink], in course: Course?) -> Scorecard {
+    var row: Scorecard = row
+    let taught: [StudyLink] = links.taught
+    row.lesson = taught.first?.lesson
+    row.step = taught.first?.step
+    if !links.allSatisfy(\.isTaught) {
+      row.note += (row.note.isEmpty ? "" : " · ") + Self.notTaught[language]
+    }
+    guard taught.count > 1, !isHeadless else { return row }
+    row.links = taught.map { link in
+      Scorecard(
+        title: [.text(link.advice(in: course, language).title)], score: 0, maximum: 0,
+        lesson: link.lesson, step: link.step)
+    }
+    return row
+  }
+
+  private static let notTaught = Text(
+    "You missed a point that no lesson teaches.", "有丢分的知识点是课程没有讲到的。")
 
   var values: LiveValues { LiveValues(scene: Check.Scene(console), score: Score(), step: "") }
 

@@ -20,8 +20,9 @@ package struct Template: Sendable {
   private(set) var variant: Variant = .seeded
   /// The lesson that it belongs to.
   package let lesson: String
-  /// The lesson's step where the answer can be found; empty where there is none yet.
+  /// The step that it belongs to, which is also a quiz topic; empty if it names none.
   package let step: String
+  package let links: StudyLinks
   /// The exam topic of a task; empty for questions.
   package let topic: String
   let entry: Entry
@@ -42,6 +43,7 @@ package struct Template: Sendable {
     id = try entry.required("id").identifier()
     self.lesson = try entry["lesson"]?.identifier() ?? lesson
     step = try entry["step"]?.identifier() ?? (lesson == "imported" ? entry.categoryTopic : "")
+    links = try StudyLinks(entry, lesson: self.lesson)
     self.topic = topic
     self.entry = entry
     self.worlds = worlds

@@ -59,11 +59,30 @@ extension Exam {
     let start: Int = stage.pieces.count
     explain(result, wasOpened: clusters[number - 1] != nil)
     let details: [Span] = Array(stage.pieces[start...])
-    if result.loss > 0 { stage.recommend(task.link, in: course, indent: 0) }
-    return Scorecard(
+    let links: [StudyLink] = missedLinks(at: number - 1)
+    stage.recommend(links, in: course, indent: 0)
+    let row = Scorecard(
       id: task.id, title: [.text(title[language])], score: score, maximum: maximum, note: note,
-      lesson: task.lesson,
-      step: task.step, details: details)
+      details: details)
+    return stage.linking(row, to: links, in: course)
+  }
+
+  /// The indexes of the marks that a task missed. A task that was not opened broke no guard.
+  private func missedMarks(at place: Int) -> [Int] {
+    guard let result = results?[place] else { return [] }
+    return result.earned.indices.filter {
+      !result.earned[$0] && (clusters[place] != nil || !result.task.assignment.marks[$0].isGuard)
+    }
+  }
+
+  private func missedLinks(at place: Int) -> [StudyLink] {
+    let missed: [Int] = missedMarks(at: place)
+    return missed.isEmpty ? [] : tasks[place].links.missing(missed)
+  }
+
+  /// The missed marks of each task, for the transcript; empty unless the report shows them.
+  package var reportedMisses: [[Int]] {
+    isOver && !stage.withholdsSolutions ? tasks.indices.map(missedMarks) : []
   }
 
   private mutating func explain(_ result: Result, wasOpened: Bool) {
@@ -92,23 +111,29 @@ extension Exam {
   private struct Area {
     let name: Text
     var results: [Result] = []
+    /// The first step to study for each task that has one, and the points that the task lost.
+    var links: [(link: StudyLink, loss: Int)] = []
 
     /// In thousandths of a point.
     var score: Int { results.reduce(0) { $0 + $1.share * $1.task.weight } }
     var maximum: Int { results.reduce(0) { $0 + $1.task.weight } }
     var percent: Int { score / maximum / 10 }
 
-    /// The step that teaches the task on which the most points were lost.
-    var link: StudyLink? { results.filter { $0.loss > 0 }.max { $0.loss < $1.loss }?.task.link }
+    /// A step for the task on which the most points were lost.
+    var link: StudyLink? { links.max { $0.loss < $1.loss }?.link }
   }
 
   /// The domains or topics of the tasks, weakest first.
   private var resultsByArea: [Area] {
     var found: [Area] = []
-    for (result, name) in zip(results ?? [], areas) {
+    for (place, result) in (results ?? []).enumerated() {
+      let name: Text = areas[place]
       let index = found.firstIndex { $0.name == name } ?? found.count
       if index == found.count { found.append(Area(name: name)) }
       found[index].results.append(result)
+      if let link = missedLinks(at: place).taught.first {
+        found[index].links.append((link, result.loss))
+      }
     }
     return found.sorted { ($0.percent, $1.maximum) < ($1.percent, $0.maximum) }
   }
@@ -125,7 +150,7 @@ extension Exam {
         Text(
           "\(name.english): \(area.percent)% (\(sum) of \(area.maximum) points)",
           "\(name.chinese)：\(area.percent)%（\(sum)/\(area.maximum) 分）"))
-      if let link = area.link { stage.recommend(link, in: course, indent: 2) }
+      if let link = area.link { stage.recommend([link], in: course, indent: 2) }
     }
     stage.blank()
     let again = "kubestep exam --topic \(worst.task.id) --seed \(seed)"
@@ -148,13 +173,14 @@ extension Exam {
           ]
         }),
       "tasks": .array(
-        (results ?? []).map { result in
+        (results ?? []).enumerated().map { place, result -> Value in
           [
             "id": .string(result.task.id), "topic": .string(result.task.topic),
             "weight": .int(Int64(result.task.weight)),
             "score": .decimal(points(result.share * result.task.weight)),
             "lesson": .string(result.task.lesson), "step": .string(result.task.step),
             "marks": .array(result.earned.map { .bool($0) }),
+            "study": missedLinks(at: place).tree,
           ]
         }),
     ]

@@ -84,7 +84,7 @@ extension ExamTask {
       "id": .string(id), "topic": .string(topic), "weight": .int(Int64(weight)),
       "title": ["en": .string(title.english), "zh-Hans": .string(title.chinese)],
       "faults": .array(faultIDs.map(Value.string)), "lesson": .string(lesson),
-      "step": .string(step),
+      "step": .string(step), "study": links.all.tree,
     ]
   }
 }

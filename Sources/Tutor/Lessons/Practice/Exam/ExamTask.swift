@@ -5,10 +5,7 @@ import Resources
 package struct ExamTask: Sendable {
   package let id: String
   package let topic: String
-  /// The lesson that teaches what is needed.
-  package let lesson: String
-  /// The step of that lesson; empty if the task names none.
-  package let step: String
+  package let links: StudyLinks
   /// It can give away a diagnosis, so only the report and lists of all tasks show it.
   package let title: Text
   /// The title during the exam.
@@ -31,13 +28,11 @@ package struct ExamTask: Sendable {
     try entry.only(
       "id", "lesson", "vars", "world", "before", "title", "weight", "ask", "marks", "solution",
       "others", "attempts", "explain", "full", "label", "faults", "symptom", "object", "step",
-      "fails", "countsHeader")
+      "study", "fails", "countsHeader")
     guard let world else { throw template.problem("a task needs a world") }
     id = template.id
     topic = template.topic
-    // A fault can be taught elsewhere than its task.
-    lesson = try fault?["lesson"]?.identifier() ?? template.lesson
-    step = try fault?["step"]?.identifier() ?? template.step
+    links = try template.links.with(fault: fault)
     line = entry.line
     self.world = world
     title = try entry.required("title").bothLanguages()
@@ -52,7 +47,9 @@ package struct ExamTask: Sendable {
     explanation = try entry["explain"].mapping(Prose.init) ?? .empty
   }
 
-  package var link: StudyLink { StudyLink(lesson: lesson, step: step) }
+  package var lesson: String { links.main.lesson }
+  /// Empty if the task names none.
+  package var step: String { links.main.step }
 
   /// The task's cluster, at a prompt that has `k` for kubectl, as the real exams' terminals do.
   func beginning(seed: UInt64, _ language: Language) -> Console {

@@ -8,12 +8,16 @@ struct FollowUp: Sendable {
   let wrong: [Prose]
   let explanation: Prose
   let line: Int?
+  /// Its position among the question's follow-ups in the file, from 1.
+  let number: Int
+  /// Nil if the question's step teaches it.
+  let link: StudyLink?
   /// The choices in the order of their letters, as indexes into the right one and the wrong ones.
   private var order: [Int]
   var listed: [ListedPhrases] = []
 
-  init(_ entry: Entry) throws(LessonProblem) {
-    try entry.only("ask", "right", "wrong", "explain")
+  init(_ entry: Entry, number: Int, lesson: String?) throws(LessonProblem) {
+    try entry.only("ask", "right", "wrong", "explain", "lesson", "step", "study")
     ask = try Prose(entry.required("ask"))
     right = try Prose(entry.required("right"))
     let listed: Entry = try entry.required("wrong")
@@ -23,6 +27,11 @@ struct FollowUp: Sendable {
     }
     explanation = try entry["explain"].mapping(Prose.init) ?? .empty
     line = entry.line
+    self.number = number
+    link = try StudyLink.named(in: entry, lesson: lesson)
+    if link == nil, let step = entry["step"] {
+      try step.report("needs a lesson, here or in the question")
+    }
     order = Array(0...wrong.count)
   }
 
@@ -62,5 +71,5 @@ extension InterviewQuestion {
   }
 
   /// The ID of a follow-up in reports and the review history, such as `three-probes/1`.
-  func followUpID(at index: Int) -> String { "\(id)/\(index + 1)" }
+  func followUpID(at index: Int) -> String { "\(id)/\(followUps[index].number)" }
 }

@@ -53,12 +53,23 @@ extension Interview {
       details.item("[x] ", followUp.right, .right)
       details.show(followUp.explanation)
     }
-    return Scorecard(
+    let row = Scorecard(
       id: question.id, title: stage.parts(of: question.ask),
       score: marked.reduce(0) { $0 + $1.score }, maximum: marked.reduce(0) { $0 + $1.maximum },
       hasPassed: !result.isScored || isWeak ? false : followUps[place].isEmpty ? nil : true,
       note: Self.note(covering: (result.covered?.count ?? 0, result.count))[language],
-      lesson: question.lesson, step: question.link?.step, details: details.pieces)
+      details: details.pieces)
+    return stage.linking(row, to: missedLinks(at: place), in: course)
+  }
+
+  /// The links of the missed follow-ups, and the question's own if the answer was weak or missing.
+  private func missedLinks(at place: Int) -> [StudyLink] {
+    let own: StudyLink? = questions[place].link
+    var links: [StudyLink] = zip(followUps[place], followUpItems(at: place))
+      .filter { $0.1.outcome != .passed }.compactMap { $0.0.link ?? own }
+    let enough: Int = marking == .followUps ? Self.weakBelow : 1_000
+    if let own, results[place].score < enough { links.append(own) }
+    return links
   }
 
   private mutating func reportSelfAssessment() {
@@ -117,7 +128,7 @@ extension Interview {
           Text("Follow-ups \(right), self-assessment \(covered)", "追问 \(right)，自评 \(covered)"),
           after: margin)
       }
-      if let link = question.link { stage.recommend(link, in: course, indent: margin.count) }
+      stage.recommend(missedLinks(at: place), in: course, indent: margin.count)
     }
   }
 

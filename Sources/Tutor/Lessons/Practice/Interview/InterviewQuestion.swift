@@ -13,7 +13,7 @@ package struct InterviewQuestion: Sendable {
   }
 
   package let id: String
-  /// The lesson that teaches the answer.
+  /// The lesson that it belongs to.
   package let lesson: String?
   /// The IDs of the claims that the question is about.
   package let claims: [String]
@@ -25,6 +25,8 @@ package struct InterviewQuestion: Sendable {
   package let points: [KeyPoint]
   /// The multiple-choice follow-ups, with the right choice first.
   fileprivate(set) var followUps: [FollowUp]
+  /// The IDs of the follow-ups that a session leaves out.
+  package private(set) var omitted: [String] = []
   /// The open-ended follow-up and its answer.
   package let next: (ask: Prose, answer: Prose)
   /// nil where the model cannot show it yet.
@@ -34,15 +36,16 @@ package struct InterviewQuestion: Sendable {
   package var line: Int? { entry.line }
   /// The path of its file, for messages.
   var location: String { entry.file.location }
-  var link: StudyLink? { lesson.map { StudyLink(lesson: $0, step: entry["step"]?.value.string) } }
+  let link: StudyLink?
 
   init(_ entry: Entry, worlds: Entry?, folder: String, _ files: LessonFiles) throws(LessonProblem) {
     try entry.only(
       "id", "lesson", "topics", "claims", "ask", "answer", "points", "next", "show", "followUps",
-      "step")
+      "step", "study")
     id = try entry.required("id").identifier()
-    lesson = try entry["lesson"]?.identifier()
-    _ = try entry["step"]?.identifier()
+    let lesson: String? = try entry["lesson"]?.identifier()
+    self.lesson = lesson
+    link = try StudyLink.named(in: entry, lesson: nil)
     claims = try (entry["claims"]?.list() ?? []).mapping { claim throws(LessonProblem) in
       try claim.identifier()
     }
@@ -52,7 +55,11 @@ package struct InterviewQuestion: Sendable {
     ask = try Prose(entry.required("ask"))
     answer = try Prose(entry.required("answer"))
     points = try entry.required("points").list().mapping(KeyPoint.init)
-    followUps = try (entry["followUps"]?.list() ?? []).mapping(FollowUp.init)
+    var number: Int = 0
+    followUps = try (entry["followUps"]?.list() ?? []).mapping { item throws(LessonProblem) in
+      number += 1
+      return try FollowUp(item, number: number, lesson: lesson)
+    }
     let next = try entry.required("next").only("ask", "answer")
     self.next = (try Prose(next.required("ask")), try Prose(next.required("answer")))
     self.entry = entry
@@ -66,6 +73,15 @@ package struct InterviewQuestion: Sendable {
       world: try LessonStart(
         world.value.string.flatMap { worlds?[$0] } ?? world, folder: folder, files),
       words: try Prose(show.required("words")), lines: try show.required("run").lines())
+  }
+
+  /// The question without the follow-ups that have these IDs.
+  package func omitting(_ ids: [String]) -> InterviewQuestion {
+    var question: InterviewQuestion = self
+    question.omitted += followUps.indices.map(followUpID).filter { ids.contains($0) }
+    question.followUps = followUps.indices.filter { !ids.contains(followUpID(at: $0)) }
+      .map { followUps[$0] }
+    return question
   }
 
   /// The prefix of the interview's IDs in the review history.

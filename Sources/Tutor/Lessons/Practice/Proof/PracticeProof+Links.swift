@@ -1,7 +1,7 @@
 import Resources
 import Tree
 
-/// Proves that every question and task names the step that teaches it.
+/// Proves that every question, task, mark and follow-up names the step that teaches it.
 extension PracticeProof {
   /// In the built-in course, an item's step must be among this many that match it best. A question
   /// has fewer distinctive words than a task.
@@ -23,20 +23,52 @@ extension PracticeProof {
       // The task's text must fit every fault, so it says little about where one is taught.
       let faults: [Entry] = template.entry["faults"]?.items ?? []
       let needsStep: Bool = template.topic.isEmpty || files.isBuiltIn
-      for entry in faults.isEmpty ? [template.entry] : faults
-      where only.isEmpty || only.contains(template.id)
-        || only.contains(entry["id"]?.value.brief ?? "")
-      {
-        let link = StudyLink(
-          lesson: entry["lesson"]?.value.string ?? template.lesson,
-          step: entry["step"]?.value.string ?? template.step)
-        check(link, of: entry, needsStep: needsStep, index)
+      let entries: [Entry] = (faults.isEmpty ? [template.entry] : faults).filter {
+        only.isEmpty || only.contains(template.id) || only.contains($0["id"]?.value.brief ?? "")
+      }
+      guard !entries.isEmpty else { continue }
+      for entry in entries {
+        guard let links = try? template.links.with(fault: faults.isEmpty ? nil : entry) else {
+          continue
+        }
+        check(links.main, of: entry, needsStep: needsStep, index)
+      }
+      if template.entry["study"] != nil {
+        let topic = StudyLink(lesson: template.lesson, step: template.step)
+        checkTarget(topic, of: template.entry, id: template.id, index)
+      }
+      for (mark, entry) in zip(template.links.marks, template.entry["marks"]?.items ?? []) {
+        if let link = mark.link { checkTarget(link, of: entry, id: template.id, index) }
       }
     }
     for question in (try? practice.interviewQuestions()) ?? [] where only.isEmpty {
-      guard let link = question.link else { continue }
-      check(link, of: question.entry, needsStep: files.isBuiltIn, index)
+      if let link = question.link {
+        check(link, of: question.entry, needsStep: files.isBuiltIn, index)
+      }
+      let entries: [Entry] = question.entry["followUps"]?.items ?? []
+      for (place, followUp) in question.followUps.enumerated() {
+        guard let link = followUp.link else { continue }
+        checkTarget(
+          link, of: entries[followUp.number - 1], id: question.followUpID(at: place), index)
+      }
     }
+  }
+
+  /// Reports an unknown lesson or step. Returns true if the link leads into a readable lesson.
+  @discardableResult
+  private mutating func checkTarget(
+    _ link: StudyLink, of entry: Entry, id: String, _ index: StepIndex
+  ) -> Bool {
+    guard course.items.contains(where: { $0.id == link.lesson }) else {
+      fail(entry.file.location, entry.line, "\(id): unknown lesson \(link.lesson)")
+      return false
+    }
+    guard index.steps.contains(where: { $0.lesson == link.lesson }) else { return false }
+    guard link.step.isEmpty || index.steps.contains(link) else {
+      fail(entry.file.location, entry.line, "\(id): \(link.lesson) has no step \(link.step)")
+      return false
+    }
+    return link.isTaught
   }
 
   private mutating func check(
@@ -46,13 +78,8 @@ extension PracticeProof {
     func report(as severity: Finding.Severity, _ message: String) {
       fail(as: severity, entry.file.location, entry.line, "\(id): \(message)")
     }
-    guard course.items.contains(where: { $0.id == link.lesson }) else {
-      return report(as: .error, "unknown lesson \(link.lesson)")
-    }
-    guard index.steps.contains(where: { $0.lesson == link.lesson }) else { return }
-    if !link.step.isEmpty, !index.steps.contains(link) {
-      return report(as: .error, "\(link.lesson) has no step \(link.step)")
-    }
+    // A step can teach a point in other words, which `study` asserts.
+    guard checkTarget(link, of: entry, id: id, index), entry["study"] == nil else { return }
     let limit: Int =
       (entry["marks"] ?? entry["cause"]) == nil ? Self.matches.question : Self.matches.task
     let best: [StudyLink] =

@@ -19,6 +19,8 @@ package struct Quiz: StagedSession {
     package var wasSkipped: Bool
     /// In thousandths of a point.
     package var score: Int
+    /// In a task, the indexes of the marks that were not earned.
+    var missedMarks: [Int] = []
 
     package var item: ScoredItem {
       var item = ScoredItem(
@@ -135,10 +137,10 @@ package struct Quiz: StagedSession {
 
   /// On to the next question, or to the sum of them all.
   mutating func goOn() {
-    rows.append(
-      Scorecard(
-        id: question.id, title: wording, score: results.last?.score ?? 0, maximum: 1_000,
-        lesson: question.lesson, step: question.step, details: recap))
+    let row = Scorecard(
+      id: question.id, title: wording, score: results.last?.score ?? 0, maximum: 1_000,
+      details: recap)
+    rows.append(stage.linking(row, to: missedLinks(of: row.id), in: course))
     guard results.count < chosen.count else { return finish() }
     let id = chosen[results.count]
     do throws(LessonProblem) {
@@ -175,8 +177,7 @@ package struct Quiz: StagedSession {
       stage.blank()
       let values = stage.values(for: .empty)
       stage.page { $0.item("  " + points(row.score).padded(to: 6), row.title, values, .text) }
-      guard course != nil, let id = row.lesson else { continue }
-      stage.recommend(StudyLink(lesson: id, step: row.step), in: course, indent: 8)
+      stage.recommend(missedLinks(of: row.id), in: course, indent: 8)
     }
     guard !missed.isEmpty, course != nil else { return }
     stage.blank()
@@ -186,6 +187,12 @@ package struct Quiz: StagedSession {
       Text(
         "Run kubestep review to repeat the questions that are due.", "运行 kubestep review 可以复习到期的题。")
     )
+  }
+
+  private func missedLinks(of id: String) -> [StudyLink] {
+    guard course != nil, let result = results.last(where: { $0.id == id }), result.score < 1_000
+    else { return [] }
+    return practice.question(id)?.links.missing(result.missedMarks) ?? []
   }
 
   /// The question's text as one paragraph, without its listings.

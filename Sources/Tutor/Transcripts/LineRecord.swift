@@ -44,6 +44,8 @@ package struct LineRecord: Hashable, Sendable {
   package var exit: Int32 = 0
   /// The scored items that have changed since the previous line.
   package var items: [ScoredItem] = []
+  /// On the line that ends an exam: the indexes of each task's missed marks. Grading ignores them.
+  package var missedMarks: [[Int]] = []
   /// True when everything that earns points is done after this line.
   package var isComplete = false
   /// True when only the last page is left, or nothing.
@@ -79,6 +81,9 @@ package struct LineRecord: Hashable, Sendable {
     if let interrupted { tree["interrupted"] = .int(Int64(interrupted)) }
     if isAbandoned { tree["abandoned"] = true }
     if !items.isEmpty { tree["items"] = .array(items.map(\.tree)) }
+    if !missedMarks.isEmpty {
+      tree["missed"] = .array(missedMarks.map { marks in .array(marks.map { .int(Int64($0)) }) })
+    }
     if isComplete { tree["complete"] = true }
     return tree
   }
@@ -114,6 +119,9 @@ package struct LineRecord: Hashable, Sendable {
       }
     }
     items = (tree["items"]?.array ?? []).compactMap(ScoredItem.init)
+    missedMarks = (tree["missed"]?.array ?? []).map { marks in
+      (marks.array ?? []).compactMap(\.int).map { Int(clamping: $0) }
+    }
     isAbandoned = tree["abandoned"]?.bool ?? false
     isComplete = tree["complete"]?.bool ?? false
     isFinished = isComplete || tree["finished"] == true

@@ -138,6 +138,7 @@ extension LineRecord {
     exit = session.exit
     let all = session.items
     items = tally.changes(all)
+    missedMarks = (session as? Exam)?.reportedMisses ?? []
     isComplete = !all.isEmpty && session.isComplete
     isFinished = !all.isEmpty && session.isFinished
   }

@@ -13,6 +13,7 @@ extension Scorecard {
       "domains": .array(domains.map(\.tree)), "rows": .array(rows.map(\.tree)),
     ]
     (tree["lesson"], tree["step"]) = (lesson.map(Value.string), step.map(Value.string))
+    if !links.isEmpty { tree["links"] = .array(links.map(\.tree)) }
     tree["passMark"] = passMark.map { .int(Int64($0)) }
     tree["hasPassed"] = hasPassed.map(Value.bool)
     return tree

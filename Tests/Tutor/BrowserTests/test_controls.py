@@ -115,7 +115,10 @@ def test_a_transcript_reveals_nothing_before_the_last_try(page, kubestep, tmp_pa
 
 
 def test_a_quiz_charges_what_its_hint_button_says(page, url):
-    visit(page, url, "quiz")
+    page.goto(url)
+    card = page.locator('[data-session="quiz"]')
+    card.get_by_label("Topic").select_option("docker-and-kubernetes")
+    card.get_by_text("Start").click()
     expect(page.locator(".tutor-steps > button")).to_have_text(re.compile(r"^Question 1 of \d+$"))
     hint = page.locator('[data-line="hint"]')
     for _ in range(4):

@@ -107,6 +107,17 @@ def test_an_exam_is_retried_with_the_same_tasks(page, serve):
         expect(page.get_by_role("timer")).to_have_text(re.compile(r"0:1[34]:"))
 
 
+def test_a_result_links_each_missed_point(page, serve):
+    with serve() as url:
+        expect(page.locator('[data-session="quiz"]').get_by_label("Topic")).to_have_value("docker-and-kubernetes")
+        start(page, url, "exam", topics=["health-checks"])
+        enter(page, "submit", "yes")
+        links = page.locator(".scorecard-links a")
+        expect(links).to_have_count(4)
+        follow(page, links.filter(has_text="When only a restart helps"))
+        expect(page.locator(".tutor-prompt label")).to_contain_text("workloads 5/")
+
+
 def test_key_points_are_checkboxes(page, serve):
     with serve() as url:
         start(page, url, "interview", topics=["selectors"], count=1)
@@ -137,7 +148,7 @@ def test_a_quiz_retries_what_was_missed_and_studies_its_step(page, serve):
         expect(page.locator(".scorecard-score")).to_have_text("50%")
         expect_no_shell_commands(page)
         follow(page, page.get_by_role("link", name="Study"))
-        expect(page.locator(".tutor-prompt label")).to_contain_text("architecture 4/")
+        expect(page.locator(".tutor-prompt label")).to_contain_text("architecture 2/")
         visit(page, url, "lesson/architecture")
         expect(page.locator(".tutor-prompt label")).to_contain_text("architecture 5/")
         visit(page, url, "quiz")

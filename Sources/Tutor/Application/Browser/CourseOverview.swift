@@ -141,9 +141,12 @@ struct CourseOverview {
     let last: ProgressFiles.Attempt? = progress.latestAttempt(kind.rawValue)
     let scored: ExamResult? = report.exams.last { kind == .exam && $0.start.assignment.isEmpty }
     let lessons: [(id: String, name: Text)] = report.course.present.map { ($0.id, $0.title) }
+    let reached: (id: String, name: Text) = ("", Text("Steps that you have done", "学过的步骤"))
+    // The first topic is the default, and a new learner has done no steps.
+    let isNew: Bool = report.overview.progress.isEmpty && report.classroom.isBuiltIn
     let topics: [(id: String, name: Text)] =
       switch kind {
-      case .quiz, .interview: [("", Text("Lessons that you have studied", "学过的课程"))] + lessons
+      case .quiz, .interview: isNew ? lessons + [reached] : [reached] + lessons
       case .exam:
         [("", Text("All topics", "全部主题"))]
           + (report.classroom.isBuiltIn

@@ -27,6 +27,10 @@ extension SessionPlanner {
     return start
   }
 
+  private static var nothingReached: WebError {
+    WebError(409, QuestionSource.nothingReached.english, QuestionSource.nothingReached.chinese)
+  }
+
   /// A practice session with the defaults that its command has on a terminal.
   private func practice(_ kind: SessionKey.Practice, _ choice: PracticeChoice) throws
     -> SessionStart
@@ -38,7 +42,7 @@ extension SessionPlanner {
       var setup: Value = SessionFactory.setup(
         chosen: chosen, isPaced: true,
         minutes: earlier.minutes.map { max(1, $0 * chosen.count / earlier.chosen.count) })
-      for key in ["curriculum", "marking", "pass"] { setup[key] = earlier.setup[key] }
+      for key in ["curriculum", "marking", "pass", "omitted"] { setup[key] = earlier.setup[key] }
       // An exam keeps its names and faults. Questions get their choices in a new order.
       return start(earlier.kind, setup, seed: kind == .exam ? earlier.seed : seed)
     }
@@ -58,10 +62,12 @@ extension SessionPlanner {
     case .quiz:
       let practice: Practice = try factory.classroom().practice(for: "quiz")
       let isOpen: Bool = choice.topics.isEmpty && !choice.isReview
+      let pool: QuestionSource = isOpen ? try source(for: practice, isSeeded: false) : .everything
       let chosen: [String] = try questions(
-        of: practice, topics: isOpen ? try openedLessons(of: practice).lessons : choice.topics,
+        of: pool.questions(of: practice), topics: choice.topics,
         count: choice.count ?? 10, seed: seed, memory, onlyDue: choice.isReview)
       guard !chosen.isEmpty else {
+        if isOpen, !practice.questions.isEmpty { throw Self.nothingReached }
         throw choice.isReview
           ? WebError(409, "Nothing is due today.", "今天没有需要复习的题。")
           : WebError(409, "This course has no quiz questions.", "此课程没有测验题。")
@@ -69,11 +75,13 @@ extension SessionPlanner {
       return start("quiz", SessionFactory.setup(chosen: chosen, isPaced: true), seed: seed)
     case .interview:
       let round = InterviewChoice(
-        subjects: choice.topics, ids: [], all: false, count: choice.count, learner: learner)
-      let questions: [InterviewQuestion] = try round.questions(
+        subjects: choice.topics, ids: [], all: false, count: choice.count, learner: learner,
+        onlyReached: choice.onlyReached)
+      let (questions, note) = try round.questions(
         in: factory.classroom(), memory, seed: nil, pacedBy: seed, language
-      ).questions
+      )
       guard !questions.isEmpty else {
+        if note != nil { throw Self.nothingReached }
         throw WebError(409, "There are no interview questions on this topic.", "这个主题没有面试题。")
       }
       return interview(questions, marking: .followUps, isPaced: true, seed: seed)

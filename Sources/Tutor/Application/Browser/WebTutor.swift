@@ -168,6 +168,8 @@ final class WebTutor {
     _ subcommand: String, _ arguments: [String], from session: WebSession, for request: WebRequest
   ) throws -> SessionKey? {
     let kind: SessionKey.Practice? = .init(rawValue: subcommand == "review" ? "quiz" : subcommand)
+    let onlyReached: Bool = kind == .interview && arguments.contains("--reached")
+    let arguments: [String] = arguments.filter { !onlyReached || $0 != "--reached" }
     let limit: Int = kind != nil ? .max : subcommand == "learn" ? 1 : 0
     if let extra = arguments.first(where: { $0.hasPrefix("-") }) ?? arguments.dropFirst(limit).first
     {
@@ -177,7 +179,8 @@ final class WebTutor {
         "在浏览器中，此命令不接受 \(extra)。更多选项见课程页面。")
     }
     if let kind {
-      let choice = PracticeChoice(topics: arguments, isReview: subcommand == "review")
+      let choice = PracticeChoice(
+        topics: arguments, isReview: subcommand == "review", onlyReached: onlyReached)
       try sessions.start(.practice(kind), choice, for: request)
       return .practice(kind)
     }

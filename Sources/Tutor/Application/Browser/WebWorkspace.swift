@@ -12,6 +12,8 @@ struct PracticeChoice {
   var topics: [String] = []
   var count: Int?
   var isReview: Bool = false
+  /// As `interview --reached`.
+  var onlyReached: Bool = false
   /// A finished session to repeat. The topics are then the IDs of its tasks or questions.
   var earlier: SessionStart?
 }

@@ -31,7 +31,7 @@ package struct TaskSpec: Sendable {
   /// - Parameter hasFaults: true if the task needs no solution of its own.
   init(_ entry: Entry, fault: Entry? = nil, hasFaults: Bool = false) throws(LessonProblem) {
     marks = try entry.required("marks").list().mapping { item throws(LessonProblem) in
-      try item.only("points", "guard", "words", "when")
+      try item.only("points", "guard", "words", "when", "lesson", "step", "study")
       let isGuard = try item["guard"]?.flag() ?? false
       if isGuard, let points = item["points"] { throw points.problem("a guard cannot have points") }
       return Mark(

@@ -111,8 +111,9 @@ extension Walkthrough {
 
   private mutating func practice(_ kind: String, _ argument: String) {
     let words: [String] = argument.split(separator: " ").map(String.init)
-    // Here the interviewer asks about this lesson.
-    handover = .practise(kind, kind == "interview" && words.isEmpty ? [lesson.id] : words)
+    // Here the interviewer asks about this lesson, as far as the learner has come.
+    handover = .practise(
+      kind, kind == "interview" && words.isEmpty ? [lesson.id, "--reached"] : words)
   }
 
   /// Takes the answer to a question of the program's; false when the line is something else.

@@ -44,6 +44,7 @@ package struct InterviewSheet {
     return [
       "id": .string(question.id),
       "lesson": question.lesson.map(Value.string) ?? .null,
+      "study": (question.link.map { [$0] } ?? []).tree,
       "topics": .array(question.topics.map(Value.string)),
       "ask": both(question.ask),
       "answer": both(question.answer),
@@ -51,11 +52,12 @@ package struct InterviewSheet {
       "next": ["ask": both(question.next.ask), "answer": both(question.next.answer)],
       "demonstration": .bool(question.demonstration != nil),
       "followUps": .array(
-        question.followUps.enumerated().map { index, followUp in
-          [
+        question.followUps.enumerated().map { index, followUp -> Value in
+          let links: [StudyLink] = (followUp.link ?? question.link).map { [$0] } ?? []
+          return [
             "id": .string(question.followUpID(at: index)), "ask": both(followUp.ask),
             "right": both(followUp.right), "wrong": .array(followUp.wrong.map(both)),
-            "explain": both(followUp.explanation),
+            "explain": both(followUp.explanation), "study": links.tree,
           ]
         }),
     ]

@@ -170,6 +170,7 @@ extension Quiz {
     let share = task.share(of: earned)
     let score = share * worth / 1_000
     record("", task.solution.joined(separator: "; "), score, share < 1_000)
+    results[results.count - 1].missedMarks = earned.indices.filter { !earned[$0] }
     stage.blank()
     if share == 1_000 {
       stage.say(

@@ -19,7 +19,7 @@ extension QuizQuestion {
     try entry.only(
       "id", "lesson", "step", "vars", "world", "before", "form", "ask", "run", "answer", "synonyms",
       "wrong", "choices", "reach", "items", "listing", "pairs", "hints", "explain", "source",
-      "marks", "solution", "others", "attempts", "fails", "countsHeader")
+      "marks", "solution", "others", "attempts", "study", "fails", "countsHeader")
     id = template.id
     lesson = template.lesson
     step = try entry["step"]?.identifier() ?? ""

@@ -163,6 +163,7 @@ function resultRow(of, row, number) {
     details.length > 0
       ? el("details", null, el("summary", { class: "scorecard-line" }, line), body)
       : el("div", { class: "scorecard-line" }, line),
-    el("span", { class: "scorecard-study" })
+    el("span", { class: "scorecard-study" }),
+    row.links && el("div", { class: "scorecard-links" })
   );
 }

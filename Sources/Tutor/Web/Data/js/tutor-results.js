@@ -94,6 +94,8 @@ class TutorResults {
     element.querySelectorAll(".scorecard-study").forEach((slot, index) => {
       const row = rows[index];
       fillElement(emptied(slot), null, [isMissed(row) && (of === "lesson" ? canVisit && this.revisit(row) : studyLink(row, course))]);
+      const list = slot.nextElementSibling;
+      if (list && row.links) fillElement(emptied(list), null, row.links.map((link) => stepLink(link, course)));
     });
     const actions = of === "lesson" ? this.lessonActions(card, course) : this.practiceActions(of, card, course);
     const slot = /** @type {Element} */ (element.querySelector(".scorecard-actions"));
@@ -185,6 +187,16 @@ class TutorResults {
       this.page.client.show(errorText(error));
     }
   }
+}
+
+/**
+ * A study link that shows its step's title.
+ * @param {Scorecard} step
+ * @param {CourseData} course
+ */
+function stepLink(step, course) {
+  const button = studyLink(step, course);
+  return button && el("a", { href: button.href }, plainWords(step.title));
 }
 
 /** @param {Element} element */

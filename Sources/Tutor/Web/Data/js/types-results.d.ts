@@ -10,6 +10,8 @@ interface Scorecard {
   hasPassed?: boolean;
   lesson?: string;
   step?: string;
+  /** Every step to study, if there are several. */
+  links?: Scorecard[];
   details: ProseBlock[];
   domains: Scorecard[];
   rows: Scorecard[];

@@ -27,12 +27,14 @@ questions:
         zh-Hans: 开源，由 CNCF 托管，不绑定云厂商
     followUps:
       - ask: {en: "You declared three replicas, and the node that runs one of them fails for good. What does Kubernetes do?", zh-Hans: "你声明了三个副本，其中一个所在的节点彻底坏了。Kubernetes 会怎么做？"}
+        step: same-plug
         right: {en: "Creates a new pod on another node", zh-Hans: "在其他节点上新建一个 Pod"}
         wrong:
           - {en: "Migrates the running pod to another node", zh-Hans: "把运行中的 Pod 热迁移到其他节点"}
           - {en: "Stays at two until you redeploy", zh-Hans: "保持两个副本，等你重新部署"}
         explain: {en: "Controllers restore the declared count without you. They replace a lost pod with a new one; a pod never moves between nodes.", zh-Hans: "控制器会自动补足声明的副本数。补上的是一个新 Pod，Pod 本身不会在节点之间迁移。"}
       - ask: {en: "Which of these jobs does Kubernetes leave to other software?", zh-Hans: "下面哪项工作不是 Kubernetes 自己完成的？"}
+        step: who-runs-it
         right: {en: "Running the container's process", zh-Hans: "运行容器进程"}
         wrong:
           - {en: "Choosing a node for a pod", zh-Hans: "为 Pod 选择节点"}
@@ -70,18 +72,21 @@ questions:
         zh-Hans: 节点使用 containerd、CRI-O 等 CRI 运行时
     followUps:
       - ask: {en: "A node has containerd, but no Docker. What starts the containers of a pod that's scheduled there?", zh-Hans: "某节点装了 containerd，没有装 Docker。Pod 调度上去以后，容器由谁启动？"}
+        step: who-runs-it
         right: {en: "containerd, at the kubelet's request", zh-Hans: "containerd，由 kubelet 调用"}
         wrong:
           - {en: "Kubernetes' own built-in container engine", zh-Hans: "Kubernetes 自带的容器引擎"}
           - {en: "Nothing, until Docker is installed", zh-Hans: "装上 Docker 之前无法启动"}
         explain: {en: "Kubernetes has no engine of its own and doesn't need Docker. The kubelet calls a runtime such as containerd over CRI.", zh-Hans: "Kubernetes 没有自带的容器引擎，也不依赖 Docker。kubelet 通过 CRI 调用 containerd 等运行时。"}
       - ask: {en: "You build an image with Docker and push it. One cluster uses containerd, and another uses CRI-O. Where can the image run?", zh-Hans: "你用 Docker 构建并推送了一个镜像。一个集群用 containerd，另一个用 CRI-O。镜像能在哪里运行？"}
+        step: who-runs-it
         right: {en: "On both of them, just as it is", zh-Hans: "两个都能直接运行"}
         wrong:
           - {en: "Only on containerd, which Docker uses", zh-Hans: "只有 containerd，与 Docker 同源"}
           - {en: "On neither, until you convert it", zh-Hans: "都不能，要先转换格式"}
         explain: {en: "An image doesn't depend on the tool that built it. Both runtimes run OCI images.", zh-Hans: "镜像不依赖构建工具，两种运行时都能运行 OCI 镜像。"}
       - ask: {en: "You have source code and a Dockerfile. What does a Kubernetes cluster need before it can run the app?", zh-Hans: "你手上有源代码和 Dockerfile。Kubernetes 集群要运行这个应用，还需要什么？"}
+        step: who-runs-it
         right: {en: "A built image that the nodes can pull", zh-Hans: "构建好、节点能拉取到的镜像"}
         wrong:
           - {en: "The Dockerfile, applied with kubectl", zh-Hans: "用 kubectl 提交 Dockerfile"}
@@ -125,6 +130,7 @@ questions:
           - {en: "The second host starts a copy from the registry", zh-Hans: "第二台主机从镜像仓库启动一个副本"}
         explain: {en: "A restart policy is carried out by the Docker daemon on that one host. Replacing containers across hosts takes an orchestrator.", zh-Hans: "重启策略由本机的 Docker 守护进程执行。要跨主机补上容器，就需要编排系统。"}
       - ask: {en: "Two containers on one Docker host have to call each other by name. What's the least that you need?", zh-Hans: "同一台 Docker 宿主机上的两个容器要按名称互相调用。最少需要什么？"}
+        step: talking-without
         right: {en: "A user-defined Docker network", zh-Hans: "一个自定义的 Docker 网络"}
         wrong:
           - {en: "An orchestrator with service discovery", zh-Hans: "带服务发现的编排系统"}
@@ -169,6 +175,7 @@ questions:
           - {en: "An AlreadyExists error", zh-Hans: "报 AlreadyExists 错误"}
         explain: {en: "A manifest describes a state, not an action. The actual state already matches, so there's nothing to do.", zh-Hans: "清单描述的是状态，不是操作。实际状态已经符合期望，所以什么都不用做。"}
       - ask: {en: "A week after you applied a Deployment, one of its pods is deleted. What brings it back?", zh-Hans: "apply 一个 Deployment 一周之后，其中一个 Pod 被删除了。靠什么补回来？"}
+        step: delete-pod
         right: {en: "A controller in the cluster, right away", zh-Hans: "集群里的控制器，立即补上"}
         wrong:
           - {en: "Your next kubectl apply", zh-Hans: "你下一次执行 kubectl apply"}
@@ -204,12 +211,15 @@ questions:
         zh-Hans: 每个容器有自己的可写层，随容器删除
     followUps:
       - ask: {en: "You create a file in a container with no volumes, then start a second container from the same image. Where is the file?", zh-Hans: "你在一个没有挂卷的容器里创建了文件，再用同一个镜像启动第二个容器。这个文件在哪里？"}
+        step: own-layer
         right: {en: "In the first container's writable layer", zh-Hans: "在第一个容器的可写层里"}
         wrong:
           - {en: "In both, through their shared image", zh-Hans: "通过共用的镜像，两个容器里都有"}
           - {en: "In the image, once the first one stops", zh-Hans: "第一个容器停止后写入镜像"}
         explain: {en: "Each container writes to its own writable layer. Neither running nor stopping a container changes the image.", zh-Hans: "每个容器都写自己的可写层。无论运行还是停止容器，镜像都不会改变。"}
       - ask: {en: "You write a file in a container, then run `docker stop` and `docker start` on it. What happens to the file?", zh-Hans: "你在容器里写了一个文件，然后对这个容器执行 `docker stop` 和 `docker start`。文件会怎样？"}
+        lesson: images-and-containers
+        step: writable-layer
         right: {en: "It's still in that container", zh-Hans: "仍在这个容器里"}
         wrong:
           - {en: "It's lost at the stop", zh-Hans: "停止时丢失"}
@@ -247,12 +257,14 @@ questions:
         zh-Hans: Kubernetes 提供集群范围的调度和故障转移
     followUps:
       - ask: {en: "A Compose service runs three containers, and its load triples. What does Compose do?", zh-Hans: "某个 Compose 服务运行着三个容器，负载涨到了三倍。Compose 会怎么做？"}
+        step: interview
         right: {en: "Nothing until you scale the service", zh-Hans: "什么都不做，等你手动扩容"}
         wrong:
           - {en: "Adds containers on the same host", zh-Hans: "在同一台主机上增加容器"}
           - {en: "Spreads the containers over more hosts", zh-Hans: "把容器分散到更多主机上"}
         explain: {en: "Compose has no autoscaling and works on one host. Reacting to load across machines is an orchestrator's job.", zh-Hans: "Compose 没有自动扩缩容，也只管理一台主机。跨机器应对负载是编排系统的工作。"}
       - ask: {en: "A Compose service has `restart: always`, and its process crashes after `docker compose up -d` has exited. What happens?", zh-Hans: "某个 Compose 服务配置了 `restart: always`。`docker compose up -d` 退出之后，服务的进程崩溃了。会怎样？"}
+        step: crash
         right: {en: "The Docker daemon restarts it", zh-Hans: "Docker 守护进程重启容器"}
         wrong:
           - {en: "It stays down until the next `up`", zh-Hans: "一直停着，等下一次 `up`"}

@@ -127,6 +127,7 @@ questions:
 
   - id: port-taken
     step: run
+    study: false
     world: bare
     vars: {port: [8080, 8081, 9000]}
     before: ["docker run -d --name one -p <port>:80 nginx:1.27"]
@@ -226,6 +227,8 @@ questions:
         目录 `site` 中有一个网页。请不要构建镜像，直接用 nginx:1.27 容器在 `http://localhost:<port>` 提供这个网页。nginx 的网页目录是 `/usr/share/nginx/html`，`-v ./目录:容器内路径` 可以把宿主机目录挂载到容器里。
     marks:
       - words: {en: "A container responds on port <port>", zh-Hans: "有容器在 <port> 端口响应"}
+        lesson: docker-and-kubernetes
+        step: run
         when: [{output: "curl -s -m 2 -o /dev/null -w '%{http_code}' localhost:<port>", equals: "200"}]
       - words: {en: "It serves the page, without a new image", zh-Hans: 显示的是该网页，且没有使用新镜像}
         when:

@@ -67,6 +67,7 @@ questions:
         zh-Hans: 先安装依赖，再复制代码
     followUps:
       - ask: {en: "A Dockerfile has `COPY . .` and then `RUN npm ci`. You edit one source file and rebuild. Which of the two steps run?", zh-Hans: "Dockerfile 里先是 `COPY . .`，然后是 `RUN npm ci`。改动一个源文件后重新构建，哪些步骤会重新执行？"}
+        step: cache
         right: {en: "Both, because COPY's input changed", zh-Hans: "COPY 的输入变了，两步都执行"}
         wrong:
           - {en: "COPY, while RUN stays cached", zh-Hans: "只执行 COPY，RUN 仍命中缓存"}
@@ -124,6 +125,7 @@ questions:
           - {en: "The word \"hello\"", zh-Hans: "单词 hello"}
         explain: {en: "Arguments after the image name replace CMD and leave ENTRYPOINT alone, so the container runs `echo date`.", zh-Hans: "镜像名后面的参数替换 CMD，不影响 ENTRYPOINT，所以容器执行的是 `echo date`。"}
       - ask: {en: "An image has `ENTRYPOINT echo hi`, in shell form, and `CMD [\"there\"]`. What does the container print?", zh-Hans: "镜像里是 shell 形式的 `ENTRYPOINT echo hi`，以及 `CMD [\"there\"]`。容器输出什么？"}
+        step: entrypoint
         right: {en: "\"hi\", because CMD is ignored", zh-Hans: "hi，因为 CMD 被忽略"}
         wrong:
           - {en: "\"hi there\", with CMD appended", zh-Hans: "hi there，CMD 追加在后面"}
@@ -218,6 +220,7 @@ questions:
         zh-Hans: 用 .dockerignore 排除无关文件
     followUps:
       - ask: {en: "One RUN step downloads a 200 MB file, and the next RUN step deletes it. How much do the two add to the image?", zh-Hans: "一条 RUN 下载了 200 MB 的文件，下一条 RUN 把文件删掉。这两步让镜像增大多少？"}
+        step: deleted-file
         right: {en: "About 200 MB", zh-Hans: "约 200 MB"}
         wrong:
           - {en: "Almost nothing", zh-Hans: "几乎不增大"}
@@ -273,6 +276,7 @@ questions:
           - {en: "A seccomp profile", zh-Hans: "seccomp 配置"}
         explain: {en: "Namespaces control what a process sees, and seccomp controls which system calls it makes. How much it uses is up to cgroups.", zh-Hans: "命名空间管能看到什么，seccomp 管能发起哪些系统调用，能用多少资源则由 cgroup 决定。"}
       - ask: {en: "With Docker Engine's default settings on Linux, a container's process runs as UID 0. Which user is it on the host?", zh-Hans: "Linux 上的 Docker Engine 使用默认设置，容器进程以 UID 0 运行。这个进程在宿主机上是哪个用户？"}
+        study: false
         right: {en: "Root, with fewer capabilities", zh-Hans: "root，但 capability 更少"}
         wrong:
           - {en: "An unprivileged, remapped user", zh-Hans: "重新映射后的普通用户"}
@@ -320,6 +324,7 @@ questions:
           - {en: "None from either directory", zh-Hans: "两个目录里的都没了"}
         explain: {en: "A named volume outlives its containers. /cache was in the writable layer, which is deleted with the container.", zh-Hans: "具名卷不随容器删除。/cache 在可写层里，会和容器一起删除。"}
       - ask: {en: "A database keeps its files in a named volume with the default driver. The host's disk fails. Where is the data?", zh-Hans: "数据库把文件放在使用默认驱动的命名数据卷里。宿主机磁盘损坏后，数据在哪里？"}
+        study: false
         right: {en: "Lost, unless you have a backup", zh-Hans: "丢了，除非有备份"}
         wrong:
           - {en: "In the registry, with the image", zh-Hans: "和镜像一起保存在镜像仓库"}
@@ -344,7 +349,7 @@ questions:
   # https://docs.docker.com/engine/network/drivers/
   - id: docker-network-modes
     lesson: images-and-containers
-    step: namespaces
+    study: false
     topics: [docker-network-modes]
     ask:
       en: What network modes does Docker have?

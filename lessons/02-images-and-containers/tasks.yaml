@@ -15,6 +15,7 @@ tasks:
       zh-Hans: 用 Docker 在后台运行容器 `<name>`，镜像为 `redis:7`，内存限制为 <memory> MiB，CPU 限制为 0.5 核。
     marks:
       - words: {en: "`<name>` is running `redis:7`", zh-Hans: "`<name>` 正在运行，镜像为 `redis:7`"}
+        step: start
         when: [{output: "docker ps -f ancestor=redis:7 --format '{{.Names}}' | grep -x <name>", equals: <name>}]
       - words: {en: Its memory limit is <memory> MiB, zh-Hans: 内存限制为 <memory> MiB}
         when: [{output: docker exec <name> cat /sys/fs/cgroup/memory.max, equals: <bytes>}]
@@ -55,6 +56,7 @@ tasks:
         - 用 `nginx:1.27` 运行一个同名的新容器来替换旧容器，并把该数据卷挂载到 /data。
     marks:
       - words: {en: The volume holds the original file, zh-Hans: 数据卷里有原来的文件}
+        step: writable-layer
         when: [{output: "docker run --rm -v <name>-data:/check nginx:1.27 cat /check/page.txt", equals: <word>}]
       - words: {en: "`<name>` runs `nginx:1.27` with the volume at /data", zh-Hans: "`<name>` 运行 `nginx:1.27`，数据卷挂载在 /data"}
         when:
@@ -114,10 +116,12 @@ tasks:
         - `docker run <name>:2 商品名` 输出价格表中该商品所在的行；不带参数时输出 `hat` 所在的行。
     marks:
       - words: {en: The image is under 20 MB and has a generated price list, zh-Hans: 镜像小于 20 MB，价格表在构建时生成}
+        step: multi-stage
         when:
           - {output: "docker inspect -f '{{.Size}}' <name>:2 | awk '{print int($1 / 1000000)}'", atMost: 19}
           - {output: "sed -i 's/hat <price>/hat 99/' ~/<name>/generate.py; docker run --rm $(docker build -q ~/<name>)", contains: hat 99}
       - words: {en: "It takes a product as an argument and defaults to hat", zh-Hans: 接受商品名参数，默认为 hat}
+        step: entrypoint
         when:
           - {output: "docker run --rm <name>:2", equals: hat <price>}
           - {output: "docker run --rm <name>:2 scarf", equals: scarf 15}

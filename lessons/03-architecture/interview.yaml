@@ -68,12 +68,14 @@ questions:
         zh-Hans: 上报状态，发送心跳
     followUps:
       - ask: {en: "A container in a Deployment's pod crashes. Which component gets it running again?", zh-Hans: "Deployment 的某个 Pod 里，容器崩溃了。哪个组件负责重启？"}
+        step: api-server
         right: {en: "The kubelet on that node", zh-Hans: "所在节点的 kubelet"}
         wrong:
           - {en: "The ReplicaSet controller", zh-Hans: "ReplicaSet 控制器"}
           - {en: "The scheduler", zh-Hans: "调度器"}
         explain: {en: "The kubelet restarts containers inside the existing pod. The ReplicaSet controller acts when a whole pod is missing.", zh-Hans: "kubelet 在原来的 Pod 里重启容器。少了整个 Pod 时，才轮到 ReplicaSet 控制器。"}
       - ask: {en: "A node's kubelet process stops. What happens to that node's containers in the next minute?", zh-Hans: "某个节点的 kubelet 进程停了。接下来的 1 分钟里，该节点上的容器会怎样？"}
+        step: silence
         right: {en: "They keep running", zh-Hans: "不受影响，继续运行"}
         wrong:
           - {en: "They exit with the kubelet", zh-Hans: "随 kubelet 一起退出"}
@@ -112,18 +114,21 @@ questions:
         zh-Hans: 各组件通过 List-Watch 协作
     followUps:
       - ask: {en: "The scheduler picks node-2 for a pod. How does the kubelet on node-2 find out?", zh-Hans: "调度器为 Pod 选中了 node-2。node-2 上的 kubelet 是怎么知道的？"}
+        step: journey
         right: {en: "It watches pods through the API server", zh-Hans: "通过 API 服务器 watch Pod"}
         wrong:
           - {en: "The scheduler calls the kubelet's API", zh-Hans: "调度器直接调用 kubelet 的接口"}
           - {en: "It reads the assignment from etcd", zh-Hans: "从 etcd 读取调度结果"}
         explain: {en: "Components coordinate through objects in the API server. The scheduler doesn't call kubelets, and kubelets don't talk to etcd.", zh-Hans: "组件之间通过 API 服务器里的对象协作。调度器不调用 kubelet，kubelet 也不访问 etcd。"}
       - ask: {en: "A kubeadm cluster's control plane node also runs a kubelet. Why?", zh-Hans: "kubeadm 集群的控制平面节点上也运行着 kubelet。为什么？"}
+        step: static
         right: {en: "It runs the control plane's pods", zh-Hans: "用来运行控制平面的 Pod"}
         wrong:
           - {en: "It manages the other kubelets", zh-Hans: "用来管理其他 kubelet"}
           - {en: "It stores the cluster's state", zh-Hans: "用来保存集群状态"}
         explain: {en: "Every node has a kubelet, and each manages just its own node. There, it runs the API server, etcd and the rest as static pods.", zh-Hans: "每个节点都有 kubelet，各自只管本节点。在控制平面节点上，kubelet 以静态 Pod 的形式运行 API 服务器、etcd 等组件。"}
       - ask: {en: "A customer's request reaches a pod through a Service. Which control plane component does it pass through?", zh-Hans: "用户的请求经过 Service 到达 Pod。途中经过控制平面的哪个组件？"}
+        step: kubectl
         right: {en: "None of them", zh-Hans: "都不经过"}
         wrong:
           - {en: "The API server", zh-Hans: "API 服务器"}
@@ -176,6 +181,8 @@ questions:
           - {en: "Only the first container starts", zh-Hans: "只启动第一个容器"}
         explain: {en: "The pod is the unit of scheduling. Its containers go to one node together.", zh-Hans: "调度的单位是 Pod，其中的容器必须一起放到同一个节点上。"}
       - ask: {en: "A pod has two containers and no volumes. One writes /tmp/report. Can the other read it there?", zh-Hans: "Pod 里有两个容器，没有卷。一个容器写入了 /tmp/report，另一个能在同一路径读到吗？"}
+        lesson: manifests
+        step: add-init
         right: {en: "No, each has its own filesystem", zh-Hans: "不能，各有各的文件系统"}
         wrong:
           - {en: "Yes, a pod shares its files", zh-Hans: "能，Pod 内的文件是共享的"}
@@ -216,18 +223,23 @@ questions:
         zh-Hans: 启动 Pod 的是 kubelet，不是调度器
     followUps:
       - ask: {en: "You add an empty node to a busy cluster that has no Pending pods. What does the scheduler do with the running pods?", zh-Hans: "集群很忙，但没有 Pending 的 Pod。加入一个空节点后，调度器会怎么处理运行中的 Pod？"}
+        lesson: scheduler
+        step: scheduled-once
         right: {en: "Leaves them on the nodes where they started", zh-Hans: "让这些 Pod 留在原来的节点上"}
         wrong:
           - {en: "Moves some to even out the requests", zh-Hans: "迁走一部分，平衡资源请求"}
           - {en: "Moves the ones that use the most CPU", zh-Hans: "迁走 CPU 用量最高的"}
         explain: {en: "The scheduler only places pods that have no node. The new node fills up as new pods are created.", zh-Hans: "调度器只处理还没有节点的 Pod。以后创建的 Pod 才会用到新节点。"}
       - ask: {en: "Which figures does the scheduler use to decide whether a pod fits on a node?", zh-Hans: "调度器根据什么判断节点能否放下一个 Pod？"}
+        lesson: scheduler
+        step: full
         right: {en: "The pods' resource requests", zh-Hans: "各个 Pod 的资源请求"}
         wrong:
           - {en: "The node's current usage", zh-Hans: "节点当前的实际用量"}
           - {en: "The pods' limits", zh-Hans: "各个 Pod 的资源限制"}
         explain: {en: "It compares the sum of requests with what's allocatable. An idle node can therefore be full.", zh-Hans: "调度器比较的是资源请求之和与可分配资源，所以空闲的节点也可能放不下。"}
       - ask: {en: "The scheduler has chosen a node for a pod. What does it do next?", zh-Hans: "调度器已经为 Pod 选好节点。下一步做什么？"}
+        step: journey
         right: {en: "Writes a binding to the API server", zh-Hans: "向 API 服务器写入绑定"}
         wrong:
           - {en: "Calls the node's kubelet", zh-Hans: "调用该节点的 kubelet"}
@@ -264,18 +276,23 @@ questions:
         zh-Hans: 写入 etcd，并通知 Watch 的客户端
     followUps:
       - ask: {en: "A user with a valid certificate but no permissions creates a pod that also violates an admission policy. Which stage rejects it?", zh-Hans: "某用户证书有效，但没有任何权限，要创建的 Pod 还违反了准入策略。请求在哪一步被拒绝？"}
+        lesson: access-control
+        step: scene
         right: {en: "Authorization", zh-Hans: "鉴权"}
         wrong:
           - {en: "Authentication", zh-Hans: "认证"}
           - {en: "Validating admission", zh-Hans: "验证准入"}
         explain: {en: "The certificate passes authentication. Authorization comes next, so the request never reaches admission.", zh-Hans: "证书有效，认证能通过。下一步就是鉴权，所以请求到不了准入控制。"}
       - ask: {en: "Which request goes through admission control?", zh-Hans: "哪个请求会经过准入控制？"}
+        lesson: access-control
+        step: scene
         right: {en: "A controller creating a pod", zh-Hans: "控制器创建 Pod"}
         wrong:
           - {en: "A user listing pods", zh-Hans: "用户列出 Pod"}
           - {en: "A kubelet watching pods", zh-Hans: "kubelet 监听 Pod"}
         explain: {en: "Admission applies to writes, whoever sends them. Reads are only authenticated and authorized.", zh-Hans: "准入控制作用于写请求，不论请求来自谁。读请求只经过认证和鉴权。"}
       - ask: {en: "A cluster has three API server replicas. How many of them serve requests?", zh-Hans: "集群有 3 个 API 服务器副本。有几个在处理请求？"}
+        step: kubectl
         right: {en: "All three at once", zh-Hans: "3 个都在处理"}
         wrong:
           - {en: "One elected leader", zh-Hans: "只有当选的 Leader"}

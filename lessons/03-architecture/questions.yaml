@@ -5,6 +5,7 @@ lesson: architecture
 questions:
   - id: who-does-what
     step: two-parts
+    study: {step: journey}
     source: https://kubernetes.io/docs/concepts/architecture/
     form: match
     ask:

@@ -21,6 +21,7 @@ questions:
         zh-Hans: Running 不代表就绪
     followUps:
       - ask: {en: "A pod's only container has crashed five times, and kubectl shows CrashLoopBackOff. What's in `status.phase`?", zh-Hans: "Pod 里唯一的容器崩溃了五次，kubectl 显示 CrashLoopBackOff。`status.phase` 的值是什么？"}
+        step: restart-policy
         right: "Running"
         wrong:
           - "Failed"
@@ -28,6 +29,7 @@ questions:
           - "Pending"
         explain: {en: "A pod whose container is being restarted is Running. Failed is final, and CrashLoopBackOff isn't a phase.", zh-Hans: "容器还在重启，Pod 就处于 Running 阶段。Failed 是终态，CrashLoopBackOff 则不是阶段。"}
       - ask: {en: "A pod's phase is Running. What does that tell you about the application?", zh-Hans: "Pod 的阶段是 Running。这说明应用处于什么状态？"}
+        step: restart-policy
         right: {en: "A container has been started", zh-Hans: "有容器已经启动"}
         wrong:
           - {en: "It has passed its readiness probe", zh-Hans: "已通过就绪探针"}
@@ -65,6 +67,7 @@ questions:
         zh-Hans: 都由 kubelet 执行
     followUps:
       - ask: {en: "A container's readiness probe has failed for ten minutes, while its liveness probe passes. What has happened to it?", zh-Hans: "容器的就绪探针连续失败了十分钟，存活探针一直正常。这个容器现在怎么样？"}
+        step: readiness
         right: {en: "It keeps running, without Service traffic", zh-Hans: "仍在运行，但收不到 Service 流量"}
         wrong:
           - {en: "The kubelet has restarted it several times", zh-Hans: "已被 kubelet 重启了好几次"}
@@ -77,6 +80,7 @@ questions:
           - {en: "A three-minute termination grace period", zh-Hans: "把终止宽限期设为三分钟"}
         explain: {en: "A startup probe holds off liveness checks until it succeeds. The liveness probe doesn't wait for readiness.", zh-Hans: "启动探针成功之前，存活探针不会执行。存活探针并不会等就绪探针。"}
       - ask: {en: "A liveness probe reaches its failure threshold. What's the result?", zh-Hans: "存活探针的失败次数达到阈值。结果是什么？"}
+        step: liveness
         right: {en: "The container restarts in the same pod", zh-Hans: "容器在原 Pod 中重启"}
         wrong:
           - {en: "The pod is replaced by a new one", zh-Hans: "Pod 被替换成新的"}
@@ -113,6 +117,7 @@ questions:
         zh-Hans: 回滚要手动发起，用的是旧模板
     followUps:
       - ask: {en: "You roll out an image whose pods never become ready, using the default strategy. What do you find an hour later?", zh-Hans: "你用默认策略发布了一个镜像，新 Pod 始终无法就绪。一小时后是什么状况？"}
+        step: bad-release
         right: {en: "A stalled rollout, with old pods still serving", zh-Hans: "发布卡住，旧 Pod 仍在提供服务"}
         wrong:
           - {en: "An automatic rollback to the previous revision", zh-Hans: "已自动回滚到上一个版本"}
@@ -125,6 +130,7 @@ questions:
           - {en: "Editing a ConfigMap that it mounts", zh-Hans: "修改所挂载的 ConfigMap"}
         explain: {en: "Only a change to the pod template starts a rollout. Scaling resizes the current ReplicaSet.", zh-Hans: "只有修改 Pod 模板才会触发滚动更新。扩缩容只调整当前的 ReplicaSet。"}
       - ask: {en: "A release changed the image and migrated the database. What does `kubectl rollout undo` restore?", zh-Hans: "一次发布更换了镜像，还迁移了数据库。`kubectl rollout undo` 能恢复什么？"}
+        step: rollback
         right: {en: "The earlier pod template", zh-Hans: "之前的 Pod 模板"}
         wrong:
           - {en: "The template and the data", zh-Hans: "模板和数据"}
@@ -173,6 +179,7 @@ questions:
           - {en: "The PVC, under a new name", zh-Hans: "沿用 PVC，名称是新的"}
         explain: {en: "The replacement is db-1 again and mounts the same claim. That stable identity is what a StatefulSet adds.", zh-Hans: "新 Pod 还叫 db-1，挂载的也是原来的 PVC。StatefulSet 提供的正是这种稳定的身份。"}
       - ask: {en: "You scale a StatefulSet from three replicas to two. By default, what happens to the PVC of db-2?", zh-Hans: "把 StatefulSet 从 3 个副本缩到 2 个。默认情况下，db-2 的 PVC 会怎样？"}
+        step: scale-down
         right: {en: "It's kept, with its data", zh-Hans: "连同数据一起保留"}
         wrong:
           - {en: "It's deleted with the pod", zh-Hans: "随 Pod 一起删除"}
@@ -213,12 +220,15 @@ questions:
           - {en: "You restart the DaemonSet's rollout", zh-Hans: "对 DaemonSet 执行滚动重启"}
         explain: {en: "A DaemonSet has no replica count. Its controller follows the eligible nodes as they join and leave.", zh-Hans: "DaemonSet 没有副本数。符合条件的节点加入或离开时，控制器会自动跟进。"}
       - ask: {en: "A Job with one completion charges a customer, and its node fails before the pod's success is recorded. Is the charge sure to happen just once?", zh-Hans: "一个只需成功一次的 Job 负责扣款。扣款后、Pod 的成功状态记录下来之前，节点坏了。能保证只扣一次吗？"}
+        step: retries
         right: {en: "No, a new pod may repeat the work", zh-Hans: "不能，新 Pod 可能再执行一遍"}
         wrong:
           - {en: "Yes, a Job runs exactly once", zh-Hans: "能，Job 保证恰好执行一次"}
           - {en: "Yes, the new pod resumes where it stopped", zh-Hans: "能，新 Pod 会从中断处继续"}
         explain: {en: "A Job runs pods until it has seen enough successes, and each pod starts from the beginning. Make the task idempotent.", zh-Hans: "Job 会不断运行 Pod，直到记录的成功次数足够，而每个 Pod 都从头执行。所以任务要做成幂等的。"}
       - ask: {en: "A node has your own NoSchedule taint when you create a DaemonSet with no tolerations. Does that node get a pod?", zh-Hans: "某个节点带有你自己加的 NoSchedule 污点，这时你创建了一个没有配置容忍的 DaemonSet。该节点上会有 Pod 吗？"}
+        lesson: scheduler
+        step: taint
         right: {en: "No, the taint keeps it off", zh-Hans: "不会，被污点挡住了"}
         wrong:
           - {en: "Yes, regardless of taints", zh-Hans: "会，不受污点限制"}
@@ -270,6 +280,7 @@ questions:
           - {en: "Once in the Deployment's life", zh-Hans: "Deployment 存续期间仅一次"}
         explain: {en: "Init containers belong to the pod, so each replica and each replacement runs them. They have to be idempotent.", zh-Hans: "Init 容器属于 Pod，每个副本和每个重建的 Pod 都会执行，所以必须是幂等的。"}
       - ask: {en: "A pod's app container crashes, and the kubelet restarts it. What do the init containers do?", zh-Hans: "Pod 的应用容器崩溃后被 kubelet 重启。Init 容器会怎样？"}
+        study: false
         right: {en: "They don't run again", zh-Hans: "不会再执行"}
         wrong:
           - {en: "They all run again first", zh-Hans: "先全部重新执行"}

@@ -4,6 +4,7 @@ lesson: workloads
 questions:
   - id: replicasets-of-a-deployment
     step: rolling-update
+    study: {step: rollback}
     vars: {app: [shop, cart, blog], copies: [2, 4]}
     world: {nodes: 2, age: 30, lines: ["kubectl create deployment <app> --image=nginx:1.25 --replicas=<copies>"]}
     form: number
@@ -168,6 +169,7 @@ questions:
 
   - id: daemonset-and-taint
     step: daemonset
+    study: {lesson: scheduler, step: taint}
     vars: {app: [agent, exporter, collector], nodes: [3, 4, 5]}
     world: {nodes: <nodes>, age: 30, lines: ["kubectl taint node node-1 team=web:NoSchedule"], files: [{path: ds.yaml, text: "apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: <app>}\nspec: {selector: {matchLabels: {app: <app>}}, template: {metadata: {labels: {app: <app>}}, spec: {containers: [{name: web, image: 'nginx:1.27'}]}}}\n"}]}
     form: number
@@ -222,6 +224,7 @@ questions:
 
   - id: grace-period
     step: rolling-update
+    study: {lesson: architecture, step: silence}
     vars: {app: [shop, cart, blog], copies: [2, 3]}
     world: {nodes: 2, age: 30, lines: ["kubectl create deployment <app> --image=nginx:1.27 --replicas=<copies>", "kubectl expose deployment <app> --port=80"]}
     form: order
@@ -245,6 +248,7 @@ questions:
 
   - id: three-of-a-kind
     step: daemonset
+    study: {step: summary}
     source: https://kubernetes.io/docs/concepts/workloads/controllers/
     form: match
     ask: {en: Match each workload with the right resource., zh-Hans: 为每种工作负载选择合适的资源类型。}
@@ -270,6 +274,8 @@ questions:
       zh-Hans: 把 Deployment <app> 扩容到 <copies> 个就绪的 Pod，并全部更新为 nginx:1.27。
     marks:
       - words: {en: "<copies> pods are ready", zh-Hans: "有 <copies> 个就绪的 Pod"}
+        lesson: docker-and-kubernetes
+        step: what-it-does
         when: [{object: deploy/<app>, path: .status.readyReplicas, equals: <copies>}]
       - words: {en: The rollout of nginx:1.27 is complete, zh-Hans: 已全部更新为 nginx:1.27}
         when:

@@ -140,6 +140,8 @@ tasks:
           - {container: pod/<app>-0, matches: {image: "redis:7"}}
           - {container: pod/<app>-<last>, matches: {image: "redis:7"}}
       - words: {en: It uses the headless Service, zh-Hans: 使用了现有的 Headless Service}
+        lesson: services
+        step: headless
         when: [{object: statefulset/<app>, path: .spec.serviceName, equals: <app>}, {object: service/<app>, path: .spec, matches: {clusterIP: None}}, {backends: service/<app>, matches: [{pod: <app>-0}, {pod: <app>-<last>}]}, {request: "<app>-0.<app>:6379", from: pod/<app>-<last>}]
       - words: {en: It has replaced the Deployment and its Pods, zh-Hans: 原来的 Deployment 及其 Pod 已被替换}
         when: [{object: statefulset/<app>}, {object: deploy/<app>, exists: false}, {gone: pods, selector: app=<app>}, {objects: pods, selector: app=<app>, matches: {$every: {metadata: {ownerReferences: [{kind: StatefulSet}]}}}}]

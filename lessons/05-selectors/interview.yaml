@@ -30,6 +30,7 @@ questions:
           - {en: "Either, with the tier key written twice", zh-Hans: "两种都行，把 tier 键写两遍"}
         explain: {en: "A ReplicationController's selector is a map with one value per key. A ReplicaSet adds matchExpressions.", zh-Hans: "ReplicationController 的选择器是映射，每个键只有一个值。ReplicaSet 增加了 matchExpressions。"}
       - ask: {en: "You change the image in a standalone ReplicaSet's template. What happens to its running pods?", zh-Hans: "你修改了一个独立 ReplicaSet 的模板中的镜像。正在运行的 Pod 会怎样？"}
+        step: template
         right: {en: "They keep the old image", zh-Hans: "继续使用旧镜像"}
         wrong:
           - {en: "They're replaced one at a time", zh-Hans: "被逐个替换"}
@@ -70,6 +71,7 @@ questions:
           - {en: "Only worker, not api", zh-Hans: "只有 worker，没有 api"}
         explain: {en: "`!=` matches every object that doesn't have that value, including objects without the key.", zh-Hans: "只要对象没有这个值，`!=` 就会选中，包括根本没有这个键的对象。"}
       - ask: {en: "A Service's selector has `app: web` and `env: prod`. Which pod does it select?", zh-Hans: "Service 的选择器是 `app: web` 和 `env: prod`。哪个 Pod 会被选中？"}
+        step: comma
         right: {en: "One with both labels and a third", zh-Hans: "带有这两个标签和其他标签"}
         wrong:
           - {en: "One with either label", zh-Hans: "带有其中任意一个标签"}
@@ -106,6 +108,7 @@ questions:
         zh-Hans: 不支持跨键的“或”
     followUps:
       - ask: {en: "Which pod matches `app in (web,api),env in (prod)`?", zh-Hans: "哪个 Pod 符合 `app in (web,api),env in (prod)`？"}
+        step: gold
         right: {en: "One with `app=api` and `env=prod`", zh-Hans: "带 `app=api` 和 `env=prod` 的"}
         wrong:
           - {en: "One with `app=web` and `env=dev`", zh-Hans: "带 `app=web` 和 `env=dev` 的"}
@@ -118,6 +121,7 @@ questions:
           - {en: "Only worker", zh-Hans: "只有 worker"}
         explain: {en: "`notin` also matches objects without the key. Add `env` as a second requirement to leave them out.", zh-Hans: "`notin` 也会匹配没有这个键的对象。再加一个条件 `env` 就能排除这类对象。"}
       - ask: {en: "Where can you write `matchExpressions` to select pods?", zh-Hans: "哪里可以用 `matchExpressions` 来选择 Pod？"}
+        step: controller
         right: {en: "In a Deployment, but not in a Service", zh-Hans: "Deployment 可以，Service 不行"}
         wrong:
           - {en: "In a Service, but not in a Deployment", zh-Hans: "Service 可以，Deployment 不行"}
@@ -161,6 +165,7 @@ questions:
           - {en: "Still three, as the label is changed back", zh-Hans: "还是三个，标签被改了回去"}
         explain: {en: "The ReplicaSet releases the pod, counts two and creates another. The released pod runs until you delete it.", zh-Hans: "ReplicaSet 释放这个 Pod 后只数到两个，于是再建一个。被释放的 Pod 会一直运行，直到你手动删除。"}
       - ask: {en: "You relabeled a pod out of its ReplicaSet. Later you delete the Deployment. What happens to that pod?", zh-Hans: "你通过修改标签让一个 Pod 脱离了 ReplicaSet，之后删除了 Deployment。这个 Pod 会怎样？"}
+        step: set-free
         right: {en: "It runs until you delete it", zh-Hans: "一直运行，直到你手动删除"}
         wrong:
           - {en: "The garbage collector removes it", zh-Hans: "随后被垃圾回收器一并清理"}

@@ -432,6 +432,7 @@ questions:
 
   - id: label-the-rest
     step: gold
+    study: {step: comma}
     world: fleet
     vars: {app: [shop, cart, blog], other: [search, mail, stock], prod: 2, qa: 1, bare: [3, 4]}
     ask:
@@ -493,8 +494,10 @@ questions:
         ```
     marks:
       - words: {en: "The Service has one fewer endpoint", zh-Hans: "Service 少了一个端点"}
+        step: service
         when: [{backends: service/<app>, matches: {$count: <less>}}, {output: "on node-1 curl -s -m 2 $(kubectl get service <app> -o jsonpath={.spec.clusterIP})", contains: Welcome to nginx}]
       - words: {en: "The pod still belongs to the ReplicaSet", zh-Hans: "这个 Pod 仍属于 ReplicaSet"}
+        step: release
         when:
           - {count: pods, owner: rs/<app>, equals: <copies>}
           - {count: pods, selector: "app=<app>,live!=on", owner: rs/<app>, equals: 1}

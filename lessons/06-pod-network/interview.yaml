@@ -114,6 +114,8 @@ questions:
           - {en: "kube-proxy on the node", zh-Hans: "节点上的 kube-proxy"}
         explain: {en: "The runtime calls the CNI plugin while it sets up the sandbox. The API server learns the address later, from the kubelet.", zh-Hans: "运行时创建沙箱时调用 CNI 插件分配地址。之后 kubelet 上报，API 服务器才知道这个地址。"}
       - ask: {en: "A pod on node-1 is deleted, and its Deployment's replacement starts on node-2. With flannel, which address does it get?", zh-Hans: "node-1 上的一个 Pod 被删除，Deployment 在 node-2 上新建了一个。使用 flannel 时，新 Pod 得到什么地址？"}
+        lesson: flannel
+        step: subnets
         right: {en: "One from node-2's podCIDR", zh-Hans: "node-2 的 podCIDR 中的地址"}
         wrong:
           - {en: "The address of the deleted pod", zh-Hans: "被删除的那个 Pod 的地址"}
@@ -151,12 +153,16 @@ questions:
         zh-Hans: 先测 Pod IP，再测 Service
     followUps:
       - ask: {en: "Inside a pod, `curl localhost:8080` works, but the same request to the pod's own IP is refused. What's the likely cause?", zh-Hans: "在 Pod 里执行 `curl localhost:8080` 正常，换成 Pod 自己的 IP 却被拒绝连接。最可能是什么原因？"}
+        lesson: troubleshooting
+        step: debug
         right: {en: "The app listens only on 127.0.0.1", zh-Hans: "应用只监听了 127.0.0.1"}
         wrong:
           - {en: "The Service's selector is wrong", zh-Hans: "Service 的选择器写错了"}
           - {en: "The overlay between the nodes is down", zh-Hans: "节点之间的 Overlay 网络断了"}
         explain: {en: "This request involves no Service and never leaves the pod. The app has to listen on 0.0.0.0.", zh-Hans: "这个请求不经过 Service，也没有离开 Pod。应用需要监听 0.0.0.0。"}
       - ask: {en: "A pod's IP works from its own node and times out from every other node. What do you check first?", zh-Hans: "某个 Pod 的 IP 在本节点能访问，从其他节点访问都超时。先检查什么？"}
+        lesson: flannel
+        step: lost-route
         right: {en: "Routes and the overlay", zh-Hans: "路由和 Overlay 网络"}
         wrong:
           - {en: "The Service's selector", zh-Hans: "Service 的选择器"}

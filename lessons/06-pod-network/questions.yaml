@@ -287,6 +287,7 @@ questions:
 
   - id: neighbor-after-a-ping
     step: neighbor
+    study: {step: frame}
     world: pair
     form: choice
     ask:

@@ -33,6 +33,7 @@ questions:
           - {en: "The IP of the receiving node's bridge", zh-Hans: "目标节点上网桥的 IP"}
         explain: {en: "The outer header goes from node to node. The pod IPs travel unchanged in the inner packet.", zh-Hans: "外层头部是从节点到节点。Pod IP 原封不动地放在内层包里。"}
       - ask: {en: "A pod sends a packet to a pod on another node. Whose MAC address does it put in the frame as the destination?", zh-Hans: "一个 Pod 向另一个节点上的 Pod 发包。发出的帧里，目的 MAC 地址是谁的？"}
+        step: gateway
         right: {en: "Its own node's bridge", zh-Hans: "本节点的网桥"}
         wrong:
           - {en: "The receiving pod", zh-Hans: "接收方的 Pod"}
@@ -53,7 +54,7 @@ questions:
   # https://github.com/flannel-io/flannel/blob/master/Documentation/backends.md
   - id: flannel-backends
     lesson: flannel
-    step: daemon
+    step: stale-entry
     topics: [cni-and-flannel]
     ask: {en: "How do flannel's backends differ?", zh-Hans: "flannel 的几种后端有什么区别？"}
     answer:
@@ -68,12 +69,14 @@ questions:
         zh-Hans: udp 在用户态封装，性能差
     followUps:
       - ask: {en: "Your nodes are in two subnets, with a router between them. Which flannel backend suits production?", zh-Hans: "节点分布在两个子网，中间隔着路由器。生产环境该用 flannel 的哪种后端？"}
+        step: daemon
         right: "vxlan"
         wrong:
           - "host-gw"
           - "udp"
         explain: {en: "host-gw needs the nodes on one layer 2 network, and udp is slow because it encapsulates in user space. vxlan crosses routers and runs in the kernel.", zh-Hans: "host-gw 要求节点二层互通，udp 在用户态封装，速度慢。vxlan 能跨路由器，而且在内核里完成封装。"}
       - ask: {en: "You switch from vxlan to host-gw. What's added to each packet between nodes?", zh-Hans: "把后端从 vxlan 换成 host-gw 后，跨节点的报文会多出什么？"}
+        step: host-gw
         right: {en: "No extra header", zh-Hans: "没有额外的报文头"}
         wrong:
           - {en: "A smaller tunnel header", zh-Hans: "一个更小的隧道头"}
@@ -111,12 +114,14 @@ questions:
         zh-Hans: 检查 MTU
     followUps:
       - ask: {en: "Cross-node pod traffic fails. tcpdump shows UDP 8472 packets leaving node-1, and none arriving at node-2. What do you check next?", zh-Hans: "跨节点的 Pod 不通。tcpdump 显示 UDP 8472 的包离开了 node-1，却没有到达 node-2。下一步查什么？"}
+        step: firewall
         right: {en: "Firewalls between the two nodes", zh-Hans: "两个节点之间的防火墙"}
         wrong:
           - {en: "The route to flannel.1 on node-1", zh-Hans: "node-1 上指向 flannel.1 的路由"}
           - {en: "The cni0 bridge on node-2", zh-Hans: "node-2 上的 cni0 网桥"}
         explain: {en: "The packets were encapsulated, so node-1's route works, and they never got as far as node-2's bridge. Something on the path drops them.", zh-Hans: "包已经封装发出，说明 node-1 的路由正常；包也还没走到 node-2 的网桥。问题出在中间的链路上。"}
       - ask: {en: "Across nodes, pings and small responses work, but large responses hang. What's the likely cause?", zh-Hans: "跨节点时，ping 和小的响应都正常，大的响应却卡住。最可能的原因是什么？"}
+        step: black-hole
         right: {en: "An MTU that's too high", zh-Hans: "MTU 设得太大"}
         wrong:
           - {en: "A missing route", zh-Hans: "缺少路由"}
@@ -158,6 +163,7 @@ questions:
           - {en: "One per pod, on first use", zh-Hans: "首次访问哪个 Pod 就加哪条"}
         explain: {en: "The existing route to node-2's subnet already covers them. flanneld watches Nodes, not pods.", zh-Hans: "指向 node-2 子网的路由已经覆盖了这些 Pod。flanneld 监听的是 Node，不是 Pod。"}
       - ask: {en: "With the vxlan backend, flanneld crashes on one node. What happens to traffic between existing pods?", zh-Hans: "使用 vxlan 后端时，某个节点的 flanneld 崩溃了。现有 Pod 之间的流量会怎样？"}
+        step: daemon
         right: {en: "It keeps flowing as before", zh-Hans: "和之前一样照常转发"}
         wrong:
           - {en: "It stops for other nodes", zh-Hans: "跨节点的流量中断"}
@@ -178,7 +184,7 @@ questions:
   # https://www.rfc-editor.org/rfc/rfc7348
   - id: arriving
     lesson: flannel
-    step: last-hop
+    step: kernel
     topics: [cni-and-flannel]
     ask: {en: "What happens when a VXLAN packet arrives at the destination node?", zh-Hans: "VXLAN 包到达目标节点后，是怎么处理的？"}
     answer:
@@ -240,6 +246,8 @@ questions:
           - {en: "The cluster IP of the pod's Service", zh-Hans: "Pod 所属 Service 的集群 IP"}
         explain: {en: "The node masquerades traffic that leaves the pod network. A Service's address plays no part in outbound connections.", zh-Hans: "流量离开 Pod 网络时，节点会做 SNAT。Service 的地址与出站连接无关。"}
       - ask: {en: "An external server responds to a pod's request. How does the response find the pod?", zh-Hans: "外部服务器响应了 Pod 的请求。响应怎样回到这个 Pod？"}
+        lesson: services
+        step: packet
         right: {en: "The node looks up the tracked connection", zh-Hans: "节点查连接跟踪表，还原地址"}
         wrong:
           - {en: "It needs a NodePort Service for the pod", zh-Hans: "需要 NodePort Service"}
@@ -328,6 +336,7 @@ questions:
           - {en: "A connection between the Felix agents", zh-Hans: "Felix 之间的连接"}
         explain: {en: "BGP exchanges routes, not pod traffic. BIRD and Felix program the kernel, which forwards the packets.", zh-Hans: "BGP 交换的是路由，不传输 Pod 流量。BIRD 和 Felix 负责配置内核，转发由内核完成。"}
       - ask: {en: "Your nodes are in several subnets, and the routers between them can't learn pod routes. Can you use Calico?", zh-Hans: "节点分布在多个子网，中间的路由器无法学习 Pod 路由。还能用 Calico 吗？"}
+        study: false
         right: {en: "Yes, with VXLAN or IP-in-IP", zh-Hans: "能，使用 VXLAN 或 IP-in-IP"}
         wrong:
           - {en: "No, because it never encapsulates", zh-Hans: "不能，Calico 从不封装报文"}

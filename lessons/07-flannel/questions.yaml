@@ -181,6 +181,7 @@ questions:
 
   - id: way-over-flannel0
     step: wrap
+    study: {step: last-hop}
     world: netlab-udp
     form: order
     ask:
@@ -251,6 +252,7 @@ questions:
 
   - id: devices-of-the-backends
     step: host-gw
+    study: {step: daemon}
     # Documentation/backends.md, and the names of the devices in pkg/backend.
     source: https://github.com/flannel-io/flannel/blob/master/Documentation/backends.md
     form: match
@@ -300,6 +302,7 @@ questions:
 
   - id: next-router
     step: kernel
+    study: {step: daemon}
     world:
       nodes: 3
       age: 30

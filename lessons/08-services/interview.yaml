@@ -10,7 +10,7 @@ worlds:
 questions:
   - id: what-is-a-service
     lesson: services
-    step: expose
+    step: scene
     topics: [services]
     ask: {en: "What is a Service?", zh-Hans: "什么是 Service？"}
     answer:
@@ -27,18 +27,21 @@ questions:
         zh-Hans: 主要类型有 ClusterIP、NodePort 和 LoadBalancer
     followUps:
       - ask: {en: "A Service selects `app=web`. You start a standalone pod with that label in its namespace, and the pod becomes ready. When does it get traffic?", zh-Hans: "Service 选择 `app=web`。你在同一命名空间单独创建了一个带该标签的 Pod，Pod 已就绪。这个 Pod 什么时候能收到流量？"}
+        step: ready
         right: {en: "As soon as the endpoints update", zh-Hans: "端点自动更新后就能收到"}
         wrong:
           - {en: "After you reapply the Service", zh-Hans: "重新 apply Service 之后"}
           - {en: "After a Deployment takes ownership of it", zh-Hans: "被 Deployment 接管之后"}
         explain: {en: "A Service follows labels and readiness continuously. It doesn't matter what created the pod.", zh-Hans: "Service 持续跟踪标签和就绪状态，与 Pod 由谁创建无关。"}
       - ask: {en: "A ClusterIP Service should send /api to one group of pods and /web to another. Can the Service do that?", zh-Hans: "你想让一个 ClusterIP Service 把 /api 和 /web 分别转发给两组 Pod。Service 能做到吗？"}
+        step: nobody
         right: {en: "No, it can't see the paths", zh-Hans: "不能，Service 看不到路径"}
         wrong:
           - {en: "Yes, with one selector per path", zh-Hans: "能，每个路径写一个选择器"}
           - {en: "Yes, if its type is NodePort", zh-Hans: "能，把类型改成 NodePort"}
         explain: {en: "A Service spreads connections and doesn't read HTTP. Routing by path takes an Ingress or an HTTPRoute.", zh-Hans: "Service 分配的是连接，不解析 HTTP。按路径路由要用 Ingress 或 HTTPRoute。"}
       - ask: {en: "A client opens one connection to a ClusterIP Service and sends 100 requests over it. How many pods receive them?", zh-Hans: "客户端与 ClusterIP Service 建立一条连接，并在这条连接上发送 100 个请求。有几个 Pod 会收到？"}
+        step: shares
         right: {en: "One pod gets all of them", zh-Hans: "只有一个 Pod"}
         wrong:
           - {en: "Every ready pod, in turn", zh-Hans: "所有就绪的 Pod 轮流收到"}
@@ -84,6 +87,7 @@ questions:
           - {en: "Old and new connections both fail", zh-Hans: "已有连接和新连接都失败"}
         explain: {en: "The kernel forwards the traffic, using rules that outlast kube-proxy. Trouble starts when endpoints change and the rules go stale.", zh-Hans: "转发由内核完成，kube-proxy 退出后规则还在。等端点变化、规则过时，才会出问题。"}
       - ask: {en: "In iptables mode, where is a cluster IP translated to a pod IP for a client pod?", zh-Hans: "在 iptables 模式下，客户端 Pod 访问的集群 IP 在哪里被转换成 Pod IP？"}
+        step: packet
         right: {en: "In the kernel of the client's node", zh-Hans: "客户端所在节点的内核里"}
         wrong:
           - {en: "On the node of the chosen pod", zh-Hans: "目标 Pod 所在的节点上"}
@@ -182,6 +186,7 @@ questions:
           - {en: "kube-proxy is down on their nodes", zh-Hans: "Pod 所在节点的 kube-proxy 挂了"}
         explain: {en: "Endpoints come from labels and readiness. A policy or a broken kube-proxy can break connections, but neither empties the list.", zh-Hans: "端点取决于标签和就绪状态。网络策略或 kube-proxy 故障会导致连接失败，但不会清空端点。"}
       - ask: {en: "A Service doesn't answer a ping to its cluster IP, in iptables mode. What does that prove?", zh-Hans: "在 iptables 模式下，ping Service 的集群 IP 没有响应。这能说明什么？"}
+        step: ping
         right: {en: "Nothing about the Service", zh-Hans: "说明不了 Service 有问题"}
         wrong:
           - {en: "That kube-proxy is down", zh-Hans: "kube-proxy 已经停止"}
@@ -253,7 +258,7 @@ questions:
   # https://kubernetes.io/docs/reference/networking/virtual-ips/
   - id: ipvs-versus-iptables
     lesson: services
-    step: kube-proxy
+    study: false
     topics: [ipvs-versus-iptables]
     ask:
       en: How do kube-proxy's iptables and IPVS modes differ?
@@ -272,6 +277,7 @@ questions:
         zh-Hans: 后继方案是 nftables
     followUps:
       - ask: {en: "In iptables mode, a Service has the pods web-1, web-2 and web-3. The last connection went to web-1. Where does the next one go?", zh-Hans: "iptables 模式下，Service 后面有 web-1、web-2、web-3 三个 Pod。上一个连接去了 web-1，下一个连接会去哪里？"}
+        step: shares
         right: {en: "To any of the three, at random", zh-Hans: "三个中随机选一个"}
         wrong:
           - {en: "To web-2, the next in turn", zh-Hans: "按顺序轮到 web-2"}

@@ -25,6 +25,7 @@ questions:
   - id: one-label-less
     lesson: selectors
     step: set-free
+    study: {step: release}
     world:
       nodes: 2
       age: 30
@@ -235,6 +236,7 @@ questions:
 
   - id: name-server
     step: names
+    study: {lesson: dns-and-network-policy, step: scene}
     world: {nodes: 2, age: 60, objects: [dns.yaml], lines: [kubectl create namespace <ns>, "kubectl run <pod> -n <ns> --image=busybox:1.36 -- sleep 100000"]}
     vars: {pod: [ann, bob, cem], ns: [dev, test, stage]}
     form: word
@@ -263,6 +265,7 @@ questions:
 
   - id: another-name
     step: open
+    study: {step: expose}
     world:
       nodes: 2
       age: 30

@@ -32,12 +32,14 @@ questions:
         zh-Hans: 流量经负载均衡器到节点，再到 Pod
     followUps:
       - ask: {en: "You create a LoadBalancer Service with default settings on a cloud. What does it get besides the external address?", zh-Hans: "在云上用默认配置创建 LoadBalancer Service。除了外部地址，还会分配什么？"}
+        step: expose
         right: {en: "A cluster IP and a node port", zh-Hans: "集群 IP 和节点端口"}
         wrong:
           - {en: "A cluster IP, but no node port", zh-Hans: "有集群 IP，没有节点端口"}
           - {en: "Neither a cluster IP nor a node port", zh-Hans: "集群 IP 和节点端口都没有"}
         explain: {en: "The types build on each other. The load balancer typically sends traffic to the node port, and clients inside use the cluster IP.", zh-Hans: "几种类型是层层叠加的。负载均衡器通常把流量发到节点端口，集群内的客户端则使用集群 IP。"}
       - ask: {en: "With default settings, a cloud load balancer targets node ports. It picks a node that runs none of the Service's pods. What happens?", zh-Hans: "默认设置下，云负载均衡器把流量发到节点端口。如果选中的节点上没有该 Service 的 Pod，会怎样？"}
+        step: local
         right: {en: "The node forwards to a pod elsewhere", zh-Hans: "该节点转发给其他节点上的 Pod"}
         wrong:
           - {en: "The connection is refused", zh-Hans: "连接被拒绝"}
@@ -76,6 +78,7 @@ questions:
         zh-Hans: 不在数据面上
     followUps:
       - ask: {en: "The cloud controller manager is down. What fails?", zh-Hans: "云控制器管理器挂了。哪件事会失败？"}
+        step: outage
         right: {en: "Provisioning a load balancer for a new Service", zh-Hans: "为新 Service 创建负载均衡器"}
         wrong:
           - {en: "Traffic through existing load balancers", zh-Hans: "经已有负载均衡器访问应用"}
@@ -123,6 +126,8 @@ questions:
           - {en: "LoadBalancer, with `internalTrafficPolicy: Local`", zh-Hans: "LoadBalancer，设置 `internalTrafficPolicy: Local`"}
         explain: {en: "An internal load balancer is a LoadBalancer Service with the provider's annotation. A cluster IP is for clients inside the cluster.", zh-Hans: "内部负载均衡器就是加了云厂商注解的 LoadBalancer Service。集群 IP 是给集群内的客户端用的。"}
       - ask: {en: "An API's only clients are pods in the same cluster. What's the simplest Service that gives them one stable address?", zh-Hans: "某个 API 的客户端全是同一集群里的 Pod。要提供一个固定地址，最简单的是哪种 Service？"}
+        lesson: services
+        step: expose
         right: {en: "An ordinary ClusterIP Service", zh-Hans: "普通的 ClusterIP Service"}
         wrong:
           - {en: "An internal load balancer", zh-Hans: "内网负载均衡器"}
@@ -160,6 +165,7 @@ questions:
         zh-Hans: 负载可能不均
     followUps:
       - ask: {en: "With `externalTrafficPolicy: Local`, node-1 has one pod and node-2 has three. The load balancer weights nodes equally. What share does the pod on node-1 get?", zh-Hans: "使用 `externalTrafficPolicy: Local`，node-1 上有一个 Pod，node-2 上有三个，负载均衡器对各节点的权重相同。node-1 上的 Pod 分到多少流量？"}
+        step: imbalance
         right: {en: "About 50%", zh-Hans: "约 50%"}
         wrong:
           - {en: "About 25%", zh-Hans: "约 25%"}
@@ -172,6 +178,7 @@ questions:
           - {en: "It's forwarded with SNAT", zh-Hans: "做 SNAT 后转发"}
         explain: {en: "Local is a rule, not a preference. The health check is what keeps the load balancer away from such nodes.", zh-Hans: "Local 是硬性规则，不是优先选择。负载均衡器靠健康检查避开这样的节点。"}
       - ask: {en: "With the default policy, Cluster, a client's connection is forwarded to a pod on another node. Which source address does the pod see?", zh-Hans: "使用默认的 Cluster 策略时，客户端的连接被转发给另一个节点上的 Pod。Pod 看到的源地址是什么？"}
+        step: source-ip
         right: {en: "One of the forwarding node's", zh-Hans: "转发节点的地址"}
         wrong:
           - {en: "The client's own", zh-Hans: "客户端自己的地址"}

@@ -42,6 +42,7 @@ questions:
 
   - id: lb-provisioning-order
     step: address
+    study: {step: manager}
     source: https://github.com/kubernetes/cloud-provider/blob/master/controllers/service/controller.go
     form: order
     ask:

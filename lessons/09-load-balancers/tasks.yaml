@@ -31,6 +31,8 @@ tasks:
               spec: {type: LoadBalancer}
               status: {loadBalancer: {ingress: {$only: [{ip: {$like: "10.128.*"}}]}}}
       - words: {en: "Port <port> of the load balancer reaches the Deployment's pods", zh-Hans: "通过负载均衡器的 <port> 端口能访问 Deployment 的 Pod"}
+        lesson: services
+        step: expose
         when:
           - {backends: svc/<app>, matches: {$count: {$atLeast: 2}, $every: {workload: deployment/<app>}}}
           - {output: "on node-1 curl -s -m 2 $(kubectl get service <app> -o jsonpath={.status.loadBalancer.ingress[0].ip}):<port>", contains: "Hostname: <app>-"}
@@ -70,6 +72,7 @@ tasks:
           - {request: "http://203.0.113.10/", matches: {body: {$contains: "Hostname: <app>-"}}}
           - &same-address {object: service/<app>, matches: {status: {loadBalancer: {ingress: [{ip: 203.0.113.10}]}}}}
       - words: {en: The pods see the real address of clients that connect to 203.0.113.10, zh-Hans: 访问 203.0.113.10 时，Pod 能看到客户端的真实地址}
+        step: local
         when:
           - *same-address
           - {output: on lan curl -s -m 2 203.0.113.10, contains: "RemoteAddr: 192.168.56.1:"}

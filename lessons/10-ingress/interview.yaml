@@ -33,6 +33,7 @@ questions:
           - {en: "It's stored, and kube-proxy routes traffic", zh-Hans: "对象保存成功，由 kube-proxy 转发流量"}
         explain: {en: "An Ingress is just a set of rules. It takes a controller to configure a proxy from them, and kube-proxy implements Services, not Ingresses.", zh-Hans: "Ingress 只是一组规则，要有控制器据此配置代理才会生效。kube-proxy 实现的是 Service，不处理 Ingress。"}
       - ask: {en: "How does outside traffic usually reach an ingress controller that runs as pods?", zh-Hans: "Ingress 控制器以 Pod 形式运行时，外部流量通常怎样到达控制器？"}
+        step: controller
         right: {en: "Through a LoadBalancer or NodePort Service", zh-Hans: "通过 LoadBalancer 或 NodePort Service"}
         wrong:
           - {en: "Through a separate port that each Ingress opens", zh-Hans: "每个 Ingress 各自开放一个端口"}
@@ -78,6 +79,7 @@ questions:
           - {en: "A refused connection", zh-Hans: "连接被拒绝"}
         explain: {en: "The proxy is up and the rule still matches, but the backend has no ready endpoints. A 404 would suggest that no rule matched.", zh-Hans: "代理还在，规则也能匹配，只是后端没有就绪的端点。404 通常表示没有规则匹配。"}
       - ask: {en: "An Ingress sends /api to a healthy app that serves only `/`. With no rewrite, what does a request for /api get?", zh-Hans: "Ingress 把 /api 转发给一个健康的应用，但应用只提供 `/`。没有配置重写时，请求 /api 会得到什么？"}
+        step: prefix
         right: {en: "A 404 from the app", zh-Hans: "应用返回的 404"}
         wrong:
           - {en: "The app's home page", zh-Hans: "应用的首页"}
@@ -117,6 +119,7 @@ questions:
         zh-Hans: TLS 在代理处终止
     followUps:
       - ask: {en: "An Ingress in the namespace `shop` names a TLS Secret. The controller runs in `ingress-nginx`. Where does the Secret go?", zh-Hans: "`shop` 命名空间里的 Ingress 引用了一个 TLS Secret，控制器运行在 `ingress-nginx` 命名空间。Secret 该放在哪里？"}
+        step: stranger
         right: {en: "In `shop`, with the Ingress", zh-Hans: "放在 `shop`，和 Ingress 一起"}
         wrong:
           - {en: "In `ingress-nginx`, with the controller", zh-Hans: "放在 `ingress-nginx`，和控制器一起"}
@@ -172,6 +175,8 @@ questions:
           - {en: "About 80%", zh-Hans: "约 80%"}
         explain: {en: "The weights choose the Service first. Replica counts affect how that share is divided among its pods, not its size.", zh-Hans: "先按权重选 Service。副本数只影响这份流量在 Pod 之间怎么分，不影响比例。"}
       - ask: {en: "One plain Service selects nine stable pods and one canary pod. You scale stable down to four. What share of connections does the canary get?", zh-Hans: "一个普通的 Service 选中 9 个稳定版 Pod 和 1 个灰度 Pod。把稳定版缩容到 4 个后，灰度 Pod 分到多少连接？"}
+        lesson: services
+        step: two-versions
         right: {en: "About 20%", zh-Hans: "约 20%"}
         wrong:
           - {en: "About 10%", zh-Hans: "约 10%"}
@@ -220,6 +225,7 @@ questions:
         zh-Hans: TCP 服务用 TCPRoute 或 LoadBalancer
     followUps:
       - ask: {en: "You need to route by an HTTP header, without controller-specific settings. What do you use?", zh-Hans: "你要按 HTTP 请求头路由，又不想依赖某个控制器特有的配置。该用什么？"}
+        step: canary
         right: {en: "A match in an HTTPRoute", zh-Hans: "HTTPRoute 的匹配条件"}
         wrong:
           - {en: "A rule in an Ingress's spec", zh-Hans: "Ingress spec 里的规则"}

@@ -104,6 +104,7 @@ questions:
 
   - id: wildcard-host
     step: host
+    study: false
     # ingress, "Hostname wildcards": the table of *.foo.com.
     source: https://kubernetes.io/docs/concepts/services-networking/ingress/
     vars: {shop: [tea, music, toys]}

@@ -19,12 +19,14 @@ questions:
         zh-Hans: 由 kubelet 启动容器
     followUps:
       - ask: {en: "node-1 is empty but has a NoSchedule taint that the pod doesn't tolerate. node-2 is busy but has just enough room. Where does the pod go?", zh-Hans: "node-1 是空的，但有 Pod 不容忍的 NoSchedule 污点。node-2 很忙，但刚好放得下。Pod 会去哪里？"}
+        step: taint
         right: {en: "To node-2, which has room for it", zh-Hans: "node-2，这个节点放得下"}
         wrong:
           - {en: "To node-1, which has the higher score", zh-Hans: "node-1，这个节点得分更高"}
           - {en: "Nowhere, until a node scores high enough", zh-Hans: "哪里都不去，等有节点分数达标"}
         explain: {en: "Filtering comes first, and no score can make up for failing it. Scoring just ranks the nodes that are left.", zh-Hans: "先过滤，再打分。没通过过滤的节点不参与打分，打分只是给剩下的节点排序。"}
       - ask: {en: "No node passes filtering for a pod, and preemption can't help. What happens?", zh-Hans: "没有节点能通过过滤，抢占也无济于事。这个 Pod 会怎样？"}
+        step: retry
         right: {en: "It stays Pending and is retried", zh-Hans: "保持 Pending，之后再重试"}
         wrong:
           - {en: "It goes to the best-scoring node anyway", zh-Hans: "仍然放到得分最高的节点"}
@@ -121,6 +123,7 @@ questions:
           - {en: "On other nodes once the GPU nodes are full", zh-Hans: "GPU 节点满了才去其他节点"}
         explain: {en: "A toleration permits a node but doesn't attract the pod to it. To keep the pod on the GPU nodes, add node affinity.", zh-Hans: "容忍度只是允许，不会把 Pod 吸引过去。要固定在 GPU 节点上，还得加节点亲和性。"}
       - ask: {en: "You add a NoSchedule taint to a node. What happens to the running pods that don't tolerate it?", zh-Hans: "给节点加上 NoSchedule 污点后，不容忍该污点、正在运行的 Pod 会怎样？"}
+        step: taint
         right: {en: "They stay where they are", zh-Hans: "留在原处"}
         wrong:
           - {en: "They're evicted at once", zh-Hans: "立即被驱逐"}
@@ -174,6 +177,7 @@ questions:
           - {en: "It evicts the oldest replica", zh-Hans: "驱逐最早的那个副本"}
         explain: {en: "Required anti-affinity allows one replica per domain. A topology spread constraint with a maxSkew of 1 would allow the fourth.", zh-Hans: "硬性反亲和在每个拓扑域只允许一个副本。换成 maxSkew 为 1 的拓扑分布约束，第四个就能调度。"}
       - ask: {en: "After an outage, a zone comes back. Your replicas have a spread constraint, but all run in the other zones. What happens?", zh-Hans: "故障的可用区恢复了。你的副本配置了拓扑分布约束，但目前都在其他可用区。接下来会怎样？"}
+        step: scheduled-once
         right: {en: "They stay until they're recreated", zh-Hans: "保持原样，直到 Pod 被重建"}
         wrong:
           - {en: "The scheduler moves some back", zh-Hans: "调度器把一部分迁回来"}
@@ -213,6 +217,7 @@ questions:
         zh-Hans: 被抢占的是低优先级 Pod，且会优雅终止
     followUps:
       - ask: {en: "A high-priority pod fits only if a low-priority pod is removed, which would violate a PodDisruptionBudget. What does the scheduler do by default?", zh-Hans: "高优先级 Pod 只有挤掉一个低优先级 Pod 才放得下，但这会违反 PodDisruptionBudget。调度器默认怎么做？"}
+        study: false
         right: {en: "Preempts the low-priority pod despite the budget", zh-Hans: "不顾预算，照样抢占低优先级 Pod"}
         wrong:
           - {en: "Waits until the budget allows a disruption", zh-Hans: "等到预算允许中断再抢占"}
@@ -244,7 +249,7 @@ questions:
   # https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   - id: requests-and-limits
     lesson: kubelet
-    step: limits
+    step: qos
     topics: [requests-and-limits]
     ask:
       en: What's the difference between requests and limits?
@@ -263,6 +268,7 @@ questions:
         zh-Hans: 决定 QoS 等级
     followUps:
       - ask: {en: "A container requests 250m of CPU and has a limit of 500m. On an idle node, it tries to use a full CPU. What happens?", zh-Hans: "容器的 CPU 请求是 250m，限制是 500m。节点很空闲，容器想用满一个核，会怎样？"}
+        step: limits
         right: {en: "It's throttled at 500m", zh-Hans: "被限流在 500m"}
         wrong:
           - {en: "It's throttled at 250m", zh-Hans: "被限流在 250m"}
@@ -270,6 +276,8 @@ questions:
           - {en: "It gets the full CPU", zh-Hans: "能用满一个核"}
         explain: {en: "A request isn't a ceiling, but a limit is, even on an idle node. Exceeding it means throttling for CPU, and an OOM kill for memory.", zh-Hans: "请求不是上限，限制才是，节点空闲也一样。CPU 到了限制会被限流，内存超限才会被杀。"}
       - ask: {en: "A node has 8 GiB of allocatable memory free. Four pods each request 1 GiB and have a limit of 4 GiB. How many fit?", zh-Hans: "节点还剩 8 GiB 可分配内存。四个 Pod 各请求 1 GiB，限制都是 4 GiB。能放下几个？"}
+        lesson: scheduler
+        step: full
         right: {en: "All four, because requests are what count", zh-Hans: "四个都能，因为调度看的是请求"}
         wrong:
           - {en: "Only two, because limits are reserved", zh-Hans: "只能放两个，因为要按限制预留"}

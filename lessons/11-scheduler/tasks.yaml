@@ -163,6 +163,7 @@ tasks:
       zh-Hans: 请给 `node-2` 添加一个会驱逐已有 Pod 的污点，键为 `team`，值为 `<team>`。Deployment `<app>` 必须在 `node-2` 上有就绪的 Pod，并且能一直留在该节点；`batch` 的 4 个副本必须全部在其他节点上就绪。
     marks:
       - words: {en: "node-2 has the taint, and batch is ready elsewhere", zh-Hans: node-2 带有该污点，batch 已在其他节点就绪}
+        step: taint
         when:
           - {object: node/node-2, path: .spec.taints, matches: [{key: team, value: <team>, effect: NoExecute}]}
           - {object: deploy/batch, matches: {spec: {replicas: 4}, status: {readyReplicas: 4}}}

@@ -27,12 +27,15 @@ questions:
         zh-Hans: 同一时间只有一个 Leader
     followUps:
       - ask: {en: "The controller manager is down, and you scale a Deployment from two replicas to five. What happens?", zh-Hans: "控制器管理器挂了，你把 Deployment 从两个副本扩到五个。会怎样？"}
+        step: stop
         right: {en: "The change is stored, but no pods are created", zh-Hans: "修改保存成功，但不会创建 Pod"}
         wrong:
           - {en: "The API server rejects the change", zh-Hans: "API 服务器拒绝这次修改"}
           - {en: "Three new pods appear and stay Pending", zh-Hans: "出现三个新 Pod，保持 Pending"}
         explain: {en: "The API server stores the new count, but creating pods takes the controllers. Pending pods are what you'd see with the scheduler down.", zh-Hans: "API 服务器会保存新的副本数，但创建 Pod 要靠控制器。Pod 卡在 Pending 是调度器挂掉时的现象。"}
       - ask: {en: "The controller manager is down, and a container in a Deployment's pod crashes. What happens?", zh-Hans: "控制器管理器停止期间，Deployment 的某个 Pod 里有容器崩溃了。会怎样？"}
+        lesson: architecture
+        step: api-server
         right: {en: "The kubelet restarts it", zh-Hans: "kubelet 重启这个容器"}
         wrong:
           - {en: "It waits for the controller manager", zh-Hans: "等控制器管理器恢复"}
@@ -77,6 +80,7 @@ questions:
         zh-Hans: 调谐是水平触发的
     followUps:
       - ask: {en: "A ReplicaSet's pod is deleted while the controller is restarting, so the controller misses the event. What happens next?", zh-Hans: "控制器重启期间，ReplicaSet 的一个 Pod 被删除，控制器错过了这个事件。接下来会怎样？"}
+        step: level-triggered
         right: {en: "It lists the pods and replaces the missing one", zh-Hans: "控制器重新 list，补上缺少的 Pod"}
         wrong:
           - {en: "It stays one pod short until the next change", zh-Hans: "保持少一个 Pod，直到下次变更"}
@@ -122,6 +126,7 @@ questions:
         zh-Hans: background、foreground 和 orphan 三种模式
     followUps:
       - ask: {en: "You delete a Deployment with `--cascade=orphan`. What's left?", zh-Hans: "用 `--cascade=orphan` 删除一个 Deployment 后，还剩下什么？"}
+        step: orphan
         right: {en: "Its ReplicaSets and their pods", zh-Hans: "ReplicaSet 和 Pod"}
         wrong:
           - {en: "Its pods, without their ReplicaSets", zh-Hans: "只剩 Pod，没有 ReplicaSet"}
@@ -170,12 +175,14 @@ questions:
         zh-Hans: 移除 finalizer 会跳过清理
     followUps:
       - ask: {en: "A namespace is Terminating because a custom resource has a finalizer, and its operator was uninstalled. What's the safest fix?", zh-Hans: "命名空间卡在 Terminating，原因是某个自定义资源带有 Finalizer，而对应的 Operator 已被卸载。最稳妥的办法是什么？"}
+        step: remove-finalizer
         right: {en: "Reinstall the operator so that it can clean up", zh-Hans: "装回 Operator，让清理正常完成"}
         wrong:
           - {en: "Clear the namespace's own finalizer to force it out", zh-Hans: "清空命名空间自己的 Finalizer"}
           - {en: "Wait for the finalizer to time out", zh-Hans: "等 Finalizer 超时"}
         explain: {en: "A finalizer waits indefinitely for its controller. Forcing the namespace skips the cleanup and leaves objects in etcd.", zh-Hans: "Finalizer 不会超时，会一直等自己的控制器。强行删除命名空间会跳过清理，把对象遗留在 etcd 里。"}
       - ask: {en: "A namespace has no objects left, but it's still Terminating. What's a likely cause?", zh-Hans: "命名空间里已经没有对象了，却仍是 Terminating。可能的原因是什么？"}
+        study: false
         right: {en: "An aggregated API is unavailable", zh-Hans: "某个聚合 API 不可用"}
         wrong:
           - {en: "The scheduler isn't running", zh-Hans: "调度器没有运行"}
@@ -204,7 +211,7 @@ questions:
 
   - id: leader-election
     lesson: controller-manager
-    step: failover
+    step: leader-election
     topics: [controllers]
     ask:
       en: How does leader election work in the control plane?
@@ -221,12 +228,14 @@ questions:
         zh-Hans: Lease 过期后由备用实例接管
     followUps:
       - ask: {en: "Three scheduler instances run with leader election. How do they divide the new pods?", zh-Hans: "三个调度器实例开启了选主。新 Pod 在这些实例之间怎么分工？"}
+        step: failover
         right: {en: "The Lease holder schedules all of them", zh-Hans: "全部由持有 Lease 的实例调度"}
         wrong:
           - {en: "Each instance schedules about a third", zh-Hans: "每个实例调度大约三分之一"}
           - {en: "The instances vote on each placement", zh-Hans: "每次调度都由三个实例投票"}
         explain: {en: "The other two are standbys that wait for the Lease to expire. They add availability, not throughput.", zh-Hans: "另外两个是备用实例，等 Lease 过期才接手。多实例提高的是可用性，不是吞吐量。"}
       - ask: {en: "Three controller managers run, and two fail. etcd is healthy. What does the third do?", zh-Hans: "3 个控制器管理器中有 2 个故障，etcd 正常。剩下的那个会怎样？"}
+        step: failover
         right: {en: "It holds the Lease and does the work", zh-Hans: "持有 Lease 并正常工作"}
         wrong:
           - {en: "It waits until a majority is running again", zh-Hans: "一直等到多数实例恢复运行"}
@@ -267,6 +276,7 @@ questions:
         zh-Hans: Operator 把应用的运维工作自动化
     followUps:
       - ask: {en: "You install a Database CRD without its operator, and create a valid Database object. What happens?", zh-Hans: "你装了 Database 的 CRD，没有装 Operator，然后创建了一个合法的 Database 对象。会怎样？"}
+        step: reconcile
         right: {en: "The object is stored, and that's all", zh-Hans: "只是保存了这个对象"}
         wrong:
           - {en: "The controller manager creates its pods", zh-Hans: "控制器管理器为对象创建 Pod"}

@@ -41,6 +41,7 @@ questions:
 
   - id: chain-of-a-deployment
     step: list-watch
+    study: {lesson: architecture, step: journey}
     vars:
       app:
         - shop

@@ -27,12 +27,14 @@ questions:
         zh-Hans: 偶数个成员不会提高容错能力
     followUps:
       - ask: {en: "You grow etcd from three members to four. How many members can now fail without stopping writes?", zh-Hans: "etcd 从三个成员扩到四个。现在最多坏几个成员还能写入？"}
+        step: four-members
         right: {en: "One member", zh-Hans: "一个"}
         wrong:
           - {en: "Two members", zh-Hans: "两个"}
           - {en: "Three members", zh-Hans: "三个"}
         explain: {en: "A majority of four is three, so the cluster still tolerates one failure. Tolerating two takes five members.", zh-Hans: "四个成员的多数派是三个，所以仍然只能容忍一个故障。要容忍两个，需要五个成员。"}
       - ask: {en: "You grow etcd from three members to seven. What happens to write performance?", zh-Hans: "把 etcd 从 3 个成员扩到 7 个。写入性能会怎样？"}
+        step: four-members
         right: {en: "It drops, because more members must confirm", zh-Hans: "下降，因为要等更多成员确认"}
         wrong:
           - {en: "It improves, because data is sharded", zh-Hans: "提高，因为数据被分片"}
@@ -69,6 +71,7 @@ questions:
         zh-Hans: watch 从指定版本开始或续传
     followUps:
       - ask: {en: "Two clients read an object at the same resourceVersion. Each changes a different field and sends a full update with that version. What happens to the second update?", zh-Hans: "两个客户端读到同一 resourceVersion 的对象，各改一个不同的字段，再带着这个版本提交完整更新。后到的更新会怎样？"}
+        step: transaction
         right: {en: "It fails with 409 Conflict", zh-Hans: "失败，返回 409 Conflict"}
         wrong:
           - {en: "It overwrites the first", zh-Hans: "覆盖先到的更新"}
@@ -122,12 +125,15 @@ questions:
         explain: {en: "One member of three can't commit a write. Running pods and existing Service rules don't depend on etcd.", zh-Hans: "三个成员只剩一个，无法提交写入。运行中的 Pod 和已有的 Service 规则不依赖 etcd。"}
       # https://etcd.io/docs/v3.4/op-guide/runtime-configuration/
       - ask: {en: "The disks of two of your three etcd members are destroyed. How do you get a working control plane back?", zh-Hans: "三个 etcd 成员中，有两个的磁盘彻底损坏。怎样恢复控制平面？"}
+        step: restore
         right: {en: "Restore a new etcd cluster from a snapshot", zh-Hans: "用快照恢复出新的 etcd 集群"}
         wrong:
           - {en: "Wait for the survivor to elect itself leader", zh-Hans: "等幸存的成员自己当选 Leader"}
           - {en: "Add two members with `etcdctl member add`", zh-Hans: "用 `etcdctl member add` 加两个成员"}
         explain: {en: "Elections and membership changes both need a quorum. When the majority is gone for good, you restore a snapshot.", zh-Hans: "选主和成员变更都需要多数派。多数成员永久丢失时，就要从快照恢复。"}
       - ask: {en: "etcd has lost its quorum, and a container in a running pod crashes. What happens?", zh-Hans: "etcd 失去了多数派，这时某个运行中的 Pod 里有容器崩溃了。会怎样？"}
+        lesson: architecture
+        step: api-server
         right: {en: "The kubelet restarts it", zh-Hans: "kubelet 重启这个容器"}
         wrong:
           - {en: "It stays down until etcd recovers", zh-Hans: "一直停着，直到 etcd 恢复"}

@@ -19,12 +19,16 @@ questions:
         zh-Hans: 执行探针、重启容器、上报状态
     followUps:
       - ask: {en: "A pod has an init container and an app container. When does the pod get its network?", zh-Hans: "Pod 有一个 Init 容器和一个应用容器。Pod 的网络是什么时候配好的？"}
+        lesson: pod-network
+        step: replaced
         right: {en: "Before the init container starts", zh-Hans: "Init 容器启动之前"}
         wrong:
           - {en: "Between the init and app containers", zh-Hans: "Init 容器结束后、应用容器启动前"}
           - {en: "When the app's readiness probe passes", zh-Hans: "应用的就绪探针通过时"}
         explain: {en: "The runtime connects the sandbox with CNI before any of the pod's containers start. That's why an init container can wait for a dependency.", zh-Hans: "运行时先通过 CNI 给沙箱接好网络，再启动各个容器。所以 Init 容器才能通过网络等待依赖。"}
       - ask: {en: "Which component downloads a pod's image?", zh-Hans: "Pod 的镜像由哪个组件下载？"}
+        lesson: docker-and-kubernetes
+        step: who-runs-it
         right: {en: "The container runtime on the node", zh-Hans: "节点上的容器运行时"}
         wrong:
           - {en: "The API server, for all nodes", zh-Hans: "API 服务器统一下载"}
@@ -60,6 +64,7 @@ questions:
         zh-Hans: kubeadm 用这种方式运行控制平面
     followUps:
       - ask: {en: "On a kubeadm cluster, you run `kubectl delete pod` on the scheduler's pod. What happens to the scheduler process?", zh-Hans: "在 kubeadm 集群里，对调度器的 Pod 执行 `kubectl delete pod`。调度器进程会怎样？"}
+        step: mirror-pod
         right: {en: "It keeps running, and the pod object reappears", zh-Hans: "继续运行，Pod 对象随后重新出现"}
         wrong:
           - {en: "It stops, and a ReplicaSet replaces it", zh-Hans: "停止，由 ReplicaSet 重建"}
@@ -116,12 +121,14 @@ questions:
           - "BestEffort"
         explain: {en: "The class belongs to the whole pod. Without pod-level resources, Guaranteed needs those settings in every container, and BestEffort needs them in none.", zh-Hans: "QoS 类针对整个 Pod。没有 Pod 级资源时，Guaranteed 要求每个容器都这样设置，BestEffort 要求所有容器都不设置。"}
       - ask: {en: "A Guaranteed pod's main process needs more memory than its limit. The node has plenty free. What happens?", zh-Hans: "Guaranteed Pod 的主进程需要的内存超过了限制，而节点的内存很充足。会怎样？"}
+        step: limits
         right: {en: "It's OOM-killed", zh-Hans: "被 OOM 杀死"}
         wrong:
           - {en: "Its class protects it", zh-Hans: "受 QoS 等级保护"}
           - {en: "It's throttled at the limit", zh-Hans: "在限制处被限流"}
         explain: {en: "The class matters when the node runs short. A container's own limit applies in every class.", zh-Hans: "QoS 等级在节点资源不足时才起作用。容器自身的限制对任何等级都生效。"}
       - ask: {en: "A node is low on memory. A Burstable pod uses 2 GiB more than it requests, and a BestEffort pod of equal priority uses 50 MiB. Which does the kubelet evict first?", zh-Hans: "节点内存不足。一个 Burstable Pod 的用量比请求多 2 GiB，一个同优先级的 BestEffort Pod 用了 50 MiB。kubelet 先驱逐哪个？"}
+        step: eviction
         right: {en: "The Burstable pod", zh-Hans: "Burstable Pod"}
         wrong:
           - {en: "The BestEffort pod", zh-Hans: "BestEffort Pod"}
@@ -157,6 +164,7 @@ questions:
         zh-Hans: 一个原地重启，一个另建 Pod
     followUps:
       - ask: {en: "In a Deployment's pod, the main process exceeds its memory limit on a node with plenty of free memory. What do you see afterward?", zh-Hans: "节点内存很充裕，Deployment 的某个 Pod 里，主进程超出了内存限制。之后会看到什么？"}
+        step: limits
         right: {en: "The same pod, with a higher restart count", zh-Hans: "同一个 Pod，重启次数增加"}
         wrong:
           - {en: "An Evicted pod, and a new one next to it", zh-Hans: "一个 Evicted 的 Pod 和一个新 Pod"}
@@ -200,12 +208,14 @@ questions:
     followUps:
       # Lifecycle.PreStop in https://github.com/kubernetes/api/blob/master/core/v1/types.go
       - ask: {en: "The grace period is 30 seconds, and the preStop hook takes 20. About how long does the app have between SIGTERM and SIGKILL?", zh-Hans: "宽限期是 30 秒，preStop 钩子用了 20 秒。从 SIGTERM 到 SIGKILL，应用大约还有多长时间？"}
+        step: graceful
         right: {en: "10 seconds", zh-Hans: "10 秒"}
         wrong:
           - {en: "30 seconds", zh-Hans: "30 秒"}
           - {en: "50 seconds", zh-Hans: "50 秒"}
         explain: {en: "The grace period starts before the hook, and SIGTERM follows the hook. Set a period that covers both the hook and the shutdown.", zh-Hans: "宽限期在钩子执行前就开始计时，钩子结束后才发 SIGTERM。宽限期要同时覆盖钩子和应用退出的时间。"}
       - ask: {en: "A pod with no preStop hook is deleted. Can new connections still reach it after SIGTERM?", zh-Hans: "删除一个没有 preStop 钩子的 Pod。收到 SIGTERM 之后，还会有新连接进来吗？"}
+        step: graceful
         right: {en: "Yes, until the proxies catch up", zh-Hans: "会，直到各个代理完成更新"}
         wrong:
           - {en: "No, the signal waits for the proxies", zh-Hans: "不会，信号要等代理更新完才发送"}
@@ -255,6 +265,7 @@ questions:
           - {en: "As soon as the push ends", zh-Hans: "推送一结束"}
         explain: {en: "The policy applies only when a container starts. Nothing watches the registry.", zh-Hans: "这个策略只在容器启动时起作用，没有组件会监视镜像仓库。"}
       - ask: {en: "A container with `imagePullPolicy: Always` restarts, and its image hasn't changed in the registry. What does the node download?", zh-Hans: "设置了 `imagePullPolicy: Always` 的容器重启了，仓库里的镜像没有变化。节点会下载什么？"}
+        study: false
         right: {en: "Just the image's metadata", zh-Hans: "只有镜像的元数据"}
         wrong:
           - {en: "Every layer again", zh-Hans: "重新下载所有层"}

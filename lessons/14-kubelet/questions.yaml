@@ -5,6 +5,7 @@ questions:
   - id: probes
     lesson: workloads
     step: startup
+    study: {step: summary}
     source: https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
     form: match
     ask:

@@ -63,11 +63,13 @@ tasks:
       zh-Hans: Deployment `<app>` 的 Pod 不断重启。请修复该 Deployment，并让 Pod 的 QoS 等级变为 Guaranteed。不要修改镜像、启动命令和参数。
     marks:
       - words: {en: The same image and command run without restarts, zh-Hans: 镜像和启动命令不变，且不再重启}
+        step: fix-oom
         when:
           - {object: deploy/<app>, path: .status.readyReplicas, atLeast: 1}
           - {objects: pods, selector: app=<app>, matches: {$every: {status: {containerStatuses: {$every: {ready: true, restartCount: 0}}}}}}
           - {container: deploy/<app>, matches: {image: polinux/stress, commandLine: stress --vm 1 --vm-bytes <used>M --vm-hang 1}}
       - words: {en: The Pod's QoS class is Guaranteed, zh-Hans: Pod 的 QoS 等级是 Guaranteed}
+        step: qos
         when: [{objects: pods, selector: app=<app>, matches: [{metadata: {ownerReferences: [{kind: ReplicaSet}]}, status: {qosClass: Guaranteed}}]}]
       - guard: true
         words: {en: "The image, command and arguments are unchanged", zh-Hans: "镜像、命令和参数未被修改"}

@@ -21,12 +21,14 @@ questions:
         zh-Hans: 不保存历史数据
     followUps:
       - ask: {en: "You need a pod's memory usage from last night. Where can you get it?", zh-Hans: "你想查某个 Pod 昨晚的内存用量。从哪里能查到？"}
+        step: beyond
         right: {en: "From Prometheus, if it was scraping", zh-Hans: "当时在采集的 Prometheus"}
         wrong:
           - {en: "From metrics-server, through its API", zh-Hans: "metrics-server 的 API"}
           - {en: "From etcd, where the samples are stored", zh-Hans: "etcd 里保存的采样数据"}
         explain: {en: "metrics-server serves the latest values and stores no history, in etcd or elsewhere. History takes a monitoring system.", zh-Hans: "metrics-server 只提供最新值，不保存历史，也不写 etcd。查历史数据要靠监控系统。"}
       - ask: {en: "You run `kubectl top nodes` on a fresh kubeadm cluster. What do you get?", zh-Hans: "在刚装好的 kubeadm 集群上执行 `kubectl top nodes`，会得到什么？"}
+        step: scene
         right: {en: "An error about the Metrics API", zh-Hans: "关于 Metrics API 的错误"}
         wrong:
           - {en: "Usage that's stored in etcd", zh-Hans: "保存在 etcd 里的用量"}
@@ -156,6 +158,7 @@ questions:
           - {en: "Ten replicas", zh-Hans: "十个"}
         explain: {en: "Utilization is relative to requests, not limits, so it's 200%. That's four times the target, and four times two replicas is eight.", zh-Hans: "利用率按请求算，不按限制算，所以是 200%，为目标的四倍。两个副本乘以四就是八个。"}
       - ask: {en: "The load on an autoscaled Deployment suddenly halves. With the defaults, when does the HPA remove pods?", zh-Hans: "自动扩缩容的 Deployment 负载突然减半。使用默认配置时，HPA 什么时候减少 Pod？"}
+        step: scale-down
         right: {en: "After about five minutes", zh-Hans: "大约 5 分钟后"}
         wrong:
           - {en: "Within 15 seconds", zh-Hans: "15 秒之内"}
@@ -206,6 +209,8 @@ questions:
           - {en: "metrics-server can't reach the kubelets", zh-Hans: "metrics-server 连不上 kubelet"}
         explain: {en: "Utilization is usage divided by requests, so each container needs one. kubectl top shows that metrics-server works.", zh-Hans: "利用率是用量除以请求，所以每个容器都要有请求。kubectl top 正常，说明 metrics-server 没问题。"}
       - ask: {en: "The HPA raised the replica count from 4 to 10, and six pods are Pending. What's missing?", zh-Hans: "HPA 把副本数从 4 调到了 10，其中 6 个 Pod 处于 Pending。缺的是什么？"}
+        lesson: scheduler
+        step: full
         right: {en: "Room on the nodes", zh-Hans: "节点上的空闲容量"}
         wrong:
           - {en: "A higher maxReplicas", zh-Hans: "更大的 maxReplicas"}
@@ -226,7 +231,7 @@ questions:
   # https://kubernetes.io/docs/concepts/cluster-administration/logging/
   - id: log-collection
     lesson: manifests
-    step: add-sidecar
+    study: false
     topics: [log-collection]
     ask:
       en: How do you collect logs in a cluster?
@@ -245,12 +250,15 @@ questions:
         zh-Hans: 写文件的应用用 Sidecar 采集
     followUps:
       - ask: {en: "A node agent ships /var/log/pods. One app writes its log to a file inside its container instead of stdout. What reaches the log store?", zh-Hans: "节点上的日志代理采集 /var/log/pods。某个应用不写标准输出，而是把日志写到容器内的文件里。日志平台能收到什么？"}
+        step: add-sidecar
         right: {en: "Nothing from the app's log file", zh-Hans: "收不到这个文件的内容"}
         wrong:
           - {en: "Each line, as it's written", zh-Hans: "实时收到每一行"}
           - {en: "The file, once it's rotated", zh-Hans: "轮转后收到整个文件"}
         explain: {en: "The runtime captures just stdout and stderr. Log there, or add a sidecar that reads the file from a shared volume.", zh-Hans: "运行时只保存标准输出和标准错误。要么改写到标准输出，要么加一个 Sidecar 从共享卷读文件。"}
       - ask: {en: "A pod was deleted yesterday, and the cluster has no log agent. Where are its logs?", zh-Hans: "一个 Pod 昨天被删除了，集群里没有日志采集组件。日志在哪里？"}
+        lesson: troubleshooting
+        step: delete-it
         right: {en: "They were deleted with the pod", zh-Hans: "已经随 Pod 一起删除了"}
         wrong:
           - {en: "In `kubectl logs --previous`", zh-Hans: "用 `kubectl logs --previous` 查看"}

@@ -53,6 +53,7 @@ tasks:
       zh-Hans: "`kubectl top` 报错，HPA `<app>` 也显示不出 CPU 利用率。请修复这两个问题。HPA 仍要按 CPU 利用率对 Deployment `<app>` 扩缩容，两个容器及其镜像都要保留。"
     marks:
       - words: {en: "`kubectl top` works", zh-Hans: "`kubectl top` 可以使用"}
+        step: metrics-server
         when: [{output: kubectl top nodes, contains: CPU(cores)}]
       - words: {en: "The HPA reports the Deployment's CPU utilization, and both containers remain", zh-Hans: HPA 能算出该 Deployment 的 CPU 利用率，且两个容器都在}
         when:
@@ -115,6 +116,7 @@ tasks:
           - &single {lines: "kubectl get hpa -o custom-columns=:.spec.scaleTargetRef.name | grep -Ex '<app>(-[a-z0-9]+)?'", equals: 1}
           - &range {object: hpa/<app>, path: .spec, matches: {scaleTargetRef: {apiVersion: {$like: apps/*}, kind: {$anyOf: [Deployment, deployment]}, name: <app>}, minReplicas: 2, maxReplicas: <most>}}
       - words: {en: "The CPU target is 50%, with the same range", zh-Hans: CPU 目标值为 50%，副本数范围不变}
+        step: autoscale
         when:
           - {object: hpa/<app>, path: .spec.metrics, matches: [{resource: {name: cpu, target: {type: Utilization, averageUtilization: 50}}}]}
           - not: [{object: hpa/<app>, path: .spec.metrics, matches: [{resource: {name: cpu, target: {averageUtilization: {$not: 50}}}}]}]

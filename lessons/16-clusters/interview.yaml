@@ -20,12 +20,14 @@ questions:
         zh-Hans: 开源的是 Kubernetes，不是 GKE
     followUps:
       - ask: {en: "You move from a kubeadm cluster to GKE. Which job does Google take over?", zh-Hans: "从 kubeadm 集群迁到 GKE 后，哪项工作改由 Google 负责？"}
+        step: managed
         right: {en: "Upgrading the API server", zh-Hans: "升级 API 服务器"}
         wrong:
           - {en: "Patching your container images", zh-Hans: "给你的容器镜像打补丁"}
           - {en: "Translating manifests into GKE's own API", zh-Hans: "把清单转换成 GKE 专有的 API"}
         explain: {en: "Google runs the control plane, which serves the standard Kubernetes API. Your workloads and images are still yours to maintain.", zh-Hans: "Google 负责控制平面，提供的就是标准的 Kubernetes API。工作负载和镜像仍由你自己维护。"}
       - ask: {en: "What does GKE Autopilot take over that Standard mode leaves to you?", zh-Hans: "与 Standard 模式相比，GKE Autopilot 多接管了哪项工作？"}
+        step: managed
         right: {en: "Choosing and sizing the nodes", zh-Hans: "决定节点的规格和数量"}
         wrong:
           - {en: "Running the control plane", zh-Hans: "运行和升级控制平面"}
@@ -64,12 +66,14 @@ questions:
         zh-Hans: 支持多节点
     followUps:
       - ask: {en: "Your manifests work on kind. What have you tested for your cloud cluster of the same version?", zh-Hans: "清单在 kind 上运行正常。对同版本的云上集群来说，这验证了什么？"}
+        study: false
         right: {en: "That real Kubernetes accepts and runs them", zh-Hans: "真正的 Kubernetes 能接受并运行这些清单"}
         wrong:
           - {en: "That their load balancer annotations are right", zh-Hans: "负载均衡器的注解写对了"}
           - {en: "Just their syntax, since kind is a simulator", zh-Hans: "只验证了语法，因为 kind 是模拟器"}
         explain: {en: "kind runs real Kubernetes, with containers as nodes. It doesn't have your cloud's load balancers or storage.", zh-Hans: "kind 用容器充当节点，运行的是真正的 Kubernetes，但没有云上的负载均衡器和存储。"}
       - ask: {en: "You want to try draining a node on your laptop. Which tool can run a cluster with several nodes?", zh-Hans: "你想在自己的电脑上试验排空节点。哪个工具能运行多节点集群？"}
+        study: false
         right: {en: "Both Minikube and kind", zh-Hans: "Minikube 和 kind 都能"}
         wrong:
           - {en: "Only kind", zh-Hans: "只有 kind 能"}
@@ -108,6 +112,7 @@ questions:
         zh-Hans: CNI 插件要自己安装
     followUps:
       - ask: {en: "`kubeadm init` just succeeded, but the node is NotReady. What's the next step?", zh-Hans: "`kubeadm init` 刚刚执行成功，节点却是 NotReady。下一步该做什么？"}
+        step: network
         right: {en: "Install a CNI plugin for the pod network", zh-Hans: "安装 CNI 插件，建立 Pod 网络"}
         wrong:
           - {en: "Remove the control plane node's taint", zh-Hans: "去掉控制平面节点的污点"}
@@ -204,6 +209,7 @@ questions:
           - {en: "Kubernetes creates the class `gp3`", zh-Hans: "Kubernetes 自动创建 `gp3`"}
         explain: {en: "The default class is for claims that don't name one. Class names belong to a cluster, so set them in an overlay or in Helm values.", zh-Hans: "只有没指定存储类的 PVC 才用默认类。存储类的名称因集群而异，应放进 overlay 或 Helm values。"}
       - ask: {en: "You apply a StatefulSet's manifests to a second cluster, where its claims are provisioned. What's in the volumes?", zh-Hans: "把 StatefulSet 的清单 apply 到另一个集群，PVC 也成功创建了卷。卷里有什么？"}
+        study: false
         right: {en: "None of your data", zh-Hans: "没有你的数据"}
         wrong:
           - {en: "The data, matched by claim name", zh-Hans: "按 PVC 名称匹配到的数据"}
@@ -248,12 +254,14 @@ questions:
         zh-Hans: Release 可以升级和回滚
     followUps:
       - ask: {en: "Somebody uses kubectl to delete a Service that belongs to a Helm release. What does Helm do?", zh-Hans: "有人用 kubectl 删掉了某个 Helm Release 里的 Service。Helm 会怎么做？"}
+        step: reconcile
         right: {en: "Nothing until the next time you run Helm", zh-Hans: "什么都不做，直到你再次运行 Helm"}
         wrong:
           - {en: "Recreates the Service within seconds", zh-Hans: "发现偏差后，几秒内重建这个 Service"}
           - {en: "Rolls back to the previous revision", zh-Hans: "回滚到上一个版本"}
         explain: {en: "Helm is a client, with no controller in the cluster. It doesn't notice drift between runs.", zh-Hans: "Helm 是客户端，在集群里没有控制器，两次运行之间发生的偏差不会被发现。"}
       - ask: {en: "A colleague runs `helm history` on a release that you installed from your laptop. Where does Helm read it from?", zh-Hans: "同事对你在自己电脑上安装的 Release 执行 `helm history`。Helm 从哪里读取记录？"}
+        step: stored
         right: {en: "Secrets in the cluster", zh-Hans: "集群里的 Secret"}
         wrong:
           - {en: "A Helm server pod", zh-Hans: "Helm 的服务端 Pod"}
@@ -289,18 +297,22 @@ questions:
         zh-Hans: 维护后执行 uncordon
     followUps:
       - ask: {en: "You drain a node, patch it and uncordon it. What happens to the replacement pods that started on other nodes?", zh-Hans: "你排空节点，打完补丁后执行了 uncordon。在其他节点上补建的 Pod 会怎样？"}
+        lesson: cluster-maintenance
+        step: worker
         right: {en: "They go on running on those nodes", zh-Hans: "就在现在的节点上运行下去"}
         wrong:
           - {en: "They move back right away", zh-Hans: "立即迁回原节点"}
           - {en: "They're rebalanced over five minutes", zh-Hans: "五分钟内逐步重新均衡"}
         explain: {en: "Uncordoning makes the node available for new pods. Nothing moves the pods that are already running.", zh-Hans: "uncordon 只是让节点重新接收新 Pod，已经在运行的 Pod 不会迁移。"}
       - ask: {en: "You drain a node that runs the only replica of a Deployment, with no disruption budget. What do its users see?", zh-Hans: "排空一个节点，上面运行着某个 Deployment 唯一的副本，没有配置 PDB。用户会遇到什么？"}
+        step: shrink-pool
         right: {en: "An outage until a new pod is ready", zh-Hans: "服务中断，直到新 Pod 就绪"}
         wrong:
           - {en: "Nothing, since the pod is migrated live", zh-Hans: "没有感觉，Pod 会被热迁移"}
           - {en: "Nothing, since a new pod starts first", zh-Hans: "没有感觉，新 Pod 会先启动"}
         explain: {en: "A drain evicts first, and the controller then creates a replacement. maxSurge applies only to rollouts.", zh-Hans: "排空是先驱逐，再由控制器新建 Pod。maxSurge 只适用于滚动更新。"}
       - ask: {en: "You cordon a node. What happens to the pods on it?", zh-Hans: "对节点执行 cordon 后，上面的 Pod 会怎样？"}
+        step: shrink-pool
         right: {en: "They keep running", zh-Hans: "继续运行"}
         wrong:
           - {en: "They're evicted one by one", zh-Hans: "被逐个驱逐"}

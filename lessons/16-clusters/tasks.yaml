@@ -34,6 +34,7 @@ tasks:
         words:
           en: The cause of the preflight error is fixed
           zh-Hans: 预检报错的根因已修复
+        step: prepare
         when:
           - output: ssh <node> sysctl -n net.ipv4.ip_forward
             equals: '1'
@@ -74,6 +75,8 @@ tasks:
       zh-Hans: 请在这个 Minikube 集群中创建名为 `<app>` 的 Ingress，用一条规则把域名 `<app>.example` 路由到 Service `<app>`。向 `minikube ip` 的 80 端口请求该域名的 `/` 时，必须经 Ingress 到达该 Service。缺少的组件请自行安装。
     marks:
       - words: {en: The Ingress routes <app>.example to the Service, zh-Hans: Ingress 把 <app>.example 路由到该 Service}
+        lesson: ingress
+        step: first
         when:
           - {object: ingress/<app>, path: .spec.rules, matches: [{host: <app>.example, http: {paths: [{backend: {service: {name: <app>}}}]}}]}
       - points: 3

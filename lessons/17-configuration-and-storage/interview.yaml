@@ -91,6 +91,7 @@ questions:
           - {en: "Yes, but only if encryption at rest is off", zh-Hans: "能，但仅限没开静态加密时"}
         explain: {en: "A pod can mount any Secret in its namespace, and receives the plain value. Permission to create pods amounts to reading those Secrets.", zh-Hans: "Pod 可以挂载本命名空间的任何 Secret，拿到的是明文。能创建 Pod，就等于能读这些 Secret。"}
       - ask: {en: "A role allows `list` on Secrets, but not `get`. What can its user see?", zh-Hans: "某个角色允许对 Secret 执行 `list`，但不允许 `get`。用户能看到什么？"}
+        study: false
         right: {en: "The names and the values", zh-Hans: "名称和值都能看到"}
         wrong:
           - {en: "Only the names", zh-Hans: "只能看到名称"}
@@ -134,6 +135,7 @@ questions:
           - {en: "All of it, shared with the first", zh-Hans: "与第一个共用全部容量"}
         explain: {en: "Binding is one to one, whatever the sizes. The second claim needs another PV.", zh-Hans: "PV 和 PVC 是一对一绑定的，与容量无关。第二个 PVC 需要另一个 PV。"}
       - ask: {en: "A PVC is in the namespace `dev`. A pod in `prod` gives that claim's name as its claimName. Does it get the volume?", zh-Hans: "PVC 在 `dev` 命名空间。`prod` 里的 Pod 在 claimName 中写了这个 PVC 的名称，能挂上这个卷吗？"}
+        study: false
         right: {en: "No, because claims are namespaced", zh-Hans: "不能，PVC 属于命名空间"}
         wrong:
           - {en: "Yes, because PVs are cluster-scoped", zh-Hans: "能，PV 是集群级别的资源"}
@@ -236,6 +238,7 @@ questions:
           - {en: "The API server rejects the deletion", zh-Hans: "API 服务器拒绝删除请求"}
         explain: {en: "The deletion is accepted, and a finalizer delays it. The pod goes on using the volume, and the finalizer never stops it.", zh-Hans: "删除请求会被接受，只是被 Finalizer 推迟。Pod 照常使用卷，Finalizer 不会停止 Pod。"}
       - ask: {en: "A retained PV is Released. You create a new PVC with the deleted one's name. Does it bind to that PV?", zh-Hans: "策略为 Retain 的 PV 处于 Released。你新建了一个与原来同名的 PVC，能绑定到这个 PV 吗？"}
+        step: released
         right: {en: "Not until you clear the PV's claimRef", zh-Hans: "清除 PV 的 claimRef 之后才能"}
         wrong:
           - {en: "Yes, because the names match", zh-Hans: "能，因为名称相同"}
@@ -275,6 +278,7 @@ questions:
         zh-Hans: 通过环境变量或挂载卷使用
     followUps:
       - ask: {en: "Pods in the namespaces `dev` and `prod` need to mount the same settings. How do you provide them?", zh-Hans: "`dev` 和 `prod` 两个命名空间的 Pod 要挂载同一份配置。该怎么提供？"}
+        step: scene
         right: {en: "Create a ConfigMap in each namespace", zh-Hans: "在两个命名空间各建一个 ConfigMap"}
         wrong:
           - {en: "Create one ConfigMap in `default`", zh-Hans: "在 `default` 里建一个 ConfigMap"}

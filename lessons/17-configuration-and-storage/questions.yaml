@@ -4,6 +4,7 @@ lesson: configuration-and-storage
 questions:
   - id: configmap-file-count
     step: consume
+    study: {step: scene}
     vars: {app: [shop, cart, blog]}
     source: https://kubernetes.io/docs/concepts/configuration/configmap/#using-configmaps-as-files-from-a-pod
     form: choice
@@ -98,6 +99,7 @@ questions:
 
   - id: secret-trailing-newline
     step: rotate
+    study: false
     vars: {password: [tulip, maple, cedar]}
     source: https://kubernetes.io/docs/tasks/configmap-secret/managing-secret-using-config-file/
     form: choice

@@ -19,6 +19,7 @@ questions:
         zh-Hans: 准入控制可以修改或拒绝写请求
     followUps:
       - ask: {en: "`kubectl get pods` fails with 401 Unauthorized. What could fix it?", zh-Hans: "`kubectl get pods` 返回 401 Unauthorized。哪种做法可能解决问题？"}
+        step: two-errors
         right: {en: "Renewing your certificate or token", zh-Hans: "更新你的凭据"}
         wrong:
           - {en: "Binding a Role to your user", zh-Hans: "给你的用户绑定 Role"}
@@ -64,12 +65,14 @@ questions:
         zh-Hans: 权限只会叠加
     followUps:
       - ask: {en: "A RoleBinding in `dev` grants a user a ClusterRole that can list pods. Where can the user list pods?", zh-Hans: "`dev` 里的 RoleBinding 把一个能列出 Pod 的 ClusterRole 授予某用户。该用户能在哪里列出 Pod？"}
+        step: cluster-role
         right: {en: "In the `dev` namespace", zh-Hans: "在 `dev` 命名空间"}
         wrong:
           - {en: "In every namespace of the cluster", zh-Hans: "在集群的所有命名空间"}
           - {en: "Nowhere, as the kinds don't match", zh-Hans: "哪里都不行，两种类型不匹配"}
         explain: {en: "The binding sets the scope. A RoleBinding can refer to a ClusterRole, and grants its rules in the binding's namespace.", zh-Hans: "生效范围由绑定决定。RoleBinding 可以引用 ClusterRole，权限只在绑定所在的命名空间生效。"}
       - ask: {en: "A user can delete pods through a group's binding. You also bind a read-only Role directly to the user. Can the user delete pods now?", zh-Hans: "某用户通过所在的组获得了删除 Pod 的权限。你又直接给该用户绑定了一个只读 Role。现在还能删除 Pod 吗？"}
+        step: revoke
         right: {en: "Yes, because the permissions add up", zh-Hans: "能，权限是叠加的"}
         wrong:
           - {en: "No, because the stricter role wins", zh-Hans: "不能，以更严格的角色为准"}
@@ -109,6 +112,7 @@ questions:
     followUps:
       # https://kubernetes.io/docs/reference/access-authn-authz/rbac/#service-account-permissions
       - ask: {en: "A pod names no ServiceAccount, and you've added no bindings. It lists pods with its mounted token. What's the response?", zh-Hans: "Pod 没有指定 ServiceAccount，你也没有添加任何绑定。Pod 用挂载的令牌请求列出 Pod，会得到什么响应？"}
+        step: rbac
         right: "403 Forbidden"
         wrong:
           - "401 Unauthorized"
@@ -151,12 +155,14 @@ questions:
         zh-Hans: 用 Pod 安全准入强制执行
     followUps:
       - ask: {en: "After you set `readOnlyRootFilesystem: true`, an app fails to write to /tmp. What fixes it?", zh-Hans: "设置 `readOnlyRootFilesystem: true` 后，应用无法写入 /tmp。怎么解决？"}
+        step: run-as-user
         right: {en: "Mounting an emptyDir at /tmp", zh-Hans: "在 /tmp 挂载 emptyDir"}
         wrong:
           - {en: "Running the container as root", zh-Hans: "以 root 身份运行容器"}
           - {en: "Making /tmp world-writable in the image", zh-Hans: "在镜像里把 /tmp 设为所有人可写"}
         explain: {en: "A read-only mount rejects writes regardless of the user or the file mode. A volume is a separate, writable mount.", zh-Hans: "只读挂载会拒绝写入，与用户和文件权限无关。卷是单独的挂载点，可以写。"}
       - ask: {en: "You set `runAsNonRoot: true` and no user, for an image that runs as root. What happens?", zh-Hans: "镜像以 root 运行，你设置了 `runAsNonRoot: true`，但没有指定用户。会怎样？"}
+        step: non-root
         right: {en: "The container isn't started", zh-Hans: "容器不会启动"}
         wrong:
           - {en: "It runs as a random user", zh-Hans: "以随机用户运行"}
@@ -208,12 +214,16 @@ questions:
           - {en: "Yes, but only if its name sorts first", zh-Hans: "能，但新策略的名称必须排在前面"}
         explain: {en: "Policies are additive and unordered. Default deny is simply a policy that selects the pods and allows nothing.", zh-Hans: "策略是叠加的，不分先后。所谓默认拒绝，只是一条选中 Pod 却不放行任何流量的策略。"}
       - ask: {en: "A namespace has a default-deny policy for ingress only. Which connections can its pods open to the internet?", zh-Hans: "命名空间只配置了入站方向的默认拒绝策略。其中的 Pod 能向互联网发起哪些连接？"}
+        lesson: dns-and-network-policy
+        step: egress
         right: {en: "Any, and the responses come back", zh-Hans: "都可以，响应也能返回"}
         wrong:
           - {en: "None at all", zh-Hans: "完全不能"}
           - {en: "Any, but responses are dropped", zh-Hans: "能发，但响应被丢弃"}
         explain: {en: "Each direction is isolated separately, and responses on an allowed connection are always let through.", zh-Hans: "两个方向是分别隔离的，而且已放行连接的响应总是可以通过。"}
       - ask: {en: "The cluster's network plugin doesn't support NetworkPolicy. You apply a default deny. What happens?", zh-Hans: "集群的网络插件不支持 NetworkPolicy。你 apply 了一条默认拒绝策略，会怎样？"}
+        lesson: dns-and-network-policy
+        step: plugin
         right: {en: "It's stored, and traffic still flows", zh-Hans: "保存成功，流量照常通过"}
         wrong:
           - {en: "The API server rejects it", zh-Hans: "被 API 服务器拒绝"}
@@ -258,12 +268,15 @@ questions:
         zh-Hans: 网络隔离要靠 NetworkPolicy
     followUps:
       - ask: {en: "Two teams each have a namespace with a quota and RoleBindings, and nothing else. Can one team's pod connect to the other's?", zh-Hans: "两个团队各有一个命名空间，只配置了配额和 RoleBinding。一个团队的 Pod 能连上另一个团队的 Pod 吗？"}
+        lesson: dns-and-network-policy
+        step: plugin
         right: {en: "Yes, by pod IP or through a Service", zh-Hans: "能，用 Pod IP 或 Service 都行"}
         wrong:
           - {en: "No, namespaces have separate networks", zh-Hans: "不能，命名空间之间网络隔离"}
           - {en: "Only with a RoleBinding in that namespace", zh-Hans: "只有在对方那里有 RoleBinding 才能"}
         explain: {en: "Namespaces scope names and policies, and RBAC governs API requests. Isolating traffic takes NetworkPolicies.", zh-Hans: "命名空间划分的是名称和策略的范围，RBAC 管的是 API 请求。隔离流量要用 NetworkPolicy。"}
       - ask: {en: "A namespace has a quota on `requests.cpu` and no LimitRange. What happens to a pod with no requests or limits?", zh-Hans: "命名空间对 `requests.cpu` 设了配额，但没有 LimitRange。没有设置请求和限制的 Pod 会怎样？"}
+        step: no-pods
         right: {en: "It's rejected when it's created", zh-Hans: "创建时就被拒绝"}
         wrong:
           - {en: "It runs and counts as zero", zh-Hans: "正常运行，按 0 计算"}

@@ -53,6 +53,7 @@ questions:
 
   - id: get-without-list
     step: grant
+    study: false
     vars: {user: [jane, omar, priya]}
     world:
       nodes: 1
@@ -166,6 +167,7 @@ questions:
 
   - id: policy-without-enforcement
     step: allow
+    study: {lesson: dns-and-network-policy, step: plugin}
     source: https://kubernetes.io/docs/concepts/services-networking/network-policies/#prerequisites
     form: choice
     ask:
@@ -182,6 +184,7 @@ questions:
   - id: policies-add-up
     lesson: dns-and-network-policy
     step: ingress
+    study: {step: ports}
     source: https://kubernetes.io/docs/concepts/services-networking/network-policies/#the-two-sorts-of-pod-isolation
     form: choices
     ask:
@@ -198,6 +201,7 @@ questions:
 
   - id: egress-blocks-dns
     step: allow
+    study: {lesson: dns-and-network-policy, step: egress}
     source: https://kubernetes.io/docs/concepts/services-networking/network-policies/#default-deny-all-egress-traffic
     form: choice
     ask:

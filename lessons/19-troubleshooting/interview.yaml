@@ -23,12 +23,15 @@ questions:
         zh-Hans: 用最初失败的请求验证
     followUps:
       - ask: {en: "Right after a release, the new pods crash and customers get errors. What do you do first?", zh-Hans: "刚发布完，新 Pod 就不断崩溃，用户开始报错。你先做什么？"}
+        lesson: workloads
+        step: rollback
         right: {en: "Save the logs, then roll back to the previous release", zh-Hans: "保存日志，再回滚到上一个版本"}
         wrong:
           - {en: "Delete the pods so that they start fresh", zh-Hans: "删除 Pod，让 Pod 重建"}
           - {en: "Find the root cause before changing anything", zh-Hans: "查清根因之前不做任何改动"}
         explain: {en: "Stop the impact first, and save the evidence for later. Deleting the pods loses their logs and brings back the same release.", zh-Hans: "先止损，同时留下证据。删除 Pod 会丢掉日志，重建出来的还是同一个版本。"}
       - ask: {en: "Pods of several unrelated apps fail at the same time, with no recent release. What do you check first?", zh-Hans: "最近没有发布，几个互不相关的应用却同时有 Pod 出故障。先检查什么？"}
+        step: node-down
         right: {en: "Whether they share a node", zh-Hans: "是否都在同一个节点上"}
         wrong:
           - {en: "Each app's source code", zh-Hans: "各个应用的源代码"}
@@ -65,12 +68,15 @@ questions:
         zh-Hans: 已调度的 Pod 也可能是 Pending
     followUps:
       - ask: {en: "A pod is Pending, and `kubectl get pod -o wide` shows that it has a node. What could be the cause?", zh-Hans: "Pod 处于 Pending，`kubectl get pod -o wide` 显示已经分配了节点。可能是什么原因？"}
+        lesson: workloads
+        step: phases
         right: {en: "Its image is being pulled", zh-Hans: "正在拉取镜像"}
         wrong:
           - {en: "Its node selector matches nothing", zh-Hans: "节点选择器没有匹配的节点"}
           - {en: "The scheduler isn't running", zh-Hans: "调度器没有运行"}
         explain: {en: "A pod that has a node is past scheduling. Pending also covers image pulls, volume mounts and init containers.", zh-Hans: "有了节点，说明调度已经完成。拉取镜像、挂载卷和运行 Init 容器期间，Pod 也是 Pending。"}
       - ask: {en: "A Pending pod has no node. Where do you find out why?", zh-Hans: "一个 Pending 的 Pod 还没有节点。去哪里查原因？"}
+        step: events
         right: {en: "In the pod's events", zh-Hans: "Pod 的事件"}
         wrong:
           - {en: "In `kubectl logs`", zh-Hans: "`kubectl logs` 的输出"}
@@ -149,12 +155,15 @@ questions:
         zh-Hans: 排查 OOM 和存活探针
     followUps:
       - ask: {en: "A Deployment's pod is in CrashLoopBackOff. Last State shows Completed with exit code 0, and there are no probes. What's the likely cause?", zh-Hans: "Deployment 的 Pod 处于 CrashLoopBackOff，Last State 是 Completed，退出码为 0，没有配置探针。最可能是什么原因？"}
+        lesson: workloads
+        step: restart-policy
         right: {en: "Its command finishes instead of staying up", zh-Hans: "启动命令执行完就退出了"}
         wrong:
           - {en: "It exceeds its memory limit at startup", zh-Hans: "启动时超出了内存限制"}
           - {en: "The application throws an unhandled exception", zh-Hans: "应用抛出了未处理的异常"}
         explain: {en: "A Deployment's containers are restarted even after a successful exit. The main process has to keep running in the foreground.", zh-Hans: "Deployment 的容器即使正常退出也会被重启。主进程必须一直在前台运行。"}
       - ask: {en: "A container's last state shows exit code 137 with the reason Error, and the events show failed liveness probes. What killed it?", zh-Hans: "容器的上一次状态是退出码 137、原因 Error，事件里有存活探针失败的记录。是谁杀死了容器？"}
+        step: killed
         right: {en: "The kubelet, after the probe failed", zh-Hans: "kubelet，因为探针失败"}
         wrong:
           - {en: "The kernel, at the memory limit", zh-Hans: "内核，因为达到内存限制"}
@@ -204,6 +213,7 @@ questions:
           - {en: "The pod's containerPort, to 8080", zh-Hans: "把 Pod 的 containerPort 改成 8080"}
         explain: {en: "targetPort has to be the port that the app listens on. port is what clients call, and containerPort doesn't make an app listen.", zh-Hans: "targetPort 必须是应用实际监听的端口。port 是客户端访问的端口，containerPort 也不会改变应用监听哪个端口。"}
       - ask: {en: "A Service's selector matches three Running pods, but it has no ready endpoints. What do you check?", zh-Hans: "Service 的选择器匹配到 3 个 Running 的 Pod，却没有就绪的端点。应该检查什么？"}
+        step: unreachable
         right: {en: "The readiness probes", zh-Hans: "就绪探针"}
         wrong:
           - {en: "kube-proxy on their nodes", zh-Hans: "所在节点的 kube-proxy"}
@@ -243,12 +253,14 @@ questions:
         zh-Hans: 检查节点内存是否耗尽
     followUps:
       - ask: {en: "Under constant load, a container's memory climbs steadily until it's OOMKilled, every six hours. What will doubling its limit probably do?", zh-Hans: "负载不变，容器的内存却持续上涨，每六小时 OOMKilled 一次。把限制加倍，多半会怎样？"}
+        step: memory
         right: {en: "Make the kills less frequent", zh-Hans: "被杀的间隔变长"}
         wrong:
           - {en: "Stop the kills for good", zh-Hans: "从此不再被杀"}
           - {en: "Make no difference", zh-Hans: "没有任何变化"}
         explain: {en: "Steady growth points to a leak, which fills any limit eventually. Take a heap profile and fix the leak.", zh-Hans: "持续上涨说明有内存泄漏，限制再高也会被填满。应该做堆分析，修复泄漏。"}
       - ask: {en: "A JVM's maximum heap is 1 GiB, and so is its container's memory limit. It's OOMKilled with no Java error. Why?", zh-Hans: "JVM 的最大堆是 1 GiB，容器的内存限制也是 1 GiB。容器被 OOMKilled，但没有 Java 报错。为什么？"}
+        study: false
         right: {en: "Memory outside the heap counts too", zh-Hans: "堆外内存也计入限制"}
         wrong:
           - {en: "The memory request is set too low", zh-Hans: "内存请求设得太低"}
@@ -295,12 +307,14 @@ questions:
         zh-Hans: 5 分钟后 Pod 会被驱逐
     followUps:
       - ask: {en: "A node's Ready condition is Unknown. What does that tell you?", zh-Hans: "节点的 Ready 状况是 Unknown。这说明什么？"}
+        step: node-down
         right: {en: "The kubelet's heartbeats aren't arriving", zh-Hans: "收不到 kubelet 的心跳了"}
         wrong:
           - {en: "The kubelet is reporting a runtime problem", zh-Hans: "kubelet 报告了运行时故障"}
           - {en: "The containers on the node have all stopped", zh-Hans: "节点上的容器已经全部停止"}
         explain: {en: "Unknown means silence, so the containers may well be running. A kubelet that reports a problem sets the condition to False.", zh-Hans: "Unknown 表示失联，容器很可能还在运行。kubelet 主动报告故障时，状况是 False。"}
       - ask: {en: "A node has just become NotReady. With the defaults, when are a Deployment's pods on it replaced?", zh-Hans: "节点刚刚变为 NotReady。使用默认设置时，上面属于 Deployment 的 Pod 什么时候被替换？"}
+        step: node-down
         right: {en: "After about five minutes", zh-Hans: "大约 5 分钟后"}
         wrong:
           - {en: "Immediately", zh-Hans: "立即"}
@@ -345,12 +359,14 @@ questions:
         zh-Hans: NetworkPolicy 可能拦截了 53 端口
     followUps:
       - ask: {en: "In a pod, `kubernetes.default` resolves, but `db` doesn't. What do you check first?", zh-Hans: "在 Pod 里能解析 `kubernetes.default`，却解析不了 `db`。先查什么？"}
+        step: scene
         right: {en: "Which namespace the db Service is in", zh-Hans: "db 这个 Service 在哪个命名空间"}
         wrong:
           - {en: "Whether the CoreDNS pods are ready", zh-Hans: "CoreDNS 的 Pod 是否就绪"}
           - {en: "Whether a NetworkPolicy blocks port 53", zh-Hans: "NetworkPolicy 是否拦截了 53 端口"}
         explain: {en: "One successful lookup shows that the pod can reach a working DNS server. That leaves the name, and a bare name works within one namespace.", zh-Hans: "有名称能解析，说明 DNS 服务正常，网络也通。问题出在名称上，短名称只在同一命名空间内有效。"}
       - ask: {en: "Every lookup times out in one namespace, and works in the others. CoreDNS is healthy. What's the likely cause?", zh-Hans: "某个命名空间里的所有域名解析都超时，其他命名空间正常，CoreDNS 也正常。最可能的原因是什么？"}
+        step: egress
         right: {en: "An egress NetworkPolicy", zh-Hans: "出站 NetworkPolicy"}
         wrong:
           - {en: "A typo in the Service's name", zh-Hans: "Service 名称写错"}
@@ -409,6 +425,8 @@ questions:
           - {en: "Deletes the new pods and keeps the old ones", zh-Hans: "删除新 Pod，保留旧 Pod"}
         explain: {en: "The deadline changes the Deployment's status and nothing else. Fixing the image or running `kubectl rollout undo` is up to you.", zh-Hans: "超过期限只会改变 Deployment 的状态。修正镜像或执行 `kubectl rollout undo`，都要你自己来。"}
       - ask: {en: "A rollout is stuck, and its new ReplicaSet has no pods at all. Where is the reason?", zh-Hans: "发布卡住了，新的 ReplicaSet 一个 Pod 也没有。原因在哪里能看到？"}
+        lesson: jobs-and-quotas
+        step: no-pods
         right: {en: "In the ReplicaSet's events", zh-Hans: "ReplicaSet 的事件"}
         wrong:
           - {en: "In the scheduler's log", zh-Hans: "调度器的日志"}

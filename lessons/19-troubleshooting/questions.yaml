@@ -212,6 +212,7 @@ questions:
 
   - id: name-does-not-resolve
     step: unreachable
+    study: {lesson: services, step: names}
     source: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
     form: choice
     ask: {en: "From a pod, curl to a ClusterIP Service reports `Could not resolve host`. What do you check first?", zh-Hans: 在 Pod 里用 curl 访问一个 ClusterIP Service，报错 `Could not resolve host`。应该先检查什么？}

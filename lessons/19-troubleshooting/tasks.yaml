@@ -36,6 +36,7 @@ tasks:
         然后修复 Deployment，让容器稳定运行。不要修改镜像、启动命令和参数，也不要去掉内存限制。
     marks:
       - words: {en: reason.txt contains only the termination reason, zh-Hans: reason.txt 的内容就是终止原因}
+        step: killed
         when: [{lines: "cat reason.txt | tr -cd A-Za-z | grep -ixE '(reason)?oomkilled'", equals: 1}]
       - points: 3
         words: {en: "The container stays up, with its image, its command and a memory limit", zh-Hans: 容器稳定运行，镜像和启动命令未改，仍有内存限制}
@@ -100,6 +101,8 @@ tasks:
                         nodeSelectorTerms: {$count: {$atLeast: 1}, $every: {matchExpressions: [{key: disk, operator: In, values: {$only: [ssd]}}]}}
           - {objects: nodes, selector: disk, matches: {$only: [{metadata: {name: node-2, labels: {disk: ssd}}}]}}
       - words: {en: "<copies> replicas of nginx:1.27 are ready", zh-Hans: "<copies> 个 nginx:1.27 副本已就绪"}
+        lesson: troubleshooting
+        step: image
         when:
           - {container: "<ns>:deploy/<app>", matches: {image: "nginx:1.27"}}
           - {rolledOut: "<ns>:deploy/<app>", replicas: <copies>}
@@ -157,6 +160,7 @@ tasks:
         请解决这两个问题，使 Service 把流量转发给这两个 Pod。容器必须保留 HTTP 或 TCP 存活探针，而且探测必须成功。
     marks:
       - words: {en: Both Pods stay up and pass an HTTP or TCP liveness probe, zh-Hans: 两个 Pod 稳定运行，并通过 HTTP 或 TCP 存活探针的检查}
+        step: memory
         when:
           - {rolledOut: deploy/<app>, replicas: 2}
           - {container: deploy/<app>, matches: {livenessProbe: {$anyOf: [{tcpSocket: {$exists: true}}, {httpGet: {$exists: true}}]}}}

@@ -17,12 +17,14 @@ questions:
       - {en: Validate and preview before applying., zh-Hans: 应用前先校验和预览}
     followUps:
       - ask: {en: "Your new Service's selector has a typo. What happens when you apply it?", zh-Hans: 新 Service 的选择器写错了一个字母，应用时会怎样？}
+        step: service
         right: {en: It's created with no endpoints, zh-Hans: 创建成功，但没有端点}
         wrong:
           - {en: "The API server rejects it as invalid", zh-Hans: "校验不通过，被 API 服务器拒绝"}
           - {en: It uses the Deployment of the same name, zh-Hans: 自动关联同名的 Deployment}
         explain: {en: "A selector that matches nothing is valid, so check the endpoints.", zh-Hans: 匹配不到 Pod 的选择器也是合法的，所以要检查端点。}
       - ask: {en: "Where does `kubectl explain` get its field descriptions?", zh-Hans: "`kubectl explain` 的字段说明来自哪里？"}
+        step: explain
         right: {en: "From the cluster's API server", zh-Hans: "集群的 API 服务器"}
         wrong:
           - {en: "From kubernetes.io", zh-Hans: "kubernetes.io 网站"}
@@ -117,12 +119,14 @@ questions:
       - {en: The error gives the field's path., zh-Hans: 报错会给出字段路径}
     followUps:
       - ask: {en: "You get past an unknown field error with `--validate=false`. What happens to that field?", zh-Hans: "你用 `--validate=false` 绕过了未知字段的报错。这个字段会怎样？"}
+        study: false
         right: {en: It's silently dropped, zh-Hans: 被直接丢弃}
         wrong:
           - {en: It's stored in the spec, zh-Hans: 原样存入 spec}
           - {en: Its name is corrected, zh-Hans: 名称被自动纠正}
         explain: {en: "The setting has no effect, and you lose the error that would have told you so.", zh-Hans: 这项配置不会生效，你也看不到任何提示。}
       - ask: {en: "A file holds a valid ConfigMap and a Deployment with an invalid value. You apply it. What's in the cluster afterward?", zh-Hans: "文件里有一个正确的 ConfigMap 和一个带有无效值的 Deployment。apply 之后，集群里有什么？"}
+        study: false
         right: {en: "Just the ConfigMap", zh-Hans: "只有 ConfigMap"}
         wrong:
           - {en: "Neither of the two objects", zh-Hans: "两个对象都没有创建"}

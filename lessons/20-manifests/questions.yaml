@@ -27,6 +27,7 @@ questions:
 
   - id: omitted-target-port
     step: service
+    study: false
     vars: {front: [8080, 8000, 9090]}
     world:
       nodes: 1
@@ -81,6 +82,7 @@ questions:
 
   - id: commands-that-store
     step: diff
+    study: {step: dry-run}
     world: {nodes: 1, age: 10, files: [shop.yaml]}
     form: choices
     ask:

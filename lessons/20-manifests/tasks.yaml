@@ -57,6 +57,7 @@ tasks:
           - {rolledOut: deploy/<app>, replicas: <copies>}
       - words: {en: The Service forwards port <front> to port 80 of those Pods, zh-Hans: Service 把 <front> 端口转发到这些 Pod 的 80 端口}
         points: 2
+        step: service
         when:
           - {object: svc/<app>, matches: {spec: {ports: [{port: <front>, targetPort: 80}]}}}
           - {backends: svc/<app>, matches: [{workload: {$contains: <app>}}]}
@@ -133,6 +134,7 @@ tasks:
         Job 必须完成，且 `app` 输出 `<word>`。
     marks:
       - words: {en: "`app` prints the page that `page` writes and `server` serves", zh-Hans: "`app` 输出了由 `page` 写入、`server` 提供的页面"}
+        step: add-init
         when:
           - {container: job/<job>, init: true, name: page, matches: {image: "busybox:1.36"}}
           - {output: "kubectl get job <job> -o jsonpath={.spec.template.spec.volumes}", contains: emptyDir}

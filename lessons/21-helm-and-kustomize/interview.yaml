@@ -20,12 +20,14 @@ questions:
         wrong: [failed, pending-upgrade]
         explain: {en: "The API server accepted the objects, and Helm didn't wait for the pods.", zh-Hans: "API 服务器已接受这些对象，而 Helm 没有等待 Pod 就绪。"}
       - ask: {en: "A release is at revision 3, and you roll back to revision 1. Which revision is current?", zh-Hans: "Release 当前是版本 3，你回滚到版本 1。现在的版本号是多少？"}
+        step: rollback
         right: {en: "Revision 4", zh-Hans: "版本 4"}
         wrong:
           - {en: "Revision 1", zh-Hans: "版本 1"}
           - {en: "Revision 2", zh-Hans: "版本 2"}
         explain: {en: "A rollback adds a revision with the old one's manifests. The history is kept.", zh-Hans: "回滚会用旧版本的清单新增一个版本，历史记录仍然保留。"}
       - ask: {en: "A new chart version changes the default image tag, which you never set. You upgrade with `--reuse-values`. Which tag runs?", zh-Hans: "新版 Chart 修改了默认的镜像标签，而你从未设置过这个值。用 `--reuse-values` 升级后，运行的是哪个标签？"}
+        step: new-defaults
         right: {en: "The old chart's default", zh-Hans: "旧版 Chart 的默认值"}
         wrong:
           - {en: "The new chart's default", zh-Hans: "新版 Chart 的默认值"}
@@ -84,12 +86,14 @@ questions:
       - {en: It runs continuously and automates operations., zh-Hans: 持续运行，自动完成运维工作}
     followUps:
       - ask: {en: "The CRD is installed, but the operator isn't running. What happens when you create a custom resource?", zh-Hans: "CRD 已安装，但 Operator 没有运行。此时创建自定义资源会怎样？"}
+        step: reconcile
         right: {en: "It's stored, and nothing acts on it", zh-Hans: 对象被保存，但无人处理}
         wrong:
           - {en: The API server rejects it, zh-Hans: API 服务器拒绝请求}
           - {en: "The controller manager handles it", zh-Hans: "由控制器管理器调谐"}
         explain: {en: "The API server needs only the CRD to store the object. The behavior is all in the operator.", zh-Hans: "API 服务器只要有 CRD 就能保存对象，具体行为全在 Operator 里。"}
       - ask: {en: "You edit a Deployment that an operator manages, and change a field that the custom resource sets. What usually happens?", zh-Hans: "你直接修改了 Operator 管理的 Deployment，改的是由自定义资源决定的字段。通常会怎样？"}
+        step: desired-state
         right: {en: "The operator changes it back", zh-Hans: "Operator 把字段改回去"}
         wrong:
           - {en: "The custom resource is updated to match", zh-Hans: "自定义资源随之更新"}

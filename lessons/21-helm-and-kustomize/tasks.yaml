@@ -32,6 +32,7 @@ tasks:
         3. 安装 `tutor/webapp`，Release 名为 `<new>`，通过 Helm 的 values 把副本数设为 <copies>。
     marks:
       - words: {en: "`<old>` is uninstalled", zh-Hans: "`<old>` 已卸载"}
+        step: uninstall
         when:
           - {object: "<ns>:deploy/<old>", exists: false}
           - {count: secrets, namespace: <ns>, selector: "name=<old>,status=deployed", equals: 0}
@@ -42,6 +43,7 @@ tasks:
           - {output: helm get values <app> -n <ns> -o json, matches: {message: Welcome}}
           - {rolledOut: "<ns>:deploy/<app>"}
       - words: {en: "`<new>` runs <copies> replicas, set in its values", zh-Hans: "`<new>` 通过 values 运行 <copies> 个副本"}
+        step: install
         when:
           - {output: "helm get manifest <new> -n <ns>", contains: "replicas: <copies>"}
           - {rolledOut: "<ns>:deploy/<new>", replicas: <copies>}
@@ -91,6 +93,7 @@ tasks:
         3. 渲染 `tutor/cache`，但不要安装。Release 名为 `session`，`maxMemory` 设为 `<size>`，清单保存为 `~/cache.yaml`。
     marks:
       - words: {en: The file names the release, zh-Hans: 文件中写明了该 Release}
+        step: install
         when: [{output: cat ~/release.txt, equals: <ns>/<app>}]
       - points: 2
         words: {en: The release runs its last working revision, zh-Hans: Release 已恢复到最近一个正常的版本}
@@ -98,6 +101,7 @@ tasks:
           - {output: helm get values <app> -n <ns> -o json, matches: {message: Autumn}}
           - {rolledOut: "<ns>:deploy/<app>"}
       - words: {en: "The chart is rendered, and not installed", zh-Hans: Chart 已渲染，且没有安装}
+        step: chart
         when:
           - {output: kubectl create --dry-run=client -o name -f ~/cache.yaml, contains: deployment.apps/session-cache}
           - {output: cat ~/cache.yaml, contains: <size>}
@@ -149,6 +153,7 @@ tasks:
         when: [{output: "sed 's,.*/,,' ~/crd.txt", equals: websites.kubestep.example}]
       - points: 2
         words: {en: The operator runs the site, zh-Hans: 网站由 Operator 运行}
+        step: reconcile
         when:
           - {object: "<team>:website/<site>", matches: {spec: {message: Open}, status: {readyReplicas: <copies>}}}
           - {rolledOut: "<team>:deploy/<site>", replicas: <copies>}

@@ -18,16 +18,20 @@ questions:
       - {en: A certificate can't be revoked., zh-Hans: 证书无法吊销}
     followUps:
       - ask: {en: "Where does the API server get the engineer's username?", zh-Hans: API 服务器从哪里得到这位同事的用户名？}
+        step: shared-file
         right: {en: The certificate's subject, zh-Hans: 证书的主体}
         wrong:
           - {en: The name of the kubeconfig entry, zh-Hans: kubeconfig 条目的名字}
           - {en: A User object that approval creates, zh-Hans: 批准时创建的 User 对象}
         explain: {en: "There's no User object, and kubectl doesn't send the entry's name.", zh-Hans: Kubernetes 没有 User 对象，kubectl 也不会发送条目的名字。}
       - ask: {en: "The certificate is issued, and no binding names the user or their groups. What does `kubectl get pods` return?", zh-Hans: "证书已签发，但没有绑定提到该用户或其用户组。`kubectl get pods` 会返回什么？"}
+        lesson: access-control
+        step: two-errors
         right: Forbidden
         wrong: [Unauthorized, {en: The list of pods, zh-Hans: Pod 列表}]
         explain: {en: "The certificate authenticates the user, but approving it grants nothing.", zh-Hans: 证书能通过认证，但批准证书并不授予权限。}
       - ask: {en: "The engineer leaves, and you delete their CSR. When does the certificate stop authenticating?", zh-Hans: 这位同事离职，你删除了对应的 CSR。证书什么时候无法再通过认证？}
+        step: lost-laptop
         right: {en: When it expires, zh-Hans: 证书过期时}
         wrong:
           - {en: "As soon as it's deleted", zh-Hans: "删除之后立即"}
@@ -55,6 +59,7 @@ questions:
       - {en: Replace copies of `admin.conf`., zh-Hans: 替换 `admin.conf` 的副本}
     followUps:
       - ask: {en: "What makes the scheduler load its renewed certificate?", zh-Hans: 怎样让调度器加载续期后的证书？}
+        step: reload
         right: {en: Moving its manifest away and back, zh-Hans: 把清单移走再移回}
         wrong:
           - {en: Restarting the kubelet, zh-Hans: 重启 kubelet}
@@ -62,12 +67,14 @@ questions:
           - {en: "Nothing, because kubeadm restarts it", zh-Hans: 不用操作，kubeadm 会自动重启}
         explain: {en: "Renewal only writes files, and neither a kubelet restart nor deleting the mirror pod stops the container.", zh-Hans: 续期只写文件，重启 kubelet 或删除镜像 Pod 都不会停止容器。}
       - ask: {en: "What do healthy workers need after `kubeadm certs renew all`?", zh-Hans: "执行 `kubeadm certs renew all` 之后，正常的工作节点需要做什么？"}
+        step: other-certificates
         right: {en: "No action on your part", zh-Hans: "什么都不用做"}
         wrong:
           - {en: A copy of the new CA certificate, zh-Hans: 复制新的 CA 证书}
           - {en: To join the cluster again, zh-Hans: 重新加入集群}
         explain: {en: "The CA hasn't changed, and kubelets rotate their own client certificates.", zh-Hans: CA 没有变，kubelet 也会自己轮换客户端证书。}
       - ask: {en: "The control plane works again, but your laptop's copy of `admin.conf` gets Unauthorized. Why?", zh-Hans: "控制平面已恢复，但笔记本上那份 `admin.conf` 仍返回 Unauthorized。为什么？"}
+        step: reload
         right: {en: It still embeds the expired certificate, zh-Hans: 里面还是过期的证书}
         wrong:
           - {en: Renewal revoked it, zh-Hans: 续期时被吊销了}
@@ -107,6 +114,7 @@ questions:
           - {en: kubectl will convert them when you apply, zh-Hans: 应用时 kubectl 会自动转换}
         explain: {en: "You get the version that kubectl asked for, whichever one created the object.", zh-Hans: 返回的是 kubectl 请求的版本，与创建对象时用的版本无关。}
       - ask: {en: "You change only the `apiVersion` of a beta Ingress manifest to v1. What happens when you apply it?", zh-Hans: "只把 beta 版 Ingress 清单的 `apiVersion` 改成 v1，应用时会怎样？"}
+        step: migrate
         right: {en: "The server rejects the old fields", zh-Hans: "服务端拒绝旧字段"}
         wrong:
           - {en: The server translates the old fields, zh-Hans: 服务端自动转换旧字段}
@@ -140,6 +148,7 @@ questions:
           - {en: "All of them, in a rolling update", zh-Hans: 全部滚动升级}
         explain: {en: "The kubelet is a system package, which you install and restart on each node.", zh-Hans: kubelet 是系统软件包，要在每个节点上自行安装并重启。}
       - ask: {en: "Which kubeadm command upgrades a worker?", zh-Hans: 升级工作节点用哪条 kubeadm 命令？}
+        step: worker
         right: "`upgrade node`"
         wrong: ["`upgrade apply`", "`join`"]
         explain: {en: "`upgrade apply` runs once, on the first control plane node.", zh-Hans: "`upgrade apply` 只在第一个控制平面节点上执行一次。"}
@@ -180,6 +189,7 @@ questions:
           - {en: By upgrading the kubelets first, zh-Hans: 先升级 kubelet}
         explain: {en: "The three versions are how far a kubelet may lag. The API server moves one minor version at a time.", zh-Hans: 三个版本指的是 kubelet 可以落后多少。API 服务器每次只能升一个次要版本。}
       - ask: {en: "Whose version does `kubectl get nodes` show?", zh-Hans: "`kubectl get nodes` 显示的是谁的版本？"}
+        step: apply
         right: {en: Each kubelet's, zh-Hans: 各节点的 kubelet}
         wrong:
           - {en: The API server's, zh-Hans: API 服务器}

@@ -258,6 +258,7 @@ questions:
 
   - id: order-of-an-upgrade
     step: worker
+    study: {step: kubelet}
     form: order
     ask:
       en: Put these steps of a kubeadm cluster's upgrade in order.

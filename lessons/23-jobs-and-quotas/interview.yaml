@@ -17,6 +17,7 @@ questions:
       - {en: "The work must be idempotent.", zh-Hans: "任务必须幂等"}
     followUps:
       - ask: {en: "A Job with `OnFailure` crashes on every attempt. How does it end?", zh-Hans: "使用 `OnFailure` 的 Job 每次都崩溃，最终会怎样？"}
+        step: on-failure
         right: {en: "It fails, and its pod is deleted.", zh-Hans: "Job 失败，Pod 被删除。"}
         wrong:
           - {en: "It keeps restarting forever.", zh-Hans: "容器永远重启下去。"}
@@ -29,6 +30,7 @@ questions:
           - {en: "The running pod may finish first.", zh-Hans: "先等运行中的 Pod 跑完。"}
         explain: {en: "The deadline belongs to the Job, and it takes precedence over retries.", zh-Hans: "时限属于整个 Job，并且优先于重试次数。"}
       - ask: {en: "With `Never` and `backoffLimit: 0`, how often can the program start?", zh-Hans: "配置了 `Never` 和 `backoffLimit: 0`，程序可能启动几次？"}
+        step: write-job
         right: {en: "Usually once, but occasionally twice.", zh-Hans: "通常一次，偶尔两次。"}
         wrong:
           - {en: "Exactly once, guaranteed.", zh-Hans: "保证恰好一次。"}
@@ -56,6 +58,7 @@ questions:
       - {en: "Changes apply only to new Jobs.", zh-Hans: "修改只对新的 Job 生效"}
     followUps:
       - ask: {en: "A run takes longer than the interval, and the CronJob has default settings. What happens at the next start time?", zh-Hans: "一次运行超过了调度间隔，CronJob 使用默认配置。到下一个调度时间会怎样？"}
+        step: overlap
         right: {en: "A second Job runs alongside.", zh-Hans: "第二个 Job 同时运行。"}
         wrong:
           - {en: "That run is skipped.", zh-Hans: "跳过这一次。"}
@@ -68,6 +71,7 @@ questions:
           - {en: "Nothing starts until the next scheduled time.", zh-Hans: "等到下一个调度时间才启动。"}
         explain: {en: "The controller keeps no queue. It starts the most recent missed run.", zh-Hans: "控制器不排队，只补跑最近错过的那一次。"}
       - ask: {en: "Which field stops a run that hangs?", zh-Hans: "哪个字段能终止卡住的任务？"}
+        step: deadline
         right: activeDeadlineSeconds
         wrong:
           - startingDeadlineSeconds
@@ -94,12 +98,14 @@ questions:
       - {en: "Both act at admission, on declared values.", zh-Hans: "都在准入阶段按声明的数值生效"}
     followUps:
       - ask: {en: "A namespace's idle pods request all of its `requests.cpu` quota. What happens to one more pod that requests CPU?", zh-Hans: "命名空间里的 Pod 都很空闲，但已占满 `requests.cpu` 配额。再创建一个请求 CPU 的 Pod 会怎样？"}
+        step: quota
         right: {en: "The API server rejects it.", zh-Hans: "被 API 服务器拒绝。"}
         wrong:
           - {en: "It runs, because usage is low.", zh-Hans: "正常运行，因为用量很低。"}
           - {en: "It stays Pending.", zh-Hans: "一直处于 Pending。"}
         explain: {en: "A quota adds up requests at admission, before the scheduler sees the pod.", zh-Hans: "配额在准入阶段累加资源请求，此时调度器还看不到这个 Pod。"}
       - ask: {en: "You add a LimitRange whose maximum is below the limit of a running pod. What happens to that pod?", zh-Hans: "新增的 LimitRange 的最大值低于某个运行中 Pod 的资源限制。这个 Pod 会怎样？"}
+        step: shrink
         right: {en: "It keeps running unchanged.", zh-Hans: "照常运行，没有变化。"}
         wrong:
           - {en: "It's evicted.", zh-Hans: "被驱逐。"}
@@ -132,6 +138,8 @@ questions:
       - {en: "A quota can be full, or require requests or limits.", zh-Hans: "配额可能已满，也可能要求写明请求或限制"}
     followUps:
       - ask: {en: "No node has enough free CPU for a Deployment's pods. What does `kubectl get pods` show?", zh-Hans: "没有节点有足够的空闲 CPU 运行 Deployment 的 Pod。`kubectl get pods` 会显示什么？"}
+        lesson: scheduler
+        step: pending
         right: {en: "Pending pods", zh-Hans: "Pending 的 Pod"}
         wrong:
           - {en: "An empty list", zh-Hans: "空列表"}
@@ -176,6 +184,7 @@ questions:
           - {en: "A mounted ServiceAccount token", zh-Hans: "挂载 ServiceAccount 令牌"}
         explain: {en: "The kubelet already has the pod's manifest, and the app makes no request.", zh-Hans: "kubelet 本来就有 Pod 的清单，应用不会发出任何请求。"}
       - ask: {en: "A variable comes from a pod label, and you change the label. When does the variable change?", zh-Hans: "某个环境变量来自 Pod 的标签。修改标签后，变量何时改变？"}
+        step: relabel
         right: {en: "When the container restarts", zh-Hans: "容器重启时"}
         wrong:
           - {en: "Within about a minute", zh-Hans: "大约一分钟之内"}

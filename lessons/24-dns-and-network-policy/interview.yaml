@@ -78,6 +78,7 @@ questions:
       - ask:
           en: "CoreDNS is down. What happens when a `ClusterFirst` pod looks up example.com?"
           zh-Hans: "CoreDNS 挂了。使用 `ClusterFirst` 的 Pod 解析 example.com 会怎样？"
+        step: lookup
         right: {en: "The lookup fails, as it does for Services", zh-Hans: "和 Service 域名一样解析失败"}
         wrong:
           - {en: "It falls back to the node's server", zh-Hans: "自动改用节点的服务器"}
@@ -103,7 +104,7 @@ questions:
 
   - id: customize-coredns
     lesson: dns-and-network-policy
-    step: fallthrough
+    step: corefile
     topics: [dns]
     ask: {en: "How do you customize CoreDNS?", zh-Hans: "如何自定义 CoreDNS？"}
     answer:
@@ -119,6 +120,7 @@ questions:
       - ask:
           en: "A `hosts` block in `.:53` has broken Service names. What fixes that?"
           zh-Hans: "`.:53` 里的 `hosts` 块导致 Service 域名解析失败。怎么修复？"
+        step: fallthrough
         right: {en: "Adding `fallthrough` to it", zh-Hans: "在块里加上 `fallthrough`"}
         wrong:
           - {en: "Moving it below `kubernetes`", zh-Hans: "把块移到 `kubernetes` 下面"}
@@ -129,6 +131,7 @@ questions:
       - ask:
           en: "Five minutes after your edit, CoreDNS is ready and Service names resolve. Is the Corefile valid?"
           zh-Hans: "修改 5 分钟后，CoreDNS 仍然就绪，Service 域名也能解析。Corefile 一定没问题吗？"
+        step: typo
         right: {en: "Not necessarily, so read the logs", zh-Hans: "不一定，要看日志"}
         wrong:
           - {en: "Yes, or the pods would have crashed", zh-Hans: "是的，否则 Pod 早就崩溃了"}
@@ -139,6 +142,7 @@ questions:
       - ask:
           en: "With kubeadm's default Corefile, what does an edit need in order to take effect?"
           zh-Hans: "使用 kubeadm 默认的 Corefile 时，修改要怎样才能生效？"
+        step: edit
         right: {en: "Just a wait of up to two minutes", zh-Hans: "等待最多约两分钟即可"}
         wrong:
           - {en: "A mandatory restart of CoreDNS", zh-Hans: "必须重启 CoreDNS"}
@@ -154,7 +158,7 @@ questions:
 
   - id: isolate-a-namespace
     lesson: dns-and-network-policy
-    step: ingress
+    step: plugin
     topics: [network-policy]
     ask: {en: "How would you isolate a namespace?", zh-Hans: "如何隔离一个命名空间？"}
     answer:
@@ -170,6 +174,7 @@ questions:
       - ask:
           en: "`from` lists a `namespaceSelector` and a `podSelector`, each with its own dash. Which clients are allowed?"
           zh-Hans: "`from` 下的 `namespaceSelector` 和 `podSelector` 各带一个短横线。哪些客户端会被放行？"
+        step: peers
         right: {en: "Those that match either selector", zh-Hans: "匹配任意一个选择器的"}
         wrong:
           - {en: "Those that match both selectors", zh-Hans: "同时匹配两个选择器的"}
@@ -180,6 +185,7 @@ questions:
       - ask:
           en: "An allow policy lets web reach api. You then apply a default deny to api's namespace. Can web still connect?"
           zh-Hans: "已有策略放行 web 访问 api，之后你又在 api 的命名空间加了默认拒绝。web 还能连接吗？"
+        step: ports
         right: {en: "Yes, because policies add up", zh-Hans: "能，因为策略效果叠加"}
         wrong:
           - {en: "No, because a deny takes priority", zh-Hans: "不能，因为拒绝优先"}
@@ -190,6 +196,7 @@ questions:
       - ask:
           en: "A Service maps port 443 to target port 8443. Which port goes in the ingress rule?"
           zh-Hans: "Service 把 443 端口映射到目标端口 8443。入站规则里写哪个端口？"
+        step: ports
         right: {en: "8443, the pod's port", zh-Hans: "Pod 的端口 8443"}
         wrong:
           - {en: "443, the Service's port", zh-Hans: "Service 的端口 443"}
@@ -205,7 +212,7 @@ questions:
 
   - id: egress-policy-and-dns
     lesson: dns-and-network-policy
-    step: allow-dns
+    step: egress
     topics: [network-policy]
     ask: {en: "An application broke when you added an egress policy. What do you check?", zh-Hans: "加上出站策略后应用出了故障，你会检查什么？"}
     answer:
@@ -220,6 +227,7 @@ questions:
       - ask:
           en: "Your DNS rule lists `port: 53` without a protocol. What does it allow?"
           zh-Hans: "你的 DNS 规则只写了 `port: 53`，没有写协议。放行的是什么？"
+        step: allow-dns
         right: {en: "TCP only", zh-Hans: "只有 TCP"}
         wrong:
           - {en: "UDP only", zh-Hans: "只有 UDP"}
@@ -230,6 +238,7 @@ questions:
       - ask:
           en: "A policy in default allows port 53 to a peer with just `podSelector` `k8s-app: kube-dns`. Why do lookups still fail?"
           zh-Hans: "default 中的策略放行了 53 端口，对端只有 `podSelector` `k8s-app: kube-dns`。为什么仍然解析失败？"
+        step: peers
         right: {en: "The peer also needs a `namespaceSelector`", zh-Hans: "对端还需要 `namespaceSelector`"}
         wrong:
           - {en: "The peer must name the Service instead", zh-Hans: "对端必须改成 Service 的名字"}

@@ -302,6 +302,7 @@ questions:
 
   - id: policy-types-omitted
     step: allow-dns
+    study: false
     world: {nodes: 1, age: 5}
     form: choice
     ask:

@@ -34,6 +34,7 @@ tasks:
           - {permissions: "<ns>:sa/<name>", exactly: *rules}
           - {grantsOnlyTo: ["<ns>:sa/<name>"]}
       - words: {en: "The pods of `web` run as `<name>`", zh-Hans: "`web` 的 Pod 使用 `<name>` 运行"}
+        step: service-account
         when:
           - {object: "<ns>:deploy/web", path: .spec.template.spec.serviceAccountName, equals: <name>}
           - {rolledOut: "<ns>:deploy/web"}

@@ -31,6 +31,7 @@ tasks:
           - {object: cm/settings, path: .data.color, equals: <color>}
           - {object: secret/access, matches: {stringData: {password: <word>}}}
       - words: {en: "The `nginx:1.27` container gets `COLOR=<color>` from the ConfigMap", zh-Hans: "`nginx:1.27` 容器从 ConfigMap 获得 `COLOR=<color>`"}
+        step: consume
         when:
           - {container: pod/<pod>, matches: {image: "nginx:1.27", env: {COLOR: {configMap: settings}}}}
           - {output: kubectl exec <pod> -- printenv COLOR 2> /dev/null, equals: <color>}
@@ -117,6 +118,7 @@ tasks:
           - &ready {rolledOut: pod/<pod>}
           - {container: pod/<pod>, every: true, matches: {securityContext: {runAsUser: <uid>}}}
       - words: {en: It runs with privilege escalation disabled, zh-Hans: 运行中的容器已禁止特权提升}
+        step: restricted
         when:
           - *ready
           - {container: pod/<pod>, every: true, matches: {securityContext: {allowPrivilegeEscalation: false}}}
@@ -222,6 +224,7 @@ tasks:
           - *ready
           - {container: pod/<pod>, every: true, matches: {securityContext: {readOnlyRootFilesystem: true}}}
       - words: {en: It runs without any capabilities, zh-Hans: 运行中的容器没有任何 capabilities}
+        step: restricted
         when:
           - *ready
           - {container: pod/<pod>, every: true, matches: {securityContext: {privileged: false, capabilities: {drop: [ALL], add: null}}}}

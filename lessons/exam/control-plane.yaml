@@ -109,7 +109,7 @@ tasks:
   - id: cluster-upgrade
     weight: 8
     lesson: cluster-maintenance
-    step: worker
+    step: apply
     vars: {patch: [1, 2, 3]}
     world: {name: kubeadm, kubernetes: "1.35"}
     before:
@@ -144,12 +144,14 @@ tasks:
           - {objects: pods, namespace: kube-system, selector: "tier=control-plane,component!=etcd", matches: {$count: 3, $every: {spec: {containers: [{image: {$like: "*:v1.36.<patch>"}}]}, status: {conditions: [{type: Ready, status: "True"}]}}}}
       - points: 2
         words: {en: "The kubelet and kubectl are v1.36.<patch>, and the workers' version is unchanged", zh-Hans: "kubelet 和 kubectl 已是 v1.36.<patch>，工作节点版本未变"}
+        step: kubelet
         when:
           - {object: node/control-plane, matches: {status: {nodeInfo: {kubeletVersion: "v1.36.<patch>"}, conditions: [{type: Ready, status: "True"}]}}}
           - {output: on control-plane kubectl version --client, contains: "Client Version: v1.36.<patch>"}
           - {object: node/node-1, path: .status.nodeInfo.kubeletVersion, unchanged: true}
           - {object: node/node-2, path: .status.nodeInfo.kubeletVersion, unchanged: true}
       - words: {en: "The node was drained before the kubelet upgrade and is schedulable again", zh-Hans: 升级 kubelet 前已排空节点，之后已恢复调度}
+        step: kubelet
         when:
           - {object: node/control-plane, matches: {spec: {unschedulable: false}, status: {nodeInfo: {kubeletVersion: "v1.36.<patch>"}}}}
           - happened:
@@ -213,7 +215,7 @@ tasks:
 
   - id: scheduler-broken
     weight: 6
-    step: repair
+    study: {lesson: troubleshooting, step: control-plane}
     vars: {app: [shop, cart, blog], copies: [2, 3], typo: [kube-schedular, kube-sheduler, kubescheduler]}
     world: kubeadm
     before:
@@ -365,10 +367,13 @@ tasks:
           - {output: "test \"$(kubectl get csr <user> -o jsonpath={.spec.request} | base64 -d)\" = \"$(cat <user>.csr)\" && echo same", equals: same}
           - {output: cat <user>.csr, unchanged: true}
       - words: {en: "`<user>.crt` contains the issued certificate", zh-Hans: "`<user>.crt` 是集群签发的证书"}
+        step: context
         when:
           - {output: openssl x509 -in <user>.crt -noout -subject, contains: "CN = <user>"}
           - {output: "test \"$(kubectl get csr <user> -o jsonpath={.status.certificate} | base64 -d)\" = \"$(cat <user>.crt)\" && echo same", equals: same}
       - words: {en: "<user> can list Pods in default, and nothing else is granted", zh-Hans: "<user> 可以列出 default 中的 Pod，且没有授予其他权限"}
+        lesson: access-control
+        step: grant
         when:
           - {permissions: user/<user>, exactly: [list pods in default]}
           - {grantsOnlyTo: [user/<user>]}

@@ -275,7 +275,7 @@ tasks:
           - {command: kubectl get pv, shows: <size>Gi}
         solution: [*delete, sed -i s/<more>Gi/<size>Gi/ app.yaml, *apply]
       - id: claim-wrong-access-mode
-        step: access-modes
+        step: recover
         vars: {mode: [ReadWriteMany, ReadOnlyMany]}
         replace: "[ReadWriteOnce]"
         with: "[<mode>]"
@@ -400,7 +400,7 @@ tasks:
           - {command: kubectl describe resourcequota budget -n <ns>, shows: requests.cpu}
         solution: [sed -i s/<cpu>/100m/ app.yaml, kubectl replace --force -f app.yaml]
       - id: quota-needs-requests
-        step: quota
+        study: {step: no-pods}
         replace: "          requests: {cpu: 100m}\n"
         with: ""
         field: [budget, cpu, request]

@@ -282,8 +282,8 @@ tasks:
           - {command: docker compose -f <app>/compose.yaml config --services, shows: <api>}
         solution: ["sed -i 's,//<name>,//<api>,' <app>/proxy/default.conf", *up]
       - id: compose-wrong-upstream-port
-        lesson: images-and-containers
-        step: namespaces
+        lesson: docker-and-kubernetes
+        step: talking-without
         replace: "http://<api>:<inner>;"
         with: "http://<api>:<port>;"
         field: [<port>, <inner>]

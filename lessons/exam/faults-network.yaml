@@ -398,6 +398,7 @@ tasks:
     symptom: *allowed
     faults:
       - id: policy-wrong-pod-label
+        study: {step: peers}
         vars: {key: [app, tier, component]}
         replace: "podSelector: {matchLabels: {role:"
         with: "podSelector: {matchLabels: {<key>:"
@@ -412,6 +413,7 @@ tasks:
         solution: ["sed -i 's/{<key>: <role>/{role: <role>/' app.yaml", *apply]
         others: [kubectl label pod client -n <ns> <key>=<role>]
       - id: policy-wrong-namespace-label
+        study: {step: peers}
         replace: "kubernetes.io/metadata.name:"
         with: "name:"
         object: networkpolicy/<app>-ingress

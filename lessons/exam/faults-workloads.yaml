@@ -477,7 +477,8 @@ tasks:
         solution: kubectl rollout resume deployment/<app>
         others: [kubectl replace --force -f app.yaml]
       - id: rollout-host-port
-        step: incident
+        lesson: pod-network
+        step: namespace
         vars: {port: [8080, 9180, 8088]}
         replace: "{containerPort: 80}"
         with: "{containerPort: 80, hostPort: <port>}"

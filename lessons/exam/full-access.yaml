@@ -41,8 +41,10 @@ tasks:
         - 把 `ci` 设为该文件的当前上下文，其默认命名空间为 `<ns>`。
     marks:
       - words: {en: The file has the server's URL, zh-Hans: 文件中是 API 服务器的 URL}
+        step: scene
         when: [{output: cat ~/server.txt | xargs, equals: "https://<old>.example:6443"}]
       - words: {en: The user's certificate is saved in PEM format, zh-Hans: 用户证书已保存为 PEM 格式}
+        step: shared-file
         when:
           - output: c=$(kubectl --kubeconfig ~/team.conf config view --raw -o jsonpath='{.users[?(@.name=="<user>")].user.client-certificate-data}' | base64 -d); test -n "$c" && test "$c" = "$(cat ~/<user>.crt)" && echo same
             equals: same
@@ -114,6 +116,7 @@ tasks:
         - 用户 `<user>` 已离职，请收回该用户的全部权限。
     marks:
       - words: {en: The Deployment runs with the new ServiceAccount, zh-Hans: Deployment 使用新的 ServiceAccount 运行}
+        step: service-account
         when:
           - {object: "<ns>:deploy/agent", path: .spec.template.spec.serviceAccountName, equals: <account>}
           - {rolledOut: "<ns>:deploy/agent", replicas: 1}
@@ -121,8 +124,10 @@ tasks:
         words: {en: The ServiceAccount has exactly the required permissions, zh-Hans: ServiceAccount 恰好拥有所需的权限}
         when: [{permissions: "<ns>:sa/<account>", exactly: ["get,patch deployments.apps in <target>", get secrets named registry in <target>]}]
       - words: {en: "The group can read Pods and their logs, and nothing else", zh-Hans: 该组只能读取 Pod 及其日志}
+        step: grant
         when: [{permissions: group/<group>, atLeast: ["get,list pods", get pods/log], atMost: ["get,list pods", "get,list pods/log"]}]
       - words: {en: "<user> has no permissions, and the other users keep theirs", zh-Hans: <user> 不再有任何权限，其他用户的权限不变}
+        step: revoke
         when:
           - {permissions: user/<user>, exactly: []}
           - {permissions: user/lead, unchanged: true}
@@ -186,6 +191,7 @@ tasks:
         - Pod 中不得挂载 ServiceAccount 令牌。
     marks:
       - words: {en: The namespace enforces the restricted standard, zh-Hans: 命名空间强制执行 restricted 标准}
+        step: pod-security
         when: [{object: ns/<ns>, path: .metadata.labels, matches: {pod-security.kubernetes.io/enforce: restricted}}]
       - points: 2
         words: {en: The Deployment's Pods comply with the standard, zh-Hans: Deployment 的 Pod 符合该标准}
@@ -197,13 +203,16 @@ tasks:
               kubectl create -n <ns> --dry-run=server -o name -f -
             equals: pod/admission-test
       - words: {en: The container runs as user <uid>, zh-Hans: 容器以用户 <uid> 运行}
+        step: run-as-user
         when: [*rolled-out, {output: kubectl exec -n <ns> deploy/<app> -c main -- id -u, equals: <uid>}]
       - words: {en: "The root filesystem is read-only, and `/tmp` is writable", zh-Hans: "根文件系统只读，`/tmp` 可写"}
+        step: run-as-user
         when:
           - *rolled-out
           - {container: "<ns>:deploy/<app>", name: main, matches: {securityContext: {readOnlyRootFilesystem: true}}}
           - {output: "kubectl exec -n <ns> deploy/<app> -c main -- sh -c 'touch /tmp/test && echo written'", equals: written}
       - words: {en: The Pods have no ServiceAccount token, zh-Hans: Pod 中没有 ServiceAccount 令牌}
+        step: service-account
         when:
           - *rolled-out
           - {output: "kubectl exec -n <ns> deploy/<app> -c main -- sh -c 'test -e /var/run/secrets/kubernetes.io/serviceaccount/token || echo absent'", equals: absent}

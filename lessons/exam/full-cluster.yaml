@@ -33,6 +33,7 @@ tasks:
         - 命名空间 `<ns>` 中有一个 TLS Secret 将在 30 天内到期，把它的名称写入 `~/expiring.txt`。
     marks:
       - words: {en: The file has the CA's expiration date, zh-Hans: 文件中是 CA 证书的到期日期}
+        step: other-certificates
         when:
           - output: test "$(cat ~/ca-expiry.txt | xargs)" = "$(date -d "$(ssh control-plane openssl x509 -in /etc/kubernetes/pki/ca.crt -noout -enddate | cut -d= -f2)" +%F)" && echo same
             equals: same
@@ -43,8 +44,10 @@ tasks:
           - {output: ssh control-plane openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -subject -issuer, unchanged: true}
           - {output: "ssh control-plane kubeadm certs check-expiration | awk '/UTC/ && $1 != \"apiserver\" { print $1, $2, $3, $4, $5 }'", unchanged: true}
       - words: {en: The file has the issuer of the kubelet's client certificate, zh-Hans: 文件中是 kubelet 客户端证书的签发者}
+        step: other-certificates
         when: [{output: "sed 's/.*[=:]//' ~/kubelet-issuer.txt | xargs", equals: kubernetes}]
       - words: {en: The file names the Secret that expires soon, zh-Hans: 文件中是即将到期的 Secret 的名称}
+        step: other-certificates
         when: [{output: "sed 's,.*/,,' ~/expiring.txt | xargs", equals: <old>-tls}]
       - guard: true
         words: {en: "No other certificate was renewed", zh-Hans: "没有续期其他证书"}
@@ -105,16 +108,23 @@ tasks:
         words: {en: The snapshot is valid, zh-Hans: 快照有效}
         when: [{output: "ssh control-plane 'etcdutl snapshot status /opt/<file>.db > /dev/null && echo valid'", equals: valid}]
       - words: {en: The file has etcd's data directory, zh-Hans: 文件中是 etcd 的数据目录}
+        step: restore
         when: [{output: "sed 's/.*=//; s,/$,,' ~/etcd-data.txt | xargs", equals: /var/lib/etcd}]
       - words: {en: node-<a> is unschedulable, zh-Hans: node-<a> 不可调度}
+        lesson: clusters
+        step: shrink-pool
         when: [{object: node/node-<a>, matches: {spec: {unschedulable: true}}}]
       - points: 2
         words: {en: The Pods moved, zh-Hans: Pod 已迁出}
+        lesson: clusters
+        step: finish-drain
         when:
           - {object: "<ns>:deploy/<app>", path: .status.readyReplicas, atLeast: 2}
           - {objects: pods, namespace: <ns>, selector: app=<app>, matches: {$every: {spec: {nodeName: {$not: node-<a>}}}}}
       - guard: true
         words: {en: The budget is unchanged and was never violated, zh-Hans: PDB 未被修改，且始终得到满足}
+        lesson: clusters
+        step: budget
         when:
           - {object: "<ns>:pdb/<app>", unchanged: true}
           - {object: "<ns>:pdb/<app>", path: .metadata.generation, unchanged: true}

@@ -36,6 +36,7 @@ tasks:
     marks:
       - points: 2
         words: {en: nginx serves the page and picks up changes to the ConfigMap, zh-Hans: nginx 提供该页面，且能同步 ConfigMap 的修改}
+        step: updates
         when:
           - &rolled-out {rolledOut: "<ns>:deploy/<app>", replicas: 1}
           - {request: "http://localhost/", from: "<ns>:deploy/<app>", matches: {body: {$contains: Welcome to <ns>}}}
@@ -43,13 +44,17 @@ tasks:
             contains: Updated for <ns>
       - points: 2
         words: {en: The password comes from the immutable Secret, zh-Hans: 密码来自不可变的 Secret}
+        step: secret
         when:
           - *rolled-out
           - {object: "<ns>:secret/database", matches: {immutable: true, stringData: {password: <word>-secret}}}
           - {container: "<ns>:deploy/<app>", matches: {env: {DB_PASSWORD: {secret: database, key: password}}}}
       - words: {en: "`POD_NAME` is the Pod's name", zh-Hans: "`POD_NAME` 是 Pod 的名称"}
+        lesson: jobs-and-quotas
+        step: downward
         when: [*rolled-out, {container: "<ns>:deploy/<app>", matches: {env: {POD_NAME: {field: metadata.name}}}}]
       - words: {en: The file has the decoded key, zh-Hans: 文件中是解码后的密钥}
+        step: base64
         when: [{output: cat ~/api-key.txt | xargs, equals: <key>}]
     solution:
       - &sources kubectl create configmap site -n <ns> --from-file=index.html; kubectl create secret generic database -n <ns> --from-literal=password=<word>-secret
@@ -110,6 +115,7 @@ tasks:
         - 现有 Deployment `<app>` 的两个 Pod 都必须按这些默认值运行，不要在其 Pod 模板中添加资源配置。
     marks:
       - words: {en: The quota limits Pods and CPU requests, zh-Hans: 配额限制了 Pod 数量和 CPU 资源请求}
+        step: quota
         when: [{quota: <ns>, matches: {pods: <pods>, requests.cpu: 2}}]
       - words: {en: New containers get the defaults, zh-Hans: 新容器会获得默认值}
         when:
@@ -118,6 +124,7 @@ tasks:
       - words: {en: The largest memory limit is <most>Mi, zh-Hans: 内存限制的上限为 <most>Mi}
         when: [{objects: limitranges, namespace: <ns>, matches: [{spec: {limits: [{type: Container, max: {memory: <most>Mi}}]}}]}]
       - words: {en: The Deployment's Pods run with the defaults, zh-Hans: Deployment 的 Pod 按默认值运行}
+        step: shrink
         when:
           - {rolledOut: "<ns>:deploy/<app>", replicas: 2}
           - {objects: pods, namespace: <ns>, selector: app=<app>, matches: {$every: *defaults}}

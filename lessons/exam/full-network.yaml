@@ -44,6 +44,8 @@ tasks:
         从集群外测试：`on lan curl --cacert /tmp/ca.crt https://<app>.example/`
     marks:
       - words: {en: The Service reaches the Deployment <other> on port 8080, zh-Hans: Service 通过 8080 端口转发到 Deployment <other>}
+        lesson: services
+        step: expose
         when:
           - {object: "<ns>:svc/<other>", path: .spec.type, equals: ClusterIP}
           - {output: "on node-1 curl -s -m 2 $(kubectl get service <other> -n <ns> -o jsonpath={.spec.clusterIP}):8080", contains: "Hostname: <other>-"}
@@ -54,11 +56,13 @@ tasks:
             equals: same same
       - points: 2
         words: {en: The Ingress serves HTTPS with the certificate, zh-Hans: Ingress 使用该证书提供 HTTPS}
+        step: tls
         when:
           - {object: "<ns>:ingress/<app>", path: .spec, matches: {tls: [{secretName: <app>-tls}], rules: [{host: <app>.example}]}}
           - {output: "on lan curl -s -m 5 --cacert /tmp/ca.crt https://<app>.example/", contains: "Hostname: <app>-"}
       - points: 2
         words: {en: Each path reaches the right Service, zh-Hans: 各路径都转发到了正确的 Service}
+        step: open
         when:
           - output: for p in "" about/team <other>s <other> <other>/ <other>/v1/7; do on lan curl -sk -m 5 https://<app>.example/$p | grep Hostname | cut -d' ' -f2 | cut -d- -f1; done | xargs
             equals: <app> <app> <app> <other> <other> <other>
@@ -150,6 +154,7 @@ tasks:
           - output: a=$(kubectl get gateway public -n <ns> -o jsonpath={.status.addresses[0].value}); on lan curl -skL -m 5 --resolve <app>.example:80:$a --resolve <app>.example:443:$a http://<app>.example/<other>
             contains: "Hostname: <other>-"
       - words: {en: The Gateway has replaced the Ingress, zh-Hans: Gateway 已取代 Ingress}
+        step: gateway
         when: [*https, {object: "<ns>:ingress/<app>", exists: false}]
     solution:
       - &gateway |-
@@ -235,6 +240,7 @@ tasks:
         - 每个 Service 还必须能通过 `SERVICE.NAMESPACE.svc.<domain>` 解析，包括以后创建的 Service。
     marks:
       - words: {en: The backup has the original ConfigMap, zh-Hans: 备份中是原始的 ConfigMap}
+        step: edit
         when:
           - output: kubectl create --dry-run=client -f ~/coredns-backup.yaml -o json | jq '(.items // [.])[] | select(.metadata.name == "coredns") | .data'
             matches: {Corefile: {$allOf: [{$contains: kubernetes cluster.local in-addr.arpa}, {$not: {$contains: office.example}}, {$not: {$contains: <domain>}}]}}
@@ -244,11 +250,13 @@ tasks:
           - {output: kubectl exec -n <ns> toolbox -- nslookup <host>.office.example 10.96.0.10, contains: "Address: 192.0.2.<last>"}
       - points: 2
         words: {en: Services resolve under <domain>, zh-Hans: Service 可以通过 <domain> 解析}
+        step: stub-domain
         when:
           - {request: "http://<app>.<ns>.svc.<domain>/", from: "<ns>:pod/toolbox"}
           - {output: "kubectl expose pod <app> -n <ns> --name=added-later > /dev/null; sleep 5; kubectl exec -n <ns> toolbox -- wget -T 2 -qO- http://added-later.<ns>.svc.<domain>", contains: Welcome to nginx}
       - guard: true
         words: {en: The standard Service names still work, zh-Hans: 标准的 Service 域名仍然可用}
+        step: fallthrough
         when: [{request: "http://<app>.<ns>.svc.cluster.local/", from: "<ns>:pod/toolbox"}]
     solution:
       - &backup kubectl get configmap coredns -n kube-system -o yaml > coredns-backup.yaml
@@ -297,15 +305,19 @@ tasks:
         - `app=api` 的 Pod 只能访问 `app=db` 的 Pod 的 TCP 6379 端口，以及 DNS（UDP 和 TCP 53 端口）。
     marks:
       - words: {en: Only the web Pods of <front> reach the API, zh-Hans: 只有 <front> 的 web Pod 能访问 API}
+        step: peers
         when:
           - {ingress: app=api, namespace: <back>, exactly: [{namespace: <front>, selector: app=web, ports: [80]}]}
           - {request: "http://api.<back>/", from: "<front>:pod/web"}
           - {request: "api.<back>:80", from: "<front>:pod/batch", matches: {connected: false}}
       - words: {en: Only the API reaches the database, zh-Hans: 只有 API 能访问数据库}
+        step: ports
         when: [{ingress: app=db, namespace: <back>, exactly: [{namespace: <back>, selector: app=api, ports: [6379]}]}]
       - words: {en: Other Pods accept no connections, zh-Hans: 其他 Pod 不接受任何连接}
+        step: plugin
         when: [{ingress: "app notin (api,db)", namespace: <back>, exactly: []}]
       - words: {en: The API reaches only the database and DNS, zh-Hans: API 只能访问数据库和 DNS}
+        step: allow-dns
         when:
           - {egress: app=api, namespace: <back>, atLeast: [{namespace: kube-system, selector: k8s-app=kube-dns, ports: [53, 53/UDP]}], atMost: [{namespace: <back>, selector: app=db, ports: [6379]}, {ports: [53, 53/UDP]}]}
           - {request: "db:6379", from: "<back>:pod/api"}

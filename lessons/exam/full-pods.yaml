@@ -33,15 +33,18 @@ tasks:
         - `kubectl logs -c logs` 必须能看到日志文件中已有的和新写入的内容。
     marks:
       - words: {en: The init container provides the mode before main starts, zh-Hans: Init 容器在 main 启动前写好了 mode 文件}
+        step: add-init
         when:
           - &rolled-out {rolledOut: "<ns>:deploy/<app>", replicas: 1}
           - {container: "<ns>:deploy/<app>", name: setup, init: true, matches: {image: "busybox:1.36", restartPolicy: null}}
           - {output: kubectl exec -n <ns> deploy/<app> -c main -- cat /var/log/app/<file>.log, contains: started with <mode>}
       - words: {en: "`main` mounts the emptyDir read-only", zh-Hans: "`main` 以只读方式挂载 emptyDir"}
+        step: add-init
         when:
           - *rolled-out
           - {container: "<ns>:deploy/<app>", name: main, file: /etc/app/mode, matches: {emptyDir: {$exists: true}, readOnly: true}}
       - words: {en: "`logs` is a native sidecar", zh-Hans: "`logs` 是原生 Sidecar 容器"}
+        step: sidecar
         when:
           - *rolled-out
           - {container: "<ns>:deploy/<app>", name: logs, init: true, matches: {image: "busybox:1.36", restartPolicy: Always}}
@@ -113,10 +116,12 @@ tasks:
         - Pod 终止时有 <grace> 秒的时间退出。
     marks:
       - words: {en: The readiness probe is right, zh-Hans: 就绪探针配置正确}
+        step: readiness
         when:
           - &both-ready {rolledOut: "<ns>:deploy/<app>", replicas: 2}
           - {container: "<ns>:deploy/<app>", matches: {readinessProbe: {httpGet: {path: {$anyOf: [/index.html, index.html]}, port: 80}, periodSeconds: <every>}}}
       - words: {en: The liveness probe is right, zh-Hans: 存活探针配置正确}
+        step: liveness
         when: [*both-ready, {container: "<ns>:deploy/<app>", matches: {livenessProbe: {tcpSocket: {port: 80}, failureThreshold: 2}}}]
       - words: {en: The startup probe allows <budget> seconds, zh-Hans: 启动探针最多等待 <budget> 秒}
         when:
@@ -124,6 +129,8 @@ tasks:
           - {container: "<ns>:deploy/<app>", matches: {startupProbe: {httpGet: {path: {$anyOf: [/, null]}, port: 80}, periodSeconds: 5}}}
           - {output: "kubectl get deployment <app> -n <ns> -o json | jq '.spec.template.spec.containers[0].startupProbe | (.initialDelaySeconds // 0) + 5 * .failureThreshold'", equals: <budget>}
       - words: {en: The grace period is <grace> seconds, zh-Hans: 终止宽限期为 <grace> 秒}
+        lesson: kubelet
+        step: graceful
         when: [*both-ready, {object: "<ns>:deploy/<app>", path: .spec.template.spec.terminationGracePeriodSeconds, equals: <grace>}]
     solution:
       - &probes |-

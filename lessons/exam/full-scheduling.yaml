@@ -35,6 +35,7 @@ tasks:
         - 在该命名空间中创建 DaemonSet `agent`，在全部三个节点上运行 `nginx:1.27`。
     marks:
       - words: {en: The node has the label and the taint, zh-Hans: 节点带有所需的标签和污点}
+        step: taint
         when: [&reserved {object: node/<node>, matches: {metadata: {labels: {pool: <pool>}}, spec: {taints: [{key: pool, value: <pool>, effect: NoSchedule}]}}}]
       - words: {en: "`trainer` runs only on nodes with the label", zh-Hans: "`trainer` 只能运行在带有该标签的节点上"}
         when:
@@ -44,15 +45,18 @@ tasks:
           - output: (kubectl label node <node> pool-; kubectl scale deployment trainer -n <ns> --replicas=3) > /dev/null; sleep 5; kubectl get pods -n <ns> -l app=trainer -o json | jq '[.items[] | select(.spec.nodeName == null)] | length'
             equals: 1
       - words: {en: "`trainer` has the new priority", zh-Hans: "`trainer` 使用新的优先级"}
+        step: priority
         when:
           - {object: priorityclass/training, matches: {value: <priority>, globalDefault: false}}
           - {objects: pods, namespace: <ns>, selector: app=trainer, matches: {$count: {$atLeast: 1}, $every: {spec: {priorityClassName: training}}}}
       - words: {en: "Replicas of `web` never share a node or use the reserved one", zh-Hans: "`web` 的副本不会共用节点，也不会使用专用节点"}
+        step: anti-affinity
         when:
           - {object: "<ns>:deploy/web", matches: {spec: {replicas: 2}, status: {readyReplicas: 2}}}
           - output: kubectl scale deployment web -n <ns> --replicas=4 > /dev/null; sleep 5; kubectl get pods -n <ns> -l app=web -o json | jq '[.items[].spec.nodeName | select(. != null)] | length == 2 and (unique | length) == 2 and all(. != "<node>")'
             equals: "true"
       - words: {en: "`agent` runs on all three nodes", zh-Hans: "`agent` 运行在全部三个节点上"}
+        step: toleration
         when:
           - {object: "<ns>:ds/agent", path: .status, matches: {desiredNumberScheduled: 3, numberReady: 3}}
           - {container: "<ns>:ds/agent", matches: {image: "nginx:1.27"}}

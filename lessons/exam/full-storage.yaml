@@ -34,10 +34,12 @@ tasks:
         when:
           - {object: "<ns>:pvc/<app>-content", matches: {spec: {volumeName: <app>-pv, resources: {requests: {storage: <size>Gi}}}, status: {phase: Bound}}}
       - words: {en: The Deployment runs with the claim mounted, zh-Hans: Deployment 已挂载该 PVC 并正常运行}
+        step: mount
         when:
           - {rolledOut: "<ns>:deploy/<app>", replicas: 1}
           - &site-mount {container: "<ns>:deploy/<app>", matches: {mounts: {/usr/share/nginx/html: {claim: <app>-content}}}}
       - words: {en: nginx serves the page from the volume, zh-Hans: nginx 提供的页面来自该卷}
+        step: mount
         when:
           - *site-mount
           - {request: "http://localhost/", from: "<ns>:deploy/<app>", matches: {status: 200, body: {$contains: <word> sale}}}
@@ -78,7 +80,7 @@ tasks:
   # https://kubernetes.io/docs/tasks/administer-cluster/change-default-storage-class/
   - id: storage-for-a-statefulset
     weight: 8
-    step: retain
+    step: claims
     full: true
     vars: {ns: [data, backend, records], app: [cache, queue, sessions], class: [durable, retained, standard], size: [1, 2, 3]}
     world: kubeadm
@@ -99,17 +101,20 @@ tasks:
       - words: {en: The StorageClass has the required settings, zh-Hans: StorageClass 的配置符合要求}
         when: [{object: sc/<class>, matches: {provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer, reclaimPolicy: Retain}}]
       - words: {en: "It is the only default class, and the old class still exists", zh-Hans: 新的 StorageClass 是唯一的默认类，原有的类仍然存在}
+        step: retain
         when:
           - {object: sc/local-path}
           - {output: "kubectl get sc | awk '/[(]default[)]/ { print $1 }'", equals: <class>}
       - points: 2
         words: {en: Each of the two replicas has its own volume of the new class, zh-Hans: 两个副本各有一个来自新 StorageClass 的卷}
+        step: access-modes
         when:
           - {rolledOut: "<ns>:sts/<app>", replicas: 2}
           - {container: "<ns>:pod/<app>-1", matches: {image: "redis:7", mounts: {/data: {claim: data-<app>-1}}}}
           - {object: "<ns>:pvc/data-<app>-0", matches: &own-claim {spec: {storageClassName: <class>, resources: {requests: {storage: <size>Gi}}}, status: {phase: Bound}}}
           - {object: "<ns>:pvc/data-<app>-1", matches: *own-claim}
       - words: {en: The file names the volume of <app>-1, zh-Hans: 文件中是 <app>-1 所用 PV 的名称}
+        step: released
         when:
           - output: v=$(kubectl get pvc data-<app>-1 -n <ns> -o jsonpath={.spec.volumeName}); test -n "$v" && test "$(sed 's,.*/,,' ~/<app>-volume.txt | xargs)" = "$v" && echo same
             equals: same
@@ -194,8 +199,10 @@ tasks:
         - 删除旧的 PVC，但要保留其 PV 作为备份，状态为 `Released`。
     marks:
       - words: {en: The new claim is bound to the unused volume, zh-Hans: 新的 PVC 已绑定到空闲的 PV}
+        step: recover
         when: [{object: "<ns>:pvc/<app>-new", matches: {spec: {volumeName: disk-b, resources: {requests: {storage: <size>Gi}}}, status: {phase: Bound}}}]
       - words: {en: The Deployment runs with the new claim, zh-Hans: Deployment 使用新的 PVC 正常运行}
+        step: mount
         when:
           - {rolledOut: "<ns>:deploy/<app>", replicas: 1}
           - &new-mount {container: "<ns>:deploy/<app>", matches: {mounts: {/data: {claim: <app>-new}}}}

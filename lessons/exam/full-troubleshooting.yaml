@@ -48,6 +48,8 @@ tasks:
           - {object: node/node-<b>, matches: *ready}
           - {output: ssh node-<b> systemctl is-enabled containerd, equals: enabled}
       - words: {en: Both workers accept new Pods, zh-Hans: 两个工作节点都能接收新的 Pod}
+        lesson: clusters
+        step: finish-drain
         when:
           - {object: node/node-1, matches: &open {spec: {unschedulable: false, taints: null}}}
           - {object: node/node-2, matches: *open}
@@ -223,6 +225,7 @@ tasks:
         - 修复 `worker` 之前，先把其容器日志保存到 `~/worker.log`。
     marks:
       - words: {en: "`web` is ready with the right image and an HTTP probe", zh-Hans: "`web` 已就绪，镜像正确，且保留了 HTTP 探针"}
+        step: image
         when:
           - {rolledOut: "<ns>:deploy/web", replicas: 2}
           - {container: "<ns>:deploy/web", matches: {image: "nginx:1.27", readinessProbe: {httpGet: {$exists: true}}}}
@@ -232,11 +235,13 @@ tasks:
           - {container: "<ns>:deploy/api", matches: {env: {DB_PASSWORD: {secret: database, key: password}}}}
           - {object: "<ns>:secret/database", unchanged: true}
       - words: {en: "`worker` is ready and has its queue", zh-Hans: "`worker` 已就绪，队列配置正确"}
+        step: crash
         when:
           - {rolledOut: "<ns>:deploy/worker", replicas: 1}
           - {container: "<ns>:deploy/worker", matches: {env: {QUEUE: <ns>-jobs}}}
           - {object: "<ns>:deploy/worker", path: ".spec.template.spec.containers[0].command", unchanged: true}
       - words: {en: The file has the worker's error, zh-Hans: 文件中有 worker 的报错}
+        step: previous
         when: [{output: cat ~/worker.log, contains: "fatal: QUEUE is not set"}]
       - guard: true
         words: {en: "The Secret and the worker's command are unchanged", zh-Hans: "Secret 和 worker 的命令未被修改"}
@@ -330,6 +335,7 @@ tasks:
     marks:
       - points: 2
         words: {en: The Service <app> reaches exactly the web Pods, zh-Hans: Service <app> 恰好转发到全部 Web Pod}
+        step: repair
         when:
           - {backends: "<ns>:svc/<app>", matches: {$count: 2, $every: {workload: deployment/<app>}}}
           - {request: "http://<app>:<port>/", from: "<ns>:pod/client"}
@@ -339,10 +345,12 @@ tasks:
           - {backends: "<ns>:svc/cache", matches: {$count: 1, $every: {workload: deployment/cache}}}
           - {request: "cache:6379", from: "<ns>:pod/client"}
       - words: {en: The node port serves the application, zh-Hans: 通过节点端口可以访问应用}
+        step: open
         when:
           - {object: "<ns>:svc/<app>", path: .spec.ports, matches: [{nodePort: <nodeport>}]}
           - {request: "http://node-1:<nodeport>/", from: node/node-1}
       - words: {en: The file has the Service's full name, zh-Hans: 文件中是 Service 的完整域名}
+        step: names
         when: [{output: "sed 's/[.]$//' ~/cache-name.txt | xargs", equals: cache.<ns>.svc.cluster.local}]
       - guard: true
         words: {en: The Deployments are unchanged, zh-Hans: Deployment 未被修改}
@@ -446,8 +454,12 @@ tasks:
       - words: {en: "`memory.txt` names the Pod that uses the most memory", zh-Hans: "`memory.txt` 中是内存用量最高的 Pod"}
         when: [{output: "sed 's,^pod/,,' ~/incident/memory.txt | xargs", equals: <large>}]
       - words: {en: "`errors.txt` has exactly the error lines", zh-Hans: "`errors.txt` 中恰好是全部错误日志"}
+        lesson: troubleshooting
+        step: crash
         when: [{output: "sed 's/.*ERROR/ERROR/' ~/incident/errors.txt | sort | xargs", equals: ERROR order <order> rejected ERROR payment timeout}]
       - words: {en: "`exit-code.txt` has the exit code", zh-Hans: "`exit-code.txt` 中的退出码正确"}
+        lesson: troubleshooting
+        step: previous
         when: [{output: cat ~/incident/exit-code.txt | xargs, equals: <code>}]
     solution:
       - mkdir incident
@@ -500,16 +512,19 @@ tasks:
         when: [{backends: "kube-system:svc/kube-dns", matches: {$count: {$atLeast: 1}, $every: {workload: deployment/coredns}}}]
       - points: 2
         words: {en: "`toolbox` resolves Service names and reaches <app>", zh-Hans: "`toolbox` 能解析 Service 域名并访问 <app>"}
+        step: corefile
         when:
           - {request: "http://<app>/", from: "<ns>:pod/toolbox"}
           - {output: kubectl exec -n <ns> toolbox -- nslookup kubernetes.default.svc.cluster.local, contains: "Address: 10.96.0.1"}
       - points: 2
         words: {en: "`client` reaches <app> through cluster DNS", zh-Hans: "`client` 能通过集群 DNS 访问 <app>"}
+        step: dns-policy
         when:
           - {rolledOut: "<ns>:deploy/client"}
           - {object: "<ns>:deploy/client", path: .spec.template.spec, matches: {dnsPolicy: {$not: Default}, hostAliases: null}}
           - {request: "http://<app>/", from: "<ns>:deploy/client"}
       - words: {en: The file has the name server's address, zh-Hans: 文件中是 DNS 服务器的地址}
+        step: lookup
         when: [{output: cat ~/nameserver.txt | xargs, equals: 10.96.0.10}]
       - guard: true
         words: {en: "No Pod has host aliases", zh-Hans: "没有 Pod 使用 hostAliases"}
@@ -599,6 +614,7 @@ tasks:
         - 如果容器需要 CPU 资源请求，请设为 `200m`。
     marks:
       - words: {en: "`web` has two ready replicas that request 200m of CPU", zh-Hans: "`web` 有两个就绪副本，CPU 资源请求为 200m"}
+        step: no-pods
         when:
           - {rolledOut: "<ns>:deploy/web", replicas: 2}
           - {objects: pods, namespace: <ns>, selector: app=web, matches: {$every: {spec: {$anyOf: [&request {resources: {requests: {cpu: 200m}}}, {containers: [*request]}]}}}}
@@ -607,6 +623,8 @@ tasks:
           - {rolledOut: "<ns>:deploy/index", replicas: 1}
           - {object: "<ns>:deploy/index", path: .spec.template.spec.nodeSelector, unchanged: true}
       - words: {en: "`reports` is ready with its ServiceAccount", zh-Hans: "`reports` 已就绪，使用原定的 ServiceAccount"}
+        lesson: access-control
+        step: service-account
         when:
           - {rolledOut: "<ns>:deploy/reports", replicas: 1}
           - {object: "<ns>:deploy/reports", path: .spec.template.spec.serviceAccountName, equals: <account>}

@@ -44,8 +44,10 @@ tasks:
           - {rolledOut: "<ns>:deploy/<app>", replicas: <copies>}
           - {container: "<ns>:deploy/<app>", every: true, matches: {image: "nginx:1.27", env: {DEBUG: null}}}
       - words: {en: Updates add one Pod at a time and keep all replicas available, zh-Hans: 更新时每次多出一个 Pod，且所有副本保持可用}
+        step: incident
         when: [{object: "<ns>:deploy/<app>", matches: {spec: {paused: false, strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}}}}]
       - words: {en: The ready period and the history limit are set, zh-Hans: 已设置最短就绪时间和历史版本数}
+        step: incident
         when: [{object: "<ns>:deploy/<app>", matches: {spec: {minReadySeconds: <seconds>, revisionHistoryLimit: <limit>}}}]
     solution:
       - echo 3 > revision.txt
@@ -99,11 +101,13 @@ tasks:
         - 两个 Service 都必须继续在 80 端口提供 HTTP 服务。
     marks:
       - words: {en: The canary runs the new image, zh-Hans: 金丝雀版本运行新镜像}
+        step: two-versions
         when:
           - {object: "<ns>:deploy/<app>-canary", path: .status.readyReplicas, atLeast: 1}
           - {container: "<ns>:deploy/<app>-canary", every: true, matches: {image: "nginx:1.27"}}
       - points: 2
         words: {en: "The Service's <total> Pods serve requests, and one is the canary", zh-Hans: Service 的 <total> 个 Pod 都能处理请求，其中一个是金丝雀版本}
+        step: two-versions
         when:
           - {rolledOut: "<ns>:deploy/<app>", replicas: <stable>}
           - {rolledOut: "<ns>:deploy/<app>-canary", replicas: 1}
@@ -225,17 +229,20 @@ tasks:
         - 仅在 `<live>` 中，把容器的内存限制设为 <memory>Mi。
     marks:
       - words: {en: "The base has the new image, and <test> runs it with its old settings", zh-Hans: base 使用新镜像，<test> 已更新且其他配置不变}
+        step: overlay
         when:
           - {output: kubectl kustomize ~/deploy/base, contains: "nginx:1.27"}
           - {rolledOut: "<test>:deploy/<app>", replicas: 1}
           - {container: "<test>:deploy/<app>", matches: {image: "nginx:1.27", env: {LOG_LEVEL: debug}, resources: {limits: null}}}
       - words: {en: The new overlay builds on the base and runs <copies> replicas, zh-Hans: 新的 overlay 基于 base，运行 <copies> 个副本}
+        step: overlay
         when:
           - {rolledOut: "<live>:deploy/<app>", replicas: <copies>}
           - {container: "<live>:deploy/<app>", matches: {image: "nginx:1.27"}}
           - {output: &rendered "kubectl create -k ~/deploy/<live> --dry-run=client -o json | jq -s '[.[] | (.items // [.])[]]'", matches: [{kind: Deployment, metadata: {namespace: <live>}, spec: {replicas: <copies>}}]}
           - {output: "sed -i 's/name: web/name: from-the-base/' ~/deploy/base/deployment.yaml; kubectl kustomize ~/deploy/<live>", contains: from-the-base}
       - words: {en: Only <live> has the new log level, zh-Hans: 只有 <live> 使用新的日志级别}
+        step: generator
         when:
           - {container: "<live>:deploy/<app>", matches: {env: {LOG_LEVEL: warn, REGION: eu}}}
           - {output: *rendered, matches: [{kind: ConfigMap, data: {LOG_LEVEL: warn, REGION: eu}}]}
@@ -327,12 +334,15 @@ tasks:
         when:
           - {object: "<ns>:cronjob/<job>", matches: {spec: {schedule: "<minute> <hour> * * *", suspend: false, startingDeadlineSeconds: {$anyOf: [null, {$atLeast: 10}]}, concurrencyPolicy: Forbid, successfulJobsHistoryLimit: 5, failedJobsHistoryLimit: 2}}}
       - words: {en: The Job template has the required settings, zh-Hans: Job 模板的配置符合要求}
+        step: write-job
         when:
           - {object: "<ns>:cronjob/<job>", path: .spec.jobTemplate.spec, matches: {completions: <count>, parallelism: 2, activeDeadlineSeconds: <deadline>}}
           - {container: "<ns>:cronjob/<job>", matches: {image: "busybox:1.36", commandLine: {$like: "*echo*<job> done*"}}}
       - words: {en: The manual Job completed, zh-Hans: 手动创建的 Job 已完成}
+        step: run-now
         when: [{object: "<ns>:job/<job>-manual", path: .status, matches: {succeeded: <count>, conditions: [{type: Complete, status: "True"}]}}]
       - words: {en: The file has the Job's log, zh-Hans: 文件中是该 Job 的日志}
+        step: run-now
         when:
           - {output: cat ~/<job>.log, contains: <job> done}
           - {output: kubectl logs -n <ns> job/<job>-manual, contains: <job> done}
@@ -402,6 +412,8 @@ tasks:
         - 创建 PodDisruptionBudget `<app>`，无论 HPA 把副本数调到多少，都恰好允许其中一个 Pod 不可用。
     marks:
       - words: {en: The Pods are Guaranteed with the required resources, zh-Hans: Pod 的 QoS 类别为 Guaranteed，资源配置正确}
+        lesson: kubelet
+        step: qos
         when:
           - {rolledOut: "<ns>:deploy/<app>"}
           - {objects: pods, namespace: <ns>, selector: app=<app>, matches: {$count: {$atLeast: 1}, $every: {status: {qosClass: Guaranteed}, spec: {$anyOf: [&size {resources: {limits: {cpu: 200m, memory: 128Mi}}}, {resources: null, containers: {$only: [*size]}}]}}}}
@@ -413,10 +425,13 @@ tasks:
           - {object: "<ns>:hpa/<app>", path: .spec.behavior.scaleUp, matches: {selectPolicy: {$not: Disabled}, tolerance: {$not: {$atLeast: 500m}}, policies: {$every: {periodSeconds: {$atMost: 300}}}, stabilizationWindowSeconds: {$not: {$atLeast: 301}}}}
           - &single {lines: "kubectl get hpa -n <ns> -o custom-columns=:.spec.scaleTargetRef.name | grep -Ex '<app>(-[a-z0-9]+)?'", equals: 1}
       - words: {en: The HPA scales down after a window of <window> seconds, zh-Hans: HPA 在 <window> 秒的稳定窗口后缩容}
+        step: scale-down
         when:
           - {object: "<ns>:hpa/<app>", path: .spec.behavior.scaleDown, matches: {selectPolicy: {$not: Disabled}, tolerance: {$not: {$atLeast: 500m}}, policies: {$every: {periodSeconds: {$atMost: 300}}}, stabilizationWindowSeconds: <window>}}
           - *single
       - words: {en: The budget allows exactly one unavailable Pod at every replica count, zh-Hans: 无论副本数是多少，PDB 都恰好允许一个 Pod 不可用}
+        lesson: clusters
+        step: finish-drain
         when:
           - {object: "<ns>:pdb/<app>", matches: {spec: {maxUnavailable: 1}, status: {expectedPods: {$atLeast: 1}}}}
           # A percentage is rounded up, so a small one also gives one Pod.

@@ -36,6 +36,7 @@ tasks:
         - 用该镜像在后台运行容器 `<name>`，把容器的 80 端口映射到宿主机的 8080 端口。
     marks:
       - words: {en: "The image `<name>:<tag>` was built from the Dockerfile", zh-Hans: "已用 Dockerfile 构建出镜像 `<name>:<tag>`"}
+        step: layers
         when:
           - {output: "docker history --no-trunc <name>:<tag>", contains: COPY index.html}
           - {output: "docker run --rm <name>:<tag> cat /usr/share/nginx/html/index.html", contains: "<h1><word></h1>"}
@@ -46,6 +47,8 @@ tasks:
               docker load -i ~/<name>.tar && docker run --rm <name>:<tag> cat /usr/share/nginx/html/index.html
             contains: "<h1><word></h1>"
       - words: {en: "The container `<name>` runs the image and serves its page on host port 8080", zh-Hans: "容器 `<name>` 运行该镜像，宿主机的 8080 端口能访问到页面"}
+        lesson: docker-and-kubernetes
+        step: run
         when:
           - {output: "docker ps -f ancestor=<name>:<tag> --format '{{.Names}}' | grep -x <name>", equals: <name>}
           - {output: docker port <name> 80, contains: ":8080"}

@@ -44,10 +44,12 @@ tasks:
           - {object: ingress/<app>, path: .spec.rules, matches: {$count: {$atLeast: 1}, $every: {host: <app>.example}}}
           - {routes: 203.0.113.10, host: unrelated.example, matches: {body: {$not: {$contains: "Hostname: "}}}}
       - words: {en: "`/<other>` and the paths under it reach `<other>`", zh-Hans: "`/<other>` 及其子路径转发到 `<other>`"}
+        step: open
         when:
           - {object: ingress/<app>, path: .spec.rules, matches: [{http: {paths: [{backend: {service: {name: <other>, port: {number: 8080}}}}]}}]}
           - {routes: 203.0.113.10, host: <app>.example, under: /<other>, matches: &from-other {body: {$contains: "Hostname: <other>-"}}}
       - words: {en: "Every other path, including `/<other>s`, reaches `<app>`", zh-Hans: "其他路径（包括 `/<other>s`）转发到 `<app>`"}
+        step: prefix
         when:
           - object: ingress/<app>
             path: .spec
@@ -158,6 +160,7 @@ tasks:
         从集群外测试：`on lan curl -i http://<app>.example/`
     marks:
       - words: {en: "`<app>.example` reaches the pods in `<ns>`", zh-Hans: "`<app>.example` 转发到 `<ns>` 中的 Pod"}
+        study: false
         when:
           - {objects: ingresses, namespace: <ns>, matches: [{spec: {rules: [{host: <app>.example}]}}]}
           - *every-path
@@ -228,17 +231,20 @@ tasks:
         when:
           - {object: gateway/door, matches: {spec: {gatewayClassName: nginx, listeners: [{protocol: HTTP, port: 80}]}, status: {conditions: [{type: Programmed, status: "True"}]}}}
       - words: {en: "The HTTPRoute is attached to the Gateway and applies only to `<app>.example`", zh-Hans: "HTTPRoute 已关联到 Gateway，只对 `<app>.example` 生效"}
+        step: route
         when:
           - {object: httproute/<app>, matches: {status: {parents: [{parentRef: {name: door}, conditions: [{type: Accepted, status: "True"}]}]}}}
           - any:
               - {object: httproute/<app>, matches: {spec: {hostnames: {$only: [<app>.example]}}}}
               - {object: gateway/door, matches: {spec: {listeners: {$every: {hostname: <app>.example}}}}}
       - words: {en: "The prefix `/<other>` reaches `<other>`", zh-Hans: "前缀 `/<other>` 转发到 `<other>`"}
+        step: rewrite
         when:
           - {object: httproute/<app>, path: .spec.rules, matches: [{backendRefs: {$only: [{name: <other>, port: 80}]}}]}
           - {routes: gateway/door, host: <app>.example, under: /<other>, matches: *from-other}
           - &only-by-path {object: httproute/<app>, path: .spec.rules, matches: {$every: {matches: {$every: {method: null, headers: null, queryParams: null}}}}}
       - words: {en: "Every other path reaches `<app>`", zh-Hans: "其他路径转发到 `<app>`"}
+        step: canary
         when:
           - {object: httproute/<app>, path: .spec.rules, matches: [{backendRefs: {$only: [{name: <app>, port: 80}]}}]}
           - {routes: gateway/door, host: <app>.example, except: /<other>, matches: *from-app}

@@ -38,9 +38,13 @@ tasks:
               do sysctl -w $k=0 >/dev/null; sysctl --system >/dev/null; sysctl -n $k; done' | xargs
             equals: 1 1
       - words: {en: containerd is running, zh-Hans: containerd 正在运行}
+        lesson: troubleshooting
+        step: kubelet
         when:
           - {output: ssh <node> systemctl is-active containerd, equals: active}
       - words: {en: containerd and the kubelet start at boot, zh-Hans: containerd 和 kubelet 已设为开机自启}
+        lesson: troubleshooting
+        step: kubelet
         when:
           - {output: ssh <node> systemctl is-enabled containerd, equals: enabled}
           - {output: ssh <node> systemctl is-enabled kubelet, equals: enabled}
@@ -94,6 +98,7 @@ tasks:
         when:
           - {output: kubectl get node control-plane -o name, equals: node/control-plane}
       - words: {en: <node> has joined the cluster, zh-Hans: <node> 已加入集群}
+        step: join
         when:
           - {output: kubectl get node <node> -o name, equals: node/<node>}
           - {output: ssh <node> systemctl is-active kubelet, equals: active}
@@ -215,6 +220,7 @@ tasks:
         when:
           - {output: ssh <node> systemctl is-enabled containerd, equals: enabled}
       - words: {en: The file holds the container's ID, zh-Hans: 文件中是该容器的 ID}
+        step: control-plane
         when:
           - output: ssh <node> 'id=$(crictl ps -q --name kube-proxy | cut -c1-12); test -n "$id" && test "$id" = "$(cut -c1-12 /root/proxy-id)" && echo same'
             equals: same
@@ -264,6 +270,8 @@ tasks:
           - {objects: pods, namespace: kube-system, selector: component=kube-apiserver, matches: {$count: 3, $every: {metadata: {ownerReferences: [{kind: Node}]}, status: {conditions: [{type: Ready, status: "True"}]}}}}
           - {output: ssh cp-<index> curl -sk -m 2 https://127.0.0.1:6443/readyz, equals: ok}
       - words: {en: All three schedulers are ready, zh-Hans: 三个调度器都已就绪}
+        lesson: architecture
+        step: repair
         when:
           - {objects: pods, namespace: kube-system, selector: component=kube-scheduler, matches: {$count: 3, $every: {metadata: {ownerReferences: [{kind: Node}]}, spec: {containers: [{image: {$contains: kube-scheduler}}]}, status: {conditions: [{type: Ready, status: "True"}]}}}}
     solution:
@@ -398,6 +406,7 @@ tasks:
             equals: caches.store.example.com,snapshots.store.example.com,
       - points: 3
         words: {en: "The Cache asks for <size> Redis servers, and the CRD is unchanged", zh-Hans: Cache 声明了 <size> 个 Redis 实例，且 CRD 未被修改}
+        step: reconcile
         when:
           - {output: "kubectl -n <ns> get caches.store.example.com <name> -o jsonpath={.spec.engine}/{.spec.members}", equals: Redis/<size>}
           - {object: crd/caches.store.example.com, path: .spec, unchanged: true}

@@ -25,10 +25,12 @@ tasks:
         - 类型为 NodePort，并通过每个节点的 <port> 端口暴露该 Service 端口。
     marks:
       - words: {en: "The Service selects all <copies> pods", zh-Hans: "Service 选中了全部 <copies> 个 Pod"}
+        step: expose
         when:
           - {object: svc/<app>-svc, matches: {spec: {selector: {$count: {$atLeast: 1}}}}}
           - {backends: svc/<app>-svc, matches: {$count: <copies>, $every: {workload: deployment/<app>}}}
       - words: {en: Service port 8080 forwards to container port 80, zh-Hans: Service 的 8080 端口转发到容器的 80 端口}
+        step: expose
         when:
           - {object: svc/<app>-svc, matches: {spec: {ports: [{port: 8080, targetPort: 80, protocol: TCP}]}}}
       - words: {en: "The pods respond on node port <port>", zh-Hans: "通过节点的 <port> 端口能访问 Pod"}
@@ -462,6 +464,8 @@ tasks:
         创建名为 `<pod>` 的 Pod，镜像为 `nginx:1.27`，运行在 `node-<k>` 上。该 Pod 必须与节点共享网络命名空间，使 `http://192.168.56.<other>` 能访问到它的页面。
     marks:
       - words: {en: "The pod runs `nginx:1.27` on `node-<k>`", zh-Hans: "Pod 在 `node-<k>` 上运行 `nginx:1.27`"}
+        lesson: architecture
+        step: who-decides
         when:
           - {object: pod/<pod>, matches: {spec: {nodeName: node-<k>, containers: [{image: "nginx:1.27"}]}, status: {conditions: [{type: Ready, status: "True"}]}}}
       - points: 2

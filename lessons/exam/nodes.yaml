@@ -27,6 +27,8 @@ tasks:
         不要修改或删除该 Deployment 和 DaemonSet `agent`。
     marks:
       - words: {en: "`<node>` is unschedulable", zh-Hans: "`<node>` 已不可调度"}
+        lesson: clusters
+        step: shrink-pool
         when: [{object: node/<node>, matches: {spec: {unschedulable: true}}}]
       - points: 2
         words: {en: "All replicas are ready on other nodes, and both workloads are unmodified", zh-Hans: "所有副本都在其他节点上就绪，两个工作负载均未修改"}

@@ -29,6 +29,8 @@ tasks:
     marks:
       - points: 2
         words: {en: "The Pod `<pod>` in `<ns>` is ready, with a single `nginx:1.27` container", zh-Hans: "`<ns>` 中的 Pod `<pod>` 已就绪，只有一个 `nginx:1.27` 容器"}
+        lesson: docker-and-kubernetes
+        step: cluster
         when:
           - object: "<ns>:pod/<pod>"
             matches:
@@ -232,6 +234,7 @@ tasks:
               image: nginx:1.27
               livenessProbe: {httpGet: {path: {$anyOf: [/, null]}, port: 80, host: null, scheme: {$not: HTTPS}}}
       - words: {en: "The liveness probe starts after <wait> seconds and runs every <every> seconds", zh-Hans: "存活探针的初始延迟为 <wait> 秒，周期为 <every> 秒"}
+        step: readiness
         when: [{container: pod/<pod>, matches: {livenessProbe: {initialDelaySeconds: <wait>, periodSeconds: <every>}}}]
     solution:
       - |-

@@ -40,16 +40,19 @@ tasks:
     marks:
       - points: 2
         words: {en: "Only pods in `default` with the label `<key>=<value>` can connect", zh-Hans: "只有 `default` 中带 `<key>=<value>` 标签的 Pod 能访问"}
+        step: peers
         when:
           - {object: netpol/<app>-clients, path: .spec.podSelector, matches: {$selects: {app: <app>}}}
           - {ingress: app=<app>, atLeast: [{selector: <key>=<value>, ports: [80]}], atMost: [{selector: <key>=<value>}]}
           - &allowed {request: "http://<app>/", from: pod/friend}
           - &denied {request: "<app>:80", from: pod/stranger, matches: {connected: false}}
       - words: {en: Only TCP port 80 is allowed, zh-Hans: 只放行 TCP 80 端口}
+        step: ports
         when:
           - *allowed
           - {ingress: app=<app>, atMost: [{ports: [80]}]}
       - words: {en: "The policy is in effect and restricts no other traffic", zh-Hans: 策略已生效，且没有限制其他流量}
+        step: ports
         when:
           - *allowed
           - *denied

@@ -21,6 +21,7 @@ tasks:
         不要设置 `nodeName`，也不要修改任何节点。
     marks:
       - words: {en: The Pod can only be scheduled on node-3, zh-Hans: Pod 只能调度到 node-3}
+        step: node-affinity
         when:
           # Copies with the same node constraints: one tolerates every taint, and the other can't use node-3.
           - output: >-
@@ -32,6 +33,7 @@ tasks:
             equals: '[null,"node-3"]'
       - points: 2
         words: {en: "The scheduler placed the nginx:1.27 Pod on node-3, and the nodes are unmodified", zh-Hans: 调度器已把 nginx:1.27 的 Pod 调度到 node-3，节点未修改}
+        step: toleration
         when:
           - object: pod/<pod>
             matches:
@@ -184,6 +186,7 @@ tasks:
         when: [{object: priorityclass/<class>, matches: {value: <value>, preemptionPolicy: {$not: Never}}}]
       - points: 2
         words: {en: "`<pod>` runs as specified, and `crowd` is unmodified", zh-Hans: "`<pod>` 按要求运行，`crowd` 未修改"}
+        step: preemption
         when:
           - {object: pod/<pod>, matches: {spec: {priorityClassName: <class>, priority: <value>, preemptionPolicy: {$not: Never}}, status: {conditions: [{type: Ready, status: "True"}]}}}
           - {container: pod/<pod>, matches: {image: "nginx:1.27"}}

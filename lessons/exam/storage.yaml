@@ -27,6 +27,7 @@ tasks:
         - 创建名为 `<pod>` 的 Pod，运行镜像 `nginx:1.27`，把该 PVC 挂载到 `/<path>`。
     marks:
       - words: {en: "The PVC requests <size>Gi and is bound to `disk`", zh-Hans: "PVC 请求 <size>Gi 并已绑定 `disk`"}
+        step: recover
         when:
           - {object: pvc/<pod>-claim, matches: {spec: {volumeName: disk, resources: {requests: {storage: <size>Gi}}}, status: {phase: Bound}}}
       - words: {en: "The pod runs `nginx:1.27` with the PVC mounted at `/<path>`", zh-Hans: "Pod 运行 `nginx:1.27`，PVC 挂载在 `/<path>`"}
@@ -200,6 +201,7 @@ tasks:
         when:
           - {object: sc/<class>, matches: {provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer, reclaimPolicy: Retain}}
       - words: {en: "The PVC is bound to a <size>Gi volume from this class that will be retained", zh-Hans: "PVC 已绑定由该 StorageClass 创建的 <size>Gi 卷，且该卷会被保留"}
+        step: claims
         when:
           - {object: pvc/<app>-data, matches: {spec: {storageClassName: <class>, resources: {requests: {storage: <size>Gi}}}, status: {phase: Bound}}}
           - objects: pv
@@ -208,6 +210,7 @@ tasks:
                 spec: {claimRef: {namespace: default, name: <app>-data}, persistentVolumeReclaimPolicy: Retain}
                 status: {phase: Bound}
       - words: {en: The pod runs `nginx:1.27` with the PVC mounted read-write at `/data`, zh-Hans: Pod 运行 `nginx:1.27`，PVC 以读写方式挂载在 `/data`}
+        step: mount
         when:
           - {rolledOut: pod/<app>}
           - {container: pod/<app>, matches: {image: "nginx:1.27", mounts: {/data: {claim: <app>-data, readOnly: false}}}}

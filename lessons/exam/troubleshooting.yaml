@@ -33,7 +33,7 @@ tasks:
   - id: missing-settings
     weight: 4
     lesson: configuration-and-storage
-    step: scene
+    step: consume
     vars: {app: [shop, cart, blog], key: [color, region, mode], value: [blue, north, fast]}
     world:
       nodes: 2
@@ -124,6 +124,7 @@ tasks:
         Deployment `<app>` 应该有 <copies> 个副本，实际数量却不足，也没有 Pending 的 Pod。请找出限制所在并调整，使所有副本都能运行，同时把 `default` 命名空间的 Pod 数量上限设为 <copies>。
     marks:
       - words: {en: "All <copies> replicas can run", zh-Hans: "<copies> 个副本都能运行"}
+        step: no-pods
         when:
           - {object: deploy/<app>, path: .spec.replicas, equals: <copies>}
           # The ReplicaSet controller's retry interval grows to 1,000 seconds.

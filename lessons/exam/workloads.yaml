@@ -62,6 +62,7 @@ tasks:
         words: {en: "The strategy allows no unavailable Pods and a surge of at most <more>", zh-Hans: "更新策略不允许有不可用的 Pod，最多额外创建 <more> 个"}
         when: [{object: deploy/<app>, matches: {spec: {replicas: <copies>, strategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: {$atMost: <more>}}}}}}]
       - words: {en: "All <copies> replicas are ready and run `nginx:1.27`", zh-Hans: "<copies> 个副本全部就绪，运行 `nginx:1.27`"}
+        step: rolling-update
         when: [{container: deploy/<app>, every: true, matches: {image: "nginx:1.27"}}, *rolled-out]
     solution:
       - "kubectl patch deployment <app> -p '{\"spec\":{\"strategy\":{\"rollingUpdate\":{\"maxUnavailable\":0,\"maxSurge\":<more>}}}}'"
@@ -105,6 +106,7 @@ tasks:
               kubectl wait --for=condition=Complete job/copy --timeout=90s > /dev/null && kubectl logs job/copy 2> /dev/null
             contains: <word>
       - words: {en: "The Job `<job>-now` was created from the CronJob and completed", zh-Hans: "Job `<job>-now` 基于该 CronJob 创建，并已成功完成"}
+        step: run-now
         when:
           # After three more runs, the CronJob's history limit deletes the Job, so it need not exist any longer.
           - happened:
@@ -145,6 +147,8 @@ tasks:
         创建 DaemonSet `<app>`，镜像为 `nginx:1.27`。集群的每个节点上都要有一个就绪的 Pod。不要修改节点。
     marks:
       - words: {en: "The DaemonSet has ready Pods that run `nginx:1.27`", zh-Hans: "DaemonSet 有就绪的 Pod，镜像为 `nginx:1.27`"}
+        lesson: workloads
+        step: daemonset
         when:
           - &nginx {container: ds/<app>, matches: {image: "nginx:1.27"}}
           - {object: ds/<app>, path: .status.numberReady, atLeast: 1}
@@ -225,8 +229,11 @@ tasks:
           - {container: job/<job>, every: true, matches: {image: "busybox:1.36"}}
           - {output: kubectl logs job/<job> 2> /dev/null, contains: <word>}
       - words: {en: "Its parallelism is <parallel>", zh-Hans: "并行数为 <parallel>"}
+        step: scene
         when: [{object: job/<job>, path: .spec.parallelism, equals: <parallel>}]
       - words: {en: "It allows 3 retries, each in a new Pod", zh-Hans: 允许重试 3 次，每次都使用新的 Pod}
+        lesson: workloads
+        step: retries
         when: [{object: job/<job>, path: .spec, matches: {backoffLimit: 3, template: {spec: {restartPolicy: Never}}}}]
     solution:
       - |-
@@ -289,6 +296,7 @@ tasks:
         至少要有 <low> 个副本就绪。
     marks:
       - words: {en: "The container requests `100m` of CPU", zh-Hans: "容器的 CPU 资源请求为 `100m`"}
+        step: requests
         when:
           - {container: deploy/<app>, every: true, matches: {resources: {requests: {cpu: 100m}}}}
           - {rolledOut: deploy/<app>}

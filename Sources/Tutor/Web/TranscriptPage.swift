@@ -12,6 +12,9 @@ package struct TranscriptPage {
   /// The size that a page stays under, unless its terminal alone takes more than half of it.
   package static let byteLimit: Int = 1_950_000
 
+  /// The lesson's revisions, which tell expected failures from mistakes.
+  package var lessons: [Lesson] = []
+
   private let transcript: Transcript
   private let language: Language
   private let turns: [Transcript.Turn]
@@ -83,7 +86,8 @@ package struct TranscriptPage {
     let title = TerminalSanitizer.line(String(name.unicodeScalars.prefix(200)))
     let learner = String((transcript.start?.learner ?? "").unicodeScalars.prefix(100))
     let marks = PageMarks(
-      transcript, turns: turns, replayedItems: replayedItems, replayedSteps: replayedSteps)
+      transcript, turns: turns, replayedItems: replayedItems, replayedSteps: replayedSteps,
+      lessons: lessons)
     let notices = (warnings.map { ($0, true) } + (notes + pictures.notices).map { ($0, false) })
     let data: Value = [
       "title": .string(title), "learner": .string(TerminalSanitizer.line(learner)),

@@ -1,4 +1,5 @@
 import Console
+import Lessons
 import Transcripts
 import Tree
 import Typography
@@ -21,14 +22,16 @@ struct PageMarks {
   private var items: [String: ScoredItem] = [:]
   private var titles: [String: String] = [:]
   private var lastTask: Int?
+  private let mistakes: Mistakes
 
   /// - Parameters:
   ///   - replayedItems: the items that each input changed, for release 0.2.0, which recorded none.
   ///   - replayedSteps: the lesson's step IDs, for the same release.
   init(
     _ transcript: Transcript, turns: [Transcript.Turn], replayedItems: [[ScoredItem]],
-    replayedSteps: [String]
+    replayedSteps: [String], lessons: [Lesson]
   ) {
+    mistakes = Mistakes(transcript, lessons: lessons, replayedItems: replayedItems)
     for (number, part) in transcript.parts.enumerated() {
       let start = part.start
       let ids = [start.chosen, start.provenance.steps, transcript.items(in: part).map(\.id)]
@@ -39,9 +42,8 @@ struct PageMarks {
         if transcript.format == 1, index < replayedItems.count {
           record.items = replayedItems[index]
         }
-        let previous = index > 0 ? transcript.lines[index - 1].record : nil
         addTasks(in: turns[index + 1].before, at: index, steps)
-        addEvents(of: record, after: previous, at: index + 1, mode: start.kind)
+        addEvents(of: record, at: index + 1, mode: start.kind)
         addTasks(in: turns[index + 1].output, at: index + 1, steps)
       }
     }
@@ -92,33 +94,23 @@ struct PageMarks {
     return nil
   }
 
-  private mutating func addEvents(
-    of record: LineRecord, after previous: LineRecord?, at position: Int, mode: String
-  ) {
-    let count = marks.count
+  private mutating func addEvents(of record: LineRecord, at position: Int, mode: String) {
     for item in record.items {
       let old = items.updateValue(item, forKey: item.id)
-      let isAttempt = item.attempts > old?.attempts ?? 0
-      let isWrongGuess = item.kind == "predict" && item.answer != item.truth
       if item.outcome == .earlier || item == old { continue }
       if item.outcome == .skipped {
         add(.skipped, at: position, titles[item.id] ?? item.id)
-      } else if ["exam", "interview"].contains(mode) {
-        if item.outcome == .failed { add(.lost, at: position, titles[item.id] ?? item.id) }
-      } else if isAttempt, item.outcome != .passed || isWrongGuess {
-        add(.wrong, at: position, record.line)
+      } else if ["exam", "interview"].contains(mode), item.outcome == .failed, item.maximum > 0 {
+        add(.lost, at: position, titles[item.id] ?? item.id)
       }
     }
     let word = mode == "sandbox" ? nil : ControlWord.find(record.line)?.word
     if word == .hint, mode != "exam" { add(.hint, at: position, "") }
     if word == .solution, mode != "exam" { add(.solution, at: position, "") }
-    // An input that runs no command keeps the previous exit status.
-    let isCommand =
-      mode != "interview" && word == nil && record.items.isEmpty && !record.line.isEmpty
-    if marks.count == count, record.exit != 0, record.interrupted == nil,
-      isCommand || record.exit != previous?.exit ?? 0
-    {
-      add(.failed, at: position, record.line)
+    if let kind = mistakes.kinds[position - 1] {
+      add(kind == .wrong ? .wrong : .failed, at: position, record.line)
+    } else if word == nil, mistakes.excused[position - 1] != nil {
+      add(.hint, at: position, record.line)
     }
   }
 }

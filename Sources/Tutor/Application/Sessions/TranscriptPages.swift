@@ -1,3 +1,4 @@
+import Lessons
 import Resources
 import Transcripts
 import Web
@@ -16,6 +17,7 @@ enum TranscriptPages {
     willPlay: (Int, String) -> Void = { _, _ in }
   ) -> String {
     var page = TranscriptPage(transcript, language: CLIMessages.language)
+    page.lessons = factory.lessons(of: transcript)
     if stop != nil { page.omitDetails() }
     do {
       // As in `grade`, a modified file is replayed as far as it can be read.
@@ -32,9 +34,11 @@ enum TranscriptPages {
 
   /// The page of a transcript whose replay failed.
   static func terminalOnly(
-    _ transcript: Transcript, reason: String, language: Language = CLIMessages.language
+    _ transcript: Transcript, reason: String, lessons: [Lesson] = [],
+    language: Language = CLIMessages.language
   ) -> String {
     var page = TranscriptPage(transcript, language: language)
+    page.lessons = lessons
     page.stopReplay(reason: reason)
     return page.html
   }

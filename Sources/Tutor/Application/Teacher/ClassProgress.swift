@@ -70,7 +70,9 @@ final class ClassProgress {
     if let text = Disk.read(path).text,
       let transcript = try? Transcript(parsing: text, isBrief: true), let start = transcript.start
     {
-      attempt = RecordedAttempt(transcript, items: items(of: start)) {
+      attempt = RecordedAttempt(
+        transcript, items: items(of: start), lessons: factory.lessons(of: transcript)
+      ) {
         wording(of: $1, at: $0, start)
       }
     }

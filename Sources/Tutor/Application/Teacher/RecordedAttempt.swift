@@ -20,39 +20,43 @@ struct RecordedAttempt {
   private var failures: Int = 0
 
   /// - Parameter wording: an answer as other students would see it, given the item's ID.
-  init(_ transcript: Transcript, items untouched: [ScoredItem], wording: (String, String) -> Text) {
+  init(
+    _ transcript: Transcript, items untouched: [ScoredItem], lessons: [Lesson],
+    wording: (String, String) -> Text
+  ) {
     (self.transcript, items, arrival) = (transcript, untouched, transcript.startDate)
     let isExam: Bool = transcript.start?.kind == "exam"
-    for line in transcript.lines {
+    let found = Mistakes(transcript, lessons: lessons)
+    for (number, line) in transcript.lines.enumerated() {
       let (record, before): (LineRecord, Int) = (line.record, position)
       let command = String(record.line.trimmed.prefix(200))
-      var isMistake: Bool = false
+      let mistake: Mistakes.Kind? = found.kinds[number]
       for item in record.items {
         guard let index = items.firstIndex(where: { $0.id == item.id }) else {
           items.append(item)
           continue
         }
-        let isTry: Bool = item.attempts > items[index].attempts && !isExam
+        let isTry: Bool = item.attempts > items[index].attempts
         // A wrong prediction is recorded as passed.
         let isSurprise: Bool =
           item.kind == "predict" && item.answer != nil && item.answer != item.truth
         items[index] = item
         if isSurprise { wrongPredictions.append(item.id) }
-        guard isTry, isSurprise || [.open, .failed].contains(item.outcome) else { continue }
-        isMistake = true
+        guard isTry, mistake == .wrong else { continue }
         mistakes[item.id, default: []].insert(
           item.answer.map { wording(item.id, String($0.prefix(200))) } ?? Text(command, command))
       }
-      if record.exit != 0, !isMistake, !command.isEmpty, items.indices.contains(position),
+      if mistake == .failed, items.indices.contains(position),
         items[position].kind == "task"
       {
         mistakes[items[position].id, default: []].insert(Text(command, command))
       }
-      failures = record.exit != 0 || isMistake ? failures + 1 : 0
+      failures = mistake != nil ? failures + 1 : 0
       position =
         isExam ? task(after: command) : items.firstIndex { $0.outcome == .open } ?? items.count - 1
       if position != before { (arrival, failures) = (transcript.date(of: line), 0) }
     }
+    items = found.recounting(items)
   }
 
   /// An exam records no result before it is submitted, so only its commands show the task.

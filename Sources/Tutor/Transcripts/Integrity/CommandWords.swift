@@ -1,6 +1,6 @@
 /// The words of a command or of a row on the screen, without their order and spelling variants.
 struct CommandWords {
-  private static let synonyms: [Substring: Substring] = [
+  static let synonyms: [Substring: Substring] = [
     "k": "kubectl", "po": "pod", "deploy": "deployment", "rs": "replicaset", "svc": "service",
     "no": "node", "ns": "namespace", "cm": "configmap", "ds": "daemonset", "sts": "statefulset",
     "ing": "ingress", "ingresses": "ingress", "ep": "endpoints", "sa": "serviceaccount",

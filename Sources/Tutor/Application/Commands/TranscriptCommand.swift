@@ -49,7 +49,8 @@ struct TranscriptCommand: ParsableCommand {
         let arguments = workerArguments + ["--lang=" + language.rawValue]
         try destination.write(
           PageWorker.page(
-            for: transcript, text: text, language: language, arguments: arguments, limits))
+            for: transcript, text: text, language: language, arguments: arguments,
+            SessionFactory(lessons: lessons), limits))
       }
       try destination.finish()
     }

@@ -180,7 +180,9 @@ struct FilledSheet {
   private func reasons(toHold works: [Work], flags: [GradeFlag]) -> [String] {
     var reasons: [String] = []
     if works.count > 1 {
-      let files: String = works.map { "\($0.file) (\($0.points.text))" }.joined(separator: ", ")
+      let files: String = works.map {
+        $0.file + ($0.points.maximum > 0 ? " (\($0.points.text))" : "")
+      }.joined(separator: ", ")
       reasons.append(localized("several transcripts: \(files)", "提交了多份记录：\(files)"))
     }
     reasons += flags.map(\.message) + works.compactMap(\.problem)

@@ -52,7 +52,10 @@ enum GradeWorker {
     do {
       let transcript = try Transcript(parsing: text)
       let page =
-        failure.map { TranscriptPages.terminalOnly(transcript, reason: $0) }
+        failure.map {
+          TranscriptPages.terminalOnly(
+            transcript, reason: $0, lessons: factory.lessons(of: transcript))
+        }
         ?? TranscriptPages.replayed(transcript, factory)
       if let failure, grade.pageProblem != nil {
         grade.pageProblem = localized(

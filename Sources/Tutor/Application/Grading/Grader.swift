@@ -108,6 +108,7 @@ package struct Grader {
     var unconfirmed: Reproduction?
     var invitations = Invitations()
     var lastScoring: Int?
+    var changedItems: [[ScoredItem]] = []
     var scoreAtDeadline: Int?
     var outline = outlinesSteps ? StepOutline() : nil
     for var part in transcript.parts {
@@ -117,6 +118,7 @@ package struct Grader {
         transcript, part, factory, comparesScreens: comparesScreens,
         due: assignment?.schedule(for: grade.learner).deadline, willPlay: willPlay)
       last = result
+      changedItems += result.changedItems
       scoreAtDeadline = scoreAtDeadline ?? result.scoreAtDeadline
       invitations.formUnion(result.invitations)
       outline?.add(result, part.start, factory)
@@ -134,7 +136,9 @@ package struct Grader {
       }
     }
     guard let last else { return nil }
-    grade.items = last.items
+    grade.items = Mistakes(
+      transcript, lessons: factory.lessons(of: transcript), replayedItems: changedItems
+    ).recounting(last.items)
     if let scoreAtDeadline { grade.setScoreAtDeadline(scoreAtDeadline) }
     grade.outline = outline
     grade.isCompleted = last.replay.session.isFinished || last.isUnsubmitted && grade.lines > 0
@@ -236,6 +240,14 @@ extension Grade {
   /// Records that the replay page could not be written, which leaves the verdict alone.
   mutating func failPage(_ reason: String) {
     pageProblem = localized("no replay page: \(reason)", "没有回放页面：\(reason)")
+  }
+
+  /// Records that the replay was cut off, which says nothing about the work.
+  mutating func leaveUngraded(_ reason: String, retry: GradeFlag) {
+    items = []
+    atDeadline = nil
+    fail(reason)
+    add(retry)
   }
 
   /// Records that the replay could not start or finish.

@@ -17,6 +17,8 @@ struct HostedChoice {
   /// Why the grade can still change.
   private var progress: Text?
   private var isLatest: Bool = true
+  /// An attempt whose replay was cut off, and which may be the best one.
+  private var ungraded: Grade?
 
   /// A damaged file, which the grader reports.
   init(path: String, text: String) { (self.path, self.text) = (path, text) }
@@ -60,11 +62,17 @@ struct HostedChoice {
     }
     guard attempts.count > 1, !unscored.isEmpty else { return self }
     var scores: [String: Int] = [:]
+    var ungraded: Grade?
     for (path, text, _) in unscored {
-      try pool.submit(text, file: path) { scores[path] = $0.points.score }
+      try pool.submit(text, file: path) {
+        scores[path] = $0.points.score
+        if $0.isUngraded { ungraded = $0 }
+      }
     }
     try pool.finish()
-    return HostedChoice(attempts, assignment, replayed: scores)
+    var choice = HostedChoice(attempts, assignment, replayed: scores)
+    choice.ungraded = ungraded
+    return choice
   }
 
   /// The highest score among the attempts that began on time, and the earliest of equals.
@@ -87,6 +95,12 @@ struct HostedChoice {
 
   /// - Parameter others: the grades of `rivals`.
   func complete(_ grade: inout Grade, others: [Grade]) {
+    if let other = ungraded ?? others.first(where: \.isUngraded), grade.status == .verified,
+      let advice = other.remarks.first(where: { $0.code == .notGraded })
+    {
+      return grade.leaveUngraded(
+        other.file + localized(": ", "：") + (other.problem ?? ""), retry: advice)
+    }
     if let remark { grade.add(remark) }
     for other in others where other.isCredited {
       let score: Int = (other.atDeadline ?? other.points).score

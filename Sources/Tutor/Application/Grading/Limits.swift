@@ -1,13 +1,12 @@
 import Platform
+import Transcripts
 
 /// The resource limits for grading one transcript on the teacher's machine.
 package struct Limits {
-  /// Seconds of processor time; three times as many by the clock.
+  /// Seconds of CPU time. Waiting is not limited, so a busy machine changes no result.
   var seconds = 30
   /// Bytes of memory.
   static let memory = 2 << 30
-
-  var clockSeconds: Int { seconds * 3 }
 
   /// Sets the memory limit; a worker calls this once.
   package static func holdMemory() { CurrentProcess.limitMemory(bytes: memory) }
@@ -15,12 +14,20 @@ package struct Limits {
   /// The processor time from now on; a worker grades one transcript after the other.
   func holdProcessor() { CurrentProcess.limitCPUTime(seconds: seconds) }
 
+  /// Tells the teacher how to grade a transcript whose worker ended.
+  func retryAdvice(_ termination: Subprocess.Termination) -> GradeFlag {
+    let option: String =
+      termination.exceededCPULimit ? "--limit \(min(max(seconds * 4, 120), 86_400))" : "--jobs 1"
+    return GradeFlag(
+      .notGraded,
+      localized(
+        "not graded: the replay did not finish; to retry, run kubestep grade with \(option)",
+        "未评分：重放没有完成；请运行 kubestep grade 并加上 \(option) 重试"))
+  }
+
   /// Why a worker has ended that did not say so itself.
-  func reason(_ termination: Subprocess.Termination, isLate: Bool) -> String {
+  func reason(_ termination: Subprocess.Termination) -> String {
     let signal = termination.signal
-    if isLate {
-      return localized("it took more than \(clockSeconds) seconds", "用时超过 \(clockSeconds) 秒")
-    }
     if termination.exceededCPULimit {
       return localized("it took more than \(seconds) seconds of CPU time", "CPU 时间超过 \(seconds) 秒")
     }

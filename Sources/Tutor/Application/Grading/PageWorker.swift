@@ -35,7 +35,7 @@ enum PageWorker {
   /// - Parameter text: the transcript's source.
   static func page(
     for transcript: Transcript, text: String, language: Language, arguments: [String],
-    _ limits: Limits
+    _ factory: SessionFactory, _ limits: Limits
   ) throws -> String {
     var job: Value = ["transcript": .string(text)]
     while true {
@@ -43,7 +43,9 @@ enum PageWorker {
       case .page(let html): return html
       case .failure(let input, let reason):
         guard input > 0, job["stop"] == nil else {
-          return TranscriptPages.terminalOnly(transcript, reason: reason, language: language)
+          return TranscriptPages.terminalOnly(
+            transcript, reason: reason, lessons: factory.lessons(of: transcript), language: language
+          )
         }
         (job["stop"], job["reason"]) = (.int(Int64(input)), .string(reason))
       }
@@ -54,17 +56,10 @@ enum PageWorker {
     -> Outcome
   {
     let process = try ChildProcess(arguments)
-    let deadline = ContinuousClock.now + .seconds(limits.clockSeconds)
     process.send(job.json(escapingHTML: false))
     var input = 0
-    var isLate = false
     var page: (lines: [String], count: Int?) = ([], nil)
-    while !isLate {
-      guard process.output.poll(milliseconds: 1_000) else {
-        isLate = .now > deadline
-        continue
-      }
-      guard process.receive() else { break }
+    while process.receive() {
       while let line = process.nextLine() {
         if page.count != nil {
           page.lines.append(line)
@@ -78,7 +73,10 @@ enum PageWorker {
         }
       }
     }
-    let termination = process.end(isKilled: isLate)
-    return .failure(input: input, reason: limits.reason(termination, isLate: isLate))
+    let termination = process.end(isKilled: false)
+    let advice: String =
+      termination.exceededCPULimit
+      ? localized("; retry with a higher --limit", "；请调高 --limit 后重试") : ""
+    return .failure(input: input, reason: limits.reason(termination) + advice)
   }
 }

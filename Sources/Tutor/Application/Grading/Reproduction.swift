@@ -13,6 +13,8 @@ struct Reproduction {
   /// True if the replay confirms the recorded score.
   let isConfirmed: Bool
   private(set) var invitations = Invitations()
+  /// The items that each input changed.
+  private(set) var changedItems: [[ScoredItem]] = []
   /// The replay just before its first input after the deadline.
   private let onTime: Replay?
   /// What the inputs before the deadline earn; nil if none came after it.
@@ -85,6 +87,7 @@ struct Reproduction {
       )
       willPlay(index + 1, line)
       _ = replay.next()
+      changedItems.append(replay.changedItems)
       invitations.add(line, at: index, from: before, to: replay.session)
     }
     self.onTime = onTime

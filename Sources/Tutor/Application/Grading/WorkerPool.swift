@@ -57,19 +57,17 @@ final class WorkerPool {
     let busy = workers.filter { $0.job != nil }
     let ready: [Bool] = FileDescriptor.poll(busy.map(\.output) + [input], milliseconds: 1_000)
     for (worker, isReady) in zip(busy, ready) {
-      guard let job = worker.job else { continue }
-      // A result that is waiting counts, however long the parent was busy.
-      let isLate = !isReady && worker.isLate(limits)
-      let (grade, isGone) = isReady ? worker.read() : (nil, isLate)
-      pending[job]?.grade = isGone ? replace(worker, job: job, isLate: isLate) : grade
+      guard isReady, let job = worker.job else { continue }
+      let (grade, isGone) = worker.read()
+      pending[job]?.grade = isGone ? replace(worker, job: job) : grade
     }
     try deliver()
     return ready[busy.count]
   }
 
   /// Removes a worker that has failed. Returns its job's grade, unless a new worker takes over.
-  private func replace(_ worker: WorkerProcess, job: Int, isLate: Bool) -> Grade? {
-    let (grade, retry) = worker.fail(limits, isLate: isLate)
+  private func replace(_ worker: WorkerProcess, job: Int) -> Grade? {
+    let (grade, retry) = worker.fail(limits)
     workers.removeAll { $0 === worker }
     guard let retry, let successor = try? makeWorker() else { return grade }
     workers.append(successor)

@@ -7,7 +7,6 @@ final class WorkerProcess {
   private let process: ChildProcess
   /// The position of the current job among all jobs; nil while idle.
   private(set) var job: Int?
-  private var began: ContinuousClock.Instant = .now
   private var file: String = ""
   private var draft: Value?
   /// The finished grade, while the worker writes its replay page.
@@ -31,12 +30,13 @@ final class WorkerProcess {
   }
 
   func give(_ request: Value, job: Int) {
-    (self.job, file, began, draft, last) = (job, request["file"]?.string ?? "", .now, nil, (0, ""))
+    self.job = job
+    file = request["file"]?.string ?? ""
+    draft = nil
+    last = (0, "")
     (graded, pageRequest) = (request["graded"], nil)
     process.send(request.json(escapingHTML: false))
   }
-
-  func isLate(_ limits: Limits) -> Bool { .now - began > .seconds(limits.clockSeconds) }
 
   /// Reads the pipe; returns the grade once it has arrived, and whether the process has ended.
   func read() -> (grade: Grade?, isGone: Bool) {
@@ -45,7 +45,7 @@ final class WorkerProcess {
       guard let message = try? Value(json: line) else { continue }
       if let number = message["at"]?.int { last = (number, message["line"]?.string ?? "") }
       draft = message["draft"] ?? draft
-      if let grade = message["graded"] { (graded, began) = (grade, .now) }
+      graded = message["graded"] ?? graded
       if let grade = message["grade"].flatMap(Grade.init) {
         job = nil
         return (grade, false)
@@ -58,27 +58,28 @@ final class WorkerProcess {
 
   /// Ends the process, and returns a grade that says why its job failed, along with the job that
   /// another worker needs to write a replay page with only the terminal.
-  func fail(_ limits: Limits, isLate: Bool) -> (grade: Grade, retry: Value?) {
-    let reason = limits.reason(process.end(isKilled: isLate), isLate: isLate)
-    let grade = failedGrade(reason)
+  func fail(_ limits: Limits) -> (grade: Grade, retry: Value?) {
+    let termination: Subprocess.Termination = process.end(isKilled: false)
+    let reason: String = limits.reason(termination)
+    let grade = failedGrade(reason, advice: limits.retryAdvice(termination))
     var retry = pageRequest
     retry?["graded"] = grade.workerTree
     retry?["failure"] = .string(reason)
     return (grade, retry)
   }
 
-  private func failedGrade(_ reason: String) -> Grade {
+  private func failedGrade(_ reason: String, advice: GradeFlag) -> Grade {
     if var grade = graded.flatMap(Grade.init) {
       grade.failPage(reason)
       return grade
     }
     var grade = draft.flatMap(Grade.init) ?? Grade(file)
-    grade.fail(
+    grade.leaveUngraded(
       last.number == 0
         ? localized("stopped before its first line: \(reason)", "在第一条输入之前中止：\(reason)")
         : localized(
           "stopped at line \(last.number) (\(last.line)): \(reason)",
-          "在第 \(last.number) 条输入（\(last.line)）中止：\(reason)"))
+          "在第 \(last.number) 条输入（\(last.line)）中止：\(reason)"), retry: advice)
     return grade
   }
 }

@@ -102,6 +102,12 @@ package struct Grade: Hashable, Sendable {
   /// True if `points` is only the score so far.
   package var isInProgress: Bool { has(.inProgress) }
 
+  /// True if the replay was cut off, and nothing else rules the work out.
+  package var isUngraded: Bool { status == .unverified && has(.notGraded) }
+
+  /// The points to report; nil if the replay was cut off.
+  var replayedPoints: Points? { has(.notGraded) ? nil : points }
+
   /// True if the score is verified and was not earned with `--solve`.
   package var isCredited: Bool { status == .verified && !has(.solve) }
 
@@ -117,6 +123,7 @@ package struct Grade: Hashable, Sendable {
 
   /// Nil when there is nothing to pass, as in a sandbox, or while the work can still pass.
   package var hasPassed: Bool? {
+    if isUngraded { return nil }
     let isPassed: Bool = isCompleted && mark.isReached(by: points.score, of: points.maximum)
     guard isCredited, lines > 0 || isInProgress else { return false }
     guard items.contains(where: { $0.kind != "self-assessment" }) else { return nil }

@@ -19,6 +19,8 @@ package struct GradeFlag: Hashable, Sendable {
     case attempt
     /// Unfinished work on a class server that the student can still continue on time.
     case inProgress = "in-progress"
+    /// The replay exceeded a limit or crashed, so the work has no score.
+    case notGraded = "not-graded"
     /// Begun before the assignment opens.
     case early
     /// The assignment has a decision about this learner.
@@ -47,7 +49,7 @@ package struct GradeFlag: Hashable, Sendable {
     var status: Grade.Status {
       switch self {
       case .modified: .modified
-      case .unverified: .unverified
+      case .unverified, .notGraded: .unverified
       case .wrongSetup, .wrongSeed, .wrongLearner: .wrongAssignment
       case .missing: .missing
       default: .verified

@@ -6,7 +6,8 @@ extension Grade {
   func testSuite(in language: Language, isDetailed: Bool) -> String {
     let name = [learner, file].filter { !$0.isEmpty }.joined(separator: " ")
     let remarks = messages.joined(separator: "; ")
-    var cases: [(name: String, failure: String?)] = [("replay", isCredited ? nil : remarks)]
+    var cases: [(name: String, failure: String?)] =
+      isUngraded ? [] : [("replay", isCredited ? nil : remarks)]
     let isPending = { (item: ScoredItem) in isInProgress && item.outcome == .open }
     cases += items.filter { $0.maximum > 0 && !isPending($0) }.map { item in
       let isPassed = item.outcome == .passed && item.score > 0
@@ -21,13 +22,15 @@ extension Grade {
     let properties: String = shares.map {
       "      <property name=\"\($0.0)\" value=\"\($0.1?.points ?? "")\"/>\n"
     }.joined()
-    let skipped: [String] =
+    let reason: String = isUngraded ? remarks : verdict[language]
+    var skipped: [String] =
       items.filter { $0.maximum > 0 && isPending($0) }.map(\.id)
       + (isInProgress && hasPassed == nil ? ["pass mark"] : [])
+    if isUngraded { skipped = ["replay", "pass mark"] }
     let body: String =
       "    <properties>\n\(properties)    </properties>\n"
       + cases.map { testCase($0.name, failure: $0.failure) }.joined()
-      + skipped.map { testCase($0, failure: verdict[language], element: "skipped") }.joined()
+      + skipped.map { testCase($0, failure: reason, element: "skipped") }.joined()
     return
       "  <testsuite name=\"\(name.xmlText)\" tests=\"\(cases.count + skipped.count)\" failures=\"\(failures)\">\n"
       + body + (output.isEmpty ? "" : "    <system-out>\(output)</system-out>\n")

@@ -32,8 +32,10 @@ extension Grade {
   func rows(isDetailed: Bool) -> [[String]] {
     var seen: Set<GradeFlag.Code> = []
     let flags = remarks.map(\.code).filter { seen.insert($0).inserted }.map(\.rawValue)
+    let score: String = replayedPoints?.score.points ?? ""
+    let maximum: String = replayedPoints?.maximum.points ?? ""
     let row: [String] = [
-      file, learner, lesson.isEmpty ? kind : lesson, points.score.points, points.maximum.points,
+      file, learner, lesson.isEmpty ? kind : lesson, score, maximum,
       hasPassed.map { $0 ? "yes" : "no" } ?? "", String(lines), String(time / 1_000),
       messages.joined(separator: "; "), status.rawValue, student, name, assignment,
       flags.joined(separator: " "), recorded?.score.points ?? "", started, finished, seed,

@@ -35,6 +35,7 @@ extension Grade {
   var messages: [String] { [problem].compactMap { $0 } + remarks.map(\.message) }
 
   var verdict: Text {
+    if isUngraded { return Text("verdict: not graded", "结论：未评分") }
     guard let hasPassed else {
       if isInProgress { return Text("verdict: in progress; verified so far", "结论：进行中；已完成的部分已验证") }
       return items.isEmpty

@@ -25,6 +25,10 @@ extension Grade {
       "screen": .string(screen.rawValue), "steps": .array(items.map(\.tree)),
     ]
     for (key, path) in Self.textFields { tree[key] = .string(self[keyPath: path]) }
+    if replayedPoints == nil {
+      tree["score"] = Value.null
+      tree["maximum"] = Value.null
+    }
     tree["passed"] = hasPassed.map(Value.bool) ?? .null
     tree["percent"] = points.percent?.pointsTree ?? .null
     tree["credit"] = credit?.pointsTree ?? .null

@@ -15,6 +15,7 @@ package struct GradeReport: Sendable {
   private let isDetailed: Bool
   private var count: Int = 0
   private var passed: Int = 0
+  private var ungraded: Int = 0
   private var statuses: [Grade.Status: Int] = [:]
   private var flags: [GradeFlag.Code: Int] = [:]
   private var gradescope: GradescopeResults
@@ -47,7 +48,7 @@ package struct GradeReport: Sendable {
   package mutating func entry(_ grade: Grade) -> String {
     let separator = count == 0 ? "\n" : ",\n"
     count += 1
-    statuses[grade.status, default: 0] += 1
+    if grade.isUngraded { ungraded += 1 } else { statuses[grade.status, default: 0] += 1 }
     for code in Set(grade.remarks.map(\.code)) { flags[code, default: 0] += 1 }
     if grade.hasPassed == true { passed += 1 }
     switch format {
@@ -85,6 +86,7 @@ package struct GradeReport: Sendable {
     if let working = flags[.inProgress] {
       counts.append(Text("\(working) in progress", "进行中 \(working)")[language])
     }
+    if ungraded > 0 { counts.append(Text("\(ungraded) not graded", "未评分 \(ungraded)")[language]) }
     let total = Text(
       "\n\(passed) of \(count) passed (\(counts.joined(separator: ", "))).\n",
       "\n共 \(count) 份，通过 \(passed) 份（\(counts.joined(separator: "，"))）。\n")

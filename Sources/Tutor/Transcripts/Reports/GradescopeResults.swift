@@ -23,6 +23,9 @@ package struct GradescopeResults: Sendable {
   private static let rejection = Text(
     "This upload cannot be graded automatically. Upload the file that kubestep start --record wrote for your own student ID, or ask your instructor.",
     "本次提交无法自动评分。请上传 kubestep start --record 以你本人的学号写入的文件，或联系任课教师。")
+  private static let retryAdvice = Text(
+    "This upload is not graded, because its replay did not finish. Upload it again, or ask your instructor to run kubestep grade with a higher --limit.",
+    "重放没有完成，本次提交未评分。请重新上传，或请任课教师调高 --limit 后运行 kubestep grade。")
 
   private let language: Language
   private let isDetailed: Bool
@@ -31,6 +34,7 @@ package struct GradescopeResults: Sendable {
   private let visibility: Visibility
   private var best: Grade?
   private var remarks: [Value] = []
+  private var hasUngraded: Bool = false
   private var hasTests: Bool = false
 
   package init(
@@ -70,6 +74,12 @@ package struct GradescopeResults: Sendable {
         name.isEmpty || !isOwn ? Text("Submission", "提交")[language] : name, verdict + reasons,
         isPassed: grade.hasPassed != false && !isRejected, visibility: "visible")
     ]
+    if grade.isUngraded, !isRejected {
+      hasUngraded = true
+      tests[0]["output"] = .string(
+        (verdict + [Self.retryAdvice[language]]).map(\.inOneLine).joined(separator: "\n"))
+      for key in ["status", "score", "max_score"] { tests[0][key] = Value?.none }
+    }
     let isCredited: Bool = grade.credit != nil
     tests += grade.items.filter { $0.maximum > 0 && !isRejected }.map { item in
       let title: [String] = grade.outline?.titles[item.id].map { [$0[language]] } ?? []
@@ -91,8 +101,10 @@ package struct GradescopeResults: Sendable {
       "flags": .array((best?.remarks ?? []).map { .string($0.code.rawValue) }),
       "remarks": .array(remarks),
     ]
+    let earned: Int = best.map(score) ?? 0
+    let result: String = hasUngraded && earned == 0 ? "null" : earned.points
     return
-      "\n], \"score\": \((best.map(score) ?? 0).points), \"visibility\": \"\(visibility.rawValue)\", "
+      "\n], \"score\": \(result), \"visibility\": \"\(visibility.rawValue)\", "
       + "\"stdout_visibility\": \"hidden\", \"extra_data\": \(extra.json())}\n"
   }
 

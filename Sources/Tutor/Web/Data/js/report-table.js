@@ -71,6 +71,7 @@ class StudentTable {
     const isMixed = this.data.groups.length > 1;
     const result = row.passed ? tr("✓ Passed", "✓ 通过") : tr("✗ Not passed", "✗ 未通过");
     const isPending = row.passed === null && row.flags.includes("in-progress");
+    const noResult = row.flags.includes("not-graded") ? tr("Not graded", "未评分") : "–";
     const seconds = row.seconds || 0;
     const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
     const label = tr(`Replay: ${name}`, `回放：${name}`);
@@ -106,7 +107,7 @@ class StudentTable {
       el("td", { class: "number" }, row.credit === null ? "–" : `${row.credit}%`),
       isPending
         ? el("td", { class: "number" }, tr("In progress", "进行中"))
-        : el("td", { class: row.passed ? "result passed" : "result" }, row.passed === null ? "–" : result),
+        : el("td", { class: row.passed ? "result passed" : "result" }, row.passed === null ? noResult : result),
       el("td", { class: "number" }, row.seconds === null ? "–" : time),
       el(
         "td",

@@ -115,6 +115,7 @@ function reportSummary(rows) {
     counts.push([label, count((row) => row.status === status)]);
   }
   counts.push([tr("In progress", "进行中"), count((row) => row.flags.includes("in-progress"))]);
+  counts.push([tr("Not graded", "未评分"), count((row) => row.flags.includes("not-graded"))]);
   counts.push([tr("Late", "迟交"), count((row) => row.flags.includes("late"))]);
   counts.push([tr("Duplicate", "重复"), count((row) => row.flags.includes("duplicate"))]);
   return el(

@@ -1,0 +1,85 @@
+"""A replay that exceeds its CPU limit has no result, and waiting has no limit."""
+
+import csv
+import json
+import os
+import signal
+import subprocess
+import time
+from pathlib import Path
+from xml.etree import ElementTree
+
+import pytest
+from support import KUBESTEP, MINE, SOLUTION, author, learn, read, run, verdict, write
+from test_pages import data
+
+ADVICE = "to retry, run kubestep grade with --limit 120"
+
+
+def report(*words):
+    author()
+    cast = read(learn(SOLUTION, "--learner", "s1"))
+    cast.lines[1]["line"] = "while true; do kubectl get nodes -o yaml >/dev/null; done"
+    result = run("grade", write("s1.cast", cast.sealed()), *MINE, "--limit", 1, *words)
+    assert result.returncode == 4
+    assert "not passed" not in result.stdout
+    return result
+
+
+def test_json_has_no_score():
+    [row] = json.loads(report("--format", "json").stdout)
+    assert verdict(row) == ("unverified", None, None, None)
+    assert (row["recordedScore"], row["remarks"][-1]["code"]) == (10, "not-graded")
+    assert ADVICE in row["remarks"][-1]["message"]
+
+
+@pytest.mark.parametrize(("language", "text"), [("en", "verdict: not graded"), ("zh-Hans", "结论：未评分")])
+def test_text_says_so(language, text):
+    assert text in report("--lang", language).stdout
+
+
+def test_a_table_has_empty_cells():
+    [row] = csv.DictReader(report("--format", "csv").stdout.splitlines())
+    assert verdict(row) == ("unverified", "", "", "") and ADVICE in row["remarks"]
+
+
+def test_junit_skips():
+    cases = ElementTree.fromstring(report("--format", "junit").stdout).findall(".//testcase/*")
+    assert [(case.tag, ADVICE in case.attrib["message"]) for case in cases] == [("skipped", True)] * 2
+
+
+def test_gradescope_gets_no_zero():
+    results = json.loads(report("--format", "gradescope").stdout)
+    [test] = results["tests"]
+    assert results["score"] is None and not {"score", "status"} & set(test)
+    assert "not graded" in test["output"] and "--limit" in test["output"]
+
+
+def test_the_class_report_has_no_result():
+    report("--format", "html", "--output", "out")
+    [row] = data(Path("out/index.html").read_text())["rows"]
+    assert (row["score"], row["passed"], row["flags"]) == (None, None, ["unverified", "not-graded"])
+
+
+def test_a_gradebook_stays_blank():
+    sheet = "Identifier,ID number,Grade,Maximum grade\nParticipant 501,s1,,50\n"
+    result = report("--gradebook", write("sheet.csv", sheet))
+    assert result.stdout == sheet and ADVICE in result.stderr
+
+
+@pytest.mark.full
+def test_a_worker_that_gets_no_cpu_is_waited_for():
+    author()
+    job = json.dumps({"id": 1, "transcript": Path(learn()).read_text()})
+    command = [KUBESTEP, "grade", "--stream", *MINE, "--limit", "2"]
+    pipe = subprocess.PIPE
+    with subprocess.Popen(command, stdin=pipe, stdout=pipe, text=True, start_new_session=True) as process:
+        assert process.stdout
+        print(job, file=process.stdin, flush=True)
+        process.stdout.readline()
+        os.killpg(process.pid, signal.SIGSTOP)
+        process.send_signal(signal.SIGCONT)
+        print(job, file=process.stdin, flush=True)
+        time.sleep(8)
+        os.killpg(process.pid, signal.SIGCONT)
+        assert verdict(json.loads(process.stdout.readline())) == ("verified", 10, 10, True)

@@ -137,7 +137,7 @@ def test_an_archived_revision_marks_a_typed_choice():
 @pytest.mark.usefixtures("bank")
 def test_an_unfinished_interview_continues_on_its_revision():
     with Web(*MINE) as web:
-        web.type("interview", "My answer.", "", RIGHT)
+        web.type("interview", "My answer.", RIGHT)
     run("archive", "mine")
 
     def swap(data):
@@ -146,7 +146,7 @@ def test_an_unfinished_interview_continues_on_its_revision():
 
     edit_yaml(BANK, swap)
     with Web(*MINE) as web:
-        assert "And then?" in text(web.type("interview", RIGHT)["turns"][-1])
+        assert "And then?" in text(web.type("interview", RIGHT, "", "")["turns"][-1])
     [path] = Path("state").rglob("interview.*.cast")
     assert verdict(grade(path, *MINE)[0])[:2] == ("verified", 2)
 
@@ -187,11 +187,16 @@ def test_lists_include_follow_ups():
 
 
 @pytest.mark.usefixtures("bank")
-def test_a_terminal_asks_follow_ups():
+def test_a_terminal_asks_follow_ups_before_it_gives_anything_away():
     child = terminal("interview", *MINE, "one", "--record", "a.cast")
-    for prompt, line in [("you: ", "alpha"), ("covered: ", ""), ("answer? ", RIGHT), ("answer? ", RIGHT)]:
+    for prompt, line in [("you: ", "hint"), ("you: ", "Mine."), ("answer? ", RIGHT), ("answer? ", RIGHT)]:
         child.expect_exact(f"1/1 {prompt}")
+        assert "Alpha" not in child.before and "Restarts are local" not in child.before
         child.sendline(line)
+    for shown, prompt in [("Restarts are local", "> "), ("Alpha, beta and gamma.", "covered: ")]:
+        child.expect_exact(shown)
+        child.expect_exact(f"1/1 {prompt}")
+        child.sendline("")
     child.expect_exact("And then?")
     child.sendline("submit")
     child.expect_exact("Self-assessment (not scored): 0 of 3")

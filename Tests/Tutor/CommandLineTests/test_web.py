@@ -145,8 +145,7 @@ def test_practice_modes_are_saved_and_feed_the_review():
             assert f"does not take {line.split()[-1]}." in web.output("sandbox", line)
         assert web.post("complete", session="sandbox", text="kubectl get depl")[0]["text"] == "deployments"
 
-        web.post("start", session="interview", topics=["selectors"])
-        assert web.type("interview", "I would check the events.", "")["controls"]["choices"]["form"] == "choice"
+        assert web.type("interview", "I would check the events.")["controls"]["choices"]["form"] == "choice"
         web.post("start", session="exam", count=2)
         state = web.type("exam", "flag", "task 2")
         assert [(task["isFlagged"], task["isCurrent"]) for task in state["controls"]["tasks"]] == [(1, 0), (0, 1)]

@@ -11,8 +11,8 @@ struct InterviewCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "interview", abstract: localized("Practice interview questions.", "练习面试题。"),
     discussion: localized(
-      "Answer each question, compare your answer with the key points, and then answer one or two multiple-choice follow-ups. Only the follow-ups are scored. On a terminal, a round has 5 questions, and those that are due for review come first. With piped input, all questions are asked in a fixed order, without follow-ups unless you add --follow-ups.",
-      "先回答问题并对照要点自评，再回答一到两道选择题形式的追问，只有追问计分。在终端中每轮 5 题，到期需要复习的题优先。通过管道输入时按固定顺序提问全部题目，加上 --follow-ups 才有追问。"
+      "Answer each question and its multiple-choice follow-ups, and then compare your answer with the key points. Only the follow-ups are scored. On a terminal, a round has 5 questions, and those that are due for review come first. With piped input, all questions are asked in a fixed order, without follow-ups unless you add --follow-ups.",
+      "先回答问题和选择题形式的追问，再对照要点自评，只有追问计分。在终端中每轮 5 题，到期需要复习的题优先。通过管道输入时按固定顺序提问全部题目，加上 --follow-ups 才有追问。"
     )
   )
 
@@ -40,7 +40,8 @@ struct InterviewCommand: ParsableCommand {
   var reached: Bool = false
   @Flag(
     help: .localized(
-      "Ask the marked follow-ups with piped input too.", "通过管道输入时也提出计分的追问。"))
+      "Ask the marked follow-ups with piped input too, after the key points.",
+      "通过管道输入时也提出计分的追问（在要点之后）。"))
   var followUps: Bool = false
   @Flag(
     help: .localized(

@@ -31,9 +31,25 @@ extension Interview {
   /// Asks the question's next follow-up, or moves on after the last one.
   mutating func askFollowUp() {
     guard let result = results.last, result.replies.count < followUps[results.count - 1].count
-    else { return askNext() }
+    else { return asksFollowUpsFirst ? explainFollowUps() : askNext() }
     phase = .choosing
     showFollowUp()
+  }
+
+  /// Gives the answers only after the last follow-up, because one can give away the next.
+  mutating func explainFollowUps() {
+    let asked: [FollowUp] = followUps[results.count - 1]
+    guard !asked.isEmpty else { return showSampleAnswer() }
+    phase = .reviewing
+    stage.blank()
+    stage.say(.emphasis, Text("Answers to the follow-ups:", "追问的答案："))
+    for (index, followUp) in asked.enumerated() {
+      stage.item("\(index + 1). ", followUp.ask, .question)
+      stage.item(Text("Answer: ", "答案：")[language], followUp.right, .right)
+      stage.show(followUp.explanation)
+      stage.blank()
+    }
+    stage.say(.note, Text("(Press Enter for the sample answer.)", "（按回车查看参考回答。）"))
   }
 
   mutating func showFollowUp() {
@@ -63,7 +79,7 @@ extension Interview {
     remind()
   }
 
-  /// Marks the open follow-up and explains it.
+  /// Marks the open follow-up.
   ///
   /// - Parameter letter: nil to skip it.
   mutating func choose(_ letter: String?) {
@@ -73,6 +89,12 @@ extension Interview {
     if let letter { stage.say(.note, followUp.reader(in: language).echo([letter])) }
     let verdict = Verdict(
       form: .choice, given: letter.map { [$0] }, right: [right], isRight: letter == right)
+    if asksFollowUpsFirst {
+      stage.page {
+        $0.show(verdict.withoutTruth, verdict.isRight ? .none : Text("Incorrect.", "不对。"))
+      }
+      return askFollowUp()
+    }
     let remark: Text = verdict.isRight ? .none : Text("Incorrect. ", "不对。")
     stage.page { $0.show(verdict, remark, truth: Text("The answer is \(right).", "答案是 \(right)。")) }
     stage.show(followUp.explanation)

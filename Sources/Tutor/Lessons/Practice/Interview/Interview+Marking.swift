@@ -19,11 +19,22 @@ extension Interview {
     }
   }
 
-  /// Shows the sample answer and asks which points the learner's answer covered.
+  /// Takes the learner's own answer.
   mutating func answer(_ line: String) {
-    phase = .ticking
     typed = marking == .keywords ? line : ""
     proposed = question.points(mentionedIn: typed)
+    guard asksFollowUpsFirst else { return showSampleAnswer() }
+    results.append(Result(id: question.id, covered: nil, count: question.points.count))
+    askFollowUp()
+  }
+
+  /// Shows the sample answer and asks which points the learner's answer covered.
+  mutating func showSampleAnswer() {
+    phase = .ticking
+    if asksFollowUpsFirst, !question.followUps.isEmpty {
+      stage.show(question.ask)
+      stage.blank()
+    }
     stage.say(.emphasis, Text("A 30-second answer:", "半分钟的回答："))
     stage.show(question.answer)
     stage.blank()
@@ -115,7 +126,11 @@ extension Interview {
   /// Scores the question, unless `points` is nil, and asks the follow-up.
   private mutating func record(_ points: [Int]?) {
     let count = question.points.count
-    results.append(Result(id: question.id, covered: points, count: count))
+    if asksFollowUpsFirst {
+      results[results.count - 1].covered = points
+    } else {
+      results.append(Result(id: question.id, covered: points, count: count))
+    }
     if let points {
       let isPartial = !points.isEmpty && points.count < count
       let which = isPartial ? numbers(points) : ""
@@ -129,7 +144,7 @@ extension Interview {
     } else {
       stage.say(.text, Text("Not scored.", "本题不计分。"))
     }
-    askFollowUp()
+    if asksFollowUpsFirst { askNext() } else { askFollowUp() }
   }
 
   private func numbers(_ points: [Int]) -> String {

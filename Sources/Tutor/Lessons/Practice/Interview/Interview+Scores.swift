@@ -17,8 +17,9 @@ extension Interview {
     results.indices.flatMap { place -> [(id: String, score: Int)] in
       let result: Result = results[place]
       let marked: [ScoredItem] = followUpItems(at: place).filter { $0.outcome != .open }
-      let scores: [(id: String, score: Int)] =
-        (result.isScored ? [(result.id, result.score)] : []) + marked.map { ($0.id, $0.score) }
+      let own: [(id: String, score: Int)] = result.isScored ? [(result.id, result.score)] : []
+      let earned: [(id: String, score: Int)] = marked.map { ($0.id, $0.score) }
+      let scores: [(id: String, score: Int)] = asksFollowUpsFirst ? earned + own : own + earned
       return scores.map { (InterviewQuestion.reviewPrefix + $0.id, $0.score) }
     }
   }

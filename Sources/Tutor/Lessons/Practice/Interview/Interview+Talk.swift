@@ -11,10 +11,10 @@ extension Interview {
     Row(
       "show", summary: Text("show me: open a cluster that demonstrates the answer", "演示：打开能看到答案的集群")
     ) { $0.demonstrate() },
-    Row("hint", summary: Text("show the first key point", "提示第一个要点")) { $0.hint() },
+    Row("hint", summary: Text("show a hint for your answer", "给出回答的提示")) { $0.hint() },
     Row(
       "solution", aliases: ["done"],
-      summary: Text("show the key points, or the follow-up's answer", "显示要点或追问的答案")
+      summary: Text("move on to the answer", "不作答，继续查看答案")
     ) {
       if $0.phase == .ticking { return $0.listPoints() }
       if $0.phase == .choosing { return $0.choose(nil) }
@@ -22,11 +22,12 @@ extension Interview {
     },
     Row("skip", aliases: ["next"], summary: Text("go to the next question", "跳到下一题")) {
       if $0.phase == .choosing { return $0.choose(nil) }
+      if $0.phase == .reviewing { return $0.showSampleAnswer() }
       $0.closeQuestion()
       $0.goOn()
     },
     Row("submit", summary: Text("end the interview and list the weak questions", "结束面试，列出薄弱的题目")) {
-      if $0.phase == .ticking { $0.closeQuestion() }
+      if $0.phase != .asking { $0.closeQuestion() }
       $0.finish()
     },
     Row("objective", summary: Text("show the question again", "再次显示问题")) { $0.ask() },
@@ -62,7 +63,12 @@ extension Interview {
 
   /// Records the question that is being left, and skips its follow-ups.
   private mutating func closeQuestion() {
-    guard phase == .asking || phase == .ticking else { return }
+    guard awaitsResult else {
+      if asksFollowUpsFirst, results.last?.isScored == false {
+        results[results.count - 1].covered = []
+      }
+      return
+    }
     results.append(
       Result(
         id: question.id, covered: phase == .ticking ? unconfirmed : [],
@@ -81,6 +87,13 @@ extension Interview {
       return stage.say(.note, Text("Hints come before you answer.", "回答之前才有提示。"))
     }
     let count = question.points.count
+    if asksFollowUpsFirst, !question.followUps.isEmpty {
+      return stage.say(
+        .note,
+        Text(
+          "A good answer covers \(count) points, which you'll see after the follow-ups. Say what you know; this part isn't scored.",
+          "完整的回答有 \(count) 个要点，答完追问后会列出。先说说你知道的，这部分不计分。"))
+    }
     stage.say(
       .note,
       Text("A good answer covers \(count) points. The first:", "完整的回答有 \(count) 个要点，第一个是："))
@@ -101,6 +114,7 @@ extension Interview {
     }
     stage.show(question.ask)
     if phase == .ticking { listPoints() }
+    if phase == .reviewing { explainFollowUps() }
     showFollowUp()
     guard phase == .asking else { return }
     stage.say(

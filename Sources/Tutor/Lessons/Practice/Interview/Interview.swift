@@ -1,8 +1,8 @@
 import Console
 import Resources
 
-/// An interviewer's questions: the learner answers in their own words, compares the answer with
-/// the key points, and answers follow-ups.
+/// An interviewer's questions: the learner answers in their own words, answers follow-ups, and
+/// compares the answer with the key points.
 package struct Interview: StagedSession {
   enum Phase: Hashable, Sendable {
     /// The question is asked.
@@ -11,6 +11,8 @@ package struct Interview: StagedSession {
     case ticking
     /// A multiple-choice follow-up is asked.
     case choosing
+    /// The follow-ups are explained, and the sample answer comes next.
+    case reviewing
     /// The open-ended follow-up is asked.
     case following
     /// Everything is said; the cluster may be looked at.
@@ -22,7 +24,7 @@ package struct Interview: StagedSession {
   struct Result: Hashable, Sendable {
     let id: String
     /// The points that the learner ticked, counted from 1; nil when the question is unscored.
-    let covered: [Int]?
+    var covered: [Int]?
     let count: Int
     /// The letter chosen for each follow-up so far; nil for a skipped one.
     var replies: [String?] = []
@@ -40,6 +42,9 @@ package struct Interview: StagedSession {
   let seed: UInt64
   let course: Course?
   let marking: Marking
+  /// True if the follow-ups come before anything that could give them away. Piped input and older
+  /// transcripts answer them after the key points.
+  let asksFollowUpsFirst: Bool
   var phase = Phase.asking
   /// The current answer. It is kept only for `Marking.keywords`.
   var typed: String = ""
@@ -55,6 +60,9 @@ package struct Interview: StagedSession {
     self.claims = claims?.claims ?? []
     self.course = course
     self.marking = marking
+    asksFollowUpsFirst =
+      marking == .followUps && stage.isPaced && stage.isInteractive
+      && stage.rules.asksFollowUpsFirst
     self.seed = seed
     self.stage = stage
     if questions.isEmpty { phase = .complete } else { ask() }
@@ -68,14 +76,16 @@ package struct Interview: StagedSession {
     isComplete || results.count == questions.count && phase != .choosing
   }
   package mutating func welcomeBack() { ask() }
+  /// True while the current question has no entry in `results`.
+  var awaitsResult: Bool { phase == .asking || phase == .ticking && !asksFollowUpsFirst }
   /// The question that is being talked about.
   package var question: InterviewQuestion {
     questions[
-      max(0, min(phase.isBeforeTicks ? results.count : results.count - 1, questions.count - 1))]
+      max(0, min(awaitsResult ? results.count : results.count - 1, questions.count - 1))]
   }
 
   package var prompt: String {
-    let number = min(phase.isBeforeTicks ? results.count + 1 : results.count, questions.count)
+    let number = min(awaitsResult ? results.count + 1 : results.count, questions.count)
     let place = Text("interview", "面试")[language] + " \(number)/\(questions.count)"
     if let shell = stage.console.promptElsewhere { return place + " " + shell }
     let words =
@@ -83,7 +93,7 @@ package struct Interview: StagedSession {
       case .asking, .following: Text(" you: ", " 你：")
       case .ticking: Text(" covered: ", " 说到了：")
       case .choosing: Text(" answer? ", " 答案？ ")
-      case .over, .complete: Text(" > ", " > ")
+      case .reviewing, .over, .complete: Text(" > ", " > ")
       }
     return place + words[language]
   }
@@ -104,13 +114,10 @@ package struct Interview: StagedSession {
     case .asking: answer(line)
     case .ticking: mark(line)
     case .choosing: askAgain(after: line)
+    case .reviewing: showSampleAnswer()
     case .following: answerNext()
     case .over: if line.isEmpty { goOn() } else { stage.begin(line) }
     case .complete: return
     }
   }
-}
-
-extension Interview.Phase {
-  fileprivate var isBeforeTicks: Bool { self == .asking || self == .ticking }
 }

@@ -122,6 +122,10 @@ def test_key_points_are_checkboxes(page, serve):
     with serve() as url:
         start(page, url, "interview", topics=["selectors"], count=1)
         enter(page, "With labels.")
+        while "answer?" in page.inner_text(".tutor-prompt label"):
+            expect(page.locator(".key-points")).to_have_count(0)
+            enter(page, "skip")
+        enter(page, "")
         boxes = page.get_by_role("checkbox")
         page.fill("#prompt", "2")
         expect(boxes.nth(1)).to_be_checked()
@@ -132,6 +136,22 @@ def test_key_points_are_checkboxes(page, serve):
         finish(page, lambda: "skip" if "answer?" in page.inner_text(".tutor-prompt label") else "")
         expect(page.locator(".scorecard-summary")).to_contain_text("Self-assessment: 2 of")
         expect(page.get_by_role("link", name="Study: Labels and selectors")).to_be_visible()
+
+
+def test_study_mode_does_not_count_and_leads_back_to_the_results(page, serve):
+    with serve() as url:
+        start(page, url, "quiz", topics=["who-does-what"])
+        enter(page, "skip", "")
+        follow(page, page.get_by_role("link", name="Study"))
+        for name in ("Retry the step", "Back to results"):
+            expect(page.locator(".tutor-study")).to_contain_text("doesn't count")
+            expect(page.locator(".step-total")).to_be_empty()
+            expect(page.locator(".tutor-echo")).to_have_count(0)
+            while not page.get_by_role("button", name=name).count():
+                enter(page, "skip")
+            follow(page, page.get_by_role("button", name=name))
+        expect(page.locator(".scorecard-score")).to_have_text("0%")
+        expect(page.locator(".tutor-study")).to_be_hidden()
 
 
 def test_a_quiz_retries_what_was_missed_and_studies_its_step(page, serve):

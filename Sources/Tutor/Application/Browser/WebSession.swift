@@ -268,6 +268,7 @@ final class WebSession {
       "isOver": .bool(session.isOver || isClosed), "hasPicture": .bool(!session.mode.isRestricted),
       "position": .string(position), "isLesson": .bool(session.mode == .lesson),
     ]
+    panel["isStudy"] = .bool(session.isStudying)
     driver.recording.suspend(status: session.exit)
     WarmUp.start(for: session)
   }

@@ -186,12 +186,15 @@ final class WebTutor {
     }
     guard subcommand == "learn", let name = arguments.first else { return nil }
     let current: any Session = session.driver.session
-    guard name == current.lessonPosition?.lesson.id else {
+    guard name == current.lessonPosition?.lesson.id, !current.isStudying else {
       let (id, step) = (String(name.prefix { $0 != "@" }), name.drop { $0 != "@" })
       let course: Course = try sessions.workspace.factory.classroom().course
       let key: SessionKey = sessions.workspace.target(
         of: .lesson(try CourseFiles.item(id, in: course).id + step))
       try sessions.checkReading(key)
+      if case .lesson = key, !step.isEmpty {
+        try sessions.start(key, PracticeChoice(), for: request)
+      }
       return key
     }
     // The ending of a failed lesson offers `open` as the way to start over.

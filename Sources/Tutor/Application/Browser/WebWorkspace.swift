@@ -57,12 +57,9 @@ struct WebWorkspace {
       let course: Course = try factory.classroom().course
       let id = String(name.prefix { $0 != "@" })
       guard let item = course.present.first(where: { $0.id == id }) else { throw WebError.notFound }
-      // From its first step, it is the lesson itself.
-      let isWhole: Bool =
-        try name == id || name == id + "@" + factory.classroom().lesson(id).steps[0].id
       return Work(
         factory: factory, progress: ProgressFiles(learner: settings.learner, course: course),
-        name: isWhole ? id : name, title: item.title)
+        name: name, title: item.title)
     case .practice(let kind):
       return Work(
         factory: factory, progress: ProgressFiles(learner: settings.learner), name: kind.rawValue,
@@ -195,7 +192,7 @@ struct WebWorkspace {
         Text(
           "This cluster is yours to experiment with. Type a kubectl or docker command, or help.",
           "这个集群可以随意尝试。请输入 kubectl 或 docker 命令，或输入 help。")[language])
-    } else if work.assignment == nil,
+    } else if work.assignment == nil, !driver.session.isStudying,
       let advice = driver.session.lessonPosition?.lesson.prerequisiteAdvice(
         completed: driver.session.surroundings.completed)
     {

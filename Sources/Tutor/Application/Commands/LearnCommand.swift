@@ -72,6 +72,8 @@ struct LearnCommand: ParsableCommand {
     // After an interview or a quiz the learner is where they were, also at a lesson's end.
     var isReturning = false
     var isRetrying: Bool = false
+    // The lesson from which study mode was opened.
+    var origin: (lesson: String, record: String?)?
     try view.start(language)
     while let id = name {
       let found = try factory.classroom().lesson(String(id.prefix { $0 != "@" }))
@@ -111,12 +113,20 @@ struct LearnCommand: ParsableCommand {
       name = nil
       // The ending of a failed lesson offers `open` as the way to start over.
       isRetrying = last.handover == .open(found.id) && last.isComplete && status != 0 && step == nil
-      if case .practise(let kind, let words)? = last.handover, isInteractive {
+      if last.handover == .results, let origin {
+        name = origin.lesson
+        record = origin.record
+        step = nil
+        isReturning = true
+      } else if last.handover == .results {
+        practise("progress", [], last.language)
+      } else if case .practise(let kind, let words)? = last.handover, isInteractive {
         practise(kind, words, last.language)
         name = found.id
         isReturning = true
       }
       if case .open(let next)? = last.handover, isInteractive {
+        if !last.isStudying { origin = (found.id, record) }
         (name, step) = (next, nil)
         record = record.map { nextRecord($0, found.id, next) }
       }
@@ -154,8 +164,9 @@ struct LearnCommand: ParsableCommand {
     if opened.lesson.isResumed {
       driver.greet()
       if opened.isReview { driver.say(FinishedLesson.reviewAdvice) }
-    } else if let advice = driver.session.lessonPosition?.lesson.prerequisiteAdvice(
-      completed: driver.session.surroundings.completed)
+    } else if !driver.session.isStudying,
+      let advice = driver.session.lessonPosition?.lesson.prerequisiteAdvice(
+        completed: driver.session.surroundings.completed)
     {
       if profile.isInputTerminal {
         driver.say(advice)
@@ -163,19 +174,25 @@ struct LearnCommand: ParsableCommand {
         CLIMessages.message(advice[driver.session.language] + "\n")
       }
     }
-    if profile.isInputTerminal, !driver.recording.paths.isEmpty {
+    if driver.session.isStudying, profile.isInputTerminal {
+      driver.say(Walkthrough.studyNotice)
+    } else if driver.session.isStudying {
+      CLIMessages.message(Walkthrough.studyNotice[driver.session.language] + "\n")
+    } else if profile.isInputTerminal, !driver.recording.paths.isEmpty {
       // Below the first page, which may be longer than the window.
       driver.say(Greeting.recorded)
     }
     var wasComplete = driver.session.isComplete
     driver.afterLine = { [recording = driver.recording] session in
-      guard profile.isInputTerminal, !wasComplete, session.isComplete else { return }
+      guard profile.isInputTerminal, !wasComplete, !session.isStudying, session.isComplete else {
+        return
+      }
       wasComplete = true
       if let path = recording.paths.last { Output.write(Greeting.handIn(path, session.language)) }
     }
     _ = driver.run(historyName: "learn.history")
     let last = driver.session
-    if let lesson = last.lessonPosition?.lesson, profile.isInputTerminal,
+    if let lesson = last.lessonPosition?.lesson, profile.isInputTerminal, !last.isStudying,
       last.handover == nil || last.handover == .quit
     {
       Output.write(

@@ -51,7 +51,7 @@ package final class SessionFactory {
     return openedEditions
   }
 
-  private func installed(for start: SessionStart) throws -> Edition {
+  func installed(for start: SessionStart) throws -> Edition {
     try editions(for: start)?.installed(for: start) ?? Edition(material: .selfContained)
   }
 
@@ -98,6 +98,7 @@ package final class SessionFactory {
       var walkthrough = try classroom().begin(
         lesson, seed: start.seed, start.surroundings,
         after: start.carried == nil ? LoadedCourse.earlier(in: start.setup) : [])
+      if start.firstStep != nil { walkthrough.beginStudy() }
       walkthrough.follow(start.steps(of: lesson))
       if let carried = start.carried { walkthrough.carry(over: carried) }
       return walkthrough
@@ -139,7 +140,8 @@ extension SessionStart {
     else {
       throw ExitError(unknown: Text("step", "步骤"), step, choices: lesson.steps.map(\.id))
     }
-    if id != lesson.steps.first?.id { setup["from"] = .string(id) }
+    // A script that starts at the first step takes the whole lesson.
+    if surroundings.isInteractive || id != lesson.steps.first?.id { setup["from"] = .string(id) }
   }
 }
 

@@ -4,6 +4,7 @@ import Resources
 extension Walkthrough {
   /// Says how to continue after a finished step, and offers a break at the end of a part.
   mutating func sayHowToContinue(_ usual: Text) {
+    if guidesStudy, !isVisiting { return offerStudyChoices() }
     let (done, count): (Int, Int) = (lesson.part(ofStep: nextIndex ?? index), lesson.parts.count)
     guard !isVisiting, done > lesson.part(ofStep: index) else { return say(.note, usual) }
     say(

@@ -1,4 +1,5 @@
 import Console
+import Markdown
 import Resources
 
 /// From step to step.
@@ -167,10 +168,11 @@ extension Walkthrough {
   private mutating func showText() {
     if let heading = lesson.partHeading(at: index) { say(.emphasis, heading) }
     let (lesson, index, text, values) = (lesson, index, text, values)
+    let opening: [Block] = withoutTotals(text?.opening ?? [])
     page { page in
       page.rule(
         lesson: lesson.id, step: index + 1, of: lesson.steps.count, title: text?.title ?? "")
-      page.show(text?.opening ?? [], values)
+      page.show(opening, values)
     }
   }
 
@@ -254,6 +256,14 @@ extension Walkthrough {
   }
 
   mutating func sayComplete() {
+    if guidesStudy {
+      say(
+        .note,
+        Text(
+          "That's the end of the lesson, and your progress is unchanged. To take it for points, type open \(lesson.id).",
+          "本课到此结束，学习进度不变。要正式学习并计分，请输入 open \(lesson.id)。"))
+      return offerStudyChoices()
+    }
     guard route.first == 0 || hasCarriedResults else {
       return say(
         .note,

@@ -59,6 +59,8 @@ package struct Walkthrough: Sendable {
   var isRerouted: Bool = false
   /// True when the route leaves out steps that were done in another revision.
   var hasCarriedResults: Bool = false
+  /// True when the lesson was opened at one step, apart from the learner's progress.
+  var isStudy: Bool = false
 
   var index = 0
   var phase = Phase.reading
@@ -138,8 +140,10 @@ package struct Walkthrough: Sendable {
 
   /// `selectors 4/15 > `, or what is wanted.
   package var prompt: String {
-    let place =
-      "\(lesson.id) \(itemIndex + 1)/\(lesson.steps.count) " + (isInPast ? console.pastMarker : "")
+    let marker: String = guidesStudy ? Text("(study) ", "（温习）")[language] : ""
+    let place: String =
+      "\(lesson.id) \(itemIndex + 1)/\(lesson.steps.count) \(marker)"
+      + (isInPast ? console.pastMarker : "")
     let words =
       switch confirmation {
       case .solution?, .solutionAsHint?, .reset?: Text("yes or no? ", "yes 还是 no？ ")
@@ -173,6 +177,10 @@ package struct Walkthrough: Sendable {
     }
     if line == "exit", !console.isElsewhere, isFree || isVisiting { return comeBack() }
     if line == "exit", isLookingBack, case .paused(let pause) = phase, returnToStop(pause) {
+      return
+    }
+    if let destination = studyHandover(for: line) {
+      handover = destination
       return
     }
     // A shell in a container has its lines for itself, until exit.

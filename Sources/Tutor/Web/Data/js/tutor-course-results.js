@@ -74,7 +74,7 @@ function courseMissed(missed, startExam) {
   const [study, retry] = [tr("Study", "学习"), tr("Retry", "重做")];
   const rows = missed.map(({ id, title, lesson, step }) => {
     const name = title[pageLanguage()];
-    const href = tutorAddress(`lesson/${lesson}${step && "@" + step}`);
+    const href = studyAddress(`${lesson}${step && "@" + step}`);
     return el(
       "li",
       null,

@@ -222,7 +222,7 @@ class CoursePage {
     if (kind === "interview") return tutorButton(label, () => this.startPractice("interview", {}), attributes);
     if (kind === "retry" || kind === "exam") return tutorButton(label, () => this.startPractice("exam", { topics: [target] }), attributes);
     const work = this.assigned.get(target.split("@")[0]);
-    if (!work) return el("a", { ...attributes, href: tutorAddress(`lesson/${target}`) }, label);
+    if (!work) return el("a", { ...attributes, href: studyAddress(target) }, label);
     if (!canOpenAssignment(work)) return assignedBadge(work);
     return el("a", { ...attributes, href: tutorAddress(work.session) }, tr("Open the assignment", "打开作业"));
   }

@@ -109,11 +109,12 @@ class TutorQueue {
       this.store(rest);
       this.hasProgressed = true;
     }
-    page.show(state);
+    // A retry has replaced this session, so its pictures can no longer be fetched.
+    if (state.go !== page.key) page.show(state);
     if (state.outcome === "running") await tutorPause(RUNNING_PAUSE);
     if (state.go === undefined) return true;
     this.giveBack();
-    location.assign(tutorAddress(state.go));
+    location.assign(page.study.address(state.go));
     return false;
   }
 

@@ -12,7 +12,7 @@ class TutorResults {
     this.boxes = [];
     /** The step that a Study button asked for. */
     this.wantedStep = new URLSearchParams(location.search).get("step");
-    if (this.wantedStep) history.replaceState(null, "", tutorAddress(page.key));
+    if (this.wantedStep) history.replaceState(null, "", location.search.replace(/&step=[^&]*/, ""));
     page.prompt.field.addEventListener("input", () => this.followPrompt());
   }
 
@@ -43,10 +43,11 @@ class TutorResults {
   }
 
   /** @param {TutorState} state The learner may have studied beyond that step before. */
-  visitWantedStep({ controls }) {
+  visitWantedStep({ controls, isStudy }) {
     const step = this.wantedStep && controls.steps.find(({ id }) => id === this.wantedStep);
     this.wantedStep = null;
-    if (step && step.line) setTimeout(() => this.page.enter(step.line));
+    if (step && isStudy && (step.line || step.outcome !== "open")) setTimeout(() => this.page.restart());
+    else if (step && step.line) setTimeout(() => this.page.enter(step.line));
   }
 
   /**
@@ -93,9 +94,9 @@ class TutorResults {
     const canVisit = !(this.page.state && this.page.state.isOver);
     element.querySelectorAll(".scorecard-study").forEach((slot, index) => {
       const row = rows[index];
-      fillElement(emptied(slot), null, [isMissed(row) && (of === "lesson" ? canVisit && this.revisit(row) : studyLink(row, course))]);
+      fillElement(emptied(slot), null, [isMissed(row) && (of === "lesson" ? canVisit && this.revisit(row) : studyLink(row, course, this.page.key))]);
       const list = slot.nextElementSibling;
-      if (list && row.links) fillElement(emptied(list), null, row.links.map((link) => stepLink(link, course)));
+      if (list && row.links) fillElement(emptied(list), null, row.links.map((link) => stepLink(link, course, this.page.key)));
     });
     const actions = of === "lesson" ? this.lessonActions(card, course) : this.practiceActions(of, card, course);
     const slot = /** @type {Element} */ (element.querySelector(".scorecard-actions"));
@@ -217,11 +218,12 @@ function linkButton(label, href, attributes) {
 /**
  * @param {Scorecard} row
  * @param {CourseData} course
+ * @param {string} origin
  */
-function studyLink(row, course) {
+function studyLink(row, course, origin) {
   const lesson = course.lessons.find(({ session }) => session === `lesson/${row.lesson}`);
   if (!lesson) return null;
   const name = tr(`Study: ${lesson.title}`, `学习：${lesson.title}`);
-  const address = row.step ? `${tutorAddress(`${lesson.session}@${row.step}`)}&step=${encodeURIComponent(row.step)}` : tutorAddress(lesson.session);
+  const address = row.step ? studyAddress(`${row.lesson}@${row.step}`, origin) : tutorAddress(lesson.session);
   return linkButton(tr("Study", "学习"), address, { title: name, "aria-label": name });
 }

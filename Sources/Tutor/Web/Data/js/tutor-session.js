@@ -53,6 +53,7 @@ class SessionPage {
     /** @type {TutorButtons} */
     this.buttons = new TutorButtons(this.log, this.prompt, (line) => this.queue.inputs.length || this.enter(line));
     this.steps = new TutorSteps(this.buttons.press);
+    this.study = new StudyNotice(key);
     this.results = new TutorResults(this);
     this.recipes = new TutorRecipes(this, storage);
 
@@ -101,7 +102,7 @@ class SessionPage {
       [this.status, this.unsent, prompt.completions, prompt.element]
     );
     this.panes.append(
-      el("div", { class: "tutor-work" }, this.steps.element, this.log.element, this.log.more, dock),
+      el("div", { class: "tutor-work" }, this.study.element, this.steps.element, this.log.element, this.log.more, dock),
       this.divider.element,
       el("div", { class: "tutor-side" }, this.picture, buttons.tasks, this.editor.element)
     );
@@ -250,7 +251,7 @@ class SessionPage {
   }
 
   async restart() {
-    if (!confirm(restartWarning())) return;
+    if (!(this.state && this.state.isStudy) && !confirm(restartWarning())) return;
     try {
       await this.client.request("start", this.requestFields());
       await this.refresh("open");
@@ -296,8 +297,10 @@ class SessionPage {
     if (state.turns.length > 0 || !before || JSON.stringify(before.controls) !== JSON.stringify(state.controls)) {
       const leave = el("a", { class: "button primary", href: "./" }, tr("Back to the course", "返回课程"));
       this.buttons.update(state.controls, state.isOver && leave);
-      this.steps.update(state.controls.steps, state.isLesson);
+      const { steps } = state.controls;
+      this.steps.update(state.isStudy ? steps.map((step) => ({ ...step, maximum: 0 })) : steps, state.isLesson);
     }
+    this.study.update(state);
     this.results.update(state);
     this.recipes.update(state);
     this.showEditor(state);

@@ -19,6 +19,7 @@ interface TutorControls {
 
 interface TutorState {
   isLesson: boolean;
+  isStudy: boolean;
 }
 
 interface TutorSettings {

@@ -1,0 +1,79 @@
+import Console
+import Markdown
+import Resources
+
+/// Study mode: a lesson that was opened at one step, apart from the learner's progress.
+extension Walkthrough {
+  package static let studyNotice = Text(
+    "Study mode: this doesn't count toward your progress or score.", "温习模式：不计分，也不改变学习进度。")
+
+  /// True if points are hidden, and `retry` and `return` are offered. Piped input and older
+  /// transcripts keep the lesson's usual commands.
+  var guidesStudy: Bool { isStudy && isInteractive && rules >= .v080 }
+
+  /// Call this before `follow`, which prints the first page of any later step.
+  package mutating func beginStudy() {
+    isStudy = true
+    guard guidesStudy, phase == .reading else { return }
+    pieces = []
+    showOpening()
+  }
+
+  /// Where `retry` or `return` leads; nil for any other line.
+  func studyHandover(for line: String) -> Handover? {
+    guard guidesStudy, !isFree, console.shellPrompt == nil else { return nil }
+    switch line.narrowed.lowercased() {
+    case "retry", "重做":
+      return .open(lesson.id + "@" + lesson.steps[isComplete ? route.first ?? 0 : index].id)
+    case "return", "返回":
+      return isVisiting ? nil : .results
+    default: return nil
+    }
+  }
+
+  mutating func offerStudyChoices() {
+    say(
+      .note,
+      phase == .complete
+        ? Text(
+          "(Type retry to study it again, or return to go back.)", "（输入 retry 重做，或输入 return 返回。）")
+        : Text(
+          "(Type retry to repeat this step or return to go back. Enter continues.)",
+          "（输入 retry 重做这一步，输入 return 返回，或按回车继续往下学。）"))
+  }
+
+  /// The blocks to show. Study mode leaves out the totals, which cover the whole lesson.
+  func withoutTotals(_ blocks: [Block]) -> [Block] {
+    guard guidesStudy else { return blocks }
+    let totals: Set<String> = ["points", "possible", "solved", "right"]
+    return blocks.filter { block in
+      !block.inlines.contains {
+        if case .live(let name) = $0 { totals.contains(name) } else { false }
+      }
+    }
+  }
+
+  /// The controls without costs, and after a step with the ways to leave it.
+  func studyControls(_ usual: Controls) -> Controls {
+    var controls: Controls = usual
+    controls.hintCost = 0
+    for place in controls.actions.indices { controls.actions[place].warning = nil }
+    let isDone: Bool = [.over, .complete].contains(phase) || step.kind == .text
+    guard isDone, !isFree, !isVisiting, console.shellPrompt == nil else { return controls }
+    controls.actions = phase == .complete ? [] : [Controls.Action("Keep studying", "继续往下学", "")]
+    controls.actions += [
+      Controls.Action("Retry the step", "重做这一步", "retry"),
+      Controls.Action("Back to results", "返回成绩", "return", isPrimary: true),
+    ]
+    return controls
+  }
+}
+
+extension Handover {
+  /// Leaves study mode for the place that it was opened from, or else the progress report.
+  package static let results: Handover = .practise("progress", [])
+}
+
+extension Session {
+  package var isStudying: Bool { (self as? Walkthrough)?.isStudy == true }
+}

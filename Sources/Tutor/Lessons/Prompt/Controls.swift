@@ -108,7 +108,7 @@ extension Walkthrough {
       if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }
       controls.hintCost = (score.steps[index].worth - trial.score.steps[index].worth) * 1_000
     }
-    return controls
+    return guidesStudy ? studyControls(controls) : controls
   }
 
   private var actions: [Controls.Action] {
@@ -165,9 +165,11 @@ extension Interview {
     let show: [Controls.Action] =
       question.demonstration == nil ? [] : [Controls.Action("Show me", "演示", "show")]
     switch phase {
+    case .asking where asksFollowUpsFirst && !question.followUps.isEmpty:
+      return Controls([.forfeit, Controls.Action("Go to the follow-ups", "进入追问", "")])
     case .asking:
       return Controls([.hint, .forfeit, Controls.Action("Show the key points", "显示要点", "")])
-    case .ticking: return Controls([.next])
+    case .reviewing, .ticking: return Controls([.next])
     case .choosing: return Controls([.forfeit], answering: openReader)
     case .following, .over: return Controls(show + [.next])
     case .complete: return Controls()

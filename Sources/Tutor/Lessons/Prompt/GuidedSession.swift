@@ -125,6 +125,7 @@ extension Walkthrough: GuidedSession {
   }
 
   func handles(_ line: String) -> Bool {
+    if studyHandover(for: line) != nil { return true }
     if Self.asksForHelp(line) || line.lowercased().hasPrefix("answer") { return true }
     guard confirmation != nil else { return false }
     let plain = SentenceDetector(line, at: console)

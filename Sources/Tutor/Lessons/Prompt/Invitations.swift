@@ -1,5 +1,4 @@
 import Console
-import Markdown
 import Resources
 
 /// What a lesson, a quiz or an exam leads every student to type, collected during a replay.
@@ -27,18 +26,9 @@ package struct Invitations: Sendable {
     }
     guard let lesson = session.lessonPosition?.lesson else { return }
     for step in lesson.steps {
-      lines.formUnion(step.lines + step.walkPauses.compactMap(\.inspection?.command))
-      if case .walk(let walk) = step.content { lines.formUnion(walk.run) }
+      lines.formUnion(lesson.commands(quotedIn: step))
       if case .task(let task) = step.content {
         lines.formUnion(task.attempts.flatMap(\.lines) + task.others.joined())
-      }
-    }
-    for step in lesson.texts.flatMap(\.steps) {
-      for block in step.opening + step.parts.flatMap(\.blocks) {
-        switch block.content {
-        case .code(let rows), .commands(let rows): lines.formUnion(rows)
-        default: for case .code(let code) in block.inlines { lines.insert(code) }
-        }
       }
     }
   }

@@ -105,7 +105,7 @@ extension Walkthrough {
     let before: Int = score.steps[index].worth
     score.steps[index].hints += 1
     let (worth, possible) = (score.steps[index].worth, score.steps[index].possible)
-    guard worth < before else { return Self.free }
+    guard worth < before, !guidesStudy else { return Self.free }
     return Text(
       " (costs 1 point, leaving \(worth) of \(possible))", "（扣 1 分，本题还可得 \(worth)/\(possible) 分）")
   }

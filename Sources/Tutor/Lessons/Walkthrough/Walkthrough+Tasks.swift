@@ -83,6 +83,10 @@ extension Walkthrough {
     }
     // Only a terminal skips the question, because a script has its answer on the next line.
     if isInteractive, isPracticing || hasSeenSolution { return showSolutionAsHint(task) }
+    if guidesStudy {
+      score.steps[index].sawSolution = true
+      return showSolution(task)
+    }
     confirmation = .solution
     say(
       .note,

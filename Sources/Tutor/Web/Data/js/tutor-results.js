@@ -194,9 +194,10 @@ class TutorResults {
  * A study link that shows its step's title.
  * @param {Scorecard} step
  * @param {CourseData} course
+ * @param {string} origin
  */
-function stepLink(step, course) {
-  const button = studyLink(step, course);
+function stepLink(step, course, origin) {
+  const button = studyLink(step, course, origin);
   return button && el("a", { href: button.href }, plainWords(step.title));
 }
 

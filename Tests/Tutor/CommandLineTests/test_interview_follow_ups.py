@@ -214,7 +214,7 @@ def test_a_round_is_short_and_comes_from_completed_lessons():
         for number in range(7)
     ]
     write(BANK, json.dumps({"format": 1, "questions": questions}))
-    screen, lessons = chosen("--seed", 1)
+    screen, lessons = chosen()
     assert "questions are from the first one" in screen
     assert lessons == ["demo"] * 5
     run("learn", "opened", *MINE, "--learner", "learner", lines=["progress"])

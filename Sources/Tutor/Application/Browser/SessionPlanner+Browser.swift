@@ -62,7 +62,7 @@ extension SessionPlanner {
     case .quiz:
       let practice: Practice = try factory.classroom().practice(for: "quiz")
       let isOpen: Bool = choice.topics.isEmpty && !choice.isReview
-      let pool: QuestionSource = isOpen ? try source(for: practice, isSeeded: false) : .everything
+      let pool: QuestionSource = isOpen ? try source(for: practice) : .everything
       let chosen: [String] = try questions(
         of: pool.questions(of: practice), topics: choice.topics,
         count: choice.count ?? 10, seed: seed, memory, onlyDue: choice.isReview)

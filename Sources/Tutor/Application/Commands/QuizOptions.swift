@@ -42,7 +42,7 @@ struct QuizOptions: ParsableArguments {
       isKept: imported == nil && (profile.isInputTerminal || learner != nil || scope == .due))
     var source: QuestionSource = .everything
     if topics.isEmpty, scope == .reached, isPaced, imported == nil {
-      source = try planner.source(for: practice, isSeeded: self.seed != nil)
+      source = try planner.source(for: practice)
     }
     let chosen: [String] = try planner.questions(
       of: source.questions(of: practice), topics: topics, count: count, seed: seed, memory.memory,

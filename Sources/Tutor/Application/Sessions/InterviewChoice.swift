@@ -36,7 +36,7 @@ struct InterviewChoice {
       }
       let source: QuestionSource =
         onlyReached
-        ? .reached(reached) : QuestionSource(reached, subjects: lessons, isSeeded: seed != nil)
+        ? .reached(reached) : QuestionSource(reached, subjects: lessons)
       questions = source.questions(among: questions)
       note = source.note(isEmpty: questions.isEmpty)
     }

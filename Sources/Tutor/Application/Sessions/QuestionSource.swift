@@ -11,14 +11,14 @@ enum QuestionSource {
     "There are no questions yet about the steps that you have done. Work through more of a lesson first, or choose a lesson to be asked about.",
     "你学过的步骤还没有对应的题目。请先学习课程，或者指定一课来练习。")
 
-  /// Without progress, a bank for a single lesson is asked whole, and a seed always has a draw.
+  /// Without progress, a bank for a single lesson is asked whole, and a course starts with its first lesson.
   ///
   /// - Parameter subjects: the lessons that have questions.
-  init(_ reached: ReachedSteps, subjects: [String], isSeeded: Bool) {
+  init(_ reached: ReachedSteps, subjects: [String]) {
     let hasProgress: Bool = !reached.opened.isDisjoint(with: subjects)
     if !hasProgress, subjects.count < 2 {
       self = .everything
-    } else if !hasProgress, isSeeded {
+    } else if !hasProgress {
       self = .firstLesson(subjects[0])
     } else {
       self = .reached(reached)

@@ -41,10 +41,10 @@ struct SessionPlanner {
   }
 
   /// What a quiz without topics draws from.
-  func source(for practice: Practice, isSeeded: Bool) throws -> QuestionSource {
+  func source(for practice: Practice) throws -> QuestionSource {
     QuestionSource(
       ReachedSteps(of: learner, in: try factory.classroom(), language),
-      subjects: practice.subjects, isSeeded: isSeeded)
+      subjects: practice.subjects)
   }
 
   func interview(

@@ -29,6 +29,7 @@ package struct CourseChecker: Sendable {
     }) {
       proof = LessonProof.proof(of: lesson, id: item.id, files, options)
       if files.log?.problems.isEmpty == true {
+        proof.findings += lesson.phraseProblems.map(Finding.init)
         for finding in UnusedFiles(self.files, options.language).findings(in: lesson) {
           proof.add(finding, .advice, isStrict: files.isBuiltIn)
         }

@@ -31,6 +31,9 @@ package struct PracticeProof: Sendable {
         work.proof.count("tasks", work.tasks(only).count)
         if !options.isQuick { work.checkLinks(files, only: only) }
         if only.isEmpty { work.checkQuestionFiles() }
+        if only.isEmpty, !work.proof.isBroken {
+          work.proof.findings += work.practice.phraseProblems.map(Finding.init)
+        }
       }
       for seed in seeds { work.prove(seed: seed, only, shard) }
       if only.isEmpty, shard.index == 0 { work.proveInterview() }

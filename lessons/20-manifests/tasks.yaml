@@ -144,8 +144,17 @@ tasks:
             name: app
             matches: {image: "busybox:1.36", commandLine: {$contains: until wget -qO- localhost}}
           - {output: kubectl logs job/<job> -c app, contains: <word>}
-      - words: {en: "The Job completes, with `server` in its Pod", zh-Hans: "Job 已完成，且 Pod 中包含 `server`"}
-        when: [*server, *app, {object: job/<job>, path: .status.succeeded, equals: 1}]
+      - words: {en: "The Job completes by itself, with `server` in its Pod", zh-Hans: "Job 能自行完成，且 Pod 中包含 `server`"}
+        when:
+          - *server
+          - *app
+          - {object: job/<job>, path: .status.succeeded, equals: 1}
+          - any:
+              - {container: job/<job>, init: true, name: server, matches: {restartPolicy: Always}}
+              - output: >-
+                  kubectl get job <job> -o json | jq '{apiVersion, kind, metadata: {name: "again"}, spec: {template: {spec: .spec.template.spec}}}'
+                  | kubectl create -f - && kubectl wait --for=condition=Complete job/again --timeout=360s
+                contains: condition met
     solution:
       - &containers |-
         cat >> job.yaml <<EOF
@@ -163,7 +172,13 @@ tasks:
       - kubectl apply -f job.yaml
     others:
       - [*containers, "sed -i 's,/work,/data,; s/Never/OnFailure/' job.yaml", kubectl create -f job.yaml]
+      - - *containers
+        - &regular >-
+          kubectl create -f job.yaml --dry-run=client -o json
+          | jq '.spec.template.spec |= (.containers += [.initContainers[1] | del(.restartPolicy)] | del(.initContainers[1]))' > job.json
+        - jq '.spec.template.spec.containers[1].command = ["sh", "-c", "nginx; sleep 10"]' job.json | kubectl create -f -
     attempts:
+      - {lines: [*containers, *regular, kubectl create -f job.json, sleep 10, kubectl exec job/<job> -c server -- nginx -s stop], earns: 50}
       - {lines: [*containers, sed -i /Always/d job.yaml, kubectl apply -f job.yaml], earns: 0}
       - {lines: [*containers, "sed -i '$d' job.yaml", kubectl apply -f job.yaml], earns: 50}
     explain:

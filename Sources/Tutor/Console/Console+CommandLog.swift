@@ -16,7 +16,8 @@ extension Console {
   /// Adds a shell line to the `CommandLog`, if one is recording.
   func log(_ ended: EndedLine, in world: World) {
     CommandLog.current?.end(ended.text) { line in
-      line.exit = ended.exit
+      // After a pause, the console has the exit code of the last command that was typed at it.
+      line.exit = ended.process.exitStatus ?? 0
       line.output = ended.process.text(.output)
       line.errors = ended.errors
       line.isCheck = isChecking

@@ -144,6 +144,12 @@ def test_other_failures_in_practice_warn_unless_declared(declared):
     assert [f" {item}: `{TYPO}` exits" in report for item in "qti"] == [not declared] * 3
 
 
+def test_a_failed_inspection_is_not_a_failure_of_the_walk():
+    inspect = {"command": "kubectl get pod db", "shows": "NotFound"}
+    lesson({**WALK, "pauses": [{"id": "p", "event": {"change": "bound"}, "inspect": inspect}]}, "### pause p\nLook.")
+    assert check()[0] == "ok"
+
+
 def test_showing_an_unknown_program_is_an_error():
     lesson(text="```console\n$ kubetcl get pods\n```")
     worst, report = check()

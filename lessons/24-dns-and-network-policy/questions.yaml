@@ -15,7 +15,7 @@ worlds:
 questions:
   - id: names-tried-first
     step: search
-    vars: {host: [example.com, www.example.com, example.org]}
+    vars: {host: [example.com, www.example.com]}
     world: names
     before:
       - kubectl scale deployment coredns -n kube-system --replicas=1

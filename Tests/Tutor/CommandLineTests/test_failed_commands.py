@@ -71,6 +71,7 @@ def when(command, text, **fields):
         (when("kubectl get pods --as=jane", "Running"), "warn"),
         (when("curl -s -m 1 http://node-1:81", "Welcome"), "warn"),
         (count("kubectl get deployment web -o name", run="kubectl delete deployment web"), "warn"),
+        (count("sh -c 'for p in 81 82; do curl -s -m 1 node-1:$p | grep title; done'"), "warn"),
         (count(TYPO + " || true"), "warn"),
         (count(PODS + " | grep db"), "ok"),
         (count("kubectl exec deploy/web -- grep nothing /etc/hosts"), "ok"),

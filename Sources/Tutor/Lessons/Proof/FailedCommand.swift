@@ -28,17 +28,22 @@ struct FailedCommand {
     for failure in line.failures {
       let isHandled: Bool = failure.isTested && line.exit == 0 || line.text.contains("$?")
       let arguments: [Substring] = failure.words.dropFirst().flatMap(\.shellNames)
-      if let last = found.last, last.exit == failure.exit, arguments.contains(last.program[...]) {
+      let name: String = failure.words.first ?? ""
+      let isScript: Bool = name == "sh" || name == "bash" || name.hasPrefix("./")
+      let inner: Int? = found.lastIndex {
+        $0.exit == failure.exit && (isScript || arguments.contains($0.program[...]))
+      }
+      if let inner {
         // It only passes on the exit code of the command that it ran.
-        found[found.count - 1].isNested = true
-        if isHandled { found[found.count - 1].isHandled = true }
+        found[inner].isNested = true
+        if isHandled { found[inner].isHandled = true }
       } else {
         found.append(FailedCommand(words: failure.words, exit: failure.exit, isHandled: isHandled))
       }
     }
     // What happens inside of an image's scripts is not the author's concern.
     let written: [Substring] = line.text.shellNames
-    found.removeAll { $0.exit != line.exit && !written.contains($0.program[...]) }
+    found.removeAll { !$0.isNested && $0.exit != line.exit && !written.contains($0.program[...]) }
     if line.exit != 0, !found.contains(where: { $0.exit == line.exit }) {
       found.append(FailedCommand(words: [], exit: line.exit))
     }

@@ -231,6 +231,8 @@ questions:
         en: I tag it with a registry's address and push it. The manifest refers to that name, and each node pulls the image when it needs it.
         zh-Hans: 给镜像名加上仓库地址并推送到镜像仓库，清单里引用这个名称，节点需要时会自己拉取。
     show:
+      fails:
+        - docker exec two ls /note
       world: {nodes: 1, age: 5, lines: ["docker pull -q nginx:1.27"]}
       run: ["docker run -d --name one nginx:1.27", "docker run -d --name two nginx:1.27", docker exec one touch /note, docker exec two ls /note]
       words:

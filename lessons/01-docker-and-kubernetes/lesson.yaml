@@ -151,6 +151,8 @@ steps:
   # https://docs.docker.com/engine/network/drivers/bridge/#differences-between-user-defined-bridges-and-the-default-bridge
   - id: talking-without
     kind: predict
+    fails:
+      - docker exec web wget -qO- http://localhost:5678
     scene: docker
     picture: network/shop
     form: choice
@@ -178,6 +180,8 @@ steps:
   # server.js exits with code 1 on a request for /checkout.
   - id: crash
     kind: walk
+    fails:
+      - curl -s http://localhost:8080/checkout
     autostart: true
     picture: container/web
     before: docker rm -f catalog

@@ -75,6 +75,8 @@ questions:
     vars: {net: [shop, team, lab]}
     before: [docker network create <net>, docker run -d --name web --network <net> nginx:1.27]
     form: choice
+    fails:
+      - docker run --name far busybox:1.36 wget -T 2 -qO- http://web
     ask:
       en: "A container named `web` runs on the Docker network `<net>`. Which containers can reach it by name?"
       zh-Hans: "容器 `web` 连接在网络 `<net>` 上。哪些容器能用名字访问 `web`？"
@@ -132,6 +134,8 @@ questions:
     vars: {port: [8080, 8081, 9000]}
     before: ["docker run -d --name one -p <port>:80 nginx:1.27"]
     form: number
+    fails:
+      - docker run -d --name two -p <port>:80 nginx:1.27
     ask:
       en: "One container is running with `-p <port>:80`. You try to start a second one with the same flag. How many are running afterward?"
       zh-Hans: "一个容器已经映射了宿主机的 <port> 端口。再用同样的 `-p <port>:80` 启动第二个，之后有几个在运行？"
@@ -169,6 +173,8 @@ questions:
     world: bare
     vars: {word: [sale, new, hello], volume: [pages, data, files]}
     form: choices
+    fails:
+      - docker exec one cat /tmp/b
     ask:
       en: |
         An nginx:1.27 container has the volume <volume> mounted at `/data`. You write `<word>` to `/data/a` and `/tmp/b`. Then you remove the container and start another with the same command.

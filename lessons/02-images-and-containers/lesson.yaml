@@ -138,6 +138,7 @@ steps:
   # https://docs.docker.com/compose/how-tos/networking/
   - id: namespaces
     kind: predict
+    countsHeader: true
     picture: host/workstation
     form: choice
     needs:
@@ -193,6 +194,8 @@ steps:
   # https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#requests-and-limits
   - id: out-of-memory
     kind: predict
+    fails:
+      - docker run --name leak --memory 64m alpine:3.20 tail /dev/zero
     picture: host/workstation
     form: choice
     before: docker rm -f leak

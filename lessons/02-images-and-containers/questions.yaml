@@ -53,6 +53,8 @@ questions:
     world: alpine
     vars: {limit: [32, 64, 128]}
     form: number
+    fails:
+      - docker run --name leak --memory <limit>m alpine:3.20 tail /dev/zero
     ask:
       en: A container runs with `--memory <limit>m`, and its main process leaks memory until the kernel steps in. What's the container's exit code?
       zh-Hans: 容器设置了 `--memory <limit>m`，主进程不断泄漏内存，直到内核介入。容器的退出码是多少？
@@ -207,6 +209,8 @@ questions:
       files: [{path: app/Dockerfile, text: "FROM alpine:3.20 AS build\nRUN touch /source /binary\n\nFROM alpine:3.20\nCOPY --from=build /binary /\nRUN touch /config\n"}]
       lines: [docker build -q -t app app]
     form: choices
+    fails:
+      - docker run --rm app ls /source
     ask:
       en: |
         ```console

@@ -304,6 +304,8 @@ questions:
         en: "Running pods keep serving, existing Service rules keep forwarding, and kubelets still restart crashed containers. You can't deploy or scale, and lost pods aren't replaced."
         zh-Hans: "运行中的 Pod 照常提供服务，已有的 Service 规则照常转发，kubelet 也还会重启崩溃的容器。但无法发布和扩缩容，丢失的 Pod 也不会重建。"
     show:
+      fails:
+        - kubectl delete pods --all --as ann
       world: shop
       run: ["kubectl auth can-i delete pods --as ann", "kubectl delete pods --all --as ann"]
       words:

@@ -185,6 +185,8 @@ steps:
   # horizontally.
   - id: kubectl
     kind: predict
+    fails:
+      - kubectl get pods
     form: choice
     world: fresh
     mark: [was refused, 200 OK]

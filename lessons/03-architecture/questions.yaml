@@ -171,6 +171,8 @@ questions:
         - {apiVersion: v1, kind: Service, metadata: {name: <app>}, spec: {clusterIP: 10.96.7.7, selector: {app: <app>}, ports: [{port: 80}]}}
       lines: ["kubectl create deployment <app> --image=nginx:1.27 --replicas=2", "kubectl run client --image=nginx:1.27"]
     form: choices
+    fails:
+      - kubectl get pods
     ask:
       en: |
         The API server is down. The Service <app> has two pods behind it.

@@ -222,6 +222,8 @@ questions:
         en: You can change it at any time. A simple blue-green deployment does exactly that, switching the Service from the old pods to the new ones.
         zh-Hans: 可以随时修改。简单的蓝绿发布就是这样做的：修改选择器，把 Service 从旧 Pod 切到新 Pod。
     show:
+      fails:
+        - kubectl patch deployment shop -p *
       world: shop
       run:
         - kubectl patch deployment shop -p '{"spec":{"selector":{"matchLabels":{"tier":"web"}},"template":{"metadata":{"labels":{"tier":"web"}}}}}' 2>&1 | grep -o 'field is immutable'

@@ -406,6 +406,9 @@ steps:
   # LabelSelector (k8s.io/api/apps/v1). labels, "Set references in API objects".
   - id: controller
     kind: predict
+    fails:
+      - kubectl apply -f old-rc.yaml
+      - kubectl set selector service prod 'env in (prod,qa)'
     picture: svc/prod pod/a* rs/web labels
     form: choice
     needs:

@@ -171,6 +171,8 @@ questions:
     world: {nodes: 1, age: 30, lines: ["kubectl run <app> --image=nginx:1.27 --labels=app=<app>,tier=gold"]}
     vars: {app: [shop, cart, blog]}
     form: choice
+    fails:
+      - kubectl label pod <app> --delete tier
     ask:
       en: "The pod <app> has the label `tier=gold`. Which command removes the label?"
       zh-Hans: "Pod <app> 带有标签 `tier=gold`。哪条命令能删除这个标签？"

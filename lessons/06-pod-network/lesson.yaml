@@ -52,6 +52,8 @@ steps:
   # ip-link prints NAME@ifN, where N is the index of the peer in its own namespace.
   - id: pair
     kind: task
+    fails:
+      - on pod2 ping -c 1 -W 1 10.244.0.2 | grep packets
     # Unscored, so that learners who passed this step in version 1 are not sent back to it.
     points: 0
     mark: ["eth0@if6"]
@@ -441,6 +443,8 @@ steps:
   # Deleting the last address of an interface also removes its routes: Linux net/ipv4/fib_frontend.c, fib_inetaddr_event (measured).
   - id: nobody-answers
     kind: task
+    fails:
+      - on pod1 ping -c 1 10.244.0.3 | grep From
     picture: pod1:request/http://10.244.0.3 pod/pod2 addresses
     diagnosis: true
     mark: [Unreachable]

@@ -212,6 +212,8 @@ questions:
         - {apiVersion: v1, kind: Pod, metadata: {name: <pod>}, spec: {containers: [{name: web, image: "nginx:1.27"}, {name: helper, image: "busybox:1.36", command: [sleep, "100000"]}]}}
     vars: {pod: [duo, pair, twins]}
     form: choice
+    fails:
+      - kubectl exec <pod> -c helper -- wget -qO- -T 2 http://web
     ask:
       en: |
         The pod <pod> has two containers: web runs nginx on port 80, and helper runs BusyBox.
@@ -256,6 +258,8 @@ questions:
       zh-Hans: "kubelet 请求容器运行时创建沙箱，运行时再调用 CNI 插件。kubelet 不直接调用插件。"
 
   - id: cable-pulled
+    fails:
+      - on pod1 ping -c 1 -W 1 10.244.0.3
     step: nobody-answers
     world: {nodes: [node1], age: 30, objects: [pods.yaml], lines: [on pod2 ip link set eth0 down]}
     ask:

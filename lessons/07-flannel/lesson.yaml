@@ -208,6 +208,8 @@ steps:
   # pkg/backend/udp: the proxy reads the UDP socket and writes the inner packet to the TUN device.
   - id: unwrap
     kind: predict
+    fails:
+      - on pod1 ping -c 1 -W 1 10.244.2.3 | grep packets
     scene: packet
     mark: [packet loss]
     form: choice
@@ -267,6 +269,8 @@ steps:
   # A nonpersistent TUN device and its routes disappear when its process exits: https://docs.kernel.org/networking/tuntap.html.
   - id: lost-route
     kind: task
+    fails:
+      - on pod1 ping -c 1 -W 1 10.244.2.3 | grep packets
     diagnosis: true
     scene: packet
     mark: [100% packet loss]
@@ -329,6 +333,8 @@ steps:
   # A watch delivers changes as they happen: https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes.
   - id: nobody-asked
     kind: predict
+    fails:
+      - kubectl get nodes
     picture: component/kube-apiserver pod/pod1 pod/pod4 addresses
     mark: [packet loss]
     form: choice
@@ -473,6 +479,8 @@ steps:
   # ip-neighbour(8): a stale entry is valid but suspicious.
   - id: stale-entry
     kind: task
+    fails:
+      - on pod1 ping -c 1 -W 1 10.244.2.3 | grep packets
     diagnosis: true
     mark: [100% packet loss]
     world: netlab-vxlan
@@ -559,6 +567,8 @@ steps:
   # A ping of N bytes is N + 8 (ICMP) + 20 (IPv4) long. The udp backend takes 28, host-gw nothing.
   - id: mtu
     kind: predict
+    fails:
+      - on pod1 ping -c 1 -M do -s 1423 10.244.2.3 2>&1 | grep mtu
     mark: [mtu=1450]
     form: number
     world: netlab-vxlan
@@ -577,6 +587,8 @@ steps:
   # Measured: a veth pair drops a frame that exceeds the receiving end's MTU, and sends no ICMP error.
   - id: black-hole
     kind: task
+    fails:
+      - on pod1 ping -c 1 -W 1 -M do -s 1422 10.244.2.3 | grep packets
     diagnosis: true
     mark: [100% packet loss]
     points: 6

@@ -84,6 +84,10 @@ questions:
         - {apiVersion: v1, kind: Pod, metadata: {name: ann}, spec: {nodeName: node-1, containers: [{name: web, image: "nginx:1.27"}]}}
         - {apiVersion: v1, kind: Pod, metadata: {name: bob}, spec: {nodeName: node-2, containers: [{name: web, image: "nginx:1.27"}]}}
     form: choices
+    fails:
+      - kubectl get pods
+      - kubectl create deployment web --image=nginx
+      - kubectl exec ann -- hostname
     ask:
       en: "The API server is down. What still works?"
       zh-Hans: "API 服务器宕机了，下面哪些操作不受影响？"
@@ -268,6 +272,8 @@ questions:
       zh-Hans: 默认使用 vxlan。host-gw 最快，但要求所有节点在同一个二层网络中。udp 只用于调试。
 
   - id: route-lost
+    fails:
+      - on pod1 ping -c 1 -W 1 10.244.2.3
     step: host-gw
     world: netlab-host-gw
     vars: {k: [1, 2], other: 3 - <k>}

@@ -291,6 +291,8 @@ steps:
   # https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
   - id: repair
     kind: task
+    fails:
+      - kubectl exec client -- curl -sS http://api
     picture: client:request/http://api
     diagnosis: true
     points: 6
@@ -347,6 +349,9 @@ steps:
   # https://kubernetes.io/docs/reference/networking/service-protocols/: TCP, UDP and SCTP, but not ICMP.
   - id: ping
     kind: predict
+    fails:
+      - kubectl exec client -- ping -c 1 -W 1 10.96.7.7
+      - kubectl exec client -- ping -c 1 -W 1 10.96.7.7 2>&1 | grep loss
     picture: svc/web addresses
     form: choice
     needs:
@@ -434,6 +439,9 @@ steps:
   # dns, "Namespaces of Services".
   - id: names
     kind: predict
+    fails:
+      - kubectl exec client -- curl -s -m 2 http://cart
+      - kubectl exec client -- curl -sS http://cart
     picture: pod/client shop:svc/cart .metadata.namespace
     form: choice
     world: fresh

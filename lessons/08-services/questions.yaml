@@ -194,6 +194,8 @@ questions:
         - {apiVersion: v1, kind: Service, metadata: {name: <app>}, spec: {type: NodePort, externalTrafficPolicy: <policy>, selector: {app: <app>}, ports: [{port: 80, nodePort: 30080}]}}
     vars: {app: [shop, cart, blog], k: [1, 2, 3], policy: [Local, Cluster]}
     form: number
+    fails:
+      - on lan sh -c 'for i in 11 12 13; do curl -s -m 2 http://192.168.56.$i:30080 | grep title; done'
     ask:
       en: |
         A NodePort Service has one pod and `externalTrafficPolicy: <policy>`. From outside the cluster, you try port 30080 on each of the three nodes.

@@ -412,6 +412,10 @@ steps:
   # into firewall rules. kube-proxy applies it to the load balancer's address only (pkg/proxy/iptables, KUBE-FW chains).
   - id: source-ranges
     kind: predict
+    fails:
+      - curl -s -m 3 203.0.113.10
+      - curl -si -m 3 203.0.113.10
+      - curl -sS -m 3 203.0.113.10
     picture: svc/shop .spec.loadBalancerSourceRanges
     form: choice
     world: fresh

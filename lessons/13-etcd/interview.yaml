@@ -145,6 +145,8 @@ questions:
         en: It can't tell a crash from a network partition. The others might still be committing writes, and accepting its own would cause a split brain.
         zh-Hans: 剩下的成员分不清对方是宕机还是网络分区。其他成员可能仍在提交写入，这边再接受写入就会脑裂。
     show:
+      fails:
+        - kubectl create namespace test --request-timeout=10s 2>&1 | cut -c1-160
       world: ha
       run:
         - stop etcd@cp-2

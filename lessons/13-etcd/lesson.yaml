@@ -149,6 +149,8 @@ steps:
   # https://kubernetes.io/docs/reference/using-api/api-concepts/#410-gone-responses
   - id: compaction
     kind: predict
+    fails:
+      - etcdctl get /demo/color --rev $OLD 2>&1 | tail -1
     picture: etcd plain
     form: choice
     before:
@@ -279,6 +281,10 @@ steps:
   # scheduled may keep running, and no new ones can be scheduled.
   - id: quorum
     kind: walk
+    fails:
+      - etcdctl endpoint health
+      - kubectl create configmap second
+      - etcdctl endpoint health 2>/dev/null | grep 'is healthy'
     autostart: true
     picture: etcd svc/web plain
     needs:

@@ -123,6 +123,8 @@ questions:
       - kubectl get configmap <name> -o yaml > saved.yaml
       - kubectl label configmap <name> team=web
     form: choice
+    fails:
+      - kubectl replace -f saved.yaml
     ask:
       en: |
         You save the ConfigMap `<name>` with `kubectl get -o yaml`. A teammate then adds a label to it.

@@ -209,6 +209,8 @@ questions:
     world: {nodes: 1, age: 20, objects: [search.yaml], files: [search.yaml]}
     before: sed -i /limits/s/200m/500m/ search.yaml
     form: choice
+    fails:
+      - kubectl patch pod search --subresource resize --patch-file search.yaml
     ask:
       en: A Guaranteed pod has a CPU request and limit of 200m. You use the `resize` subresource to raise only the limit. What happens?
       zh-Hans: 一个 Guaranteed Pod 的 CPU 资源请求和资源限制都是 200m。你通过 `resize` 子资源只调高资源限制，结果会怎样？

@@ -26,6 +26,8 @@ steps:
   # pipeline: cAdvisor is included in the kubelet.
   - id: scene
     kind: text
+    fails:
+      - kubectl top pods
     picture: nodes plain
     claims:
       - {output: kubectl top pods, contains: Metrics API not available}

@@ -502,6 +502,8 @@ steps:
   # It doesn't prevent involuntary disruptions or limit rollouts.
   - id: budget
     kind: walk
+    fails:
+      - kubectl drain node-1 --timeout=8s 2> /dev/null
     autostart: true
     picture: nodes plain
     world:

@@ -439,6 +439,8 @@ steps:
   # pkg/controller/volume/persistentvolume/pv_controller.go, syncVolume.
   - id: released
     kind: predict
+    fails:
+      - kubectl exec deploy/orders -- cat /data/orders.txt
     picture: pod/orders-* pv mounts /data/orders.txt
     form: choice
     needs: [*retained, *has-orders, *bound]

@@ -37,6 +37,9 @@ questions:
         en: There's no User object. You issue a credential and bind roles to the name or groups in it. I prefer OIDC, because Kubernetes can't revoke a client certificate.
         zh-Hans: Kubernetes 没有 User 对象。做法是签发凭据，再给凭据里的用户名或用户组绑定角色。我更倾向于用 OIDC，因为 Kubernetes 不支持吊销客户端证书。
     show:
+      fails:
+        - kubectl get pods --as=jane
+        - kubectl get pods --token=expired 2>&1 | grep -o Unauthorized | tail -n 1
       world: {nodes: 1, age: 5}
       run:
         - kubectl get pods --token=expired 2>&1 | grep -o Unauthorized | tail -n 1
@@ -174,6 +177,8 @@ questions:
         en: It was removed in 1.25, and Pod Security admission is the built-in replacement. For custom rules, I'd use a ValidatingAdmissionPolicy, or a policy engine like Kyverno or Gatekeeper.
         zh-Hans: 1.25 已经移除了，内置的替代方案是 Pod 安全准入。需要自定义规则时，可以用 ValidatingAdmissionPolicy，或者 Kyverno、Gatekeeper 这类策略引擎。
     show:
+      fails:
+        - kubectl run web --image=nginx:1.27
       world: {nodes: 1, age: 5}
       run:
         - kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
@@ -235,6 +240,8 @@ questions:
         en: Not a standard NetworkPolicy, which works at layers 3 and 4. For layer 7 rules, you need a service mesh or a plugin's own policy type, such as Cilium's.
         zh-Hans: 标准的 NetworkPolicy 做不到，只支持三层和四层。七层规则要靠服务网格，或者 Cilium 等插件自己的策略类型。
     show:
+      fails:
+        - kubectl exec client -- curl -sSI -m 2 web
       world: canal
       run:
         - kubectl run web --image=nginx:1.27 --port=80 --expose

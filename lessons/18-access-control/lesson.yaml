@@ -35,6 +35,9 @@ steps:
   # authentication, "Users in Kubernetes" and "User impersonation"; controlling-access for 401 and 403.
   - id: two-errors
     kind: predict
+    fails:
+      - kubectl get pods --user=stale
+      - kubectl get pods --as=jane
     picture: clusterrolebinding/*cluster-admin*
     form: choice
     mark: [Forbidden]

@@ -63,6 +63,9 @@ questions:
         - kubectl create role reader --verb=get --resource=pods
         - kubectl create rolebinding reader --role=reader --user=<user>
     form: choices
+    fails:
+      - kubectl get pods --as=<user>
+      - kubectl get pods -l run=web --as=<user>
     ask:
       en: The user `<user>` has only the verb `get` on pods. Which commands work?
       zh-Hans: 用户 `<user>` 对 Pod 只有 `get` 权限。哪些命令能执行成功？
@@ -83,6 +86,8 @@ questions:
       age: 10
       lines: [kubectl create namespace <ns>, kubectl create rolebinding jane -n <ns> --clusterrole=cluster-admin --user=jane]
     form: choices
+    fails:
+      - kubectl get nodes --as=jane
     ask:
       en: A RoleBinding in `<ns>` grants Jane the ClusterRole `cluster-admin`. What can she do?
       zh-Hans: 命名空间 `<ns>` 中的一个 RoleBinding 把 ClusterRole `cluster-admin` 授予了 Jane。她能做什么？

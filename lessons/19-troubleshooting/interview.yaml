@@ -225,6 +225,8 @@ questions:
         en: I test each endpoint separately. Often one pod is broken but still ready, the selector also matches unrelated pods, or one node has a network problem.
         zh-Hans: 逐个访问端点。常见原因是某个 Pod 已经异常却仍显示就绪，选择器误选了无关的 Pod，或者某个节点的网络有问题。
     show:
+      fails:
+        - kubectl exec client -- curl -sS -m 2 api
       world: {nodes: 2, age: 30, objects: [client.yaml, api.yaml, api-service.yaml]}
       run: [kubectl exec client -- curl -sS -m 2 api, "kubectl describe service api | grep Endpoints", kubectl get pods -l app=api]
       words:
@@ -380,6 +382,8 @@ questions:
         en: With `ndots:5`, most names are tried with every search domain first. A trailing dot or a lower ndots avoids that, and NodeLocal DNSCache makes the rest cheaper.
         zh-Hans: 因为 `ndots:5`，大多数域名会先拼上每个搜索域查一遍。可以在域名末尾加点或者调低 ndots，再用 NodeLocal DNSCache 做本地缓存。
     show:
+      fails:
+        - kubectl exec client -- curl -sS -m 15 kubernetes.default
       world:
         nodes: 1
         age: 20

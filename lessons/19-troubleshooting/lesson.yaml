@@ -288,6 +288,8 @@ steps:
   # https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
   - id: not-ready
     kind: task
+    fails:
+      - kubectl exec client -- curl -sS -m 2 api
     picture: svc/api plain
     diagnosis: true
     points: 3
@@ -447,6 +449,8 @@ steps:
   # crictl, "List containers" and "Get a container's logs".
   - id: no-api
     kind: predict
+    fails:
+      - kubectl logs -n kube-system kube-apiserver-control-plane --previous
     picture: component/kube-apiserver component/kubelet@control-plane
     form: choice
     world: kubeadm
@@ -499,6 +503,8 @@ steps:
 
   - id: incident
     kind: task
+    fails:
+      - kubectl exec client -- curl -sS -m 2 pay.billing
     picture: billing:deploy/pay billing:svc/pay plain
     diagnosis: true
     points: 8

@@ -190,6 +190,8 @@ steps:
   # help, --dry-run; objects, "Server side field validation": kubectl asks for strict validation by default.
   - id: dry-run
     kind: predict
+    fails:
+      - kubectl apply -f cart.yaml --dry-run=server
     form: choice
     picture: nodes
     world: {nodes: 1, age: 10, files: [cart.yaml, search.yaml]}

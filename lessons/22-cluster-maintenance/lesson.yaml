@@ -177,6 +177,8 @@ steps:
   # pkg/serviceaccount/claims.go: the API server checks that a token's ServiceAccount still exists.
   - id: token
     kind: task
+    fails:
+      - kubectl --kubeconfig ~/ci.conf config view --minify --raw -o *
     picture: builds:rolebinding/runner
     points: 3
     before:

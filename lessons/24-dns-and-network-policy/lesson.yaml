@@ -33,6 +33,8 @@ steps:
   # dns, "What things get DNS names?"; customizing, "Introduction": the kubelet configures each container's resolver.
   - id: scene
     kind: text
+    fails:
+      - kubectl exec web -- curl -sS http://api
     picture: pod/web billing:svc/api .metadata.namespace
     mark: [search]
     claims:
@@ -82,6 +84,8 @@ steps:
   # https://github.com/docker-library/busybox/issues/61: BusyBox's nslookup doesn't complete a name with a dot.
   - id: outage
     kind: task
+    fails:
+      - kubectl exec toolbox -- nslookup api.billing.svc.cluster.local
     picture: web:request/http://api.billing kube-system:deploy/coredns
     diagnosis: true
     world: fresh
@@ -118,6 +122,9 @@ steps:
   # dns, "Pod's DNS Policy". The fallback is in the kubelet's getPodDNSType (pkg/kubelet/network/dns).
   - id: dns-policy
     kind: predict
+    fails:
+      - kubectl exec deploy/exporter -- curl -sS http://api.billing.svc.cluster.local
+      - kubectl exec deploy/exporter -- getent hosts api.billing.svc.cluster.local
     picture: pod/exporter-* pod/web addresses .spec.hostNetwork .spec.dnsPolicy
     form: choice
     needs: [*by-name]
@@ -139,6 +146,8 @@ steps:
 
   - id: exporter
     kind: task
+    fails:
+      - kubectl exec deploy/exporter -- sh -c 'curl -sS $TARGET'
     picture: pod/exporter-* $TARGET .spec.hostNetwork .spec.dnsPolicy
     needs: [*by-name, {object: deploy/exporter}]
     checks:
@@ -190,6 +199,8 @@ steps:
   # customizing: a change can take two minutes. plugin/reload/README.md: a check about every 30 seconds.
   - id: edit
     kind: predict
+    fails:
+      - kubectl exec web -- getent hosts nas.corp.example
     picture: kube-system:cm/coredns kube-system:deploy/coredns mounts
     form: choice
     world: fresh
@@ -414,6 +425,8 @@ steps:
   # policies, "Behavior of to and from selectors" and "Targeting a namespace by its name".
   - id: peers
     kind: predict
+    fails:
+      - kubectl exec -n staging preview -- curl -sSI -m 2 api.billing:8080
     picture: pod/web pod/batch staging:pod/preview .metadata.namespace .metadata.labels.app
     form: choice
     needs:
@@ -512,6 +525,8 @@ steps:
   # policies, "The two sorts of pod isolation": both ends must allow a connection.
   - id: egress
     kind: walk
+    fails:
+      - kubectl exec web -- curl -sSI -m 2 api.billing:8080
     picture: web:request/http://api.billing:8080
     needs: [*web-in, {count: networkpolicies, namespace: default, equals: 0}]
     before:

@@ -39,6 +39,8 @@ questions:
     step: lookup
     world: names
     form: choices
+    fails:
+      - kubectl exec client -- curl -sS -m 3 http://example.com
     ask:
       en: "You scale CoreDNS to zero replicas. Which new requests from an ordinary pod still succeed?"
       zh-Hans: "你把 CoreDNS 缩容到 0 个副本。普通 Pod 新发出的请求中，哪些还能成功？"
@@ -199,6 +201,8 @@ questions:
         EOF
       - sleep 10
     form: list
+    fails:
+      - for p in default/ann default/bob <ns>/cem <ns>/dan; do on $p curl -s *
     ask:
       en: |
         The only policy for api, in the namespace default, has two peers under `from`: a `namespaceSelector` for <ns>, and a `podSelector` for `role=admin`.

@@ -6,6 +6,8 @@ lesson: access-control
 tasks:
   - id: kubeconfig-for-a-teammate
     weight: 7
+    fails:
+      - kubectl --kubeconfig ~/team.conf --context ci config view --minify *
     full: true
     lesson: cluster-maintenance
     step: token

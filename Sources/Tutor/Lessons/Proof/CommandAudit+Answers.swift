@@ -62,6 +62,11 @@ extension CommandAudit {
         || workedBefore()
     default:
       if failure.isFailedRequest { return failure.exit != unknownHost || workedBefore() }
+      let showsAbsence: Bool = line.rejections.contains { rejection in
+        rejection.code == 404
+          && question.experiment.contains { $0.contains(rejection.name) && line.text.hasPrefix($0) }
+      }
+      if showsAbsence { return true }
       // The experiment has removed what the command reads.
       return (codes.contains(404) || failure.isRemote) && workedBefore()
     }

@@ -27,7 +27,7 @@ steps:
       [docker brings it back, comes back up, restarts automatically, it auto-restarts, it gets restarted, docker brings it back up,
        docker starts it back up, docker brings the same container back up, 自己恢复, 自动恢复, 自动拉起, 自动重启, docker 会把它拉起来,
        docker 会自动把它拉起来]
-    Docker creates a new container.: [a fresh one, docker starts a new one, docker replaces it, 起一个新的]
+    Docker creates a new container.: [a fresh one, docker starts a new one, docker replaces it, a new container, 起一个新的]
     Nothing. web stays down.:
       ["nothing, no restart policy", nobody restarts it, doesn't come back, stays down, stays stopped, stays exited, stays dead, remains offline,
        nobody notices, down until i wake up, down until i restart it, it just sits there dead, down all night, nothing happens, web remains stopped,
@@ -115,9 +115,9 @@ followUps:
   desired-state/1:
     The same three pods: [same pods as before, 还是原来那三个]
     Three new pods in place of the old ones: [three new ones, 全部重建]
-    An AlreadyExists error: [already exists error]
+    An AlreadyExists error: [already exists error, 报错]
   image-versus-container/1:
-    In the first container's writable layer: [可写层]
+    In the first container's writable layer: [writable layer, 可写层]
     "In both, through their shared image": [both containers have it, 两个都有]
     "In the image, once the first one stops": [in the image]
   docker-compose/1:

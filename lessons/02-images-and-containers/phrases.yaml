@@ -9,7 +9,7 @@ steps:
     A different one: [pid 1, 不一样的号, "1 号", 不一样的]
     The same one: [号一样]
   out-of-memory:
-    It slows down.: [it gets throttled, it just gets slower, 卡顿]
+    It slows down.: [it gets throttled, it just gets slower, 卡顿, 变慢]
     The kernel kills it.: ["137", it gets killed, 被 OOM 杀掉, 会被 oom 干掉]
     It borrows the host's free memory.: [takes more from the host]
   deleted-file/download:
@@ -19,13 +19,13 @@ steps:
     "No": ["no, it was removed", 看不到]
     "Yes": [yes it's still there, 看得到, 能看到]
   cache/copy:
-    "No, it comes from the cache.": [走缓存]
+    "No, it comes from the cache.": ["no, cached", 走缓存]
     "Yes, it runs again.": [cache is invalidated, reinstalls, 缓存失效, 会重跑]
   copy-or-add:
     style.css: [the extracted file, the css file, unpacked, the extracted css file, 解压, 解压出来的 style.css]
     theme.tar.gz: [the tarball, the archive, 压缩包]
   cmd:
-    A list of files: [runs ls, it lists the files, a directory listing, 列出文件]
+    A list of files: [runs ls, the files, it lists the files, a directory listing, 列出文件]
     "Hello, ls": [输出 hello ls]
   writable-layer/term:
     It exits right away.: [stops immediately, 秒退]

@@ -21,7 +21,7 @@ steps:
   two-parts:
     kubectl connects to the node's kubelet.:
       [directly to the node, kubectl talks to the node, kubectl talks directly to the kubelet, kubectl 直连, 直连节点, 直接连 kubelet]
-    The API server reads them from etcd.: [the database, 从 etcd 里读]
+    The API server reads them from etcd.: [the database, from etcd, 从 etcd 里读]
     The API server asks the node's kubelet.:
       [through the api server, api server proxies to the kubelet, api server gets them from the kubelet, api server connects to the kubelet,
        api server forwards to the kubelet, api server fetches them from the node, the api server fetches them from the kubelet,
@@ -62,7 +62,7 @@ steps:
       [it starts, gets scheduled, skips the scheduler, the kubelet starts it, bypasses the scheduler, "runs, it already has a node",
        "it has a nodename, it runs", runs, it runs anyway, it starts normally, it runs anyway since it already has a node,
        "it will start, it doesn't need the scheduler", 绕过调度器, 能跑起来]
-    The API server rejects it.: [创建不了]
+    The API server rejects it.: [gets rejected, 创建不了]
   silence/told-to-go:
     After that confirmation.:
       [after the kubelet confirms, after the old pod stops, after it's gone, after it terminates, waits for the kubelet, after the old one is gone,
@@ -119,5 +119,5 @@ followUps:
     None of them: [一个都不经过]
     The API server: [经过 apiserver]
   scheduler/2:
-    The pods' resource requests: [看 requests]
+    The pods' resource requests: [requests, 看 requests]
     The node's current usage: [actual usage, 实际使用量]

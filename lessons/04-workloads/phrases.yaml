@@ -93,5 +93,5 @@ followUps:
   daemonsets-and-jobs/3:
     "No, the taint keeps it off": [no it doesn't tolerate it, 不会，没有容忍]
   init-containers/1:
-    No other container: [none, nothing else starts]
+    No other container: [none, nothing else starts, 都不会启动]
     "The app, once the retries run out": [the app eventually, 应用容器]

@@ -31,8 +31,8 @@ steps:
       [orphans, stay orphans, nobody adopts them, nothing, stay ownerless, they float around, no owner, nobody owns them, 没人管, 孤儿没人管,
        一直是孤儿, 就那么放着, 一直没主人, 没人要了, 变成孤儿没人管]
     web adopts them.:
-      [web takes them back, web picks them up, web reclaims them, adopted again, they get adopted, web takes them over, 认回来, 收回去,
-       又被 web 管起来, web 会接管它们, 会归到 web 名下]
+      [web takes them back, web picks them up, web reclaims them, adopted again, web takes them over, 认回来, 收回去, 又被 web 管起来, 被收养,
+       web 会接管它们, 会归到 web 名下]
   orphans/adopted:
     Delete two pods.:
       [kills the extras, scale down to three, back to three, delete the extras, delete the surplus, trims to three, removes the excess,

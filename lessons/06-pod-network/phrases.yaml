@@ -4,7 +4,7 @@ format: 1
 steps:
   who-is-asked:
     "10.244.0.1, its gateway.": [the gateway, 网关]
-    "10.244.0.3, pod2.": [pod2's, pod2's address, 对方的 IP, pod2 的 IP]
+    "10.244.0.3, pod2.": [pod2's, "10.244.0.3", pod2's address, 对方的 IP, pod2 的 IP]
     "None, because the bridge knows.": [it doesn't need to, 不需要查]
   frame/asked:
     To the pods on this node.: [the local bridge only, only this node, 本机的 Pod, 不出节点, 只在本节点]
@@ -13,7 +13,7 @@ steps:
     "The source MAC address, to the bridge's.": [the source mac, 源 MAC]
     Neither.: [nothing changes]
   learned/replied:
-    "To all its ports, like the request.": [everywhere, floods it everywhere, floods it to every port, 广播出去, 广播到所有端口]
+    "To all its ports, like the request.": [everywhere, floods it everywhere, floods it to every port, 所有端口, 广播出去, 广播到所有端口]
     Only to pod1's port.: [unicast, it learned the port, just pod1, only the port pod1 is on, 单播, 只给 pod1, 只发给 pod1]
   pause/exited:
     The IP address.: [it gets a new ip, IP 会变]
@@ -44,8 +44,8 @@ questions:
 
 followUps:
   pod-on-a-bridge/1:
-    The cni0 bridge: [cni0 does]
-    The flannel.1 tunnel: [走隧道]
+    The cni0 bridge: [cni0 does, 网桥]
+    The flannel.1 tunnel: [the tunnel, 走隧道]
     The kube-proxy process: [kube proxy]
   pause-container/1:
     It stays the same: [it doesn't change, 不变]

@@ -6,7 +6,7 @@ steps:
     "10.244.2.3, pod4.": [pod4's ip, the destination pod, pod4's address, 目标 pod, pod4 的]
     "192.168.56.12, node2.": [node2, node2's IP, 查 node2 的]
     "10.244.1.1, node1's bridge.":
-      [the gateway, the default gateway, cbr0, the next hop, its gateway, the local bridge, the bridge, the gateway 10.244.1.1,
+      [the gateway, the default gateway, cbr0, the next hop, its gateway, the local bridge, the bridge, "10.244.1.1", the gateway 10.244.1.1,
        different subnet so it asks for the bridge, 下一跳, 默认网关, 网关, 网桥的地址]
   devices:
     "The whole frame, unchanged.":
@@ -29,7 +29,7 @@ steps:
   last-hop/asked:
     "veth1, the node's end of pod4's veth pair.": [the host side of the veth, the veth, the veth on the host, 宿主机那端的 veth, veth1 的]
     pod4's eth0.: [pod4, pod4's own interface, pod4's mac, eth0 in pod4, pod4 自己的网卡, pod4 的网卡]
-    "The bridge, cbr0.": [the bridge's mac, 网桥]
+    "The bridge, cbr0.": [cbr0, the bridge's mac, 网桥]
   nobody-asked:
     It works as before.:
       ["200", gets a reply, gets the page, nothing changes, not blocked, it connects, "still works, the kernel does it", the kernel handles it,
@@ -49,8 +49,8 @@ steps:
       [node2's physical interface, node2's nic, the physical nic, eth0 on node2, node2's physical nic, the physical nic on node2, node2 的物理网卡,
        物理网卡]
     node2's flannel.1.:
-      [node2's vtep, the remote vtep, node2's vxlan interface, the remote flannel.1, the vtep, flannel.1 on node2, 对端 vtep, 对面的 flannel.1,
-       对端的 flannel.1]
+      [node2's vtep, the remote vtep, node2's vxlan interface, the remote flannel.1, the vtep, flannel.1, flannel.1 on node2, 对端 vtep,
+       对面的 flannel.1, 对端的 flannel.1]
 
 questions:
   which-route:
@@ -75,7 +75,7 @@ followUps:
   pod-to-pod-over-nodes/1:
     The receiving node's IP: [the other node's ip, the destination node, 对方节点的 IP]
     The receiving pod's IP: [the pod ip, 目标 pod]
-    The IP of the receiving node's bridge: [网桥的地址]
+    The IP of the receiving node's bridge: [the bridge, 网桥的地址]
   pod-to-pod-over-nodes/2:
     Its own node's bridge: [the local bridge, 本机网桥]
     The receiving pod: [the destination pod's, 目标 Pod]
@@ -87,5 +87,5 @@ followUps:
     "Neither can, as both need an overlay": [neither supports it, 都不支持, 两个都不行]
   how-calico-works/1:
     "Ordinary IP routing, done by the Linux kernel": [plain routing, the kernel routes it, 普通路由, 内核转发]
-    The BGP session between the BIRD daemons: [bgp]
+    The BGP session between the BIRD daemons: [bgp, bgp 会话]
     A connection between the Felix agents: [felix]

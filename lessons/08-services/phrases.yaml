@@ -96,6 +96,7 @@ followUps:
   debug-a-service/2:
     Nothing about the Service: [nothing at all, 什么都说明不了]
     That kube-proxy is down: [kube-proxy 挂了]
+    That it has no endpoints: [no endpoints]
   headless-service/1:
     Two pod IPs: ["2 ips", the two ready pods, 两个 IP]
     Three pod IPs: [all three, 三个都返回]

@@ -4,6 +4,7 @@ format: 1
 steps:
   manager/ensuring:
     The three shop pods.: [the pods, 直接到 Pod]
+    The two nodes that run shop pods.: [两个节点]
     All three nodes.: [every node, 所有节点]
   source-ip/node-port:
     The customer's address.: [the client's ip, the original ip, the real client ip, 客户端的真实 IP]
@@ -49,7 +50,7 @@ followUps:
     Neither a cluster IP nor a node port: [neither, 都没有]
   load-balancer/2:
     The node forwards to a pod elsewhere: [转发到别的节点]
-    The connection is refused: [connection reset, rst, 拒绝连接]
+    The connection is refused: [connection reset, rst, refused, 拒绝连接]
   cloud-controller/1:
     Provisioning a load balancer for a new Service: [creating a new LB]
     Traffic through existing load balancers: [existing lb traffic, 已有的负载均衡]

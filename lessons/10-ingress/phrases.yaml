@@ -4,8 +4,8 @@ format: 1
 steps:
   rules:
     The cloud creates a load balancer for it.:
-      [gets an external ip, gets an address, an LB is provisioned, it gets a load balancer, a load balancer gets created, 分配公网 ip,
-       会创建一个负载均衡, 云上会建一个 LB, 云上会给建一个 LB, 云会分配一个负载均衡器]
+      [gets an external ip, gets an address, an LB is provisioned, a load balancer gets created, 分配公网 ip, 会创建一个负载均衡, 云上会建一个 LB,
+       云上会给建一个 LB, 云会分配一个负载均衡器]
     kube-proxy writes rules for the hostnames.: [kube-proxy makes rules, kube-proxy sets up rules, 生成规则, kube-proxy 写规则]
     Nothing happens.:
       [it's ignored, stays the same, no address, "nothing, no controller", nothing, it just sits there, 没有控制器，没反应, 不会生效, 没装控制器,
@@ -84,6 +84,6 @@ followUps:
     A 404 response: [not found]
     A refused connection: [connection reset, rst]
   ingress-or-gateway/1:
-    A match in an HTTPRoute: [use an HTTPRoute match, 用 httproute]
+    A match in an HTTPRoute: [httproute, use an HTTPRoute match, 用 httproute]
     A rule in an Ingress's spec: [an ingress rule, ingress 规则]
     A listener on a Gateway: [gateway listener]

@@ -11,12 +11,12 @@ steps:
     After the old pod is gone.: [once the old one is gone, after the old pod terminates, once the old one has terminated, 等它退干净, 旧的删掉以后]
   filter-and-score:
     "node-1, the fullest": [it goes to node1]
-    "node-2, the tightest fit": [the second node, 调度到 node-2]
-    "node-3, the emptiest": [节点 3]
+    "node-2, the tightest fit": [node-2, the second node, 调度到 node-2]
+    "node-3, the emptiest": [node 3, 节点 3]
   scheduled-once:
     It moves to node-3.: [it gets moved, 被迁走, 迁到 node-3]
     It keeps running on node-2.: [it stays on node-2, it stays where it is, "nothing, it stays put", 留在原地, 留在 node-2]
-    It goes back to Pending.: [变成 pending]
+    It goes back to Pending.: [pending, 变成 pending]
   no-execute/tainted:
     Neither.: [none, none of them get evicted, 一个都不会]
     Only the web pod.: [只有 web]
@@ -28,7 +28,7 @@ steps:
     It's bound to another node.: [goes to another node, 调度到别的节点]
   preemption/victim:
     It's bound to node-1 right away.: [scheduled immediately, 马上调度]
-    It stays Pending for now.: [waits for the victims to exit, 等被抢占的退出]
+    It stays Pending for now.: [waits for the victims to exit, 等被抢占的退出, 还是 Pending]
   profiles:
     Two on each node.: [two each, "2 per node", spread evenly, 一边两个]
     All on one node.: [bin packed, all on the same node, packed onto one node, 都放在一个节点, 都挤在一个节点, 全挤在同一个节点上]
@@ -70,7 +70,7 @@ followUps:
     Overcommits the node and keeps both pods: [keeps both, 两个都保留]
   priority-and-preemption/2:
     They run on as before: ["nothing, they keep running"]
-    They're preempted anyway: [they get evicted]
+    They're preempted anyway: [they get evicted, 会被抢占]
   requests-and-limits/1:
     It's throttled at 500m: [throttled to 500m, "capped at the limit, 500m", 限制在 500m]
     It's killed and restarted: [会被杀]

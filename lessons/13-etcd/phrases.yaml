@@ -34,6 +34,7 @@ followUps:
     It overwrites the first: [覆盖掉第一个]
   etcd-member-replacement/2:
     "Nothing, not even old data": [it should be empty, 空目录]
+    A restored snapshot: [快照]
   etcd-backup-strategy/1:
     It's gone until you apply it again: [it's lost, it disappears, 没了, 会丢失]
     "It stays, because a restore merges the data": [it survives, 还在]

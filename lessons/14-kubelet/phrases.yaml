@@ -19,6 +19,7 @@ steps:
   eviction/tainted:
     "Its container restarts, as after an OOM kill.": [重启]
     It stays in the list as a failed pod.: [evicted, failed, it stays as failed, 留在列表里, 变成 failed]
+    It's deleted right away.: [gets removed]
   termination/terminating:
     Right away.: [doesn't wait]
   termination/no-traffic:

@@ -39,7 +39,7 @@ questions:
 
 followUps:
   metrics/1:
-    "From Prometheus, if it was scraping": [查 Prometheus]
+    "From Prometheus, if it was scraping": [prometheus, 查 Prometheus]
     "From metrics-server, through its API": [metrics server]
   heapster/1:
     metrics-server and Prometheus: [metrics server plus prometheus, metrics-server 加 prometheus]

@@ -47,5 +47,5 @@ followUps:
     They move back right away: [they move back, 迁回来]
   drain-a-node/3:
     They keep running: ["nothing, they stay"]
-    They're evicted one by one: [会被赶走]
+    They're evicted one by one: [evicted, 会被赶走]
     They leave their Services: [removed from services]

@@ -37,7 +37,7 @@ steps:
   released:
     The old orders.: [the old data, the orders are still there, 订单还在]
     An empty directory.: [empty dir, it's empty, "nothing, it's empty", 数据没了, 空的]
-    It never starts.: [it doesn't start]
+    It never starts.: [it doesn't start, 起不来]
 
 questions:
   configmap-env-after-edit:

@@ -51,5 +51,5 @@ followUps:
     The container isn't started: [it fails to start, 起不来]
     It runs as a random user: [随机用户]
   namespaces-and-quotas/2:
-    It's rejected when it's created: [it's refused]
+    It's rejected when it's created: [会被拒]
     It runs and counts as zero: [it runs, 能跑]

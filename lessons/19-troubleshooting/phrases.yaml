@@ -7,14 +7,14 @@ steps:
     The pull fails again.: [imagepullbackoff, same error, it fails again, image pull fails too, image pull error again, 一样失败, 还是拉不下来]
   previous/exited:
     The kubelet restarts the container.: [重启]
-    The ReplicaSet creates a new pod.: [a new pod is created, 新建 Pod, 建新 pod]
+    The ReplicaSet creates a new pod.: [a new pod, a new pod is created, 新建 Pod, 建新 pod]
   killed:
     With an out-of-memory error.: [an oom message]
     With no sign of trouble.: ["it stops, no error", no error, cuts off, nothing unusual, just stops, 戛然而止, 突然断掉, 日志很正常, 没有报错]
   unreachable/probe:
     A refused connection.: [connection reset, rst]
   debug:
-    A refused connection.: [connection reset, rst, 连不上]
+    A refused connection.: [connection reset, rst, refused, 连不上]
     nginx's welcome page.: [共享网络，能访问 nginx, nginx 页面]
   node-down/not-ready:
     It's removed from the Service's endpoints.:
@@ -47,7 +47,7 @@ followUps:
   debug-crash-loop/1:
     Its command finishes instead of staying up: [the process finishes, the command just exits, 命令跑完就退出]
     It exceeds its memory limit at startup: [out of memory, 内存超了]
-    The application throws an unhandled exception: [抛异常]
+    The application throws an unhandled exception: [an exception, 抛异常]
   debug-oomkilled/1:
     Make the kills less frequent: [it just takes longer to get killed]
     Stop the kills for good: [fixes it, solves it, 解决, 彻底解决]

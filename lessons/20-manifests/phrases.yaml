@@ -50,7 +50,7 @@ followUps:
     It's removed as drift: [it gets wiped]
     The apply fails with a conflict: [conflict, 报冲突]
   rejected-manifest/1:
-    It's silently dropped: [it's ignored, 被丢掉]
+    It's silently dropped: [dropped, it's ignored, 被丢掉]
     It's stored in the spec: [gets saved, 会存进去]
     Its name is corrected: [the name gets fixed, 自动改正]
   native-sidecars/1:

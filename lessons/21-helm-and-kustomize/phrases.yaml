@@ -4,7 +4,7 @@ format: 1
 steps:
   stored:
     In a file in your home directory.: [a local file, on disk, "somewhere on my laptop i guess, like ~/.helm", 本地, 我电脑上, 本地文件]
-    In a Secret in the cluster.: [in etcd, in the namespace, stored in the cluster, 存在集群里, 在集群里, 存在集群里面, 存在 Secret 里]
+    In a Secret in the cluster.: [in etcd, in the namespace, stored in the cluster, secret, 存在集群里, 在集群里, 存在集群里面, 存在 Secret 里]
     In a Helm server.: [tiller, helm's backend, helm 的服务器]
   upgrade/applied:
     Helm creates a pod.: [helm makes a pod, helm starts a new pod, helm 建 Pod]
@@ -57,4 +57,5 @@ followUps:
     One kubectl rollout undo: [rollout undo]
   what-an-operator-is/1:
     "It's stored, and nothing acts on it": [it's saved, 存下来了但没人管]
+    The API server rejects it: [会被拒绝]
     The controller manager handles it: [控制器管理器来处理]

@@ -37,7 +37,7 @@ steps:
       [nothing, up to date, no new version, already the latest, it won't offer anything, kubeadm is still old, stay on the current version,
        no upgrade needed, nothing to upgrade, it says we're up to date, 没有可升级的版本, kubeadm 还是旧的, 不用升, 不用升级]
   apply/etcd:
-    Connection errors.: [can't connect, connection refused, not found, it's down, doesn't work, downtime, 连不上]
+    Connection errors.: [can't connect, connection refused, not found, it's down, doesn't work, downtime, 报错, 连不上]
     "The shop's page, as usual.":
       [it works, normal, "200", it connects, it's allowed, nothing changes, gets a response, normal page, works as usual, the shop still works,
        the site works as usual, 照常访问, 业务不受影响, 还能买东西, 正常访问, 正常页面, 网店照常, 能看到页面, 照样能看到页面]

@@ -10,7 +10,7 @@ steps:
       ["one batch, over and over", the same batch, the same batch five times, one batch over and over, the first batch five times, only one batch,
        every pod does batch 1, same one every time, "just one batch, over and over", 都是同一批, 同一批跑五遍, 全在处理第一批, 都干一样的活, 同一批]
   relabel:
-    In both places.: [both update, 都更新了, 都能看到, 两边都能看到]
+    In both places.: [both update, both, 都更新了, 都能看到, 两边都能看到]
     Only in the variable.: [env only, the env var, the env var only, 环境变量]
     Only in the file.:
       ["the file updates, the variable stays the same", "the file changes, the variable keeps the old value", the file updates,
@@ -38,9 +38,11 @@ steps:
        waits, waits for the next scheduled time, 不补, 等下个周期, 等下一次, 等下一分钟]
     It starts one Job right away.:
       [catches up once, only the latest, the most recent one, catches up with only the latest missed run, runs the last missed one, one catch-up run,
-       one right now, runs one job immediately, it catches up with just one, 补一个, 补跑一次, 马上跑一个, 马上补一个, 只补跑一次, 马上补跑一次]
+       starts one, one right now, runs one job immediately, it catches up with just one, 补一个, 补跑一次, 马上跑一个, 马上补一个, 只补跑一次,
+       马上补跑一次]
     It starts all three missed Jobs.: [runs all three, catches up on all, backfills everything, 三个都补]
   manual:
+    The API server rejects it.: [被拒绝]
     It waits for the active run to finish.:
       [queued, it has to wait, it waits its turn, it has to wait its turn, it queues behind the current one, 等前一个跑完, 要等, 排队, 排队等着]
     It starts immediately.:
@@ -58,6 +60,7 @@ followUps:
     "It fails, and its pod is deleted.": [the job fails and the pod is removed]
     It keeps restarting forever.: [无限重启]
   quota-or-limit-range/1:
+    The API server rejects it.: [被拒绝]
     "It runs, because usage is low.": [能运行]
     It stays Pending.: [not scheduled, gets no node, waits for a node, nothing schedules it, no scheduler, stuck, 没人调度, 调度不了]
   downward-api/1:

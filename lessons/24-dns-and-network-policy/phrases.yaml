@@ -5,7 +5,7 @@ steps:
   lookup/sent:
     The office's DNS server.: [the upstream one, the office one, the corporate DNS server, 上游, 办公网的, 公司的 DNS, 办公室的 DNS]
     "The cluster's server, CoreDNS.":
-      [the cluster one, "10.96.0.10", coredns gets it, 集群里的, 集群的 DNS, 交给集群的 DNS, 先到 CoreDNS, 交给 coredns, 发给集群内部的 DNS]
+      [the cluster one, "10.96.0.10", coredns, 集群里的, 集群的 DNS, 交给集群的 DNS, 先到 CoreDNS, 交给 coredns, 发给集群内部的 DNS]
   dns-policy:
     Both names.: [both resolve, both of them, 都能, 都可以解析]
     "Only the outside name, example.com.":
@@ -43,7 +43,7 @@ steps:
   ports/sent:
     "It works, and gets the page.":
       [it works, normal, "200", it connects, it's allowed, nothing changes, gets a response, it should load the page fine, 能正常访问]
-    The connection is refused.: [connection reset, rst, 拒绝连接]
+    The connection is refused.: [connection reset, rst, refused, 拒绝连接]
     It times out.:
       [it hangs, dropped, waits forever, blocked by the policy, packets get dropped, 卡着没反应, 包被丢了一直卡着, 包被丢了, 被策略挡住, 卡住没响应]
   peers:

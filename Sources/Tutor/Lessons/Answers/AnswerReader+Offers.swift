@@ -155,8 +155,10 @@ extension AnswerReader {
       if isCount(Phrase(words)), let number = AnswerReader(.number).number(in: Phrase(words)) {
         return number
       }
-      // `64 minus 1 is 63`.
-      if clause.numbers.count > 2 { return clause.numbers.last }
+      // `64 minus 1 is 63` and `2.4 rounds up to 3`.
+      if clause.numbers.count > (Self.turns.occurs(in: clause.tokens) ? 1 : 2) {
+        return clause.numbers.last
+      }
     }
     let given: [String] = prompts.flatMap { Sentence($0).clauses.flatMap(\.numbers) }
     let stated: [Sentence.Clause] = (concluded + clauses).filter {

@@ -5,6 +5,7 @@ struct ChoiceRanking {
 
   private static let minimumScore: Double = 0.5
   private static let minimumLead: Double = 0.02
+  private static let denial = Term(text: "(denial)", isNegated: true)
 
   /// The terms of each wording of each choice.
   private let choices: [[[Term]]]
@@ -53,6 +54,7 @@ struct ChoiceRanking {
         }
       }
     }
+    let typedRuns: Set<[Term]> = Self.runs(in: clauses.flatMap(\.terms))
     // Saying all of one wording counts for more than saying a little of many.
     for index in scores.indices {
       let shares: [Double] = choices[index].map { terms in
@@ -60,12 +62,24 @@ struct ChoiceRanking {
         return covered / (terms.map(weight).reduce(0, +) + 0.5)
       }
       scores[index] += 1.5 * (shares.max() ?? 0)
+      // The order tells `port 80, target port 8000` from the reverse.
+      let runs: [Int] = choices[index].map { Self.runs(in: $0).intersection(typedRuns).count }
+      scores[index] += 0.15 * Double(min(runs.max() ?? 0, 8))
     }
     return scores
   }
 
+  /// Every two and three terms in a row.
+  private static func runs(in terms: [Term]) -> Set<[Term]> {
+    Set(
+      terms.indices.dropLast().flatMap {
+        [Array(terms[$0...].prefix(2)), Array(terms[$0...].prefix(3))]
+      })
+  }
+
   /// A yes or no counts most. Single Chinese characters, common words and the question's own count little.
   private func weight(of term: Term) -> Double {
+    guard term != Self.denial else { return 0.25 }
     let base: Double =
       ["yes", "no"].contains(term.text)
       ? 2 : term.text.hasHan ? 0.4 : Lexicon.ignored.contains(term.text) ? 0.3 : 1
@@ -99,11 +113,12 @@ struct ChoiceRanking {
     if let isYes { clauses.append(([Term(text: isYes ? "yes" : "no", isNegated: false)], 1)) }
     for clause in sentence.clauses {
       let weight: Double =
-        clauses.isEmpty ? 1 : clause.link == .because ? 0.4 : clause.link == .comma ? 0.7 : 1
-      let negation: [Term] =
-        clause.isNegated && clauses.isEmpty ? [Term(text: "none", isNegated: true)] : []
-      clauses.append((clause.signedTerms, weight))
-      clauses.append((negation, 0.3))
+        clauses.isEmpty
+        ? 1
+        : clause.link == .because ? 0.4 : clause.link == .comma ? 0.6 : clause.link == .so ? 1.3 : 1
+      // Two statements that both start with a denial are a little alike.
+      let denial: [Term] = clause.isNegated && clauses.isEmpty ? [Self.denial] : []
+      clauses.append((clause.signedTerms + denial, weight))
     }
     return clauses
   }

@@ -28,30 +28,46 @@ struct WordingMatch {
         variants.append(Form(words: ["only"] + gist.words, answer: wording.answer))
       }
       for statement in wording.isChoiceText ? Self.statements(in: gist) : [] {
-        for start in statement.indices.prefix(while: {
-          $0 == 0 || !Gist.isEssential(statement[$0 - 1])
-        }) {
-          let isFragment: Bool = !statement[..<start].allSatisfy {
-            Gist.isOptional($0) || given.contains($0)
-          }
-          for end in Self.ends(of: statement, beside: others) where end > start {
-            let words = Array(statement[start..<end])
-            // A part has to say something that the question does not.
-            let news: [String] = words.filter {
-              !given.contains($0) && !Gist.isOptional($0) && !Gist.prepositions.contains($0)
-            }
-            guard !Gist.prepositions.contains(words[words.count - 1]),
-              words == statement || news.count > 1 || news.contains(where: { !$0.hasHan })
-            else { continue }
-            variants.append(Form(words: words, answer: wording.answer, isFragment: isFragment))
-          }
-        }
+        variants += Self.parts(of: statement, for: wording.answer, given: given, beside: others)
       }
+      let rivals: [[String]] = whole.filter { $0.answer != wording.answer }.map(\.words)
       forms += variants.filter { form in
-        !form.words.isEmpty && !others.contains { $0.contains(form.words) }
-          && !whole.contains { $0.answer != form.answer && $0.words == form.words }
+        !form.words.isEmpty && !rivals.contains(form.words)
+          && !(form.isFragment ? rivals : others).contains { $0.contains(form.words) }
       }
     }
+  }
+
+  /// The parts of a choice that stand for all of it.
+  ///
+  /// - Parameter given: the words of the question.
+  private static func parts(
+    of statement: [String], for answer: [String], given: Set<String>, beside others: [[String]]
+  ) -> [Form] {
+    let isKnown = { (word: String) -> Bool in given.contains(word) || Gist.isOptional(word) }
+    var parts: [Form] = []
+    for start in statement.indices.prefix(while: { $0 == 0 || !Gist.isEssential(statement[$0 - 1]) }
+    ) {
+      let isFragment: Bool = !statement[..<start].allSatisfy(isKnown)
+      // A fragment is most of the choice, or the thing that it acts on with or without the verb.
+      let hasObject: Bool = [start - 1, start].filter(statement.indices.dropLast().contains)
+        .contains { verb in
+          Sentence(statement[verb]).terms.contains(where: Lexicon.isVerb)
+            && Sentence(statement[verb + 1]).terms.contains(where: Lexicon.isThing)
+        }
+      guard !isFragment || hasObject || start * 2 < statement.count else { continue }
+      for end in isFragment ? [statement.count] : ends(of: statement, beside: others)
+      where end > start {
+        let words = Array(statement[start..<end])
+        // A part has to say something that the question does not.
+        let added: [String] = words.filter { !isKnown($0) && !Gist.prepositions.contains($0) }
+        guard !Gist.prepositions.contains(statement[end - 1]),
+          words == statement || added.count > 1 || added.contains(where: { !$0.hasHan })
+        else { continue }
+        parts.append(Form(words: words, answer: answer, isFragment: isFragment))
+      }
+    }
+    return parts
   }
 
   /// The answers that the parts of a line give, in their order; nil if any word is left over, or

@@ -18,10 +18,13 @@ extension GuidedSession {
     let reading: AnswerReader.Reading = reading(text, by: reader)
     let line = SentenceDetector(text, at: promptConsole)
     let isMarked: Bool = AnswerReader.afterAnswerVerb(text.narrowed) != nil
-    let isAsking: Bool = !isMarked && line.isSentence && (line.isPlea || line.isQuestionAtQuestion)
+    let isFreeText: Bool = [.word, .list].contains(reader.form)
+    let isAsking: Bool =
+      !isMarked && line.isSentence
+      && (line.isPlea || (isFreeText ? line.isQuestion : line.isQuestionAtQuestion))
     // A choice may read like a question, but a free-text answer never does.
     if let answer = reading.words,
-      !(isAsking && (line.isPlea || [.word, .list].contains(reader.form)))
+      !(isAsking && (line.isPlea || isFreeText))
     {
       if reading == .reworded(answer), surroundings.isInteractive { return offer(answer, reader) }
       let isLiteral: Bool =

@@ -61,6 +61,11 @@ def test_the_offer_is_the_same_whichever_choice_is_right():
     assert before.count("Did you mean") == 2 and run("learn", "demo", *MINE, lines=lines).stdout == before
 
 
+def test_the_opposite_of_a_line_is_not_offered():
+    output = run("quiz", "stop-a-leaked-certificate", lines=["add a RoleBinding that denies raj"]).stdout
+    assert "doesn't count as an attempt" in output and "Did you mean" not in output
+
+
 def test_a_pipe_confirms_nothing():
     output = piped("the controller wipes it", "", "yes", "it will be removed")
     assert output.count("Did you mean b") == output.count("Correct.") == 1

@@ -36,7 +36,15 @@ struct ChoiceRanking {
     guard let top = scores.max(), top >= Self.minimumScore,
       scores.count(where: { $0 > top - Self.minimumLead }) == 1
     else { return nil }
-    return scores.firstIndex(of: top)
+    return scores.firstIndex(of: top).flatMap { contradicts(line, choice: $0) ? nil : $0 }
+  }
+
+  /// True for `add a RoleBinding` beside "Deleting the RoleBinding": only the nouns are alike.
+  private func contradicts(_ line: String, choice: Int) -> Bool {
+    let fits: [[Double]] = Self.clauses(Lexicon.tokens(in: line)).map { clause in
+      clause.terms.filter { Lexicon.isVerb($0.text) }.map { fit(of: $0, to: choice) }
+    }
+    return fits.first?.contains { $0 < 0 } == true && fits.joined().allSatisfy { $0 < 0.5 }
   }
 
   /// Each choice's likeness to a line. A word that only one choice has is worth about 1.

@@ -49,7 +49,7 @@ questions:
     The holder of the Lease does all of it.:
       [they use leader election, only the leader does the work, "only the leader is active, the others are on standby", 只有 leader 在工作]
   leader-election-lost:
-    The latency of the API server and etcd.: [check whether etcd is slow, whether the API server is slow, 看 etcd 的延迟]
+    The latency of the API server and etcd.: [check whether etcd is slow, whether the API server is slow, etcd latency, 看 etcd 的延迟]
 
 followUps:
   controller-manager/1:

@@ -421,6 +421,8 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy
   - id: same-crash
     kind: walk
+    fails:
+      - curl -s http://203.0.113.10/checkout
     autostart: true
     picture: pod/web-* containers
     needs:

@@ -237,6 +237,8 @@ steps:
   # Quorum: https://etcd.io/docs/v3.5/faq/#what-is-failure-tolerance.
   - id: etcd
     kind: task
+    fails:
+      - kubectl get pods
     picture: deploy/web
     points: 2
     world: fresh

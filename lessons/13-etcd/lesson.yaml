@@ -331,6 +331,8 @@ steps:
   # https://etcd.io/docs/v3.6/tutorials/how-to-deal-with-membership/
   - id: recover
     kind: task
+    fails:
+      - etcdctl endpoint health
     picture: etcd plain
     before: [stop etcd@cp-2]
     needs:

@@ -154,3 +154,28 @@ revisions:
   - {subject: exam, number: 7, releases: [], contents: ["1fa396c6fb09471d5cdbccb23f225271"]}
   - {subject: interview, number: 8, releases: [], contents: ["f3ac5d7dc8c74b0c0a92d048f66962bf"]}
   - {subject: quiz, number: 9, releases: [], contents: ["b0d9d444e63496fa88ec38740a0969da"]}
+  - {subject: lesson-docker-and-kubernetes, number: 8, releases: [], contents: ["bba7b6c09f47572af4864d995ce30688"]}
+  - {subject: lesson-workloads, number: 7, releases: [], contents: ["2152bbe65e2757a1331ebe72ca821363"]}
+  - {subject: lesson-manifests, number: 5, releases: [], contents: ["f214d627c0ec95262bccf008f532ed17"]}
+  - {subject: lesson-selectors, number: 9, releases: [], contents: ["f014cab66a8e9fa0544570a5518912ad"]}
+  - {subject: lesson-services, number: 8, releases: [], contents: ["dd22309d5be4ccfc89d03dd8f11f8dc4"]}
+  - {subject: lesson-architecture, number: 8, releases: [], contents: ["3ca7db6f5a05a4889011a6cc63776eef"]}
+  - {subject: lesson-images-and-containers, number: 6, releases: [], contents: ["e1334c7744e0b0b7f8783c0e709279ac"]}
+  - {subject: lesson-configuration-and-storage, number: 6, releases: [], contents: ["faafe194752e0bafb45c54065330a3cd"]}
+  - {subject: lesson-jobs-and-quotas, number: 2, releases: [], contents: ["2784e4c54cc265495f70386b0784ac14"]}
+  - {subject: lesson-helm-and-kustomize, number: 4, releases: [], contents: ["fa5e2ad9a32bcaffc218843ea133975b"]}
+  - {subject: lesson-dns-and-network-policy, number: 2, releases: [], contents: ["effcb0a0e46cb97bf8f630f2c3763db2"]}
+  - {subject: lesson-pod-network, number: 9, releases: [], contents: ["b53fd35e86092b87d02236d999a1c69b"]}
+  - {subject: lesson-flannel, number: 9, releases: [], contents: ["c047bc2078511f8c96dceea933b43d2e"]}
+  - {subject: lesson-load-balancers, number: 7, releases: [], contents: ["559b806f2fa3727b3ced431cee334ce7"]}
+  - {subject: lesson-controller-manager, number: 7, releases: [], contents: ["cf52b7ac33a7eef1f8aba4be2e9e9f1e"]}
+  - {subject: lesson-etcd, number: 6, releases: [], contents: ["a8f1178a48176d720a06c409da2968f5"]}
+  - {subject: lesson-kubelet, number: 6, releases: [], contents: ["bf62dc43829ff179e932bed666411938"]}
+  - {subject: lesson-monitoring, number: 6, releases: [], contents: ["05586d0f530991b0b7c525132dffbf49"]}
+  - {subject: lesson-clusters, number: 8, releases: [], contents: ["3203ffc6d73b59b29a95ef03f1ffbb15"]}
+  - {subject: lesson-access-control, number: 6, releases: [], contents: ["75513ce661ca04933faf64987543f834"]}
+  - {subject: lesson-cluster-maintenance, number: 2, releases: [], contents: ["091da5df48a80f3739abf232c217af6d"]}
+  - {subject: lesson-troubleshooting, number: 7, releases: [], contents: ["9909a9ec132d7f0fc9eefab51eb811c6"]}
+  - {subject: quiz, number: 10, releases: [], contents: ["f85ee6010c3edadb5f9d143a5b9f93d6"]}
+  - {subject: exam, number: 8, releases: [], contents: ["9ef822d6e3324569f202ab3585162505"]}
+  - {subject: interview, number: 9, releases: [], contents: ["687691924fb3ec067d7ab41b09582032"]}

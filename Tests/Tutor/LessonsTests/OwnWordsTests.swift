@@ -114,6 +114,15 @@ import Testing
     #expect(count > 100)
   }
 
+  @Test(arguments: [
+    ("ClusterFirst | ClusterFirstWithHostNet", "the WithHostNet one"),
+    ("Yes. | No.", "it won't have one"), ("不能。 | 能。", "不会断"),
+    ("port 80, target port 8000 | port 8000, target port 80", "port is 8000 and target port is 80"),
+  ])
+  func theNearestChoiceIsOffered(_ choices: String, _ line: String) {
+    #expect(reader(choices).offer(for: line) == ["b"])
+  }
+
   @Test func olderRulesKeepTheirReading() {
     var asked = reader("Ignore it. | Delete it. | Take it over as a replica.")
     #expect(read("adopt it", asked) == nil)

@@ -19,7 +19,7 @@ struct ChoiceRanking {
   /// - Parameter choices: the wordings of each choice.
   init(_ choices: [[KnownWording]], prompts: [String]) {
     let parse = { (text: String) -> [Term] in
-      Self.clauses(Lexicon.tokens(in: text)).flatMap(\.terms)
+      Self.clauses(Self.tokens(in: text)).flatMap(\.terms)
     }
     let parsed: [[[Term]]] = choices.map { $0.map { parse($0.text) } }
     self.choices = parsed
@@ -32,25 +32,46 @@ struct ChoiceRanking {
 
   /// The choice that is most like the line; nil if none stands out.
   func best(for line: String) -> Int? {
-    let scores: [Double] = scores(for: line)
+    var scores: [Double] = scores(for: line)
+    if let reply = impliedReply(in: line) {
+      for index in scores.indices where stated[index].contains(reply) {
+        scores[index] += Self.minimumScore
+      }
+    }
     guard let top = scores.max(), top >= Self.minimumScore,
       scores.count(where: { $0 > top - Self.minimumLead }) == 1
     else { return nil }
     return scores.firstIndex(of: top).flatMap { contradicts(line, choice: $0) ? nil : $0 }
   }
 
+  /// The yes or no in a statement such as `it won't have one` or `不会断`.
+  private func impliedReply(in line: String) -> Term? {
+    guard let first = Self.clauses(Self.tokens(in: line)).first?.terms else { return nil }
+    let isDenial: Bool = first.contains(Self.denial)
+    let failures: [String] = ["fail", "reject", "timeout", "block", "stop"]
+    let isFailure: Bool = first.contains { failures.contains($0.text) && !asked.contains($0.text) }
+    guard
+      isDenial || isFailure
+        || first.contains(where: { asked.contains($0.text) || Lexicon.successes.contains($0.text) })
+    else { return nil }
+    return Term(text: isDenial == isFailure ? "yes" : "no", isNegated: false)
+  }
+
   /// True for `add a RoleBinding` beside "Deleting the RoleBinding": only the nouns are alike.
   private func contradicts(_ line: String, choice: Int) -> Bool {
-    let fits: [[Double]] = Self.clauses(Lexicon.tokens(in: line)).map { clause in
-      clause.terms.filter { Lexicon.isVerb($0.text) }.map { fit(of: $0, to: choice) }
+    let fits: [[Double]] = Self.clauses(Self.tokens(in: line)).map { clause in
+      clause.terms.filter {
+        Lexicon.isVerb($0.text)
+          && (!$0.isNegated || stated[choice].contains($0.opposite) || all[choice].contains($0))
+      }.map { fit(of: $0, to: choice) }
     }
-    return fits.first?.contains { $0 < 0 } == true && fits.joined().allSatisfy { $0 < 0.5 }
+    return fits.count == 1 && fits[0].contains { $0 < 0 } && fits[0].allSatisfy { $0 < 0.5 }
   }
 
   /// Each choice's likeness to a line. A word that only one choice has is worth about 1.
   func scores(for line: String) -> [Double] {
     let clauses: [(terms: [Term], weight: Double)] = Self.clauses(
-      Lexicon.respell(Lexicon.tokens(in: line), as: spellings))
+      Lexicon.respell(Self.tokens(in: line), as: spellings))
     var scores: [Double] = choices.map { _ in 0 }
     var said: Set<Term> = []
     for (terms, weight) in clauses {
@@ -75,6 +96,23 @@ struct ChoiceRanking {
       scores[index] += 0.15 * Double(min(runs.max() ?? 0, 8))
     }
     return scores
+  }
+
+  /// The tokens of a text, with the parts of `WithHostNet` and `kill/start` as well.
+  private static func tokens(in text: String) -> [String] {
+    let words: [String] = text.split(separator: " ").map { word in
+      var parts: String = ""
+      for character in word {
+        if character.isUppercase, parts.last?.isLowercase == true { parts += " " }
+        parts.append(character == "/" && parts.last?.isLetter == true ? " " : character)
+      }
+      // `ReplicaSet` and `replica set` are one term anyway.
+      let isKnown: Bool =
+        parts == word || word.contains(where: \.isHan)
+        || Sentence(String(word)).terms.contains(where: Lexicon.isConcept)
+      return isKnown ? String(word) : word + " " + parts
+    }
+    return Lexicon.tokens(in: words.joined(separator: " ").replacing("not only", with: "both"))
   }
 
   /// Every two and three terms in a row.

@@ -90,16 +90,36 @@ questions:
   image-not-container:
     "2": ["2 containers, one per run"]
   names-on-networks:
-    containers on <net>: [only containers on the same network, 只有同一个网络里的容器可以]
+    containers on <net>:
+      [only containers on the same network, 只有同一个网络里的容器可以, peers attached to its network, members of its custom bridge,
+       whatever joined <net>, 同网的容器, 加入了 <net> 的, 接在同一个自建网桥上的]
+    all containers on the host:
+      [everything on the machine, any of them regardless of network, every local container, 本机任意容器, 不管在哪个网络都行, 整台机器上的都可以]
   layer-gone:
-    "<word>": [还是显示 <word>]
+    "<word>": [还是显示 <word>, my edit survives, the modified version, what I wrote, 修改还在, 改过的页面, 我写进去的内容]
+    the original page from the image: [it reverts, the stock index.html, my edit is wiped, 恢复原样, 改动丢了, 默认首页]
   runtime:
-    containerd: [the node uses containerd, "it's running containerd, not Docker"]
+    containerd:
+      [the node uses containerd, "it's running containerd, not Docker", containerd via CRI, plain containerd, containerd directly,
+       底层是 containerd, 通过 CRI 调 containerd, 直接跑 containerd]
+    Docker: [the Docker daemon, Moby, Docker via dockershim, Docker 引擎, Docker 守护进程, 底层是 Docker]
   what-stays:
     "the image nginx:1.27, /data/a": [卷里的文件和镜像还在]
+    "/data/a": [the mounted data, 挂载目录里的数据]
+    "/tmp/b": [the temp file, 临时文件]
+    "the image nginx:1.27": [the pulled image, 拉下来的镜像]
   ways-to-end:
     "asks it to exit, and kills it if it hasn't after 10 seconds, kills it immediately, suspends it, stops it, then starts it again in the same container":
       [stop 是先通知再强杀，kill 立即终止，pause 暂停，restart 重新启动]
+  published-port:
+    "docker run -d -p <port>:80 nginx:1.27":
+      [map host <port> to container 80, publish container port 80 as <port>, "<port> outside and 80 inside", 宿主机 <port> 映射到容器 80,
+       外面 <port> 里面 80, 主机端口写在冒号前]
+    "docker run -d -p 80:<port> nginx:1.27":
+      [map host 80 to container <port>, publish container port <port> as 80, "80 outside and <port> inside", 宿主机 80 映射到容器 <port>,
+       外面 80 里面 <port>, 容器端口写在冒号前]
+    "docker run -d --expose <port> nginx:1.27":
+      [just declare the port, the one without -p, no mapping needed, 只声明端口, 不带 -p 的那条, 不用做映射]
 
 followUps:
   what-is-kubernetes/1:

@@ -47,14 +47,37 @@ questions:
   deleted-in-later-layer:
     "50": ["still about 50 MB, the earlier layer keeps it"]
   add-unpacks:
-    ADD app.tar.gz /app/: [ADD with the local tarball]
+    ADD app.tar.gz /app/:
+      [ADD with the local tarball, ADD from the build context, ADD with the file on disk, ADD without a link, ADD 构建上下文里的包,
+       ADD 本机的压缩包, 不带网址的 ADD]
+    COPY app.tar.gz /app/: [the plain copy instruction, copying extracts it, COPY untars it, 复制指令, 拷贝那条, COPY 会自动解压]
+    "ADD https://example.com/app.tar.gz /app/":
+      [ADD with a link, the one that downloads, ADD from the web, 带网址的 ADD, 从网上下载的那条, ADD 加链接]
   arguments-replace-cmd:
-    buy socks <word>: [it prints buy socks <word>]
+    buy socks <word>:
+      [it prints buy socks <word>, all three words, "<word> is tacked on after socks", CMD and my argument are concatenated, 三个词都打印,
+       参数拼在 socks 后面, CMD 和参数都保留]
+    buy <word>:
+      ["<word> takes the place of socks", entrypoint plus my argument only, socks is swapped for <word>, 参数覆盖 CMD, socks 被换成 <word>,
+       默认参数被顶掉]
+    buy socks: [my argument has no effect, just the default output, my argument is discarded, 传的参数不起作用, 还是默认输出, 只用镜像自带的参数]
   volume-or-bind-mount:
-    "docker run -v <name>:/data alpine:3.20": [不带路径的才是数据卷]
-    "docker run -v ./<name>:/data alpine:3.20": [带 ./ 的那个]
+    "docker run -v <name>:/data alpine:3.20":
+      [不带路径的才是数据卷, "-v with a bare name", "-v without the dot slash", mount by volume name, 具名卷, "-v 后直接写卷名", 不带点斜杠的 -v]
+    "docker run -v ./<name>:/data alpine:3.20":
+      [带 ./ 的那个, the relative path, mount the host folder, with the dot slash, 绑定挂载, 挂宿主机目录, 带点斜杠的]
+    "docker run --name <name> alpine:3.20":
+      [just name the container, no mount flag, set the container's name, 只给容器起名, 不加挂载参数, 指定容器名]
   final-stage-contents:
     "/config, /binary": ["binary and config, but not source", "/binary 和 /config 这两个"]
+    "/source": [the source code, 源码]
+    "/binary": [the executable, 可执行文件]
+    "/config": [the settings file, 设置文件]
+  what-keeps-the-layer:
+    docker restart box: [rebooting the container, 重启容器]
+    docker kill box; docker start box: [force stopping then starting it, 强杀后再启动]
+    "docker rm -f box; docker run -d --name box alpine:3.20 sleep 3600": [deleting and recreating it, 删掉重建]
+    docker pause box; docker unpause box: [freezing and resuming it, 暂停再恢复]
 
 followUps:
   cmd-versus-entrypoint/1:

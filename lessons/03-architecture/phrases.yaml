@@ -101,7 +101,14 @@ questions:
   scheduler-stopped:
     "4": [the 4 new ones are stuck Pending, "4 will be pending and the other 2 keep running"]
   secrets-are-not-secret:
-    It lets a text field hold arbitrary bytes.: [只是编码，方便存二进制数据]
+    It lets a text field hold arbitrary bytes.:
+      [只是编码，方便存二进制数据, makes raw data safe for JSON, represents any data as ASCII, lets you store unprintable characters,
+       把任意数据转成字符串, 让 JSON 能装下非文本数据, 能存不可打印字符]
+    It encrypts the value with the cluster's key.:
+      [turns it into ciphertext, unreadable without the key, enciphers the data, 变成密文, 没有密钥就读不了, 要解密才能看]
+    It keeps the value out of etcd.:
+      [etcd never sees it, bypasses the datastore, avoids persisting it in the database, 不落库, etcd 里不存这个值, 绕开 etcd 存储]
+    It compresses the value.: [shrinks the data, reduces its size, zips it, 减小体积, 少占存储, 让数据变小]
   nobody-counts:
     "5": [没人补，只剩 5 个]
   static-ones:
@@ -110,6 +117,16 @@ questions:
     "/registry/configmaps/test/colors": [存在 /registry/configmaps/test/colors 下面]
   missed-while-down:
     "2": [只看最终状态，所以创建 2 个]
+  role-and-namespace:
+    kubectl get pods -n <ns>: [a one-off pod listing in <ns>, 列出 <ns> 里的 Pod]
+    kubectl get pods: [listing pods without -n, 查默认命名空间的 Pod]
+    kubectl get pods -n <ns> -w: [streaming pod changes, 监听 Pod 变化]
+    kubectl logs -n <ns> POD: [reading container output, 看日志]
+  api-server-down:
+    Other pods can reach the Service <app>.: [requests to the ClusterIP, 服务流量照常转发]
+    kubectl get pods lists the pods.: [querying pods through kubectl, 用 kubectl 查 Pod]
+    kubectl scale is queued and applied later.: [resizing is deferred until recovery, 扩缩容延后生效]
+    crictl ps on a node lists its containers.: [asking the runtime directly, 直接查容器运行时]
 
 followUps:
   kubectl/1:

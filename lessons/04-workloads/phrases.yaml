@@ -65,14 +65,30 @@ questions:
   replicasets-of-a-deployment:
     "3": [每个版本一个，共三个, "3 个，旧的两个会保留"]
   undo-goes-one-back:
-    "1.27": [又回到 1.27 了]
-    "1.25": ["two steps back, so 1.25"]
+    "1.27":
+      [又回到 1.27 了, the undos cancel out, same as before the rollbacks, it toggles back to the current version, 两次回滚抵消, 等于没回滚,
+       还是当前版本]
+    "1.25": ["two steps back, so 1.25", the earliest release, two versions back, revision 1's image, 最初的版本, 往回退两个版本, 最旧的镜像]
+    "1.26": [the intermediate version, only one version back, revision 2's image, 中间版本, 只退了一个版本, 次新的版本]
   last-of-a-statefulset:
-    "<app>-<last>": [the one with the highest ordinal]
+    "<app>-<last>":
+      [the one with the highest ordinal, the youngest pod, the biggest index, the most recently created, 最晚创建的, 倒序删除, 后缀数字最高的]
+    "<app>-0": [ordinal zero, the oldest pod, the earliest created, 零号 Pod, 最老的, 最早创建的]
+    "<app>-1": [ordinal one, the pod with index 1, the pod with suffix 1, 序号为 1 的, 后缀是 1 的, 下标为 1 的]
+    It could be any of them.: [an arbitrary pod, no guaranteed order, it's unpredictable, 随便删一个, 没有固定顺序, 任意一个]
   restarts-by-readiness:
     "0": [不会重启，就绪探针只影响流量]
   startup-allowance:
     "300": [roughly 300 seconds (10 x 30)]
+  exit-with-an-error:
+    CrashLoopBackOff: [crashlooping, restarted over and over, backing off between retries, 崩溃循环, 反复重启, 退避重试]
+    Completed: [finished successfully, a clean exit, ended normally, 成功结束, 正常退出, 顺利跑完]
+    Error: [errored out, terminated as a failure, marked unsuccessful, 错误状态, 显示失败, 报错退出不再重启]
+    Running: [still up, alive and well, still executing, 运行中, 还在跑, 还活着]
+  config-in-a-variable:
+    "<old>": [the stale value, whatever it was at startup, same as before, 还是旧值, 启动时的值, 不会热更新]
+    "<new>": [it hot reloads, it picks up the edit, it syncs automatically, 变成新值, 自动同步了, 热更新生效]
+    It's no longer set.: [undefined, the variable disappears, it's blank, 未定义, 变量没了, 被清掉了]
 
 followUps:
   pod-phases/2:

@@ -60,8 +60,15 @@ questions:
   both-values:
     "0": ["none, a pod can't have both values at once"]
   remove-a-label:
-    kubectl label pod <app> --delete tier: [the one with --delete]
-    kubectl label pod <app> tier-: [用 label 命令，写 tier-]
+    kubectl label pod <app> --delete tier:
+      [the one with --delete, the delete flag, pass the delete option, use the delete switch, 加删除参数, 用 delete 选项, 带删除标志的]
+    kubectl label pod <app> tier-:
+      [用 label 命令，写 tier-, label with a trailing hyphen, label with a hyphen after the key, suffix the label key with a hyphen,
+       label 键名后加横杠, label 末尾加短横线, label 加连字符后缀]
+    kubectl label pod <app> tier= --overwrite:
+      [set it to blank, assign an empty string, nothing after the equals sign, 把值置空, 覆盖成空字符串, 等号后面留空]
+    kubectl annotate pod <app> tier-:
+      [the annotation command, drop it as an annotation, the annotating subcommand, 用注解命令, 按注解来删, 删 annotation 那条]
   adopted:
     "3": [it adopts the two and creates 3 more]
   released:
@@ -71,6 +78,24 @@ questions:
   relabelled-in-order:
     "The API server stores the new label., The ReplicaSet controller removes the pod's owner reference., The ReplicaSet controller creates a replacement., The scheduler binds the replacement to a node.":
       [先保存标签，然后去掉属主引用，再补建 Pod，最后调度]
+  every-other-env:
+    "env!=prod": [just the inequality, only not-equals prod, the not-equal operator alone, 只写不等于 prod, 单用不等号, 一个不等条件就够]
+    "env,env!=prod":
+      [env exists and isn't prod, existence plus inequality, require the key and exclude prod, 有 env 且不等于 prod, 存在性加不等条件,
+       先要求有标签再排除 prod]
+    env notin (prod): [the set-based one, the notin operator, set exclusion, 基于集合的写法, 用 notin 排除, 集合排除]
+    "!env": [the DoesNotExist operator, env is absent, bang env, env 不存在, 感叹号加 env, 对键取反]
+  behind-the-service:
+    ann: [the pod named ann, 名叫 ann 的 Pod]
+    bob: [the pod named bob, 名叫 bob 的 Pod]
+    cem: [the pod named cem, 名叫 cem 的 Pod]
+    dan: [the pod named dan, 名叫 dan 的 Pod]
+  old-controller:
+    app=web: [the single equality, 单个等值条件]
+    "app in (web,api)": [app is either web or api, app 属于 web 或 api]
+    "app=web,tier=gold": [the pair of equalities, 两个等值条件]
+    "!tier": [tier is absent, tier 不存在]
+    env notin (qa): [the one excluding qa, 排除 qa 的]
 
 followUps:
   equality-based/1:

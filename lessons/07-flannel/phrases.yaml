@@ -54,22 +54,46 @@ steps:
 
 questions:
   which-route:
-    "10.244.0.0/16 dev flannel0": [the 10.244.0.0/16 route, it goes out via flannel0]
+    "10.244.0.0/16 dev flannel0":
+      [the 10.244.0.0/16 route, it goes out via flannel0, into the tunnel, the overlay route, the TUN device, 走隧道, 覆盖网络那条, 交给 TUN 设备]
+    default via 192.168.56.1 dev eth0: [the catch-all, the gateway of last resort, "0.0.0.0/0", 缺省路由, 走默认网关, 兜底那条]
+    "10.244.1.0/24 dev cbr0": [the bridge route, the local pod subnet, out through the bridge, 走网桥, 本机 Pod 子网那条, 交给本地网桥]
+    "192.168.56.0/24 dev eth0": [the node LAN route, on-link through eth0, eth0 with no gateway, 节点局域网那条, eth0 直连路由, 走 eth0 不经网关]
   who-asks-for-pod4:
-    "node2, on its bridge": [是 node2 在网桥上发的]
+    "node2, on its bridge":
+      [是 node2 在网桥上发的, the destination node, the receiver's host, the remote machine, 目的节点, 接收方宿主机, pod4 所在的机器]
+    pod1: [the source pod, the originating pod, the client pod, 源 Pod, 发包的 Pod 自己, 发起方容器]
+    "node1, on its bridge": [the source node, the sender's host, the originating machine, 源节点, 发送方宿主机, pod1 所在的机器]
+    flanneld: [the flannel agent, the overlay daemon, the userspace process, flannel 守护进程, 用户态进程, flannel 代理]
   way-over-flannel0:
     "cbr0 on node1, flannel0 on node1, eth0 on node1, flannel0 on node2, cbr0 on node2":
       [node1 的 cbr0，node1 的 flannel0，eth0，node2 的 flannel0，node2 的 cbr0]
   daemon-stopped:
-    The ping fails.: [ping stops working, it no longer works]
+    The ping fails.: [ping stops working, it no longer works, it times out, total packet loss, connectivity breaks, 超时, 全部丢包, 收不到回包]
+    The ping works.: [it succeeds, traffic keeps flowing, connectivity survives, 照样通, 不受影响, 能收到回包]
   port-of-the-tunnel:
     "8472": [you have to open UDP 8472]
   devices-of-the-backends:
     "flannel0, a TUN device that flanneld reads, flannel.1, a VTEP in the kernel, routes to the other nodes, with no tunnel interface":
       [udp 是 flannel0，vxlan 是 flannel.1，host-gw 只有路由]
   source-outside-the-cluster:
-    The node's IP: [做了 SNAT，看到的是节点地址]
-    The pod's IP: [it sees the pod's own address]
+    The node's IP:
+      [做了 SNAT，看到的是节点地址, the machine's address, the worker's eth0, NATed to the worker's address, 宿主机地址, 伪装成主机地址,
+       物理网卡的地址]
+    The pod's IP:
+      [it sees the pod's own address, the container's address, the untranslated source, the original sender's address, 容器自己的地址, 源地址不变,
+       没转换过的地址]
+    The bridge's IP: [the virtual switch's address, cbr0's address, the pod subnet's gateway, 虚拟交换机的地址, cni0 的地址, Pod 网段的网关地址]
+  api-server-away:
+    A ping from a pod on node-1 to a pod on node-2: [cross-node connectivity, 跨节点通信]
+    kubectl exec ann -- hostname: [running a command in ann, 进容器执行命令]
+    kubectl get pods: [listing pods, 查看 Pod 列表]
+    kubectl create deployment web --image=nginx: [deploying a new app, 部署新应用]
+  sender-as-pod4-sees-it:
+    "10.244.1.2, pod1's address": [the sending pod's IP, the source is preserved, it isn't translated, 源 Pod 的真实 IP, 源地址不变, 不做地址转换]
+    "192.168.56.11, node1's address":
+      [the sending host's IP, masqueraded as the source node, the originating machine's IP, 源节点的 IP, 发送方宿主机地址, 被伪装成源主机]
+    "10.244.2.1, pod4's gateway": [node2's bridge IP, the destination bridge, pod4's next hop, node2 网桥的 IP, 目的端网桥地址, pod4 的下一跳]
 
 followUps:
   pod-to-pod-over-nodes/1:

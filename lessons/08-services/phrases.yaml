@@ -89,6 +89,20 @@ questions:
     "1": [only 1 of the 3 nodes]
   name-server:
     db.test.svc.cluster.local: [it tries db.test.svc.cluster.local first]
+  crossing-namespaces:
+    "<svc>": [the service name alone, 只写服务名]
+    "<svc>.<ns>": [service dot namespace, 服务名在前命名空间在后]
+    "<svc>.<ns>.svc.cluster.local": [the one with the cluster domain, 全限定域名]
+    "<ns>.<svc>": [namespace dot service, 命名空间在前服务名在后]
+    "<svc>.<ns>.svc": [the three-part name, 三段式的名字]
+  two-ports:
+    kubectl expose deployment <app> --port=<port> --target-port=80:
+      [Service on <port> forwarding to 80, targetPort is 80, "<port> outside and 80 inside", 目标端口是 80, 对外 <port> 转到容器 80, 后端端口填 80]
+    kubectl expose deployment <app> --port=80 --target-port=<port>:
+      [Service on 80 forwarding to <port>, the Service port is 80, "80 outside and <port> inside", 服务端口是 80, 对外 80 转到容器 <port>,
+       前端端口填 80]
+    kubectl expose deployment <app> --port=<port>:
+      [omit targetPort, only the port flag, let the target default, 省略目标端口, 只写 port 参数, 目标端口用默认值]
 
 followUps:
   kube-proxy/1:

@@ -59,20 +59,54 @@ steps:
 
 questions:
   without-a-controller:
-    An ingress controller: [you need an ingress controller]
+    An ingress controller:
+      [you need an ingress controller, something like Traefik, nothing implements the Ingress, a reverse proxy that reads the rules,
+       没装 Traefik 之类的, 没有组件实现这些规则, 缺入口控制器]
+    A restart of kube-proxy:
+      [bounce kube-proxy, reboot the service proxy, recycle the kube-proxy pods, 重新拉起 kube-proxy, 把节点的服务代理重启, 重建 kube-proxy 的 Pod]
+    A LoadBalancer Service for <app>:
+      [the app needs its own LB, an LB svc for the backend, expose the app through a cloud LB, 应用缺负载均衡服务, 后端服务要改成 LB, 给业务配个 LB]
+    A certificate: [an SSL cert, the HTTPS cert, an X.509 key pair, 没配 SSL, 缺 HTTPS 证书, 少了 cert]
   nobody-behind:
     "503": [没有后端了，返回 503]
   unknown-host:
     "404": [you get a 404 Not Found from the default backend]
   rule-by-command:
-    "kubectl create ingress extra --rule='<app>.example/<other>*=<app>:80'": [不带 class 的那条]
+    "kubectl create ingress extra --rule='<app>.example/<other>*=<app>:80'":
+      [不带 class 的那条, omit the class flag, leave ingressClassName unset, the classless one, 省略类名, 不指定 IngressClass, 只带通配符不写类]
+    "kubectl create ingress extra --class=nginx --rule='<app>.example/<other>*=<app>:80'":
+      [class plus asterisk, nginx class with Prefix matching, both the star and the class, 指定类并用前缀匹配, 类名和通配符都带, nginx 类加 Prefix]
+    "kubectl create ingress extra --class=nginx --rule='<app>.example/<other>=<app>:80'":
+      [the Exact path type, without the asterisk, class but no star, 精确匹配那条, 不加通配符, 只指定类不写通配]
   way-of-a-request:
     "The cloud load balancer, The ingress controller's pod, One of the <app> pods": [先到负载均衡器，再到 Ingress 控制器，最后到业务 Pod]
   what-it-means:
     "No rule matches: check the class, host and path, No ready endpoints: check the Service, its port and the pods, The TLS Secret is missing or in another namespace":
       ["404 means no rule matches; 503 means no ready endpoints; fake certificate means the TLS secret is missing"]
   recommended-today:
-    "It still works for now, but it will be removed in the next release.": [it's deprecated and going to be removed soon]
+    "It still works for now, but it will be removed in the next release.":
+      [it's deprecated and going to be removed soon, it's going away soon, it gets dropped next version, about to be sunset, 即将下线, 下一版就删,
+       很快会被砍掉]
+    "It's supported, but new features go only into Gateway API.":
+      [maintenance mode, here to stay but not evolving, maintained but no longer extended, 只维护不演进, 进入维护模式, 会保留但不再扩展]
+    Ingresses can no longer be changed.:
+      [existing Ingress objects are locked, you can't edit your Ingresses, updates to my rules are refused, 现有对象被锁定, 建好的规则不让编辑,
+       更新 Ingress 会被拒绝]
+  below-a-prefix:
+    "/<path>": [the exact prefix itself, 前缀本身]
+    "/<path>/7": [the one ending in 7, 以 7 结尾的]
+    "/<path>s": [the plural one, 多了个 s 的]
+    "/": [the site root, 根路径]
+    "/<path>/7/reviews": [the reviews page, 评论页]
+    "/<path>/": [the prefix with a trailing slash, 前缀末尾带斜杠的]
+  wildcard-host:
+    www.<shop>.example: [the single-label subdomain, 只多一层的子域名]
+    "<shop>.example": [the naked domain, 主域名本身]
+    a.www.<shop>.example: [the nested subdomain, 多层子域名]
+  header-rule-wins:
+    To preview: [the canary backend, the more specific match wins, the header match takes precedence, 金丝雀版本, 走预览版, 更具体的规则优先]
+    To stable: [the catch-all backend, the earlier rule wins, the unconditional rule takes it, 走稳定版, 兜底规则接走, 先写的规则优先]
+    Half to each backend: [fifty-fifty, evenly distributed, round robin between them, 五五开, 两边轮询, 平均分配]
 
 followUps:
   ingress/1:

@@ -28,17 +28,45 @@ steps:
 
 questions:
   wrong-port-of-liveness:
-    RESTARTS keeps increasing: [容器会不停地重启]
+    RESTARTS keeps increasing:
+      [容器会不停地重启, the restart count climbs, it's bounced over and over, an endless restart cycle, 反复被杀再拉起, 重启次数一直涨,
+       陷入重启循环]
+    "0/1 READY, RESTARTS 0":
+      [unready but never restarted, never ready and never killed, unready with zero restarts, 未就绪但不重启, 没就绪也没被杀, 一直没就绪且零重启]
+    "1/1 READY, RESTARTS 0": [perfectly healthy, it runs fine, ready and stable, 一切正常, 就绪且零重启, 跑得好好的]
   remove-static-pod:
-    Remove its manifest from the node.: [delete the manifest file]
+    Remove its manifest from the node.:
+      [delete the manifest file, take it out of staticPodPath, erase its definition on disk, get rid of its YAML on the host, 把 yaml 挪走,
+       从 manifests 目录移出去, 删掉磁盘上的定义文件]
+    Delete the pod with kubectl.:
+      [remove the mirror pod, delete it through the API, use kubectl to kill it, 删掉镜像 Pod, 通过 API 删, 用 kubectl 干掉它]
+    Stop its container with crictl.:
+      [kill it through the runtime, halt it via the CRI, use crictl to kill it, 通过运行时停掉, 直接杀容器, 用 crictl 干掉它]
   qos-with-sidecar:
     burstable: [整个 Pod 算 Burstable]
   oom-exit-code:
     "137": [OOMKilled，退出码 137]
   first-to-be-evicted:
-    A BestEffort pod that uses 50Mi: [肯定先驱逐 BestEffort 的]
+    A BestEffort pod that uses 50Mi:
+      [肯定先驱逐 BestEffort 的, the one without requests, the lowest QoS class, the tiny 50Mi one, 没设 request 的, 尽力而为型, QoS 最低的]
+    A Burstable pod that requests 1Gi and uses 3Gi:
+      [the one 2Gi over, the one furthest above its request, the one using triple its reservation, 超用最多的, 多用了 2Gi 的, 可突发型的那个]
+    A Guaranteed pod that requests 4Gi and uses 3.5Gi:
+      [the biggest memory consumer, the highest QoS class, the one within its reservation, 内存占用最大的, QoS 最高的, 保证型的那个]
   time-after-prestop:
     "35": ["45 减 10，还剩 35 秒"]
+  kubelet-stopped:
+    node-2 is NotReady.: [the node shows as unhealthy, 节点未就绪]
+    The pod still serves requests.: [the app still responds, 应用照常响应]
+    The pod has moved to node-1.: [it's rescheduled elsewhere, 漂移到别的节点]
+    The container was stopped with the kubelet.: [the container dies too, 容器跟着挂了]
+  resize-keeps-qos:
+    The API server rejects the change.:
+      [denied because QoS is immutable, it fails validation, the resize isn't allowed, QoS 不可变所以改不了, 校验不通过, 不允许这么改]
+    The pod becomes Burstable.: [its QoS is downgraded, it loses Guaranteed status, it drops a QoS class, QoS 降级, 变成可突发型, 不再是 Guaranteed]
+    The container restarts with the new limit.:
+      [the container is recreated with more CPU, it bounces to apply the limit, it's relaunched with the higher cap, 容器重建后生效,
+       按新上限重新拉起, 容器重新跑一遍来应用限制]
 
 followUps:
   static-pods/1:

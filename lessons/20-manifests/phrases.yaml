@@ -38,6 +38,43 @@ steps:
        pod completes, the pod succeeds, the sidecar is stopped and the pod completes, proxy 跟着停, pod 完成, 成功结束, 代理被停掉, Pod 正常结束,
        sidecar 被停掉，Pod 完成, sidecar 也会被关掉，然后就 Completed 了]
 
+questions:
+  required-deployment-fields:
+    replicas: [the pod count, 实例数量]
+    selector: [the label query, 标签选择条件]
+    strategy: [the rollout method, 更新方式]
+    template: [the pod blueprint, Pod 模版]
+  server-dry-run-catches:
+    A misspelled field name: [a typo in a key, 键名打错]
+    An image tag that doesn't exist: [a nonexistent image version, 镜像版本找不到]
+    A quoted replica count: [replicas as a string, 副本数写成字符串]
+    A selector that differs from the pod labels: [matchLabels disagrees with the template, 标签对不上]
+  commands-that-store:
+    diff -f shop.yaml: [the comparison command, 比较差异那条]
+    apply -f shop.yaml --dry-run=server: [the server-side rehearsal, 服务端试运行]
+    apply -f shop.yaml --validate=strict: [the apply with strict validation, 严格校验那条]
+    create -f shop.yaml --dry-run=client: [the local dry run, 本地试运行]
+  unknown-field-cause:
+    The field is nested at the wrong level:
+      [it belongs under spec.template.spec, containers is misplaced, it's under the wrong parent, 应该放在 template.spec 下, 字段位置放错了,
+       少套了 template]
+    The file has a YAML syntax error: [malformed YAML, the file can't be parsed, broken syntax, YAML 不合法, 文件解析不了, 语法写坏了]
+    The value has the wrong type:
+      [a type mismatch, a map where a list belongs, the wrong kind of value, 类型不匹配, 该写列表却写成字典, 值不是要求的类型]
+  failing-init-container:
+    It starts the application anyway:
+      [it ignores the failure, the main container runs regardless, it moves on to the app, 忽略错误往下走, 主容器照常跑, 直接起业务容器]
+    It retries the init container:
+      [it reruns init until it succeeds, "Init:CrashLoopBackOff", it tries again with backoff, 反复跑直到成功, 退避后再来一次, 重新拉起初始化容器]
+    It marks the pod as failed:
+      [the phase becomes Failed, the pod fails permanently, it abandons the pod, Pod 变成 Failed, 整个 Pod 彻底失败, 直接判定失败]
+  native-sidecar-behavior:
+    It's listed under initContainers: [declared as an init container, 声明成初始化容器]
+    It starts before the application: [it's up ahead of the main container, 比主容器起得早]
+    It can have probes: [it supports liveness and readiness, 支持存活和就绪检测]
+    It's restarted if it exits: [it's relaunched when it dies, 挂了会再拉起]
+    It keeps a Job from completing: [the Job never finishes, 任务永远结束不了]
+
 followUps:
   client-and-server-dry-run/1:
     The image tag doesn't exist: [the image might not exist, 镜像不存在]

@@ -43,10 +43,21 @@ steps:
 
 questions:
   helm-deleted-object:
-    It's missing until you next upgrade.: [it stays gone, the next upgrade brings it back, it's gone until the next upgrade]
+    It's missing until you next upgrade.:
+      [it stays gone, the next upgrade brings it back, it's gone until the next upgrade, Helm doesn't notice, absent until you redeploy,
+       Helm doesn't self-heal, Helm 察觉不到, 重新发布才回来, 不会自动恢复]
+    Helm recreates it within a minute.:
+      [Helm self-heals, it's restored automatically, Helm corrects the drift by itself, Helm 会自愈, 很快自动补回来, 自动纠正漂移]
+    The status of the release changes to failed.:
+      [the release is marked broken, Helm reports a failure, the release goes into an error state, release 被标成失败, 发布状态变异常,
+       Helm 显示失败]
   uninstall-an-operator:
     "The CRD, The Website, The Service":
       [everything except the deployment, "the CRD, the Website and the Service still exist", CRD、Website 和 Service 都还在]
+    The CRD: [the CustomResourceDefinition, 自定义资源定义]
+    The Website: [the CR instance, CR 实例]
+    The Service: [the generated svc, 生成的服务]
+    The operator's Deployment: [the controller workload, 控制器本身]
 
 followUps:
   helm-or-kustomize/1:

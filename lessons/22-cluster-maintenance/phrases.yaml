@@ -44,12 +44,52 @@ steps:
 
 questions:
   csr-without-a-signer:
-    It stays Pending: [not scheduled, gets no node, waits for a node, nothing schedules it, no scheduler, stuck, 没人调度, 调度不了]
+    It stays Pending:
+      [not scheduled, gets no node, waits for a node, nothing schedules it, no scheduler, stuck, 没人调度, 调度不了, it still awaits approval,
+       the approval doesn't register, its condition is unchanged, 仍在等审批, 批准不生效, 状态没变化]
+    "It's approved, but has no certificate":
+      [approved but unsigned, Approved without Issued, accepted but nobody signs it, 批了但没人签, 审批通过却未签发, 通过了但证书是空的]
+    The certificate is issued as usual: [it gets signed normally, Approved and Issued, the user gets a cert, 顺利拿到证书, 签名成功, 批准后正常发证]
   token-of-a-deleted-account:
     The list of pods:
-      [it works, normal, she sees the pods, the certificate is still valid, can't revoke a certificate, still has access, 证书还有效, 证书没法吊销]
-    Unauthorized: [authentication fails, certificate is rejected, not authenticated]
-    Forbidden: [authorization fails, rbac denies it, not allowed]
+      [it works, normal, she sees the pods, the certificate is still valid, can't revoke a certificate, still has access, 证书还有效, 证书没法吊销,
+       the call succeeds, "200 OK", the token works until expiry, 请求照常成功, 令牌还能用, 正常返回结果]
+    Unauthorized:
+      [authentication fails, certificate is rejected, not authenticated, the token is invalid, unauthenticated, a must be logged in error, 令牌失效,
+       认证失败, 身份验证不过]
+    Forbidden:
+      [authorization fails, rbac denies it, not allowed, permission denied, authenticated but lacking rights, insufficient privileges, 权限不足,
+       被 RBAC 拦下, 禁止访问]
+  stop-a-leaked-certificate:
+    Deleting the CertificateSigningRequest:
+      [remove the CSR, drop the signing request, get rid of the CSR object, 删掉 CSR, 移除签名请求, 清理证书申请]
+    Deleting the RoleBinding: [revoke the group's permissions, unbind the role, remove the RBAC grant, 收回组的权限, 解除角色绑定, 撤销 RBAC 授权]
+    Issuing a new certificate for the same name: [rotate the cert, reissue it with the same CN, renew the cert, 轮换证书, 重签一张, 给用户换发证书]
+  what-renew-all-renews:
+    The API server's: [the kube-apiserver cert, apiserver 服务端证书]
+    etcd's: [the datastore's certs, 集群数据库的证书]
+    The cluster CA's: [the root cert, 根证书]
+    The kubelets': [the node agents' certs, 节点代理的证书]
+  restart-after-renewal:
+    Restarting the kubelet:
+      [bounce the node agent, cycle the kubelet service, stop and start the kubelet, 重启节点代理, 用 systemctl 重启 kubelet, 把 kubelet 停了再开]
+    Deleting its pod with kubectl:
+      [remove the mirror pod, kill the pod through the API, use kubectl to remove it, 删掉镜像 Pod, 通过 API 删 Pod, 用 kubectl 干掉它]
+    Moving its manifest away and back:
+      [take the YAML out and return it, temporarily remove the static pod file, move the file out then in, 把 yaml 挪走再放回,
+       临时移出 manifests 目录, 文件拿开再还原]
+  apply-a-removed-version:
+    "It's updated, with a warning":
+      [it works with a deprecation notice, it applies but complains, it succeeds and warns, 生效但提示已弃用, 能改只是有告警, 成功并提醒版本过时]
+    The command fails and nothing changes:
+      [resource mapping not found, it's rejected and the PDB is untouched, refused as an unknown API version, 报错且对象原封不动,
+       找不到这个 API 版本, apply 被拒绝]
+    The budget is deleted: [the PDB disappears, the object gets wiped, it removes the PDB, PDB 没了, 对象被清掉, PDB 被移除]
+  what-upgrade-apply-upgrades:
+    The API server: [kube-apiserver, apiserver 组件]
+    kube-proxy on the workers: [the proxy DaemonSet, 各节点的服务代理]
+    That node's kubelet: [the master's node agent, 主节点的 kubelet]
+    That node's kubectl: [the CLI client, 命令行客户端]
 
 followUps:
   access-for-a-new-engineer/2:

@@ -55,6 +55,20 @@ steps:
       [rejected, the quota rejects them, forbidden, blocked by the quota, admission rejects them, "refused, no requests set", they don't get created,
        没写 requests 被拒, 一个 Pod 都没有, 建不出来, 创建不出来, 被配额拒绝]
 
+questions:
+  downward-field-path:
+    spec.nodeName: [the nodeName field, node name under spec, the spec's assigned node, nodeName 字段, spec 下的节点名, spec 里分配的节点]
+    metadata.name: [the name under metadata, the pod's own name, the object's name field, 元数据里的名称, Pod 自己的名字, metadata 下的 name]
+    status.hostIP: [the host IP field, the node's address, the host address in status, 宿主机 IP, 节点的地址, status 下的 hostIP]
+  cronjob-blocked-after-fix:
+    Delete the Job.: [kill the stuck Job, clear the active Job, get rid of the old Job, 干掉卡住的 Job, 清理旧 Job, 移除活跃的 Job]
+    Delete the pod.: [kill the stuck pod, bounce the pod, get rid of the old pod, 干掉卡住的 Pod, 重建 Pod, 清理旧 Pod]
+    Just wait.: [it recovers by itself, leave it alone, no action needed, 会自己恢复, 不用管, 啥也不用做]
+  quota-error-location:
+    The ReplicaSet: [the Deployment's replica set, the pods' direct owner, the underlying rs, 副本集, Pod 的直接属主, Deployment 下面的 rs]
+    The pod: [on the pods themselves, the individual pod object, in the pod's description, 容器组, Pod 自己身上, Pod 详情里]
+    The ResourceQuota: [the quota object itself, the namespace's quota, in the quota's description, 资源配额对象, 命名空间的配额上, quota 详情里]
+
 followUps:
   job-failures/1:
     "It fails, and its pod is deleted.": [the job fails and the pod is removed]

@@ -61,11 +61,52 @@ steps:
 
 questions:
   port-in-a-policy:
-    "The target port, 80": [Pod 的端口]
+    "The target port, 80":
+      [Pod 的端口, the containerPort, the port after DNAT, the one the app listens on, 容器端口, DNAT 之后的端口, 后端实际监听的端口]
+    "The Service port, <port>": [the one clients dial, the port before DNAT, the svc's front port, 客户端访问的端口, DNAT 之前的端口, 服务对外的端口]
   dns-rule-without-protocol:
-    The connection is refused: [connection reset, rst]
+    The connection is refused:
+      [connection reset, rst, ECONNREFUSED, the server rejects the handshake, TCP is actively rejected, 对端拒连, 握手被重置, 收到 RST 包]
+    It gets the page: ["200 OK", the request goes through, a normal response, 能正常访问, 返回 200, 请求能通]
+    The DNS lookup fails: [could not resolve host, UDP 53 is blocked, name resolution times out, 域名解析超时, UDP 53 被拦, 找不到主机名]
   policy-types-omitted:
-    Both directions: [ingress and egress]
+    Both directions: [ingress and egress, inbound and outbound, incoming as well as outgoing, traffic in and out, 进出都限制, 双向, 入站加出站]
+    Only outgoing: [just outbound, egress alone, just what the pods send, 仅出方向, 只管往外发的, 只限制出口流量]
+    Neither direction: [nothing is blocked, it has no effect, all traffic stays open, 进出都不限, 策略不起作用, 全部放行]
+  without-coredns:
+    To a Service's full name: [the fully qualified svc name, 服务的全限定名]
+    To example.com: [a public domain, 公网域名]
+    To a cluster IP: [the Service's VIP, 服务的虚拟 IP]
+    To a pod IP: [straight to a pod's address, 直连 Pod 地址]
+  dns-on-the-host-network:
+    ClusterFirst:
+      [plain cluster first, regular ClusterFirst, ClusterFirst without the suffix, 普通的集群优先, 不带后缀的 ClusterFirst, 常规 ClusterFirst]
+    Default:
+      [inherit the node's resolver, the policy named Default, use the host's resolv.conf, 继承节点的 DNS, 名叫 Default 的策略, 沿用宿主机的解析配置]
+    ClusterFirstWithHostNet:
+      [cluster first with host network, the WithHostNet variant, the host-network version of ClusterFirst, 带 HostNet 的那个, 主机网络版的集群优先,
+       加 WithHostNet 后缀]
+  hosts-without-fallthrough:
+    Only the new name:
+      [just the hosts entry, nothing but the custom record, the corp host alone, 仅 hosts 里的记录, 只剩自定义域名, 就刚加的那条能解析]
+    Only Service names:
+      [just the cluster.local records, nothing but Services, the svc records alone, 仅集群内的服务, 只剩 svc 域名, 就 cluster.local 能解析]
+    Both: [the custom record and Services alike, the hosts entry plus svc names, either kind works, 两种都行, 新域名和服务名都通, 全能解析]
+  corefile-syntax-error:
+    It serves the old configuration:
+      [it sticks with the last good config, the bad edit is ignored, reload fails but DNS is fine, 沿用原来的配置, 错误改动被忽略,
+       热加载失败但解析照常]
+    It's in CrashLoopBackOff: [it restarts endlessly, the pods keep dying, a crash loop, 反复重启, 进程不停挂掉, Pod 起不来]
+    It returns SERVFAIL for every name:
+      [all lookups get server failure, it's up but every query errors, it answers everything with an error, 所有查询都返回错误, 活着但解析全失败,
+       一律回服务器失败]
+  both-ends-must-allow:
+    Only ingress to api:
+      [just inbound on the server, the receiving side alone, just api's incoming traffic, 仅放行服务端入站, 只开接收方, 开 api 的入方向就够]
+    Only egress from client:
+      [just outbound on the caller, the sending side alone, just client's outgoing traffic, 仅放行客户端出站, 只开发起方, 开 client 的出方向就够]
+    Both of those directions:
+      [client egress plus api ingress, a rule at each end, outbound and inbound, 两头都要放行, 客户端出站加服务端入站, 一出一入各一条]
 
 followUps:
   dns-policy-of-a-pod/1:

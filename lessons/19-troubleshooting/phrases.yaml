@@ -35,7 +35,7 @@ questions:
     kubectl get nodes: [list the machines, check node status, look at the node list, 列出节点, 看节点状态, 查机器列表]
   cpu-without-a-suffix:
     The pod stays Pending.:
-      [no storage class, "pending, not enough CPU", "it can't be scheduled, that's 100 whole cores", 没有存储类, 调度不上去，一直 Pending,
+      ["pending, not enough CPU", "it can't be scheduled, that's 100 whole cores", 调度不上去，一直 Pending,
        unschedulable, no node is big enough, FailedScheduling, 没有节点装得下, CPU 不足排不上, 一直等待调度]
     The pod runs.: [it comes up fine, it works normally, it launches successfully, 能跑起来, 顺利启动, 一切正常]
     The API server rejects the pod.: [a validation error, apiserver refuses it, admission denies it, 校验不通过, 提交时就报错, apiserver 不让创建]

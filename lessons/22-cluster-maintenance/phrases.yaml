@@ -45,17 +45,17 @@ steps:
 questions:
   csr-without-a-signer:
     It stays Pending:
-      [not scheduled, gets no node, waits for a node, nothing schedules it, no scheduler, stuck, 没人调度, 调度不了, it still awaits approval,
+      [it still awaits approval,
        the approval doesn't register, its condition is unchanged, 仍在等审批, 批准不生效, 状态没变化]
     "It's approved, but has no certificate":
       [approved but unsigned, Approved without Issued, accepted but nobody signs it, 批了但没人签, 审批通过却未签发, 通过了但证书是空的]
     The certificate is issued as usual: [it gets signed normally, Approved and Issued, the user gets a cert, 顺利拿到证书, 签名成功, 批准后正常发证]
   token-of-a-deleted-account:
     The list of pods:
-      [it works, normal, she sees the pods, the certificate is still valid, can't revoke a certificate, still has access, 证书还有效, 证书没法吊销,
+      [it works, normal, still has access,
        the call succeeds, "200 OK", the token works until expiry, 请求照常成功, 令牌还能用, 正常返回结果]
     Unauthorized:
-      [authentication fails, certificate is rejected, not authenticated, the token is invalid, unauthenticated, a must be logged in error, 令牌失效,
+      [authentication fails, not authenticated, the token is invalid, unauthenticated, a must be logged in error, 令牌失效,
        认证失败, 身份验证不过]
     Forbidden:
       [authorization fails, rbac denies it, not allowed, permission denied, authenticated but lacking rights, insufficient privileges, 权限不足,

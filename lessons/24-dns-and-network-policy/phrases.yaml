@@ -62,7 +62,8 @@ steps:
 questions:
   port-in-a-policy:
     "The target port, 80":
-      [Pod 的端口, the containerPort, the port after DNAT, the one the app listens on, 容器端口, DNAT 之后的端口, 后端实际监听的端口]
+      [the pod's port, the containerPort, the port after DNAT, the one the app listens on,
+       Pod 的端口, 容器端口, DNAT 之后的端口, 后端实际监听的端口]
     "The Service port, <port>": [the one clients dial, the port before DNAT, the svc's front port, 客户端访问的端口, DNAT 之前的端口, 服务对外的端口]
   dns-rule-without-protocol:
     The connection is refused:

@@ -49,6 +49,12 @@ package enum CurrentProcess {
 
   /// Ends the process with SIGXCPU once it has used at least this much more CPU time.
   package static func limitCPUTime(seconds: Int) {
+    // A process inherits a blocked or ignored signal, and the limit would then have no effect.
+    var signals = sigset_t()
+    sigemptyset(&signals)
+    sigaddset(&signals, SIGXCPU)
+    pthread_sigmask(SIG_UNBLOCK, &signals, nil)
+    signal(SIGXCPU, SIG_DFL)
     let used: rusage = usage
     setSoftLimit(RLIMIT_CPU, to: used.ru_utime.tv_sec + used.ru_stime.tv_sec + seconds + 1)
   }

@@ -26,6 +26,16 @@ def report(*words):
     return result
 
 
+def test_the_limit_holds_when_its_signal_is_blocked_and_ignored():
+    mask = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGXCPU])
+    handler = signal.signal(signal.SIGXCPU, signal.SIG_IGN)
+    try:
+        assert ADVICE in report("--format", "json").stdout
+    finally:
+        signal.signal(signal.SIGXCPU, handler)
+        signal.pthread_sigmask(signal.SIG_SETMASK, mask)
+
+
 def test_json_has_no_score():
     [row] = json.loads(report("--format", "json").stdout)
     assert verdict(row) == ("unverified", None, None, None)

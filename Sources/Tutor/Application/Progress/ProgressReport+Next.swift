@@ -83,7 +83,9 @@ extension ProgressReport {
     }
     let first: [Value] = miss.links.filter { !studied.contains($0) }
       .compactMap { study($0, for: name) }
-    return first + [retry] + studied.compactMap { study($0, for: name) }
+    let later: [Value] = studied.compactMap { study($0, for: name) }
+    // Two steps at a time keep the report short. The others follow once these are studied.
+    return Array(first.prefix(2)) + [retry] + Array(later.prefix(max(0, 2 - first.count)))
   }
 
   private func study(_ link: StudyLink, for task: String) -> Value? {

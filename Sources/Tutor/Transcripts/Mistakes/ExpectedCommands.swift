@@ -34,12 +34,14 @@ struct ExpectedCommands {
     solutions.joined().contains { $0.words == command.words }
   }
 
-  /// True if the step asks for the command. Outside a task, its arguments may differ.
+  /// True if the step asks for the command. Outside a task it may be shortened, and in a walk
+  /// its arguments may differ.
   func invites(_ command: ShellCommand) -> Bool {
     let isExploring: Bool = kind != nil && kind != .task
     return isInSolution(command)
       || quoted.contains {
-        $0.words == command.words || isExploring && $0.call.prefix(2) == command.call.prefix(2)
+        $0.words == command.words || isExploring && command.words.isSubset(of: $0.words)
+          || kind == .walk && $0.call.prefix(2) == command.call.prefix(2)
       }
   }
 

@@ -77,7 +77,6 @@ def test_a_gradebook_stays_blank():
     assert result.stdout == sheet and ADVICE in result.stderr
 
 
-@pytest.mark.full
 def test_a_worker_that_gets_no_cpu_is_waited_for():
     author()
     job = json.dumps({"id": 1, "transcript": Path(learn()).read_text()})

@@ -104,7 +104,6 @@ def test_sandbox_resumes_with_any_source_of_lines():
     assert json.loads(run("sandbox", "--resume", "--json", "-c", "cat notes.txt").stdout)["out"] == "my notes\nmore\n"
 
 
-@pytest.mark.full
 def test_edits_to_format_1():
     path = RELEASES / "0.2.0/hand-ins/selectors.en.cast"
     cast = read(path)

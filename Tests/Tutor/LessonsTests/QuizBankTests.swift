@@ -34,7 +34,7 @@ import Testing
       .read(line: line, on: Self.console) { _ in false }.words?.joined(separator: " ")
   }
 
-  private func rows(_ name: String) throws -> [Row] {
+  private func rows(_ name: String, by rules: Rules = .current) throws -> [Row] {
     let text = try TextFixture("Tests/Tutor/LessonsTests/Scenarios/quiz-\(name).tsv").text()
     let lines: [String] = text.components(separatedBy: "\n")
     return try lines.filter { !$0.isEmpty && !$0.hasPrefix("#") }.map { row -> Row in
@@ -53,7 +53,7 @@ import Testing
         quiz.submit(fields[4])
         return quiz.results.first.map { $0.score == 1_000 ? "right" : "wrong" }
       }
-      let current = try reading(.current)
+      let current = try reading(rules)
       return Row(
         id: asked.id, line: fields[4], expected: fields[3], reading: current,
         hasLostCredit: try fields[2] == "right" && current == nil && reading(.v070) != nil)
@@ -70,6 +70,14 @@ import Testing
     }
     #expect(rows.filter(\.hasLostCredit).map(\.line) == [])
     if name == "required" { #expect(rows.filter { $0.reading == nil }.map(\.line) == []) }
+  }
+
+  @Test(arguments: [("held-out", 29), ("tuning", 29), ("required", 0), ("traps", Int.max)])
+  func theFrozenReaderKeepsItsReadings(_ name: String, mostAskedAgain: Int) throws {
+    let rows = try rows(name, by: .v070)
+    #expect(rows.count >= 10)
+    #expect(rows.filter { $0.reading ?? $0.expected != $0.expected }.map(\.line) == [])
+    #expect(rows.filter { $0.reading == nil }.count <= mostAskedAgain)
   }
 
   @Test(arguments: Language.allCases) func aChoiceIsNamedByItsText(_ language: Language) throws {

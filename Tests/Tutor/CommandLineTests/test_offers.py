@@ -95,8 +95,10 @@ def test_check_finds_a_mistake_in_the_phrases(old, new, message):
     assert result.returncode != 0 and message in result.stdout and "phrases.yaml:" in result.stdout
 
 
-def test_a_manifest_may_have_the_name_of_the_phrases():
-    Path("mine/demo/phrases.yaml").write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: phrases}\n")
+@pytest.mark.parametrize("text", ["apiVersion: v1\nkind: ConfigMap\nmetadata: {name: phrases}\n", "greeting: hello\n"])
+def test_other_data_may_have_the_name_of_the_phrases(text):
+    Path("mine/demo/phrases.yaml").write_text(text)
+    assert "phrases.yaml: this file is not used" in run("check", *MINE).stdout
     assert "Correct." in piped("b")
 
 
@@ -105,6 +107,7 @@ def test_a_manifest_may_have_the_name_of_the_phrases():
     [
         ("port-in-a-policy", "the pod's port", 1),
         ("usage-of-a-service", "0.3 cores", 1),
+        ("replaced", "no", None),
         ("token-of-a-deleted-account", "the token is rejected", None),
         ("stop-a-leaked-certificate", "add a RoleBinding that denies raj", None),
         ("both-ends-must-allow", "either direction is enough", None),
@@ -123,6 +126,7 @@ def test_the_quiz_scores_no_guess(question_id, line, score):
     ("question_id", "line", "answer"),
     [
         ("replaced", "it climbs to 4 again", "4"),
+        ("both-values", "nothing", "0"),
         ("what-cascades", "its pods go, and so does the ReplicaSet", "a b"),
         ("request-stages", "authn first, then authz, admission, and etcd at the end", "a d b c"),
         ("retained-volume-phase", "it goes from Bound to Released", "released"),

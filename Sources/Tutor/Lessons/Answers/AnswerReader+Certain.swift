@@ -45,7 +45,10 @@ extension AnswerReader {
     let typed: [String] = Gist.verbatim(phrase.text)
     switch form {
     case .choices, .order, .match: return .answer(answer)
-    case .number: return isCount(phrase) ? .answer(answer) : nil
+    case .number:
+      // `no` can decline an offer, and `nothing` can mean that nothing changes.
+      guard isCount(phrase), typed != ["no"] else { return nil }
+      return typed == ["nothing"] ? .reworded(answer) : .answer(answer)
     case .choice:
       let claim: [String] = Array(
         phrase.words[

@@ -6,17 +6,22 @@ struct PhraseFile: Sendable {
 
   static let name: String = "phrases.yaml"
 
-  private var root: Entry?
+  /// Nil if the folder has no such file.
+  private(set) var root: Entry?
   private var entries: [Section: [String: [ListedPhrases]]] = [:]
 
   init(folder: String, in files: LessonFiles) throws(LessonProblem) {
     let path: String = folder.isEmpty ? Self.name : folder + "/" + Self.name
-    // An older lesson may have a manifest with this name.
-    guard files.has(path),
-      try !files.text(path).split(separator: "\n").contains(where: { $0.hasPrefix("apiVersion:") })
-    else { return }
-    let root: Entry = try DataFile(path, in: files).root.only(
-      ["format"] + Section.allCases.map(\.rawValue))
+    guard files.has(path) else { return }
+    // An older lesson may have a manifest or other data with this name.
+    let text: String = try files.text(path)
+    guard !text.split(separator: "\n").contains(where: { $0.hasPrefix("apiVersion:") }) else {
+      return
+    }
+    let fields: [String] = ["format"] + Section.allCases.map(\.rawValue)
+    let root: Entry = try DataFile(path, text: text, in: files).root
+    guard fields.contains(where: { root[$0] != nil }) else { return }
+    try root.only(fields)
     try root.checkFormat()
     self.root = root
     for section in Section.allCases {

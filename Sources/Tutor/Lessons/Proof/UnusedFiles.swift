@@ -5,7 +5,7 @@ import Tree
 /// Finds the files of a course that nothing loads.
 struct UnusedFiles {
   private static let lessonNames: [String] = [
-    "lesson.yaml", "en.md", "zh-Hans.md", "questions.yaml", "phrases.yaml",
+    "lesson.yaml", "en.md", "zh-Hans.md", "questions.yaml",
   ]
   private static let courseNames: [String] = [
     "course.yaml", "practice.yaml", "glossary.yaml", "coverage.yaml", "claims.yaml",
@@ -29,7 +29,8 @@ struct UnusedFiles {
   }
 
   func findings(in lesson: Lesson) -> [Finding] {
-    let names: [String] = Self.lessonNames + Self.fileNames(in: lesson.definition.value)
+    var names: [String] = Self.lessonNames + Self.fileNames(in: lesson.definition.value)
+    if lesson.phrases.root != nil { names.append(PhraseFile.name) }
     return findings(
       among: paths(in: lesson.folder, depth: 3), used: names.map { lesson.folder + "/" + $0 },
       declaredIn: "lesson.yaml")

@@ -22,11 +22,8 @@ extension LessonProof {
     guard !step.isStandIn, walkthrough.language == lesson.languages.first else { return }
     for text in step.before where !step.lines.contains(text) {
       guard let line = log.last(where: { !$0.isCheck && $0.text == text }) else { continue }
-      if line.exit == 0 {
-        audit(step) { $0.check([text], in: [line]) }
-      } else if options.isQuick {
-        fail(step.line, "setup command failed: \(text): \(line.errors.trimmed)")
-      }
+      // `checkBeginning` reports a line that fails as a whole.
+      if line.exit == 0 { audit(step) { $0.check([text], in: [line]) } }
     }
     if walkthrough.currentWalk?.autostarts == true { auditLines(of: step, log) }
   }

@@ -126,7 +126,6 @@ struct LessonProof {
       if let world = step.world, step.worldName != "fresh" {
         _ = checkSetup(of: world, for: step, at: step.line)
       }
-      if options.isQuick { continue }
       console = step.world?.console(seed: 1, .english) ?? console
       if !step.before.isEmpty {
         for problem in console.prepare(with: step.before) where !step.isStandIn {

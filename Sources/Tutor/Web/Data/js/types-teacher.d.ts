@@ -2,19 +2,107 @@
 interface TeacherActions {
   assignments: [request: {}, response: TeacherClass];
   overview: [request: { id: string }, response: TeacherOverview];
-  /** Validates, and then creates the file or changes the given fields. `version` is null for a new one. */
-  save: [request: { fields: TeacherFields; version: string | null }, response: TeacherSaved];
-  close: [request: { id: string }, response: TeacherSaved];
-  /** Adds minutes to one student's exam, or moves the student's `due` and `closes`. */
-  extend: [request: { id: string; learner: string; minutes?: number; until?: string }, response: TeacherSaved];
-  /** Gives one student one more attempt. */
-  grant: [request: { id: string; learner: string }, response: TeacherSaved];
-  /** Without `accept` and `percent`, it removes the decision. */
-  decide: [request: { id: string; learner: string; accept?: string[]; percent?: number }, response: TeacherSaved];
-  /** Builds a replay page. `url` is relative to the page. */
-  replay: [request: { id: string; learner: string }, response: { url: string }];
-  /** Grades by replay and fills in the uploaded file, which is not stored. */
-  worksheet: [request: { id: string; name: string; base64: string; column?: string }, response: TeacherWorksheet];
+  /** Every student's grade in every assignment. It never waits for grading. */
+  gradebook: [request: {}, response: TeacherGradebook];
+  /** The gradebook as CSV. It waits for grading. */
+  export: [request: {}, response: { name: string; base64: string }];
+  /** Repeats the replays that failed, with a higher limit. */
+  regrade: [request: {}, response: {}];
+  /** Creates the file or changes the given fields. `version` is null for a new one, and `from` is the ID of one to copy. */
+  save: [request: { fields: TeacherFields; version: string | null; from?: string; preview?: boolean }, response: TeacherSaved];
+  close: [request: TeacherEdit, response: TeacherSaved];
+  /** Undoes `close`. */
+  reopen: [request: TeacherEdit, response: TeacherSaved];
+  archive: [request: TeacherEdit, response: TeacherSaved];
+  /** Undoes `archive`. */
+  restore: [request: TeacherEdit, response: TeacherSaved];
+  /** Adds minutes to one student's exam, or moves the student's deadline. */
+  extend: [request: TeacherEdit & { learner: string; minutes?: number; until?: string }, response: TeacherSaved];
+  /** Gives one student one more attempt, and with `until` a later deadline. */
+  grant: [request: TeacherEdit & { learner: string; until?: string }, response: TeacherSaved];
+  /** Lets an exam that has ended continue with its work, for this many minutes from now. */
+  resume: [request: TeacherEdit & { learner: string; minutes: number }, response: TeacherSaved];
+  /** Changes an accommodation, or without `values` removes it. "" removes one value. */
+  accommodate: [request: TeacherEdit & { key: string; values?: TeacherAccommodation["values"] }, response: TeacherSaved];
+  /** Replaces one decision, or several at once. */
+  decide: [request: TeacherEdit & (TeacherDecision | { decisions: TeacherDecision[] }), response: TeacherSaved];
+  /** Replaces the roster, or without `base64` removes it. */
+  roster: [request: { base64?: string; preview?: boolean }, response: TeacherSaved];
+  /** The inputs of two students, aligned. */
+  compare: [request: { id: string; learners: string[] }, response: TeacherComparison];
+  /** Builds a replay page, by default of the latest attempt. `url` is relative to the page. */
+  replay: [request: { id: string; learner: string; attempt?: number }, response: { url: string }];
+  /** Fills in the uploaded file, which is not stored. It waits for grading. */
+  worksheet: [
+    request: { id: string; name: string; base64: string; column?: string; replace?: "zeros" | "all" },
+    response: TeacherWorksheet,
+  ];
+}
+
+interface TeacherEdit {
+  id: string;
+  /** Describes the change without storing it. */
+  preview?: boolean;
+}
+
+/** Without `accept`, `percent` and `comment`, it removes the decision. */
+interface TeacherDecision {
+  learner: string;
+  accept?: string[];
+  /** 0 to 100, with up to two decimals. */
+  percent?: number | null;
+  /** For the student; up to 1,000 characters. */
+  comment?: string;
+  /** The `basis` of the grade that the teacher saw. The decision is refused if it has changed since. */
+  basis?: string;
+}
+
+/** The grade record, with what only a teacher sees. */
+interface TeacherGrade extends StudentGrade {
+  /** The best score at the student's deadline, if work continued past it. */
+  percentAtDeadline: number | null;
+  /** Decisions that would make the grade final, each with its result. */
+  options: { label: string; accept: string[]; percent: number | null; result: number }[];
+  decision: { accept: string[]; percent: number | null } | null;
+  basis: string;
+  /** Oldest first, numbered from 1. `score` is "" while it is unknown. */
+  attempts: { score: string; started: number; isLate: boolean }[];
+}
+
+/** Background grading, in transcripts. It is complete when `done` equals `total`. */
+interface TeacherGrading {
+  done: number;
+  total: number;
+  /** Replays that `regrade` can repeat. */
+  failed: number;
+  /** Why grading cannot continue. */
+  problem: string | null;
+}
+
+interface TeacherGradebook {
+  assignments: { id: string; title: string; archived: boolean }[];
+  /** `grades` is by assignment ID. `total` is the sum of the final percentages, out of `maximum`. */
+  students: { id: string; name: string; onRoster: boolean; grades: Record<string, TeacherGrade>; total: number }[];
+  maximum: number;
+  grading: TeacherGrading;
+}
+
+interface TeacherAccommodation {
+  key: string;
+  learners: string[];
+  /** Only the fields that it has. `minutes` and `attempts` are totals, and `resume` is in minutes. */
+  values: Partial<Record<"extraMinutes" | "minutes" | "due" | "closes" | "attempts" | "resume", string>>;
+  /** False if an ID matches nobody who has signed in or is on the roster. */
+  isKnown: boolean;
+}
+
+interface TeacherComparison {
+  /** `finished` is the time of the last input. */
+  sides: { id: string; attempt: number; started: number; finished: number }[];
+  /** Two cells each. A row with both cells is a match. */
+  rows: ({ text: string; time: number; failed: boolean } | null)[][];
+  /** True if only the first 1,000 inputs of each are shown. */
+  isCut: boolean;
 }
 
 /** An assignment file's fields. Times are as written in the file, and "" removes a field. */
@@ -33,6 +121,8 @@ interface TeacherFields {
   due: string;
   closes: string;
   solutions: string;
+  /** Percent off for each started day. "" holds late work, 0 accepts it, and 100 counts the score at the deadline. */
+  latePenalty: string;
 }
 
 interface TeacherAssignment {
@@ -41,6 +131,11 @@ interface TeacherAssignment {
   /** A digest of the file, so that a save cannot undo another change. */
   version: string;
   phase: "upcoming" | "open" | "closed";
+  /** True if `reopen` applies. */
+  isClosedByTeacher: boolean;
+  isArchived: boolean;
+  /** The times in `fields` on the server's clock, as `YYYY-MM-DDTHH:MM`. A time that is sent in this form is read on that clock. */
+  localTimes: Record<"opens" | "due" | "closes" | "solutions", string>;
   /** Why the file is invalid, in which case `fields` is its last good version. */
   problem: string | null;
 }
@@ -60,6 +155,8 @@ interface TeacherClass {
   /** Files that have no good version. */
   broken: { file: string; problem: string }[];
   choices: Record<"lesson" | "quiz" | "exam", { id: string; name: string }[]>;
+  /** Empty without a roster. `extraTime` is a percentage of each exam's minutes. */
+  roster: { id: string; name: string; extraTime: number; extraDays: number }[];
   /** The latest first. */
   changes: TeacherChange[];
 }
@@ -67,10 +164,16 @@ interface TeacherClass {
 /** Either `problem` is set and nothing has changed, or the change is stored. */
 interface TeacherSaved {
   problem: { field: string | null; message: string } | null;
+  /** Sentences about the result, such as the end time; only in a preview. */
+  effects?: string[];
+  warnings?: string[];
 }
 
 interface TeacherStudent {
   id: string;
+  name: string;
+  grade: TeacherGrade;
+  /** This and the fields below describe the latest attempt. */
   state: "new" | "in-progress" | "finished" | "expired";
   /** The title of the current step, question or task. */
   step: string;
@@ -86,13 +189,19 @@ interface TeacherStudent {
   maximum: number;
   attempt: number;
   attempts: number | null;
-  /** The student's accommodation and decision in words, or "". */
+  /** The student's window in words if it is not the standard one, or "". */
   remark: string;
 }
 
 interface TeacherOverview {
   now: number;
   students: TeacherStudent[];
+  accommodations: TeacherAccommodation[];
+  /** Decisions whose ID matches no student. `decide` removes them. */
+  unmatchedDecisions: { learner: string; summary: string }[];
+  /** Unusually similar runs. Being listed holds no grade. */
+  similar: { learners: string[]; shared: number; total: number }[];
+  grading: TeacherGrading;
   /** The recorded results, for the class report's grid. */
   report: ReportData;
   /** The most common first. */
@@ -117,6 +226,8 @@ interface TeacherWorksheet {
   columns: string[];
   summary: string;
   held: TeacherHeld[];
+  /** How many cells kept a zero, or another number, that differs from the final grade. */
+  replaceable: { zeros: number; others: number };
   name: string;
   base64: string;
 }

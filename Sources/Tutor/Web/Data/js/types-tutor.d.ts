@@ -100,6 +100,20 @@ interface CourseLesson extends CourseWork {
   needs: string[];
 }
 
+/** One student's grade in one assignment. */
+interface StudentGrade {
+  state: "not-started" | "in-progress" | "grading" | "held" | "missing" | "final";
+  /** Null unless the state is `final`. */
+  percent: number | null;
+  /** What the attempt that counts earns so far, without a decided grade. */
+  earned: number | null;
+  /** The attempt that counts, from 1. */
+  attempt: number | null;
+  reason: string;
+  /** The teacher's comment. */
+  comment: string;
+}
+
 interface CourseAssignment extends CourseWork {
   summary: string;
   isTimed: boolean;
@@ -107,8 +121,10 @@ interface CourseAssignment extends CourseWork {
   attempt: number;
   attempts?: number;
   canRestart: boolean;
-  /** The score of an earlier attempt, if it is higher. */
-  best?: string;
+  /** Only on a class server. `score`, and `state` once no attempt is running, follow it. */
+  grade?: StudentGrade;
+  /** True for a teacher, whose attempts have no schedule and are not graded. */
+  isTrial: boolean;
   phase: "upcoming" | "open" | "closed";
   /** True on a class server. Elsewhere, work that has begun can continue after `closes`. */
   isEnforced: boolean;

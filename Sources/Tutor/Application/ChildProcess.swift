@@ -29,6 +29,14 @@ package final class ChildProcess {
     }
   }
 
+  /// Runs a command to its end, and returns its exit code.
+  @discardableResult
+  static func run(_ arguments: [String]) throws -> Int32 {
+    let child = try ChildProcess(arguments)
+    while child.receive() {}
+    return child.end(isKilled: false).exitCode
+  }
+
   /// In the child: sends a JSON line to the parent, and exits if the parent is gone.
   static func reply(_ value: Value) {
     let line: String = value.json(escapingHTML: false) + "\n"

@@ -23,7 +23,8 @@ package struct Kubestep: ParsableCommand {
     subcommands: [
       LearnCommand.self, WebCommand.self, LessonsCommand.self, ProgressCommand.self,
       SandboxCommand.self, WorldsCommand.self,
-      PlayCommand.self, GradeCommand.self, CheckCommand.self, QuizCommand.self,
+      PlayCommand.self, GradeCommand.self, GradebookCommand.self, CheckCommand.self,
+      QuizCommand.self,
       ReviewCommand.self, InterviewCommand.self, ExamCommand.self,
       StartCommand.self, TranscriptCommand.self, ArchiveCommand.self, NewCommand.self,
       AutograderCommand.self,
@@ -98,7 +99,7 @@ package enum Main {
   private static func opensPrompt(_ arguments: [String]) -> Bool {
     let others: [String] = [
       "lessons", "worlds", "grade", "check", "transcript", "archive", "new", "autograder", "web",
-      "progress",
+      "progress", "gradebook",
     ]
     return !others.contains(arguments.first ?? "") && !arguments.contains("-c")
   }

@@ -12,6 +12,11 @@ package struct FileStatus {
   package let size: Int
   /// Seconds of Unix time.
   package let modified: Int
+  /// Differs after any write to the file. Unlike `modified`, no program can set it back.
+  package var stamp: String {
+    "\(identity.inode)-\(size)-\(changed.seconds).\(changed.nanoseconds)"
+  }
+  private let changed: (seconds: Int, nanoseconds: Int)
   private let mode: UInt32
 
   package var permissions: UInt32 { mode & 0o777 }
@@ -28,6 +33,7 @@ package struct FileStatus {
     var status = stat()
     try check(call(&status))
     identity = Identity(device: status.st_dev, inode: status.st_ino)
+    changed = (status.st_ctim.tv_sec, status.st_ctim.tv_nsec)
     (size, modified, mode) = (status.st_size, status.st_mtim.tv_sec, status.st_mode)
   }
 }

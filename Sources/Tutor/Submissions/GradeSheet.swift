@@ -94,6 +94,9 @@ package struct GradeSheet: Sendable {
     maximums[student.id]?.scaled(score, of: total).text ?? ""
   }
 
+  /// False for a word, such as `EX`.
+  package static func isNumber(_ cell: String) -> Bool { SheetNumber(cell) != nil }
+
   /// Whether two cells hold the same number.
   package static func isSame(_ grade: String, _ other: String) -> Bool {
     SheetNumber(grade)?.hundredths == SheetNumber(other)?.hundredths

@@ -30,7 +30,7 @@ package struct LineRecord: Hashable, Sendable {
   package var request: String?
   /// The surroundings where they are others than before.
   package var surroundings: SessionSettings?
-  /// An exam's time limit from this line on, if it was extended since the previous one.
+  /// An exam's time limit from this line on, if it was extended or reopened since the previous one.
   package var minutes: Int?
   package var files: [File] = []
   /// In the order in which the line asked for them.

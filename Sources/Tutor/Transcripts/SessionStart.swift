@@ -24,6 +24,8 @@ package struct SessionStart: Hashable, Sendable {
   package var chosen: [String] { (setup["chosen"]?.array ?? []).compactMap(\.string) }
   /// The time limit that an exam began with.
   package var minutes: Int? { Self.minutes(in: setup) }
+  /// The attempt whose seed this session has.
+  package var attempt: Int { setup["attempt"]?.int.map { Int(clamping: $0) } ?? 1 }
   /// The rules that the session began with.
   package var rules: Rules {
     ["lesson", "sandbox"].contains(kind)

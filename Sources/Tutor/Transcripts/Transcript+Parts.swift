@@ -1,4 +1,5 @@
 import Console
+import Lessons
 import Tree
 
 extension Transcript {
@@ -38,6 +39,15 @@ extension Transcript {
   /// An exam's time limit at its last input.
   package var minutes: Int? {
     start?.minutes.map { lines.compactMap(\.record.minutes).reduce($0, max) }
+  }
+
+  package var isFinished: Bool { lines.last?.record.isFinished ?? false }
+  package var lastDate: Int64 { lines.last.map(date) ?? startDate }
+
+  package var clock: AttemptClock {
+    AttemptClock(
+      start: startDate, lastInput: lastDate, minutes: minutes, tasks: start?.chosen.count ?? 0,
+      isFinished: isFinished)
   }
 
   /// Limits a date to the years 1970 to 9999.

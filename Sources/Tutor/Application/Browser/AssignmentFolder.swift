@@ -1,5 +1,6 @@
 import Hashing
 import Lessons
+import Platform
 import Resources
 import Transcripts
 import Tree
@@ -8,14 +9,6 @@ import Tree
 /// any time. While a file has an error, its last good version stays in effect.
 @MainActor
 final class AssignmentFolder {
-  struct Assignment {
-    let file: AssignmentFile
-    /// For the course that the file names.
-    let factory: SessionFactory
-    /// The text that `file` was parsed from.
-    let text: String
-  }
-
   /// One file in the folder.
   struct Entry {
     let name: String
@@ -35,11 +28,42 @@ final class AssignmentFolder {
   /// By file name and text.
   private var loaded: [String: [String: Loaded]] = [:]
 
-  /// - Parameter course: the server's course, if it is loaded already.
-  init(_ settings: WebSettings, course: SessionFactory? = nil) {
-    (path, self.course) = (
-      settings.assignments, course ?? SessionFactory(lessons: settings.lessons)
-    )
+  private let isTrial: Bool
+  private var rosterStamp: String = ""
+  /// From the roster as `entries` last read it, or else from its last good version.
+  private(set) var enrollment = Enrollment()
+  private(set) var rosterProblem: ExitError?
+
+  /// - Parameter isTrial: true for a teacher's own attempts.
+  init(_ path: String?, course: SessionFactory, isTrial: Bool = false) {
+    self.path = path
+    self.course = course
+    self.isTrial = isTrial
+  }
+
+  func assignment(_ parsed: AssignmentFile, factory: SessionFactory, text: String) -> Assignment {
+    var file: AssignmentFile = isTrial ? parsed.trial : parsed
+    file.enrollment = enrollment
+    return Assignment(file: file, factory: factory, text: text, roster: rosterStamp)
+  }
+
+  private func readRoster(in folder: String, _ copies: LastGoodCopies) {
+    let path: String = folder + "/" + ClassRoster.fileName
+    let stamp: String = (try? FileStatus(of: path).stamp) ?? ""
+    guard stamp != rosterStamp else { return }
+    rosterStamp = stamp
+    rosterProblem = nil
+    loaded = [:]
+    var roster: ClassRoster?
+    do { roster = try ClassRoster(besideAssignment: path) } catch {
+      rosterProblem = ExitError(error)
+      CLIMessages.message(ExitError(error).message + "\n")
+      roster = copies.texts(of: ClassRoster.fileName).first.flatMap {
+        try? ClassRoster(bytes: Array($0.utf8), path: path)
+      }
+    }
+    if let roster { copies.save(roster.roster.text, as: ClassRoster.fileName) }
+    enrollment = roster?.enrollment ?? Enrollment()
   }
 
   /// The assignments in the order of their file names, and the names of the files that have never
@@ -48,6 +72,9 @@ final class AssignmentFolder {
     let entries: [Entry] = entries()
     return (entries.compactMap(\.assignment), entries.filter { $0.assignment == nil }.map(\.name))
   }
+
+  /// The assignments as `entries` last found them, in no order.
+  var latest: [Assignment] { previous.values.compactMap(\.assignment) }
 
   func find(_ id: String) throws(WebError) -> Assignment {
     guard let assignment = current().valid.first(where: { $0.file.id == id }) else {
@@ -60,6 +87,7 @@ final class AssignmentFolder {
   func entries() -> [Entry] {
     guard let path, let names = AssignmentFile.names(in: path) else { return [] }
     let copies = LastGoodCopies(of: path)
+    readRoster(in: path, copies)
     if Set(names) != Set(previous.keys) { copies.keep(only: names) }
     // An ID stays with the file that had it, when another file is copied from it or edited.
     let texts: [(name: String, text: Result<String, any Error>, rank: Int)] = names.map { name in
@@ -128,7 +156,7 @@ final class AssignmentFolder {
         copies.save(snapshot.json, as: version)
         copies.save(version, as: pointer)
       }
-      return (Assignment(file: file, factory: factory, text: text), nil, factory.snapshot)
+      return (assignment(file, factory: factory, text: text), nil, factory.snapshot)
     } catch {
       var result: Loaded = (cached?.assignment, ExitError(error), factory.snapshot)
       let root: String = AssignmentFile.resolve(folder, relativeTo: path)
@@ -137,7 +165,7 @@ final class AssignmentFolder {
       else { return result }
       factory = SessionFactory(sharing: saved, folder: root)
       if let file: AssignmentFile = try? .validated(text, path: "", factory) {
-        result.assignment = Assignment(file: file, factory: factory, text: text)
+        result.assignment = assignment(file, factory: factory, text: text)
       }
       return result
     }

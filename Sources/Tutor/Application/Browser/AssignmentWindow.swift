@@ -5,23 +5,24 @@ import Resources
 /// What an assignment's schedule allows one learner at this moment.
 struct AssignmentWindow {
   let file: AssignmentFile
-  let schedule: Schedule
+  let own: StudentWindow
   let phase: Schedule.Phase
   /// True on a class server. Elsewhere, a schedule only keeps new attempts from starting.
   let isEnforced: Bool
   /// When solutions are released, in Unix seconds; nil if they are not withheld now.
-  let release: Int64?
+  var release: Int64?
 
   init(_ file: AssignmentFile, learner: String?, isEnforced: Bool) {
     let now: Int64 = SystemClock.unixTime
     (self.file, self.isEnforced) = (file, isEnforced)
-    schedule = file.schedule(for: learner ?? "")
-    phase = schedule.phase(at: now)
+    own = file.window(for: learner ?? "")
+    phase = own.schedule.phase(at: now)
     release = file.solutionsRelease(for: learner ?? "").flatMap {
       isEnforced && now < $0 ? $0 : nil
     }
   }
 
+  var schedule: Schedule { own.schedule }
   var title: Text { file.title ?? Text(file.id, file.id) }
   var acceptsInput: Bool { !isEnforced || phase == .open }
   var closesPractice: Bool { release != nil || isEnforced && phase == .upcoming }
@@ -46,7 +47,8 @@ struct AssignmentWindow {
   /// Refuses something that would give away the assignment's work or its solutions.
   var closure: WebError {
     let times: [Deadline] = [schedule.solutions, schedule.closes, schedule.opens].compactMap(\.self)
-    let time: String = times.first?.format(release ?? schedule.opens?.unixSeconds ?? 0) ?? ""
+    let end: Int64 = release ?? schedule.opens?.unixSeconds ?? 0
+    let time: String = (times.first ?? (try? .at(end)))?.format(end) ?? ""
     return WebError(
       403, "This is closed until \(time), because it is part of the assignment \(title.english).",
       "这些内容属于作业“\(title.chinese)”，\(time) 之前不开放。")

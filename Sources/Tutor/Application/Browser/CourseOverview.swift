@@ -21,10 +21,12 @@ struct CourseOverview {
     let assignments: [AssignmentFolder.Assignment] = valid.filter {
       examInProgress == nil || examInProgress == .assignment($0.file.id)
     }
+    let folder = StudentFolder(Disk.stateFolder)
+    let cards: [AssignmentCard] = assignments.map { AssignmentCard($0, workspace, folder) }
     var tree: Value = [
       "title": .string(classroom.course.title[language]),
       "isExamInProgress": .bool(examInProgress != nil),
-      "assignments": .array(assignments.map(row)),
+      "assignments": .array(cards.filter(\.isListed).map { $0.tree(in: language) }),
       "brokenAssignments": .array(broken.map(Value.string)),
       "lessons": [], "practice": [], "progress": .null, "now": .int(SystemClock.unixTime),
     ]
@@ -66,74 +68,6 @@ struct CourseOverview {
           ),
         ]
       })
-  }
-
-  private func row(_ assignment: AssignmentFolder.Assignment) -> Value {
-    let file: AssignmentFile = assignment.file
-    let window: AssignmentWindow = workspace.window(of: file)
-    let progress: ProgressFiles = workspace.progress(of: assignment)
-    let last: ProgressFiles.Attempt? = progress.latestAttempt(file.mode)
-    let isFinished: Bool = last?.transcript.isFinished ?? false
-    let points: Points? = last.map { self.points(of: $0, assignment) }
-    let hasPassed: Bool =
-      points.map { file.passMark.isReached(by: $0.score, of: $0.maximum) } ?? false
-    let isCut: Bool = !window.acceptsInput && file.mode != "exam"
-    let isExpired: Bool =
-      !window.acceptsInput
-      || last.flatMap { file.examEnd(of: $0.transcript) } ?? .max <= SystemClock.unixTime
-    let state: String =
-      if last == nil { "new" } else if isFinished { hasPassed ? "passed" : "not-passed" } else {
-        isCut ? "unfinished" : isExpired ? "expired" : "in-progress"
-      }
-    var row: Value = [
-      "session": .string(SessionKey.assignment(file.id).text),
-      "title": .string(window.title[language]),
-      "summary": .string(summary(of: assignment)[language]), "state": .string(state),
-      "score": .string(isFinished || isCut ? points?.text ?? "" : ""),
-      "isTimed": .bool(file.mode == "exam"),
-      "pass": .int(Int64(file.passMark.percent)), "attempt": .int(Int64(last?.number ?? 0)),
-      "canRestart": .bool(window.phase == .open && last.map(file.allowsAttempt) == true),
-      "phase": .string(window.phase.rawValue), "isEnforced": .bool(window.isEnforced),
-    ]
-    row["attempts"] = file.attempts(for: workspace.settings.learner ?? "").map { .int(Int64($0)) }
-    let schedule: Schedule = window.schedule
-    row["opens"] = schedule.opens.map { .int($0.unixSeconds) }
-    row["due"] = schedule.due.map { .int($0.unixSeconds) }
-    row["closes"] = schedule.closes.map { .int($0.unixSeconds) }
-    row["solutions"] = window.release.map(Value.int)
-    row["isOverdue"] = schedule.due.map { .bool($0.unixSeconds < SystemClock.unixTime) }
-    if let points, last?.number != 1 {
-      let best: Points? = progress.attempts(file.mode, language, isBrief: true)
-        .map { self.points(of: $0, assignment) }.max { $0.score < $1.score }
-      if let best, best.score > points.score { row["best"] = .string(best.text) }
-    }
-    return row
-  }
-
-  /// A transcript lists only the items that the learner has reached.
-  private func points(of attempt: ProgressFiles.Attempt, _ assignment: AssignmentFolder.Assignment)
-    -> Points
-  {
-    let recorded = Points(attempt.transcript.items)
-    guard !attempt.transcript.isFinished else { return recorded }
-    let start: SessionStart? = attempt.transcript.start
-    let lesson: Lesson? = try? assignment.factory.classroom().lesson(start?.lesson ?? "")
-    return Points(
-      score: recorded.score, maximum: (lesson?.possible ?? start?.chosen.count ?? 0) * 1_000)
-  }
-
-  private func summary(of assignment: AssignmentFolder.Assignment) -> Text {
-    switch assignment.file.work {
-    case .lesson(let id):
-      let title: Text = (try? assignment.factory.classroom())?.course.find(id)?.title ?? .none
-      return Text("Lesson: \(title.english)", "课程：\(title.chinese)")
-    case .quiz(_, let count): return Text("Quiz: up to \(count) questions", "测验：最多 \(count) 题")
-    case .exam(_, let tasks, _):
-      let learner: String = workspace.settings.learner ?? ""
-      let minutes: Int = assignment.file.minutes(forTasks: tasks, learner: learner)?.upperBound ?? 0
-      return Text(
-        "Exam: up to \(tasks) tasks in \(minutes) minutes", "考试：最多 \(tasks) 题，限时 \(minutes) 分钟")
-    }
   }
 
   private func row(for kind: SessionKey.Practice, _ report: ProgressReport) -> Value {

@@ -27,6 +27,9 @@ final class WebRequest: Sendable {
   /// The width of the page's output, in characters.
   var columns: Int { integer("columns").map { min(max($0, 40), 200) } ?? 80 }
 
+  /// True if a change is only to be described.
+  var isPreview: Bool { fields["preview"] == true }
+
   /// Only the first response counts.
   func respond(_ response: ServerResponse) { answer.withLock { $0 = $0 ?? response } }
 

@@ -46,7 +46,7 @@ struct WebRoutes: Sendable {
     }
     guard let body = request.body else {
       if isTeacher, path.isEmpty { return .redirect("teacher/") }
-      if isTeacher, path.count == 4, path[0] == "replay" {
+      if isTeacher, (4...5).contains(path.count), path[0] == "replay" {
         let keys: Value = .array(path[2...].map(Value.string))
         return enqueue(
           .teacher, ["action": "replayPage", "language": .string(path[1]), "keys": keys])

@@ -40,8 +40,6 @@ final class WebSession {
 
   /// The IDs of the scored items, which can be read while a line runs.
   let itemIDs: [String]
-  /// When an assignment's attempt began, in Unix seconds.
-  var startDate: Int64 = 0
   /// True if the attempt has withheld solutions that the log does not show yet.
   var owesSolutions: Bool = false
   /// True once the assignment has closed, so that the session can only be read.
@@ -83,6 +81,7 @@ final class WebSession {
   func follow(_ window: AssignmentWindow) {
     if !window.acceptsInput { cancelEditor() }
     let exam: Exam? = driver.session.isOver ? nil : driver.session as? Exam
+    let startDate: Int64 = driver.recording.startDate
     let closingTime: Int? = window.schedule.closes.map { Int(max(0, $0.unixSeconds - startDate)) }
     // A line is recorded with the settings that it began with, so only the clock can follow.
     guard current == nil else {
@@ -154,16 +153,20 @@ final class WebSession {
     return try run(edit: input.edit)
   }
 
-  /// Submits an exam whose time, with any extension, has run out. An open editor's text is not saved.
+  /// Extends or reopens an exam.
+  func followExtension() {
+    guard let added = driver.followExtension() else { return }
+    deadline? += Int64(added) * 60_000
+    if current == nil { refresh() }
+  }
+
+  /// Submits an exam whose time has run out. An open editor's text is not saved.
   func endIfOutOfTime() throws(WebError) {
-    if case let added = driver.followExtension(), added > 0 {
-      deadline? += Int64(added) * 60_000
-      if current == nil { refresh() }
-    }
     guard isOutOfTime else { return }
     cancelEditor()
     guard driver.isOutOfTime else { return }
-    _ = try receive(WebInput(id: "timeout", line: "submit", position: position))
+    _ = try receive(
+      WebInput(id: "timeout\(driver.recording.inputCount)", line: "submit", position: position))
   }
 
   /// Runs the current input to its end, or to an editor that `edit` does not answer.

@@ -17,7 +17,7 @@ final class WebSessions {
   private var sessions: [WebSession] = []
   /// The assigned exam that a student on a class server is taking, and its end in Unix seconds.
   private var exam: (key: SessionKey, end: Int64)?
-  /// The texts of the assigned exams when `exam` was determined.
+  /// The versions of the assigned exams when `exam` was determined.
   private var examFiles: [String]?
 
   init(_ workspace: WebWorkspace) { self.workspace = workspace }
@@ -28,12 +28,13 @@ final class WebSessions {
     let exams: [AssignmentFolder.Assignment] = workspace.assignments.current().valid.filter {
       $0.file.mode == "exam"
     }
-    guard exams.map(\.text) != examFiles else { return }
-    (exam, examFiles) = (nil, exams.map(\.text))
+    guard exams.map(\.version) != examFiles else { return }
+    (exam, examFiles) = (nil, exams.map(\.version))
     for assignment in exams {
-      guard workspace.window(of: assignment.file).phase == .open,
-        let attempt = workspace.progress(of: assignment).latestAttempt("exam"), !attempt.isComplete,
-        case let end = assignment.file.end(of: attempt.transcript), end > SystemClock.unixTime
+      let window: AssignmentWindow = workspace.window(of: assignment)
+      guard window.phase == .open,
+        let attempt = workspace.progress(of: assignment).latestAttempt("exam"),
+        let end = window.own.end(of: attempt.transcript.clock), end > SystemClock.unixTime
       else { continue }
       exam = (.assignment(assignment.file.id), end)
     }
@@ -73,6 +74,7 @@ final class WebSessions {
     let window: AssignmentWindow? =
       workspace.settings.isHosted ? try? workspace.window(of: session.key) : nil
     try update(session) { () throws(WebError) in
+      session.followExtension()
       if let window { session.follow(window) }
       try session.endIfOutOfTime()
     }

@@ -18,7 +18,7 @@ final class WebTutor {
 
   init(_ settings: WebSettings) throws {
     queue = try Disk.at("socketpair") { try RequestQueue() }
-    if settings.isHosted { try HostedWork.markStateFolder() }
+    if settings.isHosted { try StudentFolder.mark(for: settings.learner ?? "") }
     sessions = WebSessions(try WebWorkspace(settings))
     desk = TeacherDesk(settings, course: sessions.workspace.factory)
   }
@@ -29,6 +29,7 @@ final class WebTutor {
     while true {
       while let request = queue.take() { respond(to: request) { try result(of: request) } }
       sessions.tick()
+      desk?.grading.tick()
       queue.wait(milliseconds: 1_000)
     }
   }

@@ -4,22 +4,36 @@ import Transcripts
 
 /// What the assignments' schedules close, and where links to assigned lessons lead.
 extension WebWorkspace {
-  func window(of file: AssignmentFile) -> AssignmentWindow {
-    AssignmentWindow(file, learner: settings.learner, isEnforced: settings.isHosted)
+  /// An assignment without a release time of its own withholds solutions for as long as any that
+  /// shares its work does.
+  func window(of assignment: AssignmentFolder.Assignment) -> AssignmentWindow {
+    var window: AssignmentWindow = statedWindow(of: assignment)
+    let schedule: Schedule = assignment.file.schedule
+    guard settings.isHosted, schedule.closes == nil, schedule.solutions == nil else {
+      return window
+    }
+    for other in assignments.latest where other.file.mode == assignment.file.mode {
+      guard let release = statedWindow(of: other).release, other.overlaps(assignment) else {
+        continue
+      }
+      window.release = max(release, window.release ?? 0)
+    }
+    return window
+  }
+
+  private func statedWindow(of assignment: AssignmentFolder.Assignment) -> AssignmentWindow {
+    AssignmentWindow(assignment.file, learner: settings.learner, isEnforced: settings.isHosted)
   }
 
   /// Nil for practice.
   func window(of key: SessionKey) throws(WebError) -> AssignmentWindow? {
     guard case .assignment(let id) = key else { return nil }
-    return window(of: try assignments.find(id).file)
+    return window(of: try assignments.find(id))
   }
 
   /// The assignments that take their work from the same course as practice does.
   var courseAssignments: [AssignmentFolder.Assignment] {
-    let root = { (course: SessionFactory) in
-      Disk.realPath((try? course.classroom().files.root) ?? "")
-    }
-    return assignments.current().valid.filter { root($0.factory) == root(factory) }
+    assignments.current().valid.filter { $0.isFrom(factory) }
   }
 
   /// The assignment that stands in for a lesson: one that the learner can work on, or else one that
@@ -30,7 +44,7 @@ extension WebWorkspace {
     let id = String(name.prefix { $0 != "@" })
     let ranked: [(rank: Int, window: AssignmentWindow)] = (all ?? courseAssignments).compactMap {
       guard $0.file.work == .lesson(id) else { return nil }
-      let window: AssignmentWindow = window(of: $0.file)
+      let window: AssignmentWindow = window(of: $0)
       if window.phase == .open {
         guard let last = progress(of: $0).latestAttempt("lesson"), last.transcript.isFinished
         else { return (0, window) }
@@ -52,11 +66,9 @@ extension WebWorkspace {
     var items: [String: AssignmentWindow] = [:]
     guard settings.isHosted, kind == .quiz || kind == .exam else { return items }
     for assignment in courseAssignments where assignment.file.mode == kind.rawValue {
-      let window: AssignmentWindow = window(of: assignment.file)
-      guard window.closesPractice, let bank = try? factory.classroom().practice(for: kind.rawValue),
-        let templates = try? assignment.file.candidates(in: bank)
-      else { continue }
-      for template in templates + templates.flatMap(\.faults) { items[template.id] = window }
+      let window: AssignmentWindow = statedWindow(of: assignment)
+      guard window.closesPractice else { continue }
+      for id in assignment.items { items[id] = window }
     }
     return items
   }

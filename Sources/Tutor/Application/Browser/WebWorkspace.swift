@@ -31,7 +31,8 @@ struct WebWorkspace {
     /// The first part of the file names.
     let name: String
     let title: Text
-    var assignment: AssignmentFile?
+    var window: AssignmentWindow?
+    var assignment: AssignmentFile? { window?.file }
   }
 
   let settings: WebSettings
@@ -43,7 +44,8 @@ struct WebWorkspace {
     self.settings = settings
     factory = SessionFactory(lessons: settings.lessons)
     _ = try factory.classroom()
-    assignments = AssignmentFolder(settings, course: factory)
+    assignments = AssignmentFolder(
+      settings.assignments, course: factory, isTrial: settings.classFolder != nil)
     files = FileStore(folder: ProgressFiles(learner: settings.learner).folder + "/files")
   }
 
@@ -66,9 +68,10 @@ struct WebWorkspace {
         title: kind.title)
     case .assignment(let id):
       let assignment: AssignmentFolder.Assignment = try assignments.find(id)
+      let window: AssignmentWindow = window(of: assignment)
       return Work(
         factory: assignment.factory, progress: progress(of: assignment), name: assignment.file.mode,
-        title: window(of: assignment.file).title, assignment: assignment.file)
+        title: window.title, window: window)
     }
   }
 
@@ -112,7 +115,7 @@ struct WebWorkspace {
     if let file = work.assignment, file.mode != "lesson" {
       // A link must not start an exam's clock.
       opener.plan = {
-        try window(of: file).checkInput()
+        try work.window?.checkInput()
         throw WebError(409, "Start this assignment on the course page.", "请在课程页面开始这份作业。")
       }
     }
@@ -145,8 +148,7 @@ struct WebWorkspace {
       guard start.progressName == work.name else { throw WebError.notFound }
       try ProgressReport(factory, settings.learner, request.language).inform(&start.surroundings)
     }
-    start.surroundings.withholdsSolutions =
-      work.assignment.flatMap { window(of: $0).release } != nil
+    start.surroundings.withholdsSolutions = work.window?.release != nil
     let isProctored: Bool = settings.isHosted && work.assignment?.mode == "exam"
     let frontEnd = WebFrontEnd(settings, files: isProctored ? nil : files)
     frontEnd.columns = request.columns
@@ -166,8 +168,12 @@ struct WebWorkspace {
       if case .practice(let kind) = key {
         return try planner.practice(kind, choice, without: closedItems(kind))
       }
+      // An earlier attempt's solutions must not answer the next one.
+      let earlier: Int? = settings.isHosted ? work.progress.latestAttempt(work.name)?.number : nil
       var planned: SessionStart =
-        try work.assignment.map { try planner.assignment($0, path: $0.id) } ?? start
+        try work.assignment.map {
+          try planner.assignment($0, path: $0.id, attempt: (earlier ?? 0) + 1)
+        } ?? start
       planned.surroundings = start.surroundings
       return planned
     }
@@ -208,7 +214,6 @@ struct WebWorkspace {
     let session = WebSession(key, title: work.title, driver, path: path)
     (session.siblings, session.factory) = (Self.siblings(of: session.path), work.factory)
     if work.assignment != nil, let transcript = work.progress.latestAttempt(work.name)?.transcript {
-      session.startDate = transcript.startDate
       session.owesSolutions =
         ([transcript.start?.surroundings] + transcript.lines.map(\.record.surroundings))
         .contains { $0?.withholdsSolutions == true }

@@ -46,6 +46,12 @@ struct GradeCommand: ParsableCommand {
   var accept: [String] = []
   @Option(
     help: .localized(
+      "Replace the gradebook's zeros, or all its grades, with final grades.",
+      "用已确定的成绩替换成绩册中的零分或全部成绩。",
+      valueName: "grades"))
+  var replace: FilledSheet.Replacement?
+  @Option(
+    help: .localized(
       "Encoding of the roster or gradebook, such as windows-1252 (default: detected).",
       "名单或成绩册的编码，如 gb18030（默认自动检测）。", valueName: "name"))
   var encoding: String?
@@ -67,11 +73,7 @@ struct GradeCommand: ParsableCommand {
       "Read {\"id\",\"transcript\"} lines from standard input and write a JSON row for each.",
       "从标准输入逐行读取 {\"id\",\"transcript\"}，每行输出一条 JSON 结果。"))
   var stream: Bool = false
-  @Option(help: .localized("Parallel jobs (default: CPU count).", "并行任务数（默认为 CPU 核数）。"))
-  var jobs: Int?
-  @Option(
-    help: .localized("CPU time limit per transcript.", "每份记录的 CPU 时间上限。", valueName: "seconds"))
-  var limit: Int = 30
+  @OptionGroup var replays: ReplayOptions
   @Option(help: .language) var lang: String?
   @Option(help: .lessons) var lessons: String?
   @Flag(help: .private) var worker: Bool = false
@@ -93,33 +95,51 @@ struct GradeCommand: ParsableCommand {
   private mutating func grade() throws {
     try checkOptions()
     let factory = SessionFactory(lessons: lessons)
-    let limits = Limits(seconds: limit)
     if worker {
       var grader = Grader(factory: factory, passMark: pass, comparesScreens: detail)
       grader.outlinesSteps = titles
-      return try GradeWorker.run(grader, limits)
+      return try GradeWorker.run(grader, Limits(seconds: replays.limit))
     }
     let text = try assignment.map(AssignmentFile.text)
-    let file = try text.map { try AssignmentFile($0, path: assignment ?? "", factory) }
-    lessons = factory.folder
-    let arguments = workerArguments
-    let pool = WorkerPool(
-      size: min(jobs ?? CurrentProcess.processorCount, 256), limits: limits
-    ) { try WorkerProcess(arguments, assignment: text) }
-    if stream { throw ExitError(status: try GradeStream.run(on: pool)) }
+    var file = try text.map { try AssignmentFile($0, path: assignment ?? "", factory) }
+    let classRoster: ClassRoster? = try assignment.flatMap(ClassRoster.init(besideAssignment:))
+    if let classRoster { file?.enrollment = classRoster.enrollment }
+    // The cache has no pages and no comparison of screens.
+    let cache: ReplayCache? =
+      detail || stream || format == .html
+      ? nil : assignment.flatMap(ReplayCache.init(besideAssignment:))
+    var options: [String] = pass.map { ["--pass=\($0.percent)"] } ?? []
+    if titles || gradebook != nil || cache != nil { options.append("--titles") }
+    if detail { options.append("--detail") }
+    let pool: WorkerPool = replays.pool(lessons: factory.folder, assignment: text, options: options)
+    if stream { throw ExitError(status: try GradeStream.run(on: pool, assignment: file)) }
     let destination = try ReportDestination(
       path: format == .html ? nil : output,
       inputs: paths + [assignment, roster, gradebook].compactMap { $0 })
     let names: [String?] = [file?.id, file?.title?.english, file?.title?.chinese]
     let sheet: GradeSheet? = try readSheet(for: names, in: nil)
-    let grades = Gradebook(roster: try roster.map(readRoster), sheet: sheet, assignment: file)
+    let aliases: Roster? = sheet == nil ? nil : classRoster?.roster
+    let grades = Gradebook(
+      roster: try roster.map(readRoster) ?? aliases, sheet: sheet, assignment: file)
+    grades.accepted = accept
     let folder = format == .html ? try output.map(ReportFolder.init) : nil
-    try collect(
-      into: grades, pool,
-      HostedWork(assignment: file, includesPractice: file == nil && sheet == nil, course: factory),
-      pagesIn: folder, sparing: destination)
-    for note in grades.unlistedPractice { warn(note.learner, note.message) }
-    guard grades.count > 0 || roster != nil else {
+    let hosted = HostedWork(
+      assignment: file, includesPractice: file == nil && sheet == nil, course: factory)
+    let collector = GradeCollector(into: grades, pool, hosted, sparing: destination)
+    collector.assignment = file
+    collector.passMark = pass
+    collector.folder = folder
+    if let cache, let file {
+      cache.acquire()
+      collector.cache = (cache, ReplayCache.context(of: file, factory))
+      collector.keepsOutlines = titles || gradebook != nil
+    }
+    try collector.collect(paths)
+    for note in grades.unlistedPractice { GradeCollector.warn(note.learner, note.message) }
+    guard
+      grades.count > 0 || roster != nil || aliases != nil
+        || sheet != nil && !grades.signedIn.isEmpty && file?.decisions.isEmpty == false
+    else {
       if format == .gradescope {
         try destination.write(GradescopeResults(language: CLIMessages.language).text(for: []))
         try destination.finish()
@@ -127,7 +147,7 @@ struct GradeCommand: ParsableCommand {
       throw ExitError(Text("no transcripts found", "没有找到记录文件"))
     }
     if let sheet, let gradebook {
-      let filled = try FilledSheet(sheet, with: grades, accepted: accept, assignment: file)
+      let filled = try FilledSheet(sheet, with: grades, replacing: replace, assignment: file)
       // Without an assignment file, only the transcripts tell whether the column is theirs.
       if file == nil, !filled.usualAssignment.isEmpty {
         _ = try readSheet(for: [filled.usualAssignment], in: sheet.roster)
@@ -162,6 +182,10 @@ struct GradeCommand: ParsableCommand {
     let result: Value = [
       "problem": problem.map(Value.string) ?? .null, "columns": .array(columns.map(Value.string)),
       "summary": .string(filled?.summary ?? ""), "held": .array(filled?.blanks ?? []),
+      "replaceable": [
+        "zeros": .int(Int64(filled?.replaceable.zeros ?? 0)),
+        "others": .int(Int64(filled?.replaceable.others ?? 0)),
+      ],
     ]
     try Disk.at(heldJson) { try AtomicFile.write(result.json() + "\n", to: heldJson, mode: 0o600) }
   }
@@ -169,12 +193,7 @@ struct GradeCommand: ParsableCommand {
   private func checkOptions() throws {
     _ = try Languages.chosen(lang)
     if lessons != nil { _ = try CourseFiles.folder(lessons) }
-    guard (1...86_400).contains(limit) else {
-      throw ExitError(Text("--limit takes 1 to 86400 seconds", "--limit 应为 1 到 86400 秒"))
-    }
-    guard (jobs ?? 1) > 0 else {
-      throw ExitError(Text("--jobs must be at least 1", "--jobs 至少为 1"))
-    }
+    try replays.check()
     if stream, !paths.isEmpty || roster != nil || output != nil || ![.text, .json].contains(format)
     {
       throw ExitError(
@@ -188,7 +207,10 @@ struct GradeCommand: ParsableCommand {
           "--gradebook cannot be combined with --format or --stream",
           "--gradebook 不能与 --format 或 --stream 同时使用"))
     }
-    if let flag = column != nil ? "--column" : accept.isEmpty ? nil : "--accept", gradebook == nil {
+    let sheetFlags: [(name: String, isGiven: Bool)] = [
+      ("--column", column != nil), ("--accept", !accept.isEmpty), ("--replace", replace != nil),
+    ]
+    if let flag = sheetFlags.first(where: \.isGiven)?.name, gradebook == nil {
       throw ExitError(Text("\(flag) needs --gradebook", "\(flag) 需要与 --gradebook 一起使用"))
     }
     let acceptable: [String] = GradeFlag.Code.allCases.filter(\.isAcceptable).map(\.rawValue)
@@ -220,84 +242,15 @@ struct GradeCommand: ParsableCommand {
     }
   }
 
-  private var workerArguments: [String] {
-    var arguments = [
-      "grade", "--worker", "--limit=\(limit)", "--lang=" + CLIMessages.language.rawValue,
-    ]
-    if let lessons { arguments.append("--lessons=" + lessons) }
-    if let pass { arguments.append("--pass=\(pass.percent)") }
-    if titles || gradebook != nil { arguments.append("--titles") }
-    if detail { arguments.append("--detail") }
-    return arguments
-  }
-
   private func readRoster(_ path: String) throws -> Roster {
     try Roster(file: path, encoding: encoding)
-  }
-
-  private func collect(
-    into gradebook: Gradebook, _ pool: WorkerPool, _ hosted: consuming HostedWork,
-    pagesIn folder: ReportFolder?, sparing destination: ReportDestination
-  ) throws {
-    var progress = Progress(profile: .current())
-    defer { progress.finish() }
-    let reader = SubmissionReader(paths: paths)
-    let arguments: Set<String> = Set(paths)
-    while let submission = reader.next() {
-      if folder?.contains(submission) == true { continue }
-      var (path, others): (String, [Grade]) = (submission.path, [])
-      var (content, choice): (Submission.Content, HostedChoice?) = (submission.content, nil)
-      switch arguments.contains(path) ? .unrelated : hosted.verdict(on: path) {
-      case .unrelated: break
-      case .ignored: continue
-      case .practice(let transcript):
-        gradebook.addPractice(transcript, path: path)
-        continue
-      case .chosen(let recorded):
-        let chosen: HostedChoice = try recorded.rescored(on: pool)
-        (content, choice) = (.transcript(Array(chosen.text.utf8)), chosen)
-        if chosen.path != recorded.path {
-          path = chosen.path.replacing(Disk.folder(of: recorded.path), with: Disk.folder(of: path))
-        }
-        for rival in chosen.rivals {
-          try pool.submit(rival.text, file: rival.path) { others.append($0) }
-        }
-      }
-      let add = { [choice, path] (grade: Grade) in
-        var grade: Grade = grade
-        choice?.complete(&grade, others: others)
-        try gradebook.add(
-          grade, pathInCollection: submission.pathInCollection, isHosted: choice != nil)
-        if let problem = grade.problem ?? grade.pageProblem {
-          progress.finish()
-          warn(path, problem)
-        }
-        progress.report(
-          localized("Graded \(gradebook.count): \(path)", "已评 \(gradebook.count) 份：\(path)"))
-      }
-      switch content {
-      case .transcript(let bytes):
-        try destination.protect(path)
-        try pool.submit(
-          String(decoding: bytes, as: UTF8.self), file: path, page: folder?.nextReplay(of: bytes),
-          completion: add)
-      case .unreadable(let reason):
-        let grade = Grade(path, status: .unreadable, problem: reason[CLIMessages.language])
-        try pool.submit(grade, completion: add)
-      case .skipped(let reason):
-        gradebook.skip(submission)
-        progress.finish()
-        warn(path, localized("skipped: ", "已跳过：") + reason[CLIMessages.language])
-      }
-    }
-    try pool.finish()
   }
 
   private func writeIndex(
     _ gradebook: Gradebook, _ assignment: AssignmentFile?, to folder: ReportFolder
   ) throws {
     var report = ClassReport(language: CLIMessages.language)
-    try gradebook.read { grade in
+    try gradebook.read { grade, _ in
       report.add(grade)
       if let page = grade.page { folder.keep(page) }
     }
@@ -317,12 +270,12 @@ struct GradeCommand: ParsableCommand {
     var exitCode: Int32 = 0
     var learners: Set<String> = []
     try write(report.opening)
-    try gradebook.read { grade in
+    try gradebook.read { grade, _ in
       exitCode = max(exitCode, grade.exitStatus)
       if format == .gradescope, !grade.learner.isEmpty, learners.insert(grade.learner).inserted,
         learners.count == 2
       {
-        warn(
+        GradeCollector.warn(
           grade.file,
           localized(
             "a second learner; a Gradescope report has one score, so grade each student separately",
@@ -333,11 +286,6 @@ struct GradeCommand: ParsableCommand {
     try write(report.closing)
     try destination.finish()
     return exitCode
-  }
-
-  private func warn(_ path: String, _ message: String) {
-    Output.message(
-      ["kubestep", path, message].joined(separator: localized(": ", "：")).inOneLine + "\n")
   }
 }
 

@@ -14,9 +14,9 @@ extension StartCommand {
         "Assignment \(file.id) for \(learner). Pass mark: \(percent)%.",
         "作业 \(file.id)，学号 \(learner)。及格线：\(percent)%。"), session)
     guard !session.isFinished else { return }
-    if let due = file.due(for: learner) { say(notice(of: due), session) }
+    if let due = file.window(for: learner).schedule.due { say(notice(of: due), session) }
     if let exam = session as? Exam {
-      let granted: Int? = file.minutes(forTasks: exam.tasks.count, learner: learner)?.upperBound
+      let granted: Int? = file.window(for: learner).minutes(forTasks: exam.tasks.count)
       if granted != exam.minutes {
         say(
           Text(

@@ -38,7 +38,7 @@ struct StartCommand: ParsableCommand {
     let factory = SessionFactory(lessons: lessons)
     let file = try AssignmentFile(
       AssignmentFile.text(at: assignment), path: assignment, factory, isGrading: false)
-    guard !fresh || file.mode == "lesson" || file.attempts(for: learner) != 1 else {
+    guard !fresh || file.mode == "lesson" || file.window(for: learner).attempts != 1 else {
       throw ExitError(Text("this assignment has only one attempt", "这份作业只有 1 次作答机会"))
     }
     guard !view.isEnabled || file.mode != "exam" else {

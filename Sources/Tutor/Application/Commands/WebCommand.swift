@@ -70,7 +70,7 @@ struct WebCommand: ParsableCommand {
       Disk.makeFolder(path + "/data")
       return try Disk.at(path) { try FileSystem.realPath(path) }
     }
-    let offered: String? = learner == nil ? nil : folder.map { $0 + "/assignments" }
+    let offered: String? = folder.map { $0 + "/assignments" }
     let settings = WebSettings(
       learner: learner, lessons: lessons, assignments: assignments ?? offered, isHosted: hosted,
       readsDisk: readsDisk, language: try lang.map(Languages.chosen), classFolder: folder)

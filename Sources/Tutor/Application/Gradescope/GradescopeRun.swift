@@ -28,6 +28,7 @@ struct GradescopeRun {
     var grades: [Grade] = try replayed().map(checkingSubmitter)
     for index in grades.indices {
       checkUploadTime(&grades[index])
+      grades[index].translate(to: settings.language)
       // Only instructors see the standard output.
       for remark in grades[index].remarks {
         Output.write(
@@ -39,6 +40,7 @@ struct GradescopeRun {
       missing.add(
         .missing, "no transcript was uploaded; upload the file that --record wrote",
         "没有上传记录文件；请上传 --record 写入的文件")
+      missing.translate(to: settings.language)
       grades = [missing]
     }
     let total: Value? = metadata["assignment"]?["total_points"]

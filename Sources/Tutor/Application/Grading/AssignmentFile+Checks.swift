@@ -15,7 +15,11 @@ extension AssignmentFile {
         .wrongSetup, "recorded for assignment \(start.assignment), not \(id)",
         "这是作业 \(start.assignment) 的记录，而不是 \(id)")
     }
-    let expectedSeed = seed(for: start.learner)
+    // A class server counted the attempts itself.
+    let isAllowed: Bool =
+      start.attempt <= window(for: start.learner).attempts ?? 1
+      || StudentFolder.path(containing: grade.file) != nil
+    let expectedSeed = seed(for: start.learner, attempt: isAllowed ? start.attempt : 1)
     if start.seed != expectedSeed {
       grade.add(
         .wrongSeed, "the seed is \(start.seed), but this learner's is \(expectedSeed)",
@@ -28,45 +32,16 @@ extension AssignmentFile {
     } else if start.setup["questions"] != nil {
       grade.add(.wrongSetup, "the questions are not from the course", "题目不是来自课程题库")
     } else if mode != "lesson" {
-      checkTimeLimit(start, &grade)
-      checkDraw(start, factory, &grade)
+      checkDraw(start, seed: expectedSeed, factory, &grade)
     }
   }
 
-  func addTitleAndDecision(to grade: inout Grade) {
-    grade.title = grade.assignment == id ? title?[CLIMessages.language] ?? "" : ""
-    guard let decision = decision(for: grade.learner) else { return }
-    let flags: String = decision.accepted.joined(separator: localized(", ", "、"))
-    grade.decidedPercent = decision.percent
-    let outcome: String =
-      decision.percent.map { localized("a grade of \($0)%", "成绩定为 \($0)%") }
-      ?? localized("accept \(flags)", "接受 \(flags)")
-    grade.add(
-      .decision, "your decision for \(grade.learner): \(outcome)",
-      "您对 \(grade.learner) 的决定：\(outcome)")
+  /// The deadline of the student who recorded a transcript.
+  func deadline(of start: SessionStart?) -> Deadline? {
+    window(for: start?.learner ?? "").schedule.deadline
   }
 
-  /// - Parameter input: the number of the last input that earned the result; 0 if none did.
-  func check(finished: Int64, input: Int, _ transcript: Transcript, _ grade: inout Grade) {
-    let schedule: Schedule = schedule(for: grade.learner)
-    // A class server enforced the opening time that applied then.
-    if let opens = schedule.opens, transcript.startDate < opens.unixSeconds,
-      HostedWork.stateFolder(of: grade.file) == nil
-    {
-      let start: String = opens.format(transcript.startDate)
-      grade.add(
-        .early, "early: started at \(start), but it opens \(opens.text)",
-        "提前开始：开始时间是 \(start)，开放时间是 \(opens.text)")
-    }
-    if let due = schedule.deadline, finished > due.unixSeconds {
-      let event: String =
-        input == 0
-        ? localized("started at", "开始时间是")
-        : localized("input \(input) is from", "第 \(input) 条输入的时间是")
-      grade.add(
-        .late, "late: \(event) \(due.format(finished)), due \(due.text)" + grade.deadlineClause,
-        "迟交：\(event) \(due.format(finished))，截止时间是 \(due.text)" + grade.deadlineClause)
-    }
+  func checkClock(_ transcript: Transcript, _ grade: inout Grade) {
     let dates =
       [transcript.startDate] + transcript.lines.compactMap(\.record.date).map { max(0, $0) }
     guard
@@ -79,27 +54,12 @@ extension AssignmentFile {
       "第 \(input) 条输入之前，系统时钟被调回了 \(minutes) 分钟")
   }
 
-  /// A shorter limit is valid, because the teacher may have raised it after this exam ended.
-  private func checkTimeLimit(_ start: SessionStart, _ grade: inout Grade) {
-    let found: Int = grade.minutes ?? 0
-    guard let allowed = minutes(forTasks: start.chosen.count, learner: start.learner),
-      !(1...allowed.upperBound).contains(found)
-    else { return }
-    let learner: String = Value.string(start.learner).json(escapingHTML: false)
-    let entry: String = "accommodations: [{learner: \(learner), minutes: \(found)}]"
-    let advice: String =
-      found > allowed.upperBound
-      ? localized("; to grant it, add to the assignment: \(entry)", "；如需批准，请在作业文件中加入 \(entry)")
-      : ""
-    grade.add(
-      .wrongSetup, "a time limit of \(found) minutes instead of \(allowed.upperBound)" + advice,
-      "时限是 \(found) 分钟，而不是 \(allowed.upperBound) 分钟" + advice)
-  }
-
-  private func checkDraw(_ start: SessionStart, _ factory: SessionFactory, _ grade: inout Grade) {
+  private func checkDraw(
+    _ start: SessionStart, seed: UInt64, _ factory: SessionFactory, _ grade: inout Grade
+  ) {
     let editions = (try? factory.candidates(for: start)) ?? []
     let draws = editions.compactMap(\.practice).map { practice in
-      Result { () throws(LessonProblem) in try draw(from: practice, seed: seed(for: start.learner))
+      Result { () throws(LessonProblem) in try draw(from: practice, seed: seed)
       }
     }
     guard !draws.contains(.success(start.chosen)), let first = draws.first else { return }
@@ -120,9 +80,4 @@ extension AssignmentFile {
         "题目与布置的不同：实际为 \(list(start.chosen))，应为 \(list(ids))")
     }
   }
-}
-
-extension Schedule {
-  /// The last second at which work is on time.
-  var deadline: Deadline? { [due, closes].compactMap(\.self).min() }
 }

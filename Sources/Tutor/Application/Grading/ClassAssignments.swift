@@ -17,7 +17,7 @@ final class ClassAssignments {
 
   /// The course that a transcript's assignment names, or else the usual one.
   func factory(for text: String, at path: String) -> SessionFactory {
-    guard let state = HostedWork.stateFolder(of: path), let start = SessionStart(heading: text),
+    guard let state = StudentFolder.path(containing: path), let start = SessionStart(heading: text),
       let factory = find(start.assignment, near: state)?.factory, factory.folder != course.folder
     else { return course }
     return factory
@@ -32,9 +32,10 @@ final class ClassAssignments {
       folders[folder] = (AssignmentFile.names(in: folder) ?? []).compactMap { name in
         let (path, factory) = (folder + "/" + name, SessionFactory(lessons: course.folder))
         let read = { try? AssignmentFile($0, path: path, factory, isGrading: false) }
-        let file: AssignmentFile? =
+        var file: AssignmentFile? =
           (try? AssignmentFile.text(at: path)).flatMap(read)
           ?? LastGoodCopies(of: folder).texts(of: name).first.flatMap(read)
+        file?.enrollment = (try? ClassRoster(besideAssignment: path))?.enrollment ?? Enrollment()
         return file.map { ($0, factory) }
       }
     }

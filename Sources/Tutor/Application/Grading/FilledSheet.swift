@@ -1,3 +1,4 @@
+import ArgumentParser
 import Lessons
 import Resources
 import Submissions
@@ -6,33 +7,48 @@ import Tree
 
 /// `grade --gradebook`: one grade for each student, and a list of the work that got none.
 struct FilledSheet {
-  /// What is kept of each file that a student handed in.
+  /// Which of the sheet's own grades a final grade replaces.
+  enum Replacement: String, CaseIterable, ExpressibleByArgument { case zeros, all }
+
+  /// What is kept of each row and its record.
   private struct Work {
     let file: String
     let learner: String
     /// The assignment, or else the lesson or the kind of session.
     let subject: String
+    let state: GradeRecord.State
+    /// Nil unless the grade is final.
+    let grade: Points?
+    let isDecided: Bool
     let points: Points
     let atDeadline: Points?
     /// The flags that keep the grade blank unless they are accepted.
-    let flags: [GradeFlag]
-    /// Why the work has no credit, if no flag says so.
-    let problem: String?
+    let flags: [GradeFlag.Code]
+    let reasons: [String]
     let feedback: String?
 
-    init(_ grade: Grade) {
-      (file, learner, points) = (grade.file, grade.learner, grade.points)
-      atDeadline = grade.atDeadline
-      subject = [grade.assignment, grade.lesson, grade.kind].first { !$0.isEmpty } ?? ""
-      flags = grade.remarks.filter(\.code.needsDecision)
-      feedback = grade.lostPoints
-      if grade.status == .unreadable {
-        problem = [grade.file, grade.problem ?? ""].joined(separator: localized(": ", "："))
-      } else {
-        let isUnexplained: Bool =
-          grade.credit == nil && !grade.isInProgress && flags.allSatisfy(\.code.isAcceptable)
-        problem = isUnexplained ? localized("the transcript has no score", "记录中没有得分") : nil
+    init(_ row: Grade, _ record: GradeRecord) {
+      let language: Language = CLIMessages.language
+      (file, learner, points) = (row.file, row.learner, row.points)
+      atDeadline = row.atDeadline
+      subject = [row.assignment, row.lesson, row.kind].first { !$0.isEmpty } ?? ""
+      state = record.state
+      grade = record.points
+      isDecided = record.isDecided
+      let holds: [GradeFlag] =
+        row.remarks.filter { [.missing, .inProgress, .notGraded].contains($0.code) }
+        + record.holds.filter { $0.code != .notGraded }
+      flags = holds.map(\.code)
+      var reasons: [String] = holds.map { $0.text[language] }
+      if row.status == .unreadable {
+        reasons.append([row.file, row.problem ?? ""].joined(separator: localized(": ", "：")))
       }
+      self.reasons = state == .final ? [] : reasons.isEmpty ? [record.reason[language]] : reasons
+      let notes: [String] = [
+        record.isAdjusted ? record.studentReason[language] : "",
+        record.comment.replacing("\n", with: " "), row.lostPoints ?? "",
+      ].filter { !$0.isEmpty }
+      feedback = notes.isEmpty ? nil : notes.joined(separator: " ")
     }
   }
 
@@ -41,7 +57,9 @@ struct FilledSheet {
   /// The rows that stay blank, as the teacher's page shows them.
   private(set) var blanks: [Value] = []
   private let assignment: AssignmentFile?
-  private let accepted: [String]
+  private let replacement: Replacement?
+  /// The cells that kept a number other than the final grade.
+  private(set) var replaceable: (zeros: Int, others: Int) = (0, 0)
   private var usualSubject: String = ""
   private(set) var usualAssignment: String = ""
   private var lines: [String] = []
@@ -49,40 +67,38 @@ struct FilledSheet {
   private var inProgress: Int = 0
   private var hasUnlistedLearners: Bool = false
 
-  /// - Parameter accepted: flags that the teacher has decided not to penalize.
   init(
-    _ sheet: GradeSheet, with gradebook: Gradebook, accepted: [String], assignment: AssignmentFile?
+    _ sheet: GradeSheet, with gradebook: Gradebook, replacing replacement: Replacement?,
+    assignment: AssignmentFile?
   ) throws {
-    (self.sheet, self.assignment, self.accepted) = (sheet, assignment, accepted)
+    (self.sheet, self.assignment, self.replacement) = (sheet, assignment, replacement)
     var works: [String: [Work]] = [:]
-    var absences: [String: [String]] = [:]
     var subjects: [String: Int] = [:]
-    try gradebook.read { grade in
+    try gradebook.read { grade, record in
       exitCode = max(exitCode, grade.exitStatus)
       if grade.has(.notOnRoster) { hasUnlistedLearners = true }
-      guard grade.status != .missing else {
-        absences[grade.student] = grade.remarks.map(\.message)
-        return
-      }
-      let work = Work(grade)
+      let work = Work(grade, record)
       works[grade.student, default: []].append(work)
-      guard !work.subject.isEmpty else { return }
+      guard !work.subject.isEmpty, grade.status != .missing else { return }
       subjects[work.subject, default: 0] += 1
       if subjects[work.subject, default: 0] > subjects[usualSubject, default: 0] {
         (usualSubject, usualAssignment) = (work.subject, grade.assignment)
       }
     }
     for student in sheet.roster.students {
-      let own: [Work] = works[student.id] ?? []
-      let ids: [String] = gradebook.exclusiveIDs(of: student, recorded: own.map(\.learner))
-      fill(student, own, ids: ids, absence: absences[student.id] ?? [])
+      fill(student, works[student.id] ?? [], id: gradebook.decisionID(of: student, in: assignment))
     }
     for work in works[""] ?? [] {
       let state: String = localized("belongs to no student in the gradebook", "无法对应到成绩册中的某一名学生")
-      let reasons: [String] = reasons(toHold: [work], flags: work.flags)
+      let reasons: [String] = reasons(toHold: [work])
       list(work.file, state, details: reasons)
       let name: String = work.learner.isEmpty ? work.file : work.learner
       addBlank(nil, name: name, reasons: [state] + reasons, flags: [], work)
+    }
+    for decision in gradebook.unmatchedDecisions {
+      list(
+        decision.learner, localized("your decision matches no student", "您的决定无法对应到任何学生"),
+        details: [])
     }
   }
 
@@ -113,53 +129,58 @@ struct FilledSheet {
           "If students used IDs that the gradebook lacks or has in several rows, add a --roster that has both kinds.",
           "如果学生使用的学号不在成绩册中或对应多行，请用 --roster 提供同时含有两种编号的名单。"))
     }
+    if replaceable.zeros > 0 {
+      notes.append(
+        localized(
+          "If the platform gave automatic zeros for missing submissions, replace them with --replace zeros.",
+          "如果平台为未提交的作业自动记了零分，可以用 --replace zeros 替换。"))
+    }
     notes += sheet.advice.map { $0[CLIMessages.language] }
     return (lines + notes).map { $0.inOneLine + "\n" }.joined()
   }
 
-  /// - Parameter ids: the IDs under which a decision applies to this student.
-  private mutating func fill(
-    _ student: Roster.Student, _ works: [Work], ids: [String], absence: [String]
-  ) {
+  /// - Parameter id: the ID under which a decision applies to this student.
+  private mutating func fill(_ student: Roster.Student, _ works: [Work], id: String?) {
     let entry: GradeSheet.Entry = sheet.entry(for: student)
     let label: String = student.name.isEmpty ? student.id : "\(student.id) \(student.name)"
-    let decided: String? = ids.first { assignment?.decision(for: $0) != nil }
-    let decision: Decision? = decided.flatMap { assignment?.decision(for: $0) }
-    let released: [String] = accepted + (decision?.accepted ?? [])
-    let flags: [GradeFlag] = works.flatMap(\.flags).filter {
-      !($0.code.isAcceptable && released.contains($0.code.rawValue))
-    }
-    let given: Points? = decision?.percent.map { Points(score: $0, maximum: 100) }
-    let reasons: [String] = given == nil ? reasons(toHold: works, flags: flags) : []
+    let isDecided: Bool = works.allSatisfy(\.isDecided)
+    let reasons: [String] = isDecided ? [] : reasons(toHold: works)
+    let isAbsent: Bool = works.allSatisfy { [.missing, .notStarted].contains($0.state) }
     let scaled = { [sheet] (points: Points) -> String in
       sheet.scaled(points.score, of: points.maximum, for: student)
     }
-    let earned: String? = (given ?? works.first?.points).map(scaled)
+    let earned: String? = reasons.isEmpty ? works.first?.grade.map(scaled) : nil
     let work: Work? = works.count == 1 && works[0].points.maximum > 0 ? works[0] : nil
-    if entry.grade != nil || entry.isLocked {
+    if keeps(entry, despite: earned) {
       kept += 1
       if !entry.isLocked { sheet.removeHoldNote(for: student) }
-      guard let earned else { return }
-      if let old = entry.grade, reasons.isEmpty, GradeSheet.isSame(old, earned) { return }
+      if isAbsent { return }
+      if let old = entry.grade, let earned, GradeSheet.isSame(old, earned) { return }
       let state: String =
         entry.grade.map { localized("kept the existing grade \($0)", "保留了已有成绩 \($0)") }
         ?? localized("the grade is locked", "成绩已锁定")
-      let worth: String =
-        given == nil
-        ? localized("the transcript earns \(earned)", "记录应得 \(earned)")
-        : localized("your decision gives \(earned)", "按您的决定应得 \(earned)")
-      return list(label, state, details: reasons.isEmpty ? [worth] : reasons)
+      let worth: String? = earned.map {
+        isDecided
+          ? localized("your decision gives \($0)", "按您的决定应得 \($0)")
+          : localized("the transcript earns \($0)", "记录应得 \($0)")
+      }
+      return list(label, state, details: worth.map { [$0] } ?? reasons)
     }
-    if let earned, reasons.isEmpty {
+    if let earned {
       filled += 1
+      if let old = entry.grade {
+        list(
+          label, localized("replaced \(old) with \(earned)", "已将 \(old) 替换为 \(earned)"), details: []
+        )
+      }
       sheet.setGrade(earned, for: student)
-      return sheet.setNote(work?.feedback, for: student)
+      return sheet.setNote(works.count == 1 ? works[0].feedback : nil, for: student)
     }
     sheet.setNote(nil, for: student)
-    if works.isEmpty {
+    if isAbsent {
       missing += 1
-      list(label, absence.first ?? "", details: Array(absence.dropFirst()))
-    } else if flags.contains(where: { $0.code == .inProgress }) {
+      list(label, reasons.first ?? "", details: Array(reasons.dropFirst()))
+    } else if works.contains(where: { $0.state == .inProgress }) {
       inProgress += 1
       list(label, localized("still working, so left blank", "仍在作答，暂不填写"), details: reasons)
     } else {
@@ -173,11 +194,22 @@ struct FilledSheet {
       list(label, localized("needs a decision", "需要您决定") + (worth ?? ""), details: reasons)
     }
     addBlank(
-      decided ?? ids.first, name: student.name.isEmpty ? student.id : student.name,
-      reasons: absence + reasons, flags: flags, work)
+      id, name: student.name.isEmpty ? student.id : student.name,
+      reasons: reasons, flags: works.flatMap(\.flags), work)
   }
 
-  private func reasons(toHold works: [Work], flags: [GradeFlag]) -> [String] {
+  /// True if the platform's own entry stays. A word such as `EX` and a locked grade always do.
+  private mutating func keeps(_ entry: GradeSheet.Entry, despite earned: String?) -> Bool {
+    guard let old = entry.grade, !entry.isLocked else { return entry.isLocked }
+    guard let earned, GradeSheet.isNumber(old), !GradeSheet.isSame(old, earned) else { return true }
+    let isZero: Bool = GradeSheet.isSame(old, "0")
+    if replacement == .all || replacement == .zeros && isZero { return false }
+    if isZero { replaceable.zeros += 1 } else { replaceable.others += 1 }
+    return true
+  }
+
+  /// Why a cell stays blank: a record is not final, or it is unclear which record the cell is for.
+  private func reasons(toHold works: [Work]) -> [String] {
     var reasons: [String] = []
     if works.count > 1 {
       let files: String = works.map {
@@ -185,7 +217,7 @@ struct FilledSheet {
       }.joined(separator: ", ")
       reasons.append(localized("several transcripts: \(files)", "提交了多份记录：\(files)"))
     }
-    reasons += flags.map(\.message) + works.compactMap(\.problem)
+    reasons += works.flatMap(\.reasons)
     if assignment == nil,
       let other = works.first(where: { ![usualSubject, ""].contains($0.subject) })
     {
@@ -203,9 +235,9 @@ struct FilledSheet {
   }
 
   private mutating func addBlank(
-    _ learner: String?, name: String, reasons: [String], flags: [GradeFlag], _ work: Work?
+    _ learner: String?, name: String, reasons: [String], flags: [GradeFlag.Code], _ work: Work?
   ) {
-    let codes: Set<String> = Set(flags.map(\.code).filter(\.isAcceptable).map(\.rawValue))
+    let codes: Set<String> = Set(flags.filter(\.isAcceptable).map(\.rawValue))
     blanks.append([
       "learner": learner.map(Value.string) ?? .null, "name": .string(name),
       "reasons": .array(reasons.map(Value.string)),

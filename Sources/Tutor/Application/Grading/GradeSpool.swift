@@ -14,7 +14,7 @@ final class GradeSpool {
     if first.count == Self.inMemory, file == nil { file = try? FileSystem.makeTemporaryFile() }
     // Without a writable folder, everything stays in memory.
     guard let file else { return first.append(grade) }
-    try Disk.at(FileSystem.temporaryDirectory) { try file.write(grade.tree.json() + "\n") }
+    try Disk.at(FileSystem.temporaryDirectory) { try file.write(grade.workerTree.json() + "\n") }
   }
 
   func read(_ body: (Grade) throws -> Void) throws {

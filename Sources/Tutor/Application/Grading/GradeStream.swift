@@ -1,3 +1,4 @@
+import Lessons
 import Platform
 import Terminal
 import Transcripts
@@ -8,7 +9,7 @@ enum GradeStream {
   private static let maximumLineBytes: Int = 128 << 20
 
   /// Returns the highest exit code of all rows.
-  static func run(on pool: WorkerPool) throws -> Int32 {
+  static func run(on pool: WorkerPool, assignment: AssignmentFile?) throws -> Int32 {
     var input = LineBuffer(.standardInput, limit: maximumLineBytes)
     var (number, exitCode, isOpen) = (0, Int32(0), true)
     while isOpen {
@@ -21,14 +22,21 @@ enum GradeStream {
         let request = try? Value(json: line)
         let id = request?["id"] ?? .null
         let file = id.string ?? (id.isNull ? "" : id.json())
-        let respond = { (grade: Grade) in
+        let respond = { (result: Grade) in
+          let work = GradeRecord.Work(
+            learner: result.learner, attempts: [result], isHosted: false,
+            decision: assignment?.decision(for: result.learner))
+          let grade: Grade = GradeRecord(assignment, work, now: SystemClock.unixTime).row(
+            in: CLIMessages.language)
           var row = grade.tree
           row["id"] = id
           exitCode = max(exitCode, grade.exitStatus)
           Output.write(row.json(escapingHTML: false) + "\n")
         }
         if let transcript = request?["transcript"]?.string {
-          try pool.submit(transcript, file: file, completion: respond)
+          try pool.submit(
+            transcript, file: file,
+            due: assignment?.deadline(of: SessionStart(heading: transcript)), completion: respond)
           continue
         }
         let problem = localized(

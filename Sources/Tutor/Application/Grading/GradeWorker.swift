@@ -5,7 +5,7 @@ import Tree
 
 /// The child process of `grade` that replays transcripts. Both directions are JSON lines.
 ///
-/// It reads `{"assignment"}` once and then `{"file", "transcript"}` for each job. Before the
+/// It reads `{"assignment"}` once and then `{"file", "transcript", "due"}` for each job. Before the
 /// `{"grade"}` it writes `{"draft"}` and `{"at", "line"}`, so that a crash can be attributed.
 ///
 /// A job with a `"page"` also writes the replay page to that path. The worker first reports
@@ -16,7 +16,7 @@ enum GradeWorker {
     Limits.holdMemory()
     let alwaysOutlines: Bool = grader.outlinesSteps
     var grader = grader
-    grader.willReplay = { ChildProcess.reply(["draft": $0.tree]) }
+    grader.willReplay = { ChildProcess.reply(["draft": $0.workerTree]) }
     grader.willPlay = {
       ChildProcess.reply(["at": .int(Int64($0)), "line": .string(String($1.prefix(200)))])
     }
@@ -30,6 +30,7 @@ enum GradeWorker {
         if grader.assignment == nil {
           grader.factory = classAssignments.factory(for: text, at: job["file"]?.string ?? "")
         }
+        grader.due = job["due"]?.int
         let page = job["page"]?.string
         grader.outlinesSteps = alwaysOutlines || page != nil
         var grade =

@@ -1,24 +1,17 @@
 import Console
 import Lessons
+import Platform
 import Resources
 import Submissions
 import Transcripts
 
 /// The checks that need the whole class: who handed in what, duplicates and missing work.
 final class Gradebook {
-  /// Something that duplicates share.
-  private enum Key: Hashable {
-    case recording(String)
-    case mistakes(String)
-    case learnerAndWork(String)
-  }
-
-  /// Two names are enough to give every member another file as evidence.
-  private struct Group {
-    let first: String
-    var second: String = ""
-    var count: Int = 0
-  }
+  let now: Int64 = SystemClock.unixTime
+  /// Flags that the teacher accepts for everyone.
+  var accepted: [String] = []
+  /// The students who have a folder on the class server.
+  var signedIn: Set<String> = []
 
   private let roster: Roster?
   private let sheet: GradeSheet?
@@ -26,9 +19,12 @@ final class Gradebook {
   private let aliases: Roster?
   private let assignment: AssignmentFile?
   private let spool = GradeSpool()
-  private var groups: [Key: Group] = [:]
-  private var nearCopies = NearCopyIndex()
-  private var submitters: Set<String> = []
+  private var copies = CopyCheck()
+  /// By position: all of a student's attempts on a class server. The spool then has only the
+  /// student's identity and its flags.
+  private var hosted: [Int: (attempts: [Grade], assignment: AssignmentFile?)] = [:]
+  /// The learner IDs in each student's files.
+  private var submitters: [String: [String]] = [:]
   /// The students who handed in each learner ID.
   private var users: [String: Set<String>] = [:]
   /// An ambiguous ID that may be the student's.
@@ -46,13 +42,36 @@ final class Gradebook {
     self.assignment = assignment
   }
 
-  /// - Parameter isHosted: true if a class server recorded the ID, so that the path need not name anyone.
-  func add(_ grade: Grade, pathInCollection: String, isHosted: Bool = false) throws {
+  func add(_ grade: Grade, pathInCollection: String) throws {
     var grade = grade
-    identify(&grade, submitter: isHosted ? nil : submitter(ofPath: pathInCollection))
-    if !isHosted, LMSFileName.isMarkedLate(pathInCollection) {
+    identify(&grade, submitter: submitter(ofPath: pathInCollection))
+    if LMSFileName.isMarkedLate(pathInCollection) {
       grade.add(.late, "late: Canvas marked the upload as LATE", "迟交：Canvas 将此文件标记为 LATE")
     }
+    try store(grade)
+  }
+
+  /// Adds one student's attempts. The class server recorded the ID, so no path needs to name anyone.
+  func add(hosted attempts: [Grade], assignment: AssignmentFile?) throws {
+    guard let index = Self.comparedAttempt(attempts) else { return }
+    var grade: Grade = attempts[index]
+    grade.remarks = []
+    identify(&grade, submitter: nil)
+    hosted[count] = (attempts, assignment)
+    try store(grade)
+  }
+
+  /// The attempt that is compared with classmates' work. No deadline or decision affects the choice,
+  /// so one student's exception changes no other student's flags.
+  static func comparedAttempt(_ attempts: [Grade]) -> Int? {
+    let ranks: [(Int, Int, Int)] = attempts.map {
+      ($0.status == .unreadable ? 0 : 1, $0.isSuperseded ? 0 : 1, $0.points.percent ?? 0)
+    }
+    return ranks.indices.max { ranks[$0] < ranks[$1] }
+  }
+
+  private func store(_ grade: Grade) throws {
+    var grade = grade
     let student = Roster.Student(id: grade.student, name: grade.name)
     let entry: GradeSheet.Entry? = sheet?.entry(for: student)
     if let status = entry?.lateStatus {
@@ -67,16 +86,9 @@ final class Gradebook {
     if entry?.isDraft == true {
       grade.add(.draft, "still a draft in Moodle", "在 Moodle 中仍是草稿")
     }
-    if sheet != nil {
-      users[Roster.canonical(id: grade.learner), default: []].insert(grade.student)
-    }
-    for key in keys(of: grade) {
-      groups[key, default: Group(first: grade.file)].count += 1
-      if groups[key]?.count == 2 { groups[key]?.second = grade.file }
-    }
-    nearCopies.add(
-      grade.inputs, file: grade.file, student: authorID(of: grade),
-      work: grade.kind + " " + grade.lesson)
+    users[Roster.canonical(id: grade.learner), default: []].insert(grade.student)
+    copies.add(grade, author: authorID(of: grade))
+    grade.inputs = InputProfile()
     count += 1
     try spool.append(grade)
   }
@@ -103,25 +115,35 @@ final class Gradebook {
   var unlistedPractice: [(learner: String, message: String)] {
     // A gradebook alone is not filled in if there is no transcript at all.
     let hasRows: Bool = count > 0 || sheet == nil || aliases != nil
-    let listed: Set<String> = submitters.union(hasRows ? (roster?.students ?? []).map(\.id) : [])
+    let listed: Set<String> = Set(submitters.keys).union(
+      hasRows ? (roster?.students ?? []).map(\.id) : [])
     let absence: String = localized("has not started the assignment, but ", "尚未开始作业，但")
     return practice.filter { !listed.contains($0.key) }.sorted(by: <).map { ($0, absence + $1) }
   }
 
-  /// Calls `body` with each grade in order, and then with a row for each student without one.
-  func read(_ body: (Grade) throws -> Void) throws {
+  /// Calls `body` with each row and its record in order, and then for each student without work.
+  func read(_ body: (Grade, GradeRecord) throws -> Void) throws {
+    let unmatched: [Decision] = unmatchedDecisions.filter { $0.basis == nil }
     var position: Int = 0
     try spool.read { stored in
-      var grade: Grade = withDuplicates(stored)
-      if !grade.has(.duplicate), let (file, evidence) = nearCopies.match(at: position) {
-        grade.add(
-          GradeFlag(
-            .similar, evidence.message(source: Text(file, " \(file) "))[CLIMessages.language]))
+      let (flags, resemblance): ([GradeFlag], Grade.Resemblance?) = copies.findings(at: position)
+      var record: GradeRecord = self.record(of: stored, at: position, flags: flags)
+      // Up to 0.7.0, a decision about missing work was stored under the learning platform's ID.
+      if record.work.decision?.affectsGrade != true, record.wasMissing,
+        let decision = unmatched.first(where: record.mayPostdate)
+      {
+        let text = Text(
+          "your decision for the unknown ID \(decision.learner) (\(decision.summary.english)) may be about this student, who earned more after an extension",
+          "您对未知学号 \(decision.learner) 的决定（\(decision.summary.chinese)）可能针对该学生，而该学生在延期后得分更高")
+        record = self.record(
+          of: stored, at: position, flags: flags + [GradeFlag(.outdatedDecision, text)])
       }
+      var row: Grade = record.row(in: CLIMessages.language)
+      row.resemblance = resemblance
       position += 1
-      try body(grade)
+      try body(row, record)
     }
-    for student in roster?.students ?? [] where !submitters.contains(student.id) {
+    for student in roster?.students ?? [] where submitters[student.id] == nil {
       var grade = Grade("")
       (grade.learner, grade.student, grade.name) = (student.id, student.id, student.name)
       if let assignment {
@@ -133,14 +155,58 @@ final class Gradebook {
       if let note = practice[student.id] { file += localized("; ", "；") + note }
       grade.add(
         .missing, "missing: on the roster, but no transcript\(file)", "未提交：在名单中，但没有记录\(file)")
-      assignment?.addTitleAndDecision(to: &grade)
       if let id = contested[student.id] {
         grade.add(
           .missing, "the work recorded under the ambiguous ID \"\(id)\" may be this student's",
           "以有歧义的学号“\(id)”记录的作业可能属于该学生")
       }
-      try body(grade)
+      let id: String? = decisionID(of: student, in: assignment)
+      var work = GradeRecord.Work(
+        learner: id ?? student.id, attempts: [], isHosted: !signedIn.isEmpty,
+        decision: id.flatMap { assignment?.decision(for: $0) })
+      work.accepted = accepted
+      let record = GradeRecord(assignment, work, now: now)
+      try body(record.row(in: CLIMessages.language, absence: grade), record)
     }
+  }
+
+  /// The assignment's decisions whose ID means nobody in the class.
+  var unmatchedDecisions: [Decision] {
+    guard let assignment else { return [] }
+    let known = Set((Array(signedIn) + users.keys).map(assignment.enrollment.key))
+    return assignment.decisions.filter {
+      !known.contains(assignment.enrollment.key($0.learner)) && authors(id: $0.learner).isEmpty
+        && assignment.enrollment.student($0.learner) == nil
+    }
+  }
+
+  /// The ID under which a decision about a student is stored, or should be.
+  func decisionID(of student: Roster.Student, in assignment: AssignmentFile?) -> String? {
+    let ids: [String] = exclusiveIDs(of: student, recorded: submitters[student.id] ?? [])
+    return ids.first { assignment?.decision(for: $0) != nil } ?? ids.first(where: signedIn.contains)
+      ?? ids.first
+  }
+
+  private func record(of stored: Grade, at position: Int, flags: [GradeFlag]) -> GradeRecord {
+    let isHosted: Bool = hosted[position] != nil
+    let (attempts, assignment): ([Grade], AssignmentFile?) =
+      hosted[position] ?? ([stored], self.assignment)
+    let id: String? =
+      stored.student.isEmpty
+      ? stored.learner
+      : decisionID(of: Roster.Student(id: stored.student, name: stored.name), in: assignment)
+    let identified: [Grade] = attempts.map { attempt in
+      var grade: Grade = attempt
+      grade.student = stored.student
+      grade.name = stored.name
+      for flag in (isHosted ? stored.remarks : []) + flags { grade.add(flag) }
+      return grade
+    }
+    var work = GradeRecord.Work(
+      learner: stored.learner, attempts: identified, isHosted: isHosted,
+      decision: id.flatMap { assignment?.decision(for: $0) })
+    work.accepted = accepted
+    return GradeRecord(assignment, work, now: now)
   }
 
   private func submitter(ofPath path: String) -> Roster.Submitter {
@@ -148,7 +214,7 @@ final class Gradebook {
   }
 
   /// The IDs that can mean no other student, starting with those in the student's transcripts.
-  func exclusiveIDs(of student: Roster.Student, recorded: [String]) -> [String] {
+  private func exclusiveIDs(of student: Roster.Student, recorded: [String]) -> [String] {
     let own: [String] = roster?.ids(of: student) ?? []
     let others: [String] = own.compactMap { aliases?.student(id: $0) }
       .flatMap { aliases?.ids(of: $0) ?? [] }
@@ -171,7 +237,7 @@ final class Gradebook {
     let authors: [Roster.Student] = authors(id: grade.learner)
     if authors.count > 1, !grade.student.isEmpty { return grade.student }
     return (authors.count == 1 ? authors[0] : aliases?.student(id: grade.learner))?.id
-      ?? Roster.canonical(id: grade.learner)
+      ?? assignment?.enrollment.student(grade.learner)?.id ?? Roster.canonical(id: grade.learner)
   }
 
   private func identify(_ grade: inout Grade, submitter: Roster.Submitter?) {
@@ -182,7 +248,7 @@ final class Gradebook {
     let author: Roster.Student? = authors.first { authors.count == 1 || $0 == submitter?.student }
     if let student = submitter?.student ?? author {
       (grade.student, grade.name) = (student.id, student.name)
-      submitters.insert(student.id)
+      submitters[student.id, default: []].append(learner)
     }
     guard grade.status != .unreadable else { return }
     switch submitter {
@@ -216,46 +282,5 @@ final class Gradebook {
     } else if !isListed {
       grade.add(.notOnRoster, "learner \"\(learner)\" is not on the roster", "学习者“\(learner)”不在名单中")
     }
-  }
-
-  /// Strongest evidence first.
-  private func keys(of grade: Grade) -> [Key] {
-    var keys: [Key] = []
-    let prints = grade.fingerprints
-    if !prints.recording.isEmpty { keys.append(.recording(prints.recording)) }
-    if !prints.mistakes.isEmpty { keys.append(.mistakes(prints.mistakes)) }
-    let work = grade.assignment.isEmpty ? grade.lesson : grade.assignment
-    if !grade.learner.isEmpty, !work.isEmpty {
-      keys.append(.learnerAndWork(authorID(of: grade) + "\n" + work))
-    }
-    return keys
-  }
-
-  private func withDuplicates(_ grade: Grade) -> Grade {
-    var grade = grade
-    var named: Set<String> = []
-    for key in keys(of: grade) {
-      guard let group = groups[key], group.count > 1 else { continue }
-      var others = group.first == grade.file ? group.second : group.first
-      if group.count > 2 {
-        others += localized(" and \(group.count - 2) more", " 等 \(group.count - 1) 个文件")
-      }
-      guard named.insert(others).inserted else { continue }
-      switch key {
-      case .recording:
-        grade.add(
-          .duplicate, "duplicate: the same inputs at the same times as \(others)",
-          "重复：输入内容和时间都与 \(others) 相同")
-      case .mistakes:
-        grade.add(
-          .duplicate, "duplicate: the same inputs, mistakes included, as \(others)",
-          "重复：输入内容（包括输错的命令）与 \(others) 相同")
-      case .learnerAndWork:
-        grade.add(
-          .duplicate, "duplicate: \(grade.learner) also recorded \(others), an extra attempt",
-          "重复：\(others) 也是 \(grade.learner) 的记录，属于多次作答")
-      }
-    }
-    return grade
   }
 }

@@ -12,7 +12,7 @@ extension Grader {
     grade.fingerprints = Fingerprints(transcript, profile: profile)
     guard grade.points.score > 0, !grade.has(.solve) else { return }
     func flag(_ code: GradeFlag.Code, _ message: Text?) {
-      if let message { grade.add(GradeFlag(code, message[CLIMessages.language])) }
+      if let message { grade.add(GradeFlag(code, message)) }
     }
     let inputs: [String] = transcript.lines.map(\.record.line)
     flag(

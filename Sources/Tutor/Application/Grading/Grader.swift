@@ -4,12 +4,15 @@ import Resources
 import Transcripts
 import Tree
 
-/// Grades one transcript: checks that it is intact, replays it, and holds it against an assignment.
+/// Grades one transcript: checks that it is intact, replays it, and compares its setup with an
+/// assignment. `GradeRecord` applies everything that the teacher can change afterward.
 package struct Grader {
   var factory: SessionFactory
   let published = PublishedSamples()
   var assignment: AssignmentFile?
   var passMark: PassMark?
+  /// The time at which an exam is also judged.
+  var due: Int64?
   var comparesScreens: Bool = false
   /// True if grades need a `StepOutline`.
   var outlinesSteps: Bool = false
@@ -33,10 +36,9 @@ package struct Grader {
       return Grade(file, status: .unreadable, problem: error.message[CLIMessages.language])
     }
     guard let start = transcript.start else { return Grade(file, status: .unreadable) }
-    factory.stateFolder = HostedWork.stateFolder(of: file) ?? Disk.stateFolder
+    factory.stateFolder = StudentFolder.path(containing: file) ?? Disk.stateFolder
     var grade = describe(transcript, start, file: file)
     assignment?.check(start, factory, &grade)
-    assignment?.addTitleAndDecision(to: &grade)
     if assignment == nil, !start.assignment.isEmpty {
       grade.add(
         .assignmentNotChecked,
@@ -44,21 +46,15 @@ package struct Grader {
         "加上 --assignment 才会检查作业 \(start.assignment) 的内容、及格线和截止时间")
     }
     willReplay(grade)
-    var lastInput = transcript.lines.count
     do {
       let lastScoring = try replay(transcript, &grade)
-      if !grade.items.isEmpty { lastInput = lastScoring ?? 0 }
+      if !grade.items.isEmpty { grade.history.lastScoringInput = lastScoring ?? 0 }
     } catch {
       let failure = error as? ExitError ?? ExitError(status: 4, message: "\(error)")
       grade.fail(failure.reason)
       if ["lesson", "sandbox"].contains(start.kind) { grade.problemExitCode = failure.status }
     }
-    if !transcript.lines.isEmpty {
-      let date: Int64 =
-        transcript.lines.prefix(lastInput).map(transcript.date).max() ?? transcript.startDate
-      grade.finished = Timestamp(seconds: date).text
-      assignment?.check(finished: date, input: lastInput, transcript, &grade)
-    }
+    assignment?.checkClock(transcript, &grade)
     return grade
   }
 
@@ -77,6 +73,7 @@ package struct Grader {
     grade.time = transcript.lines.last?.record.time ?? 0
     if let minutes = grade.minutes { grade.time = min(grade.time, Int64(minutes) * 60_000) }
     (grade.isTorn, grade.isEnded) = (transcript.isTorn, transcript.isComplete)
+    grade.history = AttemptHistory(transcript)
     grade.changedAt = transcript.changedAt
     grade.mark = passMark ?? assignment?.passMark ?? .standard(for: start.kind)
     grade.fingerprints = Fingerprints(transcript)
@@ -109,21 +106,20 @@ package struct Grader {
     var invitations = Invitations()
     var lastScoring: Int?
     var changedItems: [[ScoredItem]] = []
-    var scoreAtDeadline: Int?
     var outline = outlinesSteps ? StepOutline() : nil
     for var part in transcript.parts {
       // Only replayed results carry over.
       if part.start.carried != nil { part.start.carried = last?.items ?? [] }
       let result = try Reproduction.best(
         transcript, part, factory, comparesScreens: comparesScreens,
-        due: assignment?.schedule(for: grade.learner).deadline, willPlay: willPlay)
+        due: due, willPlay: willPlay)
       last = result
       changedItems += result.changedItems
-      scoreAtDeadline = scoreAtDeadline ?? result.scoreAtDeadline
+      grade.history.milestones += result.milestones
       invitations.formUnion(result.invitations)
       outline?.add(result, part.start, factory)
       if !result.isConfirmed { unconfirmed = unconfirmed ?? result }
-      lastScoring = result.lastScoringInput ?? lastScoring
+      lastScoring = result.replay.lastScoringInput ?? lastScoring
       // An archived revision has no prose to compare with.
       let hasScreens =
         (comparesScreens || grade.kind == "sandbox") && result.edition.revision == nil
@@ -139,7 +135,13 @@ package struct Grader {
     grade.items = Mistakes(
       transcript, lessons: factory.lessons(of: transcript), replayedItems: changedItems
     ).recounting(last.items)
-    if let scoreAtDeadline { grade.setScoreAtDeadline(scoreAtDeadline) }
+    if let replay = last.examAtDeadline, let exam = replay.session as? Exam,
+      replay.played < lastScoring ?? 0
+    {
+      grade.history.checkpoint = .init(
+        inputs: replay.played, score: Points(exam.itemsAtTimeLimit).score)
+      grade.history.checkpointInput = replay.lastScoringInput ?? 0
+    }
     grade.outline = outline
     grade.isCompleted = last.replay.session.isFinished || last.isUnsubmitted && grade.lines > 0
     grade.replayedVersion = last.edition.lesson.map { String($0.version) } ?? ""
@@ -163,7 +165,7 @@ package struct Grader {
   /// Decides what a difference between an intact recording and its replay means.
   private func verify(_ transcript: Transcript, _ result: Reproduction, _ grade: inout Grade) {
     let (recorded, replayed) = (grade.recorded?.text ?? "?", grade.points.text)
-    let scores = localized(
+    let scores = Text(
       "recorded \(recorded), replayed \(replayed)", "记录得分 \(recorded)，重放得分 \(replayed)")
     let isDeterministic =
       transcript.isFromThisEngine && result.edition.revision == nil
@@ -171,26 +173,26 @@ package struct Grader {
     if isDeterministic, let input = result.replay.resultDivergence?.number {
       grade.add(
         .modified,
-        "\(scores): input \(input) does not give its recorded result on the same engine and content",
-        "\(scores)：在相同的引擎和课程上，第 \(input) 条输入得不到记录中的结果")
+        "\(scores.english): input \(input) does not give its recorded result on the same engine and content",
+        "\(scores.chinese)：在相同的引擎和课程上，第 \(input) 条输入得不到记录中的结果")
     } else if !result.isConfirmed, result.edition.isExact {
       grade.add(
         .unverified,
-        "\(scores): this build cannot reproduce the result of kubestep \(grade.engine)",
-        "\(scores)：当前程序无法重现 kubestep \(grade.engine) 的结果")
+        "\(scores.english): this build cannot reproduce the result of kubestep \(grade.engine)",
+        "\(scores.chinese)：当前程序无法重现 kubestep \(grade.engine) 的结果")
     } else if !result.isConfirmed {
       grade.add(
         .unverified,
-        "\(scores): the course does not have the revision that was used (see kubestep archive --help)",
-        "\(scores)：课程中没有作答时所用的版本（见 kubestep archive --help）")
+        "\(scores.english): the course does not have the revision that was used (see kubestep archive --help)",
+        "\(scores.chinese)：课程中没有作答时所用的版本（见 kubestep archive --help）")
     } else if transcript.start?.rules.scoresPredictions == true, grade.hasPassed == true {
       // Otherwise, claiming release 0.2.0 would be a way to pass without doing the tasks.
       let current = Points(result.replay.session.items)
       guard !grade.mark.isReached(by: current.score, of: current.maximum) else { return }
       grade.add(
         .unverified,
-        "\(scores), but only \(current.text) without the points that 0.2.0 gave for predictions",
-        "\(scores)，但除去 0.2.0 给预测题的分数后只有 \(current.text)")
+        "\(scores.english), but only \(current.text) without the points that 0.2.0 gave for predictions",
+        "\(scores.chinese)，但除去 0.2.0 给预测题的分数后只有 \(current.text)")
     }
   }
 
@@ -221,39 +223,8 @@ extension ExitError {
 }
 
 extension Grade {
-  mutating func add(_ code: GradeFlag.Code, _ english: String, _ chinese: String) {
-    add(GradeFlag(code, localized(english, chinese)))
-  }
-
-  /// The end of the `late` remark.
-  var deadlineClause: String {
-    atDeadline.map { localized("; \($0.text) at the deadline", "；截止时得分 \($0.text)") } ?? ""
-  }
-
-  mutating func setScoreAtDeadline(_ score: Int) {
-    let old: String = deadlineClause
-    atDeadline = Points(score: score, maximum: points.maximum)
-    guard let index = remarks.firstIndex(where: { $0.code == .late }) else { return }
-    remarks[index] = GradeFlag(.late, remarks[index].message.dropLast(old.count) + deadlineClause)
-  }
-
   /// Records that the replay page could not be written, which leaves the verdict alone.
   mutating func failPage(_ reason: String) {
     pageProblem = localized("no replay page: \(reason)", "没有回放页面：\(reason)")
-  }
-
-  /// Records that the replay was cut off, which says nothing about the work.
-  mutating func leaveUngraded(_ reason: String, retry: GradeFlag) {
-    items = []
-    atDeadline = nil
-    fail(reason)
-    add(retry)
-  }
-
-  /// Records that the replay could not start or finish.
-  mutating func fail(_ reason: String) {
-    problem = reason
-    let score = recorded?.text ?? "?"
-    add(.unverified, "recorded \(score), not replayed", "记录得分 \(score)，未能重放")
   }
 }

@@ -1,4 +1,5 @@
 import Platform
+import Resources
 import Transcripts
 
 /// The resource limits for grading one transcript on the teacher's machine.
@@ -20,7 +21,7 @@ package struct Limits {
       termination.exceededCPULimit ? "--limit \(min(max(seconds * 4, 120), 86_400))" : "--jobs 1"
     return GradeFlag(
       .notGraded,
-      localized(
+      Text(
         "not graded: the replay did not finish; to retry, run kubestep grade with \(option)",
         "未评分：重放没有完成；请运行 kubestep grade 并加上 \(option) 重试"))
   }

@@ -16,7 +16,7 @@ enum PageWorker {
   /// The child's side. The transcript's `file` only locates what a class server saved for it.
   static func run(lessons: String?, file: String, _ limits: Limits) throws {
     let factory = SessionFactory(lessons: lessons)
-    factory.stateFolder = HostedWork.stateFolder(of: file) ?? Disk.stateFolder
+    factory.stateFolder = StudentFolder.path(containing: file) ?? Disk.stateFolder
     Limits.holdMemory()
     limits.holdProcessor()
     var input = LineBuffer(.standardInput)

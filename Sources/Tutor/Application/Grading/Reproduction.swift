@@ -15,22 +15,12 @@ struct Reproduction {
   private(set) var invitations = Invitations()
   /// The items that each input changed.
   private(set) var changedItems: [[ScoredItem]] = []
-  /// The replay just before its first input after the deadline.
-  private let onTime: Replay?
-  /// What the inputs before the deadline earn; nil if none came after it.
-  let scoreAtDeadline: Int?
+  private(set) var milestones: [AttemptHistory.Milestone] = []
+  /// An exam's replay just before its first input after the deadline.
+  private(set) var examAtDeadline: Replay?
 
   /// True if the exam was never submitted, so that `items` are those at its time limit.
   var isUnsubmitted: Bool { replay.session.mode == .exam && !replay.session.isOver }
-
-  /// The number of the last input that earned the result. Commands after an exam's deadline count
-  /// only if they raised the score.
-  var lastScoringInput: Int? {
-    guard let onTime, onTime.lastScoringInput != replay.lastScoringInput,
-      onTime.session is Exam, let scoreAtDeadline, scoreAtDeadline >= Points(items).score
-    else { return replay.lastScoringInput }
-    return onTime.lastScoringInput
-  }
 
   /// Tries each candidate edition: first headless, which is enough unless generated names or the
   /// wording of choices have changed, and then with screens.
@@ -38,7 +28,7 @@ struct Reproduction {
   /// - Parameter willPlay: called with each input and its number.
   static func best(
     _ transcript: Transcript, _ part: Transcript.Part, _ factory: SessionFactory,
-    comparesScreens: Bool = false, due: Deadline? = nil,
+    comparesScreens: Bool = false, due: Int64? = nil,
     willPlay: (Int, String) -> Void = { _, _ in }
   ) throws -> Reproduction {
     // Without a recorded score, nothing would show that another engine's names need translating.
@@ -70,16 +60,16 @@ struct Reproduction {
 
   private init(
     _ transcript: Transcript, _ part: Transcript.Part, _ edition: Edition,
-    _ factory: SessionFactory, _ isHeadless: Bool, _ due: Deadline?,
+    _ factory: SessionFactory, _ isHeadless: Bool, _ due: Int64?,
     _ willPlay: (Int, String) -> Void
   ) throws {
     willPlay(0, "")
     var replay = try factory.replay(transcript, part, on: edition, isHeadless: isHeadless)
-    var onTime: Replay?
     invitations.add(contentOf: replay.session)
+    let isExam: Bool = replay.session.mode == .exam
     for index in part.range {
-      if onTime == nil, let due, transcript.date(of: transcript.lines[index]) > due.unixSeconds {
-        onTime = replay
+      if isExam, examAtDeadline == nil, transcript.date(of: transcript.lines[index]) > due ?? .max {
+        examAtDeadline = replay
       }
       let (line, before): (String, any Session) = (
         transcript.lines[index].record.reading ?? transcript.lines[index].record.line,
@@ -89,14 +79,15 @@ struct Reproduction {
       _ = replay.next()
       changedItems.append(replay.changedItems)
       invitations.add(line, at: index, from: before, to: replay.session)
-    }
-    self.onTime = onTime
-    scoreAtDeadline = onTime.map { replay in
-      guard replay.played > 0 else { return 0 }
+      guard !replay.changedItems.isEmpty, !isExam || replay.session.isOver else { continue }
+      var items: [ScoredItem] = replay.session.items
       if part.start.rules.scoresPredictions, let lesson = edition.lesson {
-        return Points(Format1.rescored(replay.session.items, in: lesson)).score
+        items = Format1.rescored(items, in: lesson)
       }
-      return Points((replay.session as? Exam)?.itemsAtTimeLimit ?? replay.session.items).score
+      let previous: Int = milestones.last?.score ?? 0
+      if case let score = Points(items).score, score != previous {
+        milestones.append(AttemptHistory.Milestone(inputs: index + 1, score: score))
+      }
     }
     self.edition = edition
     self.replay = replay

@@ -1,3 +1,4 @@
+import Lessons
 import Platform
 import Transcripts
 
@@ -28,13 +29,15 @@ final class WorkerPool {
   ///
   /// - Parameter page: the path at which the worker writes the replay page.
   func submit(
-    _ transcript: String, file: String, page: String? = nil, completion: @escaping Completion
+    _ transcript: String, file: String, due: Deadline?, page: String? = nil,
+    completion: @escaping Completion
   ) throws {
     while pending.count >= Self.window || workers.count(where: { $0.job != nil }) >= size {
       try wait()
     }
     if !workers.contains(where: { $0.job == nil }) { workers.append(try makeWorker()) }
-    workers.first { $0.job == nil }?.give(transcript, file: file, page: page, job: submitted)
+    workers.first { $0.job == nil }?.give(
+      transcript, file: file, due: due?.unixSeconds, page: page, job: submitted)
     pending[submitted] = (nil, completion)
     submitted += 1
   }

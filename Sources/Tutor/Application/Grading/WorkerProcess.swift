@@ -22,8 +22,9 @@ final class WorkerProcess {
     if let assignment { process.send((["assignment": .string(assignment)] as Value).json()) }
   }
 
-  func give(_ transcript: String, file: String, page: String?, job: Int) {
+  func give(_ transcript: String, file: String, due: Int64?, page: String?, job: Int) {
     var request: Value = ["file": .string(file), "transcript": .string(transcript)]
+    request["due"] = due.map(Value.int)
     if let page { request["page"] = .string(page) }
     give(request, job: job)
     if page != nil { pageRequest = request }

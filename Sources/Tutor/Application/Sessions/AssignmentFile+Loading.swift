@@ -5,9 +5,11 @@ import Submissions
 import Tree
 
 extension AssignmentFile {
+  static let maximumBytes: Int = 1 << 20
+
   /// Reads an assignment file's text.
   static func text(at path: String) throws -> String {
-    guard let text = TextDecoding.decode(try Disk.bytes(path, limit: 64 << 10)) else {
+    guard let text = TextDecoding.decode(try Disk.bytes(path, limit: maximumBytes)) else {
       throw ExitError(
         path: path, Text("not UTF-8, UTF-16 or GBK text", "不是 UTF-8、UTF-16 或 GBK 编码的文本"))
     }

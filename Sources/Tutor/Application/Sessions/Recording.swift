@@ -18,6 +18,9 @@ final class Recording {
   private(set) var diskFiles = RecordedFiles()
   var requests = RequestLog()
   private(set) var inputCount: Int = 0
+  /// The start and the last input, in Unix seconds.
+  let startDate: Int64
+  private(set) var lastDate: Int64
 
   /// The files that hold all of it.
   var paths: [String] { files.filter { $0.problem == nil }.map(\.path) }
@@ -40,6 +43,8 @@ final class Recording {
     let (recorder, lines) = Recorder.begin(header, start, at: clock.milliseconds)
     self.recorder = recorder
     self.files = files
+    startDate = header.timestamp
+    lastDate = header.timestamp
     write(lines)
     sync()
   }
@@ -52,6 +57,8 @@ final class Recording {
       continuing: transcript, session, at: clock.milliseconds,
       elapsed: isTimed ? (SystemClock.unixTime - transcript.startDate) * 1_000 : 0)
     self.files = files
+    startDate = transcript.startDate
+    lastDate = transcript.lastDate
     isEmpty = transcript.lines.isEmpty
     diskFiles = RecordedFiles(transcript)
     requests = RequestLog(transcript)
@@ -79,9 +86,10 @@ final class Recording {
   }
 
   func typed(_ line: String, as reading: String?, _ session: inout any Session) {
+    lastDate = SystemClock.unixTime
     write(
       recorder.typed(
-        line, &session, at: now, date: SystemClock.unixTime, request: requests.record(),
+        line, &session, at: now, date: lastDate, request: requests.record(),
         reading: reading))
   }
 

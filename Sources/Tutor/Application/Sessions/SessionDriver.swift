@@ -1,5 +1,6 @@
 import Console
 import Lessons
+import Platform
 import Resources
 
 import struct Cluster.Edit
@@ -27,8 +28,8 @@ final class SessionDriver<Front: FrontEnd> {
   var playbackPosition: String?
   /// True in an assignment, where recording cannot be turned off.
   var isAssignment: Bool = false
-  /// The time limit that an assigned exam's file grants now.
-  var grantedMinutes: (@MainActor () -> Int?)?
+  /// What the assignment's file allows now.
+  var window: (@MainActor () -> StudentWindow?)?
   /// Called after each line with the session as it is then.
   var afterLine: (@MainActor (any Session) -> Void)?
   /// Reads the learner's saved progress. What it shows is not recorded.
@@ -61,14 +62,23 @@ final class SessionDriver<Front: FrontEnd> {
     return session.isOutOfTime
   }
 
-  /// Extends a running exam to the time that is granted now, and returns the minutes added.
+  /// Extends or reopens an exam as its assignment allows now, and returns the minutes added.
   @discardableResult
-  func followExtension() -> Int {
-    guard let exam = session as? Exam, !exam.isOver, let limit = grantedMinutes?(),
-      limit > exam.minutes
-    else { return 0 }
+  func followExtension() -> Int? {
+    guard let exam = session as? Exam, let window = window?() else { return nil }
+    let clock = AttemptClock(
+      start: recording.startDate, lastInput: recording.lastDate, minutes: exam.minutes,
+      tasks: exam.tasks.count, isFinished: exam.isOver)
+    let limit: Int = max(window.minutes(of: clock) ?? 0, exam.minutes)
+    guard exam.isOver ? window.end(of: clock) ?? 0 > SystemClock.unixTime : limit > exam.minutes
+    else { return nil }
     recording.extend(&session, toMinutes: limit)
-    say(Text("Your time limit was extended to \(limit) minutes.", "你的考试时限已延长到 \(limit) 分钟。"))
+    say(
+      exam.isOver || limit != window.minutes(forTasks: clock.tasks)
+        ? Text(
+          "Your teacher has reopened this exam. Your work is as you left it. Type tasks to list the tasks.",
+          "老师已重新开放这场考试，你的作答保持原样。输入 tasks 可以列出各题。")
+        : Text("Your time limit was extended to \(limit) minutes.", "你的考试时限已延长到 \(limit) 分钟。"))
     return limit - exam.minutes
   }
 

@@ -76,7 +76,7 @@ struct SessionOpener<Front: FrontEnd> {
   func beginAnother() throws -> Opened? {
     let last: ProgressFiles.Attempt? = isStrict ? lastSaved : nil
     if let assignment, let current = attempts.first {
-      let limit: Int? = assignment.attempts(for: start.learner)
+      let limit: Int? = assignment.window(for: start.learner).attempts
       if assignment.mustContinue(current) || !isLesson && limit == 1 { return nil }
       if let last, let limit, last.number >= limit {
         throw ExitError(
@@ -174,9 +174,7 @@ struct SessionOpener<Front: FrontEnd> {
     }
     let driver = SessionDriver(session, recording: recording, frontEnd: frontEnd)
     driver.isAssignment = assignment != nil
-    driver.grantedMinutes = { [reload, learner = start.learner, count = session.items.count] in
-      reload()?.minutes(forTasks: count, learner: learner)?.upperBound
-    }
+    driver.window = { [reload, learner = start.learner] in reload()?.window(for: learner) }
     let (factory, learner): (SessionFactory, String) = (factory, start.learner)
     driver.courseOptions = factory.options(for: learner)
     driver.progressReport = { try ProgressReport(factory, learner, $0, choice: $1) }
@@ -197,27 +195,16 @@ enum OpeningRefusal {
 extension AssignmentFile {
   /// True if the learner can begin another attempt now.
   func allowsAttempt(after last: ProgressFiles.Attempt) -> Bool {
-    !mustContinue(last) && last.number < attempts(for: last.transcript.start?.learner ?? "") ?? .max
+    !mustContinue(last) && last.number < window(of: last).attempts ?? .max
   }
 
   /// True for a lesson without input, and for a quiz or an exam that is not over.
   fileprivate func mustContinue(_ attempt: ProgressFiles.Attempt) -> Bool {
     guard mode != "lesson" else { return attempt.isUntouched }
-    return !attempt.transcript.isFinished
-      && examEnd(of: attempt.transcript) ?? .max > SystemClock.unixTime
+    return window(of: attempt).expiry(of: attempt.transcript.clock) ?? 0 > SystemClock.unixTime
   }
 
-  /// When an exam's time runs out, in Unix seconds. This includes an extension that the transcript
-  /// does not have yet, since only an input records it.
-  func examEnd(of transcript: Transcript) -> Int64? {
-    guard let start = transcript.start, let recorded = transcript.minutes else { return nil }
-    let granted: Int? = minutes(forTasks: start.chosen.count, learner: start.learner)?.upperBound
-    return transcript.startDate + Int64(max(recorded, granted ?? 0)) * 60
-  }
-
-  /// When a class server stops taking input for an attempt, in Unix seconds.
-  func end(of transcript: Transcript) -> Int64 {
-    let closes: Deadline? = schedule(for: transcript.start?.learner ?? "").closes
-    return min(examEnd(of: transcript) ?? .max, closes.map { $0.unixSeconds + 1 } ?? .max)
+  private func window(of attempt: ProgressFiles.Attempt) -> StudentWindow {
+    window(for: attempt.transcript.start?.learner ?? "")
   }
 }

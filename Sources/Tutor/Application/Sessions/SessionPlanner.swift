@@ -98,12 +98,14 @@ struct SessionPlanner {
   }
 
   /// - Parameter path: names the file in errors.
-  func assignment(_ file: AssignmentFile, path: String) throws -> SessionStart {
+  /// - Parameter attempt: gives a quiz or an exam that attempt's own seed.
+  func assignment(_ file: AssignmentFile, path: String, attempt: Int = 1) throws -> SessionStart {
     var start: SessionStart = start(file)
     if case .lesson(let id) = file.work {
       start.setup = LoadedCourse.setup(try factory.classroom().lesson(id))
       return start
     }
+    start.seed = file.seed(for: start.learner, attempt: attempt)
     do {
       let practice = try factory.classroom().practice(for: file.mode)
       let chosen = try file.draw(from: practice, seed: start.seed)
@@ -113,11 +115,12 @@ struct SessionPlanner {
       }
       start.setup = SessionFactory.setup(
         chosen: chosen, isPaced: profile.isInputTerminal,
-        minutes: file.minutes(forTasks: chosen.count, learner: start.learner)?.upperBound,
+        minutes: file.window(for: start.learner).minutes(forTasks: chosen.count),
         curriculum: curriculum)
     } catch let problem as LessonProblem {
       throw ExitError(path: path, problem)
     }
+    if attempt > 1 { start.setup["attempt"] = .int(Int64(attempt)) }
     start.setup["pass"] = .int(Int64(file.passMark.percent))
     return start
   }

@@ -18,7 +18,7 @@ extension AssignmentDraft {
       "topics": .array((topics?.array ?? [topics].compactMap(\.self)).map(Self.word)),
       "title": Self.word(title?[language.rawValue] ?? title?["en"] ?? title?["zh-Hans"] ?? title),
     ]
-    for name in ["id", "lesson", "pass", "attempts"] + Self.times {
+    for name in ["id", "lesson", "pass", "attempts", "latePenalty"] + Self.times {
       fields[name] = Self.word(value[name])
     }
     return fields
@@ -62,30 +62,13 @@ extension AssignmentDraft {
         set(name, name != mode ? nil : mode == "lesson" ? text("lesson") : work)
       }
     }
-    for name in ["pass", "attempts"] + Self.times where changes[name] != nil {
+    for name in ["pass", "attempts", "latePenalty"] + Self.times where changes[name] != nil {
       set(name, Self.times.contains(name) ? text(name) : number(name))
     }
     return changes.map { "\($0): \($1)" }.sorted()
   }
 
-  /// Moves every later time, including each extension, to the given one.
-  mutating func close(at time: Deadline) {
-    let isLater = { (field: Value?) in field?.string.flatMap { Deadline(local: $0) } ?? time > time
-    }
-    for name in ["opens", "due", "closes"]
-    where isLater(value[name]) || name == "closes" && value[name]?.string == nil {
-      set(name, .string(time.text))
-    }
-    guard var granted = value["accommodations"]?.array else { return }
-    for index in granted.indices {
-      for name in ["due", "closes"] where isLater(granted[index][name]) {
-        granted[index][name] = .string(time.text)
-      }
-    }
-    set("accommodations", .array(granted))
-  }
-
-  private static func word(_ value: Value?) -> Value {
+  static func word(_ value: Value?) -> Value {
     switch value {
     case .string(let text)?, .decimal(let text)?: .string(text)
     case .int?, .bool?: .string(value?.json() ?? "")

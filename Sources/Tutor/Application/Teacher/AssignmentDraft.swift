@@ -52,7 +52,11 @@ struct AssignmentDraft {
   private func comments(in range: Range<Int>, of lines: [String]) -> [String] {
     range.compactMap { number in
       let line: String = lines[number]
+      // An entry on one line is parsed alone, because a file can have hundreds.
+      let entry: Value? =
+        line.contains("#") && line.trimmed.hasPrefix("- {") ? Self.document(line)?.value : nil
       return line.indices.filter { line[$0] == "#" }.prefix(20).first { index in
+        if let entry { return Self.document(String(line[..<index]))?.value == entry }
         var cut: [String] = lines
         cut[number] = String(line[..<index])
         return line.trimmed.hasPrefix("#")

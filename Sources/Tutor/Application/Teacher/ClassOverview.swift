@@ -9,12 +9,14 @@ import Tree
 @MainActor
 struct ClassOverview {
   let file: AssignmentFile
-  let progress: ClassProgress
+  let students: [ClassProgress.Student]
+  /// In the order of `students`.
+  let entries: [ClassGrades.Entry]
+  let outline: StepOutline
   let language: Language
   private let now: Int64 = SystemClock.unixTime
 
   var tree: Value {
-    let students: [ClassProgress.Student] = progress.students(of: file)
     var report = ClassReport(language: language)
     var counts: [[String]: Int] = [:]
     for student in students {
@@ -31,18 +33,41 @@ struct ClassOverview {
       ["step": title(of: key[0]), "answer": .string(key[1]), "students": .int(Int64(count))]
     }
     return [
-      "now": .int(now), "students": .array(students.map(row)), "wrongAnswers": .array(wrong),
+      "now": .int(now),
+      "students": .array(
+        zip(students, entries.map(\.record)).sorted { $0.0.id < $1.0.id }.map(row)),
+      "similar": .array(similarRuns), "unmatchedDecisions": .array(unmatchedDecisions),
+      "wrongAnswers": .array(wrong),
       "report": report.tree(assignment: file.id, due: file.schedule.due?.text),
     ]
   }
 
-  /// When an unfinished attempt stops taking input, in Unix seconds.
-  func end(of student: ClassProgress.Student) -> Int64? {
-    student.attempt.flatMap { $0.transcript.isFinished ? nil : file.end(of: $0.transcript) }
+  /// Each pair once, the closest first.
+  private var similarRuns: [Value] {
+    var seen: Set<[String]> = []
+    let pairs: [(learners: [String], match: Grade.Resemblance)] = entries.compactMap { entry in
+      entry.resemblance.map { ([entry.learner, $0.file].sorted(), $0) }
+    }
+    return pairs.filter { seen.insert($0.learners).inserted }
+      .sorted { $0.match.shared * $1.match.total > $1.match.shared * $0.match.total }
+      .map { learners, match in
+        [
+          "learners": .array(learners.map(Value.string)), "shared": .int(Int64(match.shared)),
+          "total": .int(Int64(match.total)),
+        ]
+      }
+  }
+
+  private var unmatchedDecisions: [Value] {
+    let gradebook = Gradebook(roster: nil, assignment: file)
+    gradebook.signedIn = Set(students.map(\.id))
+    return gradebook.unmatchedDecisions.map {
+      ["learner": .string($0.learner), "summary": .string($0.summary[language])]
+    }
   }
 
   private func title(of id: String) -> Value {
-    .string(progress.outline.titles[id]?[language] ?? id)
+    .string(outline.titles[id]?[language] ?? id)
   }
 
   private func grade(_ id: String, _ attempt: RecordedAttempt) -> Grade {
@@ -52,7 +77,7 @@ struct ClassOverview {
     grade.isCompleted = attempt.transcript.isFinished
     grade.lines = attempt.transcript.lines.count
     grade.time = attempt.transcript.lines.last?.record.time ?? 0
-    grade.outline = progress.outline
+    grade.outline = outline
     grade.outline?.wrongPredictions = attempt.wrongPredictions
     if !grade.isCompleted, file.mode != "exam" {
       grade.outline?.stoppedAt = attempt.items.first { $0.outcome == .open }?.id
@@ -60,8 +85,10 @@ struct ClassOverview {
     return grade
   }
 
-  private func row(_ student: ClassProgress.Student) -> Value {
-    let (attempt, end): (RecordedAttempt?, Int64?) = (student.attempt, end(of: student))
+  private func row(_ student: ClassProgress.Student, _ record: GradeRecord) -> Value {
+    let window: StudentWindow = file.window(for: student.id)
+    let attempt: RecordedAttempt? = student.attempt
+    let end: Int64? = attempt.flatMap { window.end(of: $0.transcript.clock) }
     let (items, isExam): ([ScoredItem], Bool) = (attempt?.items ?? [], file.mode == "exam")
     let isRunning: Bool = end ?? 0 > now
     let state: String =
@@ -72,6 +99,8 @@ struct ClassOverview {
     let hasScore: Bool = attempt != nil && (end == nil || !isExam)
     return [
       "id": .string(student.id), "state": .string(state),
+      "name": .string(file.enrollment.student(student.id)?.name ?? ""),
+      "grade": record.teacherTree(in: language),
       "step": number > 0 ? title(of: items[number - 1].id) : "",
       "stepNumber": .int(Int64(number)), "stepCount": .int(Int64(items.count)),
       "stuck": difficulty.map { .string($0[language]) } ?? .null,
@@ -79,44 +108,15 @@ struct ClassOverview {
       "ends": isExam && isRunning ? .int(end ?? 0) : .null,
       "score": hasScore ? .decimal(Points(items).score.points) : .null,
       "maximum": .decimal(Points(items).maximum.points), "attempt": .int(Int64(student.number)),
-      "attempts": file.attempts(for: student.id).map { .int(Int64($0)) } ?? .null,
-      "remark": .string(
-        remarks(on: student).map { $0[language] }.joined(separator: Text("; ", "；")[language])),
+      "attempts": window.attempts.map { .int(Int64($0)) } ?? .null,
+      "remark": .string(Text(joining: remarks(on: student, window))[language]),
     ]
   }
 
-  private func remarks(on student: ClassProgress.Student) -> [Text] {
-    var remarks: [Text] = []
-    if student.path != nil, student.attempt == nil {
-      remarks.append(Text("the transcript is damaged", "记录已损坏"))
-    }
-    if let range = file.minutes(of: student), range.count > 1 {
-      remarks.append(Text("\(range.upperBound) minutes", "限时 \(range.upperBound) 分钟"))
-    }
-    let own: Schedule = file.schedule(for: student.id)
-    if let due = own.due?.text, own.due?.unixSeconds != file.schedule.due?.unixSeconds {
-      remarks.append(Text("due \(due)", "\(due) 截止"))
-    }
-    if let time = own.closes?.text, own.closes?.unixSeconds != file.schedule.closes?.unixSeconds {
-      remarks.append(Text("closes \(time)", "\(time) 关闭"))
-    }
-    return remarks + [file.decision(for: student.id)?.summary].compactMap(\.self)
-  }
-}
-
-extension AssignmentFile {
-  /// An exam's standard time limit and the student's own, in minutes.
-  func minutes(of student: ClassProgress.Student) -> ClosedRange<Int>? {
-    guard case .exam(_, let tasks, _) = work else { return nil }
-    let count: Int? = student.attempt?.transcript.start?.chosen.count
-    return minutes(forTasks: count ?? tasks, learner: student.id)
-  }
-}
-
-extension Decision {
-  var summary: Text {
-    if let percent { return Text("grade set to \(percent)%", "成绩定为 \(percent)%") }
-    let flags: String = accepted.joined(separator: ", ")
-    return Text("accepted \(flags)", "已接受 \(flags)")
+  private func remarks(on student: ClassProgress.Student, _ window: StudentWindow) -> [Text] {
+    let standard: [Text] = file.standardWindow.clauses
+    let isDamaged: Bool = student.path != nil && student.attempt == nil
+    return (isDamaged ? [Text("the transcript is damaged", "记录已损坏")] : [])
+      + window.clauses.filter { !standard.contains($0) }
   }
 }

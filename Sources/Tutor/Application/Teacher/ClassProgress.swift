@@ -6,7 +6,7 @@ import Transcripts
 import Tree
 
 /// Each student's latest attempt at one assignment. It only reads `data/`, and parses a transcript
-/// again only when its size or modification time changes.
+/// again only when it changes.
 @MainActor
 final class ClassProgress {
   struct Student {
@@ -21,49 +21,28 @@ final class ClassProgress {
   let factory: SessionFactory
   let work: AssignmentFile.Work
   private(set) var outline = StepOutline()
-  private let data: String
-  private var cache: [String: (stamp: [Int], attempt: RecordedAttempt?)] = [:]
+  private var cache: [String: (stamp: String, attempt: RecordedAttempt?)] = [:]
   private var weights: [String: Int] = [:]
 
-  init(data: String, _ assignment: AssignmentFolder.Assignment) {
-    (self.data, factory, work) = (data, assignment.factory, assignment.file.work)
+  init(_ assignment: AssignmentFolder.Assignment) {
+    factory = assignment.factory
+    work = assignment.file.work
   }
 
-  /// Everyone who has signed in, by ID.
-  func students(of file: AssignmentFile) -> [Student] {
-    (Disk.list(data) ?? []).compactMap { name in
-      let state: String = "\(data)/\(name)/kubestep"
-      guard Disk.isFolder(state) else { return nil }
-      let files: [(path: String, rank: (Int, Int))] = (Disk.list(state + "/progress") ?? [])
-        .flatMap { learner in
-          let progress = ProgressFiles(in: "\(state)/progress/\(learner)", assignment: file)
-          return progress.names(file.mode).map {
-            let path: String = progress.folder + "/" + $0.name
-            return (path, ($0.number, (try? FileStatus(of: path).size) ?? 0))
-          }
-        }
-      // A full disk leaves an empty file.
-      guard let last = files.filter({ $0.rank.1 > 0 }).max(by: { $0.rank < $1.rank }) else {
-        return Student(id: Self.decoded(name))
+  /// One for each of the class's `learners`.
+  func students(of file: AssignmentFile, in grades: ClassGrades) -> [Student] {
+    let present: [Student] = grades.students.map { student in
+      guard let last = student.attempts(at: file).last, last.isCurrent(for: file) else {
+        return Student(id: student.learner)
       }
-      let attempt: RecordedAttempt? = attempt(at: last.path)
       return Student(
-        id: attempt?.transcript.start?.learner ?? Self.decoded(name), number: last.rank.0,
-        path: last.path, attempt: attempt)
+        id: student.learner, number: last.number, path: last.path,
+        attempt: attempt(at: last.path, stamp: last.stamp))
     }
+    return present + grades.learners.dropFirst(present.count).map { Student(id: $0) }
   }
 
-  /// The hub percent-encodes a user's name to name the folder.
-  private static func decoded(_ name: String) -> String {
-    let parts: [Substring] = name.split(separator: "%", omittingEmptySubsequences: false)
-    let rest: [UInt8] = parts.dropFirst().flatMap { part in
-      UInt8(part.prefix(2), radix: 16).map { [$0] + part.dropFirst(2).utf8 } ?? [37] + part.utf8
-    }
-    return String(decoding: Array(parts[0].utf8) + rest, as: UTF8.self)
-  }
-
-  private func attempt(at path: String) -> RecordedAttempt? {
-    let stamp: [Int] = (try? FileStatus(of: path)).map { [$0.size, $0.modified] } ?? []
+  private func attempt(at path: String, stamp: String) -> RecordedAttempt? {
     if let known = cache[path], known.stamp == stamp { return known.attempt }
     // A file that is being written keeps its earlier state until the next poll.
     var attempt: RecordedAttempt? = cache[path]?.attempt

@@ -5,13 +5,14 @@ import Resources
 import Synchronization
 import Tree
 
-/// Replays and worksheets. Each runs a `kubestep` command at low priority, within the grader's limits.
+/// Replays and exports. Each runs a `kubestep` command at low priority, within the grader's limits.
 extension TeacherDesk {
   private nonisolated static let runningJobs = Atomic<Int>(0)
 
   /// A URL holds digests, because proxies change some characters that an ID may have.
   func replayLink(_ request: WebRequest) throws -> Value {
-    let keys: [String] = try ["id", "learner"].map { Self.digest(try request.string($0)) }
+    var keys: [String] = try ["id", "learner"].map { Self.digest(try request.string($0)) }
+    if let attempt = request.integer("attempt") { keys.append(String(attempt)) }
     _ = try transcript(keys, request)
     return ["url": .string((["replay", request.language.rawValue] + keys).joined(separator: "/"))]
   }
@@ -22,10 +23,14 @@ extension TeacherDesk {
     guard
       let assignment = assignments.current().valid
         .first(where: { Self.digest($0.file.id) == keys.first }),
-      let path = overview(of: assignment, request).progress.students(of: assignment.file)
-        .first(where: { Self.digest($0.id) == keys.last })?.path
-    else { throw WebError(404, "This student has no transcript.", "该学生没有记录。") }
-    return (path, assignment.factory.folder)
+      let student = grades.students.first(where: {
+        Self.digest($0.learner) == keys.dropFirst().first
+      })
+    else { throw WebError.noTranscript }
+    let files: [AttemptFile] = student.attempts(at: assignment.file)
+    let number: Int = keys.count > 2 ? Int(keys[2]) ?? 0 : files.count
+    guard number > 0, number <= files.count else { throw WebError.noTranscript }
+    return (files[number - 1].path, assignment.factory.folder)
   }
 
   func startReplay(_ request: WebRequest) throws {
@@ -42,6 +47,23 @@ extension TeacherDesk {
     }
   }
 
+  func startExport(_ request: WebRequest) throws {
+    try start(request) { [command = grading.command] folder in
+      try Self.run(command + ["--format=csv"], in: folder, request)
+      guard let csv = Disk.read(folder + "/output").text else {
+        throw WebError(
+          422, "Grading failed. Run kubestep gradebook on the server for the reason.",
+          "评分失败。请在服务器上运行 kubestep gradebook 查看原因。")
+      }
+      // Excel needs a byte order mark for names outside ASCII.
+      let mark: String = csv.utf8.allSatisfy { $0 < 128 } ? "" : "\u{FEFF}"
+      let result: Value = [
+        "name": "gradebook.csv", "base64": .string(Base64.encoded(Array((mark + csv).utf8))),
+      ]
+      return .json(result.json(), status: 200)
+    }
+  }
+
   func startWorksheet(_ request: WebRequest) throws {
     let (entry, _) = try find(request)
     if let problem = entry.problem.map(describe) {
@@ -54,8 +76,8 @@ extension TeacherDesk {
     var options: [String] = [data, "--assignment=" + path(of: entry.name)]
     options.append("--jobs=\(min(CurrentProcess.processorCount, 4))")
     if let lessons = settings.lessons { options.append("--lessons=" + lessons) }
-    if let column = request.fields["column"]?.string {
-      options.append("--column=" + column.inOneLine)
+    for name in ["column", "replace"] {
+      if let value = request.fields[name]?.string { options.append("--\(name)=" + value.inOneLine) }
     }
     try start(request) { [options] folder in
       let (upload, held): (String, String) = (folder + "/upload.csv", folder + "/held.json")
@@ -108,8 +130,6 @@ extension TeacherDesk {
     _ arguments: [String], in folder: String, _ request: WebRequest
   ) throws {
     let options: [String] = ["--output=\(folder)/output", "--lang=" + request.language.rawValue]
-    let child = try ChildProcess(arguments + options)
-    while child.receive() {}
-    child.end(isKilled: false)
+    try ChildProcess.run(arguments + options)
   }
 }

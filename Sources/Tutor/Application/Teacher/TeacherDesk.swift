@@ -3,6 +3,7 @@ import Hashing
 import Lessons
 import Platform
 import Resources
+import Transcripts
 import Tree
 
 /// Answers the requests of the teacher's page, which `types-teacher.d.ts` describes. The files in
@@ -10,38 +11,53 @@ import Tree
 @MainActor
 final class TeacherDesk {
   enum Action: String {
-    case assignments, overview, save, close, extend, grant, decide, replay, worksheet
+    case assignments, overview, gradebook, export, regrade, compare, replay, worksheet
+    case save, close, reopen, archive, restore, extend, grant, resume, accommodate, decide, roster
     /// The GET request for the URL that `replay` returns.
     case replayPage
   }
 
   let settings: WebSettings
   let folder: String
-  let assignments: AssignmentFolder
+  let grades: ClassGrades
+  let grading: BackgroundGrading
   let course: SessionFactory
-  private var progress: [String: ClassProgress] = [:]
+  private var watched: [String: ClassProgress] = [:]
 
+  var assignments: AssignmentFolder { grades.assignments }
   var data: String { folder + "/data" }
   var logPath: String { path(of: "changes.log") }
 
   init?(_ settings: WebSettings, course: SessionFactory) {
     guard let folder = settings.classFolder else { return nil }
     (self.settings, self.folder, self.course) = (settings, folder, course)
-    var own: WebSettings = settings
-    own.assignments = folder + "/assignments"
-    assignments = AssignmentFolder(own, course: course)
+    grades = ClassGrades(root: folder, course: course)
+    grading = BackgroundGrading(grades, lessons: settings.lessons)
   }
 
   func path(of name: String) -> String { folder + "/assignments/" + name }
 
   /// Nil if another thread answers the request.
   func result(of request: WebRequest) throws -> Value? {
+    grades.refresh()
     switch request.fields["action"]?.string.flatMap(Action.init) {
     case nil: throw WebError.notFound
     case .assignments: return try list(request.language)
-    case .overview: return overview(of: try find(request).assignment, request).tree
+    case .overview: return try overview(of: find(request).assignment, request.language)
+    case .gradebook: return try gradebook(request.language)
+    case .export: try startExport(request)
+    case .regrade:
+      grading.retries = true
+      return .emptyObject
+    case .compare: return try comparison(request)
     case .save: return change(request, with: save)
-    case .close: return change(request, with: close)
+    case .close: return change(request) { try end("closed", $0) }
+    case .reopen: return change(request) { try reopen("closed", $0) }
+    case .archive: return change(request) { try end("archived", $0) }
+    case .restore: return change(request) { try reopen("archived", $0) }
+    case .resume: return change(request, with: resume)
+    case .accommodate: return change(request, with: editAccommodation)
+    case .roster: return locked(request) { try storeRoster(request, log: $0) }
     case .extend: return change(request, with: extend)
     case .grant: return change(request, with: grant)
     case .decide: return change(request, with: decide)
@@ -62,18 +78,42 @@ final class TeacherDesk {
     return (entry, assignment)
   }
 
-  func overview(of assignment: AssignmentFolder.Assignment, _ request: WebRequest) -> ClassOverview
-  {
-    let known: ClassProgress? = progress[assignment.file.id]
+  /// Each student's latest attempt.
+  func progress(of assignment: AssignmentFolder.Assignment) -> [ClassProgress.Student] {
+    let known: ClassProgress? = watched[assignment.file.id]
     let isCurrent: Bool =
       (try? known?.factory.classroom()) === (try? assignment.factory.classroom())
     let current: ClassProgress =
-      (isCurrent && known?.work == assignment.file.work ? known : nil)
-      ?? ClassProgress(data: data, assignment)
+      (isCurrent && known?.work == assignment.file.work ? known : nil) ?? ClassProgress(assignment)
     // Parsed transcripts take memory, and a teacher watches few assignments at a time.
-    if known == nil, progress.count >= 4 { progress = [:] }
-    progress[assignment.file.id] = current
-    return ClassOverview(file: assignment.file, progress: current, language: request.language)
+    if known == nil, watched.count >= 4 { watched = [:] }
+    watched[assignment.file.id] = current
+    return current.students(of: assignment.file, in: grades)
+  }
+
+  private func overview(of assignment: AssignmentFolder.Assignment, _ language: Language) throws
+    -> Value
+  {
+    // The progress comes first, so that it never claims more than the grades show.
+    let status: Value = grading.progress(of: [assignment], in: language)
+    let students: [ClassProgress.Student] = progress(of: assignment)
+    var tree: Value = try ClassOverview(
+      file: assignment.file, students: students, entries: grades.entries(of: assignment),
+      outline: watched[assignment.file.id]?.outline ?? StepOutline(), language: language
+    ).tree
+    tree["accommodations"] = .array(accommodations(of: assignment))
+    tree["grading"] = status
+    return tree
+  }
+
+  private func gradebook(_ language: Language) throws -> Value {
+    let valid: [AssignmentFolder.Assignment] = assignments.current().valid
+    let status: Value = grading.progress(of: valid, in: language)
+    var tree: Value = try TermGradebook(grades, valid).tree(in: language) {
+      $0.teacherTree(in: language)
+    }
+    tree["grading"] = status
+    return tree
   }
 
   /// Stands for a text in a URL or a comparison.
@@ -100,8 +140,22 @@ final class TeacherDesk {
       valid.append([
         "fields": AssignmentDraft(assignment.text).fields(in: language), "problem": problem,
         "file": .string(entry.name), "version": .string(Self.digest(assignment.text)),
-        "phase": .string(assignment.file.schedule.phase(at: now).rawValue),
+        "phase": .string(assignment.file.standardWindow.schedule.phase(at: now).rawValue),
+        "isClosedByTeacher": .bool(assignment.file.closed != nil),
+        "isArchived": .bool(assignment.file.archived != nil),
+        "localTimes": Self.localTimes(assignment.file.schedule),
       ])
+    }
+    if let problem = assignments.rosterProblem {
+      broken.append([
+        "file": .string(ClassRoster.fileName), "problem": .string(describe(problem)[language]),
+      ])
+    }
+    let roster: [Value] = assignments.enrollment.students.map {
+      [
+        "id": .string($0.id), "name": .string($0.name), "extraTime": .int(Int64($0.extraTime)),
+        "extraDays": .int(Int64($0.extraDays)),
+      ]
     }
     let changes: [Value] = (Disk.read(logPath).text ?? "").utf8Lines.suffix(200).reversed()
       .compactMap { line in
@@ -112,7 +166,18 @@ final class TeacherDesk {
     return [
       "now": .int(now), "zone": .string(String(try Deadline.at(now).text.suffix(6))),
       "assignments": .array(valid), "broken": .array(broken), "changes": .array(changes),
-      "choices": try choices(language),
+      "choices": try choices(language), "roster": .array(roster),
+    ]
+  }
+
+  private static func localTimes(_ schedule: Schedule) -> Value {
+    func local(_ time: Deadline?) -> Value {
+      let text: String = time.flatMap { try? Deadline.at($0.unixSeconds) }?.text ?? ""
+      return .string(String(text.prefix(16)).replacing(" ", with: "T"))
+    }
+    return [
+      "opens": local(schedule.opens), "due": local(schedule.due), "closes": local(schedule.closes),
+      "solutions": local(schedule.solutions),
     ]
   }
 

@@ -9,8 +9,9 @@ extension AssignmentFile {
     learner.narrowed.trimmed.lowercased()
   }
 
-  package func seed(for learner: String) -> UInt64 {
-    let text = id + "\n" + Self.normalized(learner: learner)
+  /// - Parameter attempt: the number that the transcript records, if its attempt has its own seed.
+  package func seed(for learner: String, attempt: Int = 1) -> UInt64 {
+    let text = id + "\n" + Self.normalized(learner: learner) + (attempt > 1 ? "\n\(attempt)" : "")
     return SHA256.bytes(of: Array(text.utf8)).prefix(6).reduce(0) { $0 << 8 | UInt64($1) }
   }
 

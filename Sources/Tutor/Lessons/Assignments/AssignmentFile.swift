@@ -9,20 +9,39 @@ package struct AssignmentFile: Sendable {
     case quiz(topics: [String], count: Int)
     /// Without `minutes`, the limit follows from the number of tasks.
     case exam(topics: [String], tasks: Int, minutes: Int?)
+
+    /// True if attempts at the old work remain attempts at this one: only an exam's limit may rise.
+    package func continues(_ old: Work) -> Bool {
+      guard case .exam(let topics, let tasks, let before) = old,
+        case .exam(topics, tasks, let after) = self
+      else { return self == old }
+      // The default may be lower, if few tasks match the topics.
+      return after == before || after ?? 0 >= before ?? tasks * Exam.minutesPerTask
+    }
   }
 
   package let id: String
   package var work: Work
   package let passMark: PassMark
   package let title: Text?
-  /// The times of students without an accommodation.
-  package let schedule: Schedule
+  /// The times as stated. `window(for:)` gives those that apply.
+  package private(set) var schedule: Schedule
+  /// When the teacher ended all work, whatever the schedule says.
+  package private(set) var closed: Deadline?
+  /// When the teacher put the assignment away, which also closes it.
+  package let archived: Deadline?
+  /// Percent off for each started day after the deadline; nil if the teacher decides each case.
+  package let latePenalty: Int?
   /// How often a student without an accommodation may start; nil for a lesson without a limit.
-  package let attempts: Int?
+  package private(set) var attempts: Int?
   /// The folder with a quiz's questions or an exam's tasks, as written in the file.
   package let folder: String?
-  private let accommodations: [Accommodation]
+  package let accommodations: [Accommodation]
   package let decisions: [Decision]
+  package var enrollment = Enrollment() { didSet { index() } }
+  /// By `Enrollment.key`.
+  private var accommodationsByStudent: [String: [Accommodation]] = [:]
+  private var decisionsByStudent: [String: Decision] = [:]
   /// The line of the `lesson`, `quiz` or `exam` field, for errors.
   package let workLine: Int?
 
@@ -31,7 +50,7 @@ package struct AssignmentFile: Sendable {
     let root = try DataFile("", text: text.withUnixLineEndings, allowsDates: true).root
       .only(
         "format", "id", "lesson", "quiz", "exam", "title", "pass", "opens", "due", "closes",
-        "solutions", "attempts", "accommodations", "decisions")
+        "solutions", "attempts", "accommodations", "decisions", "closed", "archived", "latePenalty")
     try root.checkFormat()
     id = try root.required("id").word().trimmed
     guard (1...100).contains(id.count) else {
@@ -62,13 +81,29 @@ package struct AssignmentFile: Sendable {
     attempts = try root["attempts"]?.integer(in: 1...100) ?? (modes[0] == "lesson" ? nil : 1)
     folder = try entry["folder"]?.word()
     title = try root["title"].mapping(Self.title)
-    let schedule = try Schedule(root, localOffset: localOffset)
-    self.schedule = schedule
+    schedule = try Schedule(root, localOffset: localOffset)
+    func time(_ entry: Entry) throws(LessonProblem) -> Deadline {
+      try Deadline(entry, localOffset: localOffset)
+    }
+    closed = try root["closed"].mapping(time)
+    archived = try root["archived"].mapping(time)
+    latePenalty = try root["latePenalty"]?.integer(in: 0...100)
     accommodations = try (root["accommodations"]?.list() ?? []).mapping {
       entry throws(LessonProblem) in
-      try Accommodation(entry, work: work, schedule: schedule, localOffset: localOffset)
+      try Accommodation(entry, isExam: modes[0] == "exam", localOffset: localOffset)
     }
     decisions = try (root["decisions"]?.list() ?? []).mapping(Decision.init)
+    index()
+  }
+
+  private mutating func index() {
+    accommodationsByStudent = [:]
+    for entry in accommodations {
+      for key in Set(entry.learners.map(enrollment.key)) {
+        accommodationsByStudent[key, default: []].append(entry)
+      }
+    }
+    decisionsByStudent = Dictionary(decisions.map { (enrollment.key($0.learner), $0) }) { $1 }
   }
 
   /// `lesson`, `quiz` or `exam`.
@@ -80,55 +115,48 @@ package struct AssignmentFile: Sendable {
     }
   }
 
-  /// An exam's time limits in minutes, from the standard one to the longest that the learner is
-  /// granted; nil for other work.
-  package func minutes(forTasks count: Int, learner: String) -> ClosedRange<Int>? {
-    guard case .exam(_, _, let minutes) = work else { return nil }
-    let standard: Int = minutes ?? count * Exam.minutesPerTask
-    let granted: [Int] = accommodations.filter { $0.applies(to: learner) }.compactMap(\.minutes)
-    return standard...granted.reduce(standard, max)
+  /// The assignment as its teacher tries it: always open, and with solutions.
+  package var trial: AssignmentFile {
+    var trial: AssignmentFile = self
+    trial.schedule = Schedule()
+    trial.closed = nil
+    trial.attempts = nil
+    return trial
   }
 
-  /// The learner's times, including any extension.
-  package func schedule(for learner: String) -> Schedule {
-    let granted: [Accommodation] = accommodations.filter { $0.applies(to: learner) }
-    var own: Schedule = schedule
-    own.due = granted.compactMap(\.due).max() ?? own.due
-    // A later deadline is of no use once the assignment has closed.
-    own.closes = own.closes.flatMap {
-      ([$0] + granted.flatMap { [$0.closes, $0.due].compactMap(\.self) }).max()
-    }
-    return own
-  }
+  /// The window of students without an accommodation.
+  package var standardWindow: StudentWindow { StudentWindow(self, [], standing: nil) }
 
-  /// The learner's deadline, including any extension.
-  package func due(for learner: String) -> Deadline? { schedule(for: learner).due }
-
-  /// How often the learner may start the work; nil for a lesson without a limit.
-  package func attempts(for learner: String) -> Int? {
-    attempts.map {
-      accommodations.filter { $0.applies(to: learner) }.compactMap(\.attempts).reduce($0, max)
-    }
+  package func window(for learner: String) -> StudentWindow {
+    StudentWindow(
+      self, accommodationsByStudent[enrollment.key(learner)] ?? [],
+      standing: enrollment.student(learner))
   }
 
   /// The Unix time from which the learner may see solutions; nil if they are never withheld.
   /// Without `solutions`, that is when the assignment has closed for every student.
   package func solutionsRelease(for learner: String) -> Int64? {
+    guard let closes = standardWindow.schedule.closes else {
+      return schedule.solutions?.unixSeconds
+    }
     guard let stated = schedule.solutions else {
-      let extensions: [Deadline] = accommodations.flatMap {
-        [$0.closes, $0.due].compactMap(\.self)
+      let standing: [String] = enrollment.students.filter { $0.extraTime + $0.extraDays > 0 }.map(
+        \.id)
+      return (standing + accommodationsByStudent.keys).compactMap {
+        window(for: $0).schedule.closes
       }
-      return schedule.closes.map { extensions.reduce($0, max).unixSeconds + 1 }
+      .reduce(closes, max).unixSeconds + 1
     }
     // An extension also postpones the solutions, unless everyone gets them before closing.
-    guard let closes = schedule.closes, closes <= stated, let own = schedule(for: learner).closes
-    else { return stated.unixSeconds }
+    guard closes <= stated, let own = window(for: learner).schedule.closes else {
+      return stated.unixSeconds
+    }
     return max(stated.unixSeconds, own.unixSeconds + 1)
   }
 
   /// The teacher's latest decision about the learner's grade.
   package func decision(for learner: String) -> Decision? {
-    decisions.last { $0.learner == Accommodation.key(learner) }
+    decisionsByStudent[enrollment.key(learner)]
   }
 
   /// The first deadline whose meaning depends on the machine's time zone.

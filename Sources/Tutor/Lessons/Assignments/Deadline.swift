@@ -2,7 +2,7 @@ import Tree
 
 /// A time in an assignment file, and the time zone in which it was stated.
 package struct Deadline: Hashable, Comparable, Sendable {
-  package let unixSeconds: Int64
+  package private(set) var unixSeconds: Int64
   /// Seconds east of UTC.
   private let offset: Int
   /// True if no zone was stated, so that the machine's applies.
@@ -49,6 +49,12 @@ package struct Deadline: Hashable, Comparable, Sendable {
   }
 
   package static func < (lhs: Self, rhs: Self) -> Bool { lhs.unixSeconds < rhs.unixSeconds }
+
+  func adding(minutes: Int) -> Deadline {
+    var later: Deadline = self
+    later.unixSeconds += Int64(minutes) * 60
+    return later
+  }
 
   package var text: String { format(unixSeconds) }
 

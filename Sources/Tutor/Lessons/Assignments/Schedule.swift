@@ -15,6 +15,11 @@ package struct Schedule: Sendable {
   /// The first second at which solutions are shown, as stated in the file.
   package var solutions: Deadline?
 
+  /// The last second at which work is on time.
+  package var deadline: Deadline? { [due, closes].compactMap(\.self).min() }
+
+  init() {}
+
   init(_ root: Entry, localOffset: (CivilTime) -> Int) throws(LessonProblem) {
     var times: [String: Deadline] = [:]
     for name in ["opens", "due", "closes", "solutions"] {
@@ -33,7 +38,7 @@ package struct Schedule: Sendable {
 
   /// - Parameter time: Unix time in seconds.
   package func phase(at time: Int64) -> Phase {
-    if time < opens?.unixSeconds ?? .min { return .upcoming }
-    return time > closes?.unixSeconds ?? .max ? .closed : .open
+    if time > closes?.unixSeconds ?? .max { return .closed }
+    return time < opens?.unixSeconds ?? .min ? .upcoming : .open
   }
 }

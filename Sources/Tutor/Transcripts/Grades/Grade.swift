@@ -1,5 +1,6 @@
 import Console
 import Lessons
+import Resources
 
 /// One row of a grade report. It round-trips through JSON, because worker processes compute it.
 package struct Grade: Hashable, Sendable {
@@ -19,6 +20,22 @@ package struct Grade: Hashable, Sendable {
   package enum Screen: String, Sendable {
     case same, different
     case notCompared = "not-compared"
+  }
+
+  /// Another student's run with unusually similar inputs. It is not a flag.
+  package struct Resemblance: Hashable, Sendable {
+    package let file: String
+    package let learner: String
+    /// The distinct inputs that both runs have, and that either has.
+    package let shared: Int
+    package let total: Int
+
+    package init(file: String, learner: String, shared: Int, total: Int) {
+      self.file = file
+      self.learner = learner
+      self.shared = shared
+      self.total = total
+    }
   }
 
   package var file: String
@@ -60,7 +77,7 @@ package struct Grade: Hashable, Sendable {
   package var recorded: Points?
   /// The score at the student's deadline, if the work continued past it.
   package var atDeadline: Points?
-  /// The grade that the teacher gave instead, in whole percent.
+  /// The grade that the teacher gave instead, in thousandths of a percent.
   package var decidedPercent: Int?
   package var isCompleted: Bool = false
   /// True when the file's last line is truncated.
@@ -76,6 +93,17 @@ package struct Grade: Hashable, Sendable {
   package var fingerprints = Fingerprints()
   /// What the search for near copies compares. Reports leave it out.
   package var inputs = InputProfile()
+
+  package var history = AttemptHistory()
+  /// The attempt's number on a class server.
+  package var attemptNumber: Int = 1
+  /// True if the teacher has changed the work, and the student has begun the new one.
+  package var isSuperseded: Bool = false
+  /// True if `items` are as recorded, because there has been no replay yet.
+  package var isPending: Bool = false
+  /// The student's grade record. Only a report's row has it.
+  package var summary: GradeSummary?
+  package var resemblance: Resemblance?
 
   /// Only the HTML report has an outline and a replay page.
   package var outline: StepOutline?
@@ -95,6 +123,29 @@ package struct Grade: Hashable, Sendable {
   package mutating func add(_ remark: GradeFlag) {
     remarks.append(remark)
     status = Status.allCases.last { $0 == status || $0 == remark.code.status } ?? status
+  }
+
+  package mutating func add(_ code: GradeFlag.Code, _ english: String, _ chinese: String) {
+    add(GradeFlag(code, Text(english, chinese)))
+  }
+
+  package mutating func translate(to language: Language) {
+    for index in remarks.indices { remarks[index].message = remarks[index].text[language] }
+  }
+
+  /// Records that the replay could not start or finish.
+  package mutating func fail(_ reason: String) {
+    problem = reason
+    let score: String = recorded?.text ?? "?"
+    add(.unverified, "recorded \(score), not replayed", "记录得分 \(score)，未能重放")
+  }
+
+  /// Records that the replay was cut off, which says nothing about the work.
+  package mutating func leaveUngraded(_ reason: String, retry: GradeFlag) {
+    items = []
+    atDeadline = nil
+    fail(reason)
+    add(retry)
   }
 
   package func has(_ code: GradeFlag.Code) -> Bool { remarks.contains { $0.code == code } }
@@ -118,7 +169,8 @@ package struct Grade: Hashable, Sendable {
     else {
       return nil
     }
-    return points.percent
+    // The score of the wrong attempt must not pass for a grade.
+    return summary?.state == .held && has(.betterAttempt) ? nil : points.percent
   }
 
   /// Nil when there is nothing to pass, as in a sandbox, or while the work can still pass.

@@ -1,3 +1,5 @@
+import Resources
+
 /// Something that a teacher should know about a submission, with its evidence.
 package struct GradeFlag: Hashable, Sendable {
   package enum Code: String, CaseIterable, Sendable {
@@ -17,7 +19,11 @@ package struct GradeFlag: Hashable, Sendable {
     case publishedInputs = "published-inputs"
     /// The best of several attempts on a class server.
     case attempt
-    /// Unfinished work on a class server that the student can still continue on time.
+    /// Another attempt earns more than the one that counts.
+    case betterAttempt = "better-attempt"
+    /// The work or the deadline has changed since the teacher's decision.
+    case outdatedDecision = "outdated-decision"
+    /// Work on a class server that the student can still continue.
     case inProgress = "in-progress"
     /// The replay exceeded a limit or crashed, so the work has no score.
     case notGraded = "not-graded"
@@ -58,11 +64,13 @@ package struct GradeFlag: Hashable, Sendable {
   }
 
   package let code: Code
-  /// In the report's language.
-  package let message: String
+  package let text: Text
+  /// `text` in the report's language; see `Grade.translate`.
+  package internal(set) var message: String
 
-  package init(_ code: Code, _ message: String) {
+  package init(_ code: Code, _ text: Text) {
     self.code = code
-    self.message = message
+    self.text = text
+    message = text.english
   }
 }

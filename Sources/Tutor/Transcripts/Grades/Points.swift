@@ -20,6 +20,9 @@ package struct Points: Hashable, Sendable {
     maximum > 0 ? (score * 20_000 + maximum) / (2 * maximum) * 10 : nil
   }
 
+  /// Compares shares, because two attempts can have different maximums.
+  func exceeds(_ other: Points) -> Bool { percent ?? 0 > other.percent ?? 0 }
+
   /// `7.5/10`.
   package var text: String { "\(score.points)/\(maximum.points)" }
 }

@@ -23,6 +23,9 @@ package struct InputProfile: Hashable, Sendable {
   /// Those of the student's own commands that were rejected or undone.
   private(set) var mistakes: [String] = []
 
+  /// The entries of any kind that failed.
+  private(set) var failures: [String] = []
+
   package init() {}
 
   package init(_ transcript: Transcript, _ invitations: Invitations) {
@@ -54,6 +57,7 @@ package struct InputProfile: Hashable, Sendable {
       let kind: WritableKeyPath<InputProfile, [String]> =
         isInvited ? \.expected : isRejected || isUndone ? \.mistakes : \.detours
       if self[keyPath: kind].count < Self.limit { self[keyPath: kind].append(entry) }
+      if record.exit != 0 { failures.append(entry) }
     }
   }
 
@@ -65,7 +69,7 @@ package struct InputProfile: Hashable, Sendable {
 
   /// Removes what a copier can vary without thought: blanks, quotes, `=` after a flag, the alias `k`
   /// and generated Pod names.
-  static func normalized(_ line: String) -> String {
+  package static func normalized(_ line: String) -> String {
     var words: [Substring] = line.prefix(4 * limit).filter { $0 != "'" && $0 != "\"" }
       .split(whereSeparator: \.isWhitespace)
     if words.first == "k" { words[0] = "kubectl" }
@@ -94,10 +98,16 @@ package struct InputProfile: Hashable, Sendable {
 }
 
 extension InputProfile {
-  var tree: Value { .array([expected, detours, mistakes].map { .array($0.map(Value.string)) }) }
+  var tree: Value {
+    .array([expected, detours, mistakes, failures].map { .array($0.map(Value.string)) })
+  }
 
   init(_ tree: Value) {
     let lists: [[String]] = (tree.array ?? []).map { ($0.array ?? []).compactMap(\.string) }
-    if lists.count == 3 { (expected, detours, mistakes) = (lists[0], lists[1], lists[2]) }
+    guard lists.count == 4 else { return }
+    expected = lists[0]
+    detours = lists[1]
+    mistakes = lists[2]
+    failures = lists[3]
   }
 }

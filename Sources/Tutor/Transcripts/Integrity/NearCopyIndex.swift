@@ -1,7 +1,6 @@
 /// Finds near copies in a class. Each file is compared with a bounded number of others.
 package struct NearCopyIndex: Sendable {
   private struct Entry {
-    let file: String
     let student: String
     let work: String
     let profile: InputProfile
@@ -18,7 +17,7 @@ package struct NearCopyIndex: Sendable {
   package init() {}
 
   /// Adds the next file. Only files of different students for the same work are compared.
-  package mutating func add(_ profile: InputProfile, file: String, student: String, work: String) {
+  package mutating func add(_ profile: InputProfile, student: String, work: String) {
     for input in Set(profile.personal.map(InputProfile.input)) {
       var posting: (count: Int, entries: [Int]) = postings[[work, input]] ?? (0, [])
       posting.count += 1
@@ -26,11 +25,11 @@ package struct NearCopyIndex: Sendable {
       postings[[work, input]] = posting
     }
     sizes[work, default: 0] += 1
-    entries.append(Entry(file: file, student: student, work: work, profile: profile))
+    entries.append(Entry(student: student, work: work, profile: profile))
   }
 
   /// The closest near copy of the file that was added at a position, if there is one.
-  package func match(at position: Int) -> (file: String, evidence: NearCopy)? {
+  package func match(at position: Int) -> (position: Int, evidence: NearCopy)? {
     guard entries.indices.contains(position) else { return nil }
     let entry: Entry = entries[position]
     var candidates: [Int] = []
@@ -44,7 +43,7 @@ package struct NearCopyIndex: Sendable {
       .sorted { (shared[$1] ?? 0, $0) < (shared[$0] ?? 0, $1) }
     for other in closest.prefix(Self.limit) {
       if let evidence = evidence(that: entry, copies: entries[other]) {
-        return (entries[other].file, evidence)
+        return (other, evidence)
       }
     }
     return nil

@@ -21,6 +21,7 @@ package struct ClassReport: Sendable {
 
   package mutating func add(_ grade: Grade) {
     let isReplayed = grade.outline != nil && grade.points.maximum > 0
+    let notes: [String?] = [grade.pageProblem, grade.resemblance?.note[language]]
     var row: Value = [
       "id": text(grade.student.isEmpty ? grade.learner : grade.student), "name": text(grade.name),
       "file": text(grade.file), "status": .string(grade.status.rawValue),
@@ -30,11 +31,12 @@ package struct ClassReport: Sendable {
       "maximum": grade.points.maximum.pointsTree, "passMark": .int(Int64(grade.mark.percent)),
       "seconds": grade.lines == 0 ? .null : .int(grade.time / 1_000),
       "flags": .array(grade.remarks.map { .string($0.code.rawValue) }),
-      "remarks": .array((grade.messages + [grade.pageProblem].compactMap { $0 }).map(text)),
+      "remarks": .array((grade.messages + notes.compactMap(\.self)).map(text)),
       "replay": grade.page.map(Value.string) ?? .null, "group": .null, "cells": [],
     ]
     row["percent"] = grade.points.percent?.pointsTree ?? .null
     row["credit"] = grade.credit?.pointsTree ?? .null
+    row["grade"] = grade.summary?.tree ?? .null
     row["scoreAtDeadline"] = grade.atDeadline?.score.pointsTree ?? .null
     if !grade.title.isEmpty { title = grade.title }
     if let outline = grade.outline, !grade.items.isEmpty {

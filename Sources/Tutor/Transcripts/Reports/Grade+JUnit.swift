@@ -18,6 +18,7 @@ extension Grade {
     let output = (messages + details).map(\.xmlText).joined(separator: "\n")
     let failures = cases.count { $0.failure != nil }
     var shares: [(String, Int?)] = [("percent", points.percent), ("credit", credit)]
+    if let summary, !assignment.isEmpty { shares.append(("grade", summary.percent)) }
     if let atDeadline { shares.append(("percent_at_deadline", atDeadline.percent)) }
     let properties: String = shares.map {
       "      <property name=\"\($0.0)\" value=\"\($0.1?.points ?? "")\"/>\n"

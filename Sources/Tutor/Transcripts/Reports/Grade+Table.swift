@@ -25,7 +25,8 @@ extension Grade {
   private static let shareColumns: [Text] = [
     Text("percent", "得分率"), Text("credit", "有效得分率"), Text("score_at_deadline", "截止时得分"),
     Text("percent_at_deadline", "截止时得分率"), Text("decided_percent", "教师给定得分率"),
-    Text("title", "作业标题"),
+    Text("title", "作业标题"), Text("grade", "成绩"), Text("grade_state", "成绩状态"),
+    Text("grade_reason", "成绩说明"), Text("comment", "评语"),
   ]
 
   /// One row, or with `isDetailed` one for each question, prediction and task.
@@ -41,9 +42,12 @@ extension Grade {
       flags.joined(separator: " "), recorded?.score.points ?? "", started, finished, seed,
       minutes.map(String.init) ?? "", engine,
     ]
+    let record: [String?] = [
+      summary?.percent?.points, summary?.state.rawValue, summary?.reason, summary?.comment,
+    ]
     let shares: [String] =
       [points.percent, credit, atDeadline?.score, atDeadline?.percent].map { $0?.points ?? "" }
-      + [decidedPercent.map(String.init) ?? "", title]
+      + [decidedPercent?.points ?? "", title] + record.map { $0 ?? "" }
     guard isDetailed else { return [row + shares] }
     let details = items.filter {
       $0.maximum > 0 || ["predict", "self-assessment"].contains($0.kind)
@@ -62,7 +66,7 @@ extension Grade {
 extension String {
   /// The text as an RFC 4180 field, with an apostrophe wherever a spreadsheet would see a formula:
   /// at the start, and after a semicolon, which is the separator in many locales.
-  var csvField: String {
+  package var csvField: String {
     var text = ""
     var (isAtStart, needsQuotes) = (true, false)
     for scalar in inOneLine.unicodeScalars {

@@ -27,6 +27,15 @@ extension Grade {
         Text("percent \(percent), \(counted.english)", "得分率 \(percent)%，\(counted.chinese)")[
           language])
     }
+    if let summary, !assignment.isEmpty {
+      // The remarks above give the reason for any other state.
+      let grade: Text =
+        summary.percent.map {
+          Text("\($0.points)%. \(summary.reason)", "\($0.points)%。\(summary.reason)")
+        }
+        ?? summary.state.label
+      rows.append(Text("grade: \(grade.english)", "成绩：\(grade.chinese)")[language])
+    }
     rows += notes(isDetailed: isDetailed).map { $0[language] }
     return heading(in: language).inOneLine + "\n" + rows.map { "  \($0.inOneLine)\n" }.joined()
   }
@@ -68,7 +77,7 @@ extension Grade {
 
   /// Facts that do not affect the verdict.
   private func notes(isDetailed: Bool) -> [Text] {
-    var notes: [Text] = []
+    var notes: [Text] = resemblance.map { [$0.note] } ?? []
     if !engine.isEmpty, engine != Engine.version {
       notes.append(
         Text(
@@ -95,6 +104,14 @@ extension Grade {
       ]
     }
     return notes
+  }
+}
+
+extension Grade.Resemblance {
+  var note: Text {
+    Text(
+      "resembles \(file): \(shared) of \(total) distinct inputs are the same; this alone holds no grade",
+      "与 \(file) 相近：\(total) 条不同的输入中有 \(shared) 条相同；仅凭这一点不影响成绩")
   }
 }
 
@@ -146,7 +163,7 @@ private let chineseTerms: [String: String] = [
 ]
 
 private func counted(_ count: Int, _ noun: String) -> String {
-  "\(count) \(noun)" + (count == 1 ? "" : "s")
+  Text(counting: count, noun).english
 }
 
 extension String {

@@ -1,4 +1,5 @@
 import Console
+import Resources
 import Tree
 
 extension Grade {
@@ -38,7 +39,14 @@ extension Grade {
     tree["inProgress"] = .bool(isInProgress)
     tree["scoreAtDeadline"] = atDeadline?.score.pointsTree ?? .null
     tree["percentAtDeadline"] = atDeadline?.percent?.pointsTree ?? .null
-    tree["decidedPercent"] = number(decidedPercent)
+    tree["decidedPercent"] = decidedPercent?.pointsTree ?? .null
+    tree["grade"] = summary?.tree
+    tree["resembles"] = resemblance.map {
+      [
+        "file": .string($0.file), "learner": .string($0.learner), "shared": number($0.shared),
+        "total": number($0.total),
+      ]
+    }
     tree["engine"] = [
       "recorded": .string(engine), "build": .string(build), "replayed": .string(Engine.version),
     ]
@@ -63,6 +71,14 @@ extension Grade {
   package var workerTree: Value {
     var tree: Value = tree
     tree["inputs"] = inputs.tree
+    tree["history"] = history.tree
+    tree["remarks"] = .array(
+      remarks.map {
+        [
+          "code": .string($0.code.rawValue), "message": .string($0.text.english),
+          "chinese": .string($0.text.chinese),
+        ]
+      })
     return tree
   }
 
@@ -82,7 +98,9 @@ extension Grade {
     lines = number(tree["lines"]) ?? 0
     time = Int64(points("seconds") ?? 0)
     minutes = number(tree["minutes"])
-    decidedPercent = number(tree["decidedPercent"])
+    decidedPercent = points("decidedPercent")
+    summary = tree["grade"].flatMap(GradeSummary.init)
+    history = AttemptHistory(tree["history"] ?? .null)
     changedAt = number(tree["changedAt"])
     mark = PassMark(percent: number(tree["passMark"]) ?? 0)
     items = (tree["steps"]?.array ?? []).compactMap(ScoredItem.init)
@@ -93,7 +111,8 @@ extension Grade {
     isEnded = tree["ended"] == true
     screen = Screen(rawValue: text(tree["screen"])) ?? .notCompared
     remarks = (tree["remarks"]?.array ?? []).compactMap { remark in
-      GradeFlag.Code(rawValue: text(remark["code"])).map { GradeFlag($0, text(remark["message"])) }
+      let message = Text(text(remark["message"]), text(remark["chinese"] ?? remark["message"]))
+      return GradeFlag.Code(rawValue: text(remark["code"])).map { GradeFlag($0, message) }
     }
     if let score = points("recordedScore"), let maximum = points("recordedMaximum") {
       recorded = Points(score: score, maximum: maximum)

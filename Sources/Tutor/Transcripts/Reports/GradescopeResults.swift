@@ -60,6 +60,7 @@ package struct GradescopeResults: Sendable {
     {
       best = grade
     }
+    if grade.isOpenOnServer { hasUngraded = true }
     remarks += grade.remarks.map { .string($0.message) }
     let isRejected: Bool = Self.privateFlags.contains(where: grade.has)
     let isOwn: Bool = !grade.has(.wrongLearner) && !grade.has(.notOnRoster)
@@ -109,7 +110,14 @@ package struct GradescopeResults: Sendable {
   }
 
   private func score(of grade: Grade) -> Int {
-    grade.credit == nil ? 0 : scaled(grade.points.score, in: grade)
+    guard !grade.isOpenOnServer, !grade.has(.wrongLearner) else { return 0 }
+    // Gradescope cannot hold an upload for a decision, so flagged work gets what it earns.
+    let percent: Int? =
+      grade.summary?.percent ?? grade.credit.map { grade.summary?.earned ?? $0 }
+    guard let percent else { return 0 }
+    if percent == grade.points.percent { return scaled(grade.points.score, in: grade) }
+    let maximum: Int = total ?? (grade.points.maximum > 0 ? grade.points.maximum : 100_000)
+    return (maximum * percent + 50_000) / 100_000
   }
 
   private func scaled(_ points: Int, in grade: Grade) -> Int {
@@ -128,4 +136,9 @@ package struct GradescopeResults: Sendable {
       "max_score": points.maximum.pointsTree, "visibility": .string(visibility),
     ]
   }
+}
+
+extension Grade {
+  /// True for work on a class server whose grade is not final.
+  fileprivate var isOpenOnServer: Bool { summary?.isHosted == true && summary?.percent == nil }
 }

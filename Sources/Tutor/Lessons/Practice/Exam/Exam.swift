@@ -72,8 +72,10 @@ package struct Exam: StagedSession {
 
   package mutating func pass(to time: Int64) { now = max(now, time) }
 
+  /// An exam that is over continues with its clusters as they were left.
   package mutating func extend(toMinutes limit: Int) {
-    if !isOver { minutes = max(minutes, limit) }
+    minutes = max(minutes, limit)
+    if results.take() != nil { isConfirming = false }
   }
 
   /// Seconds that have been used, up to the time limit.

@@ -1,0 +1,44 @@
+import Lessons
+
+extension AssignmentFolder {
+  /// One version of an assignment, with its course and the class's roster.
+  @MainActor
+  final class Assignment {
+    let file: AssignmentFile
+    /// For the course that the file names.
+    let factory: SessionFactory
+    /// The text that `file` was parsed from.
+    let text: String
+    /// Changes with the text and with the roster.
+    let version: String
+
+    private(set) lazy var context: String = ReplayCache.context(of: file, factory)
+
+    /// The IDs of the lesson, or of every question or task that can be drawn.
+    private(set) lazy var items: Set<String> = {
+      if case .lesson(let id) = file.work { return [id] }
+      let templates: [Template] =
+        (try? file.candidates(in: factory.classroom().practice(for: file.mode))) ?? []
+      return Set((templates + templates.flatMap(\.faults)).map(\.id))
+    }()
+
+    init(file: AssignmentFile, factory: SessionFactory, text: String, roster: String) {
+      self.file = file
+      self.factory = factory
+      self.text = text
+      version = roster + text
+    }
+
+    func isFrom(_ course: SessionFactory) -> Bool {
+      let root = { (course: SessionFactory) in
+        Disk.realPath((try? course.classroom().files.root) ?? "")
+      }
+      return root(factory) == root(course)
+    }
+
+    /// True if the solutions of one can give away those of the other.
+    func overlaps(_ other: Assignment) -> Bool {
+      file.mode == other.file.mode && isFrom(other.factory) && !items.isDisjoint(with: other.items)
+    }
+  }
+}

@@ -1,0 +1,102 @@
+import Resources
+import Transcripts
+
+/// Compares the submissions of a class with each other.
+struct CopyCheck {
+  /// Something that duplicates share.
+  private enum Key: Hashable {
+    case recording(String)
+    case mistakes(String)
+    case learnerAndWork(String)
+  }
+
+  private struct Entry {
+    let file: String
+    let learner: String
+    let keys: [Key]
+    let work: String
+    /// The position among the runs of the same work.
+    let run: Int
+  }
+
+  private var entries: [Entry] = []
+  private var groups: [Key: [Int]] = [:]
+  private var nearCopies = NearCopyIndex()
+  private var runs: [String: SimilarRuns] = [:]
+  private var positions: [String: [Int]] = [:]
+
+  /// - Parameter author: the same for every spelling of the student's ID.
+  mutating func add(_ grade: Grade, author: String) {
+    let work: String = grade.kind + " " + grade.lesson
+    let keys: [Key] = Self.keys(of: grade, author: author)
+    for key in keys { groups[key, default: []].append(entries.count) }
+    nearCopies.add(grade.inputs, student: author, work: work)
+    positions[work, default: []].append(entries.count)
+    let run: Int = runs[work, default: SimilarRuns()].add(grade.inputs, student: author)
+    entries.append(
+      Entry(file: grade.file, learner: grade.learner, keys: keys, work: work, run: run))
+  }
+
+  /// The flags of the submission that was added at a position, and the run that it is most like.
+  func findings(at position: Int) -> (flags: [GradeFlag], resemblance: Grade.Resemblance?) {
+    let entry: Entry = entries[position]
+    var flags: [GradeFlag] = []
+    var named: Set<Text> = []
+    var source: Int?
+    for key in entry.keys {
+      guard let group = groups[key], let other = group.first(where: { $0 != position }) else {
+        continue
+      }
+      let file: String = entries[other].file
+      let others: Text =
+        group.count > 2
+        ? Text("\(file) and \(group.count - 2) more", "\(file) 等 \(group.count - 1) 个文件")
+        : Text(file, file)
+      guard named.insert(others).inserted else { continue }
+      flags.append(GradeFlag(.duplicate, Self.message(key, others, learner: entry.learner)))
+      if case .learnerAndWork = key { continue }
+      source = source ?? other
+    }
+    if flags.isEmpty, let (other, evidence) = nearCopies.match(at: position) {
+      let file: String = entries[other].file
+      flags = [GradeFlag(.similar, evidence.message(source: Text(file, " \(file) ")))]
+      source = other
+    }
+    source = source ?? runs[entry.work]?.match(at: entry.run).flatMap { positions[entry.work]?[$0] }
+    guard let other = source.map({ entries[$0] }), other.work == entry.work,
+      let (shared, total) = runs[entry.work]?.overlap(entry.run, other.run), total > 0
+    else { return (flags, nil) }
+    return (
+      flags,
+      Grade.Resemblance(file: other.file, learner: other.learner, shared: shared, total: total)
+    )
+  }
+
+  /// Strongest evidence first.
+  private static func keys(of grade: Grade, author: String) -> [Key] {
+    var keys: [Key] = []
+    let prints: Fingerprints = grade.fingerprints
+    if !prints.recording.isEmpty { keys.append(.recording(prints.recording)) }
+    if !prints.mistakes.isEmpty { keys.append(.mistakes(prints.mistakes)) }
+    let work: String = grade.assignment.isEmpty ? grade.lesson : grade.assignment
+    if !grade.learner.isEmpty, !work.isEmpty { keys.append(.learnerAndWork(author + "\n" + work)) }
+    return keys
+  }
+
+  private static func message(_ key: Key, _ others: Text, learner: String) -> Text {
+    switch key {
+    case .recording:
+      Text(
+        "duplicate: the same inputs at the same times as \(others.english)",
+        "重复：输入内容和时间都与 \(others.chinese) 相同")
+    case .mistakes:
+      Text(
+        "duplicate: the same inputs, mistakes included, as \(others.english)",
+        "重复：输入内容（包括输错的命令）与 \(others.chinese) 相同")
+    case .learnerAndWork:
+      Text(
+        "duplicate: \(learner) also recorded \(others.english), an extra attempt",
+        "重复：\(others.chinese) 也是 \(learner) 的记录，属于多次作答")
+    }
+  }
+}

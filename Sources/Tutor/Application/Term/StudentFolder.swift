@@ -1,0 +1,137 @@
+import Console
+import Lessons
+import Platform
+import Transcripts
+import Tree
+
+/// One transcript in a student's state folder.
+struct AttemptFile {
+  let path: String
+  let stamp: String
+  let size: Int
+  let number: Int
+  /// Nil if the file is damaged.
+  let start: SessionStart?
+  var isSuperseded: Bool = false
+
+  /// A student's next input replaces the end of the file, so it is read until it stays the same.
+  var text: String {
+    var text: String? = Disk.read(path).text
+    for _ in 0..<5 {
+      let again: String? = Disk.read(path).text
+      if again == text { break }
+      text = again
+    }
+    return text ?? ""
+  }
+
+  /// False if the teacher has changed the work since this attempt.
+  func isCurrent(for assignment: AssignmentFile) -> Bool {
+    let folder: String = Disk.folder(of: path)
+    return ProgressFiles(in: Disk.folder(of: folder), assignment: assignment).folder == folder
+  }
+
+  /// Adds to a result what only the folder and the assignment know.
+  func place(_ result: Grade, mark: PassMark?) -> Grade {
+    var grade: Grade = result
+    grade.attemptNumber = number
+    grade.isSuperseded = isSuperseded
+    grade.mark = mark ?? grade.mark
+    return grade
+  }
+}
+
+/// The state folder that `kubestep web --hosted` writes for one student.
+struct StudentFolder {
+  /// This file holds the user's name, because a hub may name the folder in any way.
+  private static let marker: String = "/hosted"
+
+  let learner: String
+  let files: [AttemptFile]
+
+  /// - Parameter known: the result of an earlier reading, whose unchanged files are not read again.
+  init(_ state: String, includesPractice: Bool = false, known: StudentFolder? = nil) {
+    let earlier = Dictionary((known?.files ?? []).map { ($0.path, $0) }) { $1 }
+    files = Self.transcripts(in: state + "/progress", depth: 3, includesPractice).compactMap {
+      path in
+      // An empty file is left over from a full disk.
+      guard let status = try? FileStatus(of: path), status.isRegular, status.size > 1 else {
+        return nil
+      }
+      if let file = earlier[path], file.stamp == status.stamp { return file }
+      let name: [Substring] = path.dropFirst(Disk.folder(of: path).count).split(separator: ".")
+      return AttemptFile(
+        path: path, stamp: status.stamp, size: status.size,
+        number: name.dropFirst().first.flatMap { Int($0) } ?? 1, start: Self.start(at: path))
+    }
+    let names: [String?] =
+      [Disk.read(state + Self.marker).text?.trimmed] + files.map(\.start?.learner)
+    learner =
+      names.compactMap(\.self).first { !$0.isEmpty }
+      ?? Self.decoded(Disk.folder(of: state).split(separator: "/").last ?? "")
+  }
+
+  static func mark(for learner: String) throws {
+    let folder: String = Disk.stateFolder
+    if let problem = Disk.makeFolder(folder) { throw ExitError(path: folder, problem) }
+    // An empty file needs no space, so this also works on a full disk.
+    _ = try Disk.at(folder) { try FileDescriptor.open(folder + marker, [.writeOnly, .create]) }
+    guard Disk.read(folder + marker).text != learner + "\n" else { return }
+    try? AtomicFile.write(learner + "\n", to: folder + marker)
+  }
+
+  /// The class server's state folder that contains a file.
+  static func path(containing file: String) -> String? {
+    sequence(first: Disk.realPath(file) ?? "", next: Disk.folder).dropFirst().prefix(5)
+      .first { $0.hasSuffix("/kubestep") && Disk.isRegularFile($0 + marker) }
+  }
+
+  /// The attempts at an assignment, oldest first, including damaged ones.
+  func attempts(at assignment: AssignmentFile) -> [AttemptFile] {
+    let isCurrent = { (file: AttemptFile) in file.isCurrent(for: assignment) }
+    var own: [AttemptFile] = files.filter { file in
+      file.start.map { $0.assignment == assignment.id } ?? isCurrent(file)
+    }
+    if Set(own.map { Disk.folder(of: $0.path) }).count > 1, own.contains(where: isCurrent) {
+      for index in own.indices { own[index].isSuperseded = !isCurrent(own[index]) }
+    }
+    return own.oldestFirst
+  }
+
+  private static func start(at path: String) -> SessionStart? {
+    guard let file = try? FileDescriptor.open(path) else { return nil }
+    let head: [UInt8] = (try? file.read(upTo: 2_048)) ?? []
+    return SessionStart(heading: String(decoding: head, as: UTF8.self))
+      ?? Disk.read(path).text.flatMap { SessionStart(heading: $0) }
+  }
+
+  private static func transcripts(in folder: String, depth: Int, _ includesPractice: Bool)
+    -> [String]
+  {
+    guard depth > 0 else { return [] }
+    return (Disk.list(folder) ?? []).flatMap { name -> [String] in
+      guard includesPractice || depth != 2 || name.hasPrefix("assignment-") else { return [] }
+      let path: String = folder + "/" + name
+      return name.hasSuffix(".cast")
+        ? [path] : transcripts(in: path, depth: depth - 1, includesPractice)
+    }
+  }
+
+  /// Up to 0.7.0, only the folder's percent-encoded name said whose it is.
+  private static func decoded(_ name: Substring) -> String {
+    let parts: [Substring] = name.split(separator: "%", omittingEmptySubsequences: false)
+    let rest: [UInt8] = parts.dropFirst().flatMap { part in
+      UInt8(part.prefix(2), radix: 16).map { [$0] + part.dropFirst(2).utf8 } ?? [37] + part.utf8
+    }
+    return String(decoding: Array(parts[0].utf8) + rest, as: UTF8.self)
+  }
+}
+
+extension [AttemptFile] {
+  var oldestFirst: [AttemptFile] {
+    let rank = { (file: AttemptFile) -> (Int, Int, Int) in
+      (file.isSuperseded ? 0 : 1, file.number, file.size)
+    }
+    return sorted { rank($0) < rank($1) }
+  }
+}

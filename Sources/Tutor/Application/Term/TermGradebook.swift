@@ -1,0 +1,118 @@
+import Lessons
+import Resources
+import Transcripts
+import Tree
+import Typography
+
+/// Students by assignments, with totals. Each assignment is worth 100.
+@MainActor
+struct TermGradebook {
+  private struct Row {
+    let id: String
+    let student: Enrollment.Student?
+    let records: [GradeRecord]
+
+    var total: Int { records.compactMap(\.points?.percent).reduce(0, +) }
+  }
+
+  /// By deadline. An archived assignment stays for as long as it has work or a decision.
+  let columns: [(file: AssignmentFile, entries: [ClassGrades.Entry])]
+  private let rows: [Row]
+  private let hasRoster: Bool
+
+  init(_ grades: ClassGrades, _ assignments: [AssignmentFolder.Assignment]) throws {
+    let due = { (item: AssignmentFolder.Assignment) -> Int64 in
+      item.file.schedule.deadline?.unixSeconds ?? .max
+    }
+    let columns: [(file: AssignmentFile, entries: [ClassGrades.Entry])] =
+      try assignments.sorted { due($0) < due($1) }.compactMap { assignment in
+        let entries: [ClassGrades.Entry] = try grades.entries(of: assignment)
+        let isUsed: Bool = entries.contains(where: \.record.hasContent)
+        return assignment.file.archived == nil || isUsed ? (assignment.file, entries) : nil
+      }
+    let enrollment: Enrollment = grades.assignments.enrollment
+    self.columns = columns
+    hasRoster = !enrollment.students.isEmpty
+    rows = grades.learners.enumerated().map { index, id in
+      Row(
+        id: id, student: enrollment.student(id), records: columns.map { $0.entries[index].record })
+    }.sorted { $0.id < $1.id }
+  }
+
+  /// A grade that is not final is blank.
+  var csv: String {
+    table(headers: ["student", "name", "total"]) { _ in "" }
+      .map { $0.map(\.csvField).joined(separator: ",") + "\r\n" }.joined()
+  }
+
+  /// The table, and the reason for each zero, each adjusted grade and each held one.
+  func text(in language: Language) -> String {
+    let headers: [Text] = [Text("STUDENT", "学号"), Text("NAME", "姓名"), Text("TOTAL", "总分")]
+    let cells: [[String]] = table(headers: headers.map { $0[language] }) { $0.label[language] }
+      .map { $0.map(\.inOneLine) }
+    let widths: [Int] = cells[0].indices.map { column in
+      cells.map(\.[column].displayWidth).max() ?? 0
+    }
+    var lines: [String] = cells.map { row in
+      row.indices.map { column -> String in
+        let padding = String(repeating: " ", count: widths[column] - row[column].displayWidth)
+        return column < 2 ? row[column] + padding : padding + row[column]
+      }.joined(separator: "  ")
+    }
+    let maximum: Int = columns.count * 100
+    lines += [
+      "",
+      Text(
+        "Grades are percentages. The total adds the final ones, out of \(maximum).",
+        "成绩为百分制。总分为已确定成绩之和，满分 \(maximum)。")[language],
+    ]
+    for row in rows {
+      for (column, record) in zip(columns, row.records)
+      where record.state == .held
+        || record.state == .final && (record.isAdjusted || record.points?.score == 0)
+      {
+        let place = Text("\(row.id), \(column.file.id): ", "\(row.id)，\(column.file.id)：")
+        lines.append((place[language] + record.reason[language]).inOneLine)
+      }
+    }
+    return lines.map { $0 + "\n" }.joined()
+  }
+
+  /// `TeacherGradebook` in `types-teacher.d.ts`, without the progress.
+  func tree(in language: Language, cell: (GradeRecord) -> Value) -> Value {
+    let assignments: [Value] = columns.map(\.file).map {
+      [
+        "id": .string($0.id), "title": .string($0.title?[language] ?? $0.id),
+        "archived": .bool($0.archived != nil),
+      ]
+    }
+    let students: [Value] = rows.map { row in
+      var grades: Value = .emptyObject
+      for (column, record) in zip(columns, row.records) { grades[column.file.id] = cell(record) }
+      return [
+        "id": .string(row.id), "name": .string(row.student?.name ?? ""),
+        "onRoster": .bool(!hasRoster || row.student != nil), "grades": grades,
+        "total": row.total.pointsTree,
+      ]
+    }
+    return [
+      "assignments": .array(assignments), "students": .array(students),
+      "maximum": .int(Int64(columns.count * 100)),
+    ]
+  }
+
+  /// - Parameter headers: of the two columns before the grades, and of the one after them.
+  private func table(headers: [String], blank: (GradeRecord.State) -> String) -> [[String]] {
+    var table: [[String]] = [Array(headers.prefix(2)) + columns.map(\.file.id) + headers.suffix(1)]
+    for row in rows {
+      let grades: [String] = row.records.map { $0.points?.percent?.points ?? blank($0.state) }
+      table.append([row.id, row.student?.name ?? ""] + grades + [row.total.points])
+    }
+    return table
+  }
+}
+
+extension GradeRecord {
+  /// True if there is work or a decision, which archiving must not hide.
+  var hasContent: Bool { !attempts.isEmpty || work.decision != nil }
+}

@@ -1,0 +1,45 @@
+import Resources
+
+/// The optional columns with a student's standing accommodations.
+extension Roster {
+  private static let timeHeaders: [String] = ["extratime", "额外时间"]
+  private static let dayHeaders: [String] = ["extradays", "延期天数"]
+
+  /// A percentage of each exam's minutes, written as `50%` or `1.5x`.
+  package func extraTime(of student: Student) throws(RosterError) -> Int {
+    guard let (line, cell) = cell(of: student, under: Self.timeHeaders) else { return 0 }
+    // A bare number could be minutes, a percentage or a factor.
+    if let number = SheetNumber(cell.dropLast().trimmed)?.hundredths {
+      if cell.last == "%", number <= 40_000 { return (number + 99) / 100 }
+      if ["x", "×", "倍"].contains(cell.last), (100...500).contains(number) { return number - 100 }
+    }
+    throw RosterError(
+      line: line,
+      message: Text(
+        "expected extra time such as 50% or 1.5x, up to 400%, but found \"\(cell.prefix(40))\"",
+        "额外时间应写成 50% 或 1.5x 的形式，最多 400%，实际为“\(cell.prefix(40))”"))
+  }
+
+  package func extraDays(of student: Student) throws(RosterError) -> Int {
+    guard let (line, cell) = cell(of: student, under: Self.dayHeaders) else { return 0 }
+    if let number = SheetNumber(cell)?.hundredths, number.isMultiple(of: 100), number <= 36_500 {
+      return number / 100
+    }
+    throw RosterError(
+      line: line,
+      message: Text(
+        "expected 0 to 365 whole extra days, but found \"\(cell.prefix(40))\"",
+        "延期天数应为 0 到 365 的整数，实际为“\(cell.prefix(40))”"))
+  }
+
+  /// Nil if the cell grants nothing.
+  private func cell(of student: Student, under headers: [String]) -> (line: Int, text: String)? {
+    let column: Int? = table.header.cells.firstIndex {
+      headers.contains($0.folded.prefix { $0 != "(" }.alphanumericKey)
+    }
+    guard let column, let row = row(of: student), case let text = row[column].folded,
+      !["", "-", "0", "n/a", "none", "无"].contains(text)
+    else { return nil }
+    return (row.line, text)
+  }
+}

@@ -1,0 +1,51 @@
+/// Finds runs of one piece of work whose inputs are unusually alike. Honest students can be among
+/// them, so this is something to look at, and holds no grade.
+package struct SimilarRuns: Sendable {
+  /// Below this size, a class cannot show which inputs are common, so only failed commands count.
+  private static let smallClass: Int = 8
+  /// The most students who can share an unusual input.
+  private static let largestGroup: Int = 12
+
+  private var runs: [(student: String, inputs: Set<String>, failures: Set<String>)] = []
+  /// The runs that have an input.
+  private var postings: [String: [Int]] = [:]
+  private var identical: [Set<String>: [Int]] = [:]
+
+  package init() {}
+
+  /// Returns the run's position.
+  package mutating func add(_ profile: InputProfile, student: String) -> Int {
+    let inputs = Set(profile.all)
+    for input in inputs { postings[input, default: []].append(runs.count) }
+    identical[inputs, default: []].append(runs.count)
+    runs.append((student, inputs, Set(profile.failures)))
+    return runs.count - 1
+  }
+
+  /// The closest run that shares at least 85% of both runs' distinct inputs, including a rare one.
+  /// Identical runs also match if few others are the same.
+  package func match(at position: Int) -> Int? {
+    let run: (student: String, inputs: Set<String>, failures: Set<String>) = runs[position]
+    guard run.inputs.count >= 5 else { return nil }
+    let rarity: Int = min(max(3, runs.count / 10), Self.largestGroup)
+    var groups: [[Int]?] = (runs.count < Self.smallClass ? run.failures : run.inputs).map {
+      postings[$0]
+    }
+    if !run.failures.isEmpty { groups.append(identical[run.inputs]) }
+    let candidates = Set(groups.compactMap(\.self).filter { $0.count <= rarity }.joined())
+    let shares: [(other: Int, percent: Int)] = candidates.sorted().compactMap { other in
+      guard other != position, run.student.isEmpty || runs[other].student != run.student else {
+        return nil
+      }
+      let (shared, total): (Int, Int) = overlap(position, other)
+      return (other, shared * 100 / total)
+    }
+    return shares.filter { $0.percent >= 85 }.max { $0.percent < $1.percent }?.other
+  }
+
+  /// The distinct inputs that both runs have, and that either has.
+  package func overlap(_ one: Int, _ other: Int) -> (shared: Int, total: Int) {
+    let shared: Int = runs[one].inputs.count(where: runs[other].inputs.contains)
+    return (shared, runs[one].inputs.count + runs[other].inputs.count - shared)
+  }
+}

@@ -1,0 +1,14 @@
+import Resources
+
+extension Text {
+  /// Clauses with semicolons between them.
+  package init(joining parts: [Text]) {
+    self.init(
+      parts.map(\.english).joined(separator: "; "), parts.map(\.chinese).joined(separator: "；"))
+  }
+
+  /// `1 task` or `2 tasks`.
+  package init(counting count: Int, _ noun: String, _ chinese: String = "") {
+    self.init("\(count) \(noun)" + (count == 1 ? "" : "s"), chinese)
+  }
+}

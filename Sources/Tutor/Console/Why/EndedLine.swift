@@ -40,6 +40,14 @@ extension Console {
     endedLines.append(line)
   }
 
+  /// Keeps the world, and drops every command that `why`, `branches` or a picture could quote.
+  package mutating func forgetCommands() {
+    timeline = Timeline(world)
+    endedLines = []
+    stand()
+    beginChanges()
+  }
+
   /// Records the line in the foreground when it has ended, or was ended by the console.
   mutating func rememberForegroundLine() {
     guard let (pid, before) = lineStart.foreground, let process = world.process(pid), !isPaused

@@ -20,10 +20,7 @@ extension Walkthrough {
     work(&self)
     guard hidesSolution, !isEarned else { return }
     pieces.removeSubrange(start...)
-    // `why` and `branches` quote the lines of a timeline.
-    console.timeline = Timeline(console.world)
-    console.stand()
-    console.beginChanges()
+    console.forgetCommands()
     say(.note, .solutionsWithheld)
   }
 

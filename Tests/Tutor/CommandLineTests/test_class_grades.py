@@ -2,11 +2,10 @@
 
 import csv
 import json
-import time
-from datetime import UTC, datetime
 from pathlib import Path
 from xml.etree import ElementTree
 
+from class_client import pass_deadline
 from support import MINE, SOLUTION, author, grade, remarks, run, verdict, write
 from web_client import Web
 
@@ -21,13 +20,6 @@ def assign(**fields):
 def hosted(*words):
     Path("assignments").mkdir(exist_ok=True)
     return Web("--assignments", "assignments", *words, student="s1")
-
-
-def pass_deadline():
-    """A time after every input so far, and before every later one."""
-    now = int(time.time())
-    time.sleep(now + 1.05 - time.time())
-    return datetime.fromtimestamp(now, UTC).isoformat()
 
 
 def cell(*words):
@@ -59,7 +51,7 @@ def test_running_exam_is_in_progress_in_every_format():
     assert [(row["inProgress"], row["passed"]) for row in grade("data", *checked)] == [(False, False)]
 
 
-def test_unfinished_lesson_is_held_until_its_deadline():
+def test_unfinished_lesson_is_held_until_it_closes():
     author()
     checked = ["--assignment", assign(lesson="demo"), *MINE]
     with hosted(*MINE) as web:
@@ -68,7 +60,9 @@ def test_unfinished_lesson_is_held_until_its_deadline():
     assert (cell(*checked), cell(*checked, "--accept", "in-progress")) == (None, 4)
     assign(lesson="demo", due="2999-01-01 00:00Z")
     assert "4/10 so far" in remarks(grade("data", *checked)[0])["in-progress"]
-    assign(lesson="demo", due=pass_deadline())
+    assign(lesson="demo", due=(due := pass_deadline()))
+    assert cell(*checked) is None
+    assign(lesson="demo", due=due, closes=due)
     assert cell(*checked) == 4
     assert not grade("data", *MINE)[0]["inProgress"]
 

@@ -2,16 +2,18 @@
 
 import base64
 import json
-import os
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
+from class_client import Teacher, student
 from support import KUBESTEP
 from web_client import Refused, Web
 
 ACTIONS = ["assignments", "overview", "save", "close", "extend", "grant", "decide", "replay", "worksheet"]
+ACTIONS += ["gradebook", "export", "regrade", "compare", "reopen", "archive", "restore", "resume", "accommodate"]
+ACTIONS += ["roster"]
 EXAM = """# Room 4
 format: 1
 id: midterm
@@ -25,34 +27,6 @@ accommodations:
 # approved in May
 - {learner: s09, minutes: 30, closes: 2999-02-01 12:00 +00:00}
 """
-
-
-class Teacher(Web):
-    def __init__(self, teacher="ms-li", **files):
-        Path("assignments").mkdir(exist_ok=True)
-        for name, text in files.items():
-            Path(f"assignments/{name}.yaml").write_text(text)
-        user = {"JUPYTERHUB_USER": teacher, "TZ": "CST-8"}
-        super().__init__("--class", ".", "--hosted", "--socket", f"{teacher}.sock", env=os.environ | user)
-
-    def ask(self, action, **fields):
-        response = self.fetch("POST", f"teacher/api/{action}", json.dumps(fields), X_Requested_With="kubestep")
-        assert response.status == 200, response.text
-        return json.loads(response.text)
-
-    def change(self, action, **fields):
-        assert self.ask(action, **fields) == {"problem": None}
-
-    def edit(self, **changes):
-        stored = self.ask("assignments")["assignments"][0]
-        return self.ask("save", fields=stored["fields"] | changes, version=stored["version"])["problem"]
-
-    def students(self, assignment):
-        return {row["id"]: row for row in self.ask("overview", id=assignment)["students"]}
-
-
-def student(name):
-    return Web("--assignments", "assignments", student=name)
 
 
 def test_a_student_gets_403_on_every_teacher_route():
@@ -119,7 +93,8 @@ def test_edits_keep_comments(text):
         [stored] = teacher.ask("assignments")["assignments"]
     saved = Path("assignments/midterm.yaml").read_text()
     assert [saved.count(comment) for comment in comments] == [1] * len(comments)
-    assert '{learner: "007", attempts: 3}' in saved and "decisions" not in saved and "2999" not in saved
+    assert '{learner: "007", attempts: 3}' in saved and "decisions" not in saved and "closed:" in saved
+    assert saved.count("2999") == text.count("2999")
     assert (stored["phase"], stored["fields"]["title"], stored["fields"]["count"]) == ("closed", "期中", "3")
     log = [json.loads(line)["action"] for line in Path("assignments/changes.log").read_text().splitlines()]
     assert log == ["save", "grant", "decide", "decide", "close"]

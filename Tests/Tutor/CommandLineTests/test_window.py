@@ -3,19 +3,15 @@
 import json
 import re
 import time
-from datetime import datetime, timezone
 from pathlib import Path
 
 import pytest
+from class_client import at
 from support import MINE, SOLUTION, author, grade, read, remarks, run, start_pod, verdict, write
 from web_client import Refused, Web, text
 
 WORK = "assignment/work"
 HOUR = 3600
-
-
-def at(seconds):
-    return datetime.fromtimestamp(int(time.time()) + seconds, timezone.utc).isoformat()
 
 
 def assign(**fields):

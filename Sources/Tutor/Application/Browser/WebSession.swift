@@ -49,7 +49,7 @@ final class WebSession {
 
   private let title: Text
   /// Tells this opening's log from an earlier one's.
-  private let epoch = String(UInt64.random(in: 0...UInt64.max), radix: 16)
+  private var epoch = String(UInt64.random(in: 0...UInt64.max), radix: 16)
   /// The input that is running or waiting for its editor, with its next line.
   private var current: (input: WebInput, line: Int, edits: Int)?
   /// The latest finished inputs. The transcript has the IDs of all recorded ones.
@@ -155,7 +155,15 @@ final class WebSession {
 
   /// Extends or reopens an exam.
   func followExtension() {
+    let wasOver: Bool = driver.session.isOver
     guard let added = driver.followExtension() else { return }
+    if wasOver {
+      // The log has the exam's results, and possibly its solutions.
+      frontEnd.log = SessionLog()
+      epoch += "r"
+      announce(.examReopened)
+      driver.showPosition(in: driver.session.language)
+    }
     deadline? += Int64(added) * 60_000
     if current == nil { refresh() }
   }

@@ -76,6 +76,9 @@ struct Reproduction {
         replay.session
       )
       willPlay(index + 1, line)
+      if let score = (before as? Exam)?.expiredScore(before: transcript.lines[index].record) {
+        milestones.append(AttemptHistory.Milestone(inputs: index, score: score))
+      }
       _ = replay.next()
       changedItems.append(replay.changedItems)
       invitations.add(line, at: index, from: before, to: replay.session)
@@ -109,6 +112,15 @@ struct Reproduction {
       part.range.isEmpty
       || addedSteps.isEmpty && items.hasSamePoints(as: transcript.items(in: part))
         && (session.isFinished || !wasFinished)
+  }
+}
+
+extension Exam {
+  /// The score at the time limit, if only an extension let this input follow it.
+  fileprivate func expiredScore(before input: LineRecord) -> Int? {
+    var exam: Exam = self
+    exam.pass(to: input.time)
+    return exam.isOutOfTime && !input.isFinished ? Points(itemsAtTimeLimit).score : nil
   }
 }
 

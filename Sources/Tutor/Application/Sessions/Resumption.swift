@@ -52,6 +52,8 @@ struct Resumption {
     while case let prompt = replay.session.prompt, replay.next(unless: isStopped) != nil {
       let input: String = transcript.lines[replay.played - 1].record.line
       recentTurns = recentTurns.suffix(49) + [(prompt, input, replay.spans)]
+      // A reopened exam does not show its earlier results.
+      if replay.session.mode == .exam, replay.session.isOver, !replay.isAtEnd { recentTurns = [] }
     }
     wasInterrupted = !replay.isAtEnd
     progress.finish()

@@ -75,9 +75,7 @@ final class SessionDriver<Front: FrontEnd> {
     recording.extend(&session, toMinutes: limit)
     say(
       exam.isOver || limit != window.minutes(forTasks: clock.tasks)
-        ? Text(
-          "Your teacher has reopened this exam. Your work is as you left it. Type tasks to list the tasks.",
-          "老师已重新开放这场考试，你的作答保持原样。输入 tasks 可以列出各题。")
+        ? .examReopened
         : Text("Your time limit was extended to \(limit) minutes.", "你的考试时限已延长到 \(limit) 分钟。"))
     return limit - exam.minutes
   }
@@ -286,4 +284,9 @@ private struct Stride {
     }
     return work(events)
   }
+}
+
+extension Text {
+  static let examReopened = Text(
+    "Your teacher has reopened this exam. Your work is as you left it.", "老师已重新开放这场考试，你的作答保持原样。")
 }

@@ -21,7 +21,7 @@ package struct AttemptHistory: Hashable, Sendable {
   package var extent: Int = 0
   /// The number of the last input that affected the result; 0 if none did.
   package var lastScoringInput: Int = 0
-  /// Each change of a lesson's or a quiz's score, or each submission of an exam.
+  /// Each change of a lesson's or a quiz's score, or each time that an exam ended.
   package var milestones: [Milestone] = []
   /// An exam's score at the deadline. Judging clusters is slow, so no other moment is known.
   package var checkpoint: Milestone?

@@ -63,7 +63,7 @@ extension GradeRecord {
           "共作答 \(attempts.count) 次，取第 \(counted + 1) 次，得分 \(score)")
     ]
     if attempt.points != attempt.grade.points {
-      parts.append(Text("that is the score before the exam was reopened", "这是考试重新开放之前的得分"))
+      parts.append(Text("that is the score before the exam was extended", "这是考试延时之前的得分"))
     }
     if !attempt.grade.isCompleted { parts.append(Text("it was not finished", "作答未完成")) }
     if attempt.isLate {

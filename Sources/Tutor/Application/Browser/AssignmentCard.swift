@@ -55,14 +55,11 @@ struct AssignmentCard {
 
   func tree(in language: Language) -> Value {
     let isTrial: Bool = settings.classFolder != nil
-    let showsScore: Bool =
-      last != nil && record.earned != nil
-      && (!isRunning || record.counted != record.attempts.count - 1)
     var row: Value = [
       "session": .string(SessionKey.assignment(file.id).text),
       "title": .string(window.title[language]), "summary": .string(summary[language]),
       "state": .string(state),
-      "score": .string(showsScore ? record.attempt?.points.text ?? "" : ""),
+      "score": .string(score),
       "isTimed": .bool(file.mode == "exam"), "isTrial": .bool(isTrial),
       "pass": .int(Int64(file.passMark.percent)), "attempt": .int(Int64(last?.number ?? 0)),
       "canRestart": .bool(window.phase == .open && last.map(file.allowsAttempt) == true),
@@ -79,6 +76,12 @@ struct AssignmentCard {
     row["solutions"] = window.release.map(Value.int)
     row["isOverdue"] = schedule.due.map { .bool($0.unixSeconds < SystemClock.unixTime) }
     return row
+  }
+
+  private var score: String {
+    if let percent = record.points?.percent, record.isAdjusted { return percent.points + "%" }
+    let isOver: Bool = !isRunning || record.counted != record.attempts.count - 1
+    return last != nil && record.earned != nil && isOver ? record.attempt?.points.text ?? "" : ""
   }
 
   private var state: String {

@@ -136,10 +136,9 @@ struct GradeCommand: ParsableCommand {
     }
     try collector.collect(paths)
     for note in grades.unlistedPractice { GradeCollector.warn(note.learner, note.message) }
-    guard
-      grades.count > 0 || roster != nil || aliases != nil
-        || sheet != nil && !grades.signedIn.isEmpty && file?.decisions.isEmpty == false
-    else {
+    let hasDecisions: Bool =
+      file?.decisions.isEmpty == false && (cache != nil || !grades.signedIn.isEmpty)
+    guard grades.count > 0 || roster != nil || aliases != nil || sheet != nil && hasDecisions else {
       if format == .gradescope {
         try destination.write(GradescopeResults(language: CLIMessages.language).text(for: []))
         try destination.finish()
@@ -181,7 +180,7 @@ struct GradeCommand: ParsableCommand {
     guard let heldJson else { return }
     let result: Value = [
       "problem": problem.map(Value.string) ?? .null, "columns": .array(columns.map(Value.string)),
-      "summary": .string(filled?.summary ?? ""), "held": .array(filled?.blanks ?? []),
+      "summary": .string(filled?.pageSummary ?? ""), "held": .array(filled?.blanks ?? []),
       "replaceable": [
         "zeros": .int(Int64(filled?.replaceable.zeros ?? 0)),
         "others": .int(Int64(filled?.replaceable.others ?? 0)),

@@ -63,6 +63,8 @@ struct FilledSheet {
   private var usualSubject: String = ""
   private(set) var usualAssignment: String = ""
   private var lines: [String] = []
+  /// The lines about cells that already had a grade.
+  private var existingGrades: [String] = []
   private var (filled, held, missing, kept): (Int, Int, Int, Int) = (0, 0, 0, 0)
   private var inProgress: Int = 0
   private var hasUnlistedLearners: Bool = false
@@ -97,21 +99,30 @@ struct FilledSheet {
     }
     for decision in gradebook.unmatchedDecisions {
       list(
-        decision.learner, localized("your decision matches no student", "您的决定无法对应到任何学生"),
+        decision.learner, localized("your decision matches no student", "你的决定无法对应到任何学生"),
         details: [])
     }
   }
 
-  /// For standard error.
-  var summary: String {
+  private var counts: String {
     let working: String =
       inProgress == 0 ? "" : localized(", \(inProgress) in progress", "，进行中 \(inProgress) 人")
-    var notes: [String] = [
-      localized(
-        "\(sheet.columnName): \(filled) filled in, \(held) left blank for your decision, \(missing) missing, \(kept) already graded or locked\(working).",
-        "\(sheet.columnName)：已填写 \(filled) 人，留空待定 \(held) 人，未提交 \(missing) 人，已有成绩或已锁定 \(kept) 人\(working)。"
-      )
-    ]
+    return localized(
+      "\(sheet.columnName): \(filled) filled in, \(held) left blank for your decision, \(missing) missing, \(kept) already graded or locked\(working).",
+      "\(sheet.columnName)：已填写 \(filled) 人，留空待定 \(held) 人，未提交 \(missing) 人，已有成绩或已锁定 \(kept) 人\(working)。"
+    )
+  }
+
+  /// For the teacher's page, which lists the blank rows itself and has no options to suggest.
+  var pageSummary: String {
+    ([counts] + existingGrades + sheet.advice.map { $0[CLIMessages.language] }).map {
+      $0.inOneLine + "\n"
+    }.joined()
+  }
+
+  /// For standard error.
+  var summary: String {
+    var notes: [String] = [counts]
     if assignment == nil {
       notes.append(
         localized(
@@ -151,6 +162,8 @@ struct FilledSheet {
     }
     let earned: String? = reasons.isEmpty ? works.first?.grade.map(scaled) : nil
     let work: Work? = works.count == 1 && works[0].points.maximum > 0 ? works[0] : nil
+    let start: Int = lines.count
+    defer { if entry.grade != nil || entry.isLocked { existingGrades += lines[start...] } }
     if keeps(entry, despite: earned) {
       kept += 1
       if !entry.isLocked { sheet.removeHoldNote(for: student) }
@@ -161,7 +174,7 @@ struct FilledSheet {
         ?? localized("the grade is locked", "成绩已锁定")
       let worth: String? = earned.map {
         isDecided
-          ? localized("your decision gives \($0)", "按您的决定应得 \($0)")
+          ? localized("your decision gives \($0)", "按你的决定应得 \($0)")
           : localized("the transcript earns \($0)", "记录应得 \($0)")
       }
       return list(label, state, details: worth.map { [$0] } ?? reasons)
@@ -191,7 +204,7 @@ struct FilledSheet {
       let worth: String? = work.map { scaled($0.points) + (before ?? "") }.map {
         localized(" (the replay earns \($0))", "（重放得分 \($0)）")
       }
-      list(label, localized("needs a decision", "需要您决定") + (worth ?? ""), details: reasons)
+      list(label, localized("needs a decision", "需要你决定") + (worth ?? ""), details: reasons)
     }
     addBlank(
       id, name: student.name.isEmpty ? student.id : student.name,

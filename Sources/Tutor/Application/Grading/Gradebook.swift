@@ -134,7 +134,7 @@ final class Gradebook {
       {
         let text = Text(
           "your decision for the unknown ID \(decision.learner) (\(decision.summary.english)) may be about this student, who earned more after an extension",
-          "您对未知学号 \(decision.learner) 的决定（\(decision.summary.chinese)）可能针对该学生，而该学生在延期后得分更高")
+          "你对未知学号 \(decision.learner) 的决定（\(decision.summary.chinese)）可能针对该学生，而该学生在延期后得分更高")
         record = self.record(
           of: stored, at: position, flags: flags + [GradeFlag(.outdatedDecision, text)])
       }

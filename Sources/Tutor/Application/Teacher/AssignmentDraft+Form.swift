@@ -83,6 +83,11 @@ extension Deadline {
     self.init(text, isStart: isStart, localOffset: AssignmentFile.localOffset)
   }
 
+  /// `YYYY-MM-DDTHH:MM` on this machine's clock, for a date picker.
+  var pickerText: String {
+    String(((try? Self.at(unixSeconds))?.text ?? "").prefix(16)).replacing(" ", with: "T")
+  }
+
   /// A Unix time, with this machine's offset from UTC at that time.
   static func at(_ seconds: Int64) throws(WebError) -> Deadline {
     let offset: Int = SystemClock.utcOffset(at: seconds)

@@ -54,7 +54,7 @@ struct ChangePreview {
       warnings.append(
         Text(
           "This changes the work, so everyone gets a new attempt. Earlier work is kept, but earns no grade without your decision.",
-          "这会更改作业内容，所有人都将重新作答。之前的作答会保留，但需要您决定才能计入成绩。"))
+          "这会更改作业内容，所有人都将重新作答。之前的作答会保留，但需要你决定才能计入成绩。"))
     }
     let opens: Int64? =
       file.standardWindow.schedule.phase(at: now) == .upcoming

@@ -123,7 +123,8 @@ extension TeacherDesk {
     return zip(entries.indices, file.accommodations).map { index, accommodation in
       var values: Value = .emptyObject
       for name in Accommodation.fields where entries[index][name]?.isNull == false {
-        values[name] = AssignmentDraft.word(entries[index][name])
+        let text: String = AssignmentDraft.word(entries[index][name]).string ?? ""
+        values[name] = .string(Deadline(local: text)?.pickerText ?? text)
       }
       return [
         "key": .string(Self.key(entries[index], at: index)), "values": values,

@@ -171,14 +171,11 @@ final class TeacherDesk {
   }
 
   private static func localTimes(_ schedule: Schedule) -> Value {
-    func local(_ time: Deadline?) -> Value {
-      let text: String = time.flatMap { try? Deadline.at($0.unixSeconds) }?.text ?? ""
-      return .string(String(text.prefix(16)).replacing(" ", with: "T"))
-    }
-    return [
-      "opens": local(schedule.opens), "due": local(schedule.due), "closes": local(schedule.closes),
-      "solutions": local(schedule.solutions),
+    let times: [(String, Deadline?)] = [
+      ("opens", schedule.opens), ("due", schedule.due), ("closes", schedule.closes),
+      ("solutions", schedule.solutions),
     ]
+    return times.reduce(into: Value.emptyObject) { $0[$1.0] = .string($1.1?.pickerText ?? "") }
   }
 
   private func choices(_ language: Language) throws -> Value {

@@ -35,7 +35,7 @@ extension GradeRecord {
       .outdatedDecision,
       Text(
         "your decision (\(summary.english)) needs confirming, because \(change.english)",
-        "您的决定（\(summary.chinese)）需要重新确认，因为\(change.chinese)"))
+        "你的决定（\(summary.chinese)）需要重新确认，因为\(change.chinese)"))
   }
 
   private func change(since decision: Decision) -> Text? {

@@ -16,7 +16,7 @@ extension GradeRecord {
       guard let decision, decision.affectsGrade else { return studentReason }
       return Text(
         "\(result.english); your decision: \(decision.summary.english).",
-        "\(result.chinese)；您的决定：\(decision.summary.chinese)。")
+        "\(result.chinese)；你的决定：\(decision.summary.chinese)。")
     default: return studentReason
     }
   }

@@ -58,7 +58,7 @@ extension GradeRecord {
       row.decidedPercent = decision.percent
       row.add(
         .decision, "your decision for \(row.learner): \(decision.summary.english)",
-        "您对 \(row.learner) 的决定：\(decision.summary.chinese)")
+        "你对 \(row.learner) 的决定：\(decision.summary.chinese)")
     }
     describeAttempts(in: &row)
     if canContinue, row.status == .verified { describeProgress(in: &row) }

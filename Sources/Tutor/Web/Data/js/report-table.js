@@ -17,7 +17,7 @@ class StudentTable {
       [tr("Student", "学生"), reportName],
       [tr("Status", "状态"), (row) => order.indexOf(row.status)],
       [tr("Score", "得分"), (row) => (row.score === null ? null : row.score / row.maximum)],
-      [tr("Credit", "计入"), (row) => row.credit],
+      [data.rows.some((row) => row.grade) ? tr("Grade", "成绩") : tr("Credit", "计入"), (row) => (row.grade ? row.grade.percent : row.credit)],
       [tr("Result", "结果"), (row) => (row.passed === null ? null : Number(row.passed))],
       [tr("Time", "用时"), (row) => row.seconds],
       [tr("Remarks", "备注"), (row) => row.remarks[0] || null],
@@ -104,7 +104,7 @@ class StudentTable {
             tr(`${row.scoreAtDeadline} at the deadline`, `截止时 ${row.scoreAtDeadline} 分`)
           )
       ),
-      el("td", { class: "number" }, row.credit === null ? "–" : `${row.credit}%`),
+      row.grade ? el("td", null, gradeText(row.grade)) : el("td", { class: "number" }, row.credit === null ? "–" : `${row.credit}%`),
       isPending
         ? el("td", { class: "number" }, tr("In progress", "进行中"))
         : el("td", { class: row.passed ? "result passed" : "result" }, row.passed === null ? noResult : result),
@@ -112,7 +112,8 @@ class StudentTable {
       el(
         "td",
         { class: "remarks", lang: this.data.language },
-        row.remarks.map((remark) => el("div", null, remark)),
+        row.grade && gradeReason(row.grade),
+        row.remarks.filter((remark) => !row.grade?.reason.includes(remark)).map((remark) => el("div", null, remark)),
         row.file !== name && !row.replay && el("div", { class: "note" }, row.file)
       ),
       el(

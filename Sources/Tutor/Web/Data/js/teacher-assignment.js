@@ -1,6 +1,6 @@
 "use strict";
 
-/** One assignment, with a tab each for its students, its steps, its grades and its changes. */
+/** One assignment, with the data that its tabs share. */
 class AssignmentView extends TeacherView {
   /**
    * @param {TeacherClient} client
@@ -13,9 +13,10 @@ class AssignmentView extends TeacherView {
     this.overview = null;
     /** The server's clock minus the browser's, in seconds. */
     this.skew = 0;
-    this.tab = "students";
     this.students = new LiveStudents(this);
-    this.grades = new WorksheetGrades(this);
+    this.grades = new AssignmentGrades(this);
+    this.worksheet = new Worksheet(this);
+    this.accommodations = new Accommodations(this);
     setInterval(() => this.tick(), 1000);
   }
 
@@ -28,7 +29,7 @@ class AssignmentView extends TeacherView {
   }
 
   assignment() {
-    return this.course?.assignments.find(({ fields }) => fields.id === this.id);
+    return this.assignmentWith(this.id);
   }
 
   title() {
@@ -47,9 +48,41 @@ class AssignmentView extends TeacherView {
     }
   }
 
+  grading() {
+    return this.overview && this.overview.grading;
+  }
+
   /** @param {string} learner */
-  replayAddress(learner) {
-    return teacherAddress({ assignment: this.id, replay: learner });
+  student(learner) {
+    return this.overview?.students.find(({ id }) => id === learner);
+  }
+
+  /** @param {string} learner */
+  nameOf(learner) {
+    return studentText(this.student(learner) || { id: learner, name: "" });
+  }
+
+  /** @param {string} learner */
+  decide(learner) {
+    decideGrade(this, this.id, () => this.student(learner));
+  }
+
+  /** @param {string} text */
+  didChange(text) {
+    this.worksheet.fill();
+    return super.didChange(text);
+  }
+
+  tabs() {
+    const pairs = this.overview?.similar.length;
+    return {
+      students: tr("Students", "学生"),
+      steps: tr("Steps", "各步骤情况"),
+      grades: tr("Grades", "成绩"),
+      accommodations: tr("Accommodations", "特殊安排"),
+      similar: tr("Similar runs", "相似作答") + (pairs ? tr(` (${pairs})`, `（${pairs}）`) : ""),
+      log: tr("Change log", "更改记录"),
+    };
   }
 
   /**
@@ -60,17 +93,7 @@ class AssignmentView extends TeacherView {
     const [assignment, overview] = [this.assignment(), this.overview];
     if (!assignment || !overview) return problemText(unknownAssignment(this.id));
     const changes = course.changes.filter((change) => change.assignment === this.id);
-    /** @type {Record<string, [string, () => Child]>} */
-    const tabs = {
-      students: [tr("Students", "学生"), () => this.students.content(overview, assignment)],
-      steps: [tr("Steps", "各步骤情况"), () => liveSteps(this, overview)],
-      grades: [tr("Grades", "成绩"), () => this.grades.content()],
-      changes: [tr("Change log", "更改记录"), () => changeLog(changes, course)],
-    };
-    const buttons = Object.entries(tabs).map(([tab, [label]]) =>
-      teacherButton(tab, label, () => Object.assign(this, { tab }).draw(), { "aria-pressed": tab === this.tab })
-    );
-    const times = assignmentTimes(assignment, course);
+    const times = scheduleTexts(assignment);
     return [
       el(
         "div",
@@ -80,13 +103,19 @@ class AssignmentView extends TeacherView {
           "div",
           { class: "facts" },
           assignmentWork(assignment, course),
-          times.length > 0 && el("div", { class: "note" }, [...times, `UTC${course.zone}`].join(" · "))
+          times.length > 0 && el("div", { class: "note", title: zoneText(course) }, [...times, tr("server time", "服务器时间")].join(" · "))
         ),
         assignmentButtons(this, assignment)
       ),
       fileProblems([assignment], course),
-      el("nav", { class: "teacher-tabs", "aria-label": tr("Views", "视图") }, buttons),
-      tabs[this.tab][1](),
+      this.tabbed({
+        students: () => this.students.content(overview, assignment),
+        steps: () => liveSteps(this, overview),
+        grades: () => [this.grades.content(overview), this.worksheet.content()],
+        accommodations: () => this.accommodations.content(overview),
+        similar: () => similarRuns(this, overview),
+        log: () => changeLog(changes, course),
+      }),
     ];
   }
 }

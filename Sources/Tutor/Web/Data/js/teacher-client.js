@@ -6,7 +6,7 @@ class TeacherClient extends TutorClient {
   constructor(settings) {
     super(settings);
     /** @param {string} action */
-    this.patience = (action) => (action === "worksheet" ? 1800000 : 120000);
+    this.patience = (action) => (["worksheet", "export"].includes(action) ? 300000 : 120000);
   }
 
   /**
@@ -22,7 +22,7 @@ class TeacherClient extends TutorClient {
 
   /**
    * Sends a change once, because a repeated extension would count twice.
-   * @template {"save" | "close" | "extend" | "grant" | "decide"} A
+   * @template {TeacherChangeAction} A
    * @param {A} action
    * @param {TeacherActions[A][0]} fields
    * @returns {Promise<TeacherSaved["problem"]>}
@@ -39,6 +39,21 @@ class TeacherClient extends TutorClient {
     }
   }
 
+  /**
+   * Asks what a change would do.
+   * @template {TeacherChangeAction} A
+   * @param {A} action
+   * @param {TeacherActions[A][0]} fields
+   * @returns {Promise<TeacherSaved>}
+   */
+  async preview(action, fields) {
+    try {
+      return await this.send(action, Object.assign({ preview: true }, fields));
+    } catch (error) {
+      return { problem: { field: null, message: error instanceof TutorRefusal ? error.message : noResponseText() } };
+    }
+  }
+
   /** @param {string} reason */
   showReconnecting(reason) {
     const advice = tr(
@@ -48,4 +63,8 @@ class TeacherClient extends TutorClient {
     const text = tr("Reconnecting. This page may be out of date.", "正在重新连接，页面内容可能已过时。");
     super.showReconnecting(reason || text + (this.settings.isHosted ? "" : advice));
   }
+}
+
+function noResponseText() {
+  return tr("The server did not respond. Try again.", "服务器没有响应，请重试。");
 }

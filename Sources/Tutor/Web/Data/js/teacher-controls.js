@@ -1,5 +1,8 @@
 "use strict";
 
+/** The attributes of a date picker, whose value is on the server's clock. */
+const TIME_INPUT = { type: "datetime-local", max: "9999-12-31T23:59" };
+
 /**
  * A button that `patchChildren` can tell from its siblings.
  * @param {string} key
@@ -9,6 +12,25 @@
  */
 function teacherButton(key, label, action, attributes) {
   return tutorButton(label, action, { "data-key": key, ...attributes });
+}
+
+/**
+ * Names a control that every row has.
+ * @param {string} label
+ * @param {string} subject
+ */
+function labelFor(label, subject) {
+  return { "aria-label": label + tr(": ", "：") + subject };
+}
+
+/**
+ * @param {string} key
+ * @param {string} label
+ * @param {string} subject
+ * @param {() => void} action
+ */
+function rowButton(key, label, subject, action) {
+  return teacherButton(key, label, action, labelFor(label, subject));
 }
 
 /** @param {string | null} text */
@@ -53,7 +75,7 @@ function teacherTable(title, labels, rows, headers = labels.map((label) => el("t
 /**
  * A labeled control, with its help and the server's objection to it.
  * @param {string} label
- * @param {HTMLInputElement | HTMLSelectElement} control
+ * @param {HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement} control
  * @param {TeacherSaved["problem"]} problem
  * @param {string} [help]
  */
@@ -71,47 +93,25 @@ function teacherField(label, control, problem, help) {
 }
 
 /**
- * Asks for a change in a modal dialog, which stays open until the change is stored or canceled.
- * @param {TeacherView} view
- * @param {TeacherDialog} options
+ * Adds a hidden file input to the page.
+ * @param {(file: {name: string, base64: string} | null, problem: string) => void} receive
  */
-function teacherDialog(view, { title, text, fields = [], verb, submit, done }) {
-  /** @type {any} The DOM types of Debian's TypeScript lack the methods of a dialog. */
-  const dialog = el("dialog", { class: "teacher-dialog", "aria-labelledby": "dialog-title" });
-  const form = el("form");
-  /** @type {(problem: TeacherSaved["problem"], isSending?: boolean) => void} */
-  const draw = (problem, isSending = false) =>
-    patchChildren(
-      form,
-      el("h2", { id: "dialog-title" }, title),
-      el("p", null, text),
-      fields.map(([label, attributes, help]) => teacherField(label, el("input", attributes), problem, help)),
-      problemText(problem && !fields.some(([, { name }]) => name === problem.field) ? problem.message : null),
-      el(
-        "div",
-        { class: "row" },
-        teacherButton("cancel", tr("Cancel", "取消"), () => dialog.close()),
-        el("button", { class: "primary", "aria-disabled": isSending }, verb)
-      )
-    );
-  form.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    if (form.querySelector('[aria-disabled="true"]')) return;
-    draw(null, true);
-    const problem = await submit(/** @type {Record<string, string>} */ (Object.fromEntries(new FormData(form))));
-    if (!problem) {
-      dialog.close();
-      view.didChange(done);
-      return;
+function csvPicker(receive) {
+  const picker = el("input", { type: "file", accept: ".csv,.tsv,.txt,text/csv", hidden: true });
+  picker.addEventListener("change", async () => {
+    const file = picker.files?.[0];
+    if (!file) return;
+    picker.value = "";
+    try {
+      if (file.size === 0) throw new Error(tr("The file is empty.", "文件是空的。"));
+      // In Base64, this is just below the limit of a request.
+      if (file.size > 1.4 * 2 ** 20) throw new Error(tr("The size limit is 1.4 MiB.", "文件最大为 1.4 MiB。"));
+      receive({ name: file.name, base64: await base64Of(file) }, "");
+    } catch (error) {
+      receive(null, file.name + tr(": ", "：") + errorText(error));
     }
-    draw(problem);
-    if (!dialog.open) document.body.appendChild(dialog).showModal();
-    focusProblem(form);
   });
-  dialog.addEventListener("close", () => dialog.remove());
-  draw(null);
-  dialog.append(form);
-  document.body.appendChild(dialog).showModal();
+  return document.body.appendChild(picker);
 }
 
 /** @param {Element} container */

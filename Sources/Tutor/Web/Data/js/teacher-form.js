@@ -1,20 +1,25 @@
 "use strict";
 
-/** Creates or changes an assignment. What was typed survives a refusal and a reload. */
+/** Creates, copies or changes an assignment. What was typed survives a refusal and a reload. */
 class AssignmentForm extends TeacherView {
   /**
    * @param {TeacherClient} client
    * @param {string | null} id Null for a new assignment.
+   * @param {string | null} source The assignment that a new one copies.
    */
-  constructor(client, id) {
+  constructor(client, id, source) {
     super(client);
     this.id = id;
+    this.source = id === null ? source : null;
+    this.draftKey = JSON.stringify([id, this.source]);
     this.drafts = new TutorStorage("sessionStorage", `teacher:${location.pathname}`);
     /** @type {Partial<TeacherFields>} Only the fields that were changed here. */
-    this.draft = this.drafts.get(id || "") || {};
+    this.draft = this.drafts.get(this.draftKey) || {};
     /** @type {TeacherSaved["problem"]} */
     this.refusal = null;
     this.isSending = false;
+    /** True once a daily penalty is chosen, whatever number is being typed. */
+    this.hasDailyPenalty = false;
   }
 
   isLive() {
@@ -22,29 +27,31 @@ class AssignmentForm extends TeacherView {
   }
 
   title() {
+    if (this.source !== null) return tr(`Copy ${this.source}`, `复制 ${this.source}`);
     return this.id === null ? tr("New assignment", "新建作业") : tr(`Edit ${this.id}`, `编辑 ${this.id}`);
   }
 
   stored() {
-    return this.course?.assignments.find(({ fields }) => fields.id === this.id);
+    return this.assignmentWith(this.id ?? this.source);
   }
 
   /** @returns {TeacherFields} */
   fields() {
-    const texts = { id: "", title: "", lesson: "", count: "", minutes: "", pass: "", attempts: "" };
+    const texts = { title: "", lesson: "", count: "", minutes: "", pass: "", attempts: "", latePenalty: "" };
     const times = { opens: "", due: "", closes: "", solutions: "" };
-    return { mode: "lesson", topics: [], ...texts, ...times, ...this.stored()?.fields, ...this.draft };
+    return { mode: "lesson", topics: [], ...texts, ...times, ...this.stored()?.fields, id: this.id ?? "", ...this.draft };
   }
 
   /** @param {Partial<TeacherFields>} change */
   edit(change) {
-    this.drafts.set(this.id || "", Object.assign(this.draft, change));
+    this.drafts.set(this.draftKey, Object.assign(this.draft, change));
     this.draw();
   }
 
   /** @param {TeacherClass} course */
   content(course) {
-    if (this.id !== null && !this.stored()) return problemText(unknownAssignment(this.id));
+    const original = this.id ?? this.source;
+    if (original !== null && !this.stored()) return problemText(unknownAssignment(original));
     const { mode } = this.fields();
     const modes = Object.entries(modeNames()).map(([id, name]) => ({ id, name }));
     /** @type {(value: string | number) => string} */
@@ -75,16 +82,17 @@ class AssignmentForm extends TeacherView {
         "rules",
         tr("Rules", "规则"),
         this.input("pass", tr("Pass mark (%)", "及格线（%）"), standard(isExam ? 66 : 60)),
-        this.input("attempts", tr("Attempts", "作答次数"), standard(mode === "lesson" ? tr("no limit", "不限") : 1))
+        this.input("attempts", tr("Attempts", "作答次数"), standard(mode === "lesson" ? tr("no limit", "不限") : 1)),
+        this.latePolicy()
       ),
       teacherCard(
         "times",
         tr("Times", "时间"),
         el("p", { class: "note" }, zoneText(course), tr(" Each is optional.", "各项均可留空。")),
-        this.time("opens", times.opens, tr("Nobody can start earlier.", "此前无法开始作答。"), course),
-        this.time("due", times.due, tr("Later work is marked as late.", "此后的作答记为迟交。"), course),
-        this.time("closes", times.closes, tr("No work is accepted later.", "此后不再接受作答。"), course),
-        this.time("solutions", times.solutions, standard(tr("at closing, or at once if it never closes", "关闭时公布；不关闭则不隐藏")), course)
+        this.time("opens", times.opens, tr("Nobody can start earlier.", "此前无法开始作答。")),
+        this.time("due", times.due, tr("Later work is marked as late.", "此后的作答记为迟交。")),
+        this.time("closes", times.closes, tr("No work is accepted later.", "此后不再接受作答。")),
+        this.time("solutions", times.solutions, standard(tr("at closing, or at once if it never closes", "关闭时公布；不关闭则不隐藏")))
       ),
     ];
     const isAtField = sections.some((section) => section.querySelector('[aria-invalid="true"]'));
@@ -96,7 +104,7 @@ class AssignmentForm extends TeacherView {
       el(
         "div",
         { class: "row" },
-        el("button", { class: "primary", "aria-disabled": this.isSending }, tr("Save", "保存")),
+        el("button", { class: "primary", "aria-disabled": this.isSending }, tr("Review and save", "预览并保存")),
         teacherButton("cancel", tr("Cancel", "取消"), () => this.leave(this.id))
       )
     );
@@ -115,23 +123,46 @@ class AssignmentForm extends TeacherView {
       value: this.fields()[name],
       autocomplete: "off",
       inputmode: ["count", "minutes", "pass", "attempts"].includes(name) && "numeric",
-      oninput: ({ target }) => this.edit({ [name]: target.type === "text" ? target.value : target.value.replace("T", " ") }),
+      oninput: ({ target }) => this.edit({ [name]: target.value }),
       ...attributes,
     });
     return teacherField(label, input, this.refusal, help);
   }
 
   /**
-   * A date picker, or a text field for a stored time that a picker cannot show, such as a whole day.
+   * A time that is not edited stays as the file has it.
    * @param {TeacherTime} name
    * @param {string} label
    * @param {string} help
-   * @param {TeacherClass} course
    */
-  time(name, label, help, course) {
-    const fits = /^(\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d)?)?$/.exec(withoutZone(this.stored()?.fields[name] || "", course));
-    const value = withoutZone(this.fields()[name], course).replace(" ", "T");
-    return this.input(name, label, help, fits ? { type: "datetime-local", value, step: fits[2] ? 1 : 60, max: "9999-12-31T23:59" } : {});
+  time(name, label, help) {
+    return this.input(name, label, help, { ...TIME_INPUT, value: this.draft[name] ?? this.stored()?.localTimes[name] });
+  }
+
+  latePolicy() {
+    const { latePenalty } = this.fields();
+    const policy = this.hasDailyPenalty || !["", "0", "100"].includes(latePenalty) ? "daily" : latePenalty;
+    const options = [
+      ["", tr("Hold it for my decision", "暂不计分，由我决定")],
+      ["0", tr("Accept it without a penalty", "照常计分")],
+      ["daily", tr("Deduct a percentage per day", "按天扣分")],
+      ["100", tr("Count the score at the deadline", "按截止时的得分计")],
+    ].map(([value, label]) => el("option", { value, selected: value === policy }, label));
+    /** @type {(isDaily: boolean, latePenalty: string) => void} */
+    const set = (isDaily, latePenalty) => {
+      this.hasDailyPenalty = isDaily;
+      this.edit({ latePenalty });
+    };
+    const select = el("select", { name: "latePolicy", onchange: ({ target }) => (target.value === "daily" ? set(true, "10") : set(false, target.value)) }, options);
+    return [
+      teacherField(tr("Late work", "迟交处理"), select, this.refusal),
+      policy === "daily" &&
+        this.input("latePenalty", tr("Percent per day", "每天扣除（%）"), tr("Part of a day counts as a day.", "不足一天按一天计。"), {
+          required: true,
+          inputmode: "numeric",
+          oninput: ({ target }) => set(true, target.value),
+        }),
+    ];
   }
 
   /**
@@ -181,37 +212,46 @@ class AssignmentForm extends TeacherView {
     ];
   }
 
-  /** @param {Event} event */
-  async save(event) {
-    event.preventDefault();
-    const [fields, stored] = [this.fields(), this.stored()];
+  /** @returns {TeacherActions["save"][0]} */
+  request() {
+    const fields = this.fields();
     if (fields.mode === "lesson") Object.assign(fields, { topics: [], count: "" });
     else fields.lesson = "";
     if (fields.mode !== "exam") fields.minutes = "";
-    /** @type {(fields: TeacherFields) => string} */
-    const work = ({ mode, lesson, topics, count }) => JSON.stringify([mode, lesson, topics, count]);
-    /** @type {(fields: TeacherFields) => number} Work continues if an exam's time limit is raised. */
-    const limit = ({ count, minutes }) => Number(minutes) || 7 * (Number(count) || 16);
-    const warning = tr(
-      "This changes the work itself. Students who have started must start again, and their earlier work no longer counts. Save anyway?",
-      "这会改变作业内容。已开始作答的学生需要重新作答，之前的作答不再计分。仍要保存吗？"
-    );
-    const restarts = stored && stored.phase !== "upcoming" && (work(stored.fields) !== work(fields) || limit(fields) < limit(stored.fields));
-    if (this.isSending || (restarts && !confirm(warning))) return;
+    return { fields, version: this.assignmentWith(this.id)?.version ?? null, from: this.source ?? undefined };
+  }
+
+  /** @param {Event} event */
+  async save(event) {
+    event.preventDefault();
+    if (this.isSending) return;
     Object.assign(this, { isSending: true, refusal: null });
     this.draw();
-    this.refusal = await this.client.change("save", { fields, version: stored ? stored.version : null });
-    if (!this.refusal) return this.leave(fields.id.trim());
-    this.isSending = false;
+    const request = this.request();
+    const preview = await this.client.preview("save", request);
+    Object.assign(this, { isSending: false, refusal: preview.problem });
     this.draw();
-    focusProblem(this.main);
-    // If the file has changed meanwhile, the next save applies the draft to its new version.
-    return this.refresh();
+    if (preview.problem) {
+      focusProblem(this.main);
+      // If the file has changed meanwhile, the next save applies the draft to its new version.
+      await this.refresh();
+      return;
+    }
+    const title = request.fields.title || request.fields.id;
+    new ChangeDialog(this, {
+      title: tr(`Save ${title}?`, `要保存“${title}”吗？`),
+      text: tr("It takes effect at once.", "保存后立即生效。"),
+      verb: tr("Save", "保存"),
+      action: "save",
+      preview,
+      request: () => request,
+      done: () => this.leave(request.fields.id.trim()),
+    }).open();
   }
 
   /** @param {string | null} id The assignment to show. */
   leave(id) {
-    this.drafts.set(this.id || "", null);
+    this.drafts.set(this.draftKey, null);
     location.replace(id === null ? "./" : teacherAddress({ assignment: id }));
   }
 }

@@ -1,173 +1,114 @@
 "use strict";
 
-/** Fills in an uploaded worksheet or gradebook, and takes the teacher's decisions about held grades. */
-class WorksheetGrades {
+/** Every student's grade in one assignment. */
+class AssignmentGrades {
   /** @param {AssignmentView} view */
   constructor(view) {
     this.view = view;
-    /** @type {TeacherActions["worksheet"][0] | null} */
-    this.upload = null;
-    /** @type {TeacherWorksheet | null} */
-    this.result = null;
-    this.problem = "";
-    this.isGrading = false;
-    /** True if a decision has changed since `result` was made. */
-    this.isOutdated = false;
-    /** @type {Map<string, {held: TeacherHeld, text: (() => string) | null}>} The decisions made in this tab. An undone one has no text. */
-    this.decided = new Map();
-    this.picker = el("input", { type: "file", accept: ".csv,.tsv,.txt,text/csv", hidden: true, onchange: () => this.read() });
-    document.body.append(this.picker);
+    this.filter = new GradeFilter(view);
+    /** @type {Set<string>} */
+    this.selection = new Set();
   }
 
-  async read() {
-    const file = this.picker.files?.[0];
-    if (!file) return;
-    [this.upload, this.result] = [null, null];
-    try {
-      // In Base64, this is just below the limit of a request.
-      if (file.size > 1.4 * 2 ** 20) throw new Error(tr("The size limit is 1.4 MiB.", "文件最大为 1.4 MiB。"));
-      this.upload = { id: this.view.id, name: file.name, base64: await base64Of(file) };
-    } catch (error) {
-      this.problem = errorText(error);
-      this.view.draw();
-    }
-    this.picker.value = "";
-    await this.grade();
+  /** @returns {TeacherStudent[]} */
+  shown() {
+    return this.filter.apply(this.view.overview?.students || [], ({ grade }) => [grade]);
   }
 
-  /** @param {string} [column] */
-  async grade(column) {
-    if (!this.upload || this.isGrading) return;
-    if (column !== undefined) this.upload.column = column;
-    [this.isGrading, this.problem] = [true, ""];
-    this.view.draw();
-    try {
-      // A failure is not retried, because grading is expensive.
-      /** @type {TeacherWorksheet} */
-      const result = await this.view.client.send("worksheet", this.upload);
-      [this.result, this.problem, this.isOutdated] = [result, result.problem || "", false];
-      for (const [learner, { text }] of this.decided) if (!text) this.decided.delete(learner);
-    } catch (error) {
-      const advice = tr(
-        "The server did not answer. Grade again. If grading takes over five minutes, which is the hub's limit, run kubestep grade instead.",
-        "服务器没有响应，请重新评分。如果评分超过 JupyterHub 的五分钟上限，请改用 kubestep grade。"
-      );
-      this.problem = error instanceof TutorRefusal ? error.message : advice;
-    }
-    this.isGrading = false;
+  /** A student whom the filter hides is left out. */
+  selected() {
+    return this.shown().filter(({ id }) => this.selection.has(id));
+  }
+
+  /** @param {(student: TeacherStudent) => boolean} test */
+  select(test) {
+    this.selection = new Set(this.shown().filter(test).map(({ id }) => id));
     this.view.draw();
   }
 
-  async download() {
-    if (this.isGrading) return;
-    if (this.isOutdated) await this.grade();
-    if (this.result && !this.result.problem && !this.isOutdated) saveBase64(this.result.name, this.result.base64);
-  }
-
-  /** @returns {Child} */
-  content() {
-    const { upload, result, isGrading } = this;
-    const busy = { "aria-disabled": isGrading };
-    const filled = result && !result.problem ? result : null;
-    const download = this.isOutdated ? tr("Apply the decisions and download", "应用决定并下载") : tr("Download the grades", "下载成绩");
-    const columns = (result && !isGrading && !filled ? result.columns : []).map((column) => teacherButton(column, column, () => this.grade(column)));
+  /**
+   * @param {TeacherOverview} overview
+   * @returns {Child}
+   */
+  content({ students, grading, unmatchedDecisions }) {
+    const labels = [tr("Student", "学生"), tr("Grade", "成绩"), tr("Reason", "原因"), tr("Replays", "回放"), tr("Actions", "操作")];
+    const rows = this.shown().map((student) => ({ key: student.id, cells: this.cells(student) }));
     return [
-      teacherCard(
-        "worksheet",
-        tr("Fill in a worksheet", "填写评分表"),
-        el(
-          "p",
-          null,
-          tr(
-            "Upload a Moodle grading worksheet or a Canvas gradebook as CSV. kubestep replays each student's work and fills in a copy for you to import. The file is not stored.",
-            "上传 CSV 格式的 Moodle 评分表或 Canvas 成绩册。kubestep 会重放每名学生的作答，并填好一份副本供你导入。上传的文件不会保存。"
-          )
-        ),
-        el(
-          "div",
-          { class: "row" },
-          teacherButton("upload", tr("Upload a file", "上传文件"), () => this.isGrading || this.picker.click(), { class: !filled && "primary", ...busy }),
-          upload && [teacherButton("again", tr("Grade again", "重新评分"), () => this.grade(), busy), el("code", null, upload.name)]
-        ),
-        isGrading && workingText(tr("Grading. A large class can take a minute or two.", "正在评分，人数较多时可能需要一两分钟。")),
-        problemText(this.problem),
-        columns.length > 0 && el("fieldset", { class: "row" }, el("legend", null, tr("Choose the column to fill in", "请选择要填写的列")), columns),
-        filled && [
-          el("p", { class: "summary", role: "status", "data-key": "summary" }, filled.summary.trim()),
-          teacherButton("download", download, () => this.download(), { class: "primary", ...busy }),
-        ]
+      gradingStatus(this.view, grading),
+      this.filter.content(students.map(({ grade }) => grade)),
+      el(
+        "section",
+        { id: "records", class: "card", "data-key": "records" },
+        rows.length > 0 ? [this.toolbar(), teacherTable(tr("Grades", "成绩"), labels, rows)] : noStudentsText(students)
       ),
-      this.cases(filled ? filled.held : []),
+      unmatchedDecisions.length > 0 && this.unmatched(unmatchedDecisions),
     ];
   }
 
-  /** @param {TeacherHeld[]} held */
-  cases(held) {
-    const learners = new Set(held.map(({ learner }) => learner));
-    const settled = [...this.decided.values()].map((decision) => decision.held).filter(({ learner }) => !learners.has(learner));
-    const rows = [...held, ...settled].map((entry) => ({
-      key: JSON.stringify(entry),
-      cells: [el("bdi", null, entry.name), entry.reasons.map((reason) => el("div", null, reason)), entry.percent !== null && `${entry.percent}%`, this.choices(entry)],
+  toolbar() {
+    const count = this.selected().length;
+    const done = () => {
+      this.selection.clear();
+      this.view.didChange(tr("The decisions are saved.", "决定已保存。"));
+    };
+    const decide = () => this.selected().length > 0 && decideGrades(this.view, this.selected(), done);
+    return el(
+      "div",
+      { class: "row bulk" },
+      teacherButton("held", tr("Select held", "选择待决定的"), () => this.select(({ grade }) => grade.state === "held")),
+      teacherButton("missing", tr("Select missing", "选择未提交的"), () => this.select(({ grade }) => grade.state === "missing")),
+      teacherButton("all", tr("Select all", "全选"), () => this.select(() => true)),
+      teacherButton("none", tr("Select none", "取消选择"), () => this.select(() => false)),
+      teacherButton("bulk", tr(`Decide ${count} selected`, `批量决定（${count}）`), decide, { class: count > 0 && "primary", "aria-disabled": count === 0 }),
+      teacherButton("worksheet", tr("Moodle or Canvas ↓", "Moodle 或 Canvas ↓"), () => this.view.worksheet.reveal(), { class: "quiet" })
+    );
+  }
+
+  /**
+   * @param {TeacherStudent} student
+   * @returns {Child[]}
+   */
+  cells(student) {
+    const { id, grade } = student;
+    const toggle = () => {
+      if (!this.selection.delete(id)) this.selection.add(id);
+      this.view.draw();
+    };
+    const undo = () => this.remove(decisionFor(this.view.student(id) || student, null));
+    return [
+      el("label", { class: "pick" }, el("input", { type: "checkbox", checked: this.selection.has(id), onchange: toggle }), el("div", null, studentName(student))),
+      gradeBadge(grade),
+      gradeReason(grade),
+      attemptLinks(this.view, this.view.id, student),
+      el(
+        "div",
+        { class: "row actions" },
+        rowButton("decide", hasDecision(grade) ? tr("Change", "修改") : tr("Decide", "决定"), id, () => this.view.decide(id)),
+        hasDecision(grade) && rowButton("undo", tr("Undo", "撤销"), id, undo)
+      ),
+    ];
+  }
+
+  /** @param {TeacherDecision} decision One that decides nothing. */
+  async remove(decision) {
+    // The button that was pressed is about to disappear.
+    document.activeElement?.closest(".actions")?.querySelector("button")?.focus();
+    const problem = await this.view.client.change("decide", { id: this.view.id, ...decision });
+    const done = decision.comment ? tr("The decision is undone. Your comment is kept.", "决定已撤销，评语仍保留。") : tr("The decision is undone.", "决定已撤销。");
+    this.view.didChange(problem ? problem.message : done);
+  }
+
+  /** @param {TeacherOverview["unmatchedDecisions"]} decisions */
+  unmatched(decisions) {
+    const title = tr("Decisions that match no student", "未对应到学生的决定");
+    const rows = decisions.map(({ learner, summary }) => ({
+      key: learner,
+      cells: [el("bdi", null, learner), summary, el("div", null, rowButton("remove", tr("Remove", "移除"), learner, () => this.remove({ learner })))],
     }));
-    const title = tr("Held grades", "待定的成绩");
-    const labels = [tr("Student", "学生"), tr("Reasons", "原因"), tr("Score", "得分"), tr("Decision", "决定")];
-    const note = tr("These grades stay blank until you decide. Decisions are saved with the assignment.", "在你做出决定之前，这些成绩保持空白。决定会随作业一起保存。");
-    return rows.length > 0 && teacherCard("held", title, el("p", { class: "note" }, note), teacherTable(title, labels, rows));
-  }
-
-  /** @param {TeacherHeld} held */
-  choices(held) {
-    const { learner, flags, percentAtDeadline } = held;
-    // A decision is a whole percentage, so round in the student's favor.
-    const percent = percentAtDeadline === null ? null : Math.ceil(percentAtDeadline);
-    if (learner === null) return el("span", { class: "note" }, tr("Enter this grade in your platform.", "请在教学平台中手动填写。"));
-    const decision = this.decided.get(learner);
-    /** @type {(key: string, label: string, action: () => void) => Child} */
-    const button = (key, label, action) =>
-      teacherButton(key, label, () => this.isGrading || action(), { "aria-label": label + tr(": ", "：") + held.name, "aria-disabled": this.isGrading });
-    return el("div", { class: "row" }, decision?.text
-      ? [el("span", { class: "badge finished" }, decision.text()), button("undo", tr("Undo", "撤销"), () => this.decide(held, {}))]
-      : [
-        flags.length > 0 && button("accept", tr("Accept", "认可得分"), () => this.decide(held, { accept: flags })),
-        percent !== null && button("deadline", tr(`Use ${percent}% at the deadline`, `采用截止时的 ${percent}%`), () => this.decide(held, { percent })),
-        button("enter", tr("Enter a grade", "输入成绩"), () => this.enter(held)),
-      ]);
-  }
-
-  /** @param {TeacherHeld} held */
-  enter(held) {
-    teacherDialog(this.view, {
-      title: tr(`Grade for ${held.name}`, `${held.name} 的成绩`),
-      text: tr("It replaces the replayed score, and is scaled to the worksheet's maximum.", "该成绩将取代重放得分，并按评分表的满分折算。"),
-      fields: [[tr("Percent", "百分制成绩"), { name: "percent", type: "number", min: 0, max: 100, required: true }]],
-      verb: tr("Save", "保存"),
-      submit: (values) => this.store(held, { percent: Number(values.percent) }),
-      done: tr("The decision is saved.", "决定已保存。"),
-    });
-  }
-
-  /**
-   * @param {TeacherHeld} held
-   * @param {TeacherDecision} decision
-   */
-  async decide(held, decision) {
-    const problem = await this.store(held, decision);
-    await this.view.didChange(problem ? problem.message : tr("The decision is saved.", "决定已保存。"));
-  }
-
-  /**
-   * @param {TeacherHeld} held
-   * @param {TeacherDecision} decision Empty to remove the decision.
-   */
-  async store(held, decision) {
-    const learner = held.learner || "";
-    this.isOutdated = true;
-    const problem = await this.view.client.change("decide", { id: this.view.id, learner, ...decision });
-    if (problem) return problem;
-    const text = () => (decision.accept ? tr("Accepted", "已认可") : `${decision.percent}%`);
-    // The last result may have filled in this row, so an undone decision must keep it listed.
-    this.decided.set(learner, { held, text: decision.accept || decision.percent !== undefined ? text : null });
-    this.view.draw();
-    return null;
+    const note = tr(
+      "Nobody with these IDs has signed in or is on the roster, so these decisions are not in the gradebook.",
+      "这些学号既没有登录过，也不在名单中，因此相应的决定不会出现在成绩册里。"
+    );
+    return teacherCard("unmatched", title, el("p", { class: "note" }, note), teacherTable(title, [tr("ID", "学号"), tr("Decision", "决定"), tr("Actions", "操作")], rows));
   }
 }

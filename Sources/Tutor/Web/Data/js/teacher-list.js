@@ -1,48 +1,42 @@
 "use strict";
 
-/** The first view: every assignment, the files that have errors, and the change log. */
-class AssignmentList extends TeacherView {
-  parent() {
-    return ["../", tr("Course", "课程")];
-  }
-
-  /**
-   * @param {TeacherClass} course
-   * @returns {Child}
-   */
-  content(course) {
-    const order = ["open", "upcoming", "closed"];
-    const rows = [...course.assignments]
-      .sort((a, b) => order.indexOf(a.phase) - order.indexOf(b.phase))
-      .map((assignment) => ({
-        key: assignment.fields.id,
-        cells: [
-          [
-            el("a", { href: teacherAddress({ assignment: assignment.fields.id }) }, assignmentTitle(assignment)),
-            el("div", { class: "note" }, assignmentWork(assignment, course)),
-          ],
-          phaseBadge(assignment),
-          assignmentTimes(assignment, course).map((time) => el("div", { class: "number" }, time)),
-          assignmentButtons(this, assignment),
-        ],
-      }));
-    const labels = [tr("Assignment", "作业"), tr("Status", "状态"), tr("Times", "时间"), tr("Actions", "操作")];
-    return [
-      el(
-        "div",
-        { class: "row toolbar" },
-        el("a", { class: "button primary", href: "?edit" }, tr("New assignment", "新建作业")),
-        el("span", { class: "note" }, zoneText(course))
-      ),
-      fileProblems([...course.broken, ...course.assignments], course),
-      el(
-        "section",
-        { id: "assignments", class: "card" },
-        rows.length > 0 ? teacherTable(this.title(), labels, rows) : tr("There are no assignments yet.", "还没有作业。")
-      ),
-      changeLog(course.changes, course),
-    ];
-  }
+/**
+ * Every assignment, the files that have errors, and the change log.
+ * @param {TeacherView} view
+ * @param {TeacherClass} course
+ * @returns {Child}
+ */
+function assignmentList(view, course) {
+  /** @type {(assignment: TeacherAssignment) => number} */
+  const rank = ({ phase, isArchived }) => (isArchived ? 3 : ["open", "upcoming", "closed"].indexOf(phase));
+  const rows = reportSorted(course.assignments, rank, false).map((assignment) => ({
+    key: assignment.fields.id,
+    cells: [
+      [
+        el("a", { href: teacherAddress({ assignment: assignment.fields.id }) }, assignmentTitle(assignment)),
+        el("div", { class: "note" }, assignmentWork(assignment, course)),
+      ],
+      phaseBadge(assignment),
+      scheduleTexts(assignment).map((time) => el("div", { class: "number" }, time)),
+      assignmentButtons(view, assignment),
+    ],
+  }));
+  const labels = [tr("Assignment", "作业"), tr("Status", "状态"), tr("Times", "时间"), tr("Actions", "操作")];
+  return [
+    el(
+      "div",
+      { class: "row toolbar" },
+      el("a", { class: "button primary", href: "?edit" }, tr("New assignment", "新建作业")),
+      el("span", { class: "note" }, zoneText(course))
+    ),
+    fileProblems([...course.broken, ...course.assignments], course),
+    el(
+      "section",
+      { id: "assignments", class: "card" },
+      rows.length > 0 ? teacherTable(tr("Assignments", "作业"), labels, rows) : tr("There are no assignments yet.", "还没有作业。")
+    ),
+    changeLog(course.changes, course),
+  ];
 }
 
 /** @param {TeacherAssignment} assignment */
@@ -69,62 +63,24 @@ function timeNames() {
  */
 function assignmentWork({ fields: { id, title, mode, lesson, minutes } }, course) {
   const name = course.choices.lesson.find((choice) => choice.id === lesson)?.name || lesson;
-  return [title && id, modeNames()[mode], name, minutes && tr(`${minutes} minutes`, `${minutes} 分钟`)]
+  return [title && id, modeNames()[mode], name, minutes && tr(minutes === "1" ? "1 minute" : `${minutes} minutes`, `${minutes} 分钟`)]
     .filter(Boolean)
     .join(" · ");
 }
 
-/**
- * @param {TeacherAssignment} assignment
- * @param {TeacherClass} course
- */
-function assignmentTimes({ fields }, course) {
+/** @param {TeacherAssignment} assignment */
+function scheduleTexts({ localTimes }) {
   return Object.entries(timeNames()).flatMap(([name, label]) => {
-    const time = fields[/** @type {TeacherTime} */ (name)];
-    return time ? [`${label} ${withoutZone(time, course)}`] : [];
+    const time = localTimes[/** @type {TeacherTime} */ (name)];
+    return time ? [`${label} ${time.replace("T", " ")}`] : [];
   });
 }
 
-/**
- * Drops a time's offset if it is the server's.
- * @param {string} time
- * @param {TeacherClass} course
- */
-function withoutZone(time, { zone }) {
-  return time.endsWith(zone) ? time.slice(0, -zone.length).trim() : time;
-}
-
 /** @param {TeacherAssignment} assignment */
-function phaseBadge({ phase }) {
+function phaseBadge({ phase, isArchived }) {
+  if (isArchived) return el("span", { class: "badge" }, tr("Archived", "已归档"));
   const names = { upcoming: tr("Upcoming", "未开放"), open: tr("Open", "开放中"), closed: tr("Closed", "已关闭") };
   return el("span", { class: `badge ${phase}` }, names[phase]);
-}
-
-/**
- * @param {TeacherView} view
- * @param {TeacherAssignment} assignment
- */
-function assignmentButtons(view, assignment) {
-  const [id, title] = [assignment.fields.id, assignmentTitle(assignment)];
-  const close = () =>
-    teacherDialog(view, {
-      title: tr(`Close ${title}?`, `要关闭“${title}”吗？`),
-      text: tr(
-        "Students can no longer start or continue it, and their work is kept. Solutions are released, unless you have set a later time for them. To reopen it, change its closing time.",
-        "关闭后学生不能再开始或继续作答，已有的作答会保留。除非设置了更晚的公布时间，解答将随即公布。如需重新开放，请修改关闭时间。"
-      ),
-      verb: tr("Close now", "立即关闭"),
-      submit: () => view.client.change("close", { id }),
-      done: tr(`${title} is closed.`, `“${title}”已关闭。`),
-    });
-  const href = teacherAddress({ assignment: id, edit: "" });
-  return el(
-    "div",
-    { class: "row actions" },
-    el("a", { class: "button", href, "aria-label": tr(`Edit: ${title}`, `编辑：${title}`) }, tr("Edit", "编辑")),
-    assignment.phase !== "closed" &&
-      teacherButton(`close ${title}`, tr("Close", "关闭"), close, { "aria-label": tr(`Close: ${title}`, `关闭：${title}`) })
-  );
 }
 
 /**

@@ -15,7 +15,7 @@ function liveSteps(view, overview) {
       .filter((row) => row.group === index)
       .map((row) => ({
         ...row,
-        replay: view.replayAddress(row.id),
+        replay: replayAddress(view.id, row.id),
         // A student who is getting on with a step has not stopped there.
         cells: row.cells.filter(([, outcome]) => outcome !== "stopped" || !working.has(row.id)),
       }));

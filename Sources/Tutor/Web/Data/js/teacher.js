@@ -9,12 +9,14 @@ function startTeacher() {
   const client = new TeacherClient(settings);
   const query = new URLSearchParams(location.search);
   const [id, learner] = [query.get("assignment"), query.get("replay")];
-  if (query.has("edit")) return new AssignmentForm(client, id).start();
-  if (id === null) return new AssignmentList(client).start();
-  return (learner === null ? new AssignmentView(client, id) : new ReplayView(client, id, learner)).start();
+  if (query.has("edit")) return new AssignmentForm(client, id, query.get("from")).start();
+  if (id === null) return new ClassView(client).start();
+  if (query.has("compare")) return new ComparisonView(client, id, query.getAll("compare")).start();
+  if (learner === null) return new AssignmentView(client, id).start();
+  return new ReplayView(client, { id, learner, attempt: Number(query.get("attempt")) || undefined }).start();
 }
 
-/** @param {Record<string, string>} query */
+/** @param {Record<string, string> | string[][]} query */
 function teacherAddress(query) {
   return `?${new URLSearchParams(query)}`;
 }
@@ -29,29 +31,30 @@ class TeacherView {
     /** Why the latest load failed. */
     this.problem = "";
     this.loads = 0;
+    this.latestLoad = Promise.resolve();
+    this.pollTimer = 0;
     this.heading = el("div");
+    this.account = el("div", { class: "row" });
     this.main = el("main");
     this.status = el("div", { class: "teacher-status", role: "status" });
     this.statusTimer = 0;
   }
 
-  async start() {
-    const teacher = this.client.settings.learner;
-    const end = el("div", { class: "row" }, teacher && el("bdi", { class: "tutor-learner" }, teacher), pageSwitches());
-    document.body.append(this.client.banner, el("header", null, this.heading, end), this.main, this.status);
-    onLanguage(() => {
-      this.draw();
-      this.refresh();
-    });
+  start() {
+    document.body.append(this.client.banner, el("header", null, this.heading, el("div", { class: "row" }, this.account, pageSwitches())), this.main, this.status);
+    onLanguage(() => this.show());
+    window.addEventListener("hashchange", () => this.show());
+    document.addEventListener("visibilitychange", () => this.poll());
+    this.show();
+  }
+
+  show() {
     this.draw();
-    await this.refresh();
-    while (this.isLive()) {
-      await tutorPause(5000);
-      if (document.hidden) {
-        await new Promise((resolve) => document.addEventListener("visibilitychange", resolve, { once: true }));
-      }
-      await this.refresh();
-    }
+    this.refresh();
+  }
+
+  poll() {
+    if (!document.hidden && this.isLive()) this.refresh();
   }
 
   /** True if the view reloads its data while it is visible. */
@@ -64,13 +67,60 @@ class TeacherView {
     return { course: await this.client.ask("assignments", {}) };
   }
 
-  async refresh() {
-    const number = ++this.loads;
+  /** Resolves once the view has data from after this call. */
+  refresh() {
+    clearTimeout(this.pollTimer);
+    this.latestLoad = this.update(++this.loads);
+    return this.latestLoad;
+  }
+
+  /**
+   * @param {number} number
+   * @returns {Promise<void>}
+   */
+  async update(number) {
     const state = await this.load().catch((error) => ({ problem: errorText(error) }));
     // A slow response must not replace a later one.
-    if (number !== this.loads) return;
+    if (number !== this.loads) return this.latestLoad;
     Object.assign(this, { problem: "" }, state);
-    this.draw();
+    this.pollTimer = setTimeout(() => this.poll(), isGrading(this.grading()) ? 2000 : 5000);
+    return this.draw();
+  }
+
+  /** @returns {TeacherGrading | null} */
+  grading() {
+    return null;
+  }
+
+  /** @param {string | null} id */
+  assignmentWith(id) {
+    return this.course?.assignments.find(({ fields }) => fields.id === id);
+  }
+
+  /** @returns {Record<string, string>} The labels of the view's tabs, by their fragment in the address. */
+  tabs() {
+    return {};
+  }
+
+  tab() {
+    const names = Object.keys(this.tabs());
+    return names.find((name) => location.hash === `#${name}`) || names[0];
+  }
+
+  /** @param {Record<string, () => Child>} contents By tab. */
+  tabbed(contents) {
+    const current = this.tab();
+    const buttons = Object.entries(this.tabs()).map(([tab, label]) => {
+      const choose = () => {
+        history.replaceState(null, "", `#${tab}`);
+        this.show();
+      };
+      return teacherButton(tab, label, choose, { "aria-pressed": tab === current });
+    });
+    return [
+      el("nav", { class: "teacher-tabs", "aria-label": tr("Views", "视图") }, buttons),
+      el("div", { class: "teacher-panel", "data-key": current }, contents[current]()),
+    ];
   }
 
   title() {
@@ -98,6 +148,12 @@ class TeacherView {
     const [href, label] = this.parent();
     document.title = `${this.title()} · kubestep`;
     patchChildren(this.heading, el("a", { href }, `← ${label}`), el("h1", null, this.title()));
+    const { learner, isHosted } = this.client.settings;
+    patchChildren(
+      this.account,
+      learner && el("bdi", { class: "tutor-learner" }, learner),
+      isHosted && el("a", { href: "../../../hub/logout" }, tr("Sign out", "退出登录"))
+    );
     patchChildren(
       this.main,
       problemText(this.problem),
@@ -114,39 +170,5 @@ class TeacherView {
     clearTimeout(this.statusTimer);
     this.statusTimer = setTimeout(() => setText(this.status, ""), 8000);
     return this.refresh();
-  }
-}
-
-/** Waits for a replay to be built. A plain link opens this view, so no popup blocker interferes. */
-class ReplayView extends TeacherView {
-  /**
-   * @param {TeacherClient} client
-   * @param {string} id
-   * @param {string} learner
-   */
-  constructor(client, id, learner) {
-    super(client);
-    this.request = { id, learner };
-  }
-
-  isLive() {
-    return false;
-  }
-
-  async load() {
-    location.replace((await this.client.ask("replay", this.request)).url + location.hash);
-    return {};
-  }
-
-  title() {
-    return tr(`Replay: ${this.request.learner}`, `回放：${this.request.learner}`);
-  }
-
-  parent() {
-    return [teacherAddress({ assignment: this.request.id }), this.request.id];
-  }
-
-  waitingText() {
-    return tr("Building the replay…", "正在生成回放…");
   }
 }

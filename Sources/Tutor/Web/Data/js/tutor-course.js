@@ -62,11 +62,12 @@ class CoursePage {
   }
 
   /**
-   * Loads the page again when an assignment opens or closes, by the server's clock.
+   * Loads the page again when an assignment opens or closes, by the server's clock, and while one is being graded.
    * @param {CourseData} course
    */
   followSchedule({ assignments, now }) {
     const times = assignments.flatMap(({ opens, due, closes, solutions }) => [opens, due && due + 1, closes && closes + 1, solutions]);
+    if (!document.hidden && assignments.some(({ grade }) => grade?.state === "grading")) times.push(now + 10);
     const wait = Math.min(...times.flatMap((time) => (time && time > now ? time - now : [])));
     clearTimeout(this.timer);
     if (wait < 86400) this.timer = setTimeout(() => this.load(), 1000 * wait);
@@ -77,6 +78,7 @@ class CoursePage {
     this.followSchedule(course);
     const text = pageLanguage() + JSON.stringify({ ...course, now: 0 });
     if (text === this.shown) return;
+    const isFirst = this.shown === "";
     this.shown = text;
     setText(this.title, course.title);
     document.title = `${course.title} · kubestep`;
@@ -118,6 +120,8 @@ class CoursePage {
       progress && courseMap(course.lessons, progress, this.assigned),
     ]);
     this.replay.refresh();
+    const linked = isFirst && this.main.querySelector(".course-assignment[aria-current] > :last-child");
+    if (linked instanceof HTMLElement) linked.focus();
   }
 
   /**
@@ -257,7 +261,6 @@ class CoursePage {
       limit
         ? tr(`Attempt ${attempt} of ${limit}`, `第 ${attempt} 次作答，共 ${limit} 次机会`)
         : attempt > 1 && tr(`Attempt ${attempt}`, `第 ${attempt} 次作答`),
-      work.best && tr(`Best so far: ${work.best}`, `目前最好成绩：${work.best}`),
     ];
     const times = assignmentTimes(work, now);
     const closes = work.isEnforced && work.closes && courseTime(work.closes);
@@ -279,14 +282,17 @@ class CoursePage {
     );
     return el(
       "li",
-      { class: "course-card course-assignment", "data-session": work.session, "data-phase": work.phase },
+      { class: "course-card course-assignment", "data-session": work.session, "data-phase": work.phase, "aria-current": work.session === linkedAssignment() || null },
       el(
         "div",
         null,
         el("h3", null, work.title),
         el("p", { class: "muted" }, facts.filter(Boolean).join(" · ")),
-        times && el("p", { class: "muted" }, times)
+        times && el("p", { class: "muted" }, times),
+        work.isTrial && el("p", { class: "muted" }, tr("As a teacher, you can try this at any time. It is not graded.", "教师可以随时试做，不计成绩。")),
+        work.grade && assignmentGrade(work.grade)
       ),
+      work.isTrial && el("span", { class: "course-state", "data-state": "next" }, tr("Trial", "试做")),
       work.phase === "upcoming" && el("span", { class: "course-state" }, tr("Not open yet", "尚未开放")),
       work.phase === "closed" && el("span", { class: "course-state" }, tr("Closed", "已关闭")),
       courseState(work),
@@ -340,6 +346,25 @@ class CoursePage {
       )
     );
   }
+}
+
+/** The session of the card that the address points to. */
+function linkedAssignment() {
+  const id = new URLSearchParams(location.hash.slice(1)).get("assignment");
+  return id && `assignment/${id}`;
+}
+
+/** @param {StudentGrade} grade */
+function assignmentGrade({ state, percent, reason, comment }) {
+  if (state === "not-started" && !comment) return null;
+  const title = percent === null ? tr("No final grade yet", "暂无最终成绩") : tr(`Final grade: ${percent}%`, `最终成绩：${percent}%`);
+  return el(
+    "div",
+    { class: "course-grade", "data-state": state },
+    el("p", null, el("b", null, title)),
+    el("p", null, reason),
+    comment && el("p", { class: "course-comment" }, el("span", { class: "muted" }, tr("Teacher's comment: ", "教师评语：")), el("bdi", null, comment))
+  );
 }
 
 function restartWarning() {

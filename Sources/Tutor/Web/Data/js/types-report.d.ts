@@ -48,6 +48,8 @@ interface ReportRow {
   percent: number | null;
   /** `percent`, if it counts for the submitter. */
   credit: number | null;
+  /** The student's grade record, if the row has one. */
+  grade: StudentGrade | null;
   /** Set if the work continued past the deadline. */
   scoreAtDeadline?: number | null;
   /** In percent. */

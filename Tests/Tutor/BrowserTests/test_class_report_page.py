@@ -82,3 +82,13 @@ def test_the_grid_shows_where_students_got_stuck_and_opens_the_replay(page, repo
     grid.locator("tr", has_text="s19").get_by_role("link", name="Viewed the solution").click()
     page.wait_for_url("**/replay-*.html#step=comma")
     assert int(page.locator("body[data-position]").get_attribute("data-position")) > 0
+
+
+def test_a_row_shows_its_grade_and_the_reason(page, kubestep, tmp_path):
+    decisions = f"decisions: [{{learner: s1, percent: 70, comment: '{MARKUP}'}}]"
+    (tmp_path / "a.yaml").write_text(f"format: 1\nid: a\nquiz: {{topics: [which-tag], count: 1}}\n{decisions}\n")
+    for words in ("start a.yaml --learner s1 --record 1.cast", "grade . --assignment a.yaml --format html --output o"):
+        subprocess.run([kubestep, *words.split()], cwd=tmp_path, input=b"skip\n", capture_output=True, check=False)
+    page.goto((tmp_path / "o/index.html").as_uri())
+    expect(page.locator("#students td").nth(2)).to_have_text("70%")
+    expect(page.locator(".remarks > *")).to_contain_text(["The teacher set the grade", MARKUP])

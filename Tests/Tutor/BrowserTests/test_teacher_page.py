@@ -1,20 +1,16 @@
-"""The teacher's page loses nothing that was typed, and its updates leave the teacher's place alone."""
+"""The teacher's page previews each change, loses nothing that was typed, and leaves the teacher's place alone."""
 
 import re
 import subprocess
 
 import pytest
 from playwright.sync_api import expect
-from test_teacher import download, press, row, server
-from web_servers import ROOT
+from test_teacher import confirm, press, row, save, server, upload
 
 LESSON = "format: 1\nid: homework\nlesson: selectors\n"
-# Up to the first task that earns points.
-INPUTS = [
-    *("", "answer 2", "", "kubectl label pods -l 'env,env!=prod' backup=off"),
-    *("", "answer 1", "", "kubectl label pods -l 'env in (prod,qa)' tier=gold"),
-]
 MARKUP = "<img src=x onerror=alert(1)>"
+GRADE = {"state": "final", "percent": 50, "reason": "", "comment": "", "decision": None, "options": [], "attempts": []}
+GRADED = {"done": 9, "total": 9, "failed": 0, "problem": None}
 
 
 @pytest.fixture
@@ -33,55 +29,60 @@ def url(kubestep, tmp_path, file, page):
         page.close()
 
 
+def work(kubestep, file, name, lines):
+    """Records an attempt in a student's folder of the class."""
+    state = file.parents[1] / "data" / name
+    command = ["env", f"XDG_STATE_HOME={state}", kubestep, "start", file, "--learner", name]
+    subprocess.run(command, input="\n".join(lines) + "\n", text=True, capture_output=True, check=False)
+    (state / "kubestep/hosted").touch()
+
+
 def test_the_form_keeps_a_draft_and_another_teachers_change(page, url, file):
     page.goto(url + "?assignment=homework&edit")
     page.get_by_label("Title").fill(MARKUP)
     page.get_by_label("Opens").fill("2001-03-02T09:00")
     page.get_by_label("Due").fill("2001-03-01T18:00")
     page.reload()
-    press(page, "Save")
+    press(page, "Review and save")
     expect(page.locator(".field-due").get_by_role("alert")).to_contain_text("earlier")
     assert file.read_text() == LESSON
     page.get_by_label("Due").fill("2001-03-09T18:00")
 
     file.write_text(LESSON + "pass: 85\n")
-    press(page, "Save")
+    press(page, "Review and save")
     expect(page.get_by_label("Pass mark")).to_have_value("85")
-    press(page, "Save")
+    save(page)
     expect(page.get_by_role("heading", level=1)).to_have_text(MARKUP)
     assert all(text in file.read_text() for text in ("pass: 85", "2001-03-02 09:00", "2001-03-09 18:00"))
 
     press(page, f"Close: {MARKUP}")
-    press(page, "Close now")
-    expect(page.locator(".badge")).to_have_text("Closed")
+    confirm(page, "Close now")
+    expect(page.locator(".toolbar .badge")).to_have_text("Closed")
     file.write_text(file.read_text() + "minute: 20\n")
     page.get_by_role("link", name="Assignments").click()
     expect(page.locator("#broken")).to_contain_text(re.compile("homework.yaml.*minute"))
 
 
-def test_lowering_an_exams_minutes_needs_a_confirmation(page, url, file):
-    exam = "format: 1\nid: homework\nexam: {topics: [cka], tasks: 2, minutes: 30}\n"
+def test_lowering_an_exams_minutes_shows_a_warning_first(kubestep, page, url, file):
+    exam = "format: 1\nid: homework\nexam: {topics: [container-with-limits], tasks: 1, minutes: 30}\n"
     file.write_text(exam)
+    work(kubestep, file, "s01", ["submit", "yes"])
     page.goto(url + "?assignment=homework&edit")
     page.get_by_role("textbox", name="Minutes", exact=True).fill("20")
-    warnings = []
-    page.once("dialog", lambda dialog: (warnings.append(dialog.message), dialog.dismiss()))
-    press(page, "Save")
-    assert len(warnings) == 1 and "must start again" in warnings[0]
+    press(page, "Review and save")
+    expect(page.locator("dialog .warning")).to_contain_text(["attempt"])
+    page.keyboard.press("Escape")
     assert file.read_text() == exam
-
-    page.once("dialog", lambda dialog: dialog.accept())
-    press(page, "Save")
-    expect(page.get_by_role("heading", level=1)).not_to_contain_text("Edit")
+    save(page)
     assert "minutes: 20" in file.read_text()
 
 
 def test_updates_keep_the_focus_the_scroll_position_and_a_dialog(page, url, file, problems):
     file.write_text(LESSON + "due: 2001-03-01\n")
     step = {"state": "in-progress", "step": MARKUP, "stepNumber": 1, "stepCount": 9, "stuck": None, "remark": ""}
-    work = {"lastInput": None, "ends": None, "maximum": 200, "attempt": 1, "attempts": None}
-    students = [{"id": f"s{number}", "score": number, **step, **work} for number in range(120)]
-    overview = {"now": 0, "students": students, "report": {"groups": [], "rows": []}, "wrongAnswers": []}
+    rest = {"lastInput": None, "ends": None, "maximum": 200, "attempt": 1, "attempts": None, "name": "", "grade": GRADE}
+    students = [{"id": f"s{number}", "score": number, **step, **rest} for number in range(120)]
+    overview = {"now": 0, "students": students, "similar": [], "grading": GRADED}
     page.route("**/api/overview", lambda route: route.fulfill(json=overview))
     page.clock.install()
     page.set_viewport_size({"width": 390, "height": 800})
@@ -111,6 +112,7 @@ def test_updates_keep_the_focus_the_scroll_position_and_a_dialog(page, url, file
     expect(page.get_by_label("New deadline")).to_be_focused()
 
     # A change whose response is lost is not repeated.
+    expect(page.locator(".teacher-preview")).to_contain_text("2001-03-05 12:00")
     page.route("**/api/extend", lambda route: route.abort(), times=1)
     page.keyboard.press("Enter")
     expect(page.get_by_role("dialog")).to_contain_text("may not have been saved")
@@ -129,47 +131,72 @@ def test_updates_keep_the_focus_the_scroll_position_and_a_dialog(page, url, file
     expect(names).to_have_count(11)
 
 
-def test_held_grades_are_decided_and_undone(kubestep, page, url, file, tmp_path):
-    file.write_text(LESSON + "due: 2001-03-01 18:00 +00:00\n")
-    for name in ("s01", "s02"):
-        state = tmp_path / "data" / name
-        command = ["env", f"XDG_STATE_HOME={state}", kubestep, "start", file, "--learner", name]
-        subprocess.run(command, input="\n".join(INPUTS) + "\n", text=True, capture_output=True, check=False)
-        (state / "kubestep/hosted").touch()
-    file.write_text(file.read_text() + "closes: 2001-03-02 18:00 +00:00\n")
-    page.goto(url + "?assignment=homework")
-    press(page, "Grades")
-    page.set_input_files("[type=file]", {"name": "a.csv", "mimeType": "text/csv", "buffer": b"not,a\nwork,sheet\n"})
-    expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("a.csv")
-    page.set_input_files("[type=file]", ROOT / "transcripts/worksheet.csv")
-    assert download(page, "Download the grades") == {}
-
-    first, second = (page.locator("#held tr", has_text=f"Sample Student 0{number}") for number in (1, 2))
-    expect(first).to_contain_text("late")
-    earned = float(first.locator('[data-label="Score"]').inner_text().rstrip("%"))
-    first.get_by_role("button", name="Accept").click()
-    second.get_by_role("button", name="Enter a grade").click()
-    page.get_by_label("Percent").fill("47")
-    press(page, "Save")
-    expect(second).to_contain_text("47%")
-    assert earned > 0 and download(page, "Apply the decisions and download") == {"s01": f"{earned:.2f}", "s02": "47.00"}
-    first.get_by_role("button", name="Undo").click()
-    expect(first.get_by_role("button", name="Accept")).to_be_visible()
-    assert download(page, "Apply the decisions and download") == {"s02": "47.00"}
+def test_a_copy_has_pickers_across_a_clock_change_and_a_late_policy(kubestep, tmp_path, file, page, monkeypatch):
+    original = LESSON + "opens: 2037-01-10 09:00 -05:00\ndue: 2037-07-10 18:00 -04:00\n"
+    file.write_text(original)
+    monkeypatch.setenv("TZ", "America/New_York")
+    with server(kubestep, tmp_path / "teachers/teacher", "teacher", "--class", tmp_path) as home, page:
+        page.goto(home + "teacher/")
+        page.get_by_role("link", name="Copy: homework").click()
+        for label, time in {"Opens": "2037-01-10T09:00", "Due": "2037-07-10T18:00"}.items():
+            expect(page.get_by_label(label)).to_have_attribute("type", "datetime-local")
+            expect(page.get_by_label(label)).to_have_value(time)
+        page.get_by_label("ID", exact=True).fill("second")
+        page.get_by_label("Due").fill("2037-07-17T18:00")
+        page.get_by_label("Late work").select_option("daily")
+        page.get_by_label("Percent per day").clear()
+        page.keyboard.type("15")
+        save(page)
+    copy = file.with_stem("second").read_text()
+    assert all(text in copy for text in ("01-10 09:00 -05:00", "07-17 18:00 -04:00", "latePenalty: 15"))
+    assert file.read_text() == original
 
 
-def test_the_teacher_chooses_a_canvas_column(kubestep, tmp_path, page, url, file):
-    file.write_text(LESSON + "decisions: [{learner: s01, percent: 70}]\n")
-    with server(kubestep, tmp_path / "data/s01", "s01", "--assignments", file.parent) as home:
-        for action in ("start", "open"):
-            fields, headers = {"session": "assignment/homework"}, {"X-Requested-With": "kubestep"}
-            assert page.request.post(f"{home}api/{action}", data=fields, headers=headers).ok
-    sheet = "Student,ID,SIS Login ID,Lab (8),Essay (9)\nPoints Possible,,,5,10\nOne,101,s01,,\n"
-    page.goto(url + "?assignment=homework")
-    press(page, "Grades")
-    page.set_input_files("[type=file]", {"name": "a.csv", "mimeType": "text/csv", "buffer": sheet.encode()})
-    expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("homework")
-    press(page, "Essay (9)")
-    with page.expect_download() as event:
-        press(page, "Download the grades")
-    assert event.value.path().read_text().endswith("One,101,s01,,7.00\n")
+def test_an_assignment_is_closed_archived_brought_back_and_tried(page, url, file):
+    file.write_text(LESSON + "due: 2999-03-01\n")
+    page.goto(url)
+    for action, phase in {"Close": "Closed", "Reopen": "Open", "Archive": "Archived", "Restore": "Open"}.items():
+        press(page, f"{action}: homework")
+        confirm(page, "Close now" if action == "Close" else action)
+        expect(page.locator(".badge")).to_have_text(phase)
+    assert file.read_text() == LESSON + "due: 2999-03-01\n"
+
+    file.write_text(LESSON + "opens: 2999-03-01\n")
+    page.get_by_role("link", name="Try: homework").click()
+    expect(page.locator(".course-assignment[aria-current]")).to_contain_text("Trial")
+    page.keyboard.press("Enter")
+    expect(page.locator("#prompt")).to_be_editable()
+
+
+def test_an_accommodation_is_edited_and_removed(page, url, file):
+    file.write_text(LESSON + "due: 2999-03-01\naccommodations: [{learner: s9, due: '2999-03-05 12:00 +02:00'}]\n")
+    page.goto(url + "?assignment=homework#accommodations")
+    entry = page.locator("#exceptions tbody tr")
+    expect(entry).to_contain_text("matches no student")
+    press(page, "Edit: s9")
+    expect(page.get_by_label("Due")).to_have_value("2999-03-05T10:00")
+    page.get_by_label("Due").fill("2999-03-08T10:00")
+    expect(page.locator(".teacher-preview")).to_contain_text("2999-03-08 10:00")
+    assert "03-08" not in file.read_text()
+    page.keyboard.press("Enter")
+    expect(entry).to_contain_text("2999-03-08 10:00")
+    press(page, "Remove: s9")
+    confirm(page, "Remove")
+    assert "s9" not in file.read_text()
+
+
+def test_a_roster_is_previewed_listed_and_removed(page, url, file):
+    stored = file.with_name("class-roster.csv")
+    page.goto(url + "#roster")
+    upload(page, "id,extra time\ns01,plenty\n")
+    expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("plenty")
+    confirm(page, "Cancel")
+    upload(page, f"id,name,extra time,extra days\ns01,{MARKUP},1.5x,2\n")
+    expect(page.locator(".effect").first).to_contain_text("1")
+    assert not stored.exists()
+    confirm(page, "Save the roster")
+    expect(page.locator("#members td")).to_have_text([MARKUP, "+50%", "+2"])
+    press(page, "Remove the roster")
+    confirm(page, "Remove")
+    expect(page.locator("#members")).to_have_count(0)
+    assert not stored.exists()

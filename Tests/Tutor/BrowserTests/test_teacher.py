@@ -142,7 +142,7 @@ def test_a_term_without_a_shell(teacher, students):
     press(page, "100%: s02, quiz")
     with page.context.expect_page() as event:
         page.get_by_role("link", name="Attempt 1: s02").click()
-    expect(replayed(event.value)).to_contain_text("> skip")
+    expect(replayed(event.value)).to_contain_text("answer? skip")
     assert ann.errors() + bo.errors() == []
 
 

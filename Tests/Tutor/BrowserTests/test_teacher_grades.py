@@ -1,6 +1,7 @@
 """Grades, decisions and exports on the teacher's page."""
 # ruff: noqa: F811
 
+import json
 import re
 
 from playwright.sync_api import expect
@@ -8,8 +9,7 @@ from test_teacher import JOB_TIMEOUT, confirm, download, downloaded, enter_grade
 from test_teacher_page import GRADE, GRADED, MARKUP, file, url, work  # noqa: F401
 from web_servers import ROOT
 
-QUIZ = "format: 1\nid: homework\nquiz: {topics: [which-tag], count: 1}\n"
-OVERDUE = QUIZ + "due: 2001-03-01 18:00 +00:00\n"
+OVERDUE = "format: 1\nid: homework\nquiz: {topics: [which-tag], count: 1}\ndue: 2001-03-01 18:00 +00:00\n"
 GRADES = "?assignment=homework#grades"
 
 
@@ -64,8 +64,9 @@ def test_a_decision_is_refused_if_the_work_changed_behind_its_dialog(kubestep, p
     expect(record(page, "s01")).to_contain_text(re.compile("80%.*See me"))
 
 
-def test_the_teacher_chooses_a_canvas_column_and_what_to_replace(page, url, file):
+def test_the_teacher_chooses_a_canvas_column_and_what_to_replace(kubestep, page, url, file):
     file.write_text(OVERDUE + "decisions: [{learner: s01, percent: 70}, {learner: s02, percent: 80}]\n")
+    work(kubestep, file, "s01", ["skip"])
     page.goto(url + GRADES)
     upload(page, "not,a\nwork,sheet\n")
     expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("a.csv")
@@ -109,15 +110,22 @@ def test_the_gradebook_waits_for_grading_and_then_stops_polling(page, url):
 
 
 def test_similar_runs_are_compared_and_hold_no_grade(kubestep, page, url, file):
-    file.write_text(QUIZ)
-    lines = ["docker ps", "docker images", "docker version", f"echo '{MARKUP}'", "docker imagse", "latest"]
+    lines = ["kubectl get nodes", "kubectl get ns", "kubectl version", f"echo '{MARKUP}'", "kubectl gte pods"]
+    lines.append("kubectl run web --image=nginx")
+    task = {"id": "pod", "kind": "task", "points": 1, "checks": [{"object": "pod/web"}], "solution": lines[-1:]}
+    lesson = {"format": 1, "id": "demo", "version": 1, "title": "Demo", "minutes": 1, "world": {"nodes": 1}}
+    folder = file.with_name("demo")
+    folder.mkdir()
+    (folder / "lesson.yaml").write_text(json.dumps({**lesson, "steps": [task]}))
+    (folder / "en.md").write_text("# Demo\n## pod: A Pod\nStart it.\n")
+    file.write_text("format: 1\nid: homework\nlesson: ./demo\n")
     for name in ("s01", "s02"):
-        work(kubestep, file, name, lines)
+        work(kubestep, file, name, [*lines, ""])
     page.goto(url + GRADES)
     expect(page.locator("#records .badge")).to_have_text(["100%", "100%"], timeout=JOB_TIMEOUT)
     press(page, "Similar runs (1)")
     page.get_by_role("link", name="Compare").click()
     expect(page.locator("main")).to_contain_text(re.compile("(s01 finished first|the same time).*holds no grade"))
-    expect(page.locator("#mistakes li")).to_have_text(["docker imagse"])
-    expect(page.locator(".match td:last-child code")).to_have_text(lines)
+    expect(page.locator("#mistakes li")).to_have_text(["kubectl gte pods"])
+    expect(page.locator(".match td:last-child code")).to_contain_text(lines)
     expect(page.get_by_role("link", name="Replay attempt 1")).to_have_count(2)

@@ -148,7 +148,7 @@ def test_a_copy_has_pickers_across_a_clock_change_and_a_late_policy(kubestep, tm
         page.keyboard.type("15")
         save(page)
     copy = file.with_stem("second").read_text()
-    assert all(text in copy for text in ("01-10 09:00 -05:00", "07-17 18:00 -04:00", "latePenalty: 15"))
+    assert all(text in copy for text in ("01-10 09:00 -05:00", "07-17 18:00:59 -04:00", "latePenalty: 15"))
     assert file.read_text() == original
 
 

@@ -47,7 +47,10 @@ function phaseChanges(title) {
     archive: {
       label: tr("Archive", "归档"),
       title: tr(`Archive ${title}?`, `要归档“${title}”吗？`),
-      text: tr("Nothing is deleted, and you can restore it.", "不会删除任何内容，之后可以取消归档。"),
+      text: tr(
+        "It closes, and students who have no work or grade in it no longer see it. Grades are kept, and you can restore it.",
+        "作业将关闭，没有作答或成绩的学生不会再看到这项作业。成绩会保留，之后可以取消归档。"
+      ),
       done: tr(`${title} is archived.`, `“${title}”已归档。`),
     },
     restore: {

@@ -55,7 +55,7 @@ class ClassRoster {
         rows.length > 0 && teacherButton("remove", tr("Remove the roster", "移除名单"), () => this.remove())
       ),
       problemText(this.problem),
-      el("div", { class: "overview roster" }, rows.length > 0 && teacherCard("members", title, teacherTable(title, labels, rows)), rosterHelp()),
+      el("div", { class: "overview roster" }, rosterHelp(), rows.length > 0 && teacherCard("members", title, teacherTable(title, labels, rows))),
     ];
   }
 }

@@ -90,7 +90,7 @@ interface TeacherGradebook {
 interface TeacherAccommodation {
   key: string;
   learners: string[];
-  /** Only the fields that it has. `minutes` and `attempts` are totals, and `resume` is in minutes. */
+  /** Only the fields that it has. `minutes` and `attempts` are totals, `resume` is in minutes, and times are as in `localTimes`. */
   values: Partial<Record<"extraMinutes" | "minutes" | "due" | "closes" | "attempts" | "resume", string>>;
   /** False if an ID matches nobody who has signed in or is on the roster. */
   isKnown: boolean;

@@ -22,7 +22,7 @@ spec:
   containers:
     - name: teacher
       image: registry.example.edu/kubestep-student:1
-      command: [sh, -c, "mkdir -p assignments data teachers && exec sleep infinity"]
+      command: [sh, -c, "mkdir -p assignments cache data teachers && exec sleep infinity"]
       workingDir: /class
       volumeMounts:
         - {name: class, mountPath: /class}

@@ -43,7 +43,7 @@ singleuser:
     # The class's time zone, such as America/New_York.
     TZ: UTC
   storage:
-    # Each student sees only their own folder of the class's volume.
+    # Each student sees only their own folder of the class's volume. Never mount cache/ here: it holds verified scores.
     type: static
     homeMountPath: /state
     static:
@@ -55,6 +55,9 @@ singleuser:
   cpu: {guarantee: 0.05, limit: 1}
   # The limit is above kubestep's own, which reports the problem to the student.
   memory: {guarantee: 256M, limit: 1280M}
+  # The default adds a privileged init container, which baseline Pod Security refuses.
+  # The NetworkPolicy below blocks the cloud metadata API instead.
+  cloudMetadata: {blockWithIptables: false}
   networkPolicy:
     enabled: true
     # This leaves the hub, its proxy and DNS.

@@ -50,6 +50,16 @@ def is_teacher(user: Any) -> bool:
     return any(role.name == "teacher" for role in get_roles_for(user.orm_user))
 
 
+def merge_teacher_roles(roles: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Combines all definitions of `teacher`, because JupyterHub does not start if a role is defined twice."""
+    merged: dict[str, Any] = {}
+    for role in roles:
+        if role["name"] == "teacher":
+            lists = role.keys() & {"users", "groups", "services", "scopes"}
+            merged |= role | {key: sorted({*merged.get(key, []), *role[key]}) for key in lists}
+    return [role for role in roles if role["name"] != "teacher"] + ([merged] if merged else [])
+
+
 class ClassSpawner(SimpleLocalProcessSpawner):  # type: ignore[misc]
     started_as_teacher = False
 
@@ -90,6 +100,8 @@ c.JupyterHub.hub_bind_url = f"http://127.0.0.1:{PORT + 1}"
 c.ConfigurableHTTPProxy.api_url = f"http://127.0.0.1:{PORT + 2}"
 # Without --no-x-forward, it overwrites the client's address and scheme as a reverse proxy reports them.
 c.ConfigurableHTTPProxy.command = [*ENDS_WITH_HUB, sys.executable, str(HERE / "hub_proxy.py"), "--no-x-forward"]
+# The default is 20 seconds, too short for grading. Each user's own proxy has a fixed limit of 300.
+c.ConfigurableHTTPProxy.command.append("--proxy-timeout=310000")
 
 # Students run no real programs, so their servers can share one system account.
 c.JupyterHub.spawner_class = ClassSpawner
@@ -135,6 +147,7 @@ if SITE_CONFIG.exists():
     # Not the default name, which the test login of kubestep 0.6.0 also used.
     c.JupyterHub.cookie_secret_file = "site_cookie_secret"
     exec(compile(SITE_CONFIG.read_bytes(), SITE_CONFIG, "exec"), {"c": c, "__file__": str(SITE_CONFIG)})
+    c.JupyterHub.load_roles = merge_teacher_roles(c.JupyterHub.load_roles)
     # Assigning to load_roles there must not remove the roles above.
     roles = {role["name"] for role in c.JupyterHub.load_roles}
     if "user" not in roles:

@@ -60,6 +60,12 @@ class Homework:
     weaker_grade: str
 
 
+def write_tiny_lesson(folder):
+    folder.mkdir(parents=True)
+    (folder / "lesson.yaml").write_text(TINY_LESSON)
+    (folder / "en.md").write_text(TINY_TEXT)
+
+
 @pytest.fixture
 def classroom(tmp_path):
     (tmp_path / "assignments").mkdir()
@@ -68,10 +74,7 @@ def classroom(tmp_path):
 
 @pytest.mark.full
 def test_tiny_lesson_and_exam(kubestep, browser, classroom):
-    lesson = classroom / "assignments/tiny"
-    lesson.mkdir()
-    (lesson / "lesson.yaml").write_text(TINY_LESSON)
-    (lesson / "en.md").write_text(TINY_TEXT)
+    write_tiny_lesson(classroom / "assignments/tiny")
     one, two = "kubectl create namespace one", "kubectl create namespace two"
     homework = Homework("./tiny", [one], ["", two, ""], "25.00", ["skip", "", two, ""], "75.00")
     teach(kubestep, browser, classroom, homework)

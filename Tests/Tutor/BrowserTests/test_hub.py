@@ -1,12 +1,20 @@
-"""The class server's own configuration: which servers it stops, and who is a teacher."""
+"""The class server's own configuration: which servers it stops, who is a teacher, and how long a request can take."""
 
+import base64
+import csv
+import fcntl
+import io
+import os
+import re
 import time
-from contextlib import ExitStack
+from concurrent.futures import ThreadPoolExecutor, wait
+from contextlib import ExitStack, contextmanager
 
 import pytest
 from playwright.sync_api import expect
-from scripted_student import ScriptedUser
-from web_servers import class_hub
+from scripted_student import ScriptedStudent, ScriptedUser
+from test_classroom import write_tiny_lesson
+from web_servers import ROOT, class_hub
 
 pytestmark = pytest.mark.full
 
@@ -99,6 +107,7 @@ def test_only_the_role_opens_the_teachers_page(kubestep, browser, tmp_path, monk
         (tmp_path / "groups").write_text("students")
         with class_hub(kubestep, tmp_path) as hub:
             assert "Sign in as" not in (tmp_path / "hub.log").read_text()
+            assert "sample-exam.yaml shows students the solutions" in (tmp_path / "hub.log").read_text()
             # The test login's cookie and role are gone.
             sign_in(teacher, hub, "teacher")
             expect(teacher.locator(".tutor-learner")).to_have_text("teacher", timeout=120_000)
@@ -113,6 +122,67 @@ def test_only_the_role_opens_the_teachers_page(kubestep, browser, tmp_path, monk
                 wait_until(lambda old=server: old not in hub.tutors(), "the server has kept its old role")
                 user.log_in()
                 assert teacher.goto(f"{hub.url}/user/teacher/teacher/").status == status
+
+
+def test_a_real_class_combines_the_guides_teachers_and_has_no_samples(kubestep, tmp_path):
+    examples = re.findall(r"^c\.JupyterHub\.load_roles.*\n", (ROOT / "docs/classroom.md").read_text(), re.MULTILINE)
+    (tmp_path / "site_config.py").write_text(ANY_PASSWORD + GROUPS_FROM_A_FILE + "".join(examples))
+    with class_hub(kubestep, tmp_path) as hub:
+
+        def assignments(name, groups):
+            (tmp_path / "groups").write_text(groups)
+            user = ScriptedUser(hub, name)
+            user.log_in()
+            return user.request("teacher/api/assignments")["assignments"]
+
+        assert assignments("t01@example.edu", "students") == []
+        assert assignments("t03", "k8s-course-staff") == []
+        assert assignments("t04", "instructors") == []
+        with pytest.raises(RuntimeError, match="status 403"):
+            assignments("s01", "students")
+        assert "sample-exam" not in (tmp_path / "hub.log").read_text()
+
+
+def test_slow_grading_is_not_cut_off(kubestep, tmp_path):
+    write_tiny_lesson(tmp_path / "assignments/tiny")
+    (tmp_path / "assignments/homework.yaml").write_text("format: 1\nid: homework\nlesson: ./tiny\n")
+    upload = base64.b64encode((ROOT / "transcripts/worksheet.csv").read_bytes()).decode()
+    with ThreadPoolExecutor() as pool, class_hub(kubestep, tmp_path) as hub:
+        student = ScriptedStudent(hub, "s01", "assignment/homework")
+        student.sign_in()
+        for line in ("skip", "", "kubectl create namespace two", ""):
+            # Faster inputs would hold the grade.
+            time.sleep(1.1)
+            student.enter(line)
+        with grading_blocked(tmp_path):
+            first, second = ScriptedUser(hub, "teacher"), ScriptedUser(hub, "teacher")
+            for tab in (first, second):
+                tab.log_in()
+                tab.retries = 0
+            export = pool.submit(first.request, "teacher/api/export")
+            worksheet = pool.submit(second.request, "teacher/api/worksheet", id="homework", name="a.csv", base64=upload)
+            # The proxy's default limit is 20 seconds.
+            assert [job.result() for job in wait([export, worksheet], timeout=25).done] == []
+        assert (first.retries, second.retries) == (0, 0), "a proxy gave up on a request"
+        assert filled_cells(export.result(), "student", "homework") == {"s01": 75}
+        assert filled_cells(worksheet.result(), "ID number", "Grade") == {"s01": 75}
+
+
+@contextmanager
+def grading_blocked(folder):
+    """Holds the lock that every grading job of the class waits for."""
+    (folder / "cache").mkdir(exist_ok=True)
+    descriptor = os.open(folder / "cache", os.O_RDONLY)
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_EX)
+        yield
+    finally:
+        os.close(descriptor)
+
+
+def filled_cells(download, key, column):
+    rows = csv.DictReader(io.StringIO(base64.b64decode(download["base64"]).decode("utf-8-sig")))
+    return {row[key]: float(row[column]) for row in rows if row[column]}
 
 
 def sign_in(page, hub, name, path="/"):

@@ -19,6 +19,7 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import NamedTuple
 
 from playwright.sync_api import Browser, Playwright, sync_playwright
 from sample_inputs import LESSONS, SHOWCASE, sample_inputs
@@ -53,6 +54,14 @@ WATCH = """() => {
   Promise.all([pressed, text, picture]).then(([start, ...ends]) => (window.times = ends.map((end) => end - start)));
 }"""
 NEXT_PAINT = "() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(() => resolve(performance.now()))))"
+
+
+class Timing(NamedTuple):
+    """When an input was due, on the monotonic clock, and the milliseconds from then to its results."""
+
+    due: float
+    response: float
+    picture: float
 
 
 def report(name: str, times: list[float], target: int | None = None) -> None:
@@ -102,11 +111,23 @@ def prepare(student: ScriptedStudent, lesson: str, count: int) -> Iterator[str]:
     return iter(inputs[start : start + count])
 
 
-def measure_inputs(name: str, students: list[ScriptedStudent], scripts: list[Iterator[str]], rounds: int) -> None:
+def seat_class(name: str, hub: Hub, ids: list[str], count: int) -> tuple[list[ScriptedStudent], list[Iterator[str]]]:
+    """Signs the students in, spread over all lessons. Each has `count` inputs left."""
+    lessons = [LESSONS[number % len(LESSONS)] for number in range(len(ids))]
+    students = [ScriptedStudent(hub, user, f"lesson/{lesson}") for user, lesson in zip(ids, lessons, strict=True)]
+    with ThreadPoolExecutor(SIGN_INS_AT_ONCE) as pool:
+        start = time.monotonic()
+        list(pool.map(ScriptedStudent.sign_in, students))
+        seconds = time.monotonic() - start
+        print(f"{name}, all signed in with a lesson open, {SIGN_INS_AT_ONCE} at a time: {seconds:.0f} s")
+        return students, list(pool.map(prepare, students, lessons, itertools.repeat(count)))
+
+
+def send_inputs(students: list[ScriptedStudent], scripts: list[Iterator[str]], rounds: int) -> list[Timing]:
     """Each student sends an input every INTERVAL seconds, at a random phase. Being late counts as latency."""
     start = time.monotonic() + 1
 
-    def work(student: ScriptedStudent, script: Iterator[str]) -> list[tuple[float, float]]:
+    def work(student: ScriptedStudent, script: Iterator[str]) -> list[Timing]:
         phase, times = random.Random(student.name).uniform(0, INTERVAL), []
         for number in range(rounds):
             due = start + phase + number * INTERVAL
@@ -114,13 +135,20 @@ def measure_inputs(name: str, students: list[ScriptedStudent], scripts: list[Ite
             student.enter(next(script))
             answered = time.monotonic()
             student.view()
-            times.append((1000 * (answered - due), 1000 * (time.monotonic() - due)))
+            times.append(Timing(due, 1000 * (answered - due), 1000 * (time.monotonic() - due)))
         return times
 
     with ThreadPoolExecutor(len(students)) as pool:
-        times = list(itertools.chain.from_iterable(pool.map(work, students, scripts)))
-    report(f"{name}, input to response", [response for response, _ in times], target=300)
-    report(f"{name}, input to picture data", [picture for _, picture in times])
+        return list(itertools.chain.from_iterable(pool.map(work, students, scripts)))
+
+
+def report_inputs(name: str, times: list[Timing]) -> None:
+    report(f"{name}, input to response", [timing.response for timing in times], target=300)
+    report(f"{name}, input to picture data", [timing.picture for timing in times])
+
+
+def measure_inputs(name: str, students: list[ScriptedStudent], scripts: list[Iterator[str]], rounds: int) -> None:
+    report_inputs(name, send_inputs(students, scripts, rounds))
 
 
 def run_heavy_commands(student: ScriptedStudent, stop: threading.Event) -> list[float]:
@@ -214,17 +242,10 @@ def report_transcripts(name: str, students: list[ScriptedStudent]) -> None:
 
 def measure_class(binary: str, folder: Path) -> None:
     name = f"web, class of {STUDENTS}"
-    lessons = [LESSONS[number % len(LESSONS)] for number in range(STUDENTS)]
     # Without the sample assignments, every lesson is open for practice.
     (folder / "assignments").mkdir()
     with class_hub(binary, folder) as hub:
-        students = [ScriptedStudent(hub, f"s{number}", f"lesson/{lesson}") for number, lesson in enumerate(lessons)]
-        with ThreadPoolExecutor(SIGN_INS_AT_ONCE) as pool:
-            start = time.monotonic()
-            list(pool.map(ScriptedStudent.sign_in, students))
-            seconds = time.monotonic() - start
-            print(f"{name}, all signed in with a lesson open, {SIGN_INS_AT_ONCE} at a time: {seconds:.0f} s")
-            scripts = list(pool.map(prepare, students, lessons, itertools.repeat(2 * ROUNDS)))
+        students, scripts = seat_class(name, hub, [f"s{number}" for number in range(STUDENTS)], 2 * ROUNDS)
         measure_inputs(name, students, scripts, ROUNDS)
         report_memory(name, hub)
 

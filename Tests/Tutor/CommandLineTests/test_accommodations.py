@@ -57,7 +57,7 @@ def test_the_later_time_wins_and_closing_loses_nothing():
 
 @pytest.mark.parametrize(
     ("is_submitted", "command", "percent"),
-    [(True, start_pod("two"), 100), (True, "kubectl delete pod one", 50), (False, "kubectl delete pod one", 50)],
+    [(True, "k run two --image=httpd", 100), (True, "kubectl delete pod one", 50), (False, "kubectl delete pod one", 50)],
 )
 def test_an_exam_that_ran_out_is_reopened_with_its_work(is_submitted, command, percent):
     assign(exam=EXAM)

@@ -93,6 +93,7 @@ def graded(*words):
         ([LESSON], 0, "ok    work/hw.yaml: hw, lesson demo"),
         ([EXAM, "due: 2030-01-02 10:00Z", "closes: 2030-01-01 10:00Z"], 0, "warn  work/hw.yaml: closes is earlier"),
         (["quiz: {folder: ./mine, topics: [dmeo]}"], 1, "FAIL  work/hw.yaml:3: unknown topic dmeo"),
+        ([EXAM, "accommodations: [{learner: s1, minutes: 5}]"], 0, "warn  work/hw.yaml: minutes for s1 is a total"),
         (["lesson: selectrs"], 1, "FAIL  work/hw.yaml:3: unknown lesson selectrs"),
         (["exam: {folder: ./yours}"], 1, "FAIL  work/hw.yaml:3: cannot find the folder"),
         ([LESSON, "decisions:", "- {learner: s1, accept: [lte]}"], 1, "FAIL  work/hw.yaml:5: cannot accept lte"),

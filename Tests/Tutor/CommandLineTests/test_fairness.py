@@ -128,10 +128,10 @@ def test_a_later_accommodation_keeps_standard_work_valid():
 @pytest.mark.parametrize(
     ("work", "entry", "message"),
     [
-        (EXAM, "minutes: 15", "a.yaml:5: accommodations[0].minutes: expected the total time"),
+        (EXAM, "extraMinutes: 0", "a.yaml:5: accommodations[0].extraMinutes: "),
         (LESSON, "minutes: 45", "only an exam"),
-        (LESSON, "due: 2026-01-01", "is earlier than"),
-        (LESSON, "", "expected at least one of minutes, due, closes and attempts"),
+        (EXAM, "resume: 5", "granted"),
+        (LESSON, "", "expected at least one of extraMinutes, minutes, due"),
     ],
 )
 def test_invalid_accommodations(work, entry, message):

@@ -262,7 +262,8 @@ def test_every_format_has_percent_and_credit():
     assert [cells[20:22] for cells in csv.reader(io.StringIO(report("csv")))] == [["percent", "credit"], *expected]
     assert ",correct_answer,percent,credit," in report("csv", "--detail").splitlines()[0]
     assert "| 80 | 80 |" in report("markdown").splitlines()[2]
-    assert [[p.get("value") for p in s.iter("property")] for s in ElementTree.fromstring(report("junit"))] == expected
+    suites = ElementTree.fromstring(report("junit"))
+    assert [[p.get("value") for p in s.iter("property") if p.get("name") != "grade"] for s in suites] == expected
     assert [(r["percent"], r["credit"]) for r in json.loads(report("json"))] == [(80, 80), (80, None), (None, None)]
     text = report("text")
     assert "percent 80, credit 80\n" in text and "percent 80, no credit\n" in text

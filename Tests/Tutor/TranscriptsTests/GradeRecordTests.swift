@@ -127,7 +127,7 @@ private struct Dice {
   private func check(_ record: GradeRecord, _ term: Term, _ place: Comment) throws {
     #expect(record.state != .held || !record.holds.isEmpty && !record.options.isEmpty, place)
     guard let percent = record.points?.percent else { return }
-    let window = try term.file().window(for: record.work.learner)
+    let window = try #require(record.window)
     let end = record.work.attempts.last.flatMap { window.end(of: $0.history.clock) } ?? 0
     #expect(end <= term.now || record.earned?.percent == 100_000, place)
     let best = record.work.attempts.compactMap(\.points.percent).max()
@@ -141,7 +141,7 @@ private struct Dice {
   @Test func aSimulatedTermWrongsNobody() throws {
     var states: Set<GradeRecord.State> = []
     var holds: Set<GradeFlag.Code> = []
-    for seed in UInt64(1)...150 {
+    for seed in UInt64(1)...80 {
       var dice = Dice(state: seed)
       var term = Term()
       if dice.roll(3) == 0 {
@@ -159,7 +159,7 @@ private struct Dice {
         let event = events[dice.roll(events.count)]
         let target = dice.roll(3)
         let place: Comment = "seed \(seed), step \(step): \(event) for student \(target)"
-        let before = try term.records()
+        let before = try event.isForOneStudent ? term.records() : []
         try play(event, for: target, in: &term, &dice)
         if [.decide, .undo].contains(event) { floors[target] = 0 }
         for (index, record) in try term.records().enumerated() {

@@ -63,6 +63,14 @@ struct AssignmentCheck {
           "closes is earlier than due, so work ends at \(closes.text)",
           "closes 早于 due，因此作答在 \(closes.text) 就会结束"))
     }
+    for entry in file.accommodations
+    where entry.minutes ?? .max < file.standardWindow.minutes() ?? 0 {
+      let names: String = entry.learners.joined(separator: ", ").inOneLine
+      warnings.append(
+        Text(
+          "minutes for \(names) is a total below the exam's, so it has no effect; to add time, use extraMinutes",
+          "\(names) 的 minutes 是总时长，且短于考试时限，因此不起作用；要增加时间，请使用 extraMinutes"))
+    }
     for warning in warnings { Output.write("warn  \(path): \(warning[CLIMessages.language])\n") }
     let work: String = if case .lesson(let id) = file.work { "lesson " + id } else { file.mode }
     Output.write("ok    \(path): \(file.id), \(work)\n")

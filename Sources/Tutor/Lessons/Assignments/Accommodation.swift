@@ -12,7 +12,7 @@ package struct Accommodation: Sendable {
   /// Added to an exam's time limit, its deadline and its closing time.
   let extraMinutes: Int?
   /// An exam's total time limit. It moves no deadline.
-  let minutes: Int?
+  package let minutes: Int?
   let due: Deadline?
   let closes: Deadline?
   /// The total, including the standard ones.

@@ -22,8 +22,10 @@ extension Roster {
 
   package func extraDays(of student: Student) throws(RosterError) -> Int {
     guard let (line, cell) = cell(of: student, under: Self.dayHeaders) else { return 0 }
-    if let number = SheetNumber(cell)?.hundredths, number.isMultiple(of: 100), number <= 36_500 {
-      return number / 100
+    if let days = Double(cell.replacing(",", with: ".")).flatMap({ Int(exactly: $0) }),
+      (0...365).contains(days)
+    {
+      return days
     }
     throw RosterError(
       line: line,

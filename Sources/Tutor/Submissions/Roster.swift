@@ -51,6 +51,9 @@ package struct Roster: Sendable {
           "read as \(name); if names look wrong, use --encoding",
           "已按 \(name) 编码读取；如果姓名显示有误，请使用 --encoding"))
     }
+    if let line = table.totalLine {
+      warnings.append(Text("line \(line): ignored a row of totals", "第 \(line) 行：已忽略合计行"))
+    }
     var directory = StudentDirectory()
     var rows: [String: CSVReader.Row] = [:]
     for row in table.rows {

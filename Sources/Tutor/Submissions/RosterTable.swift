@@ -9,6 +9,7 @@ struct RosterTable: Sendable {
   }
 
   private static let headerSearchLength: Int = 50
+  private static let totalLabels: [String] = ["total", "totals", "grandtotal", "合计", "总计"]
   private static let xlsSignature: [UInt8] = [0xD0, 0xCF, 0x11, 0xE0]
 
   let encoding: TextEncoding
@@ -20,6 +21,8 @@ struct RosterTable: Sendable {
   private(set) var rows: [CSVReader.Row] = []
   /// Canvas's row with the maximum of each assignment.
   private(set) var pointsPossible: CSVReader.Row?
+  /// The line of a spreadsheet's closing row of totals, which is not in `rows`.
+  private(set) var totalLine: Int?
 
   init(bytes: [UInt8], encoding declared: TextEncoding?) throws(RosterError) {
     if FileKind(prefix: Array(bytes.prefix(4))) == .zip || bytes.starts(with: Self.xlsSignature) {
@@ -46,6 +49,9 @@ struct RosterTable: Sendable {
       } else if row[0] != titles[0] || row.cells != titles, !isCanvasPlaceholder(row, label) {
         rows.append(row)
       }
+    }
+    if let last = rows.last, Self.totalLabels.contains(last[0].prefix(100).alphanumericKey) {
+      totalLine = rows.removeLast().line
     }
     columns.addMoodleColumns(in: rows)
   }

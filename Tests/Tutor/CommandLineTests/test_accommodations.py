@@ -57,7 +57,7 @@ def test_the_later_time_wins_and_closing_loses_nothing():
 
 @pytest.mark.parametrize(
     ("is_submitted", "command", "percent"),
-    [(True, "k run two --image=httpd", 100), (True, "kubectl delete pod one", 50), (False, "kubectl delete pod one", 50)],
+    [(True, start_pod("two"), 100), (True, "kubectl delete pod one", 50), (False, "kubectl delete pod one", 50)],
 )
 def test_an_exam_that_ran_out_is_reopened_with_its_work(is_submitted, command, percent):
     assign(exam=EXAM)
@@ -77,6 +77,7 @@ def test_an_exam_that_ran_out_is_reopened_with_its_work(is_submitted, command, p
         assert teacher.grades()["s1"]["state"] == card(web)["state"] == "in-progress"
         page = json.dumps(web.post("open", session=WORK))
         assert minutes_left(web) in (5, 6) and "reopened" in page and "Sample solution" not in page
+        time.sleep(1)  # Any faster, and the grade is held.
         web.type(WORK, command)
         web.crash()
         assert web.post("course")["isExamInProgress"]

@@ -194,7 +194,7 @@ def test_each_transcript_is_replayed_once():
 
 def test_a_roster_names_students_and_grants_standing_time():
     assign(quiz=QUIZ, due="2999-01-01 12:00Z", decisions=[{"learner": "030001", "percent": 70}])
-    roster = "学号;姓名;邮箱;额外时间;延期天数\r\n30001;王伟;s1@example.edu;1.5x;2\r\n30002;=1+1;;;\r\n"
+    roster = "学号;姓名;邮箱;额外时间;延期天数\r\n30001;王伟;s1@example.edu;1.5x;2\r\n30002;=1+1;;;\r\n合计;;;;2\r\n"
     with Teacher() as teacher, student("s1") as web, student("guest"):
         assert "Line 2" in teacher.ask("roster", base64=encoded(roster.replace("1.5x", "30")))["problem"]["message"]
         assert "not on this roster: guest" in teacher.preview("roster", base64=encoded(roster))

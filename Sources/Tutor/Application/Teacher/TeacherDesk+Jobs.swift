@@ -48,6 +48,14 @@ extension TeacherDesk {
   }
 
   func startExport(_ request: WebRequest) throws {
+    let valid: [AssignmentFolder.Assignment] = assignments.current().valid
+    guard
+      valid.contains(where: {
+        grades.gradable($0, includesActive: false).contains(where: \.grade.isPending)
+      })
+    else {
+      return request.respond(Self.download(try TermGradebook(grades, valid).csv))
+    }
     try start(request) { [command = grading.command] folder in
       try Self.run(command + ["--format=csv"], in: folder, request)
       guard let csv = Disk.read(folder + "/output").text else {
@@ -55,13 +63,17 @@ extension TeacherDesk {
           422, "Grading failed. Run kubestep gradebook on the server for the reason.",
           "评分失败。请在服务器上运行 kubestep gradebook 查看原因。")
       }
-      // Excel needs a byte order mark for names outside ASCII.
-      let mark: String = csv.utf8.allSatisfy { $0 < 128 } ? "" : "\u{FEFF}"
-      let result: Value = [
-        "name": "gradebook.csv", "base64": .string(Base64.encoded(Array((mark + csv).utf8))),
-      ]
-      return .json(result.json(), status: 200)
+      return Self.download(csv)
     }
+  }
+
+  private nonisolated static func download(_ csv: String) -> ServerResponse {
+    // Excel needs a byte order mark for names outside ASCII.
+    let mark: String = csv.utf8.allSatisfy { $0 < 128 } ? "" : "\u{FEFF}"
+    let result: Value = [
+      "name": "gradebook.csv", "base64": .string(Base64.encoded(Array((mark + csv).utf8))),
+    ]
+    return .json(result.json(), status: 200)
   }
 
   func startWorksheet(_ request: WebRequest) throws {

@@ -117,12 +117,14 @@ def test_similar_runs_are_compared_and_hold_no_grade(kubestep, page, url, file):
     folder = file.with_name("demo")
     folder.mkdir()
     (folder / "lesson.yaml").write_text(json.dumps({**lesson, "steps": [task]}))
-    (folder / "en.md").write_text("# Demo\n## pod: A Pod\nStart it.\n")
+    # Commands that the lesson suggests are no evidence of a copy.
+    (folder / "en.md").write_text("# Demo\n## pod: A Pod\n" + "".join(f"Try `{line}`.\n\n" for line in lines[:4]))
     file.write_text("format: 1\nid: homework\nlesson: ./demo\n")
     for name in ("s01", "s02"):
         work(kubestep, file, name, [*lines, ""])
     page.goto(url + GRADES)
-    expect(page.locator("#records .badge")).to_have_text(["100%", "100%"], timeout=JOB_TIMEOUT)
+    expect(page.get_by_role("navigation")).to_contain_text("Similar runs (1)", timeout=JOB_TIMEOUT)
+    expect(page.locator("#records .badge")).to_have_text(["100%", "100%"])
     press(page, "Similar runs (1)")
     page.get_by_role("link", name="Compare").click()
     expect(page.locator("main")).to_contain_text(re.compile("(s01 finished first|the same time).*holds no grade"))

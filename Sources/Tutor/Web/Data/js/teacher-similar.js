@@ -27,7 +27,7 @@ function similarRuns(view, { similar, grading }) {
     };
   });
   const labels = [tr("Students", "学生"), tr("Matching inputs", "相同的输入"), tr("Actions", "操作")];
-  const list = rows.length > 0 ? teacherTable(title, labels, rows) : el("p", null, tr("None have been found so far.", "目前没有发现。"));
+  const list = rows.length > 0 ? teacherTable(title, labels, rows) : el("p", null, tr("None have been found so far. Only lessons and exams are compared.", "目前没有发现。只比较课程和考试的作答。"));
   return [gradingStatus(view, grading), teacherCard("pairs", title, el("p", { class: "note" }, similarityNote()), list)];
 }
 

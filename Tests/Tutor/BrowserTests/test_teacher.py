@@ -159,6 +159,7 @@ def test_an_exam_through_the_hub(kubestep, classroom, page, problems, students):
             expect(student.page.locator(".tutor-learner")).to_have_text(student.name, timeout=120_000)
             student.home = f"{hub.url}/user/{student.name}/"
             student.problems.clear()
+        expect(page.get_by_role("link", name="Sign out")).to_have_js_property("href", f"{hub.url}/hub/logout")
         # The hub's own pages are not under test.
         problems.clear()
 

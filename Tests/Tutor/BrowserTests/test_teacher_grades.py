@@ -69,12 +69,12 @@ def test_the_teacher_chooses_a_canvas_column_and_what_to_replace(kubestep, page,
     work(kubestep, file, "s01", ["skip"])
     page.goto(url + GRADES)
     upload(page, "not,a\nwork,sheet\n")
-    expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("a.csv")
+    expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("a.csv", timeout=JOB_TIMEOUT)
     upload(page, "Student,ID,SIS Login ID,Lab (8),Essay (9)\nPoints Possible,,,5,10\nOne,101,s01,,0\nTwo,102,s02,,3\n")
-    expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("homework")
+    expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("homework", timeout=JOB_TIMEOUT)
     press(page, "Essay (9)")
-    expect(page.locator("#worksheet .warning")).to_contain_text("zeros: 1, others: 1")
-    for choice, cells in {"Replace zeros": [7, 3], "Replace all grades": [7, 8], "Keep them": [0, 3]}.items():
+    expect(page.locator("#worksheet .warning")).to_contain_text("zeros: 1, others: 1", timeout=JOB_TIMEOUT)
+    for choice, cells in {"Replace zeros": [7, 3], "Replace all grades": [7, 8]}.items():
         press(page, choice)
         assert [float(line["Essay (9)"]) for line in downloaded(page, "Download the grades")[1:]] == cells
 

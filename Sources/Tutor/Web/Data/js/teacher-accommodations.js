@@ -15,7 +15,7 @@ class Accommodations {
       ["due", timeNames().due],
       ["closes", timeNames().closes],
       ["attempts", tr("Total attempts", "总作答次数")],
-      ["resume", tr("Minutes after reopening", "恢复考试后的时长（分钟）")],
+      ["resume", tr("Minutes after reopening", "重新开放后的时长（分钟）")],
     ];
   }
 
@@ -122,13 +122,13 @@ class Accommodations {
   resume(learner) {
     const name = this.view.nameOf(learner);
     new ChangeDialog(this.view, {
-      title: tr(`Reopen the exam for ${name}`, `恢复考试：${name}`),
+      title: tr(`Reopen the exam for ${name}`, `重新开放考试：${name}`),
       text: tr("The student continues with the work that they have done so far.", "学生将在已有作答的基础上继续考试。"),
       fields: [[tr("Minutes from now", "从现在起的分钟数"), { name: "minutes", type: "number", min: 1, required: true }]],
-      verb: tr("Reopen exam", "恢复考试"),
+      verb: tr("Reopen exam", "重新开放考试"),
       action: "resume",
       request: ({ minutes }) => ({ id: this.view.id, learner, minutes: Number(minutes) }),
-      done: tr("The exam is reopened.", "考试已恢复。"),
+      done: tr("The exam is reopened.", "考试已重新开放。"),
     }).open();
   }
 

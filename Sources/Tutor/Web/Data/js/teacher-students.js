@@ -136,7 +136,7 @@ class LiveStudents {
       { class: "row actions" },
       accommodations.canExtend() && rowButton("extend", tr("Extend", "延时"), id, () => accommodations.extend(id)),
       attempts !== null && rowButton("grant", tr("Add attempt", "增加次数"), id, () => accommodations.grant(id)),
-      accommodations.isExam() && hasEnded && rowButton("resume", tr("Reopen exam", "恢复考试"), id, () => accommodations.resume(id)),
+      accommodations.isExam() && hasEnded && rowButton("resume", tr("Reopen exam", "重新开放考试"), id, () => accommodations.resume(id)),
       state !== "new" && el("a", { class: "button", href: replayAddress(this.view.id, id), target: "_blank", ...labelFor(replay, id) }, replay)
     );
   }

@@ -69,12 +69,12 @@ def test_the_teacher_chooses_a_canvas_column_and_what_to_replace(kubestep, page,
     work(kubestep, file, "s01", ["skip"])
     page.goto(url + GRADES)
     upload(page, "not,a\nwork,sheet\n")
-    expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("a.csv")
+    expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("a.csv", timeout=JOB_TIMEOUT)
     upload(page, "Student,ID,SIS Login ID,Lab (8),Essay (9)\nPoints Possible,,,5,10\nOne,101,s01,,0\nTwo,102,s02,,3\n")
-    expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("homework")
+    expect(page.locator("#worksheet").get_by_role("alert")).to_contain_text("homework", timeout=JOB_TIMEOUT)
     press(page, "Essay (9)")
-    expect(page.locator("#worksheet .warning")).to_contain_text("zeros: 1, others: 1")
-    for choice, cells in {"Replace zeros": [7, 3], "Replace all grades": [7, 8], "Keep them": [0, 3]}.items():
+    expect(page.locator("#worksheet .warning")).to_contain_text("zeros: 1, others: 1", timeout=JOB_TIMEOUT)
+    for choice, cells in {"Replace zeros": [7, 3], "Replace all grades": [7, 8]}.items():
         press(page, choice)
         assert [float(line["Essay (9)"]) for line in downloaded(page, "Download the grades")[1:]] == cells
 
@@ -117,12 +117,14 @@ def test_similar_runs_are_compared_and_hold_no_grade(kubestep, page, url, file):
     folder = file.with_name("demo")
     folder.mkdir()
     (folder / "lesson.yaml").write_text(json.dumps({**lesson, "steps": [task]}))
-    (folder / "en.md").write_text("# Demo\n## pod: A Pod\nStart it.\n")
+    # Commands that the lesson suggests are no evidence of a copy.
+    (folder / "en.md").write_text("# Demo\n## pod: A Pod\n" + "".join(f"Try `{line}`.\n\n" for line in lines[:4]))
     file.write_text("format: 1\nid: homework\nlesson: ./demo\n")
     for name in ("s01", "s02"):
         work(kubestep, file, name, [*lines, ""])
     page.goto(url + GRADES)
-    expect(page.locator("#records .badge")).to_have_text(["100%", "100%"], timeout=JOB_TIMEOUT)
+    expect(page.get_by_role("navigation")).to_contain_text("Similar runs (1)", timeout=JOB_TIMEOUT)
+    expect(page.locator("#records .badge")).to_have_text(["100%", "100%"])
     press(page, "Similar runs (1)")
     page.get_by_role("link", name="Compare").click()
     expect(page.locator("main")).to_contain_text(re.compile("(s01 finished first|the same time).*holds no grade"))

@@ -162,6 +162,8 @@ def test_automatic_zeros_are_replaced_only_on_request():
     with Teacher() as teacher, student("s1"):
         upload = {"id": "work", "name": "canvas.csv", "base64": encoded(sheet)}
         assert teacher.ask("worksheet", **upload)["replaceable"] == {"zeros": 1, "others": 1}
+        blank = teacher.ask("worksheet", **upload | {"base64": encoded(canvas([""] * 4))})
+        assert [row["learner"] for row in blank["held"]] == ["s4"]
         filled = teacher.ask("worksheet", replace="zeros", **upload)["base64"]
     assert filled == encoded(canvas(["80.00", "55", "EX", "0.00"]))
     assert [row[4] for row in fill(sheet, "--replace=all")] == ["80.00", "80.00", "EX", "0.00"]

@@ -13,6 +13,11 @@ final class Gradebook {
   /// The students who have a folder on the class server.
   var signedIn: Set<String> = []
 
+  /// Which of a row's IDs students sign in with.
+  private lazy var signInColumn: Int? = roster?.students.compactMap {
+    roster?.ids(of: $0).firstIndex(where: signedIn.contains)
+  }.first
+
   private let roster: Roster?
   private let sheet: GradeSheet?
   /// With a sheet, a roster that can have the IDs that students typed.
@@ -183,8 +188,10 @@ final class Gradebook {
   /// The ID under which a decision about a student is stored, or should be.
   func decisionID(of student: Roster.Student, in assignment: AssignmentFile?) -> String? {
     let ids: [String] = exclusiveIDs(of: student, recorded: submitters[student.id] ?? [])
-    return ids.first { assignment?.decision(for: $0) != nil } ?? ids.first(where: signedIn.contains)
-      ?? ids.first
+    if let decided = ids.first(where: { assignment?.decision(for: $0) != nil }) { return decided }
+    guard submitters[student.id] == nil, let signInColumn else { return ids.first }
+    let expected: String? = roster?.ids(of: student).dropFirst(signInColumn).first
+    return ids.first(where: signedIn.contains) ?? ids.first { $0 == expected } ?? ids.first
   }
 
   private func record(of stored: Grade, at position: Int, flags: [GradeFlag]) -> GradeRecord {

@@ -23,7 +23,7 @@ function decisionFields(choices, values, problem, help, percent) {
 
 /** @param {TeacherGraded[]} students */
 function inProgressNote(students) {
-  const text = tr("A grade for work in progress is not final while that work can continue.", "作答仍可继续时，输入的成绩暂不生效。");
+  const text = tr("This work can still continue. Your grade applies now, and is held again if the work changes.", "作答仍可继续。输入的成绩立即生效；作答有变化时需要重新决定。");
   return students.some(({ grade }) => grade.state === "in-progress") && el("p", { class: "warning" }, text);
 }
 

@@ -102,6 +102,15 @@ def test_reopening_continues_the_exams_that_closing_ended():
             assert minutes_left(web) == 12 and "one" in web.output(WORK, "kubectl get pods")
 
 
+def test_reopened_work_hides_its_solutions_again():
+    assign(quiz=QUIZ, closes=at(600))
+    with Teacher() as teacher, student("s1") as web:
+        answer(web, "skip")
+        for action, is_shown in [("close", True), ("reopen", False)]:
+            teacher.change(action, id="work")
+            assert ("It is." in json.dumps(web.post("open", session=WORK))) == is_shown
+
+
 def test_each_attempt_has_its_own_seed():
     work = assign(quiz=QUIZ, attempts=2)
     with student("s1") as web:

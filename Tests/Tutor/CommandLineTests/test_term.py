@@ -247,6 +247,18 @@ def test_similar_runs_are_shown_and_hold_no_grade():
     assert [row.get("resembles", {}).get("learner") for row in grade("data", CHECKED)] == ["s2", "s1", None]
 
 
+def test_students_who_share_a_state_folder_keep_their_own_grades():
+    assign(quiz=QUIZ)
+    for name, reply in [("s1", "ip"), ("s2", "skip")]:
+        with student(name) as web:
+            answer(web, "ip", reply)
+    Path("data/s2/kubestep/progress/s2").rename("data/s1/kubestep/progress/s2")
+    shutil.rmtree("data/s2")
+    assert [record["percent"] for record in gradebook().values()] == exported(2) == [100, 50]
+    result = run("grade", ".", CHECKED)
+    assert "(2 verified)" in result.stdout and ".replay" not in result.stderr
+
+
 def test_gradebook_refuses_bad_arguments():
     path = assign(quiz=QUIZ)
     for words, message in [(["mine"], "mine/assignments"), ([".", "--output", path], "overwrite an input")]:

@@ -33,19 +33,19 @@ struct AssignmentCard {
     isRunning =
       window.acceptsInput && last.flatMap { window.own.expiry(of: $0.transcript.clock) } ?? 0 > now
     let published = PublishedResults(of: file, in: settings.assignments ?? "")
-    // On the learner's own computer, the folder can have other learners' work.
-    let attempts: [Grade] = folder.attempts(at: file)
-      .filter { window.isEnforced || Disk.folder(of: $0.path) == progress.folder }.map { attempt in
-        let recorded: Grade = attempt.place(
-          Grade(recorded: attempt, assignment.factory), mark: file.passMark)
-        // A running exam's score would tell which tasks are solved.
-        let isSecret: Bool =
-          recorded.history.isExam && window.own.end(of: recorded.history.clock) ?? 0 > now
-        guard !isSecret, let result = published.result(for: recorded),
-          result.items.isEmpty || result.history.covers(window.schedule.deadline)
-        else { return recorded }
-        return attempt.place(result, mark: file.passMark)
-      }
+    let own: String = Disk.folder(of: progress.folder) + "/"
+    let attempts: [Grade] = folder.attempts(at: file).filter { $0.path.hasPrefix(own) }.map {
+      attempt in
+      let recorded: Grade = attempt.place(
+        Grade(recorded: attempt, assignment.factory), mark: file.passMark)
+      // A running exam's score would tell which tasks are solved.
+      let isSecret: Bool =
+        recorded.history.isExam && window.own.end(of: recorded.history.clock) ?? 0 > now
+      guard !isSecret, let result = published.result(for: recorded),
+        result.items.isEmpty || result.history.covers(window.schedule.deadline)
+      else { return recorded }
+      return attempt.place(result, mark: file.passMark)
+    }
     let work = GradeRecord.Work(
       learner: learner, attempts: attempts, isHosted: true, decision: file.decision(for: learner))
     record = GradeRecord(file, work, now: now)

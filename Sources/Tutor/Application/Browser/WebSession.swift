@@ -42,6 +42,8 @@ final class WebSession {
   let itemIDs: [String]
   /// True if the attempt has withheld solutions that the log does not show yet.
   var owesSolutions: Bool = false
+  /// True if the log shows solutions that were released after they had been withheld.
+  private(set) var showsSolutions: Bool = false
   /// True once the assignment has closed, so that the session can only be read.
   private var isClosed: Bool = false
   /// True if the assignment closes before an exam's time limit.
@@ -111,6 +113,7 @@ final class WebSession {
       owesSolutions = true
     } else if owesSolutions, isClosed || driver.session.isFinished {
       owesSolutions = false
+      showsSolutions = true
       announce(Text("The solutions have been released.", "解答已公布。"))
       driver.session.solutions.forEach(frontEnd.show)
     }

@@ -76,11 +76,12 @@ struct WebWorkspace {
   }
 
   /// False if a terminal has continued the session or begun another attempt, or if the teacher has
-  /// edited a lesson that has no input yet.
+  /// edited a lesson that has no input yet, or withheld its solutions again.
   func isCurrent(_ session: WebSession) -> Bool {
     let isUntouched: Bool =
       session.driver.recording.isEmpty && session.driver.session.mode == .lesson
     if isUntouched, (try? work(session.key))?.factory !== session.factory { return false }
+    if session.showsSolutions, (try? window(of: session.key))?.release != nil { return false }
     return session.driver.recording.isUnchanged
       && session.siblings == Self.siblings(of: session.path)
   }

@@ -35,7 +35,7 @@ final class GradeCollector {
     let reader = SubmissionReader(paths: paths)
     let arguments = Set(paths)
     while let submission = reader.next() {
-      if folder?.contains(submission) == true { continue }
+      if folder?.contains(submission) == true || ReplayCache.contains(submission.path) { continue }
       let path: String = submission.path
       switch arguments.contains(path) ? .unrelated : hosted.verdict(on: path) {
       case .unrelated: try add(submission)

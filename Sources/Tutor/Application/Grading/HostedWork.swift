@@ -31,9 +31,12 @@ struct HostedWork {
       return .unrelated
     }
     if verdicts.state != state {
-      let student = StudentFolder(state, includesPractice: true)
-      learners.insert(student.learner)
-      verdicts = (state, group(student, in: state))
+      verdicts = (state, [:])
+      for student in StudentFolder(state, includesPractice: true).byStudent {
+        learners.insert(student.learner)
+        let found: [String: Verdict] = group(student, in: state)
+        verdicts.byPath.merge(found) { $1 }
+      }
     }
     return verdicts.byPath[path] ?? .ignored
   }

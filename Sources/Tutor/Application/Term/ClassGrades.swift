@@ -20,7 +20,8 @@ final class ClassGrades {
   let root: String
   let assignments: AssignmentFolder
   let cache: ReplayCache
-  /// Everyone who has signed in, by folder name.
+  /// Everyone who has signed in.
+  private(set) var students: [StudentFolder] = []
   private var folders: [(name: String, student: StudentFolder)] = []
   /// By transcript path.
   private var results: [String: (version: String, grade: Grade)] = [:]
@@ -30,8 +31,6 @@ final class ClassGrades {
     assignments = AssignmentFolder(root + "/assignments", course: course)
     cache = ReplayCache(class: root)
   }
-
-  var students: [StudentFolder] { folders.map(\.student) }
 
   /// Those who have signed in, and then the rest of the roster.
   var learners: [String] {
@@ -48,6 +47,7 @@ final class ClassGrades {
       let state: String = "\(root)/data/\(name)/kubestep"
       return Disk.isFolder(state) ? (name, StudentFolder(state, known: known[name])) : nil
     }
+    students = folders.flatMap(\.student.byStudent)
   }
 
   /// A record for each of `learners`, in that order.

@@ -36,6 +36,12 @@ final class ReplayCache {
     self.init(class: Disk.folder(of: folder))
   }
 
+  /// True for a cache's own files, which are found when a whole class folder is graded.
+  static func contains(_ path: String) -> Bool {
+    (path.hasSuffix(".replay") || path.hasSuffix("/digests"))
+      && Disk.isRegularFile(Disk.folder(of: path) + "/digests")
+  }
+
   /// Everything apart from the transcript that a replay's result depends on.
   static func context(of file: AssignmentFile, _ factory: SessionFactory) -> String {
     var start = SessionStart(kind: file.mode)

@@ -46,8 +46,8 @@ struct StudentFolder {
   /// This file holds the user's name, because a hub may name the folder in any way.
   private static let marker: String = "/hosted"
 
-  let learner: String
-  let files: [AttemptFile]
+  private(set) var learner: String
+  private(set) var files: [AttemptFile]
 
   /// - Parameter known: the result of an earlier reading, whose unchanged files are not read again.
   init(_ state: String, includesPractice: Bool = false, known: StudentFolder? = nil) {
@@ -69,6 +69,21 @@ struct StudentFolder {
     learner =
       names.compactMap(\.self).first { !$0.isEmpty }
       ?? Self.decoded(Disk.folder(of: state).split(separator: "/").last ?? "")
+  }
+
+  /// One for each student, in case several servers were given the same state folder.
+  var byStudent: [StudentFolder] {
+    let own: String = AssignmentFile.normalized(learner: learner)
+    var groups = Dictionary(grouping: files) {
+      AssignmentFile.normalized(learner: $0.start?.learner ?? own)
+    }
+    groups[own] = groups[own] ?? []
+    return groups.sorted { $0.key < $1.key }.map { key, files in
+      var part: StudentFolder = self
+      part.files = files
+      if key != own { part.learner = files.first?.start?.learner ?? key }
+      return part
+    }
   }
 
   static func mark(for learner: String) throws {

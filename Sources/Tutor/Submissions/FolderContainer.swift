@@ -1,4 +1,5 @@
 import Platform
+import Resources
 
 /// Traverses one folder on disk.
 final class FolderContainer: Container {
@@ -11,6 +12,8 @@ final class FolderContainer: Container {
   private var names: ArraySlice<[UInt8]> = []
   /// Kept by the root only. Entering each linked folder once keeps the traversal linear.
   private var linkedFolders: Set<FileStatus.Identity> = []
+  /// False for the path of a file whose content is not needed.
+  var reads: (String) -> Bool = { _ in true }
 
   private init(path: [CChar], location: Location, status: FileStatus, parent: FolderContainer?) {
     self.path = path
@@ -32,6 +35,8 @@ final class FolderContainer: Container {
       guard status.isRegular || location.isArgument else {
         return .skipped(SkipReason.specialFile, at: location)
       }
+      let listed: Submission = location.submission(.skipped(.none))
+      if parent?.reads(listed.path) == false { return .file(listed) }
       let options: [FileDescriptor.Option] = location.isArgument ? [] : [.nonBlocking]
       let file: FileDescriptor
       do { file = try .open(path, options + [.noControllingTerminal]) } catch {

@@ -4,8 +4,11 @@
 package final class SubmissionReader {
   private var arguments: ArraySlice<String>
   private var containers: [any Container] = []
+  private let reads: (String) -> Bool
 
-  package init(paths: [String]) {
+  /// - Parameter reads: false for a file in a folder that is only to be listed, as skipped.
+  package init(paths: [String], reads: @escaping (String) -> Bool = { _ in true }) {
+    self.reads = reads
     arguments = paths[...]
   }
 
@@ -14,7 +17,9 @@ package final class SubmissionReader {
     while let item = nextItem() {
       switch item {
       case .file(let submission): return submission
-      case .container(let container): containers.append(container)
+      case .container(let container):
+        (container as? FolderContainer)?.reads = reads
+        containers.append(container)
       }
     }
     return nil

@@ -32,8 +32,11 @@ final class GradeCollector {
 
   func collect(_ paths: [String]) throws {
     defer { progress.finish() }
-    let reader = SubmissionReader(paths: paths)
     let arguments = Set(paths)
+    // Most of a class server's files belong to other assignments, or have a cached result.
+    let reader = SubmissionReader(paths: paths) {
+      arguments.contains($0) || StudentFolder.path(containing: $0) == nil
+    }
     while let submission = reader.next() {
       if folder?.contains(submission) == true || ReplayCache.contains(submission.path) { continue }
       let path: String = submission.path

@@ -37,10 +37,21 @@ package struct SimilarRuns: Sendable {
       guard other != position, run.student.isEmpty || runs[other].student != run.student else {
         return nil
       }
+      guard runs.count < Self.smallClass || sharesHabits(position, other) else { return nil }
       let (shared, total): (Int, Int) = overlap(position, other)
       return (other, shared * 100 / total)
     }
     return shares.filter { $0.percent >= 85 }.max { $0.percent < $1.percent }?.other
+  }
+
+  /// True if two runs share four in five of their inputs that most of the class did not type.
+  private func sharesHabits(_ one: Int, _ other: Int) -> Bool {
+    let habits: Set<String> = runs[one].inputs.union(runs[other].inputs).filter {
+      (postings[$0]?.count ?? 0) * 2 <= runs.count
+    }
+    let shared: Int = habits.intersection(runs[one].inputs).count(
+      where: runs[other].inputs.contains)
+    return shared * 5 >= habits.count * 4
   }
 
   /// The distinct inputs that both runs have, and that either has.

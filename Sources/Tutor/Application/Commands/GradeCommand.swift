@@ -130,7 +130,6 @@ struct GradeCommand: ParsableCommand {
     collector.passMark = pass
     collector.folder = folder
     if let cache, let file {
-      cache.acquire()
       collector.cache = (cache, ReplayCache.context(of: file, factory))
       collector.keepsOutlines = titles || gradebook != nil
     }

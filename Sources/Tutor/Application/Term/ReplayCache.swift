@@ -13,6 +13,7 @@ final class ReplayCache {
   private var usedStamps: Set<String> = []
   private var usedEntries: Set<String> = []
   private var hasNewDigests: Bool = false
+  private var hasWaited: Bool = false
   private var lock: FileDescriptor?
   /// Why an entry could not be written.
   private(set) var problem: SystemError?
@@ -68,6 +69,7 @@ final class ReplayCache {
 
   /// Waits for any other process that is grading this class.
   func acquire() {
+    hasWaited = true
     create()
     lock = try? FileDescriptor.open(folder, [.directory])
     _ = lock?.lock(waiting: true)
@@ -98,6 +100,11 @@ final class ReplayCache {
       known.history.covers(due)
     {
       return try pool.submit(known, completion: completion)
+    }
+    guard hasWaited else {
+      // Another process may be replaying this very transcript.
+      acquire()
+      return try grade(file, context: context, due: due, on: pool, completion: completion)
     }
     let text: String = file.text
     let path: String = entry(SHA256.hex(of: text), context)

@@ -1,9 +1,10 @@
 """Every subcommand, including the hidden ones, does a small job to its end."""
 
 import re
+import shutil
 
 import pytest
-from support import ROOT, run
+from support import RELEASES, ROOT, run
 from web_client import Web
 
 SAMPLE = ROOT / "transcripts/selectors.en.cast"
@@ -38,7 +39,7 @@ JOBS = {
 def test_every_subcommand_has_a_job():
     sources = [ROOT / "Sources/Tutor/Application", ROOT / "Sources/Development/DevTools"]
     text = "".join(path.read_text() for folder in sources for path in folder.rglob("*.swift"))
-    assert set(re.findall(r'commandName: "([\w-]+)"', text)) - {"kubestep", "lesson"} == {*JOBS, "web"}
+    assert set(re.findall(r'commandName: "([\w-]+)"', text)) - {"kubestep", "lesson"} == {*JOBS, "gradebook", "web"}
 
 
 @pytest.mark.full
@@ -48,6 +49,11 @@ def test_job(name):
     result = run(name, *words)
     assert result.returncode == status, result.stderr
     assert re.search(pattern, result.stdout + result.stderr)
+
+
+def test_gradebook():
+    result = run("gradebook", shutil.copytree(RELEASES / "0.7.0/class", "class"))
+    assert result.returncode == 0 and re.match(r"STUDENT .* TOTAL\n\S+ .* \d", result.stdout)
 
 
 def test_web():

@@ -192,8 +192,8 @@ extension DockerEnvironment {
       return Reason(
         .container(account.place), .missing(.file(source), namedBy: .mount(target)),
         Text(
-          "\(account.title.english) mounts the empty directory \(source.fromHome) over \(target); Docker creates one for a missing host path",
-          "\(account.title.chinese) 的 \(target) 被挂载的空目录 \(source.fromHome) 遮住了；宿主机路径不存在时，Docker 会创建这样的目录"
+          "\(account.title.english) mounts the empty directory \(source.fromHome) over \(target); a host path that does not exist also becomes one",
+          "\(account.title.chinese) 的 \(target) 被挂载的空目录 \(source.fromHome) 遮住了；不存在的宿主机路径也会变成这样的空目录"
         ),
         fix: Text("Correct the host path, or put the files there", "改正宿主机路径，或把文件放到那里"),
         evidence: account.inspection(source))
@@ -266,6 +266,7 @@ extension DockerContainer {
     (account.restarts, account.exposedPorts) = (restarts, ports.map(\.container))
     if isRunning { account.age = (now - (startedAt ?? now)).count / 1000 }
     account.isComposeService = composeService != nil
+    account.isBuildStep = isBuildStep
     let endedItself: Bool = finishedAt != nil && !wasStopped && !wasInterrupted
     if !problem.isEmpty || endedItself && (!isRunning || restarts > 0) {
       // dockerd takes a run of ten seconds for a recovery.

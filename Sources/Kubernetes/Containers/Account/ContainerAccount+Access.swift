@@ -135,8 +135,8 @@ extension ContainerAccount {
       !isFile, node(at: path)?.isFile != true, search.view.names(in: path, search.disks).isEmpty
     {
       problem = Text(
-        "\(problem.english): the host has no file \(source), and Docker creates an empty directory for a missing source",
-        "\(problem.chinese)：宿主机上没有文件 \(source)，而 Docker 会把不存在的来源创建为空目录")
+        "\(problem.english): the host has no file \(source), only an empty directory of that name",
+        "\(problem.chinese)：宿主机上没有文件 \(source)，只有一个同名的空目录")
     }
     return Reason(
       subject, .invalid(.mount(path)),
@@ -144,8 +144,8 @@ extension ContainerAccount {
       fix: isFile
         ? Text("Add the file's name to the mount's target path", "在挂载的目标路径后加上文件名")
         : Text(
-          "To mount one file, \(isPod ? "set subPath to its exact key" : "give its exact path"); a source that does not exist becomes a directory",
-          "要挂载单个文件，请\(isPod ? "把 subPath 设为准确的键名" : "写出准确的路径")；不存在的来源会被创建为目录"),
+          "To mount one file, \(isPod ? "set subPath to its exact key" : "give its exact path, and remove any directory in its place"); a source that does not exist becomes a directory",
+          "要挂载单个文件，请\(isPod ? "把 subPath 设为准确的键名" : "写出准确的路径，并删除占用该路径的目录")；不存在的来源会被创建为目录"),
       evidence: mounting(path))
   }
 }

@@ -20,14 +20,50 @@ extension ContainerAccount {
       }
       if hasMore, let reason = reason(for: folder, in: other) { return reason }
     }
-    return nil
+    return dataOnOtherNode(in: folder)
+  }
+
+  /// A hostPath that holds more on another node, although the server has created the same files again here.
+  private func dataOnOtherNode(in folder: String) -> Reason? {
+    guard isPod, let volume = surroundings.volumes.holding(folder),
+      case .host(let root) = volume.kind
+    else { return nil }
+    let source: String = FilePath.absolute("." + folder.dropFirst(volume.point.count), in: root)
+    let own: String = place.machineName
+    let disks: Disks = lookup.search.disks
+    let other: String? = surroundings.machines.first { machine in
+      guard machine != own, machine != Place.workstationName else { return false }
+      let view: FileView = surroundings.files(machine)
+      return view.files(below: source, disks).contains { path in
+        let size = node(at: folder + path.dropFirst(source.count))?.size
+        return view.node(at: path, disks)?.size ?? 0 > size ?? -1
+      }
+    }
+    guard let other else { return nil }
+    return Reason(
+      subject, .mismatch(.mount(volume.point), wanted: own, found: other),
+      says(
+        Text(
+          "sees the hostPath \(root) of its own node, \(own), but more data was written to \(source) on \(other)",
+          "看到的是所在节点 \(own) 上的 hostPath \(root)，而更多数据写在了 \(other) 的 \(source) 中")),
+      fix: Text(
+        "Run the pod on \(other), or move the data to a volume that every node can mount",
+        "让 Pod 在 \(other) 上运行，或把数据迁移到每个节点都能挂载的卷"),
+      evidence: specification("nodeName: " + own))
+  }
+
+  /// True below a VOLUME of the image, which a pod's runtime may keep outside the writable layer.
+  private func isDeclaredVolume(_ path: String) -> Bool {
+    lookup.search.image?.volumes.contains { FilePath.isWithin(path, $0) } == true
   }
 
   private func reason(for path: String, in other: RelatedContainer) -> Reason? {
     let theirs: ContainerVolume? = other.volumes.holding(path)
     let own: ContainerVolume? = surroundings.volumes.holding(path)
     let store: Text =
-      theirs.map { Text($0.title, " \($0.title) ") } ?? Text("writable layer", "可写层")
+      theirs.map { Text($0.title, " \($0.title) ") }
+      ?? (isDeclaredVolume(path)
+        ? Text("temporary storage", "临时存储") : Text("writable layer", "可写层"))
     let folder: String =
       theirs?.point
       ?? (other.view.node(at: path, other.disks)?.isFolder == true
@@ -91,6 +127,7 @@ extension ContainerAccount {
 
   private func unmountedDisk(_ folder: String) -> [Evidence] {
     node(at: folder) != nil && surroundings.volumes.holding(folder) == nil
+      && !isDeclaredVolume(folder)
       ? inside(["df", folder], shows: "overlay") : []
   }
 

@@ -84,6 +84,7 @@ extension ContainerAccount {
         evidence: logEvidence)
     }
     if end.exitCode > 128, end.exitCode < 160 { return nil }
+    if let joinedOption { return joinedOption }
     let isOwn: Bool = words.last == "false" || words.last?.contains("exit \(end.exitCode)") == true
     if let program = words.first, end.exitCode == 127, !lookup.has(program) {
       return absence(of: program).showing(logEvidence)
@@ -95,6 +96,27 @@ extension ContainerAccount {
     // A script may retry a request before it gives up.
     if !isOwn || logsNetworkError, let failed = loggedFailure { return failed }
     return lastLogLine?.because(isOwn ? ran : nil) ?? ran
+  }
+
+  /// An option that shares its argument with a value or another option. `--name=two words` is valid.
+  private var joinedOption: Reason? {
+    let word: String? = words.dropFirst().first { word in
+      word.hasPrefix("-") && word.first(where: " =".contains) == " "
+        && word.drop(while: { $0 == "-" }).first?.isLetter == true
+    }
+    // Some programs accept it, so only a failure without another cause, or one about this text, counts.
+    guard let word, request == nil else { return nil }
+    let value: String = word.split(separator: " ").dropFirst().first.map(String.init) ?? word
+    guard notes.failure == nil || lines.contains(where: { $0.contains(value) }) else { return nil }
+    let shown: String = Self.shown([masked(word)])
+    return Reason(
+      subject, .invalid(.command, value: word),
+      says(
+        Text(
+          "passes \(shown) as one argument, because no shell splits it at the spaces",
+          "把 \(shown) 当作一个参数传入，因为没有 shell 按空格拆分它")),
+      fix: Text("Make each option and each value a separate argument", "把每个选项和每个值都写成单独的参数"),
+      evidence: logEvidence)
   }
 
   var isShell: Bool {
@@ -174,6 +196,14 @@ extension ContainerAccount {
     } else if cause == nil, let program = words.first, !lookup.has(program) {
       cause = absence(of: program)
     }
+    if isPod, case .missing(.program(let name), .command?)? = cause?.rule, let fix = cause?.fix,
+      let entrypoint = lookup.search.image?.entrypoint.first, entrypoint != name,
+      !name.contains("/"), !isShell
+    {
+      cause?.fix = Text(
+        "\(fix.english). If \(name) is an argument for \(entrypoint), put it in args: command replaces that entrypoint",
+        "\(fix.chinese)。如果 \(name) 是给 \(entrypoint) 的参数，请写在 args 中：command 会取代该入口程序")
+    }
     return
       (cause
       ?? Reason(
@@ -237,8 +267,12 @@ extension ContainerAccount {
   private var scriptProblem: Reason? {
     let tokens = words.flatMap { $0.split(whereSeparator: \.isWhitespace).map(String.init) }
     for (index, token) in tokens.prefix(32).enumerated() {
-      let isCommand: Bool = index == 0 || ["-c", "&&", "exec", "--"].contains(tokens[index - 1])
       let runner: String = tokens[..<index].last { !$0.hasPrefix("-") } ?? ""
+      // Other programs have a -c too, usually for a configuration file.
+      let hasShell: Bool = tokens[..<index].contains { $0.hasSuffix("sh") || $0 == "su" }
+      let isCommand: Bool =
+        index == 0 || ["&&", "exec", "--"].contains(tokens[index - 1])
+        || tokens[index - 1] == "-c" && hasShell && !tokens[..<(index - 1)].contains("-c")
       let isRun: Bool = isCommand || runner.hasSuffix("sh") || [".", "source"].contains(runner)
       guard isRun || !lookup.isDeferred(token), let (path, text, _) = lookup.script(token) else {
         continue
@@ -258,13 +292,18 @@ extension ContainerAccount {
     let file: String = FilePath.absolute(path, in: lookup.search.folder)
     switch problem {
     case .notExecutable:
-      return Reason(
+      var reason = Reason(
         subject, .denied(.file(file)),
         says(Text("runs \(path), which lacks the execute bit", "运行的 \(path) 没有执行权限")),
-        fix: Text(
-          "Run chmod +x on it before the build or mount\(isPod ? ", or set defaultMode: 0755 on its volume" : "")",
-          "在构建或挂载之前对它执行 chmod +x\(isPod ? "，或在它所在的卷上设置 defaultMode: 0755" : "")"),
+        fix: Text("Run chmod +x on it before the build or mount", "在构建或挂载之前对它执行 chmod +x"),
         evidence: inside(["ls", "-lL", file], reading: file, shows: "").map { $0.lacking("-rwx") })
+      if let volume = surroundings.volumes.holding(file), volume.kind == .generated {
+        reason.fix = Text(
+          "Set defaultMode: 0755 on the pod's volume for \(volume.title)",
+          "在 Pod 中引用 \(volume.title) 的卷上设置 defaultMode: 0755")
+        reason.isFixedElsewhere = true
+      }
+      return reason
     case .noShebang:
       return Reason(
         subject, .invalid(.file(file)),

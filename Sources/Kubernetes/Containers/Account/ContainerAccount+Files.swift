@@ -39,12 +39,20 @@ extension ContainerAccount {
       subject, .missing(.file(path), namedBy: reference(to: path)),
       says(
         Text(
-          "has no \(masked(path)) in \(source ?? "its image or volumes")",
+          "has no \(masked(path)) in \(source ?? (isBuildStep ? "the layers built so far" : "its image or volumes"))",
           "\(source.map { "挂载的 \($0) " } ?? "")中没有 \(masked(path))")),
-      fix: Text("Correct the path, or copy or mount the file there", "改正路径，或把文件复制、挂载到该位置"),
+      fix: missingFileFix,
       evidence: inside(["find", parent, "-maxdepth", "1"], reading: path, shows: "").map {
         $0.lacking(FilePath.absolute(rest.first ?? "", in: parent))
       }.filter { _ in !names.contains { $0.hasPrefix(rest.first ?? "") } })
+  }
+
+  private var missingFileFix: Text {
+    isBuildStep
+      ? Text(
+        "Correct the path, or COPY the file before this step; a container's volumes are not mounted during a build",
+        "改正路径，或在这一步之前用 COPY 复制该文件；构建期间不会挂载容器的卷")
+      : Text("Correct the path, or copy or mount the file there", "改正路径，或把文件复制、挂载到该位置")
   }
 
   private func damagedPath(_ name: String) -> Reason? {
@@ -157,7 +165,7 @@ extension ContainerAccount {
         Text(
           "has no \(path), but it has \(near)\(step.map { ", from " + $0 } ?? "")\(context.english)",
           "中没有 \(path)，但有 \(near)\(step.map { "（来自 \($0)）" } ?? "")\(context.chinese)")),
-      fix: Text("Correct the path, or copy or mount the file there", "改正路径，或把文件复制、挂载到该位置"),
+      fix: missingFileFix,
       evidence: listing(of: near))
   }
 

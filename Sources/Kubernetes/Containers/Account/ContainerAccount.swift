@@ -58,6 +58,7 @@ package struct ContainerAccount {
   package var user = FileUser.root
   package var hasInput: Bool = false
   package var isComposeService: Bool = false
+  package var isBuildStep: Bool = false
   package var variables = StringMap()
   package var log: [String] = []
   package var notes = ContainerNotes()

@@ -49,8 +49,9 @@ extension WhyVerb {
       return snapshot.misused(
         usage,
         Text(
-          "Nothing here is named \(arguments[0]). Name an object such as pod/web, a container, an image, a Compose service or a release.",
-          "这里没有名为 \(arguments[0]) 的目标。请写上对象（如 pod/web）、容器、镜像、Compose 服务或 release。"))
+          "Nothing here is named \(arguments[0]). Name an object such as pod/web, a container, an image, a release or a Compose service that has a container. For a command that failed, type why alone.",
+          "这里没有名为 \(arguments[0]) 的目标。请写上对象（如 pod/web）、容器、镜像、release 或已有容器的 Compose 服务。要了解命令为何失败，只输入 why。"
+        ))
     }
     let path = object.rest.first.map { $0.hasPrefix(".") ? $0 : "." + $0 }
     guard let change = snapshot.lastChange(of: object.kind, object.key, path) else {

@@ -51,7 +51,7 @@
     - {run: why pod/user, out: '^Cause: .*runs as user 1234, but /var/cache/nginx belongs to user 0'}
     - {run: why pod/twins, out: '^Cause: Container b .*container a, which already listens on port 80'}
     - {run: why pod/hidden, out: "^Cause: .*volume at /etc/nginx, which hides the image's /etc/nginx/nginx.conf"}
-    - {run: why pod/mode, out: ['^Cause: .*/s/go.sh, which lacks the execute bit', defaultMode]}
+    - {run: why pod/mode, out: ['^Cause: .*/s/go.sh, which lacks the execute bit', 'defaultMode: 0755 on the pod.s volume'], lacks: chmod}
     - {run: why pod/dos, out: '^Cause: .*/s/dos.sh, which has Windows line endings'}
     - {run: why pod/typo, out: '^Cause: .*has no /s/og.sh, but it has /s/go.sh'}
     - {run: why pod/hungry, out: ['^Cause: .*may use 64Mi', OOMKilled]}

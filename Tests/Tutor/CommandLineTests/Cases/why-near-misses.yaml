@@ -47,3 +47,40 @@
     - {run: why pod/site, out: ['^Cause: .*THEME is only a line inside', --from-env-file]}
     - {run: kubectl exec my-shop -- curl -sS my_shop, exit: 6}
     - {run: why, out: ["^Cause: .*cannot be a Service's name", "name, my-shop"], lacks: reate Service}
+
+- id: arguments-in-the-wrong-place
+  source: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/
+  steps:
+    - kubectl run joined --image=nginx:1.27 --command -- nginx '-c /etc/nginx/nginx.conf -t'
+    - kubectl run verb --image=registry:2 --command -- serve; sleep 20
+    - {run: why pod/joined, out: '^Cause: .*as one argument', lacks: execute bit}
+    - {run: why pod/verb, out: 'put it in args: command replaces that entrypoint'}
+
+- id: database-on-another-node
+  source: https://kubernetes.io/docs/concepts/storage/volumes/#hostpath
+  files:
+    store.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: store}
+      spec:
+        nodeName: node-1
+        volumes: [{name: data, hostPath: {path: /mnt/store}}]
+        containers:
+        - {name: a, image: 'postgres:16', env: [{name: POSTGRES_PASSWORD, value: maple77}],
+           volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]}
+  steps:
+    - kubectl apply -f store.yaml; sleep 30
+    - kubectl exec store -- psql -U postgres -c 'create table orders (id int)'
+    - kubectl delete pod store; sed s/node-1/node-2/ store.yaml | kubectl apply -f -; sleep 30
+    - {run: kubectl exec store -- psql -U postgres -c 'select * from orders', exit: 1}
+    - {run: why, out: ['^Cause: .*own node, node-2, .*/mnt/store on node-1', 'Fix: Run the pod on node-1']}
+
+- id: file-missing-in-a-build
+  source: https://docs.docker.com/build/concepts/context/
+  world: docker
+  files:
+    Dockerfile: "FROM alpine\nRUN cat /srv/prices.txt\n"
+  steps:
+    - {run: docker build -t prices ., exit: 1}
+    - {run: why, out: ['^Cause: .*no /srv/prices.txt in the layers built so far', COPY the file before this step]}

@@ -15,7 +15,9 @@ extension Investigation {
     // Without an error message, the exit code is the command's answer, as for grep or test.
     guard let error = errors.last(where: { $0.lowercased().hasPrefix("error") }) ?? errors.last
     else { return [] }
-    let sentence = Text("The command failed: \(error.prefix(160))", "命令失败：\(error.prefix(160))")
+    // A wrapped error ends with its cause.
+    let shown: String = error.count > 160 ? "\(error.prefix(50))…\(error.suffix(110))" : "\(error)"
+    let sentence = Text("The command failed: \(shown)", "命令失败：\(shown)")
     let causes: [Reason] = stated.filter { !$0.isSymptom }
     return causes.isEmpty
       ? [Reason(.command, .symptom, sentence).blocked(by: stated.flatMap(\.blockers))] : causes

@@ -17,6 +17,8 @@ package struct Answer: Hashable, Sendable {
   package var origin: Origin?
   /// The command whose failure it explains.
   var line: EndedLine?
+  /// The title of the chain's only container, which the text spells out once.
+  var container: Text?
 
   package static func == (left: Answer, right: Answer) -> Bool {
     left.chain == right.chain && left.others == right.others && left.origin == right.origin
@@ -157,10 +159,19 @@ package struct Answer: Hashable, Sendable {
       text += Text("From the symptom to the cause:\n", "从现象到原因：\n")[language]
     }
     for (index, step) in steps.enumerated() {
-      text += (index == 0 ? "  " : "  <- ") + Self.sentence(step, language)
+      let sentence: String = Self.sentence(step, language)
+      text += (index == 0 ? "  " : "  <- ") + shortened(sentence, after: text, language)
     }
     text += Self.line(of: origin, language) + fixLine(language)
     return text + Self.lines(of: evidence, language) + Self.lines(of: others, language)
+  }
+
+  private func shortened(_ sentence: String, after text: String, _ language: Language) -> String {
+    guard let title = container.map({ $0[language] + " " }), sentence.hasPrefix(title),
+      text.contains(title)
+    else { return sentence }
+    let rest: Substring = sentence.dropFirst(title.count)
+    return Text("The container ", rest.first?.isASCII == true ? "该容器 " : "该容器")[language] + rest
   }
 
   static func lines(of others: [Other], _ language: Language) -> String {

@@ -121,6 +121,11 @@ extension Snapshot {
     if !first.root.isSymptom, first.severity != .waiting {
       first.origin = Investigation(self).origin(of: first.root)
     }
+    var containers: Set<Place> = []
+    for case .container(let place) in first.subjects { containers.insert(place) }
+    if containers.count == 1 {
+      first.container = containers.first.flatMap { world.container(at: $0) }?.title
+    }
     var seen = Set(first.chain.map(\.sentence))
     first.others = answers.dropFirst().filter {
       ($0.answer.rank >= first.rank || $0.answer.isUnappliedChange)

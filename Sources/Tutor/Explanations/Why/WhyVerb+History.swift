@@ -39,7 +39,7 @@ extension WhyVerb {
     default: return Outcome()
     }
     guard let object = snapshot.object(in: arguments), object.rest.count <= 1 else {
-      guard arguments.count == 1, snapshot.kind(arguments[0]) == nil else {
+      guard arguments.count == 1 else {
         return snapshot.misused(
           usage,
           Text(

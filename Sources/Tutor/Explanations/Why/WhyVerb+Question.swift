@@ -14,6 +14,15 @@ extension WhyVerb {
       var isInContainer: Bool { name.first.map { $0 == "/" || $0.isUppercase } ?? false }
     }
 
+    /// What a STATUS column shows. Like a kind without a name, it asks what is wrong.
+    private static let statuses: Set<String> = [
+      "completed", "containercreating", "crashloopbackoff", "createcontainerconfigerror",
+      "createcontainererror", "errimageneverpull", "errimagepull", "error", "evicted", "exited",
+      "failed", "imagepullbackoff", "init:crashloopbackoff", "init:error", "invalidimagename",
+      "notready", "oomkilled", "pending", "podinitializing", "released", "restarting",
+      "runcontainererror", "starterror", "terminating", "unhealthy", "unknown",
+    ]
+
     let arguments: [String]
     let withEvents: Bool
     let subject: Reason.Subject?
@@ -25,10 +34,15 @@ extension WhyVerb {
 
     /// Nil if `-n` has no value.
     init?(_ words: [String], in snapshot: Snapshot) {
-      guard let arguments = snapshot.qualified(words.filter { $0 != "--events" }) else {
+      guard var arguments = snapshot.qualified(words.filter { $0 != "--events" }) else {
         return nil
       }
       let subject: Reason.Subject? = snapshot.subject(named: arguments)
+      if subject == nil, arguments.count == 1,
+        snapshot.kind(arguments[0]) != nil || Self.statuses.contains(arguments[0].lowercased())
+      {
+        arguments = []
+      }
       let withEvents: Bool = words.contains("--events")
       let isAtChange: Bool = snapshot.shownChange != nil || snapshot.isAtEvent || snapshot.isPaused
       self.arguments = arguments

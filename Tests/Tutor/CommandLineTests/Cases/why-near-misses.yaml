@@ -84,3 +84,10 @@
   steps:
     - {run: docker build -t prices ., exit: 1}
     - {run: why, out: ['^Cause: .*no /srv/prices.txt in the layers built so far', COPY the file before this step]}
+
+- id: asked-by-kind-or-status
+  source: https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/
+  steps:
+    - kubectl run till --image=busybox:1.36 -- cat /etc/till.conf; sleep 20
+    - {run: why pods, out: ['^Cause: Container till of Pod till has no /etc/till.conf', The container exited with code 1]}
+    - {run: why CrashLoopBackOff, out: '^Cause: .*/etc/till.conf'}

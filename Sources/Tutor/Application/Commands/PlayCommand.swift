@@ -1,17 +1,26 @@
 import ArgumentParser
 import Console
+import Lessons
 import Platform
 import Resources
+import Shell
 import Terminal
 import Transcripts
 
-/// `kubestep play FILE`: a transcript as it looked, or live again.
+/// `kubestep play FILE|LESSON`: a transcript as it looked, or live again.
 struct PlayCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "play",
     abstract: localized("Play back a transcript.", "回放会话记录。"))
 
-  @Argument(help: .localized("The transcript.", "记录文件。")) var file: String
+  @Argument(
+    help: .localized(
+      "A transcript, or a lesson's ID, number or folder for your latest run of it.",
+      "记录文件；也可以是课程的 ID、编号或目录，表示你最近一次学习该课的记录。")) var file: String
+  @Option(
+    help: .localized(
+      "The learner whose run of the lesson to play.", "回放哪位学习者的课程记录。", valueName: "id"))
+  var learner: String?
   @Option(help: .localized("Speed multiplier; 0 prints everything at once.", "播放倍速；0 表示立即显示全部内容。"))
   var speed: String = "1"
   @Flag(
@@ -28,8 +37,38 @@ struct PlayCommand: ParsableCommand {
   @OptionGroup var view: ViewOptions
 
   mutating func run() throws {
+    if Disk.isFolder(file), let folder = try? CourseFolder.path(named: file, lessons: lessons),
+      let id = try LoadedCourse(folder).namedLesson
+    {
+      lessons = folder
+      file = try latestRun(of: id)
+    } else if (try? FileStatus(of: file).isDirectory) != false, !file.contains("/"),
+      !file.contains(".")
+    {
+      file = try latestRun(of: file)
+    }
     let asked = self
     try MainActor.assumeIsolated { try asked.start() }
+  }
+
+  /// The path of the learner's latest transcript of a lesson.
+  private func latestRun(of name: String) throws -> String {
+    let factory = SessionFactory(lessons: lessons)
+    let course: Course = try factory.classroom().course
+    guard let id = course.find(name)?.id else {
+      let near: String? = Spelling.nearest(to: name, among: course.present.map(\.id))
+      let advice: Text =
+        near.map { Text("; did you mean \($0)?", "；你是想输入 \($0) 吗？") } ?? Text("", "")
+      throw ExitError(
+        path: name, Text("no such file or lesson" + advice.english, "没有这个文件或课程" + advice.chinese))
+    }
+    if let run = ProgressFiles.latestRun(of: id, in: course, learner: learner) { return run.path }
+    let command: String = (["kubestep", "learn", id] + factory.options(for: learner ?? ""))
+      .map(LearnCommand.shellWord).joined(separator: " ")
+    throw ExitError(
+      Text(
+        "no run of \(id) is saved yet. To start the lesson, run:\n  \(command)",
+        "还没有 \(id) 的学习记录。开始这一课请运行：\n  \(command)"))
   }
 
   @MainActor private func start() throws {

@@ -191,6 +191,26 @@ struct ProgressFiles {
     return names.map { ProgressFiles(folder: folder + "/" + $0) }
   }
 
+  /// The practice or assigned attempt with the latest input, or else the latest one in study mode.
+  static func latestRun(of lesson: String, in course: Course, learner: String?) -> Attempt? {
+    let files = ProgressFiles(learner: learner, course: course)
+    let language: Language = CLIMessages.language
+    var runs: [Attempt] = ProgressFiles(
+      learner: learner.map { AssignmentFile.normalized(learner: $0) }
+    )
+    .assignments.flatMap { $0.attempts("lesson", language, isBrief: true) }
+    .filter { $0.transcript.start?.lesson == lesson }
+    .filter { ($0.transcript.start?.setup["standalone"] == true) == course.isStandalone }
+    runs += files.attempts(lesson, language, isBrief: true)
+    if runs.isEmpty {
+      runs = (Disk.list(files.folder) ?? []).filter { $0.hasPrefix(lesson + "@") }
+        .flatMap { name in
+          files.attempts(String(name.prefix { $0 != "." }), language, isBrief: true)
+        }
+    }
+    return runs.max { ($0.date, $0.number) < ($1.date, $1.number) }
+  }
+
   func overview(_ lessons: [String], _ language: Language) -> Overview {
     var overview = Overview()
     var lastChange: Int = .min

@@ -39,6 +39,16 @@ struct ExamCommand: ParsableCommand {
     false
   @Flag(help: .localized("Start a new exam even if one is in progress.", "即使有尚未交卷的考试，也重新开始。"))
   var fresh = false
+  @Option(
+    help: .localized(
+      "Show a submitted exam: last, or its number in kubestep progress.",
+      "查看已交卷的考试：last（最近一次），或 kubestep progress 中的编号。", valueName: "exam"))
+  var result: String?
+  @Option(
+    help: .localized(
+      "With --result, show a task's checks and solution: its number, or all.",
+      "与 --result 连用，查看某题的评分点和解答：题号或 all。"))
+  var task: String?
   @Option(help: .lessons) var lessons: String?
 
   mutating func run() throws {
@@ -50,6 +60,23 @@ struct ExamCommand: ParsableCommand {
     try reading.apply()
     let language = try Languages.chosen(lang)
     let factory = SessionFactory(lessons: lessons)
+    if let result {
+      guard !json, !list, !solve, !fresh, topic.isEmpty, tasks == nil, minutes == nil,
+        self.seed == nil, record == nil
+      else {
+        throw ExitError(
+          Text(
+            "--result takes only --task, --learner, --lang and --lessons",
+            "--result 只能与 --task、--learner、--lang 和 --lessons 连用"))
+      }
+      return try showResult(result, factory, language)
+    }
+    guard task == nil else {
+      throw ExitError(
+        Text(
+          "--task needs --result; to set the number of tasks, use --tasks",
+          "--task 需要与 --result 连用；设置题目数量请用 --tasks"))
+    }
     let practice = try factory.classroom().practice(for: "exam")
     let profile = TerminalProfile.current()
     let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.chance : 1)

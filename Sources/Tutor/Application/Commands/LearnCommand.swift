@@ -71,6 +71,7 @@ struct LearnCommand: ParsableCommand {
     var (record, step): (String?, String?) = (record, step)
     // After an interview or a quiz the learner is where they were, also at a lesson's end.
     var isReturning = false
+    var isAfterExam: Bool = false
     var isRetrying: Bool = false
     // The lesson from which study mode was opened.
     var origin: (lesson: String, record: String?)?
@@ -107,7 +108,8 @@ struct LearnCommand: ParsableCommand {
         )
         greets = false
       }
-      let last = run(opened, profile)
+      let last = run(opened, profile, isAfterExam: isAfterExam)
+      isAfterExam = false
       isReturning = false
       status = last.hasPassed ? 0 : 1
       name = nil
@@ -122,6 +124,7 @@ struct LearnCommand: ParsableCommand {
         practise("progress", [], last.language)
       } else if case .practise(let kind, let words)? = last.handover, isInteractive {
         practise(kind, words, last.language)
+        isAfterExam = kind == "exam"
         name = found.id
         isReturning = true
       }
@@ -156,13 +159,15 @@ struct LearnCommand: ParsableCommand {
     }
   }
 
-  @MainActor private func run(_ opened: Opened, _ profile: TerminalProfile) -> any Session {
+  @MainActor private func run(_ opened: Opened, _ profile: TerminalProfile, isAfterExam: Bool)
+    -> any Session
+  {
     let driver: TerminalDriver = opened.lesson.driver
     if let note = opened.lesson.note {
       Output.write(CLIMessages.fitted(note[driver.session.language] + "\n\n"))
     }
     if opened.lesson.isResumed {
-      driver.greet()
+      if isAfterExam { driver.greetBriefly() } else { driver.greet() }
       if opened.isReview { driver.say(FinishedLesson.reviewAdvice) }
     } else if !driver.session.isStudying,
       let advice = driver.session.lessonPosition?.lesson.prerequisiteAdvice(
@@ -178,7 +183,7 @@ struct LearnCommand: ParsableCommand {
       driver.say(Walkthrough.studyNotice)
     } else if driver.session.isStudying {
       CLIMessages.message(Walkthrough.studyNotice[driver.session.language] + "\n")
-    } else if profile.isInputTerminal, !driver.recording.paths.isEmpty {
+    } else if profile.isInputTerminal, !driver.recording.paths.isEmpty, !isAfterExam {
       // Below the first page, which may be longer than the window.
       driver.say(Greeting.recorded)
     }
@@ -223,7 +228,7 @@ struct LearnCommand: ParsableCommand {
   @MainActor private func practise(_ kind: String, _ words: [String], _ language: Language) {
     let options: [String] = SessionFactory(lessons: lessons).options(for: learner ?? "")
     NestedCommand.run([kind] + words + options, language)
-    Output.write("\n")
+    if kind != "exam" { Output.write("\n") }
   }
 
   /// Each lesson has a recording of its own: `anna.cast`, then `anna-flannel.cast`.

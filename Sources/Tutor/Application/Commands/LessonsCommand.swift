@@ -9,6 +9,8 @@ struct LessonsCommand: ParsableCommand {
     commandName: "lessons", abstract: localized("List the lessons.", "列出所有课程。"))
 
   @Flag(help: .localized("Print JSON.", "以 JSON 格式输出。")) var json = false
+  @Flag(help: .localized("Show every lesson's details, even on a terminal.", "在终端中也显示每一课的详情。"))
+  var all: Bool = false
   @Option(help: .localized("Learner ID.", "学习者 ID。", valueName: "id")) var learner: String?
   @Option(help: .language) var lang: String?
   @Option(help: .lessons) var lessons: String?
@@ -19,9 +21,11 @@ struct LessonsCommand: ParsableCommand {
     let (course, progress) = (report.course, report.overview.progress)
     guard json else {
       let profile = TerminalProfile.current()
-      let columns = profile.isOutputTerminal ? profile.columns : .max
-      let list = CourseList(course, report.track, progress, current: nil)
-      return Output.write(list.text(language, columns: columns))
+      if profile.showsSummaries, !all {
+        return profile.show(LessonsScreen(report: report).spans(on: Screen(profile, language)))
+      }
+      return Output.write(
+        report.lessonList(columns: profile.isOutputTerminal ? profile.columns : .max))
     }
     let summaries: [Value] = try course.present.map { item in
       var summary: Value = try report.classroom.lesson(item.id).listEntry

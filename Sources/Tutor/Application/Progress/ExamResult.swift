@@ -5,6 +5,7 @@ import Transcripts
 
 /// A submitted exam, as its transcript records it.
 struct ExamResult {
+  let path: String
   let start: SessionStart
   let date: Int64
   let items: [ScoredItem]
@@ -32,7 +33,7 @@ extension ProgressFiles {
           start.setup["solve"] != true, (start.setup["standalone"] == true) == course.isStandalone
         else { return nil }
         return ExamResult(
-          start: start, date: attempt.date, items: attempt.transcript.items,
+          path: attempt.path, start: start, date: attempt.date, items: attempt.transcript.items,
           missedMarks: attempt.transcript.lines.map(\.record.missedMarks).last { !$0.isEmpty } ?? []
         )
       }

@@ -5,21 +5,35 @@ import Tree
 import Typography
 
 extension ProgressReport {
+  /// The track's lessons, or all of them in a course without a track.
+  var path: [Course.Item] { track.lessons.isEmpty ? course.present : track.lessons }
+  var doneCount: Int { path.count { overview.completed.contains($0.id) } }
+
+  var headline: String {
+    (track.lessons.isEmpty ? course.title : track.title)[language]
+      + tr(": \(doneCount) of \(path.count) lessons done", "：已完成 \(doneCount)/\(path.count) 课")
+  }
+
+  func names(of lessons: [Value], in state: CourseList.Progress.State) -> [String] {
+    lessons.filter { $0.text("state") == state.rawValue }.map {
+      let part: String = $0.text("part") + "/" + $0.text("parts")
+      return $0.text("id") + ($0["part"] == nil ? "" : tr(" (part \(part))", "（第 \(part) 部分）"))
+    }
+  }
+
+  func lessonList(columns: Int) -> String {
+    CourseList(course, track, overview.progress, current: nil).text(language, columns: columns)
+  }
+
   func text(columns: Int) -> String {
     let (tree, width) = (tree, min(columns, 80))
     let rows = { (key: String) in tree[key]?.array ?? [] }
     var text: String = ""
     func say(_ head: String, _ line: String) { text += line.hanging(behind: head, width: width) }
     func heading(_ line: String) { text += "\n" + line.hanging(behind: "", width: width) }
-    let path: [Course.Item] = track.lessons.isEmpty ? course.present : track.lessons
-    let (done, count) = (path.count { overview.completed.contains($0.id) }, path.count)
-    let title: String = (track.lessons.isEmpty ? course.title : track.title)[language]
-    say("", title + tr(": \(done) of \(count) lessons done", "：已完成 \(done)/\(count) 课"))
+    say("", headline)
     for state in [CourseList.Progress.State.passed, .notPassed, .started] {
-      let names: [String] = rows("lessons").filter { $0.text("state") == state.rawValue }.map {
-        let part: String = $0.text("part") + "/" + $0.text("parts")
-        return $0.text("id") + ($0["part"] == nil ? "" : tr(" (part \(part))", "（第 \(part) 部分）"))
-      }
+      let names: [String] = names(of: rows("lessons"), in: state)
       let head: String = "  " + CourseList.Progress(state).remarks[0][language].padded(to: 13)
       if !names.isEmpty { say(head, names.joined(separator: tr(", ", "、"))) }
     }
@@ -34,7 +48,7 @@ extension ProgressReport {
         let name: String = domain.text("exam").uppercased() + tr(" domains", " 考试领域")
         heading(name.padded(to: 44) + tr("Latest  Tried  By exam", "  最新   做过  历次得分"))
       }
-      let name: String = String(domain.text("name").prefix { !",，".contains($0) }).padded(to: 42)
+      let name: String = Screen.short(domain: domain.text("name")).padded(to: 42)
       let tried: String = domain.text("tried") + "/" + domain.text("tasks")
       let history: [String] = (domain["history"]?.array ?? []).suffix(4).map(\.score.trimmed)
       let row: String = name + domain.score + tried.padded(to: 7, alignment: .right)
@@ -59,7 +73,7 @@ extension ProgressReport {
 
 extension Value {
   func text(_ key: String) -> String { self[key]?.brief ?? "" }
-  fileprivate var score: String {
+  var score: String {
     (self["percent"]?.int.map { "\($0)%" } ?? "-").padded(to: 6, alignment: .right)
   }
 }

@@ -21,6 +21,8 @@ protocol FrontEnd {
   var isInterrupted: Bool { get }
   func takeInterrupt() -> Bool
   func show(_ span: Span)
+  /// An empty screen for a summary; nil where reports are shown in full.
+  func screen(_ language: Language) -> Screen?
   func error(for refusal: OpeningRefusal) -> any Error
 
   /// - Parameter isConfined: true if the line may read only the start folder and the allowed paths.
@@ -48,5 +50,6 @@ protocol FrontEnd {
 extension FrontEnd {
   var isStateless: Bool { false }
   var isLowPriority: Bool { false }
+  func screen(_ language: Language) -> Screen? { nil }
   func exceededLimit(_ session: any Session, isRunning: Bool) -> Text? { nil }
 }

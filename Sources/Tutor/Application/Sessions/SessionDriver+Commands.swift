@@ -9,31 +9,13 @@ extension SessionDriver {
   /// - Parameter opensCourse: false to leave out the glossary and subcommands.
   func runCommand(in line: String, opensCourse: Bool = true) -> Int32? {
     guard let (command, words) = session.driverCommand(in: line) else { return nil }
+    if command == .subcommand("lessons"), opensCourse, showLessons(words) { return 0 }
     switch command {
     case .view: return view(words.joined(separator: " "))
-    case .lessonList:
-      guard words.isEmpty, frontEnd.isInteractive,
-        let report = try? progressReport?(session.language, nil),
-        let list = session.lessonList(report.overview.progress)
-      else { return nil }
-      frontEnd.show(Span(.text, list))
+    case .lessonList: return showLessons(words) ? 0 : nil
     case _ where session.isElsewhere: return nil
     case .transcript where words.count < 2: transcript(words.first)
-    case .progress where opensCourse && session.answer(in: line) == nil:
-      let names: [String] = words.filter { $0 != "--track" }
-      guard names.count < 2, let progressReport else { return nil }
-      // The session's own score is recorded.
-      if ControlWord.find(line) != nil, [.lesson, .quiz].contains(session.mode) { take(line) }
-      do {
-        var report: ProgressReport = try progressReport(session.language, names.first)
-        if frontEnd.isStateless { report.options = [] }
-        if !names.isEmpty { follow(report) }
-        say(.none)
-        frontEnd.show(Span(.text, report.text(columns: frontEnd.columns)))
-      } catch {
-        say((error as? ExitError)?.text ?? .none, .error)
-        return 1
-      }
+    case .progress where opensCourse: return showProgress(line, words)
     case .glossary where opensCourse && (words.count < 2 || !session.mode.takesSentences):
       define(words.joined(separator: " "))
     case .subcommand(let name) where opensCourse && !isSentence(name, words):

@@ -48,6 +48,8 @@ final class SessionDriver<Front: FrontEnd> {
   /// True while the lines of a manifest arrive at the prompt.
   var isInManifest: Bool = false
   var hasExplainedPast: Bool = false
+  /// The result of an exam that the current line has ended.
+  var examResult: ExamScreen?
   /// The current line, and the session before it if the line can be rolled back.
   private var running: (line: String, before: (any Session)?)?
   /// True when a file produced by the last line could not be written.
@@ -107,6 +109,13 @@ final class SessionDriver<Front: FrontEnd> {
 
   /// Shows what is waiting and is no part of the session: where the learner is who has come back.
   func greet() { flush(isRecorded: false) }
+
+  /// Takes the place of `greet` below a screen that should stay in view.
+  func greetBriefly() {
+    _ = session.takeSpans()
+    say(
+      Text("(Back in the lesson. Type objective to see the step.)", "（已回到课程。输入 objective 查看当前步骤。）"))
+  }
 
   func follow(_ report: ProgressReport) { session.surroundings.track = report.track.id }
 
@@ -177,6 +186,7 @@ final class SessionDriver<Front: FrontEnd> {
     frontEnd.didRun(line, in: session, reads: recording.recordReads())
     writeFiles()
     recording.finished(session)
+    showExamResult()
     afterLine?(session)
     return hasFileProblem ? 1 : session.exit
   }
@@ -272,10 +282,9 @@ final class SessionDriver<Front: FrontEnd> {
   }
 
   private func flush(isRecorded: Bool = true) {
-    for span in session.takeSpans() {
-      if isRecorded { recording.output(span.text) }
-      frontEnd.show(span)
-    }
+    let spans: [Span] = session.takeSpans()
+    if isRecorded { for span in spans { recording.output(span.text) } }
+    (running == nil ? spans : holdingExamResult(in: spans)).forEach(frontEnd.show)
   }
 }
 

@@ -32,6 +32,10 @@ final class TerminalFrontEnd: FrontEnd {
     printer.print(span)
   }
 
+  func screen(_ language: Language) -> Screen? {
+    sink == nil && printer.profile.showsSummaries ? Screen(printer.profile, language) : nil
+  }
+
   func error(for refusal: OpeningRefusal) -> any Error {
     switch refusal {
     case .openElsewhere:
@@ -166,7 +170,7 @@ extension TerminalDriver {
     if session.isComplete, !courseOptions.isEmpty, frontEnd.sink == nil,
       source.isInteractive || isAssignment,
       session.items.contains(where: { $0.score < $0.maximum }),
-      session.mode != .lesson
+      session.mode != .lesson, session.mode != .exam || !frontEnd.printer.profile.showsSummaries
     {
       let options: String = courseOptions.map(LearnCommand.shellWord).joined(separator: " ")
       say(

@@ -48,7 +48,8 @@ extension TutorCommand {
       "view [off]\nPrints the URL of a page that draws the cluster and follows every command. The page is read-only, and view is not recorded. view off stops serving it. To read a file, use cat or vi.",
       "view [off]\n显示一个网页的地址，该页面会画出集群并跟随每条命令更新。页面是只读的，view 也不会写入记录。view off 关闭实时视图。也可以输入“视图”。查看文件请用 cat 或 vi。"
     ), arguments: .words(["off"]))
-  package static let lessons = Self("lessons", summary: Text("list the lessons", "列出课程"))
+  package static let lessons = Self(
+    "lessons", summary: Text("list the lessons", "列出课程"), arguments: .words(["--all"]))
   package static let open = Self(
     "open", "learn", summary: Text("open LESSON: open a lesson", "open 课程：打开一课"),
     usage: Text(
@@ -57,8 +58,9 @@ extension TutorCommand {
   package static let progress = Self(
     "progress", summary: Text("show your results and what to do next", "查看成绩和下一步建议"),
     usage: Text(
-      "progress\nShows your score in the open lesson or quiz, then your lessons, your exams and what to do next.",
-      "progress\n先显示当前课程或测验的得分，再列出已学课程、考试成绩和下一步建议。"))
+      "progress [--all]\nShows your score in the open lesson or quiz, then your lessons, your exams and what to do next. A terminal gets a summary unless you add --all.",
+      "progress [--all]\n先显示当前课程或测验的得分，再列出已学课程、考试成绩和下一步建议。终端中默认只显示摘要，加上 --all 显示全部。"),
+    arguments: .words(["--all"]))
   package static let track = Self(
     "track", aliases: ["路线"], summary: Text("track NAME: follow a track", "track 名称：选择学习路线"))
   /// The subcommands that open a practice session.

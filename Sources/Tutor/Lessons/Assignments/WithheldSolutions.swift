@@ -4,7 +4,7 @@ import Resources
 // What sessions show while `SessionSettings.withholdsSolutions` is set, and afterward.
 
 extension Text {
-  static let solutionsWithheld = Text(
+  package static let solutionsWithheld = Text(
     "Solutions are not shown until your teacher releases them.", "老师公布解答之前，不会显示答案和解析。")
   static let noMoreHints = Text(
     "There are no more hints. Type skip to move on.", "没有更多提示了。可以输入 skip 跳过。")

@@ -52,10 +52,9 @@ package struct CourseList: Sendable {
   }
 
   package func text(_ language: Language, columns: Int) -> String {
-    let others: Text = track.isCore ? Text("Deeper lessons", "进阶课程") : Text("Other lessons", "其他课程")
     let sections: [(title: Text, items: [Course.Item])] = [
       (track.title, track.lessons),
-      (track.lessons.isEmpty ? course.title : others, course.lessons(off: track)),
+      (track.lessons.isEmpty ? course.title : track.titleOfOthers, course.lessons(off: track)),
     ]
     var text = ""
     for (title, items) in sections where !items.isEmpty {
@@ -91,5 +90,5 @@ package struct CourseList: Sendable {
 }
 
 extension Text {
-  init(minutes: Int) { self.init("\(minutes) min", "\(minutes) 分钟") }
+  package init(minutes: Int) { self.init("\(minutes) min", "\(minutes) 分钟") }
 }

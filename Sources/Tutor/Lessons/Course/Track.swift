@@ -14,6 +14,10 @@ package struct Track: Sendable {
   var definition: Entry?
 
   package var isCore: Bool { definition == nil }
+  /// The heading of the lessons that are not on the track.
+  package var titleOfOthers: Text {
+    isCore ? Text("Deeper lessons", "进阶课程") : Text("Other lessons", "其他课程")
+  }
   package func has(_ lesson: String) -> Bool { lessons.contains { $0.id == lesson } }
   package var goalCommand: String { goal == .exam ? "exam --topic \(id)" : "interview" }
 

@@ -22,6 +22,10 @@ package struct Scorecard: Hashable, Sendable {
   package var details: [Span] = []
   package var domains: [Scorecard] = []
   package var rows: [Scorecard] = []
+
+  package var name: String { title.map(\.words).joined() }
+  package var fraction: String { points(score) + "/" + points(maximum) }
+  package var percent: Int { score * 100 / max(1, maximum) }
 }
 
 extension [Span] {

@@ -4,6 +4,13 @@ import Tree
 
 /// The report at the end of an exam.
 extension Exam {
+  package var verdict: Text {
+    let word: Text = hasPassed ? Text("Passed", "通过") : Text("Not passed", "未通过")
+    return Text(
+      "\(word.english): \(share / 10)% (pass mark: \(passMark.percent)%).",
+      "\(word.chinese)：\(share / 10)%（需要 \(passMark.percent)%）。")
+  }
+
   mutating func report() {
     guard let results else { return }
     stage.blank()
@@ -16,17 +23,8 @@ extension Exam {
       recommend(results)
     }
     // The verdict comes last: a long report scrolls away.
-    let percent = share / 10
     stage.blank()
-    stage.say(
-      hasPassed ? .right : .wrong,
-      hasPassed
-        ? Text(
-          "Passed: \(percent)% (pass mark: \(passMark.percent)%).",
-          "通过：\(percent)%（需要 \(passMark.percent)%）。")
-        : Text(
-          "Not passed: \(percent)% (pass mark: \(passMark.percent)%).",
-          "未通过：\(percent)%（需要 \(passMark.percent)%）。"))
+    stage.say(hasPassed ? .right : .wrong, verdict)
     let domains: [Scorecard] = (stage.withholdsSolutions ? [] : resultsByArea).map {
       Scorecard(
         title: [.text($0.name[language])], score: $0.score, maximum: $0.maximum * 1_000,

@@ -25,7 +25,7 @@ package struct Exam: StagedSession {
   package private(set) var minutes: Int
   package var passMark = PassMark(percent: Exam.mark)
   /// The lessons' titles, and which of them are there: where to go on from the report.
-  let course: Course?
+  package let course: Course?
   package var stage: PracticeContext
   /// The results, once the exam is over.
   package internal(set) var results: [Result]?

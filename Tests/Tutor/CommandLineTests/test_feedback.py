@@ -144,7 +144,7 @@ def test_review_keeps_the_score():
     finish()
     converse(
         (None, "with 10 of 10 points"), ("what?", "review or restart?"), ("review", "Lesson complete"),
-        ("lessons", "(current, done, 10/10)"), ("visit 2", "revisiting"), ("skip", start_pod("one")),
+        ("lessons --all", "(current, done, 10/10)"), ("visit 2", "revisiting"), ("skip", start_pod("one")),
         ("visit 3", "revisiting"), ("a", "3/5"), ("skip", "Enter"),
     )  # fmt: skip
     assert saved() == {"state": "passed", "score": 10, "maximum": 10}

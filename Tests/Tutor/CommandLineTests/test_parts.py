@@ -47,13 +47,17 @@ def test_a_part_has_a_heading_and_an_ending_and_costs_no_input():
 
 
 def test_check_computes_minutes_from_words_and_inputs():
-    # Two steps of 1,500 words take 20 minutes to read. Three inputs and the tutor's own words add one.
+    # Two steps of 1,500 words take 20 minutes to read. Three inputs and the tutor's own words add one, as does the task.
     author(prose="word " * 1500)
-    split(("intro", 5), ("ask", 32))
+    split(("intro", 5), ("ask", 33))
     output = run("check", "demo", *MINE).stdout
-    assert "part 1 takes 21 minutes in a clean run, not 5" in output and "part 2" not in output
+    assert "part 1 takes about 22 minutes, not 5" in output and "part 2" not in output
     strict = run("check", "demo", "--strict", *MINE)
-    assert strict.returncode == 1 and "part 2 takes 32 minutes in a clean run; the limit is 20" in strict.stdout
+    assert strict.returncode == 1 and "part 2 takes about 33 minutes; the limit is 20" in strict.stdout
+    assert re.search(r"(?m)^warn .*22 minutes, not 5", strict.stdout)
+    # 1,000 more characters take five minutes to type.
+    edit_yaml(LESSON, lambda lesson: lesson["steps"][1].update(solution=start_pod("one") + " --env=A=" + "a" * 991))
+    assert "part 1 takes about 27 minutes" in run("check", "demo", "--quick", *MINE).stdout
 
 
 @pytest.mark.parametrize("starts", [["one"], ["intro", "intro"], ["intro", "two", "ask"], ["intro", "nowhere"]])

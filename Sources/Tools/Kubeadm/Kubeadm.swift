@@ -12,6 +12,16 @@ package struct Kubeadm: Command {
 
   package init() {}
 
+  /// The subcommands that the help pages show as a placeholder.
+  package func words(after path: [String]) -> [String] {
+    switch path {
+    case ["certs", "renew"]: ["all"] + KubeadmCertificates.purposes.map(\.key)
+    case ["init", "phase", "control-plane"]:
+      ["all"] + KubeadmUpgrade.components.map { String($0.dropFirst("kube-".count)) }
+    default: []
+    }
+  }
+
   package func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {

@@ -9,7 +9,7 @@ struct KubeadmCertificates {
   private static let folder = "/etc/kubernetes/"
 
   /// The purpose of each certificate, as kubeadm prints it on renewal.
-  private static let purposes: KeyValuePairs = [
+  static let purposes: KeyValuePairs = [
     "admin.conf":
       "certificate embedded in the kubeconfig file for the admin to use and for kubeadm itself",
     "apiserver": "certificate for serving the Kubernetes API",

@@ -58,7 +58,9 @@ extension Console {
 
   package func isWhole(_ line: String) -> Bool {
     let words = line.split(separator: " ", maxSplits: 2).map(String.init)
-    guard let first = words.first, Verbs.find(first, words) == nil else { return true }
+    guard let first = words.first, Verbs.find(first, words, rules: settings.rules) == nil else {
+      return true
+    }
     return Shell.isComplete(line)
   }
   package var isElsewhere: Bool {

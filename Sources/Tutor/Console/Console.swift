@@ -118,7 +118,7 @@ package struct Console: Sendable {
     guard let first = words.first else { return }
     if first == "capture", words.count > 2, words[1] != "start", words[1] != "stop" {
       captureLine(line, file: words[1])
-    } else if let reader = world.reader, Verbs.find(first, words) == nil {
+    } else if let reader = world.reader, Verbs.find(first, words, rules: settings.rules) == nil {
       type(line, for: reader)
     } else if first == "exit", words.count == 1, let place = visited.popLast() {
       say(Outcome(out: Text("Connection to \(place) closed.\n", "到 \(place) 的连接已关闭。\n")[language]))
@@ -129,7 +129,7 @@ package struct Console: Sendable {
       let result: Outcome = outcome(of: SSHVerb(), host)
       log(line, result)
       say(laidOut(result))
-    } else if let verb = Verbs.find(first, words) {
+    } else if let verb = Verbs.find(first, words, rules: settings.rules) {
       if verb.isFilterable(words), let end = line.firstIndex(where: { "|>".contains($0) }) {
         return pass(verb, in: line, upTo: end)
       }

@@ -46,7 +46,8 @@ struct CompletionStep {
     let word = Self.word(before, replacedBytes: first.replacedBytes)
     let isUnique = candidates.allSatisfy { $0.text == first.text }
     if isUnique {
-      let isOpen = first.text.hasSuffix("/") || first.text.hasSuffix("=")
+      let isOpen: Bool =
+        ["/", "=", "."].contains(first.text.last) || ["'", "\""].contains(after.first)
       if isOpen { return first.text == word ? nil : Insertion(replaced: word, text: first.text) }
       let hasBlank = after.first == " "
       return Insertion(
@@ -61,18 +62,28 @@ struct CompletionStep {
     if let replacedBytes {
       return String(decoding: before.utf8.suffix(replacedBytes), as: UTF8.self)
     }
-    guard let blank = before.lastIndex(where: { $0 == " " || $0 == "\t" }) else { return before }
+    guard let blank = before.lastIndex(where: { " \t\n".contains($0) }) else { return before }
     return String(before[before.index(after: blank)...])
   }
 
-  /// The candidates in columns, down and then right; one a line where any has a summary.
+  /// The candidates in columns, down and then right; one a line if they have summaries and fit the screen.
   func listing(columns: Int, rows: Int) -> String {
-    let shown = candidates.prefix(200)
+    let shown: ArraySlice<Completion> = abbreviated.prefix(200)
     var lines =
-      shown.contains { $0.summary != nil }
+      shown.count < rows && shown.contains { $0.summary != nil }
       ? summaries(shown, columns: columns) : grid(shown.map(\.text), columns: columns)
     if shown.count < candidates.count { lines.append("… \(candidates.count - shown.count)") }
     return lines.map { $0 + "\n" }.joined()
+  }
+
+  /// The candidates without a long start that they share, such as `pod.spec.containers.`.
+  private var abbreviated: [Completion] {
+    let common: String = candidates.reduce(candidates.first?.text ?? "") {
+      $0.commonPrefix(with: $1.text)
+    }
+    let length: Int = common.lastIndex { "/=.,".contains($0) }.map { common[..<$0].count } ?? 0
+    guard length > 12 else { return candidates }
+    return candidates.map { Completion("…" + $0.text.dropFirst(length), summary: $0.summary) }
   }
 
   private func summaries(_ shown: ArraySlice<Completion>, columns: Int) -> [String] {

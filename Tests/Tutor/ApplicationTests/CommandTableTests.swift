@@ -27,7 +27,7 @@ import Transcripts
       let summary = command.summary.english
       #expect(help.contains(command.names.joined(separator: ", ") + " " + summary))
       for name in command.names {
-        let offered = session.completions(String(name.prefix(1)), cursor: 1)
+        let offered = session.completions(String(name.prefix(1)), cursor: 1, builtIn: .empty)
         #expect(offered.filter { $0.text == name }.map(\.summary) == [summary])
       }
     }
@@ -75,7 +75,7 @@ import Transcripts
     ("exam", "task", ["task", "tasks"]), ("interview", "kubect", []),
   ]) func completes(_ kind: String, _ line: String, _ expected: [String]) throws {
     let session = try Repository.factory.session(Repository.start(kind), "")
-    let offered = session.completions(line, cursor: line.utf8.count).map(\.text)
+    let offered = session.completions(line, cursor: line.utf8.count, builtIn: .empty).map(\.text)
     #expect(offered.filter { !$0.contains("@") } == expected)
   }
 }

@@ -16,6 +16,11 @@ package struct Minikube: Command {
 
   package init() {}
 
+  /// The words that the help pages show as a placeholder.
+  package func words(after path: [String]) -> [String] {
+    [["addons", "enable"], ["addons", "disable"]].contains(path) ? MinikubeAddons.simulated : []
+  }
+
   package func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {

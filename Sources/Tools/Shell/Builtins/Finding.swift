@@ -23,6 +23,7 @@ extension Interpretation {
       let isSimulated =
         hasProgram(name, &system) && tool?.isPresent(&system) != false || system.hasServer(name)
         || (self.builtin(named: name, &system) != nil && !isBuiltin)
+        || isKubectlShortcut(name, &system)
       let isLost: Bool = override(of: name, &system) == .lost
       let file =
         isSimulated && !isInContainer(system)
@@ -34,8 +35,8 @@ extension Interpretation {
       }
       let path =
         file
-        ?? (name == "kubectl"
-          ? "/usr/local/bin/kubectl" : Applets.path(of: name, on: system.imageBase))
+        ?? (name == "kubectl" || name == "k"
+          ? "/usr/local/bin/" + name : Applets.path(of: name, on: system.imageBase))
       switch builtin {
       case .type:
         if let text = system.session.aliases[name] {

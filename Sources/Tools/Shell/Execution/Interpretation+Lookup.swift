@@ -25,6 +25,13 @@ extension Interpretation {
     return isPresent ? builtin : nil
   }
 
+  /// True for `k` on a machine that has no file of that name. Transcripts from before 0.8.0, which
+  /// do not check program paths, have no such program.
+  func isKubectlShortcut(_ name: String, _ system: inout System) -> Bool {
+    (name == "k" || name == "/usr/local/bin/k") && system.context.checksProgramPaths
+      && !isInContainer(system) && system.executable("k") == nil
+  }
+
   /// The note for a builtin or program that the real system has here; nil if it lacks the name too.
   func limitation(ofCommand name: String, _ system: inout System) -> Limitation? {
     if Self.posixBuiltins.contains(name)

@@ -161,7 +161,8 @@ extension Interpretation {
       system.session.arguments = frame.arguments
       return flow
     }
-    let name: String = systemPath(of: name, &system) ?? name
+    let name: String =
+      isKubectlShortcut(name, &system) ? "kubectl" : systemPath(of: name, &system) ?? name
     switch override(of: name, &system) {
     case .lost?:
       system.record(.exec(name, .missing))

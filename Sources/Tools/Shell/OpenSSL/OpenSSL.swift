@@ -9,6 +9,13 @@ import Tree
 struct OpenSSL: Command {
   let name = "openssl"
 
+  private static let commands: [String] = [
+    "dgst", "genpkey", "genrsa", "pkey", "rand", "req", "rsa", "s_client", "verify", "version",
+    "x509",
+  ]
+
+  func words(after path: [String]) -> [String] { path.isEmpty ? Self.commands : [] }
+
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
@@ -28,7 +35,7 @@ struct OpenSSL: Command {
     case "help", "-help", "--help":
       system.printError(
         "help:\n\nStandard commands\n"
-          + "dgst   genpkey   genrsa   pkey   rand   req   rsa   s_client   verify   version   x509"
+          + Self.commands.joined(separator: "   ")
       )
       return 0
     case let other:

@@ -10,6 +10,18 @@ struct Systemctl: Command {
   let name = "systemctl"
   let isInContainers = false
 
+  private static let listVerbs: [String] = ["list-units", "list-unit-files"]
+  private static let managerVerbs: [String] = ["daemon-reload", "daemon-reexec", "reset-failed"]
+  private static let unitVerbs: [String] = [
+    "status", "start", "stop", "restart", "is-active", "is-enabled", "enable",
+    "disable", "cat", "is-failed", "kill", "show", "reenable", "unmask", "try-restart",
+    "reload-or-restart", "try-reload-or-restart",
+  ]
+
+  func words(after path: [String]) -> [String] {
+    path.isEmpty ? Self.listVerbs + Self.managerVerbs + Self.unitVerbs + ["reboot"] : []
+  }
+
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
@@ -24,7 +36,7 @@ struct Systemctl: Command {
     let words = options.operands
     let units = system.units()
     let verb = words.first ?? "list-units"
-    if verb == "list-units" || verb == "list-unit-files" {
+    if Self.listVerbs.contains(verb) {
       let states =
         options.has("F")
         ? ["failed"] : options.all("S").flatMap { $0.split(separator: ",").map(String.init) }
@@ -52,13 +64,8 @@ struct Systemctl: Command {
     if FlagTables.shell["systemctl"].contains(verb) {
       throw system.unsimulated("systemctl " + verb)
     }
-    if ["daemon-reload", "daemon-reexec", "reset-failed"].contains(verb) { return 0 }
-    guard
-      [
-        "status", "start", "stop", "restart", "is-active", "is-enabled", "enable",
-        "disable", "cat", "is-failed", "kill", "show", "reenable", "unmask", "try-restart",
-        "reload-or-restart", "try-reload-or-restart",
-      ].contains(verb)
+    if Self.managerVerbs.contains(verb) { return 0 }
+    guard Self.unitVerbs.contains(verb)
     else { throw .exit(1, "Unknown command verb \(verb).") }
     if verb == "status" || verb == "show",
       words.count == 1 || words.contains(where: { $0.contains("*") })

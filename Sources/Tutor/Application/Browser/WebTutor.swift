@@ -225,8 +225,9 @@ final class WebTutor {
     guard line.utf8.count <= 4_096 else { return [] }
     let session: any Session = try sessions.open(request.key(), for: request).driver.session
     return .array(
-      session.completions(line, cursor: line.utf8.count).prefix(200).map {
-        ["text": .string($0.text), "summary": .string($0.summary)]
-      })
+      session.completions(line, cursor: line.utf8.count, builtIn: CourseFiles.builtInGlossary)
+        .prefix(200).map {
+          ["text": .string($0.text), "summary": .string($0.summary)]
+        })
   }
 }

@@ -151,7 +151,7 @@ extension TerminalDriver {
     let source: any LineSource = standardLineSource(
       profile: frontEnd.printer.profile, history: Disk.stateFolder + "/" + historyName,
       complete: { [unowned self] line, cursor in
-        session.completions(line, cursor: cursor).map {
+        session.completions(line, cursor: cursor, builtIn: CourseFiles.builtInGlossary).map {
           Completion($0.text, summary: $0.summary.isEmpty ? nil : $0.summary)
         }
       })

@@ -66,7 +66,9 @@ package struct DraftCheck {
       found.append((line, reason))
     }
     let folder = String(path.reversed().drop { $0 != "/" }.reversed())
-    let isKustomized: Bool = console?.fileCandidates(folder + "kustomization.y").isEmpty == false
+    let isKustomized: Bool =
+      console.map { !Completer($0, PartialLine(word: folder + "kustomization.y")).files().isEmpty }
+      ?? false
     for document in documents where found.count < Self.limit {
       if let start = document.place(of: ""), start.column > 1, document.value.object?.count == 1,
         document.value["apiVersion"] != nil

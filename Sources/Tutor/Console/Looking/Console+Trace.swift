@@ -30,7 +30,9 @@ extension Console {
     case "exit" where words.count == 1 && !walk.isOfLesson: leaveTrace()
     case let first?:
       // Listing another packet's frames is read-only too.
-      if let verb = Verbs.find(first, words), !verb.onlyLooks, !words.contains("--list") {
+      if let verb = Verbs.find(first, words, rules: settings.rules), !verb.onlyLooks,
+        !words.contains("--list")
+      {
         leaveTrace()
       }
       return false

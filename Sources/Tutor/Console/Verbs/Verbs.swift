@@ -37,11 +37,13 @@ package enum Verbs {
   ]
 
   /// The verb that a line begins with; words that are also programs are told apart by what follows.
-  package static func find(_ name: String, _ words: [String]) -> (any ConsoleVerb)? {
+  package static func find(_ name: String, _ words: [String], rules: Rules = .current) -> (
+    any ConsoleVerb
+  )? {
     guard let verb = all.first(where: { $0.names.contains(name) }) else { return nil }
     switch name {
     // `watch kubectl get pods` repeats a command, as Unix does; `diff a b` compares files.
-    case "watch" where words.count > 1 && isProgram(words[1]): return nil
+    case "watch" where words.count > 1 && isProgram(words[1], rules): return nil
     case "diff" where words.count > 2: return nil
     case "history"
     where words.joined().prefix(while: { !"|>".contains($0) }).contains(where: ";&".contains):
@@ -52,9 +54,9 @@ package enum Verbs {
   }
 
   /// True when `watch` is followed by a command or its own options, not by an object.
-  private static func isProgram(_ word: String) -> Bool {
+  private static func isProgram(_ word: String, _ rules: Rules) -> Bool {
     let name = String(word.drop { "'\"".contains($0) })
-    return word.hasPrefix("-") || Console.shell.names.contains(name)
+    return word.hasPrefix("-") || rules.hasProgram(name)
   }
 
   /// Every word that the prompt itself knows.

@@ -242,6 +242,7 @@ extension Component {
 
   func title(_ world: World) -> String {
     guard case .process(let pid) = self else { return shortName }
-    return world.process(pid)?.line.split(separator: " ").first.map(String.init) ?? name
+    let program: Substring? = world.process(pid)?.line.split(separator: " ").first
+    return program == "k" ? "kubectl" : program.map(String.init) ?? name
   }
 }

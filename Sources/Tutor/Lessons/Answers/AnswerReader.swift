@@ -83,9 +83,10 @@ package struct AnswerReader: Sendable {
   package func read(
     line: String, isCommand: (String) -> Bool, isMisspelled: (String) -> Bool = { _ in false }
   ) -> Reading {
-    let text = line.narrowed.trimmed
+    let text: String = expandingShortcut(in: line.narrowed.trimmed)
     if let marked = Self.afterAnswerVerb(text) {
-      return marked.hasPrefix("= ") ? read(verbatim: String(marked.dropFirst(2))) : read(marked)
+      return marked.hasPrefix("= ")
+        ? read(verbatim: String(marked.dropFirst(2))) : read(expandingShortcut(in: marked))
     }
     let words = text.split(separator: " ").map(String.init)
     guard let first = words.first else { return .none }
@@ -125,6 +126,16 @@ package struct AnswerReader: Sendable {
   /// Reads a text that is an answer, and nothing else.
   package func read(_ text: String) -> Reading {
     quotedAnswer(in: text).map(Reading.answer) ?? reading(of: text, as: LineKind()) ?? .notOffered
+  }
+
+  /// Reads `k get pods` as `kubectl get pods`, unless the author lists it as typed.
+  private func expandingShortcut(in text: String) -> String {
+    guard rules.hasKubectlShortcut, text.hasPrefix("k "), candidate(equalTo: Phrase(text)) == nil,
+      quotedAnswer(in: text) == nil
+    else { return text }
+    let verbs: [String] = Console.shell.command("kubectl")?.words(after: []) ?? []
+    let isCall: Bool = text.split(separator: " ").contains { verbs.contains(String($0)) }
+    return isCall ? "kubectl" + text.dropFirst() : text
   }
 
   private func reading(of text: String, as kind: LineKind) -> Reading? {

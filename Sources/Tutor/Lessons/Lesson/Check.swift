@@ -127,7 +127,9 @@ extension Check {
       return comparison.holds(for: scene.result(of: line, for: comparison, &cache))
     case .lines(let line, let comparison):
       return comparison.holds(for: String(output(of: line.forCounting).out.lineCount))
-    case .typed(let pattern): return scene.lastLine.squeezed.isLike(pattern)
+    case .typed(let pattern):
+      return scene.lastLine.squeezed.isLike(pattern)
+        || scene.console.expandingShortcut(in: scene.lastLine).squeezed.isLike(pattern)
     case .failed(let flag): return (scene.lastExit != 0) == flag
     case .state(let check, _): return check.holds(in: scene, &cache)
     case .not(let checks): return !checks.allHold(in: scene, &cache)

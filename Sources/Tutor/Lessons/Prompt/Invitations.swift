@@ -60,11 +60,11 @@ package struct Invitations: Sendable {
     blamelessFailures.formUnion(other.blamelessFailures)
   }
 
-  private static func isForTutor<Owner: Session>(_ line: String, in _: Owner) -> Bool {
+  private static func isForTutor<Owner: Session>(_ line: String, in session: Owner) -> Bool {
     let words: [String] = line.split(separator: " ").map(String.init)
     return Owner.table.find(line) != nil || ControlWord.find(line) != nil
       || AnswerReader.confirmation(line) != nil || AnswerReader.isShrug(line)
-      || Verbs.find(words.first ?? "", words) != nil
+      || Verbs.find(words.first ?? "", words, rules: session.surroundings.rules) != nil
   }
 }
 

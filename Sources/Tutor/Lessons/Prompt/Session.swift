@@ -38,7 +38,7 @@ package protocol Session: Sendable {
   var lineForInterrupt: String? { get }
   /// True when the line is complete; false when a quote or here-document continues on the next line.
   func isWhole(_ line: String) -> Bool
-  func completions(_ line: String, cursor: Int) -> [Suggestion]
+  func completions(_ line: String, cursor: Int, builtIn: Glossary) -> [Suggestion]
   /// The tutor's reply to a sentence or an unclear answer; nil for a line to submit.
   func reply(to line: String, builtIn glossary: Glossary) -> PromptReply?
   /// The course with the learner's saved progress; nil if the session is waiting for another input.

@@ -98,7 +98,8 @@ extension Walkthrough {
   mutating func judgeInspection(by line: String) {
     defer { walkState.output = "" }
     guard !isFree, let inspection = waitingPause?.inspection,
-      inspection.isDone(by: line, printing: walkState.output),
+      inspection.isDone(by: line, printing: walkState.output)
+        || inspection.isDone(by: console.expandingShortcut(in: line), printing: walkState.output),
       inspection.shows != nil || console.exit == 0
     else { return }
     finishInspection(after: walkState.output)

@@ -192,7 +192,11 @@ package struct Walkthrough: Sendable {
       // These are short for back and continue, but here they are more likely meant as an answer.
       return sayWhatIsWanted()
     }
-    if line == currentWalk?.run.last, phase == .reading, !isFree { return goOn() }
+    if phase == .reading, !isFree, let command = currentWalk?.run.last,
+      [line, console.expandingShortcut(in: line)].contains(command)
+    {
+      return goOn()
+    }
     takeUpTrace()
     if refuseToGoBack(line) { return }
     running = line

@@ -16,7 +16,7 @@ package struct Mistakes {
 
   /// How many later inputs are searched for a correction.
   private static let lookahead: Int = 40
-  private static let programs: Set<String> = Set(Console.shell.names)
+  private static let programs: Set<String> = Set(Console.shell.names + ["k"])
   private static let notFound: Int32 = 127
 
   /// By the index of the input.

@@ -205,7 +205,7 @@ package struct Replay: Sendable {
     }
     if record.exit == 0 {
       names.learn(typed: record.line) { [session] in
-        session.completions($0, cursor: $0.utf8.count).map(\.text)
+        session.completions($0, cursor: $0.utf8.count, builtIn: .empty).map(\.text)
       }
     }
     return numbers.translated(answer: names.translated(record.line))

@@ -271,7 +271,7 @@ extension Console {
   fileprivate func debuggerVerb(in line: String) -> String? {
     let words = line.split(separator: " ").map(String.init)
     guard let first = words.first, !["history", "ssh"].contains(first), shellPrompt == nil,
-      Verbs.find(first, words) != nil
+      Verbs.find(first, words, rules: settings.rules) != nil
     else { return nil }
     return first
   }

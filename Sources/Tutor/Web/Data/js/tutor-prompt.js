@@ -122,13 +122,14 @@ class TutorPrompt {
   async complete() {
     const { value, selectionStart: caret } = this.field;
     const before = value.slice(0, caret);
-    const found = await this.owner.complete(before.slice(before.lastIndexOf("\n") + 1));
+    const found = await this.owner.complete(before);
     if (this.field.value !== value || found.length === 0) return;
     const start = Math.max(before.lastIndexOf(" "), before.lastIndexOf("\n")) + 1;
     /** @param {string} word @param {boolean} isWhole */
     const insert = (word, isWhole) => {
-      const head = value.slice(0, start) + word + (isWhole && !/[/=]$/.test(word) ? " " : "");
-      this.setValue(head + value.slice(caret), head.length);
+      const head = value.slice(0, start) + word + (isWhole && !/[/=.]$/.test(word) ? " " : "");
+      const repeatsQuote = /['"]$/.test(word) && value[caret] === word.slice(-1);
+      this.setValue(head + value.slice(caret + Number(repeatsQuote)), head.length);
       this.field.focus();
     };
     let common = found[0].text;

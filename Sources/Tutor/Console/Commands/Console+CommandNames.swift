@@ -1,0 +1,51 @@
+import Cluster
+import Resources
+import Shell
+
+extension Console {
+  /// The machine whose shell gets the next line.
+  var promptPlace: Place { visited.last.map { .host($0) } ?? .workstation }
+
+  /// True when the word names a program, an alias or function of the learner's, or a debugger verb.
+  package func has(command word: String) -> Bool {
+    let memory: ShellSession = world.memory(at: promptPlace)
+    return Verbs.words.contains(word) || memory.aliases[word] != nil
+      || memory.functions[word] != nil || settings.rules.hasProgram(word)
+  }
+
+  /// True when a line that begins with this word is meant for a program or the debugger, even if misspelled.
+  package func knows(command word: String) -> Bool {
+    word.contains("/") || has(command: word)
+      || word.count > 3 && Spelling.nearest(to: word, among: Console.shell.names) != nil
+  }
+
+  /// The line with each `k` that runs kubectl spelled out.
+  package func expandingShortcut(in line: String) -> String {
+    guard settings.rules.hasKubectlShortcut, line.utf8.count <= PartialLine.maximumLength else {
+      return line
+    }
+    let memory: ShellSession = world.memory(at: promptPlace)
+    guard memory.functions["k"] == nil else { return line }
+    let characters: [Character] = Array(line)
+    var result: String = ""
+    var remaining: Int = 20
+    for (index, character) in characters.enumerated() {
+      let isWord: Bool =
+        character == "k" && (index == 0 || " \t\n;|&(`'\"".contains(characters[index - 1]))
+        && (index + 1 == characters.count || characters[index + 1].isWhitespace)
+      if isWord { remaining -= 1 }
+      if isWord, remaining >= 0, PartialLine(result)?.innermost.words.isEmpty == true {
+        result += memory.aliases["k"] ?? "kubectl"
+      } else {
+        result.append(character)
+      }
+    }
+    return result
+  }
+}
+
+extension Rules {
+  func hasProgram(_ name: String) -> Bool {
+    name == "k" ? hasKubectlShortcut : Console.shell.names.contains(name)
+  }
+}

@@ -1,0 +1,38 @@
+import Cluster
+import Files
+import Resources
+import Shell
+import Tree
+
+extension Completer {
+  /// The names in the folder that the word has reached. Folders end with `/`.
+  func files() -> [Suggestion] {
+    let folder: String = current.through(last: "/")
+    guard let place, let path = absolute(folder.isEmpty ? "." : folder) else { return [] }
+    let view: FileView = world.fileView(at: place)
+    let start: String = current.after(last: "/")
+    let names: [String] = (try? view.list(path, world.files)) ?? []
+    return names.filter { $0.hasPrefix(start) }.map { name in
+      (try? view.find(path + "/" + name, world.files))?.node.isFolder == true ? name + "/" : name
+    }.suggested(after: folder)
+  }
+
+  /// A YAML file, unless reading it would add it to the transcript.
+  func document(at path: String) -> Value? {
+    guard case .text(let text)? = node(at: path)?.content else { return nil }
+    return Console.shell.manifest(text).value
+  }
+
+  func node(at path: String) -> FileNode? {
+    guard let place, let whole = absolute(path) else { return nil }
+    return try? world.fileView(at: place).find(whole, world.files).node
+  }
+
+  private func absolute(_ path: String) -> String? {
+    guard let session else { return nil }
+    let home: String? = ["~/", "$HOME/"].first { path.hasPrefix($0) }
+    let expanded: String =
+      home.map { "\(session.variables["HOME"] ?? "")/\(path.dropFirst($0.count))" } ?? path
+    return FilePath.absolute(expanded, in: session.folder)
+  }
+}

@@ -1,0 +1,44 @@
+import Cluster
+import Resources
+
+extension Completer {
+  var engine: DockerEngine? { world.dockers.first { $0.host == machine } }
+
+  var localImages: [Suggestion] {
+    let summary: String = Text("local image", "本地镜像")[console.language]
+    return (engine?.images ?? []).flatMap(\.tags).map { ($0, summary) }
+  }
+
+  /// Local and pushed images and the catalog's repositories, or a repository's tags after a colon.
+  func images(after start: String = "") -> [Suggestion] {
+    let typed = String(current.dropFirst(start.count))
+    var names: [String] = world.registry.pushedNames.map(FamiliarName.text)
+    if typed.after(last: "/").contains(":") {
+      names += tags(of: typed.through(last: ":"), typed: typed.after(last: ":"))
+    } else {
+      names += ImageRegistry.repositories.map {
+        typed.hasPrefix("docker.") ? $0 : FamiliarName.repository(ImageName($0))
+      }
+    }
+    return localImages.map { (start + $0.text, $0.summary) } + names.suggested(after: start)
+  }
+
+  /// The catalog matches tags by rule and has no list, so this tries the usual forms.
+  private func tags(of repository: String, typed: String) -> [String] {
+    let exists: (String) -> Bool = { [registry = world.registry] in
+      registry.find(repository + $0) != nil
+    }
+    let start: String = typed.through(last: ".-")
+    var tags: [String] = ["latest", "stable", "alpine", "slim"].map { start + $0 }.filter(exists)
+    let versions: (String) -> [String] = { start in
+      // Ubuntu writes the month with two digits.
+      let isPadded: Bool = repository.hasSuffix("ubuntu:") && start.hasSuffix(".")
+      return (0...70).map { "\(start)\(isPadded && $0 < 10 ? "0" : "")\($0)" }.filter(exists)
+    }
+    for version in versions(start) + versions(start + "v") {
+      let minors: [String] = start.isEmpty ? versions(version + ".") : []
+      tags += minors.isEmpty ? [version] : minors
+    }
+    return tags.map { repository + $0 }
+  }
+}

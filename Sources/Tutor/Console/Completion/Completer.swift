@@ -1,0 +1,172 @@
+import Cluster
+import Files
+import Flags
+import Resources
+import Shell
+
+/// Finds the candidates for one word. It reads only the world, and no file whose text a transcript lacks.
+struct Completer {
+  let console: Console
+  var line: PartialLine
+  /// Where the command runs; nil in a container that is not known.
+  private(set) var place: Place?
+  /// True for `--flag=VALUE`, whose flag has become the last word.
+  private(set) var hasAttachedValue: Bool = false
+  private var depth: Int = 0
+
+  init(_ console: Console, _ line: PartialLine) {
+    self.console = console
+    self.line = line
+    let isInContainer: Bool? = console.world.reader.map {
+      console.world.isContainerShell($0) || console.world.hasAttachedToShell($0)
+    }
+    place = isInContainer == true ? nil : console.promptPlace
+  }
+
+  var world: World { _read { yield console.world } }
+  var current: String { line.current }
+  var session: ShellSession? { place.map { world.memory(at: $0) } }
+
+  /// The machine that the command runs on; nil in a container.
+  var machine: String? {
+    switch place {
+    case .workstation?: Place.workstationName
+    case .host(let name)?: name
+    default: nil
+    }
+  }
+
+  /// The candidates for `line.current`, which becomes the part of the word that they complete.
+  mutating func suggestions(_ arguments: TutorCommand.Arguments? = nil) -> [Suggestion] {
+    if line.isRedirected { return files() }
+    var own: [Suggestion] = []
+    if let arguments {
+      let isWrapper: Bool = line.innermost.words != line.words
+      if !isWrapper || line.words.count == 1 { own = values(arguments) }
+      guard isWrapper else { return own }
+    }
+    expandAlias()
+    if console.settings.rules.completesNestedCommands { line = line.innermost }
+    if let host = line.host {
+      place = world.machineNames.contains(host) ? Place(machine: host) : nil
+      line.host = nil
+    }
+    if line.isRedirected { return files() }
+    if line.quote != "'", current.through(last: "$/").hasSuffix("$") {
+      return (session?.variables.keys ?? []).suggested(after: current.through(last: "$"))
+    }
+    guard let program = line.words.first?.programName else {
+      return own + (current.contains("/") ? files() : programs)
+    }
+    var words: [String] = Array(line.words.dropFirst())
+    if current.hasPrefix("-"), !words.contains("--"), let sign = current.firstIndex(of: "=") {
+      // `-lapp=web` has no `=` after the flag's name.
+      let isAttached: Bool = !current.hasPrefix("--") && current[..<sign].count > 2
+      let flag = String(isAttached ? current.prefix(2) : current[..<sign])
+      words.append(flag)
+      line.current = String(current.dropFirst(flag.count + (isAttached ? 0 : 1)))
+      hasAttachedValue = true
+    }
+    switch program {
+    case "k" where console.settings.rules.hasKubectlShortcut, "kubectl": return kubectl(words)
+    case "helm": return helm(words)
+    case "docker-compose": return client("docker", ["compose"] + words)
+    case "crictl", "docker", "etcdctl", "etcdutl", "gcloud", "kubeadm", "minikube":
+      return client(program, words)
+    case "on", "ssh": return values(.machines)
+    case "type", "which": return programs
+    default: return tool(program, words)
+    }
+  }
+
+  /// Completes the command that `exec` or `run` starts in a container.
+  mutating func command(_ words: ArraySlice<String>, in container: Place?) -> [Suggestion] {
+    guard console.settings.rules.completesNestedCommands, depth < 4 else { return [] }
+    depth += 1
+    line.words = Array(words)
+    place = container
+    return suggestions()
+  }
+
+  /// The output of a read-only command, which runs on a copy without the learner's aliases and functions.
+  func output(of command: String) -> [Substring] {
+    var context: ProcessContext = console.context
+    if let machine { context.place = Place(machine: machine) }
+    context.isTerminal = false
+    var copy: World = world
+    var shell: ShellSession = copy.memory(at: context.place)
+    shell.aliases = StringMap()
+    shell.functions = StringMap()
+    shell.traps = [:]
+    copy.remember(shell, at: context.place)
+    var look = Look(command, context, in: copy)
+    _ = look.run()
+    return look.pieces.filter { !$0.isError }.map(\.text).joined().split(separator: "\n")
+  }
+
+  func suggestions(for flags: [FlagSpec]) -> [Suggestion] {
+    flags.map { ("--" + $0.name, $0.help[console.language]) }.filter { !$0.1.isEmpty }
+  }
+
+  private var programs: [Suggestion] {
+    guard machine != nil, let session else {
+      let builtins: [String] = ["cd", "exit", "export"]
+      return (Console.shell.names.filter(Console.shell.hasContainerProgram) + builtins).suggested()
+    }
+    let shortcut: [Suggestion] = console.settings.rules.hasKubectlShortcut ? [("k", "kubectl")] : []
+    let aliases: [Suggestion] = session.aliases.keys.map { ($0, session.aliases[$0] ?? "") }
+    return aliases + (Console.shell.names + session.functions.keys).suggested() + shortcut
+  }
+
+  private mutating func expandAlias() {
+    var seen: Set<String> = []
+    while seen.count < 8, let first = line.words.first, seen.insert(first).inserted,
+      let text = session?.aliases[first], let alias = PartialLine(text + " ")
+    {
+      line.words = alias.words + line.words.dropFirst()
+    }
+  }
+
+  func values(_ arguments: TutorCommand.Arguments) -> [Suggestion] {
+    switch arguments {
+    case .machines:
+      world.machineNames.filter { $0 != Place.workstationName }
+        .suggested(after: current.through(last: "@"))
+    case .objects: objects(in: "default")
+    case .programs:
+      (["etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager"]
+        + world.machineNames.prefix(20).flatMap { host in
+          world.namedPrograms(on: host).map { $0.names[0] + "@" + host }
+        }).suggested()
+    case .branches: console.timeline.branches.map(\.name).suggested()
+    case .marks: console.timeline.marks.map(\.name).suggested()
+    default: []
+    }
+  }
+}
+
+extension [String] {
+  /// The last value of a flag, in the form `-n x`, `-nx` or `--namespace=x`.
+  func value(of names: String...) -> String? {
+    for (index, word) in enumerated().reversed() {
+      for name in names where word.hasPrefix(name) {
+        let rest: Substring = word.dropFirst(name.count)
+        if rest.isEmpty, index + 1 < count { return self[index + 1] }
+        if rest.first == "=" { return String(rest.dropFirst()) }
+        if name.count == 2, !rest.isEmpty { return String(rest) }
+      }
+    }
+    return nil
+  }
+
+  /// Separates operands from flags. In `-dp`, the last letter may take the next word.
+  func parsed(with flags: [FlagSpec]) -> PartialCommandLine {
+    let switches: [Character] = flags.filter { $0.kind == .bool }.compactMap(\.short)
+    let words: [String] = map { word in
+      word.count > 2 && word.first == "-"
+        && word.dropFirst().dropLast().allSatisfy { switches.contains($0) }
+        ? "-\(word.suffix(1))" : word
+    }
+    return PartialCommandLine(words, flags)
+  }
+}

@@ -1,18 +1,46 @@
-/// Emphasis and colour of text, as SGR parameters.
+/// Emphasis and color of text, as SGR parameters.
 package enum Style: Int, Sendable {
   case bold = 1
   case dim = 2
   case red = 31
   case green = 32
   case yellow = 33
+  case magenta = 35
   case cyan = 36
 }
 
+/// The shades in which a terminal gets the colors.
+package enum Palette: Sendable {
+  /// The colors of the terminal's theme, whose yellow, cyan and green are often too pale for white.
+  case theme
+  /// Shades from the 256-color table with a contrast of at least 3:1 on both white and black.
+  case midtones
+
+  init(environment: (String) -> String?) {
+    let term: String = environment("TERM") ?? ""
+    let hasTable: Bool =
+      term.contains("256") || !["linux", "vt", "ansi", "cons"].contains { term.hasPrefix($0) }
+    // Some terminals export their foreground and background as color numbers, where 0 is black.
+    let isDark: Bool = environment("COLORFGBG")?.hasSuffix(";0") ?? false
+    self = hasTable && !isDark ? .midtones : .theme
+  }
+
+  func parameters(of style: Style) -> String {
+    switch (self, style) {
+    case (.midtones, .green): "38;5;28"
+    case (.midtones, .yellow): "38;5;136"
+    case (.midtones, .magenta): "38;5;134"
+    case (.midtones, .cyan): "38;5;32"
+    default: String(style.rawValue)
+    }
+  }
+}
+
 extension TerminalProfile {
-  /// The text in styles, or as it is where there is no colour.
+  /// The text in styles, or as it is where there is no color.
   package func styled(_ text: String, _ styles: Style...) -> StyledText {
     guard hasColor && !styles.isEmpty && !text.isEmpty else { return StyledText(text) }
-    let parameters = styles.map { String($0.rawValue) }.joined(separator: ";")
+    let parameters: String = styles.map(palette.parameters).joined(separator: ";")
     return StyledText(text, between: "\u{1B}[\(parameters)m", and: "\u{1B}[0m")
   }
 }

@@ -7,6 +7,8 @@ package struct StyledText: Equatable, Sendable {
 
   package init(_ text: String) { sequence = TerminalSanitizer.text(text) }
 
+  package init(joining parts: [StyledText]) { sequence = parts.map(\.sequence).joined() }
+
   init(_ text: String, between start: String, and end: String) {
     sequence = start + TerminalSanitizer.text(text) + end
   }

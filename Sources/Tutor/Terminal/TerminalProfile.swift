@@ -10,6 +10,7 @@ package struct TerminalProfile: Sendable {
   package var isDumb: Bool
   /// Colours and emphasis on standard output.
   package var hasColor: Bool
+  let palette: Palette
   /// ACCESSIBLE=1: for a screen reader, so no boxes, no colour, nothing redrawn.
   package var isAccessible: Bool
   /// True when lines are drawn with box-drawing characters; false for ASCII.
@@ -50,6 +51,7 @@ package struct TerminalProfile: Sendable {
     let term = environment("TERM") ?? ""
     isDumb = term.isEmpty || term == "dumb"
     isAccessible = environment("ACCESSIBLE") == "1"
+    palette = Palette(environment: environment)
     let noColor = environment("NO_COLOR") ?? ""
     hasColor = isOutputTerminal && !isDumb && !isAccessible && noColor.isEmpty
     drawsBoxes = isOutputTerminal && !isAccessible && !isDumb && Self.isUTF8(environment)

@@ -195,13 +195,16 @@ steps:
                 when: [{lines: *uplinks, atLeast: 1}]
       - id: answered
         hop: "*/pod1/eth0 in is-at"
+        details: [interfaces, ethernet]
         inspect: {command: on pod1 ip neigh, shows: "lladdr 0a:58:0a:f4:00:03"}
       - id: sent
         hop: "*/pod1/eth0 out request"
+        details: [interfaces, ethernet, neighbors]
         # No check can read a frame's MAC addresses; the next pause shows them.
         predict: {form: choice, answer: {known: c}}
       - id: arrived
         hop: "*/pod2/eth0 in request"
+        details: [interfaces, ethernet]
         claims:
           - {output: trace --list pod1 pod2 */pod2/eth0 in request, contains: "98  64"}
           - {output: trace --list pod1 pod2 */pod2/eth0 in request, contains: "10.244.0.2 > 10.244.0.3"}
@@ -219,6 +222,7 @@ steps:
     pauses:
       - id: flooded
         hop: "*/pod2/eth0 in who-has"
+        details: [interfaces, ethernet]
         inspect: {command: on node1 bridge fdb | grep 0a:58, shows: "0a:58:0a:f4:00:02 dev veth"}
       - id: replied
         hop: "*/pod2/eth0 out is-at"

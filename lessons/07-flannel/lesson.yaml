@@ -126,6 +126,7 @@ steps:
     pauses:
       - id: tun
         hop: node1/flannel0 out ICMP
+        details: [interfaces, routes]
         predict:
           form: choice
           answer:
@@ -136,6 +137,7 @@ steps:
                 when: [{output: trace --list pod1 pod4 node1/eth0 out UDP, contains: "> 192.168.56.12"}]
       - id: wrapped
         hop: node1/eth0 out UDP
+        details: [interfaces, ethernet]
         claims:
           - {output: inspect flanneld@node1, contains: "10.244.2.0/24 -> 192.168.56.12"}
           - {output: trace --list pod1 pod4 node1/eth0 out UDP, contains: "126  62"}
@@ -245,6 +247,7 @@ steps:
     pauses:
       - id: unwrapped
         hop: node2/flannel0 in ICMP
+        details: [interfaces]
         inspect: {command: on node2 ip route get 10.244.2.3, shows: dev cbr0}
       - id: asked
         hop: node2/cbr0 out who-has
@@ -260,6 +263,7 @@ steps:
                 when: [{output: trace --list pod1 pod4 node2/cbr0 in is-at, contains: "0a:58:0a:f4:02:01"}]
       - id: arrived
         hop: pod4/eth0 in ICMP
+        details: [interfaces, ethernet]
         claims:
           - {output: trace --list pod1 pod4 pod4/eth0 in ICMP, contains: "98  60"}
     proves:
@@ -466,6 +470,7 @@ steps:
         inspect: {command: on node1 bridge fdb show dev flannel.1, shows: dst 192.168.56.12}
       - id: outer
         hop: node1/eth0 out UDP
+        details: [interfaces, ethernet]
         claims:
           - {output: on node1 bridge fdb show dev flannel.1, contains: "0e:f1:a0:00:00:02 dst 192.168.56.12"}
           - {output: trace --list pod1 pod4 node1/eth0 out UDP, contains: "148  63"}

@@ -60,6 +60,7 @@ steps:
               - {id: b, when: [{output: "trace --list web http://example.com kube-system/coredns-*/eth0 in UDP", contains: UDP 53}]}
       - id: arrived
         hop: kube-system/coredns-*/eth0 in UDP
+        details: []
         inspect: {command: kubectl get endpointslices -n kube-system, shows: kube-dns}
 
   # resolv.conf(5), "ndots". dns, "Pod's DNS Config".

@@ -34,7 +34,7 @@ extension Console {
       target == cursor.log.changes.count && stop.events == timeline.branch.tip.events
     timeline.go(to: isTip ? timeline.branch.tip : stop)
     (cursor.count, cursor.place) = (target, timeline.place)
-    return Outcome(out: snapshot.page(at: cursor), err: isShort ? limit[language] + "\n" : "")
+    return Outcome(picture: snapshot.page(at: cursor), err: isShort ? limit[language] + "\n" : "")
   }
 
   /// Points from `step` and `back` to the commands that skip heartbeats, once in a session.

@@ -29,6 +29,6 @@ extension Console {
       : Text(
         "(This cluster has no DNS, so Service names don't resolve. Use the Service's IP address.)\n",
         "（这个集群没有 DNS，无法解析 Service 名称。请改用 Service 的 IP 地址。）\n")
-    running.pieces.append((true, hint[language]))
+    running.pieces.append(PrintedText(hint[language], isError: true))
   }
 }

@@ -247,7 +247,7 @@ extension Console {
       return
     }
     for piece in process.output[running.taken...] {
-      running.pieces.append((piece.stream == .error, piece.text))
+      running.pieces.append(PrintedText(piece.text, isError: piece.stream == .error))
     }
     explainLookup(in: process.output[running.taken...], of: process)
     running.taken = process.output.count
@@ -310,7 +310,7 @@ extension Console {
     for place in running.left.indices {
       let output = timeline.world.process(running.left[place].pid)?.output ?? PagedArray()
       for piece in output.dropFirst(running.left[place].taken) {
-        running.pieces.append((piece.stream == .error, piece.text))
+        running.pieces.append(PrintedText(piece.text, isError: piece.stream == .error))
       }
       running.left[place].taken = output.count
     }
@@ -337,9 +337,11 @@ extension Console {
     submit(line)
     finish(readFile: readFile)
     let notes = drainNotes()
-    let printed = drain()
-    return Outcome(
+    let printed: [PrintedText] = drainPieces()
+    var outcome = Outcome(
       out: printed.filter { !$0.isError }.map(\.text).joined(),
       err: printed.filter(\.isError).map(\.text).joined(), exit: running.exit, notes: notes)
+    outcome.tinted = printed.first?.tinted
+    return outcome
   }
 }

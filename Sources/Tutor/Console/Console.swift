@@ -260,15 +260,22 @@ package struct Console: Sendable {
 
   /// Adds to what is to be printed.
   package mutating func say(_ outcome: Outcome) {
-    if !outcome.out.isEmpty { running.pieces.append((false, outcome.out)) }
-    if !outcome.err.isEmpty { running.pieces.append((true, outcome.err)) }
+    if !outcome.out.isEmpty {
+      running.pieces.append(PrintedText(outcome.out, tinted: outcome.tinted))
+    }
+    if !outcome.err.isEmpty { running.pieces.append(PrintedText(outcome.err, isError: true)) }
     running.exit = outcome.exit
   }
 
   /// Returns the output since the last call, in order.
-  package mutating func drain() -> [(isError: Bool, text: String)] {
+  package mutating func drainPieces() -> [PrintedText] {
     defer { running.pieces = [] }
-    return running.pieces + drainNotes().map { (true, $0 + "\n") }
+    return running.pieces + drainNotes().map { PrintedText($0 + "\n", isError: true) }
+  }
+
+  /// The same without tints.
+  package mutating func drain() -> [(isError: Bool, text: String)] {
+    drainPieces().map { ($0.isError, $0.text) }
   }
 
   /// Answers `wantsFile`.

@@ -31,7 +31,7 @@ struct RunningLine: Sendable {
   }
 
   var activity = Activity.idle
-  var pieces: [(isError: Bool, text: String)] = []
+  var pieces: [PrintedText] = []
   var notes = Notes()
   /// How many pieces of the foreground program have been taken.
   var taken = 0

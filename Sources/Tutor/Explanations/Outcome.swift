@@ -9,12 +9,19 @@ package struct Outcome: Hashable, Sendable {
   package var notes: [String] = []
   /// The commands that `out` suggests. They are not wrapped, so that they can be pasted.
   package var commands: [String] = []
+  /// The picture that `out` is a layout of.
+  package var tinted: TintedText?
 
   package init(out: String = "", err: String = "", exit: Int32 = 0, notes: [String] = []) {
     self.out = out
     self.err = err
     self.exit = exit
     self.notes = notes
+  }
+
+  package init(picture: TintedText, err: String = "") {
+    self.init(out: picture.plain, err: err)
+    tinted = picture
   }
 
   /// A message on standard error with its exit status.

@@ -90,8 +90,8 @@ package struct ViewFrame: Sendable {
   /// The picture that a step through time or along a trace prints.
   package var printedPicture: String? {
     guard session.pendingWorld == nil else { return nil }
-    return session.console.debugger.traceWalk.map(session.console.page)
-      ?? snapshot.steppedChange.map(snapshot.picture)
+    return session.console.debugger.traceWalk.map { session.console.page(of: $0).plain }
+      ?? snapshot.steppedChange.map { snapshot.picture(at: $0).plain }
   }
 
   private var focus: Focus { requested.map(Focus.init) ?? session.focus }

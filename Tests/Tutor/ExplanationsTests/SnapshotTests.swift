@@ -64,7 +64,7 @@ extension Console {
   @Test func picturesAndMapsShowTheSamePod() {
     let snapshot: Snapshot = console.snapshot
     let cards: [Card] = Illustrator(snapshot, Focus(Framing(words: ["nodes"]))).cards
-    #expect(CardText(cards, for: snapshot).text(rows: 20).contains("web"))
+    #expect(CardText(cards, for: snapshot).text(rows: 20).plain.contains("web"))
     let scenes: Scenes = snapshot.scenes(since: nil, isAboutDocker: false)
     #expect(scenes.objects.things.contains { $0.id == "Pod default/web" })
   }

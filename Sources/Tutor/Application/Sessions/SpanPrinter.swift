@@ -1,3 +1,4 @@
+import Console
 import Lessons
 import Shell
 import Terminal
@@ -12,8 +13,14 @@ struct SpanPrinter {
   var isTellingCauses: Bool = false
   /// Programs know nothing of the window; their tables are fitted where they are shown.
   var folding = RowFolding()
+  var containers = ContainerColumns()
 
   mutating func print(_ span: Span) {
+    if profile.hasColor, span.style != .error, let tinted = span.tinted {
+      let text: String = [.output, .keyLine].contains(span.style) ? folded(span.text) : span.text
+      let runs: [StyledText] = tinted.laidOut(as: text).runs.map { styled($0, in: span.style) }
+      return Output.write(StyledText(joining: runs))
+    }
     switch span.style {
     case .output: print(span.text, to: Output.write)
     case .error, .limitation: print(span.text, to: Output.message)
@@ -35,8 +42,22 @@ struct SpanPrinter {
     }
   }
 
+  private func styled(_ run: TintedText.Run, in style: Span.Style) -> StyledText {
+    switch run.tint {
+    case nil: styled(Span(style, run.text))
+    case .health(.ok): profile.styled(run.text, .green)
+    case .health(.pending): profile.styled(run.text, .yellow)
+    case .health(.down): profile.styled(run.text, .bold, .red)
+    case .actor: profile.styled(run.text, .bold, .magenta)
+    case .changed: profile.styled(run.text, .bold, .cyan)
+    case .faint: profile.styled(run.text, .dim)
+    }
+  }
+
   private mutating func folded(_ text: String) -> String {
-    profile.isOutputTerminal ? folding.text(text, width: profile.columns) : text
+    guard profile.isOutputTerminal else { return text }
+    let width: Int = profile.columns
+    return folding.text(containers.text(text, width: width), width: width)
   }
 
   /// Prints a program's output. Each frame of `watch` is drawn over the one before it.
@@ -63,8 +84,10 @@ struct SpanPrinter {
     let lines: [Substring] = shown.split(separator: "\n", omittingEmptySubsequences: false)
     for (place, line) in lines.enumerated() {
       let isOrigin: Bool = isTellingCauses && line.hasPrefix("  $ ")
-      let style: Span.Style = line.contains(" ◂") ? .hint : isOrigin ? .command : .output
-      stream(styled(Span(style, String(line) + (place < lines.count - 1 ? "\n" : ""))))
+      let text: String = String(line) + (place < lines.count - 1 ? "\n" : "")
+      for run in TintedText(text, line.contains(" ◂") ? .changed : nil).runs {
+        stream(styled(run, in: isOrigin ? .command : .output))
+      }
     }
   }
 }

@@ -30,7 +30,9 @@ extension Console {
   mutating func hintIfFailed() {
     guard let hint = running.notes.hintOnFailure else { return }
     running.notes.hintOnFailure = nil
-    if running.exit != 0 { running.pieces.append((true, hint[language] + "\n")) }
+    if running.exit != 0 {
+      running.pieces.append(PrintedText(hint[language] + "\n", isError: true))
+    }
   }
 
   package mutating func drainNotes() -> [String] {

@@ -32,13 +32,11 @@ extension Console {
   }
 
   /// A line's output, with marks on what has changed since the line was last typed.
-  private mutating func marked(_ output: [(isError: Bool, text: String)], of line: String) -> [(
-    isError: Bool, text: String
-  )] {
+  private mutating func marked(_ output: [PrintedText], of line: String) -> [PrintedText] {
     guard output.allSatisfy({ !$0.isError }) else { return output }
     let text = output.map(\.text).joined()
     let marked = recollection.marked(text, of: line, with: changeMark)
-    return marked == text ? output : [(false, marked)]
+    return marked == text ? output : [PrintedText(marked)]
   }
 
   /// Remembers the output of a line that runs while time goes on; true when it is shown here, whole and marked.
@@ -48,7 +46,8 @@ extension Console {
     }
     guard !process.isRunning else { return isHeld }
     running.recollected = nil
-    let output = marked(process.output.map { ($0.stream == .error, $0.text) }, of: process.line)
+    let output = marked(
+      process.output.map { PrintedText($0.text, isError: $0.stream == .error) }, of: process.line)
     if isHeld {
       running.pieces += output
       running.taken = process.output.count
@@ -102,7 +101,9 @@ extension Console {
       }
       .joined(separator: "\n")
     }
-    return Outcome(out: fold(outcome.out), err: fold(outcome.err), exit: outcome.exit)
+    var folded = Outcome(out: fold(outcome.out), err: fold(outcome.err), exit: outcome.exit)
+    folded.tinted = outcome.tinted
+    return folded
   }
 
   /// Runs a verb and returns its output. During a trace, read-only verbs see the world at the packet's current hop.

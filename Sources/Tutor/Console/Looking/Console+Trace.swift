@@ -13,12 +13,10 @@ extension Console {
     case "back", "b", "rewind": return move(-1, Array(words.dropFirst()))
     case "finish", "continue", "c": return move(walk.count, [])
     case "changes" where words.count == 1:
-      say(Outcome(out: walk.list([], language).rows.map { $0 + "\n" }.joined()))
+      say(Outcome(picture: NameHashes(snapshot).dimmed(walk.list([], language).rows.asLines)))
     case "why" where words.count == 1: say(laidOut(Outcome(out: reasons(of: walk))))
     case "map" where words.count == 1, "where" where words.count == 1:
-      say(
-        Outcome(
-          out: walk.map(language, isAccessible: settings.isAccessible, columns: settings.columns)))
+      say(Outcome(picture: HopPage(walk, for: snapshot).map))
     case "help" where words.count == 1: say(Outcome(out: traceHelp))
     case "undo" where !walk.isOfLesson, "redo" where !walk.isOfLesson:
       say(
@@ -68,7 +66,7 @@ extension Console {
     }
     if walk.move(by: direction * count) {
       debugger.traceWalk = walk
-      say(Outcome(out: page(of: walk)))
+      say(Outcome(picture: page(of: walk)))
     } else if direction < 0 {
       say(Outcome(out: Text("This is the first hop.\n", "这是第一步。\n")[language]))
     } else {
@@ -99,9 +97,7 @@ extension Console {
     }
   }
 
-  package func page(of walk: TraceWalk) -> String {
-    walk.page(
-      language, isAccessible: settings.isAccessible, columns: settings.columns,
-      showsBytes: debugger.showsTraceBytes)
+  package func page(of walk: TraceWalk, details: [HopDetail]? = nil) -> TintedText {
+    HopPage(walk, for: snapshot, details: details).text(showsBytes: debugger.showsTraceBytes)
   }
 }

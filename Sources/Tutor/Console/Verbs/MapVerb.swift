@@ -13,7 +13,7 @@ struct MapVerb: ConsoleVerb {
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     if arguments == ["cluster"], !console.world.isLaboratory {
-      return Outcome(out: console.snapshot.clusterMap)
+      return Outcome(picture: console.snapshot.clusterMap)
     }
     guard arguments.count <= 1 else {
       return console.misused(self, Text("map takes one namespace.", "map 只接受一个命名空间。"))
@@ -34,14 +34,14 @@ struct MapVerb: ConsoleVerb {
       if arguments.isEmpty { panorama.addContainers(of: console.world) }
     }
     let before = console.notice(panorama, of: scope)
-    let text = PanoramaText(
+    if console.settings.isTerminal { panorama.addHealth(from: console.world, namespace: scope) }
+    let text: TintedText = PanoramaText(
       now: panorama, before: before, language: console.language,
       isAccessible: console.settings.isAccessible, columns: console.settings.columns
     ).text
+    guard text.isEmpty else { return Outcome(picture: NameHashes(console.snapshot).dimmed(text)) }
     return Outcome(
-      out: text.isEmpty
-        ? Text("Nothing is running in \(scope).\n", "\(scope) 中没有运行任何东西。\n")[console.language]
-        : text)
+      out: Text("Nothing is running in \(scope).\n", "\(scope) 中没有运行任何东西。\n")[console.language])
   }
 }
 

@@ -19,9 +19,8 @@ struct PictureVerb: ConsoleVerb {
       let problem = Text("Nothing to draw for \(word).\n", "没有与 \(word) 对应的内容可画。\n")
       return .refused(problem[console.language] + usage[console.language])
     }
-    let text: String = CardText(illustrator.cards, for: console.snapshot).text(rows: .max)
-    return Outcome(
-      out: text.isEmpty
-        ? Text("There is nothing to draw yet.\n", "还没有可以画的对象。\n")[console.language] : text)
+    let text: TintedText = CardText(illustrator.cards, for: console.snapshot).text(rows: .max)
+    guard text.isEmpty else { return Outcome(picture: text) }
+    return Outcome(out: Text("There is nothing to draw yet.\n", "还没有可以画的对象。\n")[console.language])
   }
 }

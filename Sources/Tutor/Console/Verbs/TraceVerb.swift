@@ -94,8 +94,8 @@ struct TraceVerb: ConsoleVerb {
       "（回车前进，back 后退；任何命令都可用来查看；exit 离开）\n")[console.language]
     let omission = Text(
       "(ARP is omitted here; trace --list shows every frame)\n", "（这里省略了 ARP；trace --list 列出每一帧）\n")
-    return Outcome(
-      out: console.page(of: walk) + way + (isRequest ? omission[console.language] : ""))
+    let notes: String = way + (isRequest ? omission[console.language] : "")
+    return Outcome(picture: "\(console.page(of: walk))\(notes, .faint)")
   }
 }
 
@@ -109,8 +109,8 @@ extension TraceVerb {
         err: Text("No frame matches all of these words.\n", "没有同时含有这些词的帧。\n")[console.language]
           + losses)
     }
-    return Outcome(
-      out: rows.dropFirst(hasHeading ? 0 : 1).map { $0 + "\n" }.joined() + ending, err: losses)
+    let table: TintedText = Array(rows.dropFirst(hasHeading ? 0 : 1)).asLines
+    return Outcome(picture: NameHashes(console.snapshot).dimmed("\(table)\(ending)"), err: losses)
   }
 }
 

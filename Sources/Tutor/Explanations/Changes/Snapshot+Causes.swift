@@ -75,7 +75,7 @@ extension Snapshot {
       }
     }
     if changes.last?.event != id, let entry = world.journal[id] {
-      lines.append(plainSentence(for: entry))
+      lines.append(plainSentence(for: entry).plain)
     }
     if !listsLast { lines.removeLast() }
     var start: String = origin(of: root(of: causes.root).id)

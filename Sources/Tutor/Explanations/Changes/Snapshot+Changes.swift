@@ -45,65 +45,68 @@ extension Snapshot {
   }
 
   /// The same text for a stop, from whichever side it is reached.
-  package func page(at cursor: ChangeCursor) -> String {
+  package func page(at cursor: ChangeCursor) -> TintedText {
     let (log, count): (ChangeLog, Int) = (cursor.log, cursor.count)
-    var text: String = ""
+    let hashes = NameHashes(self)
+    var text: TintedText = ""
     if count > 0, let command = log.command(ofChange: count - 1) {
       let change: VisibleChange = log.changes[count - 1]
-      text += row(change, number: count - command.changes.lowerBound, since: command.at)
-      text += picture(at: change)
-      let choices: String = choiceLines(at: change)
+      text.append(row(change, number: count - command.changes.lowerBound, since: command.at))
+      text.append(picture(at: change))
+      let choices: TintedText = choiceLines(at: change)
       // What came before a binding does not explain its node or volume.
       if change.kind != .bound || choices.isEmpty, let cause = cause(of: change, in: log.world) {
-        text += labeled(cause.label, cause.text)
+        text.append(labeled(cause.label, cause.text))
       }
-      text += choices
+      text.append(choices)
     } else {
-      text += Text("Nothing has changed yet.\n", "还没有任何变化。\n")[language]
-      text += picture(at: log.changes[0])
+      text.append(Text("Nothing has changed yet.\n", "还没有任何变化。\n")[language], nil)
+      text.append(picture(at: log.changes[0]))
     }
     // A change that has not happened yet is not given away.
     guard count < log.changes.count, log.changes[count].place <= timeline.branch.tip,
       let next = log.command(ofChange: count)
-    else { return text }
+    else { return hashes.dimmed(text) }
     let isNewCommand: Bool = next.changes.lowerBound == count && !next.line.isEmpty
-    return text
-      + labeled(
+    text.append(
+      labeled(
         Text("Next:  ", "下一步："),
-        isNewCommand ? "$ " + next.line.firstLine : log.changes[count].text[language])
+        isNewCommand ? "$ " + next.line.firstLine : log.changes[count].text[language]))
+    return hashes.dimmed(text)
   }
 
   /// A lesson that waits at a walk's pause, or for a diagnosis, may be asking for exactly this.
-  private func choiceLines(at change: VisibleChange) -> String {
+  private func choiceLines(at change: VisibleChange) -> TintedText {
     guard !hidesCauses, !isPaused else { return "" }
     let investigation = Investigation(self)
     let choices: [Choice] =
       investigation.choices(at: change) + investigation.trafficChoices(at: change)
     let period: String = Text(".", "。")[language]
     let hasRoom: Bool = choices.count == 1 && focus.framing == nil
-    return choices.prefix(2).map { choice in
-      labeled(Text("Choice: ", "选择："), choice.sentence[language] + period)
-        + (choice.comparison.flatMap {
-          hasRoom ? prose($0[language] + period, behind: "    ") : nil
-        } ?? "")
-    }.joined()
+    var text: TintedText = ""
+    for choice in choices.prefix(2) {
+      text.append(labeled(Text("Choice: ", "选择："), choice.sentence[language] + period))
+      if hasRoom, let comparison = choice.comparison {
+        text.append(prose("\(comparison[language])\(period)", behind: "    "))
+      }
+    }
+    return text
   }
 
-  private func labeled(_ label: Text, _ text: String) -> String {
-    prose(text, behind: "  " + label[language])
+  private func labeled(_ label: Text, _ text: String) -> TintedText {
+    prose("\(text)", behind: "  \(label[language], .faint)")
   }
 
   /// Output that is not a terminal's keeps each sentence on one line.
-  private func prose(_ text: String, behind head: String) -> String {
-    guard isTerminal else { return head + text + "\n" }
+  private func prose(_ text: TintedText, behind head: TintedText) -> TintedText {
+    guard isTerminal else { return "\(head)\(text)\n" }
     let indent = String(repeating: " ", count: head.displayWidth)
-    return text.wrapped(width: columns, indent: head, continuation: indent).map { $0 + "\n" }
-      .joined()
+    return text.wrapped(width: columns, indent: head, continuation: indent)
   }
 
   /// `  3.   +50s  node-lifecycle-controller marks node-2 NotReady`.
   func row(_ change: VisibleChange, number: Int, since start: Instant, isMarked: Bool = false)
-    -> String
+    -> TintedText
   {
     let time: String = Self.elapsed(from: start, to: change.at)
     let head: String =
@@ -111,7 +114,8 @@ extension Snapshot {
       ? (isMarked ? Text("Current: ", "当前：")[language] : "") + "\(number). \(time), "
       : (isMarked ? "»" : " ") + "\(number).".padded(to: 4, alignment: .right) + " "
         + time.padded(to: 6, alignment: .right) + "  "
-    return prose(change.text[language], behind: head)
+    return prose(
+      change.tintedText(language), behind: TintedText(head, isMarked ? .changed : .faint))
   }
 
   /// `+0.4s`, `+50s`, `+5m50s`.
@@ -124,9 +128,9 @@ extension Snapshot {
   }
 
   /// An event that made no visible change, such as a status update, in words.
-  package func plainSentence(for entry: JournalEntry) -> String {
+  package func plainSentence(for entry: JournalEntry) -> TintedText {
     guard let write = entry.revisions.lazy.compactMap(world.api.store.change).first else {
-      return familiarSentence(for: entry)
+      return TintedText(familiarSentence(for: entry), nil)
     }
     let objects = ObjectChanges(write, entry, ChangeReader(world))
     let (english, chinese): (String, String) = (objects.name.english, objects.name.chinese)
@@ -135,7 +139,7 @@ extension Snapshot {
       ? Text("creates \(english)", "创建 \(chinese)")
       : write.new == nil
         ? Text("deletes \(english)", "删除 \(chinese)") : Text("updates \(english)", "更新 \(chinese)")
-    return objects.actor + " " + action[language]
+    return "\(objects.actor, .actor) \(action[language])"
   }
 
   /// The object that an event wrote.
@@ -146,7 +150,7 @@ extension Snapshot {
   }
 
   /// With its sentence, its cause and the next change, a picture must fit 24 rows.
-  package func picture(at change: VisibleChange) -> String {
+  package func picture(at change: VisibleChange) -> TintedText {
     CardText(Illustrator(self, focus.at(change)).cards, for: self)
       .text(rows: focus.framing == nil ? 7 : 12)
   }
@@ -181,21 +185,22 @@ extension Snapshot {
         : Text("No command has changed anything yet.", "还没有命令带来任何变化。")
       return Outcome(out: none[language] + "\n")
     }
-    var text: String = command.line.isEmpty ? "" : "$ " + command.line.firstLine + "\n"
+    var text: TintedText = command.line.isEmpty ? "" : "$ \(command.line.firstLine)\n"
     let shown: [Int] = command.changes.filter { log.changes[$0].place <= timeline.branch.tip }
     let isRewound: Bool = cursor.count <= shown.last ?? -1
     for index in shown {
-      text += row(
-        log.changes[index], number: index - command.changes.lowerBound + 1, since: command.at,
-        isMarked: isRewound && index == cursor.count - 1)
+      text.append(
+        row(
+          log.changes[index], number: index - command.changes.lowerBound + 1, since: command.at,
+          isMarked: isRewound && index == cursor.count - 1))
     }
     if shown.isEmpty {
       let none = Text(
         "No visible changes. Type forward to wait for the next one.",
         "没有可见的变化。输入 forward 可等待下一个变化。")
-      text += prose(none[language], behind: "")
+      text.append(prose("\(none[language])", behind: ""))
     }
-    return Outcome(out: text)
+    return Outcome(picture: NameHashes(self).dimmed(text))
   }
 }
 

@@ -44,7 +44,8 @@ package struct VisibleChange: Sendable {
   }
 
   package let kind: Kind
-  package let actor: String
+  private let actorName: Text
+  package var actor: String { actorName.english }
   package let subject: Subject
   package internal(set) var sentence: Text
   /// The cause, where the change's own record states it.
@@ -66,7 +67,7 @@ package struct VisibleChange: Sendable {
   /// - Parameter action: the sentence without its actor.
   init(_ kind: Kind, _ actor: Text, _ action: Text, _ subject: Subject, key: String? = nil) {
     self.kind = kind
-    self.actor = actor.english
+    actorName = actor
     self.subject = subject
     let space: String =
       actor.chinese.last?.isASCII == false || action.chinese.first == "（" ? "" : " "
@@ -83,6 +84,11 @@ package struct VisibleChange: Sendable {
   /// True for a container's start and its pod's readiness, if one status update reports both.
   package func coincides(with other: VisibleChange) -> Bool {
     revision != nil && revision == other.revision && Set([kind, other.kind]) == [.started, .ready]
+  }
+
+  /// `text` with its actor tinted.
+  package func tintedText(_ language: Language) -> TintedText {
+    TintedText(text[language], actor: actorName[language])
   }
 
   /// The sentence, with the number of repetitions.

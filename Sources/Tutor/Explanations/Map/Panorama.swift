@@ -21,7 +21,7 @@ package struct Panorama: Hashable, Sendable {
     /// The node that a pod is on; nil where it has none, or needs none.
     package var place: String?
 
-    // Only the web view sets the rest: `map` compares panoramas and must not see changes it cannot show.
+    // The rest is unset when `map` compares panoramas, which must not see changes that it cannot show.
     package var namespace: String = ""
     package var health: Health?
     /// The creation time in Unix milliseconds.

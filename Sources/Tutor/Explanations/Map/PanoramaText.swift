@@ -42,13 +42,13 @@ package struct PanoramaText {
     self.columns = columns
   }
 
-  package var text: String {
-    var text = ""
+  package var text: TintedText {
+    var text: TintedText = ""
     for thing in now.all where thing.parent == nil {
-      text += lines(thing, prefix: "", branch: "", depth: 0)
+      text.append(lines(thing, prefix: "", branch: "", depth: 0))
     }
     for thing in before?.all ?? [] where now.things[thing.id] == nil {
-      text += line(thing, "", "", Text("gone", "已消失")[language])
+      text.append(line(thing, "", "", Text("gone", "已消失")[language]))
     }
     return text
   }
@@ -76,56 +76,68 @@ package struct PanoramaText {
 
   private func lines(
     _ thing: Panorama.Thing, prefix: String, branch: String, depth: Int
-  ) -> String {
+  ) -> TintedText {
     var text = line(thing, prefix, branch, news(of: thing))
     let parts = now.parts[thing.id] ?? []
     let inner = depth == 0 ? prefix : prefix + (branch.hasPrefix("└") ? "   " : "│  ")
     for (place, part) in parts.enumerated() {
       guard place < Self.mostThings else {
         let rest = parts.count - place
-        text += inner + Text("… and \(rest) more\n", "……另有 \(rest) 个\n")[language]
+        text.append(inner + Text("… and \(rest) more\n", "……另有 \(rest) 个\n")[language], .faint)
         break
       }
-      text += lines(
-        part, prefix: inner, branch: place == parts.count - 1 ? "└─ " : "├─ ",
-        depth: depth + 1)
+      text.append(
+        lines(
+          part, prefix: inner, branch: place == parts.count - 1 ? "└─ " : "├─ ",
+          depth: depth + 1))
     }
     return text
   }
 
   private func line(
     _ thing: Panorama.Thing, _ prefix: String, _ branch: String, _ news: String?
-  ) -> String {
-    if isAccessible { return sentence(thing, news) + "\n" }
+  ) -> TintedText {
+    if isAccessible { return "\(sentence(thing, news))\n" }
     let head = prefix + branch
     let tail = news.map { "  ◂ " + $0 } ?? ""
-    let text = head + description(thing) + tail
+    let text: TintedText = "\(head, .faint)\(description(thing))\(tail, .changed)"
     // The lines to the next sibling and to the thing's own parts go on beside a wrapped row.
     let toSibling = branch.isEmpty ? "" : branch.hasPrefix("└") ? "   " : "│  "
     let indent = prefix + toSibling + (now.parts[thing.id] == nil ? "    " : "│   ")
-    return text.folded(width: columns, continuation: indent).map { $0 + "\n" }.joined()
+    let rows: [String] = text.plain.folded(width: columns, continuation: indent)
+    let parts: [String] =
+      rows.prefix(1) + rows.dropFirst().map { String($0.dropFirst(indent.count)) }
+    return text.laidOut(asPieces: parts).enumerated().map { index, part -> TintedText in
+      index == 0 ? part : "\(indent, .faint)\(part)"
+    }.asLines
   }
 
-  private func description(_ thing: Panorama.Thing) -> String {
-    let labels = thing.labels
-    var words = [
-      [thing.kind, thing.name].filter { !$0.isEmpty }.joined(separator: " "), thing.state,
-    ]
-    if thing.kind == "Pod", !now.hasCables {
-      words.append(thing.place.map { "@" + $0 } ?? Text("no node yet", "未调度")[language])
+  private func description(_ thing: Panorama.Thing) -> TintedText {
+    var words: [TintedText] = []
+    func add(_ text: String, _ health: Panorama.Health? = nil) {
+      words.append(TintedText(text, health.map(Tint.health)))
     }
-    words.append(labels)
+    add([thing.kind, thing.name].filter { !$0.isEmpty }.joined(separator: " "))
+    // The color alone must not be what tells a ready pod from one that only runs.
+    let isUnready: Bool = thing.state == "Running" && thing.health == .pending
+    add(thing.state + (isUnready ? Text(", not ready", "，未就绪")[language] : ""), thing.health)
+    if thing.kind == "Pod", !now.hasCables {
+      add(thing.place.map { "@" + $0 } ?? Text("no node yet", "未调度")[language])
+    }
+    add(thing.labels)
     let ties = now.ties[thing.id] ?? []
     let ends = ties.map(\.to)
+    let reach: Panorama.Health? = ends.contains { now.things[$0] != nil } ? nil : .down
     if ties.first?.kind == .cable {
-      words.append("── " + ends.joined(separator: ", "))
+      add("── " + ends.joined(separator: ", "))
+    } else if thing.kind == "Service", thing.labels.isEmpty {
+      add(Text("selects nothing", "没有选择算符")[language])
     } else if thing.kind == "Service" {
-      words.append(
-        labels.isEmpty ? Text("selects nothing", "没有选择算符")[language] : "→ " + names(ends))
+      add("→ " + names(ends), reach)
     } else if ties.first?.kind == .leads {
-      words.append("→ " + services(ends))
+      add("→ " + services(ends), reach)
     }
-    return words.filter { !$0.isEmpty }.joined(separator: "  ")
+    return words.concatenated(by: "  ")
   }
 
   private func names(_ ids: [String]) -> String {

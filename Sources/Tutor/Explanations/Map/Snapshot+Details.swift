@@ -180,7 +180,7 @@ extension Snapshot {
       let network = engine?.networks.first { $0.name == thing.name }
       details.yaml = output(of: "docker network inspect " + (network?.id ?? ""), on: host)
     case "ControlPlane":
-      details.yaml = clusterMap
+      details.yaml = clusterMap.plain
       details.why = answer(to: ["kube-apiserver"])?.text(language) ?? ""
     case "Client":
       details.yaml =

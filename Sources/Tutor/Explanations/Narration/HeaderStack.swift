@@ -42,7 +42,7 @@ struct HeaderStack {
   }
 
   /// The layer of this stack that corresponds to a layer of another.
-  private func counterpart(of index: Int, in other: HeaderStack) -> Dissection.Layer? {
+  func counterpart(of index: Int, in other: HeaderStack) -> Dissection.Layer? {
     let side = index < other.outerCount ? layers.prefix(outerCount) : layers.dropFirst(outerCount)
     return side.first { $0.name == other.layers[index].name }
   }

@@ -14,8 +14,11 @@ package enum HopText {
   }
 
   /// The table that decided, where it is, and what the entry says.
-  static func decision(_ hop: Hop, at host: String, _ language: Language) -> String {
-    guard let table = table(of: hop)?[language] else { return sentence(hop, language) }
+  static func decision(_ hop: Hop, at host: String, _ language: Language) -> TintedText {
+    if case .dropped = hop { return TintedText(sentence(hop, language), .health(.down)) }
+    guard let table = table(of: hop)?[language] else {
+      return TintedText(sentence(hop, language), nil)
+    }
     let entry =
       switch hop {
       case .route(let decision, let device): decision.route.text(device: device)
@@ -35,9 +38,9 @@ package enum HopText {
         Text("\(subnet) is at node \(node)", "\(subnet) 在节点 \(node)")[language]
       default: sentence(hop, language)
       }
-    return language == .chinese
-      ? "\(host) 的\(table.first?.isASCII == true ? " " : "")\(table)：\(entry)"
-      : "\(host), \(table): \(entry)"
+    let actor = Text(
+      "\(host), \(table)", "\(host) 的\(table.first?.isASCII == true ? " " : "")\(table)")
+    return "\(actor[language], .actor)\(Text(": ", "：")[language])\(entry)"
   }
 
   private static func table(of hop: Hop) -> Text? {

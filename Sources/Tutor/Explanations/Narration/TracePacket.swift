@@ -3,28 +3,52 @@ import Resources
 import Typography
 import Wire
 
-/// A packet as a list of its headers, outermost first, with what the last hop changed in `*…*`.
+/// A packet as a list of its headers, outermost first, with what the last hop changed.
 struct TracePacket {
-  private let step: Trace.Step
-  private let isMarked: Bool
-
-  init(_ step: Trace.Step, isMarked: Bool) {
-    self.step = step
-    self.isMarked = isMarked
+  /// How a changed field is marked, besides its tint.
+  enum Marking {
+    case unmarked
+    /// `TTL *63*`.
+    case asterisks
+    /// `TTL 63  ◂ TTL was 64`, within a width.
+    case oldValues(width: Int)
   }
 
-  func lines(_ language: Language) -> [String] {
-    var lines: [String] = []
-    if !step.removed.isEmpty {
-      lines.append(
-        "- " + Text("gone: ", "已去掉：")[language] + step.removed.joined(separator: ", "))
+  let step: Trace.Step
+  /// The same packet at its previous hop.
+  let earlier: HeaderStack?
+  let marking: Marking
+  let showsEthernet: Bool
+  let language: Language
+
+  var lines: [TintedText] {
+    var lines: [TintedText] = []
+    let removed: [String] = step.removed.filter(isShown)
+    if !removed.isEmpty {
+      let label: String = Text("- gone: ", "- 已去掉：")[language]
+      lines.append(TintedText(label + removed.joined(separator: ", "), .changed))
     }
-    for (place, layer) in step.dissection.layers.enumerated() {
-      guard let words = words(of: layer, place, language) else { continue }
-      lines.append((isNew(place) ? "+ " : "  ") + layer.name.padded(to: 10) + words)
+    for (place, layer) in step.dissection.layers.enumerated() where isShown(layer.name) {
+      guard let words = words(of: layer, place) else { continue }
+      let name: String = layer.name.padded(to: 10)
+      let line: TintedText = isNew(place) ? "\("+ " + name, .changed)\(words)" : "  \(name)\(words)"
+      guard case .oldValues(let width) = marking, let note = note(on: layer, place) else {
+        lines.append(line)
+        continue
+      }
+      if line.displayWidth + 2 + note.displayWidth <= width {
+        lines.append("\(line)  \(note, .changed)")
+      } else {
+        let indent = String(repeating: " ", count: 12)
+        lines.append(line)
+        lines += note.wrapped(width: width, indent: indent, continuation: indent + "  ")
+          .map { TintedText($0, .changed) }
+      }
     }
     return lines
   }
+
+  private func isShown(_ layer: String) -> Bool { showsEthernet || layer != "Ethernet" }
 
   /// True when the last hop added or changed every field of a header.
   private func isNew(_ place: Int) -> Bool {
@@ -32,14 +56,44 @@ struct TracePacket {
     return !fields.isEmpty && step.changed.count { $0.layer == place } == fields.count
   }
 
-  private func words(of layer: Dissection.Layer, _ place: Int, _ language: Language) -> String? {
-    func value(_ name: String) -> String {
-      guard let index = layer.fields.firstIndex(where: { $0.name == name }) else { return "" }
-      let text = layer.fields[index].value
-      let isChanged = step.changed.contains { $0.layer == place && $0.field == index }
-      return isChanged && isMarked && !isNew(place) ? "*\(text)*" : text
+  private func isChanged(_ field: String, _ place: Int) -> Bool {
+    let index: Int? = step.dissection.layers[place].fields.firstIndex { $0.name == field }
+    return !isNew(place) && step.changed.contains { $0.layer == place && $0.field == index }
+  }
+
+  private static let fieldNames: [(field: String, name: Text)] = [
+    ("source", Text("source", "源地址")), ("destination", Text("destination", "目的地址")),
+    ("source port", Text("source port", "源端口")),
+    ("destination port", Text("destination port", "目的端口")), ("TTL", Text("TTL", "TTL ")),
+    ("total length", Text("length", "长度")),
+  ]
+
+  /// What the header's changed fields were before; nil if none has changed.
+  private func note(on layer: Dissection.Layer, _ place: Int) -> String? {
+    let changed = Self.fieldNames.filter { isChanged($0.field, place) }
+    guard !changed.isEmpty else { return nil }
+    if layer.name == "Ethernet", changed.count == 2 {
+      return Text("◂ both changed", "◂ 两个地址都变了")[language]
     }
-    let ends = "\(value("source")) > \(value("destination"))"
+    let before: Dissection.Layer? = earlier?.counterpart(
+      of: place, in: HeaderStack(step.dissection))
+    let notes: [String] = changed.map { field, name in
+      guard let old = before?.value(field), old != layer.value(field) else {
+        return Text("\(name.english) changed", "\(name.chinese)已改变")[language]
+      }
+      return Text("\(name.english) was \(old)", "\(name.chinese)原为 \(old)")[language]
+    }
+    return "◂ " + notes.joined(separator: Text(", ", "，")[language])
+  }
+
+  private func words(of layer: Dissection.Layer, _ place: Int) -> TintedText? {
+    func value(_ name: String) -> TintedText {
+      let text: String = layer.value(name) ?? ""
+      guard isChanged(name, place) else { return "\(text)" }
+      if case .asterisks = marking { return "*\(text)*" }
+      return TintedText(text, .changed)
+    }
+    let ends: TintedText = "\(value("source")) > \(value("destination"))"
     switch layer.name {
     case "Ethernet": return ends
     case "ARP":
@@ -47,10 +101,10 @@ struct TracePacket {
         ? "who-has \(value("target IP")) tell \(value("sender IP"))"
         : "\(value("sender IP")) is-at \(value("sender MAC"))"
     case "IPv4":
-      let size = Text("bytes", "字节")[language]
-      let flags = layer.value("flags").map { $0 == "none" ? "" : "  \($0)" } ?? ""
-      return ends + "  TTL \(value("TTL"))  \(value("total length")) \(size)" + flags
-    case "ICMP": return layer.value("type")?.words(from: 1)
+      let size: String = Text("bytes", "字节")[language]
+      let flags: String = layer.value("flags").map { $0 == "none" ? "" : "  \($0)" } ?? ""
+      return "\(ends)  TTL \(value("TTL"))  \(value("total length")) \(size)\(flags)"
+    case "ICMP": return layer.value("type").map { TintedText($0.words(from: 1), nil) }
     case "UDP": return "\(value("source port")) > \(value("destination port"))"
     case "TCP":
       return "\(value("source port")) > \(value("destination port"))  \(value("flags"))"

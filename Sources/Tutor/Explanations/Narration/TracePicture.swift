@@ -22,22 +22,25 @@ struct TracePicture: Sendable {
     if !columns[column].places.contains(place) { columns[column].places.append(place) }
   }
 
-  /// The lines of the picture, `place` marked.
-  func lines(at place: String, width: Int) -> [String] {
+  /// The lines of the picture, `place` marked. Places that the packet has not reached are faint.
+  func lines(at place: String, reached: Set<String>, width: Int, hashes: NameHashes) -> [TintedText]
+  {
     let count = max(1, columns.count)
     let room = min(width, 96) / count
     let height = columns.map(\.places.count).max() ?? 0
-    var lines: [String] = []
+    var lines: [TintedText] = []
     for row in 0..<height {
-      var line = ""
+      var line: TintedText = ""
       for (index, column) in columns.enumerated() {
         // The wire is at the bottom.
         let number = row - (height - column.places.count)
         line = line.padded(to: index * room)
         guard number >= 0 else { continue }
         let name = column.places[number]
-        let shown = name.truncated(to: room - 6)
-        line += name == place ? "==>[\(shown)]" : "    \(shown)"
+        let tint: Tint? = name == place ? .changed : reached.contains(name) ? nil : .faint
+        let shown: TintedText = hashes.dimmed(TintedText(name, tint)).laidOut(
+          as: name.truncated(to: room - 6))
+        line.append(name == place ? "\("==>[", tint)\(shown)\("]", tint)" : "    \(shown)")
       }
       lines.append(line)
     }
@@ -47,9 +50,9 @@ struct TracePicture: Sendable {
     let label = isOnWire ? "==>[\(place)]" : ""
     let left = max(0, (reach - label.displayWidth) / 2)
     let right = max(0, reach - label.displayWidth - left)
-    lines.append(
-      "    +" + String(repeating: "-", count: left) + label + String(repeating: "-", count: right)
-        + "+")
+    let start: String = "+" + String(repeating: "-", count: left)
+    let end: String = String(repeating: "-", count: right) + "+"
+    lines.append("    \(start, .faint)\(label, .changed)\(end, .faint)")
     return lines
   }
 }

@@ -10,7 +10,7 @@ package struct TraceWalk: Sendable {
   /// The hops that are shown. Address resolution appears only where the packet itself also passes, or at the end.
   private(set) var steps: [Trace.Step] = []
   private var rows: [TraceRow] = []
-  private let picture: TracePicture
+  let picture: TracePicture
   let title: String
   /// The machines before the packet was sent.
   let fabric: Fabric
@@ -69,42 +69,7 @@ package struct TraceWalk: Sendable {
     return true
   }
 
-  // MARK: Pages
-
-  package func page(
-    _ language: Language, isAccessible: Bool, columns: Int, showsBytes: Bool = false
-  ) -> String {
-    let step = steps[position]
-    let frame = step.frame
-    var text = map(language, isAccessible: isAccessible, columns: columns)
-    text += decisions(language, columns: columns)
-    text +=
-      Text("  The packet now, \(frame.bytes.count) bytes:", "  现在的数据包，\(frame.bytes.count) 字节：")[
-        language] + "\n"
-    for line in TracePacket(step, isMarked: !isAccessible).lines(language) { text += "  \(line)\n" }
-    if isAccessible { text += changes(step, language) }
-    if showsBytes { text += step.hexDump + "\n" }
-    if position == steps.count - 1 { text += ending(language) }
-    return text
-  }
-
-  /// The machines on the packet's way, and where it is.
-  package func map(_ language: Language, isAccessible: Bool, columns: Int) -> String {
-    let frame = steps[position].frame
-    let picture = isAccessible ? [] : picture.lines(at: frame.place, width: columns)
-    let title = headline(frame, language).wrapped(width: columns, continuation: "    ")
-    return (title + picture).map { $0 + "\n" }.joined()
-  }
-
-  /// The decision of each table on the last stretch.
-  func decisions(_ language: Language, columns: Int) -> String {
-    let frame = steps[position].frame
-    return frame.hops.flatMap { hop in
-      HopText.decision(hop, at: frame.host, language)
-        .wrapped(width: columns, indent: "  ", continuation: "      ")
-    }
-    .map { $0 + "\n" }.joined()
-  }
+  // MARK: Text
 
   /// The causes of the last stretch, a sentence each.
   package func causes(_ language: Language) -> [String] {
@@ -115,38 +80,21 @@ package struct TraceWalk: Sendable {
   /// A heading and every frame in a line, or those with all the words; `losses` says of packets that got lost, whatever is asked for.
   package func list(
     _ words: [String], _ language: Language
-  ) -> (rows: [String], ending: String, losses: String) {
+  ) -> (rows: [TintedText], ending: TintedText, losses: String) {
     let width = max(8, rows.map(\.place.displayWidth).max() ?? 0)
-    let found =
-      [TraceRow.heading(placeWidth: width, language)]
-      + rows.filter { $0.has(words) }.map { $0.line(placeWidth: width, language) }
+    let found: [TintedText] =
+      [TintedText(TraceRow.heading(placeWidth: width, language), nil)]
+      + rows.filter { $0.has(words) }.map { TintedText($0.line(placeWidth: width, language), nil) }
     guard words.isEmpty else { return (found, "", losses(language)) }
     var ending = ending(language)
     if rows.contains(where: \.isWrapped) {
-      ending =
+      let note: String =
         Text(
           "(TTL is the inner packet's. The outer packet has its own, starting at 64.)\n",
-          "（TTL 是数据包自己的；外层首部另有一个，从 64 重新开始。）\n")[language] + ending
+          "（TTL 是数据包自己的；外层首部另有一个，从 64 重新开始。）\n")[language]
+      ending = "\(note, .faint)\(ending)"
     }
     return (found, ending, "")
-  }
-
-  private func headline(_ frame: FrameObservation, _ language: Language) -> String {
-    let count = steps.count
-    let isIn = frame.direction == .incoming
-    return Text(
-      "\(title), hop \(position + 1) of \(count): \(isIn ? "in at" : "out of") \(frame.device) of \(frame.host)",
-      "\(title)，第 \(position + 1) 跳，共 \(count) 跳：\(isIn ? "进入" : "离开") \(frame.host) 的 \(frame.device)"
-    )[language]
-  }
-
-  private func changes(_ step: Trace.Step, _ language: Language) -> String {
-    guard !step.changed.isEmpty else { return "" }
-    let fields = step.changed.map { change in
-      let layer = step.dissection.layers[change.layer]
-      return "\(layer.name) \(layer.fields[change.field].name) \(layer.fields[change.field].value)"
-    }
-    return Text("  changed: ", "  改变：")[language] + fields.joined(separator: ", ") + "\n"
   }
 
   private func losses(_ language: Language) -> String {
@@ -156,8 +104,11 @@ package struct TraceWalk: Sendable {
     .joined()
   }
 
-  private func ending(_ language: Language) -> String {
-    losses(language) + result[language] + "\n" + cause(language)
+  func ending(_ language: Language) -> TintedText {
+    let isError: Bool = ["4", "5"].contains(trace.status?.first)
+    let health: Panorama.Health = trace.isAnswered && trace.failure == nil && !isError ? .ok : .down
+    return
+      "\(losses(language), .health(.down))\(result[language], .health(health))\n\(cause(language))"
   }
 
   /// A lesson gives its own explanation.
@@ -178,19 +129,5 @@ package struct TraceWalk: Sendable {
       ?? (trace.isAnswered
         ? Text("a response arrived", "已收到应答") : RequestStages.Failure.unanswered.text)
     return Text("End of the path: \(end.english).", "路径到此结束：\(end.chinese)。")
-  }
-}
-
-extension Trace.Step {
-  /// The frame's bytes in rows of 16, with the changed ones in brackets.
-  fileprivate var hexDump: String {
-    let ranges: [Range<Int>] = changed.map { dissection.layers[$0.layer].fields[$0.field].range }
-    var text: String = ""
-    for (index, byte) in frame.bytes.enumerated() {
-      if index % 16 == 0 { text += (index == 0 ? "" : "\n") + "      " }
-      let hex: String = hexByte(byte)
-      text += ranges.contains { $0.contains(index) } ? "[\(hex)]" : " \(hex) "
-    }
-    return text
   }
 }

@@ -99,8 +99,8 @@ package struct Look: Sendable {
   }
 
   /// The line's output, in order.
-  package var pieces: [(isError: Bool, text: String)] {
-    world.process(pid)?.output.map { ($0.stream == .error, $0.text) } ?? []
+  package var pieces: [PrintedText] {
+    world.process(pid)?.output.map { PrintedText($0.text, isError: $0.stream == .error) } ?? []
   }
   package var exitStatus: Int32 { world.process(pid)?.exitStatus ?? 0 }
 

@@ -25,9 +25,16 @@ extension Walk {
 
 extension Walk.Pause {
   fileprivate init(_ entry: Entry) throws(LessonProblem) {
-    try entry.only("id", "event", "hop", "claims", "predict", "inspect", "scene", "picture")
+    try entry.only(
+      "id", "event", "hop", "claims", "predict", "inspect", "scene", "picture", "details")
     scene = try entry["scene"]?.scene()
     framing = try entry["picture"]?.framing()
+    details = try entry["details"]?.list().mapping { (item: Entry) throws(LessonProblem) in
+      try item.choice(HopDetail.self)
+    }
+    if let list = entry["details"], entry["hop"] == nil || framing != nil {
+      throw list.problem("allowed only at a hop without a picture")
+    }
     id = try entry.required("id").identifier()
     if let words = try entry["hop"]?.string() {
       stop = .hop(words.split(separator: " ").map(String.init))

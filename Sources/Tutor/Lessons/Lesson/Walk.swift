@@ -10,6 +10,8 @@ package struct Walk: Sendable {
     package let inspection: Inspection?
     let scene: SceneKind?
     let framing: Framing?
+    /// What the packet picture of a hop has; nil for everything.
+    let details: [HopDetail]?
 
     /// The event that time stops at; nil at a hop.
     var event: EventPattern? { if case .event(let event) = stop { event } else { nil } }

@@ -9,10 +9,14 @@ struct LiveValues: Sendable {
   /// The step whose text it is.
   let step: String
 
-  func output(of line: String) -> String {
-    var scene = scene
-    scene.console.settings.columns -= Page.outputIndent
-    return scene.output(of: line).text
+  func output(of line: String) -> String { tintedOutput(of: line).text }
+
+  func tintedOutput(of line: String) -> PrintedText {
+    var copy: Console = scene.consoleForChecking
+    copy.settings.columns -= Page.outputIndent
+    let outcome: Outcome = copy.run(line) { Console.noDisk($0) }
+    let tinted: TintedText? = outcome.tinted.map { NameHashes(scene.console.snapshot).dimmed($0) }
+    return PrintedText(outcome.out + outcome.err, tinted: tinted)
   }
 
   func filled(_ parts: [Inline]) -> [Inline] {

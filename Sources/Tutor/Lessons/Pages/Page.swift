@@ -1,3 +1,4 @@
+import Console
 import Markdown
 import Resources
 import Typography
@@ -53,6 +54,18 @@ struct Page: Sendable {
     guard !text.isEmpty else { return }
     separate()
     spans.append(Span(style, text))
+  }
+
+  mutating func verbatim(_ style: Span.Style, tinted picture: TintedText) {
+    tint(like: picture) { $0.verbatim(style, picture.plain) }
+  }
+
+  /// Gives the spans that `write` adds the tints of the picture that they lay out.
+  mutating func tint(like picture: TintedText?, _ write: (inout Page) -> Void) {
+    let start: Int = spans.count
+    write(&self)
+    let pieces: [TintedText] = picture?.laidOut(asPieces: spans[start...].map(\.text)) ?? []
+    for (index, piece) in zip(start..., pieces) { spans[index].tinted = piece }
   }
 
   /// `── selectors  4/15  title ──────`, or a sentence.
@@ -126,7 +139,7 @@ struct Page: Sendable {
     case .code(let lines):
       add(.code(lines)) { $0.verbatim(.code, lines.map { "    \($0)\n" }.joined()) }
     case .commands(let lines):
-      for line in lines { command(line, values.output(of: line)) }
+      for line in lines { command(line, values.tintedOutput(of: line)) }
     }
     blank()
   }
@@ -147,9 +160,9 @@ struct Page: Sendable {
   }
 
   /// A command with what it printed, indented.
-  mutating func command(_ line: String, _ output: String) {
+  mutating func command(_ line: String, _ output: PrintedText) {
     commandLine(line)
-    self.output(output)
+    tint(like: output.tinted) { $0.output(output.text) }
   }
 
   mutating func commandLine(_ line: String) {

@@ -1,3 +1,5 @@
+import Console
+
 /// A piece of what a lesson prints; the terminal decides how a style looks, and plain text is the texts joined.
 package struct Span: Hashable, Sendable {
   package enum Style: String, Sendable {
@@ -19,9 +21,16 @@ package struct Span: Hashable, Sendable {
   package let style: Style
   package let text: String
   package var source: Source = .verbatim
+  /// The picture that `text` is a layout of.
+  package var tinted: TintedText?
 
   package init(_ style: Style, _ text: String) {
     self.style = style
     self.text = text
+  }
+
+  init(_ piece: PrintedText) {
+    self.init(piece.isError ? .error : .output, piece.text)
+    tinted = piece.tinted
   }
 }

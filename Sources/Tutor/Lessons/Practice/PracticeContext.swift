@@ -213,8 +213,8 @@ package struct PracticeContext: Sendable {
   }
 
   mutating func collect() {
-    for piece in console.drain() {
-      pieces.append(Span(piece.isError ? .error : .output, piece.text))
+    for piece in console.drainPieces() {
+      pieces.append(Span(piece))
     }
   }
 }

@@ -199,6 +199,6 @@ extension Console: Session {
 
   package mutating func takeSpans() -> [Span] {
     let notes: [Span] = drainNotes().map { Span(.limitation, $0 + "\n") }
-    return drain().map { Span($0.isError ? .error : .output, $0.text) } + notes
+    return drainPieces().map { Span($0) } + notes
   }
 }

@@ -15,7 +15,8 @@ package struct Revision: Hashable, Sendable {
     folder = content.folder
     var entries = Fields()
     for (path, value) in content.definitions {
-      entries[path] = Self.withoutProse(Lesson.removing("picture", from: value))
+      entries[path] = Self.withoutProse(
+        Lesson.removing("details", from: Lesson.removing("picture", from: value)))
     }
     for text in content.texts { entries[text.path] = .string(Self.withoutProse(text)) }
     for path in content.attachments { entries[path] = .string(try content.files.text(path)) }

@@ -23,8 +23,8 @@ extension Walkthrough {
     guard !isHeadless, var trace = openTrace(walk), trace.go(to: [], from: walkState.hop) else {
       return
     }
-    let text = console.page(of: trace)
-    page { $0.add(.picture(text)) { $0.verbatim(.output, text + "\n") } }
+    let text: TintedText = console.page(of: trace, details: currentPause?.details)
+    page { $0.add(.picture(text.plain)) { $0.verbatim(.output, tinted: "\(text)\n") } }
   }
 
   /// Enter after `back`: returns to the lesson's hop; false when the learner is already there or beyond.

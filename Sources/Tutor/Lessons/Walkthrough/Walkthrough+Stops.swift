@@ -22,10 +22,10 @@ extension Walkthrough {
     sayWhatIsWanted()
     guard hasCards else { return }
     let used: Int = pieces.map(\.text).joined().drop { $0 == "\n" }.count { $0 == "\n" }
-    let text: String = picture.text(rows: max(4, Self.screenRows - used - 1))
+    let text: TintedText = picture.text(rows: max(4, Self.screenRows - used - 1))
     let later: [Span] = Array(pieces.dropFirst(place))
     pieces.removeLast(later.count)
-    page { $0.add(.picture(picture.sentences)) { $0.verbatim(.text, text + "\n") } }
+    page { $0.add(.picture(picture.sentences)) { $0.verbatim(.text, tinted: "\(text)\n") } }
     pieces += later
   }
 
@@ -36,16 +36,17 @@ extension Walkthrough {
     let changes: [VisibleChange] = ChangeReader(console.world).changes(in: entry)
     let change: VisibleChange? = pausedIndex(in: changes, pattern).map { changes[$0] }
     let head: String = "  " + Snapshot.elapsed(from: walkState.startedAt, to: entry.at) + "  "
-    let sentence: String = change?.sentence[language] ?? console.snapshot.plainSentence(for: entry)
-    let lines: [String] = sentence.wrapped(
-      width: console.settings.columns, indent: head,
+    let sentence: TintedText =
+      change?.tintedText(language) ?? console.snapshot.plainSentence(for: entry)
+    let lines: TintedText = NameHashes(console.snapshot).dimmed(sentence).wrapped(
+      width: console.settings.columns, indent: TintedText(head, .faint),
       continuation: String(repeating: " ", count: head.count))
     let field: String = pattern.path.map { difference(at: $0, in: entry) } ?? ""
     page { page in
-      page.add(.change(time: head.trimmed, sentence: sentence)) {
-        $0.verbatim(.emphasis, lines.map { $0 + "\n" }.joined())
+      page.add(.change(time: head.trimmed, sentence: sentence.plain)) {
+        $0.verbatim(.emphasis, tinted: lines)
       }
-      page.verbatim(.note, field)
+      page.verbatim(.note, tinted: TintedText(field, .changed))
     }
   }
 

@@ -249,8 +249,8 @@ package struct Walkthrough: Sendable {
   }
 
   mutating func collect() {
-    for piece in console.drain() {
-      pieces.append(Span(piece.isError ? .error : .output, piece.text))
+    for piece in console.drainPieces() {
+      pieces.append(Span(piece))
       if walkState.isWaiting { walkState.output += piece.text }
     }
   }

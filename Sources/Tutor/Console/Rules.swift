@@ -62,6 +62,9 @@ package enum Rules: Comparable, Hashable, Sendable {
   package var scoresOnlyCertainAnswers: Bool { self >= .v080 }
   /// A repair that only waits for a back-off is judged with that in mind.
   package var allowsForBackOffs: Bool { self >= .v080 }
+  /// A terminal sets commands apart and shows a response before the pause, and `typed` ignores line
+  /// continuations. An older replay needs its own rows to match the generated names.
+  package var laysOutCommands: Bool { self >= .v080 }
   /// Checks leave warnings out of a command's output.
   package var checksSkipWarnings: Bool { self >= .v070 }
 

@@ -27,6 +27,8 @@ package struct SessionSettings: Hashable, Sendable {
   /// True when only the score is needed, so that pages are not rendered. It is never recorded.
   package var isHeadless: Bool = false
 
+  package var hasTerminalLayout: Bool { isTerminal && rules.laysOutCommands }
+
   package init(language: Language = .english, columns: Int = 80) {
     self.language = language
     self.columns = columns

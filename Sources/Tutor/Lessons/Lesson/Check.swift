@@ -128,7 +128,9 @@ extension Check {
     case .lines(let line, let comparison):
       return comparison.holds(for: String(output(of: line.forCounting).out.lineCount))
     case .typed(let pattern):
-      return scene.lastLine.squeezed.isLike(pattern)
+
+      let joins: Bool = scene.console.settings.rules.laysOutCommands
+      return (joins ? scene.lastLine.withoutContinuations : scene.lastLine).squeezed.isLike(pattern)
         || scene.console.expandingShortcut(in: scene.lastLine).squeezed.isLike(pattern)
     case .failed(let flag): return (scene.lastExit != 0) == flag
     case .state(let check, _): return check.holds(in: scene, &cache)
@@ -207,6 +209,8 @@ extension String {
 
   /// The text with one blank where there were several.
   var squeezed: String { split(whereSeparator: \.isWhitespace).joined(separator: " ") }
+
+  var withoutContinuations: String { utf8.contains(10) ? replacing("\\\n", with: "") : self }
 
   var lineCount: Int { split(separator: "\n").count { !$0.allSatisfy(\.isWhitespace) } }
 }

@@ -75,9 +75,13 @@ extension Walk.Prediction {
 
 extension Walk.Inspection {
   fileprivate init(_ entry: Entry) throws(LessonProblem) {
-    try entry.only("command", "shows")
+    try entry.only("command", "shows", "to")
     command = try entry.required("command").string()
     shows = try entry["shows"]?.word()
+    target = try entry["to"].mapping(EventPattern.init)
+    if let field = entry["to"], command != "rewind" || target?.change == nil {
+      throw field.problem("needs the command rewind, and an event with change")
+    }
   }
 }
 

@@ -37,6 +37,8 @@ package struct Walk: Sendable {
     let command: String
     /// Any command whose output contains this counts. Without it, any use of the same program does.
     let shows: String?
+    /// The change that a bare `rewind` goes back to.
+    let target: EventPattern?
 
     func isDone(by line: String, printing output: String) -> Bool {
       guard let shows else { return line.prefix { $0 != " " } == command.prefix { $0 != " " } }

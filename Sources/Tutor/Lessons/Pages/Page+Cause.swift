@@ -1,9 +1,12 @@
+import Cluster
 import Console
 
 extension Page {
   /// The cause of a failed command and its fix, in the words of `why`.
   mutating func show(cause: Answer) {
     verbatim(.text, "\n")
-    for line in cause.summary(language).split(separator: "\n") { say(.text, String(line)) }
+    for line in cause.summary(language).split(separator: "\n") {
+      say(.text, String(line), commands: cause.chain.compactMap(\.fixCommand))
+    }
   }
 }

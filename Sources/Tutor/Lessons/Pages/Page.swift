@@ -18,6 +18,8 @@ struct Page: Sendable {
   let isAccessible: Bool
   let isStyled: Bool
   let language: Language
+  /// True to lay out commands so that they can be copied from a screen.
+  var isTerminal: Bool = false
   /// Lines of output that contain one of these are marked.
   var keyLines: [String] = []
   /// Pairs a verdict with its options, where earlier questions can be shown again.
@@ -91,10 +93,14 @@ struct Page: Sendable {
     }
   }
 
-  /// A sentence of the program's own.
-  mutating func say(_ style: Span.Style, _ text: String) {
-    paragraph([.text(text)], style: style)
+  /// A sentence of the program's own, and the commands that it mentions.
+  mutating func say(_ style: Span.Style, _ text: String, commands: [String] = []) {
+    paragraph(inlines(text, commands: commands), style: style)
     needsBlank = false
+  }
+
+  func inlines(_ text: String, commands: [String]) -> [Inline] {
+    [Inline](text, commands: isTerminal ? commands : [])
   }
 
   /// A line of a list behind a mark of its own, ended.
@@ -137,22 +143,35 @@ struct Page: Sendable {
       table.rows = table.rows.map { $0.map(values.filled) }
       add(.table(table)) { $0.show(table) }
     case .code(let lines):
-      add(.code(lines)) { $0.verbatim(.code, lines.map { "    \($0)\n" }.joined()) }
+      add(.code(lines)) { $0.code(lines, prefix: "    ") }
     case .commands(let lines):
       for line in lines { command(line, values.tintedOutput(of: line)) }
     }
     blank()
   }
 
+  /// A code block, whose first row follows `prefix`.
+  mutating func code(_ lines: [String], prefix: String) {
+    let margin = String(repeating: " ", count: prefix.displayWidth)
+    let script: [String]? =
+      isTerminal ? CommandLayout(columns: columns, prefix: prefix).rows(ofBlock: lines) : nil
+    let rows: [String] = script ?? lines.enumerated().map { ($0 == 0 ? prefix : margin) + $1 }
+    verbatim(.code, rows.map { $0 + "\n" }.joined())
+  }
+
   /// Columns where there is room for them, and otherwise a list item for each row.
   private mutating func show(_ table: MarkdownTable) {
-    let layout = TableLayout(table, columns: columns) { [isStyled] parts, width in
+    let layout = TableLayout(table, columns: columns) { [isStyled, isTerminal] parts, width in
       var style: Span.Style = .text
-      return Marks.text(of: parts, isStyled: isStyled).wrapped(width: width).map {
-        Marks.spans(of: $0, .text, &style)
-      }
+      return Marks.text(of: parts, isStyled: isStyled, holdsCode: isTerminal).wrapped(width: width)
+        .map {
+          Marks.spans(of: $0, .text, &style)
+        }
     }
-    if !isAccessible, let lines = layout.spans() {
+    let code: [String] = isTerminal ? Array(table.rows.joined().joined()).codeWithSpaces : []
+    if !isAccessible, let lines = layout.spans(),
+      code.allSatisfy({ text in lines.contains { $0.text.contains(text) } })
+    {
       spans += lines
     } else {
       for item in layout.listItems(language) { paragraph(item, first: "- ", rest: "  ") }
@@ -168,12 +187,15 @@ struct Page: Sendable {
   mutating func commandLine(_ line: String) {
     let lines: [Substring] = line.split(separator: "\n", omittingEmptySubsequences: false)
     let rows: [String] =
-      lines.count == 1
-      ? Self.continued(line, columns) : lines.enumerated().map { ($0 == 0 ? "  $ " : "  > ") + $1 }
+      isTerminal
+      ? CommandLayout(columns: columns, prefix: "  $ ").rows(of: line)
+      : lines.count == 1
+        ? Self.continued(line, columns)
+        : lines.enumerated().map { ($0 == 0 ? "  $ " : "  > ") + $1 }
     add(.command(line)) { $0.spans += rows.map { Span(.command, $0 + "\n") } }
   }
 
-  /// A long command goes on behind `\`, as one would write it, so that it can be copied.
+  /// The rows of a long command in piped output, which scripts may compare.
   private static func continued(_ line: String, _ columns: Int) -> [String] {
     let parts = parts(of: line)
     let isFitting = line.displayWidth + 4 <= columns
@@ -248,80 +270,14 @@ struct Page: Sendable {
     _ parts: [Inline], first: String = "", rest: String = "", style: Span.Style = .text
   ) {
     // A screen reader would read out the signs that stand in for styles.
-    let marked = Marks.text(of: parts, isStyled: isStyled || isAccessible)
-    var here = style
+    let layout = ParagraphLayout(
+      columns: columns, isStyled: isStyled || isAccessible, isTerminal: isTerminal, style: style,
+      first: first, rest: rest)
     let marker: String = first.filter { $0 != " " }
     let isChoice: Bool = style == .question && marker.count == 1 && marker.allSatisfy(\.isLetter)
     let choice: Passage = .choice(letter: marker, parts, question: question)
     add(isChoice ? choice : .paragraph(marker: marker, parts, style)) {
-      for line in marked.wrapped(width: $0.columns, indent: first, continuation: rest) {
-        $0.spans += Marks.spans(of: line, style, &here)
-      }
+      $0.spans += layout.spans(of: parts)
     }
-  }
-}
-
-/// Characters without width that carry styles through the wrapping.
-private enum Marks {
-  private static let emphasis: Character = "\u{1}"
-  private static let code: Character = "\u{2}"
-  private static let end: Character = "\u{3}"
-  /// A blank at which no line is broken.
-  private static let held: Character = "\u{A0}"
-
-  static func text(of parts: [Inline], isStyled: Bool) -> String {
-    var text = ""
-    for (number, part) in parts.enumerated() {
-      switch part {
-      case .text(let words), .live(let words): text += words
-      case .emphasis(let words):
-        text += isStyled ? "\(emphasis)\(words)\(end)" : "\(emphasis)‘\(words)’\(end)"
-      case .code(let words):
-        // A command stays whole where a line has room for it; without colours, blanks set it off.
-        let body = words.count <= 40 ? String(words.map { $0 == " " ? held : $0 }) : words
-        let isApart = !isStyled && words.contains(" ")
-        if isApart, text.last == " " { text += String(held) }
-        text += "\(code)\(body)\(end)"
-        if isApart, number + 1 < parts.count, case .text(let next) = parts[number + 1],
-          next.first == " "
-        {
-          text += String(held)
-        }
-      }
-    }
-    return text
-  }
-
-  /// - Parameter here: the style that is open, from line to line.
-  static func spans(
-    of line: String, _ style: Span.Style, _ here: inout Span.Style
-  ) -> [Span] {
-    var spans: [Span] = []
-    var text = ""
-    func flush() {
-      if !text.isEmpty { spans.append(Span(here, text)) }
-      text = ""
-    }
-    for character in line {
-      switch character {
-      case emphasis, code:
-        flush()
-        here = character == code ? .code : .emphasis
-      case end:
-        flush()
-        here = style
-      // Quotation marks while lines were broken, which may not stand alone at either end of one.
-      case "‘" where here == .emphasis, "’" where here == .emphasis: text.append("*")
-      case held: if !(spans.isEmpty && text.isEmpty) { text.append(" ") }
-      default: text.append(character)
-      }
-    }
-    // A mark alone may have been left behind at the end, with the blank before it.
-    if text.isEmpty, spans.last?.text.last == " ", let last = spans.popLast() {
-      spans.append(Span(last.style, String(last.text.dropLast())))
-    }
-    text.append("\n")
-    flush()
-    return spans
   }
 }

@@ -1,3 +1,4 @@
+import Markdown
 import Resources
 import Typography
 
@@ -16,12 +17,18 @@ package struct Verdict: Hashable, Sendable {
 
 extension Page {
   /// Prints a remark in the verdict's color, and after a miss the right answer, which is not red.
-  mutating func show(_ verdict: Verdict, _ remark: Text = .none, truth: Text = .none) {
+  mutating func show(
+    _ verdict: Verdict, _ remark: Text = .none, truth: Text = .none, commands: [String] = []
+  ) {
     let praise: String = verdict.isRight ? Text("Correct.", "正确。")[language] : ""
     let remark: String = verdict.given == nil ? "" : praise + remark[language]
     let truth: String = verdict.isRight ? "" : truth[language]
     guard !(remark + truth).isEmpty else { return }
-    let text: String = (remark + truth).wrapped(width: columns).joined(separator: "\n")
+    let layout = ParagraphLayout(
+      columns: columns, isStyled: true, isTerminal: isTerminal, style: .question, first: "",
+      rest: "")
+    let parts: [Inline] = inlines(remark + truth, commands: commands)
+    let text: Substring = layout.spans(of: parts).map(\.text).joined().dropLast()
     add(.verdict(verdict, remark: remark, truth: truth, question: question)) {
       $0.verbatim(verdict.style, String(text.prefix(remark.count)))
       $0.verbatim(.emphasis, text.dropFirst(remark.count) + "\n")

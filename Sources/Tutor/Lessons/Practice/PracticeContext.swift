@@ -100,13 +100,14 @@ package struct PracticeContext: Sendable {
       columns: foreground.settings.columns, isAccessible: foreground.settings.isAccessible,
       isStyled: isStyled,
       language: language)
+    page.isTerminal = foreground.surroundings.hasTerminalLayout
     write(&page)
     pieces += page.spans
   }
 
-  mutating func say(_ style: Span.Style, _ text: Text) {
+  mutating func say(_ style: Span.Style, _ text: Text, commands: [String] = []) {
     let sentence = text[language]
-    page { $0.say(style, sentence) }
+    page { $0.say(style, sentence, commands: commands) }
   }
 
   mutating func blank() { page { $0.verbatim(.text, "\n") } }

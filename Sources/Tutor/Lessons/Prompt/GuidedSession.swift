@@ -81,6 +81,7 @@ extension GuidedSession {
     var page = Page(
       columns: around.columns, isAccessible: around.isAccessible, isStyled: around.isStyled,
       language: around.language)
+    page.isTerminal = around.hasTerminalLayout
     write(&page)
     return page.spans
   }

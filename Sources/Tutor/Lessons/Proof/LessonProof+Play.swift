@@ -8,7 +8,7 @@ extension LessonProof {
   mutating func play(in language: Language) {
     var started: Walkthrough?
     let log: [CommandLog.Line] = CommandLog.record {
-      started = Walkthrough(lesson, SessionSettings(language: language))
+      started = Walkthrough(lesson, SessionSettings(language: language), isMeasured: isBuiltIn)
     }
     guard var walkthrough = started else { return }
     auditStart(of: walkthrough, log)

@@ -85,6 +85,11 @@ extension LessonProof {
       let output: String = spans.map(\.text).joined().trimmed
       return fail(step.line, "\(place): unexpected output from \(inspection.command): \(output)")
     }
+    if let target = inspection.target,
+      walkthrough.console.snapshot.shownChange.map({ target.matches($0, before.world) }) != true
+    {
+      fail(step.line, "\(place): no earlier change matches the event in to")
+    }
     if walkthrough.console.timeline.branch.injections.count
       > before.timeline.branch.injections.count,
       walkthrough.console.differs(from: before)

@@ -8,7 +8,7 @@ struct LessonProof {
   let file: String
   let options: ProofOptions
   private let isStrict: Bool
-  private let isBuiltIn: Bool
+  let isBuiltIn: Bool
   private(set) var proof: CheckReport
   /// The marks that have matched a line of output.
   var shownMarks: [(step: String, mark: String)] = []

@@ -28,6 +28,8 @@ struct WalkState: Sendable {
   var startedAt: Instant = .zero
   /// The lines of `then` that have not run yet.
   var remainingLines: [String] = []
+  /// Output that was shown before the paused command printed it.
+  var earlyLines: [String] = []
   /// The place in its trace of the last pause.
   var hop: Int = 0
   /// Where time stood at the last pause, and from where on its event was looked for.

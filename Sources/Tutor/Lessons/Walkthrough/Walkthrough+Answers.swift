@@ -90,10 +90,15 @@ extension Walkthrough {
       : Text("The result is \(truthText)", "实际结果是 \(truthText)")
     if hidesSolution, !isRight { page { $0.show(verdict.withoutTruth, Text("Incorrect.", "不对。")) } }
     reveal(isEarned: isRight) {
-      $0.page { $0.show(verdict, truth: sentence) }
+      $0.show(verdict, truth: sentence)
       $0.explain(isRight ? "right" : "wrong " + words.joined(separator: " "))
     }
     sayDone()
+  }
+
+  private mutating func show(_ verdict: Verdict, truth: Text) {
+    let code: [String] = questionBlocks.flatMap(\.inlines).codeWithSpaces
+    page { $0.show(verdict, truth: truth, commands: code) }
   }
 
   /// The right answer as the end of a sentence. A choice is repeated in words.
@@ -153,7 +158,7 @@ extension Walkthrough {
     let verdict = Verdict(
       form: currentQuestion?.form ?? .word, given: nil, right: truth, isRight: false)
     reveal {
-      $0.page { $0.show(verdict, truth: sentence) }
+      $0.show(verdict, truth: sentence)
       $0.explain("skipped")
     }
     sayDone()

@@ -8,6 +8,7 @@ extension Walkthrough {
     home.visited = []
     return Check.Scene(home, lastLine: lastLine, lastExit: console.exit)
   }
+  var hasTerminalLayout: Bool { isMeasured || console.surroundings.hasTerminalLayout }
   var text: LessonText.StepText? { lesson.text(in: language).step(step.id) }
   var values: LiveValues { LiveValues(scene: scene, score: score, step: step.id) }
 
@@ -18,15 +19,16 @@ extension Walkthrough {
       columns: console.settings.columns, isAccessible: console.settings.isAccessible,
       isStyled: isStyled,
       language: language)
+    page.isTerminal = hasTerminalLayout
     page.keyLines = step.marks
     page.question = step.id + "/" + ((pause ?? currentPause)?.id ?? "")
     write(&page)
     pieces += page.spans
   }
 
-  mutating func say(_ style: Span.Style, _ text: Text) {
+  mutating func say(_ style: Span.Style, _ text: Text, commands: [String] = []) {
     let sentence = text[language]
-    page { $0.say(style, sentence) }
+    page { $0.say(style, sentence, commands: commands) }
   }
 
   /// Shows a part of the step's text; says whether there is one.

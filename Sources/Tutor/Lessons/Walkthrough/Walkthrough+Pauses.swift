@@ -1,3 +1,4 @@
+import Cluster
 import Console
 import Markdown
 import Resources
@@ -87,12 +88,32 @@ extension Walkthrough {
     let result: String = truthText(in: questionBlocks(in: language, at: pause))
     let verdict = Verdict(
       form: prediction.question.form, given: guess.words, right: truth, isRight: isRight == true)
+    let code: [String] = questionBlocks(in: language, at: pause).flatMap(\.inlines).codeWithSpaces
     page(about: pause) {
-      $0.show(verdict, truth: Text("The result is \(result)", "实际结果是 \(result)"))
+      $0.show(verdict, truth: Text("The result is \(result)", "实际结果是 \(result)"), commands: code)
     }
   }
 
   // MARK: Inspections
+
+  /// Gives a bare `rewind` the count that reaches the change which the pause wants to show.
+  mutating func resolvingRewind(_ line: String) -> String {
+    guard line == "rewind", !isFree, let target = waitingPause?.inspection?.target else {
+      return line
+    }
+    let (log, count): (ChangeLog, Int) = console.snapshot.changes
+    let world: World = console.world
+    guard let index = log.changes.prefix(count).lastIndex(where: { target.matches($0, world) }),
+      case let distance = count - 1 - index, distance > 1
+    else { return line }
+    let command: String = "rewind \(distance)"
+    say(
+      .note,
+      Text(
+        "(That was \(distance) changes ago, so the tutor runs \(command).)",
+        "（那是 \(distance) 个变化之前的事，因此这里执行 \(command)。）"))
+    return command
+  }
 
   /// After one of the learner's lines.
   mutating func judgeInspection(by line: String) {
@@ -140,7 +161,8 @@ extension Walkthrough {
         Text(
           "A guess is free. You can look around first: changes lists what has happened so far.",
           "猜错不扣分。也可以先查看一下：changes 会列出到目前为止的变化。"))
-    case ("skip", let inspection?): finishInspection(after: show(inspection.command))
+    case ("skip", let inspection?):
+      finishInspection(after: show(resolvingRewind(inspection.command)))
     case ("hint", let inspection?), ("solution", let inspection?):
       say(.hint, Text("Try this, or type skip to have it run for you:", "试试这条命令，或输入 skip 代为执行："))
       page { $0.commandLine(inspection.command) }

@@ -32,8 +32,12 @@ extension Walkthrough {
     if let trace = console.debugger.traceWalk {
       return trace.isOfLesson && trace.position < walkState.hop
     }
-    let wasAsked: Bool = waitingPause == nil && currentPause?.inspection?.command == "rewind"
-    return isLookingBack && shownPause == nil && !wasAsked
+    return isLookingBack && shownPause == nil && !hasRewoundAsAsked
+  }
+
+  var hasRewoundAsAsked: Bool {
+    waitingPause == nil && currentPause?.inspection?.command == "rewind" && shownPause == nil
+      && isLookingBack
   }
 
   /// Enter in the past. In a walk, the present is its pause.

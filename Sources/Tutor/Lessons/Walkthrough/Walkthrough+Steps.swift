@@ -28,7 +28,7 @@ extension Walkthrough {
     }
     switch phase {
     case .reading:
-      if currentWalk == nil { finishStep() } else { beginWalk() }
+      if currentWalk == nil { finishStep() } else { beginAnnouncedWalk() }
     case .paused(let pause):
       if returnToStop(pause) { return }
       if walkState.isWaiting { sayWhatIsWanted() } else { walk(to: pause + 1) }
@@ -185,7 +185,7 @@ extension Walkthrough {
     switch phase {
     case .reading:
       if let walk = currentWalk {
-        let lines: [String] = walk.run + walk.then
+        let lines: [String] = hasTerminalLayout ? [walk.run[0]] : walk.run + walk.then
         page { page in
           page.blank()
           for line in lines { page.commandLine(line) }
@@ -261,7 +261,7 @@ extension Walkthrough {
         .note,
         Text(
           "That's the end of the lesson, and your progress is unchanged. To take it for points, type open \(lesson.id).",
-          "本课到此结束，学习进度不变。要正式学习并计分，请输入 open \(lesson.id)。"))
+          "本课到此结束，学习进度不变。要正式学习并计分，请输入 open \(lesson.id)。"), commands: ["open \(lesson.id)"])
       return offerStudyChoices()
     }
     guard route.first == 0 || hasCarriedResults else {
@@ -269,7 +269,8 @@ extension Walkthrough {
         .note,
         Text(
           "That's the end of the lesson. You started in the middle, so your progress is unchanged. To take all of it, type open \(lesson.id).",
-          "本课到此结束。你是从中间开始的，因此学习进度不变。要完整学习本课，请输入 open \(lesson.id)。"))
+          "本课到此结束。你是从中间开始的，因此学习进度不变。要完整学习本课，请输入 open \(lesson.id)。"),
+        commands: ["open \(lesson.id)"])
     }
     let start: Int = pieces.count
     sayResult()
@@ -296,7 +297,8 @@ extension Walkthrough {
         .note,
         Text(
           "You need \(needed) (\(mark.percent)%) to pass. To start over, type open \(lesson.id).",
-          "通过需要 \(needed) 分（\(mark.percent)%）。open \(lesson.id) 可从头再学一遍。"))
+          "通过需要 \(needed) 分（\(mark.percent)%）。open \(lesson.id) 可从头再学一遍。"),
+        commands: ["open \(lesson.id)"])
     }
     offerSurprises()
     if course?.isStandalone != true {
@@ -312,7 +314,7 @@ extension Walkthrough {
         .note,
         Text(
           "Next: \(next.title.english). Type open \(next.id) to start it, or quit to exit.",
-          "下一课：\(next.title.chinese)。open \(next.id) 开始，quit 结束。"))
+          "下一课：\(next.title.chinese)。open \(next.id) 开始，quit 结束。"), commands: ["open \(next.id)"])
     } else {
       say(
         .note,

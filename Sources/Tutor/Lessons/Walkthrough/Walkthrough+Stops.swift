@@ -55,6 +55,11 @@ extension Walkthrough {
     for change in entry.revisions.compactMap({ console.world.api.store.change($0) }) {
       let values: [String] = [change.old, change.new].map { $0?.tree.value(at: path)?.brief ?? "-" }
       guard values[0] != values[1] else { continue }
+      // A long value, such as a certificate, is left to a picture that has it.
+      if hasTerminalLayout, values[1].count > 40 {
+        let picture = CardText(Illustrator(console.snapshot, focus).cards, for: console.snapshot)
+        if picture.sentences.contains(values[1].prefix(20)) { return "" }
+      }
       return console.aloud("\(path): \(values[0]) -> \(values[1])").truncated(to: 160)
         .hanging(behind: "    ", width: console.settings.columns)
     }

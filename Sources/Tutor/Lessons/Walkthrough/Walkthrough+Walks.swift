@@ -1,8 +1,6 @@
 import Cluster
 import Console
-import Markdown
 import Resources
-import Typography
 
 /// Walks: something happens, and time stops at the changes that have names.
 extension Walkthrough {
@@ -20,7 +18,21 @@ extension Walkthrough {
     run(to: 0, walk)
   }
 
+  /// Enter below the walk's first command, which is repeated only if other output came between.
+  mutating func beginAnnouncedWalk() {
+    let start: Int = pieces.count
+    let announced: String? = hasTerminalLayout && lastLine.isEmpty ? currentWalk?.run.first : nil
+    beginWalk()
+    guard let announced,
+      let end = pieces[start...].firstIndex(where: {
+        $0.source == .endOfPassage(.command(announced))
+      })
+    else { return }
+    pieces.removeSubrange(start...end)
+  }
+
   private mutating func start(_ line: String) {
+    walkState.earlyLines = []
     page { $0.commandLine(line) }
     console.submit(line)
   }
@@ -51,6 +63,7 @@ extension Walkthrough {
     }
     console.debugger.pause = nil
     if let place = position(of: walk.pauses[pause].event) {
+      showPendingOutput(at: pause, walk)
       arrive(at: pause, walk, place)
     } else if walk.pauses[(pause + 1)...].contains(where: { position(of: $0.event) != nil }) {
       walkState.guess = nil
@@ -120,6 +133,8 @@ extension Walkthrough {
       return true
     }
     guard !timeline.includes(stop.place, of: stop.branch) else { return false }
+    // The lesson sent the learner to the past, so it does not ask them to rewind again.
+    guard walkState.isWaiting || walk.pauses[pause].inspection?.target == nil else { return false }
     // Something else was done in the past: the event is looked for anew, and may not come.
     walkState.position = min(stop.from, WalkState.Position(event: timeline.place.events - 1))
     self.walk(to: pause)
@@ -135,6 +150,7 @@ extension Walkthrough {
       finishConsole()
       collectIndented()
     }
+    walkState.earlyLines = []
     for line in walkState.remainingLines { show(line) }
     walkState.remainingLines = []
     rest()
@@ -166,29 +182,5 @@ extension Walkthrough {
     console.settings.columns += Page.outputIndent
     finishConsole()
     return collectIndented()
-  }
-
-  @discardableResult
-  mutating func collectIndented() -> String {
-    // A program may print a line in several pieces.
-    var whole: [(isError: Bool, text: String)] = []
-    for piece in console.drain() {
-      if let last = whole.indices.last, whole[last].isError == piece.isError {
-        whole[last].text += piece.text
-      } else {
-        whole.append(piece)
-      }
-    }
-    // A pause can come between a command and its output.
-    if !whole.isEmpty, currentPause != nil, !pieces.contains(where: { $0.style == .command }),
-      let walk = currentWalk,
-      let line = (walk.run + walk.then).dropLast(walkState.remainingLines.count).last
-    {
-      let name: String = line.prefix { $0 != "\n" }.truncated(to: 66)
-      let label: String = Text("Output of ", "以下输出来自 ")[language]
-      page { [values] in $0.item("", [.text(label), .code(name)], values, .note) }
-    }
-    for piece in whole { page { $0.output(piece.text, isError: piece.isError) } }
-    return whole.map(\.text).joined()
   }
 }

@@ -49,6 +49,8 @@ package struct Walkthrough: Sendable {
   package var mark: PassMark
 
   var isHeadless: Bool
+  /// True when `check` measures the pages as a terminal lays them out.
+  let isMeasured: Bool
   /// Unless it is nil, the lesson's own `load` commands are counted here instead of run.
   package var omittedLoads: Int?
   var isInteractive: Bool
@@ -96,8 +98,9 @@ package struct Walkthrough: Sendable {
 
   package init(
     _ lesson: Lesson, course: Course? = nil, glossary: Glossary = .empty, seed: UInt64 = 1,
-    _ surroundings: SessionSettings = SessionSettings()
+    _ surroundings: SessionSettings = SessionSettings(), isMeasured: Bool = false
   ) {
+    self.isMeasured = isMeasured
     self.lesson = lesson
     self.course = course
     self.glossary = glossary
@@ -144,7 +147,7 @@ package struct Walkthrough: Sendable {
     let marker: String = guidesStudy ? Text("(study) ", "（温习）")[language] : ""
     let place: String =
       "\(lesson.id) \(itemIndex + 1)/\(lesson.steps.count) \(marker)"
-      + (isInPast ? console.pastMarker : "")
+      + (isInPast || hasRewoundAsAsked ? console.pastMarker : "")
     let words =
       switch confirmation {
       case .solution?, .solutionAsHint?, .reset?: Text("yes or no? ", "yes 还是 no？ ")
@@ -194,6 +197,7 @@ package struct Walkthrough: Sendable {
     }
     if phase == .reading, !isFree, let command = currentWalk?.run.last,
       [line, console.expandingShortcut(in: line)].contains(command)
+        || hasTerminalLayout && line.withoutContinuations.squeezed == command.squeezed
     {
       return goOn()
     }
@@ -203,7 +207,7 @@ package struct Walkthrough: Sendable {
     lastLine = line
     console.settings.hidesCauses = isDiagnosing
     if !isHeadless { console.focus = focus }
-    console.submit(line)
+    console.submit(resolvingRewind(line))
   }
 
   /// Carries on with the console's line, for so many events at most.

@@ -5,12 +5,18 @@ import Tree
 
 /// Why the state that a candidate left misses one of a task's marks.
 struct Diagnosis: Sendable {
+  struct Cause: Sendable {
+    /// The cause and the fix, each on a line, in the report's language.
+    let text: String
+    /// The commands that the fix may mention.
+    var commands: [String] = []
+  }
+
   /// The mark's index in the task.
   let mark: Int
-  /// The cause and the fix, each on a line, in the report's language.
-  let text: String
+  let cause: Cause
 
-  var tree: Value { ["mark": .int(Int64(mark)), "text": .string(text.trimmed)] }
+  var tree: Value { ["mark": .int(Int64(mark)), "text": .string(cause.text.trimmed)] }
 }
 
 extension ExamTask {
@@ -19,23 +25,23 @@ extension ExamTask {
     let scene = Check.Scene(console.atRestWithHistory)
     var found: [Diagnosis] = []
     for (place, mark) in assignment.marks.enumerated() where !earned[place] && !mark.isGuard {
-      guard let text = scene.cause(ofFailing: mark.checks) ?? causeOfSymptom(in: scene),
-        !found.contains(where: { $0.text == text })
+      guard let cause = scene.cause(ofFailing: mark.checks) ?? causeOfSymptom(in: scene),
+        !found.contains(where: { $0.cause.text == cause.text })
       else { continue }
-      found.append(Diagnosis(mark: place, text: text))
+      found.append(Diagnosis(mark: place, cause: cause))
     }
     return found
   }
 
   /// The symptom of a task's faults stands for its marks, unless the task has more to do than their repair.
-  private func causeOfSymptom(in scene: Check.Scene) -> String? {
+  private func causeOfSymptom(in scene: Check.Scene) -> Diagnosis.Cause? {
     guard assignment.solution == faults.flatMap(\.solution) else { return nil }
     for fault in faults {
       let words: [String] = (fault.object ?? "").split(separator: " ").map(String.init)
-      if let text = scene.cause(about: words)
+      if let found = scene.cause(about: words)
         ?? scene.cause(ofLine: fault.symptom, mayBlameIt: true)
       {
-        return text
+        return found
       }
     }
     return nil
@@ -43,17 +49,17 @@ extension ExamTask {
 }
 
 extension Check.Scene {
-  fileprivate func cause(ofFailing checks: [Check]) -> String? {
+  fileprivate func cause(ofFailing checks: [Check]) -> Diagnosis.Cause? {
     for check in checks {
       var cache: Check.OutputCache = [:]
       guard ![check].allHold(in: self, &cache) else { continue }
-      if let text = cause(ofFailing: check, line: cache.keys.min()) { return text }
+      if let found = cause(ofFailing: check, line: cache.keys.min()) { return found }
     }
     return nil
   }
 
   /// - Parameter line: the command that the check ran.
-  private func cause(ofFailing check: Check, line: String?) -> String? {
+  private func cause(ofFailing check: Check, line: String?) -> Diagnosis.Cause? {
     switch check {
     case .output, .lines, .state(.matches(.output, _, _, _), _):
       return line.flatMap { cause(ofLine: $0) }
@@ -71,7 +77,7 @@ extension Check.Scene {
     case .state(.matches(.objects(let selection), nil, let pattern, _), _):
       for record in console.records(selection) ?? [] where pattern.rejectsStatus(of: record.tree) {
         let name: String = "\(record.namespace):\(selection.kind)/\(record.name)"
-        if let text = cause(about: [name]) { return text }
+        if let found = cause(about: [name]) { return found }
       }
       return nil
     case .state(.matches(.containers(let name, _, _, _), _, _, _), _): return absence(of: name)
@@ -80,25 +86,30 @@ extension Check.Scene {
   }
 
   /// An object's fault explains its status, but not a spec that differs from what the task asks for.
-  private func cause(about name: String, failsStatus: Bool) -> String? {
+  private func cause(about name: String, failsStatus: Bool) -> Diagnosis.Cause? {
     absence(of: name) ?? (failsStatus ? cause(about: [name]) : nil)
   }
 
-  fileprivate func cause(about words: [String]) -> String? {
-    console.snapshot.cause(about: words)?.report(console.language)
+  fileprivate func cause(about words: [String]) -> Diagnosis.Cause? {
+    console.snapshot.cause(about: words).map(cause(in:))
+  }
+
+  private func cause(in answer: Answer) -> Diagnosis.Cause {
+    Diagnosis.Cause(
+      text: answer.report(console.language), commands: answer.chain.compactMap(\.fixCommand))
   }
 
   /// - Parameter mayBlameIt: false for a command that the candidate has not seen and cannot change.
-  fileprivate func cause(ofLine line: String, mayBlameIt: Bool = false) -> String? {
+  fileprivate func cause(ofLine line: String, mayBlameIt: Bool = false) -> Diagnosis.Cause? {
     var copy: Console = consoleForChecking
     copy.type([line])
     guard let answer = copy.snapshot.causeOfLastLine, mayBlameIt || answer.root.subject != .command
     else { return nil }
-    return answer.report(console.language)
+    return cause(in: answer)
   }
 
   /// Says that an object does not exist, or is in another namespace.
-  private func absence(of name: String) -> String? {
+  private func absence(of name: String) -> Diagnosis.Cause? {
     guard console.record(name) == nil, let (kind, key) = console.snapshot.object(name) else {
       return nil
     }
@@ -114,7 +125,7 @@ extension Check.Scene {
       } else {
         Text("Cause: \(title) does not exist.", "原因：\(title) 不存在。")
       }
-    return text[console.language]
+    return Diagnosis.Cause(text: text[console.language])
   }
 }
 

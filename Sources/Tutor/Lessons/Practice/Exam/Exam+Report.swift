@@ -110,8 +110,9 @@ extension Exam {
     guard !diagnoses.isEmpty else { return }
     stage.say(.note, Text("Why your final state fails:", "交卷时的状态为什么没有通过："))
     let values: LiveValues = stage.values(for: .empty)
-    for line in diagnoses.flatMap({ $0.text.split(separator: "\n") }) {
-      stage.page { $0.item("  ", [.text(String(line))], values, .text) }
+    let commands: [String] = diagnoses.flatMap(\.cause.commands)
+    for line in diagnoses.flatMap({ $0.cause.text.split(separator: "\n") }) {
+      stage.page { $0.item("  ", $0.inlines(String(line), commands: commands), values, .text) }
     }
   }
 

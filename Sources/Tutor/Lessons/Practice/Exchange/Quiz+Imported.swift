@@ -40,7 +40,7 @@ extension PracticeContext {
       for (index, block) in blocks.enumerated() {
         let first = index == 0 ? mark : indent
         if case .code(let lines) = block.content {
-          page.verbatim(.code, first + lines.joined(separator: "\n" + indent) + "\n")
+          page.code(lines.isEmpty ? [""] : lines, prefix: first)
         } else {
           page.item(first, block.inlines, values, style)
         }

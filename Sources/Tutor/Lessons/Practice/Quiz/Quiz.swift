@@ -185,7 +185,8 @@ package struct Quiz: StagedSession {
     stage.say(
       .note,
       Text(
-        "Run kubestep review to repeat the questions that are due.", "运行 kubestep review 可以复习到期的题。")
+        "Run kubestep review to repeat the questions that are due.", "运行 kubestep review 可以复习到期的题。"),
+      commands: ["kubestep review"]
     )
   }
 

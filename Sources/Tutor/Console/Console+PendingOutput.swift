@@ -1,0 +1,31 @@
+import Cluster
+import Shell
+import Simulation
+
+extension Console {
+  /// Enough for a response to reach its client.
+  private static let responseTime = Milliseconds(20)
+  private static let responseEvents: Int = 200
+
+  /// What the paused program is about to print, before the next visible change or pause.
+  /// The world does not advance.
+  package func pendingOutput(before pause: EventPattern?) -> [(isError: Bool, text: String)] {
+    guard case (.program(let pid), let taken)? = running.paused else { return [] }
+    var copy: Timeline = timeline
+    let latest: Instant = world.now + Self.responseTime
+    var end: Int = taken
+    // Keeps the trial out of the log that `check` audits.
+    _ = CommandLog.record {
+      for _ in 0..<Self.responseEvents {
+        guard let entry = copy.run(atMost: 1)?.last, entry.at <= latest,
+          pause?.matches(entry, copy.world) != true,
+          ChangeReader(copy.world).changes(in: entry).isEmpty, let process = copy.world.process(pid)
+        else { return }
+        end = process.output.count
+        if !process.isRunning { return }
+      }
+    }
+    guard end > taken, let output = copy.world.process(pid)?.output else { return [] }
+    return output[taken..<end].map { ($0.stream == .error, $0.text) }
+  }
+}

@@ -1,0 +1,138 @@
+import Console
+import Shell
+import Typography
+
+/// Breaks shell text into rows that mean the same when they are pasted.
+///
+/// A row is continued with `\`, and only between words. Whatever cannot be continued stays one line
+/// for the terminal to wrap: a long word, a here-document, a comment, a tutor command or SQL.
+struct CommandLayout {
+  private static let programs: Set<String> = Set(
+    Console.shell.names + ["for", "while", "until", "if", "k"])
+
+  let columns: Int
+  /// What precedes the first row.
+  let prefix: String
+
+  /// True if the text starts with the name of a program or a tutor command.
+  static func isCommand(_ text: String) -> Bool {
+    let name = String(text.prefix { !$0.isWhitespace })
+    return isShell(text) || name == "kubestep" || Verbs.words.contains(name)
+  }
+
+  /// True if the prompt gives this line to the shell.
+  private static func isShell(_ line: String) -> Bool {
+    let words: [String] = line.split(separator: " ").drop { $0 == "$" }.map(String.init)
+    guard let first = words.first, Verbs.find(first, words) == nil else { return false }
+    let name: Substring = first.prefix { $0.isUppercase || $0.isNumber || $0 == "_" }
+    return programs.contains(first) || first.hasPrefix(name + "=") || first.hasPrefix("./")
+  }
+
+  /// The rows of a code block; nil unless it is a script.
+  func rows(ofBlock lines: [String]) -> [String]? {
+    let text: String = lines.joined(separator: "\n")
+    let first: String = lines.first { !$0.isEmpty && $0.first != "#" } ?? ""
+    return Self.isCommand(first) && Shell.isComplete(text) ? rows(of: text) : nil
+  }
+
+  func rows(of text: String) -> [String] {
+    let margin = String(repeating: " ", count: prefix.displayWidth)
+    var rest: Substring = text[...]
+    var rows: [String] = []
+    var isContinued: Bool = false
+    repeat {
+      let line = Line(taking: &rest)
+      let start: String = rows.isEmpty ? prefix : margin
+      let whole: String = line.words.joined(separator: " ")
+      let fits: Bool = (start + whole.prefix { $0 != "\n" }).displayWidth <= columns
+      let canBreak: Bool = isContinued || Self.isShell(whole)
+      rows +=
+        fits || !canBreak ? [start + whole] : fold(line.words, start, margin + "  ", isContinued)
+      isContinued = canBreak && line.words.last == "\\"
+    } while !rest.isEmpty
+    return rows
+  }
+
+  private func fold(_ words: [String], _ start: String, _ indent: String, _ isContinued: Bool)
+    -> [String]
+  {
+    let groups: [String] = Self.groups(of: words, width: columns - indent.count - 2)
+    var lead: String = start + String(repeating: " ", count: words.prefix(while: \.isEmpty).count)
+    var row: String = groups.first ?? ""
+    var rows: [String] = []
+    for (index, group) in groups.enumerated().dropFirst() {
+      let width: Int = group.prefix { $0 != "\n" }.displayWidth + (index + 1 < groups.count ? 2 : 0)
+      // `ssh \` would be the tutor's command, which takes no continuation.
+      if (lead + row).displayWidth + 1 + width <= columns
+        || rows.isEmpty && !isContinued && !Self.isShell(row + " \\")
+      {
+        row += " " + group
+        continue
+      }
+      rows.append(lead + row + " \\")
+      lead = width > columns ? indent : String(indent.prefix(columns - width))
+      row = group
+    }
+    return rows + [lead + row]
+  }
+
+  /// Keeps a flag with its value and an operator with what follows, where a row has room for both.
+  private static func groups(of words: [String], width: Int) -> [String] {
+    var groups: [String] = []
+    for word in words where !word.isEmpty {
+      let last: String = groups.last ?? ""
+      let isFlag: Bool = last.first == "-" && !last.contains(where: { " =".contains($0) })
+      let isOperator: Bool = ["|", "||", "&&", "<", ">", ">>", "2>", "&>"].contains(last)
+      let isOperand: Bool = word.first.map { !"-|&<>".contains($0) } ?? false
+      let fits: Bool = last.displayWidth + 1 + word.displayWidth <= width
+      if (isFlag || isOperator) && isOperand && fits || word == "\\" && !groups.isEmpty {
+        groups[groups.count - 1] += " " + word
+      } else {
+        groups.append(word)
+      }
+    }
+    return groups
+  }
+
+  /// A line of a script, split at the spaces where it can be continued.
+  private struct Line {
+    private(set) var words: [String] = [""]
+    /// The closing characters of the open quotes and expansions.
+    private var closers: [Character] = []
+
+    init(taking rest: inout Substring) {
+      while let character = rest.popFirst() {
+        let isBare: Bool = closers.allSatisfy { $0 == ")" }
+        if isBare, character == "\n" { return }
+        if isBare, character == " ", rest.drop(while: { $0 == " " }).first != "#" {
+          words.append("")
+          continue
+        }
+        let count: Int = literalCount(after: character, rest, isBare: isBare)
+        words[words.count - 1] += String(character) + rest.prefix(count)
+        rest = rest.dropFirst(count)
+      }
+    }
+
+    /// How many of the next characters stay with this one, whatever they are.
+    private mutating func literalCount(after character: Character, _ rest: Substring, isBare: Bool)
+      -> Int
+    {
+      let previous: Character? = words.last?.last
+      switch character {
+      case _ where character == closers.last: closers.removeLast()
+      case _ where closers.last == "'": break
+      case "\\": return previous == nil && rest.first == "\n" ? 0 : 1
+      case "#" where isBare && (previous ?? " ") == " ": return rest.prefix { $0 != "\n" }.count
+      // A here-document's body and delimiter cannot be indented.
+      case "<" where isBare && rest.first == "<": return rest.count
+      case "\"", "`": closers.append(character)
+      case "'" where closers.last != "\"": closers.append(character)
+      case "{" where previous == "$": closers.append("}")
+      case "(" where previous == "$" || closers.last == ")": closers.append(")")
+      default: break
+      }
+      return 0
+    }
+  }
+}

@@ -1,0 +1,74 @@
+import Console
+import Markdown
+import Resources
+import Typography
+
+/// The output of a lesson's own commands, which a pause can interrupt.
+extension Walkthrough {
+  private typealias Output = [(isError: Bool, text: String)]
+
+  @discardableResult
+  mutating func collectIndented() -> String {
+    let whole: Output = Self.merged(console.drain())
+    var unseen: Output = []
+    for piece in whole {
+      var text: String = piece.text
+      while let line = walkState.earlyLines.first, let range = text.firstRange(of: line) {
+        text.removeSubrange(range)
+        walkState.earlyLines.removeFirst()
+      }
+      if !text.isEmpty { unseen.append((piece.isError, text)) }
+    }
+    show(output: unseen)
+    return whole.map(\.text).joined()
+  }
+
+  /// Time stops at a write, just before the client gets its response. This prints the response
+  /// under its command, instead of after the pause.
+  mutating func showPendingOutput(at pause: Int, _ walk: Walk) {
+    guard hasTerminalLayout, !isHeadless, walkState.earlyLines.isEmpty else { return }
+    let next: EventPattern? = walk.pauses.dropFirst(pause + 1).first?.event
+    let output: Output = Self.merged(console.pendingOutput(before: next))
+    // An error or a warning may be what the learner has to predict.
+    guard walk.pauses[pause].prediction == nil || !output.contains(where: { $0.isError }),
+      output.allSatisfy({ $0.text.hasSuffix("\n") })
+    else { return }
+    show(output: output)
+    walkState.earlyLines = output.map(\.text).joined()
+      .split(separator: "\n", omittingEmptySubsequences: false).dropLast().map { $0 + "\n" }
+  }
+
+  private mutating func show(output: Output) {
+    if !output.isEmpty, currentPause != nil, !pieces.contains(where: { $0.style == .command }),
+      let walk = currentWalk,
+      let line = (walk.run + walk.then).dropLast(walkState.remainingLines.count).last
+    {
+      introduceOutput(of: line)
+    }
+    for piece in output { page { $0.output(piece.text, isError: piece.isError) } }
+  }
+
+  /// Names a command that was still at work during the last pause.
+  private mutating func introduceOutput(of line: String) {
+    guard hasTerminalLayout else {
+      let name: String = line.prefix { $0 != "\n" }.truncated(to: 66)
+      let label: String = Text("Output of ", "以下输出来自 ")[language]
+      return page { [values] in $0.item("", [.text(label), .code(name)], values, .note) }
+    }
+    let words: [Substring] = line.split(whereSeparator: \.isWhitespace)
+    let isSubcommand: Bool = words.dropFirst().first?.first?.isLetter ?? false
+    let name: String = words.prefix(isSubcommand ? 2 : 1).joined(separator: " ")
+    say(.note, Text("\(name) continues:", "\(name) 继续执行："))
+  }
+
+  /// A program may print a line in several pieces.
+  private static func merged(_ pieces: Output) -> Output {
+    pieces.reduce(into: []) { whole, piece in
+      if whole.last?.isError == piece.isError {
+        whole[whole.count - 1].text += piece.text
+      } else {
+        whole.append(piece)
+      }
+    }
+  }
+}

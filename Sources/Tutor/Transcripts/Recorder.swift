@@ -97,6 +97,17 @@ package struct Recorder: Sendable {
     return output(text + line + "\n", at: now)
   }
 
+  /// Records a question and its reply, between two inputs.
+  package mutating func question(
+    _ text: String, typed line: String, reply: String, _ session: any Session, at now: Int64
+  ) -> [String] {
+    let screen: String = (session.prompt + line + "\n" + reply).withoutCarriageReturns
+    var record: Value = QuestionRecord(text: text, step: session.stepID).tree
+    record["what"] = "question"
+    record["bytes"] = .int(Int64(screen.utf8.count))
+    return output(screen, at: now) + [seal(record, at: now)]
+  }
+
   package mutating func read(_ path: String, _ text: String?, problem: String) {
     record?.files.append(LineRecord.File(path: path, text: text, problem: problem))
   }

@@ -3,7 +3,7 @@ import Tree
 extension Transcript {
   /// The recorded screen around one input, without carriage returns.
   package struct Turn: Sendable {
-    /// Output that precedes the prompt, such as the banner of a resumed session.
+    /// Output that precedes the prompt, such as questions or the banner of a resumed session.
     package var before: String = ""
     package var prompt: String = ""
     /// nil for the opening, and when the screen has no echo of the input.
@@ -15,19 +15,27 @@ extension Transcript {
   package var turns: [Turn] {
     var turns = [Turn()]
     var pending = ""
+    var questions: String = ""
     for event in events {
       if event.code == "o" { pending += event.data.withoutCarriageReturns }
-      guard event.code == "k", turns.count <= lines.count, isInput(event) else { continue }
+      guard event.code == "k", let tree = try? Value(json: event.data) else { continue }
+      if tree["what"] == "question" {
+        let screen = QuestionRecord.split(pending, at: tree)
+        pending = screen.session
+        questions += screen.question
+      }
+      guard turns.count <= lines.count, isInput(tree) else { continue }
       turns.append(Turn(lines[turns.count - 1], screen: pending))
+      turns[turns.count - 1].before += questions
+      questions = ""
       pending = ""
     }
     if turns.count > 1 { (turns[0].output, turns[1].before) = (turns[1].before, "") }
-    turns[turns.count - 1].output += pending
+    turns[turns.count - 1].output += pending + questions
     return turns
   }
 
-  private func isInput(_ event: CastEvent) -> Bool {
-    guard let tree = try? Value(json: event.data) else { return false }
+  private func isInput(_ tree: Value) -> Bool {
     if format == 1 { return Format1.line(tree, time: 0) != nil }
     return tree["what"] == "line" && LineRecord(tree) != nil
   }

@@ -26,6 +26,9 @@ package struct Transcript: Sendable {
   /// nil for a recording that is not kubestep's.
   package private(set) var start: SessionStart?
   package private(set) var lines: [Line] = []
+  package private(set) var questions: [QuestionRecord] = []
+  /// The session's output that came before a question, and belongs to the next input's screen.
+  package private(set) var pendingScreen: String = ""
   package private(set) var parts: [Part] = []
   /// 1 for release 0.2.0, which had no digest chain.
   package private(set) var format: Int64 = SessionStart.format
@@ -116,10 +119,16 @@ package struct Transcript: Sendable {
       keep(bytes)
     case "upgrade":
       upgrade(to: Provenance(tree), isRestart: tree["restart"] == true)
+      pendingScreen = ""
       keep(bytes)
     case "line":
       guard let record = LineRecord(tree) else { return refuse(tree, place) }
-      append(Line(record: record, screen: screen))
+      append(Line(record: record, screen: pendingScreen + screen))
+      pendingScreen = ""
+      keep(bytes)
+    case "question":
+      questions.append(QuestionRecord(tree))
+      pendingScreen += QuestionRecord.split(screen, at: tree).session
       keep(bytes)
     case "end": isComplete = true
     default: refuse(tree, place)

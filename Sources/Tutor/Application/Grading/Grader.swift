@@ -70,6 +70,7 @@ package struct Grader {
     grade.lessonVersion = start.setup["version"]?.string ?? ""
     grade.started = Timestamp(seconds: transcript.startDate).text
     grade.lines = transcript.lines.count
+    grade.questions = transcript.questions
     grade.time = transcript.lines.last?.record.time ?? 0
     if let minutes = grade.minutes { grade.time = min(grade.time, Int64(minutes) * 60_000) }
     (grade.isTorn, grade.isEnded) = (transcript.isTorn, transcript.isComplete)

@@ -13,7 +13,9 @@ enum JSONLines {
       while case .line(let first) = reader.readLine(prompt: "") {
         // A quote, a here-document or a backslash goes on on the next line.
         var line = first
-        while !driver.session.isWhole(line), case .line(let next) = reader.readLine(prompt: "") {
+        while !driver.session.isWhole(line), driver.session.question(in: line) == nil,
+          case .line(let next) = reader.readLine(prompt: "")
+        {
           line += "\n" + next
         }
         answer(line, driver)

@@ -95,6 +95,10 @@ final class Recording {
         reading: reading))
   }
 
+  func question(_ text: String, typed line: String, reply: String, _ session: any Session) {
+    write(recorder.question(text, typed: line, reply: reply, session, at: now))
+  }
+
   func read(_ path: String, _ text: String?, problem: String) {
     if stoppedPath == nil { diskFiles.add(path, text) }
     recorder.read(path, text, problem: problem)

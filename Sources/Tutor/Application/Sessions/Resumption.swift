@@ -126,8 +126,10 @@ struct Resumption {
     recording.adopt(deferredFiles)
     if isRestart || start.provenance != attempt.transcript.parts.last?.start.provenance {
       recording.upgraded(to: start.provenance, isRestart: isRestart)
+      recording.output(unrecordedScreen)
+    } else if attempt.transcript.pendingScreen.isEmpty {
+      recording.output(unrecordedScreen)
     }
-    recording.output(unrecordedScreen)
     var session = session
     session.surroundings = surroundings
     if session.handover != nil || !session.isOver { session.welcomeBack() }

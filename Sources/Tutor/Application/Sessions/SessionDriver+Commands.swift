@@ -11,6 +11,7 @@ extension SessionDriver {
     guard let (command, words) = session.driverCommand(in: line) else { return nil }
     if command == .subcommand("lessons"), opensCourse, showLessons(words) { return 0 }
     switch command {
+    case .ask: return session.question(in: line).map { ask($0, typed: line) }
     case .view: return view(words.joined(separator: " "))
     case .lessonList: return showLessons(words) ? 0 : nil
     case _ where session.isElsewhere: return nil

@@ -87,6 +87,7 @@ extension SessionDriver {
     }
     guard runCommand(in: line) == nil else { return }
     switch isScript ? nil : session.reply(to: line, builtIn: CourseFiles.builtInGlossary) {
+    case .question?: ask(line.trimmed, typed: line)
     case .help(let spans)?: spans.forEach(frontEnd.show)
     case .command(let command, let note)?:
       if let note { say(note, .right) }

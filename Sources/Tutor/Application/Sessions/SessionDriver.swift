@@ -48,6 +48,8 @@ final class SessionDriver<Front: FrontEnd> {
   /// True while the lines of a manifest arrive at the prompt.
   var isInManifest: Bool = false
   var hasExplainedPast: Bool = false
+  /// Each is built at the first question in its language.
+  var searches: [Language: CourseSearch] = [:]
   /// The result of an exam that the current line has ended.
   var examResult: ExamScreen?
   /// The current line, and the session before it if the line can be rolled back.
@@ -281,7 +283,7 @@ final class SessionDriver<Front: FrontEnd> {
     return failures.first { $0.path == wanted }?.problem
   }
 
-  private func flush(isRecorded: Bool = true) {
+  func flush(isRecorded: Bool = true) {
     let spans: [Span] = session.takeSpans()
     if isRecorded { for span in spans { recording.output(span.text) } }
     (running == nil ? spans : holdingExamResult(in: spans)).forEach(frontEnd.show)

@@ -2,7 +2,7 @@ import Resources
 
 /// A command that the session's driver runs, because it needs I/O. It is not recorded.
 package enum DriverCommand: Hashable, Sendable {
-  case quit, exit, view, transcript, glossary, progress
+  case quit, exit, view, transcript, glossary, progress, ask
   /// The lessons with the learner's saved progress.
   case lessonList
   /// Runs a subcommand of kubestep, and then returns to the session.

@@ -16,7 +16,7 @@ extension CommandTable.Row {
     [
       Self(.view, driver: .view), Self(.lessons, driver: .subcommand("lessons")),
       Self(.open, driver: .subcommand("learn")), Self(.glossary, driver: .glossary),
-      Self(.track, driver: .progress),
+      Self(.ask, driver: .ask), Self(.track, driver: .progress),
     ]
   }
 
@@ -73,6 +73,12 @@ extension TutorCommand {
   package static let glossary = Self(
     "glossary", aliases: ["术语"], summary: Text("glossary TERM: look up a term", "glossary 术语：查询术语"),
     arguments: .terms)
+  package static let ask = Self(
+    "ask", aliases: ["提问"],
+    summary: Text("ask QUESTION: search the course for an answer", "ask 问题：在课程中查找答案"),
+    usage: Text(
+      "ask QUESTION\nSearches the glossary, lessons, interview answers and command examples, offline. Asking is free, and appears in the transcript. For example: ask how do I see a pod's logs?",
+      "ask 问题\n离线搜索术语表、课程、面试题答案和命令示例。提问不扣分，会写入会话记录。例如：ask 怎么查看 Pod 的日志？"))
   package static let language = Self(
     "lang", summary: Text("lang en|zh-Hans: switch the language", "lang en|zh-Hans：切换语言"),
     arguments: .words(Language.allCases.map(\.rawValue)))

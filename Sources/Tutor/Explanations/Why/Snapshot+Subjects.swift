@@ -35,7 +35,7 @@ extension Snapshot {
   }
 
   /// The subject of qualified arguments: `KIND/NAME`, `container/NAME`, `image/NAME`, `release/NAME`, or a name alone.
-  func subject(named arguments: [String]) -> Reason.Subject? {
+  package func subject(named arguments: [String]) -> Reason.Subject? {
     var words: [String] = arguments
     let prefixes: [String] = ["container", "image", "release", "helm", "service", "machine"]
     if words.count == 2, prefixes.contains(words[0]) { words = [words[0] + "/" + words[1]] }

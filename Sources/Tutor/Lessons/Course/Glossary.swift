@@ -53,16 +53,6 @@ package struct Glossary: Sendable {
     }
   }
 
-  /// The term with the longest name in a sentence. An alias of one English word is too ordinary to count.
-  func term(mentionedIn phrase: Phrase) -> Term? {
-    let words: [String] = phrase.words.map(\.stem)
-    let length = { (term: Term) -> Int in
-      (term.names + term.aliases.filter { Phrase($0).words.count > 1 })
-        .filter { words.contains(Phrase($0).words.map(\.stem)) }.map(\.utf8.count).max() ?? 0
-    }
-    return terms.map { ($0, length($0)) }.filter { $1 > 0 }.max { $0.1 < $1.1 }?.0
-  }
-
   /// The terms with this name, then those with this alias. Case, spaces, hyphens and plurals are ignored.
   func terms(named text: String) -> [Term] {
     let key = { (name: String) in name.lowercased().filter { $0 != " " && $0 != "-" } }
@@ -96,8 +86,9 @@ extension Glossary.Term {
   }
 
   /// The ID and the names, whole and split at parentheses.
-  fileprivate var names: [String] {
+  var names: [String] {
     let whole: [String] = [name.english, name.chinese]
-    return [id] + whole + whole.flatMap { $0.split { "()（）".contains($0) }.map(String.init) }
+    let compound: [String] = whole.filter { $0.unicodeScalars.contains { $0 == "(" || $0 == "（" } }
+    return [id] + whole + compound.flatMap { $0.split { "()（）".contains($0) }.map(String.init) }
   }
 }

@@ -103,6 +103,11 @@ struct Page: Sendable {
     [Inline](text, commands: isTerminal ? commands : [])
   }
 
+  mutating func say(_ style: Span.Style, _ parts: [Inline]) {
+    paragraph(parts, style: style)
+    needsBlank = false
+  }
+
   /// A line of a list behind a mark of its own, ended.
   mutating func item(_ mark: String, _ parts: [Inline], _ values: LiveValues, _ style: Span.Style) {
     let rest = String(repeating: " ", count: mark.displayWidth)

@@ -16,7 +16,8 @@ protocol GuidedSession: Session {
   var guidance: [Span] { get }
   /// True when `continue` has something to run to.
   var canContinue: Bool { get }
-  func freeAnswer(about topics: [String]) -> [Span]
+  var freeHint: [Span] { get }
+  func spoilers(in language: Language) -> Spoilers
   func reply(toStrayAnswer line: SentenceDetector) -> PromptReply?
   /// `openReader`, with whatever else it needs to read this line.
   func reader(for line: String) -> AnswerReader?
@@ -34,7 +35,8 @@ extension GuidedSession {
   var openReader: AnswerReader? { nil }
   var reminder: [Span] { [] }
   var canContinue: Bool { mode == .sandbox }
-  func freeAnswer(about topics: [String]) -> [Span] { [] }
+  var freeHint: [Span] { [] }
+  func spoilers(in language: Language) -> Spoilers { Spoilers() }
   func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? { nil }
   func reader(for line: String) -> AnswerReader? { openReader }
   func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading { .none }
@@ -76,11 +78,11 @@ extension GuidedSession {
     isListening && (promptConsole.world.reader == nil || promptConsole.shellPrompt != nil)
   }
 
-  func spans(_ write: (inout Page) -> Void) -> [Span] {
+  func spans(in language: Language? = nil, _ write: (inout Page) -> Void) -> [Span] {
     let around: SessionSettings = surroundings
     var page = Page(
       columns: around.columns, isAccessible: around.isAccessible, isStyled: around.isStyled,
-      language: around.language)
+      language: language ?? around.language)
     page.isTerminal = around.hasTerminalLayout
     write(&page)
     return page.spans
@@ -109,8 +111,8 @@ extension Console: GuidedSession {
 
   var guidance: [Span] {
     note(
-      "This is the sandbox, so there is no task: try any kubectl or docker command. Type basics for an introduction, map to see the cluster, why to explain the last result, glossary TERM for a definition, or help for more.",
-      "这里是沙盒，没有任务，可以随意尝试 kubectl 或 docker 命令。输入 basics 查看入门介绍，map 查看集群，why 了解上一个结果的原因，glossary 术语 查询含义，help 查看更多命令。"
+      "This is the sandbox, so there is no task: try any kubectl or docker command. Type basics for an introduction, map to see the cluster, why to explain the last result, ask QUESTION to search the course, or help for more.",
+      "这里是沙盒，没有任务，可以随意尝试 kubectl 或 docker 命令。输入 basics 查看入门介绍，map 查看集群，why 了解上一个结果的原因，ask 问题 搜索课程，help 查看更多命令。"
     ) + shellNote
   }
 }
@@ -160,8 +162,8 @@ extension Walkthrough: GuidedSession {
       switch phase {
       case .working:
         note(
-          "(Asking is free. Type done to see what is still missing, hint for a hint, why to explain the last result, or glossary TERM for a definition.)",
-          "（提问不扣分。输入 done 查看还缺什么，hint 获取提示，why 了解上一个结果的原因，glossary 术语 查询含义。）")
+          "(Asking is free. Type done to see what is still missing, hint for a hint, why to explain the last result, or ask QUESTION to search the course.)",
+          "（提问不扣分。输入 done 查看还缺什么，hint 获取提示，why 了解上一个结果的原因，ask 问题 搜索课程。）")
       case .asking where hidesSolution:
         note(
           "(That didn't count as an attempt. Type hint for a hint, or skip to move on.)",

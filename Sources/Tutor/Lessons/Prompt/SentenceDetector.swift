@@ -50,6 +50,7 @@ package struct SentenceDetector {
 
   var isSentence: Bool {
     guard let first = words.first?.bare, !text.contains("\n") else { return false }
+    if asksAboutFirstWord { return true }
     if Self.commandsInSpeech.contains([first]) || Self.tools.contains([first]), startsWithCommand {
       return continuesAsSentence(after: first)
     }
@@ -72,6 +73,7 @@ package struct SentenceDetector {
     if first != "which", words.count == 2, ["a", "one"].contains(second) { return false }
     if second.first?.isHan == true { return true }
     if Self.isContraction(second) { return true }
+    if first == "why", words.count > 2, ["use", "choose"].contains(second) { return true }
     if Self.tools.contains([first]) { return Self.predicates.contains([second]) }
     if words.count == 2, ["help", "which", "man"].contains(first), console.has(command: second) {
       return false
@@ -82,7 +84,7 @@ package struct SentenceDetector {
     return hasQuestionMark || words.dropFirst().contains(where: Self.isGrammar)
   }
 
-  private var hasQuestionMark: Bool { text.narrowed.hasSuffix("?") }
+  var hasQuestionMark: Bool { text.narrowed.hasSuffix("?") }
 
   /// True for a call for help, which is never an answer.
   var isPlea: Bool { Self.pleas.occurs(in: phrase.words) }
@@ -93,6 +95,7 @@ package struct SentenceDetector {
     if words.dropFirst().first == "about" { return false }
     let start: [String] = Array(words.drop { Self.interjections.contains([$0]) })
     return Self.chineseQuestions.occurs(in: words) || Self.complaints.occurs(in: words)
+      || isComparison
       || !start.isEmpty && !Self.questions.lengths(in: start, at: 0).isEmpty
   }
 
@@ -116,19 +119,33 @@ package struct SentenceDetector {
       && Lexicon.isStatement(text)
   }
 
-  /// What the line may ask to have defined: `pod` and `node` in `what are pods and nodes?`.
-  var subjects: [String] {
-    let kept: [String] = phrase.removing(Self.definitionFrame).words
-    return kept.split { ["and", "vs", "versus", "or", "和", "与", "跟"].contains($0) }
-      .map { Phrase(tokens: $0).text }
+  /// The words that could be names, flags or commands, also where Chinese text touches them.
+  var latinWords: [String] {
+    text.split { !$0.isASCII || !($0.isLetter || $0.isNumber || "-/=".contains($0)) }
+      .prefix(20).map(String.init)
   }
 
-  /// The words that say what the line is about; for Chinese, pairs of characters.
-  var topics: [String] {
-    let vague = PhraseList("next|in|on|and|or|办|做|该|应该|现在|接下来|这|这个|的|了|吗|怎么|如何|为什么")
-    let kept = phrase.removing(Self.pleas, Self.grammar, Self.openers, Self.definitionFrame, vague)
-    return kept.words.prefix(20).filter { $0.count > 1 && !Self.isContraction($0) }
-      + zip(kept.words, kept.words.dropFirst()).prefix(20).filter { $0.hasHan && $1.hasHan }.map(+)
+  /// True for a pasted message such as `Error from server (Forbidden): …`.
+  var isErrorMessage: Bool { words.count > 2 && ["error", "error:"].contains(words[0]) }
+
+  /// True for `apply vs create`, but not for `kubectl get vs web`.
+  private var isComparison: Bool {
+    guard let place = words.dropLast().firstIndex(where: ["vs", "vs.", "versus"].contains) else {
+      return words.first == "difference" || text.contains("的区别")
+    }
+    return place > 0
+      && (!["get", "describe", "delete", "edit", "--name", "-n", "run"].contains(words[place - 1])
+        || Self.tools.contains([words[place + 1]]) || hasQuestionMark)
+  }
+
+  /// True for a question that begins with its subject, such as `helm 怎么回滚`.
+  private var asksAboutFirstWord: Bool {
+    guard !text.contains(where: "|&;<>$='\"#".contains), !words.contains("--"),
+      !words.contains("echo"),
+      !startsWithCommand || Self.tools.contains([name]) || Self.subjects.contains([name])
+    else { return false }
+    return isComparison || text.hasHan && (isQuestion || hasQuestionMark || text.hasSuffix("吗"))
+      || hasQuestionMark && words.dropFirst().contains { $0 == "or" || Self.isGrammar($0) }
   }
 
   private static func isContraction(_ word: String) -> Bool {
@@ -156,6 +173,10 @@ package struct SentenceDetector {
   private static let tools = PhraseList(
     "kubectl|docker|docker-compose|kubeadm|kubelet|etcdctl|minikube|gcloud|crictl|curl|ssh|ping")
 
+  /// Other commands whose names begin questions.
+  private static let subjects = PhraseList(
+    "helm|kustomize|service|ip|iptables|env|host|nginx|systemctl|exec|top|mount|route|jobs|bridge")
+
   private static let predicates = PhraseList(
     "is|does|did|was|will|says|said|keeps|means|not|fails|failed|cannot|doesnt|isnt|wont|what")
 
@@ -179,7 +200,7 @@ package struct SentenceDetector {
   private static let questions = PhraseList(
     """
     what|what's|whats|why|how|how's|who|who's|where|where's|which|huh|explain|define|tell me|do i
-    can i|should i|can you|could you|am i|help
+    can i|should i|can you|could you|am i|help|when should|when do|when would
     """)
 
   private static let chineseQuestions = PhraseList(
@@ -199,15 +220,5 @@ package struct SentenceDetector {
     i am lost|confused|confusing|don't understand|dont understand|do not understand|don't get it
     dont get it|help me|need help|please help|makes no sense|what to do|too hard|我卡住|我卡了|不懂|没懂
     不明白|没明白|不理解|我不会|不会做|帮帮我|帮我|救命|求助|太难
-    """)
-
-  /// The words around the term in a request for a definition.
-  private static let definitionFrame = PhraseList(
-    """
-    what|what's|whats|is|are|a|an|the|does|do|mean|means|meaning of|meant by|stand for|exactly|again
-    explain|define|definition of|tell me about|tell me|can you|could you|please|so|but|ok|wait|sorry
-    difference between|used for|for|i|don't|dont|not|understand|know|get|什么是|啥是|什么叫|是什么|是啥|什么意思
-    是什么意思|啥意思|是啥意思|是干什么的|是做什么的|是干嘛的|有什么用|有什么区别|的区别|的作用|的意思|请问|请|解释|一下|到底|我|不懂
-    不明白|不理解|不知道|呢|啊|呀
     """)
 }

@@ -41,6 +41,12 @@ package protocol Session: Sendable {
   func completions(_ line: String, cursor: Int, builtIn: Glossary) -> [Suggestion]
   /// The tutor's reply to a sentence or an unclear answer; nil for a line to submit.
   func reply(to line: String, builtIn glossary: Glossary) -> PromptReply?
+  /// The text after `ask`; nil if the line is something else here, such as an answer.
+  func question(in line: String) -> String?
+  func reply(
+    toQuestion question: String, builtIn: Glossary,
+    search: (Course?, Glossary, Language) -> CourseSearch
+  ) -> QuestionReply
   /// The course with the learner's saved progress; nil if the session is waiting for another input.
   func lessonList(_ saved: [String: CourseList.Progress]) -> String?
   /// Shows a returning learner where they are.

@@ -11,7 +11,7 @@ struct UnusedFiles {
     "course.yaml", "practice.yaml", "glossary.yaml", "coverage.yaml", "claims.yaml",
   ]
   private static let ignored: [String] = [
-    ".*", "*~", "*.bak", "*.orig", "README*", "LICENSE*", "revisions", "*.cast", "*.csv",
+    ".*", "*~", "*.bak", "*.orig", "README*", "LICENSE*", "revisions", "search", "*.cast", "*.csv",
   ]
 
   private let files: LessonFiles

@@ -1,5 +1,4 @@
 import Console
-import Markdown
 import Resources
 import Shell
 
@@ -41,34 +40,13 @@ extension Walkthrough {
       && glossary.terms(named: line.text).isEmpty ? .help(preview { $0.sayWhatIsWanted() }) : nil
   }
 
-  /// The closest hint among those that are free now, or else a paragraph that the learner has seen.
-  func freeAnswer(about topics: [String]) -> [Span] {
-    let flags: [String] = topics.filter { $0.hasPrefix("-") }
-    func score(_ blocks: [Block]) -> Int {
-      let wording = blocks.flatMap(\.inlines).map { $0.words.lowercased() }.joined(separator: " ")
-      let hasFlag: Bool = Phrase(wording).words.contains(where: flags.contains)
-      return hasFlag ? 2 : flags.isEmpty ? topics.count { wording.contains($0.root) } : 0
-    }
-    let context: [Block] = flags.isEmpty ? questionBlocks : []
-    let fit = { (hint: String) in score(context + (text?.part(hint) ?? [])) }
-    if isAsking || waitingPause != nil, !isFree, fit("hint") > 0 {
-      return preview { $0.submit("hint") }
-    }
-    // `done` shows the diagnosis for free.
-    let task: Task? = phase == .working && !isFree ? currentTask : nil
-    let diagnosed: String? = task.flatMap(diagnosis)?.id
-    let free = task?.hints.filter { $0.isFree && $0.when.isEmpty || $0.id == diagnosed }
-    let hint: Task.Hint? = free?.max { fit("hint " + $0.id) < fit("hint " + $1.id) }
-    if let hint, fit("hint " + hint.id) > 0 {
-      return preview {
-        $0.explainFailure()
-        $0.show(hint: hint, cost: Self.free)
-      }
-    }
-    let steps: ArraySlice<Step> = lesson.steps[(flags.isEmpty ? index : 0)...index]
-    let read: [Block] = steps.flatMap { lesson.text(in: language).step($0.id)?.opening ?? [] }
-    let best: Block? = read.filter { score([$0]) > 1 }.max { score([$0]) < score([$1]) }
-    return best.map { block in spans { $0.show([block], values) } } ?? []
+  /// The hint that costs nothing now. `done` also shows a diagnosis for free.
+  var freeHint: [Span] {
+    guard phase == .working, !isFree, let task = currentTask,
+      let hint = currentTask.flatMap(diagnosis)
+        ?? task.hints.first(where: { $0.isFree && $0.when.isEmpty })
+    else { return [] }
+    return preview { $0.show(hint: hint, cost: Self.free) }
   }
 
   private func isLikeAnswer(_ line: String) -> Bool {

@@ -8,7 +8,7 @@ extension Walkthrough {
   private static let first: [String] = [
     "next", "previous", "hint", "skip", "map", "view", "changes", "rewind", "forward", "why",
     "undo",
-    "glossary", "basics", "quit",
+    "ask", "glossary", "basics", "quit",
   ]
 
   /// Answers a request for help; false if the console has the rest to say.

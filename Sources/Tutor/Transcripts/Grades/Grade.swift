@@ -69,6 +69,7 @@ package struct Grade: Hashable, Sendable {
   package var finished: String = ""
 
   package var lines: Int = 0
+  package var questions: [QuestionRecord] = []
   /// Milliseconds from the start to the last input.
   package var time: Int64 = 0
   /// What the inputs earn in the replay.

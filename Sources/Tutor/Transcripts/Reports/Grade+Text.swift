@@ -91,6 +91,17 @@ extension Grade {
           "课程文字或命令输出此后有变化，不影响成绩"))
     }
     if screen == .same { notes.append(Text("replays as it was recorded", "重放结果与记录一致")) }
+    for question in questions where isDetailed {
+      let place: Text = question.step.map { Text(" at \($0)", "（\($0)）") } ?? .none
+      notes.append(
+        Text("asked\(place.english): \(question.text)", "提问\(place.chinese)：\(question.text)"))
+    }
+    if !isDetailed, !questions.isEmpty {
+      notes.append(
+        Text(
+          "asked \(counted(questions.count, "question")); see --detail",
+          "提问 \(questions.count) 次，详见 --detail"))
+    }
     if isDetailed, !started.isEmpty {
       notes.append(Text("from \(started) to \(finished)", "从 \(started) 到 \(finished)"))
     }

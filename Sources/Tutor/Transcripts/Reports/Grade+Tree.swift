@@ -55,6 +55,7 @@ extension Grade {
     ]
     tree["remarks"] = .array(
       remarks.map { ["code": .string($0.code.rawValue), "message": .string($0.message)] })
+    if !questions.isEmpty { tree["questions"] = .array(questions.map(\.tree)) }
     if let outline { tree["outline"] = outline.tree }
     if let page { tree["page"] = .string(page) }
     if let pageProblem { tree["pageProblem"] = .string(pageProblem) }
@@ -96,6 +97,7 @@ extension Grade {
     fingerprints.mistakes = text(tree["fingerprints"]?["mistakes"])
     inputs = InputProfile(tree["inputs"] ?? .null)
     lines = number(tree["lines"]) ?? 0
+    questions = (tree["questions"]?.array ?? []).map { QuestionRecord($0) }
     time = Int64(points("seconds") ?? 0)
     minutes = number(tree["minutes"])
     decidedPercent = points("decidedPercent")

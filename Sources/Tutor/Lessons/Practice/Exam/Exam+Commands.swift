@@ -46,6 +46,7 @@ extension Exam {
     },
     Row("help", summary: Text("list these commands", "显示这些命令")) { $0.listCommands() },
     Row(.ssh), Row(.sleep), Row(.view, driver: .view, isListed: false),
+    Row(.ask, driver: .ask, isListed: false),
   ]
 
   package static func refusal(of command: String) -> Text {

@@ -1,0 +1,39 @@
+import Console
+import Lessons
+import Resources
+
+extension SessionDriver {
+  /// Answers and records a question, and returns the exit code.
+  @discardableResult
+  func ask(_ question: String, typed line: String) -> Int32 {
+    flush()
+    var asked: any Session = session
+    if frontEnd.isInteractive {
+      asked.surroundings.columns = SessionSettings.columns(frontEnd.columns, in: session.mode)
+    }
+    let reply: QuestionReply = asked.reply(
+      toQuestion: question, builtIn: CourseFiles.builtInGlossary
+    ) { search(in: $0, $1, $2) }
+    reply.spans.forEach(frontEnd.show)
+    if !question.isEmpty {
+      recording.question(question, typed: line, reply: reply.spans.map(\.text).joined(), session)
+    }
+    return reply.command.map { runCommand(in: $0) ?? take($0) } ?? reply.exit
+  }
+
+  private func search(in course: Course?, _ glossary: Glossary, _ language: Language)
+    -> CourseSearch
+  {
+    if let known = searches[language] { return known }
+    var courses: [Course] = [course ?? (try? Course(CourseFiles.find(nil)))].compactMap(\.self)
+    if courses.first?.hasExamples != true, let path = CourseFolder.builtInPath,
+      let builtIn = try? Course(CourseFiles.find(path))
+    {
+      courses.append(builtIn)
+    }
+    let terms: Glossary = glossary.terms.isEmpty ? CourseFiles.builtInGlossary : glossary
+    let search = CourseSearch(courses, glossary: terms, language: language)
+    searches[language] = search
+    return search
+  }
+}

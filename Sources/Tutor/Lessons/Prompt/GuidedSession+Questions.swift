@@ -1,0 +1,122 @@
+import Cluster
+import Console
+import Resources
+
+/// The tutor's reply to a question. The session itself never sees the question.
+package struct QuestionReply {
+  package var spans: [Span]
+  /// A tutor command that answers it, to run after `spans` are shown.
+  package var command: String?
+  package var exit: Int32 = 0
+}
+
+extension GuidedSession {
+  package func question(in line: String) -> String? {
+    guard driverCommand(in: line)?.command == .ask, isAtShell || !expectsCommands,
+      !promptConsole.has(command: "ask")
+    else { return nil }
+    let text: String = String(line.trimmed.drop { !$0.isWhitespace }).trimmed
+    let sentence = SentenceDetector(text, at: promptConsole)
+    guard openReader != nil || !expectsCommands, !sentence.hasQuestionMark else { return text }
+    // `ask the API server` may answer the open question.
+    if openReader?.form == .choice, reading(line).words != nil { return nil }
+    let words: [String] = sentence.phrase.words
+    let isAnswer: Bool =
+      ["the", "a", "an", "for", "it"].contains(words.first ?? "")
+      || !expectsCommands && words.count > 4 && !sentence.isQuestion
+    return isAnswer ? nil : text
+  }
+
+  package func reply(
+    toQuestion question: String, builtIn: Glossary,
+    search load: (Course?, Glossary, Language) -> CourseSearch
+  ) -> QuestionReply {
+    let line = SentenceDetector(String(question.prefix(300)), at: promptConsole)
+    guard !mode.isRestricted else {
+      let refusal: [Span] = spans { $0.say(.note, Exam.refusal(of: "ask")[$0.language]) }
+      return QuestionReply(spans: line.isPlea ? guidance : refusal, exit: 1)
+    }
+    guard !line.text.isEmpty else {
+      let usage: [Substring] = TutorCommand.ask.usage[self.language].split(separator: "\n")
+      return QuestionReply(spans: spans { for row in usage { $0.say(.text, String(row)) } })
+    }
+    let language: Language = line.text.hasHan ? .chinese : self.language
+    let search: CourseSearch = load(course, glossary(builtIn: builtIn), language)
+    let query: SearchIndex.Query = search.index.query(line.text.narrowed)
+    let spoilers: Spoilers = spoilers(in: language)
+    let flags: [SearchEntry] = search.flagEntries(for: line.latinWords, query, language)
+    let result: CourseSearch.Result =
+      flags.isEmpty || spoilers.isTestingKnowledge
+      ? search.result(for: query, avoiding: spoilers) : .found(flags, isCertain: true, link: nil)
+    var answer: [Span] = []
+    var isAnswered: Bool = false
+    if case .found(let entries, let isCertain, let link) = result {
+      if isCertain, let action = entries.first?.action { return running(action, after: []) }
+      isAnswered = isCertain
+      answer = spans(in: language) { page in
+        for entry in entries { page.show(entry, isCertain: isCertain) }
+        guard let link, !spoilers.isQuestionOpen, !spoilers.steps.contains(link) else { return }
+        page.show(link, in: search.course, isInteractive: surroundings.isInteractive)
+      }
+    }
+    if !spoilers.isQuestionOpen, let (command, rows) = whyCommand(for: line, query) {
+      // Where `why` has little to say, there is room for the usual causes.
+      return running(command, after: rows <= 4 ? answer : [])
+    }
+    let isVague: Bool = query.terms.allSatisfy { search.index.vocabulary.weight(of: $0) < 0.4 }
+    if !isAnswered, isVague || line.isPlea { return QuestionReply(spans: guidance) }
+    let closing: [Span] = openReader == nil ? [] : reminder
+    switch result {
+    case .found: return QuestionReply(spans: answer + closing)
+    case .withheld:
+      let reason: Text = spoilers.isQuestionOpen ? .answerFirst : .solveFirst
+      let hint: [Span] = freeHint
+      let refusal: [Span] = spans(in: language) { $0.say(.note, reason[language]) }
+      return QuestionReply(spans: refusal + (hint.isEmpty ? closing : hint), exit: 1)
+    case .nothing:
+      let apology: [Span] = spans(in: language) { $0.say(.note, Text.noAnswer[language]) }
+      return QuestionReply(spans: apology + closing, exit: 1)
+    }
+  }
+
+  private func running(_ command: String, after answer: [Span]) -> QuestionReply {
+    QuestionReply(
+      spans: answer + note("(Running: \(command))", "（运行：\(command)）"), command: command)
+  }
+
+  /// The `why` command for a question about the learner's own cluster, and the rows that it prints.
+  private func whyCommand(for line: SentenceDetector, _ query: SearchIndex.Query)
+    -> (command: String, rows: Int)?
+  {
+    guard query.kind == .why, !query.cues.contains(.general), promptConsole.shellPrompt == nil
+    else { return nil }
+    let words: [String] = line.latinWords.filter { !$0.hasPrefix("-") }
+    let snapshot: Snapshot = console.snapshot
+    let names: [String] = words.filter { $0 != "a" && snapshot.subject(named: [$0]) != nil }
+    guard query.cues.contains(.trouble) || query.cues.contains(.mine) else { return nil }
+    let kinds: [String] = words.map { $0.lowercased() }
+      .filter { $0.count > 2 && snapshot.kind($0) != nil }
+    let pairs: [String] = zip(words, words.dropFirst())
+      .filter { snapshot.subject(named: [$0, $1]) != nil }.map { "\($0) \($1)" }
+    for subject in (pairs + names + kinds).prefix(3) + [""] {
+      var copy: Console = console
+      let command: String = "why \(subject)".trimmed
+      let output: [Span] = copy.run(command, readFile: { _ in (nil, "") })
+      guard copy.exit == 0 || subject.isEmpty else { continue }
+      return (command, output.map(\.text).joined().count { $0 == "\n" })
+    }
+    return nil
+  }
+}
+
+extension Text {
+  fileprivate static let noAnswer = Text(
+    "No match in the course. Try other words, or run a command with --help.",
+    "课程中没有找到相关内容。可以换个说法，或给命令加上 --help。")
+  fileprivate static let answerFirst = Text(
+    "That could give away the open question, so ask again after you answer. Asking doesn't count as an attempt.",
+    "这可能会透露当前问题的答案，请作答后再问。提问不算作答。")
+  fileprivate static let solveFirst = Text(
+    "That could give away a solution in this lesson. Type hint for a hint, or run a command with --help.",
+    "这可能会透露本课的解答。可以输入 hint 获取提示，或给命令加上 --help。")
+}

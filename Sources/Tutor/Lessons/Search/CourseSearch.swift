@@ -1,0 +1,84 @@
+import Resources
+
+/// Answers questions from the glossary, the steps, the interview answers and the command examples.
+package struct CourseSearch: Sendable {
+  enum Result {
+    case found([SearchEntry], isCertain: Bool, link: StudyLink?)
+    /// The answer would give something away.
+    case withheld
+    case nothing
+  }
+
+  let index: SearchIndex
+  /// The course that links lead into.
+  let course: Course?
+
+  /// - Parameters:
+  ///   - courses: the learner's course, then the built-in one if that is another.
+  ///   - language: the language of the answers.
+  package init(_ courses: [Course], glossary: Glossary, language: Language) {
+    var entries: [SearchEntry] = glossary.terms.map {
+      SearchEntry(
+        source: .glossary, title: $0.heading(in: language), phrasings: $0.names + $0.aliases,
+        text: $0.meaning[language])
+    }
+    for course in courses {
+      let sources = SearchSources(course: course, language: language)
+      entries += sources.examples
+      for item in course.present {
+        entries += sources.interview(of: item) + sources.steps(of: item)
+      }
+    }
+    let words: [String] = courses.reversed().compactMap { try? $0.files.text("search/words.txt") }
+    index = SearchIndex(entries, SearchVocabulary(words.joined(separator: "\n")))
+    course = courses.first
+  }
+
+  private static let certainScore: Double = 0.66
+  private static let lowestScore: Double = 0.36
+
+  func result(for query: SearchIndex.Query, avoiding spoilers: Spoilers) -> Result {
+    let all: [SearchIndex.Match] = index.matches(query)
+    let matches: [SearchIndex.Match] = all.prefix(40).filter { !spoilers.isAhead(entry($0)) }
+    guard let best = matches.first, best.score >= Self.lowestScore else { return .nothing }
+    let nearestLink: StudyLink? = matches.lazy.filter { $0.recall > 0.55 }
+      .compactMap { entry($0).link }.first
+    // `glossary` defines a term at any time.
+    let named: [SearchEntry] = namedTerms(in: query, all)
+    let definitions: Result = .found(named, isCertain: true, link: nearestLink)
+    let wantsDefinition: Bool = query.kind == nil || query.kind == .define
+    if named.count == 1, wantsDefinition, entry(best).source == .interview || best.score < 0.99 {
+      return definitions
+    }
+    if named.count > 1, query.kind == .compare, best.score < 0.76 { return definitions }
+    if spoilers.isRevealed(by: best.index, in: index) {
+      return named.count == 1 && wantsDefinition ? definitions : .withheld
+    }
+    let answer: SearchEntry = entry(best)
+    return .found(
+      [answer], isCertain: best.score >= Self.certainScore && best.recall > 0.78,
+      link: answer.source == .glossary ? nearestLink : answer.link)
+  }
+
+  private func entry(_ match: SearchIndex.Match) -> SearchEntry { index.entries[match.index] }
+
+  /// The glossary entries whose names make up the whole question.
+  private func namedTerms(in query: SearchIndex.Query, _ matches: [SearchIndex.Match])
+    -> [SearchEntry]
+  {
+    var missing = Set(query.terms)
+    var found: [SearchEntry] = []
+    let names: [(entry: SearchEntry, terms: Set<SearchVocabulary.Term>, rank: Int)] =
+      matches
+      .filter { $0.precision == 1 }.map(entry).filter { $0.source == .glossary }.flatMap { entry in
+        entry.phrasings.enumerated().map { (entry, Set(index.vocabulary.analyze($1).terms), $0) }
+      }
+    for name in names.sorted(by: { ($1.terms.count, $0.rank) < ($0.terms.count, $1.rank) })
+    where name.terms.isSubset(of: query.terms) && !name.terms.isDisjoint(with: missing) {
+      missing.subtract(name.terms)
+      if !found.contains(where: { $0.title == name.entry.title }) { found.append(name.entry) }
+    }
+    let isCovered: Bool = missing.allSatisfy { index.vocabulary.weight(of: $0) < 0.4 }
+    return isCovered && found.count <= 3 ? found : []
+  }
+}

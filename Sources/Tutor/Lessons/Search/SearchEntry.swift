@@ -1,0 +1,17 @@
+/// One answer that a search can find.
+struct SearchEntry: Sendable {
+  enum Source: Sendable { case example, tutor, glossary, interview, step }
+
+  let source: Source
+  let title: String
+  /// The names or questions by which it is found, in any language.
+  let phrasings: [String]
+  /// Markdown.
+  var text: String = ""
+  /// Lines of a manifest or a Dockerfile.
+  var code: [String] = []
+  var commands: [String] = []
+  /// A tutor command that answers the question itself.
+  var action: String?
+  var link: StudyLink?
+}

@@ -1,0 +1,150 @@
+import Resources
+import Tree
+
+/// Reads the entries of a course. It runs at the first question, so it skips what it can as bytes.
+struct SearchSources {
+  let course: Course
+  let language: Language
+
+  private typealias Line = ArraySlice<UInt8>
+
+  private func lines(of path: String) -> [Line]? {
+    (try? course.files.text(path)).map {
+      Array($0.utf8).split(separator: 10, omittingEmptySubsequences: false)
+    }
+  }
+
+  private func text(_ line: Line) -> String { String(decoding: line, as: UTF8.self) }
+
+  private func isInLanguage(_ text: String) -> Bool {
+    text.utf8.contains { $0 >= 0xE4 } == (language == .chinese)
+  }
+
+  /// `search/examples.txt`, which describes its own format.
+  var examples: [SearchEntry] {
+    var entries: [SearchEntry] = []
+    for line in lines(of: "search/examples.txt") ?? [] where !line.isEmpty {
+      let rest: Line = line.dropFirst(2)
+      if line.starts(with: "= ".utf8) {
+        let fields: [String] = rest.split(separator: UInt8(ascii: "|")).map(text)
+        let place: [String] = (fields.first ?? "").trimmed.split(separator: "/").map(String.init)
+        entries.append(
+          SearchEntry(
+            source: place == ["tutor"] ? .tutor : .example,
+            title: fields.dropFirst().first(where: isInLanguage) ?? "",
+            phrasings: Array(fields.dropFirst()),
+            link: place.count == 2 ? StudyLink(lesson: place[0], step: place[1]) : nil))
+      } else if let last = entries.indices.last {
+        switch Unicode.Scalar(line[line.startIndex]) {
+        case "#": continue
+        case "$": entries[last].commands.append(text(rest))
+        case ">": entries[last].action = text(rest)
+        case " ": entries[last].code.append(text(rest))
+        default: if isInLanguage(text(line)) { entries[last].text = text(line) }
+        }
+      }
+    }
+    return entries
+  }
+
+  /// The paragraphs that every learner reads. Hints, questions, and whatever follows an answer or a
+  /// solved task are never indexed.
+  func steps(of item: Course.Item) -> [SearchEntry] {
+    var file: [Line]?
+    for language in [language] + Language.allCases where file == nil {
+      file = lines(of: "\(item.folder)/\(language.rawValue).md")
+    }
+    var entries: [SearchEntry] = []
+    var step: SearchEntry?
+    var paragraph: [UInt8] = []
+    var isPublic: Bool = false
+    var isCode: Bool = false
+    for line in (file ?? []) + [[]] {
+      let isFence: Bool = line.starts(with: "```".utf8)
+      if isFence { isCode.toggle() }
+      let isItem: Bool = line.starts(with: "- ".utf8)
+      let isText: Bool = !isFence && !isCode && line.first.map("#?|".utf8.contains) == false
+      if !isText || isItem, !paragraph.isEmpty {
+        step?.text = text(paragraph.dropLast())
+        if let step, Self.standsAlone(step.text) { entries.append(step) }
+        paragraph = []
+      }
+      if isText {
+        if isPublic { paragraph += line.dropFirst(isItem ? 2 : 0) + [10] }
+      } else if isCode {
+        continue
+      } else if line.starts(with: "## ".utf8) {
+        let id: Line = line.dropFirst(3).prefix { $0 != UInt8(ascii: ":") }
+        let title: String = text(line[id.endIndex...].dropFirst())
+        let link = StudyLink(lesson: item.id, step: text(id))
+        step = SearchEntry(source: .step, title: title, phrasings: [title], link: link)
+        isPublic = true
+      } else if line.starts(with: "#".utf8) || line.starts(with: "?".utf8) {
+        isPublic = line.starts(with: "### pause ".utf8) || line.starts(with: "### seen ".utf8)
+      }
+    }
+    return entries
+  }
+
+  /// False for a question, a lead-in, or text with live values.
+  private static func standsAlone(_ text: String) -> Bool {
+    !text.utf8.contains(UInt8(ascii: "{"))
+      && text.unicodeScalars.last.map("?？:：".unicodeScalars.contains) == false
+  }
+
+  /// The questions with their sample answers.
+  func interview(of item: Course.Item) -> [SearchEntry] {
+    let path: String = item.folder + "/interview.yaml"
+    guard let lines = lines(of: path),
+      let file = try? DataFile(path, text: course.files.isBuiltIn ? pruned(lines) : whole(lines))
+    else { return [] }
+    return (file.root.value["questions"]?.array ?? []).flatMap { question in
+      let link = StudyLink(
+        lesson: question["lesson"]?.string ?? item.id, step: question["step"]?.string)
+      return [question, question["next"] ?? .null].compactMap { part -> SearchEntry? in
+        let asked: [String] = translations(part["ask"])
+        guard let title = asked.first, let answer = translations(part["answer"]).first else {
+          return nil
+        }
+        // A follow-up makes sense only after its question.
+        let context: String = translations(question["ask"]).first ?? title
+        return SearchEntry(
+          source: .interview, title: context == title ? title : "\(context) › \(title)",
+          phrasings: asked, text: answer, link: link)
+      }
+    }
+  }
+
+  private func translations(_ value: Value?) -> [String] {
+    value?.string.map { [$0] }
+      ?? ([language] + Language.allCases.filter { $0 != language })
+      .compactMap { value?[$0.rawValue]?.string }
+  }
+
+  private func whole(_ lines: [Line]) -> String { lines.map(text).joined(separator: "\n") }
+
+  /// Drops the YAML blocks that are not searched, which are most of a file.
+  private func pruned(_ lines: [Line]) -> String {
+    let keys: [[UInt8]] = [
+      "points:", "followUps:", "show:", language == .english ? "zh-Hans:" : "en:",
+    ]
+    .map { (key: String) in Array(key.utf8) }
+    var kept: [UInt8] = []
+    var droppedIndent: Int = .max
+    for line in lines {
+      let content: Line = line.drop { $0 == 32 }
+      let indent: Int = line.count - content.count
+      guard indent <= droppedIndent, !content.isEmpty, !content.starts(with: "#".utf8) else {
+        continue
+      }
+      droppedIndent = keys.contains { content.starts(with: $0) } ? indent : .max
+      if droppedIndent == .max { kept += line + [10] }
+    }
+    return text(kept[...])
+  }
+}
+
+extension Course {
+  /// False if its questions are also answered from the built-in course.
+  package var hasExamples: Bool { files.has("search/examples.txt") }
+}

@@ -1,0 +1,28 @@
+import Tree
+
+/// A question to the tutor. It is not an input, so no replay or grade depends on it or its reply.
+package struct QuestionRecord: Hashable, Sendable {
+  package let text: String
+  /// The lesson step at which it was asked.
+  package let step: String?
+
+  var tree: Value {
+    var tree: Value = ["text": .string(text)]
+    tree["step"] = step.map(Value.string)
+    return tree
+  }
+
+  /// Splits the screen before a record into the session's output and the question with its reply.
+  static func split(_ screen: String, at record: Value) -> (session: String, question: String) {
+    let count = Int(clamping: max(0, record["bytes"]?.int ?? 0))
+    let bytes = Array(screen.utf8)
+    return (
+      String(decoding: bytes.dropLast(count), as: UTF8.self),
+      String(decoding: bytes.suffix(count), as: UTF8.self)
+    )
+  }
+}
+
+extension QuestionRecord {
+  init(_ tree: Value) { self.init(text: tree["text"]?.string ?? "", step: tree["step"]?.string) }
+}

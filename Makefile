@@ -67,7 +67,7 @@ test-dist:
 	$(PYTEST) Tests/Development/PackageTests --cases="$(CASES)" $(if $(CLONE),--clone="$(CLONE)")
 
 needs-test:
-	@scripts/needs python3 python3-pexpect asciinema strace tzdata
+	@scripts/needs python3 python3-pexpect asciinema strace tmux tzdata
 
 needs-browser:
 	@scripts/needs-browser $(VENV)/playwright

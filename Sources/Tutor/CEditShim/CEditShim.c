@@ -1,5 +1,4 @@
-#define _XOPEN_SOURCE 700
-#define _DEFAULT_SOURCE 1
+#define _GNU_SOURCE 1
 #include "CEditShim.h"
 
 #include <errno.h>
@@ -15,20 +14,23 @@
 
 // A session that uses the editor. Sessions can nest; the outer one resumes when the inner one ends.
 struct sitter {
-  HistoryW *past;
+  struct ce_history history;
   ce_complete_fn complete;
+  ce_suggest_fn suggest;
   void *context;
   struct sitter *outer;
 };
 
-static EditLine *editor;
+EditLine *ce_editor;
+wchar_t ce_previous_key;
+static FILE *bell_only;
 static struct sitter *sitter;
-static wchar_t *prompt_text;
-static bool has_utf8, is_dumb, was_interrupted, was_empty, was_pasted;
-// The width that the line was last drawn for.
-static int drawn_columns;
+static wchar_t *prompt_text, *search_label, *no_match_label, *suggestion;
+static bool has_styles, was_interrupted, was_empty, was_pasted;
+// The last key, and the second half of an Alt key that libedit has yet to read.
+static wchar_t last_key, pending_key;
 
-// libedit needs a UTF-8 locale only to draw non-ASCII characters. Without one it draws escapes.
+// A UTF-8 locale is needed only to draw non-ASCII characters. Without one they appear as escapes.
 static bool select_utf8_locale(void) {
   static const char *const names[] = {"", "C.UTF-8", "en_US.UTF-8", "zh_CN.UTF-8"};
   for (size_t i = 0; i < sizeof names / sizeof *names; i++)
@@ -37,122 +39,40 @@ static bool select_utf8_locale(void) {
   return false;
 }
 
-// The length of the escape that is drawn for a character, such as \U+4F60, or 0 if there is none.
-static int escape_length(wchar_t c) { return has_utf8 || c < 0x80 ? 0 : c > 0xffff ? 8 : 7; }
-
-// Where things stand on the screen, counted from the prompt's first row, as libedit counts.
-struct place {
-  int row, column;
-};
-
-static void advance(struct place *at, wchar_t c, int columns) {
-  if (c == L'\n') {
-    at->row++;
-    at->column = 0;
-    return;
-  }
-  if (escape_length(c) > 0) {
-    for (int i = 0; i < escape_length(c); i++) advance(at, L' ', columns);
-    return;
-  }
-  int width = c < 0x20 || c == 0x7f ? 2 : wcwidth(c);
-  if (width < 0) width = 1;
-  if (at->column + width > columns) {
-    at->row++;
-    at->column = 0;
-  }
-  at->column += width;
-  if (at->column == columns) {
-    at->row++;
-    at->column = 0;
-  }
+static void store(wchar_t **variable, const char *text) {
+  free(*variable);
+  *variable = ce_decode_utf8(text);
 }
 
-static void places(int columns, struct place *cursor, struct place *last) {
-  struct place at = {0, 0};
-  bool literal = false;
-  const wchar_t *p = prompt_text ? prompt_text : L"";
-  while (*p) {
-    wchar_t c = *p++;
-    if (c == 1) literal = !literal;
-    else if (!literal) advance(&at, c, columns);
+void ce_suggest(const char *rest) { store(&suggestion, rest); }
+
+const wchar_t *ce_suggestion(void) {
+  const wchar_t *text = ce_text(), *cursor = text + ce_cursor();
+  if (!has_styles || !*text || *cursor || ce_search_query() || ce_is_recalled()) return NULL;
+  char *typed = ce_encode_utf8(text, cursor);
+  ce_suggest("");
+  sitter->suggest(sitter->context, typed);
+  free(typed);
+  return *suggestion ? suggestion : NULL;
+}
+
+static void draw(void) {
+  struct ce_view view = {.prompt = prompt_text,
+                         .text = ce_text(),
+                         .cursor = ce_cursor(),
+                         .suggestion = ce_suggestion(),
+                         .query = ce_search_query(),
+                         .query_label = ce_search_has_failed() ? no_match_label : search_label};
+  const wchar_t *match = view.query && has_styles ? wcsstr(view.text, view.query) : NULL;
+  if (match) {
+    view.match_start = (size_t)(match - view.text);
+    view.match_end = view.match_start + wcslen(view.query);
   }
-  const LineInfoW *line = el_wline(editor);
-  *cursor = at;
-  for (const wchar_t *c = line->buffer; c < line->lastchar; c++) {
-    advance(&at, *c, columns);
-    if (c + 1 == line->cursor) *cursor = at;
-  }
-  *last = at;
+  ce_display_draw(&view);
 }
 
-static int columns_now(void) {
-  int columns = ce_columns(STDOUT_FILENO);
-  return columns > 1 ? columns : 80;
-}
-
-static void leave_line(const char *mark) {
-  struct place cursor, last;
-  places(columns_now(), &cursor, &last);
-  for (int row = cursor.row; row < last.row; row++) fputc('\n', stdout);
-  if (!is_dumb && last.column > 0) fprintf(stdout, "\r\033[%dC", last.column);
-  fprintf(stdout, "%s\n", mark);
-  fflush(stdout);
-}
-
-// The row of the cursor after a resize: terminals flow rows anew that were filled to the margin,
-// and leave alone those that libedit ended early because a wide character did not fit.
-static int row_after_resize(int before, int now) {
-  struct place old = {0, 0}, new = {0, 0};
-  bool literal = false;
-  const wchar_t *p = prompt_text ? prompt_text : L"";
-  const LineInfoW *line = el_wline(editor);
-  const wchar_t *at = line->buffer;
-  while (*p || at < line->cursor) {
-    wchar_t c;
-    if (*p) {
-      c = *p++;
-      if (c == 1) literal = !literal;
-      if (c == 1 || literal) continue;
-    } else {
-      c = *at++;
-    }
-    int width = wcwidth(c) < 0 ? 1 : wcwidth(c);
-    if (c == L'\n' || old.column + width > before) {
-      old.column = new.column = 0;
-      new.row++;
-    }
-    if (new.column + width > now) {
-      new.row++;
-      new.column = 0;
-    }
-    new.column += width;
-    old.column += width;
-    if (old.column == before) old.column = 0;
-  }
-  return new.row;
-}
-
-static void redraw_for_size(void) {
-  int now = columns_now();
-  if (is_dumb) {
-    fputc('\n', stdout);
-  } else {
-    struct place cursor, last;
-    places(now, &cursor, &last);
-    int row = has_utf8 ? row_after_resize(drawn_columns, now) : cursor.row;
-    fputc('\r', stdout);
-    if (row > 0) fprintf(stdout, "\033[%dA", row);
-    fputs("\033[J", stdout);
-  }
-  drawn_columns = now;
-  el_resize(editor);
-  el_set(editor, EL_REFRESH);
-}
-
-// libedit's source of characters. Nothing is done in signal handlers but setting flags; here is
-// where they are noticed, before any byte is looked at.
-static int next_key(EditLine *el, wchar_t *key) {
+// Waits for a key. Signal handlers only set flags, which are checked here before any input.
+static int read_key(wchar_t *key) {
   bool final = false;
   ce_modes_capture();
   ce_modes_assert();
@@ -162,22 +82,18 @@ static int next_key(EditLine *el, wchar_t *key) {
       ce_signals_drain();
       ce_input_reset();
       was_interrupted = true;
-      const LineInfoW *info = el_wline(el);
-      was_empty = info->lastchar == info->buffer;
-      leave_line("^C");
+      was_empty = !*ce_text() && !ce_search_query();
       errno = EINTR;
       return -1;
     }
     if (ce_resized) {
       ce_resized = 0;
-      redraw_for_size();
+      ce_display_resize();
+      continue;
     }
     if (ce_continued) {
       ce_continued = 0;
-      fputc('\r', stdout);
-      if (!is_dumb) fputs("\033[J", stdout);
-      el_resize(el);
-      el_set(el, EL_REFRESH);
+      ce_display_restart();
     }
     if (ce_input_key(final, key)) {
       final = false;
@@ -185,6 +101,7 @@ static int next_key(EditLine *el, wchar_t *key) {
       if (ce_input_pasting()) was_pasted = true;
       return 1;
     }
+    draw();
     struct pollfd both[2] = {{.fd = STDIN_FILENO, .events = POLLIN},
                              {.fd = ce_wake_pipe[0], .events = POLLIN}};
     // An unfinished sequence: ESC alone is a key after a moment. A paste whose end was lost ends.
@@ -210,87 +127,89 @@ static int next_key(EditLine *el, wchar_t *key) {
   }
 }
 
-static wchar_t *prompt(EditLine *el) {
-  (void)el;
-  static wchar_t none[] = L"";
-  return prompt_text ? prompt_text : none;
+// libedit's source of characters.
+static int next_key(EditLine *el, wchar_t *key) {
+  if (pending_key) {
+    *key = pending_key;
+    pending_key = 0;
+    return 1;
+  }
+  bool follows_escape = false;
+  for (;;) {
+    int status = read_key(key);
+    if (status != 1) return status;
+    if (ce_search_key(key)) continue;
+    if (*key != 033) break;
+    follows_escape = true;
+  }
+  if (ce_input_pasting()) {
+    // Lines that are pasted into a multiline command become part of it.
+    if (*key == L'\n' && wcschr(ce_text(), L'\n')) *key |= CE_META;
+  } else if (follows_escape && *key > L' ' && *key <= 0x7f) {
+    *key |= CE_META;
+  }
+  if (*key == (CE_META | 'p') || *key == (CE_META | 'n')) *key = CE_CONTROL(*key);
+  // After a cursor motion in a very tall command, libedit would append outside its own screen.
+  if (!ce_is_text(last_key)) el_set(el, EL_REFRESH);
+  // A typed word is one change, and so is a pasted line.
+  if (!ce_is_text(last_key) || !ce_is_text(*key) || (*key == L' ' && !ce_input_pasting()))
+    ce_undo_record();
+  ce_previous_key = last_key;
+  last_key = *key;
+  if (*key & CE_META) {
+    pending_key = *key & ~CE_META;
+    *key = 033;
+  }
+  return 1;
 }
 
-static unsigned char complete_key(EditLine *el, int key) {
-  (void)key;
-  const LineInfoW *line = el_wline(el);
-  if (!sitter || !sitter->complete) return CC_ERROR;
+bool ce_complete(void) {
+  const LineInfoW *line = el_wline(ce_editor);
   char *text = ce_encode_utf8(line->buffer, line->lastchar);
   char *before = ce_encode_utf8(line->buffer, line->cursor);
   bool bell = sitter->complete(sitter->context, text, strlen(text), strlen(before));
   free(text);
   free(before);
-  return bell ? CC_REFRESH_BEEP : CC_REFRESH;
+  return !bell;
 }
 
-static void bind_keys(void) {
-  static const char *const keys[][2] = {
-      {"\\e[H", "ed-move-to-beg"},  {"\\eOH", "ed-move-to-beg"}, {"\\e[F", "ed-move-to-end"},
-      {"\\eOF", "ed-move-to-end"},  {"\\e[A", "ed-prev-history"}, {"\\e[B", "ed-next-history"},
-      {"\\e[C", "ed-next-char"},    {"\\e[D", "ed-prev-char"},   {"\\e[3~", "ed-delete-next-char"},
-      {"^R", "em-inc-search-prev"}, {"^W", "ed-delete-prev-word"},
-      {"\\eb", "ed-prev-word"},     {"\\ef", "em-next-word"},    {"\\ed", "em-delete-next-word"},
-      // Its mode would turn signals off until the next key.
-      {"^V", "ed-unassigned"},
-      // libedit's own command line: a quote that is left open there ends the process.
-      {"\\ex", "ed-unassigned"},   {"\\eX", "ed-unassigned"}};
-  for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-    el_set(editor, EL_BIND, keys[i][0], keys[i][1], NULL);
-  // In the C locale, libedit would read Latin-1 letters as Meta keys.
-  if (!has_utf8)
-    for (wchar_t c = 0xa0; c <= 0xff; c++)
-      el_wset(editor, EL_BIND, (wchar_t[]){c, 0}, L"ed-insert", NULL);
-  el_set(editor, EL_ADDFN, "kubestep-complete", "complete the word before the cursor", complete_key);
-  el_set(editor, EL_BIND, "^I", "kubestep-complete", NULL);
-}
-
-static void set_capabilities(void) {
-  // Inserting and deleting in place shifts by one column what takes two: draw the rest anew.
-  static const char *const shifting[] = {"ic", "im", "IC", "dc", "DC", "dm"};
-  for (size_t i = 0; i < sizeof shifting / sizeof *shifting; i++)
-    el_set(editor, EL_SETTC, shifting[i], "", NULL);
-  // Both of libedit's modes are made the same one; see State.h.
-  el_set(editor, EL_SETTY, "-x", "-icanon", "-echo", "-iexten", "-icrnl", "-inlcr", NULL);
-  el_set(editor, EL_SETTY, "-d", "-icrnl", "-inlcr", NULL);
+// Display.c draws the line, so the bell is all that is kept of libedit's output.
+static ssize_t pass_bell(void *cookie, const char *bytes, size_t length) {
+  if (memchr(bytes, '\a', length)) putchar('\a');
+  return (ssize_t)length;
 }
 
 static int start(const char *program, bool dumb) {
-  has_utf8 = select_utf8_locale();
-  if (ce_modes_take() != 0) return -1;
+  bool has_utf8 = select_utf8_locale();
+  if (!bell_only) bell_only = fopencookie(NULL, "w", (cookie_io_functions_t){.write = pass_bell});
+  if (!bell_only || ce_modes_take() != 0) return -1;
   fflush(stdout);
-  editor = el_init_fd(program, stdin, stdout, stderr, STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO);
-  if (!editor) return -1;
-  is_dumb = dumb;
-  el_set(editor, EL_EDITOR, "emacs");
-  el_set(editor, EL_SIGNAL, 0);
-  el_wset(editor, EL_PROMPT_ESC, prompt, 1);
-  el_set(editor, EL_GETCFN, next_key);
-  set_capabilities();
-  bind_keys();
+  ce_editor =
+      el_init_fd(program, stdin, bell_only, stderr, STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO);
+  if (!ce_editor) return -1;
+  el_set(ce_editor, EL_EDITOR, "emacs");
+  el_set(ce_editor, EL_SIGNAL, 0);
+  el_set(ce_editor, EL_GETCFN, next_key);
+  // Both of libedit's modes are made the same one; see State.h.
+  el_set(ce_editor, EL_SETTY, "-x", "-icanon", "-echo", "-iexten", "-icrnl", "-inlcr", NULL);
+  el_set(ce_editor, EL_SETTY, "-d", "-icrnl", "-inlcr", NULL);
+  ce_keys_bind(has_utf8);
+  ce_display_start(dumb, has_utf8);
   ce_signals_install();
   ce_type_ahead_discard_at_exit();
   if (!dumb) ce_modes_paste(true);
   return 0;
 }
 
-int ce_open(const char *program, bool dumb, ce_complete_fn complete, void *context) {
+int ce_open(const char *program, bool dumb, bool styles, ce_complete_fn complete,
+            ce_suggest_fn suggest, void *context) {
   if (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)) return -1;
-  if (!editor && start(program, dumb) != 0) return -1;
-  struct sitter *new = calloc(1, sizeof *new);
-  if (!new) return -1;
-  *new = (struct sitter){history_winit(), complete, context, sitter};
+  if (!ce_editor && start(program, dumb) != 0) return -1;
+  // A suggestion that is not dim would look like typed text. `mh` is termcap's name for dim.
+  has_styles = styles && el_set(ce_editor, EL_ECHOTC, "-s", "mh", NULL) == 0;
+  struct sitter *new = ce_resize(NULL, sizeof *new);
+  *new = (struct sitter){{NULL, 0}, complete, suggest, context, sitter};
   sitter = new;
-  HistEventW event;
-  if (new->past) {
-    history_w(new->past, &event, H_SETSIZE, 10000);
-    history_w(new->past, &event, H_SETUNIQUE, 1);
-    el_wset(editor, EL_HIST, history_w, new->past);
-  }
   return 0;
 }
 
@@ -301,43 +220,40 @@ void ce_close(void *context) {
   if (!gone) return;
   *at = gone->outer;
   if (!sitter) {
-    el_end(editor);
-    editor = NULL;
+    el_end(ce_editor);
+    ce_editor = NULL;
     ce_modes_give_back();
-  } else if (sitter->past) {
-    el_wset(editor, EL_HIST, history_w, sitter->past);
   }
-  if (gone->past) history_wend(gone->past);
+  for (size_t i = 0; i < gone->history.count; i++) free(gone->history.commands[i]);
+  free(gone->history.commands);
   free(gone);
 }
 
-const char *ce_read(const char *text, int *status) {
-  static char empty[] = "";
+const char *ce_read(const char *prompt, const char *search, const char *no_match, int *status) {
   static char *result;
   int count = 0;
-  free(prompt_text);
-  prompt_text = ce_decode_utf8(text);
-  for (wchar_t *c = prompt_text; *c; c++)
-    if (escape_length(*c) > 0) *c = L'?';
+  store(&prompt_text, prompt);
+  store(&search_label, search);
+  store(&no_match_label, no_match);
   was_interrupted = was_pasted = false;
-  fflush(stdout);
-  ce_resized = 0;
-  drawn_columns = columns_now();
-  const wchar_t *line = el_wgets(editor, &count);
+  last_key = pending_key = 0;
+  ce_recall_reset(&sitter->history);
+  ce_undo_reset();
+  const wchar_t *line = el_wgets(ce_editor, &count);
   ce_modes_assert();
-  if (was_interrupted) {
-    *status = CE_INTERRUPTED;
-    return empty;
+  if (was_interrupted || !line || count <= 0) {
+    const char *mark = was_interrupted ? "^C" : last_key == CE_CONTROL('D') ? "^D" : "";
+    ce_display_finish(prompt_text, ce_text(), mark);
+    *status = was_interrupted ? CE_INTERRUPTED : CE_END;
+    return "";
   }
-  if (!line || count <= 0) {
-    fputc('\n', stdout);
-    fflush(stdout);
-    *status = CE_END;
-    return empty;
-  }
-  *status = CE_LINE;
+  if (line[count - 1] == L'\n') count--;
+  wchar_t *text = ce_copy(line, (size_t)count);
+  ce_display_finish(prompt_text, text, "");
+  free(text);
   free(result);
-  result = ce_encode_utf8(line, line + wcslen(line));
+  result = ce_encode_utf8(line, line + count);
+  *status = CE_LINE;
   return result;
 }
 
@@ -345,23 +261,21 @@ bool ce_line_was_pasted(void) { return was_pasted; }
 bool ce_line_was_empty(void) { return was_empty; }
 
 void ce_history_add(const char *line) {
-  HistEventW event;
-  wchar_t *wide = ce_decode_utf8(line);
-  if (sitter && sitter->past) history_w(sitter->past, &event, H_ENTER, wide);
-  free(wide);
+  struct ce_history *history = &sitter->history;
+  history->commands = ce_resize(history->commands, (history->count + 1) * sizeof(wchar_t *));
+  history->commands[history->count++] = ce_decode_utf8(line);
 }
 
 void ce_replace(int characters, const char *text) {
-  if (characters > 0) el_deletestr(editor, characters);
+  if (characters > 0) el_deletestr(ce_editor, characters);
   wchar_t *wide = ce_decode_utf8(text);
-  if (*wide) el_winsertstr(editor, wide);
+  if (*wide) el_winsertstr(ce_editor, wide);
   free(wide);
 }
 
-void ce_move(int characters) { el_cursor(editor, characters); }
+void ce_move(int characters) { el_cursor(ce_editor, characters); }
 
 void ce_write_below(const char *text, size_t length) {
-  leave_line("");
+  ce_display_finish(prompt_text, ce_text(), "");
   fwrite(text, 1, length, stdout);
-  el_set(editor, EL_REFRESH);
 }

@@ -3,6 +3,18 @@
 
 #include "State.h"
 
+void *ce_resize(void *memory, size_t size) {
+  void *result = realloc(memory, size);
+  if (!result) abort();
+  return result;
+}
+
+wchar_t *ce_copy(const wchar_t *text, size_t length) {
+  wchar_t *result = wmemcpy(ce_resize(NULL, (length + 1) * sizeof *result), text, length);
+  result[length] = 0;
+  return result;
+}
+
 wchar_t *ce_decode_utf8(const char *text) {
   wchar_t *result = calloc(strlen(text) + 1, sizeof *result);
   if (!result) abort();

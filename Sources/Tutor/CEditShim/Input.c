@@ -1,4 +1,6 @@
 #include <errno.h>
+#include <poll.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
@@ -10,18 +12,14 @@ static unsigned char bytes[4096];
 static size_t start, end;
 // Inside a bracketed paste; and whether the last byte of it was a carriage return.
 static bool pasting, after_return;
-// Keys that a decoded sequence still owes libedit.
-static char owed[8];
-static size_t owed_start, owed_end;
-
 
 // Drops what was typed before an interrupt.
 void ce_input_reset(void) {
-  start = end = owed_start = owed_end = 0;
+  start = end = 0;
   pasting = after_return = false;
 }
 
-bool ce_input_more(void) { return start < end || owed_start < owed_end; }
+bool ce_input_more(void) { return start < end; }
 bool ce_input_pasting(void) { return pasting; }
 
 int ce_input_fill(void) {
@@ -45,25 +43,51 @@ int ce_input_fill(void) {
   return (int)count;
 }
 
-static void owe(const char *keys) {
-  owed_start = 0;
-  owed_end = strlen(keys);
-  memcpy(owed, keys, owed_end);
+// Removes a cursor position report from the input, and keeps the keys around it.
+static bool take_position(int *row, int *column) {
+  for (size_t i = start; i < end; i++) {
+    if (bytes[i] != 033) continue;
+    char report[16] = {0};
+    int length = 0;
+    memcpy(report, bytes + i, end - i < sizeof report ? end - i : sizeof report - 1);
+    if (sscanf(report, "\033[%4d;%4dR%n", row, column, &length) != 2 || length == 0) continue;
+    end -= (size_t)length;
+    memmove(bytes + i, bytes + i + length, end - i);
+    --*row;
+    --*column;
+    return true;
+  }
+  return false;
 }
 
-// The sequence that libedit has bound for a function key; NULL for keys that do nothing here.
-static const char *meaning(const unsigned char *body, size_t length) {
+bool ce_input_cursor_position(int *row, int *column) {
+  fputs("\033[6n", stdout);
+  fflush(stdout);
+  for (int reads = 0; reads < 16 && !ce_interrupted; reads++) {
+    int count = poll(&(struct pollfd){.fd = STDIN_FILENO, .events = POLLIN}, 1, 400);
+    if (count == 0 || (count > 0 && ce_input_fill() <= 0)) break;
+    if (take_position(row, column)) return true;
+  }
+  return false;
+}
+
+// The Emacs key for a function key's sequence.
+static wchar_t meaning(const unsigned char *body, size_t length) {
   static const struct {
-    const char *body, *keys;
+    const char *body;
+    wchar_t key;
   } known[] = {
-      {"A", "\033[A"},   {"B", "\033[B"},   {"C", "\033[C"},   {"D", "\033[D"},  {"H", "\033[H"},
-      {"F", "\033[F"},   {"1~", "\033[H"},  {"7~", "\033[H"},  {"4~", "\033[F"}, {"8~", "\033[F"},
-      {"3~", "\033[3~"}, {"1;5C", "\033f"}, {"1;3C", "\033f"}, {"5C", "\033f"},  {"1;5D", "\033b"},
-      {"1;3D", "\033b"}, {"5D", "\033b"},   {"3;5~", "\033d"}, {"3;3~", "\033d"}};
+      {"A", CE_CONTROL('P')},  {"B", CE_CONTROL('N')},  {"C", CE_CONTROL('F')},
+      {"D", CE_CONTROL('B')},  {"H", CE_CONTROL('A')},  {"1~", CE_CONTROL('A')},
+      {"7~", CE_CONTROL('A')}, {"F", CE_CONTROL('E')},  {"4~", CE_CONTROL('E')},
+      {"8~", CE_CONTROL('E')}, {"1;5C", CE_META | 'f'}, {"1;3C", CE_META | 'f'},
+      {"5C", CE_META | 'f'},   {"1;5D", CE_META | 'b'}, {"1;3D", CE_META | 'b'},
+      {"5D", CE_META | 'b'},   {"3;5~", CE_META | 'd'}, {"3;3~", CE_META | 'd'},
+      {"3~", CE_META | CE_CONTROL('D')}};
   for (size_t i = 0; i < sizeof known / sizeof *known; i++)
     if (strlen(known[i].body) == length && memcmp(known[i].body, body, length) == 0)
-      return known[i].keys;
-  return NULL;
+      return known[i].key;
+  return CE_KEY_NONE;
 }
 
 // ESC and what follows. 1: decoded (perhaps to nothing); 0: more bytes are needed.
@@ -92,20 +116,19 @@ static int escape(bool final, wchar_t *key) {
     } else if (i == 5 && memcmp(at + 2, "201~", 4) == 0) {
       pasting = false;
     } else if (!pasting) {
-      const char *keys = meaning(at + 2, i - 1);
-      if (keys) owe(keys);
+      *key = meaning(at + 2, i - 1);
     }
     return 1;
   }
   if (at[1] == 'O') {
     if (length == 2 && !final) return 0;
     start += length == 2 ? 2 : 3;
-    const char *keys = length == 2 || pasting ? NULL : meaning(at + 2, 1);
-    if (keys) owe(keys);
+    if (length > 2 && !pasting) *key = meaning(at + 2, 1);
     return 1;
   }
-  start++;
-  if (!pasting) *key = 033;
+  bool is_alt = !pasting && at[1] != 0 && at[1] != 033 && at[1] < 0x80;
+  start += is_alt ? 2 : 1;
+  if (!pasting) *key = is_alt ? CE_META | at[1] : 033;
   return 1;
 }
 
@@ -143,10 +166,6 @@ static int scalar(bool final, wchar_t *key) {
 
 // 1: a key, or CE_KEY_NONE for bytes that mean nothing; 0: more bytes are needed first.
 int ce_input_key(bool final, wchar_t *key) {
-  if (owed_start < owed_end) {
-    *key = owed[owed_start++];
-    return 1;
-  }
   if (start == end) return 0;
   if (bytes[start] == 033) return escape(final, key);
   if (!scalar(final, key)) return 0;

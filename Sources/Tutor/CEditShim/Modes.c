@@ -50,6 +50,7 @@ void ce_modes_assert(void) {
 
 void ce_modes_give_back(void) {
   if (!taken) return;
+  if (ce_suggestion_is_shown) say("\033[J");
   if (pasting_on) say("\033[?2004l");
   while (tcsetattr(STDIN_FILENO, TCSADRAIN, &original) != 0 && errno == EINTR) {
   }

@@ -32,13 +32,73 @@ void ce_type_ahead_discard(void);
 // Encoding.c: conversions of valid text that, unlike libc's, need no locale. Free the results.
 wchar_t *ce_decode_utf8(const char *text);
 char *ce_encode_utf8(const wchar_t *start, const wchar_t *end);
+wchar_t *ce_copy(const wchar_t *text, size_t length);
+// realloc that cannot fail.
+void *ce_resize(void *memory, size_t size);
 
 // Input.c: keys out of bytes.
-enum { CE_KEY_NONE = -1, CE_KEY_END = -2 };
+enum { CE_KEY_NONE = -1, CE_META = 1 << 24 };
+#define CE_CONTROL(letter) ((letter) & 0x1f)
+static inline bool ce_is_text(wchar_t key) { return key >= L' ' && key != 0x7f && key < CE_META; }
 void ce_input_reset(void);
 bool ce_input_more(void);
 bool ce_input_pasting(void);
 int ce_input_fill(void);
 int ce_input_key(bool final, wchar_t *key);
+// Asks the terminal for the cursor's zero-based position; false if it does not reply.
+bool ce_input_cursor_position(int *row, int *column);
+
+// CEditShim.c
+extern EditLine *ce_editor;
+// The key before the one that is being handled.
+extern wchar_t ce_previous_key;
+// The text that Right would add, or NULL. It is never in libedit's buffer.
+const wchar_t *ce_suggestion(void);
+bool ce_complete(void);
+
+// Keys.c
+void ce_keys_bind(bool has_utf8);
+
+// Buffer.c
+const wchar_t *ce_text(void);
+size_t ce_cursor(void);
+void ce_set_text(const wchar_t *text);
+void ce_set_cursor(size_t offset);
+void ce_undo_reset(void);
+void ce_undo_record(void);
+bool ce_undo(void);
+
+// History.c
+struct ce_history {
+  // Oldest first.
+  wchar_t **commands;
+  size_t count;
+};
+void ce_recall_reset(const struct ce_history *commands);
+bool ce_recall(bool older);
+// True while the buffer holds a recalled command without changes.
+bool ce_is_recalled(void);
+bool ce_insert_last_argument(bool is_repeated);
+void ce_search_start(void);
+// True if a search consumed the key. Any other key ends the search and then has its usual effect.
+bool ce_search_key(wchar_t *key);
+// NULL outside a search.
+const wchar_t *ce_search_query(void);
+bool ce_search_has_failed(void);
+
+// Display.c
+struct ce_view {
+  const wchar_t *prompt, *text, *suggestion, *query_label, *query;
+  size_t cursor, match_start, match_end;
+};
+extern volatile sig_atomic_t ce_suggestion_is_shown;
+void ce_display_start(bool dumb, bool utf8);
+void ce_display_draw(const struct ce_view *view);
+// Leaves only the prompt, the whole text and the mark on the screen, with the cursor below them.
+void ce_display_finish(const wchar_t *prompt, const wchar_t *text, const char *mark);
+// The next frame is drawn in full: on the cursor's row, on an empty screen, or over the old frame.
+void ce_display_restart(void);
+void ce_display_clear(void);
+void ce_display_resize(void);
 
 #endif

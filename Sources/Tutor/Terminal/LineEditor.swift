@@ -15,10 +15,21 @@ import Typography
   package private(set) var history: LineHistory
   package private(set) var lastLineWasPasted = false
   package private(set) var lastLineWasEmpty = false
+  /// The commands that the next prompt may suggest, oldest first.
+  package var suggestions: [String] = []
+  /// True if the next line continues the last command, and so joins its history entry.
+  package var continuesCommand: Bool = false
+  /// Tells whether a command is complete. Only then is it saved before it runs.
+  package var isWhole: (String) -> Bool = { _ in true }
+  /// What precedes the text of a Ctrl-R search.
+  package var searchLabel: String = "search: "
+  package var noMatchLabel: String = "no match: "
 
   private let profile: TerminalProfile
   private let complete: Completer
   private var lastTab: (line: String, cursor: Int)?
+  /// The lines of the last command so far.
+  private var command: String = ""
 
   /// Nil where standard input and output are no terminal.
   package init?(
@@ -29,20 +40,29 @@ import Typography
     self.complete = complete
     history = LineHistory(path: historyFile)
     let me = Unmanaged.passUnretained(self).toOpaque()
-    guard ce_open("kubestep", profile.isDumb, completeForEditor, me) == 0 else { return nil }
+    guard
+      ce_open("kubestep", profile.isDumb, profile.hasColor, completeForEditor, suggestForEditor, me)
+        == 0
+    else { return nil }
     for line in history.lines { ce_history_add(line) }
   }
 
   isolated deinit { close() }
 
   /// Gives the terminal back as it was found, or to the editor that had it before. This one is of no use afterwards.
-  package func close() { ce_close(Unmanaged.passUnretained(self).toOpaque()) }
+  package func close() {
+    _ = history.append(command)
+    ce_close(Unmanaged.passUnretained(self).toOpaque())
+  }
 
   /// Draws the prompt (SGR sequences in it are allowed) and waits for a line.
   package func readLine(prompt: StyledText) -> LineRead {
     lastTab = nil
+    // A command that was abandoned halfway can be recalled too.
+    if !continuesCommand { saveCommand() }
     var status: Int32 = 0
-    guard let text = ce_read(Prompt.forEditor(prompt.sequence), &status) else { return .endOfInput }
+    guard let text = ce_read(Prompt.forEditor(prompt.sequence), searchLabel, noMatchLabel, &status)
+    else { return .endOfInput }
     lastLineWasPasted = ce_line_was_pasted()
     lastLineWasEmpty = ce_line_was_empty()
     switch status {
@@ -52,11 +72,23 @@ import Typography
     }
   }
 
-  private func remember(_ read: String) -> String {
-    var line = read
-    if line.last == "\n" || line.last == "\r\n" || line.last == "\r" { line.removeLast() }
-    if history.append(line) { ce_history_add(line) }
+  private func remember(_ line: String) -> String {
+    command = continuesCommand ? command + "\n" + line : line
+    if !command.isEmpty, isWhole(command) { saveCommand() }
     return line
+  }
+
+  private func saveCommand() {
+    if history.append(command) { ce_history_add(command) }
+  }
+
+  /// Suggests the rest of the newest one-line command that starts with the text.
+  fileprivate func suggest(after typed: String) {
+    let match: String? = suggestions.last {
+      $0.utf8.starts(with: typed.utf8) && !$0.utf8.contains(10)
+    }
+    guard let match else { return }
+    ce_suggest(String(decoding: match.utf8.dropFirst(typed.utf8.count), as: UTF8.self))
   }
 
   /// TAB. True when the bell should ring: nothing was added.
@@ -98,4 +130,11 @@ private func completeForEditor(
     let editor = Unmanaged<LineEditor>.fromOpaque(context).takeUnretainedValue()
     return editor.tab(line: text, cursor: min(cursor, text.utf8.count))
   }
+}
+
+private func suggestForEditor(context: UnsafeMutableRawPointer?, typed: UnsafePointer<CChar>?) {
+  guard let context, let typed else { return }
+  let editor: LineEditor = Unmanaged<LineEditor>.fromOpaque(context).takeUnretainedValue()
+  let text = String(cString: typed)
+  MainActor.assumeIsolated { editor.suggest(after: text) }
 }

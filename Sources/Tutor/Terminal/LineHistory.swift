@@ -1,6 +1,6 @@
 import Platform
 
-/// The lines typed before, in a plain text file, a line each, oldest first.
+/// The commands typed before, in a plain text file, a line each, oldest first.
 ///
 /// Each line is appended at once and in one write, so that nothing is lost with the process and
 /// several may write at the same time. What cannot be read as lines of text is left as it is.
@@ -9,6 +9,8 @@ package struct LineHistory {
   package static let limit = 10_000
   /// At most this much of the file's end is read.
   static let readLimit = 8 << 20
+  /// Stands for a line break within a command. No release has written it with another meaning.
+  private static let lineSeparator: String = "\u{2028}"
 
   /// Oldest first, without repetitions in a row.
   package private(set) var lines: [String] = []
@@ -47,7 +49,7 @@ package struct LineHistory {
     do {
       let file = try FileDescriptor.open(path, [.readWrite, .create, .append], mode: 0o600)
       _ = file.lock(waiting: true)
-      let text = line.split(whereSeparator: \.isNewline).joined(separator: " ") + "\n"
+      let text: String = encode(line)
       let last: UInt8 = (try? tail(of: file, limit: 1))?.bytes.last ?? 10
       try file.write(last == 10 ? text : "\n" + text)
       return nil
@@ -66,6 +68,11 @@ package struct LineHistory {
     return (try file.readAll(limit: limit), status.size <= limit)
   }
 
+  private static func encode(_ command: String) -> String {
+    command.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+      .joined(separator: lineSeparator) + "\n"
+  }
+
   /// The lines that are text, and whether all are.
   static func decode(_ bytes: [UInt8], isWhole: Bool) -> (lines: [String], isClean: Bool) {
     var isClean = true
@@ -73,11 +80,12 @@ package struct LineHistory {
     for part in bytes.split(separator: 10).dropFirst(isWhole ? 0 : 1) {
       let bytes = part.last == 13 ? part.dropLast() : part
       guard !bytes.contains(where: { $0 < 0x20 && $0 != 9 || $0 == 0x7F }),
-        let line = String(validating: bytes, as: UTF8.self)
+        var line = String(validating: bytes, as: UTF8.self)
       else {
         isClean = false
         continue
       }
+      if bytes.contains(0xE2) { line.replace(lineSeparator, with: "\n") }
       if line != lines.last && !line.isEmpty { lines.append(line) }
     }
     return (lines, isClean)
@@ -94,7 +102,7 @@ package struct LineHistory {
     let other = "\(real).\(CurrentProcess.id).new"
     let new = try FileDescriptor.open(other, [.writeOnly, .create, .exclusive], mode: 0o600)
     do {
-      try new.write(newest.suffix(Self.limit).map { $0 + "\n" }.joined())
+      try new.write(newest.suffix(Self.limit).map(Self.encode).joined())
       try new.sync()
       try FileSystem.rename(other, to: real)
     } catch {

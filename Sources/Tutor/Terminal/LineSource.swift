@@ -1,6 +1,6 @@
 /// The result of reading a line.
 package enum LineRead: Equatable, Sendable {
-  /// A line without its newline.
+  /// A line without its newline, or all the lines of a recalled command.
   case line(String)
   /// Ctrl-C: the line was abandoned, the session goes on.
   case interrupted

@@ -1,7 +1,6 @@
-/// A prompt as libedit takes it: SGR sequences between \u{1} marks, so that they count no columns.
+/// A prompt for the editor: SGR sequences between \u{1} marks, so that they count no columns.
 enum Prompt {
-  /// libedit loses a sequence at the very end, and then what is typed stays coloured: a blank
-  /// follows it. Other control characters are dropped.
+  /// A styled prompt ends with an unstyled blank. Other control characters are dropped.
   static func forEditor(_ prompt: String) -> String {
     var marked = ""
     var trailing = ""

@@ -195,11 +195,11 @@ final class WebSession {
       }
       if let problem = driver.recording.problem { throw .notSaved(problem) }
       guard !isEditing else { continue }
-      if !isContinuing { addFrame(input: input.lines[max(0, (current?.line ?? 1) - 1)]) }
+      if !driver.isContinuing { addFrame(input: input.lines[max(0, (current?.line ?? 1) - 1)]) }
       prompt = driver.nextPrompt()?.text ?? ""
     }
     var draft: String = ""
-    if isContinuing {
+    if driver.isContinuing {
       driver.question = nil
       draft = frontEnd.log.retractInput() + "\n"
     }
@@ -209,23 +209,19 @@ final class WebSession {
     return .done(draft: draft)
   }
 
-  private var isContinuing: Bool {
-    if case .continuation? = driver.question { true } else { false }
-  }
-
   private func hasMore(_ input: WebInput, at line: Int) -> Bool {
     guard line > 0 else { return true }
     // Ctrl-C drops the rest of a paste, and a paste's final newline is not another Enter.
     guard line < input.lines.count, !driver.wasCutShort, !frontEnd.takeInterrupt(),
       driver.ending == nil, frontEnd.destination == nil, !driver.session.isOver
     else { return false }
-    return line + 1 < input.lines.count || !input.lines[line].isEmpty || isContinuing
+    return line + 1 < input.lines.count || !input.lines[line].isEmpty || driver.isContinuing
   }
 
   private func enter(_ input: WebInput, at line: Int) {
     driver.recording.requests.next = (input.id, line)
     let text: String = input.lines[line]
-    if isContinuing {
+    if driver.isContinuing {
       frontEnd.log.continueInput(with: text)
     } else {
       frontEnd.log.beginTurn(prompt: prompt, input: input.kind == .interrupt ? "^C" : text)

@@ -83,7 +83,7 @@ struct SandboxCommand: ParsableCommand {
         let text = greeting(setup, language, hasPast: hasPast)
         Output.write(CLIMessages.laidOut(text, columns: profile.columns))
       }
-      throw ExitError(status: driver.run(historyName: "sandbox.history"))
+      throw ExitError(status: driver.run(historyName: "sandbox.history", suggestsHistory: true))
     }
     for line in lines where driver.runCommand(in: line) == nil { driver.take(line) }
     let status = driver.end()

@@ -39,6 +39,24 @@ extension SessionDriver {
     }
   }
 
+  /// Enters a multiline command line by line, so that it is recorded as if it had been typed.
+  func enter(lines text: String) {
+    var lines: ArraySlice<Substring> = text.split(
+      separator: "\n", omittingEmptySubsequences: false)[...]
+    while let line = lines.popFirst() {
+      // A blank line between commands is not a press of Enter.
+      if line.allSatisfy(\.isWhitespace), !isContinuing { continue }
+      hasMoreLines = !lines.isEmpty
+      enter(.line(String(line)), isPasted: true)
+      hasMoreLines = false
+      if lines.isEmpty || wasCutShort || nextPrompt() == nil { return }
+    }
+  }
+
+  var isContinuing: Bool {
+    if case .continuation? = question { true } else { false }
+  }
+
   /// True when `exit` leaves something other than the session.
   private var hasInnerPlace: Bool { session.isElsewhere || session.isLookingBack }
 
@@ -148,7 +166,7 @@ extension SessionDriver {
     guard !isScript, !line.hasSuffix("\\") else { return true }
     let plain = SentenceDetector(line, at: session.promptConsole)
     if plain.hasStrayQuote { return false }
-    guard frontEnd.isInteractive else { return true }
+    guard frontEnd.isInteractive, !hasMoreLines else { return true }
     if plain.hasOpenQuote {
       say(
         Text(

@@ -47,6 +47,8 @@ final class SessionDriver<Front: FrontEnd> {
   var wasCutShort: Bool = false
   /// True while the lines of a manifest arrive at the prompt.
   var isInManifest: Bool = false
+  /// True while more lines of a recalled command follow the current one.
+  var hasMoreLines: Bool = false
   var hasExplainedPast: Bool = false
   /// Each is built at the first question in its language.
   var searches: [Language: CourseSearch] = [:]

@@ -143,9 +143,13 @@ extension TerminalOpener {
 extension TerminalDriver {
   /// Reads and runs lines until the input ends or the session is over; gives back the last line's status.
   ///
-  /// - Parameter last: a line that is typed where the input ends before the session is over.
+  /// - Parameters:
+  ///   - suggestsHistory: true if the saved history holds no work on tasks.
+  ///   - last: a line that is typed where the input ends before the session is over.
   @discardableResult
-  func run(historyName: String, endsWith last: String? = nil) -> Int32 {
+  func run(historyName: String, suggestsHistory: Bool = false, endsWith last: String? = nil)
+    -> Int32
+  {
     Interrupts.install()
     Disk.makeFolder(Disk.stateFolder)
     let source: any LineSource = standardLineSource(
@@ -157,11 +161,27 @@ extension TerminalDriver {
       })
     frontEnd.isInteractive = source.isInteractive
     if source.isInteractive { frontEnd.viewFeed.keepsPast = true }
+    let editor = source as? LineEditor
+    editor?.isWhole = { [unowned self] in
+      session.driverCommand(in: $0) != nil || session.isWhole($0)
+    }
+    var suggested = SuggestedCommands(saved: suggestsHistory ? editor?.history.lines ?? [] : [])
     while let prompt = nextPrompt() {
       if source.isInteractive { WarmUp.start(for: session) }
       frontEnd.viewFeed.show(session)
+      if let editor {
+        let commands: [String] = suggested.enter(session.suggestionScope)
+        editor.suggestions = question == nil ? commands : []
+        editor.continuesCommand = isContinuing
+        editor.searchLabel = Text("search: ", "搜索：")[session.language]
+        editor.noMatchLabel = Text("no match: ", "没有匹配：")[session.language]
+      }
       switch source.readLine(prompt: frontEnd.printer.styled(prompt)) {
-      case .line(let line): enter(.line(line), isPasted: source.lastLineWasPasted)
+      case .line(let text) where editor != nil && text.contains("\n"): enter(lines: text)
+      case .line(let line):
+        let isCommand: Bool = editor != nil && question == nil
+        enter(.line(line), isPasted: source.lastLineWasPasted)
+        if isCommand, question == nil { suggested.add(line) }
       case .interrupted: enter(.interrupt(isLineEmpty: source.lastLineWasEmpty))
       case .endOfInput: enter(.end)
       }

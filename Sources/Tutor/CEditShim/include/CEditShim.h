@@ -1,4 +1,4 @@
-// The process's one terminal: line editing over libedit's narrow native API, the signals that a
+// The process's one terminal: line editing over libedit's native API, the signals that a
 // person sends from the keyboard, and the terminal's modes.
 #ifndef CEDITSHIM_H
 #define CEDITSHIM_H
@@ -12,15 +12,22 @@ enum { CE_LINE = 0, CE_INTERRUPTED = 1, CE_END = 2 };
 /// `ce_write_below`. True when nothing could be added: the bell rings.
 typedef bool (*ce_complete_fn)(void *context, const char *line, size_t length, size_t cursor);
 
+/// Called with the text typed so far; answers by `ce_suggest`, or not at all.
+typedef void (*ce_suggest_fn)(void *context, const char *typed);
+/// Shows dim text after the cursor.
+void ce_suggest(const char *rest);
+
 /// Takes the terminal of descriptors 0 and 1; 0, or -1 when they are none or libedit refuses. May be called again in the
 /// midst of a conversation, for another one within.
-int ce_open(const char *program, bool dumb, ce_complete_fn complete, void *context);
+int ce_open(const char *program, bool dumb, bool styles, ce_complete_fn complete,
+            ce_suggest_fn suggest, void *context);
 /// Ends what was opened with this context. Whoever was at the editor before is there again; after the last one the terminal
 /// is given back as it was found.
 void ce_close(void *context);
 
 /// Reads one line behind a prompt (escape sequences between \1 and \1); valid until the next call.
-const char *ce_read(const char *prompt, int *status);
+/// A recalled command can have several lines. `search` and `no_match` label the text of Ctrl-R.
+const char *ce_read(const char *prompt, const char *search, const char *no_match, int *status);
 /// True when any part of the last line was pasted.
 bool ce_line_was_pasted(void);
 /// True when nothing had been typed before an interrupt ended the last line.

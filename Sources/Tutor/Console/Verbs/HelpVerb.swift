@@ -6,16 +6,48 @@ struct HelpVerb: ConsoleVerb {
   let arguments: TutorCommand.Arguments = .commands
   let onlyLooks = true
   let summary = Text(
-    "list commands (help all) or explain one (help VERB)", "help all：全部命令；help 命令：详细说明")
+    "show more help: help all, help VERB or help keys", "help all：全部命令；help 命令：详细说明；help keys：按键")
   let usage = Text(
-    "help [VERB|all]\nLists the most common commands, explains one, or lists all of them.",
-    "help [命令|all]\n列出常用命令、说明某个命令，或列出全部命令。")
+    "help [VERB|all|keys]\nLists the most common commands, explains one, or lists all of them or the editing keys.",
+    "help [命令|all|keys]\n列出常用命令、说明某个命令，或列出全部命令、编辑按键。")
 
   private static let first: [String] = [
     "map", "view", "why", "undo", "changes", "rewind", "forward", "basics", "lessons", "quiz",
     "exam",
     "help", "exit",
   ]
+
+  private static let keys = Text(
+    """
+    Editing keys on a terminal:
+      Tab             complete a word; press it twice for a list
+      Up, Down        recall commands that start with what you typed
+      Ctrl-R          search the history; Right or Esc edits, Ctrl-G cancels
+      Right, End      accept the dim suggestion; Alt-F accepts one word
+      Alt-.           insert the last argument; repeat for earlier ones
+      Left, then Up   move into a recalled multiline command
+      Alt-Enter       insert a line break
+      Home, End       go to the start or end of the line (also Ctrl-A, Ctrl-E)
+      Ctrl-W, Ctrl-K  cut the previous word, or the rest of the line
+      Ctrl-U, Ctrl-Y  cut everything; paste what you cut
+      Ctrl-_          undo an edit
+      Ctrl-C, Ctrl-L  cancel the command; clear the screen
+    """,
+    """
+    终端中的编辑按键：
+      Tab             补全；按两次列出候选项
+      上、下方向键    找回以已输入内容开头的历史命令
+      Ctrl-R          搜索历史；右方向键或 Esc 转入编辑，Ctrl-G 取消
+      右方向键、End   采纳灰色的建议；Alt-F 只采纳一个词
+      Alt-.           插入上一条命令的最后一个参数；再按则换成更早的
+      先按左再按上    在找回的多行命令中移动光标
+      Alt-Enter       插入换行
+      Home、End       移到行首、行尾（也可用 Ctrl-A、Ctrl-E）
+      Ctrl-W、Ctrl-K  剪切前一个词；剪切到行尾
+      Ctrl-U、Ctrl-Y  剪切全部输入；粘贴剪切的内容
+      Ctrl-_          撤销一次编辑
+      Ctrl-C、Ctrl-L  取消命令；清屏
+    """)
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     let language: Language = console.language
@@ -28,6 +60,7 @@ struct HelpVerb: ConsoleVerb {
           + Self.first.compactMap(commands.named).listing(
             language, columns: console.settings.columns))
     }
+    if name == "keys" { return Outcome(out: Self.keys[language] + "\n") }
     if name == "all" {
       return Outcome(out: commands.listing(language, columns: console.settings.columns))
     }

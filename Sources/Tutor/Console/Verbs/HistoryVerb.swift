@@ -7,8 +7,8 @@ struct HistoryVerb: ConsoleVerb {
   let onlyLooks = true
   let summary = Text("list the commands you have typed", "你输入过的命令")
   let usage = Text(
-    "history [N|-c]\nLists your commands, or the last N; -c clears the list. Use the arrow keys to recall a command and Ctrl-R to search.",
-    "history [N|-c]\n列出你输入过的命令，或其中最后 N 条；-c 清空列表。方向键可以找回命令，Ctrl-R 可以搜索。")
+    "history [N|-c]\nLists your commands, or the last N; -c clears the list. Up recalls a command and Ctrl-R searches; help keys lists the other keys.",
+    "history [N|-c]\n列出你输入过的命令，或其中最后 N 条；-c 清空列表。方向键可以找回命令，Ctrl-R 可以搜索；其他按键见 help keys。")
 
   /// True if a command of the line is `history`. The shell runs those that are part of a list.
   static func isCalled(in line: String) -> Bool {

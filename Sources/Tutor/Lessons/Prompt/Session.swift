@@ -39,6 +39,7 @@ package protocol Session: Sendable {
   /// True when the line is complete; false when a quote or here-document continues on the next line.
   func isWhole(_ line: String) -> Bool
   func completions(_ line: String, cursor: Int, builtIn: Glossary) -> [Suggestion]
+  var suggestionScope: SuggestionScope { get }
   /// The tutor's reply to a sentence or an unclear answer; nil for a line to submit.
   func reply(to line: String, builtIn glossary: Glossary) -> PromptReply?
   /// The text after `ask`; nil if the line is something else here, such as an answer.
@@ -138,6 +139,7 @@ extension Session {
   package var isLookingBack: Bool { false }
   package var isInPast: Bool { isLookingBack }
   package var lineForInterrupt: String? { nil }
+  package var suggestionScope: SuggestionScope { .closed }
   package func lessonList(_ saved: [String: CourseList.Progress]) -> String? { nil }
   package mutating func welcomeBack() {}
   package var solutions: [Span] { [] }

@@ -20,7 +20,11 @@ extension Walkthrough {
           "Type an answer, or any command as you would on a real system. Read-only commands change nothing. Tutor commands:",
           "直接输入答案，或像在真实环境中一样输入任何命令。查看不会改变什么。此外还有："))
       list(Self.first.compactMap(commands.named))
-      say(.note, Text("(Type help all for the full list.)", "（help all 列出全部命令。）"))
+      say(
+        .note,
+        Text(
+          "(Type help all for the full list, or help keys for the editing keys.)",
+          "（help all 列出全部命令，help keys 列出编辑按键。）"))
       return true
     }
     if line == "help all" {

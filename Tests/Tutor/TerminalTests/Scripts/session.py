@@ -274,8 +274,8 @@ def resize():
     s.quiet()
     for columns in (40, 31, 120):
         s.child.setwinsize(30, columns)
-        drawn = SGR.sub("", s.quiet())
-        assert "练习$" in drawn and "一二三" in drawn, drawn
+        s.prompt()
+        s.expect("一二三")
     s.send("\x15")
     s.line("size", "120x30")
 

@@ -81,7 +81,7 @@ struct CompletionStep {
     let common: String = candidates.reduce(candidates.first?.text ?? "") {
       $0.commonPrefix(with: $1.text)
     }
-    let length: Int = common.lastIndex { "/=.,".contains($0) }.map { common[..<$0].count } ?? 0
+    let length: Int = common.lastIndex { "/=.,".contains($0) }.map { common[...$0].count } ?? 0
     guard length > 12 else { return candidates }
     return candidates.map { Completion("…" + $0.text.dropFirst(length), summary: $0.summary) }
   }

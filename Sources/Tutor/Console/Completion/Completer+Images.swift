@@ -29,16 +29,16 @@ extension Completer {
       registry.find(repository + $0) != nil
     }
     let start: String = typed.through(last: ".-")
-    var tags: [String] = ["latest", "stable", "alpine", "slim"].map { start + $0 }.filter(exists)
+    let names: [String] = ["latest", "stable", "alpine", "slim"].map { start + $0 }.filter(exists)
     let versions: (String) -> [String] = { start in
-      // Ubuntu writes the month with two digits.
-      let isPadded: Bool = repository.hasSuffix("ubuntu:") && start.hasSuffix(".")
-      return (0...70).map { "\(start)\(isPadded && $0 < 10 ? "0" : "")\($0)" }.filter(exists)
+      let isMonth: Bool = repository.hasSuffix("ubuntu:") && start.hasSuffix(".")
+      return (isMonth ? ["04", "10"] : (0...70).map { "\($0)" }).map { start + $0 }.filter(exists)
     }
-    for version in versions(start) + versions(start + "v") {
+    let short: [String] = versions(start) + versions(start + "v")
+    let long: [String] = short.flatMap { version -> [String] in
       let minors: [String] = start.isEmpty ? versions(version + ".") : []
-      tags += minors.isEmpty ? [version] : minors
+      return minors.isEmpty ? [version] : minors
     }
-    return tags.map { repository + $0 }
+    return (names + (long.count > 40 ? short : long)).map { repository + $0 }
   }
 }

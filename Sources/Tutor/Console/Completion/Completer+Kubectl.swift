@@ -26,7 +26,7 @@ extension Completer {
     let flags: [FlagSpec] = Kubectl().flags(of: words)
     let parsed: PartialCommandLine = words.parsed(with: flags)
     var path: [String] = []
-    var operands: [String] = parsed.words
+    var operands: [String] = Array(parsed.words.drop { $0 == "help" })
     while let word = operands.first, let next = subcommand(word, after: path) {
       path.append(next)
       operands.removeFirst()

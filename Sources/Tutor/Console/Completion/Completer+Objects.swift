@@ -6,7 +6,14 @@ import Tree
 extension Completer {
   func kinds() -> [Suggestion] {
     let listed: String = current.through(last: ",")
-    return world.api.types.map { (listed + $0.resource.plural, $0.resource.shortNames.first ?? "") }
+    let start: String = current.after(last: ",")
+    let resources: [Resource] = world.api.types.map { $0.resource }
+    guard resources.contains(where: { $0.plural.hasPrefix(start) }) else {
+      return resources.flatMap { kind in
+        (kind.shortNames + [kind.singular]).map { (listed + $0, kind.plural) }
+      }
+    }
+    return resources.map { (listed + $0.plural, $0.shortNames.first ?? "") }
   }
 
   /// `pod/` first, then the names after the slash.

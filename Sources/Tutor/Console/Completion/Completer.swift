@@ -40,7 +40,7 @@ struct Completer {
   mutating func suggestions(_ arguments: TutorCommand.Arguments? = nil) -> [Suggestion] {
     if line.isRedirected { return files() }
     var own: [Suggestion] = []
-    if let arguments {
+    if let arguments, !["diff", "save"].contains(line.words.first) {
       let isWrapper: Bool = line.innermost.words != line.words
       if !isWrapper || line.words.count == 1 { own = values(arguments) }
       guard isWrapper else { return own }
@@ -109,13 +109,14 @@ struct Completer {
   }
 
   private var programs: [Suggestion] {
+    let names: [String] = Console.shell.names.filter { $0.first?.isLetter == true }
     guard machine != nil, let session else {
       let builtins: [String] = ["cd", "exit", "export"]
-      return (Console.shell.names.filter(Console.shell.hasContainerProgram) + builtins).suggested()
+      return (names.filter(Console.shell.hasContainerProgram) + builtins).suggested()
     }
     let shortcut: [Suggestion] = console.settings.rules.hasKubectlShortcut ? [("k", "kubectl")] : []
     let aliases: [Suggestion] = session.aliases.keys.map { ($0, session.aliases[$0] ?? "") }
-    return aliases + (Console.shell.names + session.functions.keys).suggested() + shortcut
+    return aliases + (names + session.functions.keys).suggested() + shortcut
   }
 
   private mutating func expandAlias() {

@@ -29,7 +29,9 @@ extension Console {
           let special: String = " \t'\"\\$`&|;<>()*?"
           return (typed + rest.map { special.contains($0) ? "\\\($0)" : "\($0)" }.joined(), summary)
         }
-        let staysOpen: Bool = following == quote || word.after(last: "/=.").isEmpty
+        let staysOpen: Bool =
+          following == quote || word.through(last: "()").hasSuffix("(")
+          || word.after(last: "/=.").isEmpty
         return (typed + rest + (staysOpen ? "" : String(quote)), summary)
       }
   }

@@ -15,6 +15,8 @@ package enum Palette: Sendable {
   case theme
   /// Shades from the 256-color table with a contrast of at least 3:1 on both white and black.
   case midtones
+  /// The same with a lighter green, which the table lacks.
+  case trueColor
 
   init(environment: (String) -> String?) {
     let term: String = environment("TERM") ?? ""
@@ -22,15 +24,18 @@ package enum Palette: Sendable {
       term.contains("256") || !["linux", "vt", "ansi", "cons"].contains { term.hasPrefix($0) }
     // Some terminals export their foreground and background as color numbers, where 0 is black.
     let isDark: Bool = environment("COLORFGBG")?.hasSuffix(";0") ?? false
-    self = hasTable && !isDark ? .midtones : .theme
+    let hasRGB: Bool =
+      ["truecolor", "24bit"].contains(environment("COLORTERM")) && !term.hasPrefix("screen")
+    self = !hasTable || isDark ? .theme : hasRGB ? .trueColor : .midtones
   }
 
   func parameters(of style: Style) -> String {
-    switch (self, style) {
-    case (.midtones, .green): "38;5;28"
-    case (.midtones, .yellow): "38;5;136"
-    case (.midtones, .magenta): "38;5;134"
-    case (.midtones, .cyan): "38;5;32"
+    guard self != .theme else { return String(style.rawValue) }
+    return switch style {
+    case .green: self == .trueColor ? "38;2;40;160;70" : "38;5;28"
+    case .yellow: "38;5;136"
+    case .magenta: "38;5;134"
+    case .cyan: "38;5;32"
     default: String(style.rawValue)
     }
   }

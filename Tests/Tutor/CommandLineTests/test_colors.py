@@ -13,7 +13,7 @@ OK, PENDING, DOWN, ACTOR, CHANGED, FAINT = "38;5;28", "38;5;136", "1;31", "1;38;
 @pytest.fixture(autouse=True)
 def color_terminal(isolated, monkeypatch):
     monkeypatch.setenv("TERM", "xterm-256color")
-    for name in "NO_COLOR", "COLORFGBG":
+    for name in "NO_COLOR", "COLORFGBG", "COLORTERM":
         monkeypatch.delenv(name, raising=False)
 
 
@@ -42,10 +42,10 @@ def test_objects_are_colored_by_their_facts(monkeypatch):
     suffix = re.search(r"web(-\w+-\w{5})", SGR.sub("", picture))[1]
     assert "replicaset-controller" in painted(changes, ACTOR)
     for text in picture, overview:
-        assert [state.split()[-1] for state in painted(text, DOWN)] in (["ImagePullBackOff"], ["ErrImagePull"])
+        assert re.fullmatch("(0/1 )?(ImagePullBackOff|ErrImagePull)", " ".join(painted(text, DOWN)))
         assert suffix in painted(text, FAINT) and "web-https" in text
-    assert painted(picture, OK) == ["1/1 Running"] * 2
-    assert painted(stop, CHANGED) == ["»", "Pod", "web"] and painted(stop, PENDING) and painted(stop, ACTOR)
+    assert " ".join(painted(picture, OK)) == "1/1 Running 1/1 Running"
+    assert " ".join(painted(stop, CHANGED)) == "» Pod web" and painted(stop, PENDING) and painted(stop, ACTOR)
     assert painted(cluster, DOWN) == ["kube-scheduler  ✗ down"]
     monkeypatch.setenv("NO_COLOR", "1")
     assert screens(*lines) == [SGR.sub("", text) for text in colored]
@@ -61,6 +61,13 @@ def test_a_hop_names_old_values_on_a_terminal_only(monkeypatch):
     assert "TTL *63*  84 bytes  DF\n" in run("sandbox", *world, lines=lines).stdout
     monkeypatch.setenv("COLORFGBG", "15;0")
     assert "◂ TTL 原为 64" in painted(screens(*lines, options=[*world, "--lang", "zh"])[1], "1;36")
+
+
+def test_address_translation_is_marked():
+    setup = "kubectl run a --image=nginx; kubectl run b --image=nginx; kubectl expose pod b --port 80"
+    hops = "".join(screens(setup, "trace a http://b", *["next"] * 20))
+    assert re.search(r"destination was 10\.\d+", " ".join(painted(hops, CHANGED)))
+    assert re.search(r"node-\d/eth0 +node-\d/eth0\n +\+-", SGR.sub("", hops))
 
 
 def test_a_pause_draws_only_its_details():

@@ -23,10 +23,9 @@ struct TracePacket {
 
   var lines: [TintedText] {
     var lines: [TintedText] = []
-    let removed: [String] = step.removed.filter(isShown)
-    if !removed.isEmpty {
+    if !step.removed.isEmpty {
       let label: String = Text("- gone: ", "- 已去掉：")[language]
-      lines.append(TintedText(label + removed.joined(separator: ", "), .changed))
+      lines.append(TintedText(label + step.removed.joined(separator: ", "), .changed))
     }
     for (place, layer) in step.dissection.layers.enumerated() where isShown(layer.name) {
       guard let words = words(of: layer, place) else { continue }
@@ -57,8 +56,20 @@ struct TracePacket {
   }
 
   private func isChanged(_ field: String, _ place: Int) -> Bool {
+    // A trace takes a packet with a translated address for a new one, and lists no changes.
+    if case .oldValues = marking, isTranslated, let old = oldValue(field, place) {
+      return old != step.dissection.layers[place].value(field)
+    }
     let index: Int? = step.dissection.layers[place].fields.firstIndex { $0.name == field }
     return !isNew(place) && step.changed.contains { $0.layer == place && $0.field == index }
+  }
+
+  private var isTranslated: Bool {
+    step.frame.hops.contains { if case .translated = $0 { true } else { false } }
+  }
+
+  private func oldValue(_ field: String, _ place: Int) -> String? {
+    earlier?.counterpart(of: place, in: HeaderStack(step.dissection))?.value(field)
   }
 
   private static let fieldNames: [(field: String, name: Text)] = [
@@ -75,10 +86,8 @@ struct TracePacket {
     if layer.name == "Ethernet", changed.count == 2 {
       return Text("◂ both changed", "◂ 两个地址都变了")[language]
     }
-    let before: Dissection.Layer? = earlier?.counterpart(
-      of: place, in: HeaderStack(step.dissection))
     let notes: [String] = changed.map { field, name in
-      guard let old = before?.value(field), old != layer.value(field) else {
+      guard let old = oldValue(field, place), old != layer.value(field) else {
         return Text("\(name.english) changed", "\(name.chinese)已改变")[language]
       }
       return Text("\(name.english) was \(old)", "\(name.chinese)原为 \(old)")[language]

@@ -14,6 +14,12 @@ struct TracePicture: Sendable {
       add(step.frame.place, to: fabric.machines[space.machine.index].name)
     }
     for index in columns.indices.dropFirst() { columns[index].places.reverse() }
+    // A machine's uplink is next to the wire, even if an earlier packet used it before a tunnel.
+    for (index, column) in columns.enumerated() where columns.count > 1 {
+      let uplink: String = column.machine + "/eth0"
+      columns[index].places =
+        column.places.filter { $0 != uplink } + column.places.filter { $0 == uplink }
+    }
   }
 
   private mutating func add(_ place: String, to machine: String) {

@@ -7,7 +7,7 @@ package struct NameHashes {
   private static let largestTable: Int = 2_000
   private static let suffixLength: Int = 5
 
-  /// The length of the part that a person chose, by a ReplicaSet's name or a `generateName`.
+  /// The length of the part that a person chose, by template hash, ReplicaSet or `generateName`.
   private var stems: [String: Int] = [:]
   /// Names that only look generated, such as a pod `web-https` beside a ReplicaSet `web`.
   private var chosen: Set<String> = []
@@ -34,6 +34,7 @@ package struct NameHashes {
     let stem: Int = prefix.count - (isHashed ? hash.count + 2 : prefix.last == "-" ? 1 : 0)
     if !prefix.isEmpty, stems[prefix] == nil { stems[prefix] = stem }
     if isHashed {
+      stems[hash] = 0
       stems[String(prefix.dropLast())] = stem
     } else if record.metadata.generateName.isEmpty {
       chosen.insert(record.name)

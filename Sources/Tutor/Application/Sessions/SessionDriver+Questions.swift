@@ -12,8 +12,8 @@ extension SessionDriver {
       asked.surroundings.columns = SessionSettings.columns(frontEnd.columns, in: session.mode)
     }
     let reply: QuestionReply = asked.reply(
-      toQuestion: question, builtIn: CourseFiles.builtInGlossary
-    ) { search(in: $0, $1, $2) }
+      toQuestion: question, isInteractive: frontEnd.isInteractive
+    ) { search(in: $0, $1) }
     reply.spans.forEach(frontEnd.show)
     if !question.isEmpty {
       recording.question(question, typed: line, reply: reply.spans.map(\.text).joined(), session)
@@ -21,7 +21,7 @@ extension SessionDriver {
     return reply.command.map { runCommand(in: $0) ?? take($0) } ?? reply.exit
   }
 
-  private func search(in course: Course?, _ glossary: Glossary, _ language: Language)
+  private func search(in course: Course?, _ language: Language)
     -> CourseSearch
   {
     if let known = searches[language] { return known }
@@ -31,8 +31,7 @@ extension SessionDriver {
     {
       courses.append(builtIn)
     }
-    let terms: Glossary = glossary.terms.isEmpty ? CourseFiles.builtInGlossary : glossary
-    let search = CourseSearch(courses, glossary: terms, language: language)
+    let search = CourseSearch(courses, language: language)
     searches[language] = search
     return search
   }

@@ -55,7 +55,10 @@ package struct Glossary: Sendable {
 
   /// The terms with this name, then those with this alias. Case, spaces, hyphens and plurals are ignored.
   func terms(named text: String) -> [Term] {
-    let key = { (name: String) in name.lowercased().filter { $0 != " " && $0 != "-" } }
+    let key = { (name: String) in
+      let bytes: [UInt8] = name.utf8.filter { $0 != UInt8(ascii: " ") && $0 != UInt8(ascii: "-") }
+      return String(decoding: bytes, as: UTF8.self).lowercased()
+    }
     let (all, word): ([Term], String) = (terms, key(text.bare))
     let singulars: [String] = [("s", ""), ("es", ""), ("ies", "y")]
       .filter { word.count > 3 && word.hasSuffix($0.0) }

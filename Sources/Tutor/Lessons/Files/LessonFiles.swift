@@ -4,7 +4,8 @@ import Tree
 
 /// Where the course's files are read from; who drives the lessons gives access to them.
 package struct LessonFiles: Sendable {
-  private let read: @Sendable (String) -> String?
+  /// A file as it is stored. `text` also checks and normalizes it.
+  let read: @Sendable (String) -> String?
   /// The course's folder, as messages name it.
   package let root: String
   /// The lesson folders of a course without `course.yaml`; `.` if the root is itself a lesson.

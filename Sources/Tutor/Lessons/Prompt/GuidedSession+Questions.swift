@@ -28,8 +28,8 @@ extension GuidedSession {
   }
 
   package func reply(
-    toQuestion question: String, builtIn: Glossary,
-    search load: (Course?, Glossary, Language) -> CourseSearch
+    toQuestion question: String, isInteractive: Bool,
+    search load: (Course?, Language) -> CourseSearch
   ) -> QuestionReply {
     let line = SentenceDetector(String(question.prefix(300)), at: promptConsole)
     guard !mode.isRestricted else {
@@ -41,27 +41,34 @@ extension GuidedSession {
       return QuestionReply(spans: spans { for row in usage { $0.say(.text, String(row)) } })
     }
     let language: Language = line.text.hasHan ? .chinese : self.language
-    let search: CourseSearch = load(course, glossary(builtIn: builtIn), language)
+    let search: CourseSearch = load(course, language)
     let query: SearchIndex.Query = search.index.query(line.text.narrowed)
     let spoilers: Spoilers = spoilers(in: language)
     let flags: [SearchEntry] = search.flagEntries(for: line.latinWords, query, language)
     let result: CourseSearch.Result =
-      flags.isEmpty || spoilers.isTestingKnowledge
+      flags.isEmpty || spoilers.isRevealed(byFlagsIn: line.latinWords)
       ? search.result(for: query, avoiding: spoilers) : .found(flags, isCertain: true, link: nil)
     var answer: [Span] = []
     var isAnswered: Bool = false
-    if case .found(let entries, let isCertain, let link) = result {
+    if case .found(let entries, let isCertain, let link, let related) = result {
       if isCertain, let action = entries.first?.action { return running(action, after: []) }
       isAnswered = isCertain
       answer = spans(in: language) { page in
         for entry in entries { page.show(entry, isCertain: isCertain) }
+        if !related.isEmpty {
+          let list: String = related.joined(separator: " · ")
+          page.say(.note, Text("You can also ask: \(list)", "也可以问：\(list)")[language])
+        }
         guard let link, !spoilers.isQuestionOpen, !spoilers.steps.contains(link) else { return }
-        page.show(link, in: search.course, isInteractive: surroundings.isInteractive)
+        page.show(link, in: search.course, isInteractive: isInteractive)
       }
     }
     if !spoilers.isQuestionOpen, let (command, rows) = whyCommand(for: line, query) {
-      // Where `why` has little to say, there is room for the usual causes.
-      return running(command, after: rows <= 4 ? answer : [])
+      // The usual causes come first, unless they would crowd out the learner's own.
+      let room: Int = query.cues.contains(.mine) ? 4 : 10
+      let isGeneral: Bool =
+        isAnswered && command == "why" && rows <= 4 && exit == 0 && !query.cues.contains(.mine)
+      if !isGeneral { return running(command, after: isAnswered && rows <= room ? answer : []) }
     }
     let isVague: Bool = query.terms.allSatisfy { search.index.vocabulary.weight(of: $0) < 0.4 }
     if !isAnswered, isVague || line.isPlea { return QuestionReply(spans: guidance) }
@@ -88,12 +95,15 @@ extension GuidedSession {
   private func whyCommand(for line: SentenceDetector, _ query: SearchIndex.Query)
     -> (command: String, rows: Int)?
   {
-    guard query.kind == .why, !query.cues.contains(.general), promptConsole.shellPrompt == nil
+    let signs: Int = [SearchVocabulary.Cue.trouble, .mine].count(where: query.cues.contains)
+    guard query.kind == .why && signs > 0 || query.kind == nil && signs == 2,
+      !query.cues.contains(.general), promptConsole.shellPrompt == nil
     else { return nil }
     let words: [String] = line.latinWords.filter { !$0.hasPrefix("-") }
     let snapshot: Snapshot = console.snapshot
-    let names: [String] = words.filter { $0 != "a" && snapshot.subject(named: [$0]) != nil }
-    guard query.cues.contains(.trouble) || query.cues.contains(.mine) else { return nil }
+    let names: [String] = words.filter { $0 != "a" }
+      .flatMap { name in ["", "deployment/", "pod/", "service/", "node/"].map { $0 + name } }
+      .filter { snapshot.subject(named: [$0]) != nil }
     let kinds: [String] = words.map { $0.lowercased() }
       .filter { $0.count > 2 && snapshot.kind($0) != nil }
     let pairs: [String] = zip(words, words.dropFirst())
@@ -114,7 +124,7 @@ extension Text {
     "No match in the course. Try other words, or run a command with --help.",
     "课程中没有找到相关内容。可以换个说法，或给命令加上 --help。")
   fileprivate static let answerFirst = Text(
-    "That could give away the open question, so ask again after you answer. Asking doesn't count as an attempt.",
+    "The reply could give away the open question, so ask again after you answer. That didn't count as an attempt.",
     "这可能会透露当前问题的答案，请作答后再问。提问不算作答。")
   fileprivate static let solveFirst = Text(
     "That could give away a solution in this lesson. Type hint for a hint, or run a command with --help.",

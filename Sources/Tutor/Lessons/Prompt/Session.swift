@@ -45,8 +45,8 @@ package protocol Session: Sendable {
   /// The text after `ask`; nil if the line is something else here, such as an answer.
   func question(in line: String) -> String?
   func reply(
-    toQuestion question: String, builtIn: Glossary,
-    search: (Course?, Glossary, Language) -> CourseSearch
+    toQuestion question: String, isInteractive: Bool,
+    search: (Course?, Language) -> CourseSearch
   ) -> QuestionReply
   /// The course with the learner's saved progress; nil if the session is waiting for another input.
   func lessonList(_ saved: [String: CourseList.Progress]) -> String?

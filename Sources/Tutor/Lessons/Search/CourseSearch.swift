@@ -3,7 +3,7 @@ import Resources
 /// Answers questions from the glossary, the steps, the interview answers and the command examples.
 package struct CourseSearch: Sendable {
   enum Result {
-    case found([SearchEntry], isCertain: Bool, link: StudyLink?)
+    case found([SearchEntry], isCertain: Bool, link: StudyLink?, related: [String] = [])
     /// The answer would give something away.
     case withheld
     case nothing
@@ -16,15 +16,11 @@ package struct CourseSearch: Sendable {
   /// - Parameters:
   ///   - courses: the learner's course, then the built-in one if that is another.
   ///   - language: the language of the answers.
-  package init(_ courses: [Course], glossary: Glossary, language: Language) {
-    var entries: [SearchEntry] = glossary.terms.map {
-      SearchEntry(
-        source: .glossary, title: $0.heading(in: language), phrasings: $0.names + $0.aliases,
-        text: $0.meaning[language])
-    }
+  package init(_ courses: [Course], language: Language) {
+    var entries: [SearchEntry] = []
     for course in courses {
       let sources = SearchSources(course: course, language: language)
-      entries += sources.examples
+      entries += sources.glossary + sources.examples
       for item in course.present {
         entries += sources.interview(of: item) + sources.steps(of: item)
       }
@@ -34,30 +30,40 @@ package struct CourseSearch: Sendable {
     course = courses.first
   }
 
-  private static let certainScore: Double = 0.66
+  private static let certainScore: Double = 0.64
   private static let lowestScore: Double = 0.36
 
   func result(for query: SearchIndex.Query, avoiding spoilers: Spoilers) -> Result {
     let all: [SearchIndex.Match] = index.matches(query)
     let matches: [SearchIndex.Match] = all.prefix(40).filter { !spoilers.isAhead(entry($0)) }
     guard let best = matches.first, best.score >= Self.lowestScore else { return .nothing }
-    let nearestLink: StudyLink? = matches.lazy.filter { $0.recall > 0.55 }
-      .compactMap { entry($0).link }.first
-    // `glossary` defines a term at any time.
+    let linked: [SearchEntry] = matches.filter { $0.recall > 0.55 }.map(entry)
+      .filter { $0.link != nil && $0.context == nil }
+    let nearestLink: StudyLink? = linked.first?.link
     let named: [SearchEntry] = namedTerms(in: query, all)
-    let definitions: Result = .found(named, isCertain: true, link: nearestLink)
+    let definitions: Result =
+      spoilers.isRevealed(byDefining: named, in: index)
+      ? .withheld : .found(named, isCertain: true, link: nearestLink)
     let wantsDefinition: Bool = query.kind == nil || query.kind == .define
     if named.count == 1, wantsDefinition, entry(best).source == .interview || best.score < 0.99 {
       return definitions
     }
-    if named.count > 1, query.kind == .compare, best.score < 0.76 { return definitions }
+    let isCompared: Bool = best.score >= (best.isSameKind ? 0.7 : 0.76)
+    if named.count > 1, query.kind == .compare, !isCompared { return definitions }
     if spoilers.isRevealed(by: best.index, in: index) {
       return named.count == 1 && wantsDefinition ? definitions : .withheld
     }
     let answer: SearchEntry = entry(best)
+    let isCertain: Bool =
+      best.score >= Self.certainScore && best.recall > 0.78
+      && (answer.source != .glossary || query.kind != .compare && query.kind != .how)
+    let related: [String] = matches.dropFirst().prefix(isCertain ? 0 : 5).filter {
+      $0.score > best.score * 0.8 && entry($0).source != .step && entry($0).context == nil
+        && !spoilers.isRevealed(by: $0.index, in: index)
+    }.prefix(2).map { entry($0).plainTitle }
     return .found(
-      [answer], isCertain: best.score >= Self.certainScore && best.recall > 0.78,
-      link: answer.source == .glossary ? nearestLink : answer.link)
+      [answer], isCertain: isCertain, link: answer.source == .glossary ? nearestLink : answer.link,
+      related: related)
   }
 
   private func entry(_ match: SearchIndex.Match) -> SearchEntry { index.entries[match.index] }

@@ -5,7 +5,7 @@ import Kubectl
 import Resources
 
 extension CourseSearch {
-  /// What `--help` says about the flags in a question. Without a command, the examples supply one.
+  /// What `--help` says about the flags in a question. Without a command, the examples supply some.
   func flagEntries(for words: [String], _ query: SearchIndex.Query, _ language: Language)
     -> [SearchEntry]
   {
@@ -15,7 +15,10 @@ extension CourseSearch {
       .flatMap { index.entries[$0.index].commands }
       .map { $0.split(whereSeparator: " =".contains).map(String.init) }.filter { $0.contains(flag) }
     let named = Array(words.drop { !["kubectl", "docker", "helm"].contains($0) })
-    for command in [named] + examples where command.count > 1 {
+    var found: [SearchEntry] = []
+    var names: Set<String> = []
+    for command in [named] + examples
+    where command.count > 1 && command[0] == named.first ?? command[0] {
       let path = Array(command.dropFirst().prefix { !$0.hasPrefix("-") })
       let specs: [FlagSpec] =
         switch command[0] {
@@ -31,13 +34,14 @@ extension CourseSearch {
           }
       }
       guard !asked.isEmpty, let verb = path.first else { continue }
-      return asked.prefix(3).map { spec in
+      found += asked.filter { names.insert($0.name).inserted }.map { spec in
         let short: String = spec.short.map { "-\($0), " } ?? ""
         return SearchEntry(
           source: .glossary, title: "\(short)--\(spec.name) (\(command[0]) \(verb))", phrasings: [],
           text: spec.help[language])
       }
+      if command == named { break }
     }
-    return []
+    return Array(found.prefix(3))
   }
 }

@@ -8,7 +8,10 @@ extension Page {
 
   mutating func show(_ entry: SearchEntry, isCertain: Bool) {
     let label: Text = isCertain ? .none : Text("Nearest match: ", "最接近的结果：")
-    say(.emphasis, label[language] + entry.title.trimmed.filter { $0 != "`" })
+    say(.emphasis, label[language] + (entry.term?.heading(in: language) ?? entry.plainTitle))
+    if let context = entry.context?.filter({ $0 != "`" }) {
+      say(.note, Text("(A follow-up to: \(context))", "（追问，原题：\(context)）")[language])
+    }
     let text: String = Self.opening(of: entry.text)
     var reader = MarkdownReader(text)
     if entry.source != .glossary, case .block(let block)? = try? reader.next() {

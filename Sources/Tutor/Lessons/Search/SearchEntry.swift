@@ -14,4 +14,9 @@ struct SearchEntry: Sendable {
   /// A tutor command that answers the question itself.
   var action: String?
   var link: StudyLink?
+  /// The interview question that this one follows.
+  var context: String?
+  var term: Glossary.Term?
+
+  var plainTitle: String { title.drop { $0 == " " }.filter { $0 != "`" } }
 }

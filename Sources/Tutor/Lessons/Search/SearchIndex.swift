@@ -11,6 +11,8 @@ struct SearchIndex: Sendable {
     let recall: Double
     /// The share of the closest phrasing that the question covers.
     let precision: Double
+    /// True if that phrasing is the same kind of question.
+    let isSameKind: Bool
   }
 
   /// An entry's terms, as indices into `weights`.
@@ -22,35 +24,42 @@ struct SearchIndex: Sendable {
   let entries: [SearchEntry]
   let vocabulary: SearchVocabulary
   private let documents: [Document]
-  private let numbers: [SearchVocabulary.Term: Int]
+  private let numbers: SearchTable
   private let weights: [Double]
 
-  init(_ entries: [SearchEntry], _ vocabulary: SearchVocabulary) {
-    var numbers = [SearchVocabulary.Term: Int](minimumCapacity: 16_000)
+  /// Numbers the terms, and counts the documents that have each.
+  private struct Census {
+    var numbers = SearchTable()
     var counts: [(term: SearchVocabulary.Term, documents: Int, last: Int)] = []
-    var documents: [Document] = []
-    func number(_ term: SearchVocabulary.Term) -> Int {
-      guard let known = numbers[term] else {
-        numbers[term] = counts.count
-        counts.append((term, 1, documents.count))
-        return counts.count - 1
+
+    mutating func add(_ terms: [SearchVocabulary.Term], of document: Int) -> [Int] {
+      terms.map { term in
+        let number: Int = numbers[term] ?? counts.count
+        if number == counts.count {
+          numbers.set(number, for: term)
+          counts.append((term, 0, -1))
+        }
+        if counts[number].last != document { counts[number].documents += 1 }
+        counts[number].last = document
+        return number
       }
-      if counts[known].last != documents.count { counts[known].documents += 1 }
-      counts[known].last = documents.count
-      return known
     }
-    for entry in entries {
-      let body: String = ([entry.text] + entry.code + entry.commands).joined(separator: "\n")
-      let document = Document(
-        phrasings: entry.phrasings.map(vocabulary.analyze).map { ($0.terms.map(number), $0.kind) },
-        body: vocabulary.analyze(body).terms.map(number))
-      documents.append(document)
+  }
+
+  init(_ entries: [SearchEntry], _ vocabulary: SearchVocabulary) {
+    var census = Census()
+    documents = entries.enumerated().map { index, entry in
+      let body: String = (entry.code + entry.commands).reduce(entry.text) { $0 + "\n" + $1 }
+      return Document(
+        phrasings: entry.phrasings.map {
+          let phrasing: Query = vocabulary.analyze($0)
+          return (census.add(phrasing.terms, of: index), phrasing.kind)
+        }, body: census.add(vocabulary.analyze(body).terms, of: index))
     }
     self.entries = entries
     self.vocabulary = vocabulary
-    self.documents = documents
-    self.numbers = numbers
-    weights = counts.map {
+    numbers = census.numbers
+    weights = census.counts.map {
       vocabulary.weight(of: $0.term) * Self.rarity($0.documents, of: entries.count)
     }
   }
@@ -105,9 +114,9 @@ struct SearchIndex: Sendable {
     return known.min { $0.weight < $1.weight }?.word
   }
 
-  /// The entries that cover most of a longer text.
-  func entries(about text: String, limit: Int) -> [Int] {
-    matches(vocabulary.analyze(text)).sorted { $0.recall > $1.recall }.prefix(limit).map(\.index)
+  /// The entries by how much of a longer text they cover.
+  func entries(about text: String) -> [Int] {
+    matches(vocabulary.analyze(text)).sorted { $0.recall > $1.recall }.map(\.index)
   }
 
   /// The best match comes first.
@@ -140,7 +149,7 @@ struct SearchIndex: Sendable {
         let fit: Double = Self.fit(of: entries[index].source, phrasing.kind, to: kind)
         return Match(
           index: index, score: covered / total * (0.55 + 0.45 * precision) * fit,
-          recall: covered / total, precision: precision)
+          recall: covered / total, precision: precision, isSameKind: phrasing.kind == kind)
       }.max { $0.score < $1.score }
     }.sorted { $0.score > $1.score }
   }
@@ -169,6 +178,7 @@ struct SearchIndex: Sendable {
     case (.interview, nil): 0.92
     case (.interview, _): own == asked ? 0.98 : 0.86
     case (_, nil): 0.97
+    case (_, .compare?): own == asked ? 1 : 0.75
     default: own ?? .how == asked ? 1 : 0.85
     }
   }

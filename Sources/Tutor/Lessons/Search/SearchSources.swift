@@ -1,3 +1,4 @@
+import Manifest
 import Resources
 import Tree
 
@@ -9,8 +10,32 @@ struct SearchSources {
   private typealias Line = ArraySlice<UInt8>
 
   private func lines(of path: String) -> [Line]? {
-    (try? course.files.text(path)).map {
-      Array($0.utf8).split(separator: 10, omittingEmptySubsequences: false)
+    // Checking the encoding of the built-in files would take as long as indexing them.
+    let text: String? =
+      course.files.isBuiltIn ? course.files.read(path) : try? course.files.text(path)
+    return text.map { Array($0.utf8).split(separator: 10, omittingEmptySubsequences: false) }
+  }
+
+  private func yaml(at path: String) -> Value? {
+    let text: String? =
+      course.files.isBuiltIn ? lines(of: path).map(pruned) : try? course.files.text(path)
+    return text.flatMap { try? Value(firstYAMLDocumentOf: $0) }
+  }
+
+  var glossary: [SearchEntry] {
+    (yaml(at: "glossary.yaml")?["terms"]?.array ?? []).compactMap { tree in
+      let names: [String] = translations(tree["name"])
+      guard let name = names.first, let meaning = translations(tree["meaning"]).first else {
+        return nil
+      }
+      let term = Glossary.Term(
+        id: tree["id"]?.string ?? "",
+        name: Text(tree["name"]?["en"]?.string ?? name, tree["name"]?["zh-Hans"]?.string ?? name),
+        aliases: (tree["aliases"]?.array ?? [tree["aliases"] ?? .null]).compactMap(\.string),
+        meaning: Text(meaning, meaning), line: nil)
+      return SearchEntry(
+        source: .glossary, title: name, phrasings: term.names + term.aliases, text: meaning,
+        term: term)
     }
   }
 
@@ -94,11 +119,7 @@ struct SearchSources {
 
   /// The questions with their sample answers.
   func interview(of item: Course.Item) -> [SearchEntry] {
-    let path: String = item.folder + "/interview.yaml"
-    guard let lines = lines(of: path),
-      let file = try? DataFile(path, text: course.files.isBuiltIn ? pruned(lines) : whole(lines))
-    else { return [] }
-    return (file.root.value["questions"]?.array ?? []).flatMap { question in
+    (yaml(at: item.folder + "/interview.yaml")?["questions"]?.array ?? []).flatMap { question in
       let link = StudyLink(
         lesson: question["lesson"]?.string ?? item.id, step: question["step"]?.string)
       return [question, question["next"] ?? .null].compactMap { part -> SearchEntry? in
@@ -106,11 +127,10 @@ struct SearchSources {
         guard let title = asked.first, let answer = translations(part["answer"]).first else {
           return nil
         }
-        // A follow-up makes sense only after its question.
         let context: String = translations(question["ask"]).first ?? title
         return SearchEntry(
-          source: .interview, title: context == title ? title : "\(context) › \(title)",
-          phrasings: asked, text: answer, link: link)
+          source: .interview, title: title,
+          phrasings: asked, text: answer, link: link, context: context == title ? nil : context)
       }
     }
   }
@@ -120,8 +140,6 @@ struct SearchSources {
       ?? ([language] + Language.allCases.filter { $0 != language })
       .compactMap { value?[$0.rawValue]?.string }
   }
-
-  private func whole(_ lines: [Line]) -> String { lines.map(text).joined(separator: "\n") }
 
   /// Drops the YAML blocks that are not searched, which are most of a file.
   private func pruned(_ lines: [Line]) -> String {

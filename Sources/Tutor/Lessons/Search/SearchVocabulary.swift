@@ -15,7 +15,7 @@ struct SearchVocabulary: Sendable {
     var terms: [Term] = []
     var cues: [Cue] = []
 
-    var kind: Cue? { [Cue.compare, .why, .how, .define].first(where: cues.contains) }
+    var kind: Cue? { Cue.allCases.prefix(4).first(where: cues.contains) }
   }
 
   /// A word, a flag or a Chinese character.
@@ -26,7 +26,7 @@ struct SearchVocabulary: Sendable {
   }
 
   /// The index in `meanings` for each phrase, or -1 if it only begins a longer one.
-  private var phrases: [Term: Int] = [:]
+  private var phrases = SearchTable()
   private var meanings: [Analysis] = []
   private var weakTerms: Set<Term> = []
 
@@ -47,9 +47,9 @@ struct SearchVocabulary: Sendable {
         var key: Term = 0
         for token in Self.tokens(in: Array(phrase)) {
           key = Self.joined(key, token.hash)
-          if phrases[key] == nil { phrases[key] = -1 }
+          if phrases[key] == nil { phrases.set(-1, for: key) }
         }
-        phrases[key] = meanings.count
+        phrases.set(meanings.count, for: key)
       }
       meanings.append(meaning)
     }
@@ -68,8 +68,8 @@ struct SearchVocabulary: Sendable {
     var followsUnlisted: Bool = false
     while index < tokens.count {
       if let (end, meaning) = longestPhrase(in: tokens, at: index) {
-        result.terms += meanings[meaning].terms
-        result.cues += meanings[meaning].cues
+        for term in meanings[meaning].terms { result.terms.append(term) }
+        for cue in meanings[meaning].cues { result.cues.append(cue) }
         index = end
         followsUnlisted = false
         continue

@@ -37,7 +37,19 @@ struct Spoilers {
       return true
     }
     guard !text.isEmpty, isQuestionOpen || entry.commands.isEmpty else { return false }
-    return index.entries(about: text, limit: isQuestionOpen ? 40 : 12).contains(number)
+    return index.entries(about: text).prefix(isQuestionOpen ? 40 : 12).contains(number)
+  }
+
+  /// A term that is asked for by name is defined, unless the open question turns on it.
+  func isRevealed(byDefining terms: [SearchEntry], in index: SearchIndex) -> Bool {
+    isQuestionOpen && !terms.isEmpty
+      && index.entries(about: text).compactMap { index.entries[$0].term?.id }.prefix(4)
+        .contains { id in terms.contains { $0.term?.id == id } }
+  }
+
+  func isRevealed(byFlagsIn words: [String]) -> Bool {
+    isTestingKnowledge
+      || isQuestionOpen && words.contains { $0.hasPrefix("-") && text.contains($0) }
   }
 
   /// A command without its names and values.

@@ -438,7 +438,7 @@ steps:
         predict: {next: [{change: restarted, kind: pod}, {change: created, kind: pod}]}
       - id: back
         event: {change: ready, kind: pod, name: web-*}
-        inspect: {command: rewind}
+        inspect: {command: rewind, to: {change: exited, kind: pod, name: web-*}}
     proves:
       - {output: "kubectl get pods -l app=web -o jsonpath={.items[*].status.containerStatuses[0].ready}", equals: true true}
 

@@ -58,7 +58,11 @@ struct ParagraphLayout {
     if let last = parts[..<index].last?.words.last, "(（".contains(last) { return false }
     // In `docker build .`, the sentence's period would look like part of the path.
     if code.last == ".", after.first != " " { return true }
-    return code.displayWidth > (next == nil ? Self.widestFinal : Self.widestInline)
+    guard next == nil else { return code.displayWidth > Self.widestInline }
+    // A shorter one may have wrapped to a row of its own anyway.
+    let rows: [Substring] = wrap(parts, first).map(\.text).joined().split(separator: "\n")
+    return code.displayWidth > Self.widestFinal
+      || rows.last?.drop(while: \.isWhitespace).hasPrefix(code) == true
   }
 
   private static func withoutSeparator(_ text: String) -> String {

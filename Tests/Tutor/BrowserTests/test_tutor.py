@@ -155,6 +155,9 @@ def test_the_prompt(page, url):
     keys.type("kubectl cr")
     keys.press("Tab")
     expect(prompt).to_have_value("kubectl create ")
+    keys.type("-h | k explain pod.sp")
+    keys.press("Tab")
+    expect(prompt).to_have_value("kubectl create -h | k explain pod.spec.")
     keys.press("Control+c")
     expect(prompt).to_have_value("")
 

@@ -174,3 +174,10 @@ def test_k_still_fails_in_a_transcript_of_an_earlier_release():
     cast.start["around"]["scoring"] = 3
     [row] = grade(*MINE, write("old.cast", cast.sealed()))
     assert verdict(row)[:2] == ("verified", 0)
+
+
+def test_a_command_answer_may_start_with_k():
+    author("intro summary")
+    question = {"kind": "question", "form": "word", "points": 2, "answer": {"known": "kubectl get pods"}}
+    edit_yaml("mine/demo/lesson.yaml", lambda lesson: lesson["steps"][0].update(question))
+    assert verdict(grade(*MINE, learn(["k get pods", "", ""]))[0])[:3] == ("verified", 2, 2)

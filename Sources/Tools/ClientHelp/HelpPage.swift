@@ -45,6 +45,29 @@ package struct HelpPage {
     }
   }
 
+  /// The placeholders in the usage, such as `IMAGE` and `[ARG...]`.
+  package var operands: [String] {
+    usage.split(separator: " ").drop { $0.allSatisfy { $0.isLowercase || $0 == "-" } }
+      .filter { $0 != "[OPTIONS]" }.map(String.init)
+  }
+
+  /// Every long flag on the page, with the placeholder of its value.
+  package var listedFlags: [(spec: FlagSpec, value: String)] {
+    (options + globalOptions).filter { $0.name.count > 1 }.map { option in
+      let words: [Substring] = option.syntax.split(separator: " ")
+      let value: String = words.drop { $0.first == "-" }.joined(separator: " ")
+      let short: Character? = words[0].last == "," ? words[0].dropLast().last : nil
+      let name: String = option.name
+      let listed = FlagSpec(name, short, value.isEmpty ? .bool : .string, help: option.text)
+      return (flags.first { $0.name == name } ?? listed, value)
+    }
+  }
+
+  package static func summary(of path: [String]) -> Text {
+    let start: String = path.joined(separator: " ")
+    return HelpEntry.all.first { $0.syntax.hasPrefix(start) && $0.path == path }?.text ?? .none
+  }
+
   package func text(_ language: Language) -> String {
     let width: Int = 80
     func section(_ english: String, _ chinese: String, _ lines: [String]) -> [String] {
@@ -55,11 +78,7 @@ package struct HelpPage {
       return Definitions.lines(sorted.map { ($0.syntax, $0.text[language]) }, width: width)
     }
     let summaries: [(String, String)] = commands.sorted { $0.name < $1.name }.map { name, path in
-      (
-        name,
-        HelpEntry.all.first { $0.syntax.hasPrefix(path[0]) && $0.path == path }?.text[language]
-          ?? ""
-      )
+      (name, Self.summary(of: path)[language])
     }
     let label: String = Text("Usage:  ", "用法：  ")[language]
     let names: String = aliases.joined(separator: ", ")

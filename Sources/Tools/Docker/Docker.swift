@@ -5,7 +5,7 @@ import Getopt
 import Resources
 
 /// docker 28: words in, requests to a machine's engine, text out.
-package struct Docker: Command {
+package struct Docker: Command, DocumentedClient {
   package let name = "docker"
   package let isInContainers = false
 
@@ -18,6 +18,15 @@ package struct Docker: Command {
 
   /// The flags that the command of a line takes.
   package func flags(of line: [String]) -> [FlagSpec] { Self.find(line)?.verb.help.flags ?? [] }
+
+  package func helpPage(_ path: [String]) -> HelpPage {
+    let verb: (any DockerVerb)? =
+      ComposeCommand.all.first { $0.path == path } ?? Self.find(path)?.verb
+    if let verb, !(verb is ComposeVerb) { return verb.help }
+    var page = HelpPage([name] + path)
+    if verb == nil, let group = path.first { page.commands = Self.commands(below: group) }
+    return page
+  }
 
   package func run(
     _ arguments: [String], input: String, _ system: inout System

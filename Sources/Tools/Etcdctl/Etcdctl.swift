@@ -4,7 +4,7 @@ import Flags
 import Resources
 
 /// etcdctl 3.5 and 3.6: the store's own client.
-package struct Etcdctl: Command {
+package struct Etcdctl: Command, DocumentedClient {
   package let name = "etcdctl"
   package var isInContainers: Bool { false }
 
@@ -20,6 +20,10 @@ package struct Etcdctl: Command {
     CompactionCommand(path: ["compact"]), DefragCommand(), AlarmListCommand(), VersionCommand(),
   ]
   private static let commands = CommandTree(all) { [$0.path] }
+
+  package func helpPage(_ path: [String]) -> HelpPage {
+    Self.commands[path]?.help() ?? HelpPage([name] + path, inherits: true)
+  }
 
   package func run(
     _ arguments: [String], input: String, _ system: inout System

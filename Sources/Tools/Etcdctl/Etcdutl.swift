@@ -3,18 +3,28 @@ import Cluster
 import Flags
 
 /// etcdutl 3.5: looks into snapshots and restores them, without a member to ask.
-package struct Etcdutl: Command {
+package struct Etcdutl: Command, DocumentedClient {
   package let name = "etcdutl"
   package var isInContainers: Bool { false }
 
+  private let commands: [any EtcdCommand] = [
+    SnapshotStatusCommand(isDeprecated: false), SnapshotRestoreCommand(isDeprecated: false),
+  ]
+
   package init() {}
+
+  package func helpPage(_ path: [String]) -> HelpPage {
+    if let command = commands.first(where: { $0.path == path }) {
+      return command.help(inherits: false)
+    }
+    var page = HelpPage([name])
+    page.commands = commands.map { ($0.path.joined(separator: " "), ["etcdctl"] + $0.path) }
+    return page
+  }
 
   package func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    let commands: [any EtcdCommand] = [
-      SnapshotStatusCommand(isDeprecated: false), SnapshotRestoreCommand(isDeprecated: false),
-    ]
     let words: [String] = PartialCommandLine(
       arguments, EtcdFlags.global + commands.flatMap(\.flags)
     ).words
@@ -23,9 +33,7 @@ package struct Etcdutl: Command {
         system.report(limitation)
         return 1
       }
-      var page = HelpPage([name])
-      page.commands = commands.map { ($0.path.joined(separator: " "), ["etcdctl"] + $0.path) }
-      system.print(page.text(system.context.language))
+      system.print(helpPage([]).text(system.context.language))
       return [[], ["help"], ["snapshot"]].contains(words) ? 0 : 1
     }
     let flags = try EtcdFlags(arguments, for: command)

@@ -6,7 +6,7 @@ import Shell
 import Tree
 
 /// kubeadm: installs, joins, upgrades and resets nodes, and manages certificates and tokens.
-package struct Kubeadm: Command {
+package struct Kubeadm: Command, DocumentedClient {
   package let name = "kubeadm"
   package let isInContainers = false
 
@@ -22,6 +22,10 @@ package struct Kubeadm: Command {
     }
   }
 
+  package func helpPage(_ path: [String]) -> HelpPage {
+    HelpPage([name] + path, flags: KubeadmGrammar.flags(of: path))
+  }
+
   package func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
@@ -29,8 +33,7 @@ package struct Kubeadm: Command {
       || arguments.contains("-h")
     {
       let words: [String] = arguments.filter { $0 != "help" && !$0.hasPrefix("-") }
-      let page = HelpPage([name] + words, flags: KubeadmGrammar.flags(of: words))
-      system.print(page.text(system.context.language))
+      system.print(helpPage(words).text(system.context.language))
       return 0
     }
     let flags: ParsedFlags = try KubeadmGrammar.parse(arguments, &system)

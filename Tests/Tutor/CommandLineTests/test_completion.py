@@ -6,7 +6,7 @@ import os
 from pathlib import Path
 
 import pytest
-from support import MINE, author, edit_yaml, grade, learn, read, run, terminal, verdict, write
+from support import MINE, author, edit_yaml, grade, learn, read, repeats, run, terminal, verdict, write
 from web_client import Web
 
 SETUP = [
@@ -117,16 +117,30 @@ def test_tab_reads_no_copied_file():
     assert "planted" not in "".join(path.read_text() for path in Path(os.environ["XDG_STATE_HOME"]).rglob("*.cast"))
 
 
-@pytest.mark.full
-def test_network_tools_accept_the_offered_subcommands():
+@pytest.mark.parametrize(
+    ("prefix", "programs"),
+    repeats(
+        ("ssh node-1", "ip bridge brctl ipset getent"),
+        ("ssh node-1", "apt apt-get apt-cache apt-mark git"),
+        ("docker run --rm node:alpine", "apk npm"),
+        ("docker run --rm python", "pip pip3"),
+        ("docker run --rm mysql", "mysqladmin"),
+    ),
+)
+def test_programs_accept_the_keywords_that_tab_lists_for_them(prefix, programs):
     with Web() as web:
-        web.type("sandbox", "ssh node-1")
-        groups = [f"{tool} {word}" for tool in ("ip", "bridge") for word in offered(web, tool + " ")]
-        lines = [f"{group} {word}" for group in [*groups, "ipset", "getent"] for word in offered(web, group + " ")]
-        assert len(lines) > 30
-        for line in lines:
-            output = web.output("sandbox", line)
-            assert "is unknown" not in output and "not supported" not in output, line
+        groups = programs.split()
+        groups += [f"{name} {word}" for name in groups if name in ("ip", "bridge") for word in offered(web, name + " ")]
+        words = {group: offered(web, group + " ") for group in groups}
+    assert all(words[name] for name in programs.split())
+    calls = [(group, word) for group in groups for word in ["nonsense", *words[group]]]
+    lines = [f"{prefix} true"] + [f"{prefix} {group} {word} lo" for group, word in calls]
+    rows = dict(zip(calls, map(json.loads, run("sandbox", "--json", lines=lines).stdout.splitlines()[1:]), strict=True))
+    for (group, word), row in rows.items():
+        if word != "nonsense":
+            refusal = rows[group, "nonsense"]
+            assert not refusal["exit"] or row["err"] != refusal["err"].replace("nonsense", word), row
+            assert f"{word}: not supported" not in row["err"], row
 
 
 def test_tab_on_a_terminal():

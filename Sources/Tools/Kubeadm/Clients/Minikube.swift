@@ -7,7 +7,7 @@ import Simulation
 import Tree
 
 /// minikube 1.35 with the Docker driver on Linux, in its plain style without emoji.
-package struct Minikube: Command {
+package struct Minikube: Command, DocumentedClient {
   package let name: String = "minikube"
   package let isInContainers: Bool = false
 
@@ -21,14 +21,16 @@ package struct Minikube: Command {
     [["addons", "enable"], ["addons", "disable"]].contains(path) ? MinikubeAddons.simulated : []
   }
 
+  package func helpPage(_ path: [String]) -> HelpPage {
+    HelpPage([name] + path, flags: Self.table(of: path)?.simulatedSpecs ?? [], inherits: true)
+  }
+
   package func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     if arguments.isEmpty || arguments.contains(where: ["help", "--help", "-h"].contains) {
       let words: [String] = arguments.filter { $0 != "help" && !$0.hasPrefix("-") }
-      let flags = Self.table(of: words)?.simulatedSpecs ?? []
-      let page = HelpPage([name] + words, flags: flags, inherits: true)
-      system.print(page.text(system.context.language))
+      system.print(helpPage(words).text(system.context.language))
       return 0
     }
     let flags: ParsedFlags = try parse(arguments, &system)

@@ -43,11 +43,10 @@ extension Completer {
         rest.append(word)
       }
     }
-    let synopsis = Synopsis(output(of: path.joined(separator: " ") + " --help"))
-    let isDeclared: Bool = program == "docker" && !path.dropLast().contains("compose")
-    let flags: [FlagSpec] =
-      (isDeclared ? Docker().flags(of: Array(path.dropFirst())) : []) + synopsis.flags
-    if synopsis.operand(at: 1)?.contains("COMMAND") == true,
+    let page: HelpPage = Self.page(path)
+    let listed: [(spec: FlagSpec, value: String)] = page.listedFlags
+    let flags: [FlagSpec] = listed.map(\.spec)
+    if page.operands.dropFirst().first?.contains("COMMAND") == true,
       let end = rest.indices.prefix(200).first(where: {
         !Array(rest[...$0]).parsed(with: flags).words.isEmpty
       })
@@ -59,19 +58,34 @@ extension Completer {
       return command(rest[(end + 1)...], in: path.last == "exec" ? inside : nil)
     }
     let parsed: PartialCommandLine = rest.parsed(with: flags)
-    if let flag = parsed.flag { return values(for: synopsis.placeholder(of: flag), path, words) }
+    if let flag = parsed.flag {
+      return values(for: listed.first { $0.spec.name == flag.name }?.value ?? "", path, words)
+    }
     if hasAttachedValue { return [] }
     if current.hasPrefix("-") { return suggestions(for: flags) }
-    guard next.isEmpty else { return next.map { ($0, synopsis.summary(of: $0)) } }
-    return synopsis.operand(at: parsed.words.count).map { values(for: $0, path, words) } ?? []
+    guard next.isEmpty else {
+      return next.filter { $0.hasPrefix(current) }.map { word in
+        let entry: [String] = page.commands.first { $0.name == word }?.path ?? path + [word]
+        return (word, HelpPage.summary(of: entry)[console.language])
+      }
+    }
+    let operand: String? =
+      page.operands.dropFirst(parsed.words.count).first ?? page.operands.last { $0.contains("...") }
+    return operand.map { values(for: $0, path, words) } ?? []
   }
 
-  /// The words from the client's command tree and its help pages.
+  private static func page(_ path: [String]) -> HelpPage {
+    (Console.shell.command(path[0]) as? any DocumentedClient)?.helpPage(Array(path.dropFirst()))
+      ?? HelpPage(path, inherits: path[0] == "gcloud")
+  }
+
+  /// The words from the client's command tree, or else from its help page.
   private static func subcommands(after path: [String]) -> [String] {
-    let own: [String] = Console.shell.command(path[0])?.words(after: Array(path.dropFirst())) ?? []
-    let listed: [String] = HelpPage(path).commands.map(\.path)
-      .filter { $0.count > path.count && $0.starts(with: path) }.map { $0[path.count] }
-    return own + listed + keywords(after: path)
+    let typed: [String] = Array(path.dropFirst())
+    let own: [String] = Console.shell.command(path[0])?.words(after: typed) ?? []
+    guard own.isEmpty else { return own }
+    return page(path).commands.map(\.path)
+      .filter { $0.count > path.count && $0.dropFirst().starts(with: typed) }.map { $0[path.count] }
   }
 
   /// What a placeholder of a usage line stands for.

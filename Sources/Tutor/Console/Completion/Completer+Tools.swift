@@ -12,7 +12,7 @@ extension Completer {
     "apt-get": "autoremove clean install purge remove update upgrade",
     "apt-cache": "madison policy", "apt-mark": "hold showhold unhold", "brctl": "show",
     "bridge": "fdb link vlan", "bridge fdb": "add append delete replace show",
-    "bridge link": "set show", "etcdutl": "snapshot", "etcdutl snapshot": "restore status",
+    "bridge link": "set show",
     "getent": "ahosts ahostsv4 hosts", "git": "clone",
     "ip": "address link neighbour netns route rule", "ip address": "add delete flush show",
     "ip link": "add delete set show", "ip neighbour": "add change delete flush replace show",
@@ -22,7 +22,7 @@ extension Completer {
     "pip3": "install",
   ]
 
-  static func keywords(after path: [String]) -> [String] {
+  private static func keywords(after path: [String]) -> [String] {
     (keywordTable[path.joined(separator: " ")] ?? "").split(separator: " ").map(String.init)
   }
 

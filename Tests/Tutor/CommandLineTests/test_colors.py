@@ -80,10 +80,3 @@ def test_a_pause_draws_only_its_details():
     child.close()
     assert re.search(r"default/web → node-\d .*\[kube-system/coredns-", text) and "> 53" in text
     assert not re.search("Ethernet|veth|cni0", text)
-
-
-def test_narrow_docker_ps_starts_with_the_name():
-    _, table, ids = screens("docker run -d --name web -p 8080:80 nginx", "docker ps", "docker ps | cut -c1-12")
-    header, row, rest = table.splitlines()
-    assert header.split()[:3] == ["NAMES", "STATUS", "IMAGE"] and row.split()[:2] == ["web", "Up"]
-    assert ids.startswith("CONTAINER ID\n") and ids.split()[-1] in row and "8080->80/tcp" in rest

@@ -13,7 +13,6 @@ struct SpanPrinter {
   var isTellingCauses: Bool = false
   /// Programs know nothing of the window; their tables are fitted where they are shown.
   var folding = RowFolding()
-  var containers = ContainerColumns()
 
   mutating func print(_ span: Span) {
     if profile.hasColor, span.style != .error, let tinted = span.tinted {
@@ -55,9 +54,7 @@ struct SpanPrinter {
   }
 
   private mutating func folded(_ text: String) -> String {
-    guard profile.isOutputTerminal else { return text }
-    let width: Int = profile.columns
-    return folding.text(containers.text(text, width: width), width: width)
+    profile.isOutputTerminal ? folding.text(text, width: profile.columns) : text
   }
 
   /// Prints a program's output. Each frame of `watch` is drawn over the one before it.

@@ -33,8 +33,8 @@ static unsigned char up_or_down(EditLine *el, wint_t key) {
     move_to_line(is_up ? start - 1 : end + 1);
     return CC_REFRESH;
   }
-  // One key too many must not discard the edits to a long command.
-  if (!is_browsing && wcschr(ce_text(), L'\n') && !ce_is_recalled()) return CC_ERROR;
+  // One key too many must not lose the command that is being edited.
+  if (!is_browsing && wcschr(ce_text(), L'\n') && (is_up || !ce_is_recalled())) return CC_ERROR;
   bool has_moved = ce_recall(is_up);
   if (has_moved) is_browsing = ce_is_recalled();
   return result(has_moved);

@@ -60,6 +60,8 @@ import Typography
     lastTab = nil
     // A command that was abandoned halfway can be recalled too.
     if !continuesCommand { saveCommand() }
+    // Wrapped rows are laid out from the left margin.
+    if !profile.isDumb { Output.finishLine() }
     var status: Int32 = 0
     guard let text = ce_read(Prompt.forEditor(prompt.sequence), searchLabel, noMatchLabel, &status)
     else { return .endOfInput }

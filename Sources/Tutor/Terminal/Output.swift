@@ -1,9 +1,13 @@
 import Platform
+import Synchronization
 import Typography
 
 /// Writing all of it, to standard output and standard error: the one way out of the program for text, which makes it
 /// harmless to terminals.
 package enum Output {
+  /// True if the last text did not end its line.
+  private static let isMidLine = Atomic<Bool>(false)
+
   /// Writes to standard output. When nobody reads it any more, the process ends quietly, with the
   /// status that a shell shows for SIGPIPE.
   package static func write(_ text: String) { write(StyledText(text)) }
@@ -19,7 +23,10 @@ package enum Output {
   package static func message(_ text: StyledText) { send(text.sequence, to: .standardError) }
 
   /// Empties the screen, as `clear` does.
-  package static func clearScreen() { send("\u{1B}[H\u{1B}[2J", to: .standardOutput) }
+  package static func clearScreen() {
+    send("\u{1B}[H\u{1B}[2J", to: .standardOutput)
+    isMidLine.store(false, ordering: .relaxed)
+  }
 
   /// Waits long enough for the screen to be seen before it is redrawn.
   package static func holdFrame() { SystemClock.sleep(seconds: 0.3) }
@@ -29,7 +36,26 @@ package enum Output {
     send("\r\u{1B}[K" + TerminalSanitizer.line(text), to: .standardError)
   }
 
+  /// Starts a new line if the last output left one unfinished.
+  static func finishLine() {
+    if isMidLine.load(ordering: .relaxed) { write("\n") }
+  }
+
+  /// The last byte before any trailing escape sequences.
+  private static func lastByte(of text: String) -> UInt8? {
+    var rest: Substring.UTF8View = text[...].utf8
+    while let escape = rest.suffix(32).lastIndex(of: 0x1B),
+      rest[escape...].dropFirst(2).dropLast().allSatisfy({ $0 < 0x40 })
+    {
+      rest = rest[..<escape]
+    }
+    return rest.last
+  }
+
   private static func send(_ text: String, to file: FileDescriptor) {
+    if let last = lastByte(of: text) {
+      isMidLine.store(last != 10 && last != 13, ordering: .relaxed)
+    }
     let isOutput: Bool = file === FileDescriptor.standardOutput
     if isOutput { CurrentProcess.flushStandardStreams() }
     do { try file.write(text) } catch {

@@ -22,7 +22,7 @@ def screen(*options):
 
 
 def wait(condition):
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + 30
     while not condition():
         assert time.monotonic() < deadline, screen()
         time.sleep(0.02)
@@ -38,7 +38,7 @@ def press(*keys, shows):
 def start():
     def start(*words, environment="TERM=screen"):
         tmux("new-session", "-d", "-x", 80, "-y", 24, "env", environment, KUBESTEP, *words)
-        wait(lambda: screen().endswith(("$", ">")))
+        wait(lambda: screen().endswith(">"))
 
     yield start
     tmux("kill-server")
@@ -48,57 +48,58 @@ def test_searching_and_recalling(start):
     write(HISTORY, "echo a.c\necho abc 'x y' 2>&1\necho 上一 \\n\nls\n")
     start("sandbox")
     for key, line in [("Right", "echo a.c!"), ("End", "echo a.c!"), ("Left", "echo a.!c"), ("Home", "!echo a.c")]:
-        press("C-u", "C-r", "a.c", shows="$ echo a.c\nsearch: a.c")
-        press(key, "!", shows="$ " + line)
+        press("C-u", "C-r", "a.c", shows="> echo a.c\nsearch: a.c")
+        press(key, "!", shows="> " + line)
     press("C-u", "C-r", "上一", shows="search: 上一")
-    press("Escape", shows="$ echo 上一 \\n")
+    press("Escape", shows="> echo 上一 \\n")
     press("C-u", "draft", "C-r", "a[", shows="no match: a[")
-    press("C-g", shows="$ draft")
-    press("C-u", "echo a.", "Up", "!", shows="$ echo a.c!")
-    press("C-u", "echo a", "Up", "Up", "Down", "Down", "!", shows="$ echo a!")
-    press("C-u", "Up", "C-y", shows="$ lsecho a!")
-    press("C-u", "cat ", "M-.", shows="$ cat ls")
-    press("M-.", "M-.", shows="$ cat 'x y'")
-    press("C-u", "C-_", "!", shows="$ cat 'x y'!")
+    press("C-g", shows="> draft")
+    press("C-u", "echo a.", "Up", "!", shows="> echo a.c!")
+    press("C-u", "echo a", "Up", "Up", "Down", "Down", "!", shows="> echo a!")
+    press("C-u", "Up", "C-y", shows="> lsecho a!")
+    press("C-u", "cat ", "M-.", shows="> cat ls")
+    press("M-.", "M-.", shows="> cat 'x y'")
+    press("C-u", "C-_", "!", shows="> cat 'x y'!")
+    press("C-u", "printf abc", "Enter", shows="\nabc\nkubestep>")
 
 
 def test_a_here_document_taller_than_the_window_is_one_editable_entry(start):
     lines = ["cat <<EOF", *(f"第 {n} 行" for n in range(30)), "", "EOF"]
     start("sandbox")
-    press("\r".join(["echo a \\", "b", *lines, ""]), shows="第 29 行\n\n$")
+    press("\r".join(["echo a \\", "b", *lines, ""]), shows="第 29 行\n\nkubestep>")
     assert Path(HISTORY).read_text().count("\n") == 2
     tmux("respawn-pane", "-k", KUBESTEP, "sandbox", "--record", "a.cast")
-    wait(lambda: screen().endswith("$") and "行" not in screen())
-    press("Up", "Up", shows="$ echo a \\\nb")
+    wait(lambda: screen().endswith(">") and "行" not in screen())
+    press("Up", "Up", shows="> echo a \\\nb")
     press("Down", shows="第 29 行\n\nEOF")
     press("Left", *["Up"] * 40, "End", " | head -2", shows="第 22 行")
-    press("Down", "End", "M-Enter", "新", "Enter", shows="EOF\n第 0 行\n新\n$")
+    press("Down", "End", "M-Enter", "新", "Enter", shows="EOF\n第 0 行\n新\nkubestep>")
     assert read("a.cast").inputs == ["\n".join(["cat <<EOF | head -2", lines[1], "新", *lines[2:]])]
 
 
 def test_a_suggestion_is_dim_and_leaves_no_trace(start):
     write(HISTORY, CHINESE + "\n")
     start("sandbox", "--record", "a.cast")
-    press("echo 一", shows="$ " + CHINESE)
+    press("echo 一", shows="> " + CHINESE)
     assert "一" + DIM + "二" in screen("-e")
-    press("Enter", shows="$ echo 一\n一\n$")
+    press("Enter", shows="> echo 一\n一\nkubestep>")
     assert "二" not in Path("a.cast").read_text()
     press("echo 一二", shows=CHINESE)
-    press("C-c", shows="$ echo 一二^C\n$")
+    press("C-c", shows="> echo 一二^C\nkubestep>")
     press("echo 一二", "Right", "!", shows=CHINESE + "!")
     # At 40 columns, a wide character leaves a gap at the margin.
     tmux("resize-window", "-x", 40)
-    wait(lambda: "六 七" in screen("-J"))
+    wait(lambda: "二 三" in screen("-J"))
     tmux("resize-window", "-x", 100)
-    wait(lambda: screen().endswith("^C\n$ " + CHINESE + "!"))
+    wait(lambda: screen().endswith("^C\nkubestep> " + CHINESE + "!"))
 
 
 @pytest.mark.parametrize("environment", ["NO_COLOR=1", "TERM=vt100", "TERM=dumb"])
 def test_nothing_is_suggested_without_dim_text(start, environment):
     write(HISTORY, "echo earlier\n")
     start("sandbox", environment=environment)
-    press("ec", "Right", "!", shows="$ ec!")
-    press("BSpace", "Up", shows="$ echo earlier")
+    press("ec", "Right", "!", shows="> ec!")
+    press("BSpace", "Up", shows="> echo earlier")
 
 
 def test_a_task_suggests_only_what_was_typed_during_it(start):

@@ -8,9 +8,9 @@ summary:
   en: Keep a shop running through a crash and a lost server, first with Docker alone and then with Kubernetes.
   zh-Hans: 让一家网店扛过进程崩溃和服务器掉线：先只用 Docker，再换成 Kubernetes。
 parts:
-  - {title: {en: Run a shop on Docker, zh-Hans: 用 Docker 运行网店}, start: scene, minutes: 11}
-  - {title: {en: Deploy it on Kubernetes, zh-Hans: 部署到 Kubernetes}, start: many-machines, minutes: 6}
-  - {title: {en: Survive failures, zh-Hans: 扛过故障}, start: same-crash, minutes: 9}
+  - {title: {en: Run a shop on Docker, zh-Hans: 用 Docker 运行网店}, start: scene, minutes: 14}
+  - {title: {en: Deploy it on Kubernetes, zh-Hans: 部署到 Kubernetes}, start: many-machines, minutes: 10}
+  - {title: {en: Survive failures, zh-Hans: 扛过故障}, start: same-crash, minutes: 11}
   - {title: {en: Ship a new version, zh-Hans: 发布新版本}, start: who-runs-it, minutes: 10}
 scene: docker
 world:

@@ -7,9 +7,9 @@ summary:
   en: See what containers and images are made of, then make builds fast and images small.
   zh-Hans: 看清容器和镜像由什么组成，再让构建更快、镜像更小。
 parts:
-  - {title: {en: Inside containers and images, zh-Hans: 容器与镜像的内部}, start: scene, minutes: 9}
-  - {title: {en: Write better Dockerfiles, zh-Hans: 写好 Dockerfile}, start: deleted-file, minutes: 10}
-  - {title: {en: Keep data and ship less, zh-Hans: 保住数据，精简镜像}, start: writable-layer, minutes: 12}
+  - {title: {en: Inside containers and images, zh-Hans: 容器与镜像的内部}, start: scene, minutes: 12}
+  - {title: {en: Write better Dockerfiles, zh-Hans: 写好 Dockerfile}, start: deleted-file, minutes: 13}
+  - {title: {en: Keep data and ship less, zh-Hans: 保住数据，精简镜像}, start: writable-layer, minutes: 15}
 scene: docker
 needs: [docker-and-kubernetes]
 world:

@@ -9,9 +9,9 @@ summary:
   en: Follow one command through the cluster, then stop each component to see what breaks.
   zh-Hans: 跟踪一条命令在集群中的全过程，再逐个停掉组件，看看哪里会出问题。
 parts:
-  - {title: {en: From a command to a pod, zh-Hans: 从命令到 Pod}, start: scene, minutes: 11}
-  - {title: {en: Break the control plane, zh-Hans: 给控制平面制造故障}, start: kubectl, minutes: 8}
-  - {title: {en: Kubelets and outages, zh-Hans: kubelet 与故障排查}, start: who-decides, minutes: 12}
+  - {title: {en: From a command to a pod, zh-Hans: 从命令到 Pod}, start: scene, minutes: 13}
+  - {title: {en: Break the control plane, zh-Hans: 给控制平面制造故障}, start: kubectl, minutes: 11}
+  - {title: {en: Kubelets and outages, zh-Hans: kubelet 与故障排查}, start: who-decides, minutes: 16}
 scene: cluster
 needs: [services]
 world:

@@ -13,9 +13,9 @@ summary:
   en: Add probes, roll out a good release, roll back a bad one, and pick the right kind of workload.
   zh-Hans: 配置探针，滚动发布新版本，回滚有问题的版本，并为应用选对工作负载类型。
 parts:
-  - {title: {en: Keep pods healthy, zh-Hans: 让 Pod 保持健康}, start: scene, minutes: 15}
-  - {title: {en: Roll out and roll back, zh-Hans: 发布与回滚}, start: rolling-update, minutes: 10}
-  - {title: {en: Beyond Deployments, zh-Hans: Deployment 之外的工作负载}, start: daemonset, minutes: 8}
+  - {title: {en: Keep pods healthy, zh-Hans: 让 Pod 保持健康}, start: scene, minutes: 18}
+  - {title: {en: Roll out and roll back, zh-Hans: 发布与回滚}, start: rolling-update, minutes: 12}
+  - {title: {en: Beyond Deployments, zh-Hans: Deployment 之外的工作负载}, start: daemonset, minutes: 11}
 scene: objects
 needs: [docker-and-kubernetes]
 world: {nodes: 3, age: 30, objects: [web.yaml]}

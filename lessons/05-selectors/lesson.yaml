@@ -10,9 +10,9 @@ summary:
   en: Use labels to decide which pods belong together, and take a faulty pod out of service.
   zh-Hans: 用标签决定哪些 Pod 属于一组，并把故障 Pod 从流量中摘除。
 parts:
-  - {title: {en: Select pods by label, zh-Hans: 按标签选择 Pod}, start: scene, minutes: 11}
-  - {title: {en: Owners and Services, zh-Hans: 属主与 Service}, start: rival, minutes: 10}
-  - {title: {en: Labels during a rollout, zh-Hans: 发布过程中的标签}, start: template, minutes: 8}
+  - {title: {en: Select pods by label, zh-Hans: 按标签选择 Pod}, start: scene, minutes: 14}
+  - {title: {en: Owners and Services, zh-Hans: 属主与 Service}, start: rival, minutes: 12}
+  - {title: {en: Labels during a rollout, zh-Hans: 发布过程中的标签}, start: template, minutes: 10}
 scene: objects
 needs: [manifests]
 world:

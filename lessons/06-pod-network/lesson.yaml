@@ -9,9 +9,9 @@ summary:
   en: Follow a ping between two pods on one node, through network namespaces, veth pairs and a bridge.
   zh-Hans: 跟踪同一节点上两个 Pod 之间的 ping，认识网络命名空间、veth pair 和网桥。
 parts:
-  - {title: {en: Connect a pod to its node, zh-Hans: 把 Pod 接入节点}, start: scene, minutes: 8}
-  - {title: {en: Follow a ping across the bridge, zh-Hans: 跟踪穿过网桥的 ping}, start: frame, minutes: 10}
-  - {title: {en: "Containers, sandboxes and CNI", zh-Hans: 容器、沙箱与 CNI}, start: localhost, minutes: 9}
+  - {title: {en: Connect a pod to its node, zh-Hans: 把 Pod 接入节点}, start: scene, minutes: 10}
+  - {title: {en: Follow a ping across the bridge, zh-Hans: 跟踪穿过网桥的 ping}, start: frame, minutes: 12}
+  - {title: {en: "Containers, sandboxes and CNI", zh-Hans: 容器、沙箱与 CNI}, start: localhost, minutes: 11}
 scene: packet
 needs: [architecture]
 world:

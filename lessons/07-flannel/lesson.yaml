@@ -10,9 +10,9 @@ summary:
   en: Follow a packet from node to node, and compare the udp, vxlan and host-gw backends.
   zh-Hans: 跟踪数据包如何跨节点传输，比较 udp、vxlan 和 host-gw 三种后端。
 parts:
-  - {title: {en: Follow a packet to another node, zh-Hans: 跟踪跨节点的数据包}, start: scene, minutes: 15}
-  - {title: {en: Compare the backends, zh-Hans: 比较各种后端}, start: subnets, minutes: 12}
-  - {title: {en: Outbound traffic and the MTU, zh-Hans: 出站流量与 MTU}, start: snat, minutes: 6}
+  - {title: {en: Follow a packet to another node, zh-Hans: 跟踪跨节点的数据包}, start: scene, minutes: 18}
+  - {title: {en: Compare the backends, zh-Hans: 比较各种后端}, start: subnets, minutes: 15}
+  - {title: {en: Outbound traffic and the MTU, zh-Hans: 出站流量与 MTU}, start: snat, minutes: 8}
 scene: packet
 needs: [pod-network]
 world: netlab-udp

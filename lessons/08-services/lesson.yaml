@@ -11,9 +11,9 @@ summary:
   en: Give changing pods one stable address, and follow a request from a DNS name to a pod.
   zh-Hans: 为不断变化的 Pod 提供固定地址，跟踪请求从域名到达 Pod 的全过程。
 parts:
-  - {title: {en: Follow a request to a pod, zh-Hans: 跟踪请求到达 Pod}, start: scene, minutes: 11}
-  - {title: {en: Debug and switch endpoints, zh-Hans: 排查与切换端点}, start: ready, minutes: 10}
-  - {title: {en: Names and node ports, zh-Hans: 域名与节点端口}, start: names, minutes: 7}
+  - {title: {en: Follow a request to a pod, zh-Hans: 跟踪请求到达 Pod}, start: scene, minutes: 15}
+  - {title: {en: Debug and switch endpoints, zh-Hans: 排查与切换端点}, start: ready, minutes: 13}
+  - {title: {en: Names and node ports, zh-Hans: 域名与节点端口}, start: names, minutes: 10}
 scene: objects
 needs: [selectors]
 world:

@@ -13,9 +13,9 @@ summary:
   en: Put a cloud load balancer in front of a Service, preserve client IPs and restrict access.
   zh-Hans: 为 Service 接入云负载均衡器，保留客户端源 IP，并限制访问来源。
 parts:
-  - {title: {en: Put a load balancer in front, zh-Hans: 接入负载均衡器}, start: scene, minutes: 10}
-  - {title: {en: Uneven load and outages, zh-Hans: 负载不均与故障}, start: health-checks, minutes: 9}
-  - {title: {en: Control who can connect, zh-Hans: 控制访问范围}, start: pending, minutes: 7}
+  - {title: {en: Put a load balancer in front, zh-Hans: 接入负载均衡器}, start: scene, minutes: 14}
+  - {title: {en: Uneven load and outages, zh-Hans: 负载不均与故障}, start: health-checks, minutes: 11}
+  - {title: {en: Control who can connect, zh-Hans: 控制访问范围}, start: pending, minutes: 10}
 scene: objects
 needs: [architecture, services]
 world:

@@ -11,9 +11,9 @@ summary:
   en: Route HTTP by host and path, terminate TLS, fix 404s and 503s, and release a canary.
   zh-Hans: 按域名和路径转发 HTTP 请求，终止 TLS，排查 404 和 503，再做一次灰度发布。
 parts:
-  - {title: {en: "Many shops, one address", zh-Hans: 多家网店共用一个地址}, start: scene, minutes: 12}
-  - {title: {en: "Backends, paths and TLS", zh-Hans: 后端、路径与 TLS}, start: behind, minutes: 10}
-  - {title: {en: Gateway API and canaries, zh-Hans: Gateway API 与灰度发布}, start: gateway, minutes: 9}
+  - {title: {en: "Many shops, one address", zh-Hans: 多家网店共用一个地址}, start: scene, minutes: 15}
+  - {title: {en: "Backends, paths and TLS", zh-Hans: 后端、路径与 TLS}, start: behind, minutes: 14}
+  - {title: {en: Gateway API and canaries, zh-Hans: Gateway API 与灰度发布}, start: gateway, minutes: 12}
 scene: objects
 needs: [services]
 world:

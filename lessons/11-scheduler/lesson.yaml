@@ -8,9 +8,9 @@ summary:
   en: See how nodes are filtered and scored, and place pods with affinity, taints and priorities.
   zh-Hans: 观察调度器如何过滤节点并打分，用亲和性、污点和优先级控制 Pod 的位置。
 parts:
-  - {title: {en: Why a pod stays Pending, zh-Hans: Pod 为什么一直 Pending}, start: pending, minutes: 7}
-  - {title: {en: Steer pods to nodes, zh-Hans: 控制 Pod 的位置}, start: filter-and-score, minutes: 7}
-  - {title: {en: Tolerations and priorities, zh-Hans: 容忍度与优先级}, start: toleration, minutes: 15}
+  - {title: {en: Why a pod stays Pending, zh-Hans: Pod 为什么一直 Pending}, start: pending, minutes: 8}
+  - {title: {en: Steer pods to nodes, zh-Hans: 控制 Pod 的位置}, start: filter-and-score, minutes: 9}
+  - {title: {en: Tolerations and priorities, zh-Hans: 容忍度与优先级}, start: toleration, minutes: 17}
 scene: cluster
 needs: [architecture, workloads, selectors]
 world:

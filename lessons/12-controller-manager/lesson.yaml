@@ -7,9 +7,9 @@ summary:
   en: Watch controllers reconcile, collect garbage and elect a leader, and unblock a stuck deletion.
   zh-Hans: 观察控制器如何调谐、回收垃圾和选主，并处理卡住的删除操作。
 parts:
-  - {title: {en: How controllers reconcile, zh-Hans: 控制器如何调谐}, start: one-process, minutes: 8}
-  - {title: {en: How objects get deleted, zh-Hans: 对象如何被删除}, start: garbage-collection, minutes: 8}
-  - {title: {en: Leader election, zh-Hans: 选主}, start: leader-election, minutes: 7}
+  - {title: {en: How controllers reconcile, zh-Hans: 控制器如何调谐}, start: one-process, minutes: 11}
+  - {title: {en: How objects get deleted, zh-Hans: 对象如何被删除}, start: garbage-collection, minutes: 12}
+  - {title: {en: Leader election, zh-Hans: 选主}, start: leader-election, minutes: 10}
 scene: objects
 needs: [architecture, workloads, services]
 world:

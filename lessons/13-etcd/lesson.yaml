@@ -9,9 +9,9 @@ summary:
   en: Read the cluster's keys and revisions, lose and regain quorum, and restore a backup.
   zh-Hans: 查看集群的键和修订版本，经历多数派的丢失与恢复，再从备份还原数据。
 parts:
-  - {title: {en: Keys and revisions, zh-Hans: 键与修订版本}, start: keys, minutes: 12}
-  - {title: {en: Members and quorum, zh-Hans: 成员与多数派}, start: members, minutes: 9}
-  - {title: {en: Back up and restore, zh-Hans: 备份与恢复}, start: backup, minutes: 5}
+  - {title: {en: Keys and revisions, zh-Hans: 键与修订版本}, start: keys, minutes: 15}
+  - {title: {en: Members and quorum, zh-Hans: 成员与多数派}, start: members, minutes: 11}
+  - {title: {en: Back up and restore, zh-Hans: 备份与恢复}, start: backup, minutes: 8}
 scene: cluster
 needs: [architecture]
 world:

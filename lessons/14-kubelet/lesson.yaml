@@ -8,9 +8,9 @@ summary:
   en: See how a node starts pods, enforces their limits, evicts them and shuts them down.
   zh-Hans: 了解节点如何启动 Pod、执行资源限制、驱逐 Pod 和优雅终止 Pod。
 parts:
-  - {title: {en: How the kubelet runs pods, zh-Hans: kubelet 如何运行 Pod}, start: scene, minutes: 7}
-  - {title: {en: Requests and limits, zh-Hans: 资源请求与资源限制}, start: qos, minutes: 9}
-  - {title: {en: Eviction and shutdown, zh-Hans: 驱逐与终止}, start: allocatable, minutes: 12}
+  - {title: {en: How the kubelet runs pods, zh-Hans: kubelet 如何运行 Pod}, start: scene, minutes: 9}
+  - {title: {en: Requests and limits, zh-Hans: 资源请求与资源限制}, start: qos, minutes: 12}
+  - {title: {en: Eviction and shutdown, zh-Hans: 驱逐与终止}, start: allocatable, minutes: 16}
 scene: cluster
 needs: [architecture, workloads]
 world:

@@ -10,8 +10,8 @@ summary:
   en: Follow CPU metrics from the kubelet to an autoscaler, and scale an app under load.
   zh-Hans: 跟踪 CPU 指标从 kubelet 到 HPA 的路径，让应用随负载自动扩缩容。
 parts:
-  - {title: {en: Find what uses the CPU, zh-Hans: 找出谁在消耗 CPU}, start: scene, minutes: 13}
-  - {title: {en: Scale with the load, zh-Hans: 随负载自动扩缩容}, start: autoscale, minutes: 13}
+  - {title: {en: Find what uses the CPU, zh-Hans: 找出谁在消耗 CPU}, start: scene, minutes: 16}
+  - {title: {en: Scale with the load, zh-Hans: 随负载自动扩缩容}, start: autoscale, minutes: 17}
 scene: cluster
 needs: [workloads, services, kubelet]
 world:

@@ -10,9 +10,10 @@ summary:
   en: Run one manifest on a laptop, on your own servers and in the cloud, and see what's portable.
   zh-Hans: 把同一份清单部署到笔记本、自建服务器和云上，看看哪些内容可以移植。
 parts:
-  - {title: {en: Minikube and kubeadm, zh-Hans: Minikube 与 kubeadm}, start: scene, minutes: 16}
-  - {title: {en: A managed cluster on GKE, zh-Hans: GKE 托管集群}, start: create, minutes: 8}
-  - {title: {en: Drain a node, zh-Hans: 排空节点}, start: shrink-pool, minutes: 8}
+  - {title: {en: A local cluster with Minikube, zh-Hans: Minikube 本地集群}, start: scene, minutes: 7}
+  - {title: {en: Build a cluster with kubeadm, zh-Hans: 用 kubeadm 搭建集群}, start: prepare, minutes: 14}
+  - {title: {en: A managed cluster on GKE, zh-Hans: GKE 托管集群}, start: create, minutes: 12}
+  - {title: {en: Drain a node, zh-Hans: 排空节点}, start: shrink-pool, minutes: 9}
 needs: [architecture, services]
 scene: cluster
 world: {nodes: 1, age: 1}

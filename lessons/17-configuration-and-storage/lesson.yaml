@@ -8,8 +8,9 @@ summary:
   en: Configure an app with ConfigMaps and Secrets, and keep its data in persistent volumes.
   zh-Hans: 用 ConfigMap 和 Secret 配置应用，用持久卷保存数据。
 parts:
-  - {title: {en: ConfigMaps and Secrets, zh-Hans: ConfigMap 与 Secret}, start: scene, minutes: 10}
-  - {title: {en: Data that outlives a pod, zh-Hans: 持久化数据}, start: empty-dir, minutes: 17}
+  - {title: {en: ConfigMaps and Secrets, zh-Hans: ConfigMap 与 Secret}, start: scene, minutes: 14}
+  - {title: {en: Data that outlives a pod, zh-Hans: 持久化数据}, start: empty-dir, minutes: 9}
+  - {title: {en: "Share, keep and recover volumes", zh-Hans: 卷的共享、保留与恢复}, start: access-modes, minutes: 13}
 scene: objects
 needs: [workloads]
 world:

@@ -10,8 +10,8 @@ summary:
   en: Grant least privilege with RBAC, harden containers and restrict traffic between pods.
   zh-Hans: 用 RBAC 授予最小权限，加固容器，并限制 Pod 之间的流量。
 parts:
-  - {title: {en: Identities and RBAC, zh-Hans: 身份与 RBAC}, start: scene, minutes: 11}
-  - {title: {en: Lock down workloads, zh-Hans: 加固工作负载}, start: non-root, minutes: 12}
+  - {title: {en: Identities and RBAC, zh-Hans: 身份与 RBAC}, start: scene, minutes: 15}
+  - {title: {en: Lock down workloads, zh-Hans: 加固工作负载}, start: non-root, minutes: 18}
 scene: objects
 needs: [services, configuration-and-storage]
 world:

@@ -14,9 +14,9 @@ summary:
   en: Use one method to diagnose pending pods, crash loops, unreachable Services, failed nodes and a broken control plane.
   zh-Hans: 用同一套方法排查 Pod Pending、反复崩溃、Service 不通、节点和控制平面故障。
 parts:
-  - {title: {en: Pods that don't run, zh-Hans: 跑不起来的 Pod}, start: scene, minutes: 14}
-  - {title: {en: From the Service to the node, zh-Hans: 从 Service 查到节点}, start: unreachable, minutes: 12}
-  - {title: {en: Break-fix practice, zh-Hans: 故障修复实战}, start: incident, minutes: 5}
+  - {title: {en: Pods that don't run, zh-Hans: 跑不起来的 Pod}, start: scene, minutes: 19}
+  - {title: {en: From the Service to the node, zh-Hans: 从 Service 查到节点}, start: unreachable, minutes: 17}
+  - {title: {en: Break-fix practice, zh-Hans: 故障修复实战}, start: incident, minutes: 8}
 scene: objects
 needs: [workloads, services]
 world: {nodes: 2, age: 30, objects: [shop.yaml]}

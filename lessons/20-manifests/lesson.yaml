@@ -14,9 +14,9 @@ summary:
   en: Write and validate your own YAML, then add init containers and sidecars.
   zh-Hans: 自己编写并校验 YAML，再添加 Init 容器和 Sidecar。
 parts:
-  - {title: {en: Write a Deployment and a Service, zh-Hans: 编写 Deployment 和 Service}, start: scene, minutes: 11}
-  - {title: {en: Check and change manifests, zh-Hans: 校验与修改清单}, start: dry-run, minutes: 10}
-  - {title: {en: Init containers and sidecars, zh-Hans: Init 容器与 Sidecar}, start: init, minutes: 16}
+  - {title: {en: Write a Deployment and a Service, zh-Hans: 编写 Deployment 和 Service}, start: scene, minutes: 13}
+  - {title: {en: Check and change manifests, zh-Hans: 校验与修改清单}, start: dry-run, minutes: 12}
+  - {title: {en: Init containers and sidecars, zh-Hans: Init 容器与 Sidecar}, start: init, minutes: 20}
 scene: objects
 needs: [workloads]
 world: {nodes: 1, age: 10, files: [web.yaml, service.yaml]}

@@ -10,9 +10,9 @@ summary:
   en: Install, upgrade and roll back a chart, patch a base with overlays, run an operator and write a CRD.
   zh-Hans: 安装、升级和回滚 chart，用 overlay 定制清单，运行 Operator 并编写 CRD。
 parts:
-  - {title: {en: Manage a Helm release, zh-Hans: 管理 Helm Release}, start: scene, minutes: 10}
-  - {title: {en: Charts and overlays, zh-Hans: Chart 与 overlay}, start: chart, minutes: 11}
-  - {title: {en: Operators and CRDs, zh-Hans: Operator 与 CRD}, start: operator, minutes: 10}
+  - {title: {en: Manage a Helm release, zh-Hans: 管理 Helm Release}, start: scene, minutes: 11}
+  - {title: {en: Charts and overlays, zh-Hans: Chart 与 overlay}, start: chart, minutes: 14}
+  - {title: {en: Operators and CRDs, zh-Hans: Operator 与 CRD}, start: operator, minutes: 14}
 scene: objects
 needs: [manifests, services]
 world:

@@ -16,9 +16,9 @@ summary:
   en: Issue credentials, renew certificates, migrate old manifests and upgrade a kubeadm cluster.
   zh-Hans: 签发凭据、续期证书、迁移旧清单，并升级 kubeadm 集群。
 parts:
-  - {title: {en: Hand out credentials, zh-Hans: 分发凭据}, start: scene, minutes: 11}
-  - {title: {en: Expiring certificates and APIs, zh-Hans: 会过期的证书与 API}, start: renew, minutes: 11}
-  - {title: {en: Upgrade the cluster, zh-Hans: 升级集群}, start: skew, minutes: 15}
+  - {title: {en: Hand out credentials, zh-Hans: 分发凭据}, start: scene, minutes: 15}
+  - {title: {en: Expiring certificates and APIs, zh-Hans: 会过期的证书与 API}, start: renew, minutes: 14}
+  - {title: {en: Upgrade the cluster, zh-Hans: 升级集群}, start: skew, minutes: 18}
 needs: [architecture, access-control, clusters]
 scene: cluster
 world: {name: kubeadm, kubernetes: "1.35"}

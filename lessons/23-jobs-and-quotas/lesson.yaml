@@ -9,9 +9,9 @@ summary:
   en: Run batch work in parallel and on a schedule, tell a pod about itself, and give a team a budget.
   zh-Hans: 并行和定时运行批处理任务，让 Pod 获取自身信息，并为团队设置资源配额。
 parts:
-  - {title: {en: Jobs and the downward API, zh-Hans: Job 与 Downward API}, start: scene, minutes: 15}
-  - {title: {en: Run Jobs on a schedule, zh-Hans: 定时运行 Job}, start: schedule, minutes: 9}
-  - {title: {en: Give a team a budget, zh-Hans: 为团队设置配额}, start: quota, minutes: 13}
+  - {title: {en: Jobs and the downward API, zh-Hans: Job 与 Downward API}, start: scene, minutes: 19}
+  - {title: {en: Run Jobs on a schedule, zh-Hans: 定时运行 Job}, start: schedule, minutes: 13}
+  - {title: {en: Give a team a budget, zh-Hans: 为团队设置配额}, start: quota, minutes: 16}
 scene: objects
 needs: [workloads, manifests]
 world: {nodes: 2, age: 5, files: [thumbs.yaml]}

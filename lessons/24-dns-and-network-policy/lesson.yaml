@@ -11,9 +11,9 @@ summary:
   en: Debug name lookups, add your own names to CoreDNS, and restrict traffic between pods.
   zh-Hans: 排查域名解析故障，给 CoreDNS 添加自定义域名，并限制 Pod 之间的流量。
 parts:
-  - {title: {en: How pods resolve names, zh-Hans: Pod 如何解析域名}, start: scene, minutes: 9}
-  - {title: {en: Configure CoreDNS, zh-Hans: 配置 CoreDNS}, start: corefile, minutes: 12}
-  - {title: {en: Restrict traffic, zh-Hans: 限制流量}, start: plugin, minutes: 17}
+  - {title: {en: How pods resolve names, zh-Hans: Pod 如何解析域名}, start: scene, minutes: 12}
+  - {title: {en: Configure CoreDNS, zh-Hans: 配置 CoreDNS}, start: corefile, minutes: 15}
+  - {title: {en: Restrict traffic, zh-Hans: 限制流量}, start: plugin, minutes: 19}
 scene: objects
 needs: [services]
 world:

@@ -70,6 +70,15 @@ def test_an_exams_details_stay_reachable():
     assert start_pod("y") in run("exam", "--result", 1, *ANN).stdout
 
 
+def test_one_tasks_details_match_the_whole_report():
+    course()
+    run("exam", "--topic", "cert", *ANN, lines=[start_pod("x"), "next", start_pod("x")])
+    whole = shown("exam", "--result", 1, "--task", "all", *ANN)
+    parts = [shown("exam", "--result", 1, "--task", task, *ANN) for task in (1, 2)]
+    assert "Start x: 1/1" in whole
+    assert "\n".join(part[part.index(f"{n}. ") :] for n, part in enumerate(parts, 1)) in whole
+
+
 def test_withheld_solutions_stay_withheld():
     course()
     run("exam", "--topic", "cert", *ANN)

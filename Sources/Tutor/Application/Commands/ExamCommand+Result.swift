@@ -26,8 +26,8 @@ extension ExamCommand {
       path: saved.path, number: number, text: TranscriptFiles.text(saved.path))
     let content: String? = try? factory.identified(saved.start).provenance.content
     guard content == saved.start.provenance.content,
-      var session = Resumption(attempt, factory, language)?.session, session.isOver,
-      session.items.hasSamePoints(as: saved.items)
+      var session = chosen.flatMap({ replay(task: $0 - 1, of: saved, attempt.transcript, factory) })
+        ?? replay(attempt, factory, language)
     else { return showRecordedReport(attempt.transcript) }
     let profile = TerminalProfile.current()
     var settings: SessionSettings = .ofLesson(profile, language)
@@ -42,6 +42,28 @@ extension ExamCommand {
     profile.show(
       profile.showsSummaries
         ? report.summary(number: task == nil ? number : nil, on: screen) : spans)
+  }
+
+  /// Nil unless the replay earns the recorded points.
+  @MainActor private func replay(
+    _ attempt: ProgressFiles.Attempt, _ factory: SessionFactory, _ language: Language
+  ) -> (any Session)? {
+    guard let session = Resumption(attempt, factory, language)?.session else { return nil }
+    return session.items.hasSamePoints(as: attempt.transcript.items) ? session : nil
+  }
+
+  /// Runs only one task's commands; nil unless they miss the recorded marks.
+  private func replay(
+    task: Int, of saved: ExamResult, _ transcript: Transcript, _ factory: SessionFactory
+  ) -> (any Session)? {
+    guard task < saved.missedMarks.count,
+      var exam = (try? factory.session(saved.start, saved.path)) as? Exam
+    else { return nil }
+    exam.skipTasks(except: task)
+    var replay = Replay(transcript, session: exam)
+    replay.finish()
+    let missed: [Int]? = (replay.session as? Exam)?.reportedMisses.dropFirst(task).first
+    return missed == saved.missedMarks[task] ? replay.session : nil
   }
 
   private func showRecordedReport(_ transcript: Transcript) {

@@ -42,8 +42,8 @@ struct ExamScreen {
     screen.line(heading)
     screen.blank()
     let hasDomains: Bool = card.domains.count > 1 && card.score < card.maximum
-    screen.add(tasks(limit: screen.room - footer.count - (hasDomains ? 1 : 0), screen))
-    if hasDomains { addDomains(limit: screen.room - footer.count - 3, to: &screen) }
+    screen.add(tasks(limit: screen.room - screen.size(of: footer) - (hasDomains ? 1 : 0), screen))
+    if hasDomains { addDomains(limit: screen.room - screen.size(of: footer) - 3, to: &screen) }
     if !footer.isEmpty { screen.blank() }
     screen.add(footer)
     guard number == nil, !isWithheld else { return screen.spans }

@@ -48,7 +48,7 @@ struct LessonsScreen {
     let advice: String =
       session == nil
       ? screen.tr(
-        "To start one, run \(open). Add --all for details.", "运行 \(open) 开始一课。加上 --all 查看详情。")
+        "Add --all for details. To start a lesson: \(open)", "加上 --all 查看详情。开始一课：\(open)")
       : screen.tr(
         "Type \(open) to start one, or lessons --all for details.",
         "输入 \(open) 开始一课，lessons --all 查看详情。")
@@ -75,13 +75,18 @@ struct LessonsScreen {
         screen.mark(mark(item)), Span(item.id == current ? .emphasis : .text, item.id),
       ]
       // An ID describes its lesson only in English.
-      if isGrid, screen.language != .english { return row + [Span(.note, " " + title)] }
+      if isGrid, screen.language != .english {
+        return row + [Span(.note, (" " + title).replacing(" " + item.id, with: ""))]
+      }
       let minutes: Int? = report.classroom.outline(of: item).minutes
       let length: String = minutes.map { Text(minutes: $0)[screen.language] } ?? ""
       row.append(
         Span(.note, length.padded(to: names - item.id.displayWidth + 9, alignment: .right)))
       if isGrid { return row }
-      guard let score = report.overview.progress[item.id]?.score, score.possible > 0 else {
+      // An unfinished attempt knows only the points of the steps that it has reached.
+      guard let progress = report.overview.progress[item.id], progress.state != .started,
+        let score = progress.score, score.possible > 0
+      else {
         return row + [Span(.text, "  " + title)]
       }
       row.append(Span(.text, "  " + screen.column(title, min(titles, screen.width - names - 20))))

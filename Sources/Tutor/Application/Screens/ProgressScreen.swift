@@ -108,7 +108,7 @@ struct ProgressScreen {
     screen.line([Span(.emphasis, tr("What to do next", "下一步"))])
     for (number, item) in zip(1..., advice) {
       var title: Screen.Row = [Span(.text, "  \(number). " + item.text("title"))]
-      let reason: String = "  " + item.text("reason")
+      let reason: String = " · " + item.text("reason")
       if (title[0].text + reason).displayWidth <= screen.width { title.append(Span(.note, reason)) }
       screen.add(
         [screen.truncated(title, to: screen.width)]

@@ -25,11 +25,11 @@ struct Screen {
   }
 
   /// The rows that the required ones so far leave free.
-  var room: Int { height - blocks.filter { $0.priority == .required }.flatMap(\.rows).count }
+  var room: Int { height - size(of: blocks.filter { $0.priority == .required }.flatMap(\.rows)) }
 
   var spans: [Span] {
     var kept: [(rows: [Row], priority: Priority)] = blocks
-    while kept.flatMap(\.rows).count > height, let lowest = kept.map(\.priority).min(),
+    while size(of: kept.flatMap(\.rows)) > height, let lowest = kept.map(\.priority).min(),
       lowest < .required, let index = kept.lastIndex(where: { $0.priority == lowest })
     {
       kept.remove(at: index)
@@ -57,22 +57,14 @@ struct Screen {
     text.wrapped(width: width).map { [Span(style, $0)] }
   }
 
-  /// A command to copy. A long one continues before an option, after a backslash.
+  /// A command to copy. The terminal wraps a long one, because the tutor's prompt cannot continue it.
   func command(_ line: String, indent: Int = 2) -> [Row] {
-    let margin = String(repeating: " ", count: indent)
-    let parts: [String] =
-      line.contains("'") ? [line] : line.split(separator: " --").map(String.init)
-    var rows: [String] = [margin + (parts.first ?? "")]
-    for part in parts.dropFirst() {
-      if indent + line.displayWidth > width,
-        rows[rows.count - 1].displayWidth + part.displayWidth + 5 > width
-      {
-        rows[rows.count - 1] += " \\"
-        rows.append(margin + " ")
-      }
-      rows[rows.count - 1] += " --" + part
-    }
-    return rows.map { [Span(.command, $0)] }
+    [[Span(.command, "".padded(to: indent) + line)]]
+  }
+
+  /// The number of terminal rows that these take.
+  func size(of rows: [Row]) -> Int {
+    rows.map { 1 + ($0.map(\.text).joined().displayWidth - 1) / width }.reduce(0, +)
   }
 
   /// A label and as many of the items as fit one row.
@@ -80,7 +72,7 @@ struct Screen {
     var text: String = ""
     for count in stride(from: min(items.count, width), through: 1, by: -1) {
       let rest: [String] = count < items.count ? [more(items.count - count)] : []
-      text = (Array(items.prefix(count)) + rest).joined(separator: tr(", ", "、"))
+      text = (Array(items.prefix(count)) + rest).joined(separator: tr(", ", "，"))
       if (label + text).displayWidth <= width { break }
     }
     return [Span(.note, label), Span(.text, text)]

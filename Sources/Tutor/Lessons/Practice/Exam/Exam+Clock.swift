@@ -12,6 +12,8 @@ extension Exam {
     var lastCommand: Int64
     /// The seconds by which the cluster has caught up so far; zero until the first command.
     var waited: Int = 0
+    /// True in a replay that is only about another task.
+    var isSkipped: Bool = false
   }
 
   /// A command that waits for its cluster to catch up.

@@ -179,6 +179,11 @@ package struct Exam: StagedSession {
     }
   }
 
+  /// Ignores the commands of every other task, which makes a replay of one task fast.
+  package mutating func skipTasks(except place: Int) {
+    for index in clocks.indices { clocks[index].isSkipped = index != place }
+  }
+
   /// Tells somebody who comes back where they are.
   package mutating func welcomeBack() {
     _ = takeSpans()
@@ -214,7 +219,7 @@ package struct Exam: StagedSession {
     if let found = Self.table.find(line), takes(found.name) {
       return found.run(&self, found.argument)
     }
-    if refuse(controlWord: line) { return }
+    if clocks[current].isSkipped || refuse(controlWord: line) { return }
     if let word = stage.foreground.debuggerVerb(in: line) {
       return stage.say(.error, Self.refusal(of: word))
     }
@@ -241,6 +246,7 @@ package struct Exam: StagedSession {
   /// Ends the exam: every task is judged by the cluster that was left.
   mutating func end() {
     keepCluster()
+    for place in tasks.indices where clocks[place].isSkipped { clusters[place] = nil }
     results = tasks.enumerated().map { place, task in
       let earned =
         clusters[place].map { marks(ofTask: place, in: $0.value) }

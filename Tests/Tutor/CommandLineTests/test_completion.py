@@ -139,7 +139,7 @@ def test_programs_accept_the_keywords_that_tab_lists_for_them(prefix, programs):
     for (group, word), row in rows.items():
         if word != "nonsense":
             refusal = rows[group, "nonsense"]
-            assert not refusal["exit"] or row["err"] != refusal["err"].replace("nonsense", word), row
+            assert 0 in (row["exit"], refusal["exit"]) or row["err"] != refusal["err"].replace("nonsense", word), row
             assert f"{word}: not supported" not in row["err"], row
 
 

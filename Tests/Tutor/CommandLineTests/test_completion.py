@@ -134,7 +134,7 @@ def test_programs_accept_the_keywords_that_tab_lists_for_them(prefix, programs):
         words = {group: offered(web, group + " ") for group in groups}
     assert all(words[name] for name in programs.split())
     calls = [(group, word) for group in groups for word in ["nonsense", *words[group]]]
-    lines = [f"{prefix} true"] + [f"{prefix} {group} {word} lo" for group, word in calls]
+    lines = [f"{prefix} true"] + [f"{prefix} {group} {word} kubelet" for group, word in calls]
     rows = dict(zip(calls, map(json.loads, run("sandbox", "--json", lines=lines).stdout.splitlines()[1:]), strict=True))
     for (group, word), row in rows.items():
         if word != "nonsense":

@@ -88,7 +88,7 @@ extension GuidedSession {
 
   private func running(_ command: String, after answer: [Span]) -> QuestionReply {
     QuestionReply(
-      spans: answer + note("(Running: \(command))", "（运行：\(command)）"), command: command)
+      spans: answer + note("(Running \(command).)", "（运行 \(command)。）"), command: command)
   }
 
   /// The `why` command for a question about the learner's own cluster, and the rows that it prints.

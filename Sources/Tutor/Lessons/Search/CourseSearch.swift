@@ -21,8 +21,13 @@ package struct CourseSearch: Sendable {
     for course in courses {
       let sources = SearchSources(course: course, language: language)
       entries += sources.glossary + sources.examples
+      let phrasings: [String: [String]] = sources.phrasings
       for item in course.present {
-        entries += sources.interview(of: item) + sources.steps(of: item)
+        for var entry in sources.interview(of: item) {
+          entry.phrasings += entry.id.flatMap { phrasings[$0] } ?? []
+          entries.append(entry)
+        }
+        entries += sources.steps(of: item)
       }
     }
     let words: [String] = courses.reversed().compactMap { try? $0.files.text("search/words.txt") }
@@ -45,9 +50,12 @@ package struct CourseSearch: Sendable {
       spoilers.isRevealed(byDefining: named, in: index)
       ? .withheld : .found(named, isCertain: true, link: nearestLink)
     let wantsDefinition: Bool = query.kind == nil || query.kind == .define
-    if named.count == 1, wantsDefinition, entry(best).source == .interview || best.score < 0.99 {
-      return definitions
-    }
+    // An alias or a part of the question is weaker evidence than the same question.
+    let isName: Bool =
+      named.first?.term?.names.contains { index.vocabulary.analyze($0).terms == query.terms }
+      == true
+    let scoreToBeat: Double = isName ? 0.99 : 0.94
+    if named.count == 1, wantsDefinition, best.score < scoreToBeat { return definitions }
     let isCompared: Bool = best.score >= (best.isSameKind ? 0.7 : 0.76)
     if named.count > 1, query.kind == .compare, !isCompared { return definitions }
     if spoilers.isRevealed(by: best.index, in: index) {

@@ -5,7 +5,7 @@ struct SearchEntry: Sendable {
   let source: Source
   let title: String
   /// The names or questions by which it is found, in any language.
-  let phrasings: [String]
+  var phrasings: [String]
   /// Markdown.
   var text: String = ""
   /// Lines of a manifest or a Dockerfile.
@@ -16,6 +16,8 @@ struct SearchEntry: Sendable {
   var link: StudyLink?
   /// The interview question that this one follows.
   var context: String?
+  /// An interview question's ID, with `/next` for its follow-up.
+  var id: String?
   var term: Glossary.Term?
 
   var plainTitle: String { title.drop { $0 == " " }.filter { $0 != "`" } }

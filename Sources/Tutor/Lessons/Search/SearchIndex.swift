@@ -59,8 +59,14 @@ struct SearchIndex: Sendable {
     self.entries = entries
     self.vocabulary = vocabulary
     numbers = census.numbers
-    weights = census.counts.map {
-      vocabulary.weight(of: $0.term) * Self.rarity($0.documents, of: entries.count)
+    // A word that no question or name has is rare by accident, like `sure` or `land`.
+    var importance = [Double](repeating: 0.55, count: census.counts.count)
+    for (entry, document) in zip(entries, documents) where entry.source != .step {
+      for phrasing in document.phrasings { for term in phrasing.terms { importance[term] = 1 } }
+    }
+    weights = zip(census.counts, importance).map { count, importance in
+      importance * vocabulary.weight(of: count.term)
+        * Self.rarity(count.documents, of: entries.count)
     }
   }
 
@@ -126,7 +132,9 @@ struct SearchIndex: Sendable {
     var total: Double = 0
     for term in query.terms {
       guard let number = numbers[term] else {
-        total += vocabulary.weight(of: term) * Self.rarity(20, of: entries.count)
+        // Most unknown character pairs only span two words.
+        let weight: Double = vocabulary.weight(of: term)
+        total += weight * (weight < 1 ? 0.6 : 1) * Self.rarity(20, of: entries.count)
         continue
       }
       guard slots[number] < 0 else { continue }

@@ -72,6 +72,16 @@ struct SearchSources {
     return entries
   }
 
+  /// `search/phrasings.txt`: other ways to ask the interview questions, by ID.
+  var phrasings: [String: [String]] {
+    var phrasings: [String: [String]] = [:]
+    for line in lines(of: "search/phrasings.txt") ?? [] where !line.starts(with: "#".utf8) {
+      let fields: [String] = line.split(separator: UInt8(ascii: "|")).map(text)
+      if let id = fields.first { phrasings[id, default: []] += fields.dropFirst() }
+    }
+    return phrasings
+  }
+
   /// The paragraphs that every learner reads. Hints, questions, and whatever follows an answer or a
   /// solved task are never indexed.
   func steps(of item: Course.Item) -> [SearchEntry] {
@@ -130,7 +140,8 @@ struct SearchSources {
         let context: String = translations(question["ask"]).first ?? title
         return SearchEntry(
           source: .interview, title: title,
-          phrasings: asked, text: answer, link: link, context: context == title ? nil : context)
+          phrasings: asked, text: answer, link: link, context: context == title ? nil : context,
+          id: question["id"]?.string.map { context == title ? $0 : $0 + "/next" })
       }
     }
   }

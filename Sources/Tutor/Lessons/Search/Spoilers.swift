@@ -36,6 +36,7 @@ struct Spoilers {
     if commands.compactMap(Shape.init).contains(where: { solved.contains(where: $0.resembles) }) {
       return true
     }
+    if entry.commands.contains(where: solutions.contains) { return true }
     guard !text.isEmpty, isQuestionOpen || entry.commands.isEmpty else { return false }
     return index.entries(about: text).prefix(isQuestionOpen ? 40 : 12).contains(number)
   }
@@ -67,7 +68,8 @@ struct Spoilers {
     ]
 
     init?(_ command: String) {
-      let words: [Substring] = command.split(separator: " ")
+      var words: [Substring] = command.split(separator: " ").filter { $0 != "sudo" }
+      if words.first == "ssh" || words.first == "on" { words = Array(words.dropFirst(2)) }
       guard words.count > 1 else { return nil }
       path = Array(words.prefix(Self.groups.contains(words[1]) ? 3 : 2))
       flags = Set(words.filter { $0.hasPrefix("-") }.map { $0.prefix { $0 != "=" } })

@@ -51,6 +51,9 @@ package struct SentenceDetector {
   var isSentence: Bool {
     guard let first = words.first?.bare, !text.contains("\n") else { return false }
     if asksAboutFirstWord { return true }
+    if words.count > 2, !hasShellSyntax, !Self.falseStarts.lengths(in: words, at: 0).isEmpty {
+      return true
+    }
     if Self.commandsInSpeech.contains([first]) || Self.tools.contains([first]), startsWithCommand {
       return continuesAsSentence(after: first)
     }
@@ -144,6 +147,7 @@ package struct SentenceDetector {
       !words.contains("echo"),
       !startsWithCommand || Self.tools.contains([name]) || Self.subjects.contains([name])
     else { return false }
+    if Self.subjects.contains([name]), words.dropFirst().first?.first?.isHan == true { return true }
     return isComparison || text.hasHan && (isQuestion || hasQuestionMark || text.hasSuffix("吗"))
       || hasQuestionMark && words.dropFirst().contains { $0 == "or" || Self.isGrammar($0) }
   }
@@ -172,6 +176,10 @@ package struct SentenceDetector {
   /// Programs that people talk about, and whose first argument is never a predicate.
   private static let tools = PhraseList(
     "kubectl|docker|docker-compose|kubeadm|kubelet|etcdctl|minikube|gcloud|crictl|curl|ssh|ping")
+
+  /// Openings that only look like commands.
+  private static let falseStarts = PhraseList(
+    "do|exit code|which command|which flag|which component|which node|which lesson|which port")
 
   /// Other commands whose names begin questions.
   private static let subjects = PhraseList(

@@ -104,5 +104,7 @@ extension LessonProof {
     let output: String = spans.map(\.text).joined()
     shownMarks += step.marks.filter { output.contains($0) }.map { (step.id, $0) }
     checkScreen(spans, walkthrough, needsMark: false)
+    // `proves` is about the present.
+    if inspection.target != nil { walkthrough.console.timeline.go(to: before.timeline.place) }
   }
 }

@@ -79,6 +79,15 @@ def test_one_tasks_details_match_the_whole_report():
     assert "\n".join(part[part.index(f"{n}. ") :] for n, part in enumerate(parts, 1)) in whole
 
 
+def test_an_assigned_exam_fits_with_its_closing_lines():
+    course()
+    Path("a.yaml").write_text("format: 1\nid: a\nexam: {topics: [cert], tasks: 2}\n")
+    child = spawn("start", "a.yaml", "--learner", "S01", *MINE)
+    assert "exam --result 1" in submit(child, end="Transcript:")
+    child.expect(pexpect.EOF)
+    assert start_pod("y") in run("exam", "--result", 1, "--learner", "S01", *MINE).stdout
+
+
 def test_withheld_solutions_stay_withheld():
     course()
     run("exam", "--topic", "cert", *ANN)

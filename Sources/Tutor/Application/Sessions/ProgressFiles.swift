@@ -186,21 +186,24 @@ struct ProgressFiles {
     }
   }
 
+  /// Assignments are saved under the learner's ID in lowercase.
   var assignments: [ProgressFiles] {
-    let names: [String] = (Disk.list(folder) ?? []).filter { $0.hasPrefix("assignment-") }
-    return names.map { ProgressFiles(folder: folder + "/" + $0) }
+    let name: String = (folder.split(separator: "/").last ?? "").lowercased()
+    var seen: Set<String> = []
+    return [Disk.folder(of: folder) + "/" + name, folder].flatMap { parent -> [ProgressFiles] in
+      (Disk.list(parent) ?? []).filter { $0.hasPrefix("assignment-") && seen.insert($0).inserted }
+        .map { ProgressFiles(folder: parent + "/" + $0) }
+    }
   }
 
   /// The practice or assigned attempt with the latest input, or else the latest one in study mode.
   static func latestRun(of lesson: String, in course: Course, learner: String?) -> Attempt? {
     let files = ProgressFiles(learner: learner, course: course)
     let language: Language = CLIMessages.language
-    var runs: [Attempt] = ProgressFiles(
-      learner: learner.map { AssignmentFile.normalized(learner: $0) }
-    )
-    .assignments.flatMap { $0.attempts("lesson", language, isBrief: true) }
-    .filter { $0.transcript.start?.lesson == lesson }
-    .filter { ($0.transcript.start?.setup["standalone"] == true) == course.isStandalone }
+    var runs: [Attempt] = ProgressFiles(learner: learner)
+      .assignments.flatMap { $0.attempts("lesson", language, isBrief: true) }
+      .filter { $0.transcript.start?.lesson == lesson }
+      .filter { ($0.transcript.start?.setup["standalone"] == true) == course.isStandalone }
     runs += files.attempts(lesson, language, isBrief: true)
     if runs.isEmpty {
       runs = (Disk.list(files.folder) ?? []).filter { $0.hasPrefix(lesson + "@") }

@@ -58,14 +58,14 @@ def test_practice_loses_nothing_to_everyday_words():
 def test_a_question_gets_only_free_help():
     task = {"id": "task", "kind": "task", "checks": [{"object": "pod/one"}], "solution": start_pod("one")}
     task["hints"] = [{"id": "form", "free": True}, {"id": "paid"}]
-    text = "## task: Step\n`-d` detaches.\n\nStart a pod.\n### hint form\nUse run.\n### hint paid\nSecret giraffe."
+    text = "## task: Step\nStart a pod.\n### hint form\nUse run.\n### hint paid\nSecret giraffe."
     steps(text, task)
     lines = ["how do I start a pod?", "怎么启动 Pod", "what does -d mean", "-d 是什么意思"]
     lines += ["where is the giraffe?", "a", "b"]
     output = lesson(*lines, start_pod("one"), "", "")
     assert output.count("Use run.") == 2
-    assert output.count("detaches") == 3
-    assert output.count("I didn't understand that") == 1
+    assert output.count("--detach") == 2
+    assert output.count("No match") == 1
     assert output.count("is a task") == 2
     assert output.count("Start a pod.") == 1
     assert "Secret" not in output and "Where you lost points" not in output

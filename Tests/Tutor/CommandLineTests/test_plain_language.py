@@ -6,17 +6,14 @@ from pathlib import Path
 import pytest
 from support import MINE, SOLUTION, author, edit_yaml, grade, learn, run, start_pod, terminal, verdict, write
 
-PLEAS = [
-    "i'm stuck",
-    "I don’t understand",
-    "help me",
+PLEAS = ["i'm stuck", "I don’t understand", "help me", "which one should I use", "我卡住了"]
+QUESTIONS = [
     "why is it not working",
     "why isn't pod/web ready?",
-    "which one should I use",
     "who am I talking to",
     "how do I set resources",
     "docker doesn't work",
-    "我卡住了",
+    "do pods share an IP?",
     "怎么设置资源",
     "kubectl 怎么用",
 ]
@@ -51,7 +48,7 @@ def test_a_plea_restates_the_task_and_costs_nothing():
     output = lesson("", *PLEAS)
     assert output.count("Asking is free") == len(PLEAS)
     assert "not found" not in output
-    lines = [line for step in SOLUTION for line in [*PLEAS, step]]
+    lines = [line for step in SOLUTION for line in [*PLEAS, *QUESTIONS, step]]
     plain, confused = grade(learn(SOLUTION, "--fresh"), learn(lines, "--fresh", path="b.cast"), *MINE)
     assert verdict(plain) == verdict(confused)
     assert confused["passed"]
@@ -59,8 +56,9 @@ def test_a_plea_restates_the_task_and_costs_nothing():
 
 def test_a_plea_is_not_a_one_word_answer():
     ask("? Which tag is the default?", form="word", answer={"known": "latest"})
-    output = lesson(*PLEAS, "latest")
-    assert output.count("didn't count as an attempt") == len(PLEAS)
+    output = lesson(*PLEAS, *QUESTIONS, "latest")
+    assert output.count("didn't count as an attempt") >= len(PLEAS)
+    assert "Not quite." not in output
     assert "Correct." in output
 
 
@@ -83,7 +81,7 @@ def test_a_likely_choice_is_offered_but_not_taken(line, answer):
     ask_choice()
     output = lesson(line)
     assert (f"Did you mean {answer}, " in output) if answer else ("Did you mean" not in output)
-    assert "count as an attempt" in output or "didn't understand" in output
+    assert "count as an attempt" in output or "No match" in output
     assert "Correct." not in output
     assert "Not quite." not in output
 
@@ -136,7 +134,11 @@ def test_the_sandbox_answers_a_person():
     for line, reply in [
         ("i'm stuck", "there is no task"),
         ("what's a runtime?", "container runtime"),
-        ("什么是 Pod", "smallest deployable unit"),
+        ("什么是 Pod", "最小"),
+        ("helm 怎么回滚", "open helm-and-kustomize@rollback"),
+        ("kubectl apply vs create", "difference between"),
+        ("exit code 137?", "SIGKILL"),
+        ("kubectl get vs web", "resource type"),
         ("glossary yaml", "indentation"),
         ("glossary CIDR", "range of IP addresses"),
         ("which kubectl", "/kubectl"),
@@ -162,7 +164,7 @@ def test_scripts_keep_shell_behavior():
 def test_practice_answers_a_plea(mode, reply):
     result = run(mode, "--seed", "1", "--record", "a.cast", lines=["i'm stuck", "help me", "我卡住了"])
     assert result.stdout.count(reply) == 3
-    assert "stuck" not in Path("a.cast").read_text()
+    assert "i'm stuck" in Path("a.cast").read_text()
 
 
 def test_commands_with_english_words_run():

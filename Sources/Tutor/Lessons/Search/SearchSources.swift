@@ -174,6 +174,14 @@ struct SearchSources {
 }
 
 extension Course {
+  /// The text of a lesson that a question can be answered with.
+  package func searchedParagraphs(of item: Item, in language: Language)
+    -> [(step: String, text: String)]
+  {
+    SearchSources(course: self, language: language).steps(of: item)
+      .map { ($0.link?.step ?? "", $0.text) }
+  }
+
   /// False if its questions are also answered from the built-in course.
   package var hasExamples: Bool { files.has("search/examples.txt") }
 }

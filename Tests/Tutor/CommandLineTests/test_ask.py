@@ -1,0 +1,121 @@
+"""Questions: the ranking, what it withholds, its examples, and the transcript."""
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+from support import MINE, ROOT, SOLUTION, author, grade, learn, run, verdict, write
+
+LESSONS = ROOT / "lessons"
+EXAMPLES = (LESSONS / "search/examples.txt").read_text()
+# Model-labelled: each question, and a part of a useful reply.
+REPLIES = {
+    "how do I see a pod's logs?": "$ kubectl logs web",
+    'how do I use "kubectl logs | grep': "$ kubectl logs web",
+    "how do I delete a container?": "$ docker rm",
+    "how do I scael a deploymnet": "$ kubectl scale",
+    "how do I undo a helm upgrade": "$ helm rollback",
+    "how do i add a worker to my kubeadm cluster": "learn clusters --step join",
+    "what's a runtime?": "container runtime",
+    "liveness vs readiness": "restarts the container",
+    "service vs deployment": "Service\n",
+    "when should I use a DaemonSet?": "on every node",
+    "why do we need pods": "What is a pod",
+    "what does docker run -it do": "--tty",
+    "error: You must be logged in to the server (Unauthorized)": "401",
+    "how do I rename a helm release": "Nearest match",
+    "how do I bake bread": "No match",
+    "what should I learn next?": "What to do next",
+    "怎么查看pod日志": "$ kubectl logs web",
+    "怎样把副本数改成3个": "$ kubectl scale",
+    "NAT是什么意思": "网络地址转换",
+    "镜像和容器有啥不一样": "镜像和容器有什么区别",
+    "命名空间删不掉怎么办": "Terminating",
+    "怎么退出": "quit",
+    "今天吃什么": "没有找到",
+}
+
+
+def sandbox(*lines):
+    return [json.loads(row) for row in run("sandbox", "--json", lines=lines).stdout.splitlines()]
+
+
+def test_questions_get_short_answers():
+    symptoms = ["why is my pod crashing", "为什么db起不来", "why do pods get evicted"]
+    _, *rows = sandbox("kubectl run db --image=postgres:16", *(f"ask {text}" for text in [*symptoms, *REPLIES]))
+    assert ["POSTGRES_PASSWORD" in row["out"] for row in rows[:3]] == [True, True, False]
+    for row, reply in zip(rows[3:], REPLIES.values(), strict=True):
+        assert reply in row["out"], row
+        assert row["out"].count("\n") <= 14, row
+        assert row["exit"] == (reply in ["No match", "没有找到"])
+
+
+def test_a_script_keeps_its_own_ask():
+    assert sandbox("ask() { echo own $1; }", "ask pod")[1]["out"] == "own pod\n"
+
+
+def test_an_open_task_or_question_is_not_given_away():
+    task = ["", "how do I run a command once in a pod?", "how do I delete a container?"]
+    guess = ["skip", "", "ask what is a restart policy", "what are the restart policies?"]
+    before, _, after = run("learn", "workloads", lines=task + guess).stdout.partition("pod/once created")
+    assert "could give away a solution" in before and "Hint (free)" in before and "docker rm" in before
+    assert after.count("could give away the open question") == 2
+    assert "OnFailure" not in after
+
+
+@pytest.mark.parametrize(
+    ("mode", "reply"),
+    [
+        ("exam", "not available in an exam"),
+        pytest.param("quiz", "could give away", marks=pytest.mark.full),
+        pytest.param("interview", "could give away", marks=pytest.mark.full),
+    ],
+)
+def test_practice_explains_nothing(mode, reply):
+    size = ["--tasks", "1"] if mode == "exam" else []
+    assert reply in run(mode, "--seed", "1", *size, lines=["ask how does RBAC work?"]).stdout
+
+
+def test_the_teacher_sees_questions_that_change_no_grade():
+    author()
+    write("hw.yaml", "format: 1\nid: hw\nlesson: demo\n")
+    for lines in [["what's a pod?"], [SOLUTION[0], "ask <b>bread</b>", *SOLUTION[1:]]]:
+        run("start", "hw.yaml", *MINE, "--learner", "ana", "--record", "a.cast", lines=lines)
+    asked, plain = grade("a.cast", learn(SOLUTION, path="b.cast"), *MINE)
+    assert verdict(asked) == verdict(plain) and asked["lines"] == plain["lines"]
+    assert [question["text"] for question in asked["questions"]] == ["what's a pod?", "<b>bread</b>"]
+    report = run("grade", "--detail", "a.cast", *MINE).stdout
+    assert "asked at intro: what's a pod?" in report and "replays as it was recorded" in report
+    page = run("transcript", "convert", "a.cast", "--to", "html", *MINE).stdout
+    assert "smallest deployable unit" in page and "<b>bread" not in page
+    write("a.cast", Path("a.cast").read_text().replace("bread", "toast"))
+    assert grade("a.cast", *MINE)[0]["status"] == "modified"
+
+
+def test_the_search_data_is_bilingual_and_its_links_exist():
+    texts = {path.parent.name[3:]: path.read_text() for path in LESSONS.glob("*/en.md")}
+    for entry in EXAMPLES.split("\n= ")[1:]:
+        header, *lines = entry.splitlines()
+        place, *questions = header.split("|")
+        lesson, _, step = place.partition("/")
+        assert place in ["-", "tutor"] or f"\n## {step}:" in texts[lesson]
+        assert {question.isascii() for question in questions} == {True, False}, header
+        languages = [bool(re.search("[一-鿿]", line)) for line in lines if line and line[0] not in "$># "]
+        assert languages in [[], [False, True]], header
+    interviews = "".join(path.read_text() for path in LESSONS.glob("*/interview.yaml"))
+    names = re.findall(r"(?m)^[\w-]+", (LESSONS / "search/phrasings.txt").read_text())
+    assert set(names) <= set(re.findall(r"- id: (\S+)", interviews))
+
+
+@pytest.mark.full
+def test_the_model_understands_every_example():
+    """Many examples name objects that do not exist, so only their syntax has to be accepted."""
+    commands = sorted(set(re.findall(r"(?m)^\$ (.*?)(?: &)?$", EXAMPLES)))
+    commands = [f"ssh control-plane {line}" if line.startswith(("kubeadm", "etcdutl")) else line for line in commands]
+    result = run("sandbox", "--world", "kubeadm", "--json", lines=[f"true | {line}" for line in commands])
+    rows = [json.loads(row) for row in result.stdout.splitlines()]
+    assert len(rows) == len(commands)
+    usage = re.compile(r"(?i)unknown (shorthand|flag|command)|usage:|--help|for help|invalid argument")
+    refused = [row for row in rows if row["exit"] and (row["exit"] == 127 or "notes" in row or usage.search(row["err"]))]
+    assert not refused, "\n".join(map(str, refused))

@@ -63,14 +63,14 @@ extension GuidedSession {
         page.show(link, in: search.course, isInteractive: isInteractive)
       }
     }
+    let isVague: Bool = query.terms.allSatisfy { search.index.vocabulary.weight(of: $0) < 0.4 }
     if !spoilers.isQuestionOpen, let (command, rows) = whyCommand(for: line, query) {
       // The usual causes come first, unless they would crowd out the learner's own.
-      let room: Int = query.cues.contains(.mine) ? 4 : 10
+      let room: Int = query.cues.contains(.mine) || !isAnswered ? 4 : 10
       let isGeneral: Bool =
         isAnswered && command == "why" && rows <= 4 && exit == 0 && !query.cues.contains(.mine)
-      if !isGeneral { return running(command, after: isAnswered && rows <= room ? answer : []) }
+      if !isGeneral { return running(command, after: rows <= room && !isVague ? answer : []) }
     }
-    let isVague: Bool = query.terms.allSatisfy { search.index.vocabulary.weight(of: $0) < 0.4 }
     if !isAnswered, isVague || line.isPlea { return QuestionReply(spans: guidance) }
     let closing: [Span] = openReader == nil ? [] : reminder
     switch result {

@@ -47,7 +47,7 @@ def test_a_part_has_a_heading_and_an_ending_and_costs_no_input():
 
 
 def test_check_computes_minutes_from_words_and_inputs():
-    # Two steps of 1,500 words take 20 minutes to read. Three inputs and the tutor's own words add one, as does the task.
+    # Two steps of 1,500 words take 20 minutes to read. Three inputs and the tutor's words add one, as does the task.
     author(prose="word " * 1500)
     split(("intro", 5), ("ask", 33))
     output = run("check", "demo", *MINE).stdout

@@ -117,5 +117,7 @@ def test_the_model_understands_every_example():
     rows = [json.loads(row) for row in result.stdout.splitlines()]
     assert len(rows) == len(commands)
     usage = re.compile(r"(?i)unknown (shorthand|flag|command)|usage:|--help|for help|invalid argument")
-    refused = [row for row in rows if row["exit"] and (row["exit"] == 127 or "notes" in row or usage.search(row["err"]))]
+    refused = [
+        row for row in rows if row["exit"] and (row["exit"] == 127 or "notes" in row or usage.search(row["err"]))
+    ]
     assert not refused, "\n".join(map(str, refused))

@@ -59,6 +59,7 @@ extension GuidedSession {
   /// True for a command in the mode's table. `help me` is a sentence, but `help all` is not.
   func isTableCommand(_ line: String) -> Bool {
     let words: [String] = line.split(separator: " ").map(String.init)
+    if words.starts(with: ["exit", "code"]) { return false }
     guard words.first?.lowercased() == "help" else {
       return Self.table.find(line) != nil || driverCommand(in: line) != nil
     }

@@ -39,6 +39,8 @@ package struct CourseSearch: Sendable {
   private static let lowestScore: Double = 0.36
 
   func result(for query: SearchIndex.Query, avoiding spoilers: Spoilers) -> Result {
+    // `why is it restarting` is about the open question.
+    if spoilers.isQuestionOpen, query.kind == .why, query.cues.contains(.mine) { return .withheld }
     let all: [SearchIndex.Match] = index.matches(query)
     let matches: [SearchIndex.Match] = all.prefix(40).filter { !spoilers.isAhead(entry($0)) }
     guard let best = matches.first, best.score >= Self.lowestScore else { return .nothing }

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from support import MINE, ROOT, SOLUTION, author, grade, learn, run, verdict, write
+from web_client import Web
 
 LESSONS = ROOT / "lessons"
 EXAMPLES = (LESSONS / "search/examples.txt").read_text()
@@ -121,3 +122,10 @@ def test_the_model_understands_every_example():
         row for row in rows if row["exit"] and (row["exit"] == 127 or "notes" in row or usage.search(row["err"]))
     ]
     assert not refused, "\n".join(map(str, refused))
+
+
+@pytest.mark.full
+def test_the_browser_answers_a_plain_question():
+    with Web() as web:
+        assert "open troubleshooting@previous" in web.output("sandbox", "how do I see a pod's logs?")
+        assert "helm rollback" in web.output("sandbox", "helm 怎么回滚")

@@ -29,6 +29,7 @@ package struct ProcessContext: Hashable, Sendable {
   package var lastManifestWins: Bool = false
   /// True if a node's packaged programs run only from paths that exist.
   package var checksProgramPaths: Bool = true
+  package var hasKubectlShortcut: Bool = true
   /// True if pods that are bound to a nonexistent node are deleted.
   package var collectsOrphanedPods: Bool = false
   /// True if a polling loop is stopped at its work limit.

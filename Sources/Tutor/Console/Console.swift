@@ -211,6 +211,7 @@ package struct Console: Sendable {
     context.allowsYAMLFallback = settings.rules.allowsYAMLFallback
     context.lastManifestWins = settings.rules.lastManifestWins && settings.isSandbox
     context.checksProgramPaths = settings.rules.checksProgramPaths
+    context.hasKubectlShortcut = settings.rules.hasKubectlShortcut
     context.collectsOrphanedPods = settings.rules.collectsOrphanedPods && settings.isSandbox
     context.limitsPolling = settings.rules.limitsPolling
     context.hasShortStaticPIDs = settings.rules.hasShortStaticPIDs

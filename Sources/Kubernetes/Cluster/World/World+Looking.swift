@@ -55,16 +55,6 @@ extension World {
     files.forget(whole, of: DiskName.workstation)
   }
 
-  /// The names in a folder of the learner's machine that the world knows without the real disk; folders end with `/`.
-  package func writtenNames(in folder: String) -> [String] {
-    let whole = FilePath.absolute(folder, in: session(at: .workstation).folder)
-    let view = fileView(at: .workstation)
-    return view.names(in: whole, files).map { name in
-      let isFile = view.node(at: whole + "/" + name, files)?.isFile == true
-      return isFile ? name : name + "/"
-    }
-  }
-
   /// The shell session of a machine or container where lines can be typed.
   package func memory(at place: ProcessContext.Place) -> ShellSession { session(at: place) }
 

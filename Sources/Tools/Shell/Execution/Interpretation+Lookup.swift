@@ -25,10 +25,9 @@ extension Interpretation {
     return isPresent ? builtin : nil
   }
 
-  /// True for `k` on a machine that has no file of that name. Transcripts from before 0.8.0, which
-  /// do not check program paths, have no such program.
+  /// True for `k` on a machine that has no file of that name.
   func isKubectlShortcut(_ name: String, _ system: inout System) -> Bool {
-    (name == "k" || name == "/usr/local/bin/k") && system.context.checksProgramPaths
+    (name == "k" || name == "/usr/local/bin/k") && system.context.hasKubectlShortcut
       && !isInContainer(system) && system.executable("k") == nil
   }
 

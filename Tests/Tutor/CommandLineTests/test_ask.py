@@ -69,8 +69,8 @@ def test_an_open_task_or_question_is_not_given_away():
     ("mode", "reply"),
     [
         ("exam", "not available in an exam"),
-        pytest.param("quiz", "could give away", marks=pytest.mark.full),
-        pytest.param("interview", "could give away", marks=pytest.mark.full),
+        ("quiz", "could give away"),
+        ("interview", "could give away"),
     ],
 )
 def test_practice_explains_nothing(mode, reply):
@@ -124,7 +124,6 @@ def test_the_model_understands_every_example():
     assert not refused, "\n".join(map(str, refused))
 
 
-@pytest.mark.full
 def test_the_browser_answers_a_plain_question():
     with Web() as web:
         assert "open troubleshooting@previous" in web.output("sandbox", "how do I see a pod's logs?")

@@ -98,6 +98,16 @@ def test_a_withheld_solution_without_points_is_not_reported_as_viewed():
     assert [(cell[4], cell[6]) for cell in row["cells"] if cell[1] == "skipped"] == [(False, 0)]
 
 
+def test_a_question_does_not_reveal_a_withheld_solution():
+    question = "ask how do I roll back a deployment?"
+    assert "rollout undo" in run("learn", "workloads", lines=[question]).stdout
+    assign(lesson="workloads", closes=at(HOUR))
+    with hosted() as web:
+        web.post("start", session=WORK)
+        reply = web.output(WORK, question)
+    assert "could give away" in reply and "rollout undo" not in reply
+
+
 def test_unfinished_work_keeps_its_score_and_an_extension_reopens_it():
     author()
     assign(lesson="demo")

@@ -109,7 +109,6 @@ def test_the_search_data_is_bilingual_and_its_links_exist():
     assert set(names) <= set(re.findall(r"- id: (\S+)", interviews))
 
 
-@pytest.mark.full
 def test_the_model_understands_every_example():
     """Many examples name objects that do not exist, so only their syntax has to be accepted."""
     commands = sorted(set(re.findall(r"(?m)^\$ (.*?)(?: &)?$", EXAMPLES)))

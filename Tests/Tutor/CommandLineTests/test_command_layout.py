@@ -126,8 +126,7 @@ def test_a_walk_prints_each_command_and_response_once():
     assert "Output of" not in "".join(shown)
 
 
-@pytest.mark.full
-@pytest.mark.parametrize("detour", ["kubectl get pods", "sleep 5"])
+@pytest.mark.parametrize("detour", ["kubectl get pods", pytest.param("sleep 5", marks=pytest.mark.full)])
 def test_the_first_rewind_shows_the_crash(detour):
     shown = screens("a", "rewind", detour, "", lesson=("docker-and-kubernetes", "--step", "same-crash"))
     assert "0/1 Error" in shown[2] and shown[2].endswith("(past) > ")

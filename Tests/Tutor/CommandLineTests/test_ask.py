@@ -52,6 +52,12 @@ def test_questions_get_short_answers():
         assert row["exit"] == (reply in ["No match", "没有找到"])
 
 
+def test_a_question_is_not_about_an_earlier_typo():
+    crash = "kubectl run db --image=postgres:16"
+    assert "POSTGRES_PASSWORD" in sandbox(crash, "frobnicate", "ask why is my pod crashing")[2]["out"]
+    assert "frobnicate" not in sandbox("frobnicate", "ask why does my flannel overlay drop large packets")[1]["out"]
+
+
 def test_a_script_keeps_its_own_ask():
     assert sandbox("ask() { echo own $1; }", "ask pod")[1]["out"] == "own pod\n"
 
@@ -127,3 +133,6 @@ def test_the_browser_answers_a_plain_question():
     with Web() as web:
         assert "open troubleshooting@previous" in web.output("sandbox", "how do I see a pod's logs?")
         assert "helm rollback" in web.output("sandbox", "helm 怎么回滚")
+        assert "use-context" in web.output("sandbox", "switch to another context")
+        assert "Secret" in web.output("sandbox", "mount a secret into a pod")
+        assert "command not found" in web.output("sandbox", "kubctl get all now")

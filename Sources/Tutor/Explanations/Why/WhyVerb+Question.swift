@@ -29,6 +29,8 @@ extension WhyVerb {
     let value: NamedValue?
     /// True if it asks what is wrong, and not about one change, a value or something that is gone.
     let isDiagnosis: Bool
+    /// True if it gave a kind or a status instead of a name.
+    private(set) var isAboutObjects: Bool = false
     /// What a bare `why` chooses from; nil for the last command's changes.
     var changes: [VisibleChange]?
 
@@ -42,6 +44,7 @@ extension WhyVerb {
         snapshot.kind(arguments[0]) != nil || Self.statuses.contains(arguments[0].lowercased())
       {
         arguments = []
+        isAboutObjects = true
       }
       let withEvents: Bool = words.contains("--events")
       let isAtChange: Bool = snapshot.shownChange != nil || snapshot.isAtEvent || snapshot.isPaused

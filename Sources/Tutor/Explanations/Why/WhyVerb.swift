@@ -28,6 +28,9 @@ package struct WhyVerb: Sendable {
         question.subject.map { snapshot.answerInContext(about: $0, &investigation) }
         ?? (snapshot.bareAnswer(&investigation), [])
     }
+    if question.isAboutObjects, found.answer?.unknownCommand != nil {
+      found.answer = snapshot.currentProblem(&investigation)
+    }
     if let reason = question.value.flatMap(investigation.variableReason) {
       found.answer = Answer(chain: [reason])
     }

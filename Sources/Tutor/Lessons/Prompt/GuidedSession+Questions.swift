@@ -108,6 +108,12 @@ extension GuidedSession {
       .filter { $0.count > 2 && snapshot.kind($0) != nil }
     let pairs: [String] = zip(words, words.dropFirst())
       .filter { snapshot.subject(named: [$0, $1]) != nil }.map { "\($0) \($1)" }
+    // A specific question is not about an earlier typo.
+    if pairs.isEmpty, names.isEmpty, kinds.isEmpty, query.terms.count > 2,
+      let typo = snapshot.answer(to: [])?.unknownCommand, !words.contains(typo)
+    {
+      return nil
+    }
     for subject in (pairs + names + kinds).prefix(3) + [""] {
       var copy: Console = console
       let command: String = "why \(subject)".trimmed

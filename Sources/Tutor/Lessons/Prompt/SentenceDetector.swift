@@ -50,7 +50,7 @@ package struct SentenceDetector {
 
   var isSentence: Bool {
     guard let first = words.first?.bare, !text.contains("\n") else { return false }
-    if asksAboutFirstWord { return true }
+    if asksAboutFirstWord || isProseDespiteFirstWord { return true }
     if words.count > 2, !hasShellSyntax, !Self.falseStarts.lengths(in: words, at: 0).isEmpty {
       return true
     }
@@ -65,6 +65,15 @@ package struct SentenceDetector {
     // A container has programs that the console does not list.
     guard console.shellPrompt == nil, !resemblesCommand else { return false }
     return text.hasHan || hasOpenQuote || words.dropFirst().contains(where: Self.isGrammar)
+  }
+
+  /// True for `switch to another cluster`, which is no misspelled `watch`, and `mount a secret into a pod`.
+  private var isProseDespiteFirstWord: Bool {
+    guard words.count > 3, console.shellPrompt == nil, !hasShellSyntax,
+      !text.contains(where: "'\"#".contains),
+      !startsWithCommand || Self.subjects.contains([name]) && !["ip", "env", "exec"].contains(name)
+    else { return false }
+    return words.last?.hasHan == true || words.contains { Self.connectives.contains([$0]) }
   }
 
   /// True for `why is it pending` and `docker doesn't work`, but not `why pod/web` or `who am i`.
@@ -201,6 +210,10 @@ package struct SentenceDetector {
     should|would|will|has|have|not|no|what|how|why|of|to|with|but|please|pls|here|there|now|again
     over|so|all|stuck|broken|wrong|dont|doesnt|isnt|wont|cant
     """)
+
+  /// Words that are neither subcommands nor likely names of objects.
+  private static let connectives = PhraseList(
+    "to|into|from|with|without|of|for|in|as|and|the|my|is|are|not|when")
 
   private static let interjections = PhraseList(
     "so|but|and|ok|okay|wait|sorry|hmm|um|hey|hi|please|then|now|yes")

@@ -23,12 +23,13 @@ struct sitter {
 
 EditLine *ce_editor;
 wchar_t ce_previous_key;
-static FILE *bell_only;
 static struct sitter *sitter;
 static wchar_t *prompt_text, *search_label, *no_match_label, *suggestion;
 static bool has_styles, was_interrupted, was_empty, was_pasted;
 // The last key, and the second half of an Alt key that libedit has yet to read.
 static wchar_t last_key, pending_key;
+// The key that ended a search. It takes effect once the usual prompt is back.
+static wchar_t held_key;
 
 // A UTF-8 locale is needed only to draw non-ASCII characters. Without one they appear as escapes.
 static bool select_utf8_locale(void) {
@@ -56,19 +57,20 @@ const wchar_t *ce_suggestion(void) {
   return *suggestion ? suggestion : NULL;
 }
 
-static void draw(void) {
-  struct ce_view view = {.prompt = prompt_text,
-                         .text = ce_text(),
-                         .cursor = ce_cursor(),
-                         .suggestion = ce_suggestion(),
-                         .query = ce_search_query(),
-                         .query_label = ce_search_has_failed() ? no_match_label : search_label};
-  const wchar_t *match = view.query && has_styles ? wcsstr(view.text, view.query) : NULL;
-  if (match) {
-    view.match_start = (size_t)(match - view.text);
-    view.match_end = view.match_start + wcslen(view.query);
+wchar_t *ce_prompt(EditLine *el) {
+  static wchar_t *search_prompt;
+  wchar_t *prompt = prompt_text;
+  const wchar_t *query = ce_search_query();
+  if (query) {
+    const wchar_t *label = ce_search_has_failed() ? no_match_label : search_label;
+    size_t size = wcslen(label) + wcslen(query) + sizeof "() ";
+    prompt = search_prompt = ce_resize(search_prompt, size * sizeof *prompt);
+    swprintf(prompt, size, L"(%ls%ls) ", label, query);
   }
-  ce_display_draw(&view);
+  // libedit draws escapes for unprintable characters only in the buffer.
+  for (wchar_t *c = prompt; *c; c++)
+    if (*c >= 0x80 && wcwidth(*c) < 0) *c = L'?';
+  return prompt;
 }
 
 // Waits for a key. Signal handlers only set flags, which are checked here before any input.
@@ -93,7 +95,7 @@ static int read_key(wchar_t *key) {
     }
     if (ce_continued) {
       ce_continued = 0;
-      ce_display_restart();
+      ce_display_redraw(0);
     }
     if (ce_input_key(final, key)) {
       final = false;
@@ -101,19 +103,21 @@ static int read_key(wchar_t *key) {
       if (ce_input_pasting()) was_pasted = true;
       return 1;
     }
-    draw();
     struct pollfd both[2] = {{.fd = STDIN_FILENO, .events = POLLIN},
                              {.fd = ce_wake_pipe[0], .events = POLLIN}};
     // An unfinished sequence: ESC alone is a key after a moment. A paste whose end was lost ends.
     int patience = ce_input_more() ? 100 : ce_input_pasting() ? 3000 : -1;
-    int count = poll(both, 2, patience);
+    ce_display_update();
+    if (patience < 0) ce_suggestion_show();
+    int count = poll(both, 2, patience), error = errno;
+    ce_suggestion_erase();
     if (count == 0) {
       if (ce_input_more()) final = true;
       else ce_input_reset();
       continue;
     }
     if (count < 0) {
-      if (errno == EINTR || errno == EAGAIN) continue;
+      if (error == EINTR || error == EAGAIN) continue;
       return -1;
     }
     if (both[1].revents) {
@@ -134,11 +138,21 @@ static int next_key(EditLine *el, wchar_t *key) {
     pending_key = 0;
     return 1;
   }
+  // The last key may have grown the command to several rows.
+  if (ce_text()[ce_cursor()]) ce_display_invalidate();
   bool follows_escape = false;
   for (;;) {
-    int status = read_key(key);
+    *key = held_key;
+    held_key = 0;
+    int status = *key ? 1 : read_key(key);
     if (status != 1) return status;
-    if (ce_search_key(key)) continue;
+    if (ce_search_query()) {
+      ce_display_invalidate();
+      if (!ce_search_key(key)) held_key = *key;
+      // Ctrl-G only makes libedit draw the new prompt and match.
+      *key = CE_CONTROL('G');
+      return 1;
+    }
     if (*key != 033) break;
     follows_escape = true;
   }
@@ -149,8 +163,7 @@ static int next_key(EditLine *el, wchar_t *key) {
     *key |= CE_META;
   }
   if (*key == (CE_META | 'p') || *key == (CE_META | 'n')) *key = CE_CONTROL(*key);
-  // After a cursor motion in a very tall command, libedit would append outside its own screen.
-  if (!ce_is_text(last_key)) el_set(el, EL_REFRESH);
+  ce_display_prepare(*key);
   // A typed word is one change, and so is a pasted line.
   if (!ce_is_text(last_key) || !ce_is_text(*key) || (*key == L' ' && !ce_input_pasting()))
     ce_undo_record();
@@ -173,28 +186,24 @@ bool ce_complete(void) {
   return !bell;
 }
 
-// Display.c draws the line, so the bell is all that is kept of libedit's output.
-static ssize_t pass_bell(void *cookie, const char *bytes, size_t length) {
-  if (memchr(bytes, '\a', length)) putchar('\a');
-  return (ssize_t)length;
-}
-
 static int start(const char *program, bool dumb) {
   bool has_utf8 = select_utf8_locale();
-  if (!bell_only) bell_only = fopencookie(NULL, "w", (cookie_io_functions_t){.write = pass_bell});
-  if (!bell_only || ce_modes_take() != 0) return -1;
+  if (!ce_display_start(dumb) || ce_modes_take() != 0) return -1;
   fflush(stdout);
-  ce_editor =
-      el_init_fd(program, stdin, bell_only, stderr, STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO);
+  ce_editor = el_init(program, stdin, stdout, stderr);
   if (!ce_editor) return -1;
   el_set(ce_editor, EL_EDITOR, "emacs");
   el_set(ce_editor, EL_SIGNAL, 0);
   el_set(ce_editor, EL_GETCFN, next_key);
+  el_wset(ce_editor, EL_PROMPT_ESC, ce_prompt, 1);
+  // Inserting and deleting in place would shift wide characters by one column instead of two.
+  static const char *const shifting[] = {"ic", "im", "IC", "dc", "DC", "dm"};
+  for (size_t i = 0; i < sizeof shifting / sizeof *shifting; i++)
+    el_set(ce_editor, EL_SETTC, shifting[i], "", NULL);
   // Both of libedit's modes are made the same one; see State.h.
   el_set(ce_editor, EL_SETTY, "-x", "-icanon", "-echo", "-iexten", "-icrnl", "-inlcr", NULL);
   el_set(ce_editor, EL_SETTY, "-d", "-icrnl", "-inlcr", NULL);
   ce_keys_bind(has_utf8);
-  ce_display_start(dumb, has_utf8);
   ce_signals_install();
   ce_type_ahead_discard_at_exit();
   if (!dumb) ce_modes_paste(true);
@@ -207,6 +216,9 @@ int ce_open(const char *program, bool dumb, bool styles, ce_complete_fn complete
   if (!ce_editor && start(program, dumb) != 0) return -1;
   // A suggestion that is not dim would look like typed text. `mh` is termcap's name for dim.
   has_styles = styles && el_set(ce_editor, EL_ECHOTC, "-s", "mh", NULL) == 0;
+  // That test also turns dim on.
+  if (has_styles) fputs("\033[0m", stdout);
+  fflush(stdout);
   struct sitter *new = ce_resize(NULL, sizeof *new);
   *new = (struct sitter){{NULL, 0}, complete, suggest, context, sitter};
   sitter = new;
@@ -236,21 +248,19 @@ const char *ce_read(const char *prompt, const char *search, const char *no_match
   store(&search_label, search);
   store(&no_match_label, no_match);
   was_interrupted = was_pasted = false;
-  last_key = pending_key = 0;
+  last_key = pending_key = held_key = 0;
+  ce_resized = ce_continued = 0;
+  ce_display_measure();
   ce_recall_reset(&sitter->history);
   ce_undo_reset();
   const wchar_t *line = el_wgets(ce_editor, &count);
   ce_modes_assert();
   if (was_interrupted || !line || count <= 0) {
-    const char *mark = was_interrupted ? "^C" : last_key == CE_CONTROL('D') ? "^D" : "";
-    ce_display_finish(prompt_text, ce_text(), mark);
+    ce_display_leave(was_interrupted ? "^C" : "");
     *status = was_interrupted ? CE_INTERRUPTED : CE_END;
     return "";
   }
   if (line[count - 1] == L'\n') count--;
-  wchar_t *text = ce_copy(line, (size_t)count);
-  ce_display_finish(prompt_text, text, "");
-  free(text);
   free(result);
   result = ce_encode_utf8(line, line + count);
   *status = CE_LINE;
@@ -276,6 +286,8 @@ void ce_replace(int characters, const char *text) {
 void ce_move(int characters) { el_cursor(ce_editor, characters); }
 
 void ce_write_below(const char *text, size_t length) {
-  ce_display_finish(prompt_text, ce_text(), "");
+  ce_display_leave("");
   fwrite(text, 1, length, stdout);
+  ce_display_redraw(0);
+  ce_display_invalidate();
 }

@@ -77,7 +77,6 @@ static void search_before(size_t index) {
 }
 
 bool ce_search_key(wchar_t *key) {
-  if (!is_searching) return false;
   if (ce_is_text(*key)) {
     if (query_length < QUERY_LIMIT) query[query_length++] = *key;
     query[query_length] = 0;

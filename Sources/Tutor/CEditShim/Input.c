@@ -44,29 +44,28 @@ int ce_input_fill(void) {
 }
 
 // Removes a cursor position report from the input, and keeps the keys around it.
-static bool take_position(int *row, int *column) {
+static bool take_column(int *column) {
   for (size_t i = start; i < end; i++) {
     if (bytes[i] != 033) continue;
     char report[16] = {0};
     int length = 0;
     memcpy(report, bytes + i, end - i < sizeof report ? end - i : sizeof report - 1);
-    if (sscanf(report, "\033[%4d;%4dR%n", row, column, &length) != 2 || length == 0) continue;
+    if (sscanf(report, "\033[%*4d;%4dR%n", column, &length) != 1 || length == 0) continue;
     end -= (size_t)length;
     memmove(bytes + i, bytes + i + length, end - i);
-    --*row;
     --*column;
     return true;
   }
   return false;
 }
 
-bool ce_input_cursor_position(int *row, int *column) {
+bool ce_input_cursor_column(int *column) {
   fputs("\033[6n", stdout);
   fflush(stdout);
   for (int reads = 0; reads < 16 && !ce_interrupted; reads++) {
     int count = poll(&(struct pollfd){.fd = STDIN_FILENO, .events = POLLIN}, 1, 400);
     if (count == 0 || (count > 0 && ce_input_fill() <= 0)) break;
-    if (take_position(row, column)) return true;
+    if (take_column(column)) return true;
   }
   return false;
 }

@@ -82,14 +82,10 @@ static unsigned char last_argument(EditLine *el, wint_t key) {
 
 static unsigned char search(EditLine *el, wint_t key) {
   ce_search_start();
-  return CC_NORM;
+  return CC_REFRESH;
 }
 
-static unsigned char clear(EditLine *el, wint_t key) {
-  ce_display_clear();
-  return CC_NORM;
-}
-
+static unsigned char refresh(EditLine *el, wint_t key) { return CC_REFRESH; }
 static unsigned char undo(EditLine *el, wint_t key) { return result(ce_undo()); }
 static unsigned char complete(EditLine *el, wint_t key) { return result(ce_complete()); }
 
@@ -108,7 +104,7 @@ void ce_keys_bind(bool has_utf8) {
       {L"ce-new-line", new_line, {L"\\e^M", L"\\e^J"}},
       {L"ce-last-argument", last_argument, {L"\\e.", L"\\e_"}},
       {L"ce-search", search, {L"^R"}},
-      {L"ce-clear", clear, {L"^L"}},
+      {L"ce-refresh", refresh, {L"^G"}},
       {L"ce-undo", undo, {L"^_", L"^X^U"}},
       {L"ce-complete", complete, {L"^I"}},
       {L"ed-delete-next-char", NULL, {L"\\e^D"}},

@@ -45,8 +45,8 @@ bool ce_input_more(void);
 bool ce_input_pasting(void);
 int ce_input_fill(void);
 int ce_input_key(bool final, wchar_t *key);
-// Asks the terminal for the cursor's zero-based position; false if it does not reply.
-bool ce_input_cursor_position(int *row, int *column);
+// Asks the terminal for the cursor's zero-based column; false if it does not reply.
+bool ce_input_cursor_column(int *column);
 
 // CEditShim.c
 extern EditLine *ce_editor;
@@ -55,6 +55,8 @@ extern wchar_t ce_previous_key;
 // The text that Right would add, or NULL. It is never in libedit's buffer.
 const wchar_t *ce_suggestion(void);
 bool ce_complete(void);
+// The session's prompt, or the label and query of a search.
+wchar_t *ce_prompt(EditLine *el);
 
 // Keys.c
 void ce_keys_bind(bool has_utf8);
@@ -80,25 +82,28 @@ bool ce_recall(bool older);
 bool ce_is_recalled(void);
 bool ce_insert_last_argument(bool is_repeated);
 void ce_search_start(void);
-// True if a search consumed the key. Any other key ends the search and then has its usual effect.
+// True if the open search consumed the key. Any other key ends it and then has its usual effect.
 bool ce_search_key(wchar_t *key);
 // NULL outside a search.
 const wchar_t *ce_search_query(void);
 bool ce_search_has_failed(void);
 
 // Display.c
-struct ce_view {
-  const wchar_t *prompt, *text, *suggestion, *query_label, *query;
-  size_t cursor, match_start, match_end;
-};
 extern volatile sig_atomic_t ce_suggestion_is_shown;
-void ce_display_start(bool dumb, bool utf8);
-void ce_display_draw(const struct ce_view *view);
-// Leaves only the prompt, the whole text and the mark on the screen, with the cursor below them.
-void ce_display_finish(const wchar_t *prompt, const wchar_t *text, const char *mark);
-// The next frame is drawn in full: on the cursor's row, on an empty screen, or over the old frame.
-void ce_display_restart(void);
-void ce_display_clear(void);
+bool ce_display_start(bool dumb);
+void ce_display_measure(void);
+// The suggestion is on the screen only while the editor waits for input.
+void ce_suggestion_show(void);
+void ce_suggestion_erase(void);
+// Writes the mark after the command, and moves to the row below it.
+void ce_display_leave(const char *mark);
+// Erases the command, which starts this many rows above the cursor, and has libedit draw it again.
+void ce_display_redraw(int rows_above);
 void ce_display_resize(void);
+// Schedules a redraw if the command has several rows; `ce_display_update` performs it.
+void ce_display_invalidate(void);
+void ce_display_update(void);
+// Called before libedit handles a key.
+void ce_display_prepare(wchar_t key);
 
 #endif

@@ -48,11 +48,11 @@ def test_searching_and_recalling(start):
     write(HISTORY, "echo a.c\necho abc 'x y' 2>&1\necho 上一 \\n\nls\n")
     start("sandbox")
     for key, line in [("Right", "echo a.c!"), ("End", "echo a.c!"), ("Left", "echo a.!c"), ("Home", "!echo a.c")]:
-        press("C-u", "C-r", "a.c", shows="> echo a.c\nsearch: a.c")
+        press("C-u", "C-r", "a.c", shows="\n(search: a.c) echo a.c")
         press(key, "!", shows="> " + line)
-    press("C-u", "C-r", "上一", shows="search: 上一")
+    press("C-u", "C-r", "上一", shows="(search: 上一) echo 上一 \\n")
     press("Escape", shows="> echo 上一 \\n")
-    press("C-u", "draft", "C-r", "a[", shows="no match: a[")
+    press("C-u", "draft", "C-r", "a[", shows="(no match: a[) echo abc 'x y' 2>&1")
     press("C-g", shows="> draft")
     press("C-u", "echo a.", "Up", "!", shows="> echo a.c!")
     press("C-u", "echo a", "Up", "Up", "Down", "Down", "!", shows="> echo a!")
@@ -71,8 +71,14 @@ def test_a_here_document_taller_than_the_window_is_one_editable_entry(start):
     tmux("respawn-pane", "-k", KUBESTEP, "sandbox", "--record", "a.cast")
     wait(lambda: screen().endswith(">") and "行" not in screen())
     press("Up", "Up", shows="> echo a \\\nb")
-    press("Down", shows="第 29 行\n\nEOF")
-    press("Left", *["Up"] * 40, "End", " | head -2", shows="第 22 行")
+    press("Left", "Up", "End", "Left", "c ", shows="> echo a c \\\nb")
+    press("C-u", "Up", shows="第 29 行\n\nEOF")
+    # Ctrl-X Ctrl-X jumps to the start, and then back to a row that libedit cannot reach.
+    press(*["C-x"] * 4, " " + "x" * 160, shows="x\nxxxx")
+    press("C-_", shows="第 29 行\n\nEOF")
+    tmux("send-keys", "Left", *["Up"] * 40, "End", " | head -2")
+    tmux("resize-window", "-y", 40)
+    wait(lambda: "> cat <<EOF | head -2\n第 0 行" in screen())
     press("Down", "End", "M-Enter", "新", "Enter", shows="EOF\n第 0 行\n新\nkubestep>")
     assert read("a.cast").inputs == ["\n".join(["cat <<EOF | head -2", lines[1], "新", *lines[2:]])]
 
@@ -89,9 +95,13 @@ def test_a_suggestion_is_dim_and_leaves_no_trace(start):
     press("echo 一二", "Right", "!", shows=CHINESE + "!")
     # At 40 columns, a wide character leaves a gap at the margin.
     tmux("resize-window", "-x", 40)
-    wait(lambda: "二 三" in screen("-J"))
+    wait(lambda: "二\n三" in screen("-J"))
     tmux("resize-window", "-x", 100)
     wait(lambda: screen().endswith("^C\nkubestep> " + CHINESE + "!"))
+    tmux("resize-window", "-x", 40)
+    wait(lambda: "二\n三" in screen("-J"))
+    press("C-u", "echo 一二", shows="\nkubestep> " + CHINESE[:17])
+    press("Right", "?", shows=CHINESE[:17] + "\n" + CHINESE[17:] + "?")
 
 
 @pytest.mark.parametrize("environment", ["NO_COLOR=1", "TERM=vt100", "TERM=dumb"])

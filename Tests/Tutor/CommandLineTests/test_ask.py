@@ -19,7 +19,7 @@ REPLIES = {
     "how do I undo a helm upgrade": "$ helm rollback",
     "how do i add a worker to my kubeadm cluster": "learn clusters --step join",
     "what's a runtime?": "container runtime",
-    "liveness vs readiness": "restarts the container",
+    "liveness vs readiness": "liveness probe restarts",
     "service vs deployment": "Service\n",
     "when should I use a DaemonSet?": "on every node",
     "why do we need pods": "What is a pod",

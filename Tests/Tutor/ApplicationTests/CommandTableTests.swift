@@ -54,6 +54,7 @@ import Transcripts
     case .view?: #expect(driver.frontEnd.requests == (session.mode == .exam ? [] : ["view"]))
     case .transcript?: #expect(output == "This session is not recorded.\n")
     case .glossary?: #expect(output.contains("ReplicaSet"), comment)
+    case .ask?: #expect(output.contains(session.mode == .exam ? "exam" : "ask QUESTION"), comment)
     case .lessonList?: #expect(output.contains("flannel"), comment)
     case .progress?: #expect(output.contains("kubestep learn docker-and-kubernetes"), comment)
     case .subcommand(let subcommand)?: #expect(driver.frontEnd.requests == [subcommand + argument])

@@ -136,3 +136,5 @@ def test_the_browser_answers_a_plain_question():
         assert "use-context" in web.output("sandbox", "switch to another context")
         assert "Secret" in web.output("sandbox", "mount a secret into a pod")
         assert "command not found" in web.output("sandbox", "kubctl get all now")
+        assert "certs renew" in web.output("sandbox", "renew old cluster certificates")
+        assert "Unable to find image" not in web.output("sandbox", "docker run says the name is in use")

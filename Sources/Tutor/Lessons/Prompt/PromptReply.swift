@@ -26,7 +26,7 @@ package enum PromptReply {
     if session.openReader != nil, AnswerReader.isShrug(line.text) { return nil }
     if !isSentence {
       guard session.promptConsole.shellPrompt == nil, !line.resemblesCommand,
-        line.isErrorMessage
+        line.isErrorMessage || line.isSearchPhrase && session.openReader == nil
           || line.latinWords.count <= 3 && !glossary.terms(named: line.text).isEmpty
       else { return nil }
     }

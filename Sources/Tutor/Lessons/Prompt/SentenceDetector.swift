@@ -1,3 +1,4 @@
+import Cluster
 import Console
 import Resources
 import Shell
@@ -86,7 +87,11 @@ package struct SentenceDetector {
     if second.first?.isHan == true { return true }
     if Self.isContraction(second) { return true }
     if first == "why", words.count > 2, ["use", "choose"].contains(second) { return true }
-    if Self.tools.contains([first]) { return Self.predicates.contains([second]) }
+    if Self.tools.contains([first]) {
+      return Self.predicates.contains([second])
+        || words.count > 4 && (Self.outcomes.contains([words[2]]) || Self.isContraction(words[2]))
+          && words.dropFirst(3).contains(where: Self.isGrammar)
+    }
     if words.count == 2, ["help", "which", "man"].contains(first), console.has(command: second) {
       return false
     }
@@ -139,6 +144,12 @@ package struct SentenceDetector {
 
   /// True for a pasted message such as `Error from server (Forbidden): …`.
   var isErrorMessage: Bool { words.count > 2 && ["error", "error:"].contains(words[0]) }
+
+  /// True for several words that start with no real program, such as `renew expired kubeadm certs`.
+  var isSearchPhrase: Bool {
+    words.count > 3 && !hasShellSyntax && !text.contains("\n")
+      && MissingPrograms.limitation(onMachine: name) == nil
+  }
 
   /// True for `apply vs create`, but not for `kubectl get vs web`.
   private var isComparison: Bool {
@@ -196,6 +207,9 @@ package struct SentenceDetector {
 
   private static let predicates = PhraseList(
     "is|does|did|was|will|says|said|keeps|means|not|fails|failed|cannot|doesnt|isnt|wont|what")
+
+  /// What follows a subcommand in a report such as `docker run fails with…`.
+  private static let outcomes = PhraseList("is|fails|says|keeps|hangs|gives|shows|returns")
 
   private static let openers = PhraseList(
     """

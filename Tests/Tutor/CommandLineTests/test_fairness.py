@@ -195,7 +195,7 @@ def test_open_starts_a_failed_assignment_over():
     assign(LESSON)
     start(FAILING)
     child = terminal(*START)
-    child.expect("type open demo")
+    child.expect("To start over, type.*open demo")
     child.sendline("open demo")
     child.expect("demo 1/5")
     child.sendline("quit")

@@ -90,7 +90,7 @@ def test_parser_errors_are_recognized(chinese, command, message):
         ("worlds x", 'unknown world "x"', "未知的环境“x”"),
         ("quiz --import .", "is a directory", "是一个目录"),
         ("quiz --export x", "gift, aiken", "gift、aiken"),
-        ("play missing", "no such file or directory", "没有那个文件或目录"),
+        ("play missing.cast", "no such file or directory", "没有那个文件或目录"),
     ],
 )
 def test_errors_in_both_languages(command, english, translation):

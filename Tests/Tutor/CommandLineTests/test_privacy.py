@@ -182,7 +182,7 @@ def test_allow_read_opens_only_what_it_names(home):
 
 @pytest.mark.parametrize(
     "command",
-    ["learn", "sandbox", "quiz", "review", "interview", "exam", "start a --learner b", "play a --step"],
+    ["learn", "sandbox", "quiz", "review", "interview", "exam", "start a --learner b", "play a.cast --step"],
 )
 def test_every_prompt_checks_allow_read(command):
     result = run(*command.split(), "--allow-read", "typo")

@@ -138,3 +138,4 @@ def test_the_browser_answers_a_plain_question():
         assert "command not found" in web.output("sandbox", "kubctl get all now")
         assert "certs renew" in web.output("sandbox", "renew old cluster certificates")
         assert "Unable to find image" not in web.output("sandbox", "docker run says the name is in use")
+        assert "Usage: why" not in web.output("sandbox", "why does my service show <pending>")

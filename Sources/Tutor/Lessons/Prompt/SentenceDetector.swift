@@ -80,6 +80,9 @@ package struct SentenceDetector {
   /// True for `why is it pending` and `docker doesn't work`, but not `why pod/web` or `who am i`.
   private func continuesAsSentence(after first: String) -> Bool {
     if words.last?.first?.isHan == true, isQuestion, !text.contains("|") { return true }
+    // A question may quote output or a flag, as in `why does it show <none>`.
+    if first == "why", words.count > 3, words[1...2].allSatisfy(Self.isGrammar) { return true }
+    if first == "why", words.count > 3, Self.predicates.contains([words[1]]) { return true }
     guard words.count > 1, !hasShellSyntax, words != ["who", "am", "i"] else { return false }
     let second: String = words[1].bare
     // `a` and `one` are also names of objects.
@@ -199,7 +202,10 @@ package struct SentenceDetector {
 
   /// Openings that only look like commands.
   private static let falseStarts = PhraseList(
-    "do|exit code|which command|which flag|which component|which node|which lesson|which port")
+    """
+    do|exit code|exec format|which command|which flag|which component|which node|which lesson
+    which port
+    """)
 
   /// Other commands whose names begin questions.
   private static let subjects = PhraseList(

@@ -84,7 +84,9 @@ def test_answers_are_marked_on_their_own_options(page, url):
     visit(page, url, "lesson/architecture")
     for line in ["next", "skip", "next"]:
         enter(page, line)
-    expect(last_turn(page).locator(".prose-note").first).to_contain_text("kubectl create deployment web")
+    response = page.locator(".tutor-turn", has_text="deployment.apps/web created")
+    expect(response).to_have_count(1)
+    expect(response).to_contain_text("kubectl create deployment web")
     enter(page, "a")
     expected = ["a Your answer, incorrect", "c Correct answer"]
     assert marks(page) == expected

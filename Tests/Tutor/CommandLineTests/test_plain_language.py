@@ -56,8 +56,9 @@ def test_a_plea_restates_the_task_and_costs_nothing():
 
 def test_a_plea_is_not_a_one_word_answer():
     ask("? Which tag is the default?", form="word", answer={"known": "latest"})
+    assert lesson(*PLEAS, "latest").count("didn't count as an attempt") == len(PLEAS)
     output = lesson(*PLEAS, *QUESTIONS, "latest")
-    assert output.count("didn't count as an attempt") >= len(PLEAS)
+    assert output.count("(Type one word.)") == 1 + len(PLEAS) + len(QUESTIONS)
     assert "Not quite." not in output
     assert "Correct." in output
 

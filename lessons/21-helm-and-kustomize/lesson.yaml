@@ -91,6 +91,7 @@ steps:
         event: {change: updated, kind: deployment}
         predict: {next: [{change: created, kind: pod}, {change: created, kind: replicaset}, {change: terminating, kind: pod}]}
       - id: rolling
+        picture: deploy/blog images
         event: {change: created, kind: replicaset}
 
   # `helm upgrade --help`: --reuse-values and --reset-then-reuse-values.

@@ -280,7 +280,8 @@ steps:
   - id: reload
     kind: walk
     autostart: true
-    picture: component/kubelet@control-plane kube-system:pod/kube-scheduler-* .status.containerStatuses[0].state.running.startedAt
+    picture: kube-system:pod/kube-scheduler-* control-plane:credentials//etc/kubernetes/scheduler.conf
+      .status.containerStatuses[0].state.running.startedAt
     run: ssh control-plane systemctl restart kubelet
     then:
       - sleep 5
@@ -298,11 +299,12 @@ steps:
               - {id: a, when: [{not: [&old {output: ssh control-plane crictl ps --name kube-scheduler, contains: minutes ago}]}]}
               - {id: b, when: [*old]}
       - id: back
-        picture: component/kubelet@control-plane kube-node-lease:lease/control-plane kube-system:pod/kube-scheduler-* .status.containerStatuses[0].state.running.startedAt
+        picture: component/kubelet@control-plane kube-node-lease:lease/control-plane kube-system:pod/kube-scheduler-*
+          .status.containerStatuses[0].state.running.startedAt .spec.renewTime
         event: {by: kubelet@control-plane, does: changes}
         inspect: {command: ssh control-plane crictl ps --name kube-scheduler, shows: kube-scheduler}
       - id: removed
-        picture: component/kube-scheduler component/kubelet@control-plane
+        picture: component/kubelet@control-plane kube-system:pod/*-control-plane plain
         event: {change: deleted, kind: pod, name: "*kube-scheduler-*"}
         inspect: {command: ssh control-plane ls /etc/kubernetes/manifests, shows: etcd.yaml}
       - id: started
@@ -528,7 +530,7 @@ steps:
         event: {change: unreported, name: "*kube-apiserver*"}
         inspect: {command: kubectl get nodes, shows: refused}
       - id: add-ons
-        picture: kube-system:pod/kube-apiserver-* kube-system:deploy/coredns images
+        picture: kube-system:deploy/coredns kube-system:pod/*-control-plane images
         event: {change: updated, kind: deployment, name: "*coredns"}
         predict:
           form: number

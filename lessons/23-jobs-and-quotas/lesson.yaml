@@ -584,7 +584,8 @@ steps:
   - id: only-a-limit
     kind: predict
     picture: data:limitrange data:deploy/charts requests .spec.limits[0].defaultRequest.cpu
-    result: data:limitrange data:deploy/charts requests .spec.limits[0].defaultRequest.cpu .spec.containers[0].resources.limits.cpu
+    result: data:limitrange data:deploy/charts .spec.limits[0].defaultRequest.cpu
+      .spec.containers[0].resources.requests.cpu .spec.containers[0].resources.limits.cpu
     form: number
     needs: [*one, *defaults, *charts, *reports, {count: deployments, namespace: data, equals: 2}, {container: "data:deploy/charts", matches: {resources: {requests: null}}}]
     experiment:

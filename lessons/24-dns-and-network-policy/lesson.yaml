@@ -294,6 +294,7 @@ steps:
         event: {change: exited, name: coredns-*}
         inspect: {command: kubectl logs -n kube-system -l k8s-app=kube-dns --tail=1, shows: Unknown directive}
       - id: stalled
+        picture: kube-system:svc/kube-dns kube-system:pod/coredns-* plain
         event: {change: back-off, name: coredns-*}
         claims: [*by-name, {backends: "kube-system:svc/kube-dns", matches: {$count: 1}}]
 
@@ -423,7 +424,7 @@ steps:
               - {id: c, when: [{output: "kubectl exec web -- curl -sS -m 2 10.96.8.8:8080", contains: (28)}]}
       - id: dropped
         hop: node-*/flannel.1 in SYN
-        picture: request billing:netpol/allow-web
+        picture: request addresses
         inspect: {command: kubectl describe service api -n billing | grep Port, shows: TargetPort}
 
   # policies, "Behavior of to and from selectors" and "Targeting a namespace by its name".
@@ -562,7 +563,7 @@ steps:
     pauses:
       - id: applied
         event: {change: created, name: web-egress}
-        picture: netpol/web-egress
+        picture: netpol/web-egress billing:svc/api addresses .metadata.namespace
         predict:
           form: choice
           answer:

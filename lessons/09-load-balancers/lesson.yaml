@@ -114,7 +114,7 @@ steps:
     pauses:
       - id: rules
         event: {change: rule-added, name: shop}
-        picture: svc/shop node/node-1 .spec.ports[0].nodePort
+        picture: svc/shop nodes .spec.ports[0].nodePort .status.podIP
         inspect:
           command: on node-1 iptables-save | grep 'NODEPORTS.*shop'
           shows: KUBE-NODEPORTS
@@ -198,7 +198,7 @@ steps:
   # virtual IPs, "External traffic policy": healthCheckNodePort with Local; port 10256 of kube-proxy with Cluster. GKE.
   - id: health-checks
     kind: predict
-    picture: balancer/shop
+    picture: balancer/shop nodes plain
     result: balancer/shop commands/for*
     form: choice
     mark: ["503"]

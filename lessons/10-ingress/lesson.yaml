@@ -75,7 +75,7 @@ steps:
   - id: rules
     kind: predict
     picture: ingress/shops
-    result: ingress/shops plain commands/kubectl*
+    result: cause/ingress/shops plain
     mark: [shops]
     form: choice
     needs:
@@ -301,7 +301,7 @@ steps:
   - id: behind
     kind: walk
     autostart: true
-    picture: ingress/shops pod/tea-*
+    picture: pod/tea-*
     needs:
       - {output: on lan curl -s -m 2 http://tea.example, contains: "Hostname: tea-"}
       - {object: service/tea}
@@ -319,7 +319,7 @@ steps:
               - {id: c, when: [{output: on lan curl -s -m 2 http://tea.example, contains: 503 Service}]}
       - id: no-endpoints
         event: {change: endpoint-removed, name: tea}
-        picture: request/http://tea.example
+        picture: request/http://tea.example pod/tea-*
         claims:
           - {count: pods, selector: app=tea, equals: 2}
         inspect: {command: kubectl describe ingress shops, shows: not found}

@@ -40,6 +40,7 @@ steps:
   - id: full
     kind: predict
     picture: nodes requests
+    result: nodes pod/worker-* requests
     form: number
     needs:
       - {object: pod/report, path: .status.phase, equals: Pending}

@@ -32,7 +32,7 @@ steps:
   - id: list-watch
     kind: walk
     autostart: true
-    picture: deploy/shop
+    picture: deploy/shop component/kube-controller-manager component/kube-apiserver
     needs:
       - {object: deployment/shop, path: .spec.replicas, equals: 2}
       - {count: pods, equals: 2}
@@ -91,6 +91,7 @@ steps:
     then: [start kube-controller-manager, sleep 30]
     pauses:
       - id: leader
+        picture: component/kube-controller-manager kube-system:lease/kube-controller-manager deploy/shop .spec.holderIdentity
         event: {change: leader, by: kube-controller-manager}
         predict:
           form: choice
@@ -106,7 +107,8 @@ steps:
   # concepts/services-networking/endpoint-slices/; https://kubernetes.io/blog/2025/04/24/endpoints-deprecation/
   - id: endpoints
     kind: predict
-    picture: svc/shop endpointslice/shop-* addresses
+    picture: svc/shop endpointslice/shop-* .status.podIP
+    result: svc/shop endpointslice/shop-* .status.podIP commands/*delete*
     form: choice
     world: fresh
     experiment:
@@ -331,7 +333,7 @@ steps:
   - id: failover
     kind: walk
     autostart: true
-    picture: kube-system:pod/kube-controller-manager-* deploy/shop
+    picture: component/kube-controller-manager@cp-1 kube-system:pod/kube-controller-manager-* deploy/shop
     world: ha
     before:
       - kubectl create deployment shop --image=nginx:1.27 --replicas=2
@@ -346,7 +348,7 @@ steps:
         predict:
           next: [{change: scaled, kind: rs}, {change: leader, by: kube-controller-manager}]
       - id: elected
-        picture: component/kube-controller-manager kube-system:lease/kube-controller-manager .spec.holderIdentity
+        picture: component/kube-controller-manager kube-system:lease/kube-controller-manager .spec.holderIdentity .spec.leaseDurationSeconds
         event: {change: leader, by: kube-controller-manager}
         inspect: {command: kubectl -n kube-system describe lease kube-controller-manager | grep -A5 Spec, shows: cp-2_}
       - id: working
@@ -358,6 +360,7 @@ steps:
   - id: lost-lease
     kind: predict
     picture: component/kube-apiserver kube-system:pod/kube-controller-manager-* containers
+    result: kube-system:pod/kube-controller-manager-* containers commands/*logs*
     form: choice
     world: kubeadm
     mark: [leaderelection lost]

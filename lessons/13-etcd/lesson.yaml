@@ -276,7 +276,7 @@ steps:
         event: {change: leader, by: etcd}
         inspect: {command: kubectl logs -n kube-system etcd-cp-1 --tail=5 | jq -r .msg, shows: became candidate}
       - id: written
-        picture: etcd quorum
+        picture: etcd cm/first plain quorum
         event: {change: created, kind: configmap, name: first}
 
   # etcd/op-guide/failures/, "Majority failure"; operating, "Prerequisites": pods that are already
@@ -317,7 +317,7 @@ steps:
         event: {change: leader, by: etcd}
         inspect: {command: etcdctl endpoint health, shows: is healthy}
       - id: written
-        picture: etcd quorum
+        picture: etcd cm/third plain quorum
         event: {change: created, kind: configmap, name: third}
 
   # etcd/faq/, "What is failure tolerance?" and "What is maximum cluster size?".

@@ -85,8 +85,8 @@ steps:
 
   - id: mirror-pod
     kind: predict
-    picture: pod/status-page-node-1 containers
-    result: pod/status-page-node-1 containers commands/*crictl*
+    picture: pod/status-page-node-1 containers .metadata.uid .status.containerStatuses[0].containerID
+    result: commands/*delete* pod/status-page-node-1 containers .metadata.uid .status.containerStatuses[0].containerID
     form: choice
     before: kubectl delete pod status-page --ignore-not-found
     mark: [status-page-node-1]
@@ -388,7 +388,7 @@ steps:
     then: sleep 20
     pauses:
       - id: started
-        picture: nodes plain
+        picture: nodes plain .status.capacity.memory .spec.containers[0].resources.requests.memory
         event: {change: started, name: batch}
         predict:
           next:
@@ -477,6 +477,7 @@ steps:
         event: {change: endpoint-removed, name: shop}
         inspect: {command: on node-1 crictl ps, shows: main}
       - id: no-traffic
+        picture: svc/shop containers .status.podIP
         event: {change: rule-removed, name: shop}
         predict:
           form: choice

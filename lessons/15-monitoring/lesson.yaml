@@ -62,8 +62,8 @@ steps:
   # https://prometheus.io/docs/concepts/metric_types/
   - id: counter
     kind: predict
-    picture: pod/search-* containers
-    result: pod/search-* containers commands/kubectl*
+    picture: node/node-1 containers
+    result: node/node-1 containers commands/kubectl*
     form: number
     experiment:
       - URL=/api/v1/nodes/node-1/proxy/metrics/resource
@@ -281,7 +281,7 @@ steps:
     then: sleep 75
     pauses:
       - id: scaled
-        picture: deploy/shop requests
+        picture: deploy/shop .spec.containers[0].resources.requests.cpu
         event: {change: scaled, kind: deployment}
         inspect: {command: kubectl top pods, shows: CPU(cores)}
       - id: ready

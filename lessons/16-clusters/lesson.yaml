@@ -167,7 +167,7 @@ steps:
   # create: kubeadm installs no pod network, and CoreDNS does not start before there is one.
   - id: init
     kind: predict
-    picture: node/control-plane plain
+    picture: node/control-plane kube-system:pod/*-control-plane plain
     form: choice
     claims:
       - {output: ssh control-plane sysctl -n net.ipv4.ip_forward, equals: "1"}
@@ -204,6 +204,7 @@ steps:
         event: {change: ready, kind: pod, name: "*kube-flannel-*"}
         inspect: {command: ssh control-plane ls /etc/cni/net.d, shows: flannel}
       - id: ready
+        picture: nodes kube-flannel:pod/* plain
         event: {change: ready, kind: node}
         inspect: {command: kubectl get pods -n kube-system, shows: Pending}
       - id: dns
@@ -526,7 +527,7 @@ steps:
         event: {change: rejected}
         inspect: {command: kubectl get pdb, shows: ALLOWED DISRUPTIONS}
       - id: retried
-        picture: pdb/catalog plain
+        picture: pdb/catalog nodes plain
         event: {change: rejected}
     proves:
       - {object: pdb/catalog, path: .status.disruptionsAllowed, equals: 0}

@@ -547,6 +547,7 @@ steps:
     pauses:
       - id: second
         event: {change: created, kind: rs, name: shop-*}
+        picture: deploy/shop images .metadata.labels.app
         claims:
           - {count: rs, selector: app=shop, equals: 2}
         inspect: {command: kubectl describe rs -l app=shop | grep ^Selector, shows: pod-template-hash}

@@ -318,6 +318,7 @@ steps:
   - id: subnets
     kind: predict
     picture: nodes addresses .spec.podCIDR
+    result: node/node-2 node/node-3 addresses .spec.podCIDR .status.addresses[0].address
     mark: [VTEP]
     form: number
     world: {nodes: 3, objects: [pods.yaml]}

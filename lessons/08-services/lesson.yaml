@@ -97,7 +97,7 @@ steps:
     pauses:
       - id: sent
         hop: "*/client/eth0 out SYN"
-        picture: request pod/web-*
+        picture: request nodes addresses
         predict:
           form: choice
           answer:
@@ -536,7 +536,7 @@ steps:
     pauses:
       - id: arrived
         hop: lan/port1 out SYN
-        picture: request pod/web-*
+        picture: request nodes .status.addresses[0].address
         predict:
           form: choice
           answer:

@@ -343,7 +343,7 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#volume-claim-templates
   - id: access-modes
     kind: predict
-    picture: nodes pvc/orders-data plain
+    picture: nodes pvc/orders-data plain .spec.accessModes[0]
     form: choice
     needs: [*bound, *one-pod, {object: deploy/orders, path: .status.readyReplicas, equals: 1}]
     experiment:

@@ -133,7 +133,7 @@ steps:
         inspect: {command: "kubectl auth can-i list services --as=system:serviceaccount:default:audit", shows: "yes"}
       - id: allowed
         event: {change: exited, name: audit-*}
-        picture: job/audit rolebinding/audit
+        picture: pod/audit-* rolebinding/audit plain .spec.serviceAccountName
         claims:
           - {output: kubectl get pods -l job-name=audit, contains: Completed}
           - {lines: kubectl get pods -l job-name=audit | grep Error, equals: 2}
@@ -332,6 +332,7 @@ steps:
       - kubectl delete pods -l app=worker
     pauses:
       - id: enforced
+        picture: ns/default pod/worker-*
         event: {change: labeled, kind: namespace}
         claims:
           - &enforced {output: kubectl get namespace default --show-labels, contains: enforce=restricted}
@@ -340,6 +341,7 @@ steps:
         event: {change: terminating, name: worker-*}
         predict: {next: [{change: warning}, {change: created, kind: pod}]}
       - id: rejected
+        picture: ns/default deploy/worker labels warnings
         event: {change: warning}
         inspect: {command: kubectl events | grep FailedCreate, shows: must set}
 

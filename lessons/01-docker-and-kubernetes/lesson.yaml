@@ -125,7 +125,7 @@ steps:
   - id: own-layer
     kind: predict
     picture: container/web layers
-    result: container/web layers commands/curl*
+    result: commands/curl* container/web layers
     form: choice
     before: [docker rm -f $(docker ps -aq), docker run -d --name web -p 8080:80 shop/web:1]
     claims:

@@ -49,7 +49,7 @@ steps:
         inspect: {command: kubectl get deployment web -o yaml | grep -A4 strategy, shows: RollingUpdate}
       - id: replicaset
         event: {change: created, kind: rs, name: web-*}
-        picture: deploy/web
+        picture: component/kube-controller-manager deploy/web
         claims:
           - {count: pods, equals: 0}
         predict:
@@ -475,7 +475,8 @@ steps:
   # https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/: deleting the mirror pod does not stop the static pod.
   - id: static
     kind: predict
-    picture: kube-system:pod/*-control-plane pod/new
+    picture: kube-system:pod/*-control-plane
+    result: commands/*delete* kube-system:pod/kube-scheduler-* pod/new
     form: choice
     world: kubeadm
     mark: [Running]

@@ -115,6 +115,7 @@ steps:
             - {change: terminating, name: shop}
             - {change: not-ready, name: shop}
       - id: not-ready
+        picture: pod/shop containers
         event: {change: not-ready, name: shop}
         inspect: {command: kubectl events --for pod/shop | grep probe, shows: "404"}
       - id: removed
@@ -421,7 +422,7 @@ steps:
   # daemonset: Pods are added as nodes join, and garbage collected as nodes are removed.
   - id: daemonset
     kind: predict
-    picture: nodes
+    picture: ds/agent nodes
     form: number
     world: {nodes: 3, age: 30, objects: [agent.yaml], files: [agent.yaml]}
     mark: ['"node-3" deleted']
@@ -490,8 +491,8 @@ steps:
   # statefulset, "Pod Identity" and "Stable Storage". "Components": a headless Service provides the DNS names.
   - id: statefulset
     kind: predict
-    picture: sts/db pvc plain
-    result: sts/db plain pvc /data/note
+    picture: sts/db pvc plain addresses
+    result: sts/db pvc commands/*db-1* plain addresses
     form: choice
     world:
       nodes: 3

@@ -25,13 +25,14 @@ export class TutorClient {
    * @returns {Promise<any>}
    */
   async send(action, fields, keepalive = false) {
-    const body = new Blob([JSON.stringify({ language: pageLanguage(), ...fields })]);
-    if (body.size > 2 << 20) {
+    const body = JSON.stringify({ language: pageLanguage(), ...fields });
+    const size = new TextEncoder().encode(body).length;
+    if (size > 2 << 20) {
       throw new TutorRefusal(tr("This is larger than the limit of 2 MiB.", "内容超过 2 MiB 的上限。"));
     }
     // A connection can go silent without failing. A slow one gets time for 10 KB a second.
     const timeout = new AbortController();
-    const timer = setTimeout(() => timeout.abort(), this.patience(action) + body.size / 10);
+    const timer = setTimeout(() => timeout.abort(), this.patience(action) + size / 10);
     try {
       return await this.read(await this.post(action, body, { keepalive, signal: timeout.signal }));
     } finally {
@@ -41,7 +42,7 @@ export class TutorClient {
 
   /**
    * @param {string} action
-   * @param {Blob} body
+   * @param {string} body
    * @param {RequestInit} options
    */
   post(action, body, options) {

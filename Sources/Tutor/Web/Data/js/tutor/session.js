@@ -321,8 +321,12 @@ export class SessionPage {
     if (!before && this.prompt.history.length === 0) {
       for (const { input } of state.turns) this.prompt.remember(input || "");
     }
-    this.log.update(state.turns.map(tutorSeparatePicture));
     this.source.merge(state);
+    // The server draws the picture while the browser lays out the text.
+    if (this.viewer && !this.picture.hidden && state.frames.length > 0 && this.queue.inputs.length === 0) {
+      this.viewer.playhead.frame(this.source.latest());
+    }
+    this.log.update(state.turns.map(tutorSeparatePicture));
     if (!before || before.language !== state.language) setLanguage(state.language);
     setText(this.title, state.title);
     document.title = `${state.title} · kubestep`;

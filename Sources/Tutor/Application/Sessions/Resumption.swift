@@ -50,7 +50,7 @@ struct Resumption {
       return Interrupts.take()
     }
     if count > 0 { recentTurns = [("", nil, replay.spans)] }
-    while case let prompt = replay.session.prompt, replay.next(unless: isStopped) != nil {
+    while case let prompt = replay.session.shortPrompt, replay.next(unless: isStopped) != nil {
       let input: String = transcript.lines[replay.played - 1].record.line
       recentTurns = recentTurns.suffix(49) + [(prompt, input, replay.spans)]
       // A reopened exam does not show its earlier results.

@@ -104,7 +104,7 @@ steps:
     claims:
       - {output: on node1 ip -d link show flannel0, contains: tun type tun}
       - {output: trace --list pod1 pod4 node1/cbr0 in ICMP, contains: "98  64"}
-    experiment: trace --list pod1 pod4 node1/* ICMP request | head -4
+    experiment: trace --list pod1 pod4 node1/flannel0 out ICMP
     answer:
       choices:
         - id: a
@@ -318,7 +318,7 @@ steps:
   - id: subnets
     kind: predict
     picture: nodes addresses .spec.podCIDR
-    result: node/node-2 node/node-3 addresses .spec.podCIDR .status.addresses[0].address
+    result: component/flanneld@node-1 flannel-routes node/node-2 node/node-3 addresses .spec.podCIDR .status.addresses[0].address
     mark: [VTEP]
     form: number
     world: {nodes: 3, objects: [pods.yaml]}

@@ -281,7 +281,7 @@ steps:
     then: sleep 75
     pauses:
       - id: scaled
-        picture: deploy/shop .spec.containers[0].resources.requests.cpu
+        picture: hpa/shop plain .spec.containers[0].resources.requests.cpu
         event: {change: scaled, kind: deployment}
         inspect: {command: kubectl top pods, shows: CPU(cores)}
       - id: ready

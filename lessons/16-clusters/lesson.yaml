@@ -200,7 +200,7 @@ steps:
         event: {change: created, kind: pod, name: "*kube-flannel-*"}
         predict: {next: [{change: ready, kind: node}, {change: started, kind: pod, name: "*kube-flannel-*"}]}
       - id: running
-        picture: node/control-plane kube-flannel:pod/* containers .spec.hostNetwork
+        picture: node/control-plane kube-flannel:pod/* containers tolerations .spec.hostNetwork
         event: {change: ready, kind: pod, name: "*kube-flannel-*"}
         inspect: {command: ssh control-plane ls /etc/cni/net.d, shows: flannel}
       - id: ready

@@ -51,7 +51,7 @@ steps:
     pauses:
       - id: sent
         hop: default/web/eth0 out UDP
-        picture: pod/web addresses
+        picture: pod/web kube-system:pod/coredns-* node-1:lookup addresses
         predict:
           form: choice
           answer:
@@ -238,7 +238,7 @@ steps:
               - {id: c, when: [{not: [*nas]}, *by-name]}
       - id: replaced
         event: {change: available, name: coredns}
-        picture: web:request/http://api.billing kube-system:deploy/coredns plain
+        picture: web:lookup/nas.corp.example web:lookup/api.billing kube-system:deploy/coredns plain
         claims: [*nas]
         inspect: {command: kubectl exec toolbox -- nslookup api.billing.svc.cluster.local, shows: SERVFAIL}
 
@@ -414,7 +414,7 @@ steps:
     pauses:
       - id: sent
         hop: default/web/eth0 out SYN
-        picture: request billing:svc/api addresses
+        picture: request billing:svc/api billing:netpol/allow-web addresses
         predict:
           form: choice
           answer:
@@ -424,7 +424,7 @@ steps:
               - {id: c, when: [{output: "kubectl exec web -- curl -sS -m 2 10.96.8.8:8080", contains: (28)}]}
       - id: dropped
         hop: node-*/flannel.1 in SYN
-        picture: request addresses
+        picture: request billing:netpol/allow-web addresses
         inspect: {command: kubectl describe service api -n billing | grep Port, shows: TargetPort}
 
   # policies, "Behavior of to and from selectors" and "Targeting a namespace by its name".

@@ -21,13 +21,16 @@ package enum DockerOccurrence: Sendable {
 /// A Dockerfile instruction that makes a layer.
 package struct BuildStep: Hashable, Sendable {
   package let instruction: String
+  /// The bytes of its layer.
+  package let size: Int64
   package let isCached: Bool
   /// Why the cache had no layer for it.
   package let miss: Reason?
 
-  package init(_ instruction: String, isCached: Bool, miss: Reason? = nil) {
+  package init(_ instruction: String, size: Int64, isCached: Bool, miss: Reason? = nil) {
     self.miss = miss
     self.instruction = instruction
+    self.size = size
     self.isCached = isCached
   }
 }

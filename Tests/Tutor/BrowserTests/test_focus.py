@@ -187,6 +187,21 @@ def test_a_large_picture_folds_around_its_mark(page, draw):
     expect(find(page, "Pod web-9-9")).to_be_in_viewport(ratio=0.99)
 
 
+def test_folding_keeps_a_blocked_request(page, draw):
+    page.set_viewport_size({"width": 390, "height": 400})
+    kinds = ["sends"] * 20 + ["blocked"]
+    clients = [running(f"c{n}", links=[link(f"Pod c{n}", kind, "Pod api", count=1)]) for n, kind in enumerate(kinds)]
+    draw([running("api"), *clients])
+    expect(page.locator(".graph-note")).to_have_count(1)
+    expect(find(page, "Pod c20")).to_be_attached()
+
+
+def test_a_replacement_with_the_same_name_is_new(page, draw):
+    before = draw([running("db-0")], [pod("db-0") | {"created": 1000}])
+    draw([running("db-0")], [pod("db-0") | {"created": 9000}], before)
+    expect(page.locator(".graph-badge:visible")).to_have_text(["new"])
+
+
 def test_a_rewind_does_not_mark_a_restored_pod_as_new(page, draw):
     later = draw([running("kept")], [pod("kept")])
     earlier = draw([running("kept"), running("deleted")], [pod("kept"), pod("deleted")], later)

@@ -106,3 +106,71 @@ def test_a_result_is_not_part_of_the_digest():
     assert run("archive", "--force", "demo").returncode == 0
     write_prediction(result="commands")
     assert run("archive", "--check", "demo").returncode == 0
+
+
+def facts(card):
+    return {fact.get("label"): fact["text"] for fact in card.get("facts", [])}
+
+
+def test_a_task_outlines_what_it_asks_for_until_it_exists(draw):
+    session = "lesson/access-control@service-account"
+    cards, _, _ = draw("kubectl get pods", session=session)
+    assert [(card["icon"], card["name"]) for card in cards.values() if card.get("isGoal")] == [
+        ("ServiceAccount", "reporter")
+    ]
+    cards, _, _ = draw("kubectl create serviceaccount reporter", session=session)
+    assert "ServiceAccount default/reporter" in cards and not any(card.get("isGoal") for card in cards.values())
+
+
+def test_a_rollout_keeps_its_service_and_is_pending_from_the_edit(draw):
+    assert kinds(draw(*WEB, "kubectl set image deploy/web nginx=nginx:1.26")[1], SERVICE) == ["sends"] * 2
+    cards, _, _ = draw("stop kube-controller-manager", "kubectl set image deploy/web nginx=nginx:1.27")
+    assert cards["Deployment default/web"]["health"] == "pending"
+
+
+def test_a_service_has_its_sign_beside_the_problem(draw):
+    cards, _, _ = draw(WEB[0], WEB[1] + " --type=LoadBalancer", "picture svc/web addresses")
+    assert (cards[SERVICE]["health"], cards[SERVICE]["state"]) == ("pending", "no external IP")
+    assert facts(cards[SERVICE])["targetPort"] == "80"
+    cards, _, _ = draw("kubectl scale deploy web --replicas=0", "picture svc/web")
+    assert (cards[SERVICE]["health"], cards[SERVICE]["state"]) == ("down", "no endpoints")
+
+
+def test_a_trace_draws_a_service_as_a_rule_on_the_node(draw):
+    draw(*WEB, "kubectl run client --image=nginx:1.27", "trace client svc/web")
+    cards, _, _ = draw("forward 40", "picture request")
+    (rule,) = [facts(card) for card in cards.values() if "DNAT" in facts(card)]
+    assert SERVICE not in cards and rule["Service"] == "web"
+    assert re.fullmatch(r"10\.96\.\S+:80 → 10\.244\.\S+:80", rule["DNAT"])
+
+
+def test_a_pod_has_its_ephemeral_containers(draw):
+    debug = "kubectl debug web --image=busybox -c probe -- sleep 600"
+    cards, _, _ = draw("kubectl run web --image=nginx:1.27", debug, "sleep 10", "picture pod/web")
+    assert (cards["Pod default/web/probe"]["kind"], cards["Pod default/web/probe"]["health"]) == ("ephemeral", "ok")
+
+
+def test_a_table_of_one_row_keeps_its_columns(draw):
+    cards, _, _ = draw(WEB[0], "kubectl get deploy", "picture commands/*get*")
+    assert [facts(card)["READY"] for card in cards.values()] == ["2/2"]
+
+
+def test_a_lookup_is_drawn_with_its_result(draw):
+    cards, links, _ = draw(*WEB, "kubectl run client --image=nginx:1.27", "picture client:lookup/web client:lookup/no")
+    assert [(link["label"], link["kind"]) for link in links] == [("web", "sends"), ("no", "blocked")]
+    assert facts(cards["Pod default/client"])["getent no"] == "no such name"
+
+
+def test_flanneld_has_a_route_to_each_other_node(draw):
+    cards, _, _ = draw("picture component/flanneld@node-1 flannel-routes")
+    assert list(facts(cards["Component flanneld@node-1"])) == ["10.244.1.0/24 via", "10.244.2.0/24 via"]
+
+
+def test_a_source_range_stops_a_request_at_the_load_balancer(draw):
+    _, links, _ = draw("b", session="lesson/load-balancers@source-ranges")
+    assert [(link["kind"], link["to"]) for link in links if "count" in link] == [("blocked", "Balancer default/shop")]
+
+
+def test_a_layer_has_its_size_as_soon_as_it_is_built(draw):
+    cards, _, _ = draw("picture", session="lesson/images-and-containers@deleted-file")
+    assert cards["Build"]["parts"][0]["state"] == "10.5MB"

@@ -61,7 +61,8 @@ extension Builder {
     if usesCache(in: position.stage), var old = cached(layer.cacheKey) {
       if step.changesFiles {
         progress.cached(title, &docker)
-        position.steps.append(BuildStep(Self.title(of: step, position.state), isCached: true))
+        position.steps.append(
+          BuildStep(Self.title(of: step, position.state), size: old.size, isCached: true))
       }
       (old.author, old.origin) = (layer.author, layer.origin)
       old.line = layer.line
@@ -81,7 +82,7 @@ extension Builder {
     }
     layer.size = DockerLayer.size(of: layer.files)
     progress.step(title, output: output, since: began, &docker)
-    position.steps.append(BuildStep(instruction, isCached: false, miss: miss))
+    position.steps.append(BuildStep(instruction, size: layer.size, isCached: false, miss: miss))
     position.add(layer)
   }
 

@@ -27,7 +27,7 @@ extension Panorama {
     addAttachments(attachments, pods: census.listed)
     records += routes + attachments
     self.omitted = omitted
-    annotate(with: records, census, api)
+    annotate(with: records, census, api, language)
     addMissingTargets(language)
     let ready: [String: Set<String>] = Self.readyEndpoints(in: api)
     ties = ties.map {
@@ -58,8 +58,9 @@ extension Panorama {
       || namespace == "local-path-storage"
   }
 
-  private mutating func annotate(with records: [any Record], _ census: PodCensus, _ api: APIServer)
-  {
+  private mutating func annotate(
+    with records: [any Record], _ census: PodCensus, _ api: APIServer, _ language: Language
+  ) {
     let byID = Dictionary(records.map { (Self.id(of: $0), $0) }) { first, _ in first }
     let parents = Dictionary(things.map { ($0.id, $0.parent) }) { first, _ in first }
     let selected = Dictionary(grouping: ties.filter { $0.kind == .selects }, by: \.from)
@@ -76,7 +77,9 @@ extension Panorama {
         // A ReplicaSet has a Deployment above it, and a Job may have a CronJob.
         thing.owner = thing.parent.map { parents[$0].flatMap { $0 } ?? $0 }
         if thing.state == "Running", thing.health != .ok {
-          thing.state += pod.status.isReady ? ", node lost" : ", not ready"
+          let note: Text =
+            pod.status.isReady ? Text(", node lost", "，节点失联") : Text(", not ready", "，未就绪")
+          thing.state += note[language]
         }
       } else if record.isBeingDeleted {
         thing.state = "Terminating"
@@ -107,19 +110,18 @@ extension Panorama {
     if status.conditions.contains(where: { $0.type == "Progressing" && $0.status == "False" }) {
       return .down
     }
-    return status.updatedReplicas < status.replicas ? .pending : nil
+    let isStale: Bool = status.observedGeneration < record.metadata.generation
+    return isStale || status.updatedReplicas < status.replicas ? .pending : nil
   }
 
   /// Nil for an object that runs nothing and has no problem, such as a policy or a ConfigMap.
   static func health(of record: any Record, state: String, in api: APIServer) -> Health? {
-    if record.isBeingDeleted { return .pending }
+    if record.isBeingDeleted { return isFailure(state) ? .down : .pending }
     switch record {
     case let pod as Object<Pod>:
       if pod.status.phase == "Succeeded" { return .ok }
       if state == "Running", pod.status.isReady, !isLost(pod, in: api) { return .ok }
-      // A container that exits with code 0 is still down if it is meant to keep running.
-      let hasQuit: Bool = state == "Completed" && pod.spec.restartPolicy == "Always"
-      return isFailure(state) || hasQuit || pod.body.isTerminal ? .down : .pending
+      return isFailure(state) || pod.body.isTerminal ? .down : .pending
     case let job as Object<Job>:
       let conditions = job.tree[path: ["status", "conditions"]]?.array ?? []
       let types = conditions.filter { $0["status"] == "True" }.compactMap { $0["type"]?.string }

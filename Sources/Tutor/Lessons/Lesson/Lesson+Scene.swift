@@ -77,7 +77,7 @@ extension Walkthrough {
       isAnswer = step.walkPauses[number].prediction != nil
     }
     let isNamed: Bool = focus.framing?.namesTraffic == true
-    let hasPath: Bool = focus.framing?.subjects.contains { $0.kind == "request" } == true
+    let hasPath: Bool = focus.framing?.subjects.contains(where: \.sendsRequest) == true
     guard isNamed || isAnswer && !hasPath && (!showsResult || step.result == nil) else {
       return focus
     }
@@ -87,12 +87,28 @@ extension Walkthrough {
       end.snapshot.traffic(since: start, withBackground: isNamed))
   }
 
+  /// The subjects of an open task's picture that did not exist at its start. Its text must name
+  /// them too, because a missing object can be the fault that the learner has to find.
+  private var goals: [Framing.Subject] {
+    guard step.kind == .task, phase == .working, shownPause == nil, !step.isDiagnosis,
+      let subjects = step.framing?.subjects,
+      let blocks = lesson.text(in: language).step(step.id)?.opening
+    else { return [] }
+    let text: String = blocks.flatMap(\.inlines).map(\.words).joined(separator: " ")
+    let start = Illustrator(beginning.snapshot, Focus())
+    return subjects.filter { subject in
+      guard let name = subject.name, !subject.sendsRequest else { return false }
+      return text.contains(name) && !start.finds(subject)
+    }
+  }
+
   package var focus: Focus {
     guard !isFree || shownPause != nil else { return Focus() }
     let step: Step = lesson.steps[itemIndex]
     let last: Framing? = phase == .over && shownPause == nil ? step.walkPauses.last?.framing : nil
     let own: Framing? = showsResult ? step.result : shownWalkPause?.framing
     var focus: Focus = withTraffic(Focus(own ?? step.framing ?? last), of: step)
+    focus.goals = goals
     guard shownPause == nil, isAtPause else { return focus }
     focus.subject = console.world.journal[walkState.position.event].flatMap(
       console.snapshot.subject(of:))

@@ -49,6 +49,8 @@ package struct Card: Hashable, Sendable {
   var isReply: Bool = false
   /// True for the subject of the current change.
   var isMarked: Bool = false
+  /// True for the outline of something that a task has yet to create.
+  var isGoal: Bool = false
   /// The root cause that `why` found, if this thing has it.
   var cause: String = ""
 
@@ -67,7 +69,7 @@ package struct Card: Hashable, Sendable {
 
   /// Its kind in English; empty for a note.
   private var icon: String {
-    if ["container", "init", "sidecar"].contains(kind) { return "Container" }
+    if ["container", "init", "sidecar", "ephemeral"].contains(kind) { return "Container" }
     if id == "Host " + Place.outsideName { return "Client" }
     let word = String(id.prefix { $0 != " " })
     return ["Balancer": "LoadBalancer", "Subjects": "User", "More": "", "Unscheduled": ""][word]
@@ -88,7 +90,7 @@ package struct Card: Hashable, Sendable {
       ("state", .string(state)), ("health", .string(health?.rawValue ?? "")),
       ("facts", .array(facts)), ("parts", .array(parts.map(\.tree))),
       ("icon", .string(form ?? icon)), ("isMarked", .bool(isMarked)),
-      ("cause", .string(cause)),
+      ("isGoal", .bool(isGoal)), ("cause", .string(cause)),
     ])
   }
 

@@ -23,6 +23,17 @@ extension Framing {
     guard subjects.first.map(illustrator.finds) ?? (words.first == "picture") else { return nil }
   }
 
+  /// The Services that select a workload's pods. Their endpoints change throughout a rollout.
+  private static func services(of workload: any Record, _ world: World) -> [String] {
+    let (tables, selector) = (world.api.store.tables, workload.selection)
+    let pod: (any Record)? = tables[Catalog.pods].sorted(namespace: workload.namespace)
+      .first { selector?.matches($0.metadata.labels) == true }
+    guard let pod else { return [] }
+    return tables[Catalog.services].sorted(namespace: workload.namespace) {
+      $0.selection?.matches(pod.metadata.labels) == true
+    }.prefix(2).map { $0.name }
+  }
+
   private static func words(for words: [String], _ line: EndedLine, _ world: World) -> [String] {
     func has(_ any: String...) -> Bool { any.contains(where: words.contains) }
     func after(_ any: String...) -> String? { words.drop { !any.contains($0) }.dropFirst().first }
@@ -45,7 +56,10 @@ extension Framing {
     for change in writes where change.kind != Catalog.leases {
       guard let record = world.api.store.get(change.kind, change.key) else { continue }
       let word: String = scope + record.resource.singular + "/" + record.name
-      if has("label", "rollout", "image") { return [word, has("label") ? "labels" : "images"] }
+      if has("label") { return [word, "labels"] }
+      if has("rollout", "image") {
+        return [word] + services(of: record, world).map { scope + "svc/" + $0 } + ["images"]
+      }
       if record.resource.kind.contains("Role"), writes.count < 20 { return [word] }
       guard change.old == nil, let pod = (record as? Object<Pod>)?.spec else { continue }
       if pod.nodeName.isEmpty { return [word, "nodes", "requests"] }

@@ -8,6 +8,7 @@ package struct Framing: Hashable, Sendable {
     case containers, mounts, labels, images, addresses, requests, scores, layers
     case metrics, memory, tolerations, versions, runs, sandbox, quorum, dns
     case expiry, logs, warnings, corefile
+    case flannelRoutes = "flannel-routes"
     /// Turns off the facts that are shown when none is named.
     case plain
   }
@@ -17,7 +18,7 @@ package struct Framing: Hashable, Sendable {
     package let word: String
     let namespace: String?
     package let kind: String
-    let name: String?
+    package let name: String?
 
     init(_ word: String) {
       self.word = word
@@ -27,6 +28,8 @@ package struct Framing: Hashable, Sendable {
       kind = String(parts.last ?? "").lowercased()
       name = head.count < word.count ? String(word.dropFirst(head.count + 1)) : nil
     }
+
+    package var sendsRequest: Bool { kind == "request" || kind == "lookup" }
 
     func matches(_ text: String) -> Bool { name.map(text.isLike) ?? true }
   }
@@ -71,6 +74,8 @@ package struct Focus: Sendable {
   package var addsTraffic: Bool = false
   /// The lines that the subject `commands` chooses from; nil for the last three.
   package var commands: [EndedLine]?
+  /// The subjects that an open task asks the learner to create.
+  package var goals: [Framing.Subject] = []
 
   package init(_ framing: Framing? = nil) { self.framing = framing }
 

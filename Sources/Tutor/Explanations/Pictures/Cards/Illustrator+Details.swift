@@ -63,11 +63,11 @@ extension Illustrator {
     card.note("kubelet", tree.text(".status.nodeInfo.kubeletVersion"))
     for version in tree.list(".spec.versions") where card.kind == "CustomResourceDefinition" {
       let isServed: Bool = version["served"] == .bool(true)
-      let state: String =
-        version["deprecated"] == .bool(true) ? say("deprecated", "已弃用") : say("served", "提供服务")
+      let isDeprecated: Bool = version["deprecated"] == .bool(true)
+      let state: String = isDeprecated ? say("deprecated", "已弃用") : say("served", "提供服务")
       card.note(
         version.text(".name"), isServed ? state : say("not served", "不再提供"),
-        tone: isServed ? .match : .mismatch)
+        tone: !isServed ? .mismatch : isDeprecated ? nil : .match)
     }
     guard record is CustomObject else { return }
     card.note(say("written as", "写入时的版本"), tree.text(".metadata.managedFields[0].apiVersion"))
@@ -124,6 +124,16 @@ extension Illustrator {
       card.note(say("veth pair", "veth 对"), device.name + " ↔ " + other.name)
     }
     return [card]
+  }
+
+  func flannelRoutes(on node: String) -> [Card.Fact] {
+    var copy: World = world
+    copy.materialiseNetwork()
+    guard let fabric = copy.network?.fabric, let machine = fabric.machine(named: node),
+      let table = fabric.flannelTable(on: machine)
+    else { return [] }
+    let more: [Card.Fact] = table.count > 7 ? [Card.Fact(text: "+\(table.count - 7)")] : []
+    return table.prefix(7).map { Card.Fact(label: "\($0.subnet) via", text: "\($0.node)") } + more
   }
 
   func addQuorum(to card: inout Card) {

@@ -21,7 +21,8 @@ extension Illustrator {
     case .volume(_, let name): (kind, host) = ("volume", name)
     case .layer(let steps):
       var card = Card("", "docker build", id: "Build")
-      card.parts = steps.reversed().map { layer($0.instruction, step: $0) } + [layer("FROM …")]
+      card.parts =
+        steps.reversed().map { layer($0.instruction, size: $0.size, step: $0) } + [layer("FROM …")]
       return [card]
     default: return []
     }
@@ -38,6 +39,7 @@ extension Illustrator {
     card.state = fault?[language] ?? (daemon == .running ? "" : "dockerd " + daemon.text[language])
     card.health = fault == nil ? daemon.health : .down
     card.parts = cards("container", in: engine) { _ in true }
+    if card.parts.isEmpty { card.note("", say("no containers", "没有容器")) }
     return card
   }
 
@@ -75,7 +77,10 @@ extension Illustrator {
     (card.state, card.health) = (thing.state + (check ?? ""), container.condition)
     if container.isRunning, world.networkFault(of: engine.host) != nil {
       card.health = .down
-      card.note("", say("unreachable", "无法访问"))
+      card.state = say("unreachable, still running", "无法访问，仍在运行")
+    }
+    if change == .killing, subject.map(id(of:)) == card.id {
+      card.state += say(", ", "，") + Self.signalSent[language]
     }
     card.tag(thing.labels.split(separator: " ").map(String.init))
     if policy != .no { card.note("restart:", policy.rawValue) }

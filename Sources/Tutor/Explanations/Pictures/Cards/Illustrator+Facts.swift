@@ -118,15 +118,19 @@ extension Illustrator {
       card.state = tree.text(".spec.clusterIP") + tree.text(".spec.externalName")
       card.note(progress.hasPrefix("NodePort") ? "" : "LoadBalancer", progress)
       for port in tree.list(".spec.ports") where wants(.addresses) {
-        card.note(say("port", "端口"), port.text(".port") + " → " + port.text(".targetPort"))
+        card.note("port", port.text(".port"))
+        card.note("targetPort", port.text(".targetPort"))
       }
+    case "Ingress", "Gateway":
+      if card.state.isEmpty { card.state = say("no address", "没有地址") }
     case "ClusterRole" where wants(.plain) && tree.list(".rules").count > 7:
       card.state = "\(tree.list(".rules").count)" + say(" rules", " 条规则")
     case "Role", "ClusterRole":
       for rule in tree.list(".rules") {
         let targets: [String] = [".resources", ".nonResourceURLs", ".resourceNames"].map(rule.words)
         let text: String = targets.filter { !$0.isEmpty }.joined(separator: " ")
-        card.note(rule.words(".verbs") + ":", text.truncated(to: 48))
+        card.note(
+          rule.words(".verbs") + ":", (targets[1].isEmpty ? "" : "URL ") + text.truncated(to: 48))
       }
     case "ConfigMap", "Secret":
       for (key, value) in tree["data"]?.object ?? Fields() {
@@ -145,7 +149,9 @@ extension Illustrator {
       let source =
         tree.text(".spec.metrics[0].type") == "Resource" ? "resource" : "containerResource"
       let metric: Value = tree.value(at: ".spec.metrics[0].\(source)") ?? .null
-      guard let target = metric.value(at: ".target.averageUtilization")?.int, target > 0 else {
+      guard let target = metric.value(at: ".target.averageUtilization")?.int, target > 0,
+        !wants(.plain)
+      else {
         break
       }
       let now = tree.value(at: ".status.currentMetrics[0].\(source).current.averageUtilization")?

@@ -5,6 +5,8 @@ extension Illustrator {
   /// The targets of each node's iptables rules for a Service, read in a copy of the world.
   func ruleCards(named subject: Framing.Subject) -> [Card] {
     var (copy, key) = (world, "\(subject.namespace ?? "default")/\(subject.name ?? "")")
+    let service: Object<Service>? = world.api.store.get(
+      Service.self, ObjectKey(subject.namespace ?? "default", subject.name ?? ""))
     return limited(Array(world.kubelets.names), keeping: { _ in false }) { node in
       // Rules are written when a program first asks for them.
       _ = copy.trace(["iptables-save"], from: .host(node))
@@ -24,6 +26,7 @@ extension Illustrator {
         }
       }
       if card.facts.count > 7 { card.facts[6...] = [.init(text: "+\(card.facts.count - 6)")] }
+      if !card.facts.isEmpty { card.note("clusterIP", service?.spec.clusterIP ?? "") }
       return card
     }.filter { !$0.facts.isEmpty || $0.kind.isEmpty }
   }
@@ -46,8 +49,8 @@ extension Illustrator {
         world.api.store.get(Pod.self, Panorama.parts(of: $0).key)?.spec.nodeName
       }
       card.children = nodeCards(nodes).filter { $0.id != "Unscheduled" }.map {
-        $0.reached(
-          by: "", $0.health == .down || isLocal && !homes.contains($0.name) ? .selects : .sends)
+        $0.health == .down || isLocal && !homes.contains($0.name)
+          ? $0.reached(by: say("fails health check", "健康检查失败"), .blocked) : $0.reached(by: "")
       }
       return card
     }

@@ -10,16 +10,35 @@ extension Illustrator {
     var isHop: Bool = false
     if case .packet = subject { isHop = !requests.isEmpty || framing.namesTraffic }
     let isOnlyTraffic: Bool = !requests.isEmpty && framing.subjects.isEmpty && subject == nil
+    for card in goalCards { graph.add(card) }
     for card in (isHop || isOnlyTraffic ? namedCards : cards) + requests { graph.add(card) }
     let records: [any Record] = graph.order.filter { graph.cards[$0]?.form == nil }.compactMap(
       record(withID:))
     for record in records { addReferences(of: record, among: records, to: &graph) }
+    for case let service as Object<Service> in records {
+      let id: String = Panorama.id(of: service)
+      graph.cards[id] = graph.cards[id].map { namingProblem(of: service, on: $0) }
+    }
     joinComponents(&graph)
     for id in graph.order {
       guard let holder = graph.holders[id], let name = graph.cards[holder]?.name else { continue }
       graph.cards[id]?.facts.removeAll { $0 == Card.Fact(text: name) }
     }
     return graph
+  }
+
+  /// A page puts the sign of health before the state, so a Service's address gives way to its problem.
+  private func namingProblem(of service: Object<Service>, on plain: Card) -> Card {
+    guard let health = plain.health, !service.isBeingDeleted else { return plain }
+    var card: Card = plain
+    let absence = Card.Fact(text: Self.noEndpoints[language], tone: .mismatch)
+    card.state =
+      health == .down ? say("no ready endpoints", "没有就绪端点") : say("no external IP", "没有外部 IP")
+    if let index = card.facts.firstIndex(of: absence) {
+      card.state = card.facts.remove(at: index).text
+    }
+    card.facts.insert(Card.Fact(label: "clusterIP", text: plain.state), at: 0)
+    return card
   }
 
   private func record(withID id: String) -> (any Record)? {
@@ -44,6 +63,7 @@ extension Illustrator {
     let (tree, scope): (Value, String) = (record.tree, record.namespace + "/")
     switch record.resource.kind {
     case "Service", "NetworkPolicy", "PodDisruptionBudget":
+      if record is Object<Service> { graph.connect("Balancer " + record.key.text, .uses, id) }
       let ready: Set<String> = Panorama.readyEndpoints(in: world.api, record.namespace)[id] ?? []
       for pod in pods
       where pod.namespace == record.namespace
@@ -76,7 +96,7 @@ extension Illustrator {
 
   private func addReferences(of pod: Object<Pod>, to graph: inout CardGraph) {
     let (id, node): (String, String) = (Panorama.id(of: pod), "Node " + pod.spec.nodeName)
-    if pod.isBeingDeleted, Panorama.isLost(pod, in: world.api) {
+    if pod.isBeingDeleted || !pod.isMarkedReady, Panorama.isLost(pod, in: world.api) {
       graph.cards[id]?.state += say(", node lost", "，节点失联")
     }
     // A node without health is only a station on a request's path.
@@ -114,8 +134,11 @@ extension Illustrator {
         }
       }
       guard servers.count == 1 else { continue }
-      if clients.contains(words[1]) { graph.connect(id, .uses, servers[0]) }
-      if words[1] == "etcd" { graph.connect(servers[0], .uses, id) }
+      let isDown: Bool = graph.cards[servers[0]]?.health == .down
+      if clients.contains(words[1]), graph.cards[id]?.health != .down {
+        graph.connect(id, isDown ? .blocked : .uses, servers[0])
+      }
+      if words[1] == "etcd", !isDown { graph.connect(servers[0], .uses, id) }
     }
   }
 }

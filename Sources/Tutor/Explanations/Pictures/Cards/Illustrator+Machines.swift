@@ -68,8 +68,10 @@ extension Illustrator {
       card.health = .down
     }
     // The state already tells what the taints of readiness and cordoning do.
+    let showsAll: Bool =
+      wants(.tolerations) || isSubject(node) && [.tainted, .untainted].contains(change)
     for taint in node.taintTexts
-    where isSubject(node) || !taint.hasPrefix("node.kubernetes.io/") || taint.contains("pressure") {
+    where showsAll || !taint.hasPrefix("node.kubernetes.io/") || taint.contains("pressure") {
       card.note(say("taint", "污点"), taint)
     }
     return card
@@ -138,6 +140,7 @@ extension Illustrator {
       card.state = condition == .running ? say("running", "运行中") : condition.text[language]
       card.health = condition.health
       if wants(.versions) { card.facts = images(ofComponent: part.name, on: node) }
+      if wants(.flannelRoutes), part.name == "flanneld" { card.facts += flannelRoutes(on: node) }
       return card
     }
     if name.hasPrefix("etcd") {

@@ -3,6 +3,8 @@ import Resources
 
 // Arranges API objects with their owners or endpoints.
 extension Illustrator {
+  static let noEndpoints = Text("no endpoints", "没有端点")
+
   /// Without a namespace, a bare kind leaves out the system's objects.
   func records(named subject: Framing.Subject) -> [any Record] {
     guard let kind = snapshot.kind(subject.kind) else { return [] }
@@ -138,7 +140,7 @@ extension Illustrator {
     guard service.spec.type != "ExternalName" else { return card }
     if endpoints.allSatisfy({ $0.conditions.ready == false }) { card.health = .down }
     if endpoints.isEmpty {
-      card.children = [Card("", say("no endpoints", "没有端点"), id: Card.absenceID).reached(by: "")]
+      card.children = [Card("", Self.noEndpoints[language], id: Card.absenceID).reached(by: "")]
     }
     return card
   }

@@ -50,14 +50,20 @@ extension Illustrator {
     }
     let words: [String] = framing.subjects.map(\.word)
     return lines.enumerated().map { (index: Int, line: EndedLine) -> Card in
-      let filters: [String] = ["| grep", "| head", "| tail", "| cut", " 2>"]
+      // A count needs its pattern, and zero is no error.
+      let isCount: Bool = line.text.firstRange(of: "| grep -c") != nil
+      let filters: [String] = isCount ? [] : ["| grep", "| head", "| tail", "| cut", " 2>"]
       let end: String.Index? = filters.compactMap { line.text.firstRange(of: $0)?.lowerBound }.min()
       let name: String = String(line.text[..<(end ?? line.text.endIndex)]).trimmed.oneLine
         .truncated(to: 72)
       var card = Card("", name, id: "Command \(index) " + name)
-      for row in line.output.split(separator: "\n").suffix(4) {
-        let text: String = row.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        card.note("", text.truncated(to: 240), tone: line.hasFailed ? .mismatch : nil)
+      if lines.count(where: { $0.text == line.text }) > 1 {
+        let run: Int = lines[...index].count { $0.text == line.text }
+        card.state = say("run \(run)", "第 \(run) 次")
+      }
+      for (label, text) in Self.excerpt(of: line.output) {
+        card.note(
+          label, text.truncated(to: 240), tone: line.hasFailed && !isCount ? .mismatch : nil)
       }
       let server: String? = ["kubectl": "component/kube-apiserver", "etcdctl": "etcd"][
         String(name.prefix { $0 != " " })]
@@ -66,5 +72,19 @@ extension Illustrator {
       card.children = [target.reached(by: "", line.hasFailed ? .blocked : .sends)]
       return card
     }
+  }
+
+  /// The last lines of an output, or the cells of a table with one row, each with its heading.
+  private static func excerpt(of output: String) -> [(label: String, text: String)] {
+    let rows: [String] = output.split(separator: "\n").suffix(4).map { String($0.prefix(1_000)) }
+    let cells: [[String]] = rows.map { row in
+      row.split(separator: "  ").map { String($0).trimmed }.filter { !$0.isEmpty }
+    }
+    if rows.count == 2, rows[0].allSatisfy({ $0.isUppercase || " -()%".contains($0) }),
+      (2...10).contains(cells[0].count), cells[0].count == cells[1].count
+    {
+      return zip(cells[0], cells[1]).map { ($0, $1) }
+    }
+    return rows.map { ("", $0.split(whereSeparator: \.isWhitespace).joined(separator: " ")) }
   }
 }

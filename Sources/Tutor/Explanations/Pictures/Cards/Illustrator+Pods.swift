@@ -5,6 +5,8 @@ import Tree
 
 // A pod's card, with its containers and their mounts.
 extension Illustrator {
+  static let signalSent = Text("signal sent", "已发送信号")
+
   func describe(_ pod: Object<Pod>, on card: inout Card, isOnNode: Bool) {
     let summary: Pod.Summary = pod.body.summary(pod.metadata)
     card.health = Panorama.health(of: pod, state: summary.reason, in: world.api)
@@ -13,6 +15,8 @@ extension Illustrator {
       summary.reason == "Running" && summary.ready == summary.total && card.health != .ok
       ? (pod.isMarkedReady ? say("node lost", "节点失联") : say("not ready", "未就绪"))
       : "\(summary.ready)/\(summary.total) \(summary.reason)"
+    // An eviction sets the phase before the containers' status.
+    if pod.body.isTerminal, summary.ready > 0 { card.state = summary.reason }
     let node: String = pod.spec.nodeName
     if !isOnNode { card.note("", node.isEmpty ? say("no node", "未调度") : node) }
     if node.isEmpty { card.note(say("nominated", "已提名"), pod.status.nominatedNodeName) }
@@ -21,14 +25,22 @@ extension Illustrator {
       for name in ["cpu", "memory"] { card.note(name, pod.requests[name]?.text ?? "") }
     }
     for it in pod.spec.tolerations where wants(.tolerations) && it.tolerationSeconds == nil {
-      let text: String = it.key + (it.value.isEmpty ? "" : "=" + it.value) + ":" + it.effect
+      let isCovered: Bool = pod.spec.tolerations.contains {
+        $0.key.isEmpty && $0.effect == it.effect
+      }
+      if isCovered, !it.key.isEmpty { continue }
+      let text: String =
+        (it.key.isEmpty ? "*" : it.key) + (it.value.isEmpty ? "" : "=" + it.value) + ":"
+        + (it.effect.isEmpty ? "*" : it.effect)
       card.note(say("tolerates", "容忍"), text)
     }
     if !wants(.containers) { card.facts += usage(of: pod.spec.containers, in: pod) }
     if change == .probeFailed, isSubject(pod) {
       card.note("", say("probe failed", "探针失败"), tone: .mismatch)
     }
-    let all: [Container] = pod.spec.initContainers + pod.spec.containers
+    if change == .killing, isSubject(pod) { card.note("", Self.signalSent[language]) }
+    let all: [Container] =
+      pod.spec.initContainers + pod.spec.containers + pod.spec.ephemeralContainers
     let isCrash: Bool = [.exited, .restarted, .backOff, .probeFailed, .killing].contains(change)
     let isCentral: Bool = isSubject(pod) || framing.subjects.contains { $0.name == pod.name }
     let hasMounts: Bool = wants(
@@ -48,22 +60,27 @@ extension Illustrator {
 
   private func card(of container: Container, in pod: Object<Pod>, hasMounts: Bool) -> Card {
     func status(_ pod: Object<Pod>) -> ContainerStatus {
-      (pod.status.initContainerStatuses + pod.status.containerStatuses)
+      let ephemeral: [ContainerStatus] = pod.status.tree.list(".ephemeralContainerStatuses")
+        .compactMap { try? ContainerStatus(tree: $0) }
+      return (pod.status.initContainerStatuses + pod.status.containerStatuses + ephemeral)
         .first { $0.name == container.name } ?? ContainerStatus()
     }
     let (name, now): (String, ContainerStatus) = (container.name, status(pod))
     var kind: String = container.restartPolicy == "Always" ? "sidecar" : "init"
     if pod.spec.containers.contains(container) { kind = "container" }
+    let isEphemeral: Bool = pod.spec.ephemeralContainers.contains(container)
+    if isEphemeral { kind = "ephemeral" }
     var card = Card(kind, name, id: Panorama.id(of: pod) + "/" + name)
     if let end = now.state.terminated {
-      let isFinal: Bool = kind == "init" || pod.spec.restartPolicy != "Always"
-      (card.state, card.health) = (end.reason, end.exitCode == 0 && isFinal ? .ok : .down)
+      let isFinal: Bool = kind == "init" || isEphemeral || pod.spec.restartPolicy != "Always"
+      (card.state, card.health) = (end.reason, end.exitCode != 0 ? .down : isFinal ? .ok : .pending)
       card.note(say("exit code", "退出码"), "\(end.exitCode)")
     } else if now.state.running != nil {
-      let isReady: Bool = now.ready || kind == "init"
+      let isReady: Bool = now.ready || kind == "init" || isEphemeral
       card.state = isReady ? "Running" : say("Running, not ready", "Running，未就绪")
       card.health =
-        now.ready && !pod.body.isTerminal && !Panorama.isLost(pod, in: world.api) ? .ok : .pending
+        (now.ready || isEphemeral) && !pod.body.isTerminal && !Panorama.isLost(pod, in: world.api)
+        ? .ok : .pending
     } else {
       let reason: String = now.state.waiting?.reason ?? ""
       card.state = ["", "PodInitializing"].contains(reason) ? "Waiting" : reason

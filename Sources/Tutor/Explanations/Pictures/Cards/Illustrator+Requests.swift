@@ -69,7 +69,7 @@ extension Illustrator {
   /// The places that the packet has reached, without the machines that only forwarded it.
   private func cards(of walk: TraceWalk) -> [Card] {
     var (path, ends, target, isTransit): ([Card], [String], String, Bool) = ([], [], "", false)
-    var host: String = walk.steps[0].frame.host
+    var (host, source): (String, String) = (walk.steps[0].frame.host, "")
     var (clients, isReply): (Set<String>, Bool) = ([], false)
     for step in walk.steps[...walk.position] {
       let layers = Array(step.dissection.layers.drop { $0.name != "IPv4" })
@@ -80,12 +80,23 @@ extension Illustrator {
         (layers[0].value($0) ?? "") + (layers[1].value($0 + " port").map { ":" + $0 } ?? "")
       }
       isReply = clients.contains(ends[1])
-      guard layers[1].value("flags") ?? "SYN" == "SYN" else { continue }
+      guard layers[1].value("flags") ?? "SYN" == "SYN" else {
+        // The next SYN opens a proxy's own connection, whose source is no translation.
+        source = ""
+        continue
+      }
       if !isReply { clients.insert(ends[0]) }
       if target != ends[1], host == path.last?.name, let service = service(at: target) {
-        (path, isTransit) = (path + [card(of: service)], false)
+        // A Service is a rule on this node, and no place that the packet goes to.
+        path[path.count - 1].note("Service", service.name)
+        path[path.count - 1].note("DNAT", target + " → " + ends[1])
+        isTransit = false
       }
-      target = ends[1]
+      let sender: String = layers[0].value("source") ?? ""
+      if !source.isEmpty, source != sender, !isReply, host == path.last?.name, path.count > 1 {
+        path[path.count - 1].note("SNAT", source + " → " + sender)
+      }
+      (source, target) = (sender, ends[1])
       let place: Card = card(ofHop: host)
       if Self.has(place.id, path) { continue }
       if isTransit { path.removeLast() }

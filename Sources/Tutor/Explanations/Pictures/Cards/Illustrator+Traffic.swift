@@ -63,7 +63,7 @@ extension Illustrator {
   }
 
   /// What the client asked for and got, and where the network dropped it.
-  private func outcome(of sent: SentRequest) -> [Card.Fact] {
+  func outcome(of sent: SentRequest) -> [Card.Fact] {
     let stages: RequestStages = sent.stages
     let port: String = stages.port.flatMap { $0 == 80 ? nil : ":\($0)" } ?? ""
     let path: String = sent.decision.flatMap { $0.path == "/" ? nil : $0.path } ?? ""
@@ -120,10 +120,16 @@ extension Illustrator {
       target = holder(of: last, seenFrom: sent)
     }
     // The model serves every site of the internet from one machine.
-    if server?.place == Place.host(Place.outsideName), service == nil { target = nil }
+    if target?.id == id(of: .machine(Place.outsideName)), service == nil { target = nil }
     let decision: ControllerDecision? = ControllerDecision(sent, finder)
     // The way to a controller's proxy is left out, so that the way behind it fits.
     var path: [Card] = decision == nil ? balancer(stages.address) : []
+    // A provider's firewall drops a packet before it is translated.
+    if let problem, !path.isEmpty, dropped == stages.address,
+      sent.dropSite?.machine == Place.outsideName
+    {
+      return [path[0].reached(by: problem, .blocked)]
+    }
     // A denied connection goes straight to its pod, so that the link shows whose it is.
     if let service, decision == nil, policies.isEmpty || target == nil {
       let isNamed: Bool = framing.subjects.contains {
@@ -139,8 +145,10 @@ extension Illustrator {
       return path.dropLast() + [path[path.count - 1].reached(by: problem, .blocked)]
     }
     guard let rule = decision?.rule else { return path }
-    path.append(card(of: rule.owner).reached(by: ""))
+    let asked: String? = sent.decision.flatMap { $0.path == "/" ? nil : $0.path }
+    path.append(card(of: rule.owner).reached(by: (asked ?? "").oneLine.truncated(to: 48)))
     // It is in effect, even if its address is not published yet.
+    if path[path.count - 1].health != nil { path[path.count - 1].state = "" }
     path[path.count - 1].health = nil
     guard !sent.upstream.isEmpty || sent.decision?.ownStatus == 503,
       var backend = link("svc", rule.service.name, in: rule.service.namespace).first
@@ -169,7 +177,7 @@ extension Illustrator {
     return [client, port.reached(by: arrival.arrow ?? "", arrival.relation)]
   }
 
-  private func nameServer(of sent: SentRequest) -> Card {
+  func nameServer(of sent: SentRequest) -> Card {
     let address: String = sent.stages.nameServer?.description ?? ""
     var card: Card =
       Investigation(snapshot).service(at: address, 53).map { self.card(of: $0) }

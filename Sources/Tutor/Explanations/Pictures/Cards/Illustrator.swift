@@ -21,6 +21,7 @@ package struct Illustrator {
   let traffic: [RequestTally]?
   let addsTraffic: Bool
   let commands: [EndedLine]?
+  let goals: [Framing.Subject]
 
   /// - Parameter past: a change whose objects come from the store's history instead of a replay.
   package init(_ snapshot: Snapshot, _ focus: Focus, revertedTo past: VisibleChange? = nil) {
@@ -28,7 +29,7 @@ package struct Illustrator {
       past.flatMap(snapshot.store(at:)).map(snapshot.world.showing) ?? snapshot.world
     _world = Shared(wrappedValue: world)
     (self.snapshot, framing) = (snapshot, focus.framing ?? Framing())
-    (subject, change) = (focus.subject, focus.change)
+    (subject, change, goals) = (focus.subject, focus.change, focus.goals)
     revision = past?.revision ?? world.api.store.revision
     eventCount = past?.place.events ?? snapshot.eventCount
     (traffic, addsTraffic, commands) = (focus.traffic, focus.addsTraffic, focus.commands)
@@ -66,7 +67,7 @@ package struct Illustrator {
     for subject in framing.subjects {
       let new: [Card] = self.cards(named: subject)
       // A path is drawn even if its client is in the picture already.
-      if ["traffic", "request"].contains(subject.kind) {
+      if subject.kind == "traffic" || subject.sendsRequest {
         cards += new
       } else {
         add(new, to: &cards)
@@ -93,6 +94,7 @@ package struct Illustrator {
     case "rules": return ruleCards(named: subject)
     case "balancer": return balancerCards(named: subject)
     case "request": return requestCards(named: subject)
+    case "lookup": return lookupCards(named: subject)
     case "cause": return causeCards(to: subject.name.map { [$0] } ?? framing.question)
     default: return objectCards(named: subject)
     }

@@ -52,7 +52,7 @@ export class CardLayer {
       const hits = matches.filter(Boolean).length;
       const flags = [
         card.health, card.mark, card.isMarked && "marked", card.cause && "cause", card.parent && "part",
-        holders.has(card.id) && "holder", card.members && "group", hits > 0 && "match",
+        holders.has(card.id) && "holder", card.members && "group", card.isGoal && "goal", hits > 0 && "match",
         !hits && matches[0] === false && card.icon === "Pod" && "dimmed",
       ];
       box.className = [`graph-card graph-${formOf(card)}`, ...flags.filter(Boolean).map((flag) => `is-${flag}`)].join(" ");
@@ -128,6 +128,6 @@ function isButton(card) {
 }
 
 /** @param {GraphCard} card Some kinds have commands even though no overview has them. */
-function isSelectable({ thing, members, icon }) {
-  return !members && (thing !== undefined || ["Image", "Volume", "Release", "Container"].includes(icon));
+function isSelectable({ thing, members, icon, isGoal }) {
+  return !members && !isGoal && (thing !== undefined || ["Image", "Volume", "Release", "Container"].includes(icon));
 }

@@ -81,7 +81,7 @@ export function drawFace(card) {
 /** @param {GraphCard} card Short facts share a line. A long one would be hard to tell from its neighbors. */
 function factLines({ facts, icon }) {
   const isLong = (/** @type {GraphFact} */ { label = "", text = "", isTag }) =>
-    icon === "Command" || label.startsWith("/") || (!isTag && label.length + text.length > 19);
+    icon === "Command" || icon === "Rules" || label.startsWith("/") || (!isTag && label.length + text.length > 19);
   /** @type {GraphFact[][]} */
   const lines = [];
   facts.forEach((fact, index) => {

@@ -107,6 +107,9 @@ export function foldTo(graph, count) {
     for (let it = card; it && !essential.has(it); it = cards.get(above(it))) essential.add(it);
   };
   graph.cards.filter(({ isMarked, cause }) => isMarked || cause).forEach(keep);
+  // Without its blocked request, a result would read as a success.
+  const blocked = graph.links.find(({ kind }) => kind === "blocked");
+  if (blocked) [blocked.from, blocked.to].forEach((id) => keep(cards.get(id)));
   const families = groupBy(graph.cards, above);
   /** @type {[GraphCard, number][]} */
   const ranks = [];

@@ -47,12 +47,16 @@ export function markedGraph(frame, previous, view) {
  */
 function compare(graph, before, exists, existed) {
   const [now, then] = [byID(graph.cards), byID(before.cards)];
-  const isGone = (/** @type {string} */ id) => existed.has(id) && !exists.has(id);
+  const isGone = (/** @type {string} */ id) => {
+    // A load balancer is in no overview, and goes with its Service.
+    const thing = now.has(id) ? id : id.replace(/^Balancer /, "Service ");
+    return existed.has(thing) && !exists.has(thing);
+  };
   for (const card of graph.cards) {
     const { id, icon, parent } = card;
     const [old, thing, oldThing] = [then.get(id), exists.get(id), existed.get(id)];
     if (isGone(id)) card.mark = "removed";
-    else if (thing && !oldThing) {
+    else if (thing && (!oldThing || thing.created !== oldThing.created)) {
       // The components of a new machine need no marks of their own.
       if (icon !== "Component" || existed.has(thing.parent || "")) card.mark = "new";
     } else if (old && old.icon === icon) markValues(card, old);
@@ -105,7 +109,10 @@ function markValues(card, old) {
   const place = (/** @type {GraphCard} */ { thing }) => thing && thing.place;
   const hasMoved = place(card) !== place(old);
   const added = labels(card).filter((text) => !labels(old).includes(text));
-  if (card.state && old.state && card.state !== old.state) card.oldState = old.state;
+  // A Service's address moves to the facts while its state names a problem.
+  const isReworded = card.icon === "Service" && Boolean(card.health) !== Boolean(old.health);
+  if (isReworded) card.mark = "changed";
+  else if (card.state && old.state && card.state !== old.state) card.oldState = old.state;
   /** @type {(facts: CardFact[], others: CardFact[]) => CardFact[]} */
   const without = (facts, others) =>
     facts.filter((fact) => !others.some(({ label, text }) => label === fact.label && text === fact.text));
@@ -116,9 +123,14 @@ function markValues(card, old) {
     if (olds.length === 1 && news.length === 1) {
       // Of a meter's "used+asked/capacity", only the first belongs to the card.
       const [was, is] = [olds[0], fact].map(({ text = "" }) => (fact.meter ? text.split(/[+/]/)[0] : text));
-      return was === is ? fact : { ...fact, isFresh: true, old: was };
+      // A list that has grown still has its old value, and a sum is hard enough to read without one.
+      const omitsOld = ` ${is} `.includes(` ${was} `) || (fact.meter || []).length > 1;
+      return was === is ? fact : { ...fact, isFresh: true, old: omitsOld ? undefined : was };
     }
-    const isListed = Boolean(fact.label) && !fact.isTag && old.facts.some(({ label }) => label === fact.label);
+    if (card.icon === "ConfigMap" && fact.isTag && lost.length === 0) return { ...fact, isFresh: true };
+    // Another framing can reveal taints that a node had all along.
+    const isRevealed = card.icon === "Node" && !card.isMarked;
+    const isListed = !isRevealed && Boolean(fact.label) && !fact.isTag && old.facts.some(({ label }) => label === fact.label);
     return { ...fact, isFresh: isListed || added.includes(fact.text || "") || (hasMoved && fact.text === place(card)) };
   });
   const isRelabeled = String(labels(card)) !== String(labels(old));

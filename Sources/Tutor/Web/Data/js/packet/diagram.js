@@ -273,7 +273,9 @@ function drawPacketDevice(box) {
  * @param {PacketBox} box
  */
 function drawPacketMarker(hop, box) {
-  const [x, y] = packetSocket(box);
+  const [center, y] = packetSocket(box);
+  // The wide markers would cover the first letter of the name.
+  const x = center - (hop.role === "arp" || isEncapsulated(hop) ? 4 : 0);
   return svg(
     "g",
     { class: `packet-marker packet-${hop.role}`, transform: `translate(${x} ${y})`, "aria-hidden": true },

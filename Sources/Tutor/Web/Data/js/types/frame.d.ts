@@ -87,6 +87,8 @@ interface Card {
   icon?: string;
   /** True for the subject of the current change. */
   isMarked?: boolean;
+  /** True for the outline of something that a task has yet to create. */
+  isGoal?: boolean;
   /** The root cause that `why` found. */
   cause?: string;
 }

@@ -139,9 +139,11 @@ export class Timeline {
   }
 
   idleText() {
-    const { at, track, hasFailed } = this.playhead;
+    const { at, track, hasFailed, stage } = this.playhead;
     if (hasFailed) return "";
     if (at === track.prompt && at !== track.now) return tr("Commands now see this moment.", "此后的命令看到的是这一时刻。");
+    // A pause can be at an event that is not a listed change.
+    if (stage.frame && stage.frame.pause) return tr("Paused.", "已暂停。");
     return at === 0 ? tr("No changes yet.", "还没有变化。") : tr("No new changes.", "没有新的变化。");
   }
 

@@ -174,3 +174,10 @@ def test_a_source_range_stops_a_request_at_the_load_balancer(draw):
 def test_a_layer_has_its_size_as_soon_as_it_is_built(draw):
     cards, _, _ = draw("picture", session="lesson/images-and-containers@deleted-file")
     assert cards["Build"]["parts"][0]["state"] == "10.5MB"
+
+
+def test_a_stale_endpoint_has_the_card_of_its_deleted_pod(draw):
+    before, _, _ = draw(*WEB, "stop kube-controller-manager", "picture svc/web")
+    cards, _, _ = draw("kubectl delete pods --all --force", "picture svc/web")
+    assert cards.keys() == before.keys()
+    assert [card["health"] for card in cards.values() if card["icon"] == "Pod"] == ["down"] * 2

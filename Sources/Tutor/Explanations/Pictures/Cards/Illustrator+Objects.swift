@@ -131,7 +131,12 @@ extension Illustrator {
     card.children = limited(endpoints, keeping: { $0.title == subject?.name }) { endpoint in
       let isReady: Bool = endpoint.conditions.ready != false
       let pod = world.api.store.get(Pod.self, ObjectKey(service.namespace, endpoint.title))
-      var card: Card = pod.map { self.card(of: $0, isOnNode: true) } ?? Card("", endpoint.title)
+      // An endpoint outlives its pod for a moment.
+      let name: String = endpoint.title
+      let other: Card =
+        endpoint.targetRef?.kind != "Pod"
+        ? Card("", name) : gone("Pod", name, id: "Pod \(service.namespace)/\(name)")
+      var card: Card = pod.map { self.card(of: $0, isOnNode: true) } ?? other
       // An endpoint's readiness follows its pod's, a moment later.
       let state: String = isReady ? say("ready", "就绪") : say("not ready", "未就绪")
       card.note(say("endpoint", "端点"), state, tone: isReady ? .match : .mismatch)

@@ -63,11 +63,12 @@ def test_largest_transcripts_keep_their_details_under_2_mb(lesson):
     assert [mark["id"] for mark in page["marks"] if mark["kind"] == "task"] == read(path).start["steps"]
 
 
-def test_load_report_comes_from_the_recording_without_a_notice():
+def test_a_load_report_and_an_offer_to_wait_cause_no_notice():
     path = ROOT / "transcripts/load-balancers.en.cast"
     page = data(convert(path))
     assert_whole(page, path)
     assert "500 requests from" in screen(page)
+    assert "This task only needs time" in screen(page)
     assert page["notices"] == []
 
 

@@ -21,8 +21,8 @@ extension Console {
   }
 
   private func why(_ snapshot: Snapshot) -> String {
-    var index = CauseIndex()
-    return WhyVerb().explain(["pod/web"], in: snapshot, &index).out
+    var cache = DetailsCache()
+    return snapshot.details(of: "Pod default/web", since: nil, &cache)?.why ?? ""
   }
 
   @Test mutating func keepsItsStateWhileTheSessionRunsOn() {

@@ -62,7 +62,7 @@ enum TranscriptPages {
       for index in part.range {
         guard index + 1 < end, page.acceptsFrames else { return }
         willPlay(index + 1, transcript.lines[index].record.line)
-        _ = replay.next()
+        replay.nextTrustingScreen()
         page.add(replay)
       }
     }

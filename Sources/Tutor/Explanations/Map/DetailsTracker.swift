@@ -85,6 +85,7 @@ package struct DetailsTracker {
   private mutating func readVersions(of scenes: Scenes, in snapshot: Snapshot) {
     (ids, versions) = ([], [:])
     var investigation = Investigation(snapshot)
+    defer { cache.investigation = investigation }
     for var thing in scenes.cluster.things + scenes.objects.things {
       if versions[thing.id] == nil {
         ids.append(thing.id)

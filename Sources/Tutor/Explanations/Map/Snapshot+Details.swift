@@ -33,14 +33,24 @@ package struct DetailsCache {
   /// What `kubectl config view` prints.
   var kubeconfig: String?
   var causes = CauseIndex()
+  /// The reasons found so far in this frame.
+  var investigation: Investigation?
 
   package init() {}
+
+  fileprivate mutating func why(_ arguments: [String], in snapshot: Snapshot) -> Outcome {
+    var shared: Investigation = investigation.take() ?? Investigation(snapshot)
+    defer { investigation = shared }
+    return WhyVerb().explain(
+      arguments, changes: arguments.isEmpty ? changes : nil, &shared, &causes)
+  }
 
   /// Prepares for the next frame.
   mutating func move(
     from earlier: Snapshot?, to snapshot: Snapshot, machines: ClusterScene,
     changes new: [VisibleChange]
   ) {
+    investigation = nil
     defer { machinery[nil] = machines.machinery }
     defer { if !new.isEmpty || changes == nil { changes = new } }
     guard let earlier else { return self = DetailsCache() }
@@ -113,7 +123,7 @@ extension Snapshot {
     if earlier != nil { details.changes += changes(from: old, to: new) }
     let scope = ["", "default"].contains(key.namespace) ? "" : key.namespace + ":"
     let name: String = scope + kind.lowercased() + "/" + key.name
-    let why: Outcome = WhyVerb().explain([name], in: self, &cache.causes)
+    let why: Outcome = cache.why([name], in: self)
     details.why += why.out + why.err
     return details
   }
@@ -173,20 +183,21 @@ extension Snapshot {
       let name = String(id.dropFirst("Container ".count))
       let engine = world.dockers.first { $0.container(name) != nil }
       details.yaml = output(of: "docker inspect " + name, on: engine?.host ?? "")
-      details.why =
-        WhyVerb().explain(["container/" + name], in: self, &cache.causes).out
+      details.why = cache.why(["container/" + name], in: self).out
     case "Network":
       let engine = world.dockers.first { $0.host == host }
       let network = engine?.networks.first { $0.name == thing.name }
       details.yaml = output(of: "docker network inspect " + (network?.id ?? ""), on: host)
     case "ControlPlane":
       details.yaml = clusterMap.plain
-      details.why = answer(to: ["kube-apiserver"])?.text(language) ?? ""
+      var investigation: Investigation = cache.investigation ?? Investigation(self)
+      details.why = answer(to: ["kube-apiserver"], &investigation)?.text(language) ?? ""
+      cache.investigation = investigation
     case "Client":
       details.yaml =
         cache.kubeconfig ?? output(of: "kubectl config view", on: Place.workstationName)
       cache.kubeconfig = details.yaml
-      let why: Outcome = WhyVerb().explain([], in: self, changes: cache.changes, &cache.causes)
+      let why: Outcome = cache.why([], in: self)
       details.why = why.out + why.err
     case "Node":
       // A registered node shows its manifest instead.

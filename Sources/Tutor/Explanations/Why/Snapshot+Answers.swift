@@ -9,6 +9,10 @@ extension Snapshot {
   /// The typed answer of `why ARGUMENTS`; nil if nothing is wrong or the arguments name nothing.
   package func answer(to arguments: [String]) -> Answer? {
     var investigation = Investigation(self)
+    return answer(to: arguments, &investigation)
+  }
+
+  func answer(to arguments: [String], _ investigation: inout Investigation) -> Answer? {
     if arguments.isEmpty { return bareAnswer(&investigation) }
     guard let subject = qualified(arguments).flatMap(subject(named:)) else { return nil }
     return answerInContext(about: subject, &investigation).answer

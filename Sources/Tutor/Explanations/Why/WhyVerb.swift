@@ -65,13 +65,13 @@ package struct WhyVerb: Sendable {
   /// The answer for a panel that stays open: only the subject's own reasons.
   ///
   /// - Parameter changes: what a bare `why` chooses from; by default the last command's changes.
-  package func explain(
-    _ arguments: [String], in snapshot: Snapshot, changes: [VisibleChange]? = nil,
+  func explain(
+    _ arguments: [String], changes: [VisibleChange]? = nil, _ investigation: inout Investigation,
     _ index: inout CauseIndex
   ) -> Outcome {
+    let snapshot: Snapshot = investigation.snapshot
     guard var question = Question(arguments, in: snapshot) else { return misused(snapshot) }
     question.changes = changes
-    var investigation = Investigation(snapshot)
     var answer: Answer?
     if let subject = question.subject {
       answer = snapshot.answer(about: subject, &investigation)

@@ -28,13 +28,15 @@ struct StoppedClock: Sendable {
   }
 
   /// What to say after a read-only or repeated command that left the task unsolved.
-  mutating func advice(after line: String, in console: Console, wait: () -> Int?) -> Message? {
+  mutating func advice(
+    after line: String, in console: Console, offers: Bool = true, wait: () -> Int?
+  ) -> Message? {
     let isReadOnly: Bool = eventCount == console.eventCount
     let isRepeated: Bool = line == lastLine
     lastLine = line
     eventCount = console.eventCount
     guard isReadOnly || isRepeated else { return nil }
-    if let text = offer(in: console, wait: wait) { return text }
+    if offers, let text = offer(in: console, wait: wait) { return text }
     guard isReadOnly, isRepeated, console.exit == 0 else { return nil }
     return Message(
       "(Nothing changes between commands, because simulated time is stopped. Type `sleep SECONDS` to let it pass, or `done` to see what's missing.)",

@@ -22,7 +22,9 @@ extension Walkthrough {
   mutating func mentionStoppedClock(after line: String) {
     guard rules.allowsForBackOffs, !isHeadless, isAtShell else { return }
     var clock: StoppedClock = stoppedClock
-    let advice: Message? = clock.advice(after: line, in: console) { neededWait }
+    let advice: Message? = clock.advice(after: line, in: console, offers: !omitsOutlook) {
+      neededWait
+    }
     stoppedClock = clock
     if let advice { say(.hint, advice) }
   }

@@ -53,6 +53,8 @@ package struct Walkthrough: Sendable {
   let isMeasured: Bool
   /// Unless it is nil, the lesson's own `load` commands are counted here instead of run.
   package var omittedLoads: Int?
+  /// True if a command does not try whether waiting would solve the task, which only adds advice.
+  package var omitsOutlook: Bool = false
   var isInteractive: Bool
   var withholdsSolutions: Bool
   var rules: Rules

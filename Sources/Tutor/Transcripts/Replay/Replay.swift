@@ -124,6 +124,23 @@ package struct Replay: Sendable {
     return text
   }
 
+  /// Plays the next input. A task's offer to wait takes minutes of model time to find, so it is
+  /// looked for only if the screen differs from the recording without it.
+  package mutating func nextTrustingScreen() {
+    if divergence == nil, var lesson = session as? Walkthrough {
+      var trial: Replay = self
+      lesson.omitsOutlook = true
+      trial.session = lesson
+      _ = trial.next()
+      if trial.divergence == nil, var after = trial.session as? Walkthrough {
+        after.omitsOutlook = false
+        trial.session = after
+        return self = trial
+      }
+    }
+    _ = next()
+  }
+
   /// Plays the remaining inputs; false if `isStopped` ended the replay.
   @discardableResult
   package mutating func finish(unless isStopped: () -> Bool = { false }) -> Bool {

@@ -115,7 +115,9 @@ extension Illustrator {
     let names: [String] =
       (plane.map(\.name) + ["etcd"])
       + world.kubelets.names.prefix(1).flatMap { status.agents(on: $0).map(\.name) }
-    return names.flatMap { name in
+    // Reading a component's status is slow, so a plain name rules out the others first.
+    let asked = String(subject.name?.prefix { $0 != "@" } ?? "")
+    return (names.contains(asked) ? [asked] : names).flatMap { name in
       componentCards(name, on: "").filter { subject.matches(name) || subject.matches($0.name) }
     }
   }

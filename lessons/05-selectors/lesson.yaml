@@ -538,7 +538,7 @@ steps:
   - id: rollout
     kind: walk
     autostart: true
-    picture: deploy/shop images
+    picture: deploy/shop images .metadata.labels.app
     needs:
       - {object: deploy/shop, path: .status.readyReplicas, equals: 3}
       - {count: rs, selector: app=shop, equals: 1}
@@ -547,7 +547,6 @@ steps:
     pauses:
       - id: second
         event: {change: created, kind: rs, name: shop-*}
-        picture: deploy/shop images .metadata.labels.app
         claims:
           - {count: rs, selector: app=shop, equals: 2}
         inspect: {command: kubectl describe rs -l app=shop | grep ^Selector, shows: pod-template-hash}

@@ -380,7 +380,7 @@ steps:
   - id: eviction
     kind: walk
     autostart: true
-    picture: nodes memory
+    picture: nodes memory .spec.containers[0].resources.requests.memory
     world:
       <<: *reserved
       objects: [tenants.yaml]

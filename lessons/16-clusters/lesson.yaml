@@ -215,7 +215,7 @@ steps:
   - id: second-worker
     kind: walk
     autostart: true
-    picture: nodes plain
+    picture: nodes kube-flannel:pod/* kube-system:pod/coredns-* kube-system:pod/kube-proxy-* plain
     before:
       - ssh node-2 'kubeadm reset -f; rm -f /etc/cni/net.d/*'
       - kubectl delete node node-2 --ignore-not-found
@@ -231,12 +231,10 @@ steps:
           form: number
           answer: {count: "kubectl get pods -A -o name --field-selector spec.nodeName=node-2"}
       - id: flannel
-        picture: nodes kube-flannel:pod/* kube-system:pod/coredns-* kube-system:pod/kube-proxy-* plain
         event: {change: ready, kind: pod, name: "*kube-flannel-*"}
         claims: [{lines: "kubectl get pods -A -o name --field-selector spec.nodeName=node-2", equals: 2}]
         inspect: {command: kubectl get daemonsets -A, shows: kube-proxy}
       - id: ready
-        picture: nodes kube-flannel:pod/* kube-system:pod/coredns-* kube-system:pod/kube-proxy-* plain
         event: {change: ready, kind: node, name: node-2}
 
   # https://kubernetes.io/docs/concepts/storage/dynamic-provisioning/: a provisioner and a StorageClass are add-ons.

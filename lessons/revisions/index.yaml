@@ -185,7 +185,7 @@ revisions:
   - {subject: lesson-docker-and-kubernetes, number: 9, releases: [], contents: ["64e01863174d0a31aa2256f99723befa","2cc5b2c2ee5e78b185298866e7884d2a"]}
   - {subject: lesson-workloads, number: 8, releases: [], contents: ["2586a1b156df0362b1eb0cd5b4271836","509861593d1bddab9924f480a579edc1","004943019c9e430823731cf21ab27437"]}
   - {subject: lesson-manifests, number: 6, releases: [], contents: ["ce04e5a1ae47903a36dc844f7e4b6897","b8274dc06a27f11b179bdf3aef8cc865"]}
-  - {subject: lesson-selectors, number: 10, releases: [], contents: ["060007c277c446e35a2b99a63c8f6df4","7149e558ec56f4aed0bba2a870292b39"]}
+  - {subject: lesson-selectors, number: 10, releases: [], contents: ["060007c277c446e35a2b99a63c8f6df4","7149e558ec56f4aed0bba2a870292b39","504d7a5f2abea5c1ebda38ff4ac4d461","acf4e7f7f6c4e6056f437e5f4c7c3530"]}
   - {subject: lesson-services, number: 9, releases: [], contents: ["639cea0e643b138bbab513f7712b3842","bd9e77b38e250dd51e67b4822e1fbcbc"]}
   - {subject: lesson-architecture, number: 9, releases: [], contents: ["4e110aa91498ff941cd0bb92506d53db","c08cb0d7d2a1c9fd2a7934c6da093539","72992f2245a1d00166885c91dde8b89e"]}
   - {subject: lesson-ingress, number: 8, releases: [], contents: ["f967978d80aae64252678fc442d9c1c5","3a5f324934b7618dfb298e6248f7c80d","11f5755aaf2af25811e92f39780cb20d","5ba28f0aa8cb89d0392c88c2963c80a6"]}
@@ -200,10 +200,10 @@ revisions:
   - {subject: lesson-scheduler, number: 7, releases: [], contents: ["7e84be5c82889a6911daaf01b2df0151"]}
   - {subject: lesson-controller-manager, number: 8, releases: [], contents: ["3a315365fd538d5846167c7389b92478","43d2df9a6ba1afd01c0edfdebb46df4f"]}
   - {subject: lesson-etcd, number: 7, releases: [], contents: ["4fafe9dc07e48787adfc76517dc573be","466fee142a1fea7b39d15307ca38f5c0","95223f3562789bcc0b23eca4509026e7"]}
-  - {subject: lesson-kubelet, number: 7, releases: [], contents: ["a4b750ec5e482e89d023e8663b517fb7","b2877f427c0fe173eafba827a69975c7","0ff8d10e11e1b952a3f00faa870e8205"]}
+  - {subject: lesson-kubelet, number: 7, releases: [], contents: ["a4b750ec5e482e89d023e8663b517fb7","b2877f427c0fe173eafba827a69975c7","0ff8d10e11e1b952a3f00faa870e8205","ec8a86ce2fd6c7bfd8f6b2e0ce33bd53"]}
   - {subject: lesson-monitoring, number: 7, releases: [], contents: ["b827c1329d3ee1aaff5d88c75a17b44f","7e0d64d370b8e0e81bf895c184cab30c"]}
-  - {subject: lesson-clusters, number: 9, releases: [], contents: ["38cf6931a9ba36bffd9255f7ae8ea3fc","743d3bedc4c05e18a8c913d822cd58bc"]}
+  - {subject: lesson-clusters, number: 9, releases: [], contents: ["38cf6931a9ba36bffd9255f7ae8ea3fc","743d3bedc4c05e18a8c913d822cd58bc","ffaa7777bae0588c873824516faff9bb","9715b319e6e5ecd30952bbb7e5082210"]}
   - {subject: lesson-access-control, number: 7, releases: [], contents: ["dadbfed88825419f344f7c0abe30d86d","4c47de1c5a46c676d7eea10f733c2bf9","a07a13e005f16512bdc4167c83eec85e","b5d9eedfee134b903473fafc9766f19d"]}
   - {subject: lesson-cluster-maintenance, number: 3, releases: [], contents: ["9fc61c2fb446d0cc28c7fad35ee6b1d0","ca38b86c1f1690ef2e074c08088c9559","2609a0ff3640af6589a4ac91fb558765"]}
   - {subject: lesson-troubleshooting, number: 8, releases: [], contents: ["832ead13867679758a74f6f3adeaa754"]}
-  - {subject: lesson-flannel, number: 11, releases: [], contents: ["4655ecff16210b1a48db45a3dba87d87"]}
+  - {subject: lesson-flannel, number: 11, releases: [], contents: ["4655ecff16210b1a48db45a3dba87d87","df309690c9b7daf653db7943b4de84c7"]}

@@ -144,6 +144,35 @@ def test_a_trace_draws_a_service_as_a_rule_on_the_node(draw):
     assert re.fullmatch(r"10\.96\.\S+:80 → 10\.244\.\S+:80", rule["DNAT"])
 
 
+def test_a_reply_reverses_the_translation(draw):
+    draw(*WEB, "kubectl run client --image=nginx:1.27", "trace client svc/web")
+    for _ in range(60):
+        cards, links, _ = draw("next", "picture request")
+        if rules := [facts(card) for card in cards.values() if "DNAT reversed" in facts(card)]:
+            break
+    assert re.fullmatch(r"10\.244\.\S+:80 → 10\.96\.\S+:80", rules[0]["DNAT reversed"])
+    assert {link["label"] for link in links} == {"reply"}
+
+
+def test_a_proxy_connects_to_the_pod_and_only_uses_the_service(draw):
+    cards, links, _ = draw("skip", "skip", "next", session="lesson/ingress@behind")
+    (proxy,) = [name for name in cards if name.startswith("Pod ingress-nginx/")]
+    targets = {cards[link["to"]]["kind"]: link["kind"] for link in links if link["from"] == proxy}
+    assert targets == {"Service": "uses", "Pod": "sends"}
+    assert kinds(links, "Service default/tea") == ["selects"]
+
+
+def test_a_command_keeps_the_end_of_a_long_line_and_compares_two_samples(draw):
+    sample = "echo $N | grep 5"
+    cards, _, _ = draw("N=1.5", sample, "N=4.75", sample, "picture commands/echo*")
+    assert [(card["name"], facts(card).get("difference")) for card in cards.values()] == [
+        (sample, None),
+        (sample, "3.25"),
+    ]
+    cards, _, _ = draw("echo start $(seq 150) cause", "picture commands/*cause")
+    assert re.fullmatch(r"start 1 2 .* … .* 150 cause", next(iter(cards.values()))["facts"][0]["text"])
+
+
 def test_a_pod_has_its_ephemeral_containers(draw):
     debug = "kubectl debug web --image=busybox -c probe -- sleep 600"
     cards, _, _ = draw("kubectl run web --image=nginx:1.27", debug, "sleep 10", "picture pod/web")

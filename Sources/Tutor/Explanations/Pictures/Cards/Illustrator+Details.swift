@@ -71,6 +71,11 @@ extension Illustrator {
     }
     guard record is CustomObject else { return }
     card.note(say("written as", "写入时的版本"), tree.text(".metadata.managedFields[0].apiVersion"))
+    let definition: Value =
+      self.record(withID: "CustomResourceDefinition " + record.resource.groupResource)?.tree
+      ?? .null
+    let served: [Value] = definition.list(".spec.versions").filter { $0["served"] == .bool(true) }
+    card.note(say("readable as", "可读取的版本"), served.map { $0.text(".name") }.joined(separator: ", "))
   }
 
   /// The image of a static pod as its manifest has it, which is there even while the pod is not.

@@ -26,7 +26,9 @@ extension Illustrator {
         }
       }
       if card.facts.count > 7 { card.facts[6...] = [.init(text: "+\(card.facts.count - 6)")] }
-      if !card.facts.isEmpty { card.note("clusterIP", service?.spec.clusterIP ?? "") }
+      if !card.facts.isEmpty {
+        card.note(say("for packets to", "匹配目的地址"), service?.spec.clusterIP ?? "")
+      }
       return card
     }.filter { !$0.facts.isEmpty || $0.kind.isEmpty }
   }

@@ -41,7 +41,7 @@ extension Illustrator {
     return card
   }
 
-  private func record(withID id: String) -> (any Record)? {
+  func record(withID id: String) -> (any Record)? {
     let (kind, key): (String, ObjectKey) = Panorama.parts(of: id)
     return world.api.types.indices.lazy.filter { world.api.types[$0].resource.kind == kind }
       .compactMap { world.api.store.get($0, key) }.first
@@ -65,12 +65,15 @@ extension Illustrator {
     case "Service", "NetworkPolicy", "PodDisruptionBudget":
       if record is Object<Service> { graph.connect("Balancer " + record.key.text, .uses, id) }
       let ready: Set<String> = Panorama.readyEndpoints(in: world.api, record.namespace)[id] ?? []
+      let isBypassed: Bool = graph.links.contains {
+        $0.to == id && $0.kind == .uses && graph.cards[$0.from]?.kind == "Pod"
+      }
       for pod in pods
       where pod.namespace == record.namespace
         && record.selection?.matches(pod.metadata.labels) == true
       {
         let target: String = Panorama.id(of: pod)
-        graph.connect(id, ready.contains(target) ? .sends : .selects, target)
+        graph.connect(id, ready.contains(target) && !isBypassed ? .sends : .selects, target)
       }
     case "PersistentVolumeClaim":
       graph.connect(id, .uses, "PersistentVolume " + tree.text(".spec.volumeName"))

@@ -49,21 +49,24 @@ extension Illustrator {
       subject.matches($0.text) && $0.before.events <= eventCount
     }
     let words: [String] = framing.subjects.map(\.word)
+    let names: [String] = lines.map(\.cardTitle)
     return lines.enumerated().map { (index: Int, line: EndedLine) -> Card in
-      // A count needs its pattern, and zero is no error.
-      let isCount: Bool = line.text.firstRange(of: "| grep -c") != nil
-      let filters: [String] = isCount ? [] : ["| grep", "| head", "| tail", "| cut", " 2>"]
-      let end: String.Index? = filters.compactMap { line.text.firstRange(of: $0)?.lowerBound }.min()
-      let name: String = String(line.text[..<(end ?? line.text.endIndex)]).trimmed.oneLine
-        .truncated(to: 72)
+      let name: String = names[index]
       var card = Card("", name, id: "Command \(index) " + name)
       if lines.count(where: { $0.text == line.text }) > 1 {
         let run: Int = lines[...index].count { $0.text == line.text }
         card.state = say("run \(run)", "第 \(run) 次")
       }
-      for (label, text) in Self.excerpt(of: line.output) {
-        card.note(
-          label, text.truncated(to: 240), tone: line.hasFailed && !isCount ? .mismatch : nil)
+      for (label, text) in Self.excerpt(of: line.output) where !text.isEmpty {
+        // A count of zero is no error.
+        let isError: Bool = line.hasFailed && line.number == nil
+        card.facts.append(
+          Card.Fact(label: label, text: Self.shortened(text), tone: isError ? .mismatch : nil))
+      }
+      if index > 0, names[index - 1] == name, let old = lines[index - 1].number,
+        let new = line.number, old != old.rounded() || new != new.rounded()
+      {
+        card.note(say("difference", "差值"), "\(((new - old) * 1_000).rounded() / 1_000)")
       }
       let server: String? = ["kubectl": "component/kube-apiserver", "etcdctl": "etcd"][
         String(name.prefix { $0 != " " })]
@@ -72,6 +75,14 @@ extension Illustrator {
       card.children = [target.reached(by: "", line.hasFailed ? .blocked : .sends)]
       return card
     }
+  }
+
+  /// A long line without the words in its middle, because an error's cause is usually at its end.
+  private static func shortened(_ text: String) -> String {
+    guard text.count > 240 else { return text }
+    let (head, tail): (Substring, Substring) = (text.prefix(40), text.suffix(195))
+    let start: String.Index = tail.prefix(30).firstIndex(of: " ") ?? tail.startIndex
+    return "\(head[..<(head.lastIndex(of: " ") ?? head.endIndex)]) …\(tail[start...])"
   }
 
   /// The last lines of an output, or the cells of a table with one row, each with its heading.
@@ -86,5 +97,21 @@ extension Illustrator {
       return zip(cells[0], cells[1]).map { ($0, $1) }
     }
     return rows.map { ("", $0.split(whereSeparator: \.isWhitespace).joined(separator: " ")) }
+  }
+}
+
+extension EndedLine {
+  /// The output, if it is only a number.
+  fileprivate var number: Double? {
+    let digits: Substring = output.dropLast(output.hasSuffix("\n") ? 1 : 0)
+    return digits.allSatisfy { $0.isNumber || $0 == "." } ? Double(digits) : nil
+  }
+
+  /// The command without its filters. A number keeps the pattern that says what it is.
+  fileprivate var cardTitle: String {
+    let filters: [String] =
+      number == nil ? ["| grep", "| head", "| tail", "| cut", " 2>"] : ["| cut"]
+    let end: String.Index? = filters.compactMap { text.firstRange(of: $0)?.lowerBound }.min()
+    return String(text[..<(end ?? text.endIndex)]).trimmed.oneLine.truncated(to: 72)
   }
 }

@@ -78,9 +78,9 @@ extension Illustrator {
     } else if now.state.running != nil {
       let isReady: Bool = now.ready || kind == "init" || isEphemeral
       card.state = isReady ? "Running" : say("Running, not ready", "Running，未就绪")
-      card.health =
-        (now.ready || isEphemeral) && !pod.body.isTerminal && !Panorama.isLost(pod, in: world.api)
-        ? .ok : .pending
+      let isStale: Bool = pod.body.isTerminal || Panorama.isLost(pod, in: world.api)
+      card.health = isStale ? nil : now.ready || isEphemeral ? .ok : .pending
+      if isStale { card.note("", say("as last reported", "最后一次上报的状态")) }
     } else {
       let reason: String = now.state.waiting?.reason ?? ""
       card.state = ["", "PodInitializing"].contains(reason) ? "Waiting" : reason

@@ -61,9 +61,14 @@ extension Illustrator {
     guard let rule = rules.first else { return path }
     path[path.count - 1].note("", rule.owner.title)
     var backend = link("svc", rule.service.name, in: rule.service.namespace)[0]
-    if !request.upstream.isEmpty { backend.children = [] }
     let label: String = rules.map { $0.host + $0.path }.joined(separator: ", ")
-    return path + [backend.reached(by: label, decision?.ownStatus == 503 ? .blocked : .sends)]
+    if request.upstream.isEmpty {
+      return path + [backend.reached(by: label, decision?.ownStatus == 503 ? .blocked : .sends)]
+    }
+    // The proxy connects to the pod itself, and only reads the Service's endpoints.
+    backend.children = []
+    path[path.count - 1].children.append(backend.reached(by: label, .uses))
+    return path
   }
 
   /// The places that the packet has reached, without the machines that only forwarded it.
@@ -71,6 +76,7 @@ extension Illustrator {
     var (path, ends, target, isTransit): ([Card], [String], String, Bool) = ([], [], "", false)
     var (host, source): (String, String) = (walk.steps[0].frame.host, "")
     var (clients, isReply): (Set<String>, Bool) = ([], false)
+    var translations: [Translation] = []
     for step in walk.steps[...walk.position] {
       let layers = Array(step.dissection.layers.drop { $0.name != "IPv4" })
       // ARP, tunnels and DNS are below this picture's level.
@@ -89,12 +95,12 @@ extension Illustrator {
       if target != ends[1], host == path.last?.name, let service = service(at: target) {
         // A Service is a rule on this node, and no place that the packet goes to.
         path[path.count - 1].note("Service", service.name)
-        path[path.count - 1].note("DNAT", target + " → " + ends[1])
+        translations.append(Translation(host: host, isOfSource: false, old: target, new: ends[1]))
         isTransit = false
       }
       let sender: String = layers[0].value("source") ?? ""
       if !source.isEmpty, source != sender, !isReply, host == path.last?.name, path.count > 1 {
-        path[path.count - 1].note("SNAT", source + " → " + sender)
+        translations.append(Translation(host: host, isOfSource: true, old: source, new: sender))
       }
       (source, target) = (sender, ends[1])
       let place: Card = card(ofHop: host)
@@ -103,6 +109,10 @@ extension Illustrator {
       if path.count == 1 { path += balancer(walk.address) }
       isTransit = !path.isEmpty && place.kind.isEmpty
       path.append(path.isEmpty ? place : place.reached(by: target))
+    }
+    for translation in translations {
+      guard let index = path.firstIndex(where: { $0.name == translation.host }) else { continue }
+      path[index].facts.append(translation.fact(reply: isReply ? ends : nil, language))
     }
     if path.count > 1, !walk.location.isEmpty { path[1].arrow = walk.location }
     let here: Card = card(ofHop: host)
@@ -160,6 +170,24 @@ extension Illustrator {
     let pod = parts.count == 2 ? world.api.store.get(Pod.self, ObjectKey(parts[0], parts[1])) : nil
     return pod.map { card(of: $0) } ?? dockerCards(named: .init("container/" + name)).first
       ?? Card("", name, id: id(of: .machine(name)))
+  }
+}
+
+/// An address that a machine rewrote in a request.
+private struct Translation {
+  let host: String
+  let isOfSource: Bool
+  let old: String
+  let new: String
+
+  /// - Parameter reply: the source and destination of the packet, with ports, if it is a reply.
+  func fact(reply: [String]?, _ language: Language) -> Card.Fact {
+    let name: String = isOfSource ? "SNAT" : "DNAT"
+    guard let reply, isOfSource ? reply[1].hasPrefix(old + ":") : reply[0] == old else {
+      return Card.Fact(label: name, text: old + " → " + new)
+    }
+    let label = Text("\(name) reversed", "\(name) 已还原")
+    return Card.Fact(label: label[language], text: new + " → " + old)
   }
 }
 

@@ -51,7 +51,7 @@ export function drawFace(card) {
   // In a narrow card, the template's hash gives way first.
   const name = el(
     "span",
-    { class: `graph-name${last > 0 && stem.length < 11 ? " is-elastic" : ""}` },
+    { class: `graph-name${last > 0 && stem.length < 11 && !stem.includes("-") ? " is-elastic" : ""}` },
     el("span", null, breakable(stem)),
     last > 0 && el("span", { class: "graph-hash graph-template" }, hash.slice(0, last)),
     hash && el("span", { class: "graph-hash" }, hash.slice(last))

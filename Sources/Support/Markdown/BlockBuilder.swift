@@ -124,10 +124,13 @@ struct BlockBuilder {
     }
     let commands: [String] = lines.filter { !$0.allSatisfy(\.isWhitespace) }
     guard !commands.isEmpty, commands.allSatisfy({ $0.hasPrefix("$ ") }) else {
-      return document.errors.append(
-        MarkdownProblem(
-          line(of: node).number,
-          "each line of a console block must start with \"$ \"; kubestep adds the output"))
+      let problem = MarkdownProblem(
+        line(of: node).number,
+        "each line of a console block must start with \"$ \"; kubestep adds the output")
+      // Other fences were text in 0.7.0, so they must still load.
+      if line(of: node).text.hasPrefix("```c") { return document.errors.append(problem) }
+      document.warnings.append(problem)
+      return append(.code(lines), node, nesting)
     }
     append(.commands(commands.map { String($0.dropFirst(2)) }), node, nesting)
   }

@@ -20,6 +20,7 @@ package struct MarkdownDocument: Sendable {
     var builder = BlockBuilder(source)
     MarkdownNode.parse(source.text, linksURLs: dialect == .scenario) { builder.add(document: $0) }
     self = builder.document
+    warnings += source.warnings
     errors = dialect == .lesson ? (source.errors + errors).sorted { $0.line < $1.line } : []
   }
 }

@@ -25,6 +25,7 @@ struct MarkdownSource {
   let dialect: MarkdownDocument.Dialect
   private(set) var lines: [Line] = []
   private(set) var errors: [MarkdownProblem] = []
+  private(set) var warnings: [MarkdownProblem] = []
 
   /// The lines to read, the next one last.
   private var pending: [(text: Substring, number: Int)]
@@ -33,6 +34,8 @@ struct MarkdownSource {
   private var paragraphStart: Int?
   private var tableColumns: Int?
   private var openDetails: Int = 0
+  /// The line on which the last search for a closing mark failed. Not searching before it keeps the cost linear.
+  private var searchedLine: Int = 0
 
   var text: String { lines.map { $0.text + "\n" }.joined() }
 
@@ -117,24 +120,49 @@ struct MarkdownSource {
     errors.append(MarkdownProblem(paragraphStart ?? number, message))
   }
 
+  /// In a lesson, new markup that its step does not close is text, as it was in 0.7.0.
+  private mutating func isUnclosed(_ end: Substring, after rest: Substring = "") -> Bool {
+    guard dialect == .lesson, !rest.contains(end) else { return false }
+    if number >= searchedLine {
+      let line = pending.last {
+        $0.text.contains(end) || $0.text.hasPrefix("## ") && $0.text.contains(":")
+      }
+      if line?.text.contains(end) == true { return false }
+      searchedLine = line?.number ?? .max
+      warnings.append(MarkdownProblem(number, "missing \(end) in this step"))
+    }
+    return true
+  }
+
   /// Passes a fenced block through unmasked, and takes the action off its last line.
   private mutating func readFence(_ line: Substring) -> Bool {
     let body: Substring = line.drop(while: " \t>-*+.0123456789".contains)
     let margin: Substring = line[..<body.startIndex]
     guard body.hasPrefix("```") || body.hasPrefix("~~~"), " \t>".contains(margin.last ?? " ")
     else { return false }
-    let fence: Substring = body.prefix { $0 == body.first }
-    guard !body.dropFirst(fence.count).contains("`") else { return false }
+    var fence: Substring = body.prefix { $0 == body.first }
+    let info: Substring = body.dropFirst(fence.count)
+    guard !info.contains("`") else { return false }
+    let isPlain: Bool = dialect == .lesson && line.hasPrefix("```")
+    if fence != "```", isUnclosed(fence) {
+      guard isPlain else {
+        append(margin + String(Masking.filler) + body)
+        return true
+      }
+      fence = "```"
+    }
     endParagraph()
     let start: Int = lines.count
-    lines.append(Line(text: String(line), number: number))
+    lines.append(Line(text: String(margin + fence + info), number: number))
     let prefix = String(margin.map { $0 == ">" || $0 == "\t" ? $0 : " " })
     while let (text, number) = pending.popLast() {
       let content: Substring = text.drop { $0 == " " || prefix.contains($0) }
       let after: String = content.drop { $0 == fence.first }.trimmed
       let isNested: Bool = text.utf8.count - content.utf8.count > prefix.count + 3
-      if content.hasPrefix(fence), after.isEmpty && !isNested || after.hasPrefix("{{") {
-        lines[start].annotation = .action(after)
+      if content.hasPrefix(fence),
+        after.isEmpty && !isNested || after.hasPrefix("{{") || isPlain && text.hasPrefix(fence)
+      {
+        if after.hasPrefix("{{") { lines[start].annotation = .action(after) }
         lines.append(Line(text: prefix + fence, number: number))
         return true
       }
@@ -153,17 +181,21 @@ struct MarkdownSource {
     let rest: Substring = name == "!--" ? body.dropFirst(4) : body.drop { $0 != ">" }.dropFirst()
     switch name {
     case "!--":
+      if !indent.isEmpty, isUnclosed("-->", after: rest) { return false }
       endParagraph()
       let parts: [Substring] = take(rest, upTo: "-->", of: "comment")
         .split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
       guard dialect == .lesson, parts.count == 2, !parts[1].contains("\n") else { return true }
       begin(.directive(name: parts[0].trimmed, value: parts[1].trimmed), indent: indent)
     case "details":
+      if rest.contains("<summary"), isUnclosed("</summary>", after: rest) { return false }
       openDetails += 1
       pending.append((rest, number))
       while pending.last?.text.allSatisfy(\.isWhitespace) == true { pending.removeLast() }
       var summary: String = ""
-      if pending.last?.text.drop(while: \.isWhitespace).hasPrefix("<summary") == true {
+      if pending.last?.text.drop(while: \.isWhitespace).hasPrefix("<summary") == true,
+        !isUnclosed("</summary>")
+      {
         let text: Substring = pending.removeLast().text.drop { $0 != ">" }.dropFirst()
         summary = take(text, upTo: "</summary>", of: "summary").replacing("\n", with: " ")
       }

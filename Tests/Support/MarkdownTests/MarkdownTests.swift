@@ -87,3 +87,14 @@ func survivesDeepNesting(opening: String) {
     String(repeating: opening, count: 3_000) + "core" + String(repeating: "**", count: 3_000)
   #expect(MarkdownDocument(text).blocks.flatMap(\.inlines).contains { $0.words.contains("core") })
 }
+
+@Test(arguments: [
+  "~~~ kept", "````\nkept\n```", "```\nkept\n```yaml", " <!-- kept", "<details><summary>kept",
+  "<details>\n<summary>kept", "~~~console\nkept\n~~~", "- a\n  ```console\n  kept\n  ```",
+])
+func malformedMarkupThatAReleaseAcceptedStillLoads(text: String) {
+  let document = MarkdownDocument("\(text)\n\n## next: Step\n\n\(text)")
+  #expect(document.errors.isEmpty)
+  #expect(document.blocks.count { "\($0.content)".contains("kept") } == 2)
+  #expect(document.blocks.count { if case .heading = $0.content { true } else { false } } == 1)
+}

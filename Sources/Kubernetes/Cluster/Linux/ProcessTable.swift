@@ -36,7 +36,13 @@ enum ProcessTable {
       let isMain = process.role == .container
       let isAtHome = process.context.place == place
       var titles = process.running.filter { $0.place == place }.map { Self.title($0.words) }
-      if titles.isEmpty, isAtHome { titles = [process.line] }
+      if titles.isEmpty, isAtHome {
+        // A login shell runs a typed line itself, so that text is no process's command line.
+        let isShell: Bool =
+          parent == ProcessNumbers.loginShell
+          && process.role == .typed
+        titles = [isShell ? "-bash" : process.line]
+      }
       // A runtime's children have their parent outside of the namespace.
       var above = parent != ProcessNumbers.loginShell && (isMain || !isAtHome) ? 0 : parent
       return titles.enumerated().map { level, title in

@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import Manifest
 import Testing
 
 /// Numbers at the end of their range, and lines without an end: the program says so and goes on.
@@ -64,8 +65,9 @@ import Testing
     "clock: {age: 3600}",
   ])
   func worldFilesWithTheLastNumbersWork(_ part: String) throws {
-    let setup = try WorldSetup(parsing: "format: 1\n\(part)\nmachines: [{name: a}]\n")
-    #expect(try WorldSetup(parsing: setup.tree.json()).tree == setup.tree)
+    let setup = try WorldSetup(
+      StrictYAML.document("format: 1\n\(part)\nmachines: [{name: a}]\n").value)
+    #expect(try WorldSetup(StrictYAML.document(setup.tree.json()).value).tree == setup.tree)
     var console = Console(setup)
     #expect(console.run("kubectl get nodes") { _ in (nil, "") }.exit == 0)
   }
@@ -73,14 +75,14 @@ import Testing
   @Test func aWorldBeginsAnHourOldAtMost() {
     for age in ["-1", "3601", "9223372036854775807"] {
       #expect(throws: WorldFileError.self) {
-        try WorldSetup(parsing: "clock: {age: \(age)}\nmachines: [{name: a}]\n")
+        try WorldSetup(StrictYAML.document("clock: {age: \(age)}\nmachines: [{name: a}]\n").value)
       }
     }
   }
 
   @Test func aRangeTooSmallForTheMachinesIsRefused() {
     let text = "cluster: {podCIDR: 10.1.2.0/24}\nmachines: [{name: a}, {name: b}]\n"
-    #expect(throws: WorldFileError.self) { try WorldSetup(parsing: text) }
+    #expect(throws: WorldFileError.self) { try WorldSetup(StrictYAML.document(text).value) }
   }
 
   /// In a build, each step that is done is one answer, however much it asked for.

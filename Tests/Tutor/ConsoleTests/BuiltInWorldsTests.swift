@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import Manifest
 import Testing
 import Tree
 
@@ -9,7 +10,7 @@ import Tree
     let setup: WorldSetup = try #require(Worlds.named(name))
     let text: String = setup.tree.yaml()
     #expect(!text.contains("${"), "a variable has no value")
-    #expect(try WorldSetup(parsing: text).tree == setup.tree)
+    #expect(try WorldSetup(StrictYAML.document(text).value).tree == setup.tree)
     for object in setup.objects + setup.nodes.flatMap(\.staticPods) {
       #expect(object["kind"]?.string != nil)
     }

@@ -25,8 +25,10 @@ extension FuzzKind {
       },
       random: { $0.next() }, seeds: Worlds.all.map { $0.setup.tree.yaml() },
       attempt: { text in
-        guard let setup = try? WorldSetup(parsing: text) else { return nil }
-        if (try? WorldSetup(parsing: setup.tree.yaml()))?.tree != setup.tree {
+        let files = LessonFiles(isStrict: false) { $0 == "world.yaml" ? text : nil }
+        guard let start = try? LessonStart(path: "world.yaml", in: files) else { return nil }
+        let setup: WorldSetup = start.setup
+        if (try? LessonStart(recorded: start.tree))?.tree != start.tree {
           return "the world does not read back"
         }
         var console = Console(setup)

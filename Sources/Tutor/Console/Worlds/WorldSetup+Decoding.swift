@@ -28,15 +28,6 @@ extension WorldSetup {
   /// More nodes than Kubernetes is said to hold.
   private static let nodeLimit = 5_000
 
-  /// Reads a world file.
-  package init(parsing text: String) throws(WorldFileError) {
-    let document: ManifestDocument
-    do throws(StrictYAMLError) { document = try StrictYAML.document(text) } catch {
-      throw WorldFileError(line: error.line, problem: error.problem)
-    }
-    try self.init(document.value, FileReader(document))
-  }
-
   package init(_ root: Value) throws(WorldFileError) { try self.init(root, FileReader(nil)) }
 
   init(_ root: Value, _ reader: FileReader) throws(WorldFileError) {

@@ -122,8 +122,3 @@ extension Console {
     while proceeds(world), timeline.run(atMost: 10_000, while: { proceeds($1) }) != nil {}
   }
 }
-
-extension String {
-  /// The text as one word of a shell command.
-  package var singleQuoted: String { "'" + replacing("'", with: "'\\''") + "'" }
-}

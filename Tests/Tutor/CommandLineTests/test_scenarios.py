@@ -99,10 +99,11 @@ def test_scripts_are_bounded(script):
 
 
 def test_katacoda_spellings():
-    verify = 'if [ -f flag ]; then echo "done"; fi'
+    verify = 'if [ -f flag ]; then printf done; fi'
     scenario(image="ubuntu:2004", courseData="touch a", code="ls", steps=[{"verify": verify, "answer": "Touch it."}])
     output = learn("hostname", "", "done", "details", "touch flag", "done")
-    assert "Welcome. a" in output and "host01" in output and "Not yet. Solution Touch it. Solved." in output
+    assert "Welcome. a" in output and "host01" in output and "Solution Touch it. Solved." in output
+    assert "did not print 'done'" in output
 
 
 def test_nothing_outside_the_scenario_is_read():
@@ -166,3 +167,49 @@ def test_a_text_can_have_the_name_of_a_generated_file():
     write("lab/index.json", '{"details": {"intro": {"text": "en.md"}}}')
     write("lab/en.md", "My own words.")
     assert "My own words." in learn()
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [{"type": "challenge@0.8"}, {"environment": {}, "backend": {"imageid": "kubernetes-kubeadm-1node"}}],
+)
+def test_the_platform_decides_how_a_script_passes(fields):
+    scenario(image="ubuntu:2004", steps=[{"verify": "echo done; test -f flag", "hint": "echo Touch it"}])
+    write("lab/index.json", json.dumps(json.loads(Path("lab/index.json").read_text()) | fields))
+    output = learn("", "done", "touch flag", "done")
+    assert output.index("hint scripts") < output.index("Not yet.") < output.index("Solved.")
+
+
+def test_a_job_does_not_find_the_typed_line():
+    line = "if true; then pgrep -f 'sleep 99' || sleep 99 & sleep 3; fi"
+    assert run("sandbox", lines=[line, "pgrep -f 'sleep 99' | wc -l"]).stdout.split()[-1] == "1"
+
+
+def test_host2_is_the_worker():
+    text = "`hostname > /tmp/name`{{execute HOST2}}"
+    scenario(image="kubernetes", steps=[{"text": text, "verify": "ssh node01 grep node01 /tmp/name"}])
+    assert "1 tasks solved by their text" in run("check", "lab").stdout
+
+
+def test_a_pathway_orders_its_scenarios():
+    for name in "abc":
+        scenario(f"repo/basics/{name}")
+    write("repo/basics-pathway.json", json.dumps({"courses": [{"course_id": "c"}, {"course_id": "a"}]}))
+    rows = json.loads(run("lessons", "--lessons", "repo", "--json").stdout)["lessons"]
+    assert [row["id"] for row in rows] == ["c", "a", "b"]
+
+
+def test_check_names_what_a_course_leaves_out():
+    scenario("repo/lab")
+    write("repo/structure.json", json.dumps({"items": [{"path": "lab"}, {"path": "gone"}]}))
+    assert "structure.json: items: no folder gone" in run("check", "repo").stdout
+    run("new", "lesson", "repo/own")
+    assert "repo/lab: a scenario beside lessons is left out" in run("check", "repo").stdout
+
+
+def test_check_warns_about_a_questions_markdown():
+    run("new", "lesson", "own")
+    question = {"id": "q", "form": "number", "world": {"nodes": 1}, "ask": "How many?", "explain": "![](gone.png)"}
+    question["answer"] = {"count": "kubectl get nodes -o name"}
+    write("own/questions.yaml", json.dumps({"format": 1, "lesson": "own", "questions": [question]}))
+    assert "image gone.png: not found" in run("check", "own").stdout

@@ -26,7 +26,11 @@ struct CourseFolder {
     } else if !files.has("lesson.yaml") {
       files.standaloneFolders = Self.lessonFolders(in: folder)
       do throws(LessonProblem) {
-        if files.standaloneFolders.isEmpty { try files.addScenarios() }
+        if files.standaloneFolders.isEmpty {
+          try files.addScenarios()
+        } else {
+          files.warnAboutScenarios()
+        }
       } catch { throw ExitError(broken: error) }
       guard !files.standaloneFolders.isEmpty else {
         throw ExitError(

@@ -9,7 +9,9 @@ extension LessonFiles {
 
   /// Adds the scenarios below the root as lessons. Each can read only its own folder.
   mutating func addScenarios() throws(LessonProblem) {
-    let items: [Course.Item] = try ScenarioCourse(self, name: CourseDisk.name(of: root)).items
+    let course = try ScenarioCourse(self, name: CourseDisk.name(of: root))
+    let items: [Course.Item] = course.items
+    discoveryWarnings += course.warnings
     guard !items.isEmpty else { return }
     standaloneFolders += items.map(\.folder)
     scenarios = Dictionary(items.map { ($0.folder, $0) }) { first, _ in first }
@@ -18,6 +20,15 @@ extension LessonFiles {
     generationProblem = { path in
       do throws(LessonProblem) { _ = try plain.readWithScenarios(path) } catch { return error }
       return nil
+    }
+  }
+
+  /// A folder of lessons stays the course that it was in 0.7.0, whatever else it holds.
+  mutating func warnAboutScenarios() {
+    for name in list(".") ?? [] where ScenarioCourse.isScenario(subfolder(name)) {
+      discoveryWarnings.append(
+        LessonProblem(
+          location(of: name), nil, "a scenario beside lessons is left out; open its own folder"))
     }
   }
 

@@ -51,7 +51,9 @@ package struct DraftCommands {
     }
     if before.isAwayFromHome, let host = before.visited.last {
       let folder: String = before.location.folder
-      line = "ssh \(host) " + ((folder == "/root" ? "" : "cd \(folder) && ") + line).singleQuoted
+      line =
+        "ssh \(host) "
+        + shellQuoted((folder == "/root" ? "" : "cd \(shellQuoted(folder)) && ") + line)
     }
     commands.append(Command(line: line, branch: new.current, end: new.place))
   }

@@ -14,6 +14,8 @@ package struct LessonFiles: Sendable {
   package var list: @Sendable (String) -> [String]? = { _ in nil }
   /// The scenarios among `standaloneFolders`, whose `lesson.yaml` and `en.md` are generated.
   package var scenarios: [String: Course.Item] = [:]
+  /// What the search for lessons and scenarios left out.
+  package var discoveryWarnings: [LessonProblem] = []
   /// Why a generated file is missing.
   package var generationProblem: @Sendable (String) -> LessonProblem? = { _ in nil }
   /// The language of the content while the tutor speaks English, such as `es`.

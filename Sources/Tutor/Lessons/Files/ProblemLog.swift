@@ -8,6 +8,7 @@ import Tree
 final class ProblemLog: Sendable {
   private struct State {
     var problems: [LessonProblem] = []
+    var warnings: [LessonProblem] = []
     var known: Set<LessonProblem> = []
     /// Entries whose further problems would only follow from one that is recorded.
     var explained: Set<[String]> = []
@@ -22,6 +23,12 @@ final class ProblemLog: Sendable {
     state.withLock { $0.problems }.sorted {
       $0.file == $1.file ? $0.line ?? 0 < $1.line ?? 0 : $0.file.precedes($1.file)
     }
+  }
+
+  var warnings: [LessonProblem] { state.withLock { $0.warnings } }
+
+  func warn(_ warning: LessonProblem) {
+    state.withLock { if $0.known.insert(warning).inserted { $0.warnings.append(warning) } }
   }
 
   func add(_ problem: LessonProblem) {

@@ -1,3 +1,4 @@
+import Cluster
 import Console
 import Markdown
 import Shell
@@ -27,7 +28,7 @@ extension Block {
 extension CodeAction {
   /// What a click enters at the prompt. A blank line between commands would be a press of Enter.
   package var line: String {
-    guard !isForSecondHost else { return "ssh node01 " + code.singleQuoted }
+    guard !isForSecondHost else { return "ssh node01 " + shellQuoted(code) }
     guard kind != .copy else { return code }
     var (lines, start): ([Substring], Int) = ([], 0)
     for line in code.split(separator: "\n", omittingEmptySubsequences: false) {

@@ -55,6 +55,7 @@ package struct Prose: Sendable {
     let blocks: [Block] = loader.blocks(
       of: text, in: entry.file.path, before: max(0, (entry.line ?? 1) - 1))
     for error in loader.errors { try entry.report(error) }
+    for warning in loader.warnings { entry.file.log?.warn(warning) }
     return blocks
   }
 

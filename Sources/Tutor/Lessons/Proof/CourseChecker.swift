@@ -65,6 +65,7 @@ package struct CourseChecker: Sendable {
       }
     }
     proof.count("lessons", course.present.count)
+    for warning in files.discoveryWarnings { proof.add(Finding(warning), .advice, isStrict: false) }
     func read<File>(_ path: String, _ file: (LessonFiles) throws(LessonProblem) -> File) -> File? {
       guard files.has(path) else { return nil }
       return try? files.recovering { () throws(LessonProblem) in try file(files) }

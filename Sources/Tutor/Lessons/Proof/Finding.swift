@@ -68,6 +68,7 @@ package struct CheckReport: Sendable {
   /// Puts the problems in a log before the other findings.
   mutating func add(problemsIn files: LessonFiles) {
     findings = (files.log?.problems ?? []).map(Finding.init) + findings
+    warnings += (files.log?.warnings ?? []).map(Finding.init)
   }
 
   mutating func count(_ name: String, _ number: Int = 1) {

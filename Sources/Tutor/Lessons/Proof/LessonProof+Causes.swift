@@ -39,13 +39,11 @@ extension LessonProof {
           finding: proof.findings.count))
     }
     let folder: String = lesson.definition.file.files?.location(of: lesson.folder) ?? lesson.id
-    let word: String =
-      folder.allSatisfy { $0.isLetter || $0.isNumber || "-_./".contains($0) }
-      ? folder : folder.singleQuoted
+
     fail(
       line,
       message + (reason.map { "; " + $0 } ?? "")
-        + " (to look: kubestep learn \(word) --step \(step.id))")
+        + " (to look: kubestep learn \(shellQuoted(folder)) --step \(step.id))")
   }
 
   /// Counts a failure under the earlier one that it follows from, if there is one.

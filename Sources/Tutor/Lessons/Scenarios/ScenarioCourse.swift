@@ -8,6 +8,7 @@ package struct ScenarioCourse {
   private static let (deepest, mostFolders): (Int, Int) = (4, 5_000)
 
   package private(set) var items: [Course.Item] = []
+  package private(set) var warnings: [LessonProblem] = []
   private let files: LessonFiles
   private let name: String
   private var visited: Set<String> = []
@@ -52,6 +53,12 @@ package struct ScenarioCourse {
       depth == 0 ? nil : title ?? ScenarioIndex.line((structure ?? pathway)?["title"]) ?? folder
     for child in children {
       guard let name = (child["path"] ?? child["course_id"])?.string else { continue }
+      if structure?["items"] != nil, own.list(name) == nil {
+        warnings.append(
+          LessonProblem(
+            own.location(of: "structure.json"), nil,
+            "items: no folder \(name.withoutControlCharacters) in this course"))
+      }
       try visit(
         folder + "/" + name, title: ScenarioIndex.line(child["title"]), group: heading,
         depth: depth + 1)

@@ -24,6 +24,15 @@ struct ScenarioIndex {
     Self.line(root["backend"]?["imageid"] ?? root["backend"]?["dockerimage"]) ?? "ubuntu"
   }
 
+  /// Only Katacoda has an `environment` and image tags, but a port to Killercoda may have kept the former.
+  var isKatacoda: Bool {
+    image.contains(":")
+      || root["environment"] != nil && !image.hasPrefix("kubernetes-kubeadm-")
+  }
+
+  /// True if a verify script passes by printing `done`. Katacoda's challenges use exit codes, as Killercoda does.
+  var verifiesByOutput: Bool { isKatacoda && root["type"]?.string?.hasPrefix("challenge") != true }
+
   /// Katacoda's `time` is free text, such as `10-15 minutes`.
   var minutes: Int {
     let time: String = root["time"]?.brief ?? ""
@@ -58,7 +67,9 @@ struct ScenarioIndex {
     guard let page, !page.isNull else { return }
     guard page.object != nil else { throw problem("details.\(place): expected an object") }
     var files: [String: String] = [:]
-    for field in ["text", "answer", "verify", "courseData", "background", "code", "foreground"] {
+    for field in [
+      "text", "answer", "hint", "verify", "courseData", "background", "code", "foreground",
+    ] {
       guard let value = page[field], !value.isNull, value != "" else { continue }
       guard let path = value.string, !path.contains(where: \.isNewline), !path.contains("-->")
       else {

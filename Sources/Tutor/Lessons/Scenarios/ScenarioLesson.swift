@@ -18,14 +18,13 @@ package struct ScenarioLesson {
   package init(id: String, _ files: LessonFiles) throws(LessonProblem) {
     self.files = files
     index = try ScenarioIndex(in: files)
-    let isKatacoda: Bool = index.image.contains(":") || index.root["environment"] != nil
-    let machines = ScenarioMachines(image: index.image, isKatacoda: isKatacoda)
+    let machines = ScenarioMachines(image: index.image, isKatacoda: index.isKatacoda)
     notices = machines.notices
     var world: Value = machines.world
     world["files"] = .array(machines.files + (try assets()))
     text = "# \(index.title ?? id)\n"
     var steps: [Value] = []
-    for page in index.pages { steps.append(try step(page, isKatacoda: isKatacoda)) }
+    for page in index.pages { steps.append(try step(page)) }
     var lesson: Value = [
       "format": 1, "id": .string(id), "version": 1, "title": .string(index.title ?? id),
       "minutes": .int(Int64(index.minutes)), "world": world, "steps": .array(steps),
@@ -73,7 +72,7 @@ package struct ScenarioLesson {
     return text.withoutControlCharacters
   }
 
-  private mutating func step(_ page: ScenarioIndex.Page, isKatacoda: Bool) throws(LessonProblem)
+  private mutating func step(_ page: ScenarioIndex.Page) throws(LessonProblem)
     -> Value
   {
     var step: Value = ["id": .string(page.id), "kind": "text"]
@@ -86,14 +85,16 @@ package struct ScenarioLesson {
       guard script.utf8.count <= Self.scriptBytes else {
         throw LessonProblem(files.location(of: path), nil, "a script can have at most 256 KiB")
       }
-      // Katacoda's verify scripts print "done", whatever their exit code.
-      if field == "verify", isKatacoda,
-        ["done", "\"done\"", "'done'"].contains(where: { script.contains("echo " + $0) })
-      {
-        script = "(\n\(script)\n) | grep -q done"
+      if field == "verify", index.verifiesByOutput {
+        script = """
+          (
+          \(script)
+          ) | grep -q done || { echo "The Katacoda verify script did not print 'done'."; exit 1; }
+          """
       }
       step[field] = .string(script)
     }
+    if page.files["hint"] != nil { notice("Katacoda's hint scripts.", "Katacoda 的提示脚本。") }
     if step["verify"] != nil { step["kind"] = "task" }
     text += "\n## \(page.id): \(page.title)\n\n"
     if let path = page.files["text"], read(path) != nil {

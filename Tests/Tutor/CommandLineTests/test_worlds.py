@@ -69,3 +69,16 @@ def test_an_invalid_world(text, error):
     write("outside", "")
     result = run("sandbox", "--world", write("own/w.yaml", text), "-c", "true")
     assert result.returncode == 3 and error in result.stderr
+
+
+def test_a_world_names_its_sources_and_reads_no_credentials(monkeypatch, tmp_path):
+    def include(name):
+        write(f"own/{name}", "PRIVATE")
+        world = write("own/w.yaml", f"base: single\nfiles: [{{path: a, from: {name}}}]")
+        return run("sandbox", "--world", world, "--record", f"{len(name)}.cast", "-c", "cat a")
+
+    monkeypatch.setenv("HOME", str(tmp_path / "own"))
+    assert "diary.txt" in include("diary.txt").stderr
+    for name in (".netrc", ".kube/config"):
+        result = include(name)
+        assert result.returncode == 3 and name in result.stderr and "PRIVATE" not in result.stdout

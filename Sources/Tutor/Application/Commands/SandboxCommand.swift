@@ -64,7 +64,6 @@ struct SandboxCommand: ParsableCommand {
     let isKept = lines.isEmpty && profile.isInputTerminal && !json
     let world: LessonStart = try chosenWorld(isInteractive: isKept)
     let setup: WorldSetup = world.setup
-    if isKept || record != nil { WorldFiles.announce(world) }
     let language = try Languages.chosen(lang)
     try view.start(language)
     LargeHeap.prepare(forNodes: setup.nodes.count)
@@ -151,7 +150,7 @@ struct SandboxCommand: ParsableCommand {
       if let known = Worlds.named(world) {
         start.setup = known
       } else {
-        start = try WorldFiles.read(world)
+        start = try WorldFiles.read(world, isRecorded: isInteractive || record != nil)
         release = start.setup.release
       }
     }

@@ -11,6 +11,9 @@ enum CourseDisk {
   /// The most recently opened zips, the latest last.
   private static let cache = Mutex<[Cached]>([])
 
+  private static let credentialStores: [String] = Credentials.storePaths(in: [Disk.homeFolder])
+    .compactMap(Disk.realPath)
+
   /// The zip file that a path names or leads into.
   static func zipPath(of path: String) -> String? {
     let names: [Substring] = path.split(separator: "/", omittingEmptySubsequences: false)
@@ -30,7 +33,12 @@ enum CourseDisk {
     guard zipPath(of: folder) == nil else {
       return entry(path, in: folder).flatMap { $0.zip.files[$0.path] }.map { String(fileBytes: $0) }
     }
-    return Disk.isInside(folder, path) ? Disk.read(folder + "/" + path).text : nil
+    guard Disk.isInside(folder, path), let root = Disk.realPath(folder),
+      let real = Disk.realPath(folder + "/" + path)
+    else { return nil }
+    // A lesson that was saved in the home folder has the user's credentials below it.
+    let isCredential: Bool = credentialStores.contains { real.isWithin($0) && !root.isWithin($0) }
+    return isCredential ? nil : Disk.read(real).text
   }
 
   static func list(_ path: String, in folder: String) -> [String]? {

@@ -1,12 +1,15 @@
 import Console
 import Lessons
 import Resources
+import Synchronization
 import Typography
 
 /// World files on disk.
 enum WorldFiles {
   /// Reads a world file, or the world of a lesson's file, folder or zip.
-  static func read(_ path: String) throws -> LessonStart {
+  ///
+  /// - Parameter isRecorded: true to name the other files that a transcript of this world holds.
+  static func read(_ path: String, isRecorded: Bool) throws -> LessonStart {
     var (files, name): (LessonFiles, String)
     try CourseDisk.validate(path)
     if CourseFolder.isLesson(path) {
@@ -17,13 +20,25 @@ enum WorldFiles {
       let folder: String = Disk.folder(of: path)
       name = String(path.split(separator: "/").last ?? "")
       if name == "lesson.yaml", text.contains("steps") {
-        return try read(folder.isEmpty ? "." : folder)
+        return try read(folder.isEmpty ? "." : folder, isRecorded: isRecorded)
       }
       files = LessonFiles(folder: folder.isEmpty ? "." : folder)
       // The user named this one, so it can be a link.
       files.read = { [name, read = files.read] in $0 == name ? text : read($0) }
     }
-    do throws(LessonProblem) { return try LessonStart(path: name, in: files) } catch {
+    let sources = Mutex<Set<String>>([])
+    files.read = { [name, plain = files] source in
+      let text: String? = plain.read(source)
+      if text != nil, source != name {
+        sources.withLock { _ = $0.insert(plain.location(of: source)) }
+      }
+      return text
+    }
+    do throws(LessonProblem) {
+      let world = try LessonStart(path: name, in: files)
+      if isRecorded { announce(sources.withLock { $0.sorted() }) }
+      return world
+    } catch {
       let file: String =
         error.file == files.location(of: name) && !name.contains("/") ? path : error.file
       throw ExitError(
@@ -32,10 +47,9 @@ enum WorldFiles {
     }
   }
 
-  /// Names the files that a recording of this world holds.
-  static func announce(_ world: LessonStart) {
-    guard !world.files.isEmpty else { return }
-    let names: String = TerminalSanitizer.line(world.files.map(\.path).joined(separator: ", "))
+  private static func announce(_ paths: [String]) {
+    guard !paths.isEmpty else { return }
+    let names: String = TerminalSanitizer.line(paths.joined(separator: ", "))
     CLIMessages.warn(Text("read into the transcript: " + names, "已读取并写入会话记录：" + names))
   }
 

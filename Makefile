@@ -45,8 +45,8 @@ uninstall:
 	@scripts/install "$(DESTINATION)" --remove
 
 reference:
-	@$(FIND_PROGRAM) && "$$KUBESTEP" reference --lang en > docs/commands.md \
-	  && "$$KUBESTEP" reference --limits --lang en > docs/limits.md \
+	@$(FIND_PROGRAM) && "$$KUBESTEP" reference --lang en > docs/reference/commands.md \
+	  && "$$KUBESTEP" reference --limits --lang en > docs/reference/limits.md \
 	  && for name in $$("$$KUBESTEP" schema); do "$$KUBESTEP" schema $$name > docs/schemas/$$name.schema.json; done
 
 # A static gallery of the sample transcripts and a sample class report.

@@ -9,7 +9,7 @@ import pexpect
 import pytest
 from support import KUBESTEP, ROOT, author, grade, read, repeats, run, terminal, verdict, write
 
-MANUAL = (ROOT / "docs/authoring.md").read_text()
+MANUAL = (ROOT / "docs/reference/lesson-files.md").read_text()
 SOLUTION = ["", "2", "", "kubectl scale deployment web --replicas=3", *[""] * 5]
 FULL = ("verified", 4, 4, True)
 

@@ -46,7 +46,7 @@ def test_source_paths(page):
 
 
 def test_architecture_names_every_target():
-    text = prose(ROOT / "docs/architecture.md")
+    text = prose(ROOT / "docs/reference/architecture.md")
     targets = [path.name for path in ROOT.glob("Sources/*/*") if path.is_dir()]
     assert targets
     assert [name for name in targets if f"`{name}`" not in text] == []
@@ -65,7 +65,7 @@ def test_first_example(readme, language):
 
 
 def test_limits_page_is_current():
-    assert run("reference", "--limits").stdout == (ROOT / "docs/limits.md").read_text(), "run: make reference"
+    assert run("reference", "--limits").stdout == (ROOT / "docs/reference/limits.md").read_text(), "run: make reference"
 
 
 def test_limits_page_uses_every_table():

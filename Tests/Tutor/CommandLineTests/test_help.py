@@ -6,7 +6,7 @@ import re
 import pytest
 from support import ROOT, run, write
 
-REFERENCE = (ROOT / "docs/commands.md").read_text()
+REFERENCE = (ROOT / "docs/reference/commands.md").read_text()
 LEAVES = re.findall(r"^### kubestep (.+)", REFERENCE, re.MULTILINE)
 DEVELOPMENT = ["bench", "fuzz", "integrity", "oracle", "reference"]
 COMMANDS = sorted({"", *LEAVES, *DEVELOPMENT, *(name.split()[0] for name in LEAVES)})
@@ -28,7 +28,7 @@ def untranslated(text):
 
 
 def test_reference_is_current():
-    assert run("reference").stdout == REFERENCE, "run: kubestep reference --lang en > docs/commands.md"
+    assert run("reference").stdout == REFERENCE, "run: kubestep reference --lang en > docs/reference/commands.md"
 
 
 def test_reference_leaves_out_development_subcommands():

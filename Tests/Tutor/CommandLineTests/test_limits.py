@@ -1,4 +1,4 @@
-"""Limit notes say what the real feature does, and docs/limits.md stays readable."""
+"""Limit notes say what the real feature does, and docs/reference/limits.md stays readable."""
 
 import json
 import re
@@ -6,7 +6,7 @@ import re
 import pytest
 from support import ROOT, run
 
-PAGE = (ROOT / "docs/limits.md").read_text()
+PAGE = (ROOT / "docs/reference/limits.md").read_text()
 TOPICS = re.findall(r"(?m)^- \[.+\]\(#.+\): `(.+)`$", PAGE)
 CONTAINER = {"name": "a", "image": "nginx"}
 UNDESCRIBED = "documentation describes it"

@@ -14,7 +14,7 @@ def test_the_tutorial(monkeypatch):
     monkeypatch.delenv("KUBESTEP_LESSONS")
     monkeypatch.setenv("PATH", f"{Path(KUBESTEP).parent}{os.pathsep}{os.environ['PATH']}")
     commands = []
-    for path, language, body in BLOCK.findall((ROOT / "docs/tutorial.md").read_text()):
+    for path, language, body in BLOCK.findall((ROOT / "docs/authoring.md").read_text()):
         assert bool(path) != (language == "console"), body
         if path:
             write(path, body)

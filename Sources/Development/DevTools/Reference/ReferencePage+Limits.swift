@@ -11,7 +11,7 @@ import Resources
 import Servers
 import Shell
 
-/// A section of docs/limits.md.
+/// A section of docs/reference/limits.md.
 struct LimitsTopic {
   /// The argument of `kubestep reference --limits`.
   let name: String
@@ -72,7 +72,7 @@ struct LimitsTopic {
 }
 
 extension ReferencePage {
-  /// The source of docs/limits.md.
+  /// The source of docs/reference/limits.md.
   static var limits: ReferencePage {
     let topics: [LimitsTopic] = LimitsTopic.all
     var page = ReferencePage()

@@ -45,7 +45,7 @@
   - {run: ssh node-1 cat /sys/fs/cgroup/memory/memory.stat, err: No such file, exit: 1}
 
 - id: documentation-examples
-  source: docs/simulation.md
+  source: docs/reference/simulation.md
   steps:
   - {run: kubectl apply -f https://k8s.io/examples/pods/simple-pod.yaml, out: created, notes: stand-in}
 

@@ -57,7 +57,7 @@
     - {run: minikube strat, err: unknown command, exit: 1}
 
 - id: clients-in-other-worlds
-  source: docs/simulation.md
+  source: docs/reference/simulation.md
   steps:
     - {run: minikube start, notes: --world minikube, exit: 1}
     - {run: gcloud container clusters list, notes: --world gke, exit: 1}

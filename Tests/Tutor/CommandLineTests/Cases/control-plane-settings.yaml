@@ -123,7 +123,7 @@
     - {run: "kubectl get deployment idle -o jsonpath={.spec.replicas}", out: '\A1'}
 
 - id: inspect-one-controller
-  source: docs/architecture.md
+  source: docs/reference/architecture.md
   steps:
     - {run: inspect job-controller, out: no recent actions}
     - kubectl create deployment shop --image=nginx:1.27

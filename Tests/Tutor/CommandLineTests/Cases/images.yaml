@@ -1,6 +1,6 @@
 - id: placeholder-in-a-pod
   full: true
-  source: docs/simulation.md; the pull error is containerd's (core/remotes/docker/resolver.go)
+  source: docs/reference/simulation.md; the pull error is containerd's (core/remotes/docker/resolver.go)
   world: kubeadm
   files:
     app.yaml: |
@@ -28,7 +28,7 @@
   - {run: kubectl exec cart -c main -- cartctl list, exit: 127, notes: cartctl}
   - {run: why pod/cart, out: runs as a placeholder, lacks: Not simulated}
 - id: placeholder-leaves-ports-to-others
-  source: docs/simulation.md
+  source: docs/reference/simulation.md
   world: kubeadm
   files:
     pods.yaml: |
@@ -56,7 +56,7 @@
   - {run: ssh node-1 curl -s localhost:3000, exit: 7}
 - id: placeholder-is-undone
   full: true
-  source: docs/simulation.md
+  source: docs/reference/simulation.md
   world: kubeadm
   steps:
   - {run: kubectl create deployment kubia --image=luksa/kubia:v1, notes: luksa/kubia:v1}
@@ -68,7 +68,7 @@
   - {run: placeholder a/b --port 0, err: '--port takes', exit: 2}
   - {run: placeholder Bad, exit: 1}
 - id: placeholder-in-docker
-  source: docs/simulation.md; the pull error is moby's (distribution/errors.go)
+  source: docs/reference/simulation.md; the pull error is moby's (distribution/errors.go)
   files:
     Dockerfile: |
       FROM gradle:8

@@ -1,5 +1,5 @@
 - id: an-endless-loop-is-named
-  source: docs/simulation.md, Size limits
+  source: docs/reference/simulation.md, Size limits
   files:
     wait.sh: |
       echo waiting
@@ -19,20 +19,20 @@
   - {run: 'while true; do sleep 1; done > /tmp/log; echo after', exit: 124, lacks: ^after, err: '^  while true; do sleep 1; done$'}
   - {run: hostname, out: \Abox$}
 - id: loops-elsewhere
-  source: docs/simulation.md, Size limits
+  source: docs/reference/simulation.md, Size limits
   full: true
   steps:
   - {run: "ssh node-1 'until false; do sleep 60; done'", exit: 124, err: ^  until false}
   - {run: 'while sleep 60; do :; done & wait', exit: 124, err: ^  while sleep 60}
   - {run: "printf 'FROM busybox\\nRUN until false; do sleep 60; done' | docker build -", exit: 124, err: ^  until false}
 - id: finite-loops-outlast-the-limit
-  source: docs/simulation.md, Size limits
+  source: docs/reference/simulation.md, Size limits
   full: true
   steps:
   - {run: 'i=0; while :; do sleep 120; i=$((i + 1)); [ $i -ge 100 ] && break; done; echo $i', out: ^100$}
   - {run: 'for ((i = 0; i < 100; i++)); do sleep 120; done; echo $i', out: ^100$}
   - {run: 'seq 100 | while read i; do sleep 120; echo $i; done', out: ^100$}
 - id: a-slow-poll-succeeds
-  source: docs/simulation.md, Size limits
+  source: docs/reference/simulation.md, Size limits
   steps:
   - {run: '(sleep 300; kubectl create cm late) & until kubectl get cm late; do sleep 5; done', out: '^late '}

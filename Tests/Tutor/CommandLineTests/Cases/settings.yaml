@@ -1,6 +1,6 @@
 - id: ordinary-objects-get-no-note
   full: true
-  source: docs/simulation.md
+  source: docs/reference/simulation.md
   world: kubeadm
   steps:
     - kubectl create deployment web --image=nginx
@@ -122,7 +122,7 @@
     - {run: 'false', lacks: hint, exit: 1}
 
 - id: saving-a-key-warns
-  source: docs/simulation.md
+  source: docs/reference/simulation.md
   steps:
     - openssl genrsa -out a.key 2048
     - {run: save a.key, err: weak by design, exit: 0}

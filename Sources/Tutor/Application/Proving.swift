@@ -1,4 +1,5 @@
-import Lessons
+import LessonContent
+import LessonProofs
 import Platform
 import Terminal
 

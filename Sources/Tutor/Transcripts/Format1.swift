@@ -1,5 +1,5 @@
 import Console
-import Lessons
+import LessonContent
 import Resources
 import Tree
 

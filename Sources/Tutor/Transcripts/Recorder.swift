@@ -1,6 +1,7 @@
 import Console
 import Files
 import Lessons
+import PracticeSessions
 import Tree
 
 /// Turns a session into the lines of a transcript, as it goes.

@@ -1,5 +1,5 @@
 import Console
-import Lessons
+import LessonContent
 import Tree
 
 /// A frame in a server's history. Its changes are read once, on first use.

@@ -13,6 +13,11 @@ import yaml
 from cast import Cast
 
 ROOT = Path(__file__).resolve().parents[3]
+DECODERS = [
+    path
+    for target in ("LessonContent", "PracticeSessions", "LessonProofs")
+    for path in ROOT.glob(f"Sources/Tutor/{target}/**/*.swift")
+]
 RELEASES = Path(__file__).resolve().parent / "Releases"
 KUBESTEP = os.path.abspath(os.environ.get("KUBESTEP", ROOT / ".build/release/kubestep"))
 

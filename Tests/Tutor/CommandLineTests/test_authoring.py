@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pexpect
 import pytest
-from support import KUBESTEP, ROOT, author, grade, read, repeats, run, terminal, verdict, write
+from support import DECODERS, KUBESTEP, ROOT, author, grade, read, repeats, run, terminal, verdict, write
 
 MANUAL = (ROOT / "docs/reference/lesson-files.md").read_text()
 SOLUTION = ["", "2", "", "kubectl scale deployment web --replicas=3", *[""] * 5]
@@ -159,7 +159,7 @@ def test_numbered_lists_in_a_windows_file(markdown, shown):
 def test_the_manual_lists_every_field():
     """The fields that a loader accepts together are all in one section."""
     sections = [set(re.findall(r"`([\w-]+)`", text)) for text in MANUAL.split("\n## ")]
-    sources = (ROOT / "Sources/Tutor/Lessons").rglob("*.swift")
+    sources = DECODERS
     loaders = [path for path in sources if path.parent.name not in ("Assignments", "Review", "Scenarios")]
     loaders = [path for path in loaders if not path.name.startswith("Resolved")]  # These read Kubernetes objects.
     course = re.findall(r'(?:\bonly\(|(?:entry|item|root)\[)\s*("[^)\]]*)', "".join(p.read_text() for p in loaders))

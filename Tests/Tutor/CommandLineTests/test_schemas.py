@@ -7,7 +7,7 @@ from pathlib import Path
 
 import jsonschema
 import yaml
-from support import ROOT, run, write
+from support import DECODERS, ROOT, run, write
 
 CHECKS = {
     "object": "pod/a", "output": "a", "objects": "pods", "container": "pod/a", "backends": "svc/a", "quota": "a",
@@ -46,7 +46,7 @@ def errors(steps):
 
 def test_the_fields_are_those_of_the_decoders():
     """A decoder lists its fields in the source, or puts them together and names them in its error."""
-    source = "".join(path.read_text() for path in (ROOT / "Sources/Tutor/Lessons").rglob("*.swift"))
+    source = "".join(path.read_text() for path in DECODERS)
     lists = re.findall(r'\.only\(((?:\s*"\w+",?)+)\s*\)', source)
     decoders = {frozenset(re.findall(r"\w+", names)) for names in lists}
     steps = [{"kind": kind, "?": 1} for kind in ("text", "walk", "question", "task")]

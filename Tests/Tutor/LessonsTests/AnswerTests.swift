@@ -1,6 +1,6 @@
 import Console
 import Foundation
-import Lessons
+import LessonContent
 import Testing
 
 /// Answers as people type them, beside lines that are none.

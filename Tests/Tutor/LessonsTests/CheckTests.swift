@@ -1,5 +1,6 @@
 import Foundation
-import Lessons
+import LessonContent
+import LessonProofs
 import Scenarios
 import Testing
 

@@ -1,4 +1,4 @@
-import Lessons
+import LessonContent
 import Testing
 
 /// What an exam draws from the built-in tasks.

@@ -1,5 +1,6 @@
-import Lessons
+import LessonContent
 import Markdown
+import PracticeSessions
 import Resources
 import Testing
 
@@ -59,11 +60,11 @@ import Testing
     #expect(bank.cards.allSatisfy { $0.category == "$course$/top/Storage" })
     #expect(bank.cards[0].feedback == FormattedText("See `kubectl explain`.", .markdown))
     let choices = [
-      Card.Answer(
+      QuestionCard.Answer(
         FormattedText("<p>RWO</p>", .html), weight: 10_000_000,
         feedback: FormattedText("<p>Yes: one node</p>", .html)),
-      Card.Answer(FormattedText(#"a=b {} \ ~ #"#), weight: 5_000_000),
-      Card.Answer(FormattedText("%5% off"), weight: -2_500_000),
+      QuestionCard.Answer(FormattedText(#"a=b {} \ ~ #"#), weight: 5_000_000),
+      QuestionCard.Answer(FormattedText("%5% off"), weight: -2_500_000),
     ]
     #expect(bank.cards[0].content == .choices(choices, isSingle: true))
     #expect(bank.cards[2].content == .trueFalse(true, right: FormattedText("It does.", .moodle)))
@@ -219,7 +220,9 @@ import Testing
         - {id: one, form: word, ask: {plain: Which}, answer: "a*", synonyms: [b]}
         - {id: two, form: number, ask: How many, run: [echo 1], answer: 1}
       """)
-    let patterns = [#"a\*"#, "b"].map { Card.Answer(FormattedText($0), weight: Card.Answer.whole) }
+    let patterns = [#"a\*"#, "b"].map {
+      QuestionCard.Answer(FormattedText($0), weight: QuestionCard.Answer.whole)
+    }
     #expect(bank.cards.map(\.content) == [.words(patterns)])
     #expect(bank.omissions.map(\.line) == [5])
   }

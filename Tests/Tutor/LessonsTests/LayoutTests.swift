@@ -1,6 +1,7 @@
 import Cluster
 import Console
 import Lessons
+import PracticeSessions
 import Testing
 
 /// The compiler emits code to copy a struct in every file that uses it, so large parts belong in a `Shared` box.

@@ -1,6 +1,6 @@
 import Console
 import Foundation
-import Lessons
+import LessonContent
 import Resources
 import Scenarios
 import Testing

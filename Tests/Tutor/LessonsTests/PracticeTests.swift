@@ -1,6 +1,8 @@
 import Console
 import Foundation
-import Lessons
+import LessonContent
+import LessonProofs
+import PracticeSessions
 import Resources
 import Testing
 

@@ -1,6 +1,7 @@
 import Console
 import Foundation
-import Lessons
+import LessonContent
+import PracticeSessions
 import Resources
 import Scenarios
 import Testing

@@ -1,5 +1,5 @@
 import Console
-import Lessons
+import PracticeSessions
 import Testing
 import Tree
 

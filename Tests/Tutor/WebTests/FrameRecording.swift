@@ -1,5 +1,6 @@
 import Console
 import Foundation
+import LessonContent
 import Lessons
 import Testing
 import Tree

@@ -1,6 +1,7 @@
 import Application
 import Cluster
 import Console
+import LessonContent
 import Lessons
 import Manifest
 import Resources

@@ -1,5 +1,6 @@
 import Application
 import Console
+import LessonContent
 import Lessons
 import Resources
 import Transcripts

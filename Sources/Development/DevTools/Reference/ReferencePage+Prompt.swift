@@ -1,6 +1,7 @@
 import Application
 import Console
 import Lessons
+import PracticeSessions
 import Resources
 
 extension ReferencePage {

@@ -1,4 +1,4 @@
-import Lessons
+import PracticeSessions
 
 extension AssignmentFolder {
   /// One version of an assignment, with its course and the class's roster.

@@ -1,6 +1,7 @@
 import Hashing
-import Lessons
+import LessonContent
 import Platform
+import PracticeSessions
 import Resources
 import Transcripts
 import Tree

@@ -1,5 +1,5 @@
-import Lessons
 import Platform
+import PracticeSessions
 import Resources
 
 /// What an assignment's schedule allows one learner at this moment.

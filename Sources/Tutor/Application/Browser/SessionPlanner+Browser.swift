@@ -1,6 +1,7 @@
 import Cluster
 import Console
-import Lessons
+import LessonContent
+import PracticeSessions
 import Resources
 import Transcripts
 import Tree

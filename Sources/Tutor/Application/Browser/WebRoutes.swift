@@ -1,6 +1,6 @@
 import Console
 import HTTPServer
-import Lessons
+import PracticeSessions
 import Resources
 import Tree
 import Web

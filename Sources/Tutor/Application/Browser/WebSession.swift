@@ -2,6 +2,7 @@ import Console
 import Hashing
 import Lessons
 import Platform
+import PracticeSessions
 import Resources
 import Tree
 import Web

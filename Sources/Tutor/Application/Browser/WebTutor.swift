@@ -1,5 +1,6 @@
 import Console
 import HTTPServer
+import LessonContent
 import Lessons
 import Platform
 import Resources

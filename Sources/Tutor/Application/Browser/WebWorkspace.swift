@@ -1,6 +1,8 @@
 import Cluster
 import Console
+import LessonContent
 import Lessons
+import PracticeSessions
 import Resources
 import Terminal
 import Transcripts

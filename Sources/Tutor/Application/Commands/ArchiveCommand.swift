@@ -1,5 +1,6 @@
 import ArgumentParser
-import Lessons
+import LessonContent
+import LessonProofs
 import Resources
 import Terminal
 

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Lessons
+import PracticeSessions
 import Resources
 import Submissions
 import Terminal

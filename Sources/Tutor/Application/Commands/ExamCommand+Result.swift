@@ -1,5 +1,6 @@
 import Console
 import Lessons
+import PracticeSessions
 import Resources
 import Terminal
 import Transcripts

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Console
-import Lessons
+import LessonContent
+import PracticeSessions
 import Resources
 import Terminal
 import Transcripts

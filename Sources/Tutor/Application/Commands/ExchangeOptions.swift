@@ -1,5 +1,5 @@
 import ArgumentParser
-import Lessons
+import LessonContent
 import Resources
 import Terminal
 

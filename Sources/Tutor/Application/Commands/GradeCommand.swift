@@ -1,7 +1,7 @@
 import ArgumentParser
 import Console
-import Lessons
 import Platform
+import PracticeSessions
 import Resources
 import Submissions
 import Terminal

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Console
-import Lessons
+import PracticeSessions
 import Resources
 import Terminal
 import Transcripts

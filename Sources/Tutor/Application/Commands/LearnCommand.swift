@@ -1,5 +1,6 @@
 import ArgumentParser
 import Console
+import LessonContent
 import Lessons
 import Resources
 import Terminal

@@ -1,7 +1,8 @@
 import Cluster
 import Console
 import Files
-import Lessons
+import LessonContent
+import LessonProofs
 import Resources
 import Transcripts
 import Tree

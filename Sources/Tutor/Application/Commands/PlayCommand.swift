@@ -1,6 +1,6 @@
 import ArgumentParser
 import Console
-import Lessons
+import LessonContent
 import Platform
 import Resources
 import Shell

@@ -1,6 +1,8 @@
 import ArgumentParser
 import Console
+import LessonContent
 import Lessons
+import PracticeSessions
 import Resources
 import Terminal
 import Transcripts

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Cluster
 import Console
-import Lessons
+import LessonContent
 import Resources
 import Terminal
 import Transcripts

@@ -1,4 +1,4 @@
-import Lessons
+import LessonContent
 import Resources
 
 /// A course in a folder or a zip: one with `course.yaml`, a lesson or a scenario, or a parent of those.

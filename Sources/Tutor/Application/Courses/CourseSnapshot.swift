@@ -1,4 +1,4 @@
-import Lessons
+import LessonContent
 import Synchronization
 import Tree
 

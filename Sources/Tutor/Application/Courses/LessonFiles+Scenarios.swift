@@ -1,4 +1,4 @@
-import Lessons
+import LessonContent
 
 extension LessonFiles {
   /// The files of a folder or a zip.

@@ -1,4 +1,4 @@
-import Lessons
+import PracticeSessions
 import Resources
 import Submissions
 import Terminal

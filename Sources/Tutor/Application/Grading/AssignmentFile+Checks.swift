@@ -1,4 +1,5 @@
-import Lessons
+import LessonContent
+import PracticeSessions
 import Transcripts
 import Tree
 

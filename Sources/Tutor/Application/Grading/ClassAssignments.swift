@@ -1,4 +1,4 @@
-import Lessons
+import PracticeSessions
 import Transcripts
 
 /// Finds a hosted transcript's assignment in the `assignments/` folder beside `data/`, for grading

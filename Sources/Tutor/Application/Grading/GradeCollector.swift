@@ -1,5 +1,5 @@
 import Console
-import Lessons
+import PracticeSessions
 import Resources
 import Submissions
 import Terminal

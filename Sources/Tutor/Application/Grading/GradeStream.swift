@@ -1,5 +1,5 @@
-import Lessons
 import Platform
+import PracticeSessions
 import Terminal
 import Transcripts
 import Tree

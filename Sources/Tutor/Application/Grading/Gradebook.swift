@@ -1,6 +1,6 @@
 import Console
-import Lessons
 import Platform
+import PracticeSessions
 import Resources
 import Submissions
 import Transcripts

@@ -1,4 +1,5 @@
 import Lessons
+import PracticeSessions
 import Transcripts
 
 /// Groups the transcripts in students' state folders into attempts at the same work.

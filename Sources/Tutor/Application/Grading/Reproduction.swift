@@ -1,5 +1,6 @@
 import Console
 import Lessons
+import PracticeSessions
 import Transcripts
 
 /// The replay of one part of a transcript on the edition that matches it best.

@@ -1,5 +1,5 @@
-import Lessons
 import Platform
+import PracticeSessions
 import Transcripts
 
 /// Grades transcripts in worker processes, so that a crash or a timeout affects only one of them.

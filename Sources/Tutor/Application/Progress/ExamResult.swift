@@ -1,5 +1,6 @@
 import Console
-import Lessons
+import LessonContent
+import PracticeSessions
 import Resources
 import Transcripts
 

@@ -1,4 +1,4 @@
-import Lessons
+import LessonContent
 import Resources
 import Tree
 

@@ -1,5 +1,6 @@
-import Lessons
+import LessonContent
 import Platform
+import PracticeSessions
 import Resources
 import Submissions
 import Tree

@@ -1,4 +1,5 @@
-import Lessons
+import LessonContent
+import PracticeSessions
 import Resources
 import Submissions
 import Terminal
@@ -9,7 +10,7 @@ enum Exchange {
   static let formats = ["gift", "aiken", "anki", "json", "yaml"]
 
   /// The questions of a GIFT, Aiken or YAML file; what cannot be read is named on standard error.
-  static func read(_ path: String, _ language: Language) throws -> [Card] {
+  static func read(_ path: String, _ language: Language) throws -> [QuestionCard] {
     guard
       let text = TextDecoding.decode(try Disk.bytes(path, limit: 256 << 20))
     else {
@@ -37,7 +38,7 @@ enum Exchange {
   }
 
   /// Writes cards as text; what a format cannot say is named on standard error.
-  static func write(_ cards: [Card], as format: String) throws {
+  static func write(_ cards: [QuestionCard], as format: String) throws {
     let result: (text: String, omissions: [Omission])
     switch format {
     case "gift": result = GIFT.text(of: cards)
@@ -59,7 +60,7 @@ enum Exchange {
       let tree: Value = ["questions": .array(questions.map { $0.tree(seed: seed, language) })]
       Output.write(tree.json(escapingHTML: false) + "\n")
     default:
-      var cards: [Card] = []
+      var cards: [QuestionCard] = []
       for question in questions {
         guard let card = question.card(seed: seed, language) else {
           CLIMessages.warn(

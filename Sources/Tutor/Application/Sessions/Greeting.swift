@@ -1,3 +1,4 @@
+import LessonContent
 import Lessons
 import Resources
 import Tree

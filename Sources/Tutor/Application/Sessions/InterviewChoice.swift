@@ -1,4 +1,5 @@
-import Lessons
+import LessonContent
+import PracticeSessions
 import Resources
 
 /// Selects the questions of an interview.

@@ -1,5 +1,7 @@
+import LessonContent
 import Lessons
 import Platform
+import PracticeSessions
 import Resources
 import Terminal
 

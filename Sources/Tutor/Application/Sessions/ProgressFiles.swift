@@ -1,7 +1,8 @@
 import Console
 import Hashing
-import Lessons
+import LessonContent
 import Platform
+import PracticeSessions
 import Resources
 import Simulation
 import Terminal

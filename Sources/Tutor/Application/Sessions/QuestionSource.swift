@@ -1,4 +1,5 @@
-import Lessons
+import LessonContent
+import PracticeSessions
 import Resources
 
 /// What a quiz or an interview draws from when a person names no topic.

@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Lessons
 import Resources
 
@@ -40,7 +41,7 @@ extension SessionDriver {
     guard isOn, session.mode.isRestricted else {
       return frontEnd.setView(isOn: isOn, showing: session)
     }
-    say(Exam.refusal(of: "view"), .error)
+    say(Text.unavailableInExam("view"), .error)
     return 1
   }
 

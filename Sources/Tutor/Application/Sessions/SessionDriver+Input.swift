@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Lessons
 import Resources
 

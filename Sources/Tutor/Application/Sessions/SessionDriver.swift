@@ -1,6 +1,8 @@
 import Console
+import LessonContent
 import Lessons
 import Platform
+import PracticeSessions
 import Resources
 
 import struct Cluster.DiskQuery

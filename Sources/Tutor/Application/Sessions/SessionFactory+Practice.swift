@@ -1,5 +1,7 @@
 import Console
+import LessonContent
 import Lessons
+import PracticeSessions
 import Transcripts
 import Tree
 

@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import LessonContent
 import Lessons
 import Resources
 import Transcripts

@@ -1,6 +1,7 @@
 import Console
-import Lessons
+import LessonContent
 import Platform
+import PracticeSessions
 import Resources
 import Transcripts
 import Tree

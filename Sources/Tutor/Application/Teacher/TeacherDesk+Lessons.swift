@@ -1,4 +1,4 @@
-import Lessons
+import LessonContent
 import Platform
 import Resources
 import Tree

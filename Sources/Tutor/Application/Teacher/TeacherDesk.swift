@@ -1,7 +1,8 @@
 import HTTPServer
 import Hashing
-import Lessons
+import LessonContent
 import Platform
+import PracticeSessions
 import Resources
 import Transcripts
 import Tree

@@ -1,5 +1,6 @@
-import Lessons
+import LessonContent
 import Platform
+import PracticeSessions
 import Transcripts
 
 /// The grade records of a class folder, from the replays that are in its cache.

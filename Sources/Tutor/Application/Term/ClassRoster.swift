@@ -1,4 +1,4 @@
-import Lessons
+import PracticeSessions
 import Submissions
 
 /// The roster that applies to every assignment in its folder.

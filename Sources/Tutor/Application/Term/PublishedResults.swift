@@ -1,6 +1,6 @@
 import Console
 import Hashing
-import Lessons
+import PracticeSessions
 import Resources
 import Transcripts
 import Tree

@@ -1,6 +1,6 @@
 import Hashing
-import Lessons
 import Platform
+import PracticeSessions
 import Transcripts
 import Tree
 

@@ -1,15 +1,22 @@
 import Console
+import LessonContent
 import Markdown
 import Resources
 
 /// The values that a text quotes from the model and from the learner's results.
-struct LiveValues: Sendable {
-  let scene: Check.Scene
-  let score: Score
+package struct LiveValues: Sendable {
+  package let scene: Check.Scene
+  package let score: Score
   /// The step whose text it is.
-  let step: String
+  package let step: String
 
-  func output(of line: String) -> String { tintedOutput(of: line).text }
+  package init(scene: Check.Scene, score: Score, step: String) {
+    self.scene = scene
+    self.score = score
+    self.step = step
+  }
+
+  package func output(of line: String) -> String { tintedOutput(of: line).text }
 
   func tintedOutput(of line: String) -> PrintedText {
     var copy: Console = scene.consoleForChecking
@@ -19,7 +26,7 @@ struct LiveValues: Sendable {
     return PrintedText(outcome.out + outcome.err, tinted: tinted, form: outcome.form)
   }
 
-  func filled(_ parts: [Inline]) -> [Inline] {
+  package func filled(_ parts: [Inline]) -> [Inline] {
     parts.map { part in
       guard case .live(let expression) = part else { return part }
       return .text(value(of: expression) ?? "{{\(expression)}}")
@@ -27,7 +34,7 @@ struct LiveValues: Sendable {
   }
 
   /// Nil where the expression means nothing; a command that fails also means nothing.
-  func value(of expression: String) -> String? {
+  package func value(of expression: String) -> String? {
     let words = expression.split(separator: " ").map(String.init)
     guard let first = words.first else { return nil }
     let about = words.count > 1 ? words[1] : step

@@ -4,7 +4,7 @@ import Resources
 import Typography
 
 extension Page {
-  mutating func show(_ blocks: [Block], _ values: LiveValues) {
+  package mutating func show(_ blocks: [Block], _ values: LiveValues) {
     let folded: [Int?: [Block]] = Dictionary(grouping: blocks.filter { $0.fold != nil }, by: \.fold)
     var previous: Block?
     for block in blocks {
@@ -136,5 +136,13 @@ extension [Block] {
       block.fold = nil
       return block
     }
+  }
+}
+
+extension Page {
+  /// What precedes a line of a checklist.
+  package func checkbox(_ isMet: Bool) -> String {
+    guard isAccessible else { return isMet ? "  [x] " : "  [ ] " }
+    return (isMet ? Text("Done: ", "已完成：") : Text("Not done yet: ", "尚未完成："))[language]
   }
 }

@@ -3,7 +3,7 @@ import Console
 
 extension Page {
   /// The cause of a failed command and its fix, in the words of `why`.
-  mutating func show(cause: Answer) {
+  package mutating func show(cause: Answer) {
     verbatim(.text, "\n")
     for line in cause.summary(language).split(separator: "\n") {
       say(

@@ -4,7 +4,7 @@ import Resources
 import Typography
 
 /// Lays out a lesson's text at a terminal's width: paragraphs are wrapped, what is run stands indented.
-struct Page: Sendable {
+package struct Page: Sendable {
   /// Lines longer than this are hard to read on any terminal.
   private static let widest = 96
 
@@ -15,11 +15,11 @@ struct Page: Sendable {
   private static let keyMark: String = "» "
 
   let columns: Int
-  let isAccessible: Bool
+  package let isAccessible: Bool
   let isStyled: Bool
-  let language: Language
+  package let language: Language
   /// True to lay out commands so that they can be copied from a screen.
-  var isTerminal: Bool = false
+  package var isTerminal: Bool = false
   /// Lines of output that contain one of these are marked.
   var keyLines: [String] = []
   /// Pairs a verdict with its options, where earlier questions can be shown again.
@@ -28,15 +28,15 @@ struct Page: Sendable {
   /// The IDs of the folded blocks that `details N` opens, and the numbers of those that this page has.
   var folds: [Int] = []
   var shownFolds: [Int] = []
-  var withholdsFolds: Bool = false
+  package var withholdsFolds: Bool = false
   /// The indentation of a block inside a list item.
   var margin: String = ""
-  var spans: [Span] = []
+  package var spans: [Span] = []
   var needsBlank = false
   /// The commands of the block that is being shown.
   var blockCommands: [String]?
 
-  init(columns: Int, isAccessible: Bool, isStyled: Bool, language: Language) {
+  package init(columns: Int, isAccessible: Bool, isStyled: Bool, language: Language) {
     self.columns = min(max(columns, 30), Page.widest)
     self.isAccessible = isAccessible
     self.isStyled = isStyled
@@ -45,7 +45,7 @@ struct Page: Sendable {
 
   // MARK: Lines
 
-  mutating func blank() { needsBlank = true }
+  package mutating func blank() { needsBlank = true }
 
   private mutating func separate() {
     if needsBlank { spans.append(Span(.text, "\n")) }
@@ -61,7 +61,7 @@ struct Page: Sendable {
   }
 
   /// Text as it is, with its newlines.
-  mutating func verbatim(_ style: Span.Style, _ text: String) {
+  package mutating func verbatim(_ style: Span.Style, _ text: String) {
     guard !text.isEmpty else { return }
     separate()
     spans.append(Span(style, text))
@@ -80,7 +80,7 @@ struct Page: Sendable {
   }
 
   /// `── selectors  4/15  title ──────`, or a sentence.
-  mutating func rule(lesson: String, step: Int, of count: Int, title: String) {
+  package mutating func rule(lesson: String, step: Int, of count: Int, title: String) {
     add(.heading(position: "\(lesson) \(step)/\(count)", title: title)) {
       $0.drawRule(lesson: lesson, step: step, of: count, title: title)
     }
@@ -102,18 +102,18 @@ struct Page: Sendable {
     }
   }
 
-  mutating func say(_ style: Span.Style, _ text: String) { say(style, [.text(text)]) }
+  package mutating func say(_ style: Span.Style, _ text: String) { say(style, [.text(text)]) }
 
   mutating func say(_ style: Span.Style, words: Message.Words, role: Message.Role = .statement) {
     let parts: [Inline] = inlines(words.plain, commands: words.unbroken)
     add(words.passage(style, role)) { $0.say(style, parts) }
   }
 
-  mutating func say(_ style: Span.Style, _ message: Message) {
+  package mutating func say(_ style: Span.Style, _ message: Message) {
     say(style, words: message[language], role: message.role)
   }
 
-  func inlines(_ text: String, commands: [String]) -> [Inline] {
+  package func inlines(_ text: String, commands: [String]) -> [Inline] {
     [Inline](text, commands: isTerminal ? commands : [])
   }
 
@@ -123,7 +123,9 @@ struct Page: Sendable {
   }
 
   /// A line of a list behind a mark of its own, ended.
-  mutating func item(_ mark: String, _ parts: [Inline], _ values: LiveValues, _ style: Span.Style) {
+  package mutating func item(
+    _ mark: String, _ parts: [Inline], _ values: LiveValues, _ style: Span.Style
+  ) {
     let rest = String(repeating: " ", count: mark.displayWidth)
     paragraph(values.filled(parts), first: mark, rest: rest, style: style)
   }
@@ -131,7 +133,7 @@ struct Page: Sendable {
   // MARK: Blocks
 
   /// A code block, whose first row follows `prefix`.
-  mutating func code(_ lines: [String], prefix: String) {
+  package mutating func code(_ lines: [String], prefix: String) {
     let margin = String(repeating: " ", count: prefix.displayWidth)
     let script: [String]? =
       isTerminal ? CommandLayout(columns: columns, prefix: prefix).rows(ofBlock: lines) : nil
@@ -164,12 +166,12 @@ struct Page: Sendable {
     tint(like: output.tinted) { $0.show(printed: output) }
   }
 
-  mutating func show(printed: PrintedText) {
+  package mutating func show(printed: PrintedText) {
     guard let passage = Passage(printed) else { return output(printed.text) }
     add(passage) { $0.output(printed.text) }
   }
 
-  mutating func commandLine(_ line: String) {
+  package mutating func commandLine(_ line: String) {
     let lines: [Substring] = line.split(separator: "\n", omittingEmptySubsequences: false)
     let rows: [String] =
       isTerminal
@@ -226,7 +228,7 @@ struct Page: Sendable {
     return parts
   }
 
-  mutating func output(_ text: String, isError: Bool = false) {
+  package mutating func output(_ text: String, isError: Bool = false) {
     guard !text.isEmpty else { return }
     separate()
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false)

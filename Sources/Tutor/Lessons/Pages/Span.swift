@@ -29,7 +29,7 @@ package struct Span: Hashable, Sendable {
     self.text = text
   }
 
-  init(_ piece: PrintedText) {
+  package init(_ piece: PrintedText) {
     self.init(piece.isError ? .error : .output, piece.text)
     tinted = piece.tinted
     if let passage = Passage(piece) { source = .endOfPassage(passage) }

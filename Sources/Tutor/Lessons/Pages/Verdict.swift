@@ -1,3 +1,4 @@
+import LessonContent
 import Markdown
 import Resources
 import Typography
@@ -9,15 +10,24 @@ package struct Verdict: Hashable, Sendable {
   package let given: [String]?
   /// Empty while the learner has another try.
   package let right: [String]
-  let isRight: Bool
+  package let isRight: Bool
+
+  package init(form: Question.Form, given: [String]?, right: [String], isRight: Bool) {
+    self.form = form
+    self.given = given
+    self.right = right
+    self.isRight = isRight
+  }
 
   package var style: Span.Style { isRight ? .right : given == nil ? .note : .wrong }
-  var withoutTruth: Verdict { Verdict(form: form, given: given, right: [], isRight: isRight) }
+  package var withoutTruth: Verdict {
+    Verdict(form: form, given: given, right: [], isRight: isRight)
+  }
 }
 
 extension Page {
   /// Prints a remark in the verdict's color, and after a miss the right answer, which is not red.
-  mutating func show(
+  package mutating func show(
     _ verdict: Verdict, _ remark: Text = .none, truth: Text = .none, commands: [String] = []
   ) {
     let praise: String = verdict.isRight ? Text("Correct.", "正确。")[language] : ""

@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Markdown
 import Resources
 
@@ -12,7 +13,7 @@ package struct Controls: Sendable {
     /// A question to ask first, if the line costs points without a confirmation of its own.
     package var warning: Text?
 
-    init(_ english: String, _ chinese: String, _ line: String, isPrimary: Bool = false) {
+    package init(_ english: String, _ chinese: String, _ line: String, isPrimary: Bool = false) {
       (label, self.line, self.isPrimary) = (Text(english, chinese), line, isPrimary)
     }
   }
@@ -25,6 +26,17 @@ package struct Controls: Sendable {
     package let isCurrent: Bool
     package let isOpened: Bool
     package let isFlagged: Bool
+
+    package init(
+      label: Text, line: String, weight: Int, isCurrent: Bool, isOpened: Bool, isFlagged: Bool
+    ) {
+      self.label = label
+      self.line = line
+      self.weight = weight
+      self.isCurrent = isCurrent
+      self.isOpened = isOpened
+      self.isFlagged = isFlagged
+    }
   }
 
   package var actions: [Action] = []
@@ -49,7 +61,7 @@ package struct Controls: Sendable {
 
   package init(_ actions: [Action] = []) { self.actions = actions }
 
-  fileprivate init(_ actions: [Action], answering reader: AnswerReader?) {
+  package init(_ actions: [Action], answering reader: AnswerReader?) {
     self.actions = actions
     guard let reader, [.choice, .choices, .order, .match].contains(reader.form) else { return }
     choices = (reader.form, reader.letters)
@@ -57,26 +69,26 @@ package struct Controls: Sendable {
 }
 
 extension Controls.Action {
-  fileprivate static let next = Self("Continue", "继续", "", isPrimary: true)
-  fileprivate static let previous = Self("Look back", "回看", "previous")
-  fileprivate static let comeBack = Self("Return", "返回", "return")
-  fileprivate static let hint = Self("Hint", "提示", "hint")
-  fileprivate static let check = Self("Check", "检查", "done")
-  fileprivate static let undo = Self("Undo", "撤销", "undo")
-  fileprivate static let skip = Self("Skip", "跳过", "skip")
-  fileprivate static let exit = Self("Exit the shell", "退出 Shell", "exit")
-  fileprivate static let travel: [Self] = [
+  package static let next = Self("Continue", "继续", "", isPrimary: true)
+  static let previous = Self("Look back", "回看", "previous")
+  static let comeBack = Self("Return", "返回", "return")
+  package static let hint = Self("Hint", "提示", "hint")
+  package static let check = Self("Check", "检查", "done")
+  static let undo = Self("Undo", "撤销", "undo")
+  static let skip = Self("Skip", "跳过", "skip")
+  package static let exit = Self("Exit the shell", "退出 Shell", "exit")
+  static let travel: [Self] = [
     Self("Rewind", "后退", "rewind"), Self("Forward", "前进", "forward"),
   ]
 
-  fileprivate static var forfeit: Self {
+  package static var forfeit: Self {
     var action: Self = skip
     action.warning = Text(
       "Skip this and see the answer? You lose its remaining points.", "要跳过并查看答案吗？将失去这一题剩余的分数。")
     return action
   }
 
-  fileprivate static var forfeitUnseen: Self {
+  package static var forfeitUnseen: Self {
     var action: Self = skip
     action.warning = Text("Skip this? You lose its remaining points.", "要跳过吗？将失去这一题剩余的分数。")
     return action
@@ -141,71 +153,5 @@ extension Walkthrough {
       return [.previous] + (course?.isStandalone == true ? [] : [interview])
         + [next].compactMap(\.self)
     }
-  }
-}
-
-extension Quiz {
-  package var controls: Controls {
-    guard phase != .complete else { return Controls() }
-    guard stage.foreground.shellPrompt == nil else { return Controls([.exit]) }
-    guard phase == .asking else { return Controls([.next]) }
-    let skip: Controls.Action = stage.withholdsSolutions ? .forfeitUnseen : .forfeit
-    var controls = Controls([.hint, skip] + (isTask ? [.check] : []), answering: openReader)
-    var trial: Quiz = self
-    trial.stage.isHeadless = true
-    if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }
-    controls.hintCost = worth - trial.worth
-    guard case .task(let task) = question.content else { return controls }
-    controls.checklist = zip(task.marks, task.judged(in: stage.console)).map { mark, isEarned in
-      (stage.values(for: mark.words).filled(mark.words.inlines(in: language)), isEarned)
-    }
-    return controls
-  }
-}
-
-extension Interview {
-  package var controls: Controls {
-    guard stage.foreground.shellPrompt == nil else { return Controls([.exit]) }
-    let show: [Controls.Action] =
-      question.demonstration == nil ? [] : [Controls.Action("Show me", "演示", "show")]
-    switch phase {
-    case .asking where asksFollowUpsFirst && !question.followUps.isEmpty:
-      return Controls([.forfeit, Controls.Action("Go to the follow-ups", "进入追问", "")])
-    case .asking:
-      return Controls([.hint, .forfeit, Controls.Action("Show the key points", "显示要点", "")])
-    case .reviewing, .ticking: return Controls([.next])
-    case .choosing: return Controls([.forfeit], answering: openReader)
-    case .following, .over: return Controls(show + [.next])
-    case .complete: return Controls()
-    }
-  }
-}
-
-extension Exam {
-  /// An exam has no checklist, because its marks are hidden until it ends.
-  package var controls: Controls {
-    guard !isOver else { return Controls() }
-    var controls: Controls = isConfirming ? .confirmation : Controls(actions)
-    controls.secondsLeft = secondsLeft
-    controls.tasks = tasks.enumerated().map { place, task in
-      Controls.TaskRow(
-        label: task.label == .none ? areas[place] : task.label, line: "task \(place + 1)",
-        weight: task.weight, isCurrent: place == current, isOpened: clusters[place] != nil,
-        isFlagged: flagged[place])
-    }
-    return controls
-  }
-
-  private var actions: [Controls.Action] {
-    let submit = Controls.Action("Submit the exam", "交卷", "submit")
-    guard stage.foreground.shellPrompt == nil else { return [submit, .exit] }
-    let next = Controls.Action("Next task", "下一题", "next", isPrimary: true)
-    return [
-      Controls.Action("Show the task", "显示题目", "objective"),
-      flagged[current]
-        ? Controls.Action("Remove the flag", "取消标记", "flag")
-        : Controls.Action("Flag", "标记", "flag"),
-      submit,
-    ] + (current + 1 < tasks.count ? [next] : [])
   }
 }

@@ -1,9 +1,10 @@
 import Console
+import LessonContent
 import Resources
 
 extension GuidedSession {
   /// Reads a line by the rules of this session.
-  func reading(_ line: String) -> AnswerReader.Reading {
+  package func reading(_ line: String) -> AnswerReader.Reading {
     reader(for: line).map { reading(line, by: $0) } ?? .none
   }
 

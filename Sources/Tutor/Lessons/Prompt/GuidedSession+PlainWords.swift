@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 
 extension GuidedSession {
   /// The command that everyday words stand for. It is recorded in their place.

@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import LessonContent
 import Resources
 
 /// The tutor's reply to a question. The session itself never sees the question.
@@ -33,7 +34,7 @@ extension GuidedSession {
   ) -> QuestionReply {
     let line = SentenceDetector(String(question.prefix(300)), at: promptConsole)
     guard !mode.isRestricted else {
-      let refusal: [Span] = spans { $0.say(.note, Exam.refusal(of: "ask")[$0.language]) }
+      let refusal: [Span] = spans { $0.say(.note, Text.unavailableInExam("ask")[$0.language]) }
       return QuestionReply(spans: line.isPlea ? guidance : refusal, exit: 1)
     }
     guard !line.text.isEmpty else {
@@ -135,4 +136,12 @@ extension Message {
   fileprivate static let solveFirst = Message(
     "That could give away a solution in this lesson. Type `hint` for a hint, or run a command with --help.",
     "这可能会透露本课的解答。可以输入 `hint` 获取提示，或给命令加上 --help。")
+}
+
+extension Text {
+  package static func unavailableInExam(_ command: String) -> Text {
+    Text(
+      "\(command) is a tutor command, so it is not available in an exam.",
+      "\(command) 是教程的命令：考试中只有集群本身提供的命令。")
+  }
 }

@@ -1,8 +1,9 @@
 import Console
+import LessonContent
 import Resources
 
 /// A session that can tell a confused learner what to do next, without changing its state.
-protocol GuidedSession: Session {
+package protocol GuidedSession: Session {
   /// False while sentences are the expected input.
   var expectsCommands: Bool { get }
   /// The terms that the session defines.
@@ -29,20 +30,20 @@ protocol GuidedSession: Session {
 }
 
 extension GuidedSession {
-  var expectsCommands: Bool { true }
-  func glossary(builtIn: Glossary) -> Glossary { builtIn }
-  var openReader: AnswerReader? { nil }
-  var reminder: [Span] { [] }
-  var canContinue: Bool { mode == .sandbox }
-  var freeHint: [Span] { [] }
-  func spoilers(in language: Language) -> Spoilers { Spoilers() }
-  func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? { nil }
-  func reader(for line: String) -> AnswerReader? { openReader }
-  func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading { .none }
-  func retryAdvice(after line: String) -> [Span] {
+  package var expectsCommands: Bool { true }
+  package func glossary(builtIn: Glossary) -> Glossary { builtIn }
+  package var openReader: AnswerReader? { nil }
+  package var reminder: [Span] { [] }
+  package var canContinue: Bool { mode == .sandbox }
+  package var freeHint: [Span] { [] }
+  package func spoilers(in language: Language) -> Spoilers { Spoilers() }
+  package func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? { nil }
+  package func reader(for line: String) -> AnswerReader? { openReader }
+  package func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading { .none }
+  package func retryAdvice(after line: String) -> [Span] {
     spans { $0.say(.note, PromptReply.notAnAttempt[$0.language]) } + reminder
   }
-  func handles(_ line: String) -> Bool { false }
+  package func handles(_ line: String) -> Bool { false }
 
   package func reply(to line: String, builtIn: Glossary) -> PromptReply? {
     let (line, isControl) = (line.trimmed, mode != .sandbox && ControlWord.find(line) != nil)
@@ -88,18 +89,18 @@ extension GuidedSession {
     return page.spans
   }
 
-  func note(_ english: Message.Words, _ chinese: Message.Words) -> [Span] {
+  package func note(_ english: Message.Words, _ chinese: Message.Words) -> [Span] {
     spans { $0.say(.note, Message(english, chinese)) }
   }
 
-  fileprivate var shellNote: [Span] {
+  package var shellNote: [Span] {
     guard promptConsole.shellPrompt != nil else { return [] }
     return note(
       "(You're in another shell. Type `exit` to leave it.)", "（你正在另一个 Shell 中，输入 `exit` 可退出。）")
   }
 
   /// What a copy of the session prints.
-  func preview(_ action: (inout Self) -> Void) -> [Span] {
+  package func preview(_ action: (inout Self) -> Void) -> [Span] {
     var copy: Self = self
     action(&copy)
     return copy.takeSpans()
@@ -109,7 +110,7 @@ extension GuidedSession {
 extension Console: GuidedSession {
   package var course: Course? { nil }
 
-  var guidance: [Span] {
+  package var guidance: [Span] {
     note(
       "This is the sandbox, so there is no task: try any kubectl or docker command. Type `basics` for an introduction, `map` to see the cluster, `why` to explain the last result, `ask QUESTION` to search the course, or `help` for more.",
       "这里是沙盒，没有任务，可以随意尝试 kubectl 或 docker 命令。输入 `basics` 查看入门介绍，`map` 查看集群，`why` 了解上一个结果的原因，`ask 问题` 搜索课程，`help` 查看更多命令。"
@@ -118,16 +119,16 @@ extension Console: GuidedSession {
 }
 
 extension Walkthrough: GuidedSession {
-  func glossary(builtIn: Glossary) -> Glossary { glossary }
+  package func glossary(builtIn: Glossary) -> Glossary { glossary }
 
-  var openReader: AnswerReader? {
+  package var openReader: AnswerReader? {
     guard isAsking, !isFree, confirmation == nil, console.shellPrompt == nil else {
       return nil
     }
     return currentQuestion.map(reader(of:))
   }
 
-  func handles(_ line: String) -> Bool {
+  package func handles(_ line: String) -> Bool {
     if studyHandover(for: line) != nil { return true }
     if Self.asksForHelp(line) || line.lowercased().hasPrefix("answer") { return true }
     guard confirmation != nil else { return false }
@@ -135,18 +136,18 @@ extension Walkthrough: GuidedSession {
     return !plain.isQuestion && !plain.isPlea && !plain.hasOpenQuote
   }
 
-  var reminder: [Span] {
+  package var reminder: [Span] {
     preview { copy in
       if let question = copy.currentQuestion { copy.say(.note, copy.remindersFor(question)) }
     }
   }
 
-  var canContinue: Bool {
+  package var canContinue: Bool {
     shownPause == nil
       && (isFree || isFollowingOwnPacket || isInPast || !console.debugger.stops.isEmpty)
   }
 
-  var guidance: [Span] {
+  package var guidance: [Span] {
     if confirmation != nil { return note("(Type yes or no.)", "（请输入 yes 或 no。）") }
     if isFree {
       return note(
@@ -184,53 +185,5 @@ extension Walkthrough: GuidedSession {
           "（输入 `hint` 获取提示（不扣分），`skip` 继续，`glossary 术语` 查询含义。）") + shellNote
     }
     return preview { $0.showOpening() } + offer + shellNote
-  }
-}
-
-extension Quiz: GuidedSession {
-  var openReader: AnswerReader? {
-    guard phase == .asking, case .question(let asked) = question.content, !stage.isBusy else {
-      return nil
-    }
-    return question.reader(for: asked, in: language, rules: stage.rules)
-  }
-
-  var reminder: [Span] { preview { $0.remind() } }
-
-  func retryAdvice(after line: String) -> [Span] { preview { $0.askAgain(after: line) } }
-
-  var guidance: [Span] {
-    let offer: [Span] = note(
-      "(That didn't count as an attempt. Type `hint` for a hint, or `skip` to move on.)",
-      "（这次不算作答。输入 `hint` 获取提示，`skip` 跳过。）")
-    return preview { $0.welcomeBack() } + (phase == .asking ? offer : []) + shellNote
-  }
-}
-
-extension Exam: GuidedSession {
-  var expectsCommands: Bool { !isOutOfTime }
-  func glossary(builtIn: Glossary) -> Glossary { .empty }
-  func handles(_ line: String) -> Bool { isConfirming && AnswerReader.confirmation(line) != nil }
-
-  var guidance: [Span] {
-    if isConfirming { return note("(Type yes or no.)", "（请输入 yes 或 no。）") }
-    return preview { $0.show() }
-      + note(
-        "(An exam has no hints or glossary. Type `flag` to mark this task, `next` to move on, or `help` for the commands.)",
-        "（考试中没有提示和术语表。输入 `flag` 标记本题，`next` 进入下一题，`help` 查看命令。）") + shellNote
-  }
-}
-
-extension Interview: GuidedSession {
-  var expectsCommands: Bool { phase == .over || phase == .choosing }
-  func handles(_ line: String) -> Bool { controlWord(in: line) != nil }
-
-  var reminder: [Span] { preview { $0.remind() } }
-
-  var guidance: [Span] {
-    if phase == .choosing { return preview { $0.showFollowUp() } }
-    return note(
-      "(Press Enter to continue, or type `help` for the commands.)", "（按回车继续，或输入 `help` 查看命令。）")
-      + shellNote
   }
 }

@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Resources
 
 /// What a lesson, a quiz or an exam leads every student to type, collected during a replay.

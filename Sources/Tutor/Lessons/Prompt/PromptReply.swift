@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Resources
 
 /// What the tutor makes of a line that is not a command.

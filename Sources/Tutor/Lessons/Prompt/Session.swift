@@ -1,5 +1,6 @@
 import Console
 import Files
+import LessonContent
 import Resources
 import Simulation
 import Tree

@@ -20,9 +20,3 @@ extension Walkthrough {
     return phase == .working ? .task(index) : .open
   }
 }
-
-extension Quiz {
-  package var suggestionScope: SuggestionScope {
-    phase == .asking && isTask ? .task(itemIndex) : .closed
-  }
-}

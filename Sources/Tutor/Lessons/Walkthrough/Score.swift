@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Resources
 
 /// The result of one step.
@@ -102,7 +103,7 @@ extension StepResult {
 
   /// A prediction is a guess and no mark. Of a question's points half are left at the second answer, none at the third.
   /// A task's points go down by one a hint that was asked for, but not below one; a shown solution takes all.
-  mutating func settle(_ state: State) {
+  package mutating func settle(_ state: State) {
     self.state = state
     guard state == .right else {
       points = 0

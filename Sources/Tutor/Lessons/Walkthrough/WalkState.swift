@@ -2,7 +2,7 @@ import Console
 import Simulation
 
 /// How far the current step's walk has come.
-struct WalkState: Sendable {
+package struct WalkState: Sendable {
   /// A position among changes: one event can make several.
   struct Position: Comparable, Sendable {
     /// The event's index in the journal.
@@ -38,7 +38,7 @@ struct WalkState: Sendable {
   var isWaiting: Bool = false
   var guess: Guess?
   /// True if a pause was never reached. The step then stays open, so that `reset` restarts it.
-  var hasFailed: Bool = false
+  package var hasFailed: Bool = false
   /// What the learner's line has printed, while an inspection waits.
   var output: String = ""
 }

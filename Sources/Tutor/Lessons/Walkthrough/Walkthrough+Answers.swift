@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import LessonContent
 import Markdown
 import Resources
 
@@ -33,11 +34,11 @@ extension Walkthrough {
     return true
   }
 
-  func reader(for line: String) -> AnswerReader? {
+  package func reader(for line: String) -> AnswerReader? {
     isAsking && !isFree && console.shellPrompt == nil ? currentQuestion.map(reader(of:)) : nil
   }
 
-  func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading {
+  package func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading {
     guard !Self.asksForHelp(line), ControlWord.find(line) == nil else { return .none }
     if let verb = Self.table.find(line), verb.name != "answer" { return .none }
     return reader.read(
@@ -63,7 +64,7 @@ extension Walkthrough {
   }
 
   /// The letters of the open question's choices.
-  var choices: [String] { questionBlocks.choices.map(\.letter) }
+  package var choices: [String] { questionBlocks.choices.map(\.letter) }
 
   /// True when a line that begins with this word is a command; it may be misspelt only if more words follow.
   private func isCommand(_ word: String, isAlone: Bool) -> Bool {
@@ -169,7 +170,7 @@ extension Walkthrough {
 
 extension Console {
   /// True when anything but heartbeats was written, undone or broken since an earlier state.
-  func differs(from earlier: Console) -> Bool {
+  package func differs(from earlier: Console) -> Bool {
     let before = earlier.world
     // Containers, images, files and machines are no objects of the cluster.
     if world.marks.sideEffectCount != before.marks.sideEffectCount { return true }

@@ -1,8 +1,9 @@
+import LessonContent
 import Markdown
 import Resources
 
 extension LessonText.StepText {
-  var blocks: [Block] { opening + parts.flatMap(\.blocks) }
+  package var blocks: [Block] { opening + parts.flatMap(\.blocks) }
 
   /// The IDs of the `<details>` elements, in order.
   var folds: [Int] { blocks.compactMap { if case .summary = $0.content { $0.fold } else { nil } } }

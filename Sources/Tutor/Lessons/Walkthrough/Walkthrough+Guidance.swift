@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Resources
 import Shell
 
@@ -19,7 +20,7 @@ extension Walkthrough {
   }
 
   /// An answer that is typed where a command is expected: in a task, or at an inspection.
-  func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? {
+  package func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? {
     // These are short for `back` and `continue` where there is somewhere to go.
     let isIdle: Bool =
       line.text == "b"
@@ -41,7 +42,7 @@ extension Walkthrough {
   }
 
   /// The hint that costs nothing now. `done` also shows a diagnosis for free.
-  var freeHint: [Span] {
+  package var freeHint: [Span] {
     guard phase == .working, !isFree, let task = currentTask,
       let hint = currentTask.flatMap(diagnosis)
         ?? task.hints.first(where: { $0.isFree && $0.when.isEmpty })

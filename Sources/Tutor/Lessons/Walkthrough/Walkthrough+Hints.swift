@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Resources
 
 /// Hints, and what they cost.

@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Resources
 
 /// Walks along a trace: the packet is followed on a copy of the world, to the hops that have names.

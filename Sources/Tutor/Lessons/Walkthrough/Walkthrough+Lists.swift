@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Resources
 import Typography
 

@@ -1,16 +1,17 @@
 import Console
+import LessonContent
 import Resources
 
 /// The output of a lesson.
 extension Walkthrough {
-  var scene: Check.Scene {
+  package var scene: Check.Scene {
     var home = console
     home.returnHome()
     return Check.Scene(home, lastLine: lastLine, lastExit: console.exit)
   }
   var hasTerminalLayout: Bool { isMeasured || console.surroundings.hasTerminalLayout }
   var text: LessonText.StepText? { lesson.text(in: language).step(step.id) }
-  var values: LiveValues { LiveValues(scene: scene, score: score, step: step.id) }
+  package var values: LiveValues { LiveValues(scene: scene, score: score, step: step.id) }
 
   /// Adds what a page holds to what is to be printed.
   mutating func page(about pause: Walk.Pause? = nil, _ write: (inout Page) -> Void) {

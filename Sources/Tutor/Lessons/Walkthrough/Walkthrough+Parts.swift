@@ -1,3 +1,4 @@
+import LessonContent
 import Resources
 
 /// Where the parts of a lesson end.

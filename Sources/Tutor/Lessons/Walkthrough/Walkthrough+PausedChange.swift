@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import LessonContent
 import Simulation
 
 extension Walkthrough {

@@ -1,16 +1,17 @@
 import Cluster
 import Console
+import LessonContent
 import Markdown
 import Resources
 
 /// What the learner does at a walk's pause: predict the next change, or inspect the state.
 extension Walkthrough {
-  var currentPause: Walk.Pause? {
+  package var currentPause: Walk.Pause? {
     if case .paused(let pause) = phase { currentWalk?.pauses[pause] } else { nil }
   }
 
   /// The pause that waits for a prediction or an inspection.
-  var waitingPause: Walk.Pause? { walkState.isWaiting ? currentPause : nil }
+  package var waitingPause: Walk.Pause? { walkState.isWaiting ? currentPause : nil }
 
   /// The line that moves on without doing what the lesson asks. Enter only repeats a request.
   package var lineToMoveOn: String {
@@ -18,7 +19,7 @@ extension Walkthrough {
   }
 
   /// True while a line can be an answer.
-  var isAsking: Bool { phase == .asking || waitingPause?.prediction != nil }
+  package var isAsking: Bool { phase == .asking || waitingPause?.prediction != nil }
 
   /// True while a pause waits for a prediction, which is not a scored item.
   package var isPredictingAtPause: Bool { waitingPause?.prediction != nil }

@@ -1,10 +1,11 @@
 import Console
+import LessonContent
 import Resources
 
 /// `previous`: earlier pauses with the cluster as it was. Like free play, this changes neither the score nor the position.
 extension Walkthrough {
   /// A point at which the lesson has waited for the learner.
-  struct PastPause: Sendable {
+  package struct PastPause: Sendable {
     let index: Int
     let phase: Phase
     let console: Console
@@ -35,7 +36,7 @@ extension Walkthrough {
     return isLookingBack && shownPause == nil && !hasRewoundAsAsked
   }
 
-  var hasRewoundAsAsked: Bool {
+  package var hasRewoundAsAsked: Bool {
     waitingPause == nil && currentPause?.inspection?.command == "rewind" && shownPause == nil
       && isLookingBack
   }

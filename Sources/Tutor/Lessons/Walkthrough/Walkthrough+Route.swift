@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 
 /// The order in which steps are taken, for work that began in another revision of the lesson.
 extension Walkthrough {

@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Resources
 
 /// Steps with setup scripts, and tasks with a verify script.

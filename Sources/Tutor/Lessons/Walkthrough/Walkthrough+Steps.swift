@@ -1,10 +1,11 @@
 import Console
+import LessonContent
 import Markdown
 import Resources
 
 /// From step to step.
 extension Walkthrough {
-  var currentWalk: Walk? { if case .walk(let walk) = step.content { walk } else { nil } }
+  package var currentWalk: Walk? { if case .walk(let walk) = step.content { walk } else { nil } }
   var currentTask: Task? { if case .task(let task) = step.content { task } else { nil } }
   var currentQuestion: Question? {
     switch step.content {
@@ -251,7 +252,7 @@ extension Walkthrough {
     }
   }
 
-  mutating func sayDone() {
+  package mutating func sayDone() {
     phase = .over
     sayWhatIsWanted()
   }

@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Resources
 
 /// Tasks: judged by the state that was reached.

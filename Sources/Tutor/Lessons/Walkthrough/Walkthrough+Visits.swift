@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Resources
 
 /// Going back to an earlier step, and to those that came out differently from what the learner had said.

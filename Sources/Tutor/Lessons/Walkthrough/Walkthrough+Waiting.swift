@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Resources
 
 /// Tasks that only need model time. The learner lets it pass, so the tutor never changes the world.

@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import LessonContent
 import Resources
 
 /// Walks: something happens, and time stops at the changes that have names.

@@ -1,6 +1,7 @@
 import Cluster
 import Console
 import Files
+import LessonContent
 import Resources
 
 /// A request that only the program driving a lesson can carry out.
@@ -17,7 +18,7 @@ package enum Handover: Hashable, Sendable {
 /// console, whose world they change as they would anywhere.
 package struct Walkthrough: Sendable {
   /// Where the learner is inside a step.
-  enum Phase: Hashable, Sendable {
+  package enum Phase: Hashable, Sendable {
     /// Something is to be read, or a walk is to begin.
     case reading
     /// Time stands at the n-th pause of a walk.
@@ -37,8 +38,8 @@ package struct Walkthrough: Sendable {
   @Shared package private(set) var lesson: Lesson
   package let course: Course?
   package let glossary: Glossary
-  package internal(set) var console: Console
-  package internal(set) var score: Score
+  package var console: Console
+  package var score: Score
   /// Set when the learner asks for another lesson or for the end.
   package var handover: Handover?
   /// True when the output can show styles; otherwise emphasis is marked in the text.
@@ -48,7 +49,7 @@ package struct Walkthrough: Sendable {
   var track: String?
   package var mark: PassMark
 
-  var isHeadless: Bool
+  package var isHeadless: Bool
   /// True when `check` measures the pages as a terminal lays them out.
   let isMeasured: Bool
   /// Unless it is nil, the lesson's own `load` commands are counted here instead of run.
@@ -67,13 +68,13 @@ package struct Walkthrough: Sendable {
   /// True when the lesson was opened at one step, apart from the learner's progress.
   var isStudy: Bool = false
 
-  var index = 0
-  var phase = Phase.reading
+  package var index = 0
+  package var phase = Phase.reading
   /// The world as it was when the step began.
-  @Shared var beginning: Console
+  @Shared package var beginning: Console
   /// The last line that went to the console.
   var lastLine = ""
-  var truth: [String] = []
+  package var truth: [String] = []
   /// The world after the step's experiment, so that a headless replay runs it only once.
   @Shared var rehearsal: Console?
   /// By step, where its experiment began, after whatever the learner tried.
@@ -91,15 +92,15 @@ package struct Walkthrough: Sendable {
   @Shared var world: Console?
   /// The console's line that is under way.
   var running: String?
-  var walkState = WalkState()
+  package var walkState = WalkState()
   /// The lesson as it is where the learner left it to visit an earlier step; one at most.
   var home: [Walkthrough] = []
   /// Steps that are to be visited next.
   var toVisit: [Int] = []
   /// Every pause so far; the last is the current one until the lesson is complete.
-  var pastPauses: [PastPause] = []
+  package var pastPauses: [PastPause] = []
   /// The one that `previous` is showing.
-  var shownPause: Int?
+  package var shownPause: Int?
   var pieces: [Span] = []
 
   package init(
@@ -134,7 +135,7 @@ package struct Walkthrough: Sendable {
   }
 
   /// A shell's exit status for a command that it does not find.
-  static let notFound: Int32 = 127
+  package static let notFound: Int32 = 127
 
   package var language: Language { console.language }
   package var step: Step { lesson.steps[index] }

@@ -1,4 +1,4 @@
-import Lessons
+import PracticeSessions
 import Tree
 
 /// When an attempt earned its points. With it, a grade follows another deadline without a replay.

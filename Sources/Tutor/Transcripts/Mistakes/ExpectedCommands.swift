@@ -1,4 +1,4 @@
-import Lessons
+import LessonContent
 
 /// The commands that a lesson's step lists or quotes.
 struct ExpectedCommands {

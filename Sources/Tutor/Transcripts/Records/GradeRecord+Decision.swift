@@ -1,5 +1,5 @@
 import Hashing
-import Lessons
+import PracticeSessions
 import Resources
 
 /// Whether a decision still applies, and which ones would settle a grade.

@@ -1,5 +1,5 @@
 import Console
-import Lessons
+import PracticeSessions
 import Resources
 
 /// One student's grade in one assignment. Every page, report and export shows this record.

@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Lessons
 
 /// Keeps the meaning that an input had for the engine that recorded it, although the answer reader

@@ -2,6 +2,7 @@ import Cluster
 import Console
 import Files
 import Lessons
+import PracticeSessions
 
 /// Runs the inputs of one part of a transcript through a session.
 ///

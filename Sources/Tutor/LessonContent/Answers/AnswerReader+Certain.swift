@@ -1,0 +1,133 @@
+import Resources
+
+/// The readings that can be scored.
+extension AnswerReader {
+  func certainReading(of text: String, as kind: LineKind) -> Reading? {
+    let phrase = Phrase(text)
+    guard !phrase.isEmpty, phrase.tokens.count <= Self.maximumTokens, !Self.isShrug(text) else {
+      return nil
+    }
+    let plain: [String]? = plainAnswer(in: phrase, mayBeCommand: kind.mayBeCommand)
+    if let plain, phrase.words == plain, form != .word, form != .list { return .answer(plain) }
+    let isProse: Bool = kind.mayBeProse || kind.isStatement
+    let known: [KnownWording] = knownWordings
+    let typed: [String] = Gist.verbatim(text)
+    let equal: [KnownWording] = known.filter {
+      (isProse || $0.isChoiceText) && Gist.verbatim($0.text) == typed
+    }
+    let isCall: Bool = !isProse && Self.isCall(phrase)
+    if !isCall,
+      let answer = only(equal.filter(\.isChoiceText).map(\.answer)) ?? only(equal.map(\.answer)),
+      isWhole(answer)
+    {
+      return .answer(answer)
+    }
+    if let plain, let reading = reading(ofPlain: plain, in: phrase) { return reading }
+    guard isProse else { return nil }
+    if let answer = quantity(in: text) { return .answer([answer]) }
+    return rewording(text, of: known).map(Reading.reworded)
+  }
+
+  /// The answer that all of these are. A word's synonyms are one answer.
+  package func only(_ answers: [[String]]) -> [String]? {
+    let equivalents: [[String]] = (subject?.equivalents ?? []).map { [Self.literal($0)] }
+    return Set(answers).count == 1 || answers.allSatisfy(equivalents.contains) ? answers.first : nil
+  }
+
+  /// False for an order or a matching that leaves out a choice.
+  func isWhole(_ answer: [String]) -> Bool {
+    form != .order && form != .match || answer.sorted() == letters.sorted()
+  }
+
+  /// How certain the result of `plainAnswer` is; nil where it has passed over words that matter.
+  private func reading(ofPlain answer: [String], in phrase: Phrase) -> Reading? {
+    let hasReason: Bool = Vocabulary.reasons.occurs(in: phrase.words)
+    let typed: [String] = Gist.verbatim(phrase.text)
+    switch form {
+    case .choices, .order, .match: return .answer(answer)
+    case .number:
+      // `no` can decline an offer, and `nothing` can mean that nothing changes.
+      guard isCount(phrase), typed != ["no"] else { return nil }
+      return typed == ["nothing"] ? .reworded(answer) : .answer(answer)
+    case .choice:
+      let claim: [String] = Array(
+        phrase.words[
+          ..<(Vocabulary.reasons.firstRange(in: phrase.words)?.lowerBound ?? phrase.words.count)])
+      let isReply: Bool = Self.polarity(of: phrase.clauses.first?.words ?? []) != nil
+      if claim.contains(answer[0]) && !isReply || Int(phrase.text) != nil { return .answer(answer) }
+      let isOpening: Bool = choices.contains { $0.clauses.first?.words == typed }
+      return isOpening ? .answer(answer) : hasReason ? nil : .reworded(answer)
+    case .word:
+      let isBare: Bool = typed == Gist.verbatim(answer[0])
+      let known: [String] = candidates.map(Self.literal)
+      if known.contains(answer[0]) { return isBare ? .answer(answer) : .reworded(answer) }
+      // An unknown word may be the right one in another spelling.
+      guard subject == nil || isOtherAnswer(answer[0]),
+        !known.contains(where: {
+          Self.isSpelling(answer[0], of: $0) || Gist($0).words == Gist(answer[0]).words
+        })
+      else { return nil }
+      return isBare ? .answer(answer) : isLikeName(answer[0]) ? .reworded(answer) : nil
+    case .list:
+      let known: [String] = candidates.flatMap { Phrase($0).words }
+      let isBare: Bool = Set(Phrase(tokens: typed).removing(Vocabulary.conjunctions).words)
+        .isSubset(of: answer)
+      guard
+        answer.allSatisfy({ known.contains($0) || subject == nil && (isBare || isLikeName($0)) })
+      else { return nil }
+      return isBare ? .answer(answer) : .reworded(answer)
+    }
+  }
+
+  /// True for `eth0` and `/etc/hosts`, which are not ordinary words.
+  private func isLikeName(_ word: String) -> Bool {
+    word.contains { $0.isNumber || "./-".contains($0) }
+  }
+
+  /// The answer in a line that consists of known wordings.
+  private func rewording(_ text: String, of known: [KnownWording]) -> [String]? {
+    let match = WordingMatch(known, asked: askingSentences)
+    switch form {
+    case .choice, .list, .match:
+      return match.answers(in: text, links: ["and", "so", "because".root]).flatMap(only)
+        .flatMap { isWhole($0) ? $0 : nil } ?? labeledChoice(in: text, match)
+    case .number:
+      return match.answers(in: text, links: []).flatMap(only) ?? conclusion(in: text).map { [$0] }
+    case .word:
+      let spelled: String = Gist.verbatim(text).joined()
+      return match.answers(in: text, links: []).flatMap(only)
+        ?? only(
+          candidates.map(Self.literal).filter { Self.isSpelling(spelled, of: $0) }.map { [$0] })
+    case .order:
+      let row: [String]? = match.answers(in: text, links: ["and", "then"]).map {
+        Array($0.joined())
+      }
+      return row.flatMap { isWhole($0) ? $0 : nil }
+    case .choices:
+      let parts: [[String]]? = match.answers(in: text, links: ["and", "only"])
+      return parts.map { letters.filter($0.joined().contains) } ?? range(in: text)
+    }
+  }
+
+  /// `b, it gets deleted`: a letter and a wording of the same choice.
+  private func labeledChoice(in text: String, _ match: WordingMatch) -> [String]? {
+    let tokens: [String] = Phrase(text).tokens
+    guard form == .choice, let index = tokens.firstIndex(where: letters.contains),
+      Phrase(tokens: tokens[..<index]).isFiller
+    else { return nil }
+    let letter: String = tokens[index]
+    let rest: String = tokens[(index + 1)...].joined(separator: " ")
+    return match.answers(in: rest, links: ["and"]).flatMap(only) == [letter] ? [letter] : nil
+  }
+
+  /// `the first two`, `后两个` and `all four`.
+  private func range(in text: String) -> [String]? {
+    let words: [String] = Gist(text).words
+    guard words.count == 2, let count = words.lazy.compactMap({ Int($0) }).first, count > 1,
+      count <= letters.count
+    else { return nil }
+    if words.contains("all") { return count == letters.count ? letters : nil }
+    if ["first", "前"].contains(words[0]) { return Array(letters.prefix(count)) }
+    return ["last", "after"].contains(words[0]) ? Array(letters.suffix(count)) : nil
+  }
+}

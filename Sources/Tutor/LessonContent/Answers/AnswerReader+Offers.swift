@@ -1,0 +1,216 @@
+import Messages
+import Resources
+
+/// Likely readings of a line that is not a certain answer. The learner has to confirm them.
+extension AnswerReader {
+  /// The answer that the line probably means.
+  package func offer(for line: String) -> [String]? {
+    let text: String = Self.afterAnswerVerb(line.narrowed.trimmed) ?? line
+    let phrase = Phrase(text)
+    guard phrase.tokens.count <= Self.maximumTokens, !Self.isShrug(text) else { return nil }
+    switch form {
+    case .choice: return likelyChoice(in: phrase, text).map { [letters[$0]] }
+    case .number: return likelyNumber(in: text).map { [$0] }
+    case .word: return likelyWord(in: text)
+    case .choices: return likelySelection(in: text, among: choiceWordings)?.map { letters[$0] }
+    case .order, .match: return likelyRow(in: phrase)?.map { letters[$0] }
+    case .list:
+      let names: [String] = Set(candidates.flatMap { Phrase($0).words }).sorted { $0.precedes($1) }
+      // `all but ann` would reveal the names.
+      return likelySelection(
+        in: text, among: names.map { [KnownWording($0, for: [$0], isChoiceText: true)] }
+      )
+      .map { $0.map { names[$0] } }.flatMap { $0.allSatisfy(phrase.words.contains) ? $0 : nil }
+    }
+  }
+
+  /// True for a line with flags or a pipe, and for `kubeclt get pods`. The shell answers those.
+  package static func isMistypedCommand(_ line: String) -> Bool {
+    let words: [String] = line.split(separator: " ").map(String.init)
+    let tools: [String] = ["kubectl", "docker", "crictl", "etcdctl", "kubeadm"]
+    return words.count > 1
+      && (words.contains { $0 == "|" || $0.hasPrefix("-") && $0.contains(where: \.isLetter) }
+        || tools.contains { Spelling.distance(words[0], $0) == 1 })
+  }
+
+  /// The question that offers an answer, with the text of each choice in it.
+  package func question(offering answer: [String]) -> Text {
+    let shown: String = form.written(answer)
+    let texts: [String] = answer.compactMap { letter in
+      zip(letters, wordings).first { $0.0 == letter }.map { _, text in
+        text.trimmed.last.map(".。".contains) == true
+          ? String(text.trimmed.dropLast()) : text.trimmed
+      }
+    }
+    guard !texts.isEmpty else { return Text("Did you mean \(shown)?", "你是想回答 \(shown) 吗？") }
+    let english: String = texts.map { "\"\($0)\"" }.joined(separator: ", ")
+    let chinese: String = texts.map { "“\($0)”" }.joined()
+    return Text("Did you mean \(shown), \(english)?", "你是想选 \(shown)\(chinese)吗？")
+  }
+
+  // MARK: Choices
+
+  private var choiceWordings: [[KnownWording]] {
+    let known: [KnownWording] = knownWordings
+    return letters.prefix(wordings.count).map { letter in known.filter { $0.answer == [letter] } }
+  }
+
+  private func likelyChoice(in phrase: Phrase, _ text: String) -> Int? {
+    let ranking = ChoiceRanking(choiceWordings, prompts: prompts)
+    let clauses: [Sentence.Clause] = Sentence(text, letters: letters).clauses
+    let named = Set(clauses.filter { !$0.isNegated }.flatMap(\.letters))
+    if let letter = clauses.first?.letters.first {
+      let isRejected: Bool =
+        Vocabulary.rejections.occurs(in: phrase.words) || clauses[0].link == .except
+      return named == [letter] && !isRejected ? letters.firstIndex(of: letter) : nil
+    }
+    let alternatives: [ArraySlice<String>] = phrase.words.split { ["or", "或"].contains($0) }
+    let isUndecided: Bool =
+      alternatives.count > 1 && phrase.clauses.count == 1
+      && Set(alternatives.compactMap { ranking.best(for: $0.joined(separator: " ")) }).count > 1
+    return isUndecided ? nil : ranking.best(for: text)
+  }
+
+  /// The choices that the clauses name, without those that they exclude.
+  private func likelySelection(in text: String, among choices: [[KnownWording]]) -> [Int]? {
+    let ranking = ChoiceRanking(choices, prompts: prompts)
+    var chosen: Set<Int> = []
+    var excluded: Set<Int> = []
+    var hasAll: Bool = false
+    var isExcluding: Bool = false
+    for clause in Sentence(text, letters: form == .list ? [] : letters).claims {
+      let words: String = clause.tokens.joined(separator: " ")
+      let positive: String = Phrase(tokens: clause.tokens).removing(Self.negations).tokens.joined(
+        separator: " ")
+      let isDenial: Bool =
+        clause.isNegated
+        && ranking.scores(for: positive).max() ?? 0 >= ranking.scores(for: words).max() ?? 0
+      let scores: [Double] = ranking.scores(for: isDenial ? positive : words)
+      let least: Double = max(0.8, 0.6 * (scores.max() ?? 0))
+      let named: [Int] =
+        clause.letters.isEmpty
+        ? scores.indices.filter { scores[$0] >= least }
+        : clause.letters.compactMap(letters.firstIndex)
+      isExcluding =
+        isDenial || clause.link == .except || isExcluding && [.and, .or].contains(clause.link)
+        || clause.link == .but && !(chosen.isEmpty && !hasAll)
+      if isExcluding { excluded.formUnion(named) } else { chosen.formUnion(named) }
+      hasAll =
+        hasAll || clause.link == .except
+        || clause.terms.contains("all") && !clause.isNegated && chosen.isEmpty
+    }
+    let found: [Int] = choices.indices.filter {
+      hasAll ? !excluded.contains($0) : chosen.contains($0)
+    }
+    return found.isEmpty ? nil : found
+  }
+
+  /// Every choice, in the order of the clauses or of the items that they name.
+  private func likelyRow(in phrase: Phrase) -> [Int]? {
+    let clauses: [String] = Sentence(phrase.tokens.joined(separator: " ")).clauses.map {
+      $0.tokens.joined(separator: " ")
+    }
+    let parts: [String] = clauses.count >= wordings.count ? clauses : phrase.words
+    guard let partOfChoice = Self.assign(choiceWordings, to: parts) else { return nil }
+    let inOrder = { (parts: [Int]) -> [Int] in parts.indices.sorted { parts[$0] < parts[$1] } }
+    let items: [[KnownWording]] = (subject?.places ?? []).map {
+      $0.map { KnownWording($0, for: [], isChoiceText: true) }
+    }
+    guard form == .match else { return inOrder(partOfChoice) }
+    guard items.count == wordings.count else { return nil }
+    let order: [Int] = Self.assign(items, to: parts).map(inOrder) ?? Array(items.indices)
+    return zip(order, inOrder(partOfChoice)).sorted { $0.0 < $1.0 }.map(\.1)
+  }
+
+  /// A different part for each choice, closest pairs first. Only the last choice may lack a likeness.
+  private static func assign(_ choices: [[KnownWording]], to parts: [String]) -> [Int]? {
+    let scores: [[Double]] = parts.map(ChoiceRanking(choices, prompts: []).scores)
+    let pairs: [(part: Int, choice: Int)] = parts.indices.flatMap { part in
+      choices.indices.map { (part, $0) }
+    }
+    var found: [Int?] = choices.map { _ in nil }
+    for (part, choice) in pairs.sorted(by: {
+      scores[$0.part][$0.choice] > scores[$1.part][$1.choice]
+    })
+    where found[choice] == nil && !found.contains(part) {
+      guard scores[part][choice] > 0 || found.count(where: { $0 == nil }) == 1 else { return nil }
+      found[choice] = part
+    }
+    return found.isEmpty || found.contains(nil) ? nil : found.compactMap(\.self)
+  }
+
+  // MARK: Numbers and words
+
+  /// The number that a clause states on its own, or else the most prominent one.
+  private func likelyNumber(in text: String) -> String? {
+    let tokens: [String] = Phrase(text.narrowed.replacing("=", with: " so ")).tokens.flatMap(
+      Self.separatingUnit)
+    let clauses: [Sentence.Clause] = Sentence(tokens: tokens, isDetailed: false).claims
+    guard let first = clauses.first, !Self.doubts.occurs(in: Array(tokens.prefix { $0 != "," }))
+    else { return nil }
+    let concluded: [Sentence.Clause] = clauses.filter { $0.link == .so }.reversed()
+    for clause in concluded + [first] + clauses.reversed() {
+      let words: String = clause.tokens.joined(separator: " ")
+      if let number = quantity(in: words) ?? number(in: Phrase(words)) { return number }
+      if isCount(Phrase(words)), let number = AnswerReader(.number).number(in: Phrase(words)) {
+        return number
+      }
+      // `64 minus 1 is 63` and `2.4 rounds up to 3`.
+      if clause.numbers.count > (Self.turns.occurs(in: clause.tokens) ? 1 : 2) {
+        return clause.numbers.last
+      }
+    }
+    let given: [String] = prompts.flatMap { Sentence($0).clauses.flatMap(\.numbers) }
+    let stated: [Sentence.Clause] = (concluded + clauses).filter {
+      !$0.isNegated && isCount(Phrase(tokens: $0.tokens.filter { !Self.changes.contains([$0]) }))
+    }
+    let numbers: [String] = stated.flatMap(\.numbers)
+    let isZero: Bool =
+      first.isNegated && first.numbers.allSatisfy { $0 == "1" }
+      && !first.tokens.starts(with: ["not", "1"])
+    if let number = numbers.first(where: { $0 != "1" && !given.contains($0) }) { return number }
+    if let number = numbers.first, !isZero || number != "1" { return number }
+    if isZero { return "0" }
+    if first.terms.contains("half"),
+      prompts.contains(where: { Sentence($0).terms.contains("percent") })
+    {
+      return "50"
+    }
+    // `All of them`, where the question says how many there are.
+    let counts: [String] =
+      askingSentences.flatMap { Sentence($0).clauses.flatMap(\.numbers) } + given
+    return first.terms.contains("all") || first.terms.contains("same")
+      ? counts.first { $0 != "1" } : nil
+  }
+
+  /// The first known answer that the line names without denying it.
+  private func likelyWord(in text: String) -> [String]? {
+    let known: [KnownWording] = knownWordings
+    // In `from Bound to Released` and `不写的话就是 latest`, the answer comes after the turn.
+    let tokens: [String] = Phrase(text).tokens
+    let turn: Int = Self.turns.firstRange(in: tokens)?.upperBound ?? 0
+    let clauses: [Sentence.Clause] =
+      Sentence(tokens[turn...].prefix { $0 != "," }.joined(separator: " ")).claims
+      + Sentence(text).claims
+    for clause in clauses where !clause.isNegated {
+      let named: [KnownWording] = known.filter { wording in
+        let terms: [String] = Sentence(wording.text).terms
+        return !terms.isEmpty && terms.allSatisfy(clause.terms.contains)
+          || clause.tokens.indices.contains { start in
+            (1...3).contains {
+              Self.isSpelling(
+                clause.tokens[start...].prefix($0).joined(), of: Self.literal(wording.text))
+            }
+          }
+      }
+      // The longest, and not the first, because the order of the candidates tells which is right.
+      if let best = named.max(by: { ($0.text.count, $0.text) < ($1.text.count, $1.text) }) {
+        return best.answer
+      }
+    }
+    return subject == nil ? plainAnswer(in: Phrase(text), mayBeCommand: false) : nil
+  }
+
+  private static let turns = PhraseList("to|变成|变为|的话")
+  private static let negations: PhraseList = Vocabulary.list("sentence negations")
+}

@@ -1,0 +1,79 @@
+/// Answers in free text: a word, a phrase, a command or a list of names.
+extension AnswerReader {
+  /// The known answer that has exactly these words.
+  package func candidate(equalTo phrase: Phrase) -> String? {
+    let words = phrase.words
+    return candidates.first { !words.isEmpty && Phrase($0).words == words }.map(Self.literal)
+  }
+
+  /// True when the answer is a whole command line, so that commands are judged instead of run.
+  package func asksForCommand(isCommand: (String) -> Bool) -> Bool {
+    let isNamed = askedWords.contains { $0.contains("command") || $0.contains(["命", "令"]) }
+    return form == .word
+      && candidates.contains { candidate in
+        let words = candidate.split(separator: " ")
+        return words.first.map { isCommand(String($0)) } == true && (words.count > 1 || isNamed)
+      }
+  }
+
+  /// True when a line that could run is an answer. Where the answer is the name of a program, such
+  /// as `kubelet`, other names are answers too, but longer commands still run.
+  func takesAsAnswer(command words: [String], isCommand: (String) -> Bool) -> Bool {
+    if asksForCommand(isCommand: isCommand) { return true }
+    guard words.count == 1 else { return false }
+    if words[0].hasPrefix("/") { return candidates.contains { $0.hasPrefix("/") } }
+    let looks = ["ls", "pwd", "clear", "history", "map", "why", "undo", "back", "step", "basics"]
+    return !looks.contains(words[0]) && candidates.contains { !$0.contains("/") && isCommand($0) }
+  }
+
+  /// The word or phrase that a clause gives as its answer.
+  func word(in phrase: Phrase) -> String? {
+    let cores = phrase.cores
+    if let known = cores.lazy.compactMap(candidate(equalTo:)).first { return known }
+    guard phrase.clauses.count == 1, !phrase.isFiller, let core = cores.last,
+      !Vocabulary.questions.occurs(in: core.words), !Self.isShrug(phrase.text)
+    else { return nil }
+    let known = candidates.map { Phrase($0).words }
+    let isKnown = { (word: String) in known.contains { $0.contains(word) } }
+    var words = removingAskedWords(from: phrase.words, keeping: isKnown)
+    words = Phrase(tokens: words).removing(Vocabulary.leading, Vocabulary.trailing).words
+    // `the default is latest`, but also `the default one`.
+    for noun in ["one", "a", "value", "值", "name", "default"] where words.count > 1 {
+      if !isKnown(noun) { words.removeAll { $0 == noun } }
+    }
+    if let known = candidate(equalTo: Phrase(tokens: words)) { return known }
+    guard !Vocabulary.qualifiers.occurs(in: core.words) else { return nil }
+    if words.count == 1, !words[0].hasHan {
+      let isOperator = words[0].first.map("!~<>=≠".contains) == true
+      return words[0].isLetterChoice || isOperator
+        || !words[0].contains { $0.isLetter || $0.isNumber }
+        ? nil : words[0]
+    }
+    if core.words.count == 1, !core.text.hasHan { return core.text }
+    // Several unknown words are an answer only where the known ones are phrases or patterns too.
+    let takesPhrases = candidates.contains { candidate in
+      candidate.contains("*")
+        || Phrase(candidate).words.count > 1 && candidate.hasHan == core.text.hasHan
+    }
+    let hasLeftovers = known.contains { !$0.isEmpty && core.words.contains($0) }
+    return takesPhrases && !hasLeftovers ? core.text : nil
+  }
+
+  /// The names in a list, sorted.
+  func names(in phrase: Phrase) -> [String]? {
+    let known = candidates.flatMap { Phrase($0).words }
+    let words = removingAskedWords(from: phrase.words, keeping: known.contains)
+    let kept = Phrase(tokens: words)
+      .removing(Vocabulary.leading, Vocabulary.trailing, Vocabulary.conjunctions).words
+    let names = words.filter { known.contains($0) || kept.contains($0) }
+    let unknown = names.filter { !known.contains($0) }
+    let lists = [
+      Vocabulary.qualifiers, Vocabulary.questions, Vocabulary.corrections, Vocabulary.reasons,
+      Vocabulary.everything,
+    ]
+    guard !names.isEmpty, !unknown.contains(where: \.hasHan), !Self.isShrug(phrase.text),
+      !lists.contains(where: { $0.occurs(in: unknown) }), !words.dropFirst().contains("actually")
+    else { return nil }
+    return Set(names).sorted { $0.precedes($1) }
+  }
+}

@@ -1,0 +1,127 @@
+import Messages
+
+/// The words of choices.txt, which add to the thesaurus, and the relations between all concepts.
+package enum Lexicon {
+  /// The longest entry at a position. Takes the roots of words.
+  static func entry(in roots: [String], at index: Int) -> (terms: [String], length: Int)? {
+    entries[roots[index]]?.filter { roots[index...].starts(with: $0.roots) }
+      .max { $0.roots.count < $1.roots.count }.map { ($0.terms, $0.roots.count) }
+  }
+
+  static func isConcept(_ term: String) -> Bool {
+    Thesaurus.isConcept(term) || concepts.contains(term)
+  }
+
+  static func isThing(_ term: String) -> Bool { Thesaurus.isThing(term) || things.contains(term) }
+
+  static func isVerb(_ term: String) -> Bool {
+    isConcept(term) && !isNoun(term) && !ignored.contains(term)
+  }
+
+  /// True for a thing, or a name in Latin letters.
+  static func isNoun(_ term: String) -> Bool {
+    isThing(term)
+      || !isConcept(term) && !term.hasHan && term.first?.isLetter == true
+  }
+
+  /// True when a line that starts with a program's name is about it: `helm deletes a pod`.
+  package static func isStatement(_ line: String) -> Bool {
+    let words: [String] = Phrase(line).words
+    // `1/2` is not a path.
+    if line.first?.isNumber == true { return true }
+    guard words.count > 1 else { return words.allSatisfy(programs.contains) }
+    // `on node-1` has no command to run there.
+    let isPlace: Bool = words.count == 2 || words[2].stem == "node" || Int(words[2]) != nil
+    if words[0] == "on", isPlace { return true }
+    return !line.contains(" -")
+      && (line.hasHan || Vocabulary.grammar.occurs(in: words) || isPredicate(words[1]))
+  }
+
+  /// True for `docker restarts it`, which no program would accept.
+  package static func isAboutProgram(_ words: [String]) -> Bool {
+    words.count > 1 && actors.contains(words[0]) && isPredicate(words[1])
+  }
+
+  private static func isPredicate(_ word: String) -> Bool {
+    let verb: String = Sentence(tokens: [word], isDetailed: true).terms.first ?? "pod"
+    return predicates.contains(word) || word.hasHan
+      || word.hasSuffix("s") && isVerb(verb)
+  }
+
+  /// The tokens of a text, with numbers apart from their units and tags apart from their images.
+  static func tokens(in text: String) -> [String] {
+    Sentence.tokens(in: (0...9).reduce(text) { $0.replacing("over \($1)", with: "above \($1)") })
+      .flatMap { token -> [String] in
+        if ["1st", "2nd", "3rd", "4th"].contains(token) { return [token] }
+        let isMeasure: Bool = token.first?.isNumber == true && token.last?.isLetter == true
+        return token.split { $0 == ":" || $0 == "-" && isMeasure }
+          .flatMap { AnswerReader.separatingUnit(String($0)) }
+      }
+  }
+
+  /// Tokens spelled as the question spells them: `node 2` and `pendng` as `node2` and `pending`.
+  static func respell(_ tokens: [String], as known: [String]) -> [String] {
+    tokens.reduce(into: []) { result, token in
+      if let last = result.last, !token.hasHan, known.contains(last + token) {
+        return result[result.count - 1] += token
+      }
+      let terms: [String] = Sentence(tokens: [token], isDetailed: true).terms
+      let isUnknown: Bool =
+        token.count > 4 && token.allSatisfy(\.isLetter) && terms == [token.root]
+        && !isConcept(token.root) && !known.contains { $0.root == token.root }
+      let word: String? = (isUnknown ? known + longWords : []).first {
+        $0.count > 4 && $0.first == token.first && Spelling.distance($0, token) == 1
+      }
+      result.append(word ?? token)
+    }
+  }
+
+  static let near: [String: [String]] = relation("near")
+  static let opposites: [String: [String]] = relation("opposites", isMutual: true)
+  static let prevents: [String: [String]] = relation("prevents")
+  static let rivals: [String: [String]] = relation("rivals", isMutual: true)
+  static let outcomes = PhraseList(table["outcomes"].joined())
+  static let vague = PhraseList(table["vague"].joined(separator: "|"))
+  static let ignored: [String] = table.words("ignored")
+  static let decisive: [String] = table.words("decisive")
+  static let harmless: [String] = table.words("harmless")
+  static let times: [String] = table.words("times")
+  static let openings: [String] = table.words("openings")
+  static let wholes: [String] = table.words("wholes")
+  static let pronouns: [String] = table.words("pronouns")
+  static let fates: [String] = table.words("fates")
+  static let passives: [String] = table.words("passives")
+  static let components: [String] = table.words("components")
+  static let successes: [String] = table.words("successes")
+
+  private static let table = WordTable("choices.txt")
+  private static let actors: [String] = table.words("actors")
+  private static let predicates: [String] = table.words("predicates")
+  private static let programs: [String] = table.words("programs")
+  private static let longWords: [String] = table.words("spellings")
+  private static let things = Set(rows("things").flatMap(\.terms))
+  private static let concepts = Set(entries.values.joined().flatMap(\.terms))
+  private static let entries: [String: [(roots: [String], terms: [String])]] = Dictionary(
+    grouping: (rows("words") + rows("things")).flatMap { terms, phrases in
+      phrases.split(separator: "|").map { phrase in
+        (tokens(in: String(phrase)).map { $0.allSatisfy(\.isLetter) ? $0.root : $0 }, terms)
+      }
+    }
+  ) { $0.roots[0] }
+
+  /// The lines `TERMS = REST` of a section.
+  private static func rows(_ section: String) -> [(terms: [String], rest: Substring)] {
+    table[section].map { line in
+      let head: Substring = line.prefix { $0 != "=" }
+      return (head.split(separator: " ").map(String.init), line.dropFirst(head.count + 1))
+    }
+  }
+
+  private static func relation(_ section: String, isMutual: Bool = false) -> [String: [String]] {
+    rows(section).reduce(into: [:]) { found, row in
+      let others: [String] = row.rest.split(separator: " ").map(String.init)
+      for term in row.terms { found[term, default: []] += others }
+      for other in others where isMutual { found[other, default: []] += row.terms }
+    }
+  }
+}

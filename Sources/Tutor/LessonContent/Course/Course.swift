@@ -1,0 +1,167 @@
+import Resources
+import Tree
+
+/// The lessons in their order; some are still to come.
+package final class Course: Sendable {
+  package struct Item: Sendable {
+    package let id: String
+    package let folder: String
+    package let title: Text
+    package let isPresent: Bool
+    /// True for a lesson of the short track that everyone should take first.
+    package var isCore: Bool = false
+    /// The heading that the course page lists it under, if it is not on the core track.
+    package var group: Text?
+    /// False if `check` could not read the lesson's ID and made one up.
+    package var hasID: Bool = true
+  }
+
+  package typealias Outline = (
+    needs: [Item], minutes: Int?, summary: Text?, parts: [LessonPart], subjects: LessonSubjects
+  )
+
+  package let title: Text
+  package let items: [Item]
+  /// The first is the default.
+  package let tracks: [Track]
+  /// True for lesson folders without a `course.yaml`.
+  package let isStandalone: Bool
+  let files: LessonFiles
+
+  package init(_ files: LessonFiles) throws(LessonProblem) {
+    self.files = files
+    isStandalone = !files.standaloneFolders.isEmpty
+    if isStandalone {
+      title = Text("Lessons", "课程列表")
+      (items, tracks) = (try Self.standaloneItems(files), [])
+      return
+    }
+    let root = try DataFile("course.yaml", in: files).root
+      .only("format", "title", "lessons", "tracks", "kubernetes", "hostedDNS", "unusedFiles")
+    try root.checkFormat()
+    _ = (try root.release(), try root["hostedDNS"]?.flag())
+    _ = try root["unusedFiles"]?.lines()
+    title = try root.required("title").bothLanguages()
+    var items: [Item] = []
+    for entry in try root.required("lessons").list() {
+      let item = try Item(entry)
+      if items.contains(where: { $0.id == item.id || $0.folder == item.folder }) {
+        try entry.report("\(item.id): duplicate lesson ID or folder")
+      }
+      items.append(item)
+    }
+    self.items = items
+    tracks = try Track.list(root["tracks"], among: items)
+  }
+
+  private static func standaloneItems(_ files: LessonFiles) throws(LessonProblem) -> [Item] {
+    var items: [Item] = []
+    for (number, folder) in zip(1..., files.standaloneFolders) {
+      if let scenario = files.scenarios[folder] {
+        items.append(scenario)
+        continue
+      }
+      let header = try files.recovering { () throws(LessonProblem) -> (Entry, String, Text) in
+        let root = try DataFile(folder + "/lesson.yaml", in: files).root
+        try root.checkFormat()
+        let entry = try root.required("id")
+        return (entry, try entry.identifier(), try root.required("title").bothLanguages())
+      }
+      guard let (entry, id, title) = header, files.log?.hasProblem(in: entry) != true else {
+        let id: String = files.standaloneFolders.count == 1 ? "lesson" : "lesson-\(number)"
+        items.append(Item(id: id, folder: folder, title: .none, isPresent: true, hasID: false))
+        continue
+      }
+      if let other = items.first(where: { $0.id == id }) {
+        throw entry.problem(
+          "duplicate lesson ID \(id), also used by \(files.location(of: other.folder))")
+      }
+      items.append(Item(id: id, folder: folder, title: title, isPresent: true))
+    }
+    return items
+  }
+
+  package var present: [Item] { items.filter(\.isPresent) }
+
+  /// A lesson by its id, its number, its folder, or the beginning of one of them that fits no other.
+  package func find(_ text: String) -> Item? {
+    if let exact = items.first(where: { $0.id == text }) { return exact }
+    if let exact = items.first(where: { $0.folder == text }) { return exact }
+    if let number = Int(text) {
+      return items.first { Int($0.folder.prefix { $0 != "-" }) == number }
+    }
+    let close = items.filter { $0.id.hasPrefix(text) || $0.folder.hasPrefix(text) }
+    return close.count == 1 && !text.isEmpty ? close[0] : nil
+  }
+
+  /// The track with an ID, or else the default one.
+  package func track(_ id: String?) -> Track {
+    tracks.first { $0.id == id } ?? tracks.first ?? core
+  }
+
+  package var core: Track {
+    Track(id: "", title: Text("Core track", "核心课程"), lessons: present.filter(\.isCore))
+  }
+
+  /// The lesson to take next: one that is not passed, from the track while it has any.
+  /// Lessons before the first passed one were skipped on purpose, so they come last.
+  package func next(on track: Track, passed: [String], excluding current: String? = nil) -> Item? {
+    let isOpen = { (item: Item) in !passed.contains(item.id) && item.id != current }
+    let path: [Item] = track.lessons.contains(where: isOpen) ? track.lessons : lessons(off: track)
+    let first: Int = path.firstIndex { passed.contains($0.id) } ?? 0
+    return path[first...].first(where: isOpen) ?? path.first(where: isOpen)
+  }
+
+  package func lessons(off track: Track) -> [Item] { present.filter { !track.has($0.id) } }
+
+  /// What lists show from an item's `lesson.yaml`, without loading its steps; nothing if that file is broken.
+  package func outline(of item: Item) -> Outline {
+    let root: Entry? = try? DataFile(item.folder + "/lesson.yaml", in: files).root
+    let ids: [String]? = try? root?["needs"]?.lines()
+    let parts: [LessonPart]? = root.flatMap { try? LessonPart.list(in: $0) }
+    return (
+      present.filter { ids?.contains($0.id) == true }, parts?.reduce(0) { $0 + $1.minutes },
+      try? root?["summary"]?.bothLanguages(), parts ?? [], LessonSubjects(root?.value ?? .null)
+    )
+  }
+
+  package func lesson(_ item: Item, _ files: LessonFiles) throws(LessonProblem) -> Lesson {
+    let lesson = try Lesson(folder: item.folder, in: files)
+    if lesson.id != item.id, item.hasID {
+      try lesson.definition.required("id").report(
+        "\(lesson.id) does not match the ID \(item.id) in course.yaml")
+    }
+    return lesson
+  }
+}
+
+extension Course.Item {
+  fileprivate init(_ entry: Entry) throws(LessonProblem) {
+    try entry.only("id", "folder", "title", "present", "core", "group")
+    id = try entry.required("id").identifier()
+    folder = try entry.required("folder").identifier()
+    title = try entry.required("title").bothLanguages()
+    isPresent = try entry["present"]?.flag() ?? false
+    isCore = try entry["core"]?.flag() ?? false
+    group = try entry["group"]?.bothLanguages()
+  }
+}
+
+extension Lesson {
+  /// The lesson's entry in `lessons --json`.
+  package var listEntry: Value {
+    [
+      "id": .string(id),
+      "title": ["en": .string(title.english), "zh-Hans": .string(title.chinese)],
+      "summary": summary.map { ["en": .string($0.english), "zh-Hans": .string($0.chinese)] }
+        ?? .null,
+      "steps": .int(Int64(steps.count)),
+      "tasks": .int(Int64(steps.count { $0.kind == .task })),
+      "questions": .int(Int64(steps.count { $0.kind == .predict || $0.kind == .question })),
+      "walks": .int(Int64(steps.count { $0.kind == .walk })),
+      "minutes": .int(Int64(minutes)),
+      "needs": .array(needs.map { .string($0) }),
+      "parts": .array(parts.map(\.json)),
+    ]
+  }
+}

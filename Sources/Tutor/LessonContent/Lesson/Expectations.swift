@@ -1,0 +1,23 @@
+import Console
+import Resources
+
+/// What a step, question or task declares as intended, so that `check` does not report it.
+package struct Expectations: Sendable {
+  /// Command lines, with `*` as a wildcard.
+  private var failures: [String] = []
+  package private(set) var countsHeader: Bool = false
+
+  package init() {}
+
+  /// - Parameter others: entries whose declarations add to the item's, such as its faults.
+  package init(_ item: Entry?, adding others: [Entry?] = []) throws(LessonProblem) {
+    for case let entry? in [item] + others {
+      failures += try entry["fails"]?.lines() ?? []
+      if try entry["countsHeader"]?.flag() == true { countsHeader = true }
+    }
+  }
+
+  package func allowsFailure(of line: String) -> Bool {
+    failures.contains { line.squeezed == $0.squeezed || line.squeezed.isLike($0.squeezed) }
+  }
+}

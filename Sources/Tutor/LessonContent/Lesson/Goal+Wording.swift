@@ -1,0 +1,47 @@
+import Console
+import Markdown
+import Resources
+
+extension Goal {
+  /// The author's wording as Markdown; nil for a plain check.
+  package func block(in language: Language) -> Block? {
+    guard let text else { return nil }
+    let document = MarkdownDocument(text[language])
+    guard document.errors.isEmpty, let block = document.blocks.first, !block.inlines.isEmpty else {
+      return nil
+    }
+    return block
+  }
+
+  /// False for text with JSONPath, a regular expression or a pipe.
+  package static func isReadable(_ text: String) -> Bool {
+    let signs: [String] = [
+      "|", "\\", "^", "{.", "[?(", "[*]", "].", ".*", ".+", "(?", "[0-9]", "[a-z]", "$'",
+      "jsonpath=",
+    ]
+    let roots: [String] = [".spec", ".status", ".metadata", ".data", ".items"]
+    let words: [Substring] = text.split {
+      !$0.isASCII || !($0.isLetter || $0.isNumber || $0 == ".")
+    }
+    return !signs.contains { text.contains($0) }
+      && !words.contains { word in roots.contains { word == $0 || word.hasPrefix($0 + ".") } }
+  }
+}
+
+extension [Goal] {
+  /// The lines of a checklist. Goals with the same wording share a line.
+  package func checklist(
+    _ results: [Bool], in scene: Check.Scene, _ language: Language
+  ) -> [(parts: [Inline], isMet: Bool)] {
+    var rows: [(words: String, parts: [Inline], isMet: Bool)] = []
+    for (goal, isMet) in zip(self, results) {
+      let words: String = (goal.text ?? goal.checks[0].defaultGoal(in: scene))[language]
+      if let index = rows.firstIndex(where: { $0.words == words }) {
+        rows[index].isMet = rows[index].isMet && isMet
+      } else {
+        rows.append((words, goal.block(in: language)?.inlines ?? [.text(words)], isMet))
+      }
+    }
+    return rows.map { ($0.parts, $0.isMet) }
+  }
+}

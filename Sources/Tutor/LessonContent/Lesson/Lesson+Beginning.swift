@@ -1,0 +1,121 @@
+import Cluster
+import Console
+import Resources
+import Tree
+
+extension LessonStart {
+  /// The world as it begins, with nothing before it to go back to.
+  package func console(seed: UInt64, _ language: Language) -> Console {
+    var console = built(seed: seed, language).console
+    console.timeline = Timeline(console.world)
+    console.settings.isLookingFree = true
+    return console
+  }
+
+  /// Objects that were refused, and lines that failed.
+  package func setUpProblems(seed: UInt64) -> [String] { built(seed: seed, .english).problems }
+
+  private func built(seed: UInt64, _ language: Language) -> WorldCache.Built {
+    cachedWorld(seed, lines, language) {
+      var built = cachedWorld(seed, [], .english) { builtWithoutLines(seed: seed) }
+      built.console.language = language
+      built.problems += built.console.prepare(with: lines)
+      return built
+    }
+  }
+
+  /// The machines with their files, before any command.
+  func emptyConsole(_ setup: WorldSetup) -> Console {
+    var console = Console(setup)
+    console.settings.homeHost = promptHost
+    console.returnHome()
+    console.place(files: files)
+    return console
+  }
+
+  private func builtWithoutLines(seed: UInt64) -> WorldCache.Built {
+    var setup = setup
+    setup.seed = seed
+    let console: Console = emptyConsole(setup)
+    return WorldCache.Built(console: console, problems: rejections(in: console))
+  }
+
+  func rejections(in console: Console) -> [String] {
+    objects.map { "\($0.kind)/\($0.name)" }.filter { console.record($0) == nil }
+      .map { "cannot create \($0): the API server rejected it" }
+  }
+
+  fileprivate func cachedWorld(
+    _ seed: UInt64, _ lines: [String], _ language: Language, stepsTaken: [Value] = [],
+    build: () -> WorldCache.Built
+  ) -> WorldCache.Built {
+    guard case (let cache, var key)? = cached else { return build() }
+    (key.seed, key.lines, key.language, key.stepsTaken) = (seed, lines, language, stepsTaken)
+    return cache.world(for: key, build: build)
+  }
+}
+
+extension Console {
+  /// Runs the lines that set up a world, and returns a problem for each one that fails.
+  @discardableResult
+  package mutating func prepare(with lines: [String]) -> [String] {
+    timeline.reduceCheckpoints()
+    // `history` must not reveal the fault that these lines cause.
+    let session: (rules: Rules, typed: [String]) = (settings.rules, typed)
+    defer { (settings.rules, typed) = session }
+    return lines.compactMap { line in
+      // Released transcripts name the pods of these worlds, so a line runs as in 0.6.0 unless it fails that way.
+      let before: Console = self
+      settings.rules = .v060
+      var outcome = run(line) { (nil, "there is no file \($0)") }
+      if outcome.exit != 0 {
+        self = before
+        settings.rules = .current
+        outcome = run(line) { (nil, "there is no file \($0)") }
+      }
+      return outcome.exit == 0 ? nil : "setup command failed: \(line): \(outcome.err.trimmed)"
+    }
+  }
+}
+
+extension Step {
+  /// The world in which the step begins, after the one that the step before it left.
+  ///
+  /// - Parameter built: the step's own world, if it has been built already.
+  package func setUp(_ console: Console, world built: Console? = nil) -> Console {
+    guard world != nil || !before.isEmpty else { return console }
+    var other = built ?? world?.console(seed: console.seed, console.language) ?? console
+    other.prepare(with: before)
+    other.timeline = Timeline(other.world)
+    return other
+  }
+}
+
+extension Lesson {
+  /// The world in which the lesson begins, with nothing before it to go back to.
+  package func beginning(seed: UInt64, _ language: Language) -> Console {
+    start.console(seed: seed, language)
+  }
+
+  /// The world before a step is set up, had every step gone as the lesson means it.
+  package func console(at place: Int, like console: Console) -> Console {
+    // Steps before the last fresh world leave no trace, so they are skipped.
+    let fresh: Int? = steps.prefix(place).lastIndex { $0.world != nil }
+    var other: Console = fresh == nil ? beginning(seed: console.seed, console.language) : console
+    var taken: [Value] = []
+    for index in (fresh ?? 0)..<place {
+      taken += [
+        definition.value["steps"]?[index] ?? .null,
+        steps[index].world?.cached?.key.definition ?? .null,
+      ]
+      other =
+        start.cachedWorld(console.seed, start.lines, console.language, stepsTaken: taken) {
+          var next: Console = steps[index].setUp(other)
+          _ = steps[index].scripts.run(in: &next)
+          next.type(steps[index].lines)
+          return WorldCache.Built(console: next, problems: [])
+        }.console
+    }
+    return other
+  }
+}

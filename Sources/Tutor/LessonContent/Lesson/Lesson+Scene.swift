@@ -1,0 +1,40 @@
+import Console
+import Tree
+
+extension Lesson {
+  /// The web view's scene for a step: the one it names, else the one it suggests, else the lesson's.
+  /// Nil leaves the choice to the world.
+  package func scene(ofStep index: Int) -> SceneKind? {
+    let step = steps[index]
+    if let named = step.scene { return named }
+    guard let suggested = step.suggestedScene else { return scene }
+    return suggested == .cluster && scene == .docker ? .docker : suggested
+  }
+
+  /// A definition without one field of the lesson, its steps and their pauses.
+  static func removing(_ field: String, from definition: Value) -> Value {
+    guard definition.object != nil else { return definition }
+    var definition: Value = definition
+    definition[field] = nil
+    for list in ["steps", "pauses"] {
+      guard let items = definition[list]?.array else { continue }
+      definition[list] = .array(items.map { removing(field, from: $0) })
+    }
+    return definition
+  }
+}
+
+extension Step {
+  /// A trace suggests the packet scene. Walks, faults and Docker suggest the cluster scene, and
+  /// commands that change labels, selectors or owners suggest the objects scene.
+  fileprivate var suggestedScene: SceneKind? {
+    if case .walk(let walk) = content {
+      return walk.run.last?.hasPrefix("trace ") == true ? .packet : .cluster
+    }
+    let suggested = lines.compactMap { SceneKind(line: $0) }
+    if suggested.contains(.packet) { return .packet }
+    if let first = suggested.first { return first }
+    let marks = ["kubectl label pod", "kubectl set selector", "kubectl expose", "--cascade"]
+    return lines.contains { line in marks.contains { line.contains($0) } } ? .objects : nil
+  }
+}

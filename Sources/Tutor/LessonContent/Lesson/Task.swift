@@ -1,0 +1,31 @@
+/// A state to be reached, by whatever road.
+package struct Task: Sendable {
+  package struct Hint: Sendable {
+    package let id: String
+    /// Checks that detect the mistake which this hint is for; empty for a general hint.
+    package let when: [Check]
+    /// True when the hint is shown unasked as soon as its condition holds after a command.
+    package let isPrompt: Bool
+    /// True when the hint costs nothing and comes before the others.
+    package let isFree: Bool
+  }
+
+  package struct Attempt: Sendable {
+    package let lines: [String]
+    /// The hint that this attempt must trigger.
+    package let draws: String
+    package let line: Int?
+  }
+
+  package let goals: [Goal]
+  /// In place of goals, a script that `done` runs. It exits with 0 if the task is solved.
+  package let script: String?
+  package let hints: [Hint]
+  package let solution: [String]
+  /// Alternative solutions.
+  package let others: [[String]]
+  package let attempts: [Attempt]
+
+  package var lacksSolution: Bool { script != nil && solution.isEmpty }
+  package var checks: [Check] { goals.flatMap(\.checks) }
+}

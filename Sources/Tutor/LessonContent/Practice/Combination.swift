@@ -1,0 +1,54 @@
+import Tree
+
+/// A task that gives another task's application two of its faults at once.
+package struct Combination: Sendable {
+  /// Its `title` and `ask` replace the application's, which may hint at where to look.
+  let entry: Entry
+  let applicationID: String
+  /// The seed picks one pair. Its first fault is the one that shows first.
+  let pairs: [[Entry]]
+
+  init(_ entry: Entry, of application: Template) throws(LessonProblem) {
+    self.entry = try entry.only("id", "combines", "title", "ask", "pairs", "fails")
+    _ = try entry.required("title")
+    applicationID = application.id
+    let list: Entry = try entry.required("pairs")
+    pairs = try list.list().mapping { item throws(LessonProblem) in
+      try Self.pair(item, of: application)
+    }
+    if list.items.isEmpty { throw list.problem("expected at least one pair of faults") }
+  }
+
+  private static func pair(_ item: Entry, of application: Template) throws(LessonProblem) -> [Entry]
+  {
+    let ids: [String] = item.items.map(\.value.brief)
+    guard ids.count == 2, ids[0] != ids[1] else {
+      throw item.problem("expected the IDs of two different faults")
+    }
+    let known: [Template] = application.faults
+    let faults: [Entry] = try ids.mapping { id throws(LessonProblem) in
+      guard let fault = known.first(where: { $0.id == id })?.variant.fault else {
+        throw item.problem("\(application.id) has no fault \(id)")
+      }
+      return fault
+    }
+    let names: [[String]] = faults.map { ($0["vars"]?.members ?? []).map(\.name) }
+    if let name = names[0].first(where: names[1].contains) {
+      throw item.problem("both faults define the variable \(name)")
+    }
+    return faults
+  }
+}
+
+extension Practice {
+  /// The IDs of some tasks or questions, and of every fault and task that shares their application, and so their solutions.
+  package func idsSharingSolutions(with templates: [Template]) -> Set<String> {
+    let applications = Set(templates.map(\.applicationID))
+    let related: [Template] = templates + tasks.filter { applications.contains($0.applicationID) }
+    return Set((related + related.flatMap(\.faults)).map(\.id))
+  }
+}
+
+extension Template {
+  fileprivate var applicationID: String { combination?.applicationID ?? id }
+}

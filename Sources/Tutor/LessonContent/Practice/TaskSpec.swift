@@ -1,0 +1,178 @@
+import Cluster
+import Console
+import Resources
+
+/// A state to be reached in a prepared cluster, by whatever road; each of its marks earns a part.
+package struct TaskSpec: Sendable {
+  package struct Mark: Sendable {
+    package let points: Int
+    /// The description of the state that earns the mark.
+    package let words: Prose
+    package let checks: [Check]
+
+    /// True for a condition that holds at the start and earns nothing, but without which the task earns nothing.
+    package var isGuard: Bool { points == 0 }
+  }
+
+  /// Lines that are not a solution, with the hundredths that they earn.
+  package struct Attempt: Sendable {
+    package let lines: [String]
+    package let earns: Int
+    package let line: Int?
+  }
+
+  package let marks: [Mark]
+  package let solution: [String]
+  /// Alternative solutions.
+  package let others: [[String]]
+  package let attempts: [Attempt]
+
+  /// - Parameter faults: the task's faults, whose solutions come first.
+  /// - Parameter hasFaults: true if the task needs no solution of its own.
+  init(_ entry: Entry, faults: [Entry] = [], hasFaults: Bool = false) throws(LessonProblem) {
+    marks = try entry.required("marks").list().mapping { item throws(LessonProblem) in
+      try item.only("points", "guard", "words", "when", "lesson", "step", "study")
+      let isGuard = try item["guard"]?.flag() ?? false
+      if isGuard, let points = item["points"] { throw points.problem("a guard cannot have points") }
+      return Mark(
+        points: isGuard ? 0 : try item["points"]?.integer(in: 1...100) ?? 1,
+        words: try Prose(item.required("words")), checks: try Check.list(item.required("when")))
+    }
+    if marks.isEmpty || marks.contains(where: \.checks.isEmpty) {
+      if entry["marks"]?.isDamaged == false {
+        try entry.report("a task needs at least one mark, and each mark needs a check in when")
+      }
+    } else if marks.allSatisfy(\.isGuard), entry["marks"]?.isDamaged == false {
+      try entry.report("at least one mark must not be a guard")
+    }
+    let own: Entry? = hasFaults ? entry["solution"] : try entry.required("solution")
+    let repairs: [[String]] = try faults.mapping { fault throws(LessonProblem) in
+      try fault.required("solution").lines()
+    }
+    solution = try Array(repairs.joined()) + (own?.lines() ?? [])
+    func both(_ name: String) throws(LessonProblem) -> [Entry] {
+      // Alternatives and wrong attempts are written for one fault.
+      guard faults.count < 2 else { return [] }
+      return try (entry[name]?.list() ?? []) + (faults.first?[name]?.list() ?? [])
+    }
+    others = try both("others").mapping { item throws(LessonProblem) in try item.lines() }
+    attempts =
+      try both("attempts").mapping { item throws(LessonProblem) in
+        try item.only("lines", "earns")
+        return Attempt(
+          lines: try item.required("lines").lines(),
+          earns: try item.required("earns").integer(in: 0...99), line: item.line)
+      }
+  }
+
+  /// Which marks the world has earned.
+  ///
+  /// - Parameter isAtRest: whether a minute passes first, so that what was set going arrives in spite of back-offs.
+  package func judged(in console: Console, atRest isAtRest: Bool = false) -> [Bool] {
+    judged(in: scene(of: console, atRest: isAtRest))
+  }
+
+  package func judged(in scene: Check.Scene) -> [Bool] {
+    var cache: Check.OutputCache = [:]
+    return marks.map { $0.checks.allHold(in: scene, &cache) }
+  }
+
+  /// The marks after a minute, or those that last once back-offs have expired if they are worth more.
+  package func lastingMarks(in console: Console) -> [Bool] {
+    let soon: Check.Scene = scene(of: console, atRest: true)
+    var earned: [Bool] = judged(in: soon)
+    let hasRestarts: Bool = soon.console.hasRestartedContainers(since: console)
+    guard hasRestarts || earned.contains(false) else { return earned }
+    let outlook = Outlook(scene(of: console))
+    var later: [Bool] = judged(in: outlook.end)
+    guard hasRestarts && share(of: earned) > 0 || share(of: later) > share(of: earned) else {
+      return earned
+    }
+    for scene in outlook.aftermath { later = zip(later, judged(in: scene)).map { $0 && $1 } }
+    // A container that has just restarted may be up only briefly.
+    if hasRestarts { earned = zip(earned, later).map { $0 && $1 } }
+    return share(of: later) > share(of: earned) ? later : earned
+  }
+
+  /// The scene in which the marks are checked.
+  package func scene(of console: Console, atRest isAtRest: Bool = false) -> Check.Scene {
+    var copy = console
+    copy.sitDownAnew()
+    if isAtRest { copy.wait(seconds: 60) }
+    var scene = Check.Scene(copy)
+    scene.history = console.timeline
+    return scene
+  }
+
+  package func isForfeited(_ earned: [Bool]) -> Bool {
+    zip(marks, earned).contains { $0.isGuard && !$1 }
+  }
+
+  /// The part of the points that marks are worth, in thousandths.
+  package func share(of earned: [Bool]) -> Int {
+    if isForfeited(earned) { return 0 }
+    let possible = marks.reduce(0) { $0 + $1.points }
+    return zip(marks, earned).reduce(0) { $0 + ($1.1 ? $1.0.points : 0) } * 1_000 / possible
+  }
+}
+
+extension Console {
+  /// Starts a fresh prompt on the learner's machine: leaves open shells, and keeps another default namespace and the
+  /// learner's own commands from affecting the checks.
+  fileprivate mutating func sitDownAnew() {
+    let session: ShellSession = leaveShells()
+    var restored: World = world
+    restored.remember(session, at: homePlace)
+    restored.restoreKubeconfig()
+    timeline = Timeline(restored)
+  }
+
+  /// The state after a minute at a fresh prompt. It keeps the timeline, so that `why` can quote the learner's commands.
+  package var atRestWithHistory: Console {
+    var copy: Console = self
+    let session: ShellSession = copy.leaveShells()
+    copy.timeline.inject(.remember(session, homePlace))
+    copy.wait(seconds: 60)
+    return copy
+  }
+
+  /// - Returns: the workstation's shell without the learner's aliases and functions.
+  private mutating func leaveShells() -> ShellSession {
+    for _ in 0..<8 where isElsewhere { type(["exit"]) }
+    var session: ShellSession = world.memory(at: homePlace)
+    session.aliases = StringMap()
+    session.functions = StringMap()
+    return session
+  }
+
+  /// True if a pod's container is running that has been restarted since an earlier state.
+  fileprivate func hasRestartedContainers(since earlier: Console) -> Bool {
+    !restartedContainers.isSubset(of: earlier.restartedContainers)
+  }
+
+  private var restartedContainers: Set<String> {
+    let all = ObjectSelection(kind: "pods", namespace: "*", selector: "")
+    let pods: [Object<Pod>] = (records(all) ?? []).compactMap { $0 as? Object<Pod> }
+    let statuses: [ContainerStatus] = pods.flatMap { $0.body.status.containerStatuses }
+    return Set(
+      statuses.filter { $0.restartCount > 0 && $0.state.running != nil }.map(\.containerID))
+  }
+
+  /// Lets time pass without a trial run or checkpoints, which a copy that is thrown away does not need.
+  fileprivate mutating func wait(seconds: Int) {
+    let wasLookingFree = settings.isLookingFree
+    settings.isLookingFree = false
+    timeline.reduceCheckpoints()
+    type(["sleep \(seconds)"])
+    settings.isLookingFree = wasLookingFree
+  }
+
+  /// Changes what the shell at the learner's machine remembers.
+  mutating func remember(_ change: (inout ShellSession) -> Void) {
+    var world = world
+    var session = world.memory(at: homePlace)
+    change(&session)
+    world.remember(session, at: homePlace)
+    timeline = Timeline(world)
+  }
+}

@@ -1,0 +1,122 @@
+import Console
+import Resources
+import Tree
+
+extension Question {
+  /// The right answer as its words, computed on a copy of a world.
+  package func right(in console: Console) -> [String] {
+    if let key { return key.right }
+    return right(after: runExperiment(on: console), firstEvent: console.world.journal.count)
+  }
+
+  /// A copy of a world after the commands of the experiment that can change it.
+  package func runExperiment(on console: Console) -> Console {
+    var copy = console
+    copy.settings.isTerminal = false
+    copy.timeline.reduceCheckpoints()
+    copy.type(experiment.filter { !$0.isReportCommand })
+    return copy
+  }
+
+  /// The right answer in a world where the experiment has run.
+  package func right(after copy: Console, firstEvent start: Int) -> [String] {
+    if let key { return key.right }
+    let scene = Check.Scene(copy)
+    switch truth {
+    case .count(let line): return [String(scene.output(of: line.forCounting).out.lineCount)]
+    case .output(let line): return read(scene.output(of: line).out.trimmed) ?? []
+    case .words(let line):
+      return scene.output(of: line).out.split(whereSeparator: \.isWhitespace).map(String.init)
+        .sorted { $0.precedes($1) }
+    case .choices(let choices):
+      var cache: Check.OutputCache = [:]
+      return choices.filter { $0.checks.allHold(in: scene, &cache) }.map(\.id)
+    case .roads(let roads, let goal):
+      return roads.filter { road in
+        var other = copy
+        other.type(road.lines)
+        return goal.allHold(in: Check.Scene(other))
+      }.map(\.id)
+    case .order(let items):
+      let places = items.compactMap { item in
+        scene.place(of: item.moment, from: start).map { (item.id, $0) }
+      }
+      guard places.count == items.count else { return [] }
+      return places.sorted { $0.1 < $1.1 }.map(\.0)
+    case .known(let text): return read(text) ?? []
+    }
+  }
+
+  /// Reads what a learner can answer here.
+  var reader: AnswerReader {
+    AnswerReader(
+      form, letters: (0..<options).map(AnswerReader.letter), places: places)
+  }
+
+  /// An author's or a command's answer in the shape in which answers are compared; nil when it has another form.
+  package func read(_ text: String) -> [String]? {
+    switch form {
+    case .word:
+      let word = AnswerReader.literal(text)
+      return word.isEmpty ? nil : [word]
+    case .list:
+      var reader = reader
+      reader.candidates = [text]
+      return reader.read(text).words
+    default: return reader.read(text).words
+    }
+  }
+
+  /// The part of the points that an answer earns, in thousandths.
+  package func share(of answer: [String], right: [String]) -> Int {
+    if let key { return key.share(of: answer) }
+    if answer == right { return 1_000 }
+    switch form {
+    case .number, .choice: return 0
+    case .word: return answer.allSatisfy(isSynonym) ? 1_000 : 0
+    case .choices, .list:
+      // A wrong choice cancels a right one, so that naming all choices earns nothing.
+      let hits = right.count { answer.contains($0) }
+      return max(0, hits - (answer.count - hits)) * 1_000 / max(1, right.count)
+    case .order:
+      // The longest subsequence in the right order counts, less one: a single item is always in order.
+      return (LineDifference(answer, right).commonCount - 1) * 1_000 / max(1, right.count - 1)
+    case .match:
+      return zip(answer, right).count { $0 == $1 } * 1_000 / max(1, right.count)
+    }
+  }
+
+  private func isSynonym(_ word: String) -> Bool {
+    synonyms.contains { read($0) == [word] }
+  }
+}
+
+extension Check.Scene {
+  /// When something happened: the number of the event, or of the line.
+  fileprivate func place(of moment: Question.Moment, from start: Int) -> Int? {
+    switch moment {
+    case .event(let pattern):
+      let journal = console.world.journal
+      return (start..<max(start, journal.count)).first { number in
+        journal[number].map { pattern.matches($0, console.world) } ?? false
+      }
+    case .line(let words, let command):
+      return output(of: command).out.split(separator: "\n").firstIndex { line in
+        let fields = line.split(whereSeparator: \.isWhitespace).map(String.init)
+        return words.allSatisfy { word in fields.contains { $0.isLike(word) } }
+      }
+    }
+  }
+}
+
+extension Console {
+  /// Runs lines one after the other; files of the disk are out of reach.
+  package mutating func type(_ lines: [String]) {
+    for line in lines { _ = run(line) { Console.noDisk($0) } }
+  }
+
+  /// The answer to whoever asks for a file of the disk.
+  package static func noDisk(_ path: String) -> (text: String?, problem: String) {
+    (nil, "error: the path \"\(path)\" does not exist")
+  }
+}

@@ -1,0 +1,105 @@
+import Cluster
+import Console
+import LessonContent
+import Lessons
+import Resources
+import Tree
+
+/// Collects the commands of a sandbox session in a form that also works in a lesson.
+package struct DraftCommands {
+  private struct Command {
+    let line: String
+    let branch: Int
+    let end: TimelinePosition
+  }
+
+  private var commands: [Command] = []
+  /// What the session read from the disk.
+  private(set) var files: [(path: String, text: String)] = []
+  package private(set) var omitted: [String] = []
+
+  package init() {}
+
+  package mutating func add(file path: String, _ text: String) {
+    if !files.contains(where: { $0.path == path }) { files.append((path, text)) }
+  }
+
+  /// - Parameter edited: the text that the line's editor saved.
+  package mutating func add(
+    _ typed: String, edited: String?, from before: Console, to after: Console
+  ) {
+    let words: [String] = before.expandingShortcut(in: typed).split(separator: " ").map(String.init)
+    let (old, new): (Timeline, Timeline) = (before.timeline, after.timeline)
+    // Moving in time adds no input.
+    guard let program = words.first, after.exit == 0, new.place.injections > old.place.injections,
+      new.current != old.current || !old.isInPast,
+      !["forward", "step", "s", "continue", "c", "finish", "branch", "goto", "save", "capture"]
+        .contains(program)
+    else { return }
+    guard before.shellPrompt == nil, after.shellPrompt == nil else { return omitted.append(typed) }
+    guard program == "sleep" || Self.hasEffect(from: before, to: after) else { return }
+    var line: String = typed.split(separator: " ", omittingEmptySubsequences: false)
+      .map { Self.selecting(String($0), in: before) }.joined(separator: " ")
+    if var text = edited {
+      if program == "kubectl" {
+        // The lesson's copy of the object has its own version and UID.
+        text = text.split(separator: "\n", omittingEmptySubsequences: false)
+          .filter { line in !["#", "  resourceVersion:", "  uid:"].contains(where: line.hasPrefix) }
+          .joined(separator: "\n")
+      }
+      let command: String =
+        program == "kubectl" ? "kubectl replace -f -" : "cat > \(words[words.count - 1])"
+      line = "\(command) <<'END_OF_FILE'\n\(text)\(text.hasSuffix("\n") ? "" : "\n")END_OF_FILE"
+    }
+    if before.isAwayFromHome, let host = before.visited.last {
+      let folder: String = before.location.folder
+      line =
+        "ssh \(host) "
+        + shellQuoted((folder == "/root" ? "" : "cd \(shellQuoted(folder)) && ") + line)
+    }
+    commands.append(Command(line: line, branch: new.current, end: new.place))
+  }
+
+  /// Without the commands that were undone.
+  func lines(leadingTo console: Console) -> [String] {
+    var timeline: Timeline = console.timeline
+    if console.isLookingBack { timeline.go(to: timeline.branch.tip) }
+    return commands.filter { timeline.includes($0.end, of: $0.branch) }.map(\.line)
+  }
+
+  static func hasEffect(from before: Console, to after: Console) -> Bool {
+    after.differs(from: before) || !after.snapshot.visibleChanges(since: before.snapshot).isEmpty
+      || shellState(of: before) != shellState(of: after)
+  }
+
+  private static func shellState(of console: Console) -> ShellSession {
+    var session: ShellSession = console.world.memory(at: console.homePlace)
+    (session.status, session.variables["_"], session.variables["PIPESTATUS"]) = (0, nil, nil)
+    return session
+  }
+
+  /// A pod's generated name depends on the seed, so a selector takes its place.
+  private static func selecting(_ word: String, in console: Console) -> String {
+    let name = String(word.split(separator: "/").last ?? "")
+    guard name.contains("-"),
+      let pod = console.records(ObjectSelection(kind: "pods", namespace: "*", selector: ""))?.first(
+        where: { $0.name == name }),
+      let selector = pod.tree.generatedSelector
+    else { return word }
+    let scope: String = pod.namespace == "default" ? "" : " -n " + pod.namespace
+    return word.dropLast(name.count)
+      + "$(kubectl get pods\(scope) -l \(selector) -o jsonpath='{.items[0].metadata.name}')"
+  }
+}
+
+extension Value {
+  /// For an object with a generated name, a selector that finds it with any seed.
+  var generatedSelector: String? {
+    guard self["metadata"]?["generateName"] != nil,
+      let labels = self["metadata"]?["labels"]?.object,
+      labels["statefulset.kubernetes.io/pod-name"] == nil
+    else { return nil }
+    return labels.filter { !$0.key.hasSuffix("-hash") && !$0.key.hasSuffix("-uid") }
+      .map { "\($0.key)=\($0.value.brief)" }.joined(separator: ",")
+  }
+}

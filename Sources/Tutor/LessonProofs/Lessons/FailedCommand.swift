@@ -1,0 +1,81 @@
+import Console
+import Lessons
+import Resources
+import Shell
+
+/// The command that failed in an author's line.
+struct FailedCommand {
+  /// Programs whose exit code 1 means "no" or "different".
+  private static let predicates: Set<String> = [
+    "grep", "egrep", "fgrep", "pgrep", "test", "[", "[[", "diff", "cmp", "expr", "which", "read",
+  ]
+  private static let networkTools: Set<String> = [
+    "curl", "wget", "ping", "nc", "nslookup", "dig", "host", "getent",
+  ]
+  /// The exit codes after `timeout`, Ctrl-C and a closed pipe.
+  private static let interruptions: Set<Int32> = [124, 130, 141]
+
+  /// Empty if the line failed as a whole, as with a syntax error or a tutor command.
+  let words: [String]
+  let exit: Int32
+  /// True if the line branches on the exit code, or prints it.
+  private(set) var isHandled: Bool = false
+  /// True if another command ran it, such as `kubectl exec` or `on`.
+  private(set) var isNested: Bool = false
+
+  /// The failures in a line, without negative results such as `grep` with no match.
+  static func all(in line: CommandLog.Line) -> [FailedCommand] {
+    var found: [FailedCommand] = []
+    for failure in line.failures {
+      let isHandled: Bool = failure.isTested && line.exit == 0 || line.text.contains("$?")
+      let arguments: [Substring] = failure.words.dropFirst().flatMap(\.shellNames)
+      let name: String = failure.words.first ?? ""
+      let isScript: Bool = name == "sh" || name == "bash" || name.hasPrefix("./")
+      let inner: Int? = found.lastIndex {
+        $0.exit == failure.exit && (isScript || arguments.contains($0.program[...]))
+      }
+      if let inner {
+        // It only passes on the exit code of the command that it ran.
+        found[inner].isNested = true
+        if isHandled { found[inner].isHandled = true }
+      } else {
+        found.append(FailedCommand(words: failure.words, exit: failure.exit, isHandled: isHandled))
+      }
+    }
+    // What happens inside of an image's scripts is not the author's concern.
+    let written: [Substring] = line.text.shellNames
+    found.removeAll { !$0.isNested && $0.exit != line.exit && !written.contains($0.program[...]) }
+    if line.exit != 0, !found.contains(where: { $0.exit == line.exit }) {
+      found.append(FailedCommand(words: [], exit: line.exit))
+    }
+    return found.filter { !interruptions.contains($0.exit) && !$0.isNegativeResult(in: line) }
+  }
+
+  var program: String { words.first ?? "" }
+  var isNotFound: Bool { exit == Walkthrough.notFound }
+
+  /// True for a request that got no response or a negative one. curl exits with 1 to 3 on invalid arguments.
+  var isFailedRequest: Bool {
+    Self.networkTools.contains(program) && !isNotFound && (program != "curl" || exit > 3)
+  }
+
+  /// True if a program failed inside a container or on another machine. Docker's own errors start at 125.
+  var isRemote: Bool { (isNested || words.starts(with: ["docker", "run"])) && exit < 125 }
+
+  private func isNegativeResult(in line: CommandLog.Line) -> Bool {
+    switch program {
+    case "kubectl":
+      // `can-i` also exits with 1 on an error, but then prints no answer.
+      exit == 1
+        && (words.contains("diff") || words.contains("can-i"))
+        && (line.errors.isEmpty || line.exit == 1 && !line.output.isEmpty)
+    case "systemctl": exit == 3 || exit == 1 && words.contains("is-enabled") && line.errors.isEmpty
+    default: exit == 1 && Self.predicates.contains(program)
+    }
+  }
+}
+
+extension String {
+  /// The words of shell text that could name a program.
+  var shellNames: [Substring] { split { $0.isWhitespace || "|&;()`'\"".contains($0) } }
+}

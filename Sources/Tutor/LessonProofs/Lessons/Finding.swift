@@ -1,0 +1,83 @@
+import LessonContent
+
+/// A problem that a proof found, with its location.
+package struct Finding: Hashable, Sendable, CustomStringConvertible {
+  enum Severity {
+    case error
+    /// Probably an oversight. It is an error only in a strict check.
+    case warning
+    /// A warning that a correct lesson can get, so it is an error only in the built-in course.
+    case advice
+    /// A convention of the built-in course, which only a strict check reports.
+    case style
+    /// A rule for the built-in course alone. Other lessons keep passing a strict check without it.
+    case course
+  }
+
+  package let problem: LessonProblem
+
+  init(_ file: String, _ line: Int?, _ message: String) {
+    problem = LessonProblem(file, line, message)
+  }
+
+  init(_ problem: LessonProblem) { self.problem = problem }
+
+  package var description: String { problem.description }
+}
+
+/// The result of proving one lesson, or the course's own files.
+package struct CheckReport: Sendable {
+  /// A lesson's id, or `course`.
+  package let subject: String
+  package internal(set) var findings: [Finding] = []
+  var warnings: [Finding] = []
+  /// The computed answers, if they were asked for.
+  var answers: [Finding] = []
+  /// Counts of the things proved, such as `wrong answers`.
+  package internal(set) var counts: [(name: String, count: Int)] = []
+  /// True when the files cannot be read at all.
+  package internal(set) var isBroken = false
+
+  package var holds: Bool { findings.isEmpty }
+
+  /// `ok    selectors: 15 steps, …`, or what falls short, a line each.
+  package var text: String {
+    let notes =
+      answers.map { "key   \(subject): \($0)\n" }.joined()
+      + warnings.map { "warn  \(subject): \($0)\n" }.joined()
+    guard findings.isEmpty else {
+      return notes + findings.map { "FAIL  \(subject): \($0)\n" }.joined()
+    }
+    let facts = counts.map { "\($0.count) \($0.name)" }.joined(separator: ", ")
+    return notes + "ok    \(subject): \(facts)\n"
+  }
+
+  mutating func add(_ finding: Finding, _ severity: Finding.Severity, isStrict: Bool) {
+    guard !findings.contains(finding), !warnings.contains(finding) else { return }
+    if isStrict || severity == .error {
+      findings.append(finding)
+    } else if severity == .warning || severity == .advice {
+      warnings.append(finding)
+    }
+  }
+
+  package var withWarningsAsErrors: CheckReport {
+    var report: CheckReport = self
+    (report.findings, report.warnings) = (findings + warnings, [])
+    return report
+  }
+
+  /// Puts the problems in a log before the other findings.
+  mutating func add(problemsIn files: LessonFiles) {
+    findings = (files.log?.problems ?? []).map(Finding.init) + findings
+    warnings += (files.log?.warnings ?? []).map(Finding.init)
+  }
+
+  mutating func count(_ name: String, _ number: Int = 1) {
+    if let place = counts.firstIndex(where: { $0.name == name }) {
+      counts[place].count += number
+    } else {
+      counts.append((name, number))
+    }
+  }
+}

@@ -1,0 +1,140 @@
+import Cluster
+import Console
+import LessonContent
+import Lessons
+import Resources
+import Simulation
+import Tree
+import Typography
+
+/// Gives a failure its cause, and folds the failures that follow from it.
+extension LessonProof {
+  /// A failure that left its world broken.
+  struct RootFailure {
+    /// The index of the step that began this world; nil for the lesson's own.
+    let world: Int?
+    let step: String
+    /// What `why` said, unless a command failed.
+    let cause: String?
+    /// Its index among the report's findings.
+    let finding: Int
+    var followers: [String] = []
+  }
+
+  /// Reports a state that is not what the lesson expects.
+  mutating func fail(in walkthrough: Walkthrough, _ line: Int?, _ message: String) {
+    // A translation would fail in the same way.
+    guard walkthrough.language == lesson.languages.first || isSound else { return }
+    let step: Step = walkthrough.step
+    let cause: String? = walkthrough.console.cause(in: options.language)
+    if folds(walkthrough) { return }
+    guard !explainedSteps.contains(step.id) else { return fail(line, message) }
+    explainedSteps.insert(step.id)
+    var start: Console = walkthrough.beginning
+    let error: String? = start.failures(of: step.lines).first
+    // The findings of questions and tasks have their commands' errors already.
+    let reason: String? = error == nil ? cause : step.kind == .walk ? error : nil
+    if reason != nil {
+      rootFailures.append(
+        RootFailure(
+          world: worldIndex(walkthrough), step: step.id, cause: error == nil ? cause : nil,
+          finding: proof.findings.count))
+    }
+    let folder: String = lesson.definition.file.files?.location(of: lesson.folder) ?? lesson.id
+
+    fail(
+      line,
+      message + (reason.map { "; " + $0 } ?? "")
+        + " (to look: kubestep learn \(shellQuoted(folder)) --step \(step.id))")
+  }
+
+  /// Counts a failure under the earlier one that it follows from, if there is one.
+  mutating func folds(_ walkthrough: Walkthrough) -> Bool {
+    let step: Step = walkthrough.step
+    guard let last = rootFailures.last, last.world == worldIndex(walkthrough),
+      last.step != step.id || step.kind == .walk,
+      last.cause == nil || last.cause == walkthrough.console.cause(in: options.language)
+    else { return false }
+    rootFailures[rootFailures.count - 1].followers.append(step.id)
+    return true
+  }
+
+  private func worldIndex(_ walkthrough: Walkthrough) -> Int? {
+    lesson.steps[...walkthrough.index].lastIndex { $0.world != nil }
+  }
+
+  mutating func foldFollowers() {
+    for root in rootFailures where !root.followers.isEmpty && root.finding < proof.findings.count {
+      var problem: LessonProblem = proof.findings[root.finding].problem
+      let steps: [String] = lesson.steps.map(\.id).filter(root.followers.contains)
+      problem.message +=
+        "; not shown: \(root.followers.count) later failure\(root.followers.count == 1 ? "" : "s") in \(steps.joined(separator: ", "))"
+      proof.findings[root.finding] = Finding(problem)
+    }
+  }
+
+  /// The changes of a walk that are most like a pattern, as patterns.
+  func nearestChanges(to pattern: EventPattern?, in walkthrough: Walkthrough) -> String {
+    guard let pattern else { return "" }
+    var console: Console = walkthrough.beginning
+    console.type(walkthrough.step.lines)
+    let world: World = console.world
+    var parts = [EventPattern](repeating: EventPattern(), count: 5)
+    (parts[0].change, parts[1].change, parts[2].kind) = (
+      pattern.change, pattern.change, pattern.kind
+    )
+    (parts[3].name, parts[4].actor) = (pattern.name, pattern.actor)
+    let changes: [VisibleChange] = console.changes(since: walkthrough.beginning)
+    if pattern.change != nil, changes.contains(where: { pattern.matches($0, world) }) {
+      return "; its change occurs only before the previous pause"
+    }
+    var later: Console = console
+    for (wait, total) in [(60, 60), (540, 600)] where pattern.change != nil {
+      _ = later.run(toward: later.world.now + .seconds(Int64(wait)), atMost: 50_000)
+      if later.changes(since: console).contains(where: { pattern.matches($0, later.world) }) {
+        return "; its change only needs time, so add \"sleep \(total)\" to the walk's then"
+      }
+    }
+    var seen: Set<String> = []
+    let nearest: [String] = changes.reversed().map { change in
+      (change, parts.count { $0.matches(change, world) })
+    }
+    .sorted { $0.1 > $1.1 }.map { $0.0.pattern(in: world).flow }.filter { seen.insert($0).inserted }
+    return nearest.isEmpty
+      ? "; nothing changed"
+      : "; the nearest changes are " + nearest.prefix(3).joined(separator: ", ")
+  }
+}
+
+extension Console {
+  /// What `why` finds wrong with the cluster, on one line.
+  func cause(in language: Language) -> String? {
+    var copy: Console = self
+    copy.settings.hidesCauses = false
+    return copy.snapshot.answer(to: []).flatMap { $0.isCause ? $0.summary(language).squeezed : nil }
+  }
+
+  /// The changes at which a walk could pause.
+  func changes(since earlier: Console) -> [VisibleChange] {
+    let reader = ChangeReader(world)
+    return stride(from: earlier.eventCount, to: eventCount, by: 1).flatMap {
+      world.journal[$0].map(reader.changes) ?? []
+    }
+  }
+}
+
+extension VisibleChange {
+  /// The `event` of a pause at this change. A generated name ends with a wildcard.
+  func pattern(in world: World) -> Value {
+    var pattern: Value = ["change": .string(kind.rawValue), "name": .string(subject.name)]
+    guard let type = subject.objectKind else { return pattern }
+    pattern["kind"] = .string(world.api.type(type).resource.singular)
+    // Kubernetes generates names from consonants and digits.
+    let stem: ArraySlice<Substring> = subject.name.split(separator: "-").prefix {
+      $0.count < 5 || !$0.allSatisfy("bcdfghjklmnpqrstvwxz0123456789".contains)
+    }
+    let name: String = subject.name.hasPrefix("pvc-") ? "pvc" : stem.joined(separator: "-")
+    if !name.isEmpty, name != subject.name { pattern["name"] = .string(name + "-*") }
+    return pattern
+  }
+}

@@ -1,0 +1,68 @@
+import Console
+import LessonContent
+import Lessons
+import Markdown
+import Resources
+import Shell
+
+/// Audits the commands that a lesson's author wrote, each in the state in which it runs.
+extension LessonProof {
+  mutating func audit(
+    _ step: Step, in file: String? = nil, at line: Int? = nil, _ body: (inout CommandAudit) -> Void
+  ) {
+    var audit = CommandAudit(step.expectations)
+    body(&audit)
+    for (severity, message) in audit.problems {
+      let text: String = "\(step.id): \(message[options.language])"
+      add(Finding(file ?? self.file, line ?? step.line, text), severity)
+    }
+  }
+
+  /// Audits the lines that ran when a step began.
+  mutating func auditStart(of walkthrough: Walkthrough, _ log: [CommandLog.Line]) {
+    let step: Step = walkthrough.step
+    guard !step.isStandIn, walkthrough.language == lesson.languages.first else { return }
+    for text in step.before where !step.lines.contains(text) {
+      guard let line = log.last(where: { !$0.isCheck && $0.text == text }) else { continue }
+      // `checkBeginning` reports a line that fails as a whole.
+      if line.exit == 0 { audit(step) { $0.check([text], in: [line]) } }
+    }
+    if walkthrough.currentWalk?.autostarts == true { auditLines(of: step, log) }
+  }
+
+  mutating func auditLines(of step: Step, _ log: [CommandLog.Line]) {
+    var lines: [String] = step.lines
+    if case .walk(let walk) = step.content { lines = walk.run + walk.then }
+    let source: Entry = entry(of: step)
+    let field: Entry? = source["experiment"] ?? source["solution"] ?? source["run"]
+    audit(step, at: field?.line) { $0.check(lines, in: log, isShown: true) }
+  }
+
+  /// Audits sections of the current step's text. The opening has an empty name.
+  mutating func auditText(_ walkthrough: Walkthrough, where isWanted: (String) -> Bool) {
+    let text: LessonText = lesson.text(in: walkthrough.language)
+    guard let words = text.step(walkthrough.step.id) else { return }
+    var blocks: [Block] = isWanted("") ? words.opening : []
+    for part in words.parts where isWanted(part.name) { blocks += part.blocks }
+    let values: LiveValues = walkthrough.values
+    for block in blocks {
+      audit(walkthrough.step, in: text.location, at: block.line) { $0.check(block, values) }
+    }
+  }
+
+  /// - Parameter walkthrough: the lesson in the state that the answer is computed from.
+  mutating func auditAnswer(
+    of question: Question, _ source: Entry?, named name: String, _ walkthrough: Walkthrough,
+    from start: Console
+  ) {
+    guard walkthrough.language == lesson.languages.first, question.truth.isComputed else { return }
+    list(answer: walkthrough.truth, of: name, at: source?.line)
+    guard !question.truth.commands.isEmpty else { return }
+    let log: [CommandLog.Line] = CommandLog.record {
+      _ = question.right(after: walkthrough.console, firstEvent: start.world.journal.count)
+    }
+    audit(walkthrough.step, at: source?.line) {
+      $0.checkAnswer(of: question, right: walkthrough.truth, in: log, from: start)
+    }
+  }
+}

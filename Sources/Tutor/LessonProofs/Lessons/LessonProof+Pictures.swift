@@ -1,0 +1,100 @@
+import Console
+import LessonContent
+import Lessons
+import Resources
+import Tree
+
+/// Checks that pictures show what their steps and pauses are about.
+extension LessonProof {
+  /// What a page draws while a prediction is open.
+  struct AskedPicture {
+    let index: Int
+    let pause: Walk.Pause?
+    let drawing: Value
+  }
+
+  /// Stands in `drawnSubjects` where a pause has its ID.
+  private static let resultKey: String = "(result)"
+
+  /// - Parameter walkthrough: the lesson at one of the step's screens.
+  mutating func checkPicture(_ walkthrough: Walkthrough) {
+    let (step, pause): (Step, Walk.Pause?) = (walkthrough.step, walkthrough.currentPause)
+    let focus: Focus = walkthrough.focus
+    let illustrator = Illustrator(walkthrough.console.snapshot, focus)
+    let isResult: Bool = walkthrough.showsResult && step.result != nil
+    let key: String = isResult ? Self.resultKey : pause?.framing == nil ? "" : pause?.id ?? ""
+    if walkthrough.language == lesson.languages.first { compareWithQuestion(walkthrough) }
+    for subject in focus.framing?.subjects ?? [] where illustrator.finds(subject) {
+      drawnSubjects.insert([step.id, key, subject.word])
+    }
+    guard let pause, let subject = focus.subject else { return }
+    let scene: SceneKind = walkthrough.namedScene ?? .focus
+    guard !illustrator.framesSubject || !walkthrough.console.snapshot.draws(subject, in: scene)
+    else {
+      return
+    }
+    // Lessons from before `picture` may name any scene.
+    fail(
+      as: illustrator.framesSubject && pause.scene == nil ? .course : .error,
+      line(of: pause, in: step),
+      "\(step.id), pause \(pause.id): the picture does not show the pause's subject, \(subject.name)"
+    )
+  }
+
+  /// A pause's subjects must exist at that pause, and a step's on at least one of its screens.
+  mutating func checkPictureSubjects() {
+    for step in lesson.steps {
+      for subject in step.result?.subjects ?? []
+      where !drawnSubjects.contains([step.id, Self.resultKey, subject.word]) {
+        fail(step.line, "\(step.id): nothing matches \(subject.word) in result")
+      }
+      for pause in [nil] + step.walkPauses as [Walk.Pause?] {
+        for subject in (pause.map(\.framing) ?? step.framing)?.subjects ?? []
+        where !drawnSubjects.contains([step.id, pause?.id ?? "", subject.word]) {
+          fail(
+            pause.map { line(of: $0, in: step) } ?? step.line,
+            "\(step.id): nothing matches \(subject.word) in picture")
+        }
+      }
+    }
+  }
+
+  /// Warns if answering a prediction leaves its picture as it was.
+  private mutating func compareWithQuestion(_ walkthrough: Walkthrough) {
+    let (step, pause): (Step, Walk.Pause?) = (walkthrough.step, walkthrough.currentPause)
+    if let asked = askedPicture, asked.index == walkthrough.index,
+      walkthrough.phase == .over || asked.pause?.id != pause?.id,
+      asked.drawing == drawing(of: walkthrough)
+    {
+      let name: String = step.id + (asked.pause.map { ", pause " + $0.id } ?? "")
+      let field: String = pause == nil ? "result" : "the next pause's picture"
+      fail(
+        as: .advice, asked.pause.map { line(of: $0, in: step) } ?? step.line,
+        "\(name): the picture is the same before and after the answer; show the outcome with \(field)"
+      )
+    }
+    askedPicture =
+      walkthrough.isAsking && step.kind != .question
+      ? AskedPicture(index: walkthrough.index, pause: pause, drawing: drawing(of: walkthrough))
+      : nil
+  }
+
+  private func drawing(of walkthrough: Walkthrough) -> Value {
+    let snapshot: Snapshot = walkthrough.console.snapshot
+    let scene: SceneKind? = walkthrough.namedScene ?? lesson.scene(ofStep: walkthrough.index)
+    if scene == .focus {
+      var tree: Value = [:]
+      Illustrator(snapshot, walkthrough.focus).graph.write(to: &tree)
+      return tree
+    }
+    if scene == .packet || walkthrough.console.debugger.traceWalk != nil {
+      return snapshot.packetScene
+    }
+    let scenes: Scenes = snapshot.scenes(since: nil, isAboutDocker: false)
+    return .array([scenes.cluster.tree, scenes.objects.tree])
+  }
+
+  private func line(of pause: Walk.Pause, in step: Step) -> Int? {
+    entry(of: step)["pauses"]?.items.first { $0["id"]?.value.brief == pause.id }?.line ?? step.line
+  }
+}

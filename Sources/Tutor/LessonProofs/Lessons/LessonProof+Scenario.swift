@@ -1,0 +1,96 @@
+import Cluster
+import Console
+import LessonContent
+import Lessons
+import Markdown
+import Resources
+import Simulation
+import Typography
+
+extension LessonProof {
+  /// A scenario has no solutions, so this runs the code that its text marks as runnable, and only warns.
+  mutating func playScenario() {
+    var console: Console = lesson.beginning(seed: 1, options.language)
+    for note in lesson.limitNotes { fail(as: .advice, nil, note[options.language]) }
+    var tasks: Int = 0
+    let start: (events: Int, effort: Int) = (console.eventCount, console.world.totalEffort)
+    // A text leaves it to the learner to interrupt a load generator.
+    console.settings.longestLine = .seconds(120)
+    for step in lesson.steps {
+      let report: StepScripts.Report = step.scripts.run(in: &console)
+      var messages: [String] = (report.notes + report.failures).map { $0[options.language] }
+      let actions: [CodeAction] = lesson.texts[0].step(step.id)?.blocks.flatMap(\.actions) ?? []
+      var firstError: String?
+      for line in actions.filter({ $0.kind != .copy }).flatMap({ console.commands(in: $0.line) }) {
+        guard console.eventCount - start.events < 100_000,
+          console.world.totalEffort - start.effort < 10_000_000
+        else {
+          return fail(
+            as: .advice, nil,
+            "\(step.id): not checked from here on, because the text's commands take too much work")
+        }
+        let outcome: Outcome = console.run(line) { Console.noDisk($0) }
+        count("commands")
+        messages += outcome.notes
+        if outcome.exit != 0, firstError == nil {
+          firstError =
+            "; \(line.squeezed.truncated(to: 80)) exits with \(outcome.exit): \(outcome.err.squeezed.truncated(to: 200))"
+        }
+      }
+      if console.shellPrompt != nil { console.closeShells() }
+      if case .task(let task) = step.content, let script = task.script {
+        tasks += 1
+        var copy: Console = console
+        let result: ScriptResult = copy.run(script: script, .separate)
+        messages += result.notes.map { $0[options.language] }
+        if result.exit == 0 {
+          console = copy
+          count("tasks solved by their text")
+        } else {
+          let output: String = result.output.lastLines(2).squeezed.truncated(to: 200)
+          messages.append(
+            "not proved: the text's {{exec}} commands do not pass the verify script"
+              + (output.isEmpty ? "" : " (\(output))") + (firstError ?? ""))
+        }
+      }
+      for message in messages { fail(as: .advice, nil, "\(step.id): \(message)") }
+    }
+    count("tasks", tasks)
+  }
+
+  /// Plays a lesson's own task with a verify script.
+  mutating func play(_ task: Task, script: String, _ step: Step, _ walkthrough: inout Walkthrough) {
+    var copy: Console = walkthrough.console
+    if copy.run(script: script, .separate).exit == 0 {
+      fail(step.line, "\(step.id): the verify script already passes before the task starts")
+    }
+    guard !task.solution.isEmpty else {
+      fail(as: .advice, step.line, "\(step.id): without a solution, this task is not proved")
+      walkthrough.score.steps[walkthrough.index].settle(.right)
+      return walkthrough.sayDone()
+    }
+    for line in task.solution { type(line, &walkthrough, step) }
+    let output: String = walkthrough.type("done").squeezed.truncated(to: 300)
+    if walkthrough.phase != .over {
+      fail(
+        in: walkthrough, step.line, "\(step.id): the solution fails the verify script: \(output)")
+    }
+  }
+}
+
+extension Console {
+  /// The commands of a pasted text, each with its continuation lines.
+  fileprivate func commands(in text: String) -> [String] {
+    var (commands, lines): ([String], [Substring]) = ([], [])
+    for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
+      guard !lines.isEmpty || !line.trimmed.isEmpty && !line.trimmed.hasPrefix("#") else {
+        continue
+      }
+      lines.append(line)
+      guard case let command = lines.joined(separator: "\n"), isWhole(command) else { continue }
+      commands.append(command.trimmed)
+      lines = []
+    }
+    return commands
+  }
+}

@@ -1,0 +1,125 @@
+import Console
+import LessonContent
+import Lessons
+import Resources
+import Shell
+
+/// Plays a walk to each pause, with its predictions and inspections.
+extension LessonProof {
+  /// The built-in course teaches by walks, and none of them is only pressing Enter.
+  mutating func checkWalks() {
+    var count: Int = 0
+    for step in lesson.steps {
+      guard case .walk(let walk) = step.content else { continue }
+      count += 1
+      for pause in walk.pauses.prefix(max(1, walk.pauses.count - 1))
+      where pause.prediction == nil && pause.inspection == nil {
+        fail(as: .course, step.line, "\(step.id): pause \(pause.id) needs predict or inspect")
+      }
+    }
+    if count < 2 { fail(as: .course, nil, "expected at least 2 walks, found \(count)") }
+  }
+
+  mutating func play(_ walk: Walk, _ step: Step, _ walkthrough: inout Walkthrough) {
+    let explains: Bool = lesson.text(in: .english).step(step.id)?.part("explain") != nil
+    let start: Walkthrough = walkthrough
+    if !walk.autostarts { type("", &walkthrough, step) }
+    for (number, pause) in walk.pauses.enumerated() {
+      let source: Entry =
+        entry(of: step)["pauses"]?.items.dropFirst(number).first ?? entry(of: step)
+      guard walkthrough.phase == .paused(number) else {
+        return fail(
+          in: walkthrough.index == start.index ? walkthrough : start,
+          source["event"]?.line ?? source.line,
+          "\(step.id): the walk never reaches pause \(pause.id)"
+            + nearestChanges(to: pause.event, in: start))
+      }
+      count("pauses")
+
+      checkClaims(pause.claims, "claims", of: source, walkthrough, "at pause \(pause.id)")
+      auditText(walkthrough) { $0 == "pause " + pause.id }
+      let isLast: Bool = number == walk.pauses.count - 1
+      if let prediction = pause.prediction {
+        guard explains || !isLast else {
+          return fail(step.line, "\(step.id) ends with a prediction, so it needs \"### explain\"")
+        }
+        play(prediction, at: pause, step, &walkthrough)
+        auditAnswer(
+          of: prediction.question, source["predict"], named: "\(step.id)/\(pause.id)", walkthrough,
+          from: walkthrough.beginning)
+        continue
+      }
+      if let inspection = pause.inspection { play(inspection, at: pause, step, &walkthrough) }
+      if explains || !isLast { type("", &walkthrough, step) }
+    }
+  }
+
+  private mutating func play(
+    _ prediction: Walk.Prediction, at pause: Walk.Pause, _ step: Step,
+    _ walkthrough: inout Walkthrough
+  ) {
+    let place: String = "\(step.id), pause \(pause.id)"
+    if case .choices(let choices) = prediction.question.truth,
+      choices.map(\.id) != walkthrough.choices
+    {
+      fail(
+        step.line,
+        "\(place): the text and lesson.yaml offer different choices: the text has [\(walkthrough.choices.joined(separator: ", "))] and needs [\(choices.map(\.id).joined(separator: ", "))], each on a line like \"a. Text\""
+      )
+    }
+    // A skipped prediction has the longest screen, because it repeats the right choice.
+    walkthrough.truth = []
+    type("skip", &walkthrough, step)
+    count("predictions at pauses")
+    let truth: [String] = walkthrough.truth
+    // The next pause reports a walk that did not get there.
+    guard !walkthrough.walkState.hasFailed else { return }
+    if truth.isEmpty || prediction.question.form == .choice && truth.count > 1 {
+      fail(
+        in: walkthrough, step.line,
+        "\(place): expected one correct answer, found \(truth.count): \(truth.joined(separator: " "))"
+      )
+    }
+  }
+
+  private mutating func play(
+    _ inspection: Walk.Inspection, at pause: Walk.Pause, _ step: Step,
+    _ walkthrough: inout Walkthrough
+  ) {
+    let before: Console = walkthrough.console
+    var spans: [Span] = []
+    let log: [CommandLog.Line] = CommandLog.record {
+      spans = walkthrough.run(inspection.command) { Console.noDisk($0) }
+    }
+    count("inspections")
+    time(input: (inspection.command, walkthrough.index), output: spans, walkthrough)
+    let place: String = "\(step.id), pause \(pause.id)"
+    guard walkthrough.waitingPause == nil else {
+      let output: String = spans.map(\.text).joined().trimmed
+      return fail(
+        in: walkthrough, step.line,
+        "\(place): unexpected output from \(inspection.command): \(output)")
+    }
+    if let target = inspection.target,
+      walkthrough.console.snapshot.shownChange.map({ target.matches($0, before.world) }) != true
+    {
+      fail(step.line, "\(place): no earlier change matches the event in to")
+    }
+    if walkthrough.console.timeline.branch.injections.count
+      > before.timeline.branch.injections.count,
+      walkthrough.console.differs(from: before)
+    {
+      fail(as: .warning, step.line, "\(place): \(inspection.command) is not read-only")
+    }
+    if walkthrough.language == lesson.languages.first {
+      audit(step) { $0.check([inspection.command], in: log, seeking: inspection.shows) }
+    }
+    auditText(walkthrough) { $0 == "seen " + pause.id }
+    // A longer way to look repeats the marked lines.
+    let output: String = spans.map(\.text).joined()
+    shownMarks += step.marks.filter { output.contains($0) }.map { (step.id, $0) }
+    checkScreen(spans, walkthrough, needsMark: false)
+    // `proves` is about the present.
+    if inspection.target != nil { walkthrough.console.timeline.go(to: before.timeline.place) }
+  }
+}

@@ -1,0 +1,171 @@
+import Console
+import LessonContent
+import Resources
+import Shell
+
+/// Proves a lesson: reads it, compares its texts, and plays it in every way that it says can go.
+struct LessonProof {
+  let lesson: Lesson
+  let file: String
+  let options: ProofOptions
+  private let isStrict: Bool
+  let isBuiltIn: Bool
+  var proof: CheckReport
+  /// The marks that have matched a line of output.
+  var shownMarks: [(step: String, mark: String)] = []
+  /// The step, the pause and the word of each subject that a picture has shown.
+  var drawnSubjects: Set<[String]> = []
+  var askedPicture: AskedPicture?
+  /// The time that a learner spends at each step.
+  var seconds: [Double]
+  /// True once a clean run has reached the end.
+  var isTimed: Bool = false
+  var rootFailures: [RootFailure] = []
+  var explainedSteps: Set<String> = []
+  private var hasError: Bool = false
+
+  private init(_ lesson: Lesson, id: String, _ files: LessonFiles, _ options: ProofOptions) {
+    isBuiltIn = files.isBuiltIn
+    self.options = options
+    self.lesson = lesson
+    seconds = lesson.steps.map { _ in 0 }
+    file =
+      files.scenarios[lesson.folder] == nil
+      ? lesson.definition.file.location
+      : files.location(of: lesson.folder + "/" + ScenarioIndex.name)
+    isStrict = files.isStrict
+    proof = CheckReport(subject: id)
+  }
+
+  static func proof(of lesson: Lesson, id: String, _ files: LessonFiles, _ options: ProofOptions)
+    -> CheckReport
+  {
+    var work = LessonProof(lesson, id: id, files, options)
+    if files.scenarios[lesson.folder] != nil {
+      work.count("steps", lesson.steps.count)
+      for warning in lesson.texts[0].warnings { work.add(Finding(warning), .advice) }
+      if work.isSound { work.playScenario() }
+      return work.proof
+    }
+    if !lesson.steps.contains(where: \.isStandIn) {
+      work.checkShape()
+      work.checkWalks()
+    }
+    work.checkGoals()
+    work.checkTexts()
+    work.checkTranslations(in: files)
+    // Further checks would only repeat the world's problems.
+    guard lesson.definition["world"]?.isDamaged == false, work.checkBeginning() else {
+      return work.proof
+    }
+    for language in options.languages(of: lesson.languages) { work.play(in: language) }
+    work.foldFollowers()
+    if work.isSound { work.checkMarks() }
+    if work.isSound { work.checkPictureSubjects() }
+    if work.isSound, !options.isQuick { work.wander() }
+    if work.isTimed { work.checkParts() }
+    return work.proof
+  }
+
+  /// True while no problem is known that could cause others.
+  var isSound: Bool { !hasError && lesson.definition.file.log?.problems.isEmpty != false }
+
+  /// A step as `lesson.yaml` has it.
+  func entry(of step: Step) -> Entry {
+    lesson.definition["steps"]?.items.first { $0["id"]?.value.brief == step.id }
+      ?? lesson.definition
+  }
+
+  mutating func fail(as severity: Finding.Severity = .error, _ line: Int?, _ message: String) {
+    guard severity != .course || isBuiltIn else { return }
+    add(Finding(file, line, message), severity)
+  }
+
+  mutating func fail(
+    as severity: Finding.Severity = .error, _ text: LessonText, _ line: Int?, _ message: String
+  ) {
+    add(Finding(text.location, line, message), severity)
+  }
+
+  mutating func add(_ finding: Finding, _ severity: Finding.Severity) {
+    proof.add(finding, severity, isStrict: severity == .advice ? isBuiltIn : isStrict)
+    if severity == .error || isStrict && severity != .advice { hasError = true }
+  }
+
+  mutating func list(answer: [String], of name: String, at line: Int?) {
+    guard options.listsAnswers else { return }
+    proof.answers.append(Finding(file, line, "\(name): \(answer.joined(separator: ", "))"))
+  }
+
+  mutating func count(_ name: String, _ number: Int = 1) { proof.count(name, number) }
+
+  // MARK: Shape
+
+  private mutating func checkShape() {
+    let steps = lesson.steps
+    count("steps", steps.count)
+    let most: Int = lesson.parts.count > 1 ? 30 : 20
+    if !(10...most).contains(steps.count) {
+      fail(as: .style, nil, "expected 10 to \(most) steps, found \(steps.count)")
+    }
+    for (step, next) in zip(steps, steps.dropFirst()) where step.kind == .text && next.kind == .text
+    {
+      fail(as: .style, next.line, "\(step.id) and \(next.id) are consecutive text steps")
+    }
+    let runs = steps.split { $0.kind == .task || $0.walkPauses.contains { $0.inspection != nil } }
+    for run in runs where run.count > 2 {
+      let ids = run.map(\.id).joined(separator: ", ")
+      fail(
+        as: .style, run.first?.line,
+        "\(ids): at least every third step must be a task, or a walk with inspect")
+    }
+    if steps.last?.kind != .text {
+      fail(as: .style, steps.last?.line, "the last step must be a text step with a summary")
+    }
+    if !steps.suffix(3).contains(where: { $0.kind == .task }) {
+      fail(as: .style, steps.last?.line, "one of the last three steps must be a task")
+    }
+    if !steps.contains(where: {
+      $0.kind == .predict || $0.walkPauses.contains { $0.prediction != nil }
+    }) {
+      fail(as: .style, nil, "the lesson needs at least one prediction")
+    }
+  }
+
+  /// - Returns: false if the lesson's own world cannot be set up.
+  private mutating func checkBeginning() -> Bool {
+    let line = lesson.definition["world"]?.line
+    let isSetUp: Bool = checkSetup(of: lesson.start, for: lesson.steps[0], at: line)
+    var console = lesson.beginning(seed: 1, .english)
+    for (place, step) in lesson.steps.enumerated() {
+      if let world = step.world, step.worldName != "fresh" {
+        _ = checkSetup(of: world, for: step, at: step.line)
+      }
+      console = step.world?.console(seed: 1, .english) ?? console
+      if !step.before.isEmpty {
+        for problem in console.prepare(with: step.before) where !step.isStandIn {
+          fail(step.line, problem)
+        }
+        console.timeline = Timeline(console.world)
+      }
+      let report: StepScripts.Report = step.scripts.run(in: &console)
+      for text in report.notes + report.failures {
+        fail(as: .warning, step.line, "\(step.id): \(text[options.language])")
+      }
+      // The step's own lines matter only to set-up lines that follow in the same world.
+      let following = lesson.steps[(place + 1)...].prefix { $0.world == nil }
+      if following.contains(where: { !$0.before.isEmpty || !$0.scripts.isEmpty }) {
+        console.type(step.lines)
+      }
+    }
+    return isSetUp
+  }
+
+  private mutating func checkSetup(of world: LessonStart, for step: Step, at line: Int?) -> Bool {
+    var problems: [String] = []
+    let log: [CommandLog.Line] = CommandLog.record { problems = world.setUpProblems(seed: 1) }
+    for problem in problems { fail(line, problem) }
+    if problems.isEmpty { audit(step, at: line) { $0.check(world.lines, in: log) } }
+    return problems.isEmpty
+  }
+}

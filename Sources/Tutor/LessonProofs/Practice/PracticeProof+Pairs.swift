@@ -1,0 +1,43 @@
+import Console
+import LessonContent
+import PracticeSessions
+
+/// Proves a task with two faults: each can be found in turn, and only both repairs pass.
+extension PracticeProof {
+  mutating func provePairs(of owner: Template, seed: UInt64) {
+    for template in options.sample(1, of: owner.pairs) {
+      guard let task = read(template, seed, ExamTask.init(_:seed:)), task.faults.count == 2 else {
+        continue
+      }
+      count("pairs of faults")
+      check([task.ask], template)
+      checkSetup(of: task.world, seed: seed, template.name, template.ownEntry)
+      var start: Console = task.beginning(seed: seed, .english)
+      start.timeline.reduceCheckpoints()
+      prove(task.assignment, template, start, explanation: task.explanation)
+      proveClues(of: task.faults[0], template, in: start)
+      for (place, fault) in task.faults.enumerated() {
+        var console: Console = start
+        console.type(fault.solution)
+        let share: Int = task.assignment.share(of: task.assignment.lastingMarks(in: console))
+        if share >= Exam.mark * 10 {
+          fail(template, "repairing only \(fault.id) earns \(share / 10)%")
+        }
+        guard place == 0 else { continue }
+        console.type(["sleep 60"])
+        proveClues(of: task.faults[1], template, in: console)
+      }
+    }
+  }
+
+  private mutating func proveClues(of fault: Fault, _ template: Template, in start: Console) {
+    var console: Console = start
+    console.type([fault.symptom])
+    let scene = Check.Scene(console)
+    var cache: Check.OutputCache = [:]
+    for clue in fault.clues
+    where !clue.shows.isEmpty && !scene.output(of: clue.command, &cache).text.contains(clue.shows) {
+      fail(template, "for \(fault.id), \(clue.command) does not show \"\(clue.shows)\"")
+    }
+  }
+}

@@ -1,0 +1,287 @@
+import Console
+import LessonContent
+import Resources
+import Shell
+
+/// Proves questions, tasks and the interview: each is asked of the model as learners with different seeds get it.
+package struct PracticeProof: Sendable {
+  let practice: Practice
+  let course: Course
+  let claims: Claims
+  let options: ProofOptions
+  /// The declarations of the item that is being proved.
+  var expectations = Expectations()
+  private(set) var proof = CheckReport(subject: "practice")
+
+  /// - Parameter only: the questions or tasks that are proved; all, and the interview, where none is named.
+  /// - Parameter shard: the part of them that is proved. The first also has everything that is proved only once.
+  /// - Returns: the proof, or what is wrong with the files themselves.
+  package static func proof(
+    _ files: LessonFiles, seeds: some Sequence<UInt64>, only: [String] = [], shard: Shard = .whole,
+    options: ProofOptions = ProofOptions()
+  ) -> CheckReport {
+    var files = files.collectingProblems
+    files.worldCache = WorldCache()
+    do throws(LessonProblem) {
+      var work = try PracticeProof(
+        practice: Practice(files), course: Course(files.collectingProblems),
+        claims: Claims(files), options: options)
+      work.proof.isBroken = files.log?.problems.isEmpty == false
+      if shard.index == 0 {
+        work.proof.count("questions", work.questions(only).count)
+        work.proof.count("tasks", work.tasks(only).count)
+        if !options.isQuick { work.checkLinks(files, only: only) }
+        if only.isEmpty { work.checkQuestionFiles() }
+        if only.isEmpty, !work.proof.isBroken {
+          work.proof.findings += work.practice.phraseProblems.map(Finding.init)
+        }
+      }
+      for seed in seeds { work.prove(seed: seed, only, shard) }
+      if only.isEmpty, shard.index == 0 { work.proveInterview() }
+      work.proof.add(problemsIn: files)
+      return work.proof
+    } catch {
+      var proof = CheckReport(subject: "practice")
+      proof.isBroken = true
+      files.log?.add(error)
+      proof.add(problemsIn: files)
+      return proof
+    }
+  }
+
+  private init(practice: Practice, course: Course, claims: Claims, options: ProofOptions) {
+    self.options = options
+    self.practice = practice
+    self.course = course
+    self.claims = claims
+  }
+
+  mutating func fail(
+    as severity: Finding.Severity = .error, _ file: String, _ line: Int?, _ message: String
+  ) {
+    let isStrict: Bool = severity == .advice ? practice.files.isBuiltIn : practice.files.isStrict
+    proof.add(Finding(file, line, message), severity, isStrict: isStrict)
+  }
+
+  mutating func fail(
+    as severity: Finding.Severity = .error, _ template: Template, _ message: String
+  ) {
+    fail(as: severity, template.location, template.line, "\(template.name): \(message)")
+  }
+
+  mutating func count(_ name: String, _ number: Int = 1) { proof.count(name, number) }
+
+  mutating func list(answer: String, of template: Template, seed: UInt64) {
+    guard options.listsAnswers else { return }
+    let label: String = Text("seed", "种子")[options.language]
+    proof.answers.append(
+      Finding(template.location, template.line, "\(template.id) (\(label) \(seed)): \(answer)"))
+  }
+
+  // MARK: Samples
+
+  private func questions(_ only: [String]) -> [Template] {
+    only.isEmpty ? options.sample(24, of: practice.questions) : practice.questions
+  }
+
+  /// The tasks to prove. In a sample, a fault stands for its task.
+  private func tasks(_ only: [String]) -> [Template] {
+    guard options.isQuick, only.isEmpty else { return practice.tasks }
+    return options.sample(
+      10, of: practice.tasks.filter { $0.faults.isEmpty && $0.combination == nil })
+      + options.sample(1, of: practice.tasks.filter { $0.combination != nil })
+      + options.sample(6, of: practice.tasks.flatMap(\.faults))
+  }
+
+  // MARK: Where they belong
+
+  /// Warns about a lesson's `questions.yaml` that the list in `practice.yaml` leaves out.
+  private mutating func checkQuestionFiles() {
+    let files: LessonFiles = practice.files
+    guard let list = try? Practice.index(of: files)["questions"] else { return }
+    let listed: [String] = ([list] + list.items).map { files.location(of: $0.value.brief) }
+    for path in Practice.questionFiles(in: files).map(files.location) where !listed.contains(path) {
+      let problem: LessonProblem = list.problem("\(path) is not in this list, so the quiz omits it")
+      proof.add(Finding(problem), .warning, isStrict: files.isBuiltIn)
+    }
+  }
+
+  // MARK: One seed
+
+  /// Decodes the item to prove next; nil if it has problems.
+  mutating func read<Item>(
+    _ template: Template, _ seed: UInt64, _ item: (Template, UInt64) throws(LessonProblem) -> Item
+  ) -> Item? {
+    let found: (Item, Expectations)? = try? template.entry.recovering {
+      () throws(LessonProblem) -> (Item, Expectations) in
+      let filled = try template.filled(seed: seed)
+      return (
+        try item(template, seed),
+        try Expectations(filled.entry, adding: filled.faults + [filled.wording])
+      )
+    }
+    guard let (result, declared) = found, !template.isDamaged else { return nil }
+    expectations = declared
+    return result
+  }
+
+  private mutating func prove(seed: UInt64, _ only: [String], _ shard: Shard) {
+    func isWanted(_ template: Template) -> Bool { only.isEmpty || only.contains(template.id) }
+    for template in shard.items(of: questions(only), inRunsOf: 8) where isWanted(template) {
+      if let question = read(template, seed, QuizQuestion.init(_:seed:)) {
+        prove(question, template, seed)
+      }
+    }
+    for owner in shard.items(of: tasks(only), inRunsOf: 2) {
+      guard owner.combination == nil else {
+        if isWanted(owner) { provePairs(of: owner, seed: seed) }
+        continue
+      }
+      var specs: [TaskSpec] = []
+      for template in owner.faults.isEmpty || owner.variant.fault != nil ? [owner] : owner.faults
+      where isWanted(owner) || isWanted(template) {
+        guard let task = read(template, seed, ExamTask.init(_:seed:)) else { continue }
+        check([task.ask, task.explanation] + task.assignment.marks.map(\.words), template)
+        checkSetup(
+          of: task.world, seed: seed, template.id, template.ownEntry)
+        specs.append(task.assignment)
+        let console: Console = task.beginning(seed: seed, .english)
+        audit(template) { $0.check([task.ask], in: console) }
+        prove(task.assignment, template, console, explanation: task.explanation)
+        if let fault = task.faults.first { prove(fault, of: task, template, console) }
+      }
+      guard isWanted(owner), !specs.isEmpty, !options.isQuick else { continue }
+      checkVariety(of: specs, owner)
+      // A task with a solution of its own has more to repair than its fault.
+      guard owner.entry["solution"] == nil,
+        let task = read(owner.healthy, seed, ExamTask.init(_:seed:))
+      else { continue }
+      proveHealthy(task, owner, seed: seed)
+    }
+  }
+
+  /// An exam task shows that its marks accept more than one solution and refuse more than one wrong one.
+  /// - Parameter variants: the task with each of its faults, of which one has to show this.
+  private mutating func checkVariety(of variants: [TaskSpec], _ template: Template) {
+    if variants.allSatisfy({ Set([$0.solution] + $0.others).count < 2 }) {
+      fail(as: .style, template, "an exam task needs a second, different solution (others)")
+    }
+    if variants.allSatisfy({ Set($0.attempts.map(\.lines)).count < 2 }) {
+      fail(as: .style, template, "an exam task needs two different wrong solutions (attempts)")
+    }
+  }
+
+  /// Doing nothing earns nothing, a solution everything, a wrong road what it should.
+  ///
+  /// - Returns: true if the first solution earns every mark.
+  @discardableResult
+  mutating func prove(
+    _ task: TaskSpec, _ template: Template, _ console: Console, explanation: Prose
+  ) -> Bool {
+    // Exams are judged after a minute, questions as soon as the state is there.
+    let isAtRest = !template.topic.isEmpty
+    var console = console
+    console.timeline.reduceCheckpoints()
+    let start: Check.Scene = task.scene(of: console)
+    for (place, isEarned) in task.judged(in: start).enumerated() {
+      let mark: TaskSpec.Mark = task.marks[place]
+      if isEarned, !mark.isGuard {
+        fail(
+          template.entry.file.location, template.mark(at: place).line,
+          "\(template.id): this mark is earned before the task starts: \(mark.words.text)")
+      } else if !isEarned, mark.isGuard {
+        explain(
+          mark, at: place, template, start,
+          "this guard fails before the task starts: \(mark.words.text)")
+      }
+    }
+    var isSolved: Bool = true
+    for (number, road) in ([task.solution] + (options.isQuick ? [] : task.others)).enumerated() {
+      var copy = console
+      var errors: [String] = []
+      let typed: [CommandLog.Line] = CommandLog.record { errors = copy.failures(of: road) }
+      count("solutions")
+      let scene: Check.Scene = task.scene(of: copy, atRest: isAtRest)
+      var earned: [Bool] = []
+      let checked: [CommandLog.Line] = CommandLog.record { earned = task.judged(in: scene) }
+      guard earned.contains(false) else {
+        audit(template) { audit in
+          audit.check(road, in: typed, isShown: number == 0 && !isAtRest)
+          guard number == 0 else { return }
+          audit.check(task.marks.flatMap(\.checks), in: checked)
+          audit.check([explanation], in: copy)
+        }
+        continue
+      }
+      if number == 0 { isSolved = false }
+      let name: String = number == 0 ? "the solution" : "solution \(number) in others"
+      for error in errors { fail(template, "in \(name), \(error)") }
+      if errors.isEmpty, let cause = copy.cause(in: options.language) {
+        fail(template, "after \(name): \(cause)")
+      }
+      for (place, mark) in task.marks.enumerated() where !earned[place] {
+        explain(mark, at: place, template, scene, "\(name) fails \"\(mark.words.text)\"")
+      }
+    }
+    for attempt in task.attempts where !options.isQuick {
+      var copy = console
+      copy.type(attempt.lines)
+      count("wrong attempts")
+      let scene: Check.Scene = task.scene(of: copy, atRest: isAtRest)
+      let earned: [Bool] = task.judged(in: scene)
+      let earns = (task.share(of: earned) + 5) / 10
+      guard earns != attempt.earns else { continue }
+      let results: [String] = zip(task.marks, earned).map { mark, isEarned in
+        (isEarned ? "passes" : "fails") + " \"\(mark.words.text)\""
+          + (isEarned ? "" : mark.checks.failures(in: scene).map { " (\($0.message))" }.joined())
+      }
+      fail(
+        template.location, attempt.line,
+        "\(template.id): this attempt scores \(earns)%, but earns expects \(attempt.earns)%: it \(results.joined(separator: ", "))"
+      )
+    }
+    return isSolved
+  }
+
+  /// Reports each check of a mark that fails.
+  mutating func explain(
+    _ mark: TaskSpec.Mark, at place: Int, _ template: Template, _ scene: Check.Scene,
+    _ summary: String
+  ) {
+    for (check, message) in mark.checks.failures(in: scene) {
+      fail(
+        template.entry.file.location, template.mark(at: place).line(ofCheck: check, in: "when"),
+        "\(template.name): \(summary): \(message)")
+    }
+  }
+
+  // MARK: Texts
+
+  /// Checks texts for typographic mistakes.
+  mutating func check(_ texts: [Prose], _ template: Template) {
+    for text in texts { check(text, template.location) }
+  }
+
+  mutating func check(_ text: Prose, _ file: String) {
+    for language in Language.allCases {
+      // One text for both languages is a name or a command.
+      if text[.english] == text[.chinese] { continue }
+      for block in text[language] {
+        for problem in Measure.problems(in: block, language) {
+          fail(as: .style, file, block.line, problem)
+        }
+      }
+    }
+  }
+}
+
+extension Template {
+  fileprivate func mark(at place: Int) -> Entry {
+    entry["marks"]?.items.dropFirst(place).first ?? entry
+  }
+}
+
+extension Prose {
+  /// The English words, for a message.
+  var text: String { self[.english].flatMap(\.inlines).map(\.words).joined() }
+}

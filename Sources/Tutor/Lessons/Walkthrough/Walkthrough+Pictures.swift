@@ -1,0 +1,94 @@
+import Console
+import LessonContent
+import Tree
+
+extension Walkthrough {
+  /// The index of the step on the screen: an earlier one after `previous`.
+  package var itemIndex: Int { shownPause.map { pastPauses[$0].index } ?? index }
+}
+
+// The picture of the step or the pause on the screen.
+extension Walkthrough {
+  /// The pause on the screen: an earlier one after `previous`.
+  package var shownWalkPause: Walk.Pause? {
+    guard case .paused(let number) = shownPause.map({ pastPauses[$0].phase }) ?? phase
+    else { return nil }
+    return lesson.steps[itemIndex].walkPauses[number]
+  }
+
+  /// True if the step on the screen is done, and its picture may show the outcome.
+  package var showsResult: Bool {
+    (shownPause.map { pastPauses[$0].phase } ?? phase) == .over
+      && (!withholdsSolutions || [.predict, .walk].contains(lesson.steps[itemIndex].kind))
+  }
+
+  /// True while a picture of requests could give away an answer.
+  package var hidesTraffic: Bool { isAsking && !isFree }
+
+  /// Adds the requests between the last screen and this one, if they answer a question or the picture names them.
+  private func withTraffic(_ plain: Focus, of step: Step) -> Focus {
+    var focus: Focus = plain
+    (focus.traffic, focus.commands) = ([], [])
+    guard showsResult || shownWalkPause != nil else { return focus }
+    let shown: Phase = shownPause.map { pastPauses[$0].phase } ?? phase
+    let screens: [PastPause] = pastPauses.filter { $0.index == itemIndex }
+    let last: PastPause? = screens.prefix { $0.phase != shown }.last
+    let end: Console = screens.first { $0.phase == shown }?.console ?? console
+    focus.commands = end.snapshot.lastRuns(of: step.lines)
+    var isAnswer: Bool = step.kind == .predict || step.kind == .question
+    if case .paused(let number)? = last?.phase {
+      isAnswer = step.walkPauses[number].prediction != nil
+    }
+    let isNamed: Bool = focus.framing?.namesTraffic == true
+    let hasPath: Bool = focus.framing?.subjects.contains(where: \.sendsRequest) == true
+    guard isNamed || isAnswer && !hasPath && (!showsResult || step.result == nil) else {
+      return focus
+    }
+    let start: TrafficMark =
+      experimentStarts[itemIndex] ?? (last?.console ?? beginning).snapshot.trafficMark
+    return focus.adding(
+      end.snapshot.traffic(since: start, withBackground: isNamed))
+  }
+
+  /// The subjects of an open task's picture that did not exist at its start. Its text must name
+  /// them too, because a missing object can be the fault that the learner has to find.
+  private var goals: [Framing.Subject] {
+    guard step.kind == .task, phase == .working, shownPause == nil, !step.isDiagnosis,
+      let subjects = step.framing?.subjects,
+      let blocks = lesson.text(in: language).step(step.id)?.opening
+    else { return [] }
+    let text: String = blocks.flatMap(\.inlines).map(\.words).joined(separator: " ")
+    let start = Illustrator(beginning.snapshot, Focus())
+    return subjects.filter { subject in
+      guard let name = subject.name, !subject.sendsRequest else { return false }
+      return text.contains(name) && !start.finds(subject)
+    }
+  }
+
+  package var focus: Focus {
+    guard !isFree || shownPause != nil else { return Focus() }
+    let step: Step = lesson.steps[itemIndex]
+    let last: Framing? = phase == .over && shownPause == nil ? step.walkPauses.last?.framing : nil
+    let own: Framing? = showsResult ? step.result : shownWalkPause?.framing
+    var focus: Focus = withTraffic(Focus(own ?? step.framing ?? last), of: step)
+    focus.goals = goals
+    guard shownPause == nil, isAtPause else { return focus }
+    focus.subject = console.world.journal[walkState.position.event].flatMap(
+      console.snapshot.subject(of:))
+    return focus.at(pausedChange?.change)
+  }
+
+  /// The scene that the pause or the step names, or `focus` for its picture. Nil leaves the choice
+  /// to `Lesson.scene(ofStep:)`.
+  package var namedScene: SceneKind? {
+    let (step, pause): (Step, Walk.Pause?) = (lesson.steps[itemIndex], shownWalkPause)
+    if let scene = pause?.scene { return scene }
+    let focus: Focus = focus
+    if pause?.framing != nil || focus.addsTraffic || showsResult && step.result != nil {
+      return .focus
+    }
+    if let scene = step.scene { return scene }
+    let isAfterEvent: Bool = (pause ?? (phase == .over ? step.walkPauses.last : nil))?.event != nil
+    return focus.framing != nil || isAfterEvent ? .focus : nil
+  }
+}

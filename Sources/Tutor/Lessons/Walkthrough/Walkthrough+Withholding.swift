@@ -1,0 +1,76 @@
+import Console
+import LessonContent
+import Markdown
+import Resources
+
+// What sessions show while `SessionSettings.withholdsSolutions` is set, and afterward.
+
+extension Text {
+  package static let solutionsWithheld = Text(
+    "Solutions are not shown until your teacher releases them.", "老师公布解答之前，不会显示答案和解析。")
+  package static let noMoreHints = Text(
+    "There are no more hints. Type skip to move on.", "没有更多提示了。可以输入 skip 跳过。")
+}
+
+extension Walkthrough {
+  /// Predictions earn no points and the lesson builds on their results, so those stay visible.
+  var hidesSolution: Bool { withholdsSolutions && [.task, .question].contains(step.kind) }
+
+  /// Runs a step's solution or experiment, which later steps need even if it cannot be shown.
+  mutating func reveal(isEarned: Bool = false, _ work: (inout Walkthrough) -> Void) {
+    let start: Int = pieces.count
+    work(&self)
+    guard hidesSolution, !isEarned else { return }
+    pieces.removeSubrange(start...)
+    console.forgetCommands()
+    say(.note, .solutionsWithheld)
+  }
+
+  package var solutions: [Span] {
+    spans { page in
+      for (place, step) in lesson.steps.enumerated() where step.kind != .predict {
+        let title: String = lesson.text(in: language).step(step.id)?.title ?? step.id
+        let truth: String = score.steps[place].truth ?? ""
+        if case .task(let task) = step.content {
+          page.say(.emphasis, "\(place + 1). \(title)")
+          for line in task.solution { page.commandLine(line) }
+          let opening: [Block] = lesson.text(in: language).step(step.id)?.opening ?? []
+          (page.folds, page.withholdsFolds) = ([], false)
+          page.show(opening.filter { $0.fold != nil }, values)
+        } else if !truth.isEmpty {
+          page.say(.emphasis, "\(place + 1). \(title)")
+          page.say(.text, Text("The answer is \(truth).", "答案是 \(truth)。")[language])
+        }
+      }
+    }
+  }
+}
+
+extension Walkthrough {
+  package func spoilers(in language: Language) -> Spoilers {
+    // A visit leaves the learner's own step open.
+    var spoilers: Spoilers = home.first?.spoilers(in: language) ?? Spoilers()
+    for (place, step) in lesson.steps.enumerated() {
+      let link = StudyLink(lesson: lesson.id, step: step.id)
+      let isOpen: Bool = place == index && (isAsking || phase == .working)
+      let isWithheld: Bool =
+        withholdsSolutions && [.task, .question].contains(step.kind)
+        && score.steps[place].state != .right
+      if place > index || place == index && step.kind == .walk { spoilers.unread.append(link) }
+      guard isOpen || isWithheld else { continue }
+      spoilers.steps.append(link)
+      if step.kind == .task { spoilers.solutions += step.lines }
+    }
+    let text = lesson.text(in: language).step(step.id)
+    if isAsking {
+      spoilers.isQuestionOpen = true
+      if step.kind == .question { spoilers.isTestingKnowledge = true }
+      spoilers.text +=
+        (questionBlocks(in: language, at: currentPause) + (text?.opening ?? [])).wording
+    } else if phase == .working, let task = currentTask {
+      let paid: [Task.Hint] = task.hints.filter { !$0.isFree }
+      spoilers.text += paid.flatMap { text?.part("hint " + $0.id) ?? [] }.wording
+    }
+    return spoilers
+  }
+}

@@ -1,0 +1,125 @@
+import Cluster
+import Console
+import LessonContent
+import Lessons
+import Resources
+import Simulation
+
+/// Cluster time follows the exam's clock: before a command runs, the task's cluster catches up with
+/// the time since its last command. Only recorded times count, so a replay is identical.
+extension Exam {
+  /// One task's cluster clock.
+  struct ClusterClock: Sendable {
+    /// The exam's time at the last command, in milliseconds.
+    var lastCommand: Int64
+    /// The seconds by which the cluster has caught up so far; zero until the first command.
+    var waited: Int = 0
+    /// True in a replay that is only about another task.
+    var isSkipped: Bool = false
+  }
+
+  /// A command that waits for its cluster to catch up.
+  struct Wait: Sendable {
+    let line: String
+    let end: Instant
+    /// The program whose prompt the command was typed at.
+    let reader: Int?
+  }
+
+  /// The longest gap in seconds. It outlasts the kubelet's five-minute back-off and a node's
+  /// default eviction delay.
+  private static let longestGap: Int = 360
+  /// After this many seconds in all, gaps count for at most `lateGap`, which bounds a replay's cost.
+  private static let allowance: Int = 7_200
+  private static let lateGap: Int = 20
+  /// The most events in one gap, for a cluster under load.
+  private static let mostEvents: Int = 50_000
+  /// The most model time for one command, such as `sleep`.
+  static let longestCommand: Milliseconds = .seconds(900)
+
+  private func seconds(since clock: ClusterClock) -> Int {
+    Int(clamping: (now - clock.lastCommand) / 1_000)
+  }
+
+  /// The seconds by which all clusters have caught up. It grows with each command that reaches a
+  /// cluster, and with no other input; nil if the clusters do not follow the clock.
+  package var clusterSeconds: Int? {
+    stage.rules.clustersFollowClock ? clocks.reduce(0) { $0 + $1.waited } : nil
+  }
+
+  /// The results of the clusters as they are, as when the exam is resumed after its time limit.
+  package var itemsAtTimeLimit: [ScoredItem] {
+    guard !isOver else { return items }
+    var exam: Exam = self
+    exam.stage.isHeadless = true
+    exam.pass(to: Int64(minutes + 1) * 60_000)
+    exam.end()
+    return exam.items
+  }
+
+  /// Runs a command once the cluster has caught up. Typing takes at least a second, even from a file.
+  mutating func schedule(_ line: String) {
+    guard let total = clusterSeconds else { return stage.begin(line) }
+    let limit = total < Self.allowance ? Self.longestGap : Self.lateGap
+    let gap = min(max(1, seconds(since: clocks[current])), limit)
+    clocks[current] = ClusterClock(lastCommand: now, waited: clocks[current].waited + gap)
+    stage.buildWorld()
+    let world = stage.console.world
+    wait = Wait(line: line, end: world.now + .seconds(Int64(gap)), reader: world.reader)
+  }
+
+  package var rounds: Int { waitRounds + (wait == nil ? stage.foreground.rounds : 0) }
+
+  package mutating func advance(events limit: Int) -> Advance {
+    guard let wait else { return stage.advance(events: limit) }
+    let allowed: Int = min(limit, Self.mostEvents - 1 - waitRounds)
+    let count: Int = stage.console.run(toward: wait.end, atMost: allowed)
+    waitRounds += count
+    if count < limit {
+      waitRounds += 1
+      run(wait)
+    }
+    return .running
+  }
+
+  private mutating func run(_ wait: Wait) {
+    self.wait = nil
+    stage.console.takeBackgroundOutput()
+    stage.collect()
+    guard wait.reader != nil, stage.console.world.reader != wait.reader else {
+      return stage.begin(wait.line)
+    }
+    // The command was meant for a container, and must not run on another machine.
+    stage.begin("")
+    stage.say(
+      .note,
+      Text(
+        "The shell ended while you were typing, so the command did not run.",
+        "输入期间 Shell 已退出，这条命令没有执行。"))
+  }
+
+  package mutating func interrupt() {
+    if wait.take() == nil, stage.running.take() == nil { return }
+    stage.console.interrupt()
+    stage.collect()
+  }
+
+  /// The marks that a task's cluster earns.
+  func marks(ofTask place: Int, in console: Console) -> [Bool] {
+    let assignment = tasks[place].assignment
+    var console = console
+    if stage.rules.closesShellsBeforeGrading { console.closeShells() }
+    if stage.rules.allowsForBackOffs, clocks[place].waited > 0 {
+      return assignment.lastingMarks(in: console)
+    }
+    let earned = assignment.judged(in: console, atRest: true)
+    // Earlier rules allowed for back-offs only after a minute on the exam's clock.
+    let clock = clocks[place]
+    guard earned.contains(false), clock.waited > 0, clock.waited + seconds(since: clock) >= 60
+    else { return earned }
+    let end = console.world.now + .seconds(300)
+    console.run(toward: end, atMost: Self.mostEvents)
+    let later = assignment.judged(in: console, atRest: true)
+    return assignment.share(of: later) > assignment.share(of: earned) ? later : earned
+  }
+}

@@ -1,0 +1,219 @@
+import Console
+import LessonContent
+import Lessons
+import Resources
+import Tree
+
+/// The report at the end of an exam.
+extension Exam {
+  package var verdict: Text {
+    let word: Text = hasPassed ? Text("Passed", "通过") : Text("Not passed", "未通过")
+    return Text(
+      "\(word.english): \(share / 10)% (pass mark: \(passMark.percent)%).",
+      "\(word.chinese)：\(share / 10)%（需要 \(passMark.percent)%）。")
+  }
+
+  mutating func report() {
+    guard let results else { return }
+    stage.blank()
+    let start: Int = stage.pieces.count
+    let rows: [Scorecard] = results.enumerated().map { report($1, $0 + 1) }
+    if stage.withholdsSolutions {
+      stage.blank()
+      stage.say(.note, .solutionsWithheld)
+    } else {
+      recommend(results)
+    }
+    // The verdict comes last: a long report scrolls away.
+    stage.blank()
+    stage.say(hasPassed ? .right : .wrong, verdict)
+    let domains: [Scorecard] = (stage.withholdsSolutions ? [] : resultsByArea).map {
+      Scorecard(
+        title: [.text($0.name[language])], score: $0.score, maximum: $0.maximum * 1_000,
+        lesson: $0.link?.lesson, step: $0.link?.step)
+    }
+    let card = Scorecard(
+      score: rows.reduce(0) { $0 + $1.score }, maximum: rows.reduce(0) { $0 + $1.maximum },
+      passMark: passMark.percent, hasPassed: hasPassed, domains: domains, rows: rows)
+    stage.pieces.mark(from: start, as: .scorecard(.exam, card))
+  }
+
+  private mutating func report(_ result: Result, _ number: Int) -> Scorecard {
+    let task = result.task
+    if number > 1 { stage.blank() }
+    let sum = points(result.share * task.weight)
+    let unseen = clusters[number - 1] == nil ? Text(", not opened", "，未打开") : Text("", "")
+    // A task's title and its study link can name the fault.
+    let label: Text = task.label == .none ? areas[number - 1] : task.label
+    let title: Text = stage.withholdsSolutions ? label : task.title
+    stage.say(
+      .emphasis,
+      Text(
+        "\(number). \(title.english): \(sum) of \(task.weight)\(unseen.english)",
+        "\(number). \(title.chinese)：\(sum)/\(task.weight)\(unseen.chinese)"))
+    let (score, maximum): (Int, Int) = (result.share * task.weight, task.weight * 1_000)
+    let note: String = unseen == .none ? "" : Text("Not opened", "未打开")[language]
+    if stage.withholdsSolutions {
+      return Scorecard(title: [.text(title[language])], score: score, maximum: maximum, note: note)
+    }
+    let start: Int = stage.pieces.count
+    explain(result, wasOpened: clusters[number - 1] != nil)
+    let details: [Span] = Array(stage.pieces[start...])
+    let links: [StudyLink] = missedLinks(at: number - 1)
+    stage.recommend(links, in: course, indent: 0)
+    let row = Scorecard(
+      id: task.id, title: [.text(title[language])], score: score, maximum: maximum, note: note,
+      details: details)
+    return stage.linking(row, to: links, in: course)
+  }
+
+  /// The indexes of the marks that a task missed. A task that was not opened broke no guard.
+  private func missedMarks(at place: Int) -> [Int] {
+    guard let result = results?[place] else { return [] }
+    return result.earned.indices.filter {
+      !result.earned[$0] && (clusters[place] != nil || !result.task.assignment.marks[$0].isGuard)
+    }
+  }
+
+  private func missedLinks(at place: Int) -> [StudyLink] {
+    let missed: [Int] = missedMarks(at: place)
+    return missed.isEmpty ? [] : tasks[place].links.missing(missed)
+  }
+
+  /// The missed marks of each task, for the transcript; empty unless the report shows them.
+  package var reportedMisses: [[Int]] {
+    isOver && !stage.withholdsSolutions ? tasks.indices.map(missedMarks) : []
+  }
+
+  private mutating func explain(_ result: Result, wasOpened: Bool) {
+    let task: ExamTask = result.task
+    stage.list(task.assignment, result.earned, wasOpened: wasOpened)
+    report(result.diagnoses)
+    for (place, fault) in task.faults.enumerated() { report(fault, isFirst: place == 0) }
+    guard result.share < 1_000 else { return }
+    stage.say(.note, Text("Sample solution:", "一种做法："))
+    for line in task.assignment.solution { stage.page { $0.commandLine(line) } }
+    guard !task.explanation[.english].isEmpty else { return }
+    stage.blank()
+    stage.show(task.explanation)
+  }
+
+  /// Computed only for a report that is shown, so grading does not pay for it.
+  func diagnoses(ofTask place: Int, _ earned: [Bool]) -> [Diagnosis] {
+    guard !stage.isHeadless, !stage.withholdsSolutions, clocks[place].waited > 0,
+      earned.contains(false), var console = clusters[place]?.value
+    else { return [] }
+    console.closeShells()
+    console.language = language
+    return tasks[place].diagnoses(of: earned, in: console)
+  }
+
+  private mutating func report(_ diagnoses: [Diagnosis]) {
+    guard !diagnoses.isEmpty else { return }
+    stage.say(.note, Text("Why your final state fails:", "交卷时的状态为什么没有通过："))
+    let values: LiveValues = stage.values(for: .empty)
+    let commands: [String] = diagnoses.flatMap(\.cause.commands)
+    for line in diagnoses.flatMap({ $0.cause.text.split(separator: "\n") }) {
+      stage.page { $0.item("  ", $0.inlines(String(line), commands: commands), values, .text) }
+    }
+  }
+
+  private mutating func report(_ fault: Fault, isFirst: Bool) {
+    stage.say(.note, Text("Cause (\(fault.id)):", "原因（\(fault.id)）："))
+    stage.show(fault.cause)
+    stage.say(
+      .note,
+      isFirst
+        ? Text("How to find it:", "排查方法：")
+        : Text("How to find it, after the first repair:", "排查方法（修好第一处之后）："))
+    for clue in fault.clues {
+      stage.page { $0.commandLine(clue.command) }
+      stage.page { $0.verbatim(.output, "    ... \(clue.shows) ...\n") }
+    }
+  }
+
+  /// The results in one domain or topic.
+  private struct Area {
+    let name: Text
+    var results: [Result] = []
+    /// The first step to study for each task that has one, and the points that the task lost.
+    var links: [(link: StudyLink, loss: Int)] = []
+
+    /// In thousandths of a point.
+    var score: Int { results.reduce(0) { $0 + $1.share * $1.task.weight } }
+    var maximum: Int { results.reduce(0) { $0 + $1.task.weight } }
+    var percent: Int { score / maximum / 10 }
+
+    /// A step for the task on which the most points were lost.
+    var link: StudyLink? { links.max { $0.loss < $1.loss }?.link }
+  }
+
+  /// The domains or topics of the tasks, weakest first.
+  private var resultsByArea: [Area] {
+    var found: [Area] = []
+    for (place, result) in (results ?? []).enumerated() {
+      let name: Text = areas[place]
+      let index = found.firstIndex { $0.name == name } ?? found.count
+      if index == found.count { found.append(Area(name: name)) }
+      found[index].results.append(result)
+      if let link = missedLinks(at: place).taught.first {
+        found[index].links.append((link, result.loss))
+      }
+    }
+    return found.sorted { ($0.percent, $1.maximum) < ($1.percent, $0.maximum) }
+  }
+
+  /// Lists every domain, weakest first, with a step to study where points were lost.
+  private mutating func recommend(_ results: [Result]) {
+    guard let worst = results.max(by: { $0.loss < $1.loss }), worst.loss > 0 else { return }
+    stage.blank()
+    stage.say(.emphasis, Text("By domain, weakest first:", "各领域成绩（由弱到强）："))
+    for area in resultsByArea {
+      let (name, sum) = (area.name, points(area.score))
+      stage.say(
+        .text,
+        Text(
+          "\(name.english): \(area.percent)% (\(sum) of \(area.maximum) points)",
+          "\(name.chinese)：\(area.percent)%（\(sum)/\(area.maximum) 分）"))
+      if let link = area.link { stage.recommend([link], in: course, indent: 2) }
+    }
+    stage.blank()
+    let again = "kubestep exam --topic \(worst.task.id) --seed \(seed)"
+    stage.say(.note, Text("To retry a task with the same names and numbers:", "单独重做某一题（名称和数字不变）："))
+    stage.page { $0.verbatim(.note, "  \(again)\n") }
+  }
+
+  /// The output of `exam --json`.
+  package var tree: Value {
+    [
+      "passed": .bool(hasPassed), "percent": .decimal(points(share * 100)),
+      "minutes": .int(Int64(minutes)), "seconds": .int(Int64(elapsed)),
+      "seed": .string(String(seed)),
+      "domains": .array(
+        resultsByArea.map { area in
+          [
+            "name": .string(area.name[language]), "score": .decimal(points(area.score)),
+            "maximum": .int(Int64(area.maximum)),
+            "lesson": area.link.map { .string($0.lesson) } ?? .null,
+          ]
+        }),
+      "tasks": .array(
+        (results ?? []).enumerated().map { place, result -> Value in
+          [
+            "id": .string(result.task.id), "topic": .string(result.task.topic),
+            "weight": .int(Int64(result.task.weight)),
+            "score": .decimal(points(result.share * result.task.weight)),
+            "lesson": .string(result.task.lesson), "step": .string(result.task.step),
+            "marks": .array(result.earned.map { .bool($0) }),
+            "study": missedLinks(at: place).tree,
+            "why": .array(result.diagnoses.map(\.tree)),
+          ]
+        }),
+    ]
+  }
+}
+
+extension Exam.Result {
+  /// In thousandths of a point.
+  fileprivate var loss: Int { (1_000 - share) * task.weight }
+}

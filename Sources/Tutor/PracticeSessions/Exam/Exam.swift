@@ -1,0 +1,287 @@
+import Cluster
+import Console
+import LessonContent
+import Lessons
+import Resources
+import Tree
+
+/// A mock of the hands-on exams: tasks in clusters of their own, in any order, against the clock.
+package struct Exam: StagedSession {
+  /// The result of a task.
+  package struct Result: Sendable {
+    package let task: ExamTask
+    package let earned: [Bool]
+    /// In thousandths of the task's weight.
+    package let share: Int
+    /// Why the final state misses marks; empty unless the report shows it.
+    let diagnoses: [Diagnosis]
+  }
+
+  /// The pass mark in percent, as at the CKA.
+  package static let mark = 66
+  /// The minutes for a task where no time is given.
+  package static let minutesPerTask = 7
+  package static let defaultTaskCount: Int = 16
+
+  package let tasks: [ExamTask]
+  package let seed: UInt64
+  package private(set) var minutes: Int
+  package var passMark = PassMark(percent: Exam.mark)
+  /// The lessons' titles, and which of them are there: where to go on from the report.
+  package let course: Course?
+  package var stage: PracticeContext
+  /// The results, once the exam is over.
+  package internal(set) var results: [Result]?
+  /// Each task's domain or topic.
+  let areas: [Text]
+  /// Milliseconds that have been used.
+  private(set) var now: Int64 = 0
+  var clocks: [ClusterClock]
+  var wait: Wait?
+  /// The rounds that the current command has spent in `wait`.
+  var waitRounds: Int = 0
+  var current = 0
+  /// Each task's cluster as the candidate left it; nil where the task was never opened.
+  var clusters: [DeferredConsole?]
+  var flagged: [Bool]
+  /// True when a bare yes now ends the exam.
+  var isConfirming = false
+
+  package init(
+    _ practice: Practice, setting chosen: [String], seed: UInt64, minutes: Int,
+    course: Course? = nil, curriculum: Curriculum? = nil, on stage: PracticeContext
+  ) throws(LessonProblem) {
+    tasks = try chosen.mapping { id throws(LessonProblem) in
+      guard let template = practice.task(id) else {
+        throw LessonProblem(practice.files.root, nil, "unknown task \(id)")
+      }
+      return try ExamTask(stage.rules.variesFaults ? template : template.withFirstFault, seed: seed)
+    }
+    guard !tasks.isEmpty else { throw LessonProblem(practice.files.root, nil, "no tasks found") }
+    self.seed = seed
+    self.minutes = minutes
+    self.course = course
+    self.stage = stage
+    areas = tasks.map { practice.area(of: $0, in: curriculum) }
+    clocks = tasks.map { _ in ClusterClock(lastCommand: 0) }
+    clusters = tasks.map { _ in nil }
+    flagged = tasks.map { _ in false }
+    welcome()
+    open(0)
+  }
+
+  package var mode: SessionMode { .exam }
+  package var itemIndex: Int { current }
+  package var isOver: Bool { results != nil }
+  package var isComplete: Bool { isOver }
+
+  package mutating func pass(to time: Int64) { now = max(now, time) }
+
+  /// An exam that is over continues with its clusters as they were left.
+  package mutating func extend(toMinutes limit: Int) {
+    minutes = max(minutes, limit)
+    if results.take() != nil { isConfirming = false }
+  }
+
+  /// Seconds that have been used, up to the time limit.
+  package var elapsed: Int { min(Int(clamping: now / 1_000), minutes * 60) }
+
+  package var items: [ScoredItem] {
+    tasks.enumerated().map { place, task in
+      var item = ScoredItem(id: task.id, kind: "task", maximum: task.weight * 1_000)
+      guard let result = results?[place] else { return item }
+      item.outcome = result.share == 1_000 ? .passed : .failed
+      item.attempts = clusters[place] == nil ? 0 : 1
+      item.score = result.share * task.weight
+      return item
+    }
+  }
+
+  package var secondsLeft: Int { max(0, min(minutes * 60, stage.closingTime ?? .max) - elapsed) }
+  package var isOutOfTime: Bool { !isOver && secondsLeft == 0 }
+
+  package var prompt: String {
+    let (hours, rest) = (secondsLeft / 3_600, secondsLeft % 3_600)
+    let clock = "\(hours):\(CivilTime.twoDigits(rest / 60)):\(CivilTime.twoDigits(rest % 60))"
+    let place = Text("exam", "考试")[language] + " \(current + 1)/\(tasks.count) \(clock)"
+    if isConfirming { return place + Text(" yes or no? ", " 是或否？ ")[language] }
+    if let shell = promptConsole.promptElsewhere { return place + " " + shell }
+    return place + (flagged[current] ? " ? " : " ") + "> "
+  }
+
+  package var isElsewhere: Bool { promptConsole.isElsewhere }
+
+  /// The console that the next command goes to. A task that has had no command has no open shell,
+  /// so its world need not be built.
+  package var promptConsole: Console {
+    clocks[current].waited > 0 ? stage.console : stage.foreground
+  }
+
+  package func isWhole(_ line: String) -> Bool {
+    Self.table.find(line) != nil || stage.foreground.isWhole(line)
+  }
+
+  // MARK: Tasks
+
+  private mutating func welcome() {
+    let (count, minutes) = (tasks.count, minutes)
+    stage.say(
+      .text,
+      Text(
+        "\(count) \(count == 1 ? "task" : "tasks") in \(minutes) minutes, in any order. Each task has its own cluster and is graded on the state that you leave it in. You can use kubectl explain and --help, and k is an alias for kubectl.",
+        "共 \(count) 题，\(minutes) 分钟，顺序不限。每题各有自己的集群，按你离开时的状态评分。能查的资料只有 kubectl explain 和 --help；k 是 kubectl 的别名。"
+      ))
+    if stage.rules.clustersFollowClock {
+      stage.say(
+        .note,
+        Message(
+          "The clusters run in real time. To skip a wait, type `sleep SECONDS`.",
+          "集群按真实时间运行；不想等待时，可以输入 `sleep 秒数` 快进。"))
+    }
+    stage.say(
+      .note,
+      Message(
+        "Type next or task N to switch tasks, tasks to list them, flag to mark one for review, and submit to end the exam.",
+        "next 进入下一题，task N 打开某题，tasks 列出各题，flag 标记待回头再看的题，submit 交卷。", role: .terminalOnly))
+    stage.blank()
+  }
+
+  /// Goes to a task; its cluster is as it was left.
+  mutating func open(_ place: Int) {
+    if clusters[current] != nil { keepCluster() }
+    current = place
+    let cluster = clusters[place] ?? newCluster(for: tasks[place])
+    if clusters[place] == nil { clocks[place].lastCommand = now }
+    clusters[place] = cluster
+    stage.put(cluster)
+    show()
+  }
+
+  private mutating func keepCluster() {
+    guard stage.pending == nil else { return }
+    let console = stage.console
+    clusters[current] = DeferredConsole { console }
+  }
+
+  private func newCluster(for task: ExamTask) -> DeferredConsole {
+    DeferredConsole { [seed, language, rules = stage.rules] in
+      var console = task.beginning(seed: seed, language)
+      guard rules.hasKubectlAliasEverywhere else { return console }
+      var world = console.world
+      // The alias serves only the login shell; the program also serves sudo, xargs and scripts.
+      world.install(script: "#!/bin/sh\nexec kubectl \"$@\"\n", at: "/usr/local/bin/k")
+      for name in world.machineNames where name != Place.workstationName {
+        var session = world.memory(at: .host(name))
+        session.aliases["k"] = "kubectl"
+        world.remember(session, at: .host(name))
+      }
+      console.timeline = Timeline(world)
+      console.timeline.reduceCheckpoints()
+      console.settings.longestLine = Self.longestCommand
+      return console
+    }
+  }
+
+  /// Ignores the commands of every other task, which makes a replay of one task fast.
+  package mutating func skipTasks(except place: Int) {
+    for index in clocks.indices { clocks[index].isSkipped = index != place }
+  }
+
+  /// Tells somebody who comes back where they are.
+  package mutating func welcomeBack() {
+    _ = takeSpans()
+    show()
+  }
+
+  /// The task's text.
+  mutating func show() {
+    let task = tasks[current]
+    let (place, count, area) = (current + 1, tasks.count, areas[current][language])
+    let label: Text = task.label == .none ? Text("Task \(place)", "第 \(place) 题") : task.label
+    stage.page {
+      $0.rule(lesson: area, step: place, of: count, title: label[$0.language])
+    }
+    stage.say(.note, Text("Weight: \(task.weight)", "分值：\(task.weight)"))
+    if task.faults.count > 1 {
+      stage.say(
+        .note, Text("There are two faults, and one can hide the other.", "本题有两处故障，其中一处可能掩盖另一处。"))
+    }
+    stage.show(task.ask)
+  }
+
+  // MARK: Lines
+
+  package mutating func submit(_ line: String) {
+    let line = line.trimmed
+    waitRounds = 0
+    if isOutOfTime {
+      stage.say(.wrong, Text("Time is up.", "时间到。"))
+      return end()
+    }
+    if isConfirming, confirm(line) { return }
+    if let found = Self.table.find(line), takes(found.name) {
+      return found.run(&self, found.argument)
+    }
+    if clocks[current].isSkipped || refuse(controlWord: line) { return }
+    if let word = stage.foreground.debuggerVerb(in: line) {
+      return stage.say(.error, Text.unavailableInExam(word))
+    }
+    schedule(line)
+  }
+
+  /// True when the exam handles the verb here: a shell in a container has its own commands, but none that ends an exam.
+  private func takes(_ verb: String) -> Bool {
+    if stage.foreground.shellPrompt == nil || verb == "submit" && stage.rules.submitsFromAnyPrompt {
+      return true
+    }
+    return isInNestedShell && ["task", "tasks", "flag", "submit", "objective"].contains(verb)
+  }
+
+  /// True in a shell that a command started, such as `sudo -i`. Without a terminal it has no prompt.
+  private var isInNestedShell: Bool {
+    guard let prompt = stage.foreground.shellPrompt else { return false }
+    if prompt.isEmpty {
+      return stage.rules.detectsShellsWithoutPrompt && !stage.foreground.settings.isTerminal
+    }
+    return prompt.hasSuffix("# ") || prompt.hasSuffix("$ ")
+  }
+
+  /// Ends the exam: every task is judged by the cluster that was left.
+  mutating func end() {
+    keepCluster()
+    for place in tasks.indices where clocks[place].isSkipped { clusters[place] = nil }
+    results = tasks.enumerated().map { place, task in
+      let earned =
+        clusters[place].map { marks(ofTask: place, in: $0.value) }
+        ?? task.assignment.marks.map { _ in false }
+      return Result(
+        task: task, earned: earned, share: task.assignment.share(of: earned),
+        diagnoses: diagnoses(ofTask: place, earned))
+    }
+    report()
+  }
+
+  /// The share of all weights that was earned, in thousandths.
+  package var share: Int {
+    let possible = tasks.reduce(0) { $0 + $1.weight }
+    return (results ?? []).reduce(0) { $0 + $1.share * $1.task.weight } / possible
+  }
+
+  package var hasPassed: Bool { results != nil && share >= passMark.percent * 10 }
+
+  package var referenceInputs: [String]? {
+    tasks.enumerated().flatMap { ["task \($0.offset + 1)"] + $0.element.assignment.solution }
+      + ["submit"]
+  }
+}
+
+extension Console {
+  /// The word of the debugger that a line begins with; `ssh` and `history` are real commands.
+  fileprivate func debuggerVerb(in line: String) -> String? {
+    let words = line.split(separator: " ").map(String.init)
+    guard let first = words.first, !["history", "ssh"].contains(first), shellPrompt == nil,
+      Verbs.find(first, words, rules: settings.rules) != nil
+    else { return nil }
+    return first
+  }
+}

@@ -1,0 +1,225 @@
+import Cluster
+import Console
+import LessonContent
+import Lessons
+import Markdown
+import Resources
+import Typography
+
+/// The shared part of a quiz, an interview and an exam: a world to type into, and pages to print.
+package struct PracticeContext: Sendable {
+  /// The console, or a stand-in with the learner's display settings while `pending` is not built.
+  package private(set) var foreground: Console
+  /// The world of the current question or task, until it is first changed.
+  package private(set) var pending: DeferredConsole?
+  /// The rules that the session began with.
+  package var rules: Rules = .current
+  var isStyled = false
+  package var isHeadless: Bool = false
+  var isInteractive: Bool = false
+  var withholdsSolutions: Bool = false
+  var closingTime: Int?
+  /// True when a person presses Enter to read on; with input from a file the session goes on by itself.
+  package var isPaced = true
+  /// The console's line that is under way.
+  var running: String?
+  var pieces: [Span] = []
+
+  package init(_ surroundings: SessionSettings, isPaced: Bool = true) {
+    foreground = Self.emptyConsole
+    self.isPaced = isPaced
+    self.surroundings = surroundings
+  }
+
+  package init(language: Language) { self.init(SessionSettings(language: language)) }
+
+  /// The world of a question that names none.
+  package static let emptyConsole = Console(Worlds.named("single") ?? WorldSetup())
+
+  /// The world that commands run in. Using it builds a pending world.
+  package internal(set) var console: Console {
+    get { pending.map { adopting($0.value) } ?? foreground }
+    _modify {
+      buildWorld()
+      yield &foreground
+    }
+  }
+
+  package var language: Language { foreground.language }
+
+  /// The learner's display settings.
+  package var surroundings: SessionSettings {
+    get {
+      var around = foreground.surroundings
+      around.isStyled = isStyled
+      around.isHeadless = isHeadless
+      around.isInteractive = isInteractive
+      (around.withholdsSolutions, around.closingTime) = (withholdsSolutions, closingTime)
+      return around
+    }
+    set {
+      foreground.surroundings = newValue
+      isStyled = newValue.isStyled
+      isHeadless = newValue.isHeadless
+      isInteractive = newValue.isInteractive
+      (withholdsSolutions, closingTime) = (newValue.withholdsSolutions, newValue.closingTime)
+    }
+  }
+
+  /// Keeps `why` and pictures from naming a cause, in this world and the next ones.
+  mutating func hideCauses(_ isHidden: Bool) { foreground.settings.hidesCauses = isHidden }
+
+  /// Replaces the world and keeps the learner's display settings.
+  mutating func put(_ other: Console) {
+    foreground = adopting(other)
+    pending = nil
+  }
+
+  /// Replaces the world with one that is built when it is first needed.
+  mutating func put(_ other: DeferredConsole) {
+    guard rules.defersWorlds else { return put(other.value) }
+    put(Self.emptyConsole)
+    pending = other
+  }
+
+  mutating func buildWorld() { if let pending { put(pending.value) } }
+
+  private func adopting(_ other: Console) -> Console {
+    var other = other
+    other.surroundings = foreground.surroundings
+    (other.debugger.traceWalk, other.settings.hidesCauses) = (nil, foreground.settings.hidesCauses)
+    return other
+  }
+
+  /// The files that commands have finished since the last call.
+  mutating func drainFiles() -> [(path: String, bytes: [UInt8])] { foreground.drainFiles() }
+
+  // MARK: Printing
+
+  mutating func page(_ write: (inout Page) -> Void) {
+    guard !isHeadless else { return }
+    var page = Page(
+      columns: foreground.settings.columns, isAccessible: foreground.settings.isAccessible,
+      isStyled: isStyled,
+      language: language)
+    page.isTerminal = foreground.surroundings.hasTerminalLayout
+    page.withholdsFolds = withholdsSolutions
+    write(&page)
+    pieces += page.spans
+  }
+
+  mutating func say(_ style: Span.Style, _ text: Text) { say(style, Message(text)) }
+
+  mutating func say(_ style: Span.Style, _ message: Message) { page { $0.say(style, message) } }
+
+  mutating func blank() { page { $0.verbatim(.text, "\n") } }
+
+  /// Shows a text; what it quotes and runs is the model's as it is now.
+  mutating func show(_ prose: Prose) {
+    let (blocks, values) = (prose[language], values(for: prose))
+    page { $0.show(blocks, values) }
+  }
+
+  /// A line of a list behind its mark; wrapped lines stand under its text.
+  mutating func item(_ mark: String, _ prose: Prose, _ style: Span.Style = .text) {
+    if prose.imported != nil { return importedItem(mark, prose, style) }
+    let (parts, values) = (prose.inlines(in: language), values(for: prose))
+    page { $0.item(mark, parts, values, style) }
+  }
+
+  /// A text's first paragraph, with its live values filled in.
+  func parts(of prose: Prose) -> [Inline] { values(for: prose).filled(prose.inlines(in: language)) }
+
+  /// Names the steps to study and the commands that open them.
+  mutating func recommend(_ links: [StudyLink], in course: Course?, indent: Int) {
+    guard !isHeadless else { return }
+    let margin = String(repeating: " ", count: indent)
+    let values = values(for: .empty)
+    for link in links.taught {
+      let (title, command): (String, String) = link.advice(in: course, language)
+      page { page in
+        page.item(margin, [.text(Text("Study: ", "建议学习：")[page.language] + title)], values, .note)
+        page.verbatim(.note, "\(margin)  \(command)\n")
+      }
+    }
+    guard !links.allSatisfy(\.isTaught) else { return }
+    page { $0.item(margin, [.text(Self.notTaught[$0.language])], values, .note) }
+  }
+
+  /// A row of a scorecard with the steps to study.
+  func linking(_ row: Scorecard, to links: [StudyLink], in course: Course?) -> Scorecard {
+    var row: Scorecard = row
+    let taught: [StudyLink] = links.taught
+    row.lesson = taught.first?.lesson
+    row.step = taught.first?.step
+    if !links.allSatisfy(\.isTaught) {
+      row.note += (row.note.isEmpty ? "" : " · ") + Self.notTaught[language]
+    }
+    guard taught.count > 1, !isHeadless else { return row }
+    row.links = taught.map { link in
+      Scorecard(
+        title: [.text(link.advice(in: course, language).title)], score: 0, maximum: 0,
+        lesson: link.lesson, step: link.step)
+    }
+    return row
+  }
+
+  private static let notTaught = Text(
+    "You missed a point that no lesson teaches.", "有丢分的知识点是课程没有讲到的。")
+
+  var values: LiveValues { LiveValues(scene: Check.Scene(console), score: Score(), step: "") }
+
+  /// `values`, without building a pending world for a text that does not quote it.
+  func values(for prose: Prose) -> LiveValues {
+    let quotesWorld = prose[language].contains { block in
+      if case .commands = block.content { return true }
+      return block.inlines.contains { if case .live = $0 { true } else { false } }
+    }
+    return quotesWorld && !isHeadless
+      ? values : LiveValues(scene: Check.Scene(foreground), score: Score(), step: "")
+  }
+
+  // MARK: Lines
+
+  /// Gives a learner's line to the console; `advance` carries it on.
+  mutating func begin(_ line: String) {
+    running = line
+    console.submit(line)
+  }
+
+  mutating func advance(events limit: Int) -> Advance {
+    guard running != nil else { return .finished }
+    let reached: Advance = console.advance(events: limit)
+    collect()
+    if case .finished = reached { running = nil }
+    return reached
+  }
+
+  /// True when the line moves along the current packet trace, as Enter does until the packet arrives.
+  func follows(_ line: String) -> Bool {
+    foreground.debugger.traceWalk != nil && ["", "next", "n", "back", "b"].contains(line)
+  }
+
+  /// Runs a line of the program's own on the learner's world, and shows it.
+  mutating func run(_ line: String) {
+    page { $0.commandLine(line) }
+    console.perform(line)
+    console.finish { Console.noDisk($0) }
+    var whole = (out: "", err: "")
+    let printed: [PrintedText] = console.drainPieces()
+    let form: PrintedText.Form? = printed.count == 1 ? printed[0].form : nil
+    for piece in printed {
+      if piece.isError { whole.err += piece.text } else { whole.out += piece.text }
+    }
+    page { page in
+      page.show(printed: PrintedText(whole.out, form: form))
+      page.output(whole.err, isError: true)
+    }
+  }
+
+  mutating func collect() {
+    for piece in console.drainPieces() {
+      pieces.append(Span(piece))
+    }
+  }
+}

@@ -1,0 +1,222 @@
+import Console
+import LessonContent
+import Lessons
+import Resources
+import Typography
+
+/// Asking, marking, explaining.
+extension Quiz {
+  // MARK: Asking
+
+  /// The question, what there is to choose from, and how it is answered.
+  mutating func ask() {
+    let (number, count, lesson) = (
+      min(results.count + 1, chosen.count), chosen.count, question.lesson
+    )
+    let title = question.isPrediction ? Text("What will happen?", "会发生什么？") : Text("Question", "题目")
+    let heading = isTask ? Text("Your turn", "动手") : title
+    stage.page { $0.rule(lesson: lesson, step: number, of: count, title: heading[$0.language]) }
+    let start: Int = stage.pieces.count
+    stage.show(question.ask)
+    showOptions()
+    if phase == .asking { recap = Array(stage.pieces[start...]) }
+    remind()
+  }
+
+  private mutating func showOptions() {
+    for (place, left) in question.places.enumerated() {
+      stage.item("  \(place + 1)  ", left, .question)
+    }
+    if !question.places.isEmpty { stage.blank() }
+    for (place, option) in question.options.enumerated() {
+      stage.item("  \(AnswerReader.letter(at: place))  ", option, .question)
+    }
+    if !question.options.isEmpty { stage.blank() }
+  }
+
+  /// Asks again after a line that gives no clear answer. It costs nothing.
+  mutating func askAgain(after line: String) {
+    stage.say(
+      .note,
+      AnswerReader.isShrug(line)
+        ? Message("Take a guess, or type `hint` or `skip`.", "可以猜一个，也可以输入 `hint`（提示）或 `skip`（跳过）。")
+        : Message(AnswerReader.notUnderstood))
+    if ["word", "list"].contains(question.form), !AnswerReader.isShrug(line) {
+      stage.say(
+        .note,
+        Message("To submit a word as it is, type `answer = WORD`.", "要按原样提交，请输入 `answer = 答案`。"))
+    }
+    remind()
+  }
+
+  /// How the answer is written.
+  mutating func remind() {
+    guard case .question(let question) = question.content else {
+      return stage.say(
+        .note,
+        Message(
+          "(Solve it any way you like. Type done to check your work, or skip to move on.)",
+          "（动手完成，方法不限。done 检查还缺什么，skip 放弃。）", role: .terminalOnly))
+    }
+    if question.form == .word, asksForCommand(question) {
+      return stage.say(
+        .note,
+        Message(
+          "(Answer with a command. It is marked, not run.)", "（填一条命令。命令只用于评分，不会执行。）",
+          role: .instruction))
+    }
+    let form =
+      switch question.form {
+      case .number: Text("a number", "填一个数字")
+      case .word: Text("a word", "填一个词")
+      case .list: Text("names, separated by spaces", "填名称，用空格分隔")
+      case .choice: Text("a letter", "选一个字母")
+      case .choices: Text("every letter that applies, such as  a c", "选出所有符合的字母，例如 a c")
+      case .order: Text("all the letters in order, such as  b a c", "按顺序写出所有字母，例如 b a c")
+      case .match: Text("pairs, such as  1b 2a 3c", "写出配对，例如 1b 2a 3c")
+      }
+    let looks = self.question.world != nil
+    let text = Text(
+      "(Answer with \(form.english)."
+        + (looks ? " Any command works, if you want to look first.)" : ")"),
+      "（\(form.chinese)。" + (looks ? "想先看看的话，任何命令都可以用。）" : "）"))
+    stage.say(.note, Message(text, role: question.form == .choice ? .terminalOnly : .instruction))
+  }
+
+  // MARK: Answering
+
+  /// Marks an answer, nil for none, and explains.
+  mutating func take(_ answer: [String]?) {
+    guard case .question(let question) = question.content else { return }
+    let start: Int = stage.pieces.count
+    let right = question.right(in: beginning)
+    let share = answer.map { question.share(of: $0, right: right) } ?? 0
+    let score = share * worth / 1_000
+    record(answer?.joined(separator: " ") ?? "", right.joined(separator: " "), score, answer == nil)
+    if let answer {
+      let echo: Text = self.question.reader(for: question, in: language).echo(answer)
+      stage.say(.note, Message(echo, role: .terminalOnly))
+    }
+    let truth = question.form.written(right)
+    let sum = points(score)
+    let verdict = Verdict(form: question.form, given: answer, right: right, isRight: share == 1_000)
+    let miss: Text =
+      share > 0 ? Text("Partly correct (\(sum)). ", "部分正确（\(sum) 分）。") : Text("Incorrect. ", "不对。")
+    let remark: Text = verdict.isRight ? cost(sum) : miss
+    var brief: PracticeContext? = stage.withholdsSolutions ? stage : nil
+    brief?.page { $0.show(verdict.withoutTruth, remark) }
+    stage.page { $0.show(verdict, remark, truth: Text("The answer is \(truth).", "答案是 \(truth)。")) }
+    if let answer, question.key != nil {
+      showImportedFeedback(answer)
+    } else if let answer, share < 1_000 {
+      correct(answer, right)
+    }
+    explain(question.experiment)
+    end(printedFrom: start, withheld: brief)
+  }
+
+  /// What a right answer earns, in thousandths.
+  var worth: Int { max(0, 4 - hints) * 250 }
+
+  private func cost(_ sum: String) -> Text {
+    hints == 0 ? Text("", "") : Text(" With hints: \(sum) points.", "用了提示，得 \(sum) 分。")
+  }
+
+  /// Shows the correction for this wrong answer.
+  private mutating func correct(_ answer: [String], _ right: [String]) {
+    let given = answer.joined(separator: " ")
+    if let found = question.corrections.first(where: { $0.answer.lowercased() == given }) {
+      stage.show(found.words)
+    }
+    for (place, reason) in question.reasons.enumerated() {
+      let letter = AnswerReader.letter(at: place)
+      guard let reason, answer.contains(letter) != right.contains(letter) else { continue }
+      stage.item("  \(letter)  ", reason)
+    }
+  }
+
+  /// Runs what was to be predicted, on the world as it was asked about, and says why.
+  private mutating func explain(_ lines: [String]) {
+    if !lines.isEmpty {
+      stage.put(beginning)
+      for line in lines { stage.run(line) }
+    }
+    stage.blank()
+    stage.show(question.explanation)
+  }
+
+  private mutating func record(_ answer: String, _ right: String, _ score: Int, _ skipped: Bool) {
+    // The explanation that follows may run why.
+    stage.hideCauses(false)
+    results.append(
+      Result(
+        id: question.id, lesson: question.lesson, form: question.form, answer: answer, right: right,
+        hints: hints, wasSkipped: skipped, score: score))
+  }
+
+  /// - Parameter withheld: the stage from before the solution, to go back to.
+  private mutating func end(printedFrom start: Int, withheld: PracticeContext?) {
+    recap += stage.pieces[start...]
+    if let withheld {
+      stage = withheld
+      stage.say(.note, .solutionsWithheld)
+    }
+    phase = .over
+    guard stage.isPaced else { return goOn() }
+    stage.say(
+      .note,
+      Message(
+        "(Press Enter to continue, or try a command.)", "（按回车继续，也可以自己试试）", role: .terminalOnly))
+  }
+
+  // MARK: States to reach
+
+  /// Ends a task with what has been reached.
+  mutating func settle(_ task: TaskSpec) {
+    let start: Int = stage.pieces.count
+    let earned = task.judged(in: stage.console)
+    let share = task.share(of: earned)
+    let score = share * worth / 1_000
+    record("", task.solution.joined(separator: "; "), score, share < 1_000)
+    results[results.count - 1].missedMarks = earned.indices.filter { !earned[$0] }
+    stage.blank()
+    if share == 1_000 {
+      let price: Text = cost(points(score))
+      stage.say(.right, Message("Done.\(price.english)", "完成。\(price.chinese)", role: .success))
+    } else {
+      stage.list(task, earned)
+    }
+    let brief: PracticeContext? = stage.withholdsSolutions ? stage : nil
+    if share < 1_000 {
+      stage.say(.note, Text("Solution:", "做法："))
+      stage.put(beginning)
+      for line in task.solution { stage.run(line) }
+    }
+    stage.blank()
+    stage.show(question.explanation)
+    end(printedFrom: start, withheld: brief)
+  }
+}
+
+extension PracticeContext {
+  /// The marks of a task, each with whether it is earned.
+  mutating func list(_ task: TaskSpec, _ earned: [Bool], wasOpened: Bool = true) {
+    let page = Page(
+      columns: foreground.settings.columns, isAccessible: foreground.settings.isAccessible,
+      isStyled: isStyled,
+      language: language)
+    for (mark, isEarned) in zip(task.marks, earned) {
+      item(page.checkbox(isEarned), mark.words, isEarned ? .right : .wrong)
+    }
+    guard wasOpened, task.isForfeited(earned) else { return }
+    say(
+      .wrong,
+      Text("The task earns no points, because this had to remain true:", "本题不得分，因为以下条件必须保持成立："))
+    for (mark, isEarned) in zip(task.marks, earned) where mark.isGuard && !isEarned {
+      item("  - ", mark.words, .wrong)
+    }
+  }
+
+  /// True when a program is reading the typed lines.
+  var isBusy: Bool { console.shellPrompt != nil }
+}

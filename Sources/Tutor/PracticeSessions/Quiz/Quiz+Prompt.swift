@@ -1,0 +1,85 @@
+import Console
+import LessonContent
+import Lessons
+import Markdown
+import Resources
+
+extension Quiz: GuidedSession {
+  package var openReader: AnswerReader? {
+    guard phase == .asking, case .question(let asked) = question.content, !stage.isBusy else {
+      return nil
+    }
+    return question.reader(for: asked, in: language, rules: stage.rules)
+  }
+
+  package var reminder: [Span] { preview { $0.remind() } }
+
+  package func retryAdvice(after line: String) -> [Span] { preview { $0.askAgain(after: line) } }
+
+  package var guidance: [Span] {
+    let offer: [Span] = note(
+      "(That didn't count as an attempt. Type `hint` for a hint, or `skip` to move on.)",
+      "（这次不算作答。输入 `hint` 获取提示，`skip` 跳过。）")
+    return preview { $0.welcomeBack() } + (phase == .asking ? offer : []) + shellNote
+  }
+}
+
+extension Quiz {
+  package var controls: Controls {
+    guard phase != .complete else { return Controls() }
+    guard stage.foreground.shellPrompt == nil else { return Controls([.exit]) }
+    guard phase == .asking else { return Controls([.next]) }
+    let skip: Controls.Action = stage.withholdsSolutions ? .forfeitUnseen : .forfeit
+    var controls = Controls([.hint, skip] + (isTask ? [.check] : []), answering: openReader)
+    var trial: Quiz = self
+    trial.stage.isHeadless = true
+    if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }
+    controls.hintCost = worth - trial.worth
+    guard case .task(let task) = question.content else { return controls }
+    controls.checklist = zip(task.marks, task.judged(in: stage.console)).map { mark, isEarned in
+      (stage.values(for: mark.words).filled(mark.words.inlines(in: language)), isEarned)
+    }
+    return controls
+  }
+}
+
+extension Quiz {
+  package var outline: [StepRow] {
+    let lessons: [String] = results.prefix(max(0, itemIndex)).map(\.lesson) + [question.lesson]
+    return items.enumerated().map { place, item in
+      let title = course?.items.first { $0.id == lessons.dropFirst(place).first }?.title
+      return (title?[language] ?? "", item, place == itemIndex && !isComplete, "", nil)
+    }
+  }
+}
+
+extension Quiz {
+  package var suggestionScope: SuggestionScope {
+    phase == .asking && isTask ? .task(itemIndex) : .closed
+  }
+}
+
+extension Quiz {
+  package func spoilers(in language: Language) -> Spoilers {
+    guard !isOver, phase == .asking || surroundings.withholdsSolutions else { return Spoilers() }
+    let texts: [Prose] = [question.ask, question.explanation] + question.options + question.hints
+    var spoilers = Spoilers(
+      text: texts.flatMap { $0[language] }.wording, isTestingKnowledge: true, isQuestionOpen: true,
+      steps: [StudyLink(lesson: question.lesson, step: question.step)])
+    if case .task(let task) = question.content { spoilers.solutions = task.solution }
+    return spoilers
+  }
+}
+
+extension Quiz {
+  /// Includes the questions that the learner did not reach.
+  package var solutions: [Span] {
+    preview { quiz in
+      // An unfinished task earns nothing.
+      quiz.stage.put(quiz.beginning)
+      while !quiz.isOver { quiz.skip() }
+      quiz.stage.pieces = []
+      quiz.finish()
+    }
+  }
+}

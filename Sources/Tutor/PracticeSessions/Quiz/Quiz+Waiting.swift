@@ -1,0 +1,30 @@
+import Console
+import LessonContent
+import Lessons
+import Resources
+
+/// Tasks that only need model time.
+extension Quiz {
+  var neededWait: Int? {
+    guard stage.rules.allowsForBackOffs, case .task(let task) = question.content,
+      stage.pending == nil, console.snapshot.hasMoved(since: beginning.snapshot)
+    else { return nil }
+    return Outlook(task.scene(of: stage.console)).seconds(until: task.marks.flatMap(\.checks))
+  }
+
+  /// The offer to let time pass, if that solves the task.
+  mutating func offerToWait() -> Message? {
+    guard isTask else { return nil }
+    var clock: StoppedClock = stoppedClock
+    defer { stoppedClock = clock }
+    return clock.offer(in: console) { neededWait }
+  }
+
+  mutating func mentionStoppedClock(after line: String) {
+    guard stage.rules.allowsForBackOffs, !stage.isHeadless, isAtShell else { return }
+    var clock: StoppedClock = stoppedClock
+    let advice: Message? = clock.advice(after: line, in: stage.console) { neededWait }
+    stoppedClock = clock
+    if let advice { stage.say(.hint, advice) }
+  }
+}

@@ -28,17 +28,19 @@ package struct FlagTables: Sendable {
   package private(set) var all: [FlagTable] = []
   private var indices: [String: Int] = [:]
 
-  private init(file: String) { self.init(EmbeddedFiles.text(file + ".txt") ?? "") }
+  private init() {}
+  private init(file: String) { self.init(RowFile(file + ".txt", text: EmbeddedFiles.text)) }
+  package init(_ text: String) { self.init(RowFile("flags") { _ in text }) }
 
-  package init(_ text: String) {
+  private init(_ rows: RowFile) {
     var current: [Int] = []
-    for line in Array(text.utf8).split(on: "\n") where line.first != UInt8(ascii: "#") {
-      if line.first == UInt8(ascii: "[") {
-        current = line.dropFirst().dropLast().split(on: ",").map { index(of: $0.text) }
-      } else {
-        let flags: [FlagTable.Flag] = Self.flags(in: line)
-        for index in current { all[index].flags += flags }
+    self = rows.read(into: FlagTables()) { tables, row in
+      if let heading = row.heading {
+        return current = try heading.cells(",").map { tables.index(of: $0.text) }
       }
+      guard !current.isEmpty else { throw row.problem("no heading") }
+      let flags: [FlagTable.Flag] = Self.flags(in: ArraySlice(row.text.utf8))
+      for index in current { tables.all[index].flags += flags }
     }
   }
 

@@ -25,28 +25,36 @@ package enum LimitationFile: String, Sendable {
 
   /// The fields under a heading. The empty title gives those before the first heading.
   fileprivate func fields(under title: String) -> [Field] {
-    var rest: Substring.UTF8View = EmbeddedFiles[rawValue + ".txt"][...].utf8
-    var (fields, isInside): ([Field], Bool) = ([], title.isEmpty)
-    while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {
-      let line: Substring.UTF8View = rest[..<end]
-      rest = rest[end...].dropFirst()
-      if line.first == UInt8(ascii: "[") {
-        if isInside { break }
-        isInside = line.dropFirst().dropLast().elementsEqual(title.utf8)
-      } else if isInside, line.first == UInt8(ascii: " ") {
-        fields[fields.count - 1].lines.append(Self.trimmed(line))
-      } else if isInside, let colon = line.firstIndex(of: UInt8(ascii: ":")) {
-        fields.append((Self.trimmed(line[..<colon]), [Self.trimmed(line[colon...].dropFirst())]))
-      }
+    var rows = RowFile(rawValue + ".txt", text: EmbeddedFiles.text)
+    while !title.isEmpty {
+      guard let row = rows.next() else { fatalError("\(rawValue).txt has no table \(title)") }
+      if row.heading?.text == title { break }
     }
-    precondition(isInside, "\(rawValue).txt has no table \(title)")
-    return fields
+    return rows.prefix { $0.heading == nil }.read(into: [Field]()) { fields, row in
+      if row.isIndented, !fields.isEmpty {
+        fields[fields.count - 1].lines += try Self.lines(of: row, in: fields[fields.count - 1].key)
+        return
+      }
+      let cells: [RowFile.Row] = try row.cells(":", count: 2...2, joinsRest: true)
+      let key: String =
+        title.isEmpty
+        ? cells[0].text
+        : try cells[0].name("field", among: ["subject", "names", "real", "instead"])
+      fields.append((key, try Self.lines(of: cells[1], in: key)))
+    }
   }
 
-  fileprivate static func trimmed(_ bytes: Substring.UTF8View) -> String {
-    var rest: Substring.UTF8View = bytes.drop { $0 == UInt8(ascii: " ") }
-    while rest.last == UInt8(ascii: " ") { rest = rest.dropLast() }
-    return String(decoding: rest, as: UTF8.self)
+  private static func lines(of cell: RowFile.Row, in key: String) throws -> [String] {
+    switch key {
+    case "names": try cell.cells("|").map(\.text)
+    case "subject":
+      [
+        try cell.value("subject without NAME") {
+          $0.hasSuffix("NAME") ? String($0.dropLast(4)) : nil
+        }
+      ]
+    default: [cell.text]
+    }
   }
 }
 
@@ -78,15 +86,12 @@ extension LimitationTable {
     var (names, rows): ([String], [Row]) = ([], [])
     for (key, lines) in file.fields(under: title) {
       switch key {
-      case "subject": prefix = text(lines.map { String($0.dropLast("NAME".count)) })
-      case "names":
-        names = lines.flatMap { $0[...].utf8.split(separator: UInt8(ascii: "|")) }
-          .map { filled(LimitationFile.trimmed($0)) }
+      case "subject": prefix = text(lines)
+      case "names": names = lines.map(filled)
       case "real": real = text(lines)
-      case "instead":
+      default:
         rows.append(Row(names, real: real, instead: text(lines)))
         real = Limitation.undescribed
-      default: preconditionFailure("\(file.rawValue).txt has the unknown field \(key)")
       }
     }
     self.init(title, prefix: prefix, rows + computed, describe: describe)

@@ -14,12 +14,13 @@ struct HelpEntry: Sendable {
   let examples: [String]
   private(set) var flags: [HelpEntry] = []
 
-  static let all: [HelpEntry] = EmbeddedFiles.paths.reduce(into: []) { entries, file in
-    for line in (EmbeddedFiles.text(file) ?? "").split(separator: "\n") {
-      let fields: [String] = line.drop { $0 == " " }.split(separator: " | ").map(String.init)
+  static let all: [HelpEntry] = EmbeddedFiles.paths.flatMap { file -> [HelpEntry] in
+    RowFile(file, text: EmbeddedFiles.text).read(into: [HelpEntry]()) { entries, row in
+      let fields: [String] = try row.cells(" | ", count: 3...Int.max).map(\.text)
       let entry = HelpEntry(
         syntax: fields[0], text: Text(fields[1], fields[2]), examples: Array(fields[3...]))
-      if line.first == " " {
+      if row.isIndented {
+        guard !entries.isEmpty else { throw row.problem("a flag without a command") }
         entries[entries.count - 1].flags.append(entry)
       } else {
         entries.append(entry)

@@ -1,7 +1,9 @@
+import Messages
+
 /// Reads from a Moodle worksheet whether each row is late, a draft or locked.
 struct MoodleStatuses: Sendable {
   /// The keys of the known phrases, by meaning.
-  private var phrases: [String: Set<String>] = [:]
+  private let phrases: [String: Set<String>]
   private var status: Int?
   private var workflow: Int?
   private var canChange: Int?
@@ -14,10 +16,11 @@ struct MoodleStatuses: Sendable {
   /// - Parameter text: lines of `meaning: phrase | phrase`.
   /// - Parameter dates: the columns with times after the maximum.
   init(_ table: RosterTable, grade: Int, maximum: Int, dates: [Int], phrases text: String) {
-    for line in text.split(separator: "\n") where line.first != "#" {
-      let meaning: Substring = line.prefix { $0 != ":" }
-      phrases[String(meaning), default: []].formUnion(
-        line[meaning.endIndex...].split(separator: "|").map(\.alphanumericKey))
+    phrases = RowFile("moodle-phrases.txt") { _ in text }.read(into: [:]) { phrases, row in
+      let cells: [RowFile.Row] = try row.cells(":", count: 2...2, joinsRest: true)
+      let meaning: String = try cells[0].name(
+        "meaning", among: ["unsubmitted", "submitted", "draft", "remark", "yes", "no"])
+      phrases[meaning, default: []].formUnion(try cells[1].cells("|").map(\.text.alphanumericKey))
     }
     let rows: [CSVReader.Row] = table.rows
     canChange =

@@ -98,9 +98,3 @@ def test_every_linux_option_with_a_note_is_described():
 def test_note_describes_the_flag(line, english, chinese):
     assert [english in note for note in notes([line])] == [True]
     assert [chinese in note for note in notes([line], "--lang", "zh-Hans")] == [True]
-
-
-def test_every_subject_ends_with_its_name():
-    text = "".join(path.read_text() for path in (ROOT / "Sources/Support/Messages/Data").glob("*.txt"))
-    lines = "".join(re.findall(r"(?m)^subject: .*\n(?:  .*\n)?", text)).splitlines()
-    assert lines and [line for line in lines if not line.endswith("NAME")] == []

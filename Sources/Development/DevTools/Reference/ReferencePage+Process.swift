@@ -1,4 +1,5 @@
 import Application
+import Messages
 
 extension ReferencePage {
   mutating func addExitCodes() {
@@ -17,11 +18,11 @@ extension ReferencePage {
       localized("Variable", "变量"), rows(of: "environment.txt"))
   }
 
-  /// Each row of the file is a name, its English text and its Chinese text, on a line each.
+  /// Each row of the file is a name, its English text and its Chinese text.
   private func rows(of file: String) -> [(String, String)] {
-    let lines: [String] = EmbeddedFiles.lines(file)
-    return stride(from: 0, to: lines.count, by: 3).map {
-      (lines[$0], localized(lines[$0 + 1], lines[$0 + 2]))
+    RowFile(file, text: EmbeddedFiles.text).read(into: []) { rows, row in
+      let cells: [String] = try row.cells("|", count: 3...3).map(\.text)
+      rows.append((cells[0], localized(cells[1], cells[2])))
     }
   }
 }

@@ -1,3 +1,4 @@
+import Messages
 import Resources
 import Tree
 
@@ -77,17 +78,20 @@ enum SimulatedFields {
 
   /// `Struct: field field=Value|Value`. Volume sources are left to the kubelet, which reports those that it cannot mount.
   private static let support: [String: [String: Support]] = {
-    var all: [String: [String: Support]] = [:]
-    var current = ""
-    for word in EmbeddedFiles["simulated-fields.txt"].split(whereSeparator: \.isWhitespace) {
-      let parts = word.split(separator: "=").map(String.init)
-      if word.hasSuffix(":") {
-        current = String(word.dropLast())
-      } else {
-        all[current, default: [:]][parts[0]] =
-          parts.count == 1 ? .full : .values(parts[1].split(separator: "|").map(String.init))
+    var current: String?
+    var all: [String: [String: Support]] = RowFile("simulated-fields.txt", text: EmbeddedFiles.text)
+      .read(into: [:]) { all, row in
+        for word in try row.cells() {
+          if word.text.hasSuffix(":") {
+            current = String(word.text.dropLast())
+            continue
+          }
+          guard let current else { throw word.problem("a field without a struct") }
+          let parts: [RowFile.Row] = try word.cells("=", count: 1...2)
+          all[current, default: [:]][parts[0].text] =
+            parts.count == 1 ? .full : .values(try parts[1].cells("|").map(\.text))
+        }
       }
-    }
     all["EphemeralContainer"] = all["Container"]
     all["EphemeralContainer"]?["targetContainerName"] = .full
     return all

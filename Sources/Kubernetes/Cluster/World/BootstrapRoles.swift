@@ -1,3 +1,4 @@
+import Messages
 import Resources
 import Tree
 
@@ -18,18 +19,30 @@ enum BootstrapRoles {
   ]
   private static let prefix = "rbac.authorization.k8s.io/aggregate-to-"
 
-  /// Each line is `ROLE | VERBS | GROUPS | RESOURCES`. With `-` for the groups, the resources are URLs.
-  private static func rules(_ role: String) -> [PolicyRule] {
-    EmbeddedFiles["role-rules.txt"].utf8.split(separator: UInt8(ascii: "\n")).compactMap { line in
-      guard line.starts(with: (role + " ").utf8) else { return nil }
-      let fields: [[String]] = line.split(separator: UInt8(ascii: "|")).map { field in
-        field.split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }
-      }
-      if fields[2] == ["-"] { return PolicyRule(fields[1], urls: fields[3]) }
-      let groups: [String] = fields[2].map { $0 == "core" ? "" : $0 }
-      return PolicyRule(fields[1], groups: groups, resources: fields[3])
+  private static let componentRoles: [String] = [
+    "basic-user", "discovery", "public-info-viewer", "node", "node-proxier", "kube-scheduler",
+    "kube-controller-manager",
+  ].map { "system:" + $0 }
+
+  /// Each row is `ROLE | VERBS | GROUPS | RESOURCES`. With `-` for the groups, the resources are URLs.
+  private static let rulesByRole: [String: [PolicyRule]] = RowFile(
+    "role-rules.txt", text: EmbeddedFiles.text
+  )
+  .read(into: [:]) { found, row in
+    let cells: [RowFile.Row] = try row.cells("|", count: 4...4)
+    let role: String = try cells[0].name(
+      "role", among: componentRoles + ["view", "edit", "admin", "cluster-admin"])
+    let verbs: [String] = try cells[1].cells().map {
+      try $0.name("verb", among: read + write + ["*", "impersonate"])
     }
+    let groups: [String] = cells[2].words.map { $0 == "core" ? "" : $0 }
+    found[role, default: []].append(
+      groups == ["-"]
+        ? PolicyRule(verbs, urls: cells[3].words)
+        : PolicyRule(verbs, groups: groups, resources: cells[3].words))
   }
+
+  private static func rules(_ role: String) -> [PolicyRule] { rulesByRole[role] ?? [] }
 
   private static let autoUpdate: String = "rbac.authorization.kubernetes.io/autoupdate"
 
@@ -68,10 +81,7 @@ enum BootstrapRoles {
       editRules.append(
         PolicyRule(write, groups: groups, resources: claims.filter { !$0.hasSuffix("/status") }))
     }
-    let components: [Entry] = [
-      "basic-user", "discovery", "public-info-viewer", "node", "node-proxier", "kube-scheduler",
-      "kube-controller-manager",
-    ].map { Entry(name: "system:" + $0, rules: rules("system:" + $0)) }
+    let components: [Entry] = componentRoles.map { Entry(name: $0, rules: rules($0)) }
     return [
       Entry(
         name: "cluster-admin",

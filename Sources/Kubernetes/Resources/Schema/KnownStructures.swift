@@ -1,22 +1,19 @@
+import Messages
 import Tree
 
 /// Structs of the API that the model keeps as trees: a line each, with its fields and their types (`[x]` is a list, `{x}` a map).
 ///
 /// After the OpenAPI document of 1.32.
 private enum KnownStructures {
-  static let all: [String: Structure] = {
-    var found: [String: Structure] = [:]
-    for line in EmbeddedFiles["structures.txt"][...].parts(between: "\n") {
-      let words = line.parts(between: " ")
-      guard let name = words.first.map(String.init) else { continue }
-      let fields = words.dropFirst().compactMap { word -> FieldShape? in
-        let parts = word.parts(between: ":")
-        return parts.count == 2 ? FieldShape(String(parts[0]), shape(parts[1])) : nil
+  static let all: [String: Structure] = RowFile("structures.txt", text: EmbeddedFiles.text)
+    .read(into: [:]) { found, row in
+      let words: [RowFile.Row] = try row.cells()
+      let fields: [FieldShape] = try words.dropFirst().map { word in
+        let parts: [RowFile.Row] = try word.cells(":", count: 2...2)
+        return FieldShape(parts[0].text, shape(parts[1].text[...]))
       }
-      found[name] = Structure(name, .none, fields)
+      found[words[0].text] = Structure(words[0].text, .none, fields)
     }
-    return found
-  }()
 
   private static func shape(_ text: Substring) -> Shape {
     if text.first == "[" { return .list(shape(text.dropFirst().dropLast())) }

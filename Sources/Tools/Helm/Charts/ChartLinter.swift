@@ -1,5 +1,6 @@
 import Charts
 import Manifest
+import Messages
 import Resources
 import Tree
 
@@ -163,7 +164,7 @@ struct ChartLinter {
         "object name does not conform to Kubernetes naming requirements: \(goQuoted(name)): "
           + (problems.count > 1 ? "[\(list)]" : list))
     }
-    if let row: [Substring] = Self.deprecations["\(object.apiVersion) \(kind)"],
+    if let row: [String] = Self.deprecations["\(object.apiVersion) \(kind)"],
       options.kubeRelease >= (1, Int(row[2]) ?? 0)
     {
       let removal: String = row[3] == "-" ? "" : ", unavailable in v1.\(row[3])+"
@@ -180,11 +181,14 @@ struct ChartLinter {
   }
 
   /// The rows of deprecated-apis.txt, by API version and kind.
-  private static let deprecations: [String: [Substring]] = Dictionary(
-    (EmbeddedFiles.text("deprecated-apis.txt") ?? "").split(separator: "\n")
-      .filter { !$0.hasPrefix("#") }.map { $0.split(separator: " ", maxSplits: 4) }
-      .map { ("\($0[0]) \($0[1])", $0) }
-  ) { $1 }
+  private static let deprecations: [String: [String]] = RowFile(
+    "deprecated-apis.txt", text: EmbeddedFiles.text
+  )
+  .read(into: [:]) { found, row in
+    let cells: [RowFile.Row] = try row.cells(count: 4...5, joinsRest: true)
+    for cell in cells[2...3] where cell.text != "-" { _ = try cell.value("release") { Int($0) } }
+    found[cells[0].text + " " + cells[1].text] = cells.map(\.text)
+  }
 
   private mutating func checkDefinitions(of chart: Chart) throws(ChartFailure) {
     guard files.contains(where: { $0.path.hasPrefix("crds/") }) else { return }

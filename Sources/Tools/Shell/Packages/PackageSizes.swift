@@ -8,18 +8,25 @@ enum PackageSizes {
   /// Images for building have these already.
   private static let toolchain: [String] = ["g++", "gcc", "libc-devtools", "libc6-dev", "make"]
 
-  private static let rows: [[String]] = Lines.split(EmbeddedFiles["packages/sizes.txt"])
-    .filter { !$0.hasPrefix("#") }.map(WordList.split)
+  private typealias Package = (megabytes: Int, needs: [String])
 
-  private static func row(_ name: String) -> [String] {
-    rows.first { $0.first == (name.hasPrefix("openjdk") ? "openjdk" : name) } ?? []
+  private static let rows: [String: Package] = RowFile(
+    "packages/sizes.txt", text: EmbeddedFiles.text
+  )
+  .read(into: [:]) { found, row in
+    let cells: [RowFile.Row] = try row.cells(count: 2...Int.max)
+    found[cells[0].text] = (try cells[1].value("size") { Int($0) }, cells[2...].map(\.text))
+  }
+
+  private static func row(_ name: String) -> Package? {
+    rows[name.hasPrefix("openjdk") ? "openjdk" : name]
   }
 
   /// The packages and everything that they pull in.
   private static func closure(of names: [String], withRecommended: Bool) -> [String] {
     names
       + names.flatMap { name in
-        let needed: [String] = row(name).dropFirst(2).filter {
+        let needed: [String] = (row(name)?.needs ?? []).filter {
           withRecommended || !$0.hasPrefix("+")
         }
         return closure(
@@ -48,7 +55,7 @@ enum PackageSizes {
       if isAlpine && name == "openssl" && !names.contains(name) { continue }
       if toolchain.contains(name), system.hasServer("gcc") { continue }
       let megabytes: Int =
-        row(name).dropFirst().first.flatMap { Int($0) } ?? (RealPackages.isPassive(name) ? 0 : 2)
+        row(name)?.megabytes ?? (RealPackages.isPassive(name) ? 0 : 2)
       system.addNominalFile(
         folder + "/" + name, kilobytes: megabytes * (isAlpine ? 750 : 1000),
         text: names.contains(name) ? group ?? "" : automatic)

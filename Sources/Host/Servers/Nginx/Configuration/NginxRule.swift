@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// Where a directive may stand and how many arguments it takes (the `ngx_command_t` tables of nginx 1.29).
@@ -15,33 +16,29 @@ struct NginxRule: Sendable {
   static var names: [String] { table.keys.sorted { $0.precedes($1) } }
 
   private static let table: [String: [NginxRule]] = {
-    var table: [String: [NginxRule]] = [:]
-    var rule = NginxRule("")
-    for line in EmbeddedFiles["nginx-directives.txt"][...].parts(between: "\n") {
-      guard line.first == " " else {
-        rule = NginxRule(line)
-        continue
-      }
-      for name in line.parts(between: " ") {
-        table[String(name), default: []].append(rule)
-      }
+    var rule: NginxRule?
+    return RowFile("nginx-directives.txt", text: EmbeddedFiles.text).read(into: [:]) { table, row in
+      guard row.isIndented else { return rule = try NginxRule(row) }
+      guard let rule else { throw row.problem("no heading") }
+      for name in row.words { table[name, default: []].append(rule) }
     }
-    return table
   }()
 
   /// Reads `http server / flag 1`.
-  private init(_ heading: Substring) {
-    let parts = heading.parts(between: "/")
-    var contexts: NginxContext = []
-    for word in (parts.first ?? "").parts(between: " ") {
-      if let place = Self.places.first(where: { $0.0 == word }) { contexts.insert(place.1) }
+  private init(_ heading: RowFile.Row) throws {
+    let parts: [RowFile.Row] = try heading.cells("/", count: 2...2)
+    contexts = try parts[0].cells().reduce(into: []) { contexts, word in
+      contexts.insert(try word.value("context") { name in Self.places.first { $0.0 == name }?.1 })
     }
-    let words = (parts.last ?? "").parts(between: " ")
-    let numbers = (words.last ?? "").split { $0 == "-" || $0 == "+" }.compactMap { Int($0) }
-    let low = numbers.first ?? 0
-    self.contexts = contexts
-    form = words.first == "flag" ? .flag : words.first == "block" ? .block : .plain
-    counts = low...(words.last?.last == "+" ? Int.max : numbers.last ?? 0)
+    let words: [RowFile.Row] = try parts[1].cells(count: 1...2)
+    form =
+      words.count == 1
+      ? .plain : try words[0].value("form") { ["flag": Form.flag, "block": .block][$0] }
+    let range: RowFile.Row = words[words.count - 1]
+    let numbers: [Int] = try range.cells("+")[0].cells("-", count: 1...2).map {
+      try $0.value("count") { Int($0) }
+    }
+    counts = numbers[0]...(range.text.hasSuffix("+") ? Int.max : numbers[numbers.count - 1])
   }
 
   private static let places: [(Substring, NginxContext)] = [

@@ -1,15 +1,15 @@
+import Messages
+
 /// The lines of a file in the Data folder, by their `[section]`.
 struct WordTable {
-  private var sections: [String: [String]] = [:]
+  private let sections: [String: [String]]
 
   init(_ file: String) {
-    var name: String = ""
-    for line in (EmbeddedFiles.text(file) ?? "").split(separator: "\n") where line.first != "#" {
-      if line.first == "[" {
-        name = String(line.dropFirst().dropLast())
-      } else {
-        sections[name, default: []].append(String(line))
-      }
+    var name: String?
+    sections = RowFile(file, text: EmbeddedFiles.text).read(into: [:]) { sections, row in
+      if let heading = row.heading { return name = heading.text }
+      guard let name else { throw row.problem("no heading") }
+      sections[name, default: []].append(row.text)
     }
   }
 

@@ -110,17 +110,20 @@ package enum Rules: Comparable, Hashable, Sendable {
 // MARK: Markers in a transcript
 
 extension Rules {
-  /// The rules of the inputs that follow a record's `around` field.
-  package init(settings: Value) {
+  /// The rules of the inputs that follow a record's `around` field; nil for an unknown `scoring`.
+  package init?(settings: Value) {
     guard let scoring = settings["scoring"] else {
       self = .v050
       return
     }
-    self = scoring == 2 ? .v060 : scoring == 3 ? .v070 : .v080
+    guard let known = Self.scorings.first(where: { $0.value == scoring }) else { return nil }
+    self = known.key
   }
 
+  private static let scorings: [Rules: Value] = [.v060: 2, .v070: 3, .v080: 4]
+
   package func mark(settings: inout Value) {
-    if self >= .v060 { settings["scoring"] = self == .v060 ? 2 : self == .v070 ? 3 : 4 }
+    settings["scoring"] = Self.scorings[self]
   }
 
   /// The rules of a quiz, an interview or an exam that starts with this setup.

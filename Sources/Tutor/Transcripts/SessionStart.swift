@@ -87,12 +87,13 @@ extension SessionSettings {
 
   init?(_ tree: Value) {
     guard let language = tree["lang"]?.string.flatMap(Language.init(rawValue:)),
-      let columns = tree["columns"]?.int, (1...10_000).contains(columns)
+      let columns = tree["columns"]?.int, (1...10_000).contains(columns),
+      let rules = Rules(settings: tree)
     else { return nil }
     self.init(language: language, columns: Int(columns))
     isTerminal = tree["terminal"]?.bool ?? false
     isInteractive = tree["interactive"]?.bool ?? false
-    rules = Rules(settings: tree)
+    self.rules = rules
     if let percent = tree["mark"]?.int { mark = PassMark(percent: Int(clamping: percent)) }
     isStyled = tree["styled"]?.bool ?? false
     isAccessible = tree["accessible"]?.bool ?? false

@@ -179,13 +179,15 @@ package struct Transcript: Sendable {
   /// A record that this version makes nothing of.
   private mutating func refuse(_ tree: Value, _ place: Int) {
     guard problem == nil else { return }
-    let format = tree["format"]?.int
-    let text =
-      switch format {
-      case let newer? where newer > SessionStart.format:
-        Text("recorded by a newer kubestep (format \(newer))", "由更新版本的 kubestep 记录（格式 \(newer)）")
-      default: Text("this record cannot be read", "无法读取这条记录")
-      }
+    var marker: String?
+    if let format = tree["format"]?.int, format > SessionStart.format {
+      marker = "format \(format)"
+    } else if let settings = tree["around"], Rules(settings: settings) == nil {
+      marker = "scoring " + (settings["scoring"] ?? .null).json().prefix(20)
+    }
+    let text: Text =
+      marker.map { Text("recorded by a newer kubestep (\($0))", "由更新版本的 kubestep 记录（\($0)）") }
+      ?? Text("this record cannot be read", "无法读取这条记录")
     problem = TranscriptError(line: place, problem: text)
   }
 

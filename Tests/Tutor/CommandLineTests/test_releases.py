@@ -126,3 +126,24 @@ def test_unknown_scoring_rules_are_refused(scoring, is_at_start):
     (cast.start if is_at_start else cast.lines[3])["around"] = cast.start["around"] | {"scoring": scoring}
     [row] = grade(write("a.cast", cast.sealed()))
     assert row["status"] == "unreadable" and "recorded by a newer kubestep (scoring" in str(row)
+
+
+def test_every_revision_of_0_7_0_is_kept():
+    folder = ROOT / "lessons/revisions"
+    items = yaml.safe_load((folder / "index.yaml").read_text())["revisions"]
+    shipped = [item for item in items if {"0.2.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"} & set(item["releases"])]
+    assert sum((folder / "{subject}.{number}.json".format(**item)).is_file() for item in shipped) == 153
+
+
+def test_archive_replaces_only_unreleased_built_in_revisions():
+    item = "{id: selectors, folder: own, title: {en: T, zh-Hans: T}, present: true}"
+    shutil.copytree(next(ROOT.glob("lessons/*-selectors")), "lessons/own")
+    write("lessons/course.yaml", f"format: 1\ntitle: {{en: T, zh-Hans: T}}\nlessons: [{item}]")
+    assert run("archive", "lessons", "--replace").returncode == 2
+    # The course beside a program is its built-in one.
+    command = [shutil.copy(KUBESTEP, "./kubestep"), "archive", "lessons", "--force"]
+    definition = Path("lessons/own/lesson.yaml").read_text()
+    for version, options, kept in [(91, ["--release=1.0.0"], "1"), (92, [], "12"), (93, [], "123"), (94, ["--replace"], "14")]:
+        write("lessons/own/lesson.yaml", re.sub(r"(?m)^version: .*", f"version: {version}", definition))
+        subprocess.run([*command, *options], check=True)
+        assert "".join(sorted(path.stem[-1] for path in Path("lessons/revisions").glob("lesson-*"))) == kept

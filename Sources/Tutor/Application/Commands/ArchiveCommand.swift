@@ -1,6 +1,7 @@
 import ArgumentParser
 import LessonContent
 import LessonProofs
+import Platform
 import Resources
 import Terminal
 
@@ -19,7 +20,8 @@ struct ArchiveCommand: ParsableCommand {
   @Option(help: .lessons) var lessons: String?
   @Option(
     help: .localized(
-      "Archive this older copy of the course instead.", "改为存档此目录中的旧版课程。", valueName: "folder"))
+      "Archive this older copy of the course instead, without a check.", "改为存档此目录中的旧版课程，不做检查。",
+      valueName: "folder"))
   var from: String?
   @Option(
     help: .localized(
@@ -32,11 +34,23 @@ struct ArchiveCommand: ParsableCommand {
   var check: Bool = false
   @Flag(help: .localized("Archive without checking first.", "不经检查，直接存档。"))
   var force: Bool = false
+  @Flag(
+    help: .localized(
+      "Delete superseded revisions that no release shipped (built-in course only).",
+      "删除已被取代且从未随任何版本发布的存档（仅限内置课程）。"))
+  var replace: Bool = false
   @Option(help: .language) var lang: String?
 
   mutating func run() throws {
     _ = try Languages.chosen(lang)
     let target = try LoadedCourse(folder ?? lessons)
+    guard !replace || target.isBuiltIn && from == nil else {
+      throw ExitError(
+        Text(
+          "--replace is only for the current built-in course, because transcripts may need any revision of another",
+          "--replace 仅适用于当前的内置课程，因为其他课程的任何存档都可能用于评分"), status: 2)
+    }
+    var drafts: [String] = []
     var indexes: [String: RevisionIndex] = [:]
     var writes: [(path: String, text: String)] = []
     var changed: [RevisionIndex.Item] = []
@@ -46,6 +60,9 @@ struct ArchiveCommand: ParsableCommand {
         let before = try indexes[files.root] ?? RevisionIndex(files)
         var index = before
         let (item, revision) = try index.add(content, release: release, in: files)
+        if replace {
+          drafts += index.removeDrafts(replacedBy: item).map { files.location(of: $0.path) }
+        }
         guard index != before else { continue }
         if let revision { writes.append((files.location(of: item.path), revision.text)) }
         writes.append((files.location(of: RevisionIndex.path), index.text))
@@ -77,6 +94,7 @@ struct ArchiveCommand: ParsableCommand {
       Disk.makeFolder(Disk.folder(of: path), mode: 0o777)
       try Disk.at(path) { try AtomicFile.write(text, to: path, mode: 0o666) }
     }
+    for path in drafts { FileSystem.removeFile(path) }
     Output.write(CLIMessages.fitted(localized("Archived \(names).\n", "已存档：\(names)。\n")))
   }
 

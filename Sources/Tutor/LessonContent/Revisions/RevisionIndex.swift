@@ -7,7 +7,7 @@ package struct RevisionIndex: Hashable, Sendable {
     package let number: Int
     /// The digests of every wording that reduces to this revision.
     package var contents: [String] = []
-    /// The releases that shipped it, for transcripts that have no content digest.
+    /// Releases that shipped it. They protect it from `removeDrafts`, and identify it to transcripts without a digest.
     package var releases: [String] = []
 
     package var name: String { "\(subject).\(number)" }
@@ -57,6 +57,15 @@ package struct RevisionIndex: Hashable, Sendable {
       items[index].releases.append(release)
     }
     return (items[index], match == nil ? revision : nil)
+  }
+
+  /// Removes the other revisions of an item's subject that no release has shipped, and returns them.
+  package mutating func removeDrafts(replacedBy item: Item) -> [Item] {
+    let drafts: [Item] = items.filter {
+      $0.subject == item.subject && $0.number != item.number && $0.releases.isEmpty
+    }
+    items.removeAll(where: drafts.contains)
+    return drafts
   }
 
   package var text: String {

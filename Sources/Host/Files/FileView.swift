@@ -12,10 +12,20 @@ package struct FileView: Sendable {
     var (mount, here) = (mount, "")
     for part in mount.point.split(separator: "/") {
       let next = here + "/" + part
-      here = node(at: next, Disks())?.target.map { FilePath.absolute($0, in: here) } ?? next
+      here = linkTarget(at: next).map { FilePath.absolute($0, in: here) } ?? next
     }
     mount.point = here.isEmpty ? "/" : here
     mounts.append(mount)
+  }
+
+  /// The target of a link in the layers. Unlike `node`, this lists no folder.
+  private func linkTarget(at path: String) -> String? {
+    guard let mount = mount(of: path) else { return nil }
+    let inside: String = mount.inside(path)
+    for layer in mount.layers {
+      if let entry = layer[inside] { return entry.node?.target }
+    }
+    return path == mount.point ? mount.root.target : nil
   }
 
   /// The node that a lookup found, and its path with links resolved.

@@ -39,7 +39,7 @@ package protocol Server: Sendable {
   static var remembers: Bool { get }
 
   /// True when the server's responses need the container's files, which cost more to assemble than most responses.
-  static var opensFiles: Bool { get }
+  func opensFiles(at seconds: Int64) -> Bool
 
   /// True when the cluster itself depends on this program, which acts on the API server's objects.
   static var servesCluster: Bool { get }
@@ -68,7 +68,7 @@ extension Server {
   package var workerGeneration: Int { 0 }
   package var workerUser: Int64 { 0 }
   package static var remembers: Bool { false }
-  package static var opensFiles: Bool { true }
+  package func opensFiles(at seconds: Int64) -> Bool { true }
   package static var servesCluster: Bool { false }
   package static var aliases: [String] { [] }
   package static var isApplet: Bool { false }

@@ -116,7 +116,7 @@ package final class ServerStart: Sendable {
 
 /// The server of an image that has none of its own in `Servers`: pages at fixed paths, or a bare open port.
 package struct PagesServer: HTTPHandler {
-  package static var opensFiles: Bool { false }
+  package func opensFiles(at seconds: Int64) -> Bool { false }
   private let image: Image
   package var memory: Int64 { image.standInCost.mebibytes << 20 }
 

@@ -23,7 +23,7 @@ package struct PlaceholderServer: Server {
   }
 
   static let program: String = "placeholder"
-  package static var opensFiles: Bool { false }
+  package func opensFiles(at seconds: Int64) -> Bool { false }
   private let image: String
   /// The unbound ports that it leaves to its pod's other containers; nil if it answers only on bound ports.
   package private(set) var reservedPorts: [UInt16]?

@@ -33,7 +33,7 @@ struct EndpointStatusCommand: EtcdCommand {
   let flags = [FlagSpec("cluster", nil, .bool)]
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let reply = try system.store(.members)
+    let reply = try system.store(.status)
     var rows: [[String]] = []
     var silent: [String] = []
     var objects: [String] = []
@@ -41,7 +41,7 @@ struct EndpointStatusCommand: EtcdCommand {
       system.serverRelease().etcdVersion, system.etcdctlRelease().has(.etcdStatusColumns)
     )
     for (endpoint, place) in flags.endpoints(reply, system) {
-      guard let place, case .members(let etcd, let revision, let size) = reply else {
+      guard let place, case .members(let etcd, let revision, let size?) = reply else {
         silent.append(endpoint)
         continue
       }

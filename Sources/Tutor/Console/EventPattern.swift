@@ -37,7 +37,7 @@ package struct EventPattern: Hashable, Sendable {
 
   package func matches(_ entry: JournalEntry, _ world: World) -> Bool {
     if change != nil {
-      return ChangeReader(world).changes(in: entry).contains { matches($0, world) }
+      return ChangeReader.changes(in: entry, of: world).contains { matches($0, world) }
     }
     if let actor, !Narrator.actors(of: entry).contains(actor) { return false }
     if let note, !entry.notes.contains(where: { $0.text.english.contains(note) }) { return false }

@@ -83,9 +83,13 @@ extension Transcript.Line {
   /// The screen before the prompt, and the output after the echoed input.
   package var splitScreen: (before: String, output: String) {
     let echo = record.line + "\n"
-    let prompted = ["> ", "? ", "？ ", ": ", "：", "# ", "$ "]
-      .compactMap { screen.firstRange(of: $0 + echo) }.min { $0.lowerBound < $1.lowerBound }
-    guard let range = prompted ?? screen.firstRange(of: echo) else { return ("", screen) }
+    let prompts: [String] = ["> ", "? ", "？ ", ": ", "：", "# ", "$ "]
+    guard let first = screen.firstRange(of: echo) else { return ("", screen) }
+    let echoes = sequence(first: first) {
+      screen[$0.lowerBound...].dropFirst().firstRange(of: echo)
+    }
+    let range: Range<String.Index> =
+      echoes.first { prompts.contains(where: screen[..<$0.lowerBound].hasSuffix) } ?? first
     let before = screen[..<range.lowerBound].lastIndex(of: "\n").map { screen[...$0] } ?? ""
     return (String(before), String(screen[range.upperBound...]))
   }

@@ -8,7 +8,7 @@ import Wire
 /// A program of the control plane as its container has it: it reads its flags and the files that they name, opens its ports and
 /// says how it is. What it does for the cluster is the world's own.
 package struct ClusterProgram: HTTPHandler {
-  package static var opensFiles: Bool { false }
+  package func opensFiles(at seconds: Int64) -> Bool { false }
 
   package private(set) var etcd: EtcdListeners?
   /// The file of the CA that signed etcd's certificate.
@@ -86,6 +86,13 @@ package struct ClusterProgram: HTTPHandler {
     return .identity(identity)
   }
 
+  private static let healthPaths: [String] = ["/healthz", "/livez", "/readyz"]
+
+  /// True if `answer` would return 200 and do nothing else.
+  package func passesProbe(of path: String, isSecure: Bool) -> Bool {
+    (isSecure || !isSelfSigned) && Self.healthPaths.contains(path)
+  }
+
   package mutating func answer(
     to request: HTTPRequest, _ call: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> HTTPResponse {
@@ -94,7 +101,7 @@ package struct ClusterProgram: HTTPHandler {
     }
     host.report(ComponentLimitations.endpoints[request.path])
     return switch request.path {
-    case "/healthz", "/livez", "/readyz": HTTPResponse(200, "ok")
+    case let path where Self.healthPaths.contains(path): HTTPResponse(200, "ok")
     case "/health": HTTPResponse(200, "{\"health\":\"true\",\"reason\":\"\"}")
     case Self.storePath where etcd?.clients.contains(where: { $0.port == call.port }) == true:
       HTTPResponse(200, Self.storePath + etcdAuthority)

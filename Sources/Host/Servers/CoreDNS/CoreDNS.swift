@@ -25,6 +25,7 @@ package struct CoreDNS: Server {
   }
 
   package static var remembers: Bool { true }
+  package func opensFiles(at seconds: Int64) -> Bool { isReloadDue(at: seconds) }
 
   /// Stands in for the Corefile of a pod that has none, so that a lesson can add cluster DNS with one Deployment.
   private static let clusterDefault: String = """

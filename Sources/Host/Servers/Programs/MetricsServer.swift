@@ -8,6 +8,7 @@ package struct MetricsServer: HTTPHandler {
   package private(set) var looks = 0
 
   package static var remembers: Bool { true }
+  package func opensFiles(at seconds: Int64) -> Bool { false }
   package static var servesCluster: Bool { true }
   package var memory: Int64 { 18 << 20 }
 

@@ -5,7 +5,7 @@ import Wire
 
 /// The health and metrics listeners of a kube-proxy container.
 struct ProxyProgram: HTTPHandler {
-  static var opensFiles: Bool { false }
+  func opensFiles(at seconds: Int64) -> Bool { false }
 
   private var metricsPort: UInt16 = 0
 

@@ -38,7 +38,9 @@ package struct UnitFiles: FileLayer {
       })
   }
 
-  package subscript(path: String) -> FileEntry? { path == "/" ? nil : files(toward: path)?[path] }
+  package subscript(path: String) -> FileEntry? {
+    path.hasSuffix(".service") ? files(toward: path)?[path] : nil
+  }
   package func names(in folder: String) -> [String] {
     files(toward: folder)?.names(in: folder) ?? []
   }

@@ -136,19 +136,21 @@ extension Kubelet {
   func addResources(to status: inout PodStatus, _ worker: PodWorker, _ now: Instant) {
     guard reports.kubeletRelease.has(.inPlaceResize) else { return }
     let resize: PodResize? = worker.resize?.wrappedValue
-    for list in [\PodStatus.containerStatuses, \PodStatus.initContainerStatuses] {
-      for index in status[keyPath: list].indices {
-        let name: String = status[keyPath: list][index].name
+    func add(to statuses: inout [ContainerStatus]) {
+      for index in statuses.indices {
+        let name: String = statuses[index].name
         guard worker[container: name]?.startedAt != nil,
           let allocated = worker.pod.spec.container(name)?.resources
         else { continue }
         let actual = resize?.restarting.first { $0.name == name }?.resources ?? allocated
-        status[keyPath: list][index].rest["resources"] = actual.tree
+        statuses[index].rest["resources"] = actual.tree
         if !allocated.requests.isEmpty {
-          status[keyPath: list][index].rest["allocatedResources"] = allocated.requests.tree
+          statuses[index].rest["allocatedResources"] = allocated.requests.tree
         }
       }
     }
+    add(to: &status.containerStatuses)
+    add(to: &status.initContainerStatuses)
     status.conditions.removeAll { $0.type.hasPrefix("PodResize") }
     let tracksGeneration: Bool = reports.kubeletRelease.has(.podObservedGeneration)
     let generation: Int64 = worker.pod.metadata.generation

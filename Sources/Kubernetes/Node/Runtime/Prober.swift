@@ -27,6 +27,7 @@ package protocol ProbeEnvironment {
   /// The probe failure of a control plane component that hangs or lacks the store it needs; nil when it is healthy.
   func controlPlaneFailure(at place: Place, prefix: String) -> Prober.Failure?
   func routedDevice(of pod: Object<Pod>) -> String?
+  mutating func note(work: Int64, at place: Place)
   mutating func roundTrip(
     _ address: String, _ port: UInt16, _ bytes: [UInt8], from place: ProcessContext.Place,
     peer: String?, isSecure: Bool, depth: Int
@@ -135,6 +136,13 @@ package enum Prober {
     }
     if !check.isSecure, server.servesOnlyTLS {
       return (.response(400), "HTTP probe failed with statuscode: 400")
+    }
+    if check.headers.isEmpty, !server.isFrozen,
+      (server.server as? ClusterProgram)?.passesProbe(of: path, isSecure: check.isSecure) == true,
+      Shortcut.healthProbes.isEnabled
+    {
+      env.note(work: 0, at: listener.place)
+      return nil
     }
     for _ in 0..<KubeletProbe.mostRedirects {
       let request = KubeletProbe.request(

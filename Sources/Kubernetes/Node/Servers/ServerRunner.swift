@@ -305,7 +305,9 @@ package enum ServerRunner {
     if all[index].isFrozen { return .answered(.more) }
     var host = makeHost(
       container, place, all[index].arguments, all[index].folder, ports: all[index].ports,
-      answers: answers, opensFiles: type(of: all[index].server).opensFiles, env)
+      answers: answers,
+      opensFiles: all[index].server.opensFiles(at: env.now.unixSeconds)
+        || !Shortcut.unreadFiles.isEnabled, env)
     do throws(ServerHalt) {
       let answer = try all[index].server.answer(request, &host)
       // The same bytes come again with those that are missing: nothing has been done yet.

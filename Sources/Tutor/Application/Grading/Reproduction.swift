@@ -82,7 +82,9 @@ struct Reproduction {
       }
       _ = replay.next()
       changedItems.append(replay.changedItems)
-      invitations.add(line, at: index, from: before, to: replay.session)
+      invitations.add(
+        line, at: index, from: before, to: replay.session,
+        isListed: InputProfile.isListed(transcript.lines[index].record, in: invitations))
       guard !replay.changedItems.isEmpty, !isExam || replay.session.isOver else { continue }
       var items: [ScoredItem] = replay.session.items
       if part.start.rules.scoresPredictions, let lesson = edition.lesson {

@@ -11,6 +11,17 @@ package struct ChangeReader {
 
   package init(_ world: World) { sharedWorld = Shared(wrappedValue: world) }
 
+  /// Like `changes(in:)`, but without copying the world for a timer or a probe, which most events are.
+  package static func changes(in entry: JournalEntry, of world: World) -> [VisibleChange] {
+    guard let number = world.journal.number(of: entry.id) else { return [] }
+    var isQuiet: Bool =
+      entry.revisions.isEmpty
+      && occurrences(in: world.journal.occurrences, after: number, duringEvent: true).isEmpty
+    if case .response(_, .process, _) = entry.signal.body { isQuiet = false }
+    return isQuiet && Shortcut.quietEvents.isEnabled
+      ? [] : ChangeReader(world).changes(in: entry, number: number)
+  }
+
   /// The changes that one event made, in order. Packets need the events before them: see `PacketReader`.
   package func changes(in entry: JournalEntry) -> [VisibleChange] {
     guard let number = world.journal.number(of: entry.id) else { return [] }
@@ -37,7 +48,12 @@ package struct ChangeReader {
 
   /// The occurrences that followed a number of events: in the next event, or before it.
   func occurrences(after count: Int, duringEvent: Bool) -> [Occurrence] {
-    let all: PagedArray<JournaledOccurrence> = world.journal.occurrences
+    Self.occurrences(in: world.journal.occurrences, after: count, duringEvent: duringEvent)
+  }
+
+  private static func occurrences(
+    in all: PagedArray<JournaledOccurrence>, after count: Int, duringEvent: Bool
+  ) -> [Occurrence] {
     var (low, high): (Int, Int) = (0, all.count)
     while low < high {
       let middle: Int = (low + high) / 2

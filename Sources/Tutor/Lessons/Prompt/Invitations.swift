@@ -1,6 +1,7 @@
 import Console
 import LessonContent
 import Resources
+import Simulation
 
 /// What a lesson, a quiz or an exam leads every student to type, collected during a replay.
 package struct Invitations: Sendable {
@@ -37,8 +38,11 @@ package struct Invitations: Sendable {
   }
 
   /// Notes whether the input at an index, which led from one state to the other, was invited.
+  ///
+  /// - Parameter isListed: true if `lines` is known to offer it.
   package mutating func add(
-    _ line: String, at index: Int, from old: any Session, to new: any Session
+    _ line: String, at index: Int, from old: any Session, to new: any Session,
+    isListed: Bool = false
   ) {
     let line: String = line.trimmed
     if old.itemIndex != new.itemIndex, new.mode == .quiz { add(contentOf: new) }
@@ -46,7 +50,9 @@ package struct Invitations: Sendable {
     if new.exit != 0, !new.promptConsole.snapshot.rejectedLastLine {
       blamelessFailures.insert(index)
     }
-    if Self.isForTutor(line, in: old) || old.answer(in: line) != nil {
+    if isListed && Shortcut.listedCommands.isEnabled || Self.isForTutor(line, in: old)
+      || old.answer(in: line) != nil
+    {
       inputs.insert(index)
     } else if index < Self.diagnosedInputs, let old = old as? Walkthrough,
       (new as? Walkthrough)?.anticipates(line, after: old) == true

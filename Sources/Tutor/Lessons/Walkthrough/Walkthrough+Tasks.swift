@@ -1,26 +1,34 @@
 import Console
 import LessonContent
 import Resources
+import Simulation
 
 /// Tasks: judged by the state that was reached.
 extension Walkthrough {
   /// After each line of the console's: is the task solved, or is there something to say about the attempt?
   mutating func judge(after line: String) {
     guard let task = currentTask, phase == .working, !isFree else { return }
-    if task.script == nil, task.checks.allHold(in: scene) { return solved() }
+    var cache: Check.OutputCache = [:]
+    func hold(_ checks: [Check], in scene: Check.Scene) -> Bool {
+      Shortcut.sharedOutput.isEnabled
+        ? checks.allHold(in: scene, &cache) : checks.allHold(in: scene)
+    }
+    if task.script == nil, hold(task.checks, in: scene) { return solved() }
     defer { mentionStoppedClock(after: line) }
     // A slip of the keyboard is no attempt.
     guard console.exit != Self.notFound else { return }
     let scene = Check.Scene(console, lastLine: line, lastExit: console.exit)
+    // The checks ran on the learner's own machine, but hints run at the prompt.
+    if console.isAwayFromHome { cache = [:] }
     var isExplained: Bool = false
     let found = task.hints.first { hint in
-      guard hint.isPrompt, !hint.when.isEmpty, hint.when.allHold(in: scene) else { return false }
+      guard hint.isPrompt, !hint.when.isEmpty, hold(hint.when, in: scene) else { return false }
       if hintsShown.contains("unasked " + hint.id) {
         isExplained = rules.ordersUnaskedHints
         return false
       }
       // While an earlier hint explains the state, only a hint about this command adds to it.
-      return !isExplained || !hint.when.allHold(in: Check.Scene(console))
+      return !isExplained || !hold(hint.when, in: Check.Scene(console))
     }
     guard let hint = found else { return }
     score.steps[index].attempts += 1

@@ -110,7 +110,7 @@ extension Walkthrough {
         }
         continue
       }
-      for (index, change) in ChangeReader(world).changes(in: entry).enumerated() {
+      for (index, change) in ChangeReader.changes(in: entry, of: world).enumerated() {
         let position = WalkState.Position(event: number, change: index)
         if position > start, pattern.matches(change, world) { return position }
       }

@@ -55,6 +55,12 @@ package struct InputProfile: Hashable, Sendable {
     }
   }
 
+  /// True for an input that `init` will find among the commands that the content lists.
+  package static func isListed(_ record: LineRecord, in invitations: Invitations) -> Bool {
+    record.edits.isEmpty && invitations.lines.contains(record.line)
+      && CommandWords(record.line).offers(CommandWords(normalized(record.line)))
+  }
+
   var all: [String] { expected + personal }
   var personal: [String] { mistakes + detours }
 

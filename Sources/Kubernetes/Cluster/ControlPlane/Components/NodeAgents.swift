@@ -15,13 +15,13 @@ enum NodeAgents {
     for worker in kubelet.workers.values
     where worker.pod.namespace == "kube-system" || worker.pod.namespace == "kube-flannel" {
       if let found, !worker.pod.uid.precedes(found.pod) { continue }
-      for (place, container) in worker.containers.enumerated() where container.isRunning {
-        let spec = worker.pod.spec.containers[place]
-        if spec.name != program {
-          let line = spec.command.first ?? registry.find(spec.image)?.program ?? ""
-          guard FilePath.split(line).name == program else { continue }
+      let specs: [Container] = worker.pod.body.sharedSpec.wrappedValue.containers
+      for place in worker.containers.indices where worker.containers[place].isRunning {
+        if specs[place].name != program {
+          let line = specs[place].command.first ?? registry.find(specs[place].image)?.program ?? ""
+          guard line.hasSuffix(program), FilePath.split(line).name == program else { continue }
         }
-        found = (worker.pod.uid, container.name)
+        found = (worker.pod.uid, worker.containers[place].name)
         break
       }
     }

@@ -74,7 +74,8 @@ enum EtcdServer {
     case .lease(let query): return EtcdLessor.reply(to: query, cause: cause, &env)
     case .reconfigure(let change): return EtcdCluster.reconfigure(change, cause: cause, &env)
     case .moveLeader(let id): return EtcdCluster.moveLeader(to: id, cause: cause, &env)
-    case .members:
+    case .members: return .members(env.etcd, revision: revision, size: nil)
+    case .status:
       return .members(
         env.etcd, revision: revision, size: Keyspace.size(of: env.keyspace.storedKeys(in: .all)))
     case .health: return .healthy

@@ -22,6 +22,8 @@ package enum StoreQuery: Sendable {
   case watch(KeyRange, after: Int64)
   /// The store's members and their status.
   case members
+  /// The same with the size of the database, which takes encoding every object.
+  case status
   /// A health check: can the store accept writes now?
   case health
   case save
@@ -33,7 +35,7 @@ package enum StoreQuery: Sendable {
   var isLocal: Bool {
     switch self {
     case .range(_, let isSerializable): isSerializable
-    case .members, .snapshot: true
+    case .members, .status, .snapshot: true
     default: false
     }
   }
@@ -44,7 +46,7 @@ package enum StoreReply: Sendable {
   /// Success, with the keys as they were before the write.
   case done([StoredKey], revision: Int64)
   case changes([KeyChange], revision: Int64)
-  case members(Etcd, revision: Int64, size: Int)
+  case members(Etcd, revision: Int64, size: Int?)
   case transaction(succeeded: Bool, [StoreReply], revision: Int64)
   /// The leases that the query concerned; none if there is no such lease.
   case leases([StoreLease], revision: Int64)

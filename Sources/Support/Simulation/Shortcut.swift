@@ -1,0 +1,17 @@
+/// Work that is skipped because its result is known. Tests turn each one off to prove that nothing else changes.
+package enum Shortcut: CaseIterable, Sendable {
+  /// A health probe of a running control plane component passes without an HTTP exchange.
+  case healthProbes
+  /// A container's file system is not assembled for a request that cannot read it.
+  case unreadFiles
+  /// An event without a write, an occurrence or a refusal is not searched for visible changes.
+  case quietEvents
+  /// A task's checks and hints share the output of their commands.
+  case sharedOutput
+  /// The copy check evaluates no hints for a command that the lesson lists.
+  case listedCommands
+
+  @TaskLocal package static var disabled: [Shortcut] = []
+
+  package var isEnabled: Bool { !Self.disabled.contains(self) }
+}

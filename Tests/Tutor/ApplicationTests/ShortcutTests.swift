@@ -1,0 +1,39 @@
+import Foundation
+import Simulation
+import Testing
+import Transcripts
+
+@testable import Application
+
+@Suite struct ShortcutTests {
+  /// The results of every input, the copy check's view of them, and the world after each.
+  private func replay(_ sample: String) throws -> [String] {
+    let path = "\(Repository.root)/transcripts/\(sample).en.cast"
+    let transcript = try Transcript(parsing: String(contentsOfFile: path, encoding: .utf8))
+    let factory = Repository.factory
+    let graded = try Reproduction.best(transcript, transcript.parts[0], factory)
+    var results = ["\(graded.changedItems)", "\(InputProfile(transcript, graded.invitations))"]
+    var replay = try factory.replay(
+      transcript, transcript.parts[0], on: graded.edition, isHeadless: false)
+    while let screen = replay.next() {
+      var console = replay.session.console
+      results += [screen, console.digest()]
+    }
+    #expect(graded.isConfirmed && replay.divergence == nil)
+    return results
+  }
+
+  @Test func aReplayIsTheSameWithoutEachShortcut() throws {
+    let expected = try replay("architecture")
+    for shortcut in Shortcut.allCases {
+      let results = try Shortcut.$disabled.withValue([shortcut]) { try replay("architecture") }
+      #expect(results == expected, "\(shortcut)")
+    }
+  }
+
+  /// With metrics-server, probes count toward CPU usage.
+  @Test func aReplayIsTheSameWithoutAnyShortcut() throws {
+    let results = try Shortcut.$disabled.withValue(Shortcut.allCases) { try replay("monitoring") }
+    #expect(try results == replay("monitoring"))
+  }
+}

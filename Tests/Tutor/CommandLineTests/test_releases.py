@@ -2,11 +2,15 @@
 
 import hashlib
 import json
+import re
 import shutil
 import subprocess
+from pathlib import Path
 
 import pytest
-from support import RELEASES, ROOT, copy_course, grade, read, run, terminal, verdict, write
+import yaml
+from cast import Cast
+from support import KUBESTEP, RELEASES, ROOT, copy_course, grade, read, run, terminal, verdict, write
 
 VERSIONS = sorted(path.parent.name for path in RELEASES.glob("*/grades.json"))
 each_release = pytest.mark.parametrize("version", VERSIONS)

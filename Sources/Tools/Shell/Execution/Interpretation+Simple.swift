@@ -36,7 +36,7 @@ extension Interpretation {
     let hasInput = redirections.contains { $0.isInput }
     guard try redirect(redirections, &system) else {
       leave(frame, &system)
-      system.session.status = fields.isEmpty ? 1 : 2
+      system.session.status = fields.isEmpty || system.dialect == .bash ? 1 : 2
       endRecording(fields.first, &system)
       logFailure(of: fields, &system)
       return .next

@@ -24,8 +24,8 @@ struct CheckCommand: ParsableCommand {
   var seeds: Int = 1
   @Flag(
     help: .localized(
-      "Apply the built-in course's style rules and treat warnings as errors.",
-      "采用内置课程的风格规范，并把警告视为错误。"))
+      "Apply the built-in course's style rules, which make most warnings errors.",
+      "采用内置课程的风格规范，并把大多数警告视为错误。"))
   var strict: Bool = false
   @Flag(
     help: .localized(

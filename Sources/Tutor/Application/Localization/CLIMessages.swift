@@ -1,3 +1,4 @@
+import LessonContent
 import Resources
 import Terminal
 import Typography
@@ -12,7 +13,7 @@ package enum CLIMessages {
   }()
 
   package static let language: Language =
-    flag.flatMap(Language.init(rawValue:)) ?? Languages.ofLocale
+    flag.flatMap(Language.init(typed:)) ?? Languages.ofLocale
 
   /// A message on standard error, at the terminal's width.
   static func message(_ text: String) {

@@ -30,6 +30,10 @@ package struct WhyVerb: Sendable {
     }
     if question.isAboutObjects, found.answer?.unknownCommand != nil {
       found.answer = snapshot.currentProblem(&investigation)
+    } else if question.isAboutObjects, found.answer?.line != nil,
+      let problem = snapshot.currentProblem(&investigation), problem.severity == .fault
+    {
+      found.answer = problem
     }
     if let reason = question.value.flatMap(investigation.variableReason) {
       found.answer = Answer(chain: [reason])

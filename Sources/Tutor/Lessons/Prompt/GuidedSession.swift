@@ -113,7 +113,7 @@ extension Console: GuidedSession {
   package var guidance: [Span] {
     note(
       "This is the sandbox, so there is no task: try any kubectl or docker command. Type `basics` for an introduction, `map` to see the cluster, `why` to explain the last result, `ask QUESTION` to search the course, or `help` for more.",
-      "这里是沙盒，没有任务，可以随意尝试 kubectl 或 docker 命令。输入 `basics` 查看入门介绍，`map` 查看集群，`why` 了解上一个结果的原因，`ask 问题` 搜索课程，`help` 查看更多命令。"
+      "这里是沙箱，没有任务，可以随意尝试 kubectl 或 docker 命令。输入 `basics` 查看入门介绍，`map` 查看集群，`why` 了解上一个结果的原因，`ask 问题` 搜索课程，`help` 查看更多命令。"
     ) + shellNote
   }
 }

@@ -21,6 +21,7 @@ extension Walkthrough {
           "Type an answer, or any command as you would on a real system. Read-only commands change nothing. Tutor commands:",
           "直接输入答案，或像在真实环境中一样输入任何命令。查看不会改变什么。此外还有："))
       list(Self.first.compactMap(commands.named))
+      if withholdsSolutions { say(.note, .solutionsWithheld) }
       say(
         .note,
         Message(

@@ -149,6 +149,7 @@ extension Quiz {
 
   private mutating func help() {
     listCommands()
+    if stage.withholdsSolutions { stage.say(.note, .solutionsWithheld) }
     stage.say(
       .note,
       Text(

@@ -1,0 +1,55 @@
+"""`make run` in a checkout whose compiler is a script."""
+
+import os
+import shutil
+import subprocess
+from pathlib import Path
+
+import pexpect
+import pytest
+from support import ROOT, write
+
+COMPILER = """
+if [ "$1" = --version ]; then echo "$VERSION"; exit; fi
+echo compiler output
+sleep 1
+mkdir -p "$3/release" && cp program "$3/release/kubestep"
+"""
+
+
+@pytest.fixture(autouse=True)
+def checkout(monkeypatch):
+    shutil.copytree(ROOT / "scripts", "scripts")
+    shutil.copy(ROOT / "Makefile", ".")
+    scripts = {"bin/swift": COMPILER, "program": 'echo "started $*"; exit ${CODE:-0}'}
+    for name in (*scripts, "scripts/needs", "Sources/a", "Package.swift"):
+        Path(write(name, "#!/bin/sh\n" + scripts.get(name, ""))).chmod(0o755)
+    monkeypatch.setenv("PATH", f"{Path.cwd()}/bin:{os.environ['PATH']}")
+    monkeypatch.setenv("VERSION", "Swift version 6.10.1 (release)")
+    monkeypatch.setenv("CONFIGURATION", "auto")
+    monkeypatch.setenv("MAKEFLAGS", "")
+
+
+def make(*words):
+    return subprocess.run(["make", "run", *words], input="", capture_output=True, text=True, check=False)
+
+
+@pytest.mark.parametrize(("version", "found"), [("", "no working swift"), ("Swift version 5.10", "Swift 5.10")])
+def test_a_missing_or_old_toolchain(version, found):
+    result = make(f"VERSION={version}")
+    assert result.returncode != 0 and f"needs Swift 6.3 or later, but your PATH has {found}." in result.stderr
+
+
+def test_only_an_unfinished_lesson_is_no_error():
+    assert [make(f"CODE={code}").returncode for code in (0, 1, 3)] == [0, 0, 2]
+    result = make("CODE=1", "ARGS=grade a.cast")
+    assert result.returncode == 2 and "started grade a.cast" in result.stdout
+
+
+def test_a_terminal_shows_the_log_only_after_a_failure():
+    screen = pexpect.run("make run").decode()
+    assert "Modules compiled" in screen and "started" in screen and "compiler output" not in screen
+    shutil.rmtree(".build")
+    Path("program").unlink()
+    screen, status = pexpect.run("make run", withexitstatus=True)
+    assert status == 2 and b"compiler output" in screen

@@ -55,9 +55,9 @@ reference:
 site: build
 	@python3 scripts/build_site.py $(BINARY) "$(or $(SITE),.build/site)"
 
-# Regenerates the README's picture from the flannel lesson's transcript.
-screenshot: build needs-browser
-	@$(VENV)/python scripts/screenshot.py $(BINARY) docs/images/web.png
+# Regenerates the README's animation from the flannel lesson's transcript.
+screenshot: needs-browser
+	@$(FIND_PROGRAM) && $$(scripts/venv $(PACKAGES) pillow==11.3.0)/python scripts/screenshot.py "$$KUBESTEP" docs/images/web.gif
 
 # An archive, a Debian package, a Python wheel and an OCI image, for people without a Swift toolchain.
 dist: build

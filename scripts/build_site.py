@@ -16,7 +16,7 @@ from string import Template
 ROOT = Path(__file__).resolve().parents[1]
 SAMPLES = ROOT / "transcripts"
 ASSETS = ROOT / "Sources/Tutor/Web/Data"
-SCREENSHOT = ROOT / "docs/images/web.png"
+SCREENSHOT = ROOT / "docs/images/web.gif"
 GENERATOR = '<meta name="generator" content="kubestep gallery">'
 SANDBOXES = {
     "sandbox-branches": ("Rewind and branch", "回退与分支"),
@@ -55,7 +55,7 @@ def bundled(*names: str) -> list[str]:
 def index_page(version: str, lessons: list[str], sandboxes: list[str], has_screenshot: bool) -> str:
     style, script = bundled("gallery.css", "gallery.js")
     picture = (
-        '<a href="flannel.en.html"><img src="web.png" '
+        '<a href="flannel.en.html"><img src="web.gif" '
         'alt="The flannel lesson: its text beside a packet that crosses nodes in a VXLAN tunnel"></a>'
     )
     return Template((ROOT / "scripts/gallery.html").read_text(encoding="utf-8")).substitute(
@@ -111,7 +111,7 @@ def main(kubestep: Path, site: Path) -> None:
         page.chmod(0o644)
 
     if SCREENSHOT.exists():
-        shutil.copyfile(SCREENSHOT, site / "web.png")
+        shutil.copyfile(SCREENSHOT, site / "web.gif")
     version = run(kubestep, "--version").split()[-1]
     index.write_text(index_page(version, lessons, sandboxes, SCREENSHOT.exists()), encoding="utf-8")
     print(index)

@@ -1,5 +1,6 @@
-"""Takes the README's picture from the flannel lesson in `kubestep web`: screenshot.py KUBESTEP FILE.png."""
+"""Records the README's animation from the flannel lesson in `kubestep web`: screenshot.py KUBESTEP FILE.gif."""
 
+import io
 import os
 import subprocess
 import sys
@@ -7,20 +8,24 @@ import tempfile
 from pathlib import Path
 
 from cast import Cast
+from PIL import Image
 from playwright.sync_api import Page, sync_playwright
 
 ROOT = Path(__file__).resolve().parents[1]
 TRANSCRIPT = ROOT / "transcripts/flannel.en.cast"
 # The step that walks a packet through the vxlan backend.
 STEP = "kernel"
-MAXIMUM_BYTES = 250_000
+MAXIMUM_BYTES = 600_000
 
 
-def seek_encapsulation(page: Page, url: str) -> None:
-    """Types the sample's inputs up to the first one after which the packet has a VXLAN header."""
+def record_step(page: Page, url: str) -> list[Image.Image]:
+    """Types the sample's inputs, and takes a frame after each one in the step."""
+    frames: list[Image.Image] = []
     page.goto(url + "?open=lesson/flannel")
     page.wait_for_selector('main[data-busy="false"]')
     for record in Cast(TRANSCRIPT.read_text(encoding="utf-8")).lines:
+        if frames and record["step"] != STEP:
+            return frames[:-1]  # The last input opened the next step.
         # Enter would show unread text instead of sending the line.
         while page.get_attribute("main", "data-unread") == "true":
             page.press("#prompt", "PageDown")
@@ -31,9 +36,8 @@ def seek_encapsulation(page: Page, url: str) -> None:
             continue
         # The picture follows the text.
         page.wait_for_timeout(1_000)
-        if page.locator(".packet-stack:visible", has_text="VXLAN").count():
-            return
-    sys.exit(f"no input of step {STEP} shows a VXLAN header")
+        frames.append(Image.open(io.BytesIO(page.screenshot(animations="disabled"))).convert("RGB"))
+    sys.exit(f"the sample has no step {STEP}")
 
 
 def main(kubestep: str, output: Path) -> None:
@@ -48,11 +52,13 @@ def main(kubestep: str, output: Path) -> None:
                 page = browser.new_page(
                     viewport={"width": 1366, "height": 768}, color_scheme="light", reduced_motion="reduce"
                 )
-                seek_encapsulation(page, server.stderr.readline().split()[-1])
-                picture = page.screenshot(animations="disabled")
+                frames = record_step(page, server.stderr.readline().split()[-1])
                 browser.close()
             finally:
                 server.terminate()
+    file = io.BytesIO()
+    frames[0].save(file, "GIF", save_all=True, append_images=frames[1:], duration=2_500, loop=0)
+    picture = file.getvalue()
     if len(picture) >= MAXIMUM_BYTES:
         sys.exit(f"the picture has {len(picture)} bytes, but must stay under {MAXIMUM_BYTES}")
     output.parent.mkdir(parents=True, exist_ok=True)

@@ -113,6 +113,7 @@ def test_lesson_is_resumed_and_graded(kubestep: Installation, language: str) -> 
 
 def test_sample_class_with_gb18030_roster(kubestep: Installation) -> None:
     assert (kubestep.manual / "docs/reference/grading.md").is_file()
+    assert (kubestep.manual / "docs/teaching.md").is_file()
     assert (kubestep.manual / "SECURITY.md").is_file()
     shutil.copytree(kubestep.manual / "transcripts", kubestep.home, dirs_exist_ok=True)
     roster = kubestep.home / "roster.csv"

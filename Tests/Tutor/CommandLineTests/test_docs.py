@@ -6,7 +6,7 @@ import pytest
 from support import ROOT, run
 
 READMES = {"README.md": "en", "README.zh-Hans.md": "zh-Hans"}
-MANUAL = ["SECURITY.md", *sorted(str(path.relative_to(ROOT)) for path in ROOT.glob("docs/*.md"))]
+MANUAL = ["SECURITY.md", *sorted(str(path.relative_to(ROOT)) for path in ROOT.glob("docs/**/*.md"))]
 
 
 def prose(path):
@@ -33,11 +33,18 @@ def test_relative_links(page):
 
 
 @pytest.mark.parametrize("readme", READMES)
-def test_readme_links_to_every_page(readme):
-    assert set(MANUAL) - set(links(ROOT / readme)) == set()
+def test_every_page_is_in_an_index(readme):
+    indexes = [ROOT / readme, ROOT / "docs/reference/README.md", ROOT / "docs/learning.md"]
+    listed = {(index.parent / link).resolve() for index in indexes for link in links(index)}
+    assert {ROOT / page for page in MANUAL} - listed - set(indexes) == set()
 
 
-@pytest.mark.parametrize("page", ["architecture.md", "contributing.md"])
+@pytest.mark.parametrize("guide", ["learning", "teaching", "authoring", "contributing"])
+def test_a_guide_is_short(guide):
+    assert len((ROOT / f"docs/{guide}.md").read_text().split()) <= 2_000
+
+
+@pytest.mark.parametrize("page", ["reference/architecture.md", "contributing.md"])
 def test_source_paths(page):
     paths = re.findall(r"`(\w+/[\w+./-]*)`", prose(ROOT / "docs" / page))
     bases = [ROOT, *ROOT.glob("Sources/*")]
@@ -53,15 +60,16 @@ def test_architecture_names_every_target():
 
 
 @pytest.mark.parametrize(("readme", "language"), READMES.items())
-def test_first_example(readme, language):
-    [excerpt] = re.findall(r"(?s)```console\n(.+?)```", (ROOT / readme).read_text())
-    lines = re.findall(r"(?m)^kubestep…?> (.+)", excerpt)
-    assert "forward" in lines
-    run("sandbox", "--lang", language, "--record", "a.cast", lines=lines)
-    screen = run("transcript", "convert", "a.cast", "--to", "text").stdout
-    for part in excerpt.split("…\n"):
-        assert part in screen
-        screen = screen.partition(part)[2]
+def test_readme_sessions(readme, language):
+    excerpts = re.findall(r"(?s)```console\n(.+?)```", (ROOT / readme).read_text())
+    sessions = [
+        (["learn", "workloads"], ["", "skip", "", "b"]),
+        (["sandbox"], re.findall(r"(?m)^kubestep> (.+)", excerpts[1])),
+    ]
+    for excerpt, (command, lines) in zip(excerpts, sessions, strict=True):
+        run(*command, "--lang", language, "--record", f"{command[0]}.cast", lines=lines)
+        screen = " ".join(run("transcript", "convert", f"{command[0]}.cast", "--to", "text").stdout.split())
+        assert [part for part in excerpt.split("…\n") if " ".join(part.split()) not in screen] == []
 
 
 def test_limits_page_is_current():

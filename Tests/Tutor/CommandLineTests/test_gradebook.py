@@ -65,8 +65,8 @@ def column(output, name):
 
 
 @pytest.mark.full
-def test_the_readme_fills_in_the_sample_worksheet():
-    [line] = [line for line in (ROOT / "README.md").read_text().splitlines() if "--gradebook" in line]
+def test_the_guide_fills_in_the_sample_worksheet():
+    [line] = [line for line in (ROOT / "docs/teaching.md").read_text().splitlines() if "--gradebook" in line]
     words = [ROOT / word if word.startswith("transcripts/") else word for word in line.split()[1:]]
     assert run(*words).returncode == 4
     with open("grades.csv", encoding="utf-8-sig") as file:

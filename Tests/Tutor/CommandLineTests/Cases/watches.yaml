@@ -1,6 +1,6 @@
 - id: idle-watch-costs-no-time
   full: true
-  source: docs/learning.md, Watch for changes
+  source: docs/reference/prompt.md, Watch for changes
   steps:
   - kubectl run idle --image=busybox -- sh -c 'while true; do sleep 5; done'
   - start=$(date +%s)
@@ -30,7 +30,7 @@
   - {run: kubectl get jobs -w, out: Complete, err: limit of 10 simulated minutes}
   - {run: kubectl events -w | grep SawCompletedJob, out: Saw completed job, err: limit of 10 simulated minutes}
 - id: watch-ignores-ages
-  source: docs/learning.md, Watch for changes
+  source: docs/reference/prompt.md, Watch for changes
   steps:
   - docker run -d nginx
   - {run: watch docker ps, err: did not change for 60, lacks: '(?s)Every.*Every'}

@@ -45,7 +45,7 @@
     - {run: why lost, out: ['^Cause: node-2 is cut off', stays Terminating]}
 
 - id: reads-and-earlier-changes-are-not-causes
-  source: docs/learning.md
+  source: docs/reference/prompt.md
   steps:
     - kubectl get nodes
     - {run: why, out: ^No problem found, lacks: kubectl get}

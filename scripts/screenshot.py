@@ -19,24 +19,23 @@ MAXIMUM_BYTES = 600_000
 
 
 def record_step(page: Page, url: str) -> list[Image.Image]:
-    """Types the sample's inputs, and takes a frame after each one in the step."""
+    """Types the sample's inputs, and takes a frame before each one in the step."""
     frames: list[Image.Image] = []
     page.goto(url + "?open=lesson/flannel")
     page.wait_for_selector('main[data-busy="false"]')
     for record in Cast(TRANSCRIPT.read_text(encoding="utf-8")).lines:
-        if frames and record["step"] != STEP:
-            return frames[:-1]  # The last input opened the next step.
+        if record["step"] == STEP:
+            # The picture follows the text.
+            page.wait_for_timeout(2_000)
+            frames.append(Image.open(io.BytesIO(page.screenshot(animations="disabled"))).convert("RGB"))
+        elif frames:
+            return frames
         # Enter would show unread text instead of sending the line.
         while page.get_attribute("main", "data-unread") == "true":
             page.press("#prompt", "PageDown")
         page.fill("#prompt", record["line"])
         page.keyboard.press("Enter")
         page.wait_for_selector('main[data-busy="false"]')
-        if record["step"] != STEP:
-            continue
-        # The picture follows the text.
-        page.wait_for_timeout(1_000)
-        frames.append(Image.open(io.BytesIO(page.screenshot(animations="disabled"))).convert("RGB"))
     sys.exit(f"the sample has no step {STEP}")
 
 

@@ -240,7 +240,7 @@ let tutor: [Target] = layer(
     tests("TranscriptsTests", ["Transcripts"]),
     tests("WebTests", ["Web"]),
     tests("PlatformTests", ["Platform"]),
-    tests("ApplicationTests", ["Application"]),
+    tests("ApplicationTests", ["Application", "Scenarios"]),
     tests("SubmissionsTests", ["Submissions"]),
     // The terminal tests drive this program on a pseudo-terminal.
     .executableTarget(name: "editor-probe", dependencies: ["Platform", "Terminal"]),

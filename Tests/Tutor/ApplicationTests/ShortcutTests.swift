@@ -1,4 +1,5 @@
 import Foundation
+import Scenarios
 import Simulation
 import Testing
 import Transcripts
@@ -23,17 +24,13 @@ import Transcripts
     return results
   }
 
-  @Test func aReplayIsTheSameWithoutEachShortcut() throws {
-    let expected = try replay("architecture")
-    for shortcut in Shortcut.allCases {
-      let results = try Shortcut.$disabled.withValue([shortcut]) { try replay("architecture") }
-      #expect(results == expected, "\(shortcut)")
+  /// With metrics-server, as in `monitoring`, probes count toward CPU usage.
+  @Test(arguments: ["architecture"] + (TestRun.isFull ? ["monitoring"] : []))
+  func aReplayIsTheSameWithoutShortcuts(sample: String) throws {
+    let expected = try replay(sample)
+    for disabled in [Shortcut.allCases] + (TestRun.isFull ? Shortcut.allCases.map { [$0] } : []) {
+      let results = try Shortcut.$disabled.withValue(disabled) { try replay(sample) }
+      #expect(results == expected, "without \(disabled)")
     }
-  }
-
-  /// With metrics-server, probes count toward CPU usage.
-  @Test func aReplayIsTheSameWithoutAnyShortcut() throws {
-    let results = try Shortcut.$disabled.withValue(Shortcut.allCases) { try replay("monitoring") }
-    #expect(try results == replay("monitoring"))
   }
 }

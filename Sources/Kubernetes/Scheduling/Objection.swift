@@ -56,7 +56,11 @@ struct Objection {
   /// Nil if the pod's claims have the explanation.
   var reason: Reason? {
     let needs: RequiredNodeAffinity = cycle.demand.nodeNeeds
-    let selector: Selector = needs.selector.adding(needs.terms?.first?.labels ?? .everything)
+    func misses(_ term: NodeTerm) -> Int {
+      term.labels.requirements.count { !Selector([$0]).matches(labels) }
+    }
+    let nearest: NodeTerm? = needs.terms?.min { misses($0) < misses($1) }
+    let selector: Selector = needs.selector.adding(nearest?.labels ?? .everything)
     let message: String = rejection.reasons.joined(separator: ", ")
     return switch plugin {
     case TaintToleration.name: taint.map(reason(for:))

@@ -49,7 +49,9 @@ extension Console {
 
   /// Ends the foreground program, which has used up the budget of its line or of a polling loop.
   mutating func endOverdue(_ pid: Int) {
-    if let poller = world.poller(for: pid), let poll = world.process(poller)?.poll?.wrappedValue {
+    if let poller = world.poller(for: pid), !world.hasDeadline(of: poller),
+      let poll = world.process(poller)?.poll?.wrappedValue
+    {
       return end(poll, foreground: pid)
     }
     let time = world.now - running.lineStart.at

@@ -104,3 +104,8 @@ def test_errors_in_both_languages(command, english, translation):
 def test_simulated_programs_report_system_errors_in_english(chinese):
     result = json.loads(run("sandbox", "--json", "-c", "cat missing").stdout)
     assert "No such file or directory" in result["err"]
+
+
+def test_help_takes_a_language_alias():
+    chinese = run("sandbox", "--lang", "zh-Hans", "--help").stdout
+    assert run("sandbox", "--lang", "zh-CN", "--help").stdout == chinese != run("sandbox", "--help").stdout

@@ -105,6 +105,7 @@ def test_a_question_does_not_reveal_a_withheld_solution():
     with hosted() as web:
         web.post("start", session=WORK)
         reply = web.output(WORK, question)
+        assert "Solutions are not shown" in web.output(WORK, "help")
     assert "could give away" in reply and "rollout undo" not in reply
 
 

@@ -67,7 +67,14 @@ extension World {
       min(events, journal.count - poll.events) + min(events, poll.waits) * Poll.eventsPerWait + min(
         steps, processes[pid].effort - poll.effort)
       / Poll.stepsPerEvent
-    return work > Poll.limit + Poll.limitPerPod * processes[pid].peakPodCount
+    guard work > Poll.limit + Poll.limitPerPod * processes[pid].peakPodCount else { return false }
+    // A loop may be waiting for a long Job, and needs time to see it end. A CronJob always has a recent one.
+    return !api.store.tables[Catalog.index(of: Job.self)].records.contains { record in
+      guard let job = record as? Object<Job>, job.metadata.controller == nil else { return false }
+      return job.status.conditions.allSatisfy {
+        now.unixSeconds - ($0.lastTransitionTime?.unixSeconds ?? 0) < 120
+      }
+    }
   }
 
   /// Records the loop that a process polls in after a run. Typed input starts the count over.

@@ -99,7 +99,7 @@ extension Process {
         let message = Text(
           "This line was ended: it exceeded the work limit for one command. Its changes so far are kept. Split it into smaller commands, or limit the number of iterations.\n",
           "此行已终止：超出了单条命令的工作量上限。已完成的更改会保留。请拆成几条命令，或限制循环次数。\n")
-        let inLoop: Text? = poll?.wrappedValue.message(at: system.world.now)
+        let inLoop: Text? = deadline != nil ? nil : poll?.wrappedValue.message(at: system.world.now)
         system.pieces.append(.error, (inLoop ?? message)[context.language])
         status = 124
       case .spent:

@@ -96,6 +96,9 @@ struct ArchiveCommand: ParsableCommand {
     }
     for path in drafts { FileSystem.removeFile(path) }
     Output.write(CLIMessages.fitted(localized("Archived \(names).\n", "已存档：\(names)。\n")))
+    if replace {
+      Output.write(localized("Deleted revisions: \(drafts.count)\n", "已删除的存档：\(drafts.count) 个\n"))
+    }
   }
 
   /// Checks the lessons and question banks to be archived, and stops with the findings if any fails.

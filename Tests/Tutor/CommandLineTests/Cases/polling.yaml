@@ -36,3 +36,10 @@
   source: docs/reference/simulation.md, Size limits
   steps:
   - {run: '(sleep 300; kubectl create cm late) & until kubectl get cm late; do sleep 5; done', out: '^late '}
+- id: a-loop-waits-for-a-long-job
+  source: docs/reference/simulation.md, Size limits
+  world: kubeadm
+  full: true
+  steps:
+  - kubectl create job j --image=busybox -- sleep 1300
+  - {run: 'until kubectl get job j | grep -q Complete; do sleep 1; done; echo after', out: ^after}

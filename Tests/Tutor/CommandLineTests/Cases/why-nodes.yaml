@@ -59,3 +59,23 @@
     - P=brief
     - {run: why deploy/$P, out: '^Cause: .*\b3\b'}
     - {run: why nosuchthing, exit: 2, err: Nothing here is named nosuchthing}
+
+- id: the-nearest-term-and-not-the-last-command
+  source: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#node-affinity
+  files:
+    pod.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: picky}
+      spec:
+        containers: [{name: a, image: nginx}]
+        affinity:
+          nodeAffinity:
+            requiredDuringSchedulingIgnoredDuringExecution:
+              nodeSelectorTerms:
+                - matchExpressions: [{key: gpu, operator: Exists}, {key: rack, operator: Exists}]
+                - matchExpressions: [{key: kubernetes.io/os, operator: In, values: [linus]}]
+  steps:
+    - kubectl apply -f pod.yaml
+    - {run: "bash -c 'cat < nofile'", exit: 1, err: nofile}
+    - {run: why pods, out: '^Cause: .*linus', lacks: nofile}

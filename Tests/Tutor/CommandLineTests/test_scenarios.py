@@ -213,3 +213,8 @@ def test_check_warns_about_a_questions_markdown():
     question["answer"] = {"count": "kubectl get nodes -o name"}
     write("own/questions.yaml", json.dumps({"format": 1, "lesson": "own", "questions": [question]}))
     assert "image gone.png: not found" in run("check", "own").stdout
+
+
+def test_check_stops_within_a_command_that_does_too_much():
+    scenario(steps=[{"text": "`while :; do seq 20000 | sort >/dev/null; sleep 1; done`{{exec}}"}])
+    assert "step1: not checked from here on" in run("check", "lab").stdout

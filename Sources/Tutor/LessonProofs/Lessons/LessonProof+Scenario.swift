@@ -13,7 +13,9 @@ extension LessonProof {
     var console: Console = lesson.beginning(seed: 1, options.language)
     for note in lesson.limitNotes { fail(as: .advice, nil, note[options.language]) }
     var tasks: Int = 0
-    let start: (events: Int, effort: Int) = (console.eventCount, console.world.totalEffort)
+    let limit: (events: Int, effort: Int) = (
+      console.eventCount + 30_000, console.world.totalEffort + 1_000_000
+    )
     // A text leaves it to the learner to interrupt a load generator.
     console.settings.longestLine = .seconds(120)
     for step in lesson.steps {
@@ -22,14 +24,11 @@ extension LessonProof {
       let actions: [CodeAction] = lesson.texts[0].step(step.id)?.blocks.flatMap(\.actions) ?? []
       var firstError: String?
       for line in actions.filter({ $0.kind != .copy }).flatMap({ console.commands(in: $0.line) }) {
-        guard console.eventCount - start.events < 100_000,
-          console.world.totalEffort - start.effort < 10_000_000
-        else {
+        guard let outcome = console.run(line, within: limit) else {
           return fail(
             as: .advice, nil,
             "\(step.id): not checked from here on, because the text's commands take too much work")
         }
-        let outcome: Outcome = console.run(line) { Console.noDisk($0) }
         count("commands")
         messages += outcome.notes
         if outcome.exit != 0, firstError == nil {
@@ -79,6 +78,24 @@ extension LessonProof {
 }
 
 extension Console {
+  /// Nil once the world's counters reach a limit, which a load generator can do within one line.
+  fileprivate mutating func run(_ line: String, within limit: (events: Int, effort: Int))
+    -> Outcome?
+  {
+    submit(line)
+    while eventCount < limit.events, world.totalEffort < limit.effort {
+      switch advance(events: 100) {
+      case .running: continue
+      case .wantsFile(let path): supply(file: path, nil, problem: Self.noDisk(path).problem)
+      case .wantsEdit: supply(edited: nil, problem: "")
+      case .finished:
+        let errors: String = drainPieces().filter(\.isError).map(\.text).joined()
+        return Outcome(out: "", err: errors, exit: exit, notes: drainNotes())
+      }
+    }
+    return nil
+  }
+
   /// The commands of a pasted text, each with its continuation lines.
   fileprivate func commands(in text: String) -> [String] {
     var (commands, lines): ([String], [Substring]) = ([], [])

@@ -125,7 +125,8 @@ def test_only_the_role_opens_the_teachers_page(kubestep, browser, tmp_path, monk
 
 
 def test_a_real_class_combines_the_guides_teachers_and_has_no_samples(kubestep, tmp_path):
-    examples = re.findall(r"^c\.JupyterHub\.load_roles.*\n", (ROOT / "docs/reference/classroom.md").read_text(), re.MULTILINE)
+    manual = (ROOT / "docs/reference/classroom.md").read_text()
+    examples = re.findall(r"^c\.JupyterHub\.load_roles.*\n", manual, re.MULTILINE)
     (tmp_path / "site_config.py").write_text(ANY_PASSWORD + GROUPS_FROM_A_FILE + "".join(examples))
     with class_hub(kubestep, tmp_path) as hub:
 

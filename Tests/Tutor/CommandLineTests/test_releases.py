@@ -147,7 +147,8 @@ def test_archive_replaces_only_unreleased_built_in_revisions():
     # The course beside a program is its built-in one.
     command = [shutil.copy(KUBESTEP, "./kubestep"), "archive", "lessons", "--force"]
     definition = Path("lessons/own/lesson.yaml").read_text()
-    for version, options, kept in [(91, ["--release=1.0.0"], "1"), (92, [], "12"), (93, [], "123"), (94, ["--replace"], "14")]:
+    edits = [(91, ["--release=1.0.0"], "1"), (92, [], "12"), (93, [], "123"), (94, ["--replace"], "14")]
+    for version, options, kept in edits:
         write("lessons/own/lesson.yaml", re.sub(r"(?m)^version: .*", f"version: {version}", definition))
         subprocess.run([*command, *options], check=True)
         assert "".join(sorted(path.stem[-1] for path in Path("lessons/revisions").glob("lesson-*"))) == kept

@@ -18,7 +18,7 @@ def test_a_target_reads_exactly_its_files(target):
     [data] = ROOT.glob(f"Sources/*/{target}/Data")
     code = "".join(path.read_text() for path in data.parent.rglob("*.swift"))
     files = {str(path.relative_to(data)) for path in data.rglob("*") if path.is_file()}
-    assert set(re.findall(r'EmbeddedFiles\["([^"]+)"\]', code)) == files
+    assert set(re.findall(r'(?:EmbeddedFiles\[|RowFile\(\s*)"([^"]+)"', code)) == files
 
 
 @pytest.mark.parametrize("path", TABLES, ids=lambda path: path.stem)

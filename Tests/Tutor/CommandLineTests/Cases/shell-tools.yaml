@@ -181,7 +181,7 @@
   - run: cat < /dev/tcp/web/80
     notes:
     - /dev/tcp
-    exit: 2
+    exit: 1
   - run: echo $[1+1]
     notes:
     - \$\[

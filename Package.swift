@@ -22,6 +22,11 @@ let runtime: [String] =
 let runtimeLibraries: [String] =
   runtime.isEmpty ? [] : ["-l_FoundationCollections", "-l_FoundationCShims"]
 
+/// Sends the static runtime's reference counting through `CHeap/ReferenceCounts.c`.
+let runtimeWrappers: [String] =
+  (runtime.isEmpty ? [] : ["retain", "release", "retain_n", "release_n"])
+  .flatMap { ["-Xlinker", "--wrap=swift_" + $0] }
+
 let heap: Target.Dependency = .product(name: "HeapModule", package: "swift-collections")
 let deque: Target.Dependency = .product(name: "DequeModule", package: "swift-collections")
 let parser: Target.Dependency = .product(name: "ArgumentParser", package: "swift-argument-parser")
@@ -259,7 +264,8 @@ let development: [Target] = layer(
 
 let program: Target = .executableTarget(
   name: "kubestep", dependencies: ["Application", "DevTools"],
-  swiftSettings: [.unsafeFlags(runtime)], linkerSettings: [.unsafeFlags(runtime + runtimeLibraries)]
+  swiftSettings: [.unsafeFlags(runtime)],
+  linkerSettings: [.unsafeFlags(runtime + runtimeLibraries + runtimeWrappers)]
 )
 
 let targets: [Target] = [support, host, kubernetes, tools, tutor, development, [program]]

@@ -10,11 +10,9 @@ package struct UnitFiles: FileLayer {
 
   let units: @Sendable () -> [MachineUnit]
 
-  /// The files, made only for a path that leads to them: every lookup on a machine asks this layer.
-  private func files(toward path: String) -> FileTree? {
-    let isOnTheWay = [Self.folder, Self.wants].contains { $0.hasPrefix(path) || path.hasPrefix($0) }
-    guard isOnTheWay else { return nil }
-    return FileTree(
+  /// The files with their text. Every lookup on a machine asks this layer, so only a unit's path makes them.
+  private var files: FileTree {
+    FileTree(
       units().flatMap { unit in
         let text = """
           [Unit]
@@ -39,9 +37,15 @@ package struct UnitFiles: FileLayer {
   }
 
   package subscript(path: String) -> FileEntry? {
-    path.hasSuffix(".service") ? files(toward: path)?[path] : nil
+    path.hasSuffix(".service") ? files[path] : nil
   }
   package func names(in folder: String) -> [String] {
-    files(toward: folder)?.names(in: folder) ?? []
+    let prefix: String = folder + "/"
+    let parents: [String] = [Self.folder + "/", Self.wants + "/"]
+    guard let parent = parents.first(where: { $0.hasPrefix(prefix) }) else { return [] }
+    guard parent != prefix else { return units().map { $0.name + ".service" } }
+    return parents.filter { $0.hasPrefix(prefix) }.map {
+      String($0.dropFirst(prefix.count).prefix { $0 != "/" })
+    }
   }
 }

@@ -11,7 +11,8 @@ package enum Shortcut: CaseIterable, Sendable {
   /// The copy check evaluates no hints for a command that the lesson lists.
   case listedCommands
 
-  @TaskLocal package static var disabled: [Shortcut] = []
+  @TaskLocal package static var allows: @Sendable (Shortcut) -> Bool = { _ in true }
 
-  package var isEnabled: Bool { !Self.disabled.contains(self) }
+  /// Read it last in a condition, so that a test sees where the shortcut applies.
+  package var isEnabled: Bool { Self.allows(self) }
 }

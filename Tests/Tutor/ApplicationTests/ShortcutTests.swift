@@ -1,6 +1,7 @@
 import Foundation
 import Scenarios
 import Simulation
+import Synchronization
 import Testing
 import Transcripts
 
@@ -29,7 +30,15 @@ import Transcripts
   func aReplayIsTheSameWithoutShortcuts(sample: String) throws {
     let expected = try replay(sample)
     for disabled in [Shortcut.allCases] + (TestRun.isFull ? Shortcut.allCases.map { [$0] } : []) {
-      let results = try Shortcut.$disabled.withValue(disabled) { try replay(sample) }
+      let refused = Mutex<Set<Shortcut>>([])
+      let allows: @Sendable (Shortcut) -> Bool = { shortcut in
+        guard disabled.contains(shortcut) else { return true }
+        refused.withLock { _ = $0.insert(shortcut) }
+        return false
+      }
+      let results = try Shortcut.$allows.withValue(allows) { try replay(sample) }
+      let unused = refused.withLock { Set(disabled).subtracting($0) }
+      #expect(unused.isEmpty || sample == "monitoring", "never taken: \(unused)")
       #expect(results == expected, "without \(disabled)")
     }
   }

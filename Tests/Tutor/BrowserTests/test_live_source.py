@@ -11,7 +11,7 @@ SET_HIDDEN = """(hidden) => {
 }"""
 
 
-def test_page_follows_until_the_session_ends(page, kubestep):
+def test_page_follows_until_the_session_ends(page, kubestep, problems):
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
     with subprocess.Popen([kubestep, "sandbox", "--view"], text=True, bufsize=1, **pipes) as process:
         page.goto(re.search(r"http\S+", process.stderr.readline())[0])
@@ -29,3 +29,7 @@ def test_page_follows_until_the_session_ends(page, kubestep):
 
         process.stdin.close()
         expect(page.locator(".viewer-status")).to_have_text("Session ended")
+
+    # Playback may have requested a scene while the server exited. The browser logs that, but the page must not throw.
+    page.close()
+    problems[:] = [problem for problem in problems if not problem.startswith("Failed to load resource: net::ERR_")]

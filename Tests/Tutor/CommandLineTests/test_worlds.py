@@ -82,3 +82,5 @@ def test_a_world_names_its_sources_and_reads_no_credentials(monkeypatch, tmp_pat
     for name in (".netrc", ".kube/config"):
         result = include(name)
         assert result.returncode == 3 and name in result.stderr and "PRIVATE" not in result.stdout
+    (tmp_path / "own/link").hardlink_to(tmp_path / "own/.netrc")
+    assert include("link").returncode == 3

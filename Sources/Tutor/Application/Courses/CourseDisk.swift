@@ -11,8 +11,7 @@ enum CourseDisk {
   /// The most recently opened zips, the latest last.
   private static let cache = Mutex<[Cached]>([])
 
-  private static let credentialStores: [String] = Credentials.storePaths(in: [Disk.homeFolder])
-    .compactMap(Disk.realPath)
+  private static let credentialStores = StoreIndex(in: [Disk.homeFolder])
 
   /// The zip file that a path names or leads into.
   static func zipPath(of path: String) -> String? {
@@ -37,7 +36,7 @@ enum CourseDisk {
       let real = Disk.realPath(folder + "/" + path)
     else { return nil }
     // A lesson that was saved in the home folder has the user's credentials below it.
-    let isCredential: Bool = credentialStores.contains { real.isWithin($0) && !root.isWithin($0) }
+    let isCredential: Bool = credentialStores.contains(real) && !credentialStores.contains(root)
     return isCredential ? nil : Disk.read(real).text
   }
 

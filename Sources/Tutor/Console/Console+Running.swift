@@ -317,11 +317,17 @@ extension Console {
   }
 
   /// Runs what is under way to its end; `readFile` gives a file's text or the system's reason against it.
-  package mutating func finish(readFile: (String) -> (text: String?, problem: String)) {
+  ///
+  /// - Parameter isOverLimit: asked every 100 events. If it holds, the line stays unfinished, and the result is false.
+  @discardableResult
+  package mutating func finish(
+    readFile: (String) -> (text: String?, problem: String), isOverLimit: ((Console) -> Bool)? = nil
+  ) -> Bool {
     while true {
-      switch advance() {
+      if isOverLimit?(self) == true { return false }
+      switch isOverLimit == nil ? advance() : advance(events: 100) {
       case .running: continue
-      case .finished: return
+      case .finished: return true
       case .wantsFile(let path):
         let found = readFile(path)
         supply(file: path, found.text, problem: found.problem)

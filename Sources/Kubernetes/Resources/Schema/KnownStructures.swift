@@ -5,19 +5,23 @@ import Tree
 ///
 /// After the OpenAPI document of 1.32.
 private enum KnownStructures {
-  static let all: [String: Structure] = RowFile("structures.txt", text: EmbeddedFiles.text)
+  private static let rows = [RowFile.Row](RowFile("structures.txt", text: EmbeddedFiles.text))
+  private static let names = Set<String>(rows.map { String($0.text.prefix { $0 != " " }) })
+
+  static let all: [String: Structure] =
+    rows
     .read(into: [:]) { found, row in
       let words: [RowFile.Row] = try row.cells()
       let fields: [FieldShape] = try words.dropFirst().map { word in
         let parts: [RowFile.Row] = try word.cells(":", count: 2...2)
-        return FieldShape(parts[0].text, shape(parts[1].text[...]))
+        return FieldShape(parts[0].text, try parts[1].value("type") { shape($0[...]) })
       }
       found[words[0].text] = Structure(words[0].text, .none, fields)
     }
 
-  private static func shape(_ text: Substring) -> Shape {
-    if text.first == "[" { return .list(shape(text.dropFirst().dropLast())) }
-    if text.first == "{" { return .map(shape(text.dropFirst().dropLast())) }
+  private static func shape(_ text: Substring) -> Shape? {
+    if text.first == "[" { return shape(text.dropFirst().dropLast()).map(Shape.list) }
+    if text.first == "{" { return shape(text.dropFirst().dropLast()).map(Shape.map) }
     switch String(text) {
     case "string": return .string
     case "bool": return .bool
@@ -35,7 +39,7 @@ private enum KnownStructures {
       }
     case "PersistentVolumeSpec": return .structure { PersistentVolumeSpec.schema.structure }
     case "Toleration": return .structure { Toleration.schema.structure }
-    default: return .known(String(text))
+    default: return names.contains(String(text)) ? .known(String(text)) : nil
     }
   }
 }

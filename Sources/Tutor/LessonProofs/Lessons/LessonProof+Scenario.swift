@@ -83,17 +83,12 @@ extension Console {
     -> Outcome?
   {
     submit(line)
-    while eventCount < limit.events, world.totalEffort < limit.effort {
-      switch advance(events: 100) {
-      case .running: continue
-      case .wantsFile(let path): supply(file: path, nil, problem: Self.noDisk(path).problem)
-      case .wantsEdit: supply(edited: nil, problem: "")
-      case .finished:
-        let errors: String = drainPieces().filter(\.isError).map(\.text).joined()
-        return Outcome(out: "", err: errors, exit: exit, notes: drainNotes())
-      }
-    }
-    return nil
+    let isFinished: Bool = finish(
+      readFile: Self.noDisk,
+      isOverLimit: { $0.eventCount >= limit.events || $0.world.totalEffort >= limit.effort })
+    guard isFinished else { return nil }
+    let errors: String = drainPieces().filter(\.isError).map(\.text).joined()
+    return Outcome(out: "", err: errors, exit: exit, notes: drainNotes())
   }
 
   /// The commands of a pasted text, each with its continuation lines.

@@ -32,6 +32,8 @@ package struct ProcessContext: Hashable, Sendable {
   package var hasKubectlShortcut: Bool = true
   /// True if pods that are bound to a nonexistent node are deleted.
   package var collectsOrphanedPods: Bool = false
+  /// True if wget does not overwrite an earlier download.
+  package var keepsDownloads: Bool = false
   /// True if a polling loop is stopped at its work limit.
   package var limitsPolling: Bool = true
   /// Selects the PID range of static pods from this process on. Nil keeps the current range.

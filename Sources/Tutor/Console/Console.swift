@@ -208,6 +208,7 @@ package struct Console: Sendable {
     context.checksProgramPaths = settings.rules.checksProgramPaths
     context.hasKubectlShortcut = settings.rules.hasKubectlShortcut
     context.collectsOrphanedPods = settings.rules.collectsOrphanedPods && settings.isSandbox
+    context.keepsDownloads = settings.rules.keepsDownloads && settings.isSandbox
     context.limitsPolling = settings.rules.limitsPolling
     context.hasShortStaticPIDs = settings.rules.hasShortStaticPIDs
     context.columns = settings.columns

@@ -36,6 +36,8 @@ package enum Rules: Comparable, Hashable, Sendable {
   /// In the sandbox, a pod that is bound to a nonexistent node is deleted. Graded sessions keep it,
   /// because a lesson file may set one up as a fault.
   var collectsOrphanedPods: Bool { self >= .v080 }
+  /// In the sandbox, wget keeps an earlier download. Graded sessions overwrite it, so that repeated requests keep passing.
+  var keepsDownloads: Bool { self >= .v080 }
   /// A polling loop has a lower work limit than its line, and Ctrl-C ends it in a nested shell.
   var limitsPolling: Bool { self >= .v080 }
   /// Interrupting a command keeps a container's shell open, and tcpdump waits for background traffic.

@@ -164,6 +164,8 @@ extension Fabric {
   ) {
     let here = interface.namespace
     guard let device = self[interface] else { return }
+    // libpcap shows a loopback frame only when it comes back in.
+    if case .loopback = device.kind, direction == .outgoing { return }
     let seen = SeenFrame(
       interface: device.name, isOutgoing: direction == .outgoing, link: device.link,
       bytes: packet.bytes, at: moment)

@@ -13,6 +13,7 @@ package enum HostTools {
   private static let versions = [
     Ping.busybox, Netcat.busybox, Telnet.busybox, InterfaceTool.busybox, RouteTool.busybox,
     ARPTool.busybox, NameLookup.busybox, NameLookup.bind, OldNameLookup.tool, Wget.gnu,
+    Wget.refusing,
   ]
 
   /// Resolves a tool's name to the version that a container has.
@@ -21,6 +22,11 @@ package enum HostTools {
     if name == "nslookup", let minor, minor < 29 { return OldNameLookup.tool.name }
     let own = (release != nil ? "busybox/" : "bind/") + name
     return versions.contains { $0.name == own } ? own : name
+  }
+
+  /// The file that wget names after its URL.
+  package static func wgetFile(_ arguments: [String]) -> String? {
+    Wget.defaultFile(["wget"] + arguments)
   }
 
   /// Tools that other programs use, and that have no name at a prompt.

@@ -9,8 +9,26 @@ struct Wget {
   static let tool = HostTool("wget") { host throws(Interruption) in try run(isGNU: false, &host) }
   static let gnu = HostTool("gnu/wget") { host throws(Interruption) in try run(isGNU: true, &host) }
 
-  private static func run(isGNU: Bool, _ host: inout HostSystem) throws(Interruption) -> Int32 {
-    let options = Arguments(given(host.arguments), flags: "qcS", values: "OTUPoYtHD")
+  /// BusyBox's, for a download whose file exists.
+  static let refusing = HostTool("refusing/wget") { host throws(Interruption) in
+    try run(isGNU: false, fileExists: true, &host)
+  }
+
+  /// The file that a download gets from its URL; nil with `-O` or `-c`, which may write to an existing one.
+  static func defaultFile(_ arguments: [String]) -> String? {
+    let options: Arguments = options(arguments)
+    guard options["O"] == nil, !options.has("c") else { return nil }
+    return options.operands.first.map { Wget(options, $0, isGNU: false).output }
+  }
+
+  private static func options(_ arguments: [String]) -> Arguments {
+    Arguments(given(arguments), flags: "qcS", values: "OTUPoYtHD")
+  }
+
+  private static func run(isGNU: Bool, fileExists: Bool = false, _ host: inout HostSystem)
+    throws(Interruption) -> Int32
+  {
+    let options: Arguments = options(host.arguments)
     guard options.problem == nil, let url = options.operands.first else {
       throw host.fail(usage, status: 1)
     }
@@ -20,7 +38,7 @@ struct Wget {
       let answer = try wget.fetch(&host)
       try answer.requireSimulated(by: "wget", &host)
       guard (300..<400).contains(answer.status), let place = answer.place else {
-        return try wget.keep(answer, &host)
+        return try wget.keep(answer, fileExists: fileExists, &host)
       }
       wget.parts = Curl.split(place.hasPrefix("/") ? wget.parts.origin + place : place)
     }
@@ -194,7 +212,9 @@ struct Wget {
     }
   }
 
-  private func keep(_ answer: CurlAnswer, _ host: inout HostSystem) throws(Interruption) -> Int32 {
+  private func keep(_ answer: CurlAnswer, fileExists: Bool, _ host: inout HostSystem)
+    throws(Interruption) -> Int32
+  {
     guard answer.status < 400 else {
       throw fail(
         "server returned error: \(answer.head.startLine)",
@@ -205,6 +225,7 @@ struct Wget {
       say(isGNU ? "Remote file exists.\n" : "remote file exists", &host)
       return 0
     }
+    if fileExists { throw host.fail("wget: can't open '\(output)': File exists", status: 1) }
     let body = String(decoding: answer.body, as: UTF8.self)
     let size = String(body.utf8.count)
     if isGNU {

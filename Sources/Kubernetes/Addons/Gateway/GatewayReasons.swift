@@ -4,7 +4,7 @@ import Tree
 // Gateways and routes, explained from the conditions that their controller set.
 extension CustomObject {
   package func proxyRules(_ api: APIServer) -> [ProxyRule] {
-    let listeners: [Value] = parent(api)?.object?.items("spec", "listeners") ?? []
+    let listeners: [Value] = parents(api).flatMap { $0.object?.items("spec", "listeners") ?? [] }
     let own: [String] = items("spec", "hostnames").compactMap(\.string)
     let hosts: [String] = own.isEmpty ? listeners.map { $0["hostname"]?.string ?? "" } : own
     return items("spec", "rules").enumerated().flatMap { index, rule in
@@ -26,13 +26,21 @@ extension CustomObject {
 
   /// Why a Gateway or a route is not accepted. It leaves missing backends to the route's rules.
   package func gatewayReason(_ api: APIServer) -> Reason? {
-    guard let (kind, key, parent) = parent(api) else { return nil }
+    parents(api).compactMap { reason(for: $0, api) }.first
+  }
+
+  private typealias Parent = (kind: Int, key: ObjectKey, object: CustomObject?)
+
+  private func reason(for reference: Parent, _ api: APIServer) -> Reason? {
+    let (kind, key, parent) = reference
     guard let parent else {
       let (resource, table) = (api.types[kind].resource, api.store.tables[kind])
       let rule: String = key.namespace.isEmpty ? "gatewayClassName" : "parentRefs"
       return .missing(resource, key, among: table, for: title, .init(self), field: rule)
     }
-    let parts: [Value] = items("status", "listeners") + items("status", "parents")
+    let parts: [Value] =
+      items("status", "listeners")
+      + items("status", "parents").filter { $0["parentRef"].map(self.key(_:)) == key }
     let all = parts.flatMap { $0["conditions"]?.array ?? [] } + items("status", "conditions")
     let open = all.filter { !["NoConflicts", "BackendNotFound"].contains($0["reason"]?.string) }
     let failure: Value? = open.first { $0["status"] != "True" }
@@ -61,14 +69,18 @@ extension CustomObject {
     "NoMatchingParent": "name",
   ]
 
-  /// A Gateway's class, or a route's first Gateway.
-  private func parent(_ api: APIServer) -> (kind: Int, key: ObjectKey, object: CustomObject?)? {
+  /// A Gateway's class, or a route's Gateways.
+  private func parents(_ api: APIServer) -> [Parent] {
     let own: ObjectKey? = content["spec"]?["gatewayClassName"]?.string.map { ObjectKey("", $0) }
     let plural: String = (own == nil ? "gateways." : "gatewayclasses.") + GatewayGraph.group
-    guard let kind = api.types.lastIndex(where: { $0.resource.groupResource == plural }),
-      let key = own ?? items("spec", "parentRefs").first.map(key(_:))
-    else { return nil }
-    return (kind, key, api.store.get(kind, key) as? CustomObject)
+    guard let kind = api.types.lastIndex(where: { $0.resource.groupResource == plural }) else {
+      return []
+    }
+    let references: [Value] = items("spec", "parentRefs").filter {
+      $0["kind"]?.string ?? "Gateway" == "Gateway"
+    }
+    let keys: [ObjectKey] = own.map { [$0] } ?? references.map(key(_:))
+    return keys.map { (kind, $0, api.store.get(kind, $0) as? CustomObject) }
   }
 
   private func items(_ path: String...) -> [Value] { content[path: path]?.array ?? [] }

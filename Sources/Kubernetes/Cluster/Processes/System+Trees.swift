@@ -49,11 +49,12 @@ extension System {
 
   /// Puts files under a path; those that are there already are written anew. Gives back what went wrong, and where.
   package mutating func write(
-    _ entries: [TarArchive.Entry], below path: String, keepsOwners: Bool
+    _ entries: [TarArchive.Entry], below path: String, keepsOwners: Bool, keepsModes: Bool = false
   ) -> (path: String, problem: FileProblem)? {
     let whole = absolute(path)
     for entry in entries {
       let place = entry.path.isEmpty ? whole : (whole == "/" ? "" : whole) + "/" + entry.path
+      let keepsMode: Bool = keepsModes && known(place) != nil
       let problem: FileProblem? =
         switch entry.node.content {
         case .text, .deferred: writeFile(place, content: entry.node.content)
@@ -63,7 +64,7 @@ extension System {
       if let problem, problem != .exists { return (place, problem) }
       if case .link = entry.node.content { continue }
       _ = changeNode(at: place) { node in
-        node.mode = entry.node.mode
+        if !keepsMode { node.mode = entry.node.mode }
         if keepsOwners { (node.user, node.group) = (entry.node.user, entry.node.group) }
       }
     }

@@ -67,6 +67,13 @@ extension System {
     return problem
   }
 
+  /// containerd's error for a `startProblem`.
+  package mutating func execFailure(_ problem: String) -> String {
+    var identity = Random(seed: UInt64(now().microseconds))
+    return
+      "Internal error occurred: error executing command in container: failed to exec in container: failed to start exec \"\(identity.hexadecimal(words: 4))\": OCI runtime exec failed: exec failed: unable to start container process: \(problem): unknown"
+  }
+
   /// True when a program that small images lack is available here: it came with the image, or was installed.
   package mutating func hasPackaged(_ program: String) -> Bool {
     guard !SystemPackage.isEverywhere(program),

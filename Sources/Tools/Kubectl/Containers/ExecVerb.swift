@@ -67,10 +67,8 @@ struct ExecVerb: Verb {
             "Use one that its image has, such as sh, or kubectl debug",
             "改用镜像中已有的程序（如 sh），或用 kubectl debug"
           ), evidence: [kubectl.description(of: pod, shows: "Image:")]))
-      var identity = Random(seed: UInt64(kubectl.system.now().microseconds))
-      throw kubectl.fail(
-        "Internal error occurred: error executing command in container: failed to exec in container: failed to start exec \(goQuoted(identity.hexadecimal(words: 4))): OCI runtime exec failed: exec failed: unable to start container process: \(problem): unknown"
-      )
+      let message: String = kubectl.system.execFailure(problem)
+      throw kubectl.fail(message)
     }
     let line = command.map(shellQuoted).joined(separator: " ")
     kubectl.system.standardInput = flags.bool("stdin") ? kubectl.input : ""

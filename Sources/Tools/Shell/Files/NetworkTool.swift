@@ -43,6 +43,17 @@ struct NetworkTool: Command {
       tool = "gnu/wget"
       input = try Self.trusted([], &system)
     }
+    if name == "wget", system.context.keepsDownloads, let file = HostTools.wgetFile(arguments),
+      system.known(file) != nil
+    {
+      if Self.hasGNUWget(&system) {
+        var number: Int = 1
+        while system.known("\(file).\(number)") != nil { number += 1 }
+        arguments = ["-O", "\(file).\(number)"] + arguments
+      } else {
+        tool = "refusing/wget"
+      }
+    }
     if let status = try system.runTool([tool] + arguments, input: input) { return status }
     guard case .workstation = system.context.place else {
       throw .exit(127, "sh: 1: \(name): not found")

@@ -42,8 +42,9 @@ struct Scp: Command {
         else {
           throw .exit(1, "scp: \(path): No such file or directory")
         }
+        let destination: String = isFolder ? FilePath.joined(path, base) : path
         if let (file, problem) = system.merge(
-          entries, into: isFolder ? FilePath.joined(path, base) : path)
+          entries, into: destination, keepsModes: !options.has("p"))
         {
           throw .exit(1, "scp: dest open \"\(file)\": \(problem.text)")
         }

@@ -81,6 +81,9 @@ struct Crictl: Command {
       let words = rest.drop { $0.hasPrefix("-") }
       let container = try find(Array(words.prefix(1)), listing)
       guard words.count > 1 else { throw .exit(1, "FATA[0000] command should be specified") }
+      if let problem = system.startProblem(of: words[words.startIndex + 1], at: container.place) {
+        throw .exit(1, "FATA[0000] execing command in container: " + system.execFailure(problem))
+      }
       var context = system.context
       context.place = container.place
       let flags = rest.prefix { $0.hasPrefix("-") }

@@ -104,6 +104,8 @@
     - {run: why, out: '^Cause: The request has Host 203.0.113.10, .* is for wiki.test'}
     - kubectl create namespace team; kubectl -n team apply -f route.yaml
     - {run: why httproute/wiki -n team, out: '^Cause: HTTPRoute wiki.*not allowed.*allowedRoutes.*Same'}
+    - "sed 's/default}/default}, {name: spare}/' route.yaml | kubectl apply -f -"
+    - {run: why httproute/wiki, out: '^Cause: HTTPRoute wiki refers to Gateway spare, which does not exist'}
 
 - id: network-policies
   full: true

@@ -1,7 +1,9 @@
 """The teacher's page previews each change, loses nothing that was typed, and leaves the teacher's place alone."""
 
+import json
 import re
 import subprocess
+from datetime import UTC, datetime
 
 import pytest
 from playwright.sync_api import expect
@@ -200,3 +202,16 @@ def test_a_roster_is_previewed_listed_and_removed(page, url, file):
     confirm(page, "Remove")
     expect(page.locator("#members")).to_have_count(0)
     assert not stored.exists()
+
+
+def test_a_logged_time_has_the_offset_of_its_season(kubestep, tmp_path, file, page, monkeypatch):
+    monkeypatch.setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3")
+    year = datetime.now(UTC).year - 1
+    entry = {"teacher": "teacher", "assignment": "homework", "summary": {"en": "Created"}}
+    times = [int(datetime(year, month, 1, 12, tzinfo=UTC).timestamp()) for month in (1, 7)]
+    (tmp_path / "assignments/changes.log").write_text("".join(json.dumps(entry | {"time": time}) + "\n" for time in times))
+    with server(kubestep, tmp_path / "teachers/teacher", "teacher", "--class", tmp_path) as home:
+        page.goto(home + "teacher/")
+        for time in ("01-01 13:00:00", "07-01 14:00:00"):
+            expect(page.locator("body")).to_contain_text(f"{year}-{time}")
+        page.close()

@@ -157,8 +157,13 @@ final class TeacherDesk {
         change["summary"] = change["summary"]?[language.rawValue] ?? ""
         return change
       }
+    func zone(at time: Int64) throws -> Value {
+      .string(String(try Deadline.at(time).text.suffix(6)))
+    }
+    let earlierZones: [Value] = try SystemClock.offsetChanges(in: now - 5 * 366 * 86_400..<now).map
+    { ["until": .int($0), "zone": try zone(at: $0 - 1)] }
     return [
-      "now": .int(now), "zone": .string(String(try Deadline.at(now).text.suffix(6))),
+      "now": .int(now), "zone": try zone(at: now), "earlierZones": .array(earlierZones),
       "assignments": .array(valid), "broken": .array(broken), "changes": .array(changes),
       "choices": try choices(language), "roster": .array(roster),
     ]

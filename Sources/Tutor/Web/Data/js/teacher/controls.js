@@ -129,11 +129,20 @@ export function zoneText({ zone }) {
 }
 
 /**
+ * The server's offset from UTC at a Unix time.
+ * @param {number} time
+ * @param {TeacherClass} course
+ */
+export function zoneAt(time, course) {
+  return (course.earlierZones.find(({ until }) => time < until) ?? course).zone;
+}
+
+/**
  * A Unix time as `2027-03-01 18:00:00` in the server's time zone.
  * @param {number} time
  * @param {TeacherClass} course
  */
-export function serverTime(time, { zone }) {
-  const offset = -Date.parse(`1970-01-01T00:00:00${zone}`);
+export function serverTime(time, course) {
+  const offset = -Date.parse(`1970-01-01T00:00:00${zoneAt(time, course)}`);
   return new Date(time * 1000 + offset).toISOString().slice(0, 19).replace("T", " ");
 }

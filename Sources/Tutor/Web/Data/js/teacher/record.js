@@ -1,6 +1,6 @@
 import { el, tr } from "../base.js";
 import { gradeText } from "../report/grade.js";
-import { labelFor, serverTime } from "./controls.js";
+import { labelFor, serverTime, zoneAt } from "./controls.js";
 import { replayAddress } from "./replay.js";
 
 /** @typedef {import("./teacher.js").TeacherView} TeacherView */
@@ -34,7 +34,7 @@ export function hasDecision({ decision }) {
 export function attemptLinks({ course }, assignment, { id, grade }) {
   const items = grade.attempts.map(({ score, started, isLate }, index) => {
     const number = index + 1;
-    const time = course && `${serverTime(started, course)} UTC${course.zone}`;
+    const time = course && `${serverTime(started, course)} UTC${zoneAt(started, course)}`;
     const link = { href: replayAddress(assignment, id, number), target: "_blank", title: tr(`Replay. Started ${time}`, `回放。开始于 ${time}`) };
     const facts = [score, isLate && tr("late", "迟交"), grade.attempts.length > 1 && number === grade.attempt && tr("counts", "计分")];
     const label = tr(`Attempt ${number}`, `第 ${number} 次`);

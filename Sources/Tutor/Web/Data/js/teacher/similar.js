@@ -1,5 +1,5 @@
 import { el, tr } from "../base.js";
-import { labelFor, serverTime, teacherCard, teacherTable } from "./controls.js";
+import { labelFor, serverTime, teacherCard, teacherTable, zoneAt } from "./controls.js";
 import { gradingStatus } from "./grading.js";
 import { studentText } from "./record.js";
 import { replayAddress } from "./replay.js";
@@ -82,7 +82,7 @@ export class ComparisonView extends TeacherView {
         "th",
         { scope: "col" },
         el("bdi", null, studentText(course.roster.find((student) => student.id === id) || { id, name: "" })),
-        el("div", { class: "note" }, `${serverTime(started, course)} – ${serverTime(finished, course)} UTC${course.zone}`),
+        el("div", { class: "note" }, `${serverTime(started, course)} – ${serverTime(finished, course)} UTC${zoneAt(finished, course)}`),
         el("a", { href: replayAddress(this.request.id, id, attempt), target: "_blank" }, tr(`Replay attempt ${attempt}`, `回放第 ${attempt} 次作答`))
       )
     );

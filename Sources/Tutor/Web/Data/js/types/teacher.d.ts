@@ -152,6 +152,8 @@ interface TeacherClass {
   now: number;
   /** The server's offset from UTC, such as "+08:00". */
   zone: string;
+  /** Its offsets before the clock changes of the last five years, oldest first. */
+  earlierZones: { until: number; zone: string }[];
   assignments: TeacherAssignment[];
   /** Files that have no good version. */
   broken: { file: string; problem: string }[];

@@ -14,8 +14,8 @@ package struct Poll: Sendable {
 
   fileprivate var loop: RunningLoop
   fileprivate let start: Instant
-  fileprivate let events: Int
-  fileprivate let effort: Int
+  fileprivate var events: Int
+  fileprivate var effort: Int
   fileprivate var waits: Int = 0
 
   /// The message for a line that was ended in this loop.
@@ -88,7 +88,25 @@ extension World {
       ?? Poll(loop: loop, start: now, events: journal.count, effort: processes[pid].effort)
     poll.loop = loop
     poll.waits += 1
+    if processes[pid].role == .typed, poll.waits.isMultiple(of: 8),
+      hasFiniteSleep(since: poll.start)
+    {
+      (poll.events, poll.effort, poll.waits) = (journal.count, processes[pid].effort, 0)
+    }
     processes[pid].poll = Shared(wrappedValue: poll)
+  }
+
+  /// True if a program that is older than a loop runs only once and will wake up, so the loop may be waiting for it.
+  private func hasFiniteSleep(since start: Instant) -> Bool {
+    func willWake(_ pid: Int) -> Bool {
+      processes[pid].isRunning && processes[pid].isSleeping && processes[pid].poll == nil
+        && processes[pid].startedAt <= start
+        && processes[pid].wakeTime - start < .seconds(86_400)
+    }
+    return guests.contains { processes[$0].role == .job && willWake($0) }
+      || runtime.mainProcesses.contains { place, pid in
+        willWake(pid) && container(at: place).map { $0.pod.spec.restartPolicy != "Always" } == true
+      }
   }
 
   /// Ends the whole line that an interactive shell runs. The shell returns to its prompt.

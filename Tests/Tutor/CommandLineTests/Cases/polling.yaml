@@ -39,7 +39,12 @@
 - id: a-loop-waits-for-a-long-job
   source: docs/reference/simulation.md, Size limits
   world: kubeadm
-  full: true
   steps:
   - kubectl create job j --image=busybox -- sleep 1300
   - {run: 'until kubectl get job j | grep -q Complete; do sleep 1; done; echo after', out: ^after}
+- id: a-loop-waits-for-programs-that-run-once
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - {run: '(sleep 12000; touch ready) & until [ -f ready ]; do sleep 60; done; echo after', out: ^after}
+  - kubectl run once --image=busybox --restart=Never -- sleep 12000
+  - {run: 'until kubectl get pod once | grep -q Completed; do sleep 60; done; echo after', out: ^after}

@@ -54,7 +54,7 @@ extension System {
     let whole = absolute(path)
     for entry in entries {
       let place = entry.path.isEmpty ? whole : (whole == "/" ? "" : whole) + "/" + entry.path
-      let keepsMode: Bool = keepsModes && known(place) != nil
+      let keepsMode: Bool = keepsModes && realPath(place) != nil
       let problem: FileProblem? =
         switch entry.node.content {
         case .text, .deferred: writeFile(place, content: entry.node.content)

@@ -44,11 +44,11 @@ struct NetworkTool: Command {
       input = try Self.trusted([], &system)
     }
     if name == "wget", system.context.keepsDownloads, let file = HostTools.wgetFile(arguments),
-      system.known(file) != nil
+      system.realPath(file) != nil
     {
       if Self.hasGNUWget(&system) {
         var number: Int = 1
-        while system.known("\(file).\(number)") != nil { number += 1 }
+        while system.realPath("\(file).\(number)") != nil { number += 1 }
         arguments = ["-O", "\(file).\(number)"] + arguments
       } else {
         tool = "refusing/wget"

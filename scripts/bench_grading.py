@@ -1,5 +1,6 @@
 """Prints the cost of grading: bench_grading.py KUBESTEP [BASELINE] times the two programs in turns."""
 
+import json
 import os
 import statistics
 import subprocess
@@ -9,15 +10,18 @@ import time
 from pathlib import Path
 
 from cast import Cast
+from sample_term import run
 
 ROUNDS = 3
+STUDENTS = 5
 
 
 def cpu_seconds(command: list[str]) -> float:
     """The CPU time of a command and its workers."""
     with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
         _, status, usage = os.wait4(process.pid, 0)
-    if status:
+    # 1 means that some work did not pass.
+    if os.waitstatus_to_exitcode(status) not in (0, 1):
         sys.exit(f"failed: {' '.join(command)}")
     return usage.ru_utime + usage.ru_stime
 
@@ -40,12 +44,36 @@ def page_seconds(program: str) -> float:
     return statistics.mean(cpu_seconds([*convert, file]) for file in samples(program))
 
 
+def print_times(label: str, rounds: list[list[float]]) -> None:
+    new, *old = (statistics.median(column) for column in zip(*rounds, strict=True))
+    comparison = f", baseline {old[0] * 1000:.0f} ms, {old[0] / new:.2f}x faster" if old else ""
+    print(f"{label}: {new * 1000:.0f} ms of CPU, median of {ROUNDS}{comparison}", flush=True)
+
+
 def replay_times(programs: list[str]) -> None:
     for label, seconds in (("grade", grading_seconds), ("replay page of", page_seconds)):
-        rounds = [[seconds(program) for program in programs] for _ in range(ROUNDS)]
-        new, *old = (statistics.median(column) for column in zip(*rounds, strict=True))
-        comparison = f", baseline {old[0] * 1000:.0f} ms, {old[0] / new:.1f}x faster" if old else ""
-        print(f"{label} a sample transcript: {new * 1000:.0f} ms of CPU, median of {ROUNDS}{comparison}", flush=True)
+        print_times(f"{label} a sample transcript", [[*map(seconds, programs)] for _ in range(ROUNDS)])
+
+
+def class_times(programs: list[str]) -> None:
+    """Grades one class with each program. The baseline records it, because it cannot read newer transcripts."""
+    with tempfile.TemporaryDirectory() as state:
+        files: list[str] = []
+        for sample in samples(programs[-1])[::4]:
+            cast = Cast(Path(sample).read_text(encoding="utf-8"))
+            for student in range(STUDENTS):
+                files.append(f"{state}/{len(files)}.cast")
+                learn = [programs[-1], "learn", cast.start["setup"]["lesson"], "--record", files[-1]]
+                run([*learn, f"--seed={100 + student}", f"--learner=s{student}"], Path(state), cast.inputs)
+        reports = [Path(state, f"{index}.json") for index in range(len(programs))]
+        commands = [
+            [program, "grade", "--jobs=1", "--format=json", f"--output={report}", *files]
+            for program, report in zip(programs, reports, strict=True)
+        ]
+        print_times(f"grade a class of {len(files)}", [[*map(cpu_seconds, commands)] for _ in range(ROUNDS)])
+        scores = [[row["score"] for row in json.loads(report.read_text())] for report in reports]
+    if scores[0] != scores[-1]:
+        sys.exit(f"the programs' scores differ: {scores}")
 
 
 def page_ratios(program: str) -> None:
@@ -93,6 +121,7 @@ def memory(kubestep: str) -> None:
 
 
 if __name__ == "__main__":
+    class_times([os.path.abspath(program) for program in sys.argv[1:3]])
     replay_times(sys.argv[1:3])
     page_ratios(sys.argv[1])
     memory(sys.argv[1])

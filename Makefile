@@ -22,7 +22,7 @@ PYTEST = $(SIGNALS) $(VENV)/pytest
 # FULL=1 includes the tests that are marked `full`. ONLY selects tests by name.
 PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=10 $(if $(FULL),,-m 'not full')
 
-.PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-full test-build test-compile test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety questions lint oracle differential bench fuzz integrity safety profile needs-test needs-browser clean
+.PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-full test-build test-compile test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety questions lint oracle differential bench fuzz integrity safety profile release-fixtures needs-test needs-browser clean
 
 # ARGS are kubestep's, as in ARGS=quiz. Without them, exit code 1 only means that the lesson is unfinished.
 run:
@@ -146,9 +146,13 @@ differential: build
 bench: build needs-browser
 	@PYTHON=$(VENV)/python scripts/bench $(BINARY) $(BASELINE)
 
-# Records anew what release builds know of the engine's branches; worth it when the engine has changed much.
+# Records the optimizer's profile, once for each release.
 profile:
 	@scripts/profile
+
+# Records what this release stores, for the compatibility tests of later ones.
+release-fixtures: build
+	@KUBESTEP=$(BINARY) PYTHONPATH=scripts $(VENV)/python Tests/Tutor/CommandLineTests/record_release.py
 
 fuzz: build
 	@$(BINARY) fuzz --runs $(or $(RUNS),20000)

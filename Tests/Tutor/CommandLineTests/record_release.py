@@ -1,0 +1,125 @@
+"""Writes the release fixtures of the program that KUBESTEP names. `make release-fixtures` runs it."""
+
+import base64
+import hashlib
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from contextlib import chdir
+from pathlib import Path
+
+from class_client import Teacher, student
+from support import RELEASES, ROOT, grade, read, run, terminal, write
+
+HIDDEN_COMMANDS = ["bench", "fuzz", "integrity", "oracle"]
+# The tests name these lessons' files.
+ENGLISH = ["flannel", "selectors", "services"]
+SELECTORS = read(ROOT / "transcripts/selectors.en.cast")
+
+
+def save(path, value):
+    write(path, json.dumps(value, indent=1, ensure_ascii=False) + "\n")
+
+
+def record_flags():
+    commands = re.findall(r"^  (\w+)", run("--help").stdout.split("SUBCOMMANDS:")[1].split("\n\n")[0], re.M)
+    pages = {command: run(command, "--help-hidden").stdout for command in commands + HIDDEN_COMMANDS}
+    save("flags.json", {name: re.findall(r"^  (?:-\w, )?(--[\w-]+)", page, re.M) for name, page in pages.items()})
+
+
+def record_hand_ins():
+    Path("hand-ins").mkdir()
+    for index, path in enumerate(sorted(ROOT.glob("transcripts/*.en.cast"))):
+        lesson = path.name.split(".")[0]
+        language = "en" if index % 2 or lesson in ENGLISH else "zh-Hans"
+        lines = [line for line in read(path).inputs if line != "hint" or lesson != "flannel"]
+        result = run("learn", lesson, "--lang", language, "--record", f"hand-ins/{lesson}.{language}.cast", lines=lines)
+        assert result.returncode == 0, lesson
+    for kind, *options in (["quiz", "selectors", "--count=5"], ["interview", "--count=2", "--follow-ups"]):
+        run(kind, *options, "--seed=1", f"--record=hand-ins/{kind}.cast", lines=["hint", *"abaab", *["skip"] * 9])
+    exam = ["exam", "--topic=ckad", "--tasks=3", "--seed=1"]
+    run(*exam, "--solve", "--record=../solved.cast")
+    run(*exam, "--record=hand-ins/exam.cast", lines=read("../solved.cast").inputs)
+    rows = grade("hand-ins")
+    assert {row["status"] for row in rows} == {"verified"}
+    keys = ("score", "maximum", "passed")
+    save("grades.json", {Path(row["file"]).name: {key: row[key] for key in keys} for row in rows})
+
+
+def record_progress():
+    steps = [record["step"] for record in SELECTORS.lines]
+    sandbox = ["kubectl create deployment kept --image=nginx:1.27 --replicas=2", "echo my notes > notes.txt"]
+    for words, lines in ((["learn", "selectors"], SELECTORS.inputs[: steps.index("orphans")]), (["sandbox"], sandbox)):
+        child = terminal(*words)
+        for line in [*lines, "quit"]:
+            child.expect(r"(selectors \d+/\d+[^\n]*[>?]|kubestep>) $")
+            child.sendline(line)
+        child.read()
+
+
+def record_class():
+    run("new", "lesson", "../../own")
+    shutil.make_archive("assignments/own", "zip", "../../own")
+    assignments = {
+        "week-1": {"mode": "lesson", "lesson": "selectors", "attempts": "2", "closes": "2999-01-01"},
+        "midterm": {"mode": "exam", "title": "期中考试", "topics": ["ckad"], "count": "2", "minutes": "12"},
+        "quiz-1": {"mode": "quiz", "topics": ["selectors"], "count": "3", "due": "2020-01-01"},
+        "own": {"mode": "lesson", "lesson": "./own.zip"},
+    }
+    with Teacher("teacher") as teacher:
+        teacher.change("roster", base64=base64.b64encode(b"id,extra time\ns01,\ns02@example.edu,50%\n").decode())
+        for name, fields in assignments.items():
+            teacher.change("save", fields=fields | {"id": name}, version=None)
+        for name, lines in {"s01": SELECTORS.inputs, "s02@example.edu": SELECTORS.inputs[:11]}.items():
+            with student(name) as web:
+                web.post("upload", name="notes.txt", data=base64.b64encode(b"my notes\n").decode())
+                web.type("assignment/week-1", *lines)
+                web.post("start", session="assignment/quiz-1")
+                web.type("assignment/quiz-1", "a", "skip")
+                web.type("assignment/own", "", "cat notes.txt")
+                web.post("start", session="assignment/midterm")
+                web.type("assignment/midterm", "kubectl get pods")
+                teacher.change("extend", id="midterm", learner=name, minutes=5)
+                web.type("assignment/midterm", "submit")
+        teacher.change("grant", id="midterm", learner="s01")
+        teacher.change("decide", id="quiz-1", learner="s01", accept=["late"])
+        teacher.change("decide", id="week-1", learner="s02@example.edu", percent=50)
+        # Deadlines count in seconds.
+        time.sleep(2)
+        teacher.change("close", id="week-1")
+    run("gradebook", ".")
+    rows = {f"{name}.yaml": grade("data", "--assignment", f"assignments/{name}.yaml") for name in assignments}
+    keys = ("score", "maximum", "status")
+    save("grades.json", {name: {row["learner"]: [row[key] for key in keys] for row in rows[name]} for name in rows})
+
+
+def main():
+    target = RELEASES / re.search(r"\d+\.\d+\.\d+", run("--version").stdout)[0]
+    if target.exists():
+        sys.exit(f"{target} exists; a release is never recorded again")
+    os.environ.update(KUBESTEP_LESSONS=str(ROOT / "lessons"), TERM="dumb", LC_ALL="C.UTF-8", TZ="UTC")
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = Path(scratch, "release")
+        (folder / "class").mkdir(parents=True)
+        os.environ["XDG_STATE_HOME"] = scratch
+        with chdir(folder / "class"):
+            record_class()
+        with chdir(folder):
+            write("commit", subprocess.check_output(["git", "-C", ROOT, "rev-parse", "--short", "HEAD"], text=True))
+            record_flags()
+            record_hand_ins()
+            os.environ["XDG_STATE_HOME"] = str(folder / "state")
+            record_progress()
+        shutil.copytree(folder, target, ignore=shutil.ignore_patterns("*.sock", "*.lock", "cache"))
+    with (RELEASES / "SHA256SUMS").open("a") as sums:
+        for path in sorted(filter(Path.is_file, target.rglob("*"))):
+            print(f"{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.relative_to(RELEASES)}", file=sums)
+
+
+if __name__ == "__main__":
+    main()

@@ -209,7 +209,7 @@ def test_a_logged_time_has_the_offset_of_its_season(kubestep, tmp_path, file, pa
     year = datetime.now(UTC).year - 1
     entry = {"action": "save", "teacher": "teacher", "assignment": "homework", "summary": {"en": "Created"}}
     times = [int(datetime(year, month, 1, 12, tzinfo=UTC).timestamp()) for month in (1, 7)]
-    (tmp_path / "assignments/changes.log").write_text("".join(json.dumps(entry | {"time": time}) + "\n" for time in times))
+    file.with_name("changes.log").write_text("".join(json.dumps(entry | {"time": time}) + "\n" for time in times))
     with server(kubestep, tmp_path / "teachers/teacher", "teacher", "--class", tmp_path) as home:
         page.goto(home + "teacher/")
         for time in ("01-01 13:00:00", "07-01 14:00:00"):

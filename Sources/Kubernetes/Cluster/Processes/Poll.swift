@@ -67,14 +67,8 @@ extension World {
       min(events, journal.count - poll.events) + min(events, poll.waits) * Poll.eventsPerWait + min(
         steps, processes[pid].effort - poll.effort)
       / Poll.stepsPerEvent
-    guard work > Poll.limit + Poll.limitPerPod * processes[pid].peakPodCount else { return false }
-    // A loop may be waiting for a long Job, and needs time to see it end. A CronJob always has a recent one.
-    return !api.store.tables[Catalog.index(of: Job.self)].records.contains { record in
-      guard let job = record as? Object<Job>, job.metadata.controller == nil else { return false }
-      return job.status.conditions.allSatisfy {
-        now.unixSeconds - ($0.lastTransitionTime?.unixSeconds ?? 0) < 120
-      }
-    }
+    return work > Poll.limit + Poll.limitPerPod * processes[pid].peakPodCount
+      && !hasFiniteWait(pid, since: poll.start)
   }
 
   /// Records the loop that a process polls in after a run. Typed input starts the count over.
@@ -88,12 +82,42 @@ extension World {
       ?? Poll(loop: loop, start: now, events: journal.count, effort: processes[pid].effort)
     poll.loop = loop
     poll.waits += 1
-    if processes[pid].role == .typed, poll.waits.isMultiple(of: 8),
-      hasFiniteSleep(since: poll.start)
+    // Starting over leaves the loop time to see the end of its wait. A slow loop reaches the limit in few waits.
+    if processes[pid].role == .typed, poll.waits < 8 || poll.waits.isMultiple(of: 8),
+      hasFiniteWait(pid, since: poll.start)
     {
       (poll.events, poll.effort, poll.waits) = (journal.count, processes[pid].effort, 0)
     }
     processes[pid].poll = Shared(wrappedValue: poll)
+  }
+
+  /// True if a loop may be waiting for something that ends. A container's loop is more likely a load generator.
+  private func hasFiniteWait(_ pid: Int, since start: Instant) -> Bool {
+    hasRecentJob
+      || processes[pid].role == .typed
+        && (hasFiniteSleep(since: start) || hasPendingCronJob(since: start))
+  }
+
+  /// True if a Job is running or has just ended. A CronJob's do not count, because it always has a recent one.
+  private var hasRecentJob: Bool {
+    api.store.tables[Catalog.index(of: Job.self)].records.contains { record in
+      guard let job = record as? Object<Job>, job.metadata.controller == nil else { return false }
+      return job.status.conditions.allSatisfy {
+        now.unixSeconds - ($0.lastTransitionTime?.unixSeconds ?? 0) < 120
+      }
+    }
+  }
+
+  /// True if a CronJob's first run since `start` is still to come, within a day.
+  private func hasPendingCronJob(since start: Instant) -> Bool {
+    api.store.tables[Catalog.index(of: CronJob.self)].records.contains { record in
+      guard let spec = (record as? Object<CronJob>)?.spec, spec.suspend != true,
+        var schedule = try? CronSchedule(parsing: spec.schedule)
+      else { return false }
+      if let offset = spec.timeZone.flatMap(TimeZoneOffsets.seconds) { schedule.offset = offset }
+      guard let due = schedule.next(after: start.unixSeconds) else { return false }
+      return due >= now.unixSeconds && due - start.unixSeconds < 86_400
+    }
   }
 
   /// True if a program that is older than a loop runs only once and will wake up, so the loop may be waiting for it.

@@ -48,3 +48,11 @@
   - {run: '(sleep 12000; touch ready) & until [ -f ready ]; do sleep 60; done; echo after', out: ^after}
   - kubectl run once --image=busybox --restart=Never -- sleep 12000
   - {run: 'until kubectl get pod once | grep -q Completed; do sleep 60; done; echo after', out: ^after}
+- id: a-loop-waits-for-one-run-of-a-cronjob
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl create cronjob report --image=busybox --schedule='@every 4h' -- true
+  - {run: 'until kubectl get jobs | grep -q Complete; do sleep 1800; done; echo after', out: ^after}
+  - kubectl delete cronjob report
+  - kubectl create cronjob often --image=busybox --schedule='*/10 * * * *' -- true
+  - {run: 'until false; do sleep 60; done', exit: 124, err: ^  until false}

@@ -37,7 +37,8 @@ package struct UnitFiles: FileLayer {
   }
 
   package subscript(path: String) -> FileEntry? {
-    path.hasSuffix(".service") ? files[path] : nil
+    path.hasSuffix(".service") && (path.hasPrefix(Self.folder) || path.hasPrefix(Self.wants))
+      ? files[path] : nil
   }
   package func names(in folder: String) -> [String] {
     let prefix: String = folder + "/"

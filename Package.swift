@@ -1,11 +1,11 @@
 // swift-tools-version: 6.1
 import PackageDescription
 
-/// For modules where the optimizer gains nothing that a user would notice. It takes five times as long.
+/// For tests. The optimizer takes five times as long.
 let neverOptimized: [SwiftSetting] = [
   .unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"], .when(configuration: .release))
 ]
-/// For large modules that take little of the time. It keeps the program under the size that `make test-dist` allows.
+/// For modules that take little of the time. It keeps the program under the size that `make test-dist` allows.
 let optimizedForSize: [SwiftSetting] = [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 /// For small modules where much of the time goes. The frontend's flag overrides the `-Onone` of
 /// `scripts/build everyday`.
@@ -73,7 +73,7 @@ let support: [Target] = layer(
       name: "CMarkGFM", providers: [.apt(["libcmark-gfm-dev", "libcmark-gfm-extensions-dev"])]),
     library("Markdown", ["CMarkGFM", "Tree"], alwaysOptimized),
     library("Simulation", [heap], alwaysOptimized),
-    library("Sprig", ["Hashing", "Patterns", "Simulation", "Tree"], neverOptimized),
+    library("Sprig", ["Hashing", "Patterns", "Simulation", "Tree"], optimizedForSize),
     .systemLibrary(name: "CYaml", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
     library("Manifest", ["Tree", "CYaml"]),
     library("CHeap"),
@@ -179,19 +179,19 @@ let tools: [Target] = layer(
   "Tools",
   sources: [
     library("Flags", ["Getopt", "Resources"]),
-    library("ClientHelp", ["Flags", "Messages", "Typography"], neverOptimized, embedsData: true),
+    library("ClientHelp", ["Flags", "Messages", "Typography"], optimizedForSize, embedsData: true),
     library(
       "Shell", ["ClientHelp", "Cluster", "Getopt", "GoTemplates", "Manifest", "Sites"],
       embedsData: true),
     library(
       "Kubectl", ["Cluster", "Flags", "GoTemplates", "Manifest", "Sites", "Typography"], testable,
       embedsData: true),
-    library("Charts", ["GoTemplates", "Manifest", "Sprig"], neverOptimized),
+    library("Charts", ["GoTemplates", "Manifest", "Sprig"], optimizedForSize),
     library(
-      "Helm", ["Charts", "ClientHelp", "Kubectl", "Sites"], neverOptimized, embedsData: true),
-    library("Kubeadm", ["ClientHelp", "Flags", "Shell"], neverOptimized),
-    library("DatabaseClients", ["ClientHelp", "Shell"], neverOptimized),
-    library("Etcdctl", ["ClientHelp", "Cluster", "Flags"], neverOptimized),
+      "Helm", ["Charts", "ClientHelp", "Kubectl", "Sites"], optimizedForSize, embedsData: true),
+    library("Kubeadm", ["ClientHelp", "Flags", "Shell"], optimizedForSize),
+    library("DatabaseClients", ["ClientHelp", "Shell"], optimizedForSize),
+    library("Etcdctl", ["ClientHelp", "Cluster", "Flags"], optimizedForSize),
     library(
       "Docker", ["ClientHelp", "Cluster", "Flags", "GoTemplates", "Machines", "Manifest"],
       optimizedForSize, embedsData: true),
@@ -214,19 +214,19 @@ let tutor: [Target] = layer(
     library("Console", ["Explanations"], embedsData: true),
     library("LessonContent", ["Console", "Markdown"], embedsData: true),
     library("Lessons", ["LessonContent"]),
-    library("PracticeSessions", ["Lessons"]),
+    library("PracticeSessions", ["Lessons"], optimizedForSize),
     library("LessonProofs", ["PracticeSessions"], optimizedForSize),
     .target(
       name: "Transcripts", dependencies: ["PracticeSessions"], swiftSettings: testable,
       plugins: ["GeneratedSourcesPlugin"]),
-    library("Web", ["Transcripts"], testable, embedsData: true),
+    library("Web", ["Transcripts"], optimizedForSize + testable, embedsData: true),
     library("Platform", ["Messages"]),
     .systemLibrary(
       name: "CEvent", pkgConfig: "libevent_extra", providers: [.apt(["libevent-dev"])]),
-    library("HTTPServer", ["CEvent", "Platform"], neverOptimized),
+    library("HTTPServer", ["CEvent", "Platform"], optimizedForSize),
     .systemLibrary(
       name: "CMinizip", pkgConfig: "minizip", providers: [.apt(["libminizip-dev", "zlib1g-dev"])]),
-    library("Submissions", ["CMinizip", "Platform", "Resources"], neverOptimized),
+    library("Submissions", ["CMinizip", "Platform", "Resources"], optimizedForSize),
     .systemLibrary(name: "CEditline", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
     library("CEditShim", ["CEditline"]),
     library("Terminal", ["CEditShim", "Platform", "Typography"], testable),
@@ -256,7 +256,7 @@ let development: [Target] = layer(
   "Development",
   sources: [
     .plugin(name: "GeneratedSourcesPlugin", capability: .buildTool()),
-    library("Oracle", ["Cluster", "Platform"], neverOptimized),
+    library("Oracle", ["Cluster", "Platform"], optimizedForSize),
     // Optimized, because the benchmarks time their own loops.
     library("DevTools", ["Application", "Oracle", "Platform", parser], embedsData: true),
   ],

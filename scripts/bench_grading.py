@@ -16,12 +16,11 @@ ROUNDS = 3
 STUDENTS = 5
 
 
-def cpu_seconds(command: list[str]) -> float:
+def cpu_seconds(command: list[str], exit_codes: tuple[int, ...] = (0,)) -> float:
     """The CPU time of a command and its workers."""
     with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
         _, status, usage = os.wait4(process.pid, 0)
-    # 1 means that some work did not pass.
-    if os.waitstatus_to_exitcode(status) not in (0, 1):
+    if os.waitstatus_to_exitcode(status) not in exit_codes:
         sys.exit(f"failed: {' '.join(command)}")
     return usage.ru_utime + usage.ru_stime
 
@@ -70,7 +69,9 @@ def class_times(programs: list[str]) -> None:
             [program, "grade", "--jobs=1", "--format=json", f"--output={report}", *files]
             for program, report in zip(programs, reports, strict=True)
         ]
-        print_times(f"grade a class of {len(files)}", [[*map(cpu_seconds, commands)] for _ in range(ROUNDS)])
+        # A sample's inputs can name generated objects, so some work fails under another seed.
+        rounds = [[cpu_seconds(command, exit_codes=(0, 1)) for command in commands] for _ in range(ROUNDS)]
+        print_times(f"grade a class of {len(files)}", rounds)
         scores = [[row["score"] for row in json.loads(report.read_text())] for report in reports]
     if scores[0] != scores[-1]:
         sys.exit(f"the programs' scores differ: {scores}")

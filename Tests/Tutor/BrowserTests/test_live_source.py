@@ -11,7 +11,7 @@ SET_HIDDEN = """(hidden) => {
 }"""
 
 
-def test_page_follows_until_the_session_ends(page, kubestep, problems):
+def test_page_follows_until_the_session_ends(page, kubestep):
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
     with subprocess.Popen([kubestep, "sandbox", "--view"], text=True, bufsize=1, **pipes) as process:
         page.goto(re.search(r"http\S+", process.stderr.readline())[0])
@@ -27,9 +27,7 @@ def test_page_follows_until_the_session_ends(page, kubestep, problems):
         page.wait_for_selector('.viewer[data-frame="2"]')
         expect(page.locator(".viewer-command")).to_contain_text("kubectl run two")
 
+        # Playback fetches scenes, which would fail while the server exits.
+        page.wait_for_selector('.viewer[data-frame="2"][data-playing="false"]')
         process.stdin.close()
         expect(page.locator(".viewer-status")).to_have_text("Session ended")
-
-    # Playback may have requested a scene while the server exited. The browser logs that, but the page must not throw.
-    page.close()
-    problems[:] = [problem for problem in problems if not problem.startswith("Failed to load resource: net::ERR_")]

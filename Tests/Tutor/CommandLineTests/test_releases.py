@@ -42,7 +42,7 @@ def test_fuzz_traces_its_inputs():
 @pytest.mark.parametrize("version", VERSIONS)
 def test_grades_of_each_kind_of_work(version):
     expected = json.loads((RELEASES / version / "grades.json").read_text())
-    lessons = ["selectors", "flannel"] if version in (VERSIONS[0], VERSIONS[-2]) else []
+    lessons = ["selectors", "flannel"] if version in (VERSIONS[0], *VERSIONS[-3:-1]) else []
     names = [name for name in expected if name.split(".")[0] in (*lessons, "quiz", "exam", "interview")]
     assert names
     for name in names:
@@ -65,7 +65,9 @@ def test_grades(version, course):
     }
 
 
-@pytest.mark.parametrize("version", [*(pytest.param(v, marks=pytest.mark.full) for v in VERSIONS[3:-1]), VERSIONS[-1]])
+@pytest.mark.parametrize(
+    "version", [*(pytest.param(v, marks=pytest.mark.full) for v in VERSIONS[3:-2]), *VERSIONS[-2:]]
+)
 def test_class_folder(version):
     path = RELEASES / version / "class/grades.json"
     for name, expected in json.loads(path.read_text()).items():

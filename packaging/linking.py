@@ -28,7 +28,7 @@ def link_command(build: Path) -> list[str]:
 
 
 def without_unwind_tables(object_list: Path, folder: Path) -> Path:
-    """Copies the listed objects and returns the new list. Swift's errors and backtraces do not use these 3 MB."""
+    """Copies the listed objects and returns the new list. Swift throws errors without these 3 MB of tables."""
     folder.mkdir()
     copies: list[str] = []
     for number, source in enumerate(shlex.split(object_list.read_text())):

@@ -60,18 +60,21 @@ def measure(binary: Path, workload: Workload) -> Usage:
             (project / name).write_text(text)
         script = Path(root, "script")
         script.write_text(workload.script + "\n")
-        with script.open() as stdin:
+        log = Path(root, "log")
+        with script.open() as stdin, log.open("w") as stderr:
             process = subprocess.Popen(
                 [str(binary), "sandbox", "--nodes", "20"],
                 stdin=stdin,
                 stdout=subprocess.DEVNULL,
+                stderr=stderr,
                 cwd=project,
                 env=dict(os.environ, XDG_STATE_HOME=root),
             )
             _, status, usage = os.wait4(process.pid, 0)
+        errors = log.read_text()
     process.returncode = os.waitstatus_to_exitcode(status)
     if process.returncode != 0:
-        sys.exit(f"{workload.name}: kubestep exited with status {process.returncode}")
+        sys.exit(f"{errors}{workload.name}: kubestep exited with status {process.returncode}")
     return Usage(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
 
 

@@ -68,7 +68,7 @@ struct Patch: Verb {
     }
     guard let before = target.record?.tree ?? target.tree else { return nil }
     if flags.dryRun == .client || flags.bool("local") {
-      let after = try rehearse(before, change, type, target, kubectl)
+      let after = try rehearse(before, change, type, target, &kubectl)
       try report(before, after, flags, &kubectl)
       return nil
     }
@@ -118,9 +118,9 @@ struct Patch: Verb {
   }
 
   private func rehearse(
-    _ before: Value, _ change: Value, _ type: PatchType, _ target: Target, _ kubectl: KubectlSession
+    _ before: Value, _ change: Value, _ type: PatchType, _ target: Target,
+    _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
-    var kubectl = kubectl
     switch type {
     case .merge, .apply: return MergePatch.applied(change, to: before)
     case .json:

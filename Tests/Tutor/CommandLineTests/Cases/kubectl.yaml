@@ -86,3 +86,11 @@
   - kubectl create rolebinding robot --clusterrole=view --serviceaccount=x:robot --dry-run=client -o yaml | grep -v namespace | kubectl create -f -
   - {run: 'kubectl auth can-i list pods --as=system:serviceaccount:default:robot', out: ^yes}
   - {run: 'kubectl auth can-i list pods --as=system:serviceaccount:x:robot', out: ^no, exit: 1}
+- id: a-client-side-patch-is-piped-to-apply
+  source: kubectl patch --help
+  steps:
+  - kubectl create deployment web --image=nginx --dry-run=client -o yaml > web.yaml
+  - kubectl patch --local -f web.yaml -p '{"spec":{"replicas":2}}' -o yaml | kubectl apply -f -
+  - {run: kubectl get deployment web, out: ' 2/2 '}
+  - kubectl patch deployment web --dry-run=client -p '{"spec":{"replicas":3}}' -o yaml | kubectl apply -f -
+  - {run: kubectl get deployment web, out: ' 3/3 '}

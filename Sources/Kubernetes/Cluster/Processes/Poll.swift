@@ -13,10 +13,16 @@ package struct Poll: Sendable {
   fileprivate static let eventsPerWait: Int = 5
 
   fileprivate var loop: RunningLoop
-  fileprivate let start: Instant
+  let start: Instant
   fileprivate var events: Int
   fileprivate var effort: Int
   fileprivate var waits: Int = 0
+  /// The time of the last timer that the loop may be waiting for.
+  fileprivate(set) var lastTimer: Instant = .zero
+  fileprivate var nextTimerScan: Instant = .zero
+
+  /// Until this time, new containers and timers count as effects of the commands before the loop.
+  var endOfSetup: Instant { start + .seconds(60) }
 
   /// The message for a line that was ended in this loop.
   package func message(at now: Instant) -> Text {
@@ -68,7 +74,7 @@ extension World {
         steps, processes[pid].effort - poll.effort)
       / Poll.stepsPerEvent
     return work > Poll.limit + Poll.limitPerPod * processes[pid].peakPodCount
-      && !hasFiniteWait(pid, since: poll.start)
+      && !hasFiniteWait(pid, in: poll)
   }
 
   /// Records the loop that a process polls in after a run. Typed input starts the count over.
@@ -82,55 +88,19 @@ extension World {
       ?? Poll(loop: loop, start: now, events: journal.count, effort: processes[pid].effort)
     poll.loop = loop
     poll.waits += 1
+    if processes[pid].role == .typed, now >= poll.nextTimerScan,
+      poll.nextTimerScan <= poll.endOfSetup
+    {
+      poll.lastTimer = max(poll.lastTimer, lastAwaitableTimer() ?? .zero)
+      poll.nextTimerScan = now + .seconds(5)
+    }
     // Starting over leaves the loop time to see the end of its wait. A slow loop reaches the limit in few waits.
     if processes[pid].role == .typed, poll.waits < 8 || poll.waits.isMultiple(of: 8),
-      hasFiniteWait(pid, since: poll.start)
+      hasFiniteWait(pid, in: poll)
     {
       (poll.events, poll.effort, poll.waits) = (journal.count, processes[pid].effort, 0)
     }
     processes[pid].poll = Shared(wrappedValue: poll)
-  }
-
-  /// True if a loop may be waiting for something that ends. A container's loop is more likely a load generator.
-  private func hasFiniteWait(_ pid: Int, since start: Instant) -> Bool {
-    hasRecentJob
-      || processes[pid].role == .typed
-        && (hasFiniteSleep(since: start) || hasPendingCronJob(since: start))
-  }
-
-  /// True if a Job is running or has just ended. A CronJob's do not count, because it always has a recent one.
-  private var hasRecentJob: Bool {
-    api.store.tables[Catalog.index(of: Job.self)].records.contains { record in
-      guard let job = record as? Object<Job>, job.metadata.controller == nil else { return false }
-      return job.status.conditions.allSatisfy {
-        now.unixSeconds - ($0.lastTransitionTime?.unixSeconds ?? 0) < 120
-      }
-    }
-  }
-
-  /// True if a CronJob's first run since `start` is still to come, within a day.
-  private func hasPendingCronJob(since start: Instant) -> Bool {
-    api.store.tables[Catalog.index(of: CronJob.self)].records.contains { record in
-      guard let spec = (record as? Object<CronJob>)?.spec, spec.suspend != true,
-        var schedule = try? CronSchedule(parsing: spec.schedule)
-      else { return false }
-      if let offset = spec.timeZone.flatMap(TimeZoneOffsets.seconds) { schedule.offset = offset }
-      guard let due = schedule.next(after: start.unixSeconds) else { return false }
-      return due >= now.unixSeconds && due - start.unixSeconds < 86_400
-    }
-  }
-
-  /// True if a program that is older than a loop runs only once and will wake up, so the loop may be waiting for it.
-  private func hasFiniteSleep(since start: Instant) -> Bool {
-    func willWake(_ pid: Int) -> Bool {
-      processes[pid].isRunning && processes[pid].isSleeping && processes[pid].poll == nil
-        && processes[pid].startedAt <= start
-        && processes[pid].wakeTime - start < .seconds(86_400)
-    }
-    return guests.contains { processes[$0].role == .job && willWake($0) }
-      || runtime.mainProcesses.contains { place, pid in
-        willWake(pid) && container(at: place).map { $0.pod.spec.restartPolicy != "Always" } == true
-      }
   }
 
   /// Ends the whole line that an interactive shell runs. The shell returns to its prompt.

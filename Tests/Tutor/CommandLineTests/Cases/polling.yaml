@@ -56,3 +56,67 @@
   - kubectl delete cronjob report
   - kubectl create cronjob often --image=busybox --schedule='*/10 * * * *' -- true
   - {run: 'until false; do sleep 60; done', exit: 124, err: ^  until false}
+- id: a-loop-waits-for-a-controllers-timer
+  source: docs/reference/simulation.md, Size limits
+  files:
+    web.yaml: |
+      apiVersion: apps/v1
+      kind: ReplicaSet
+      metadata: {name: web}
+      spec:
+        minReadySeconds: 6000
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: web, image: nginx}]}
+  steps:
+  - {run: 'kubectl apply -f web.yaml; until kubectl get rs web -o yaml | grep -q availableReplicas; do sleep 60; done; echo after', out: ^after}
+- id: a-loop-waits-for-a-slow-pod
+  source: docs/reference/simulation.md, Size limits
+  files:
+    probe.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: probe}
+      spec:
+        containers: [{name: web, image: nginx, readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 6000}}]
+    init.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: init}
+      spec:
+        initContainers: [{name: wait, image: busybox, command: [sleep, "6000"]}]
+        containers: [{name: web, image: nginx}]
+  steps:
+  - {run: 'kubectl apply -f probe.yaml; until kubectl get pod probe | grep -q 1/1; do sleep 60; done; echo after', out: ^after}
+  - {run: 'kubectl apply -f init.yaml; until kubectl get pod init | grep -q Running; do sleep 60; done; echo after', out: ^after}
+- id: a-loop-waits-for-a-deletion
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl create job j --image=busybox -- true
+  - kubectl patch job j -p '{"spec":{"ttlSecondsAfterFinished":6000}}'
+  - {run: 'while kubectl get job j; do sleep 60; done; echo after', out: ^after}
+  - kubectl run p --image=nginx --overrides='{"spec":{"tolerations":[{"key":"a","effect":"NoExecute","tolerationSeconds":6000}]}}'
+  - kubectl taint nodes --all a:NoExecute
+  - {run: 'while kubectl get pod p; do sleep 60; done; echo after', out: ^after}
+- id: a-loop-waits-for-a-deadline
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl run p --image=nginx --overrides='{"spec":{"activeDeadlineSeconds":6000}}'
+  - {run: 'until kubectl get pod p -o yaml | grep -q DeadlineExceeded; do sleep 60; done; echo after', out: ^after}
+  - kubectl create deployment d --image=missing --dry-run=client -o yaml > d.yaml
+  - kubectl patch --local -f d.yaml -p '{"spec":{"progressDeadlineSeconds":6000}}' -o yaml | kubectl apply -f -
+  - {run: 'until kubectl get deployment d -o yaml | grep -q DeadlineExceeded; do sleep 60; done; echo after', out: ^after}
+- id: a-fast-loop-waits-for-a-slow-start
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl run p --image=busybox -- sh -c 'sleep 180; echo up; sleep infinity'
+  - {run: 'until kubectl logs p | grep -q up; do sleep 0.1; done; echo after', out: ^after}
+- id: idle-pods-and-stale-timers-do-not-prolong-a-loop
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl run idle --image=busybox -- sleep 20000
+  - for name in deleted suspended; do kubectl create cronjob $name --image=busybox --schedule='@every 6h' -- true; done
+  - kubectl delete cronjob deleted
+  - kubectl patch cronjob suspended -p '{"spec":{"suspend":true}}'
+  - {run: 'until false; do sleep 60; done', exit: 124, err: 'after \d{4} simulated seconds'}

@@ -22,10 +22,12 @@ let runtime: [String] =
 let runtimeLibraries: [String] =
   runtime.isEmpty ? [] : ["-l_FoundationCollections", "-l_FoundationCShims"]
 
-/// Sends the static runtime's reference counting through `CHeap/ReferenceCounts.c`.
+/// The calls that go through `CHeap/ReferenceCounts.c` when the runtime is static.
+let wrappedFunctions: [String] = [
+  "swift_retain", "swift_release", "swift_retain_n", "swift_release_n", "pthread_create",
+]
 let runtimeWrappers: [String] =
-  (runtime.isEmpty ? [] : ["retain", "release", "retain_n", "release_n"])
-  .flatMap { ["-Xlinker", "--wrap=swift_" + $0] }
+  runtime.isEmpty ? [] : wrappedFunctions.flatMap { ["-Xlinker", "--wrap=" + $0] }
 
 let heap: Target.Dependency = .product(name: "HeapModule", package: "swift-collections")
 let deque: Target.Dependency = .product(name: "DequeModule", package: "swift-collections")
@@ -76,7 +78,8 @@ let support: [Target] = layer(
     library("Sprig", ["Hashing", "Patterns", "Simulation", "Tree"], optimizedForSize),
     .systemLibrary(name: "CYaml", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
     library("Manifest", ["Tree", "CYaml"]),
-    library("CHeap"),
+    // A stack frame would double the instructions of the reference-counting wrappers.
+    .target(name: "CHeap", cSettings: [.unsafeFlags(["-momit-leaf-frame-pointer"])]),
   ],
   tests: [
     library("Mutations", ["Tree", "Simulation"]),

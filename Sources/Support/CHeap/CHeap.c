@@ -49,6 +49,8 @@ void ch_grow_in_strides(void) {
   mallopt(M_TRIM_THRESHOLD, 8 * mebibyte);
 }
 
+void ch_use_one_arena(void) { mallopt(M_ARENA_MAX, 1); }
+
 void ch_grow_ahead(void) {
   static bool is_set = false;
   if (is_set) return;
@@ -57,7 +59,7 @@ void ch_grow_ahead(void) {
   // the most that this takes.
   mallopt(M_MMAP_THRESHOLD, 32 * mebibyte);
   // The thread that carries a line uses it too.
-  mallopt(M_ARENA_MAX, 1);
+  ch_use_one_arena();
   mallopt(M_TRIM_THRESHOLD, INT_MAX);
   mallopt(M_TOP_PAD, stride);
   // Small free blocks join their neighbours at once. Kept apart, they would all be joined when a block of 64 KiB is
@@ -65,6 +67,9 @@ void ch_grow_ahead(void) {
   mallopt(M_MXFAST, 0);
 #if defined(MADV_HUGEPAGE) && defined(MADV_POPULATE_WRITE)
   pthread_t thread;
-  if (pthread_create(&thread, NULL, fill, sbrk(0)) == 0) pthread_detach(thread);
+  // This thread runs no Swift code, so it bypasses the count in ReferenceCounts.c where the linker wraps the call.
+  extern __typeof__(pthread_create) __real_pthread_create __attribute__((weak));
+  __typeof__(pthread_create) *create = __real_pthread_create ? __real_pthread_create : pthread_create;
+  if (create(&thread, NULL, fill, sbrk(0)) == 0) pthread_detach(thread);
 #endif
 }

@@ -44,6 +44,8 @@ package enum Main {
   @MainActor package static func run(_ root: any ParsableCommand.Type) {
     ch_grow_in_strides()
     let words: [String] = reordered(Array(CommandLine.arguments.dropFirst()), root)
+    // A sandbox can be large, and a terminal runs its lines on other threads.
+    if words.first == "sandbox" { ch_use_one_arena() }
     WarmUp.start(for: words.first ?? "learn")
     CurrentProcess.ignoreBrokenPipes()
     CurrentProcess.reserveStandardStreams()

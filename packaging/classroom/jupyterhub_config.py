@@ -10,7 +10,9 @@ import sys
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlsplit
+from weakref import WeakValueDictionary
 
+from jupyterhub import utils
 from jupyterhub.auth import DummyAuthenticator
 from jupyterhub.roles import get_roles_for
 from jupyterhub.spawner import SimpleLocalProcessSpawner
@@ -23,6 +25,7 @@ PORT = int(os.environ.get("PORT", "8000"))
 # A prefix for the hub's child processes, so that killing the hub leaves none behind.
 ENDS_WITH_HUB = ["setpriv", "--pdeathsig", "TERM"]
 PROXY_HEADERS = ("forwarded", "via", "x-forwarded-", "x-real-ip")
+PORT_OWNERS: WeakValueDictionary[int, Any] = WeakValueDictionary()
 
 
 def is_loopback(host: str | None) -> bool:
@@ -68,6 +71,9 @@ class ClassSpawner(SimpleLocalProcessSpawner):  # type: ignore[misc]
 
     async def start(self) -> Any:
         self.started_as_teacher = is_teacher(self.user)
+        # The kernel can offer a port again until a server listens on it, which takes seconds when a class signs in.
+        self.port = next(port for port in iter(utils.random_port, None) if port not in PORT_OWNERS)
+        PORT_OWNERS[self.port] = self
         return await super().start()
 
     async def poll(self) -> Any:

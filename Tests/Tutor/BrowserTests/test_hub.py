@@ -43,6 +43,13 @@ c.Authenticator.post_auth_hook = add_groups
 c.JupyterHub.load_roles.append({"name": "teacher", "groups": ["staff"]})
 c.Spawner.poll_interval = 1
 """
+# The kernel can offer a port again until a server listens on it.
+REPEATED_PORTS = """\
+from jupyterhub import spawner, utils
+
+ports = (port for port in iter(utils.random_port, None) for _ in range(2))
+spawner.random_port = utils.random_port = ports.__next__
+"""
 
 
 def wait_until(condition, message):
@@ -74,6 +81,14 @@ def test_only_the_idle_server_is_stopped(kubestep, tmp_path, monkeypatch, zone):
             return hub.tutors() == servers
 
         wait_until(work, "the idle server is still running")
+
+
+def test_servers_never_share_a_port(kubestep, tmp_path):
+    (tmp_path / "site_config.py").write_text(ANY_PASSWORD + REPEATED_PORTS)
+    with class_hub(kubestep, tmp_path) as hub:
+        for name in ("s01", "s02"):
+            ScriptedUser(hub, name).log_in()
+        assert len(hub.tutors()) == 2
 
 
 def test_only_the_role_opens_the_teachers_page(kubestep, browser, tmp_path, monkeypatch):

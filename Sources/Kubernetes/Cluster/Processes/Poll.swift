@@ -20,6 +20,8 @@ package struct Poll: Sendable {
   /// The time of the last timer that the loop may be waiting for.
   fileprivate(set) var lastTimer: Instant = .zero
   fileprivate var nextTimerScan: Instant = .zero
+  /// The runs of a CronJob to wait for after its next one. By default it keeps three Jobs, so the fourth run deletes one.
+  fileprivate var laterRuns: Int = 3
 
   /// Until this time, new containers and timers count as effects of the commands before the loop.
   var endOfSetup: Instant { start + .seconds(60) }
@@ -91,8 +93,14 @@ extension World {
     if processes[pid].role == .typed, now >= poll.nextTimerScan,
       poll.nextTimerScan <= poll.endOfSetup
     {
-      poll.lastTimer = max(poll.lastTimer, lastAwaitableTimer() ?? .zero)
+      poll.lastTimer = max(poll.lastTimer, lastAwaitableTimer(for: poll) ?? .zero)
       poll.nextTimerScan = now + .seconds(5)
+    } else if processes[pid].role == .typed, poll.laterRuns > 0,
+      // The controller needs a moment to set the timer for the next run.
+      now > max(poll.endOfSetup, poll.lastTimer + .seconds(1))
+    {
+      poll.lastTimer = nextCronJobRun(for: poll) ?? .zero
+      poll.laterRuns -= 1
     }
     // Starting over leaves the loop time to see the end of its wait. A slow loop reaches the limit in few waits.
     if processes[pid].role == .typed, poll.waits < 8 || poll.waits.isMultiple(of: 8),

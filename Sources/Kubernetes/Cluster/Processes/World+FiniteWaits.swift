@@ -11,18 +11,29 @@ extension World {
 
   /// True if a loop may be waiting for something that ends. A container's loop is more likely a load generator.
   func hasFiniteWait(_ pid: Int, in poll: Poll) -> Bool {
-    processes[pid].role == .typed && (now <= poll.lastTimer || hasFiniteSleep(for: poll))
+    processes[pid].role == .typed
+      && (now <= poll.lastTimer || hasFiniteSleep(for: poll)
+        || hasDaemonBecomingAvailable(for: poll))
       || hasRecentJob
   }
 
   /// The time of the last pending timer that a loop may be waiting for.
-  func lastAwaitableTimer() -> Instant? {
+  func lastAwaitableTimer(
+    for poll: Poll, where isIncluded: @escaping (TimerReason) -> Bool = { _ in true }
+  ) -> Instant? {
     queue.slots.lazy.compactMap { (event: Event<EventPayload>?) -> Instant? in
-      guard let event, case .wake(let component, let reason) = event.signal.body else { return nil }
-      let delay: Milliseconds = event.at - now
-      return delay < Self.longestWait && isAwaitable(reason, of: component, after: delay)
-        ? event.at : nil
+      guard let event, case .wake(let component, let reason) = event.signal.body,
+        event.at - poll.start < Self.longestWait, isIncluded(reason)
+      else { return nil }
+      return isAwaitable(reason, of: component, after: event.at - now) ? event.at : nil
     }.max()
+  }
+
+  /// The time by which every CronJob runs again, if it does so before the command's limit.
+  func nextCronJobRun(for poll: Poll) -> Instant? {
+    lastAwaitableTimer(for: poll) { (reason: TimerReason) -> Bool in
+      if case .enqueue(.cronJob, _) = reason { true } else { false }
+    }
   }
 
   /// False for a routine timer, and for one that has outlived its object.
@@ -37,6 +48,7 @@ extension World {
         case .timeToLive: Catalog.index(of: Job.self)
         case .taintEviction: Catalog.pods
         case .replicaSet: Catalog.index(of: ReplicaSet.self)
+        case .replicationController: Catalog.index(of: ReplicationController.self)
         case .statefulSet: Catalog.index(of: StatefulSet.self)
         // Every rollout leaves a timer for the default progress deadline.
         case .deployment where delay > .seconds(601): Catalog.index(of: Deployment.self)
@@ -51,6 +63,16 @@ extension World {
       // Shorter delays are back-offs, which repeat forever.
       return delay > .seconds(301) && kubelets[node]?.worker(pod) != nil
     default: return false
+    }
+  }
+
+  /// True during a DaemonSet's `minReadySeconds`. Its controller checks each second, so no timer marks the end.
+  private func hasDaemonBecomingAvailable(for poll: Poll) -> Bool {
+    api.store.tables[Catalog.index(of: DaemonSet.self)].records.contains { record in
+      guard let set = record as? Object<DaemonSet> else { return false }
+      let delay: Milliseconds = .seconds(Int64(set.spec.minReadySeconds))
+      return set.status.numberAvailable < set.status.numberReady && delay < Self.longestWait
+        && now <= poll.endOfSetup + delay
     }
   }
 

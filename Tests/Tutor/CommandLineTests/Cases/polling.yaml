@@ -56,6 +56,32 @@
   - kubectl delete cronjob report
   - kubectl create cronjob often --image=busybox --schedule='*/10 * * * *' -- true
   - {run: 'until false; do sleep 60; done', exit: 124, err: ^  until false}
+- id: a-loop-waits-for-a-cronjob-to-delete-its-first-job
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl create cronjob report --image=busybox --schedule='@every 2h' -- true
+  - run: 'until [ -n "$first" ] && ! kubectl get $first; do first=${first:-$(kubectl get jobs -o name)}; sleep 300; done; echo after'
+    out: ^after
+- id: a-loop-waits-for-a-statefulset-or-a-grace-period
+  source: docs/reference/simulation.md, Size limits
+  files:
+    db.yaml: |
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: db}
+      spec:
+        serviceName: db
+        minReadySeconds: 6000
+        selector: {matchLabels: {app: db}}
+        template:
+          metadata: {labels: {app: db}}
+          spec:
+            terminationGracePeriodSeconds: 6000
+            containers: [{name: db, image: busybox, command: [sleep, infinity]}]
+  steps:
+  - run: 'kubectl apply -f db.yaml; until kubectl get sts db -o yaml | grep -q "availableReplicas: 1"; do sleep 60; done; echo after'
+    out: ^after
+  - {run: 'kubectl delete sts db; while kubectl get pod db-0; do sleep 60; done; echo after', out: ^after}
 - id: a-loop-waits-for-a-controllers-timer
   source: docs/reference/simulation.md, Size limits
   files:
@@ -71,6 +97,10 @@
           spec: {containers: [{name: web, image: nginx}]}
   steps:
   - {run: 'kubectl apply -f web.yaml; until kubectl get rs web -o yaml | grep -q availableReplicas; do sleep 60; done; echo after', out: ^after}
+  - sed 's/ReplicaSet/DaemonSet/; s/web/agent/g' web.yaml > agent.yaml
+  - {run: 'kubectl apply -f agent.yaml; until kubectl get ds agent -o yaml | grep -q numberAvailable; do sleep 60; done; echo after', out: ^after}
+  - 'sed "s/ReplicaSet/ReplicationController/; s,apps/,,; /selector/d; s/web/old/g" web.yaml > old.yaml'
+  - {run: 'kubectl apply -f old.yaml; until kubectl get rc old -o yaml | grep -q availableReplicas; do sleep 60; done; echo after', out: ^after}
 - id: a-loop-waits-for-a-slow-pod
   source: docs/reference/simulation.md, Size limits
   files:

@@ -72,7 +72,7 @@ class ClassSpawner(SimpleLocalProcessSpawner):  # type: ignore[misc]
     async def start(self) -> Any:
         self.started_as_teacher = is_teacher(self.user)
         # The kernel can offer a port again until a server listens on it, which takes seconds when a class signs in.
-        self.port = next(port for port in iter(utils.random_port, None) if port not in PORT_OWNERS)
+        self.port: int = self.port or next(port for port in iter(utils.random_port, None) if port not in PORT_OWNERS)
         PORT_OWNERS[self.port] = self
         return await super().start()
 

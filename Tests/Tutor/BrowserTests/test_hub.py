@@ -6,6 +6,7 @@ import fcntl
 import io
 import os
 import re
+import socket
 import time
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import ExitStack, contextmanager
@@ -50,6 +51,16 @@ from jupyterhub import spawner, utils
 ports = (port for port in iter(utils.random_port, None) for _ in range(2))
 spawner.random_port = utils.random_port = ports.__next__
 """
+CHOSEN_PORT = """\
+from pathlib import Path
+from jupyterhub.utils import random_port
+
+def choose_port(spawner):
+    spawner.port = random_port()
+    Path(__file__).with_name("port").write_text(str(spawner.port))
+
+c.Spawner.pre_spawn_hook = choose_port
+"""
 
 
 def wait_until(condition, message):
@@ -89,6 +100,13 @@ def test_servers_never_share_a_port(kubestep, tmp_path):
         for name in ("s01", "s02"):
             ScriptedUser(hub, name).log_in()
         assert len(hub.tutors()) == 2
+
+
+def test_a_site_can_choose_a_servers_port(kubestep, tmp_path):
+    (tmp_path / "site_config.py").write_text(ANY_PASSWORD + CHOSEN_PORT)
+    with class_hub(kubestep, tmp_path) as hub, socket.socket() as client:
+        ScriptedUser(hub, "s01").log_in()
+        assert client.connect_ex(("127.0.0.1", int((tmp_path / "port").read_text()))) == 0
 
 
 def test_only_the_role_opens_the_teachers_page(kubestep, browser, tmp_path, monkeypatch):

@@ -43,10 +43,11 @@ def page_seconds(program: str) -> float:
     return statistics.mean(cpu_seconds([*convert, file]) for file in samples(program))
 
 
-def print_times(label: str, rounds: list[list[float]]) -> None:
+def print_times(label: str, rounds: list[list[float]], clock: str = "of CPU") -> None:
+    """Each round has the seconds of the program, and of the baseline if there is one."""
     new, *old = (statistics.median(column) for column in zip(*rounds, strict=True))
     comparison = f", baseline {old[0] * 1000:.0f} ms, {old[0] / new:.2f}x faster" if old else ""
-    print(f"{label}: {new * 1000:.0f} ms of CPU, median of {ROUNDS}{comparison}", flush=True)
+    print(f"{label}: {new * 1000:.0f} ms {clock}, median of {len(rounds)}{comparison}", flush=True)
 
 
 def replay_times(programs: list[str]) -> None:

@@ -1,8 +1,8 @@
 """Prints the time of 1,000 pods: bench_pods.py KUBESTEP [BASELINE] times the two programs in turns."""
 
-import statistics
 import sys
 
+from bench_grading import print_times
 from bench_practice import session
 from bench_sandbox import measure
 
@@ -24,10 +24,8 @@ def in_terminal(program: str) -> float:
 
 def main(programs: list[str]) -> None:
     for place, milliseconds in (("script", in_script), ("terminal", in_terminal)):
-        rounds = [[*map(milliseconds, programs)] for _ in range(RUNS)]
-        new, *old = (statistics.median(column) for column in zip(*rounds, strict=True))
-        comparison = f", baseline {old[0]:.0f} ms, {old[0] / new:.2f}x faster" if old else ""
-        print(f"1,000 pods in a {place}: {new:.0f} ms, median of {RUNS}{comparison}", flush=True)
+        rounds = [[milliseconds(program) / 1000 for program in programs] for _ in range(RUNS)]
+        print_times(f"1,000 pods in a {place}", rounds, "elapsed")
 
 
 if __name__ == "__main__":

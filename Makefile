@@ -24,10 +24,10 @@ PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=10 $(i
 
 .PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-full test-build test-compile test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety questions lint oracle differential bench fuzz integrity safety profile release-fixtures needs-test needs-browser clean
 
-# ARGS are kubestep's, as in ARGS=quiz. Without them, exit code 1 only means that the lesson is unfinished.
+# ARGS are kubestep's, as in ARGS=quiz. For `learn`, the default, exit code 1 only means that the lesson is not passed yet.
 run:
-	@$(FIND_PROGRAM) && if [ -n '$(if $(ARGS),1)' ] || [ -t 0 ]; then exec "$$KUBESTEP" $(ARGS); fi \
-	  && { "$$KUBESTEP"; status=$$?; [ $$status = 1 ] || exit $$status; }
+	@$(FIND_PROGRAM) && if [ -n '$(if $(filter-out learn,$(firstword $(ARGS))),1)' ] || [ -t 0 ]; then exec "$$KUBESTEP" $(ARGS); fi \
+	  && { "$$KUBESTEP" $(ARGS); status=$$?; [ $$status = 1 ] || exit $$status; }
 
 web:
 	@$(FIND_PROGRAM) && exec "$$KUBESTEP" web

@@ -42,6 +42,8 @@ def test_a_missing_or_old_toolchain(version, found):
 
 def test_only_an_unfinished_lesson_is_no_error():
     assert [make(f"CODE={code}").returncode for code in (0, 1, 3)] == [0, 0, 2]
+    result = make("CODE=1", "ARGS=learn selectors")
+    assert result.returncode == 0 and "started learn selectors" in result.stdout
     result = make("CODE=1", "ARGS=grade a.cast")
     assert result.returncode == 2 and "started grade a.cast" in result.stdout
 

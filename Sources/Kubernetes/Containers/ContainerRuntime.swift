@@ -17,6 +17,8 @@ package struct ContainerRuntime: Sendable {
   package var sharedServers: [String: ServerStart] = [:]
   /// The CPU time of containers whose servers have done work.
   package var cpuShares: [ProcessContext.Place: CPUQuota] = [:]
+  /// The requests that servers with `hasUserState` have handled.
+  package var userStateRequestCount: Int = 0
   package var logs = PagedDictionary<ProcessContext.Place, ContainerLog>()
   package var notes = PagedDictionary<ProcessContext.Place, ContainerNotes>()
   /// What the latest removed containers had written, the oldest first.

@@ -11,6 +11,10 @@ struct LineStart: Sendable {
   var stoppedWatches: [WatchPurpose] = []
   /// The line's process and the point before it, until `endedLines` has the line.
   var foreground: (pid: Int, before: TimelinePosition)?
+  /// The start of a polling loop that its trial did not find endless.
+  var triedPoll: Instant?
+  /// The line's latest reads of the disk, by path.
+  var files: [String: DiskFile] = [:]
 
   init() {}
 
@@ -33,7 +37,8 @@ struct LineStart: Sendable {
 
   func isOverPollingLimit(_ pid: Int, in world: World) -> Bool {
     world.isOverPollingLimit(
-      pid, events: world.journal.count - events, steps: world.totalEffort - totalEffort)
+      pid, events: world.journal.count - events, steps: world.totalEffort - totalEffort,
+      except: triedPoll)
   }
 }
 

@@ -77,6 +77,7 @@ extension Console {
     case .watchingObjects: followWatch(pid, worker: world.worker(of: pid))
     case .watchExhausted: if !finishCommand(of: pid, canBecomeJob: false) { stopWaiting(pid) }
     case .overBudget: endOverdue(pid)
+    case .overPollingLimit: if !tryLoop(of: foreground, slice) { return .running }
     case .endless:
       let isEmpty: Bool = world.hasEmptyCapture(world.attachedShell(of: pid) ?? pid)
       endForeground(pid, worker: pid, saying: isEmpty ? Foreground.emptyCapture : Foreground.notice)

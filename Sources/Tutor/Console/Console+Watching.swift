@@ -39,7 +39,7 @@ extension Console {
     var copy: World = timeline.world
     for count in 1...Self.mostEventsAhead {
       guard let next = copy.queue.nextInstant, next <= horizon, copy.totalEffort < effortLimit,
-        !running.lineStart.isOverPollingLimit(pid, in: copy), copy.step() != nil
+        copy.step() != nil
       else { return false }
       let continues: Bool =
         copy.processes[worker].commandStartedAt != started

@@ -20,6 +20,7 @@ struct ForegroundProcess {
     /// A program waits while only background events are due.
     case watchExhausted
     case overBudget
+    case overPollingLimit
     /// A network tool, or a command in an attached shell, would run forever. The learner cannot press Ctrl-C in
     /// simulated time, so it is interrupted.
     case endless
@@ -35,7 +36,7 @@ struct ForegroundProcess {
   let isManual: Bool
   /// True when the prompt does not wait for the cluster to settle.
   let returnsAtOnce: Bool
-  let start: LineStart
+  var start: LineStart
   /// The most simulated time that the line may take.
   let timeLimit: Milliseconds
 
@@ -64,7 +65,7 @@ struct ForegroundProcess {
       }
       if start.isOverPollingLimit(pid, in: world) {
         return world.isHeldByContainers(worker, patience: .zero) && process.poll == nil
-          ? .serving(isContainer: true) : .overBudget
+          ? .serving(isContainer: true) : .overPollingLimit
       }
     }
     if start.isOverBudget(in: world, timeLimit: timeLimit) { return .overBudget }

@@ -1,9 +1,10 @@
 import Resources
 import Simulation
+import Tree
 
 /// A loop that polls, with the counters from which its work is measured.
 package struct Poll: Sendable {
-  /// The work after which a loop is stopped, in events. It takes a few CPU seconds.
+  /// The work after which a loop gets a `LoopTrial`, in events.
   fileprivate static let limit: Int = 30_000
   /// A loop may wait for a rollout of all pods.
   fileprivate static let limitPerPod: Int = 100
@@ -12,19 +13,28 @@ package struct Poll: Sendable {
   /// The events that take about as long as resuming the program.
   fileprivate static let eventsPerWait: Int = 5
 
-  fileprivate var loop: RunningLoop
-  let start: Instant
-  fileprivate var events: Int
-  fileprivate var effort: Int
-  fileprivate var waits: Int = 0
-  /// The time of the last timer that the loop may be waiting for.
-  fileprivate(set) var lastTimer: Instant = .zero
-  fileprivate var nextTimerScan: Instant = .zero
-  /// The runs of a CronJob to wait for after its next one. By default it keeps three Jobs, so the fourth run deletes one.
-  fileprivate var laterRuns: Int = 3
+  fileprivate(set) var loop: RunningLoop
+  package let start: Instant
+  fileprivate let events: Int
+  fileprivate let effort: Int
+  private(set) var waits: Int = 0
+  /// True if the last iteration had the same output as the one before it, and left the shell in the same state.
+  fileprivate(set) var isRepeating: Bool = false
+  /// Combines all runs of an iteration, because a replay skips the parts that have finished.
+  fileprivate var output = TextHash()
+  fileprivate var lastOutput = TextHash()
 
-  /// Until this time, new containers and timers count as effects of the commands before the loop.
-  var endOfSetup: Instant { start + .seconds(60) }
+  fileprivate mutating func recordWait(in next: RunningLoop) {
+    waits += 1
+    if next.iteration != loop.iteration {
+      output.mix(UInt64(truncatingIfNeeded: next.lastOutput.value))
+      isRepeating = !next.hasExit || output == lastOutput && next.isShellUnchanged
+      (lastOutput, output) = (output, TextHash())
+    }
+    // The shell adds a wait to every 200th iteration, which is no difference.
+    if next.output != TextHash() { output.mix(UInt64(truncatingIfNeeded: next.output.value)) }
+    loop = next
+  }
 
   /// The message for a line that was ended in this loop.
   package func message(at now: Instant) -> Text {
@@ -66,9 +76,12 @@ extension World {
 
   /// True when a command's polling loop has done too much work. Only the latest `events` and `steps` count, because a job
   /// or a container may have polled long before the command began.
-  package func isOverPollingLimit(_ pid: Int, events: Int, steps: Int) -> Bool {
+  /// - Parameter start: identifies a loop that is exempt.
+  package func isOverPollingLimit(_ pid: Int, events: Int, steps: Int, except start: Instant?)
+    -> Bool
+  {
     guard events * (1 + Poll.eventsPerWait) + steps / Poll.stepsPerEvent > Poll.limit,
-      let pid = poller(for: pid),
+      let pid = poller(for: pid), processes[pid].poll?.wrappedValue.start != start,
       let poll = processes[pid].poll?.wrappedValue, processes[pid].deadline == nil
     else { return false }
     let work: Int =
@@ -76,7 +89,18 @@ extension World {
         steps, processes[pid].effort - poll.effort)
       / Poll.stepsPerEvent
     return work > Poll.limit + Poll.limitPerPod * processes[pid].peakPodCount
-      && !hasFiniteWait(pid, in: poll)
+  }
+
+  /// False if a process's loop has no exit, and there is no job that could kill it.
+  package func canLeaveLoop(_ pid: Int) -> Bool {
+    processes[pid].poll?.wrappedValue.loop.hasExit != false || hasActiveJob(besides: pid)
+  }
+
+  /// True if a shell outside the containers has a job that does more than serve a port.
+  func hasActiveJob(besides pid: Int) -> Bool {
+    guests.contains {
+      $0 != pid && processes[$0].role == .job && !isLogged(processes[$0]) && !isServing($0)
+    }
   }
 
   /// Records the loop that a process polls in after a run. Typed input starts the count over.
@@ -88,26 +112,7 @@ extension World {
     var poll: Poll =
       processes[pid].poll?.wrappedValue
       ?? Poll(loop: loop, start: now, events: journal.count, effort: processes[pid].effort)
-    poll.loop = loop
-    poll.waits += 1
-    if processes[pid].role == .typed, now >= poll.nextTimerScan,
-      poll.nextTimerScan <= poll.endOfSetup
-    {
-      poll.lastTimer = max(poll.lastTimer, lastAwaitableTimer(for: poll) ?? .zero)
-      poll.nextTimerScan = now + .seconds(5)
-    } else if processes[pid].role == .typed, poll.laterRuns > 0,
-      // The controller needs a moment to set the timer for the next run.
-      now > max(poll.endOfSetup, poll.lastTimer + .seconds(1))
-    {
-      poll.lastTimer = nextCronJobRun(for: poll) ?? .zero
-      poll.laterRuns -= 1
-    }
-    // Starting over leaves the loop time to see the end of its wait. A slow loop reaches the limit in few waits.
-    if processes[pid].role == .typed, poll.waits < 8 || poll.waits.isMultiple(of: 8),
-      hasFiniteWait(pid, in: poll)
-    {
-      (poll.events, poll.effort, poll.waits) = (journal.count, processes[pid].effort, 0)
-    }
+    poll.recordWait(in: loop)
     processes[pid].poll = Shared(wrappedValue: poll)
   }
 

@@ -1,3 +1,6 @@
+import Resources
+import Tree
+
 /// A `while` or `until` loop that a shell is in. It polls unless a number that it compares approaches its bound.
 package struct RunningLoop: Sendable {
   private static let mostComparisons: Int = 32
@@ -6,11 +9,21 @@ package struct RunningLoop: Sendable {
   let text: String
   /// The script and line, as in `wait.sh:3`; nil for a typed loop.
   let location: String?
+  /// False if only a signal can end the loop.
+  let hasExit: Bool
+  private(set) var iteration: Int = 0
+  /// The output of the current iteration, including pipes and substitutions.
+  fileprivate(set) var output = TextHash()
+  private(set) var lastOutput = TextHash()
+  /// True if the last iteration left the shell as it found it.
+  private(set) var isShellUnchanged: Bool = false
+  private var session: Shared<ShellSession>?
   private var iterationsWithoutProgress: Int = 0
   /// The smallest difference between the operands of each comparison so far.
   private var distances: [String: UInt64] = [:]
 
-  package init(text: String, location: String?) {
+  package init(text: String, location: String?, hasExit: Bool) {
+    self.hasExit = hasExit
     self.text = text
     self.location = location
   }
@@ -18,7 +31,17 @@ package struct RunningLoop: Sendable {
   /// A counter needs two iterations to show its direction.
   var isPolling: Bool { iterationsWithoutProgress >= 2 }
 
-  package mutating func endIteration() { iterationsWithoutProgress += 1 }
+  /// - Parameter streamSizes: the bytes that are left to read, and those written to a pipe.
+  package mutating func endIteration(in session: ShellSession, streamSizes: (Int, Int)) {
+    iteration += 1
+    iterationsWithoutProgress += 1
+    guard isPolling else { return }
+    output.mix(UInt64(streamSizes.0))
+    output.mix(UInt64(streamSizes.1))
+    (lastOutput, output) = (output, TextHash())
+    isShellUnchanged = self.session?.wrappedValue == session
+    if !isShellUnchanged { self.session = Shared(wrappedValue: session) }
+  }
 
   /// - Parameter site: identifies the comparison in the source text.
   package mutating func compare(_ left: Int64, _ right: Int64, at site: String) {
@@ -30,5 +53,13 @@ package struct RunningLoop: Sendable {
       return
     }
     distances[site] = distance
+  }
+}
+
+extension System {
+  /// Records text that may decide whether a polling loop ends.
+  package mutating func trackInLoop(_ text: String) {
+    guard let level = loops.firstIndex(where: \.isPolling) else { return }
+    loops[level].output.mix(text)
   }
 }

@@ -82,7 +82,9 @@ extension Interpretation {
   private mutating func run(_ loop: Loop, _ system: inout System) throws(Halt) -> Flow {
     let location: String? = system.session.isScript ? "\(system.session.name):\(line)" : nil
     let level: Int = system.loops.count
-    system.loops.append(resumedLoops.popFirst() ?? RunningLoop(text: loop.text, location: location))
+    system.loops.append(
+      resumedLoops.popFirst()
+        ?? RunningLoop(text: loop.text, location: location, hasExit: hasExit(loop, system)))
     do throws(Halt) {
       let flow: Flow = try iterate(loop, level: level, &system)
       system.loops.removeSubrange(level...)
@@ -108,7 +110,10 @@ extension Interpretation {
     defer { loops -= 1 }
     var status: Int32 = 0
     while true {
-      if !isFirst, mayPoll { system.loops[level].endIteration() }
+      if !isFirst, mayPoll {
+        let sizes: (Int, Int) = (input.size, system.capturedSoFar.utf8.count)
+        system.loops[level].endIteration(in: system.session, streamSizes: sizes)
+      }
       if !isFirst, let step = loop.step { _ = try number(step, &system) }
       if !isFirst { try beginRound([], &system) }
       isFirst = false

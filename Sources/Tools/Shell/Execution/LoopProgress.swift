@@ -12,6 +12,44 @@ extension Loop {
   }
 }
 
+extension Interpretation {
+  /// Commands that can leave a loop, or run code that does.
+  private static let exits: Set<String> = [
+    "break", "continue", "exit", "logout", "return", "exec", "eval", "source", ".", "command",
+    "builtin", "set", "kill",
+    "pkill", "killall", "reboot", "shutdown", "poweroff", "sudo",
+  ]
+
+  /// False for a loop such as `while true; do curl web; done`. A loop also ends with its container or its pipe.
+  func hasExit(_ loop: Loop, _ system: System) -> Bool {
+    if case .buffer = system.outputSink { return true }
+    guard !isInContainer(system), !system.session.exitsOnError, loop.condition.items.count == 1
+    else { return true }
+    let words: [Substring] = loop.condition.items[0].text.split(separator: " ")
+    let isConstant: Bool =
+      [["true"], [":"], ["false"]].contains(words)
+      || words.count == 2 && words[0] == "sleep" && Double(words[1]) != nil
+    return !isConstant || mayExit(loop.condition, system) || mayExit(loop.body, system)
+  }
+
+  private func mayExit(_ program: Program, _ system: System) -> Bool {
+    program.items.lazy.flatMap(\.operands).flatMap(\.pipeline.stages).contains { statement in
+      switch statement.kind {
+      case .simple(_, let words):
+        guard let word = words.first else { return false }
+        guard let name = word.bare else { return true }
+        return Self.exits.contains(name) || system.session.functions[name] != nil
+          || functions.contains { $0.name == name }
+      case .choice(let branches, let otherwise):
+        return branches.contains { mayExit($0.condition, system) || mayExit($0.body, system) }
+          || mayExit(otherwise ?? Program(), system)
+      case .group(let body), .each(_, _, let body): return mayExit(body, system)
+      default: return true
+      }
+    }
+  }
+}
+
 extension System {
   private static let comparisons: Set<String> = [
     "-lt", "-le", "-gt", "-ge", "-eq", "-ne", "=", "==", "!=",

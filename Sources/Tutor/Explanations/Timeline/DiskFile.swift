@@ -21,7 +21,7 @@ package struct DiskFile: Hashable, Sendable {
 }
 
 extension World {
-  mutating func supply(_ file: DiskFile) {
+  package mutating func supply(_ file: DiskFile) {
     supply(file: file.path, file.text, problem: file.problem, deferred: file.deferred)
   }
 }

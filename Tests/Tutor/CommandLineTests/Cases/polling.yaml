@@ -150,3 +150,45 @@
   - kubectl delete cronjob deleted
   - kubectl patch cronjob suspended -p '{"spec":{"suspend":true}}'
   - {run: 'until false; do sleep 60; done', exit: 124, err: 'after \d{4} simulated seconds'}
+- id: a-loop-waits-for-any-run-of-a-cronjob
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl create cronjob report --image=busybox --schedule='@every 40m' -- true
+  - kubectl patch cronjob report -p '{"spec":{"successfulJobsHistoryLimit":9}}'
+  - {run: 'until kubectl get jobs -o name | wc -l | grep -q 8; do sleep 60; done; date +%H', out: ^05$}
+- id: a-loop-waits-for-the-clock
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - {run: 'until date | grep -q " 01:47:"; do sleep 30; done; date +%H:%M', out: '^01:47$'}
+  - kubectl create configmap old
+  - {run: 'until kubectl get configmap old | grep -q 107m; do sleep 30; done; echo after', out: ^after}
+  - token=$(kubectl create token default --duration=2h)
+  - {run: 'while kubectl --token=$token auth whoami; do sleep 30; done; date +%H', out: ^05$}
+- id: a-loop-advances-without-a-counter
+  source: docs/reference/simulation.md, Size limits
+  world: docker
+  steps:
+  - {run: 'until [[ $text =~ x{200} ]]; do text=x$text; sleep 40; done; echo ${#text}', out: ^200$}
+  - >-
+    docker run -d -p 80:80 node node -e
+    'let n = 0; require("http").createServer((_, response) => { n += 1; response.end(n < 600 ? "no" : "yes") }).listen(80)'
+  - {run: 'until curl -s localhost | grep -q yes; do sleep 10; done; echo after', out: ^after}
+- id: a-loop-with-a-constant-condition-can-end
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - {run: 'while true; do if date | grep -q " 01:45:"; then break; fi; sleep 30; done; echo after', out: ^after}
+  - {run: 'while true; do echo x; sleep 100; done | head -65', out: '\A(x\n){65}\Z'}
+  - {run: 'while true; do sleep 60; done & job=$!; (sleep 6500; kill $job) & wait $job; echo after', out: ^after}
+- id: a-loop-sees-a-brief-outage
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - run: >-
+      (sleep 6100; ssh node-1 sudo systemctl stop kubelet; sleep 120; ssh node-1 sudo systemctl start kubelet) &
+      until kubectl get nodes | grep -q NotReady; do sleep 30; done; echo after
+    out: ^after
+- id: a-trial-leaves-no-trace
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl create cronjob report --image=busybox --schedule='@every 6h' -- true
+  - {run: 'until kubectl get pod missing || [ -f ready ]; do sleep 30; done', exit: 124, err: 'after \d{4} simulated seconds'}
+  - {run: kubectl get jobs, err: No resources found}

@@ -1,0 +1,144 @@
+import Resources
+import Simulation
+
+/// Runs a polling loop ahead in a copy of the world, to find out whether it ends.
+///
+/// Workloads and their timers run as usual. To save work, a loop that repeats itself is frozen until something happens in
+/// the world. Ages and expiry change without an event, so a freeze also ends after as long as the loop has repeated itself.
+package struct LoopTrial: Sendable {
+  /// Leaves enough requests in a day to hit a canary with a weight of 1%.
+  private static let longestFreeze: Milliseconds = .seconds(300)
+  /// Leases, metrics and the probes of system pods are most of an idle cluster's work. Here they run at this interval.
+  private static let routineMicroseconds: Int64 = 600_000_000
+  /// The time that the cluster needs to notice a failed node or component.
+  private static let detectionTime: Milliseconds = .seconds(120)
+
+  package var world: World
+  private let pid: Int
+  private let start: Instant
+  private let horizon: Instant
+  private var iteration: Int
+  /// The time of the last iteration that differed from the one before it.
+  private var lastDifference: Instant
+  /// The iterations that have ended since the last freeze or change in the world.
+  private var quietIterations: Int = 0
+  private var thawTime: Instant?
+  private var endOfExactTimers: Instant
+  private var hasReadMetrics: Bool = false
+
+  /// Nil for a loop without checkpoints, as in a pipe. It depends on its `Lookahead`, which a trial would invalidate.
+  package init?(of poll: Poll, by pid: Int, in world: World, until horizon: Instant) {
+    guard world.processes[pid].resumeCount < poll.waits else { return nil }
+    (self.world, self.pid, self.horizon) = (world, pid, horizon)
+    (start, iteration, lastDifference) = (poll.start, poll.loop.iteration, world.now)
+    endOfExactTimers = world.now + Self.detectionTime
+    self.world.discardForecast()
+  }
+
+  package var isPolling: Bool {
+    world.processes[pid].isRunning && world.processes[pid].poll?.wrappedValue.start == start
+  }
+
+  private var usesMetrics: Bool {
+    hasReadMetrics || world.api.store.tables[Catalog.autoscalers].count > 0
+  }
+
+  /// Changes along with the state outside the store.
+  private var sideEffects: (Int, Int, UInt64) {
+    (
+      world.sideEffectCount, world.runtime.userStateRequestCount,
+      world.network?.fabric.changeDigest ?? 0
+    )
+  }
+
+  /// Handles one event; false if none is pending.
+  package mutating func step() -> Bool {
+    if let thawTime, world.queue.nextInstant ?? thawTime >= thawTime {
+      world.queue.advance(to: thawTime)
+      thaw()
+    }
+    // A job may stop a node and start it again.
+    if world.now <= endOfExactTimers, world.hasActiveJob(besides: pid) {
+      endOfExactTimers = world.now + Self.detectionTime
+    }
+    if postponeRoutineTimer() { return true }
+    let before: (Int, Int, UInt64) = sideEffects
+    guard let entry = world.step() else { return false }
+    if case .request(let request, _) = entry.signal.body,
+      world.api.types.indices.contains(request.kind),
+      world.api.types[request.kind].resource.group == PodMetrics.resource.group
+    {
+      hasReadMetrics = true
+    }
+    guard let poll = world.processes[pid].poll else { return true }
+    if poll.wrappedValue.loop.hasExit, sideEffects != before || isChange(entry) {
+      thaw()
+    }
+    if poll.wrappedValue.loop.iteration != iteration { endIteration(of: poll.wrappedValue) }
+    return true
+  }
+
+  private mutating func endIteration(of poll: Poll) {
+    iteration = poll.loop.iteration
+    quietIterations += 1
+    if !poll.isRepeating { lastDifference = world.now }
+    // Only the second iteration ran entirely after the change. Another program may be counting a container's output.
+    guard quietIterations >= 2, world.processes[pid].role != .container else { return }
+    let time: Milliseconds = min(
+      world.now - lastDifference, Self.longestFreeze, Milliseconds((horizon - world.now).count / 2))
+    guard time > .zero else { return }
+    thawTime = world.now + time
+    world.processes[pid].isFrozen = true
+  }
+
+  private mutating func thaw() {
+    quietIterations = 0
+    guard thawTime.take() != nil else { return }
+    world.processes[pid].isFrozen = false
+    if world.processes[pid].isHeld { world.schedule(.resume(pid), cause: nil) }
+    world.processes[pid].isHeld = false
+  }
+
+  /// True for a write other than a heartbeat, the activity of another program or a Docker engine, and measured load.
+  private func isChange(_ entry: JournalEntry) -> Bool {
+    switch entry.signal.body {
+    case .request(let request, _)
+    where entry.signal.isBackground
+      && (request.kind == Catalog.leases || request.kind == Catalog.nodes):
+      false
+    case .resume(let other), .wake(.process(let other), _):
+      if case .probe = world.processes[other].role { false } else { other != pid }
+    case .wake(.apiServer, .heartbeat): false
+    case .answer: usesMetrics
+    case .docker: true
+    default: !entry.revisions.isEmpty
+    }
+  }
+
+  /// Moves the next event to the end of the current interval; false if it is not a routine timer.
+  private mutating func postponeRoutineTimer() -> Bool {
+    guard let event = world.queue.nextEvent, let phase = routinePhase(of: event.signal) else {
+      return false
+    }
+    let offset: Int64 = (event.at.microseconds - phase) % Self.routineMicroseconds
+    guard offset != 0, event.at > endOfExactTimers else { return false }
+    _ = world.queue.next()
+    world.schedule(
+      event.signal.body, afterMicroseconds: Self.routineMicroseconds - offset, cause: event.cause,
+      background: true)
+    return true
+  }
+
+  /// The microseconds into an interval at which a routine timer fires. Leases are checked after they are renewed.
+  private func routinePhase(of signal: EventPayload) -> Int64? {
+    guard signal.isBackground else { return nil }
+    return switch signal.body {
+    case .wake(_, .monitorNodes), .wake(.standby, .elect): 1_000_000
+    case .wake(_, .elect), .wake(_, .heartbeat): 0
+    case .wake(_, .measure): usesMetrics ? nil : 0
+    case .wake(.kubelet(let node), .runtime(let pod, _, .probe)):
+      world.kubelets[node]?.worker(pod)?.pod.metadata.namespace == "kube-system" ? 0 : nil
+    default: nil
+    }
+  }
+}

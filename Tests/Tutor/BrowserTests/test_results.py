@@ -55,6 +55,8 @@ def visit(page, url, session):
 
 
 def start(page, url, session, **choice):
+    # An open session would still request the pictures of the one that this replaces.
+    page.goto(url)
     assert page.evaluate(POST, ["start", {"session": session, **choice}]) == 200
     visit(page, url, session)
 

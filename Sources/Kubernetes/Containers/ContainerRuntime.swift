@@ -17,8 +17,9 @@ package struct ContainerRuntime: Sendable {
   package var sharedServers: [String: ServerStart] = [:]
   /// The CPU time of containers whose servers have done work.
   package var cpuShares: [ProcessContext.Place: CPUQuota] = [:]
-  /// The requests that servers with `hasUserState` have handled.
-  package var userStateRequestCount: Int = 0
+  /// Counts the requests that wrote a file or went to a server with `hasVaryingResponses`, and the scripts and servers that
+  /// shells started.
+  package var varyingResponseCount: Int = 0
   package var logs = PagedDictionary<ProcessContext.Place, ContainerLog>()
   package var notes = PagedDictionary<ProcessContext.Place, ContainerNotes>()
   /// What the latest removed containers had written, the oldest first.

@@ -3,11 +3,15 @@ import Simulation
 
 /// Runs a polling loop ahead in a copy of the world, to find out whether it ends.
 ///
-/// Workloads and their timers run as usual. To save work, a loop that repeats itself is frozen until something happens in
-/// the world. Ages and expiry change without an event, so a freeze also ends after as long as the loop has repeated itself.
+/// Workloads and their timers run as usual. To save work, a loop that repeats itself is frozen for a whole number of
+/// iterations, so that the others run at their own times. If the world changes during a freeze, the trial goes back and ends
+/// the freeze before the change.
 package struct LoopTrial: Sendable {
-  /// Leaves enough requests in a day to hit a canary with a weight of 1%.
   private static let longestFreeze: Milliseconds = .seconds(300)
+  /// A slower loop runs every iteration. That costs little, and keeps its drift against a CronJob's schedule.
+  private static let longestPeriodMicroseconds: Int64 = 20_000_000
+  /// The iterations of a network client that run after each change: enough to reach each of 20 random backends.
+  private static let networkIterations: Int = 200
   /// Leases, metrics and the probes of system pods are most of an idle cluster's work. Here they run at this interval.
   private static let routineMicroseconds: Int64 = 600_000_000
   /// The time that the cluster needs to notice a failed node or component.
@@ -22,7 +26,15 @@ package struct LoopTrial: Sendable {
   private var lastDifference: Instant
   /// The iterations that have ended since the last freeze or change in the world.
   private var quietIterations: Int = 0
-  private var thawTime: Instant?
+  private var iterationsSinceChange: Int = 0
+  private var iterationStart: Instant
+  /// The length of the last iteration, in microseconds.
+  private var period: Int64 = 1
+  private var iterationsToSkip: Int64 = 0
+  /// The world at the start of the current freeze.
+  private var snapshot: Shared<World>?
+  private var lastSleepingIteration: Int = 0
+  private var usesNetwork: Bool = false
   private var endOfExactTimers: Instant
   private var hasReadMetrics: Bool = false
 
@@ -31,7 +43,7 @@ package struct LoopTrial: Sendable {
     guard world.processes[pid].resumeCount < poll.waits else { return nil }
     (self.world, self.pid, self.horizon) = (world, pid, horizon)
     (start, iteration, lastDifference) = (poll.start, poll.loop.iteration, world.now)
-    endOfExactTimers = world.now + Self.detectionTime
+    (iterationStart, endOfExactTimers) = (world.now, world.now + Self.detectionTime)
     self.world.discardForecast()
   }
 
@@ -44,56 +56,93 @@ package struct LoopTrial: Sendable {
   }
 
   /// Changes along with the state outside the store.
-  private var sideEffects: (Int, Int, UInt64) {
+  private var sideEffects: (Int, Int, Int, UInt64) {
     (
-      world.sideEffectCount, world.runtime.userStateRequestCount,
+      world.sideEffectCount, world.runtime.varyingResponseCount,
+      world.network?.fabric.unevenMatchCount ?? 0,
       world.network?.fabric.changeDigest ?? 0
     )
   }
 
   /// Handles one event; false if none is pending.
   package mutating func step() -> Bool {
-    if let thawTime, world.queue.nextInstant ?? thawTime >= thawTime {
+    if let thawTime = snapshot?.wrappedValue.now.after(microseconds: iterationsToSkip * period),
+      world.queue.nextInstant ?? thawTime >= thawTime
+    {
       world.queue.advance(to: thawTime)
       thaw()
     }
     // A job may stop a node and start it again.
     if world.now <= endOfExactTimers, world.hasActiveJob(besides: pid) {
-      endOfExactTimers = world.now + Self.detectionTime
+      endOfExactTimers = max(endOfExactTimers, world.now + Self.detectionTime)
     }
     if postponeRoutineTimer() { return true }
-    let before: (Int, Int, UInt64) = sideEffects
+    let before: (Int, Int, Int, UInt64) = sideEffects
     guard let entry = world.step() else { return false }
-    if case .request(let request, _) = entry.signal.body,
-      world.api.types.indices.contains(request.kind),
+    if case .request(let request, _) = entry.signal.body { record(request) }
+    guard let poll = world.processes[pid].poll else { return true }
+    if poll.wrappedValue.loop.hasExit, sideEffects != before || isChange(entry) { recordChange() }
+    guard snapshot == nil else { return true }
+    if poll.wrappedValue.loop.iteration != iteration { endIteration(of: poll.wrappedValue) }
+    freezeIfDue()
+    return true
+  }
+
+  /// Keeps the routine timers whose results a program reads.
+  private mutating func record(_ request: Request) {
+    if case .process = request.client, request.kind == Catalog.leases { endOfExactTimers = horizon }
+    if world.api.types.indices.contains(request.kind),
       world.api.types[request.kind].resource.group == PodMetrics.resource.group
     {
       hasReadMetrics = true
     }
-    guard let poll = world.processes[pid].poll else { return true }
-    if poll.wrappedValue.loop.hasExit, sideEffects != before || isChange(entry) {
-      thaw()
+  }
+
+  private mutating func recordChange() {
+    if let snapshot {
+      let elapsed: Int64 = world.now.microseconds - snapshot.wrappedValue.now.microseconds
+      iterationsToSkip = min(iterationsToSkip - 1, elapsed / period)
+      world = snapshot.wrappedValue
+      return
     }
-    if poll.wrappedValue.loop.iteration != iteration { endIteration(of: poll.wrappedValue) }
-    return true
+    thaw()
+    iterationsSinceChange = 0
+    // Proxies and DNS caches show a change after a delay.
+    if usesNetwork { lastDifference = world.now }
   }
 
   private mutating func endIteration(of poll: Poll) {
-    iteration = poll.loop.iteration
+    period = max(1, world.now.microseconds - iterationStart.microseconds)
+    (iteration, iterationStart, iterationsToSkip) = (poll.loop.iteration, world.now, 0)
     quietIterations += 1
+    iterationsSinceChange += 1
     if !poll.isRepeating { lastDifference = world.now }
     // Only the second iteration ran entirely after the change. Another program may be counting a container's output.
-    guard quietIterations >= 2, world.processes[pid].role != .container else { return }
-    let time: Milliseconds = min(
+    guard quietIterations >= 2, world.processes[pid].role != .container,
+      period < Self.longestPeriodMicroseconds,
+      !usesNetwork || iterationsSinceChange > Self.networkIterations
+    else { return }
+    // An age changes without an event, but each value lasts at least as long as the one before it.
+    let gap: Milliseconds = min(
       world.now - lastDifference, Self.longestFreeze, Milliseconds((horizon - world.now).count / 2))
-    guard time > .zero else { return }
-    thawTime = world.now + time
-    world.processes[pid].isFrozen = true
+    iterationsToSkip = gap.count * 1000 / period - 1
+  }
+
+  /// Freezes the loop in a sleep if it has one, because a request or a timeout would continue during the freeze.
+  private mutating func freezeIfDue() {
+    var canFreeze: Bool = lastSleepingIteration < iteration - 1
+    switch world.processes[pid].tape.pending {
+    case .sleep?: (lastSleepingIteration, canFreeze) = (iteration, true)
+    case .toolOutput?: usesNetwork = true
+    default: break
+    }
+    guard iterationsToSkip > 0, world.processes[pid].deadline == nil else { return }
+    if canFreeze { world.processes[pid].isFrozen = true }
+    if world.processes[pid].isHeld { snapshot = Shared(wrappedValue: world) }
   }
 
   private mutating func thaw() {
-    quietIterations = 0
-    guard thawTime.take() != nil else { return }
+    (quietIterations, iterationsToSkip, snapshot) = (0, 0, nil)
     world.processes[pid].isFrozen = false
     if world.processes[pid].isHeld { world.schedule(.resume(pid), cause: nil) }
     world.processes[pid].isHeld = false
@@ -110,6 +159,7 @@ package struct LoopTrial: Sendable {
       if case .probe = world.processes[other].role { false } else { other != pid }
     case .wake(.apiServer, .heartbeat): false
     case .answer: usesMetrics
+    case .wake(_, .measure) where hasReadMetrics: true
     case .docker: true
     default: !entry.revisions.isEmpty
     }

@@ -58,7 +58,7 @@ package struct RunningLoop: Sendable {
 
 extension System {
   /// Records text that may decide whether a polling loop ends.
-  package mutating func trackInLoop(_ text: String) {
+  mutating func trackInLoop(_ text: String) {
     guard let level = loops.firstIndex(where: \.isPolling) else { return }
     loops[level].output.mix(text)
   }

@@ -315,7 +315,9 @@ package enum ServerRunner {
       env.writeFiles(host.files.changes)
       report(host, at: place, &env)
       env.note(work: host.work, at: place)
-      if type(of: all[index].server).hasUserState { env.runtime.userStateRequestCount += 1 }
+      if all[index].server.hasVaryingResponses || !host.files.changes.isEmpty {
+        env.runtime.varyingResponseCount += 1
+      }
       decided(host.decision)
       if type(of: all[index].server).remembers { env.runtime.servers[place] = all }
       ContainerLogging.appendLog(host.log, at: place, &env)

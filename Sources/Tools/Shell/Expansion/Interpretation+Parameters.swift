@@ -26,7 +26,6 @@ extension Interpretation {
     guard !isDash(system), !system.isPreview else { return nil }
     try system.spend(100)
     draws += 1
-    system.trackInLoop(String(draws))
     let bytes = system.uniqueBytes(for: "RANDOM \(draws)")
     return String(Int(bytes[0] & 127) << 8 | Int(bytes[1]))
   }

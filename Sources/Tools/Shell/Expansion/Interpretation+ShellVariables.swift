@@ -31,10 +31,7 @@ extension Interpretation {
     case "OSTYPE": return system.imageBase == .alpine ? "linux-musl" : "linux-gnu"
     case "HOSTNAME": return system.hostName
     case "HOSTTYPE": return "x86_64"
-    case "EPOCHSECONDS" where !system.isPreview:
-      let seconds = String(system.now().unixSeconds)
-      system.trackInLoop(seconds)
-      return seconds
+    case "EPOCHSECONDS" where !system.isPreview: return String(system.now().unixSeconds)
     case "BASH_SOURCE" where system.session.isScript && calls <= 2: return system.session.name
     case "FUNCNAME" where functionNames.isEmpty: return nil
     default:

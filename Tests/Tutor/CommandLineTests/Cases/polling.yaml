@@ -155,20 +155,20 @@
   steps:
   - kubectl create cronjob report --image=busybox --schedule='@every 40m' -- true
   - kubectl patch cronjob report -p '{"spec":{"successfulJobsHistoryLimit":9}}'
-  - {run: 'until kubectl get jobs -o name | wc -l | grep -q 8; do sleep 60; done; date +%H', out: ^05$}
+  - {run: 'until kubectl get jobs -o name | wc -l | grep -q 8; do sleep 15; done; date +%H', out: ^05$}
 - id: a-loop-waits-for-the-clock
   source: docs/reference/simulation.md, Size limits
   steps:
   - {run: 'until date | grep -q " 01:47:"; do sleep 30; done; date +%H:%M', out: '^01:47$'}
   - kubectl create configmap old
-  - {run: 'until kubectl get configmap old | grep -q 107m; do sleep 30; done; echo after', out: ^after}
+  - {run: 'until kubectl get configmap old | grep -q 107m; do sleep 15; done; echo after', out: ^after}
   - token=$(kubectl create token default --duration=2h)
-  - {run: 'while kubectl --token=$token auth whoami; do sleep 30; done; date +%H', out: ^05$}
+  - {run: 'while kubectl --token=$token auth whoami; do sleep 15; done; date +%H', out: ^05$}
 - id: a-loop-advances-without-a-counter
   source: docs/reference/simulation.md, Size limits
   world: docker
   steps:
-  - {run: 'until [[ $text =~ x{200} ]]; do text=x$text; sleep 40; done; echo ${#text}', out: ^200$}
+  - {run: 'until [[ $text =~ x{250}x{150} ]]; do text=x$text; sleep 19; done; echo ${#text}', out: ^400$}
   - >-
     docker run -d -p 80:80 node node -e
     'let n = 0; require("http").createServer((_, response) => { n += 1; response.end(n < 600 ? "no" : "yes") }).listen(80)'
@@ -184,11 +184,82 @@
   steps:
   - run: >-
       (sleep 6100; ssh node-1 sudo systemctl stop kubelet; sleep 120; ssh node-1 sudo systemctl start kubelet) &
-      until kubectl get nodes | grep -q NotReady; do sleep 30; done; echo after
+      until kubectl get nodes | grep -q NotReady; do sleep 15; done; echo after
     out: ^after
 - id: a-trial-leaves-no-trace
   source: docs/reference/simulation.md, Size limits
   steps:
   - kubectl create cronjob report --image=busybox --schedule='@every 6h' -- true
-  - {run: 'until kubectl get pod missing || [ -f ready ]; do sleep 30; done', exit: 124, err: 'after \d{4} simulated seconds'}
+  - {run: 'until kubectl get pod missing || [ -f ready ]; do sleep 15; done', exit: 124, err: 'after \d{4} simulated seconds'}
   - {run: kubectl get jobs, err: No resources found}
+- id: a-loop-reads-the-clock-without-printing-it
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - {run: 'touch /tmp/f; until find /tmp/f -mmin 137 | grep -q f; do sleep 10; done; date +%R', out: '^02:17$'}
+  - kubectl run p --image=busybox -- sh -c 'echo up; sleep infinity'
+  - run: until kubectl logs p --since=78m | grep -q up && ! kubectl logs p --since=77m | grep -q up; do sleep 10; done; date +%R
+    out: ^03:34$
+- id: a-loop-reads-a-lease
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - run: until kubectl get lease -n kube-node-lease node-1 -o yaml | grep -q T01:27; do sleep 10; done; date +%R
+    out: ^01:27$
+- id: a-loop-catches-a-job-that-is-shorter-than-its-sleep
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl create cronjob r --image=busybox --schedule='@every 2h' -- sleep 5
+  - {run: 'until kubectl get pods | grep -q Running; do sleep 17; done; echo after', out: ^after}
+- id: a-loop-waits-for-a-rare-firewall-match
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - ssh node-1
+  - sudo iptables -A OUTPUT -p tcp --dport 81 -m statistic --mode nth --every 3000 --packet 2500 -j DROP
+  - {run: 'until curl -s -m 0.5 127.0.0.1:81; [ x$? = x28 ]; do sleep 1; done; echo after', out: ^after}
+- id: a-loop-waits-for-the-clock-of-nginx
+  source: docs/reference/simulation.md, Size limits
+  world: docker
+  files:
+    default.conf: |
+      map $time_iso8601 $answer { ~T01:17:1 yes; default no; }
+      server { listen 80; return 200 $answer; }
+  steps:
+  - docker run -d -p 80:80 -v ./default.conf:/etc/nginx/conf.d/default.conf nginx
+  - {run: 'until curl -s localhost | grep -q yes; do sleep 5; done; echo after', out: ^after}
+- id: a-loop-waits-for-a-backend-with-a-small-weight
+  source: docs/reference/simulation.md, Size limits
+  world: docker
+  files:
+    default.conf: |
+      upstream pool { server 127.0.0.1:81 weight=2600; server 127.0.0.1:82; }
+      server { listen 80; location / { proxy_pass http://pool; } }
+      server { listen 81; return 200 no; }
+      server { listen 82; return 200 yes; }
+  steps:
+  - docker run -d -p 80:80 -v ./default.conf:/etc/nginx/conf.d/default.conf nginx
+  - {run: 'until curl -s localhost | grep -q yes; do sleep 5; done; echo after', out: ^after}
+- id: a-loop-exits-indirectly
+  source: docs/reference/simulation.md, Size limits
+  files:
+    signal.sh: |
+      trap 'exit 0' TERM
+      while true; do date | grep -q ' 04:' && echo $$ | xargs kill; sleep 60; done
+    required.sh: |
+      while true; do value=$(date | grep -v ' 06:'); : ${value:?empty}; sleep 60; done
+  steps:
+  - {run: 'while true; do date | grep -q " 02:" && time break; sleep 60; done; date +%H', out: ^02$}
+  - {run: bash signal.sh; date +%H, out: ^04$}
+  - {run: bash required.sh; date +%H, out: ^06$}
+- id: a-loop-fills-a-servers-log
+  source: docs/reference/simulation.md, Size limits
+  world: docker
+  files:
+    default.conf: 'server { listen 80; access_log /tmp/log; return 204; }'
+  steps:
+  - docker run -d --name web -p 80:80 -v ./default.conf:/etc/nginx/conf.d/default.conf nginx
+  - {run: 'until docker exec web find /tmp/log -size +150k | grep -q log; do curl -s localhost; sleep 1; done; echo after', out: ^after}
+- id: a-loop-reads-a-kernel-counter
+  source: docs/reference/simulation.md, Size limits
+  world: docker
+  steps:
+  - docker run -d --name busy --cpus 1 busybox sh -c 'yes > /dev/null'
+  - {run: "until docker exec busy grep -qE 'usage_usec 713[0-9]{7}$' /sys/fs/cgroup/cpu.stat; do sleep 5; done; echo after", out: ^after}

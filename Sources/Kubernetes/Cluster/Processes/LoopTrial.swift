@@ -4,8 +4,8 @@ import Simulation
 /// Runs a polling loop ahead in a copy of the world, to find out whether it ends.
 ///
 /// Workloads and their timers run as usual. To save work, a loop that repeats itself is frozen for a whole number of
-/// iterations, so that the others run at their own times. If the world changes during a freeze, the trial goes back and ends
-/// the freeze before the change.
+/// iterations, so that the others run at their own times. If the world changes during a freeze, or the loop's output
+/// differs after it, the trial goes back and ends the freeze earlier.
 package struct LoopTrial: Sendable {
   private static let longestFreeze: Milliseconds = .seconds(300)
   /// A slower loop runs every iteration. That costs little, and keeps its drift against a CronJob's schedule.
@@ -24,6 +24,8 @@ package struct LoopTrial: Sendable {
   private var iteration: Int
   /// The time of the last iteration that differed from the one before it.
   private var lastDifference: Instant
+  /// A minute after each recent difference, when an age changes again. These only save going back.
+  private var expectedDifferences: ArraySlice<Instant> = []
   /// The iterations that have ended since the last freeze or change in the world.
   private var quietIterations: Int = 0
   private var iterationsSinceChange: Int = 0
@@ -33,9 +35,13 @@ package struct LoopTrial: Sendable {
   private var iterationsToSkip: Int64 = 0
   /// The world at the start of the current freeze.
   private var snapshot: Shared<World>?
+  /// The trial at the start of the last freeze, until a whole iteration has repeated after it.
+  private var beforeFreeze: Shared<LoopTrial>?
   private var lastSleepingIteration: Int = 0
   private var usesNetwork: Bool = false
   private var endOfExactTimers: Instant
+  /// The trial before it first postponed a timer. It goes back there if the loop turns out to need all timers.
+  private var beforePostponing: Shared<LoopTrial>?
   private var hasReadMetrics: Bool = false
 
   /// Nil for a loop without checkpoints, as in a pipe. It depends on its `Lookahead`, which a trial would invalidate.
@@ -66,12 +72,11 @@ package struct LoopTrial: Sendable {
 
   /// Handles one event; false if none is pending.
   package mutating func step() -> Bool {
-    if let thawTime = snapshot?.wrappedValue.now.after(microseconds: iterationsToSkip * period),
-      world.queue.nextInstant ?? thawTime >= thawTime
-    {
-      world.queue.advance(to: thawTime)
-      thaw()
+    if endOfExactTimers >= horizon, let earlier = beforePostponing {
+      self = earlier.wrappedValue
+      endOfExactTimers = horizon
     }
+    endFreezeIfDue()
     // A job may stop a node and start it again.
     if world.now <= endOfExactTimers, world.hasActiveJob(besides: pid) {
       endOfExactTimers = max(endOfExactTimers, world.now + Self.detectionTime)
@@ -81,16 +86,25 @@ package struct LoopTrial: Sendable {
     guard let entry = world.step() else { return false }
     if case .request(let request, _) = entry.signal.body { record(request) }
     guard let poll = world.processes[pid].poll else { return true }
-    if poll.wrappedValue.loop.hasExit, sideEffects != before || isChange(entry) { recordChange() }
+    if sideEffects != before || isChange(entry) { recordChange() }
     guard snapshot == nil else { return true }
-    if poll.wrappedValue.loop.iteration != iteration { endIteration(of: poll.wrappedValue) }
+    if poll.wrappedValue.loop.iteration != iteration {
+      if !poll.wrappedValue.isRepeating, let earlier = beforeFreeze {
+        self = earlier.wrappedValue
+        (iterationsToSkip, lastDifference) = (iterationsToSkip / 2, world.now)
+        return true
+      }
+      endIteration(of: poll.wrappedValue)
+    }
     freezeIfDue()
     return true
   }
 
   /// Keeps the routine timers whose results a program reads.
   private mutating func record(_ request: Request) {
-    if case .process = request.client, request.kind == Catalog.leases { endOfExactTimers = horizon }
+    if case .process = request.client, [Catalog.leases, Catalog.nodes].contains(request.kind) {
+      endOfExactTimers = horizon
+    }
     if world.api.types.indices.contains(request.kind),
       world.api.types[request.kind].resource.group == PodMetrics.resource.group
     {
@@ -101,30 +115,43 @@ package struct LoopTrial: Sendable {
   private mutating func recordChange() {
     if let snapshot {
       let elapsed: Int64 = world.now.microseconds - snapshot.wrappedValue.now.microseconds
-      iterationsToSkip = min(iterationsToSkip - 1, elapsed / period)
+      // Two iterations verify the freeze before the change.
+      iterationsToSkip = max(0, min(iterationsToSkip, elapsed / period) - 2)
       world = snapshot.wrappedValue
       return
     }
     thaw()
     iterationsSinceChange = 0
     // Proxies and DNS caches show a change after a delay.
-    if usesNetwork { lastDifference = world.now }
+    if usesNetwork { (lastDifference, expectedDifferences) = (world.now, []) }
   }
 
   private mutating func endIteration(of poll: Poll) {
+    while let first = expectedDifferences.first, first < iterationStart {
+      expectedDifferences.removeFirst()
+    }
     period = max(1, world.now.microseconds - iterationStart.microseconds)
     (iteration, iterationStart, iterationsToSkip) = (poll.loop.iteration, world.now, 0)
     quietIterations += 1
     iterationsSinceChange += 1
-    if !poll.isRepeating { lastDifference = world.now }
+    if let frozen = beforeFreeze?.wrappedValue.iteration, iteration >= frozen + 2 {
+      beforeFreeze = nil
+    }
+    if !poll.isRepeating {
+      // The output may show a resource version, which counts lease renewals.
+      (lastDifference, endOfExactTimers) = (world.now, horizon)
+      expectedDifferences.append(world.now + .seconds(60))
+    }
     // Only the second iteration ran entirely after the change. Another program may be counting a container's output.
-    guard quietIterations >= 2, world.processes[pid].role != .container,
+    guard quietIterations >= 2, poll.isRepeating, world.processes[pid].role != .container,
       period < Self.longestPeriodMicroseconds,
       !usesNetwork || iterationsSinceChange > Self.networkIterations
     else { return }
-    // An age changes without an event, but each value lasts at least as long as the one before it.
+    let quietTime: Milliseconds =
+      expectedDifferences.first.map { $0 - world.now.after(microseconds: 3 * period) }
+      ?? world.now - lastDifference
     let gap: Milliseconds = min(
-      world.now - lastDifference, Self.longestFreeze, Milliseconds((horizon - world.now).count / 2))
+      quietTime, Self.longestFreeze, Milliseconds((horizon - world.now).count / 2))
     iterationsToSkip = gap.count * 1000 / period - 1
   }
 
@@ -139,6 +166,19 @@ package struct LoopTrial: Sendable {
     guard iterationsToSkip > 0, world.processes[pid].deadline == nil else { return }
     if canFreeze { world.processes[pid].isFrozen = true }
     if world.processes[pid].isHeld { snapshot = Shared(wrappedValue: world) }
+  }
+
+  private mutating func endFreezeIfDue() {
+    guard let snapshot else { return }
+    let end: Instant = snapshot.wrappedValue.now.after(microseconds: iterationsToSkip * period)
+    guard world.queue.nextInstant ?? end >= end else { return }
+    if iterationsToSkip > 0 {
+      var earlier: LoopTrial = self
+      earlier.world = snapshot.wrappedValue
+      beforeFreeze = Shared(wrappedValue: earlier)
+    }
+    world.queue.advance(to: end)
+    thaw()
   }
 
   private mutating func thaw() {
@@ -171,7 +211,8 @@ package struct LoopTrial: Sendable {
       return false
     }
     let offset: Int64 = (event.at.microseconds - phase) % Self.routineMicroseconds
-    guard offset != 0, event.at > endOfExactTimers else { return false }
+    guard offset != 0, event.at > endOfExactTimers, endOfExactTimers < horizon else { return false }
+    if beforePostponing == nil { beforePostponing = Shared(wrappedValue: self) }
     _ = world.queue.next()
     world.schedule(
       event.signal.body, afterMicroseconds: Self.routineMicroseconds - offset, cause: event.cause,

@@ -28,7 +28,7 @@ package struct Poll: Sendable {
     waits += 1
     if next.iteration != loop.iteration {
       output.mix(UInt64(truncatingIfNeeded: next.lastOutput.value))
-      isRepeating = !next.hasExit || output == lastOutput && next.isShellUnchanged
+      isRepeating = output == lastOutput && next.isShellUnchanged
       (lastOutput, output) = (output, TextHash())
     }
     // The shell adds a wait to every 200th iteration, which is no difference.
@@ -91,9 +91,14 @@ extension World {
     return work > Poll.limit + Poll.limitPerPod * processes[pid].peakPodCount
   }
 
-  /// False if a process's loop has no exit, and there is no job that could kill it.
+  /// False if a process's loop has no exit, and there is no job or pod that could kill it.
   package func canLeaveLoop(_ pid: Int) -> Bool {
-    processes[pid].poll?.wrappedValue.loop.hasExit != false || hasActiveJob(besides: pid)
+    processes[pid].poll?.wrappedValue.loop.hasExit != false
+      || guests.contains { $0 != pid && processes[$0].role == .job }
+      || api.store.tables[Catalog.cronJobs].count > 0
+      || api.store.tables[Catalog.pods].records.contains {
+        ($0 as? Object<Pod>)?.spec.rest["hostPID"] == true
+      }
   }
 
   /// True if a shell outside the containers has a job that does more than serve a port.

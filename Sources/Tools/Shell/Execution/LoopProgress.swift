@@ -10,63 +10,6 @@ extension Loop {
     else { return false }
     return words.first?.bare == "read" && !first.redirections.contains(where: \.isInput)
   }
-
-  /// True for `while true`, `while :`, `until false` and `while sleep 1`.
-  fileprivate var hasConstantCondition: Bool {
-    let commands: [Statement] = condition.items.flatMap(\.operands).flatMap(\.pipeline.stages)
-    guard commands.count == 1, commands[0].redirections.isEmpty,
-      case .simple(_, let words) = commands[0].kind, let name = words.first?.bare
-    else { return false }
-    return ["true", ":", "false", "sleep"].contains(name) && words.allSatisfy { $0.bare != nil }
-  }
-}
-
-extension Interpretation {
-  /// Commands that cannot leave a loop. Any other one may, as `break` and `xargs kill` do.
-  private static let plainCommands: Set<String> = [
-    ":", "true", "false", "sleep", "echo", "printf", "date", "clear", "[", "[[", "test", "cat",
-    "ls", "grep", "head", "tail", "cut", "tr", "sed", "sort", "uniq", "wc", "tee", "jq",
-    "hostname", "curl", "wget", "ping", "nc", "dig", "nslookup", "kubectl", "docker",
-  ]
-
-  /// False for a loop such as `while true; do curl web; done`. A loop also ends with its container or its pipe.
-  func hasExit(_ loop: Loop, _ system: System) -> Bool {
-    if case .buffer = system.outputSink { return true }
-    return isInContainer(system) || system.session.exitsOnError || !loop.hasConstantCondition
-      || mayExit(loop.condition, system) || mayExit(loop.body, system)
-  }
-
-  private func mayExit(_ word: Word, _ system: System) -> Bool {
-    word.parts.contains { part in
-      switch part {
-      case .text: false
-      case .parameter(let parameter, _):
-        parameter.operator.hasSuffix("?") || mayExit(parameter.word, system)
-      case .arithmetic(let word, _): mayExit(word, system)
-      case .command(let program, _), .process(let program): mayExit(program, system)
-      }
-    }
-  }
-
-  private func mayExit(_ program: Program, _ system: System) -> Bool {
-    program.items.lazy.flatMap(\.operands).flatMap(\.pipeline.stages).contains { statement in
-      switch statement.kind {
-      case .simple(let assignments, let words):
-        if (assignments.map(\.value) + words).contains(where: { mayExit($0, system) }) {
-          return true
-        }
-        guard let word = words.first else { return false }
-        guard let name = word.bare else { return true }
-        return !Self.plainCommands.contains(name) || system.session.functions[name] != nil
-          || functions.contains { $0.name == name }
-      case .choice(let branches, let otherwise):
-        return branches.contains { mayExit($0.condition, system) || mayExit($0.body, system) }
-          || mayExit(otherwise ?? Program(), system)
-      case .group(let body), .each(_, _, let body): return mayExit(body, system)
-      default: return true
-      }
-    }
-  }
 }
 
 extension System {

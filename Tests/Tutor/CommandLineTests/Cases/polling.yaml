@@ -263,3 +263,54 @@
   steps:
   - docker run -d --name busy --cpus 1 busybox sh -c 'yes > /dev/null'
   - {run: "until docker exec busy grep -qE 'usage_usec 713[0-9]{7}$' /sys/fs/cgroup/cpu.stat; do sleep 5; done; echo after", out: ^after}
+- id: a-shell-error-ends-a-loop
+  source: POSIX.1-2017, Shell Command Language, 2.8.1
+  steps:
+  - &late |-
+    late() { echo "$2; while true; do date | grep -q ' $1:' && $3; sleep 60; done" > loop.sh; dash loop.sh; date +%H; }
+  - {run: "late 02 : 'n=$((9 / 0))'", out: ^02$, err: division by zero}
+  - {run: "late 04 'set -u' 'echo $missing'", out: ^04$, err: parameter not set}
+  - {run: "late 06 'readonly n=1' 'n=$((n + 1))'", out: ^06$, err: is read only}
+  - {run: "late 08 n=word 'n=$((n + 1))'", out: ^08$, err: Illegal number}
+  - {run: "late 10 : 'echo > ${file?}'", out: ^10$, err: parameter not set}
+- id: other-shell-errors-end-a-loop
+  source: POSIX.1-2017, Shell Command Language, 2.8.1
+  full: true
+  steps:
+  - *late
+  - {run: "late 02 : 'for n in ${list?}; do :; done'", out: ^02$, err: parameter not set}
+  - {run: "late 04 : 'echo ${list[1]}'", out: ^04$, err: Bad substitution}
+  - {run: "late 06 : 'echo ${1:=word}'", out: ^06$, err: bad variable name}
+- id: a-job-counts-a-loops-lines
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - while true; do echo x >> /tmp/lines; sleep 10; done & job=$!
+  - {run: '(sleep 7000; [ $(wc -l < /tmp/lines) -gt 690 ] && kill $job) & wait $job; echo after', out: ^after}
+- id: a-job-stops-serving-and-kills-a-loop
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl run web --image=nginx --overrides='{"spec":{"activeDeadlineSeconds":6000}}'; sleep 20
+  - while true; do curl -s localhost:8080 > /dev/null; sleep 60; done & job=$!
+  - {run: '(kubectl port-forward web 8080:80; kill $job) & wait $job; echo after', out: ^after}
+- id: a-loop-reads-heartbeats
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - {run: "until kubectl get --raw /api/v1/pods | grep -qE 'Version\":\"[0-9]{5}'; do sleep 10; done; echo after", out: ^after}
+  - {run: "until kubectl get node node-1 -o jsonpath={..lastHeartbeatTime} | grep -q 'T03:4[3-8]'; do sleep 10; done; echo after", out: ^after}
+- id: a-loop-compares-two-ages
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl create configmap a; sleep 30; kubectl create configmap b; sleep 30000
+  - {run: "until kubectl get configmaps | xargs | grep -q 'a 0 10h b 0 9h'; do sleep 10; done; echo after", out: ^after}
+- id: a-pod-kills-a-loop-on-its-node
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl run killer --image=busybox --overrides='{"spec":{"nodeName":"node-1","hostPID":true}}' -- sh -c 'sleep 7200; pkill sleep'
+  - ssh node-1
+  - {run: 'while sleep 60; do :; done', exit: 143}
+  - {run: date +%H, out: ^02$}
+- id: a-loop-reads-a-resource-version
+  source: docs/reference/simulation.md, Size limits
+  steps:
+  - kubectl run once --image=busybox --restart=Never -- sleep 8000
+  - {run: "until kubectl get pod once -o jsonpath={..resourceVersion} | grep -qE '[0-9]{5}'; do sleep 30; done; echo after", out: ^after}

@@ -72,8 +72,9 @@ package struct LoopTrial: Sendable {
 
   /// Handles one event; false if none is pending.
   package mutating func step() -> Bool {
-    if endOfExactTimers >= horizon, let earlier = beforePostponing {
-      self = earlier.wrappedValue
+    if endOfExactTimers >= horizon, var earlier = beforePostponing.take() {
+      // With an assignment, the optimizer frees the copy before reading it.
+      swap(&self, &earlier.wrappedValue)
       endOfExactTimers = horizon
     }
     endFreezeIfDue()
@@ -89,8 +90,8 @@ package struct LoopTrial: Sendable {
     if sideEffects != before || isChange(entry) { recordChange() }
     guard snapshot == nil else { return true }
     if poll.wrappedValue.loop.iteration != iteration {
-      if !poll.wrappedValue.isRepeating, let earlier = beforeFreeze {
-        self = earlier.wrappedValue
+      if !poll.wrappedValue.isRepeating, var earlier = beforeFreeze.take() {
+        swap(&self, &earlier.wrappedValue)
         (iterationsToSkip, lastDifference) = (iterationsToSkip / 2, world.now)
         return true
       }

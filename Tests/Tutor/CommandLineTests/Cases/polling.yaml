@@ -314,3 +314,9 @@
   steps:
   - kubectl run once --image=busybox --restart=Never -- sleep 8000
   - {run: "until kubectl get pod once -o jsonpath={..resourceVersion} | grep -qE '[0-9]{5}'; do sleep 30; done; echo after", out: ^after}
+- id: a-trial-goes-back-many-times
+  source: docs/reference/simulation.md, Size limits
+  full: true
+  steps:
+  - kubectl run broken --image=nope
+  - {run: 'until kubectl get pods | grep -q Running; do sleep 2; done', exit: 124, err: ^  until kubectl}

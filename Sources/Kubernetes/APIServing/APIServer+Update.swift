@@ -34,7 +34,14 @@ extension APIServer {
     try checkIdentity(record, old, request)
     var new = record.replacingMetadata(merged(record.metadata, old.metadata, request))
     switch request.subresource {
-    case "status": new = type.preparedForStatusUpdate(new, old: old)
+    case "status":
+      new = type.preparedForStatusUpdate(new, old: old)
+      if request.verb == .update, request.client.isProgramOfCluster,
+        record.metadata.resourceVersion.isEmpty, let pod = new as? Object<Pod>,
+        let stored = old as? Object<Pod>
+      {
+        new = Self.patchingStatus(of: stored, from: pod)
+      }
     case "finalize": break
     case "ephemeralcontainers": new = try debugged(new, old: old)
     case "resize" where release.has(.inPlaceResize):
@@ -61,6 +68,16 @@ extension APIServer {
     let written = commit(new, request.kind, moment)
     kindChanged(written, moment)
     return Response(.record(written))
+  }
+
+  /// The kubelet and the scheduler send a whole pod where the real ones send a patch. Their copy can be stale, so
+  /// it must not undo what others have written.
+  private static func patchingStatus(of stored: Object<Pod>, from pod: Object<Pod>) -> Object<Pod> {
+    var body: Pod = pod.body
+    if !stored.status.conditions.allSatisfy(\.isOwnedByKubelet) {
+      body.status = body.status.keepingOthersConditions(of: stored.status)
+    }
+    return Object(stored.metadata, body)
   }
 
   /// True when a write leaves `managedFields` unchanged, ignoring timestamps.

@@ -86,8 +86,11 @@ package struct ContainerWorker: Sendable {
       package var failures: Int32 = 0
       package var successes: Int32 = 0
       package var hasAnswered = false
-      /// The due time of the next or running check; a timer with any other time is from an earlier run or process.
+      /// The due time of the next or running check; an earlier timer is from an earlier run or process.
       var due = Instant.zero
+
+      /// The timer of a kubelet that was suspended fires late.
+      func isDue(at now: Instant) -> Bool { due != .zero && due <= now }
     }
 
     private var startup = Count()

@@ -28,7 +28,7 @@ extension Kubelet {
     _ uid: String, _ name: String, _ kind: ProbeKind, at now: Instant
   ) -> NetworkCheck? {
     guard let worker = workers[uid], let container = worker[container: name], container.isRunning,
-      container.probes[kind].due == now,
+      container.probes[kind].isDue(at: now),
       let spec = worker.pod.spec.container(name),
       let probe = spec.probe(kind)
     else { return nil }

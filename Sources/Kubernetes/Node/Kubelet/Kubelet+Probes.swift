@@ -29,7 +29,7 @@ extension Kubelet {
     _ effects: inout Effects
   ) {
     guard let container = worker[container: spec.name], container.isRunning,
-      container.probes[kind].due == effects.now, let probe = spec.probe(kind)
+      container.probes[kind].isDue(at: effects.now), let probe = spec.probe(kind)
     else { return }
     let isHeldBack = kind != .startup && spec.startupProbe != nil && !container.hasStarted
     if !isHeldBack, !(kind == .startup && container.hasStarted) {

@@ -92,6 +92,15 @@ extension World {
     let before = network?.wired[node] ?? []
     guard wanted != before else { return }
     network?.wired[node] = wanted
+    let known = Set(before.map(\.name))
+    if wanted.contains(where: {
+      !known.contains($0.name) && fabric?.namespace(named: $0.name) != nil
+    }) {
+      // A pod that was deleted by force still has the name, on a node that has not learned of that.
+      for other in kubelets.names where other != node {
+        wirePods(of: .kubelet(other), cause: cause)
+      }
+    }
     change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { $0.wire(wanted, over: before, on: node) }
     }
@@ -121,6 +130,10 @@ extension World {
       let uid = worker.pod.uid
       let isOver = worker.pod.body.isTerminal || worker.isStopping && worker.isQuiet
       guard worker.hasSandbox, !worker.address.isEmpty, !isOver else { continue }
+      // The network finds a pod by its name, which belongs to the newest one.
+      if let stored = self.pod(worker.pod.key), stored.uid != uid, stored.runtimeUID == stored.uid {
+        continue
+      }
       var pod = WiredPod(
         uid: uid, name: worker.pod.namespace + "/" + worker.pod.name, address: worker.address,
         usesHostNetwork: worker.pod.spec.hostNetwork, device: routedDevice(of: worker.pod))

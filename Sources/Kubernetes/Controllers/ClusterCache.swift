@@ -47,6 +47,22 @@ package struct ClusterCache: Sendable {
     return old
   }
 
+  /// The events that bring the cache to the state of a list.
+  package func changes(to list: ObjectList) -> [WatchEvent] {
+    let known: Table = table(list.kind)
+    let uids = Set(list.records.map(\.uid))
+    func event(_ type: WatchEventType, _ record: any Record) -> WatchEvent {
+      WatchEvent(
+        watch: WatchID(0), kind: list.kind, type: type, record: record,
+        revision: Int64(list.resourceVersion) ?? 0)
+    }
+    return known.records.filter { !uids.contains($0.uid) }.map { event(.deleted, $0) }
+      + list.records.filter {
+        known[$0.key]?.metadata.resourceVersion != $0.metadata.resourceVersion
+      }
+      .map { event(.modified, $0) }
+  }
+
   private mutating func index(
     _ kind: Int, _ slot: Int, old: (any Record)?, new: (any Record)?
   ) {

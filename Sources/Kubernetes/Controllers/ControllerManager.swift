@@ -30,6 +30,8 @@ package struct ControllerManager: Sendable {
   private let component: Component
   private var recorder: EventRecorder
   private var reflectors: Reflectors
+  /// One entry for each queued key that waits for the caches to fill.
+  private var deferredWork: [ControllerName] = []
   package var elector: Elector?
 
   /// The controllers that `--controllers` leaves out.
@@ -80,24 +82,20 @@ package struct ControllerManager: Sendable {
   /// Starts the watches that fill the caches.
   mutating func start(_ effects: inout Effects, kinds: Int) {
     if let cloud {
-      for kind in cloud.watchedKinds { watch(kind, &effects) }
+      for kind in cloud.watchedKinds { reflectors.start(kind, &effects) }
       return
     }
     for kind in 0..<kinds where kind != Catalog.events && kind != Catalog.leases {
       if kind < Catalog.builtIn.count, !Catalog.builtIn[kind].resource.verbs.contains("watch") {
         continue
       }
-      watch(kind, &effects)
+      reflectors.start(kind, &effects)
     }
-    watch(Catalog.leases, &effects)
+    reflectors.start(Catalog.leases, background: true, &effects)
     if terminatedPodLimit > 0 {
       enqueue(.podGarbageCollector, PodGarbageCollector.terminatedKey, &effects)
     }
     effects.wake(.controllerManager, .monitorNodes, after: nodes.period, background: true)
-  }
-
-  private func watch(_ kind: Int, _ effects: inout Effects) {
-    reflectors.watch(kind, background: kind == Catalog.leases, &effects)
   }
 
   package mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
@@ -138,7 +136,11 @@ package struct ControllerManager: Sendable {
       if leads { start(&effects, kinds: cache.kinds) }
       return
     }
-    if reflectors.receive(response, ticket, &effects) { return }
+    if reflectors.receive(response, ticket, &effects) {
+      guard reflectors.hasSynced else { return }
+      for controller in deferredWork { awaitWork(controller, &effects) }
+      return deferredWork = []
+    }
     guard let errand = errands.removeValue(forKey: ticket.number) else { return }
     let roundKey = RoundKey(controller: errand.controller.rawValue, key: errand.key)
     announce(response, of: errand, &effects)
@@ -155,7 +157,9 @@ package struct ControllerManager: Sendable {
   package mutating func wake(_ wake: TimerReason, _ effects: inout Effects) {
     switch wake {
     case .start, .elect: elector?.attempt(&effects)
-    case .discovered(let kind), .reflect(let kind): watch(kind, &effects)
+    case .discovered(let kind), .reflect(let kind):
+      reflectors.watch(kind, background: kind == Catalog.leases, &effects)
+    case .work(let controller) where !reflectors.hasSynced: deferredWork.append(controller)
     case .work(let controller): work(controller, &effects)
     case .enqueue(let controller, let key):
       let isNew = queues[controller.rawValue].addDue(key, now: effects.now)

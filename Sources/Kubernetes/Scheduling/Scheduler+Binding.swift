@@ -32,7 +32,11 @@ extension Scheduler {
       if leads { start(&effects) }
       return
     }
-    if reflectors.receive(response, ticket, &effects) { return }
+    if reflectors.receive(response, ticket, &effects) { return stayAwake(&effects) }
+    if let write = volumeWrites.removeValue(forKey: ticket.number) {
+      if response.failure != nil { revert(write, &effects) }
+      return
+    }
     guard let binding = bindings.removeValue(forKey: ticket.number) else { return }
     guard response.failure != nil else {
       if let pod = response.record as? Object<Pod> {
@@ -44,13 +48,14 @@ extension Scheduler {
   }
 
   /// The pod is tried again, unless it is gone (`handleBindingCycleError`).
-  private mutating func abandon(_ binding: Binding, _ effects: inout Effects) {
-    snapshot.remove(binding.pod)
+  mutating func abandon(_ binding: Binding, _ effects: inout Effects) {
     if queue[binding.pod]?.place == .binding {
+      snapshot.remove(binding.pod)
       queue.park(binding.pod, [], at: effects.now)
       retryLater(queue.move(at: effects.now) { $0.objectors.isEmpty }, &effects)
     }
     tell([.podGone], &effects)
+    stayAwake(&effects)
   }
 
   /// Binds pods whose claims have got their volumes.

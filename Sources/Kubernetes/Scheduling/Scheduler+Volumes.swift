@@ -10,6 +10,12 @@ extension Scheduler {
     case conflict
   }
 
+  /// Reserves a volume for a claim, or without a volume selects the claim's node.
+  struct VolumeWrite: Sendable {
+    let claim: ObjectKey
+    var volume: String?
+  }
+
   /// Gives each unbound claim a matching volume, or else the node to provision one for. Both are assumed in the snapshot
   /// at once, so that the next pod sees them.
   mutating func bindVolumes(
@@ -35,7 +41,7 @@ extension Scheduler {
       } else if VolumeBinding.canProvision(claim, on: node, snapshot.storage) {
         snapshot.storage.assume(node: name, for: key)
         let annotations: Value = ["volume.kubernetes.io/selected-node": .string(name)]
-        patch(Catalog.claims, key, ["metadata": ["annotations": annotations]], &effects)
+        send(VolumeWrite(claim: key), ["metadata": ["annotations": annotations]], &effects)
       } else {
         return .conflict
       }
@@ -60,19 +66,41 @@ extension Scheduler {
       "metadata": ["annotations": ["pv.kubernetes.io/bound-by-controller": "yes"]],
       "spec": ["claimRef": reference],
     ]
-    patch(Catalog.volumes, ObjectKey("", volume), change, rationale: rationale, &effects)
+    send(VolumeWrite(claim: claim.key, volume: volume), change, rationale: rationale, &effects)
   }
 
-  private func patch(
-    _ kind: Int, _ key: ObjectKey, _ change: Value, rationale: Rationale? = nil,
-    _ effects: inout Effects
+  /// Takes back the assumption of a write that failed, and schedules the claim's pods again (`Unreserve`).
+  mutating func revert(_ write: VolumeWrite, _ effects: inout Effects) {
+    if let volume = write.volume {
+      // Only a reservation that the server has stored has a UID.
+      if snapshot.storage.volume(volume)?.claimUID == "" {
+        snapshot.storage.assume(claim: nil, for: volume)
+      }
+    } else {
+      snapshot.storage.assume(node: nil, for: write.claim)
+    }
+    for binding in claimants
+    where binding.pod.namespace == write.claim.namespace
+      && queue[binding.pod]?.demand.content.claims.contains(write.claim.name) == true
+    {
+      claimants.removeAll { $0.pod == binding.pod }
+      abandon(binding, &effects)
+    }
+  }
+
+  private mutating func send(
+    _ write: VolumeWrite, _ change: Value, rationale: Rationale? = nil, _ effects: inout Effects
   ) {
-    var request = Request(.patch, kind, namespace: key.namespace, name: key.name)
+    var request: Request =
+      write.volume.map { Request(.patch, Catalog.volumes, name: $0) }
+      ?? Request(.patch, Catalog.claims, namespace: write.claim.namespace, name: write.claim.name)
     request.patchType = .merge
     request.user = .scheduler
     request.manager = "kube-scheduler"
     request.body = .tree(change)
     request.rationale = rationale
-    effects.send(request, Ticket(0))
+    tickets += 1
+    volumeWrites[tickets] = write
+    effects.send(request, Ticket(tickets))
   }
 }

@@ -11,9 +11,9 @@ extension Scheduler {
     "persistentvolumes", "storageclasses.storage.k8s.io",
   ]
 
-  func start(_ effects: inout Effects) {
+  mutating func start(_ effects: inout Effects) {
     for name in Self.watched {
-      if let kind = Catalog.index(name) { reflectors.watch(kind, &effects) }
+      if let kind = Catalog.index(name) { reflectors.start(kind, &effects) }
     }
   }
 
@@ -82,6 +82,7 @@ extension Scheduler {
     if isGone || pod.body.isTerminal {
       queue.remove(key)
       nominations.remove(key)
+      claimants.removeAll { $0.pod == key }
       if isGone { verdicts.forget(key) }
       if snapshot.remove(key) { tell([.podGone], &effects) }
     } else if !pod.body.spec.nodeName.isEmpty {

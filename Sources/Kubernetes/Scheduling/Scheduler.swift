@@ -28,6 +28,8 @@ package struct Scheduler: Sendable {
   var bindings = PagedDictionary<Int, Binding>()
   /// Pods that wait for their claims' volumes before they are bound.
   var claimants: [Binding] = []
+  /// The writes to claims and volumes that the snapshot already assumes, by ticket.
+  var volumeWrites: [Int: VolumeWrite] = [:]
   var tickets = 0
   var recorder = EventRecorder(component: Scheduler.name)
   var reflectors = Reflectors(.scheduler, .scheduler)
@@ -114,7 +116,7 @@ package struct Scheduler: Sendable {
 
   /// Sees to it that the next pod is taken.
   mutating func stayAwake(_ effects: inout Effects) {
-    if queue.hasNext, !isAwake {
+    if queue.hasNext, !isAwake, reflectors.hasSynced {
       isAwake = true
       effects.wake(.scheduler, .schedule, afterMicroseconds: Self.cycleTime)
     }

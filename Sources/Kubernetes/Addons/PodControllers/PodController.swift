@@ -52,9 +52,9 @@ package struct PodController: Sendable {
     tickets = firstTicket
   }
 
-  package func start(_ effects: inout Effects) {
+  package mutating func start(_ effects: inout Effects) {
     for name in type(of: program).watched {
-      if let kind = kinds[name] { reflectors.watch(kind, &effects) }
+      if let kind = kinds[name] { reflectors.start(kind, &effects) }
     }
   }
 
@@ -72,6 +72,9 @@ package struct PodController: Sendable {
       // Retry a refused watch: a role may allow it later.
       effects.wake(component, .reflect(kind: kind), after: .seconds(5), background: true)
       return problem
+    }
+    if ticket.watchedKind != nil, case .list(let list) = response.body {
+      for notice in cache.changes(to: list) { receive(notice, &effects) }
     }
     if reflectors.receive(response, ticket, &effects) { return nil }
     guard ticket.number > firstTicket, outstanding > 0 else { return nil }
@@ -91,6 +94,7 @@ package struct PodController: Sendable {
   package mutating func wake(_ wake: TimerReason, _ effects: inout Effects) -> ReconcileContext? {
     switch wake {
     case .reflect(let kind): reflectors.watch(kind, &effects)
+    case .watchEnded(let kind): reflectors.watchEnded(kind, &effects)
     case .reconcile:
       // The last reconcile's requests must be answered first; the reconcile that is due now follows.
       isAwaited = outstanding > 0

@@ -33,6 +33,10 @@ struct StoreAccess: Sendable {
     waiting.firstIndex { $0.number == number }.map { waiting.remove(at: $0) }
   }
 
+  mutating func drop(requestsOf client: Component) {
+    waiting.removeAll { $0.request.client == client }
+  }
+
   mutating func takeAll() -> [Waiting] {
     defer { waiting = [] }
     return waiting

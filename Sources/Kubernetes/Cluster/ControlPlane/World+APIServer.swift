@@ -46,13 +46,13 @@ extension World {
     guard hasStore, !faults.isHung(.apiServer) else { return }
     for item in storeAccess.takeAll() {
       if case .process(let pid) = item.request.client, process(pid)?.isRunning != true { continue }
-      if faults.isDown(item.request.client) { continue }
       schedule(.request(item.request, item.ticket), cause: cause, background: item.isBackground)
     }
   }
 
   /// The API server has ended, and with it every connection.
   mutating func refuseWaiting(cause: EventID?) {
+    endWatchStreams(cause: cause)
     for item in storeAccess.takeAll() {
       schedule(
         .response(Response(.failure(.connectionRefused)), item.request.client, item.ticket),

@@ -14,7 +14,9 @@ extension World: EtcdEnvironment {
   mutating func tellStoreWatchers(cause: EventID) { EtcdServer.notifyWatchers(cause: cause, &self) }
 
   mutating func setMember(_ place: Int, up isUp: Bool, cause: EventID?) {
-    EtcdCluster.setMember(place, up: isUp, cause: cause, &self)
+    let node: String? = controlPlane?.part(.etcd(place))?.node
+    let isIsolated: Bool = controlPlane?.isolated.contains { $0 == node } ?? false
+    EtcdCluster.setMember(place, up: isUp && !isIsolated, cause: cause, &self)
   }
 
   mutating func electLeader(cause: EventID) { EtcdCluster.electLeader(cause: cause, &self) }

@@ -11,6 +11,9 @@ struct Flanneld {
     case wake(TimerReason, afterMicroseconds: Int64, isBackground: Bool = false)
   }
 
+  /// client-go's reflector lists again after a second or so.
+  private static let retry: Action = .wake(.start, afterMicroseconds: 1_000_000, isBackground: true)
+
   let host: String
 
   func receive(_ notice: WatchEvent, _ network: inout WorldNetwork?, _ store: Store) -> Action? {
@@ -34,9 +37,7 @@ struct Flanneld {
       var watch = Request(.watch, Catalog.nodes)
       watch.resourceVersion = list.resourceVersion
       return send(watch)
-    case .failure:
-      // client-go's reflector tries again after a second or so.
-      return .wake(.start, afterMicroseconds: 1_000_000, isBackground: true)
+    case .failure: return Self.retry
     default: return nil
     }
   }
@@ -47,6 +48,7 @@ struct Flanneld {
     case .start where runningMachine(network) != nil:
       api.watches.closeAll(of: .flanneld(host))
       return send(Request(.list, Catalog.nodes))
+    case .watchEnded: return Self.retry
     case .leases(let name, let revision):
       network?.applyLease(of: nil, named: name, revision: revision, on: host, api.store)
     default: break

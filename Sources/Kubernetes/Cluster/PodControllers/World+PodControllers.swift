@@ -46,14 +46,18 @@ extension World {
     }
     let component = Component.controller(view.pod.key.text)
     podControllers.append(PodController(type, component, home, kinds, since: cause))
-    schedule(.wake(component, .start), cause: cause)
+    let start: EventID = schedule(.wake(component, .start), cause: cause)
+    // The timers and responses of the pod's previous container are not for this one.
+    if view.worker[container: view.spec.name]?.restarts != 0 {
+      faults.note(start: start, of: component)
+    }
     return true
   }
 
   /// Ends the controller of a container, with its watches.
   mutating func endController(at place: ProcessContext.Place) {
     guard let index = podControllers.firstIndex(where: { $0.home.place == place }) else { return }
-    api.watches.closeAll(of: podControllers[index].component)
+    closeConnection(of: podControllers[index].component)
     podControllers.remove(at: index)
   }
 

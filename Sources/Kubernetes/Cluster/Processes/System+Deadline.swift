@@ -68,6 +68,7 @@ extension World {
       default: false
       }
     }
+    storeAccess.drop(requestsOf: .process(pid))
     processes[pid].deadline = nil
     processes[pid].tape.resolve(result)
     run(pid, cause: cause)

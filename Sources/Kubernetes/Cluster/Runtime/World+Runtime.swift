@@ -162,7 +162,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     endFaults(at: place)
     runtime.servers[place] = nil
     if !runtime.cpuShares.isEmpty { runtime.cpuShares[place] = nil }
-    if !provisioners.isEmpty { provisioners.removeAll { $0.place == place } }
+    if !provisioners.isEmpty { DynamicProvisioning.stop(at: place, &self) }
     endController(at: place)
     removePrograms(in: place)
   }

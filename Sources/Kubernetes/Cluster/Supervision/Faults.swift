@@ -26,6 +26,8 @@ package struct Faults: Sendable {
   private var delays: [(component: Component, time: Int64)] = []
   /// Nodes that no message passes to or from.
   package internal(set) var cutOff: [String] = []
+  /// Messages that reach clients on those nodes once they are connected again.
+  var undelivered: [(client: Component, message: EventPayload.Body)] = []
 
   /// Requests that wait in the sockets of containers whose servers are held still.
   private var questions: [(place: ProcessContext.Place, question: ServiceRequest)] = []

@@ -139,5 +139,6 @@ enum Supervisor {
     case .standby: _ = env.killContainer(of: component, status: 1)
     default: break
     }
+    if case .etcd = component { env.chooseWorkers(cause: nil) }
   }
 }

@@ -7,6 +7,8 @@ extension World: FaultEnvironment, SupervisorEnvironment {
   package mutating func inflict(
     _ fault: ComponentFault, on component: Component, cause: EventID? = nil
   ) {
+    let delay: Int64 = faults.delay(of: component)
+    defer { if faults.delay(of: component) < delay { flushMessages(from: component) } }
     switch component {
     case .container(let place):
       FaultInjector.inflict(fault, onContainer: place, cause: cause, &self)
@@ -27,6 +29,7 @@ extension World: FaultEnvironment, SupervisorEnvironment {
   /// Ends a program, or begins it anew; one that begins lists and watches anew.
   mutating func set(_ component: Component, down isDown: Bool, cause: EventID? = nil) {
     guard faults.isDown(component) != isDown else { return }
+    if isDown, faults.delay(of: component) > 0 { flushMessages(from: component) }
     faults.set(component, down: isDown)
     for signal in faults.release(component) {
       // The clients of an engine that hung find out that it is gone.
@@ -67,7 +70,7 @@ extension World: FaultEnvironment, SupervisorEnvironment {
 
   /// The connections and timers of a process go with it.
   private mutating func end(_ component: Component) {
-    api.watches.closeAll(of: component)
+    closeConnection(of: component)
     cancelTimers(of: component)
   }
 
@@ -105,7 +108,6 @@ extension World: FaultEnvironment, SupervisorEnvironment {
   package func roles(ofContainer place: ProcessContext.Place) -> [Component] {
     var roles = podControllers.filter { $0.home.place == place }.map(\.component)
     roles += provisioners.filter { $0.place == place }.map { .provisioner($0.name) }
-    if meter?.places == [place] { roles.append(.metricsServer) }
     guard case .container(let node, let pod, let name) = place else { return roles }
     for program in ["flanneld", "kube-proxy"] {
       guard let found = systemContainer(running: program, on: node), found == (pod, name) else {

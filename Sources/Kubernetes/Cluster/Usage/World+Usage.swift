@@ -104,14 +104,16 @@ extension World: MonitoringEnvironment {
     guard var meter else { return }
     meter.places.removeAll { !(runtime.servers[$0]?.first?.server is MetricsServer) }
     if meter.places.isEmpty { return self.meter = nil }
-    let span = max(1, now.microseconds - meter.last.microseconds)
-    let writes = api.store.revision - meter.revision
-    meter.last = now
-    meter.revision = api.store.revision
     self.meter = meter
     schedule(
       .wake(.metricsServer, .measure), afterMicroseconds: MetricsScraper.resolution, cause: cause,
       background: true)
+    meter.places.removeAll { faults.isHung(.container($0)) }
+    if meter.places.isEmpty { return }
+    let span = max(1, now.microseconds - meter.last.microseconds)
+    let writes = api.store.revision - meter.revision
+    self.meter = MetricsServerState(
+      places: self.meter?.places ?? [], last: now, revision: api.store.revision)
     let found = MetricsScraper.collect(from: meter.places, span: span, writes: writes, &self)
     api.take(found.nodes, found.pods)
   }

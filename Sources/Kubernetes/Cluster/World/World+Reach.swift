@@ -38,10 +38,14 @@ extension World {
       background: isProgram)
   }
 
-  /// An answer on its way to somebody who is cut off by now.
-  func lost(_ response: Response) -> Response {
-    response.failure?.reason == Status.unreachableReason
-      ? response : Response(.failure(.unreachable(controlPlaneAddress)))
+  /// A response as its client gets it. One that opens a watch counts only while that watch exists.
+  func delivered(_ response: Response, _ ticket: Ticket, to client: Component) -> Response {
+    var isLost: Bool = isCutOff(client)
+    if network != nil, case .watching = response.body, let kind = ticket.watchedKind {
+      isLost = isLost || !api.watches.kinds(of: client).contains(kind)
+    }
+    return isLost && response.failure?.reason != Status.unreachableReason
+      ? Response(.failure(.unreachable(controlPlaneAddress))) : response
   }
 
   /// True when a provider runs the control plane and hides it from users.
@@ -94,14 +98,7 @@ extension World {
         }
       }
     }
-    for name in cut where !before.contains(name) && !name.isEmpty {
-      api.watches.closeAll(of: .kubelet(name))
-      api.watches.closeAll(of: .flanneld(name))
-    }
-    for name in before where !cut.contains(name) && !name.isEmpty {
-      // The kubelet notices with its next sign of life.
-      schedule(
-        .wake(.flanneld(name), .start), afterMicroseconds: 1_000_000, cause: nil, background: true)
-    }
+    endWatches(on: cut.filter { !before.contains($0) && $0 != Self.workstation })
+    resumeConnections()
   }
 }

@@ -150,9 +150,10 @@ extension World {
     _ response: Response, _ component: Component, _ ticket: Ticket, _ effects: inout Effects
   ) {
     effects.sender = component
-    let response = isCutOff(component) ? lost(response) : response
+    let response: Response = delivered(response, ticket, to: component)
     switch component {
-    case .apiServer, .etcd, .metricsServer, .provisioner, .standby, .unit, .container: break
+    case .apiServer, .etcd, .metricsServer, .standby, .unit, .container: break
+    case .provisioner: DynamicProvisioning.receive(response, ticket, &effects, &self)
     case .controllerManager:
       let hasLed = controllers.elector?.isLeading
       controllers.receive(response, ticket, &effects)
@@ -175,7 +176,12 @@ extension World {
   private mutating func receive(
     _ notice: WatchEvent, _ component: Component, _ effects: inout Effects
   ) {
-    if faults.hasEnded(component, since: effects.event) || isCutOff(component) { return }
+    if faults.hasEnded(component, since: effects.event) { return }
+    if isCutOff(component) {
+      // A component lists again, while a command's watch resumes where it stopped.
+      if component.isProgramOfCluster { return }
+      return faults.undelivered.append((component, .watchEvent(notice, component)))
+    }
     effects.sender = component
     switch component {
     case .apiServer, .etcd, .metricsServer, .provisioner, .standby, .unit, .container: break

@@ -2,7 +2,7 @@ import Resources
 import Simulation
 
 extension Ticket {
-  /// For the watch of a kind.
+  /// For the watch of a kind, and the list before it.
   public static func watch(_ kind: Int) -> Ticket { Ticket(-16 - kind) }
   /// The kind whose watch it was for.
   public var watchedKind: Int? { number <= -16 ? -16 - number : nil }
@@ -17,25 +17,55 @@ public struct Reflectors: Sendable {
   public let user: User
   /// How often in a row the watch of a kind could not be opened.
   private var failures: [Int: Int] = [:]
+  /// The kinds whose first watch is not open yet.
+  private var unsynced: [Int] = []
+  /// The kinds that have missed events, until a new watch is open.
+  private var stale: Set<Int> = []
 
   public init(_ component: Component, _ user: User) {
     self.component = component
     self.user = user
   }
 
-  public func watch(_ kind: Int, background: Bool = false, _ effects: inout Effects) {
-    var request = Request(.watch, kind)
+  /// False while a cache is still empty. Acting on it could delete objects whose owners only seem to be gone
+  /// (`WaitForCacheSync`).
+  public var hasSynced: Bool { unsynced.isEmpty }
+
+  /// Opens the first watch of a kind, which begins with all existing objects.
+  public mutating func start(_ kind: Int, background: Bool = false, _ effects: inout Effects) {
+    unsynced.append(kind)
+    watch(kind, background: background, &effects)
+  }
+
+  /// Opens a watch, after a list if events were missed.
+  public func watch(
+    _ kind: Int, from version: String = "", background: Bool = false, _ effects: inout Effects
+  ) {
+    var request = Request(stale.contains(kind) && version.isEmpty ? .list : .watch, kind)
+    if !version.isEmpty { request.resourceVersion = version }
     request.user = user
     effects.send(request, .watch(kind), background: background)
   }
 
-  /// Takes in what became of a watch; false for an answer to something else.
+  /// Lists a kind again. The caller replaces its cache with the response.
+  public mutating func watchEnded(_ kind: Int, _ effects: inout Effects) {
+    // Otherwise a request or its retry is pending already.
+    if stale.insert(kind).inserted, !unsynced.contains(kind) { watch(kind, &effects) }
+  }
+
+  /// Handles the response to a watch or a list; false for a response to something else.
   public mutating func receive(_ response: Response, _ ticket: Ticket, _ effects: inout Effects)
     -> Bool
   {
     guard let kind = ticket.watchedKind else { return false }
+    if case .list(let list) = response.body {
+      watch(kind, from: list.resourceVersion, &effects)
+      return true
+    }
     guard let failure = response.failure, failure.isSilence else {
       failures[kind] = nil
+      stale.remove(kind)
+      unsynced.removeAll { $0 == kind }
       return true
     }
     let count = failures[kind] ?? 0

@@ -28,6 +28,8 @@ public enum TimerReason: Hashable, Sendable {
   case reconcile
   /// The watch of a kind, which could not be opened, is tried again.
   case reflect(kind: Int)
+  /// The connection that carried the watch of a kind was reset.
+  case watchEnded(kind: Int)
   /// A component starts: it lists and watches what it needs.
   case start
   /// Whoever supervises a component that has ended starts it again.

@@ -38,4 +38,7 @@ extension Status {
 
   /// True when the status reports a missing response rather than the server's answer.
   public var isSilence: Bool { code == 0 || code == 504 }
+
+  /// True when the same request can succeed later: the fault is in the connection or the server.
+  public var isTransient: Bool { code == 0 || code >= 500 }
 }

@@ -11,14 +11,24 @@ extension Ticket {
   static let node = Ticket(-3)
   /// The renewal of its lease.
   static let lease = Ticket(-4)
+  /// The creation of its node.
+  static let registration = Ticket(-6)
 }
 
 /// A kubelet's state for recovering from a broken connection: the status manager and the reflector of client-go.
 struct KubeletConnection: Sendable {
   /// A status or the end of a pod did not get through.
   var hasLostReports = false
-  /// The watch was broken off.
-  var hasLostWatch = false
+  /// The kinds that have neither a watch nor a pending request for one.
+  var lostWatches: Set<Int> = []
+  /// The kinds whose watch is open.
+  var openWatches: Set<Int> = []
+  /// True from a failed request until the next response.
+  var isFailing: Bool = false
+  /// True when the API server's status of some pod may differ from the kubelet's.
+  var hasStaleStatus: Bool = false
+  /// The creation of its node did not get through.
+  var hasLostRegistration: Bool = false
   /// It has been up before: what it says of its node may be out of date.
   var hasStarted = false
   /// It has started again, and makes its node anew where that is gone.
@@ -28,29 +38,46 @@ struct KubeletConnection: Sendable {
 extension Kubelet {
   /// Looks at an answer that nobody waits for; after a break the first good one means that the server is back.
   mutating func note(_ response: Response, _ ticket: Ticket, _ effects: inout Effects) {
-    if let failure = response.failure, failure.isSilence {
-      if ticket == .report { connection.hasLostReports = true }
-      if ticket == .list || ticket == .node { connection.hasLostWatch = true }
-      if failure.reason == Status.unreachableReason {
-        connection.hasLostReports = true
-        connection.hasLostWatch = true
+    connection.isFailing = response.failure?.isTransient == true
+    if connection.isFailing {
+      switch ticket {
+      case .report: connection.hasLostReports = true
+      case .registration: connection.hasLostRegistration = true
+      case .list, .watch(Catalog.pods): connection.lostWatches.insert(Catalog.pods)
+      case .node, .watch(Catalog.nodes): connection.lostWatches.insert(Catalog.nodes)
+      default: break
       }
       return
     }
+    if let kind = ticket.watchedKind { connection.openWatches.insert(kind) }
     if ticket == .list, case .list(let list) = response.body { return replace(list, &effects) }
     if ticket == .node { return found(response, &effects) }
     // Somebody has deleted it: the lease's controller makes it anew (`ensureLease` of component-helpers).
     if ticket == .lease, response.failure?.code == 404 { sendLease(.create, &effects) }
-    guard connection.hasLostReports || connection.hasLostWatch else { return }
-    if connection.hasLostWatch {
+    resume(&effects)
+  }
+
+  /// Lists again at once. After failed requests, the next Lease renewal finds out whether the server is back.
+  mutating func watchEnded(_ kind: Int, _ effects: inout Effects) {
+    guard connection.openWatches.remove(kind) != nil else { return }
+    connection.lostWatches.insert(kind)
+    if !connection.isFailing { resume(&effects) }
+  }
+
+  /// Repeats what did not get through. The response to a list is followed by new reports.
+  private mutating func resume(_ effects: inout Effects) {
+    if connection.lostWatches.remove(Catalog.pods) != nil {
       listPods(&effects)
-      askForNode(&effects)
-    } else {
+    } else if connection.hasLostReports {
       reportAnew(&effects)
+    }
+    if connection.lostWatches.remove(Catalog.nodes) != nil {
+      askForNode(&effects)
+    } else if connection.hasLostReports {
       postNodeStatus(&effects)
     }
-    connection.hasLostReports = false
-    connection.hasLostWatch = false
+    if connection.hasLostRegistration { register(&effects) }
+    (connection.hasLostReports, connection.hasLostRegistration) = (false, false)
   }
 
   /// Asks for all of its pods, with which a watch begins anew.

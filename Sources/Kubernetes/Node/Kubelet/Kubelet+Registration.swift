@@ -24,10 +24,11 @@ extension Kubelet {
     connection.isRegistering = false
     if isRegistering, settings.changesAllocatable { readmitPods(&effects) }
     if node != nil { return postNodeStatus(&effects) }
-    if isRegistering, let machine = reports.machine { register(machine, &effects) }
+    if isRegistering { register(&effects) }
   }
 
-  private mutating func register(_ machine: Object<Node>, _ effects: inout Effects) {
+  mutating func register(_ effects: inout Effects) {
+    guard let machine = reports.machine else { return }
     var metadata = Metadata(name: node, labels: machine.metadata.labels)
     metadata.annotations = machine.metadata.annotations
     var body = machine.body
@@ -37,6 +38,6 @@ extension Kubelet {
     var request = Request(.create, Catalog.nodes)
     request.body = .record(Object(metadata, body))
     request.user = user
-    effects.send(request, .report)
+    effects.send(request, .registration)
   }
 }

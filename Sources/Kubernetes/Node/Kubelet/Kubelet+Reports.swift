@@ -16,13 +16,14 @@ extension Kubelet {
   }
 
   /// Writes the status when it differs from what was last written.
-  func report(_ worker: inout PodWorker, _ effects: inout Effects) {
+  func report(_ worker: inout PodWorker, isForced: Bool = false, _ effects: inout Effects) {
     if worker.isGone { return }
     let entry = statics.isEmpty ? nil : statics[worker.uid]
     if entry != nil, entry?.shown == nil { return }
     let shared = Shared(wrappedValue: status(of: worker, now: effects.now))
-    if let sent = worker.sent, sent == shared { return }
+    if let sent = worker.sent, sent == shared, !isForced { return }
     worker.sent = shared
+    worker.hasStaleStatus = false
     var body = worker.pod.body
     body.sharedStatus = shared
     var metadata = entry?.shown ?? worker.pod.metadata
@@ -33,6 +34,25 @@ extension Kubelet {
     request.body = .record(Object(metadata, body))
     request.user = user
     effects.send(request, .report)
+  }
+
+  /// Notes whether someone else has changed a status that the kubelet owns, as the node controller does after
+  /// missed heartbeats (`needsReconcile` in pkg/kubelet/status).
+  mutating func compareStatus(of worker: inout PodWorker, with stored: Object<Pod>) {
+    guard let sent = worker.sent else { return }
+    worker.hasStaleStatus =
+      !sent.isIdentical(to: stored.body.sharedStatus) && !stored.body.isTerminal
+      && sent.wrappedValue.keepingOthersConditions(of: stored.status) != stored.status
+    if worker.hasStaleStatus { connection.hasStaleStatus = true }
+  }
+
+  /// Rewrites those statuses, every ten seconds (`syncBatch`).
+  mutating func reconcileStatuses(_ effects: inout Effects) {
+    guard connection.hasStaleStatus else { return }
+    connection.hasStaleStatus = false
+    for worker in workers.values where worker.hasStaleStatus {
+      withWorker(worker.uid) { $0.report(&$1, isForced: true, &effects) }
+    }
   }
 
   /// Everything has ended: the API server may forget the pod.

@@ -7,13 +7,14 @@ extension Kubelet {
   /// Begins once more: says that it is there, and looks at every pod as the runtime and the API server have it now.
   mutating func startAgain(_ effects: inout Effects) {
     reads = [:]
+    connection = KubeletConnection(hasStarted: true)
     for uid in workers.values.map(\.uid).sorted(by: { $0.precedes($1) }) {
       withWorker(uid) { $0.takeUp(&$1, &effects) }
     }
     tellOfStart(&effects)
     // The list brings the pods of the API server; those of its own files need none.
     listPods(&effects)
-    startStaticPods(&effects)
+    readManifests(&effects)
     // The lease's controller renews as soon as it runs, and then every ten seconds.
     renewLease(&effects)
     connection.isRegistering = true
@@ -24,6 +25,7 @@ extension Kubelet {
     worker.isSyncDue = false
     worker.deadline = nil
     worker.configuration.outstanding = 0
+    worker.configuration.notBefore = nil
     if !worker.hasSandbox {
       releaseAddress(worker.address)
       worker.address = ""
@@ -35,7 +37,7 @@ extension Kubelet {
     where worker[container: spec.name]?.isRunning == true {
       startProbesAgain(&worker, spec, &effects)
     }
-    if statics[worker.uid] != nil { scheduleSync(&worker, &effects) }
+    if statics[worker.uid] != nil || worker.isGone { scheduleSync(&worker, &effects) }
   }
 
   /// Probes that a restart broke off go on after a random part of their period (`worker.run` in pkg/kubelet/prober), so

@@ -111,12 +111,14 @@ extension Kubelet {
     let uid = pod.runtimeUID
     guard let known = statics[uid] else { return }
     if type == .deleted {
+      orphans.removeAll { $0.uid == pod.uid }
       guard known.shown?.uid == pod.uid else { return }
       statics[uid]?.shown = nil
       return showMissingMirrors(&effects)
     }
     let isNew = known.shown?.uid != pod.uid
     statics[uid]?.shown = pod.metadata
+    orphans.removeAll { $0.uid == pod.uid }
     if pod.metadata.isBeingDeleted {
       var request = Request(.delete, Catalog.pods, namespace: pod.namespace, name: pod.name)
       request.gracePeriod = 0
@@ -128,6 +130,8 @@ extension Kubelet {
         worker.sent = nil
         kubelet.report(&worker, &effects)
       }
+    } else {
+      withWorker(uid) { $0.compareStatus(of: &$1, with: pod) }
     }
   }
 }

@@ -103,7 +103,7 @@ package struct Kubelet: Sendable {
     request.fieldSelector = fieldSelector
     request.resourceVersion = version
     request.user = user
-    effects.send(request, Ticket(0))
+    effects.send(request, .watch(kind))
   }
 
   mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
@@ -120,8 +120,10 @@ package struct Kubelet: Sendable {
     if !statics.isEmpty, statics[pod.runtimeUID] != nil {
       return receiveMirror(pod, type, &effects)
     }
-    if !orphans.isEmpty, pod.metadata.annotations[StaticPod.mirror] != nil {
-      if type == .deleted { forget(orphan: pod.metadata, &effects) }
+    if pod.metadata.annotations[StaticPod.mirror] != nil {
+      if type == .deleted { return forget(orphan: pod.metadata, &effects) }
+      // The manifest went away before the watch showed its mirror.
+      if !orphans.contains(where: { $0.uid == pod.uid }) { orphans.append(pod.metadata) }
       return
     }
     let uid = pod.uid
@@ -132,6 +134,7 @@ package struct Kubelet: Sendable {
     let isKnown = withWorker(uid) { kubelet, worker in
       let isNews = worker.isNews(pod)
       worker.take(pod)
+      kubelet.compareStatus(of: &worker, with: pod)
       kubelet.look(at: &worker, isNews: isNews, &effects)
     }
     if isKnown || pod.body.isTerminal { return }
@@ -241,6 +244,8 @@ package struct Kubelet: Sendable {
     case .heartbeat:
       renewLease(&effects)
       syncNodeStatus(registry, &effects)
+      reconcileStatuses(&effects)
+    case .watchEnded(let kind): watchEnded(kind, &effects)
     case .manifests: readManifests(&effects)
     case .sync(let uid):
       withWorker(uid) { kubelet, worker in

@@ -19,6 +19,8 @@ package struct PodWorker: Sendable {
   package var isGone = false
   /// The status that was last sent.
   package var sent: Shared<PodStatus>?
+  /// True when the watch has shown another status since.
+  var hasStaleStatus: Bool = false
   /// The ConfigMaps and Secrets that it refers to.
   package var configuration: PodConfiguration
   let texts: Shared<[ContainerTexts]>

@@ -28,8 +28,39 @@ package enum DynamicProvisioning {
     _ env: inout some ProvisioningEnvironment
   ) {
     guard let provisioner = Provisioner(program: program, at: place) else { return }
-    env.provisioners.removeAll { $0.name == provisioner.name }
-    env.provisioners.append(provisioner)
+    env.provisioners.removeAll { $0.place == place }
+    env.provisioners.insert(provisioner, at: 0)
+    resync(cause: cause, &env)
+  }
+
+  /// A container has ended. Another instance of its provisioner, if there is one, takes over its claims.
+  package static func stop(
+    at place: ProcessContext.Place, _ env: inout some ProvisioningEnvironment
+  ) {
+    guard let index = env.provisioners.firstIndex(where: { $0.place == place }) else { return }
+    let name: String = env.provisioners.remove(at: index).name
+    guard let next = provisioner(named: name, &env) else { return }
+    env.provisioners[next].underWay = []
+    env.provisioners[next].isRetryDue = false
+    resync(cause: nil, &env)
+  }
+
+  /// The ticket of a write to a volume.
+  private static let write = Ticket(1)
+
+  /// Retries after a write that did not get through.
+  package static func receive(
+    _ response: Response, _ ticket: Ticket, _ effects: inout Effects,
+    _ env: inout some ProvisioningEnvironment
+  ) {
+    guard ticket == write, response.failure?.isTransient == true,
+      let index = provisioner(named: effects.sender.name, &env), !env.provisioners[index].isRetryDue
+    else { return }
+    env.provisioners[index].isRetryDue = true
+    effects.wake(effects.sender, .reconcile, after: .seconds(15), background: true)
+  }
+
+  private static func resync(cause: EventID?, _ env: inout some ProvisioningEnvironment) {
     for kind in [Catalog.claims, Catalog.volumes] {
       for record in env.api.store.tables[kind].sorted() { observe(record, cause: cause, &env) }
     }
@@ -154,7 +185,7 @@ package enum DynamicProvisioning {
     request.patchType = .merge
     request.user = .component("provisioner")
     request.manager = env.provisioners[place].name
-    effects.send(request, Ticket(0))
+    effects.send(request, write)
   }
 
   private static func storageClass(
@@ -171,6 +202,9 @@ package enum DynamicProvisioning {
     guard let place = provisioner(named: name, &env) else { return false }
     switch wake {
     case .provision(let key, let isReady): provision(key, isReady: isReady, place, &effects, &env)
+    case .reconcile:
+      env.provisioners[place].isRetryDue = false
+      resync(cause: effects.event, &env)
     case .expand(let key): expand(key, place, &effects, env)
     case .reclaim(let key):
       guard let volume = env.api.store.get(PersistentVolume.self, key),
@@ -181,7 +215,7 @@ package enum DynamicProvisioning {
       }
       var request = Request(.delete, Catalog.volumes, name: key.name)
       request.user = .component("provisioner")
-      effects.send(request, Ticket(0))
+      effects.send(request, write)
     default: return false
     }
     return true
@@ -223,7 +257,7 @@ package enum DynamicProvisioning {
         for: claim, storageClass, on: env.api.store.get(Node.self, ObjectKey("", node))))
     request.user = .component("provisioner")
     request.manager = env.provisioners[place].name
-    effects.send(request, Ticket(0))
+    effects.send(request, write)
     tell("ProvisioningSucceeded", "Successfully provisioned volume pvc-\(claim.uid)")
   }
 }

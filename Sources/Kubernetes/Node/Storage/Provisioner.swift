@@ -26,6 +26,7 @@ package struct Provisioner: Sendable {
   var recorder: EventRecorder
   /// Claims that it is at work for, by UID.
   var underWay: [String] = []
+  var isRetryDue: Bool = false
 
   init?(program: String, at place: ProcessContext.Place) {
     switch program {

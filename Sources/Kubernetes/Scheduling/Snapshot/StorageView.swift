@@ -61,8 +61,8 @@ struct StorageView: Sendable {
     }
   }
 
-  mutating func assume(node: String, for claim: ObjectKey) { claims[claim]?.selectedNode = node }
-  mutating func assume(claim: ObjectKey, for volume: String) { volumes[volume]?.claim = claim }
+  mutating func assume(node: String?, for claim: ObjectKey) { claims[claim]?.selectedNode = node }
+  mutating func assume(claim: ObjectKey?, for volume: String) { volumes[volume]?.claim = claim }
 
   mutating func setClaim(_ key: ObjectKey, _ record: (any Record)?) {
     claims[key] = record.map(Claim.init)

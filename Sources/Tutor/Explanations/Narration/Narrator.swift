@@ -160,6 +160,10 @@ package enum Narrator {
     case .reflect(let kind):
       let plural = world.api.type(kind).resource.groupResource
       return Text("\(who) retries its watch on \(plural)", "\(who) 再次尝试监视 \(plural)")
+    case .watchEnded(let kind):
+      let plural: String = world.api.type(kind).resource.groupResource
+      return Text(
+        "\(who) learns that its watch on \(plural) has ended", "\(who) 得知对 \(plural) 的监视已中断")
     case .reconcile:
       if case .etcd = component {
         return Text("\(who) checks for expired leases", "\(who) 检查过期的租约")

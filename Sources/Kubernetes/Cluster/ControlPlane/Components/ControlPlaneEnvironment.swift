@@ -26,6 +26,7 @@ protocol ControlPlaneEnvironment {
     _ body: EventPayload.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
   ) -> EventID
   mutating func set(_ component: Component, down isDown: Bool, cause: EventID?)
+  mutating func updateReach()
   mutating func setMember(_ place: Int, up isUp: Bool, cause: EventID?)
   mutating func giveUpLease(of component: Component)
   mutating func startServer(at place: ProcessContext.Place, cause: EventID)

@@ -5,7 +5,9 @@ import Simulation
 enum ControlPlaneFailover {
   /// Fails over to a standby wherever the active instance cannot work.
   static func chooseWorkers(cause: EventID?, _ env: inout some ControlPlaneEnvironment) {
+    let server: String? = env.controlPlane?.node
     for component in ControlPlane.singletons { chooseWorker(component, cause: cause, &env) }
+    if env.controlPlane?.node != server, !env.faults.cutOff.isEmpty { env.updateReach() }
   }
 
   private static func chooseWorker(
@@ -30,6 +32,7 @@ enum ControlPlaneFailover {
     env.faults.set(waiting, down: !plane.parts[old].isUp)
     if isHung { env.faults.hold(waiting) }
     env.faults.set(component, delay: env.faults.delay(of: plane.parts[next].component))
+    env.faults.set(plane.parts[next].component, delay: 0)
     env.faults.set(waiting, delay: delay)
     env.controlPlane?.parts[old].component = waiting
     env.controlPlane?.parts[next].component = component

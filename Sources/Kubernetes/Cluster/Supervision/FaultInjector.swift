@@ -32,6 +32,9 @@ enum FaultInjector {
     _ env: inout some FaultEnvironment
   ) {
     let isRunning = env.runtimeContainer(at: place)?.isRunning == true
+    if isRunning {
+      env.kubelets.changeContainer(at: place) { $0.hasInjectedFault = fault != .start }
+    }
     switch fault {
     case .stop:
       keepDown(true, place, cause: cause, &env)

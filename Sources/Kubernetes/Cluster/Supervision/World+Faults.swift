@@ -94,7 +94,7 @@ extension World: FaultEnvironment, SupervisorEnvironment {
   // MARK: Containers and commands
 
   /// The component that a container is: a part of the control plane has a name of its own.
-  func component(ofContainer place: ProcessContext.Place) -> Component {
+  package func component(ofContainer place: ProcessContext.Place) -> Component {
     controlPlane?.parts.first { controlPlane?.place(of: $0) == place }?.component
       ?? .container(place)
   }

@@ -1,6 +1,7 @@
 import Files
 import Machines
 import Resources
+import Store
 
 // Reasons for components that run, but whose state on the node is missing or overridden.
 extension World {
@@ -30,6 +31,23 @@ extension World {
         fix: Text("Move the backup out of \(folder)", "把备份文件移出 \(folder)"),
         evidence: [.on(node, "sudo ls " + folder, shows: last.name)])
     }
+  }
+
+  /// A Node that was deleted while its kubelet ran. The kubelet registers once for each start (`registrationCompleted`
+  /// in pkg/kubelet/kubelet_node_status.go), so a real cluster needs an operator too.
+  package func missingNode(_ name: String) -> Reason? {
+    guard kubelets[name]?.reports.machine != nil, !faults.isAway(.kubelet(name)),
+      api.store.get(Node.self, ObjectKey("", name)) == nil
+    else { return nil }
+    return Reason(
+      .machine(name), .missing(.object(kind: "Node", name: name)),
+      Text(
+        "Node \(name) was deleted, and its kubelet registers it only at startup",
+        "节点 \(name) 已被删除，而 kubelet 只在启动时注册节点"),
+      fix: Text(
+        "To bring it back, run sudo systemctl restart kubelet on \(name)",
+        "要让它重新加入，请在 \(name) 上运行 sudo systemctl restart kubelet"),
+      evidence: [Evidence("kubectl get node " + name, shows: "NotFound")])
   }
 
   /// A VXLAN device that was deleted while its flanneld ran.

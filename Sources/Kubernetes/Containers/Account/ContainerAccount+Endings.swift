@@ -15,11 +15,13 @@ extension ContainerAccount {
     // A run that has outlasted the previous one, or follows a single failure, may have recovered.
     if let age,
       age + Int64(servers.count) > end.seconds || restarts < 2 || end.killer == nil && code > 128
+        || end.interruption != nil
     {
       return Reason(
         subject, .symptom, says(Text("runs now, but last time it " + how, "正在运行，但上一次" + zh))
       )
-      .showing(shown, as: .remark).because(end.killer == nil ? nil : cause(of: end))
+      .showing(shown, as: .remark).because(
+        end.killer == nil && end.interruption != .reboot ? nil : cause(of: end))
     }
     if restarts > 0 { (how, zh) = (how + " (restarts: \(restarts))", zh + "（已重启 \(restarts) 次）") }
     let cause: Reason? = cause(of: end)
@@ -28,6 +30,11 @@ extension ContainerAccount {
   }
 
   private func cause(of end: Ending) -> Reason? {
+    if end.interruption == .reboot {
+      return Reason(
+        subject, .applies(.program("reboot")),
+        says(Text("was running when its node rebooted", "运行期间所在节点重启了")), severity: .remark)
+    }
     if case .check(let check)? = end.killer {
       return reason(for: check, notes.servers, isFatal: true)
     }

@@ -6,9 +6,12 @@ import Servers
 package struct ContainerAccount {
   package struct Ending {
     package enum Killer { case memory, check(Check) }
+    /// A cause outside the container, which says nothing about its next run.
+    package enum Interruption: Sendable { case reboot, outage }
 
     package let (exitCode, seconds): (Int32, Int64)
     package var killer: Killer?
+    package var interruption: Interruption?
     /// The runtime's message if the process could not be started.
     package var startError: String = ""
 

@@ -22,6 +22,10 @@ package struct ContainerWorker: Sendable {
   package var isKeptDown = false
   /// True while SIGSTOP holds its programs, which therefore do not end at SIGTERM.
   package var isHung = false
+  /// True while a fault verb affects the current run.
+  package var hasInjectedFault: Bool = false
+  /// What ended the last run from outside.
+  var interruption: ContainerAccount.Ending.Interruption?
   /// The end of the current or last run.
   package var termination: ContainerTerminated? {
     get { end?.wrappedValue }

@@ -61,6 +61,7 @@ extension Kubelet {
         for container in worker.allContainers where container.hasProcesses {
           kubelet.end(&worker, container.name, ContainerExit(255), &effects)
           worker[container: container.name]?.termination?.reason = "Unknown"
+          worker[container: container.name]?.interruption = .reboot
         }
         guard !worker.pod.body.isTerminal, kubelet.finalPhase(of: worker) == nil else { return }
         worker.hasSandbox = false

@@ -164,7 +164,8 @@ extension Kubelet {
     container.hasStarted = false
     container.hook = nil
     (container.lastKiller, container.killer, container.failures) = (container.killer, nil, [])
-    container.isHung = false
+    container.interruption = container.hasInjectedFault ? .outage : nil
+    (container.isHung, container.hasInjectedFault) = (false, false)
     container.notBefore =
       container.backOff > 0 ? effects.now + .seconds(container.backOff) : nil
     worker[container: name] = container

@@ -6,7 +6,7 @@ package struct NodeReports: Sendable {
   /// The node as the API server last told it; nil while there is none.
   private(set) var node: Object<Node>?
   /// The machine as it is: what the kubelet says of it whatever has been written since.
-  private(set) var machine: Object<Node>? {
+  package private(set) var machine: Object<Node>? {
     didSet { kubeletRelease = Release(machine?.status.nodeInfo.kubeletVersion ?? "") ?? .usual }
   }
   /// The release that the machine's kubelet runs.

@@ -47,6 +47,7 @@ extension ContainerView {
     let seconds: Int64 = (end.finishedAt?.unixSeconds ?? 0) - (end.startedAt?.unixSeconds ?? 0)
     var ending = ContainerAccount.Ending(exitCode: end.exitCode, seconds: seconds)
     ending.killer = state.lastKiller.map { .check(check(for: $0.wrappedValue, account)) }
+    ending.interruption = end.reason == "StartError" ? nil : state.interruption
     if end.reason == "OOMKilled" { ending.killer = .memory }
     if end.reason == "StartError" { (ending.startError, ending.killer) = (end.message, nil) }
     // The kubelet stops the sidecars of a finished pod on purpose.

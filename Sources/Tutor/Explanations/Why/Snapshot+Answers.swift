@@ -88,6 +88,11 @@ extension Snapshot {
     return now?.severity == .fault ? now : earlier ?? now
   }
 
+  package var currentProblem: Answer? {
+    var investigation = Investigation(self)
+    return currentProblem(&investigation)
+  }
+
   /// What is wrong now, whatever the last commands did.
   func currentProblem(_ investigation: inout Investigation) -> Answer? {
     merged(problems(&investigation))

@@ -33,7 +33,9 @@ extension Investigation {
   }
 
   func reasons(ofMachine name: String) -> [Reason] {
-    guard world.faults.cutOff.contains(name) else { return [] }
+    guard world.faults.cutOff.contains(name) else {
+      return [world.missingNode(name)].compactMap { $0 }
+    }
     return [
       Reason(
         .machine(name), .unavailable(.network),

@@ -7,8 +7,6 @@ extension OracleRunner {
       var differences = Differences()
       differences.expect(
         "human", .string(HumanDuration.text(seconds: seconds)), is: oneCase["human"])
-      differences.expect(
-        "short", .string(HumanDuration.short(seconds: seconds)), is: oneCase["short"])
       return differences.summary(of: oneCase)
     }
   ]

@@ -41,6 +41,9 @@ extension OracleRunner {
         for match in oneCase["matches"]?.array ?? [] {
           let labels = match["labels"].flatMap { try? StringMap(tree: $0) } ?? [:]
           differences.expect(
+            "scheduler's match of \(labels.tree.json())", .bool(Selector(object).matches(labels)),
+            is: match["matches"])
+          differences.expect(
             "match of \(labels.tree.json())", .bool(selector.matches(labels)),
             is: match["matches"])
         }

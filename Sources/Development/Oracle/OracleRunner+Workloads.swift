@@ -1,4 +1,6 @@
+import Cluster
 import Resources
+import Simulation
 import Tree
 
 extension OracleRunner {
@@ -22,32 +24,32 @@ extension OracleRunner {
       return differences.summary(of: oneCase)
     },
     OracleTable("deployment_rolling") { oneCase, _ in
-      guard let surge = oneCase["maxSurge"].flatMap({ try? IntOrString(tree: $0) }),
-        let unavailable = oneCase["maxUnavailable"].flatMap({ try? IntOrString(tree: $0) })
-      else { return "no limits in \(oneCase.json())" }
-      let update = RollingArithmetic(
-        replicas: Int(oneCase["replicas"]?.int ?? 0), maxSurge: surge,
-        maxUnavailable: unavailable)
+      let limits: Value = [
+        "maxSurge": oneCase["maxSurge"] ?? .null,
+        "maxUnavailable": oneCase["maxUnavailable"] ?? .null,
+      ]
+      let tree: Value = [
+        "replicas": oneCase["replicas"] ?? 0,
+        "strategy": ["type": "RollingUpdate", "rollingUpdate": limits],
+      ]
+      guard var spec = try? DeploymentSpec(tree: tree) else { return "unreadable: \(tree.json())" }
       var differences = Differences()
-      func expect(_ name: String, _ number: Int) {
+      func expect(_ name: String, _ number: Int32) {
         differences.expect(name, .int(Int64(number)), is: oneCase[name])
       }
-      expect("effectiveMaxSurge", update.effectiveMaxSurge)
-      expect("effectiveMaxUnavailable", update.effectiveMaxUnavailable)
+      let update = RollingArithmetic(spec)
+      expect("effectiveMaxSurge", update.surge)
+      expect("effectiveMaxUnavailable", update.effectiveUnavailable)
       expect("minAvailable", update.minAvailable)
-      expect("recreateNewReplicas", update.replicas)
-      do throws(IntOrStringError) {
-        let resolved = try update.resolved()
-        expect("resolvedSurge", resolved.surge)
-        expect("resolvedUnavailable", resolved.unavailable)
-        let new = Int(oneCase["newReplicas"]?.int ?? 0)
-        let old = Int(oneCase["oldReplicas"]?.int ?? 0)
-        expect(
-          "newRSNewReplicas",
-          try update.newReplicaSetSize(newReplicas: new, allReplicas: new + old))
-      } catch {
-        differences.expect("error", .string(error.description), is: oneCase["error"])
-      }
+      expect("resolvedSurge", update.surge)
+      expect("resolvedUnavailable", update.unavailable)
+      let new = Int32(clamping: oneCase["newReplicas"]?.int ?? 0)
+      let all: Int32 = new +| Int32(clamping: oneCase["oldReplicas"]?.int ?? 0)
+      expect("newRSNewReplicas", update.newReplicaSetSize(newReplicas: new, allReplicas: all))
+      spec.strategy.type = "Recreate"
+      expect(
+        "recreateNewReplicas",
+        RollingArithmetic(spec).newReplicaSetSize(newReplicas: new, allReplicas: all))
       return differences.summary(of: oneCase)
     },
     OracleTable("deployment_proportion") { oneCase, _ in
@@ -65,16 +67,8 @@ extension OracleRunner {
     },
     OracleTable("replicaset_deletion_order") { oneCase, _ in
       guard let now = seconds(oneCase["now"]) else { return "no time in \(oneCase.json())" }
-      let pods = (oneCase["pods"]?.array ?? []).map { pod in
-        (
-          name: pod["name"]?.string ?? "",
-          rank: PodRank(
-            nodeName: pod["node"]?.string ?? "", phase: pod["phase"]?.string ?? "",
-            isReady: pod["ready"]?.bool ?? false, readySince: seconds(pod["readySince"]),
-            deletionCost: pod["deletionCost"]?.string, rank: Int(pod["rank"]?.int ?? 0),
-            restarts: Int(pod["restarts"]?.int ?? 0), created: seconds(pod["created"]),
-            uid: pod["uid"]?.string ?? "")
-        )
+      let pods: [(name: String, rank: PodRank)] = (oneCase["pods"]?.array ?? []).compactMap { row in
+        rankedPod(row).map { ($0.name, PodRank($0, related: Int(row["rank"]?.int ?? 0))) }
       }
       let order = pods.sorted { $0.rank.isDeleted(before: $1.rank, now: now) }
       var differences = Differences()
@@ -83,20 +77,13 @@ extension OracleRunner {
       return differences.summary(of: oneCase)
     },
     OracleTable("qos") { oneCase, _ in
-      let containers =
-        (oneCase["containers"]?.array ?? []) + (oneCase["initContainers"]?.array ?? [])
-      let quality = QualityOfService(
-        containers.map { container in
-          func quantity(_ part: String, _ name: String) -> Quantity? {
-            container[["resources", part, name]].flatMap { try? Quantity(decoding: $0) }
-          }
-          return QualityOfService.Container(
-            cpuRequest: quantity("requests", "cpu"), cpuLimit: quantity("limits", "cpu"),
-            memoryRequest: quantity("requests", "memory"),
-            memoryLimit: quantity("limits", "memory"))
-        })
+      let tree: Value = [
+        "containers": oneCase["containers"] ?? [],
+        "initContainers": oneCase["initContainers"] ?? [],
+      ]
+      guard let spec = try? PodSpec(tree: tree) else { return "unreadable: \(tree.json())" }
       var differences = Differences()
-      differences.expect("qos", .string(quality.rawValue), is: oneCase["qos"])
+      differences.expect("qos", .string(spec.qualityOfService), is: oneCase["qos"])
       return differences.summary(of: oneCase)
     },
     OracleTable("toleration_tolerates") { oneCase, _ in
@@ -133,6 +120,24 @@ extension OracleRunner {
       return differences.summary(of: oneCase)
     },
   ]
+
+  /// The pod that a row of the deletion order describes.
+  private static func rankedPod(_ row: Value) -> Object<Pod>? {
+    func cell(_ name: String) -> Value? { row[name].flatMap { $0.isNull || $0 == "" ? nil : $0 } }
+    var ready: Value = ["type": "Ready", "status": row["ready"]?.bool == true ? "True" : "False"]
+    ready["lastTransitionTime"] = cell("readySince")
+    let container: Value = ["restartCount": cell("restarts") ?? 0]
+    var tree: Value = ["status": ["conditions": [ready], "containerStatuses": [container]]]
+    tree.set("status", "phase", to: cell("phase"))
+    tree.set("spec", "nodeName", to: cell("node"))
+    tree.set("metadata", "name", to: cell("name"))
+    tree.set("metadata", "uid", to: cell("uid"))
+    tree.set("metadata", "creationTimestamp", to: cell("created"))
+    tree.set(
+      "metadata", "annotations", "controller.kubernetes.io/pod-deletion-cost",
+      to: cell("deletionCost"))
+    return object(tree, Pod.self)
+  }
 
   private static func seconds(_ value: Value?) -> Int64? {
     value?.string.flatMap { try? Timestamp(parsing: $0).seconds }

@@ -290,7 +290,7 @@ package struct ReplicaManager: Sendable {
 }
 
 extension PodRank {
-  init(_ pod: Object<Pod>, related: Int) {
+  package init(_ pod: Object<Pod>, related: Int) {
     let ready = pod.status.condition("Ready")
     let isReady = ready?.status == "True"
     self.init(

@@ -20,17 +20,6 @@ public enum HumanDuration {
     return "\(days / 365)y"
   }
 
-  /// One unit only (`ShortHumanDuration`).
-  public static func short(seconds: Int) -> String {
-    if seconds < -1 { return "<invalid>" }
-    if seconds < 0 { return "0s" }
-    if seconds < 60 { return "\(seconds)s" }
-    if seconds < 3_600 { return "\(seconds / 60)m" }
-    if seconds < 24 * 3_600 { return "\(seconds / 3_600)h" }
-    let days = seconds / (24 * 3_600)
-    return days < 365 ? "\(days)d" : "\(days / 365)y"
-  }
-
   private static func pair(_ large: Int, _ unit: String, _ small: Int, _ part: String) -> String {
     small == 0 ? "\(large)\(unit)" : "\(large)\(unit)\(small)\(part)"
   }

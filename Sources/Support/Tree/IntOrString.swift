@@ -23,6 +23,11 @@ public enum IntOrString: Hashable, Sendable {
     }
   }
 
+  /// The number of pods that a budget stands for; 0 for text that is no percentage.
+  public func count(of total: Int32, roundingUp: Bool = true) -> Int32 {
+    Int32(clamping: (try? scaled(to: Int(total), roundingUp: roundingUp)) ?? 0)
+  }
+
   /// The number, or so much percent of a total.
   public func scaled(to total: Int, roundingUp: Bool) throws(IntOrStringError) -> Int {
     let text: String

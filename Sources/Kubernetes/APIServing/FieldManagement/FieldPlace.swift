@@ -68,7 +68,7 @@ struct FieldPlace {
 
   /// The step to an element of a list at this place.
   func step(to element: Value) -> String {
-    guard case .byKey(let keys) = merging else { return FieldStep.value(element) }
+    guard case .byKey(let keys, _) = merging else { return FieldStep.value(element) }
     var found = Fields()
     for key in keys {
       // The one default among the keys of lists.

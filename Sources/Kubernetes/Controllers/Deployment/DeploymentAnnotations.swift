@@ -45,7 +45,7 @@ extension DeploymentController {
   func setReplicaAnnotations(_ rollout: Rollout, _ metadata: inout Metadata) {
     metadata.annotations[DeploymentAnnotation.desiredReplicas] = String(rollout.replicas)
     metadata.annotations[DeploymentAnnotation.maxReplicas] = String(
-      rollout.replicas +| limits(rollout).surge)
+      limits(rollout).maxReplicas)
   }
 
   func writeRevision(_ revision: Int64, _ rollout: Rollout, _ look: inout Reconciliation) {

@@ -31,7 +31,7 @@ extension DeploymentController {
     let old = rollout.old.filter { ($0.spec.replicas ?? 0) > 0 }
     guard !old.isEmpty else { return false }
     let all = rollout.all.reduce(Int32(0)) { $0 +| ($1.spec.replicas ?? 0) }
-    let least = rollout.replicas -| limits(rollout).unavailable
+    let least = limits(rollout).minAvailable
     let newUnavailable = (new.spec.replicas ?? 0) -| new.status.availableReplicas
     let most = all -| least -| newUnavailable
     guard most > 0 else { return false }
@@ -155,7 +155,7 @@ extension DeploymentController {
   private func scaleInProportion(
     _ active: [Object<ReplicaSet>], _ rollout: Rollout, _ look: inout Reconciliation
   ) {
-    let allowed = rollout.replicas > 0 ? rollout.replicas +| limits(rollout).surge : 0
+    let allowed = rollout.replicas > 0 ? limits(rollout).maxReplicas : 0
     let total = active.reduce(Int32(0)) { $0 +| ($1.spec.replicas ?? 0) }
     let toAdd = allowed -| total
     // The biggest first; of equals the newer first when growing, the older first when shrinking.

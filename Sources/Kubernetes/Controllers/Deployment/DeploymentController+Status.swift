@@ -48,7 +48,7 @@ extension DeploymentController {
   }
 
   private func setAvailable(_ status: inout DeploymentStatus, _ rollout: Rollout, _ now: Instant) {
-    let isEnough = status.availableReplicas >= rollout.replicas -| limits(rollout).unavailable
+    let isEnough = status.availableReplicas >= limits(rollout).minAvailable
     status.set(
       "Available", isEnough ? "True" : "False",
       isEnough ? "MinimumReplicasAvailable" : "MinimumReplicasUnavailable",

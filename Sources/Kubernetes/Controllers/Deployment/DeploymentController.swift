@@ -24,7 +24,7 @@ package struct DeploymentController: Sendable {
     guard adopt(deployment, &look) else { return }
     var rollout = rollout(of: deployment, look.cache)
     if deployment.metadata.isBeingDeleted { return writeStatus(rollout, &look) }
-    look.holds?.count(rollout, limit: limits(rollout).unavailable, look.cache)
+    look.holds?.count(rollout, limit: limits(rollout).effectiveUnavailable, look.cache)
     updatePauseCondition(&rollout, &look)
     if deployment.spec.paused { return pause(rollout, &look) }
     if isScaling(rollout) { return scale(rollout, &look) }
@@ -124,27 +124,13 @@ package struct DeploymentController: Sendable {
 
   /// How many replicas the new set shall have now (`NewRSNewReplicas`).
   func newReplicas(_ rollout: Rollout, _ new: Object<ReplicaSet>?) -> Int32 {
-    let current = new?.spec.replicas ?? 0
-    guard rollout.isRolling else { return rollout.replicas }
-    let surge = limits(rollout).surge
-    let total = rollout.all.reduce(Int32(0)) { $0 +| ($1.spec.replicas ?? 0) }
-    let most = rollout.replicas +| surge
-    guard total < most else { return current }
-    return current +| min(most -| total, rollout.replicas -| current)
+    let total: Int32 = rollout.all.reduce(0) { $0 +| ($1.spec.replicas ?? 0) }
+    return limits(rollout).newReplicaSetSize(
+      newReplicas: new?.spec.replicas ?? 0, allReplicas: total)
   }
 
-  /// How many pods may be too many and how many missing, as numbers.
-  func limits(_ rollout: Rollout) -> (surge: Int32, unavailable: Int32) {
-    guard rollout.isRolling, let rolling = rollout.deployment.spec.strategy.rollingUpdate else {
-      return (0, 0)
-    }
-    let arithmetic = RollingArithmetic(
-      replicas: Int(rollout.replicas), maxSurge: rolling.maxSurge ?? .int(0),
-      maxUnavailable: rolling.maxUnavailable ?? .int(0))
-    return (
-      Int32(clamping: arithmetic.effectiveMaxSurge),
-      Int32(clamping: arithmetic.effectiveMaxUnavailable)
-    )
+  func limits(_ rollout: Rollout) -> RollingArithmetic {
+    RollingArithmetic(rollout.deployment.spec)
   }
 
   /// Sets a ReplicaSet's size, with an event when it changes.

@@ -101,7 +101,7 @@ extension CustomSchema {
     guard merging != .atomic || tree["uniqueItems"]?.bool == true else { return }
     var seen = Set<Value>()
     for (index, var key) in elements.enumerated() {
-      if case .byKey(let names) = merging {
+      if case .byKey(let names, _) = merging {
         key = .object(Fields(names.compactMap { name in key[name].map { (name, $0) } }))
       }
       if seen.insert(key).inserted { continue }

@@ -59,7 +59,8 @@ public enum Merging: Hashable, Sendable {
   /// The new value takes the old one's place.
   case atomic
   /// Elements are matched by the first key; server-side apply tells them apart by all of them.
-  case byKey([String])
+  /// With `retainsKeys`, each element is patched as in `retainKeys`.
+  case byKey([String], retainsKeys: Bool = false)
   /// A list of scalars that is united.
   case set
   /// A struct whose members are dropped unless the patch names them (`patchStrategy: retainKeys`).

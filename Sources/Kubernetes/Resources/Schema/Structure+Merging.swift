@@ -11,7 +11,8 @@ extension FieldShape {
   var mergeField: MergeField {
     var field = MergeField(shape: shape.mergeShape)
     switch merging {
-    case .byKey(let keys):
+    case .byKey(let keys, let retainsKeys):
+      field.retainsKeys = retainsKeys
       field.strategy = .merge
       field.mergeKey = keys.first
     case .set: field.strategy = .merge

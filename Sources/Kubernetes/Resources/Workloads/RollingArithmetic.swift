@@ -1,44 +1,40 @@
+import Simulation
 import Tree
 
-/// The arithmetic of a Deployment's rolling update, after pkg/controller/deployment/util.
+/// The arithmetic of a Deployment's rollout, after pkg/controller/deployment/util.
 public struct RollingArithmetic: Hashable, Sendable {
-  /// `spec.replicas`
-  public var replicas: Int
-  public var maxSurge: IntOrString
-  public var maxUnavailable: IntOrString
+  private let replicas: Int32
+  private let isRolling: Bool
+  /// `maxSurge` in pods, rounded up.
+  public let surge: Int32
+  /// `maxUnavailable` in pods, rounded down. A rolling update's limits are never both zero.
+  public let unavailable: Int32
 
-  public init(replicas: Int, maxSurge: IntOrString, maxUnavailable: IntOrString) {
+  public init(_ spec: DeploymentSpec) {
+    let replicas: Int32 = spec.replicas ?? 1
     self.replicas = replicas
-    self.maxSurge = maxSurge
-    self.maxUnavailable = maxUnavailable
+    isRolling = spec.strategy.type != "Recreate"
+    guard isRolling, let limits = spec.strategy.rollingUpdate else {
+      (surge, unavailable) = (0, 0)
+      return
+    }
+    let extra: Int32 = limits.maxSurge?.count(of: replicas) ?? 0
+    let missing: Int32 = limits.maxUnavailable?.count(of: replicas, roundingUp: false) ?? 0
+    (surge, unavailable) = (extra, extra == 0 && missing == 0 ? 1 : missing)
   }
-
-  /// Both limits in Pods: the surge rounded up, the unavailable rounded down, never both zero.
-  public func resolved() throws(IntOrStringError) -> (surge: Int, unavailable: Int) {
-    let surge = try maxSurge.scaled(to: replicas, roundingUp: true)
-    let unavailable = try maxUnavailable.scaled(to: replicas, roundingUp: false)
-    return (surge, surge == 0 && unavailable == 0 ? 1 : unavailable)
-  }
-
-  /// `MaxSurge`; 0 for limits that cannot be read.
-  public var effectiveMaxSurge: Int { (try? resolved())?.surge ?? 0 }
 
   /// `MaxUnavailable`, never more than there are replicas.
-  public var effectiveMaxUnavailable: Int {
-    replicas == 0 ? 0 : min((try? resolved())?.unavailable ?? 0, replicas)
-  }
-
-  public var minAvailable: Int { replicas - effectiveMaxUnavailable }
+  public var effectiveUnavailable: Int32 { min(unavailable, replicas) }
+  public var minAvailable: Int32 { replicas -| effectiveUnavailable }
+  public var maxReplicas: Int32 { replicas +| surge }
 
   /// `NewRSNewReplicas`: how large the new ReplicaSet may be now.
   /// - Parameters:
   ///   - newReplicas: what the new ReplicaSet asks for.
   ///   - allReplicas: what all ReplicaSets ask for together.
-  public func newReplicaSetSize(
-    newReplicas: Int, allReplicas: Int
-  ) throws(IntOrStringError) -> Int {
-    let limit = replicas + (try maxSurge.scaled(to: replicas, roundingUp: true))
-    if allReplicas >= limit { return newReplicas }
-    return newReplicas + min(limit - allReplicas, replicas - newReplicas)
+  public func newReplicaSetSize(newReplicas: Int32, allReplicas: Int32) -> Int32 {
+    guard isRolling else { return replicas }
+    guard allReplicas < maxReplicas else { return newReplicas }
+    return newReplicas +| min(maxReplicas -| allReplicas, replicas -| newReplicas)
   }
 }

@@ -310,3 +310,20 @@
   - kubectl delete pvc store
   - {run: kubectl describe pv disk, out: ["Status: +Failed", host_path deleter only supports /tmp]}
   - {run: kubectl delete pv disk --timeout=5s, exit: 0}
+- id: a-patch-replaces-the-source-of-a-volume
+  source: The patchStrategy of PodSpec.Volumes is merge,retainKeys
+  files:
+    web.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        replicas: 0
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: c, image: nginx}], volumes: [{name: data}]}
+  steps:
+  - kubectl apply -f web.yaml
+  - "sed 's|name: data|&, hostPath: {path: /data}|' web.yaml | kubectl apply -f -"
+  - {run: "kubectl get deployment web -o jsonpath='{..volumes}'", out: hostPath, lacks: emptyDir}

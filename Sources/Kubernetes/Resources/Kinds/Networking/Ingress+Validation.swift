@@ -39,14 +39,7 @@ extension Ingress {
 /// The rules for host names: `www.example.com` or `*.example.com`.
 enum HostRules {
   static func problems(_ host: String) -> [String] {
-    guard host.contains("*") else { return NameRules.dns1123Subdomain(host) }
-    let isFine =
-      host.hasPrefix("*.") && !host.dropFirst(2).contains("*")
-      && NameRules.dns1123Subdomain(String(host.dropFirst(2))).isEmpty
-    if isFine { return [] }
-    return [
-      "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character (e.g. '*.example.com', regex used for validation is '\\*\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
-    ]
+    host.contains("*") ? NameRules.wildcardDNS1123Subdomain(host) : NameRules.dns1123Subdomain(host)
   }
 
   static func isAddress(_ text: String) -> Bool {

@@ -39,7 +39,7 @@ public struct PodSpec: Modeled {
   public static let schema = Schema<PodSpec>(
     "PodSpec", Text("The desired state of the pod.", "Pod 的期望状态。")
   ) {
-    $0.field("volumes", \.volumes, merging: .byKey(["name"]))
+    $0.field("volumes", \.volumes, merging: .byKey(["name"], retainsKeys: true))
     $0.field("initContainers", \.initContainers, merging: .byKey(["name"]))
     $0.field("containers", \.containers, always: true, required: true, merging: .byKey(["name"]))
     $0.kept(

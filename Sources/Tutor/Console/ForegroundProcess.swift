@@ -104,7 +104,9 @@ struct ForegroundProcess {
     if world.process(worker)?.watchPurpose == .changes, world.isSettled || isOverdue {
       return .watchingObjects
     }
-    guard !showsContainers, world.isSettled else { return nil }
+    // A grace period or a probe's delay can be years long, and then the line would never see it end.
+    let isQuiet: Bool = world.queue.nextForegroundInstant.map { $0 - world.now > timeLimit } ?? true
+    guard !showsContainers, isQuiet else { return nil }
     return !world.hasWorkAhead || isOverdue ? .watchExhausted : nil
   }
 }
